@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="83" failures="8" errors="0" skipped="45" time="1.000">
+<testsuites name="ringproof: openvpn-two-node" tests="84" failures="8" errors="0" skipped="46" time="1.000">
 	<testsuite name="Reachability" tests="5" failures="0" errors="0" skipped="2" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -375,7 +375,7 @@ unencrypted: </system-out>
 			<skipped message="Ceph can rebuild after losing a host: The design has no Ceph with disks."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Scenarios" tests="24" failures="0" errors="0" skipped="9" time="274.343" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Scenarios" tests="25" failures="0" errors="0" skipped="10" time="274.343" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -438,6 +438,9 @@ Loss of the uplink of uplink2</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="switch-down: Power loss of one switch" time="0.000">
 			<skipped message="The design has nothing that &quot;each:switch&quot; finds."/>
+		</testcase>
+		<testcase classname="ringproof.Scenarios" name="gateway-down: Power loss of one router or firewall" time="0.000">
+			<skipped message="The design has nothing that &quot;each:gateway&quot; finds."/>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="provider-down:hoster: Outage of one provider: hoster" time="7.594">
 			<system-out>there was no quorum from the start; all joined again 300 ms after the repair

@@ -7,7 +7,12 @@ import {hostsLines} from '../docker/host-names.ts';
 import {frrConf} from '../docker/routing/frr-conf.ts';
 import {addressCommand, addressFiles} from '../docker/workload/address.ts';
 import {interfacesText} from '../interop/export/interfaces.ts';
-import {FORWARDING, routedOptions} from '../interop/export/routing.ts';
+import {
+	FORWARDING_PATH,
+	forwardingText,
+	passesPacketsOn,
+	routedOptions,
+} from '../interop/export/routing.ts';
 import {tunnelStanza} from '../interop/export/tunnels.ts';
 import {runbook, type Gap} from '../interop/export/runbook.ts';
 import type {Cluster} from '../network/cluster.types.ts';
@@ -54,6 +59,7 @@ function serverFiles(network: Network, server: Server): readonly ExportedFile[] 
 		'etc/hosts': `${['127.0.0.1 localhost', '::1 localhost ip6-localhost ip6-loopback', ...hosts].join('\n')}\n`,
 		'etc/network/interfaces': interfacesText(server, routedOptions(network, server)),
 		...frrFiles(network, server),
+		...(passesPacketsOn(network, server) && {[FORWARDING_PATH]: forwardingText(server)}),
 		...(isMember && {'etc/corosync/corosync.conf': versioned(network, cluster)}),
 	};
 	return Object.entries(files).map(([path, text]) => ({path: `${server.id}/${path}`, text}));
@@ -63,7 +69,7 @@ function frrFiles({routing}: Network, {id}: Server): Record<string, string> {
 	const own = routing?.servers.find(({device}) => device === id);
 	return routing === null || routing.protocol === 'static' || own === undefined
 		? {}
-		: {'etc/frr/frr.conf': frrConf(routing, own), [FORWARDING.path]: FORWARDING.text};
+		: {'etc/frr/frr.conf': frrConf(routing, own)};
 }
 
 /** Proxmox VE takes a corosync.conf only with its version, which counts up with every change. */

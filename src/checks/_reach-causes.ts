@@ -2,10 +2,12 @@
 import type {DeviceId} from '../core/ids.ts';
 import type {Ring} from '../network/cluster.types.ts';
 import type {Network, Overlay, PortRef} from '../network/network.types.ts';
-import {cableOf, deviceOf, overlayOf} from '../network/queries/lookup.ts';
+import {courseOf} from '../network/queries/legs.ts';
+import {cableOf, deviceOf, overlayOf, portOf} from '../network/queries/lookup.ts';
 import type {Path, PathStep} from '../network/queries/path.types.ts';
 import {loopsBeyond} from '../network/queries/path.ts';
-import {multicastHearers, ringPath} from '../network/queries/reach.ts';
+import {multicastHearers, ringPath, type RingEnd} from '../network/queries/reach.ts';
+import {subnetOf} from '../network/subnet.ts';
 import {foldedList, OPEN_LOOP} from './_words.ts';
 
 export type Cause = {
@@ -19,11 +21,16 @@ type Pair = readonly [DeviceId, DeviceId];
 /** The cause for one pair on one ring; `null`: they reach each other. */
 export function causeOf(network: Network, ring: Ring, [a, b]: Pair): Cause | null {
 	const [from, to] = [a, b].map(device => ring.addresses.find(end => end.device === device));
-	const path = from === undefined || to === undefined ? null : ringPath(network, {from, to});
-	if (path === null) {
+	if (from === undefined || to === undefined) {
+		return noPath(ring, [a, b]);
+	}
+	const path = ringPath(network, {from, to});
+	if (path === null || ringPath(network, {from: to, to: from}) === null) {
 		return (
 			missingRelay(network, ring, [a, b]) ??
-			(from && to && loop(network, from, b)) ??
+			loop(network, from, b) ??
+			wrongRoute(network, from, to) ??
+			wrongRoute(network, to, from) ??
 			noPath(ring, [a, b])
 		);
 	}
@@ -69,6 +76,46 @@ function loop(network: Network, from: PortRef, to: DeviceId): Cause | null {
 			};
 }
 
+/** Where servers forward, and their routing tables do not lead there. */
+function wrongRoute(network: Network, from: RingEnd, to: RingEnd): Cause | null {
+	const isRouted = network.devices.some(device => device.kind === 'server' && device.forwards);
+	if (!isRouted || ringPath(network, {from, to}) !== null) {
+		return null;
+	}
+	const {legs, drop} = courseOf(network, {from: from.device, address: to.address});
+	const last = legs.at(-1);
+	const cause = (why: string, at: DeviceId, end: RingEnd): Cause => ({
+		kind: 'no-path',
+		sentence: `${from.device} cannot reach ${to.device}, because ${at} ${why}`,
+		remedy: `In \`routes\` of ${at}, send ${subnetAt(network, end)} to the next hop towards ${end.device}.`,
+	});
+	switch (drop?.why) {
+		case 'no-route':
+			return cause(`has no route to ${to.address}`, drop.at, to);
+		case 'loop':
+			return cause(`routes ${to.address} back to where it came from`, drop.at, to);
+		case 'sender-not-allowed':
+			return cause(
+				`has no route back to ${from.address} through the same tunnel (AllowedIPs)`,
+				drop.at,
+				from,
+			);
+		case undefined:
+			return last === undefined || last.route.gateway === null
+				? null
+				: cause(
+						`sends packets for ${to.address} to its default gateway, which has no route there`,
+						last.from,
+						to,
+					);
+	}
+}
+
+function subnetAt(network: Network, end: RingEnd): string {
+	const own = portOf(network, end).addresses.find(({address}) => address === end.address);
+	return own === undefined ? end.address : subnetOf(own);
+}
+
 function noPath(ring: Ring, [a, b]: Pair): Cause {
 	return {
 		kind: 'no-path',
@@ -85,7 +132,8 @@ function blockedMulticast(network: Network, path: Path, [a, b]: Pair): Cause {
 		.map(device =>
 			device.kind === 'router' ? `the provider ${device.id}` : `the switch ${device.id}`,
 		);
-	const [place = 'an unknown place'] = [...routers, ...where];
+	const gateways = (path.legs ?? []).slice(1).map(({fromPort}) => `the gateway ${fromPort.device}`);
+	const [place = 'an unknown place'] = [...gateways, ...routers, ...where];
 	return {
 		kind: 'multicast-blocked',
 		sentence: `multicast from ${a} to ${b} is dropped at ${place}`,
@@ -103,10 +151,14 @@ function blocksAt(network: Network, step: PathStep): readonly string[] {
 		: [];
 }
 
-/** The overlay that a ring's ports belong to. */
+/** The overlay that a ring's ports belong to, or that gateways route it through. */
 export function overlayBeneath(network: Network, ring: Ring): Overlay | undefined {
-	const [first] = ring.addresses;
-	return network.overlays.find(({members}) =>
-		members.some(member => member.device === first?.device && member.port === first.port),
-	);
+	const [first, ...others] = ring.addresses;
+	if (first === undefined) {
+		return undefined;
+	}
+	const legs = others.flatMap(({address}) => courseOf(network, {from: first.device, address}).legs);
+	const ports = [portOf(network, first), ...legs.map(({route}) => route.port)];
+	const [id] = ports.flatMap(({overlay}) => overlay ?? []);
+	return id === undefined ? undefined : overlayOf(network, id);
 }

@@ -17,12 +17,17 @@ export const DESIGN_LIMITS = {
 	services: 1000,
 	/** Of one server. */
 	interfaces: 128,
+	routes: 64,
 	volumes: 32,
 	disks: 32,
 } as const;
 
 type Part = keyof typeof DESIGN_LIMITS;
 type Counted = {readonly part: Part; readonly path: DocumentPath; readonly entries: object};
+
+const OF_SERVER = ['interfaces', 'routes'] as const;
+
+export const isOfServer = (part: string): boolean => OF_SERVER.some(own => own === part);
 
 export function limitProblems(spec: DesignSpec, placeOf: PlaceOf): readonly Problem[] {
 	return counted(spec).flatMap(({part, path, entries}) => {
@@ -32,7 +37,7 @@ export function limitProblems(spec: DesignSpec, placeOf: PlaceOf): readonly Prob
 			return [];
 		}
 		const place = placeOf(path, 'key');
-		const owner = part === 'interfaces' ? `The server \`${String(path[1])}\`` : 'The design';
+		const owner = isOfServer(part) ? `The server \`${String(path[1])}\`` : 'The design';
 		const problem: Problem = {
 			code: 'too-many-entries',
 			message: `${owner} has ${count} ${part}; at most ${limit} are taken.`,
@@ -49,14 +54,12 @@ function counted(spec: DesignSpec): readonly Counted[] {
 		...(['sites', 'providers', 'servers', 'switches', 'cables', 'uplinks', 'overlays'] as const),
 		...(['sharedRisks', 'addresses', 'services'] as const),
 	].map(part => ({part, path: [part], entries: spec[part] ?? {}}));
-	const interfaces = Object.entries(servers).map(([name, server]) => ({
-		part: 'interfaces' as const,
-		path: ['servers', name, 'interfaces'],
-		entries: server.interfaces,
-	}));
+	const ofServers = Object.entries(servers).flatMap(([name, server]) =>
+		OF_SERVER.map(part => ({part, path: ['servers', name, part], entries: server[part] ?? {}})),
+	);
 	return [
 		...topLevel,
-		...interfaces,
+		...ofServers,
 		{
 			part: 'volumes',
 			path: ['stack', 'gluster', 'volumes'],

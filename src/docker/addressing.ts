@@ -41,6 +41,9 @@ function serverPort(network: Network, server: Server, port: Port): readonly Step
 		...(gateway === null
 			? []
 			: [ip('route', 'replace', 'default', 'via', gateway, 'dev', name, 'onlink')]),
+		...server.routes
+			.filter(route => route.port === port.name)
+			.map(route => ip('route', 'replace', route.subnet, 'via', route.gateway)),
 	];
 }
 

@@ -137,7 +137,7 @@ async function startTunnels(lab: LiveLab): Promise<void> {
 	}
 }
 
-/** Whether storage or an address that moves may be reached through a tunnel: its way is not a bare card. */
+/** Whether storage or an address that moves may be reached through a tunnel: its way is not a bare card, or is routed. */
 function needsTunnels({devices, workload}: Network): boolean {
 	const {ceph, gluster, sharedDisks, addresses, services} = workload;
 	const ends = [
@@ -147,10 +147,14 @@ function needsTunnels({devices, workload}: Network): boolean {
 		...addresses.flatMap(({holders}) => holders),
 		...services.flatMap(({users}) => users?.ports ?? []),
 	];
-	return ends.some(({device, port: name}) => {
-		const ports = devices.find(({id}) => id === device)?.ports ?? [];
-		return !ports.some(port => port.name === name && port.overlay === null && port.over === null);
-	});
+	const isRouted = devices.some(device => device.kind === 'server' && device.forwards);
+	return (
+		isRouted ||
+		ends.some(({device, port: name}) => {
+			const ports = devices.find(({id}) => id === device)?.ports ?? [];
+			return !ports.some(port => port.name === name && port.overlay === null && port.over === null);
+		})
+	);
 }
 
 async function createNodes(

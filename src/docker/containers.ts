@@ -197,18 +197,18 @@ const FORWARDING = {
 /** Set when the container is made: /proc/sys is read-only inside. */
 function kernelSettings(device: Device): Record<string, string> {
 	const ipv6 = device.ports.some(port => port.addresses.some(({family}) => family === 6));
+	const forwards = device.kind === 'router' || (device.kind === 'server' && device.forwards);
 	const disableIpv6 = ipv6 ? '0' : '1';
 	return {
 		'net.ipv6.conf.all.disable_ipv6': disableIpv6,
 		'net.ipv6.conf.default.disable_ipv6': disableIpv6,
 		// Addresses may be used as soon as they are set; the design's addresses are known to be unique.
 		...(ipv6 && {'net.ipv6.conf.default.accept_dad': '0'}),
+		...(forwards && {...FORWARDING, ...(ipv6 && {'net.ipv6.conf.all.forwarding': '1'})}),
 		...(device.kind === 'router' && {
-			...FORWARDING,
 			// Answers ARP for the servers behind its other ports, as a hoster's network does.
 			'net.ipv4.conf.all.proxy_arp': '1',
 			'net.ipv4.conf.default.proxy_arp': '1',
-			...(ipv6 && {'net.ipv6.conf.all.forwarding': '1'}),
 		}),
 		// Replies may take another way than requests where a design has several.
 		'net.ipv4.conf.all.rp_filter': '0',

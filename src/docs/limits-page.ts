@@ -4,7 +4,7 @@ import {LINE_PHRASES} from '../core/line-limits.ts';
 import {formatDurationMs} from '../core/units.ts';
 import {YAML_LIMITS} from '../core/yaml.ts';
 import {EXIT} from '../core/errors.ts';
-import {DESIGN_LIMITS} from '../design/limits.ts';
+import {DESIGN_LIMITS, isOfServer} from '../design/limits.ts';
 import {SCENARIO_LIMITS} from '../scenario/limits.ts';
 import {FILE_LIMITS} from '../files/limits.ts';
 import {COUNT_LIMITS} from '../cli/runs/limits.ts';
@@ -61,7 +61,7 @@ export const DOCUMENT_ROWS: readonly LimitRow[] = [
 
 export const DESIGN_ROWS: readonly LimitRow[] = [
 	...Object.entries(DESIGN_LIMITS).map(([part, limit]) => ({
-		what: part === 'interfaces' ? 'interfaces of a server' : part,
+		what: isOfServer(part) ? `${part} of a server` : part,
 		limit: count(limit),
 		code: 'too-many-entries',
 	})),

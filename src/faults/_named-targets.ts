@@ -4,9 +4,10 @@ import type {Cable, Device, Network, Overlay} from '../network/network.types.ts'
 import {linesOnCard} from '../network/queries/lines-on-card.ts';
 import type {Target, TargetKind} from './_target.types.ts';
 
-/** The words before the colon in a selector. An uplink is a cable that ends at a provider. */
+/** The words before the colon in a selector. An uplink is a cable that ends at a provider, a gateway a server that forwards. */
 export const NAMED_KINDS = [
 	'node',
+	'gateway',
 	'switch',
 	'provider',
 	'cable',
@@ -23,6 +24,10 @@ export function targetsOfKind(network: Network, kind: NamedKind): readonly Targe
 	switch (kind) {
 		case 'node':
 			return network.devices.filter(isServer).map(device => deviceTarget(network, 'node', device));
+		case 'gateway':
+			return network.devices
+				.filter(device => device.kind === 'server' && device.forwards)
+				.map(device => deviceTarget(network, 'node', device));
 		case 'switch':
 			return network.devices
 				.filter(device => device.kind === 'switch')

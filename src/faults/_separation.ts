@@ -1,15 +1,16 @@
 /**
  * Which cables to cut so that groups of servers lose each other while every group stays whole.
  *
- * Every switch and router is put on the side of one group; the cables between different sides are cut. Of all such
+ * Every switch, router and gateway is put on the side of one group; the cables between different sides are cut. Of all such
  * placings the one with the fewest cuts is taken whose groups still hold together. Then every cut that nobody needs is
  * taken back: cluster members are parted when no link of their ring joins them, so the way of each to an arbiter stays.
  *
- * Servers do not forward, so a server in no group keeps all its cables: it may see both sides. Servers that share their
+ * Other servers do not forward, so one in no group keeps all its cables: it may see both sides. Servers that share their
  * only switch cannot be grouped apart, since a cable is the smallest thing that can be cut: then there is no answer.
  */
 import type {CableId, DeviceId} from '../core/ids.ts';
 import type {Cable, Network} from '../network/network.types.ts';
+import {deviceOf} from '../network/queries/lookup.ts';
 import {memberReach} from '../network/queries/reach.ts';
 import {removal} from '../network/queries/removal.ts';
 
@@ -162,7 +163,8 @@ function sidesByAttachment(
 }
 
 function forwards(network: Network, id: DeviceId): boolean {
-	return network.devices.find(device => device.id === id)?.kind !== 'server';
+	const device = deviceOf(network, id);
+	return device.kind !== 'server' || device.forwards;
 }
 
 function otherEnd({a, b}: Cable, device: DeviceId): DeviceId | undefined {

@@ -106,7 +106,7 @@ const NO_FACTS: Facts = {
 		pings: [],
 		multicast: [],
 	},
-	...{hostRoutes: [], loopbacks: [], frr: []},
+	...{hostRoutes: [], subnetRoutes: [], loopbacks: [], frr: []},
 	...{tunnels: [], tunnelScripts: [], tincHosts: [], vrrp: []},
 	...{haResources: [], haRules: [], neighbours: [], gluster: []},
 	...{hosts: [], corosync: [], resources: [], guests: [], haServices: []},

@@ -1,7 +1,7 @@
 /** What files say of a cluster, each thing with the place where it stands. Nothing here is concluded or assumed yet. */
 
 import type {PortVlans} from '../network/layer2.types.ts';
-import type {FrrConfig, HostRoute} from './routing.types.ts';
+import type {FrrConfig, HostRoute, SubnetRoute} from './routing.types.ts';
 
 /** `corosync.conf (pve1.txt:213)`. */
 export type Origin = {
@@ -243,6 +243,7 @@ export type Facts = {
 	readonly running: readonly Interface[];
 	readonly defaultRoutes: readonly Said<{readonly via: string; readonly device: string}>[];
 	readonly hostRoutes: readonly Said<HostRoute>[];
+	readonly subnetRoutes: readonly Said<SubnetRoute>[];
 	/** Addresses on the loopback interface that others may know. */
 	readonly loopbacks: readonly Said<string>[];
 	readonly frr: readonly Said<FrrConfig>[];

@@ -28,3 +28,6 @@ export type HostRoute = {
 	/** `static`: not made by a daemon of FRR. */
 	readonly protocol: 'openfabric' | 'ospf' | 'static';
 };
+
+/** A route to a subnet that somebody has written down. */
+export type SubnetRoute = {readonly subnet: string; readonly via: string};

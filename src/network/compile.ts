@@ -1,7 +1,7 @@
 /**
  * From the document to the network: one pass after the other, each in its own file, all mistakes collected.
  *
- *   devices → lines → aggregates → routing → overlays → stacked ports → segments → routers' addresses → address plan → cluster → storage and services → failure domains → requirements
+ *   devices → lines → aggregates → routing → overlays → stacked ports → segments → routers' addresses → address plan → gateways → cluster → storage and services → failure domains → requirements
  */
 import {invalidInput} from '../core/errors.ts';
 import type {DocumentPath, PlaceOf} from '../core/places.ts';
@@ -13,6 +13,7 @@ import type {Compilation, CompileProblem} from './compile/compilation.ts';
 import {compileSites, draftDevices} from './compile/devices.ts';
 import {compileFailureDomains} from './compile/failure-domains.ts';
 import {finishDevices} from './compile/finish-devices.ts';
+import {compileGateways} from './compile/gateways.ts';
 import {compileLines} from './compile/lines.ts';
 import {compileNames} from './compile/names.ts';
 import {compileOverlays} from './compile/overlays.ts';
@@ -62,6 +63,7 @@ export function compileDraft(
 	giveRoutersAddresses(drafts, compileSegments({devices: drafts, cables, overlays}));
 	const segments = compileSegments({devices: drafts, cables, overlays});
 	checkAddressPlan(compilation, drafts, {segments, cables});
+	compileGateways(compilation, drafts);
 	const cluster = compileCluster(compilation, drafts);
 	const devices = finishDevices(drafts);
 	const failureDomains = compileFailureDomains(compilation, {sites, devices, cables, overlays});

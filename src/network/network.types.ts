@@ -12,11 +12,12 @@ import type {CableId, DeviceId, OverlayId, SiteId} from '../core/ids.ts';
 import type {FailureClass, PurposeName, Survival} from '../design/presets/purposes.ts';
 import type {Cluster} from './cluster.types.ts';
 import type {PortStack, PortVlans} from './layer2.types.ts';
+import type {StaticRoute} from '../overlays/_overlay.types.ts';
 import type {Overlay} from '../overlays/index.ts';
 import type {Routing} from './routing.types.ts';
 import type {Workload} from './workload.types.ts';
 
-export type {OverlayMember, Tunnel} from '../overlays/_overlay.types.ts';
+export type {OverlayMember, StaticRoute, Tunnel} from '../overlays/_overlay.types.ts';
 export type {Overlay} from '../overlays/index.ts';
 
 export type Network = {
@@ -64,6 +65,9 @@ type DeviceBase = {
 export type Server = DeviceBase & {
 	readonly kind: 'server';
 	readonly role: 'member' | 'arbiter' | 'bystander';
+	/** Whether it passes on packets for others, without changing their addresses. */
+	readonly forwards: boolean;
+	readonly routes: readonly StaticRoute[];
 	readonly resources: Resources | null;
 	readonly monthlyPriceEur: number | null;
 };

@@ -4,6 +4,7 @@
  */
 import type {DeviceId} from '../core/ids.ts';
 import {formatDurationMs} from '../core/units.ts';
+import {followBeliefs} from '../engine/beliefs.ts';
 import {longestWithoutQuorum, splitBrainSpans} from '../engine/quorum-time.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
 import {runTimeline, type RunTimeline, type Span} from '../engine/timeline.ts';
@@ -24,7 +25,7 @@ export function storyOf(network: Network, run: ScenarioRun): string | null {
 	}
 	const parts = [
 		...splitWords(timeline, steps),
-		...quorumWords(timeline, steps),
+		...quorumWords(timeline, steps, run),
 		...resetWords(network, run),
 		...outagesOf(network, run, steps),
 		...recoveryWords(timeline, steps),
@@ -43,7 +44,7 @@ function splitWords(timeline: RunTimeline, steps: Span): readonly string[] {
 		: [`two partitions had quorum at once for ${formatDurationMs(longestMs)}`];
 }
 
-function quorumWords(timeline: RunTimeline, steps: Span): readonly string[] {
+function quorumWords(timeline: RunTimeline, steps: Span, run: ScenarioRun): readonly string[] {
 	const count = timeline.nodes.length;
 	if (count === 0) {
 		return [];
@@ -53,9 +54,9 @@ function quorumWords(timeline: RunTimeline, steps: Span): readonly string[] {
 	const without = formatDurationMs(toMs - fromMs);
 	if (left.length === 0) {
 		return [
-			quorateAt(timeline, steps.fromMs).length === 0
-				? 'there was no quorum from the start'
-				: 'no quorum until the repair',
+			hadQuorum(timeline, run)
+				? 'no quorum until the repair'
+				: 'there was no quorum from the start',
 		];
 	}
 	const who = left.length < count ? named(left) : count === 2 ? 'both nodes' : `all ${count} nodes`;
@@ -64,6 +65,13 @@ function quorumWords(timeline: RunTimeline, steps: Span): readonly string[] {
 			? `${who} kept quorum`
 			: `${who} quorate again after ${without} without quorum`,
 	];
+}
+
+/** Before the first step. By the order of events, since a simulated run and its first fault may begin in the same instant. */
+function hadQuorum({nodes}: RunTimeline, {events}: ScenarioRun): boolean {
+	const begin = events.findIndex(event => event.kind === 'phase' && event.phase === 'faults');
+	const beliefs = followBeliefs(nodes.map(({node}) => node)).read(events.slice(0, begin));
+	return [...beliefs.values()].some(({state, quorum}) => state === 'running' && quorum === 'yes');
 }
 
 function resetWords(network: Network, {events}: ScenarioRun): readonly string[] {

@@ -2,7 +2,13 @@
 import * as z from 'zod';
 import {reference} from '../core/fields.ts';
 import type {DeviceId} from '../core/ids.ts';
-import type {Bridges, NamedMember, OverlayMember, TunnelNetwork} from './_overlay.types.ts';
+import type {
+	Bridges,
+	NamedMember,
+	OverlayMember,
+	StaticRoute,
+	TunnelNetwork,
+} from './_overlay.types.ts';
 
 type Overlay = Pick<
 	TunnelNetwork<{readonly kind: string}>,
@@ -86,6 +92,20 @@ export function joinBridge(
 			? `ovs-vsctl --may-exist add-port ${name} "${variable}"`
 			: `ip link set "${variable}" master ${name}`,
 	];
+}
+
+type PortRef = Pick<OverlayMember, 'device' | 'port'>;
+
+export function routesThrough(network: Bridges, {device, port}: PortRef): readonly StaticRoute[] {
+	const routes = network.devices.find(({id}) => id === device)?.routes ?? [];
+	return routes.filter(route => route.port === port);
+}
+
+/** Routes go with their interface, so whoever makes it runs these once it has its address. */
+export function routeCommands(network: Bridges, at: PortRef): readonly string[] {
+	return routesThrough(network, at).map(
+		({subnet, gateway}) => `ip route replace ${subnet} via ${gateway}`,
+	);
 }
 
 export function inSeconds(durationMs: number): string {

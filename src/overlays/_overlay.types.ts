@@ -114,6 +114,8 @@ export type Rarities = {
 	readonly padding: {readonly blockBytes: number; readonly innerBytes: number} | null;
 	/** Whether a relay outside the design takes over within seconds where the path between two members dies alone. */
 	readonly hasSparePaths: boolean;
+	/** Whether an end takes from a peer only packets of senders that it routes to that peer (WireGuard's `AllowedIPs`). */
+	readonly checksSenders: boolean;
 	/** What a relay on the internet adds to the way of each packet, one way; 0: there is none. */
 	readonly relayDelayMs: number;
 	/** For how long a daemon that starts, at first or after a repair, may still keep two members from each other. */
@@ -142,6 +144,13 @@ export type OverlayMember = {
 };
 
 export type Tunnel = {readonly a: DeviceId; readonly b: DeviceId};
+
+/** Packets for the subnet leave by the port, for the neighbour whose address is `gateway`. */
+export type StaticRoute = {
+	readonly subnet: string;
+	readonly gateway: string;
+	readonly port: string;
+};
 
 export type KernelPart = {
 	/** Succeeds where the kernel has it; run in a network namespace without any device. */
@@ -202,10 +211,11 @@ export type DaemonRequest<Options extends {readonly kind: string}> = {
 /** As much of a compiled network as tells the daemons' release; not given: a current one. */
 export type Stack = {readonly cluster?: {readonly debian: 11 | 12 | 13} | null};
 
-/** As much of a compiled network as tells which bridge a port belongs to. */
+/** As much of a compiled network as tells which bridge a port belongs to, and what is routed through it. */
 export type Bridges = {
 	readonly devices: readonly {
 		readonly id: DeviceId;
+		readonly routes?: readonly StaticRoute[];
 		readonly ports: readonly {
 			readonly name: string;
 			readonly over: BridgeOver | {readonly kind: 'vlan' | 'bond'} | null;

@@ -13,6 +13,7 @@ export const WIREGUARD_TRAITS = {
 	relays: [],
 	carriesMulticast: false,
 	encrypts: true,
+	checksSenders: true,
 	splitsLargePackets: true,
 	honoursDontFragment: false,
 } as const;

@@ -15,6 +15,7 @@ import {
 	twoEnds,
 	UDP_HEADER_BYTES,
 	inSeconds,
+	routeCommands,
 } from './_common.ts';
 import {OPENVPN_LOG, OPENVPN_MANUAL} from './_openvpn.ts';
 import type {DaemonRequest, OverlayDefinition, SpecOf, TunnelDaemon} from './_overlay.types.ts';
@@ -116,6 +117,7 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 		'set -e',
 		...(bridge === null ? ['ip link set "$dev" up'] : joinBridge(bridge, '$dev')),
 		...(address === null ? [] : [`ip address replace ${address} dev "$dev"`]),
+		...routeCommands(network, me),
 	];
 	const lines = [
 		`dev ${me.port}`,

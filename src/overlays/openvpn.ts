@@ -11,6 +11,7 @@ import {
 	memberOf,
 	UDP_HEADER_BYTES,
 	inSeconds,
+	routeCommands,
 } from './_common.ts';
 import {OPENVPN_LOG, OPENVPN_MANUAL} from './_openvpn.ts';
 import type {
@@ -203,6 +204,7 @@ function upHook(network: Bridges, overlay: Openvpn, me: OverlayMember): string |
 	const {multicastRoute} = overlay.options;
 	const lines = [
 		...(bridge === null ? [] : joinBridge(bridge, '$dev')),
+		...routeCommands(network, me),
 		...(multicastRoute
 			? [
 					"# All multicast goes over the tunnel: the hoster's network does not carry it.",

@@ -14,6 +14,7 @@ import {
 	peersFrom,
 	UDP_HEADER_BYTES,
 	inSeconds,
+	routeCommands,
 } from './_common.ts';
 import type {
 	ConfigFile,
@@ -211,6 +212,7 @@ function daemon({network, overlay, device, secrets}: DaemonRequest<TincOptions>)
 		`ip link set "$INTERFACE" mtu ${overlay.innerMtuBytes}`,
 		...(bridge === null ? ['ip link set "$INTERFACE" up'] : joinBridge(bridge, '$INTERFACE')),
 		...(address === null ? [] : [`ip address replace ${address} dev "$INTERFACE"`]),
+		...routeCommands(network, me),
 	];
 	return {
 		files: [

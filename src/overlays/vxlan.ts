@@ -12,6 +12,7 @@ import {
 	peersFrom,
 	peersOf,
 	UDP_HEADER_BYTES,
+	routeCommands,
 } from './_common.ts';
 import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
 
@@ -92,6 +93,7 @@ function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): Tunnel
 			),
 			...(address === null ? [] : [words(`ip address replace ${address} dev ${me.port}`)]),
 			...place,
+			...routeCommands(network, me).map(words),
 		],
 		command: [],
 		processName: '',

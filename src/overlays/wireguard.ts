@@ -10,6 +10,8 @@ import {
 	peersFrom,
 	peersOf,
 	inSeconds,
+	routeCommands,
+	routesThrough,
 } from './_common.ts';
 import type {
 	DaemonRequest,
@@ -17,7 +19,6 @@ import type {
 	OverlayDefinition,
 	OverlayMember,
 	TunnelDaemon,
-	TunnelNetwork,
 	TunnelSecrets,
 } from './_overlay.types.ts';
 import {WIREGUARD_TRAITS, wireguardOverheadBytes} from './_wireguard.ts';
@@ -78,12 +79,13 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 	daemon,
 };
 
-function daemon({overlay, device, secrets}: DaemonRequest<WireguardOptions>): TunnelDaemon {
+function daemon(request: DaemonRequest<WireguardOptions>): TunnelDaemon {
+	const {network, overlay, device} = request;
 	const me = memberOf(overlay, device);
 	const config = `/etc/wireguard/${me.port}.conf`;
 	const words = (line: string): readonly string[] => line.split(' ');
 	return {
-		files: [{path: config, mode: 0o600, text: configText(overlay, me, secrets)}],
+		files: [{path: config, mode: 0o600, text: configText(request, me)}],
 		port: {
 			byKernel: ['ip', 'link', 'add', me.port, 'type', 'wireguard'],
 			// The same protocol and timers: device/timers.go follows the kernel's timers.c.
@@ -93,6 +95,7 @@ function daemon({overlay, device, secrets}: DaemonRequest<WireguardOptions>): Tu
 			words(`wg setconf ${me.port} ${config}`),
 			words(`ip address replace ${innerAddress(overlay, me) ?? ''} dev ${me.port}`),
 			words(`ip link set ${me.port} mtu ${overlay.innerMtuBytes} up`),
+			...routeCommands(network, me).map(words),
 		],
 		command: [],
 		processName: '',
@@ -101,21 +104,26 @@ function daemon({overlay, device, secrets}: DaemonRequest<WireguardOptions>): Tu
 }
 
 function configText(
-	overlay: TunnelNetwork<WireguardOptions>,
+	{network, overlay, secrets}: DaemonRequest<WireguardOptions>,
 	me: OverlayMember,
-	secrets: TunnelSecrets,
 ): string {
 	const {port, persistentKeepaliveMs} = overlay.options;
 	const own = keysOf(secrets, me.device);
 	const peers = peersOf(overlay, me.device).flatMap(peer => {
 		const isIpv6 = peer.underlayAddress.includes(':');
 		const endpoint = isIpv6 ? `[${peer.underlayAddress}]` : peer.underlayAddress;
+		const allowed = [
+			`${peer.address ?? ''}/${peer.address?.includes(':') === true ? 128 : 32}`,
+			...routesThrough(network, me)
+				.filter(({gateway}) => gateway === peer.address)
+				.map(({subnet}) => subnet),
+		];
 		return [
 			'',
 			'[Peer]',
 			`PublicKey = ${keysOf(secrets, peer.device).publicKey}`,
 			`Endpoint = ${endpoint}:${port}`,
-			`AllowedIPs = ${peer.address ?? ''}/${peer.address?.includes(':') === true ? 128 : 32}`,
+			`AllowedIPs = ${allowed.join(', ')}`,
 			...(persistentKeepaliveMs === null
 				? []
 				: [`PersistentKeepalive = ${inSeconds(persistentKeepaliveMs)}`]),

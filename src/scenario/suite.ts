@@ -19,6 +19,7 @@ export const DEFAULT_SUITE = [
 	'storage-cable-one-way',
 	'uplink-down',
 	'switch-down',
+	'gateway-down',
 	'provider-down',
 	'arbiter-dies',
 	'node-crash',

@@ -57,6 +57,8 @@ export function draw({
 				role: 'member',
 				site: place,
 				ports,
+				forwards: false,
+				routes: [],
 				resources: null,
 				monthlyPriceEur: null,
 			});
@@ -176,6 +178,7 @@ function drawStar(names: readonly string[], clientToClient: boolean): Overlay {
 		bfd: null,
 		padding: null,
 		hasSparePaths: false,
+		checksSenders: false,
 		relayDelayMs: 0,
 		lateStartMsMax: 0,
 		encrypts: true,

@@ -179,6 +179,8 @@ function starServer(number: number): Server {
 		site: siteId('dc'),
 		kind: 'server',
 		role: 'member',
+		forwards: false,
+		routes: [],
 		resources: null,
 		monthlyPriceEur: null,
 		ports: [
@@ -229,6 +231,7 @@ function star(numbers: readonly number[], options: StarOptions): Overlay {
 		bfd: null,
 		padding: null,
 		hasSparePaths: false,
+		checksSenders: false,
 		relayDelayMs: 0,
 		lateStartMsMax: 0,
 		encrypts: true,

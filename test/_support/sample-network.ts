@@ -92,6 +92,8 @@ function server(id: DeviceId, index: number): Device {
 		site: SITE,
 		kind: 'server',
 		role: 'member',
+		forwards: false,
+		routes: [],
 		resources: null,
 		monthlyPriceEur: null,
 		ports: [
@@ -162,6 +164,7 @@ function overlay(ids: readonly DeviceId[]): Overlay {
 		bfd: null,
 		padding: null,
 		hasSparePaths: false,
+		checksSenders: false,
 		relayDelayMs: 0,
 		lateStartMsMax: 0,
 		encrypts: true,

@@ -35,6 +35,8 @@ export function lan(serverCount: number, wire: Partial<Impairment> = {}): Networ
 		site: siteId('site'),
 		kind: 'server',
 		role: 'member',
+		forwards: false,
+		routes: [],
 		resources: null,
 		monthlyPriceEur: null,
 		ports: [port(`eth0`, {number, address: `10.0.0.${number}`})],

@@ -70,6 +70,10 @@ const DESIGNS: Readonly<Record<string, string>> = {
 		'{eth0: {address: 10.0.0.1/24}}',
 		entries(DESIGN_LIMITS.interfaces + 1, index => `e${index}: {}`),
 	),
+	'routes of a server': MINIMAL.replace(
+		'a: {interfaces',
+		`a: {routes: ${entries(DESIGN_LIMITS.routes + 1, index => `10.9.${index}.0/24: 10.0.0.2`)}, interfaces`,
+	),
 	volumes: MINIMAL.replace(
 		'preset: none',
 		`preset: none, gluster: {over: eth0, volumes: ${entries(DESIGN_LIMITS.volumes + 1, index => `v${index}: {bricks: [a]}`)}}`,

@@ -5,6 +5,7 @@ import {exportNetwork} from '../../src/app/export.ts';
 import {loadNetwork} from '../../src/app/load-network.ts';
 import {createPrng, type Prng} from '../../src/core/prng.ts';
 import {importFiles} from '../../src/interop/import.ts';
+import {insteadOfWireguard, OTHER_TUNNELS, siteToSite} from '../_support/site-to-site.ts';
 import {drawDesign} from '../fidelity/_support/draw-design.ts';
 import {drawCluster} from './_support/draw-cluster.ts';
 import {meaningOf} from './_support/meaning.ts';
@@ -32,7 +33,12 @@ function roundTrip(text: string) {
 	};
 }
 
-for (const {name, text} of shipped) {
+const routed = Object.entries(OTHER_TUNNELS).map(([kind, keys]) => ({
+	name: `a design with routes through ${kind}`,
+	text: siteToSite(insteadOfWireguard(keys)),
+}));
+
+for (const {name, text} of [...shipped, ...routed]) {
 	test(`${name} comes back as it went out`, t => {
 		const {before, after, told} = roundTrip(text);
 		t.deepEqual(after, before, told);
@@ -47,6 +53,24 @@ test('of an arbiter with several addresses, the one that the members ask comes b
 	const {before, after, told} = roundTrip(text);
 	t.deepEqual(after, before, told);
 	t.regex(JSON.stringify(after), /10\.9\.0\.5/);
+});
+
+test('wg-quick routes the subnets among a peer’s AllowedIPs, unless its table is off', t => {
+	const routesWith = (option: string) => {
+		const files = exportNetwork(loadNetwork(siteToSite(), 'design.yaml'))
+			.filter(({path}) => !path.includes('interfaces.d'))
+			.map(({path, text}) => ({
+				name: path,
+				text: text.replace(
+					'[Interface]',
+					`$&\nAddress = 10.99.0.${path.startsWith('firewall1') ? 1 : 2}/24\n${option}`,
+				),
+			}));
+		return meaningOf(loadNetwork(importFiles(files).text ?? '', 'again.yaml')).machines['firewall1']
+			?.routes;
+	};
+	t.deepEqual(routesWith('Table = off'), []);
+	t.deepEqual(routesWith(''), [{subnet: '10.2.0.0/24', gateway: '10.99.0.2', port: 'wg0'}]);
 });
 
 const DRAWN: readonly (readonly [string, (prng: Prng) => string])[] = [

@@ -50,6 +50,20 @@ test('partitions that are quorate at once come first, and one that never re-form
 	);
 });
 
+test('quorum that is lost in a run’s first instant was there before', t => {
+	const story = (isFormed: boolean): string => {
+		const run = ran('dark', ({at}) => {
+			if (isFormed) at(0).whole(NAMES);
+			at(0).phase('faults', 'begin');
+			for (const node of NAMES) at(0).device(node, 'killed');
+			at(9000).phase('faults', 'end');
+		});
+		return storyOf(network, run) ?? '';
+	};
+	t.regex(story(true), /until the repair/);
+	t.regex(story(false), /from the start/);
+});
+
 test('what never came to its steps has no story', t => {
 	t.is(
 		storyOf(

@@ -1,5 +1,5 @@
-import type {Network, Overlay} from '../../network/network.types.ts';
-import {pathFigures} from '../../network/queries/figures.ts';
+import type {Network} from '../../network/network.types.ts';
+import {losesNoSize, pathFigures} from '../../network/queries/figures.ts';
 import {overlayOf, portOf} from '../../network/queries/lookup.ts';
 import {memberOf} from '../../overlays/_common.ts';
 import {pathTo} from '../../network/queries/path.ts';
@@ -91,22 +91,12 @@ function tunnelWays(network: Network): readonly Way[] {
 							title: `The tunnel of ${overlay.id} from ${a} to ${b}`,
 							sentBytes: overlay.innerMtuBytes + overlay.overheadBytes,
 							passesBytes: pathFigures(network, path).mtuBytes,
-							splits: splitsForPath(network, overlay, path),
+							splits: overlay.splitsLargePackets && losesNoSize(network, path),
 							carriesStorage: false,
 						},
 					];
 		}),
 	);
-}
-
-/** Pieces are as large as the sender's own port: they get through only where nothing on the way takes less. */
-function splitsForPath(
-	network: Network,
-	{splitsLargePackets}: Overlay,
-	path: NonNullable<ReturnType<typeof pathTo>>,
-): boolean {
-	const senderBytes = portOf(network, path.fromPort).mtuBytes;
-	return splitsLargePackets && pathFigures(network, path).mtuBytes >= senderBytes;
 }
 
 function storageWays(network: Network): readonly Way[] {
@@ -119,10 +109,12 @@ function storageWay(network: Network, {title, from, to, path}: StoragePath): Way
 		// What the other end takes it has said in its TCP handshake, so that the smaller of both MTUs is sent.
 		sentBytes: Math.min(portOf(network, path.fromPort).mtuBytes, portOf(network, to).mtuBytes),
 		passesBytes: pathFigures(network, path).mtuBytes,
-		// A tunnel that tells the sender what passes, as a router does, loses no TCP.
-		splits: path.steps.some(
-			step => step.kind === 'tunnel' && overlayOf(network, step.overlay).honoursDontFragment,
-		),
+		// A router or a tunnel that tells the sender what passes loses no TCP.
+		splits:
+			losesNoSize(network, path) ||
+			path.steps.some(
+				step => step.kind === 'tunnel' && overlayOf(network, step.overlay).honoursDontFragment,
+			),
 		carriesStorage: true,
 	};
 }

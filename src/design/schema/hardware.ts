@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import {NETWORK_SCOPES, PROVIDER_PRESETS} from '../presets/providers.ts';
 import {
+	address,
 	bool,
 	deviceName,
 	duration,
@@ -12,6 +13,7 @@ import {
 	ratio,
 	reference,
 	size,
+	subnet,
 	text,
 	thingName,
 	whole,
@@ -109,6 +111,16 @@ export const serverSchema = z
 		interfaces: z
 			.record(interfaceName, interfaceSchema)
 			.meta({description: 'Its network interfaces.'}),
+		forwards: bool(
+			'Whether it routes for others, as a firewall does. Then it may be their gateway. Default: no.',
+		).optional(),
+		routes: z
+			.record(subnet('A subnet.'), address('The next hop.'))
+			.meta({
+				description:
+					'Static routes, such as `{10.2.0.0/24: 10.99.0.2}`: a subnet to the server that forwards there, also through a tunnel.',
+			})
+			.optional(),
 		resources: resourcesSchema.optional(),
 		reliability: reliabilitySchema.optional(),
 		monthlyPriceEur: z

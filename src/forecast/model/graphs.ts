@@ -5,11 +5,10 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cluster, Ring} from '../../network/cluster.types.ts';
 import type {Network} from '../../network/network.types.ts';
-import {sourceAddress} from '../../network/queries/arbiter.ts';
 import {lookupOf, portOf} from '../../network/queries/lookup.ts';
 import {answersElsewhere} from '../../network/queries/neighbours.ts';
 import {broadcastLoops} from '../../network/queries/path.ts';
-import {routeOf} from '../../network/queries/routes.ts';
+import {routeOf, sourceAddress} from '../../network/queries/routes.ts';
 import type {WorkloadModel} from '../workload/model.ts';
 import type {Numbering} from './numbering.ts';
 import {compileTunnelPlane, type TunnelPlane} from './tunnel-plane.ts';
@@ -99,7 +98,7 @@ export function compileGraphs(
 /**
  * Cards, cables and switches without VLANs only: what servers build on their cards (bonds, bridges, VLANs) leads frames
  * ways of its own, where frames go round nothing gets through, a server with swapped cards answers on the wrong one, and
- * servers that route for each other find new ways.
+ * servers that route for each other join networks and find new ways.
  */
 function isPlain(network: Network): boolean {
 	return (
@@ -107,6 +106,7 @@ function isPlain(network: Network): boolean {
 			ports.every(({over, vlans}) => over === null && vlans === null),
 		) &&
 		(network.routing ?? null) === null &&
+		!network.devices.some(device => device.kind === 'server' && device.forwards) &&
 		broadcastLoops(network).length === 0 &&
 		!answersElsewhere(network)
 	);

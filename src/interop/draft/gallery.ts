@@ -11,6 +11,7 @@ export const GALLERY = [
 	'routed-mesh-ceph',
 	'san-two-controllers',
 	'two-rooms',
+	'site-to-site-vpn',
 	'two-firewalls',
 	'gluster-pair-arbiter',
 	'drbd-pair',

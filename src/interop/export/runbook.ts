@@ -6,7 +6,7 @@ import {isInSubnet, parseAddress, subnetOf} from '../../network/subnet.ts';
 import {placementCommands} from './ceph-placement.ts';
 import {haCommands} from './ha-manager.ts';
 import {pacemakerCommands} from './pacemaker.ts';
-import {frrCommands} from './routing.ts';
+import {FORWARDING_PATH, frrCommands, passesPacketsOn} from './routing.ts';
 
 /** What has to be filled in by hand, since keys belong on the machines only. */
 export type Gap = {readonly name: string; readonly how: string};
@@ -23,7 +23,7 @@ export function runbook(network: Network, {gaps, tunnels, addresses}: Commands):
 	const servers = network.devices.filter(device => device.kind === 'server');
 	const steps = [
 		networkStep(network, servers),
-		...(network.overlays.length === 0 ? [] : [tunnelStep(gaps, tunnels)]),
+		...(network.overlays.length === 0 ? [] : [tunnelStep(gaps, tunnels, servers)]),
 		...(network.cluster === null ? [] : clusterSteps(network.cluster)),
 		...cephSteps(network),
 		...glusterSteps(network),
@@ -45,6 +45,7 @@ const code = (...lines: readonly string[]): string => lines.map(line => `    ${l
 
 function networkStep(network: Network, servers: readonly Server[]): Step {
 	const routers = network.routing?.servers ?? [];
+	const forwarding = servers.filter(server => passesPacketsOn(network, server));
 	const frr = frrCommands(network);
 	return {
 		title: 'Network, on every machine',
@@ -55,6 +56,12 @@ function networkStep(network: Network, servers: readonly Server[]): Step {
 				'cp etc/hosts /etc/hosts',
 				'ifreload -a',
 			),
+			...(forwarding.length === 0
+				? []
+				: [
+						`\nOn ${forwarding.map(({id}) => id).join(', ')}, to forward packets:\n`,
+						code(`cp ${FORWARDING_PATH} /etc/sysctl.d/ && sysctl --system`),
+					]),
 			...(frr.length === 0
 				? []
 				: [
@@ -71,7 +78,11 @@ function networkStep(network: Network, servers: readonly Server[]): Step {
 	};
 }
 
-const tunnelStep = (gaps: readonly Gap[], commands: readonly string[]): Step => ({
+const tunnelStep = (
+	gaps: readonly Gap[],
+	commands: readonly string[],
+	servers: readonly Server[],
+): Step => ({
 	title: 'Tunnels',
 	lines: [
 		...(gaps.length === 0
@@ -84,6 +95,12 @@ const tunnelStep = (gaps: readonly Gap[], commands: readonly string[]): Step => 
 		'Start them, and see to it that they start at boot, before corosync:\n',
 		code(...commands),
 		'\nCheck: ping the other machines’ addresses inside the tunnel.',
+		...servers.flatMap(({id, routes}) =>
+			routes.map(
+				({subnet, gateway}) =>
+					`\nCheck on ${id}: ${subnet} is routed via ${gateway}, and its machines answer.`,
+			),
+		),
 	],
 });
 

@@ -3,6 +3,7 @@
  * corosync starts. VPNs with a daemon have their own files.
  */
 import {bfdColumns} from '../../overlays/_bfd.ts';
+import {routeCommands} from '../../overlays/_common.ts';
 import type {Network, Overlay, OverlayMember} from '../../network/network.types.ts';
 
 /** `null`: a daemon makes it. */
@@ -29,6 +30,7 @@ export function tunnelStanza(
 		...(me.address === null ? [] : [`address ${me.address}/${prefixLength}`]),
 		`${options.kind === 'gre' ? 'ovs_mtu' : 'mtu'} ${String(innerMtuBytes)}`,
 		...made,
+		...routeCommands({devices}, me).map(command => `up ${command}`),
 	];
 	const method = me.address === null ? 'manual' : 'static';
 	const head = [`auto ${me.port}`, `iface ${me.port} inet ${method}`];

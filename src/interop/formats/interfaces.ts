@@ -4,7 +4,7 @@ import type {HostRoute} from '../routing.types.ts';
 import {bondMode, emptyInterface} from './_interface.ts';
 import {portVlans, withBridgeVlans} from './_port-vlans.ts';
 import {stanzaTunnel, TUNNEL_OPTIONS} from './_stanza-tunnel.ts';
-import {hostRoute} from './routes.ts';
+import {hostRoute, subnetRoutesIn} from './routes.ts';
 import {unread, wordsOf, writtenLines, type Line} from './_lines.ts';
 
 export type Stanza = {
@@ -53,6 +53,7 @@ export const interfaces: Format = {
 					.map(interfaceOf)
 					.flatMap(({made: {addresses, from}}) => addresses.map(value => ({value, from})))
 					.filter(({value}) => !/^(127\.|::1\/)/.test(value)),
+				subnetRoutes: subnetRoutesIn(writtenLines(excerpt)),
 				hostRoutes: stanzas.flatMap(routesAt),
 				tunnels: stanzas.flatMap(({name, from, options}) => {
 					const value = stanzaTunnel(name, key => options.get(key)?.value ?? null);

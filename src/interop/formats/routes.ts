@@ -1,7 +1,7 @@
-/** `ip route show`: default routes, for nodes whose addresses come by DHCP, and routes to single addresses. */
-import type {Format} from '../facts.types.ts';
-import type {HostRoute} from '../routing.types.ts';
-import {writtenLines} from './_lines.ts';
+/** `ip route show`: default routes, for nodes whose addresses come by DHCP, and routes to subnets and single addresses. */
+import type {Format, Said} from '../facts.types.ts';
+import type {HostRoute, SubnetRoute} from '../routing.types.ts';
+import {writtenLines, type Line} from './_lines.ts';
 
 export const routes: Format = {
 	name: 'ip route',
@@ -18,6 +18,7 @@ export const routes: Format = {
 						? []
 						: [{value: {via, device}, from}];
 				}),
+				subnetRoutes: subnetRoutesIn(lines),
 				hostRoutes: lines.flatMap(({text, from}) => {
 					const value = hostRoute(text);
 					return value === null ? [] : [{value, from}];
@@ -36,4 +37,18 @@ export function hostRoute(text: string): HostRoute | null {
 	return to === undefined || device === null
 		? null
 		: {to, device, protocol, via: via === to ? null : via};
+}
+
+/** As `ip route` shows one, or as a script adds it. */
+const SUBNET_ROUTE =
+	/(?:^(?:unicast )?|\bip (?:-[46] )?r(?:oute)? (?:add|replace) )([\d.:a-f]+\/\d+) via ([\d.:a-f]+)/;
+
+export function subnetRoutesIn(lines: readonly Line[]): readonly Said<SubnetRoute>[] {
+	return lines.flatMap(({text, from}) => {
+		const [, subnet, via] = SUBNET_ROUTE.exec(text) ?? [];
+		const isLearnt = / proto (?!static|boot)/.test(text);
+		return subnet === undefined || via === undefined || isLearnt
+			? []
+			: [{value: {subnet, via}, from}];
+	});
 }

@@ -1,7 +1,8 @@
 /** What OpenVPN's `up` and tinc's `tinc-up` run: the commands that give the tunnel's interface its place. */
 import type {Format} from '../facts.types.ts';
-import {linesOf, type Line} from './_lines.ts';
+import {linesOf, writtenLines, type Line} from './_lines.ts';
 import {countOf} from './_options.ts';
+import {subnetRoutesIn} from './routes.ts';
 
 /** The interface, as both programs hand it to the script. */
 const DEVICE = String.raw`["']?\$\{?(?:INTERFACE|dev|1)\}?["']?`;
@@ -24,7 +25,8 @@ export const tunnelScript: Format = {
 	isRepeated: true,
 	isLike: lines =>
 		lines.some(line => [ADDRESS, IFCONFIG, MTU, ...BRIDGES].some(pattern => pattern.test(line))) ||
-		(lines[0]?.startsWith('#!') === true && lines.some(line => MULTICAST.test(line))),
+		(lines[0]?.startsWith('#!') === true &&
+			lines.some(line => MULTICAST.test(line) || /^ip route .* via /.test(line))),
 	read: excerpt => {
 		const lines = linesOf(excerpt);
 		const found = (pattern: RegExp) => lines.flatMap(({text}) => pattern.exec(text)?.[1] ?? []);
@@ -33,6 +35,7 @@ export const tunnelScript: Format = {
 			? {facts: {}}
 			: {
 					facts: {
+						subnetRoutes: subnetRoutesIn(writtenLines(excerpt)),
 						tunnelScripts: [
 							{
 								value: {

@@ -1,5 +1,6 @@
 /** wg(8)'s configuration file, with what wg-quick(8) adds. Its keys are never looked at. */
 import type {Format, TunnelPeer} from '../facts.types.ts';
+import type {SubnetRoute} from '../routing.types.ts';
 import {baseName, countOf, endpointOf, firstOf, iniSections, valuesOf} from './_options.ts';
 
 const KNOWN =
@@ -33,13 +34,28 @@ export const wireguard: Format = {
 			})),
 			options: new Map(keepalive.slice(0, 1).map(text => ['persistentkeepalive', text])),
 		};
+		// Only wg-quick knows `Address`, and only it makes routes.
+		const makesRoutes = value.addresses.length > 0 && firstOf(own.options, 'table') !== 'off';
+		const routes = makesRoutes ? value.peers.flatMap(routesTo) : [];
 		const others = sections.flatMap(({options}) => options.filter(({key}) => !KNOWN.test(key)));
 		return {
-			facts: {tunnels: [{value, from: own.from}]},
+			facts: {
+				tunnels: [{value, from: own.from}],
+				subnetRoutes: routes.map(route => ({value: route, from: own.from})),
+			},
 			unread: others.map(({key, from}) => ({word: key, from})),
 		};
 	},
 };
+
+/** The subnets among a peer's `AllowedIPs` lie behind its own address there. */
+function routesTo({addresses}: TunnelPeer): readonly SubnetRoute[] {
+	const isSingle = (text: string): boolean => /^[^/]+$|\.\d+\/32$|\/128$/.test(text);
+	const via = addresses.find(isSingle)?.split('/')[0];
+	return via === undefined
+		? []
+		: addresses.filter(text => !isSingle(text)).map(subnet => ({subnet, via}));
+}
 
 /** `10.1.0.1/24, fd00::1/64`, also over several lines. */
 const listOf = (values: readonly string[]): readonly string[] =>

@@ -3,6 +3,7 @@ import type {UplinkSpec} from '../../design/design.types.ts';
 import {type Card, isInWire, type Wire} from '../cluster/networks.ts';
 import {bare} from '../cluster/names.ts';
 import type {Notes} from '../notes.ts';
+import {addressesOfNode} from './gateways.ts';
 import {lineSpeed} from './line-speed.ts';
 import {measuredLines} from './measured.ts';
 import type {Cluster, Wiring} from './wiring.types.ts';
@@ -17,12 +18,13 @@ export function routedWays(
 	const moving = nodes
 		.flatMap(({facts}) => facts?.vrrp ?? [])
 		.flatMap(({value}) => value.addresses.map(({address}) => bare(address)));
-	// A gateway that moves between the machines here is one of them, and no router beyond.
+	// A gateway that one of the machines here has, or that moves between them, is no router beyond.
+	const inside = new Set([...moving, ...nodes.flatMap(addressesOfNode)]);
 	const isOut = ({node, name}: Card): boolean =>
 		(nodes.find(candidate => candidate.name === node)?.interfaces ?? []).some(
 			it =>
 				it.gateway !== null &&
-				!moving.includes(it.gateway) &&
+				!inside.has(it.gateway) &&
 				(it.name === name || it.ports.includes(name)),
 		);
 	const ways = wires.filter(({cards}) => cards.some(isOut));

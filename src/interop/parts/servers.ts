@@ -7,6 +7,7 @@ import {cardsOf} from '../cluster/networks.ts';
 import {partsBelow} from '../cluster/nodes.ts';
 import type {Interface, NodeResources, Said} from '../facts.types.ts';
 import {comment, minor, listed, placeText, type Notes} from '../notes.ts';
+import {gatewaysAmong} from './gateways.ts';
 
 type Known = {
 	readonly nodes: readonly Node[];
@@ -19,6 +20,7 @@ export function serversOf(
 	{nodes, resources, tunnels}: Known,
 	notes: Notes,
 ): Record<string, ServerSpec> {
+	const gatewayOf = gatewaysAmong(nodes, notes);
 	return Object.fromEntries(
 		nodes.map(node => {
 			const own = resources.find(({value}) => shortName(value.node) === node.name);
@@ -31,6 +33,7 @@ export function serversOf(
 				...(node.votes !== null && node.votes !== 1 && {votes: node.votes}),
 				...(own !== undefined && {resources: resourcesOf(own.value)}),
 				interfaces: interfacesOf(node, tunnels, notes),
+				...gatewayOf(node),
 			};
 			return [node.name, server];
 		}),

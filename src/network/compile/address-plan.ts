@@ -4,7 +4,7 @@ import {isInSubnet, overlaps, subnetOf} from '../subnet.ts';
 import {report, type Compilation} from './compilation.ts';
 import type {DraftDevice, DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 
-/** A router's port answers at every gateway address that the servers behind it name. */
+/** A router's port answers at every gateway address that the servers behind it name, and that none of them has. */
 export function giveRoutersAddresses(devices: DraftDevices, segments: readonly Segment[]): void {
 	for (const segment of segments) {
 		const ends = segment.ports.map(({device, port}) => draftPort(devices, device, port));
@@ -16,6 +16,9 @@ export function giveRoutersAddresses(devices: DraftDevices, segments: readonly S
 			if (port.gateway !== null && home !== undefined) {
 				gateways.set(port.gateway, {...home, address: port.gateway});
 			}
+		}
+		for (const {address} of ends.flatMap(({port}) => port.addresses)) {
+			gateways.delete(address);
 		}
 		for (const {device, port} of ends) {
 			if (device.kind === 'router') {
@@ -42,7 +45,6 @@ export function checkAddressPlan(
 	checkUplinks(compilation, devices, wiring.cables);
 }
 
-/** Also finds a server that has the address of its neighbours' gateway. */
 function checkDuplicates(compilation: Compilation, servers: readonly DraftServer[]): void {
 	const owners = new Map<string, string>();
 	for (const server of servers) {
@@ -58,18 +60,6 @@ function checkDuplicates(compilation: Compilation, servers: readonly DraftServer
 					});
 				}
 				owners.set(address, owner ?? here);
-			}
-		}
-	}
-	for (const server of servers) {
-		for (const port of server.ports) {
-			const owner = port.gateway === null ? undefined : owners.get(port.gateway);
-			if (owner !== undefined) {
-				report(compilation, [...port.path, 'gateway'], {
-					code: 'gateway-is-a-server',
-					message: `The gateway ${String(port.gateway)} is the address of \`${owner}\`, which does not route.`,
-					remedy: 'Give the address of the provider’s router.',
-				});
 			}
 		}
 	}

@@ -65,6 +65,25 @@ export function hostAddress(
 	return address;
 }
 
+/** A subnet in canonical form, or `null` after reporting why it is none. */
+export function writtenSubnet(
+	compilation: Compilation,
+	text: string,
+	{path, part = 'value'}: {readonly path: DocumentPath; readonly part?: 'key' | 'value'},
+): string | null {
+	const parsed = parseAddress(text);
+	if (parsed !== null && subnetOf(parsed) === `${parsed.address}/${parsed.prefixLength}`) {
+		return subnetOf(parsed);
+	}
+	report(compilation, path, {
+		code: 'subnet-invalid',
+		message: `\`${text}\` is not a subnet.`,
+		remedy: parsed === null ? 'Write one such as `10.1.0.0/24`.' : `Write \`${subnetOf(parsed)}\`.`,
+		part,
+	});
+	return null;
+}
+
 function faultOf(address: InterfaceAddress): {code: string; what: string; remedy: string} | null {
 	const unicast = {code: 'address-not-unicast', remedy: 'Choose a unicast address.'};
 	if (address.family === 6) {

@@ -67,6 +67,8 @@ function draftServer(compilation: Compilation, name: string, spec: ServerSpec): 
 		title: spec.title ?? name,
 		site: siteOf(compilation, spec.site, path),
 		role,
+		forwards: spec.forwards ?? false,
+		routes: [],
 		resources: spec.resources === undefined ? null : resources(spec.resources),
 		monthlyPriceEur: spec.monthlyPriceEur ?? null,
 		ports: Object.entries(spec.interfaces).map(([port, written]) => {

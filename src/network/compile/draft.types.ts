@@ -22,7 +22,10 @@ type Draft<Kind extends {ports: unknown}> = Omit<Kind, 'ports'> & {
 	readonly path: DocumentPath;
 };
 
-export type DraftServer = Draft<Server>;
+export type DraftServer = Omit<Draft<Server>, 'routes'> & {
+	/** Resolved when its tunnels' ports are there. */
+	routes: Server['routes'];
+};
 export type DraftSwitch = Omit<Draft<Switch>, 'implementation'> & {
 	readonly mtuBytes: number;
 	/** Chosen when its ports are known. */

@@ -5,8 +5,8 @@ import type {OverlaySpec} from '../../design/design.types.ts';
 import type {NamedMember} from '../../overlays/_overlay.types.ts';
 import {kindOf} from '../../overlays/index.ts';
 import type {InterfaceAddress, Overlay, OverlayMember} from '../network.types.ts';
-import {isInSubnet, parseAddress, subnetOf} from '../subnet.ts';
-import {hostAddress} from './addresses.ts';
+import {isInSubnet} from '../subnet.ts';
+import {hostAddress, writtenSubnet} from './addresses.ts';
 import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {checkBridges, checkListening, checkReferences} from './overlay-rules.ts';
@@ -26,6 +26,7 @@ const RARITIES = {
 	bfd: null,
 	padding: null,
 	hasSparePaths: false,
+	checksSenders: false,
 	relayDelayMs: 0,
 	lateStartMsMax: 0,
 };
@@ -94,16 +95,7 @@ function checkSubnet(compilation: Compilation, spec: OverlaySpec, path: Document
 		}
 		return !isNumbered;
 	}
-	const subnet = parseAddress(spec.subnet);
-	if (subnet !== null && subnetOf(subnet) === canonicalSubnet(spec.subnet)) {
-		return true;
-	}
-	report(compilation, [...path, 'subnet'], {
-		code: 'subnet-invalid',
-		message: `\`${spec.subnet}\` is not a subnet.`,
-		remedy: subnet === null ? 'Write one such as `10.1.0.0/24`.' : `Write \`${subnetOf(subnet)}\`.`,
-	});
-	return false;
+	return writtenSubnet(compilation, spec.subnet, {path: [...path, 'subnet']}) !== null;
 }
 
 type MemberServer = {readonly server: DraftServer; readonly role: NamedMember['role']};
@@ -295,7 +287,3 @@ function freePortName(prefix: string, members: readonly MemberServer[]): string 
 }
 
 /** The text in canonical form, host bits kept, so that it can be held against the subnet's own form. */
-function canonicalSubnet(text: string): string {
-	const parsed = parseAddress(text);
-	return parsed === null ? text : `${parsed.address}/${parsed.prefixLength}`;
-}

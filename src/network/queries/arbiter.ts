@@ -1,11 +1,11 @@
 /** Which members can hold a TCP session with the quorum device's server. */
 import type {DeviceId} from '../../core/ids.ts';
-import type {Network, Port} from '../network.types.ts';
-import {isInSubnet, subnetOf} from '../subnet.ts';
+import type {Network} from '../network.types.ts';
 import {portOf} from './lookup.ts';
 import {pathTo} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {routedEnds} from './routed-hops.ts';
+import {sourceAddress} from './routes.ts';
 
 /** Running members whose packets get to the arbiter's address, and the answers back; empty without a qdevice. */
 export function arbiterReach(
@@ -30,12 +30,4 @@ export function arbiterReach(
 			);
 		});
 	return new Set(inTouch);
-}
-
-/** As the kernel chooses it for a port: the address beside the target's, else the first one of its family. */
-export function sourceAddress({addresses}: Port, target: string): string | null {
-	const family = target.includes(':') ? 6 : 4;
-	const candidates = addresses.filter(own => own.family === family);
-	const neighbour = candidates.find(own => isInSubnet(target, subnetOf(own)));
-	return (neighbour ?? candidates[0])?.address ?? null;
 }

@@ -57,8 +57,20 @@ function relayDelays(network: Network, {steps}: Path): readonly number[] {
 }
 
 function pathMtuBytes(network: Network, path: Path): number {
-	const own = portOf(network, path.fromPort).mtuBytes;
-	return Math.min(own, ...path.steps.map(step => stepMtuBytes(network, step)));
+	const own = (path.legs ?? [path]).map(({fromPort}) => portOf(network, fromPort).mtuBytes);
+	return Math.min(...own, ...path.steps.map(step => stepMtuBytes(network, step)));
+}
+
+/**
+ * Whether no packet vanishes for its size. The sender, and each server that forwards, fragments what is too large for its own
+ * port, or reports the size that fits (RFC 1191); a cable or a switch that takes less says nothing.
+ */
+export function losesNoSize(network: Network, path: Path): boolean {
+	let sentBytes = Infinity;
+	return (path.legs ?? [path]).every(leg => {
+		sentBytes = Math.min(sentBytes, portOf(network, leg.fromPort).mtuBytes);
+		return pathMtuBytes(network, leg) >= sentBytes;
+	});
 }
 
 function stepMtuBytes(network: Network, step: PathStep): number {
@@ -72,10 +84,7 @@ function stepMtuBytes(network: Network, step: PathStep): number {
 	if (padding !== null) {
 		return Math.min(innerMtuBytes, wholeBytesMax(padding, underneath));
 	}
-	const senderMtuBytes = portOf(network, step.path.fromPort).mtuBytes;
-	// The sender splits what is too large for its own port; the pieces are of that port's size, so they get through
-	// only where nothing on the way takes less.
-	const isCarriedInPieces = splitsLargePackets && underneath >= senderMtuBytes;
+	const isCarriedInPieces = splitsLargePackets && losesNoSize(network, step.path);
 	return isCarriedInPieces ? innerMtuBytes : Math.min(innerMtuBytes, underneath - overheadBytes);
 }
 

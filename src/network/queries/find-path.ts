@@ -1,16 +1,17 @@
 /**
  * How a packet gets from a server to an address: out of the port that its routing table names, over layer 2 to the
- * neighbour or the gateway, and through the routers.
+ * neighbour or the gateway, through a provider's router, and from each server that forwards to the next.
  */
 import type {PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {devicesOf, stepsOf} from './arrival.ts';
 import {floodFrom} from './flood.ts';
+import {courseOf, type Leg} from './legs.ts';
 import {deviceOf, portKey} from './lookup.ts';
 import {answeringPort} from './neighbours.ts';
 import type {Arrival, Path, Question} from './path.types.ts';
 import {hopsBetween, routedEnds, type Hop, type RoutedEnds} from './routed-hops.ts';
-import {routeOf, type Route} from './routes.ts';
+import type {Route} from './routes.ts';
 import type {View} from './view.types.ts';
 
 /** `null`: no packet gets there. Asking for an own address is a mistake of the caller. */
@@ -57,15 +58,28 @@ function find(view: View, question: Question): Path | null {
 		throw new Error(`${address} is ${from}’s own address.`);
 	}
 	const routed = routedEnds(network, question);
-	return routed === null ? byOwnRoute(view, question, target) : acrossServers(view, routed);
+	return routed === null ? byRoutes(view, question) : acrossServers(view, routed);
 }
 
-function byOwnRoute(view: View, {from, address}: Question, target: PortRef): Path | null {
-	const {network} = view;
-	const route = routeOf(network, from, address);
-	if (route === null) {
+function byRoutes(view: View, question: Question): Path | null {
+	const course = courseOf(view.network, question);
+	const legs = course.legs.flatMap(leg => pathOfLeg(view, leg) ?? []);
+	const [first] = legs;
+	if (first === undefined || course.drop !== null || legs.length < course.legs.length) {
 		return null;
 	}
+	return legs.length === 1
+		? first
+		: {
+				fromPort: first.fromPort,
+				steps: legs.flatMap(({steps}) => steps),
+				devices: [question.from, ...legs.flatMap(({devices}) => devices.slice(1))],
+				legs,
+			};
+}
+
+function pathOfLeg(view: View, {from, address, route, target}: Leg): Path | null {
+	const {network} = view;
 	const fromPort = {device: from, port: route.port.name};
 	const answering = answeringPort(network, fromPort, {owner: target, address});
 	const direct = findHearers(view, fromPort, {multicast: false}).get(portKey(answering));

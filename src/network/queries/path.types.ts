@@ -11,6 +11,8 @@ export type Path = {
 	readonly steps: readonly PathStep[];
 	/** In the order of travel, both ends included; only a tunnel's own path knows the devices beneath it. */
 	readonly devices: readonly DeviceId[];
+	/** Where servers forward it: from each to the next. */
+	readonly legs?: readonly Path[];
 };
 
 export type PathStep =

@@ -1,6 +1,6 @@
-/** The routing tables of servers, as far as a design can fill them: connected subnets and one default gateway a family. */
+/** The routing tables of servers, as far as a design can fill them: connected subnets, static routes, one default gateway a family. */
 import type {DeviceId} from '../../core/ids.ts';
-import type {InterfaceAddress, Network, Port} from '../network.types.ts';
+import type {Device, Network, Port} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {deviceOf} from './lookup.ts';
 
@@ -28,28 +28,42 @@ export function routeOf(network: Network, from: DeviceId, address: string): Rout
 	if (route !== undefined) {
 		return route;
 	}
-	const found = findRoute(known, deviceOf(network, from).ports, address);
+	const found = findRoute(known, deviceOf(network, from), address);
 	known.routes.set(key, found);
 	return found;
 }
 
-/** As the kernel chooses: the longest prefix of the connected subnets, else the default gateway of the family. */
-function findRoute({neighbours}: Known, ports: readonly Port[], address: string): Route | null {
-	const isNeighbour = (own: InterfaceAddress): boolean => {
-		const subnet = subnetOf(own);
+/** As the kernel chooses: the longest prefix, else the default gateway of the family. */
+function findRoute({neighbours}: Known, device: Device, address: string): Route | null {
+	const {ports} = device;
+	const fits = ({subnet}: {readonly subnet: string}): boolean => {
 		const key = `${address} ${subnet}`;
 		const answer = neighbours.get(key) ?? isInSubnet(address, subnet);
 		neighbours.set(key, answer);
 		return answer;
 	};
-	const connected = ports
-		.flatMap(port => port.addresses.map(own => ({port, own})))
-		.filter(({own}) => isNeighbour(own));
-	const [first] = connected.sort((a, b) => b.own.prefixLength - a.own.prefixLength);
+	const written = device.kind === 'server' ? device.routes : [];
+	const [first] = ports
+		.flatMap(port => [
+			...port.addresses.map(own => ({port, subnet: subnetOf(own), gateway: null})),
+			...written.filter(route => route.port === port.name).map(route => ({...route, port})),
+		])
+		.filter(fits)
+		.sort((a, b) => prefixLengthOf(b.subnet) - prefixLengthOf(a.subnet));
 	if (first !== undefined) {
-		return {port: first.port, gateway: null};
+		return {port: first.port, gateway: first.gateway};
 	}
 	const isIpv6 = address.includes(':');
 	const port = ports.find(({gateway}) => gateway?.includes(':') === isIpv6);
 	return port === undefined ? null : {port, gateway: port.gateway};
+}
+
+const prefixLengthOf = (subnet: string): number => Number(subnet.split('/')[1]);
+
+/** As the kernel chooses it for a port: the address beside the target's, else the first one of its family. */
+export function sourceAddress({addresses}: Port, target: string): string | null {
+	const family = target.includes(':') ? 6 : 4;
+	const candidates = addresses.filter(own => own.family === family);
+	const neighbour = candidates.find(own => isInSubnet(target, subnetOf(own)));
+	return (neighbour ?? candidates[0])?.address ?? null;
 }

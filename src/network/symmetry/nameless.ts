@@ -9,7 +9,7 @@ import type {Cable, Device, InterfaceAddress, Network, Overlay, Port} from '../n
 import {speakingBridges} from '../queries/spanning-tree.ts';
 import {NOTHING_REMOVED} from '../queries/removal.ts';
 import {viewOf} from '../queries/view.ts';
-import {subnetOf} from '../subnet.ts';
+import {isInSubnet, subnetOf} from '../subnet.ts';
 
 /** Strings under these keys name a thing of this kind; everywhere else a text is only a text. */
 export const KINDS_OF_NAMES: Readonly<Record<string, string>> = {
@@ -27,6 +27,7 @@ export const WITHOUT_ORDER: ReadonlySet<string> = new Set([
 	...['sites', 'devices', 'ports', 'cables', 'overlays', 'segments', 'failureDomains', 'names'],
 	...['addresses', 'members', 'tunnels', 'ends', 'relays', 'switches', 'subnets', 'blocked'],
 	...[
+		'routes',
 		'monitors',
 		'osdHosts',
 		'clients',
@@ -124,6 +125,12 @@ function neighbourhoodsOf({devices, workload}: Network): readonly object[] {
 				inside.get(subnetOf({...own, prefixLength}))?.add(own.address);
 			}
 		}
+	}
+	for (const {subnet} of devices.flatMap(device =>
+		device.kind === 'server' ? device.routes : [],
+	)) {
+		const all = [...held, ...moving].map(({address}) => address);
+		inside.set(subnet, new Set(all.filter(address => isInSubnet(address, subnet))));
 	}
 	return [...inside].map(([subnet, addresses]) => ({subnet, inside: [...addresses]}));
 }

@@ -13,6 +13,8 @@ export type LayerTwo = {
 };
 
 export type Gates = {
+	/** A server that routes, by the port that packets leave it through. */
+	readonly forwarder: (out: PortEnd, around: Around) => Gate;
 	readonly device: (device: FabricDevice) => Gate;
 	/** A receiver of multicast, whom the bridges of the domain may have forgotten. */
 	readonly group: (domain: GroupDomain, receiver: FabricDevice) => Gate;

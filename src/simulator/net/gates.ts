@@ -30,6 +30,14 @@ export function createGates(world: World): Gates {
 			gates.set(device, gate);
 			return gate;
 		},
+		forwarder: ({device, port}, {extraBytes}) => ({
+			delayMs: world.profile.routerMs,
+			// Of a packet inside a tunnel it sees the tunnel's header, which allows fragments.
+			passes: (_atMs, {isWhole, packetBytes}) =>
+				device.powered && !(isWhole === true && extraBytes === 0 && packetBytes > port.mtuBytes),
+			counts: false,
+			changesAlone: () => false,
+		}),
 		group: (domain, receiver) => ({
 			delayMs: 0,
 			passes: () => !forgetsGroups(domain) || isRemembered(world, receiver),

@@ -3,15 +3,15 @@
  * a packet that is lost on a shared cable is lost for everybody behind it.
  */
 import type {DeviceId} from '../../core/ids.ts';
-import {sourceAddress} from '../../network/queries/arbiter.ts';
+import {courseOf, type Leg} from '../../network/queries/legs.ts';
 import {answeringPort} from '../../network/queries/neighbours.ts';
 import type {PortRef} from '../../network/network.types.ts';
 import {hopsBetween, routedEnds, type RoutedEnds} from '../../network/queries/routed-hops.ts';
-import {routeOf, type Route} from '../../network/queries/routes.ts';
+import {routeOf, sourceAddress, type Route} from '../../network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../network/subnet.ts';
 import {explore} from './explore.ts';
 import type {GroupDomain, LayerTwo} from './explore.types.ts';
-import {endAt, hopKey, pairKey, type Fabric} from './fabric.ts';
+import {hopKey, pairKey, type Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
 import {BARE, type Around, type RouteNode} from './frames.ts';
 
@@ -48,16 +48,15 @@ export function createRouter(net: LayerTwo): Router {
 			const {around = BARE, last = arrival(target)} = travel;
 			return acrossServers(net, routed, {from, target, around, last, flow: flowOf(from, address)});
 		}
-		const route = target === undefined ? null : routeOf(network, from.device.id, address);
-		if (target === undefined || route === null) {
+		const {legs, drop} = courseOf(network, {from: from.device.id, address});
+		if (target === undefined || drop !== null) {
 			return null;
 		}
-		if (route.port.overlay === null && isParted(fabric, from, target.device)) {
+		if (legs[0]?.route.port.overlay === null && isParted(fabric, from, target.device)) {
 			return null;
 		}
 		const {around = BARE, last = arrival(target)} = travel;
-		const flow = flowOf(from, address);
-		return findPath(net, {from, route, address, target, around, last, flow});
+		return alongLegs(net, legs, {around, last, flow: flowOf(from, address)});
 	};
 	const known = createRouteCache(fabric);
 	const knownTo = fabric.devices.map(() => createRouteCache(fabric));
@@ -160,18 +159,39 @@ type Crossing = {
 	readonly flow: string;
 };
 
-type Journey = Crossing & {
-	readonly from: FabricDevice;
-	readonly route: Route;
-	readonly address: string;
-};
+type Journey = Crossing & {readonly route: Route; readonly address: string};
 
-/** Over layer 2 to a neighbour, else through a router. */
-function findPath(net: LayerTwo, journey: Journey): RouteNode | null {
-	const {from, route} = journey;
-	const start = endAt(from, route.port.name);
+/** Each leg over layer 2 to a neighbour, else through a provider's router. */
+function alongLegs(
+	net: LayerTwo,
+	[leg, ...onward]: readonly Leg[],
+	travel: Omit<Crossing, 'target'>,
+): RouteNode | null {
+	const last = forwarded(net, onward, travel);
+	if (leg === undefined || last === null) {
+		return null;
+	}
+	const {from, route, address, target} = leg;
+	const start = net.fabric.endOf({device: from, port: route.port.name});
+	const journey = {...travel, route, address, target: net.fabric.endOf(target), last};
 	const direct = route.gateway === null ? toNeighbour(net, start, journey) : null;
 	return direct ?? throughRouter(net, start, journey);
+}
+
+/** What comes behind a leg: the end of the way, or a server that sends the packet on in pieces that fit its port. */
+function forwarded(
+	net: LayerTwo,
+	legs: readonly Leg[],
+	travel: Omit<Crossing, 'target'>,
+): RouteNode | null {
+	const [leg] = legs;
+	if (leg === undefined) {
+		return travel.last;
+	}
+	const out = net.fabric.endOf({device: leg.from, port: leg.route.port.name});
+	const pieceBytesMax = Math.min(travel.around.pieceBytesMax, out.port.mtuBytes);
+	const next = alongLegs(net, legs, {...travel, around: {...travel.around, pieceBytesMax}});
+	return next && {kind: 'gate', gate: net.gates.forwarder(out, travel.around), next: [next]};
 }
 
 /** From server to server, as far as each knows its neighbours; those in between pass the packet on. */

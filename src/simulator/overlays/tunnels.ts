@@ -80,7 +80,10 @@ function wrap(overlay: Overlay, from: FabricDevice, around: Around): Around {
 	const underlay = from.device.ports.find(({name}) => name === underlayPort);
 	return {
 		extraBytes: around.extraBytes + overlay.overheadBytes,
-		pieceBytesMax: overlay.splitsLargePackets ? (underlay?.mtuBytes ?? Infinity) : Infinity,
+		pieceBytesMax: Math.min(
+			around.pieceBytesMax + overlay.overheadBytes,
+			overlay.splitsLargePackets ? (underlay?.mtuBytes ?? Infinity) : Infinity,
+		),
 	};
 }
 

@@ -71,6 +71,12 @@ export const TRIALS: Readonly<Record<string, readonly string[]>> = {
 		'servers-apart',
 		'uplink-down:line3',
 	],
+	// Routed through a tunnel that is narrower than the nodes' cards, and whose routes go with a firewall's power.
+	'topology/gallery/site-to-site-vpn.yaml': [
+		'steady-state',
+		'gateway-down:firewall2',
+		'uplink-down:line1',
+	],
 	'test/fixtures/designs/lan-own-timers.yaml': ['steady-state', 'cable-silent:n1-ring'],
 	'test/fixtures/designs/lan-two-networks.yaml': ['plugs-swapped:n1', 'switch-hangs:ring'],
 	// The largest that a machine with two cores runs beside other labs; larger ones stand in test/simulator/large-clusters.

@@ -53,6 +53,8 @@ function machineOf(server: Server, network: Network) {
 			use(name);
 		});
 	return {
+		forwards: server.forwards,
+		routes: server.routes.toSorted(byText),
 		names: hostsLines(network, server).toSorted(),
 		ports: ports
 			.filter(({name}) => used.has(name))

@@ -1,0 +1,10 @@
+# yaml-language-server: $schema=./scenario.schema.json
+schemaVersion: 1
+name: gateway-down
+title: Power loss of one router or firewall
+purpose: Shows what becomes of the nodes behind it, and whether its tunnels and routes are back after a boot.
+tags: [single-failure]
+recovery: full
+steps:
+  - {fault: node-kill, target: "each:gateway"}
+  - {wait: settled}

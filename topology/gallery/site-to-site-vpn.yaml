@@ -1,0 +1,58 @@
+# yaml-language-server: $schema=../design.schema.json
+#
+# Two nodes in the office and one across town, each site with its own subnet, and WireGuard between their firewalls.
+#
+# not-ready: the office has two of three votes, so the annex cannot take over when the office fails.
+schemaVersion: 1
+name: site-to-site-vpn
+title: Two sites with WireGuard between their firewalls
+
+sites: {office: {}, annex: {}}
+
+providers:
+  internet: {preset: internet, oneWayDelay: 0.8ms, jitter: 0.1ms}
+
+servers:
+  node1: {site: office, interfaces: {eth0: {address: 10.1.0.11/24, gateway: 10.1.0.1}}}
+  node2: {site: office, interfaces: {eth0: {address: 10.1.0.12/24, gateway: 10.1.0.1}}}
+  node3: {site: annex, interfaces: {eth0: {address: 10.2.0.13/24, gateway: 10.2.0.1}}}
+  firewall1:
+    site: office
+    role: bystander
+    interfaces:
+      {wan: {address: 198.51.100.10/24, gateway: 198.51.100.1}, lan: {address: 10.1.0.1/24}}
+    forwards: true
+    routes: {10.2.0.0/24: 10.99.0.2}
+  firewall2:
+    site: annex
+    role: bystander
+    interfaces: {wan: {address: 203.0.113.20/24, gateway: 203.0.113.1}, lan: {address: 10.2.0.1/24}}
+    forwards: true
+    routes: {10.1.0.0/24: 10.99.0.1}
+
+switches:
+  switch1: {site: office}
+
+cables:
+  node1-switch1: {ends: [node1.eth0, switch1]}
+  node2-switch1: {ends: [node2.eth0, switch1]}
+  firewall1-switch1: {ends: [firewall1.lan, switch1]}
+  node3-firewall2: {ends: [node3.eth0, firewall2.lan]}
+
+uplinks:
+  line1: {from: firewall1.wan, to: internet}
+  line2: {from: firewall2.wan, to: internet}
+
+overlays:
+  vpn:
+    kind: wireguard
+    members: [firewall1, firewall2]
+    subnet: 10.99.0.0/24
+    addresses: {firewall1: 10.99.0.1, firewall2: 10.99.0.2}
+
+stack:
+  preset: proxmox-ve-8
+  corosync:
+    links: [{over: eth0}]
+    # The nodes’ cards take 1500 bytes, the tunnel 1420.
+    totem: {knet_mtu: 1400}
