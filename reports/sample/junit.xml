@@ -388,7 +388,7 @@ unencrypted: </system-out>
 			<system-out>both nodes kept quorum</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="latency-ramp: Rising latency: 2 ms, 5 ms and far beyond" time="16.084">
-			<system-out>there was no quorum from the start; all joined again 413 ms after the repair
+			<system-out>no quorum until the repair; all joined again 413 ms after the repair
 Impairment of uplink1, uplink2, delay 0.6ms
 Impairment of uplink1, uplink2, delay 1.5ms
 Impairment of uplink1, uplink2, delay 5ms
@@ -410,7 +410,7 @@ Partition around serveur1
 Partition around serveur1</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="servers-apart: Partition between the first node and all others" time="7.596">
-			<system-out>there was no quorum from the start; all joined again 296 ms after the repair
+			<system-out>no quorum until the repair; all joined again 296 ms after the repair
 Partition around serveur1</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="halves-apart: Partition into two sides with equal votes" time="0.000">
@@ -429,11 +429,11 @@ Partition around serveur1</system-out>
 			<skipped message="The design has nothing that &quot;storage-cable&quot; finds."/>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="uplink-down:uplink1: Loss of one uplink: uplink1" time="7.594">
-			<system-out>there was no quorum from the start; all joined again 295 ms after the repair
+			<system-out>no quorum until the repair; all joined again 295 ms after the repair
 Loss of the uplink of uplink1</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="uplink-down:uplink2: Loss of one uplink: uplink2" time="7.591">
-			<system-out>there was no quorum from the start; all joined again 294 ms after the repair
+			<system-out>no quorum until the repair; all joined again 294 ms after the repair
 Loss of the uplink of uplink2</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="switch-down: Power loss of one switch" time="0.000">
@@ -443,14 +443,14 @@ Loss of the uplink of uplink2</system-out>
 			<skipped message="The design has nothing that &quot;each:gateway&quot; finds."/>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="provider-down:hoster: Outage of one provider: hoster" time="7.594">
-			<system-out>there was no quorum from the start; all joined again 300 ms after the repair
+			<system-out>no quorum until the repair; all joined again 300 ms after the repair
 Outage of the provider hoster</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="arbiter-dies: Failure of the quorum device" time="0.000">
 			<skipped message="The scenario is about a quorum device; the design has none."/>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="node-crash:serveur1: Power loss of one node: serveur1" time="17.700">
-			<system-out>there was no quorum from the start; not all joined again after the repair
+			<system-out>no quorum until the repair; not all joined again after the repair
 Power loss of serveur1</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="node-crash:serveur2: Power loss of one node: serveur2" time="8.757">
@@ -458,7 +458,7 @@ Power loss of serveur1</system-out>
 Power loss of serveur2</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="site-down:dc: Power loss of one site: dc" time="6.212">
-			<system-out>there was no quorum from the start; all joined again 1.01 s after the repair
+			<system-out>no quorum until the repair; all joined again 1.01 s after the repair
 Power loss of the site dc</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="shared-risk-strikes: Failure of a shared component" time="0.000">
@@ -475,7 +475,7 @@ Power loss of the site dc</system-out>
 Multicast blocked at hoster</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="vpn-server-dies: Failure of the VPN server’s machine" time="17.723">
-			<system-out>there was no quorum from the start; not all joined again after the repair
+			<system-out>no quorum until the repair; not all joined again after the repair
 Power loss of serveur1</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="vpn-daemon-restarts: Restart of the VPN server’s daemon" time="124.739">

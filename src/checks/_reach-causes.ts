@@ -101,7 +101,7 @@ function wrongRoute(network: Network, from: RingEnd, to: RingEnd): Cause | null 
 				from,
 			);
 		case undefined:
-			return last === undefined || last.route.gateway === null
+			return typeof last?.route.gateway !== 'string'
 				? null
 				: cause(
 						`sends packets for ${to.address} to its default gateway, which has no route there`,

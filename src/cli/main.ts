@@ -1,5 +1,6 @@
 #!/usr/bin/env node
 /** The process around the program: its words, its streams, its exit code. */
+import './tune-v8.ts';
 import {EXIT} from '../core/errors.ts';
 import {runCli} from './run-cli.ts';
 import {processTerminal} from './text/terminal.ts';

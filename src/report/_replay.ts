@@ -4,7 +4,7 @@
  */
 import {type Belief, believe, DOWN, sameBelief} from '../engine/beliefs.ts';
 import type {Effect} from '../engine/effect.types.ts';
-import {effectiveCable, type WireState} from '../engine/effective.ts';
+import {effectiveCable, touchedCables, type WireState} from '../engine/effective.ts';
 import type {HistoryEvent} from '../engine/history.types.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
 import {inOrder, runTimeline} from '../engine/timeline.ts';
@@ -175,7 +175,10 @@ function partitionNumbers(everyone: readonly number[]): (belief: Belief) => numb
 }
 
 function cablesUnder(network: Network, active: readonly Effect[]): readonly LinkState[] {
-	return network.cables.map(cable => cableState(network, cable, active));
+	const touched = new Set(touchedCables(network, active));
+	return network.cables.map(cable =>
+		touched.has(cable) ? cableState(network, cable, active) : 'up',
+	);
 }
 
 function cableState(network: Network, cable: Cable, active: readonly Effect[]): LinkState {

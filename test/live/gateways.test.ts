@@ -8,7 +8,7 @@ import {
 	siteToSite,
 	type Change,
 } from '../_support/site-to-site.ts';
-import {openLab} from './_support/lab.ts';
+import {openLab, type Lab} from './_support/lab.ts';
 import {onDevice, pings} from './_support/on-device.ts';
 
 test.serial('WireGuard drops what comes from a site that is routed to another peer', async t => {
@@ -41,12 +41,18 @@ test.serial('every kind of tunnel brings its routes along, also after a boot', a
 	const before = await routes();
 	for (const {kind, net} of KINDS) {
 		t.true(before.includes(`10.1.0.${net} via 10.${net}.0.1`), before);
-		t.true(await pings(lab, 'node3', `10.1.0.${net}`), kind);
+		t.true(await comesTrue(lab, async () => pings(lab, 'node3', `10.1.0.${net}`)), kind);
 	}
 	await lab.engine.apply('dark', [{kind: 'device', device: deviceId('firewall2'), action: 'kill'}]);
 	await lab.engine.heal('dark');
-	for (let tries = 0; tries < 60 && (await routes()) !== before; tries += 1) {
-		await lab.engine.pass(500);
-	}
-	t.is(await routes(), before);
+	t.true(await comesTrue(lab, async () => (await routes()) === before));
 });
+
+/** Daemons make their interfaces, and agree on keys, a moment after they have started. */
+async function comesTrue({engine}: Lab, holds: () => Promise<boolean>): Promise<boolean> {
+	for (let tries = 0; tries < 30; tries += 1) {
+		if (await holds()) return true;
+		await engine.pass(1000);
+	}
+	return false;
+}

@@ -75,7 +75,7 @@ test('the suite can be aimed at designs of every shape without an error', t => {
 
 test('every shipped scenario has something to break in a shipped design', t => {
 	const names = readdirSync('topology').flatMap(file => /^(.*)\.yaml$/.exec(file)?.[1] ?? []);
-	const networks = names.map(shippedNetwork);
+	const networks = [...names, 'gallery/site-to-site-vpn'].map(shippedNetwork);
 	const idle = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS].filter(
 		name =>
 			!networks.some(network =>

@@ -2,11 +2,26 @@
 import type {Interface, Origin} from '../facts.types.ts';
 
 export const emptyInterface = (name: string, from: Origin): Interface => ({
-	...{name, from, kind: null, addresses: [], gateway: null, mtu: null, ports: []},
+	name,
+	from,
+	kind: null,
+	addresses: [],
+	gateway: null,
+	mtu: null,
+	ports: [],
 	otherNames: [],
-	...{of: null, tag: null, mode: null, lacpRate: null, implementation: null},
-	...{priority: null, igmpSnooping: null, igmpQuerier: null, vlans: null},
-	...{spanningTree: null, hasCarrier: null, tunnel: null},
+	of: null,
+	tag: null,
+	mode: null,
+	lacpRate: null,
+	implementation: null,
+	priority: null,
+	igmpSnooping: null,
+	igmpQuerier: null,
+	vlans: null,
+	spanningTree: null,
+	hasCarrier: null,
+	tunnel: null,
 });
 
 /** Bonding's modes by number (Documentation/networking/bonding.rst). */

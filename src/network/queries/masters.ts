@@ -15,7 +15,9 @@ export function bridgedPorts({
 	readonly ports: readonly Pick<Port, 'name' | 'over'>[];
 }): readonly string[] {
 	const names = ports.map(({name}) => name);
-	const bonds = ports.flatMap(({over}) => (over?.kind === 'bond' ? over.ports : []));
+	const bonds = ports
+		.filter(({over}) => over !== null)
+		.flatMap(({over}) => (over?.kind === 'bond' ? over.ports : []));
 	return bonds.length === 0 ? names : names.filter(name => !bonds.includes(name));
 }
 

@@ -76,7 +76,7 @@ export function walkFrom<End extends Standing<End>, Spot>(
 	{tag, passed}: SoFar = {tag: 0, passed: new Set()},
 ): ReadonlySet<DeviceId> {
 	const walk: Walk<End, Spot> = {ground, passed: new Set(passed), pending: [], loops: new Set()};
-	leave(walk, {...start, tag});
+	leave(walk, tagged(start, tag));
 	for (const next of walk.pending) {
 		arrive(walk, next);
 	}
@@ -92,7 +92,7 @@ function leave<End extends Standing<End>, Spot>(
 	const reached = ground.cross(end, spot);
 	if (reached !== undefined) {
 		if (reached !== null) {
-			pending.push({...reached, tag});
+			pending.push(tagged(reached, tag));
 		}
 		return;
 	}
@@ -128,7 +128,7 @@ function enterTunnels<End extends Standing<End>, Spot>(
 	for (const reached of ground.tunnel(overlay, end, spot)) {
 		if (!isRelayed || !passed.has(keyOf(reached.end, 'to'))) {
 			passed.add(keyOf(reached.end, 'to'));
-			pending.push({...reached, tag});
+			pending.push(tagged(reached, tag));
 		}
 	}
 }
@@ -260,6 +260,11 @@ function flood<End extends Standing<End>, Spot>(
 		}
 	}
 	return true;
+}
+
+/** Without a spread: V8 gives each object that grows out of one a shape of its own, which slows down all who read it. */
+function tagged<End, Spot>({end, spot}: Reached<End, Spot>, tag: number): Frame<End, Spot> {
+	return {end, tag, spot};
 }
 
 function bondKey({key}: {readonly key: string}, tag: number): string {

@@ -10,6 +10,9 @@ const GRAPHEMES = new Intl.Segmenter('en', {granularity: 'grapheme'});
 
 /** The text, cut to about this many characters with an ellipsis; the drawing's `<title>` has it whole. */
 export function shortened(text: string, charactersMax: number): string {
+	if (text.length <= charactersMax) {
+		return text;
+	}
 	const characters = Array.from(GRAPHEMES.segment(text), ({segment}) => segment);
 	return characters.length <= charactersMax
 		? text

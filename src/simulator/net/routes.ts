@@ -173,7 +173,8 @@ function alongLegs(
 	}
 	const {from, route, address, target} = leg;
 	const start = net.fabric.endOf({device: from, port: route.port.name});
-	const journey = {...travel, route, address, target: net.fabric.endOf(target), last};
+	const {around, flow} = travel;
+	const journey = {around, flow, route, address, target: net.fabric.endOf(target), last};
 	const direct = route.gateway === null ? toNeighbour(net, start, journey) : null;
 	return direct ?? throughRouter(net, start, journey);
 }
