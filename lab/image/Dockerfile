@@ -11,7 +11,7 @@ LABEL dev.ringproof.image=build
 COPY panel /lab/panel
 COPY tools /lab/tools
 RUN make -j -C /lab/panel && make -j -C /lab/tools CC=gcc \
-	&& install -D -t /out /lab/panel/build/ringproof-panel /lab/tools/build/rp-probe /lab/tools/build/rp-cpg
+	&& install -D -t /out /lab/panel/build/ringproof-panel /lab/tools/build/rp-*
 
 FROM ${DAEMONS}
 COPY image/record-versions.sh /usr/local/lib/ringproof/record-versions.sh

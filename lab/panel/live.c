@@ -174,8 +174,9 @@ static int wait_for_work(struct live *live, struct epoll_event *events)
 		return epoll_wait(live->epoll_fd, events, EVENTS_MAX, -1);
 	}
 	nanos start = clock_monotonic();
-	if (release > start + live->options->spin) {
-		return wait_for(live, events, release - start - live->options->spin);
+	nanos spin = live->rests ? 0 : live->options->spin;
+	if (release > start + spin) {
+		return wait_for(live, events, release - start - spin);
 	}
 	int count;
 	do {

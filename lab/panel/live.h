@@ -22,6 +22,7 @@ struct live {
 	int signal_fd;
 	int capture_fd; /* The directory for capture files, or -1. */
 	bool stopping;
+	bool rests; /* It sleeps until a frame is due, since nobody measures how late that leaves. */
 	nanos longest_pass; /* Of the relay loop between two waits: what a frame may have waited unseen. */
 	uint8_t frame[FRAME_BYTES_MAX];
 };

@@ -204,6 +204,17 @@ static enum answer run_subscribe(struct panel *panel, struct request *request)
 	return ANSWER_READY;
 }
 
+static enum answer run_spin(struct panel *panel, struct request *request)
+{
+	bool on = true;
+	if (!json_require(request->root, "on", &request->failure) ||
+		!json_want_boolean(request->root, "on", &on, &request->failure)) {
+		return ANSWER_FAILED;
+	}
+	live_of(panel)->rests = !on;
+	return ANSWER_READY;
+}
+
 static enum answer run_shutdown(struct panel *panel, struct request *request)
 {
 	(void)request;
@@ -213,6 +224,7 @@ static enum answer run_shutdown(struct panel *panel, struct request *request)
 
 static const char *const no_fields[] = {NULL};
 static const char *const cable_field[] = {"cable", NULL};
+static const char *const spin_fields[] = {"on", NULL};
 static const char *const end_fields[] = {"cable", "end", NULL};
 static const char *const plug_fields[] = {
 	"cable", "end", "pid", "interface", "mac", "mtuBytes", "ipv6", NULL};
@@ -226,6 +238,7 @@ const struct command live_commands[] = {
 	{"capture-start", run_capture_start, capture_fields},
 	{"capture-stop", run_capture_stop, cable_field},
 	{"subscribe", run_subscribe, no_fields},
+	{"spin", run_spin, spin_fields},
 	{"shutdown", run_shutdown, no_fields},
 	{NULL, NULL, NULL},
 };

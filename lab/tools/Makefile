@@ -1,15 +1,18 @@
-# The lab's probes. `make` builds them in build/, as the node image does.
+# The lab's probes, and what starts its commands. `make` builds them in build/, as the node image does.
 # rp-cpg needs the headers of libcpg (Debian: libcpg-dev); `make build/rp-probe` does without.
 CFLAGS ?= -O2 -g
 CFLAGS += -std=gnu11 -D_GNU_SOURCE -Wall -Wextra -Wshadow -Wconversion -Werror
 
-all: build/rp-probe build/rp-cpg
+all: build/rp-probe build/rp-cpg build/rp-run
 
 build/rp-probe: probe.c respond.c roundtrip.c group.c mtu.c common.c common.h probe.h | build
 	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^)
 
 build/rp-cpg: cpg.c common.c common.h | build
 	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^) -lcpg -lcorosync_common
+
+build/rp-run: run.c common.c common.h | build
+	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^)
 
 build:
 	mkdir -p $@

@@ -3,7 +3,7 @@
  * are never made here: they stand as named gaps, and the runbook says how to make each.
  */
 import {corosyncConf} from '../docker/corosync-conf.ts';
-import {hostsLines} from '../docker/host-names.ts';
+import {hostsText} from '../docker/host-names.ts';
 import {frrConf} from '../docker/routing/frr-conf.ts';
 import {addressCommand, addressFiles} from '../docker/workload/address.ts';
 import {interfacesText} from '../interop/export/interfaces.ts';
@@ -50,13 +50,9 @@ export function exportNetwork(network: Network): readonly ExportedFile[] {
 function serverFiles(network: Network, server: Server): readonly ExportedFile[] {
 	const {cluster} = network;
 	const isMember = cluster?.members.some(({device}) => device === server.id) === true;
-	const hosts = hostsLines(network, server).map(line => {
-		const [, name = '', address = ''] = /^([^:]+):(.*)$/.exec(line) ?? [];
-		return `${address} ${name}`;
-	});
 	const files = {
 		'etc/hostname': `${server.id}\n`,
-		'etc/hosts': `${['127.0.0.1 localhost', '::1 localhost ip6-localhost ip6-loopback', ...hosts].join('\n')}\n`,
+		'etc/hosts': hostsText(network, server),
 		'etc/network/interfaces': interfacesText(server, routedOptions(network, server)),
 		...frrFiles(network, server),
 		...(passesPacketsOn(network, server) && {[FORWARDING_PATH]: forwardingText(server)}),

@@ -12,7 +12,6 @@ import {dockerAnswers, type DockerClient} from './client.ts';
 import {createContainer, deviceSpec, type RunIdentity} from './containers.ts';
 import {configureCluster} from './corosync-process.ts';
 import {configurePorts, powerOn} from './device-power.ts';
-import {hostsLines} from './host-names.ts';
 import {imageFor, nodeImageTag} from './image.ts';
 import type {LiveJournal} from './live-journal.ts';
 import type {Lab, LabNode} from './lab.ts';
@@ -24,7 +23,7 @@ import {machineLoad} from './machine-load.ts';
 import {startOverlays} from './overlay-runner.ts';
 import {startPanel} from './panel.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
-import {closeShells} from './exec.ts';
+import {closeLauncher} from './launcher.ts';
 import {realTimeBy} from './real-time.ts';
 import {labClusterDaemons} from './pacemaker/runs.ts';
 import {makeRunDirectory} from './run-directory.ts';
@@ -92,7 +91,7 @@ export async function bringUp(options: BringUpOptions): Promise<LiveLab> {
 		captures: capturesOf(panel.client, folder, captures),
 		close: () => {
 			watch.stop();
-			closeShells(panel.container);
+			closeLauncher(panel.container);
 			void panel.client[Symbol.asyncDispose]();
 		},
 	};
@@ -108,6 +107,7 @@ export async function bringUp(options: BringUpOptions): Promise<LiveLab> {
 async function wireAndStart(lab: LiveLab, onProgress: (text: string) => void): Promise<void> {
 	const {network} = lab;
 	const nodes = [...lab.nodes.values()];
+	await lab.panel.spin(false);
 	await inParallel(nodes, CONTAINERS_AT_ONCE, node => powerOn(lab, node));
 	onProgress(`plugging ${network.cables.length} cables`);
 	await Promise.all(network.cables.map(cable => addCable(lab, cable)));
@@ -188,7 +188,6 @@ async function createNodes(
 					identity,
 					routes: runsFrr(network, device.id),
 					managesServices: labClusterDaemons(network, device.id).includes('pacemaker'),
-					hosts: hostsLines(network, device),
 					sharesCards: usesOpenVswitch(network, device),
 					isGateway: gateways.has(device.id),
 				}),

@@ -4,8 +4,8 @@ import type {Container} from 'dockerode';
 import {unavailable} from '../core/errors.ts';
 import type {Device} from '../network/network.types.ts';
 import {messageOf, statusOf, type DockerClient} from './client.ts';
-import {forgetShells} from './exec.ts';
 import {LABEL} from './labels.ts';
+import {closeLauncher} from './launcher.ts';
 
 export type Spec = Docker.ContainerCreateOptions & {readonly name: string};
 
@@ -85,8 +85,6 @@ const IDLE = ['sleep', 'infinity'];
 
 export type DeviceSpecOptions = {
 	readonly identity: RunIdentity;
-	/** Extra lines of /etc/hosts, `name:address`. */
-	readonly hosts: readonly string[];
 	/** Open vSwitch gets frames from cards that the kernel goes on to see: it must not answer for other interfaces there. */
 	readonly sharesCards: boolean;
 	/** A server that routes between services and their users; not given: no. */
@@ -103,7 +101,7 @@ export type DeviceSpecOptions = {
 
 /** The container of a server, switch or router. */
 export function deviceSpec(device: Device, options: DeviceSpecOptions): Spec {
-	const {identity, hosts, sharesCards, isGateway = false, mountsVolumes, shares} = options;
+	const {identity, sharesCards, isGateway = false, mountsVolumes, shares} = options;
 	const {routes = false} = options;
 	return {
 		name: containerName(identity.run, device.id),
@@ -125,7 +123,6 @@ export function deviceSpec(device: Device, options: DeviceSpecOptions): Spec {
 				...(sharesCards && {'net.ipv4.conf.all.arp_ignore': '1'}),
 				...((isGateway || routes) && FORWARDING),
 			},
-			ExtraHosts: [...hosts],
 			LogConfig: {Type: 'none', Config: {}},
 		},
 	};
@@ -218,7 +215,8 @@ function kernelSettings(device: Device): Record<string, string> {
 
 export async function createContainer(client: DockerClient, spec: Spec): Promise<Container> {
 	try {
-		return await client.createContainer(spec);
+		// It still gets a network namespace of its own. For Docker to keep book of that takes two thirds of a container's start.
+		return await client.createContainer({...spec, NetworkDisabled: true});
 	} catch (cause) {
 		if (statusOf(cause) === 404) {
 			throw unavailable('image-missing', `The node image ${spec.Image ?? ''} is not here.`, {
@@ -241,7 +239,7 @@ export async function createContainer(client: DockerClient, spec: Spec): Promise
 
 /** Starts the container and gives the host's number of its first process, by which the panel finds its namespaces. */
 export async function startContainer(container: Container): Promise<number> {
-	forgetShells(container);
+	closeLauncher(container);
 	try {
 		await container.start();
 	} catch (cause) {

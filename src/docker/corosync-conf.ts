@@ -14,10 +14,10 @@ export const COROSYNC_CONF_PATH = '/etc/corosync/corosync.conf';
 export const COROSYNC_AUTHKEY_PATH = '/etc/corosync/authkey';
 
 /**
- * corosync asks for the highest priority of all, above the patch panel's. A few do it no harm; 32 of them kept one frame in a
- * hundred waiting for 2.5 ms, so that those of a large lab stay at the real time that the lab itself gives them.
+ * corosync asks for the highest priority of all, above the lab's cables and tunnels, and at times spins while it waits for them.
+ * Two that did so on two cores stopped every lab of the machine for 3 to 30 s. So it stays at the real time that the lab gives it.
  */
-const OWN_PRIORITY_MEMBERS_MAX = 8;
+const LAB_PRIORITY: Section = {section: 'system', entries: [['sched_rr', 'no']]};
 
 /**
  * Every node gets the same text: a node knows itself by the ring address that it has. Only where it logs, and how eager it is
@@ -33,7 +33,7 @@ export function corosyncConf(
 		totemSection(network, cluster, isLab),
 		nodelistSection(cluster),
 		quorumSection(cluster),
-		...(isLab ? systemSections(cluster) : []),
+		...(isLab ? [LAB_PRIORITY] : []),
 		{
 			section: 'logging',
 			entries: [
@@ -44,12 +44,6 @@ export function corosyncConf(
 		},
 	];
 	return sections.map(section => `${format(section, '').join('\n')}\n`).join('\n');
-}
-
-function systemSections({members}: Cluster): readonly Section[] {
-	return members.length > OWN_PRIORITY_MEMBERS_MAX
-		? [{section: 'system', entries: [['sched_rr', 'no']]}]
-		: [];
 }
 
 /** corosync 3 encrypts on knet only (totemconfig.c: crypto is refused for the other transports); the lab has no other. */

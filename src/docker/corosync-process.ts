@@ -17,6 +17,12 @@ import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
 /** corosync is ready some 0.3 s after its start, when it has formed a membership of itself. */
 const COROSYNC_READY_MS_MAX = 15_000;
 
+/**
+ * Over udp and udpu, members that start together have merged by then. A QDevice that registers during that merge crashes the
+ * other member's corosync 3.1.7 (votequorum.c:2123, `sender_node != NULL`); real servers do not start in the same millisecond.
+ */
+const FIRST_MERGE_MS = 500;
+
 /** How long after a thaw corosync may still speak of having been frozen. */
 const WAKING_MS = 2000;
 
@@ -32,9 +38,10 @@ const MEMORIES = '/var/lib/corosync/*';
 /**
  * Whatever uses a ring writes on it all the time, which decides how long one over multicast lasts when its messages no longer
  * arrive. The shell becomes corosync, so that this ends with it.
+ * It stays connected, as pmxcfs does: clients that come and go keep corosync spinning.
  */
 const APPLICATION =
-	'(while sleep 10 && kill -0 $$; do rp-cpg --group application --count 1; done) </dev/null >/dev/null 2>&1 &';
+	'(while sleep 10 && kill -0 $$; do rp-cpg --group application --interval-ms 10000 --count 100000; done) </dev/null >/dev/null 2>&1 &';
 
 const START_QDEVICE: Words = [
 	'sh',
@@ -138,6 +145,9 @@ async function prepareClusterDaemon(
 	}
 	if (daemon === 'pacemaker') {
 		return preparePacemaker(lab, node, afresh);
+	}
+	if (daemon === 'corosync-qdevice') {
+		await journal.pass(FIRST_MERGE_MS);
 	}
 	const tls = lab.network.cluster?.qdevice?.tls === true ? 'req' : 'off';
 	const command: Words = daemon === 'corosync-qnetd' ? [...START_QNETD, tls] : START_QDEVICE;

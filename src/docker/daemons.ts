@@ -1,9 +1,10 @@
 /**
  * A daemon that the lab runs in a container and never loses sight of: its output comes line by line, its end is seen,
- * and signals reach exactly it, by the process id that it had written down before it became the daemon.
+ * and signals reach exactly it, by the process id that was written down at its start.
  */
 import type {Container} from 'dockerode';
-import {execute, follow, lineSplitter, type Words} from './exec.ts';
+import {execute, lineSplitter, type Words} from './exec.ts';
+import {launcherOf} from './launcher.ts';
 
 export type Signal = 'KILL' | 'TERM' | 'STOP' | 'CONT' | 'INT';
 
@@ -22,21 +23,9 @@ export type DaemonOptions = {
 	readonly onLine: (line: string) => void;
 	/** What the names of its further processes begin with: they die and stand still with it. */
 	readonly helpers?: string;
+	/** With real-time scheduling: how soon it answers is part of what is measured. */
+	readonly isPrompt?: boolean;
 };
-
-/** A daemon about to start: its process is there, with its number, and waits for the word. */
-export type PlacedDaemon = {
-	readonly run: DaemonRun;
-	/** The process's number on the host; `null` when it has ended already. */
-	readonly hostPid: number | null;
-	readonly go: () => void;
-};
-
-/**
- * Writes its own process id to the file `$1`, waits for a line, then becomes the command that follows. The text is
- * constant. If whoever was to say the word has gone, the end of the input ends it too.
- */
-const BECOME = 'echo $$ > "$1" && shift && read -r _ && exec "$@" </dev/null';
 
 /** Sends the signal `$1` to the process whose id the file `$2` holds. An end in order it passes on to its helpers `$3` itself. */
 const SEND =
@@ -47,46 +36,36 @@ export async function startDaemon(
 	container: Container,
 	options: DaemonOptions,
 ): Promise<DaemonRun> {
-	const {run, go} = await placeDaemon(container, options);
-	go();
-	return run;
+	return (await placeDaemon(container, options))();
 }
 
 /** Holds the number of the process that signals reach; a daemon with a process for the work writes that one's there. */
 export const pidFileOf = (name: string): string => `/run/ringproof-${name.replace(':', '-')}.pid`;
 
+/** Gives what starts it without a wait, so that several can start at the same moment. */
 export async function placeDaemon(
 	container: Container,
-	{name, command, onLine, helpers = ''}: DaemonOptions,
-): Promise<PlacedDaemon> {
+	{name, command, onLine, helpers = '', isPrompt = false}: DaemonOptions,
+): Promise<() => DaemonRun> {
 	const pidFile = pidFileOf(name);
-	const running = await follow(container, ['sh', '-c', BECOME, 'sh', pidFile, ...command], {
-		onStdout: lineSplitter(onLine),
-		onStderr: lineSplitter(onLine),
-		hasInput: true,
-	});
-	let hasEnded = false;
-	void running.ended.then(() => {
-		hasEnded = true;
-	});
-	const run: DaemonRun = {
-		name,
-		ended: running.ended,
-		signal: async signal => {
-			// The number of a process that has ended may by now be another one's.
-			if (hasEnded) {
-				return false;
-			}
-			const words = ['sh', '-c', SEND, 'sh', signal, pidFile, helpers] as const;
-			const {exitCode} = await execute(container, words);
-			return exitCode === 0;
-		},
-	};
-	return {
-		run,
-		hostPid: await running.hostPid(),
-		go: () => {
-			running.write('\n');
-		},
+	const {run} = await launcherOf(container);
+	return () => {
+		let hasEnded = false;
+		const output = {onStdout: lineSplitter(onLine), onStderr: lineSplitter(onLine)};
+		const ended = run({words: command, isPrompt, pidFile, ...output}).finally(() => {
+			hasEnded = true;
+		});
+		return {
+			name,
+			ended,
+			signal: async signal => {
+				// The number of a process that has ended may by now be another one's.
+				if (hasEnded) {
+					return false;
+				}
+				const words = ['sh', '-c', SEND, 'sh', signal, pidFile, helpers] as const;
+				return (await execute(container, words)).exitCode === 0;
+			},
+		};
 	};
 }

@@ -7,7 +7,9 @@ import {unlessGone} from './client.ts';
 import {startContainer} from './containers.ts';
 import {execute, executeOrThrow} from './exec.ts';
 import {putFiles} from './files.ts';
+import {hostsText} from './host-names.ts';
 import type {Lab, LabNode} from './lab.ts';
+import {launcherOf} from './launcher.ts';
 import {dropLostRoutes} from './lost-routes.ts';
 import {freezeDaemon, stopDaemon} from './node-daemons.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
@@ -19,10 +21,24 @@ import {plugEnd} from './wiring.ts';
 
 const SETUP_PATH = '/etc/ringproof/setup';
 
+/** In place: some engines mount the file. */
+const WRITE_HOSTS = 'printf %s "$1" >/etc/hosts';
+
 /** Switches power on: the container runs, and the panel may plug its cables. */
 export async function powerOn(lab: Lab, node: LabNode): Promise<void> {
 	node.ending = false;
 	node.pid = await startContainer(node.container);
+	await executeOrThrow(node.container, [
+		'sh',
+		'-c',
+		WRITE_HOSTS,
+		'sh',
+		hostsText(lab.network, node.device),
+	]);
+	const hostPid = await (await launcherOf(node.container)).hostPid();
+	if (hostPid !== null) {
+		await lab.realTime.give(hostPid);
+	}
 	lab.journal.record({kind: 'device', device: node.device.id, state: 'running'});
 }
 

@@ -1,5 +1,5 @@
 /** Processes of a device that are no daemons of the design: what they say goes into the history. */
-import {placeDaemon} from './daemons.ts';
+import {startDaemon} from './daemons.ts';
 import type {Stamped} from './corosync-log.ts';
 import type {Words} from './exec.ts';
 import type {Lab, LabNode} from './lab.ts';
@@ -17,9 +17,10 @@ export async function follow(
 	{name, command, reader}: Followed,
 ): Promise<void> {
 	const {journal} = lab;
-	const {run, hostPid, go} = await placeDaemon(node.container, {
+	const run = await startDaemon(node.container, {
 		name,
 		command,
+		isPrompt: true,
 		onLine: line => {
 			const read = reader(line);
 			if (read !== null) {
@@ -27,10 +28,6 @@ export async function follow(
 			}
 		},
 	});
-	if (hostPid !== null) {
-		await lab.realTime.give(hostPid);
-	}
-	go();
 	void run.ended.then(exitCode => {
 		if (!node.ending) {
 			journal.record({

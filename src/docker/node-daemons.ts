@@ -37,24 +37,22 @@ export async function prepareDaemon(
 	{daemon, command, onLine, onEnd, isOrdinary = false, helpers = ''}: RunOptions,
 ): Promise<() => void> {
 	const lastLines: string[] = [];
-	const {run, hostPid, go} = await placeDaemon(node.container, {
+	const start = await placeDaemon(node.container, {
 		name: daemon,
 		command,
 		helpers,
+		isPrompt: !isOrdinary,
 		onLine: line => {
 			lastLines.splice(0, Math.max(0, lastLines.length + 1 - LAST_LINES));
 			lastLines.push(line);
 			onLine(line);
 		},
 	});
-	if (hostPid !== null && !isOrdinary) {
-		await lab.realTime.give(hostPid);
-	}
 	return () => {
+		const run = start();
 		node.expectedEnds.delete(daemon);
 		node.running.set(daemon, run);
 		lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'started'});
-		go();
 		void run.ended.then(exitCode => {
 			if (node.running.get(daemon) === run) {
 				node.running.delete(daemon);

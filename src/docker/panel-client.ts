@@ -33,6 +33,8 @@ export type PanelClient = AsyncDisposable & {
 	readonly stats: (cable: string) => Promise<PanelStats>;
 	/** Counters and lateness of one cable, or of all. */
 	readonly resetStats: (cable?: string) => Promise<void>;
+	/** Off, frames leave some 30 µs later, for much less of a processor. */
+	readonly spin: (on: boolean) => Promise<void>;
 	readonly startCapture: (cable: string, capture: CaptureOptions) => Promise<PanelCaptureResult>;
 	readonly stopCapture: (cable: string) => Promise<PanelCaptureResult>;
 	/** The listener hears of every end that is lost from now on. */
@@ -91,6 +93,7 @@ export async function connectPanel(
 		list: async () => (await request<{cables: PanelCableSummary[]}>('list', {})).cables,
 		stats: cable => request('stats', {cable}),
 		resetStats: cable => request('reset-stats', cable === undefined ? {} : {cable}),
+		spin: on => request('spin', {on}),
 		startCapture: (cable, capture) => request('capture-start', {cable, ...capture}),
 		stopCapture: cable => request('capture-stop', {cable}),
 		subscribe: async listener => {

@@ -1,7 +1,4 @@
-/**
- * A command on a node that stands ready and waits for the word. Starting one through Docker keeps a processor busy for a
- * tenth of a second: what is to measure the network is placed before anything is measured.
- */
+/** A command on a node that waits for the word, so that all that measure the network can keep one timetable. */
 import type {PathEnd} from '../engine/probe-ends.ts';
 import {placeDaemon} from './daemons.ts';
 import type {Words} from './exec.ts';
@@ -25,13 +22,15 @@ export const placeIn =
 			return NOTHING;
 		}
 		const lines: string[] = [];
-		const {run, hostPid, go} = await placeDaemon(container, {
+		const start = await placeDaemon(container, {
 			name,
 			command,
+			isPrompt: true,
 			onLine: line => lines.push(line),
 		});
-		if (hostPid !== null) {
-			await lab.realTime.give(hostPid);
-		}
-		return {go, output: run.ended.then(() => lines.join('\n'))};
+		let {go} = NOTHING;
+		const ended = new Promise<number>(resolve => {
+			go = () => resolve(start().ended);
+		});
+		return {go, output: ended.then(() => lines.join('\n'))};
 	};

@@ -3,10 +3,10 @@
  * itself; in a lab all of them share a few with each other and with whatever else the machine does, and a tunnel daemon
  * that waits for the processor would look like a slow network. (Measured on two busy cores: the round trip's p99 through
  * OpenVPN was 7.6 ms without it and 1.4 ms with it, over an underlay of 1.1 ms.) The probes have it too: late themselves, they
- * would come in swarms. corosync asks for more of it than the panel has; in a lab of more than eight members its
+ * would come in swarms. corosync asks for more of it than the panel has; its
  * configuration keeps it from asking.
  *
- * The panel's container does it, because it sees the host's processes and has SYS_NICE.
+ * Each container's launcher gets it, and hands it down. The panel's container gives it, because it sees the host's processes and has SYS_NICE.
  */
 import type {Container} from 'dockerode';
 import {messageOf} from './client.ts';

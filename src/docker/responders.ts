@@ -1,6 +1,6 @@
 /** What answers the probes of other nodes. */
 import type {PathEnd} from '../engine/probe-ends.ts';
-import {placeDaemon} from './daemons.ts';
+import {startDaemon} from './daemons.ts';
 import {canRun, nodeOf, type Lab} from './lab.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
 
@@ -11,19 +11,12 @@ export async function startResponders(lab: Lab, ends: readonly PathEnd[]): Promi
 		if (!canRun(node) || node.responder !== null) {
 			return;
 		}
-		const {
-			run: responder,
-			hostPid,
-			go,
-		} = await placeDaemon(node.container, {
+		const responder = await startDaemon(node.container, {
 			name: 'responder',
 			command: ['rp-probe', 'respond'],
+			isPrompt: true,
 			onLine: () => undefined,
 		});
-		if (hostPid !== null) {
-			await lab.realTime.give(hostPid);
-		}
-		go();
 		node.responder = responder;
 		void responder.ended.then(() => {
 			node.responder = null;

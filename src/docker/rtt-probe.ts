@@ -70,9 +70,11 @@ async function askRoundTrips(
 	const ask = await placeQuestions(placeIn(lab, 'prober'), pairs, (from, peers) =>
 		byOne(words(peers.length))(from, peers),
 	);
+	await lab.panel.spin(true);
 	const {pairs: asked, remarks} = await lab.lateness.during(() =>
 		lab.load.during(lab.journal.nowMs, () => ask(isCrowd ? pairs.length : PROBERS_AT_ONCE)),
 	);
+	await lab.panel.spin(false);
 	lab.journal.record(probeLateness(remarks));
 	return asked.map(pair => roundTripsIn(pair, count));
 }

@@ -10,6 +10,9 @@ import {ownFolder} from './folder.ts';
 
 const PATHS = ['/usr/bin/chromium', '/usr/bin/chromium-browser'];
 
+/** For whatever is waited for on a page, on a machine that also runs a dozen labs. */
+export const PAGE_MS_MAX = 240_000;
+
 export async function startBrowser(): Promise<Browser> {
 	const executablePath = process.env['RINGPROOF_CHROMIUM'] ?? PATHS.find(existsSync);
 	if (executablePath === undefined) {
@@ -37,6 +40,7 @@ export async function openPage(
 	await writeFile(file, html);
 	const context = await browser.newContext(options);
 	t.teardown(() => context.close());
+	context.setDefaultTimeout(PAGE_MS_MAX);
 	const page = await context.newPage();
 	const incidents: string[] = [];
 	const address = pathToFileURL(file).href;

@@ -4,7 +4,7 @@
  */
 import {corosyncConf} from '../../src/docker/corosync-conf.ts';
 import {deviceSteps} from '../../src/docker/addressing.ts';
-import {hostsLines} from '../../src/docker/host-names.ts';
+import {hostsText} from '../../src/docker/host-names.ts';
 import {deviceSpec} from '../../src/docker/containers.ts';
 import {setupScript} from '../../src/docker/layer2/steps.ts';
 import {addressCommand, addressFiles} from '../../src/docker/workload/address.ts';
@@ -31,10 +31,10 @@ export function labWords(network: Network): readonly string[] {
 function containerWords(network: Network): readonly string[] {
 	return network.devices.flatMap(device => [
 		setupScript(deviceSteps(network, device)),
+		hostsText(network, device),
 		JSON.stringify(
 			deviceSpec(device, {
 				identity: {run: '0123456789ab', owner: 'nobody', design: network.name, image: 'node'},
-				hosts: hostsLines(network, device),
 				sharesCards: false,
 				mountsVolumes: true,
 				shares: null,

@@ -8,7 +8,7 @@ import {extname, join, normalize} from 'node:path';
 import {promisify} from 'node:util';
 import type {ExecutionContext} from 'ava';
 import type {Browser, BrowserContextOptions} from 'playwright-core';
-import type {Opened} from './browser.ts';
+import {PAGE_MS_MAX, type Opened} from './browser.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
 	'.html': 'text/html',
@@ -60,6 +60,7 @@ export async function visit(
 ): Promise<Opened> {
 	const context = await browser.newContext(options);
 	t.teardown(() => context.close());
+	context.setDefaultTimeout(PAGE_MS_MAX);
 	const page = await context.newPage();
 	const incidents: string[] = [];
 	page.on('console', message => incidents.push(`console: ${message.text()}`));

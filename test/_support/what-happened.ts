@@ -1,5 +1,4 @@
 /** A lab's run in the words of `ringproof explain`, for the message of a test that it failed. */
-import {explain} from '../../src/app/explain.ts';
 import {explanationText} from '../../src/cli/text/explanation.ts';
 import {logsOf} from '../../src/diagnosis/render.ts';
 import type {HistoryEvent} from '../../src/engine/history.types.ts';
@@ -14,8 +13,15 @@ export async function whatHappened(
 		text: [lines.join('\n')],
 	}));
 	try {
+		// Tests that pass need not load the whole diagnosis.
+		const {explain} = await import('../../src/app/explain.ts');
 		const {explanation} = await explain(logs);
-		return explanationText(explanation, {width: 100, colour: false, next: []});
+		const lastWords = events.flatMap(event =>
+			event.kind === 'note' && event.topic === 'daemon-exited' ? [event.text] : [],
+		);
+		return [explanationText(explanation, {width: 100, colour: false, next: []}), ...lastWords].join(
+			'\n',
+		);
 	} catch (error) {
 		// A lab that never got as far as a cluster has no logs that say anything.
 		return String(error);

@@ -69,17 +69,17 @@ test('what a lab’s servers find counts more than what the design says', t => {
 test('each container is told what the design says that names mean there', t => {
 	const network = networkOf(hosts('{address: 10.1.0.1, except: {serveur1: 127.0.1.1}}'));
 	t.deepEqual(hostsLines(network, device(network, 'serveur1')), [
-		'serveur1:127.0.1.1',
-		'serveur2:10.1.0.2',
+		'127.0.1.1 serveur1',
+		'10.1.0.2 serveur2',
 	]);
 	t.deepEqual(hostsLines(network, device(network, 'serveur2')), [
-		'serveur1:10.1.0.1',
-		'serveur2:10.1.0.2',
+		'10.1.0.1 serveur1',
+		'10.1.0.2 serveur2',
 	]);
 	const silent = networkOf(TEXT.replace(/^hosts:\n.*\n.*\n/m, ''));
 	t.deepEqual(hostsLines(silent, device(silent, 'serveur1')), [
-		'serveur1:10.1.0.1',
-		'serveur2:10.1.0.2',
+		'10.1.0.1 serveur1',
+		'10.1.0.2 serveur2',
 	]);
 });
 

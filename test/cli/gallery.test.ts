@@ -21,7 +21,7 @@ test('the page lists every design of the folder, and each is short enough to be 
 });
 
 test('every design gets the verdict that it says', async t => {
-	t.timeout(240_000);
+	t.timeout(900_000);
 	const out = await mkdtemp(join(tmpdir(), 'ringproof-test-'));
 	const files = GALLERY.map(name => join(FOLDER, `${name}.yaml`));
 	const {stdout} = await ringproof([

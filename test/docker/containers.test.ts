@@ -12,7 +12,6 @@ const specs: readonly Spec[] = [
 	...devices.map(device =>
 		deviceSpec(device, {
 			identity,
-			hosts: [],
 			sharesCards: false,
 			mountsVolumes: true,
 			shares: null,

@@ -26,12 +26,10 @@ test('Every line is a section’s start, its end, or one key', t => {
 	}
 });
 
-test('The daemons of a large lab ask for no priority above the patch panel’s', t => {
-	const {cluster} = lanCluster(2, {});
-	const [member] = cluster?.members ?? [];
-	const many = Array.from({length: 9}, () => member).filter(one => one !== undefined);
-	t.regex(conf({}, {members: many}), /^system \{\s+sched_rr: no\s+\}$/m);
-	t.notRegex(conf({}), /sched_rr/);
+test('A lab’s daemons ask for no priority above the patch panel’s; a server’s keep their own', t => {
+	const network = lanCluster(2);
+	t.regex(conf({}), /^system \{\s+sched_rr: no\s+\}$/m);
+	t.false(network.cluster && corosyncConf(network, network.cluster, 'server').includes('sched_rr'));
 });
 
 test('udp has its group and port, udpu only the port, knet a priority', t => {

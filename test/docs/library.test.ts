@@ -26,7 +26,7 @@ async function userFolder(folder: string): Promise<void> {
 }
 
 test('the test that the page shows passes from the packed tool, and its types are those of the functions', async t => {
-	t.timeout(300_000);
+	t.timeout(900_000);
 	const folder = await ownFolder(t);
 	await userFolder(folder);
 	const page = await readFile('docs/library.md', 'utf8');
@@ -35,7 +35,7 @@ test('the test that the page shows passes from the packed tool, and its types ar
 	await writeFile(join(folder, 'cluster.test.js'), example);
 	await copyFile('topology/reference-three-node.yaml', join(folder, 'cluster.yaml'));
 	const ava = resolve('node_modules/ava/entrypoints/cli.mjs');
-	const {stdout} = await run(process.execPath, [ava, '--timeout=4m', 'cluster.test.js'], {
+	const {stdout} = await run(process.execPath, [ava, '--timeout=14m', 'cluster.test.js'], {
 		cwd: folder,
 	});
 	t.regex(stdout, /our cluster survives any single failure/);

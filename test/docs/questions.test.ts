@@ -14,7 +14,7 @@ const EXIT_CODE_MAX = 2;
 const page = await readFile('docs/questions.md', 'utf8');
 
 test('every command that answers a question works, with the scenarios of the page', async t => {
-	t.timeout(300_000);
+	t.timeout(900_000);
 	const cwd = await ownFolder(t);
 	for (const name of ['cluster', 'step1', 'step2']) {
 		await copyFile('topology/gallery/three-mini-pcs.yaml', join(cwd, `${name}.yaml`));

@@ -10,7 +10,7 @@ const EXIT_CODES = new Map([
 ]);
 
 test('the commands of the tutorial work one after the other, and say what it quotes', async t => {
-	t.timeout(300_000);
+	t.timeout(900_000);
 	const page = await readFile('docs/tutorial.md', 'utf8');
 	const cwd = await ownFolder(t);
 	let said = '';

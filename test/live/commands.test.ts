@@ -1,10 +1,11 @@
-/** Commands in a lab's containers: what they are told and say, and that nothing of them is left. A shell that stayed would keep this file from ending. */
+/** Commands in a lab's containers: what they are told and say, and that nothing of them is left. A launcher that stayed would keep this file from ending. */
 import test from 'ava';
 import type {Container} from 'dockerode';
 import {connectDocker} from '../../src/docker/client.ts';
 import {CONFINED} from '../../src/docker/containers.ts';
-import {closeShells, execute} from '../../src/docker/exec.ts';
+import {execute} from '../../src/docker/exec.ts';
 import {nodeImageTag} from '../../src/docker/image.ts';
+import {closeLauncher} from '../../src/docker/launcher.ts';
 
 const client = connectDocker();
 
@@ -40,12 +41,41 @@ test('words arrive as they are, and both outputs and the exit code come back', a
 	t.is((await endless).exitCode, -1);
 });
 
-test('no shell outlives a container that shares the host’s processes', async t => {
+test('long outputs stay whole and apart, and every kind of end is told', async t => {
+	const container = await started();
+	t.teardown(async () => {
+		await container.remove({force: true});
+	});
+	const shell = async (script: string) => execute(container, ['sh', '-c', script]);
+	// Characters of several bytes, and lines that look like the launcher's own.
+	const lines = ['é€', '1 x 0'];
+	const outputs = await Promise.all(
+		lines.map(async line => shell(`yes '${line}' | head -n 100000`)),
+	);
+	t.true(
+		outputs.every(
+			({stdout, stderr}, index) =>
+				stderr === '' && stdout === `${lines[index] ?? ''}\n`.repeat(100_000),
+		),
+	);
+	t.like(await execute(container, ['no-such-program']), {exitCode: 127});
+	t.like(await shell('kill -s KILL 0'), {exitCode: 128 + 9});
+	// What stays in the background holds nobody up, and may go on printing.
+	t.like(
+		await shell('(until [ -e /go ]; do sleep 0.1; done; echo late && touch /done) & echo first'),
+		{stdout: 'first\n'},
+	);
+	t.like(await shell('touch /go; timeout 30 sh -c "until [ -e /done ]; do sleep 0.1; done"'), {
+		exitCode: 0,
+	});
+});
+
+test('no launcher outlives a container that shares the host’s processes', async t => {
 	const codes = await Promise.all(
 		Array.from({length: 8}, async () => {
 			const container = await started({PidMode: 'host'});
 			const {exitCode} = await execute(container, ['true']);
-			closeShells(container);
+			closeLauncher(container);
 			await container.remove({force: true});
 			return exitCode;
 		}),

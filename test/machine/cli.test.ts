@@ -10,6 +10,7 @@ import {procTable} from '../../src/docker/labels.ts';
 import {resultSchema} from '../../src/scoring/result.schema.ts';
 import {MAIN, ringproof} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {labsOf} from './_support/labs-of.ts';
 
 const DESIGN = 'topology/openvpn-two-node.yaml';
 const NOT_READY = 1;
@@ -108,7 +109,6 @@ async function recordedPackages(): Promise<readonly string[]> {
 }
 
 test('Ctrl-C in the middle of a proof takes its lab down, says so, and ends with 130', async t => {
-	const before = new Set(await labNames());
 	const out = await ownFolder(t);
 	const child = spawn(
 		process.execPath,
@@ -125,8 +125,8 @@ test('Ctrl-C in the middle of a proof takes its lab down, says so, and ends with
 		// Then the first lab stands, and others come up beside it.
 		if (!sent && stderr.includes('✓ Steady state')) {
 			sent = true;
-			void labNames().then(names => {
-				own = names.filter(name => !before.has(name));
+			void labsOf(child).then(labs => {
+				own = labs.map(({run}) => run);
 				child.kill('SIGINT');
 			});
 		}

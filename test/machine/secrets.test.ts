@@ -1,16 +1,15 @@
 /** What stays inside a lab: its keys, and every packet. */
-import {execFile, spawn} from 'node:child_process';
+import {execFile, spawn, type ChildProcess} from 'node:child_process';
 import {once} from 'node:events';
 import {readdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import test from 'ava';
-import {listLabs} from '../../src/docker/cleanup.ts';
 import {connectDocker} from '../../src/docker/client.ts';
 import {executeOrThrow, execute} from '../../src/docker/exec.ts';
-import {procTable} from '../../src/docker/labels.ts';
 import {MAIN} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {labsOf} from './_support/labs-of.ts';
 
 const DESIGN = 'topology/openvpn-two-node.yaml';
 const client = connectDocker();
@@ -38,9 +37,8 @@ const PRIVATE =
 
 type Seen = {readonly secrets: readonly string[]; readonly reached: readonly string[]};
 
-/** Looks at the lab that was not there before. */
-async function lookInside(before: ReadonlySet<string>): Promise<Seen> {
-	const lab = (await listLabs(client, procTable())).find(({run: name}) => !before.has(name));
+async function lookInside(command: ChildProcess): Promise<Seen> {
+	const [lab] = await labsOf(command);
 	if (lab === undefined) {
 		throw new Error('The lab is not listed');
 	}
@@ -77,7 +75,6 @@ async function textsIn(folder: string): Promise<readonly {name: string; text: st
 }
 
 test('a lab’s keys are in no report, history or output, and nothing outside is reached from it', async t => {
-	const before = new Set((await listLabs(client, procTable())).map(lab => lab.run));
 	const out = await ownFolder(t);
 	const args = ['prove', DESIGN, '--engine', 'docker', '--scenario', 'steady-state', '--out', out];
 	const child = spawn(process.execPath, [MAIN, ...args], {stdio: ['ignore', 'pipe', 'pipe']});
@@ -87,7 +84,7 @@ test('a lab’s keys are in no report, history or output, and nothing outside is
 	child.stderr.on('data', (text: Buffer) => {
 		said += text.toString('latin1');
 		if (looks.length === 0 && said.includes('lab of openvpn')) {
-			looks.push(lookInside(before));
+			looks.push(lookInside(child));
 		}
 	});
 	await once(child, 'close');

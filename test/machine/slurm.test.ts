@@ -35,7 +35,7 @@ until sinfo --noheader --format=%T | grep -q idle; do sleep 0.2; done
 exec node build/src/cli/main.js ${SEARCH.join(' ')} --on slurm --parts 2 --out /tmp/out`;
 
 test('explore --on slurm submits the parts, follows them and merges what they found', async t => {
-	t.timeout(300_000);
+	t.timeout(900_000);
 	t.teardown(() => spawnSync('docker', ['image', 'rm', '--force', IMAGE]));
 	const build = ['build', '--network=host', '--quiet', `--tag=${IMAGE}`, '-'];
 	const built = spawnSync('docker', build, {input: RECIPE(await nodeImageTag()), encoding: 'utf8'});

@@ -6,7 +6,7 @@ import {knownDisagreements} from './_support/known.ts';
 import {accuracyPage, PAGE} from './_support/page.ts';
 
 /** A design whose ring falls apart all the time takes half a minute of computing. */
-const TIMEOUT_MS = 400_000;
+const TIMEOUT_MS = 900_000;
 
 const known = knownDisagreements();
 

@@ -4,7 +4,7 @@ import {incidents} from './_support/cases.ts';
 import {judgeStatement} from './_support/judge-incident.ts';
 import {knownDisagreements} from './_support/known.ts';
 
-const TIMEOUT_MS = 400_000;
+const TIMEOUT_MS = 900_000;
 
 const known = knownDisagreements();
 

@@ -218,10 +218,10 @@ test.serial(
 			.press('Enter');
 		await sees(page, /^server dedi1: no power/);
 		await press(page, 'Break everything once');
-		await page.getByText(/^Not ready, \d+ of 100$/).waitFor({timeout: 120_000});
+		await page.getByText(/^Not ready, \d+ of 100$/).waitFor();
 		await press(page, 'Find what would help');
 		const apply = page.getByRole('button', {name: 'Apply'});
-		await apply.waitFor({timeout: 120_000});
+		await apply.waitFor();
 		await apply.press('Enter');
 		await sees(page, 'server arbiter-brick: running');
 		t.deepEqual(incidents, []);

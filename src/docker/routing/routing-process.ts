@@ -19,12 +19,18 @@ const AS_FRR = ['setpriv', '--reuid=frr', '--regid=frr', '--groups=frr,frrvty'] 
 /** A boot finds what the last run of the daemons has left. */
 const CLEAR: Words = [...AS_FRR, 'sh', '-c', 'rm -f /run/frr/*'];
 
-/** As FRR's own start does it: the daemons run first, and vtysh tells each its part. */
+/** As FRR's own start does it: the daemons run first, and vtysh tells each its part. fabricd refuses its part until zebra has spoken to it. */
 const CONFIGURE: Words = [
 	'timeout',
 	...['20', ...AS_FRR, 'sh', '-c'],
-	'for name; do until test -S "/run/frr/$name.vty"; do sleep 0.05; done; done; exec vtysh -f "$0"',
+	'until vtysh -f "$0"; do sleep 0.2; done',
 	CONFIG,
+];
+
+const AWAIT_DAEMON: Words = [
+	'timeout',
+	...['20', ...AS_FRR, 'sh', '-c'],
+	'until test -S "/run/frr/$0.vty"; do sleep 0.05; done',
 ];
 
 const ROUTE_MONITOR: Words = ['ip', '-tshort', 'monitor', 'route'];
@@ -67,8 +73,9 @@ export async function startRouting(lab: Lab, node: LabNode): Promise<void> {
 	const daemons = ['zebra', frr.routing.protocol === 'ospf' ? 'ospfd' : 'fabricd'];
 	for (const name of daemons) {
 		await follow(lab, node, {name, command: [`/usr/lib/frr/${name}`], reader: () => null});
+		await executeOrThrow(node.container, [...AWAIT_DAEMON, name]);
 	}
-	await executeOrThrow(node.container, [...CONFIGURE, ...daemons]);
+	await executeOrThrow(node.container, CONFIGURE);
 }
 
 /**

@@ -1,11 +1,19 @@
 /** Commands in the containers of a test's lab. */
+import type {Container} from 'dockerode';
 import {connectDocker} from '../../../src/docker/client.ts';
 import {containerName} from '../../../src/docker/containers.ts';
 import {execute, executeOrThrow, type Words} from '../../../src/docker/exec.ts';
 import type {Lab} from './lab.ts';
 
-const containerOf = ({engine}: Pick<Lab, 'engine'>, device: string) =>
-	connectDocker().getContainer(containerName(engine.run, device));
+/** Kept, and with each the process in it that starts its commands. */
+const containers = new Map<string, Container>();
+
+function containerOf({engine}: Pick<Lab, 'engine'>, device: string): Container {
+	const name = containerName(engine.run, device);
+	const container = containers.get(name) ?? connectDocker().getContainer(name);
+	containers.set(name, container);
+	return container;
+}
 
 /** The command's standard output; throws when it fails. */
 export const onDevice = (
