@@ -3,7 +3,12 @@ import {ROOMS} from './build/test/rooms/rooms.js';
 import base from './ava.config.js';
 
 /** What takes longest begins first, so that nothing long is left to run alone at the end. */
-const LONGEST_FIRST = ['simulator.room.ts', 'shipped-designs.test.ts', 'scenario.room.ts'];
+const LONGEST_FIRST = [
+	'designs.test.ts',
+	'simulator.room.ts',
+	'shipped-designs.test.ts',
+	'scenario.room.ts',
+];
 
 function order(file) {
 	const place = LONGEST_FIRST.indexOf(basename(file));
@@ -20,6 +25,6 @@ export default {
 		'test/rooms/*.room.ts',
 		...shared.map(part => `!test/${part}{/**,.test.ts}`),
 	],
-	timeout: '3m',
+	timeout: '10m',
 	sortTestFiles: (first, second) => order(first) - order(second),
 };

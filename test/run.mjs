@@ -16,16 +16,17 @@ import {runStep, stopAll} from './runner/step.mjs';
 const EXIT_USAGE = 64;
 const EXIT_INTERRUPTED = 130;
 
-/** One lab at a time, of which no figure is asked: it waits for timers while the unit tests compute. */
-const PATIENT = ['cli', 'errors', 'packages', 'secrets'].map(
-	name => `test/machine/${name}.test.ts`,
-);
-
-/** The others count what is on the machine, keep it busy, or time what it does. */
-const SENSITIVE = readdirSync('test/machine')
+const MACHINE = readdirSync('test/machine')
 	.filter(name => name.endsWith('.test.ts'))
-	.map(name => `test/machine/${name}`)
-	.filter(file => !PATIENT.includes(file));
+	.map(name => `test/machine/${name}`);
+
+/** These count the machine's containers and interfaces, and leave dead labs that any other lab would remove. */
+const COUNTING = ['clean-up', 'errors', 'soak'].map(name => `test/machine/${name}.test.ts`);
+
+/** This one times single frames. */
+const TIMING = ['test/machine/panel.test.ts'];
+
+const OTHERS = MACHINE.filter(file => ![...COUNTING, ...TIMING].includes(file));
 
 /** @type {Record<string, import('./runner/step.mjs').Step[]>} */
 const GROUPS = {
@@ -39,13 +40,24 @@ const GROUPS = {
 		{
 			title: 'unit tests',
 			command: bin('ava', '--tap', '--config', 'ava.unit.config.js'),
-			limitMinutes: 15,
+			limitMinutes: 30,
 			tap: true,
 		},
 	],
 	machine: [
-		{...labs('tests with one lab', 'machine'), isSerial: true, files: PATIENT, isPatient: true},
-		{...labs('tests of the whole machine', 'machine'), isSerial: true, files: SENSITIVE},
+		{...labs('tests of commands and packages', 'machine'), isSerial: true, files: OTHERS},
+		{
+			...labs('tests of what is left behind', 'machine'),
+			isSerial: true,
+			files: COUNTING,
+			needs: 'no-labs',
+		},
+		{
+			...labs('tests of the patch panel’s times', 'machine'),
+			isSerial: true,
+			files: TIMING,
+			needs: 'quiet',
+		},
 	],
 	live: [labs('live tests', 'live')],
 	contract: [
@@ -71,9 +83,9 @@ const FILES_AT_ONCE = 4;
 /** An answer within a minute: whether it compiles, what reads code says of it, and the tests nearest to what was changed. */
 async function checkChanged(totals) {
 	const endMs = performance.now() + ANSWER_MS;
-	await runAll([whole('everything compiles', 'tsc')], 1, totals);
+	await runAll([whole('everything compiles', 'tsc')], totals);
 	if (totals.failures.length > 0) return;
-	await Promise.all([runAll(GROUPS.static, 1, totals), runNearest(endMs, totals)]);
+	await Promise.all([runAll(GROUPS.static, totals), runNearest(endMs, totals)]);
 }
 
 async function runNearest(endMs, totals) {
@@ -84,7 +96,7 @@ async function runNearest(endMs, totals) {
 		ran += some.length;
 		const title = some.map(file => file.replace(/^test\/|\.test\.ts$/g, '')).join(', ');
 		const step = {title, command: bin('ava', '--tap'), files: some, limitMinutes: 2, tap: true};
-		await runAll([step], 1, totals);
+		await runAll([step], totals);
 	}
 	if (ran < files.length) {
 		console.log(`  ${files.length - ran} test files further away are left to --only unit`);
@@ -99,20 +111,31 @@ function whole(title, ...command) {
 	return {title, command: bin(...command), limitMinutes: 10};
 }
 
-/** Runs the steps `width` at a time, in the order given, then alone what deserves a second try; adds up the outcomes. */
-async function runAll(steps, width, totals) {
-	const waiting = [...steps];
-	const again = [];
-	const worker = async () => {
-		while (waiting.length > 0 && !interrupted) {
-			const step = waiting.shift();
-			const first = await runStep(step, printerOf(step));
-			if (step.folder !== undefined && first.failures.length > 0) again.push({step, first});
-			else count(step, first, totals);
-		}
+/** Runs the steps one after the other and adds up their outcomes; what deserves a second try is kept for later. */
+async function runAll(steps, totals) {
+	for (const step of steps) {
+		if (interrupted) return;
+		const first = await runStep(step, printerOf(step));
+		if (step.folder !== undefined && first.failures.length > 0) totals.again.push({step, first});
+		else count(step, first, totals);
+	}
+}
+
+/**
+ * Labs mostly wait for timers, and their daemons have real-time scheduling; the other tests compute meanwhile.
+ *
+ *   unit tests, static checks ──────────────────────────────┐
+ *   contract suite, live tests, commands ─▶ with no labs ───┴─▶ on a quiet machine ─▶ second tries
+ */
+async function runTogether({computing, labSteps}, totals) {
+	const needing = what => labSteps.filter(({needs}) => needs === what);
+	const runLabs = async () => {
+		await Promise.all(needing(undefined).map(step => runAll([step], totals)));
+		await runAll(needing('no-labs'), totals);
 	};
-	await Promise.all(Array.from({length: width}, worker));
-	for (const {step, first} of again) {
+	await Promise.all([runAll(computing, totals), runLabs()]);
+	await runAll(needing('quiet'), totals);
+	for (const {step, first} of totals.again) {
 		count(step, interrupted ? first : await secondTry(step, first, printerOf(step)), totals);
 	}
 }
@@ -178,7 +201,7 @@ async function main(args) {
 		);
 		return EXIT_USAGE;
 	}
-	const totals = {passed: 0, failures: [], unsteady: []};
+	const totals = {passed: 0, failures: [], unsteady: [], again: []};
 	const wanted = group => (groups.includes(group) ? GROUPS[group] : []);
 	const live = ['machine', 'live', 'contract'].flatMap(wanted);
 	const missing = live.length > 0 ? await missingForLabs() : undefined;
@@ -186,16 +209,8 @@ async function main(args) {
 		totals.failures.push({title: 'the live tests could not run', text: missing});
 	}
 	const labSteps = missing === undefined ? live : [];
-	const patient = labSteps.filter(({isPatient}) => isPatient);
 	if (groups.includes('changed')) await checkChanged(totals);
-	const computing = [...wanted('unit'), ...wanted('static')];
-	await runAll([...patient, ...computing], 2 + patient.length, totals);
-	// These labs measure time, so nothing else runs beside the steps.
-	await runAll(
-		labSteps.filter(step => !patient.includes(step)),
-		1,
-		totals,
-	);
+	await runTogether({computing: ['unit', 'static'].flatMap(wanted), labSteps}, totals);
 	printTests('passed at the second try only', totals.unsteady);
 	printTests('failed', totals.failures);
 	console.log(`\n${totals.passed} passed, ${totals.failures.length} failed`);

@@ -18,7 +18,7 @@ import {tryTwice, type Outcome, type Steady} from './_support/second-try.ts';
 import {ROOT, TRIALS, trialOf} from './_support/trials.ts';
 
 /** Eleven at once kept the disk so busy that a healthy store looked blocked. */
-const LABS_AT_ONCE = 7;
+const LABS_AT_ONCE = 8;
 
 const inRoom = roomFor(LABS_AT_ONCE);
 

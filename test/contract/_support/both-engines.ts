@@ -48,11 +48,14 @@ export async function runOnBoth(trial: Trial, inRoom: InRoom = ALWAYS): Promise<
 	};
 }
 
-/** Once more what the engines disagreed on; where it was a verdict only, everything. */
+/** Once more what the engines disagreed on; where a verdict was among it, which rests on all runs, everything. */
 export async function tryAgain(trial: Trial, tried: Tried): Promise<Tried> {
 	const inDoubt = new Set(compare(tried).disagreements.map(({where}) => where));
 	const some = trial.plans.filter(({id}) => inDoubt.has(id));
-	const again = await runOnBoth({...trial, plans: some.length > 0 ? some : trial.plans});
+	const again = await runOnBoth({
+		...trial,
+		plans: some.length === inDoubt.size ? some : trial.plans,
+	});
 	const renewed = (before: Tried['measured'], runs: Tried['measured']): Tried['measured'] =>
 		before.map(run => runs.find(({id}) => id === run.id) ?? run);
 	return {

@@ -82,7 +82,7 @@ type Verdict = Disagreement & {readonly leftOpen: boolean};
 /** Every check that decides on at least one engine; what both leave open says nothing about either. */
 function verdictsOfBoth({network, measured, simulated}: Tried): readonly Verdict[] {
 	const model = judge({network, runs: simulated}).checks;
-	return judge({network, runs: measured})
+	return judge({network, runs: measured.map(withoutLoad)})
 		.checks.map((check, index) => ({
 			...{where: check.id, point: 'verdict'},
 			measured: check.status,
@@ -93,6 +93,12 @@ function verdictsOfBoth({network, measured, simulated}: Tried): readonly Verdict
 		}))
 		.filter(({measured: a, simulated: b}) => [a, b].some(word => DECIDED.includes(word)));
 }
+
+/** Other tests keep the machine busy throughout, so that is no excuse: only frames, probes and daemons that were late are. */
+const withoutLoad = (run: ScenarioRun): ScenarioRun => ({
+	...run,
+	events: run.events.filter(event => event.kind !== 'note' || event.topic !== 'machine-load'),
+});
 
 const DECIDED = ['pass', 'fail'];
 
