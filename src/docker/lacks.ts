@@ -55,7 +55,7 @@ function releaseLacks(network: Network, image: BuiltImage): readonly Lack[] {
 			what: `the daemons of Debian ${String(debian)}, which this stack has`,
 			why: isBuildable
 				? `their image is not built, so it runs those of Debian ${String(image.debian)}.`
-				: 'some of the design’s daemons run in labs with the versions of Debian 12 only.',
+				: 'that release lacks packages which this lab needs, so it runs those of Debian 12.',
 			remedy: isBuildable
 				? 'Run `ringproof setup DESIGN` to build it.'
 				: 'The report names the versions that ran.',

@@ -14,8 +14,8 @@ type LiveLab = {
 const EXAMPLES = `
 On Debian and Ubuntu, as root, it installs Docker where none answers. The node image is built from Debian's packages once,
 which takes a minute or two. For a design it holds only the daemons that the design needs, from the release that its stack has:
-Debian 11 for Proxmox VE 6 and 7, 12 for 8, 13 for 9. With Ceph or NFS, and with
-any storage or ucarp on Debian 11, it is 12. The simulator needs none of this.
+Debian 11 for Proxmox VE 6 and 7, 12 for 8, 13 for 9. Debian 12 stands in for 11 with iSCSI, NFS, WireGuard, ucarp
+and Ceph's newer elections. The simulator needs none of this.
 
 Examples:
   ringproof setup

@@ -15,6 +15,14 @@ const DATA = '/srv/ceph-mon';
 const SOCKET = '/run/ceph-mon.asok';
 const OBSERVER = '/etc/ringproof/ceph-mon.py';
 
+/** As a new cluster of the image's own release has it: `ceph version 16.2.15 (…) pacific (stable)`. */
+const CREATE_MAP = [
+	'sh',
+	'-c',
+	'exec monmaptool --set-min-mon-release "$(ceph-mon --version | cut -d" " -f5)" "$@"',
+	'sh',
+] as const;
+
 const BASE64 = ['base64', '-w', '0', MAP] as const;
 
 export async function startCeph(lab: Lab, ceph: Ceph): Promise<void> {
@@ -27,7 +35,7 @@ export async function startCeph(lab: Lab, ceph: Ceph): Promise<void> {
 	const conf = {path: CONF, content: cephConf(ceph, fsid), mode: 0o644};
 	await putFiles(first.container, [conf]);
 	await executeOrThrow(first.container, [
-		'monmaptool',
+		...CREATE_MAP,
 		...['-c', CONF, '--create'],
 		...monitorMapWords(ceph, fsid),
 		MAP,
@@ -115,7 +123,7 @@ function watchMonitor(lab: Lab, node: LabNode, ceph: Ceph): Observer {
 /** The monitors' addresses in the order of their ranks. */
 export function monitorMapWords({monitors}: Ceph, fsid: string): readonly string[] {
 	return [
-		...['--fsid', fsid, '--set-min-mon-release', 'pacific', '--enable-all-features', '--clobber'],
+		...['--fsid', fsid, '--enable-all-features', '--clobber'],
 		...monitors.flatMap(({device, address}) => {
 			const host = bracketed(address);
 			return ['--addv', device, `[v2:${host}:3300,v1:${host}:6789]`];

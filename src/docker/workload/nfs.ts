@@ -32,10 +32,10 @@ export async function startNfsServer(lab: Lab, node: LabNode, folder: string): P
 	await start();
 }
 
-/** NFSv3, which libnfs speaks; nobody locks anything there. */
+/** NFSv3, which libnfs speaks; nobody locks anything there. Without the last setting Ganesha 6 wants SYS_RESOURCE; 4 ignores it. */
 function configOf(folder: string): string {
 	return [
-		'NFS_CORE_PARAM {Protocols = 3; Enable_NLM = false; Enable_RQUOTA = false; mount_path_pseudo = true;}',
+		'NFS_CORE_PARAM {Protocols = 3; Enable_NLM = false; Enable_RQUOTA = false; mount_path_pseudo = true; Allow_Set_Io_Flusher_Fail = true;}',
 		`EXPORT {Export_Id = 1; Path = ${folder}; Pseudo = ${SHARED}; Access_Type = RW; Squash = No_Root_Squash; SecType = sys; FSAL {Name = VFS;}}`,
 		'',
 	].join('\n');

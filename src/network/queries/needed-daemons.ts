@@ -2,7 +2,6 @@
 import type {Cluster} from '../cluster.types.ts';
 import {isOpenVswitchPort, kindOf} from '../../overlays/index.ts';
 import type {Network} from '../network.types.ts';
-import {diskServer} from './disk-server.ts';
 import {fenceAgentOf} from './fencing.ts';
 import {haManagerOf, movedServices} from './moved-services.ts';
 
@@ -17,28 +16,26 @@ export type NeededDaemons = {
 
 type Asked = Pick<Network, 'cluster' | 'devices' | 'overlays' | 'routing' | 'workload'>;
 
-/**
- * A design runs with the daemons of its own release where a lab has run with them. Debian 11 has no ucarp, no wireguard-go
- * for kernels without WireGuard, and a qemu (5.2) that cannot show a shared disk as a file; Debian 13's Ceph monitors come
- * without monmaptool, and its NFS-Ganesha (6.5) did not serve the lab's clients. FRR and Pacemaker have run with Debian 12's
- * version only. Designs with any of these run on Debian 12.
- */
+/** A design runs with the daemons of its own release, unless that lacks one of them: then with those of Debian 12. */
 export function neededDaemons(network: Asked): NeededDaemons {
-	const {cluster, overlays, routing, workload} = network;
-	const {ceph, sharedDisks, addresses} = workload;
-	const isNew = runsPacemaker(network) || hasFrr(routing);
-	const untried = {
-		11: [
-			hasStorage(workload),
-			isNew,
-			addresses.some(({kind}) => kind === 'ucarp'),
-			overlays.some(needsDebian12),
-		].includes(true),
-		12: false,
-		13: ceph !== null || isNew || sharedDisks.some(disk => diskServer(disk) === 'nfsd'),
+	const debian = network.cluster?.debian ?? 12;
+	return {
+		debian: debian === 11 && isBeyondDebian11(network) ? 12 : debian,
+		daemons: sizeFor(network),
 	};
-	const debian = cluster?.debian ?? 12;
-	return {debian: untried[debian] ? 12 : debian, daemons: sizeFor(network)};
+}
+
+/**
+ * It has no ucarp, no wireguard-go for kernels without WireGuard, a qemu (5.2) that cannot show a shared disk as a file, and a
+ * Ceph (14) that knows classic elections only.
+ */
+function isBeyondDebian11({overlays, workload: {ceph, sharedDisks, addresses}}: Asked): boolean {
+	return (
+		sharedDisks.length > 0 ||
+		(ceph !== null && ceph.elections !== 'classic') ||
+		addresses.some(({kind}) => kind === 'ucarp') ||
+		overlays.some(needsDebian12)
+	);
 }
 
 function sizeFor(network: Asked): NeededDaemons['daemons'] {

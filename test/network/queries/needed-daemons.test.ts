@@ -7,6 +7,7 @@ import {
 	cephDesign,
 	diskDesign,
 	shareDesign,
+	stretchDesign,
 } from '../../_support/workload-designs.ts';
 
 const needed = (preset: string) =>
@@ -19,10 +20,10 @@ test('a design needs the daemons of its release, and only those that it has a us
 	const size = (name: string) => neededDaemons(shippedNetwork(name)).daemons;
 	t.is(size('openvpn-two-node'), 'tunnels');
 	t.is(size('reference-two-node-qdevice'), 'network');
-	t.deepEqual(neededDaemons(shippedNetwork('reference-three-node')), {debian: 12, daemons: 'all'});
+	t.deepEqual(neededDaemons(shippedNetwork('reference-three-node')), {debian: 13, daemons: 'all'});
 });
 
-test('what no lab has run with the release’s own daemons runs with those of Debian 12', t => {
+test('what a release has no package for runs with the daemons of Debian 12', t => {
 	const release = (preset: string, design: string) =>
 		neededDaemons(networkOf(design.replace('preset: none', `preset: ${preset}`))).debian;
 	t.is(release('proxmox-ve-7', addressDesign('keepalived')), 11);
@@ -33,6 +34,8 @@ test('what no lab has run with the release’s own daemons runs with those of De
 	t.is(release('proxmox-ve-9', wireguard), 13);
 	t.is(release('proxmox-ve-9', addressDesign('ucarp')), 13);
 	t.is(release('proxmox-ve-9', diskDesign()), 13);
-	t.is(release('proxmox-ve-9', cephDesign(3)), 12);
-	t.is(release('proxmox-ve-9', shareDesign('nfs')), 12);
+	t.is(release('proxmox-ve-9', cephDesign(3)), 13);
+	t.is(release('proxmox-ve-7', cephDesign(3)), 11);
+	t.is(release('proxmox-ve-7', stretchDesign()), 12);
+	t.is(release('proxmox-ve-9', shareDesign('nfs')), 13);
 });
