@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="84" failures="8" errors="0" skipped="46" time="1.000">
+<testsuites name="ringproof: openvpn-two-node" tests="85" failures="8" errors="0" skipped="47" time="1.000">
 	<testsuite name="Reachability" tests="5" failures="0" errors="0" skipped="2" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -190,7 +190,7 @@ samples: 2000</system-out>
 			<skipped message="Node IDs keep the token path short: All members are at one site, or the design names no sites."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Recovery" tests="16" failures="3" errors="0" skipped="12" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Recovery" tests="17" failures="3" errors="0" skipped="13" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -247,6 +247,9 @@ tunnelMs: 240000</failure>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="token-vs-watchdog" time="0.000">
 			<skipped message="Corosync re-forms before the watchdog fires: No watchdog resets nodes of this design."/>
+		</testcase>
+		<testcase classname="ringproof.Recovery" name="qdevice-vs-sbd" time="0.000">
+			<skipped message="The quorum device answers before sbd’s watchdog fires: The design does not combine a quorum device with diskless sbd."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="links-vs-token" time="0.000">
 			<skipped message="Corosync link failover completes before the token is lost: There is no second link that would take over."/>

@@ -44,6 +44,7 @@ import {sharedDisksProtected} from './storage/shared-disks-protected.ts';
 import {singlePointsOfFailure} from './redundancy/single-points-of-failure.ts';
 import {splitBrainNever} from './split-brain/split-brain-never.ts';
 import {storageSplitBrainNever} from './split-brain/storage-split-brain-never.ts';
+import {qdeviceVsSbd} from './recovery/qdevice-vs-sbd.ts';
 import {repairedCableUsed} from './recovery/repaired-cable-used.ts';
 import {switchingVsToken} from './recovery/switching-vs-token.ts';
 import {switchingVsWatchdog} from './recovery/switching-vs-watchdog.ts';
@@ -91,6 +92,7 @@ export const CHECKS: readonly Check[] = [
 	comesTogetherAgain,
 	tokenVsTunnelRestart,
 	tokenVsWatchdog,
+	qdeviceVsSbd,
 	linksVsToken,
 	repairedCableUsed,
 	switchingVsToken,

@@ -3,6 +3,7 @@ import anyTest, {type TestFn} from 'ava';
 import {cableId, deviceId} from '../../src/core/ids.ts';
 import {createDockerEngine, type DockerEngine} from '../../src/docker/engine.ts';
 import type {HistoryEvent} from '../../src/engine/history.types.ts';
+import {followWorkload} from '../../src/engine/workload-state.ts';
 import {networkOf} from '../_support/networks.ts';
 
 const test = anyTest as TestFn<{engine: DockerEngine}>;
@@ -65,7 +66,11 @@ test.serial('users get to a guest through whichever firewall is its gateway', as
 	t.true(await comesToBe(t.context, 'shop', 'reached'));
 	// Where it sees the link go down, the other one takes over.
 	await engine.apply('pulled', [{...cut, mode: 'no-carrier'}]);
-	t.true(await comesToBe(t.context, 'shop', 'cut off'));
+	const holds = (history: readonly HistoryEvent[]): boolean =>
+		[...(followWorkload().read(history).holders.get('address:wan') ?? [])].join() === 'fw2';
+	t.is(await engine.waitFor({title: 'fw2 is the gateway', holds}, WAIT_MS_MAX), 'met');
+	// The takeover may be over within the 1.5 s that users wait for an answer; an outage that lasts is told after them.
+	await engine.pass(3000);
 	t.true(await comesToBe(t.context, 'shop', 'reached'));
 	await engine.heal('pulled');
 });

@@ -16,7 +16,7 @@ import {parseTieBreakerNode} from './tie-breaker-node.ts';
 /** Defaults in milliseconds: votequorum.c:93 and include/corosync/votequorum.h:63-64. */
 const LAST_MAN_STANDING_WINDOW_MS = 10_000;
 const QDEVICE_TIMEOUT_MS = 10_000;
-const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
+export const QDEVICE_SYNC_TIMEOUT_MS = 30_000;
 
 /** Below this many votes beside the device's own, corosync calls the configuration wrong. */
 const NODE_VOTES_MIN_BESIDE_DEVICE = 2;
