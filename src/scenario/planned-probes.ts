@@ -45,7 +45,10 @@ function pathsOf(path: ProbeSpec['path'], network: Network): readonly ProbePath[
 	if (path === 'rings') {
 		return ringsOf(network);
 	}
-	return path === 'underlay' && network.overlays.length === 0 ? [] : [path];
+	// Members cannot send beneath a tunnel between their firewalls.
+	const tunnelEnds = network.overlays.flatMap(({members}) => members.map(({device}) => device));
+	const hasTunnel = network.cluster.members.some(({device}) => tunnelEnds.includes(device));
+	return path === 'underlay' && !hasTunnel ? [] : [path];
 }
 
 /** Every link of the cluster's ring. */

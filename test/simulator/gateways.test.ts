@@ -1,5 +1,6 @@
 /** Sites with subnets of their own, and firewalls that route between them through a tunnel: forecast and simulated. */
 import test from 'ava';
+import {plannedProbes} from '../../src/scenario/planned-probes.ts';
 import {outcome} from '../_support/judged.ts';
 import {networkOf, problemsOf} from '../_support/networks.ts';
 import {
@@ -102,4 +103,9 @@ test('storage learns the tunnel’s size from the firewall, but not a cable’s'
 	const narrow: Change = ['firewall2.lan]', 'firewall2.lan], mtu: 1450'];
 	t.is(outcome('path-mtu', networkOf(siteToSite(gluster, narrow))).status, 'fail');
 	t.is(outcome('path-mtu', networkOf(siteToSite(gluster))).status, 'pass');
+});
+
+test('what the nodes measure is never said to be beneath their firewalls’ tunnel', t => {
+	const probe = {kind: 'rtt', path: 'underlay', count: 100, intervalMs: 5} as const;
+	t.deepEqual(plannedProbes(probe, networkOf(siteToSite())), []);
 });

@@ -98,7 +98,7 @@ function kindWords(network: Network, device: Device): string {
 	}
 	const member = network.cluster?.members.find(({device: id}) => id === device.id);
 	if (member === undefined) {
-		return device.role;
+		return device.role === 'bystander' && device.forwards ? 'gateway' : device.role;
 	}
 	const votes = member.votes === 1 ? '1 vote' : `${String(member.votes)} votes`;
 	return `node ${String(member.nodeid)}, ${votes}`;
