@@ -3,14 +3,14 @@ import type {Container} from 'dockerode';
 import {executeOrThrow} from './exec.ts';
 import {tarArchive, type TarFile} from './tar.ts';
 
-/** For each file three words: its path, its mode and its content. One that is there may be for reading only. */
+/** For each file three words: its path, its mode and its content. It appears whole: two disks of a server bring the same one. */
 const WRITE = `
 set -e
 while [ $# -gt 0 ]; do
 	mkdir -p "\${1%/*}"
-	rm -f "$1"
-	printf %s "$3" | base64 -d >"$1"
-	chmod "$2" "$1"
+	printf %s "$3" | base64 -d >"$1.$$"
+	chmod "$2" "$1.$$"
+	mv -f "$1.$$" "$1"
 	shift 3
 done`;
 

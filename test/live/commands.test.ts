@@ -4,6 +4,7 @@ import type {Container} from 'dockerode';
 import {connectDocker} from '../../src/docker/client.ts';
 import {CONFINED} from '../../src/docker/containers.ts';
 import {execute} from '../../src/docker/exec.ts';
+import {putFiles} from '../../src/docker/files.ts';
 import {nodeImageTag} from '../../src/docker/image.ts';
 import {closeLauncher} from '../../src/docker/launcher.ts';
 
@@ -68,6 +69,20 @@ test('long outputs stay whole and apart, and every kind of end is told', async t
 	t.like(await shell('touch /go; timeout 30 sh -c "until [ -e /done ]; do sleep 0.1; done"'), {
 		exitCode: 0,
 	});
+});
+
+test('a file that several write at once is whole for each of them', async t => {
+	const container = await started();
+	t.teardown(async () => {
+		await container.remove({force: true});
+	});
+	const read = await Promise.all(
+		Array.from({length: 30}, async () => {
+			await putFiles(container, [{path: '/etc/lab/file', content: 'whole', mode: 0o400}]);
+			return (await execute(container, ['cat', '/etc/lab/file'])).stdout;
+		}),
+	);
+	t.deepEqual(new Set(read), new Set(['whole']));
 });
 
 test('no launcher outlives a container that shares the host’s processes', async t => {

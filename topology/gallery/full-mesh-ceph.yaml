@@ -13,40 +13,19 @@ servers:
       eth0: {address: 10.1.0.1/24}
       eth1: {}
       eth2: {}
-      br0:
-        {
-          kind: bridge,
-          implementation: openvswitch,
-          ports: [eth1, eth2],
-          spanningTree: rstp,
-          address: 10.2.0.1/24,
-        }
+      br0: {kind: bridge, implementation: openvswitch, ports: [eth1, eth2], spanningTree: rstp, address: 10.2.0.1/24}
   pve2:
     interfaces:
       eth0: {address: 10.1.0.2/24}
       eth1: {}
       eth2: {}
-      br0:
-        {
-          kind: bridge,
-          implementation: openvswitch,
-          ports: [eth1, eth2],
-          spanningTree: rstp,
-          address: 10.2.0.2/24,
-        }
+      br0: {kind: bridge, implementation: openvswitch, ports: [eth1, eth2], spanningTree: rstp, address: 10.2.0.2/24}
   pve3:
     interfaces:
       eth0: {address: 10.1.0.3/24}
       eth1: {}
       eth2: {}
-      br0:
-        {
-          kind: bridge,
-          implementation: openvswitch,
-          ports: [eth1, eth2],
-          spanningTree: rstp,
-          address: 10.2.0.3/24,
-        }
+      br0: {kind: bridge, implementation: openvswitch, ports: [eth1, eth2], spanningTree: rstp, address: 10.2.0.3/24}
 
 switches:
   switch1: {}
