@@ -45,6 +45,12 @@ export type OverlayDefinition<
 	/** Settings that `ringproof advise` tries in its section. */
 	readonly betterSettings?: readonly BetterSettings<SpecOf<Shape>>[];
 	readonly daemon: (request: DaemonRequest<Options>) => TunnelDaemon;
+	/** The lines of /etc/network/interfaces that make a member's port; none where a daemon does. */
+	readonly stanza?: (place: {
+		readonly network: Bridges;
+		readonly overlay: TunnelNetwork<Options>;
+		readonly me: OverlayMember;
+	}) => readonly string[];
 };
 
 export type SpecOf<Shape extends z.ZodRawShape> = z.infer<z.ZodObject<Shape>>;

@@ -10,7 +10,13 @@ import {
 	peersOf,
 	twoEnds,
 } from './_common.ts';
-import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
+import type {
+	DaemonRequest,
+	OverlayDefinition,
+	OverlayMember,
+	TunnelDaemon,
+	TunnelNetwork,
+} from './_overlay.types.ts';
 
 /** RFC 2784: flags and protocol; the key of RFC 2890 is four bytes more. */
 const GRE_HEADER_BYTES = 4;
@@ -65,17 +71,31 @@ export const gre: OverlayDefinition<'gre', typeof shape, GreOptions> = {
 		};
 	},
 	daemon,
+	stanza: ({network, overlay, me}) => [
+		'ovs_type OVSTunnel',
+		`ovs_bridge ${bridgeOf(network, me)?.name ?? ''}`,
+		'ovs_tunnel_type gre',
+		`ovs_tunnel_options ${optionColumns(overlay, me).join(' ')}`,
+		...(overlay.bfd === null
+			? []
+			: [`ovs_extra set interface ${me.port} ${bfdColumns(overlay.bfd).join(' ')}`]),
+	],
 };
 
+function optionColumns(overlay: TunnelNetwork<GreOptions>, me: OverlayMember): readonly string[] {
+	const {key} = overlay.options;
+	return [
+		...peersOf(overlay, me.device).map(peer => `options:remote_ip=${peer.underlayAddress}`),
+		`options:local_ip=${me.underlayAddress}`,
+		...(key === null ? [] : [`options:key=${key}`]),
+	];
+}
+
 function daemon({network, overlay, device}: DaemonRequest<GreOptions>): TunnelDaemon {
-	const {
-		bfd,
-		options: {key},
-	} = overlay;
+	const {bfd} = overlay;
 	const me = memberOf(overlay, device);
-	const [peer] = peersOf(overlay, device);
 	const bridge = bridgeOf(network, me);
-	if (peer === undefined || bridge?.implementation !== 'openvswitch') {
+	if (bridge?.implementation !== 'openvswitch') {
 		throw new Error(`${device}.${me.port} is no port of an Open vSwitch bridge.`);
 	}
 	return {
@@ -84,9 +104,7 @@ function daemon({network, overlay, device}: DaemonRequest<GreOptions>): TunnelDa
 			[
 				...['ovs-vsctl', '--may-exist', 'add-port', bridge.name, me.port, '--'],
 				...['set', 'interface', me.port, 'type=gre'],
-				`options:remote_ip=${peer.underlayAddress}`,
-				`options:local_ip=${me.underlayAddress}`,
-				...(key === null ? [] : [`options:key=${key}`]),
+				...optionColumns(overlay, me),
 				...(bfd === null ? [] : bfdColumns(bfd)),
 			],
 		],

@@ -66,6 +66,12 @@ export const vxlan: OverlayDefinition<'vxlan', typeof shape, VxlanOptions> = {
 		options: {kind: 'vxlan', vni: spec.vni, port: spec.port ?? DEFAULT_PORT},
 	}),
 	daemon,
+	stanza: ({overlay, me}) => [
+		`vxlan-id ${overlay.options.vni}`,
+		`vxlan-port ${overlay.options.port}`,
+		`vxlan-local-tunnelip ${me.underlayAddress}`,
+		...peersOf(overlay, me.device).map(peer => `vxlan-remoteip ${peer.underlayAddress}`),
+	],
 };
 
 function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): TunnelDaemon {

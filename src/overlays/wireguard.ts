@@ -77,6 +77,11 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 		},
 	}),
 	daemon,
+	stanza: ({me: {port}}) => [
+		`pre-up ip link add ${port} type wireguard`,
+		`pre-up wg setconf ${port} /etc/wireguard/${port}.conf`,
+		`post-down ip link delete ${port}`,
+	],
 };
 
 function daemon(request: DaemonRequest<WireguardOptions>): TunnelDaemon {

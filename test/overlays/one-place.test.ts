@@ -7,7 +7,8 @@ import {OVERLAYS} from '../../src/overlays/index.ts';
  * Foreign configuration files are named after their programs, and one change of `advise` puts a kind in the place of
  * another.
  */
-const MAY_NAME_KINDS = /^src\/(overlays|simulator\/overlays|interop)\/|^src\/advice\/mesh\.ts$/;
+const MAY_NAME_KINDS =
+	/^src\/(overlays|simulator\/overlays|interop(?!\/export))\/|^src\/advice\/mesh\.ts$/;
 
 test('the registry holds every kind of the folder', t => {
 	const files = readdirSync('src/overlays')
