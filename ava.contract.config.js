@@ -4,6 +4,7 @@ import base from './ava.machine.config.js';
 export default {
 	...base,
 	files: ['test/contract/**/*.test.ts'],
+	concurrency: 2,
 	serial: false,
 	timeout: '40m',
 };

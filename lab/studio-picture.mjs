@@ -4,7 +4,7 @@ import {createServer} from 'node:http';
 import {readFile} from 'node:fs/promises';
 import {fileURLToPath} from 'node:url';
 import {extname, join} from 'node:path';
-import {chromium} from 'playwright-core';
+import {startBrowser} from '../build/test/_support/browser.js';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const SITE = join(ROOT, 'build/site');
@@ -22,10 +22,7 @@ await new Promise(resolve => {
 	server.listen(0, '127.0.0.1', resolve);
 });
 
-const browser = await chromium.launch({
-	executablePath: process.env.RINGPROOF_CHROMIUM ?? '/usr/bin/chromium',
-	args: ['--no-sandbox', '--disable-gpu'],
-});
+const browser = await startBrowser();
 const page = await browser.newPage({viewport: {width: 1200, height: 560}, deviceScaleFactor: 1.5});
 await page.goto(`http://127.0.0.1:${server.address().port}/`);
 const button = name => page.getByRole('button', {name});

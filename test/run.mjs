@@ -7,6 +7,7 @@
  * never skipped: where no lab can be built they fail, with one message.
  */
 import {readdirSync} from 'node:fs';
+import {resolve} from 'node:path';
 import {nodeImage} from '../lab/image/recipe.mjs';
 import {run} from '../lab/setup/shell.mjs';
 import {relatedTests} from './runner/related.mjs';
@@ -103,6 +104,12 @@ async function runNearest(endMs, totals) {
 	}
 }
 
+async function stageTool(totals) {
+	process.env.RINGPROOF_STAGED = resolve('build/staged');
+	const command = [process.execPath, 'test/runner/stage.mjs'];
+	await runAll([{title: 'the tool and its page are bundled', command, limitMinutes: 10}], totals);
+}
+
 function bin(name, ...args) {
 	return [`node_modules/.bin/${name}`, ...args];
 }
@@ -124,7 +131,7 @@ async function runAll(steps, totals) {
 /**
  * Labs mostly wait for timers, and their daemons have real-time scheduling; the other tests compute meanwhile.
  *
- *   unit tests, static checks ──────────────────────────────┐
+ *   static checks, unit tests ──────────────────────────────┐
  *   contract suite, live tests, commands ─▶ with no labs ───┴─▶ on a quiet machine ─▶ second tries
  */
 async function runTogether({computing, labSteps}, totals) {
@@ -210,7 +217,8 @@ async function main(args) {
 	}
 	const labSteps = missing === undefined ? live : [];
 	if (groups.includes('changed')) await checkChanged(totals);
-	await runTogether({computing: ['unit', 'static'].flatMap(wanted), labSteps}, totals);
+	else if (groups.some(group => group !== 'static')) await stageTool(totals);
+	await runTogether({computing: ['static', 'unit'].flatMap(wanted), labSteps}, totals);
 	printTests('passed at the second try only', totals.unsteady);
 	printTests('failed', totals.failures);
 	console.log(`\n${totals.passed} passed, ${totals.failures.length} failed`);

@@ -3,10 +3,14 @@ import {existsSync} from 'node:fs';
 import {installDebian, isDebianLike} from './apt.mjs';
 import {SetupError} from './shell.mjs';
 
-const PATHS = ['/usr/bin/chromium', '/usr/bin/chromium-browser'];
+const PATHS = [
+	'/usr/bin/chromium-headless-shell',
+	'/usr/bin/chromium',
+	'/usr/bin/chromium-browser',
+];
 
-/** The browser, and a font that has the letters and marks of the pages. */
-const PACKAGES = ['chromium', 'fonts-dejavu-core'];
+/** The browser without its windows, and a font that has the letters and marks of the pages. */
+const PACKAGES = ['chromium-headless-shell', 'fonts-dejavu-core'];
 
 /** Installs Debian's Chromium where there is none. */
 export async function provideBrowser({install}) {

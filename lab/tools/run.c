@@ -8,6 +8,8 @@
  *
  * A command with PROMPT 1 keeps this process's real-time scheduling. When the input ends, commands run on unheard, as in
  * a lab that outlives whoever built it; rp-run ends with the last of them.
+ *
+ * As a container's first process it stays, buries orphans, and ends at SIGTERM; the kernel then kills all others at once.
  */
 #include <errno.h>
 #include <fcntl.h>
@@ -112,13 +114,16 @@ static void start(unsigned id, bool is_prompt, char *pid_file, const char *end)
 	}
 }
 
-/* false: the input has ended. */
+/* false: the input has ended. A line that is no request is passed over. */
 static bool take_request(void)
 {
 	char head[64];
 	unsigned id, is_prompt, bytes;
-	if (fgets(head, sizeof head, stdin) == NULL || sscanf(head, "%u %u %u", &id, &is_prompt, &bytes) != 3) {
+	if (fgets(head, sizeof head, stdin) == NULL) {
 		return false;
+	}
+	if (sscanf(head, "%u %u %u", &id, &is_prompt, &bytes) != 3) {
+		return true;
 	}
 	char *text = calloc((size_t)bytes + 1, 1);
 	bool is_whole = text != NULL && bytes > 0 && fread(text, 1, bytes, stdin) == bytes;
@@ -141,15 +146,19 @@ static void pass_on(struct command *command, size_t output)
 	}
 }
 
-/* Its last words come before its end. */
-static void tell_if_ended(struct command *command)
+/* A command's last words come before its end. */
+static void tell_ends(void)
 {
 	int status;
-	if (command->pid != 0 && waitpid(command->pid, &status, WNOHANG) > 0) {
-		pass_on(command, 0);
-		pass_on(command, 1);
-		tell(command->id, 'x', (size_t)(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status)), NULL);
-		command->pid = 0;
+	for (pid_t pid; (pid = waitpid(-1, &status, WNOHANG)) > 0;) {
+		for (struct command *command = commands; command < commands + count; command++) {
+			if (command->pid == pid) {
+				pass_on(command, 0);
+				pass_on(command, 1);
+				tell(command->id, 'x', (size_t)(WIFEXITED(status) ? WEXITSTATUS(status) : 128 + WTERMSIG(status)), NULL);
+				command->pid = 0;
+			}
+		}
 	}
 }
 
@@ -170,12 +179,14 @@ static void serve_once(int ends)
 		}
 	}
 	struct signalfd_siginfo said;
-	bool has_any_ended = watched[1].revents != 0 && read(ends, &said, sizeof said) > 0;
+	if (watched[1].revents != 0 && read(ends, &said, sizeof said) > 0) {
+		if (said.ssi_signo == SIGTERM) {
+			_exit(128 + SIGTERM);
+		}
+		tell_ends();
+	}
 	for (size_t index = count; index-- > 0;) {
 		struct command *command = &commands[index];
-		if (has_any_ended) {
-			tell_if_ended(command);
-		}
 		if (command->pid == 0 && command->outputs[0] < 0 && command->outputs[1] < 0) {
 			*command = commands[--count];
 		}
@@ -191,15 +202,16 @@ int main(void)
 	/* A request in a buffer is one that poll does not see. */
 	setvbuf(stdin, NULL, _IONBF, 0);
 	signal(SIGPIPE, SIG_IGN);
-	sigset_t children;
-	sigemptyset(&children);
-	sigaddset(&children, SIGCHLD);
-	sigprocmask(SIG_BLOCK, &children, NULL);
-	int ends = signalfd(-1, &children, SFD_CLOEXEC);
+	sigset_t awaited;
+	sigemptyset(&awaited);
+	sigaddset(&awaited, SIGCHLD);
+	sigaddset(&awaited, SIGTERM);
+	sigprocmask(SIG_BLOCK, &awaited, NULL);
+	int ends = signalfd(-1, &awaited, SFD_CLOEXEC);
 	if (ends < 0) {
 		fail("signalfd");
 	}
-	while (is_heard || count > 0) {
+	while (is_heard || count > 0 || getpid() == 1) {
 		serve_once(ends);
 	}
 	return 0;

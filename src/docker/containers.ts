@@ -5,7 +5,7 @@ import {unavailable} from '../core/errors.ts';
 import type {Device} from '../network/network.types.ts';
 import {messageOf, statusOf, type DockerClient} from './client.ts';
 import {LABEL} from './labels.ts';
-import {closeLauncher} from './launcher.ts';
+import {closeLauncher, LAUNCHER} from './launcher.ts';
 
 export type Spec = Docker.ContainerCreateOptions & {readonly name: string};
 
@@ -80,9 +80,6 @@ const PROCESSES_MAX = 512;
  */
 export const NODE_MEMORY_BYTES_MAX = 2 * 2 ** 30;
 
-/** A process that only waits: the lab starts daemons itself, and the container lives until it is told to end. */
-const IDLE = ['sleep', 'infinity'];
-
 export type DeviceSpecOptions = {
 	readonly identity: RunIdentity;
 	/** Open vSwitch gets frames from cards that the kernel goes on to see: it must not answer for other interfaces there. */
@@ -107,14 +104,16 @@ export function deviceSpec(device: Device, options: DeviceSpecOptions): Spec {
 		name: containerName(identity.run, device.id),
 		Image: identity.image,
 		Hostname: device.id,
-		Entrypoint: IDLE,
+		Entrypoint: [LAUNCHER],
+		OpenStdin: true,
 		Cmd: [],
 		Env: ['TZ=UTC', 'LC_ALL=C.UTF-8'],
 		Labels: {...labels(identity, device.kind), [LABEL.device]: device.id},
 		...(shares !== null && {Volumes: {[shares]: {}}}),
 		HostConfig: {
 			...CONFINED,
-			Init: true,
+			// Even where Docker is set to give one: the launcher is the first process.
+			Init: false,
 			CapAdd: capabilitiesOf(options),
 			Devices: [TUN, ...(mountsVolumes ? [FUSE] : [])],
 			ShmSize: SHM_BYTES,

@@ -43,6 +43,9 @@ const MEMORIES = '/var/lib/corosync/*';
 const APPLICATION =
 	'(while sleep 10 && kill -0 $$; do rp-cpg --group application --interval-ms 10000 --count 100000; done) </dev/null >/dev/null 2>&1 &';
 
+/** So that it sleeps until its timers: lab/tools/tick.c. */
+const TICK = 'LD_PRELOAD=/usr/local/bin/rp-tick.so';
+
 const START_QDEVICE: Words = [
 	'sh',
 	'-c',
@@ -156,7 +159,11 @@ async function prepareClusterDaemon(
 
 function startCorosync(usesGroup: boolean, afresh: boolean): Words {
 	const forgotten = afresh ? `${MEMORIES} ${LEFTOVERS}` : LEFTOVERS;
-	return ['sh', '-c', `rm -rf ${forgotten}; ${usesGroup ? APPLICATION : ''} exec corosync -f`];
+	return [
+		'sh',
+		'-c',
+		`rm -rf ${forgotten}; ${usesGroup ? APPLICATION : ''} ${TICK} exec corosync -f`,
+	];
 }
 
 /** The device's daemon ends at once when it finds no corosync to talk to; an init system starts it behind corosync. */

@@ -9,7 +9,7 @@ import {execute, executeOrThrow} from './exec.ts';
 import {putFiles} from './files.ts';
 import {hostsText} from './host-names.ts';
 import type {Lab, LabNode} from './lab.ts';
-import {launcherOf} from './launcher.ts';
+import {adoptLauncher, launcherOf} from './launcher.ts';
 import {dropLostRoutes} from './lost-routes.ts';
 import {freezeDaemon, stopDaemon} from './node-daemons.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
@@ -28,6 +28,7 @@ const WRITE_HOSTS = 'printf %s "$1" >/etc/hosts';
 export async function powerOn(lab: Lab, node: LabNode): Promise<void> {
 	node.ending = false;
 	node.pid = await startContainer(node.container);
+	await Promise.all([adoptLauncher(node.container), lab.realTime.give(node.pid)]);
 	await executeOrThrow(node.container, [
 		'sh',
 		'-c',
@@ -35,10 +36,6 @@ export async function powerOn(lab: Lab, node: LabNode): Promise<void> {
 		'sh',
 		hostsText(lab.network, node.device),
 	]);
-	const hostPid = await (await launcherOf(node.container)).hostPid();
-	if (hostPid !== null) {
-		await lab.realTime.give(hostPid);
-	}
 	lab.journal.record({kind: 'device', device: node.device.id, state: 'running'});
 }
 
@@ -61,13 +58,24 @@ export async function killDevice(lab: Lab, node: LabNode): Promise<void> {
 		node.thawedAtMs = atMs;
 		await unlessGone(node.container.unpause());
 	}
-	await unlessGone(node.container.kill());
+	await unlessGone(endFirstProcess(node));
 	await unlessGone(node.container.wait());
 	node.frozen = false;
 	node.pid = null;
 	lab.journal.record({kind: 'device', device: node.device.id, state: 'killed'}, atMs);
 	for (const daemon of daemons) {
 		lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'killed'}, atMs);
+	}
+}
+
+/** From inside: a busy Docker takes seconds to deliver a signal, in which a device that counts as dead would go on answering. */
+async function endFirstProcess({container}: LabNode): Promise<void> {
+	const {run} = await launcherOf(container);
+	const ignore = (): void => undefined;
+	const words = ['sh', '-c', 'kill 1'] as const;
+	// A device that is out of processes or memory cannot start even that.
+	if ((await run({words, isPrompt: true, onStdout: ignore, onStderr: ignore})) !== 0) {
+		await container.kill();
 	}
 }
 

@@ -2,8 +2,9 @@
 import type {Socket} from 'node:net';
 import {PassThrough, type Duplex} from 'node:stream';
 import {StringDecoder} from 'node:string_decoder';
-import {setTimeout} from 'node:timers/promises';
-import type {Container, Exec} from 'dockerode';
+import type {Container} from 'dockerode';
+
+export const LAUNCHER = 'rp-run';
 
 export type Words = readonly [string, ...string[]];
 
@@ -20,24 +21,40 @@ type Command = {
 export type Launcher = {
 	/** Starts it at once, and resolves with its exit code; −1 when its container died first. */
 	readonly run: (command: Command) => Promise<number>;
-	/** The launcher's number on the host; `null` when it has ended already. */
-	readonly hostPid: () => Promise<number | null>;
 	readonly close: () => void;
 };
 
 const launchers = new WeakMap<Container, Promise<Launcher>>();
 
+/** Starts one where this process has none: in the panel's container, or in a lab that another process has built. */
 export function launcherOf(container: Container): Promise<Launcher> {
-	const known = launchers.get(container);
-	if (known !== undefined) {
-		return known;
-	}
+	return launchers.get(container) ?? remember(container, startAnother(container));
+}
+
+/** For whoever has started a device's container: its first process is a launcher, which serves one client. */
+export function adoptLauncher(container: Container): Promise<Launcher> {
+	return remember(container, attach(container));
+}
+
+async function attach(container: Container): Promise<Duplex> {
+	const stream = await container.attach({hijack: true, stream: true, stdin: true, stdout: true});
+	// dockerode sends these options as a body too, which may reach the launcher: as a line, it is passed over.
+	stream.write('\n');
+	return stream as Duplex;
+}
+
+async function startAnother(container: Container): Promise<Duplex> {
+	const exec = await container.exec({Cmd: [LAUNCHER], AttachStdin: true, AttachStdout: true});
+	return exec.start({hijack: true, stdin: true});
+}
+
+function remember(container: Container, connection: Promise<Duplex>): Promise<Launcher> {
 	const forget = (): void => {
 		if (launchers.get(container) === opened) {
 			launchers.delete(container);
 		}
 	};
-	const opened = openLauncher(container, forget);
+	const opened = connection.then(stream => launcherOn(container, stream, forget));
 	launchers.set(container, opened);
 	opened.catch(forget);
 	return opened;
@@ -61,9 +78,7 @@ type Listener = {
 	readonly x: (exitCode: number) => void;
 };
 
-async function openLauncher(container: Container, onEnd: () => void): Promise<Launcher> {
-	const exec = await container.exec({Cmd: ['rp-run'], AttachStdin: true, AttachStdout: true});
-	const stream = await exec.start({hijack: true, stdin: true});
+function launcherOn(container: Container, stream: Duplex, onEnd: () => void): Launcher {
 	const running = new Map<number, Listener>();
 	let count = 0;
 	let hasEnded = false;
@@ -97,7 +112,6 @@ async function openLauncher(container: Container, onEnd: () => void): Promise<La
 			keepAwake();
 			return exitCode;
 		},
-		hostPid: () => hostPidOf(exec),
 		close: () => {
 			// Of a container that is removed meanwhile, Docker would leave its end open.
 			stream.end(() => stream.destroy());
@@ -145,19 +159,4 @@ function answerReader(running: ReadonlyMap<number, Listener>): (piece: Buffer) =
 function asText(onText: (text: string) => void): (bytes: Buffer) => void {
 	const decoder = new StringDecoder('utf8');
 	return bytes => onText(decoder.write(bytes));
-}
-
-/** Docker knows it a while after it has answered the start: seconds, where many containers start at once. */
-async function hostPidOf(exec: Exec): Promise<number | null> {
-	for (let pauseMs = 10; pauseMs < 5000; pauseMs *= 1.25) {
-		const state = await exec.inspect().catch(() => null);
-		if (state?.Running !== true) {
-			return null;
-		}
-		if (state.Pid > 0) {
-			return state.Pid;
-		}
-		await setTimeout(pauseMs);
-	}
-	return null;
 }

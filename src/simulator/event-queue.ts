@@ -45,7 +45,8 @@ export function createEventQueue<Item>(): EventQueue<Item> {
 	};
 	return {
 		push: (atMs, item, rank) => {
-			insert(heap, {atMs, order: rank === undefined ? nextOrder : FIRST_RANKED + rank, item});
+			const place = makeRoom(heap, atMs, rank === undefined ? nextOrder : FIRST_RANKED + rank);
+			heap.items[place] = item;
 			nextOrder += 1;
 		},
 		peekMs: () => (heap.size > 0 ? (heap.times[0] ?? Infinity) : Infinity),
@@ -71,75 +72,57 @@ type Heap<Item> = {
 	size: number;
 };
 
-type Entry<Item> = {
-	readonly atMs: number;
-	readonly order: number;
-	readonly item: Item | undefined;
-};
-
-function insert<Item>(heap: Heap<Item>, entry: Entry<Item>): void {
+/** Gives the place for the item. */
+function makeRoom<Item>(heap: Heap<Item>, atMs: number, order: number): number {
 	if (heap.size === heap.times.length) {
 		heap.times = grown(heap.times);
 		heap.orders = grown(heap.orders);
 	}
+	const {times, orders, items} = heap;
 	let index = heap.size;
 	heap.size += 1;
 	while (index > 0) {
 		const parent = (index - 1) >> 1;
-		if (!isBefore(entry, heap, parent)) {
+		const parentMs = times[parent] ?? 0;
+		const parentOrder = orders[parent] ?? 0;
+		if (atMs > parentMs || (atMs === parentMs && order >= parentOrder)) {
 			break;
 		}
-		move(heap, parent, index);
+		times[index] = parentMs;
+		orders[index] = parentOrder;
+		items[index] = items[parent];
 		index = parent;
 	}
-	put(heap, index, entry);
+	times[index] = atMs;
+	orders[index] = order;
+	return index;
 }
 
-/** Puts what was last into the hole at the top and lets it sink to its place. */
+/** Fills the hole at the top from below, until what was last fits into it. */
 function removeTop<Item>(heap: Heap<Item>): void {
 	const {times, orders, items} = heap;
-	const size = heap.size - 1;
-	heap.size = size;
-	const last = {atMs: times[size] ?? 0, order: orders[size] ?? 0, item: items[size]};
-	items[size] = undefined;
-	if (size === 0) {
-		return;
-	}
-	let index = 0;
-	for (let child = 1; child < size; child = 2 * index + 1) {
-		if (child + 1 < size && isEarlier(heap, child + 1, child)) {
-			child += 1;
+	const last = heap.size - 1;
+	heap.size = last;
+	for (let hole = 0; hole !== last;) {
+		let next = 2 * hole + 1;
+		if (next + 1 < last && isEarlier(heap, next + 1, next)) {
+			next += 1;
 		}
-		if (isBefore(last, heap, child)) {
-			break;
+		if (next >= last || isEarlier(heap, last, next)) {
+			next = last;
 		}
-		move(heap, child, index);
-		index = child;
+		times[hole] = times[next] ?? 0;
+		orders[hole] = orders[next] ?? 0;
+		items[hole] = items[next];
+		hole = next;
 	}
-	put(heap, index, last);
-}
-
-function isBefore<Item>({atMs, order}: Entry<Item>, {times, orders}: Heap<Item>, index: number) {
-	const otherMs = times[index] ?? Infinity;
-	return atMs < otherMs || (atMs === otherMs && order < (orders[index] ?? Infinity));
+	items[last] = undefined;
 }
 
 function isEarlier<Item>({times, orders}: Heap<Item>, a: number, b: number): boolean {
-	const aMs = times[a] ?? Infinity;
-	const bMs = times[b] ?? Infinity;
+	const aMs = times[a] ?? 0;
+	const bMs = times[b] ?? 0;
 	return aMs < bMs || (aMs === bMs && (orders[a] ?? 0) < (orders[b] ?? 0));
-}
-
-function move<Item>({times, orders, items}: Heap<Item>, from: number, to: number): void {
-	times[to] = times[from] ?? 0;
-	orders[to] = orders[from] ?? 0;
-	items[to] = items[from];
-}
-
-function put<Item>({times, orders, items}: Heap<Item>, index: number, entry: Entry<Item>): void {
-	times[index] = entry.atMs;
-	orders[index] = entry.order;
-	items[index] = entry.item;
 }
 
 function grown(array: Float64Array): Float64Array {

@@ -8,7 +8,11 @@ import axe from 'axe-core';
 import {type Browser, type BrowserContextOptions, chromium, type Page} from 'playwright-core';
 import {ownFolder} from './folder.ts';
 
-const PATHS = ['/usr/bin/chromium', '/usr/bin/chromium-browser'];
+const PATHS = [
+	'/usr/bin/chromium-headless-shell',
+	'/usr/bin/chromium',
+	'/usr/bin/chromium-browser',
+];
 
 /** For whatever is waited for on a page, on a machine that also runs a dozen labs. */
 export const PAGE_MS_MAX = 240_000;

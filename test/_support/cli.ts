@@ -3,16 +3,24 @@ import {spawn} from 'node:child_process';
 import {fileURLToPath} from 'node:url';
 import {runCli} from '../../src/cli/run-cli.ts';
 import {memoryTerminal} from './terminal.ts';
+import {STAGED} from './staged.ts';
 
 /** The compiled program. */
-export const MAIN = fileURLToPath(new URL('../../src/cli/main.js', import.meta.url));
+export const MAIN =
+	STAGED === undefined
+		? fileURLToPath(new URL('../../src/cli/main.js', import.meta.url))
+		: `${STAGED}/build/src/cli/main.js`;
 
 export type Ran = {readonly exitCode: number; readonly stdout: string; readonly stderr: string};
 
 /** Runs `ringproof` with these arguments to its end, without a terminal and without colour from the environment. */
 export async function ringproof(
 	args: readonly string[],
-	options: {readonly cwd?: string; readonly env?: Readonly<Record<string, string>>} = {},
+	options: {
+		readonly cwd?: string;
+		readonly env?: Readonly<Record<string, string>>;
+		readonly onStderr?: (soFar: string) => void;
+	} = {},
 ): Promise<Ran> {
 	const child = spawn(process.execPath, [MAIN, ...args], {
 		stdio: ['ignore', 'pipe', 'pipe'],
@@ -22,7 +30,10 @@ export async function ringproof(
 	let stdout = '';
 	let stderr = '';
 	child.stdout.setEncoding('utf8').on('data', (text: string) => (stdout += text));
-	child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
+	child.stderr.setEncoding('utf8').on('data', (text: string) => {
+		stderr += text;
+		options.onStderr?.(stderr);
+	});
 	const exitCode = await new Promise<number>((resolve, reject) => {
 		child.once('error', reject);
 		child.once('close', code => {

@@ -1,6 +1,6 @@
-/** The studio as a web server hands it out: built once a test file, served from a folder, opened in Chromium. */
+/** The studio as a web server hands it out: served from a folder, opened in Chromium. */
 import {execFile} from 'node:child_process';
-import {mkdtemp, readFile, rm} from 'node:fs/promises';
+import {cp, mkdtemp, readFile, rm} from 'node:fs/promises';
 import {createServer} from 'node:http';
 import type {AddressInfo} from 'node:net';
 import {tmpdir} from 'node:os';
@@ -9,6 +9,7 @@ import {promisify} from 'node:util';
 import type {ExecutionContext} from 'ava';
 import type {Browser, BrowserContextOptions} from 'playwright-core';
 import {PAGE_MS_MAX, type Opened} from './browser.ts';
+import {STAGED} from './staged.ts';
 
 const TYPES: Readonly<Record<string, string>> = {
 	'.html': 'text/html',
@@ -21,7 +22,9 @@ export type Site = {readonly address: string; readonly close: () => Promise<void
 
 export async function startSite(): Promise<Site> {
 	const folder = await mkdtemp(join(tmpdir(), 'ringproof-site-'));
-	await promisify(execFile)(process.execPath, ['lab/build-site.mjs', folder]);
+	await (STAGED === undefined
+		? promisify(execFile)(process.execPath, ['lab/build-site.mjs', folder])
+		: cp(join(STAGED, 'build/site'), folder, {recursive: true}));
 	const server = createServer((request, response) => {
 		const {pathname} = new URL(request.url ?? '/', 'http://site');
 		const file = normalize(pathname === '/' ? '/index.html' : pathname);

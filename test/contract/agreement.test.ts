@@ -6,7 +6,7 @@ import {basename} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import anyTest, {type TestFn} from 'ava';
 import {whatHappened} from '../_support/what-happened.ts';
-import {keepTried, tryAgain, runOnBoth, type InRoom} from './_support/both-engines.ts';
+import {keepTried, tryAgain, runOnBoth} from './_support/both-engines.ts';
 import {
 	compare,
 	tableOf,
@@ -16,6 +16,7 @@ import {
 } from './_support/comparison.ts';
 import {tryTwice, type Outcome, type Steady} from './_support/second-try.ts';
 import {ROOT, TRIALS, trialOf} from './_support/trials.ts';
+import {roomFor} from '../_support/room-for.ts';
 
 /** Eleven at once kept the disk so busy that a healthy store looked blocked. */
 const LABS_AT_ONCE = 8;
@@ -60,29 +61,6 @@ test('at least forty scenario runs are compared', t => {
 
 /** How long each try of a design took, with the wait for room. */
 const took = new Map<string, readonly string[]>();
-
-/** Whoever comes first is let in first. */
-function roomFor(count: number): InRoom {
-	let free = count;
-	const waiting: (() => void)[] = [];
-	return async work => {
-		if (free === 0) {
-			await new Promise<void>(resolve => waiting.push(resolve));
-		} else {
-			free -= 1;
-		}
-		try {
-			return await work();
-		} finally {
-			const next = waiting.shift();
-			if (next === undefined) {
-				free += 1;
-			} else {
-				next();
-			}
-		}
-	};
-}
 
 /** What the engines disagreed on at the first try. */
 const inDoubt = new Map<string, Tried>();

@@ -43,7 +43,7 @@ const engineFor = (design: string): ReturnType<typeof createDockerEngine> =>
 		onProgress: () => undefined,
 	});
 
-/** Whether each monitor comes to name this quorum. */
+/** Waits until each monitor names this quorum; throws with what they named instead. */
 async function says(engine: Engine, expected: readonly string[]): Promise<boolean> {
 	const workload = followWorkload();
 	const holds = (history: readonly HistoryEvent[]): boolean => {
@@ -52,5 +52,12 @@ async function says(engine: Engine, expected: readonly string[]): Promise<boolea
 			(name, index) => views?.get(deviceId(name))?.members.join('') === expected[index],
 		);
 	};
-	return (await engine.waitFor({title: expected.join(' '), holds}, WAIT_MS_MAX)) === 'met';
+	if ((await engine.waitFor({title: expected.join(' '), holds}, WAIT_MS_MAX)) !== 'met') {
+		const said = engine
+			.history()
+			.filter(event => event.kind === 'storage')
+			.map(({node, members}) => `${node}: ${members.join('')}`);
+		throw new Error(`The quorums never were ${expected.join('|')}: ${said.join(', ')}`);
+	}
+	return true;
 }

@@ -76,6 +76,19 @@ async function reroutedAtMs(lab: Lab, from: number): Promise<number | null> {
 	return lab.engine.history().find(isRerouted)?.atMs ?? null;
 }
 
+/** The cluster is whole before the tree is as it was, and a cut in between would change no port. */
+async function heal({engine}: Lab, id: string): Promise<string> {
+	await engine.heal(id);
+	const holds = (history: readonly HistoryEvent[]): boolean => {
+		const ports = history.filter(event => event.kind === 'bridge-port');
+		const states = new Map(ports.map(({node, port, state}) => [`${node}.${port}`, state]));
+		return [...states].every(
+			([port, state]) => state === (port === 'n3.eth1' ? 'discarding' : 'forwarding'),
+		);
+	};
+	return engine.waitFor({title: 'only the third cable is blocked', holds}, 60_000);
+}
+
 test.serial('a pulled cable is bypassed before the token notices', async t => {
 	const {lab} = t.context;
 	const from = lab.engine.history().length;
@@ -87,7 +100,7 @@ test.serial('a pulled cable is bypassed before the token notices', async t => {
 	// More than token (1.65 s with three nodes) and consensus (2 s) together: whatever was lost would be known by now.
 	await lab.engine.pass(5000);
 	t.deepEqual(since(lab, from, 'membership'), []);
-	await lab.engine.heal('pulled');
+	t.is(await heal(lab, 'pulled'), 'met');
 	t.true(await lab.isWhole());
 });
 
@@ -106,7 +119,7 @@ test.serial(
 		t.log(
 			`bypassed after ${((endMs ?? Infinity) - beginMs).toFixed(0)} ms, ${String(memberships)} memberships on the way`,
 		);
-		await lab.engine.heal('dead');
+		t.is(await heal(lab, 'dead'), 'met');
 		t.true(await lab.isWhole());
 	},
 );

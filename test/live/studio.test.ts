@@ -5,12 +5,15 @@ import {promisify} from 'node:util';
 import test from 'ava';
 import {startBrowser} from '../_support/browser.ts';
 import {MAIN} from '../_support/cli.ts';
+import {STAGED} from '../_support/staged.ts';
 
 test.serial(
 	'a visitor runs the design on real daemons and cuts a cable; the lab ends with the command',
 	async t => {
 		t.timeout(300_000);
-		await promisify(execFile)(process.execPath, ['lab/build-site.mjs']);
+		if (STAGED === undefined) {
+			await promisify(execFile)(process.execPath, ['lab/build-site.mjs']);
+		}
 		const args = [MAIN, 'studio', 'topology/gallery/two-nodes-and-a-pi.yaml', '--no-open'];
 		const child = spawn(process.execPath, args, {stdio: ['ignore', 'pipe', 'inherit']});
 		t.teardown(() => child.kill('SIGINT'));

@@ -1,21 +1,27 @@
 /** A machine that has better things to do: what was measured meanwhile is marked, and fails nothing by itself. */
-import {spawn} from 'node:child_process';
+import assert from 'node:assert/strict';
+import {spawn, type ChildProcess} from 'node:child_process';
 import {availableParallelism} from 'node:os';
 import {join} from 'node:path';
 import test from 'ava';
 import {resultSchema} from '../../src/scoring/result.schema.ts';
-import {ringproof} from '../_support/cli.ts';
+import {ringproof, type Ran} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 
 const DESIGN = 'topology/openvpn-two-node.yaml';
 
-/** Does the work while every processor has twice as much else to do. */
-async function underLoad<Result>(work: () => Promise<Result>): Promise<Result> {
-	const busy = Array.from({length: 2 * availableParallelism()}, () =>
-		spawn(process.execPath, ['-e', 'for (;;);'], {stdio: 'ignore'}),
-	);
+/** From when the lab is up, every processor has twice as much else to do. */
+async function underLoad(args: readonly string[]): Promise<Ran> {
+	const busy: ChildProcess[] = [];
+	const onStderr = (soFar: string): void => {
+		while (soFar.includes('✓ lab of') && busy.length < 2 * availableParallelism()) {
+			busy.push(spawn('sh', ['-c', 'while :; do :; done'], {stdio: 'ignore'}));
+		}
+	};
 	try {
-		return await work();
+		const ran = await ringproof(args, {onStderr});
+		assert.ok(busy.length > 0, ran.stderr);
+		return ran;
 	} finally {
 		for (const one of busy) {
 			one.kill('SIGKILL');
@@ -26,7 +32,7 @@ async function underLoad<Result>(work: () => Promise<Result>): Promise<Result> {
 test('a proof on a machine that is too busy marks its figures, and says so of the kept run as well', async t => {
 	const out = await ownFolder(t);
 	const args = ['--engine', 'docker', '--scenario', 'steady-state', '--out', out, '--json'];
-	const {stdout, stderr} = await underLoad(() => ringproof(['prove', DESIGN, ...args]));
+	const {stdout, stderr} = await underLoad(['prove', DESIGN, ...args]);
 	t.false(stderr.includes('error['), stderr);
 	const result = resultSchema.parse(JSON.parse(stdout));
 	t.regex(result.scenarios[0]?.untrusted ?? '', /processor/);

@@ -1,9 +1,12 @@
 import type {ExecutionContext} from 'ava';
 
-export type NotedTest = {
-	readonly title: string;
-	readonly run: (t: ExecutionContext) => unknown;
+export type Body = (t: ExecutionContext) => unknown;
+
+export type NotedFile = {
+	readonly tests: {readonly title: string; readonly run: Body}[];
+	readonly before: Body[];
+	readonly after: Body[];
 };
 
-/** The tests that the files of this room have declared so far. */
-export const noted: NotedTest[] = [];
+/** What the files of this room have declared so far. */
+export const noted: NotedFile[] = [];

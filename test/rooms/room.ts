@@ -3,7 +3,7 @@ import {readdir} from 'node:fs/promises';
 import {register} from 'node:module';
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
-import {noted} from './noted.ts';
+import {noted, type NotedFile} from './noted.ts';
 import {ROOMS} from './rooms.ts';
 
 /** The compiled tests. */
@@ -11,21 +11,31 @@ const TESTS = new URL('../', import.meta.url);
 
 /** Declares the tests of all files in the room, each with its file's name in its title. */
 export async function openRoom(name: keyof typeof ROOMS): Promise<void> {
+	for (const {tests, before, after} of await readFiles(ROOMS[name])) {
+		if (before.length + after.length > 0) {
+			throw new Error(`A file with hooks cannot be in this room: ${tests[0]?.title ?? name}`);
+		}
+		for (const {title, run} of tests) {
+			// One after the other: side by side, tests that wait for nothing would keep AVA from hearing of any until the last.
+			test.serial(title, async t => {
+				await setImmediate();
+				await run(t);
+			});
+		}
+	}
+}
+
+/** Each file once, in the order of the parts that name it. */
+export async function readFiles(parts: readonly string[]): Promise<readonly NotedFile[]> {
 	register('./hooks.js', import.meta.url);
 	const files = (await readdir(TESTS, {recursive: true})).filter(path => path.endsWith('.test.js'));
-	for (const part of ROOMS[name]) {
+	for (const part of parts) {
 		const own = files.filter(path => path === `${part}.test.js` || path.startsWith(`${part}/`));
 		for (const file of own.sort()) {
 			await import(new URL(file, TESTS).href);
 		}
 	}
 	// What a file declares later would be lost; now it is an error.
-	Object.freeze(noted);
-	for (const {title, run} of noted) {
-		// One after the other: side by side, tests that wait for nothing would keep AVA from hearing of any until the last.
-		test.serial(title, async t => {
-			await setImmediate();
-			await run(t);
-		});
-	}
+	noted.forEach(({tests}) => Object.freeze(tests));
+	return noted;
 }

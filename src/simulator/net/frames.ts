@@ -110,7 +110,7 @@ export function proceed(queue: Happenings, frame: Frame, atMs: number): void {
 	if (node.kind === 'arrival') {
 		packet.arrive(node.place, packet.body, atMs);
 	} else {
-		walk(queue, {...frame, startNode: node, startMs: atMs}, atMs);
+		walk(queue, {kind: 'frame', packet, node, startNode: node, startMs: atMs}, atMs);
 	}
 }
 
@@ -129,7 +129,7 @@ function walk(queue: Happenings, frame: Frame, startMs: number): void {
 			}
 			node = turn;
 		} else if (node.kind === 'gate') {
-			const [first] = node.next;
+			const first = node.next[0];
 			if (!node.gate.passes(atMs, packet) || first === undefined) {
 				return;
 			}

@@ -15,7 +15,6 @@ export function echo(
 	}
 	const packet: Packet<null> = {
 		packetBytes,
-		...(isWhole === true ? {isWhole} : {}),
 		multicast: false,
 		isRingTraffic: false,
 		body: null,
@@ -37,7 +36,10 @@ export function echo(
 			launch(world.queue, answer, {route: back, startMs});
 		},
 	};
-	launch(world.queue, packet, {route: there, startMs: sentMs});
+	launch(world.queue, isWhole === true ? {...packet, isWhole} : packet, {
+		route: there,
+		startMs: sentMs,
+	});
 }
 
 export type Echo = {

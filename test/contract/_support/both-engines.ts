@@ -9,15 +9,13 @@ import type {PlannedRun} from '../../../src/scenario/plan.types.ts';
 import {runScenarios} from '../../../src/scenario/runner.ts';
 import {createSimulator} from '../../../src/simulator/simulator.ts';
 import {compare, type Tried} from './comparison.ts';
+import type {InRoom} from '../../_support/room-for.ts';
 
 export type Trial = {
 	readonly network: Network;
 	readonly plans: readonly PlannedRun[];
 	readonly seed: number;
 };
-
-/** Waits until there is room for a lab, and gives the room back once the work in it has ended. */
-export type InRoom = <Result>(work: () => Promise<Result>) => Promise<Result>;
 
 const ALWAYS: InRoom = async work => work();
 
