@@ -7,7 +7,7 @@ import {
 	inRange,
 	releaseUpTo,
 } from '../../src/cluster/totem/sort-queue.ts';
-import {TOTEM_LIMITS, timersBelowFloor, totemTimers} from '../../src/cluster/totem/timers.ts';
+import {TOTEM_LIMITS, totemTimers} from '../../src/cluster/totem/timers.ts';
 
 const RING = {representative: 1, seq: 4};
 const data = (seq: number, payloadBytes = 100): DataMessage => ({
@@ -129,19 +129,4 @@ test('timers that are not given are those of corosync.conf(5), those that are gi
 		Math.trunc(2000 / (tokenRetransmitsBeforeLossConst + 0.2)),
 	);
 	t.is(totemTimers({...own, tokenRetransmitMs: 333}, 2).retransmitMs, 333);
-});
-
-test('thirty milliseconds are allowed for each timer, less is not', t => {
-	const timers = {...totemTimers({tokenMs: 1000}, 2)};
-	const names = [
-		['token', 'tokenMs'],
-		['token_retransmit', 'retransmitMs'],
-		['join', 'joinMs'],
-		['consensus', 'consensusMs'],
-		['merge', 'mergeMs'],
-	] as const;
-	for (const [name, key] of names) {
-		t.deepEqual(timersBelowFloor({...timers, [key]: 30}), []);
-		t.deepEqual(timersBelowFloor({...timers, [key]: 29}), [name]);
-	}
 });

@@ -1,6 +1,6 @@
 import {FROM_TOKEN, knetTimers} from '../../src/cluster/knet/timers.ts';
 import test from 'ava';
-import {timersBelowFloor, totemTimers} from '../../src/cluster/totem/timers.ts';
+import {totemTimers} from '../../src/cluster/totem/timers.ts';
 
 test('The token grows by its coefficient for every node beyond the second', t => {
 	for (const nodeCount of [1, 2, 3, 16]) {
@@ -45,9 +45,4 @@ test('Retransmit, hold and knet timers are truncated fractions of the token', t 
 		pingIntervalMs: 165,
 		pingTimeoutMs: 330,
 	});
-});
-
-test('A token too short for its retransmit time is named', t => {
-	t.deepEqual(timersBelowFloor(totemTimers({tokenMs: 100}, 2)), ['token_retransmit']);
-	t.deepEqual(timersBelowFloor(totemTimers({tokenMs: 1000}, 2)), []);
 });

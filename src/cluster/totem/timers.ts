@@ -40,9 +40,6 @@ export const TOTEM_DEFAULTS = {
 	knetPongCount: 2,
 } as const;
 
-/** No timer may be shorter (exec/totemconfig.c:77: three ticks of 10 ms). */
-const TIMER_FLOOR_MS = 30;
-
 /** The 10 ms that corosync takes off the hold time and calls one tick (1000 / HZ). */
 const TICK_MS = 10;
 
@@ -83,16 +80,4 @@ export function totemTimers(options: TotemOptions, nodeCount: number): TotemTime
 		mergeMs: options.mergeMs ?? TOTEM_DEFAULTS.mergeMs,
 		sendJoinMs: options.sendJoinMs ?? TOTEM_DEFAULTS.sendJoinMs,
 	};
-}
-
-/** The timers that corosync would refuse to start with, by name. */
-export function timersBelowFloor(timers: TotemTimers): readonly string[] {
-	const checked = [
-		['token', timers.tokenMs],
-		['token_retransmit', timers.retransmitMs],
-		['join', timers.joinMs],
-		['consensus', timers.consensusMs],
-		['merge', timers.mergeMs],
-	] as const;
-	return checked.filter(([, valueMs]) => valueMs < TIMER_FLOOR_MS).map(([name]) => name);
 }

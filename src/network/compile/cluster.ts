@@ -33,6 +33,8 @@ export function compileCluster(compilation: Compilation, devices: DraftDevices):
 	}
 	const transport = totem.transport ?? defaults.transport;
 	checkTransport(compilation, defaults.version, transport);
+	const settings = totemSettings(writtenTotem(totem, defaults), members.length);
+	checkRetransmits(compilation, settings);
 	return {
 		name: stack.clusterName ?? name,
 		preset: stack.preset,
@@ -43,7 +45,7 @@ export function compileCluster(compilation: Compilation, devices: DraftDevices):
 		linkMode: totem.link_mode ?? 'passive',
 		knetMtuBytes: totem.knet_mtu ?? null,
 		rings: compileRings(compilation, devices, members),
-		totem: totemSettings(writtenTotem(totem, defaults), members.length),
+		totem: settings,
 		quorum: quorumSettings(compilation, quorum, {members, ...defaults}),
 		qdevice: compileQdevice(compilation, devices, members),
 		...haSettings(compilation.spec),
@@ -74,6 +76,24 @@ function writtenTotem(totem: Totem, defaults: CorosyncDefaults) {
 		sendJoinMs: totem.send_join ?? 0,
 		tokenRetransmitsBeforeLossConst: totem.token_retransmits_before_loss_const ?? 4,
 	};
+}
+
+/** corosync does not start with less (exec/totemconfig.c, MINIMUM_TIMEOUT); the schema holds the written timers to it. */
+const RETRANSMIT_MS_MIN = 30;
+
+function checkRetransmits(compilation: Compilation, totem: Cluster['totem']): void {
+	const {effectiveTokenMs, tokenRetransmitsBeforeLossConst: count} = totem;
+	const retransmitMs = Math.trunc(effectiveTokenMs / (count + 0.2));
+	if (retransmitMs < RETRANSMIT_MS_MIN) {
+		const key = 'token_retransmits_before_loss_const';
+		const isWritten = compilation.spec.stack.corosync?.totem?.[key] !== undefined;
+		const lackingMs = Math.round(RETRANSMIT_MS_MIN * (count + 0.2)) - effectiveTokenMs;
+		report(compilation, ['stack', 'corosync', 'totem', isWritten ? key : 'token'], {
+			code: 'retransmit-too-short',
+			message: `corosync would not start: ${count} retransmissions in a token timeout of ${effectiveTokenMs} ms are ${retransmitMs} ms apart, and it needs ${RETRANSMIT_MS_MIN} ms.`,
+			remedy: `Raise \`token\` above ${totem.tokenMs + lackingMs}, or lower \`${key}\`.`,
+		});
+	}
 }
 
 /** knet came with corosync 3.0; before it, a second ring is the redundant ring protocol, which takes two at most. */
