@@ -17,7 +17,6 @@ export type Part = Island & {
 	readonly nodeids: readonly number[];
 	/** `false` also where the part never comes to rest, because some of its members do not reach each other. */
 	readonly quorate: boolean;
-	readonly settles: boolean;
 	readonly votes: number;
 	/** What it would need. */
 	readonly quorumVotes: number;
@@ -63,7 +62,6 @@ function partOf(
 	return {
 		...island,
 		nodeids,
-		settles,
 		quorate: settles && rested.quorate,
 		votes: rested.totalVotes,
 		quorumVotes: rested.quorumVotes,

@@ -7,6 +7,7 @@ import type {Problem} from './errors.ts';
 import {suggest} from './nearest.ts';
 import {formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {shortened} from './visible.ts';
+import {capital} from './capital.ts';
 
 export type Issue = z.core.$ZodIssue;
 
@@ -169,8 +170,4 @@ function plainText(value: unknown): string {
 
 function shown(path: DocumentPath): string {
 	return path.length === 0 ? 'the document' : `\`${formatPath(path)}\``;
-}
-
-function capital(text: string): string {
-	return text.charAt(0).toUpperCase() + text.slice(1);
 }

@@ -6,6 +6,7 @@ import type {DeviceId} from '../core/ids.ts';
 import {daemonTargets, type DaemonTarget} from '../engine/daemon-targets.ts';
 import type {DaemonName, Effect} from '../engine/effect.types.ts';
 import {
+	devicesOf,
 	effectiveCable,
 	effectiveDaemon,
 	effectiveDevice,
@@ -46,12 +47,6 @@ function touchedBy({before, after}: Change): readonly Effect[] {
 	return [
 		...before.filter(effect => !after.includes(effect)),
 		...after.filter(effect => !before.includes(effect)),
-	];
-}
-
-function devicesOf(effects: readonly Effect[]): readonly DeviceId[] {
-	return [
-		...new Set(effects.filter(effect => effect.kind === 'device').map(effect => effect.device)),
 	];
 }
 

@@ -17,7 +17,6 @@ import {
 export type PanelClient = AsyncDisposable & {
 	/** What the panel said of itself when the connection was made. */
 	readonly hello: PanelHello;
-	readonly refreshHello: () => Promise<PanelHello>;
 	readonly addCable: (cable: string, options?: AddCableOptions) => Promise<PanelCable>;
 	readonly removeCable: (cable: string) => Promise<void>;
 	readonly plug: (cable: string, end: PanelEnd, plug: PanelPlug) => Promise<PanelCable>;
@@ -83,7 +82,6 @@ export async function connectPanel(
 	const hello = await greet(wire);
 	return {
 		hello,
-		refreshHello: () => request('hello', {}),
 		addCable: (cable, added = {}) => request('add', {cable, ...added}),
 		removeCable: cable => request('remove', {cable}),
 		plug: (cable, end, plug) => request('plug', {cable, end, ...plug}),

@@ -3,6 +3,7 @@ import type {Command} from 'commander';
 import {COMMANDS} from '../cli/commands/index.ts';
 import {buildProgram} from '../cli/run-cli.ts';
 import type {GuardedTerminal} from '../cli/text/terminal.ts';
+import {capital} from '../core/capital.ts';
 
 /** Nothing is run, so nothing is printed. */
 const SILENT = {out: () => undefined, err: () => undefined} as unknown as GuardedTerminal;
@@ -58,7 +59,7 @@ function ofCommand(command: Command): readonly string[] {
 	];
 }
 
-const sentence = (text: string): string => `${text.charAt(0).toUpperCase()}${text.slice(1)}.`;
+const sentence = (text: string): string => `${capital(text)}.`;
 
 /** A line that begins with a dot or an apostrophe would be a request. */
 const escaped = (text: string): string =>

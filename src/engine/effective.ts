@@ -131,3 +131,10 @@ function worst(actions: readonly ('kill' | 'stop' | 'reboot' | 'freeze')[]): Run
 	}
 	return actions.length > 0 ? 'frozen' : 'running';
 }
+
+/** The devices whose power these effects touch, each once. */
+export function devicesOf(effects: readonly Effect[]): readonly DeviceId[] {
+	return [
+		...new Set(effects.filter(effect => effect.kind === 'device').map(effect => effect.device)),
+	];
+}

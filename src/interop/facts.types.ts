@@ -67,8 +67,6 @@ export type Interface = {
 	readonly igmpQuerier: boolean | null;
 	/** What its bridge passes at it; `null`: everything. */
 	readonly vlans: PortVlans | null;
-	/** Whether a cable with a live other end is plugged in; `null`: not said here. */
-	readonly hasCarrier: boolean | null;
 };
 
 export type Guest = {

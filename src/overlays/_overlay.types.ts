@@ -255,8 +255,6 @@ export type TunnelDaemon = {
 	readonly port?: {readonly byKernel: Words; readonly byProcess: Words};
 	/** Runs in the foreground and logs to its standard output. Empty: the kernel or a switch daemon does the work. */
 	readonly command: readonly string[];
-	/** The process's name, for observing and killing it. */
-	readonly processName: string;
 	/** A log line that says this end is ready: on a client the tunnel is up, on a server it accepts clients. */
 	readonly readyPattern: RegExp;
 };

@@ -109,7 +109,6 @@ function daemon({network, overlay, device}: DaemonRequest<GreOptions>): TunnelDa
 			],
 		],
 		command: [],
-		processName: 'ovs-vswitchd',
 		readyPattern: /$^/,
 	};
 }

@@ -143,7 +143,6 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 		],
 		setup: [],
 		command: ['openvpn', '--config', config],
-		processName: 'openvpn',
 		readyPattern: /Initialization Sequence Completed/,
 	};
 }

@@ -190,7 +190,6 @@ function daemon({network, overlay, device, secrets}: DaemonRequest<OpenvpnOption
 			...(hook === null ? [] : [{path: `${folder}/up.sh`, mode: 0o755, text: hook}]),
 		],
 		command: ['openvpn', '--config', config],
-		processName: 'openvpn',
 		readyPattern: /Initialization Sequence Completed/,
 	};
 }

@@ -73,7 +73,6 @@ function daemon({overlay}: DaemonRequest<TailscaleOptions>): TunnelDaemon {
 		],
 		setup: [],
 		command: ['tailscale', 'up'],
-		processName: 'tailscaled',
 		readyPattern: /$^/,
 	};
 }

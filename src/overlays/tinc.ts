@@ -223,7 +223,6 @@ function daemon({network, overlay, device, secrets}: DaemonRequest<TincOptions>)
 		],
 		setup: [],
 		command: ['tincd', '-n', overlay.id, '-D', '-d', '1'],
-		processName: 'tincd',
 		readyPattern: /Ready/,
 	};
 }

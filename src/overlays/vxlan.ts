@@ -102,7 +102,6 @@ function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): Tunnel
 			...routeCommands(network, me).map(words),
 		],
 		command: [],
-		processName: '',
 		readyPattern: /$^/,
 	};
 }

@@ -103,7 +103,6 @@ function daemon(request: DaemonRequest<WireguardOptions>): TunnelDaemon {
 			...routeCommands(network, me).map(words),
 		],
 		command: [],
-		processName: '',
 		readyPattern: /UAPI listener started/,
 	};
 }

@@ -87,7 +87,6 @@ function daemon({overlay}: DaemonRequest<ZerotierOptions>): TunnelDaemon {
 		],
 		setup: [],
 		command: ['zerotier-cli', 'join', `<ID-OF-THE-NETWORK-${overlay.id}>`],
-		processName: 'zerotier-one',
 		readyPattern: /$^/,
 	};
 }

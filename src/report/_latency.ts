@@ -6,8 +6,6 @@ export type LatencyRow = {
 	readonly path: ProbePath;
 	readonly scenario: string;
 	readonly scenarioTitle: string;
-	/** Counts the probes of one scenario from 1. */
-	readonly probeNumber: number;
 	readonly pair: RttPair;
 };
 
@@ -17,12 +15,11 @@ export function latencyRows(runs: readonly ScenarioRun[]): readonly LatencyRow[]
 		const probes = run.events.flatMap(event =>
 			event.kind === 'probe' && event.result.kind === 'rtt' ? [event.result] : [],
 		);
-		return probes.flatMap((probe, index) =>
+		return probes.flatMap(probe =>
 			probe.pairs.map(pair => ({
 				path: probe.path,
 				scenario: run.id,
 				scenarioTitle: run.title,
-				probeNumber: index + 1,
 				pair,
 			})),
 		);

@@ -28,6 +28,7 @@ import {
 	VERDICT_WORDS,
 } from './_words.ts';
 import type {ReportFormat, ReportInput} from './report.types.ts';
+import {capital} from '../core/capital.ts';
 
 export const markdown: ReportFormat = {
 	id: 'markdown',
@@ -205,10 +206,6 @@ function section(title: string, {columns, rows}: Table): string {
 
 function milliseconds(ms: number | null): string {
 	return ms === null ? '–' : latencyText(ms);
-}
-
-function capital(text: string): string {
-	return text.charAt(0).toUpperCase() + text.slice(1);
 }
 
 /** A check's or an engine's sentences, their code left as code. */

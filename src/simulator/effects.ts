@@ -1,7 +1,7 @@
 /** Makes the simulated network be what the active effects say, by the difference between before and after. */
 import type {DeviceId} from '../core/ids.ts';
 import {daemonTargets, type DaemonTarget} from '../engine/daemon-targets.ts';
-import {effectiveDaemon, effectiveDevice, type RunState} from '../engine/effective.ts';
+import {devicesOf, effectiveDaemon, effectiveDevice, type RunState} from '../engine/effective.ts';
 import type {Effect} from '../engine/effect.types.ts';
 import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './hosts/daemons.ts';
 import {bootHost, freezeHost, killHost, stopHost, thawHost} from './hosts/power.ts';
@@ -60,12 +60,6 @@ function change(world: World, edit: () => void): void {
 }
 
 type Move = {readonly from: RunState; readonly to: RunState};
-
-function devicesOf(effects: readonly Effect[]): readonly DeviceId[] {
-	return [
-		...new Set(effects.filter(effect => effect.kind === 'device').map(effect => effect.device)),
-	];
-}
 
 function moveDevice(world: World, id: DeviceId, {from, to}: Move): void {
 	const host = world.hosts.get(id);

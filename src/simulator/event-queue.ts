@@ -10,8 +10,6 @@ export type EventQueue<Item> = {
 	/** Takes the earliest item; the queue must not be empty. */
 	readonly pop: () => Item;
 	readonly size: () => number;
-	/** Whether any item is such; in no particular order. */
-	readonly some: (isSuch: (item: Item) => boolean) => boolean;
 	/** All items with their times, earliest first and in their order; the queue is empty afterwards. */
 	readonly drain: () => Drained<Item>[];
 };
@@ -52,7 +50,6 @@ export function createEventQueue<Item>(): EventQueue<Item> {
 		peekMs: () => (heap.size > 0 ? (heap.times[0] ?? Infinity) : Infinity),
 		pop,
 		size: () => heap.size,
-		some: isSuch => heap.items.some(item => item !== undefined && isSuch(item)),
 		drain: () => {
 			const all: Drained<Item>[] = [];
 			while (heap.size > 0) {

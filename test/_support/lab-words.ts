@@ -47,14 +47,13 @@ function tunnelWords(network: Network): readonly string[] {
 	return network.overlays.flatMap(overlay =>
 		overlay.members.flatMap(({device}) => {
 			const secrets = sampleSecrets(overlay);
-			const {files, setup, command, processName} = tunnelDaemon({
+			const {files, setup, command} = tunnelDaemon({
 				...{network, overlay, device, secrets},
 			});
 			return [
 				...files.flatMap(({path, text}) => [path, text]),
 				...setup.map(words => words.join(' ')),
 				command.join(' '),
-				processName,
 			];
 		}),
 	);

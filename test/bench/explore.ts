@@ -151,6 +151,10 @@ const explorer = rateOf(cases, () => exploreAll(model, {depth: 2}));
 const bare = rateOf(cases, () => {
 	bareUnionFind(network, cases);
 });
+// Without its graphs the model asks the network's own queries. Single failures are slow enough.
+const packets = rateOf(caseCount(elements.length, 1), () =>
+	exploreAll({...model, graphs: null}, {depth: 1}),
+);
 const ratio = (a: number, b: number): number => Number((a / b).toFixed(2));
 const result = {
 	nodes: network.cluster?.members.length ?? 0,
@@ -162,6 +166,7 @@ const result = {
 	targetPerCoreSecond: TARGET_PER_CORE_SECOND,
 	ratioToTarget: ratio(explorer.perCoreSecond, TARGET_PER_CORE_SECOND),
 	ratioToBareUnionFind: ratio(explorer.perCoreSecond, bare.perCoreSecond),
+	ratioToPackets: ratio(explorer.perCoreSecond, packets.perCoreSecond),
 	cores: availableParallelism(),
 	targetPairsSeconds: TARGET_PAIRS_SECONDS,
 	pairs,
@@ -185,7 +190,7 @@ function text(): string {
 		`${result.nodes} nodes, ${result.cables} cables, ${result.elements} elements: ${cases} cases of at most two failures`,
 		`explorer, quorum included  ${explorer.perCoreSecond} a second and core (${explorer.perSecond} a second of the clock)`,
 		`bare union-find            ${bare.perCoreSecond} a second and core (${bare.perSecond} a second of the clock)`,
-		`ratios                     ${result.ratioToTarget} to the target of ${TARGET_PER_CORE_SECOND}, ${result.ratioToBareUnionFind} to the bare union-find`,
+		`ratios                     ${result.ratioToTarget} to the target of ${TARGET_PER_CORE_SECOND}, ${result.ratioToBareUnionFind} to the bare union-find, ${result.ratioToPackets} to asking packet by packet`,
 		...(pairs.length === 0 ? [] : [pairsHead()]),
 		...pairs.map(({design, cases: asked, seconds, idealSeconds}) =>
 			row([design, String(asked), seconds.toFixed(1), idealSeconds.toFixed(1)]),

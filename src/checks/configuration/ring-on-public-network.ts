@@ -7,12 +7,13 @@ import {storagePaths} from '../../network/queries/storage-paths.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {foldedList} from '../_words.ts';
+import {capital} from '../../core/capital.ts';
 
 const TEXT = {
 	nothing: 'The design has neither a corosync cluster nor shared storage.',
 	encrypted: 'All cluster and storage traffic on public networks is encrypted.',
 	exposed: (traffic: string, places: readonly string[]) =>
-		`${traffic.charAt(0).toUpperCase()}${traffic.slice(1)} crosses ${foldedList(places)} unencrypted, where others can read and change it.`,
+		`${capital(traffic)} crosses ${foldedList(places)} unencrypted, where others can read and change it.`,
 	remedy: 'Move it to a private network or into an encrypted tunnel such as WireGuard.',
 	secauth: ' For corosync, `secauth: on` is enough.',
 };

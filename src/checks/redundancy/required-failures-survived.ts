@@ -5,6 +5,7 @@ import type {Network} from '../../network/network.types.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {ADD_VOTE, counted} from '../_words.ts';
+import {capital} from '../../core/capital.ts';
 
 const TEXT = {
 	nothing: 'The design has no cluster, no shared storage and no guests.',
@@ -78,10 +79,6 @@ function eitherOf(titles: readonly string[]): string {
 	const shown = titles.length > 3 ? [...titles.slice(0, 2), `${titles.length - 2} more`] : titles;
 	const last = shown.at(-1) ?? '';
 	return shown.length < 2 ? last : `${shown.slice(0, -1).join(', ')} or ${last}`;
-}
-
-function capital(text: string): string {
-	return `${text.charAt(0).toUpperCase()}${text.slice(1)}`;
 }
 
 /** The cheapest change first; whoever can live with it is told how to say so. */

@@ -20,7 +20,6 @@ export const emptyInterface = (name: string, from: Origin): Interface => ({
 	igmpQuerier: null,
 	vlans: null,
 	spanningTree: null,
-	hasCarrier: null,
 	tunnel: null,
 });
 

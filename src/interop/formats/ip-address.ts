@@ -49,7 +49,7 @@ function blocksOf(excerpt: Excerpt): readonly Block[] {
 }
 
 function interfaceOf({head, lines}: Block): Interface {
-	const [, name = '', below, flags = '', mtu] = head;
+	const [, name = '', below, , mtu] = head;
 	const [first] = lines;
 	if (first === undefined) {
 		throw new Error('A block begins with its head.');
@@ -65,7 +65,6 @@ function interfaceOf({head, lines}: Block): Interface {
 		}),
 		mtu: Number(mtu),
 		otherNames: lines.flatMap(({text}) => /^\s*altname (\S+)/.exec(text)?.[1] ?? []),
-		hasCarrier: flags.split(',').includes('LOWER_UP'),
 	};
 }
 

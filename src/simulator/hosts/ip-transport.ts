@@ -117,7 +117,6 @@ function wrap(body: Datagram, cluster: Cluster, arrive: Arrive): Packet<Datagram
 	return {
 		packetBytes: overhead + messageBytes(body.message),
 		multicast: body.multicast && cluster.transport === 'udp',
-		isRingTraffic: true,
 		body,
 		arrive,
 	};

@@ -116,7 +116,6 @@ function knetSink(
 				const packet: Packet<KnetPacket> = {
 					packetBytes: way.packetBytes,
 					multicast: false,
-					isRingTraffic: body.kind === 'data',
 					// Its sockets forbid to split (IP_PMTUDISC_PROBE, transport_common.c:322).
 					isWhole: true,
 					body,

@@ -19,7 +19,6 @@ export function createLoopback({
 		const packet: Packet<Copy> = {
 			packetBytes: 0,
 			multicast: false,
-			isRingTraffic: true,
 			body,
 			arrive,
 		};

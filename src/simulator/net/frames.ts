@@ -68,10 +68,6 @@ export type Load = {
 };
 
 export type Packet<Body = unknown> = Load & {
-	/** Whether totem waits for it: a ring with such packets under way is not at rest. */
-	readonly isRingTraffic: boolean;
-	/** Of a protocol that keeps layer 2 together: bridges and bonds with such packets under way are not at rest. */
-	readonly isLinkProtocol?: true;
 	readonly body: Body;
 	arrive(place: number, body: Body, atMs: number): void;
 };

@@ -222,7 +222,6 @@ function ping({world, overlay, ends}: Tunnel, end: End): void {
 	const packet: Packet = {
 		packetBytes: PING_BYTES,
 		multicast: false,
-		isRingTraffic: false,
 		body: null,
 		arrive: (_place, body, atMs) => {
 			target.host.listeners.get(daemonName(overlay))?.(body, atMs);

@@ -16,7 +16,6 @@ export function echo(
 	const packet: Packet<null> = {
 		packetBytes,
 		multicast: false,
-		isRingTraffic: false,
 		body: null,
 		arrive: (_device, _body, thereMs) => {
 			const back = world.router.unicast(to.port.device, from.address);
@@ -27,7 +26,6 @@ export function echo(
 			const answer: Packet<null> = {
 				packetBytes: answerBytes,
 				multicast: false,
-				isRingTraffic: false,
 				body: null,
 				arrive: (_from, _nothing, backMs) => {
 					answered(thereMs - sentMs + (backMs - startMs));

@@ -127,8 +127,6 @@ function send(world: World, {session, from, message}: Letter, startMs: number): 
 	const packet: Packet<BfdMessage> = {
 		packetBytes: BFD_BYTES,
 		multicast: false,
-		isRingTraffic: false,
-		isLinkProtocol: true,
 		body: message,
 		arrive: (_place, body, atMs) => {
 			act(world, {session, atMs}, () => {

@@ -146,8 +146,6 @@ function send(world: World, {link, from, message}: Letter, startMs: number): voi
 	const packet: Packet<Lacpdu> = {
 		packetBytes: LACPDU_BYTES,
 		multicast: false,
-		isRingTraffic: false,
-		isLinkProtocol: true,
 		body: message,
 		arrive: (_place, body, atMs) => {
 			act(world, {link, atMs}, () => {

@@ -159,8 +159,6 @@ function send(
 	const packet: Packet<Bpdu> = {
 		packetBytes: BPDU_BYTES,
 		multicast: false,
-		isRingTraffic: false,
-		isLinkProtocol: true,
 		body: bpdu,
 		arrive: (place, body, atMs) => {
 			receive(world, {place, bpdu: body}, atMs);

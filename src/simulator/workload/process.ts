@@ -119,7 +119,7 @@ function sending(
 	): void => {
 		if (route !== null) {
 			const {packetBytes, multicast, body, arrive} = packet;
-			const sent: Packet = {packetBytes, multicast, isRingTraffic: false, body, arrive};
+			const sent: Packet = {packetBytes, multicast, body, arrive};
 			launch(world.queue, sent, {route, startMs: world.nowMs + world.profile.echoMs});
 		}
 	};

@@ -3,6 +3,7 @@ import type {Network} from '../../network/network.types.ts';
 import type {Guest} from '../play/scene.ts';
 import {type Card, deviceCard, type Now, type Tone} from './card.ts';
 import {listed, spanText, verb} from './words.ts';
+import {capital} from '../../core/capital.ts';
 
 export type Headline = {readonly tone: Tone; readonly text: string};
 
@@ -38,7 +39,7 @@ export function headlineOf(network: Network, now: Now): Headline {
 function calmText(servers: number, guests: number, faults: number): string {
 	const who = servers === 0 ? 'the servers run' : `all ${String(servers)} servers work together`;
 	const works = `${who}${guests === 0 ? '' : ', and every guest runs'}.`;
-	return faults === 0 ? works.charAt(0).toUpperCase() + works.slice(1) : `Nobody notices: ${works}`;
+	return faults === 0 ? capital(works) : `Nobody notices: ${works}`;
 }
 
 /** Those without quorum whom no watchdog waits for: theirs is the only news. */

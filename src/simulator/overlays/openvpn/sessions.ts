@@ -159,7 +159,6 @@ function send({world, overlay, nodes}: Openvpn, node: Node, {to, kind, attempt}:
 	const packet: Packet<Control> = {
 		packetBytes: CONTROL_BYTES,
 		multicast: false,
-		isRingTraffic: false,
 		body: {kind, from: node.host.server.id, attempt},
 		arrive: (_device, body, atMs) => {
 			target.host.listeners.get(daemonName(overlay))?.(body, atMs);

@@ -147,7 +147,6 @@ function send(tinc: Tinc, node: TincNode, {to, kind, bytes}: Message): void {
 	const packet: Packet<Probe> = {
 		packetBytes,
 		multicast: false,
-		isRingTraffic: false,
 		isWhole: true,
 		body: {kind, from: node.id, bytes},
 		arrive: (_place, body, atMs) => {
