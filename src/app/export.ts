@@ -2,7 +2,7 @@
  * What to put on each machine, made by the code that configures the live lab, so that what was proven is what is shipped. Keys
  * are never made here: they stand as named gaps, and the runbook says how to make each.
  */
-import {corosyncConf} from '../docker/corosync-conf.ts';
+import {corosyncConf} from '../docker/corosync/corosync-conf.ts';
 import {hostsText} from '../docker/host-names.ts';
 import {frrConf} from '../docker/routing/frr-conf.ts';
 import {addressCommand, addressFiles} from '../docker/workload/address.ts';

@@ -5,7 +5,7 @@ import {unavailable} from '../core/errors.ts';
 import type {Device} from '../network/network.types.ts';
 import {messageOf, statusOf, type DockerClient} from './client.ts';
 import {LABEL} from './labels.ts';
-import {closeLauncher, LAUNCHER} from './launcher.ts';
+import {closeLauncher, LAUNCHER} from './processes/launcher.ts';
 
 export type Spec = Docker.ContainerCreateOptions & {readonly name: string};
 

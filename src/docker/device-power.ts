@@ -5,19 +5,19 @@ import {pluggedNetwork} from '../engine/plugged.ts';
 import {deviceSteps} from './addressing.ts';
 import {unlessGone} from './client.ts';
 import {startContainer} from './containers.ts';
-import {execute, executeOrThrow} from './exec.ts';
+import {execute, executeOrThrow} from './processes/exec.ts';
 import {putFiles} from './files.ts';
 import {hostsText} from './host-names.ts';
 import type {Lab, LabNode} from './lab.ts';
-import {adoptLauncher, launcherOf} from './launcher.ts';
-import {dropLostRoutes} from './lost-routes.ts';
-import {freezeDaemon, stopDaemon} from './node-daemons.ts';
+import {adoptLauncher, launcherOf} from './processes/launcher.ts';
+import {dropLostRoutes} from './routing/lost-routes.ts';
+import {freezeDaemon, stopDaemon} from './processes/node-daemons.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
-import {awaitOverlayPorts} from './overlay-runner.ts';
+import {awaitOverlayPorts} from './tunnels/overlay-runner.ts';
 import {startRouting} from './routing/routing-process.ts';
 import {startSwitching} from './layer2/open-vswitch-process.ts';
 import {setupScript} from './layer2/steps.ts';
-import {plugEnd} from './wiring.ts';
+import {plugEnd} from './panel/wiring.ts';
 
 const SETUP_PATH = '/etc/ringproof/setup';
 

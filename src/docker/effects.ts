@@ -15,11 +15,11 @@ import {
 } from '../engine/effective.ts';
 import {bootDevice, freezeDevice, killDevice, stopDevice, thawDevice} from './device-power.ts';
 import {nodeOf, type Lab, type LabNode} from './lab.ts';
-import {dropLostRoutes, partedBy} from './lost-routes.ts';
-import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './node-daemons.ts';
+import {dropLostRoutes, partedBy} from './routing/lost-routes.ts';
+import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './processes/node-daemons.ts';
 import {changeStandby} from './pacemaker/standby.ts';
-import {changePlugs, type Change} from './swapped-plugs.ts';
-import {setCable} from './wiring.ts';
+import {changePlugs, type Change} from './panel/swapped-plugs.ts';
+import {setCable} from './panel/wiring.ts';
 
 /** Everything that a fault says at once happens at once; daemons come after the devices that they run on. */
 export async function enact(lab: Lab, change: Change): Promise<void> {

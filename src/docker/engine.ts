@@ -9,14 +9,14 @@ import {hasDaemon} from '../overlays/index.ts';
 import {bringUp, type LiveLab} from './bring-up.ts';
 import {detachLab, removeLab} from './cleanup.ts';
 import {connectDocker, dockerAnswers, messageOf, type DockerClient} from './client.ts';
-import {startClusterOn, stopClusterOn} from './corosync-process.ts';
+import {startClusterOn, stopClusterOn} from './corosync/corosync-process.ts';
 import {enact} from './effects.ts';
 import {openLiveJournal, type LiveJournal} from './live-journal.ts';
 import {formatOwner, newRunId, procTable, thisProcess} from './labels.ts';
 import {findLacks} from './lacks.ts';
-import {overlayDaemon} from './overlay-runner.ts';
+import {overlayDaemon} from './tunnels/overlay-runner.ts';
 import {labClusterDaemons} from './pacemaker/runs.ts';
-import {runProbe} from './probes.ts';
+import {runProbe} from './probes/probes.ts';
 import {resetDevice} from './reset-device.ts';
 import {labVersions} from './versions.ts';
 

@@ -1,6 +1,6 @@
 /** Files for a container. */
 import type {Container} from 'dockerode';
-import {executeOrThrow} from './exec.ts';
+import {executeOrThrow} from './processes/exec.ts';
 import {tarArchive, type TarFile} from './tar.ts';
 
 /** For each file three words: its path, its mode and its content. It appears whole: two disks of a server bring the same one. */

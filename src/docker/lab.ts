@@ -4,12 +4,12 @@ import type {DeviceId} from '../core/ids.ts';
 import type {DaemonName, Effect} from '../engine/effect.types.ts';
 import type {Device, Network} from '../network/network.types.ts';
 import type {DockerClient} from './client.ts';
-import type {DaemonRun} from './daemons.ts';
+import type {DaemonRun} from './processes/daemons.ts';
 import type {LiveJournal} from './live-journal.ts';
-import type {Lateness} from './lateness.ts';
+import type {Lateness} from './panel/lateness.ts';
 import type {MachineLoad} from './machine-load.ts';
-import type {PanelClient} from './panel-client.ts';
-import type {RealTime} from './real-time.ts';
+import type {PanelClient} from './panel/panel-client.ts';
+import type {RealTime} from './processes/real-time.ts';
 
 export type Lab = {
 	readonly client: DockerClient;

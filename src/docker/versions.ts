@@ -1,9 +1,9 @@
 /** What a run's figures rest on: versions of the kernel, Docker, the image and the daemons in it, and the panel's mode. */
 import {cpus, release} from 'node:os';
 import type {LiveLab} from './bring-up.ts';
-import {execute} from './exec.ts';
+import {execute} from './processes/exec.ts';
 import {imageDigest} from './image.ts';
-import {kernelTunnels} from './overlay-runner.ts';
+import {kernelTunnels} from './tunnels/overlay-runner.ts';
 
 export async function labVersions(lab: LiveLab): Promise<Readonly<Record<string, string>>> {
 	const [docker, digest, packages] = await Promise.all([

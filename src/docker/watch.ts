@@ -7,7 +7,7 @@ import {unavailable} from '../core/errors.ts';
 import type {DeviceId} from '../core/ids.ts';
 import {dockerAnswers, type DockerClient} from './client.ts';
 import {dockerSilent} from './deadlines.ts';
-import {lineSplitter} from './exec.ts';
+import {lineSplitter} from './processes/exec.ts';
 import {NODE_MEMORY_BYTES_MAX} from './containers.ts';
 import {LABEL} from './labels.ts';
 import type {LiveJournal} from './live-journal.ts';

@@ -2,7 +2,7 @@
  * Everything of a design that a live lab would write into a file, hand to a daemon as an argument, or call a container
  * by: what could be taken for something else there.
  */
-import {corosyncConf} from '../../src/docker/corosync-conf.ts';
+import {corosyncConf} from '../../src/docker/corosync/corosync-conf.ts';
 import {deviceSteps} from '../../src/docker/addressing.ts';
 import {hostsText} from '../../src/docker/host-names.ts';
 import {deviceSpec} from '../../src/docker/containers.ts';

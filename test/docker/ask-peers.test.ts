@@ -4,7 +4,7 @@ import {join} from 'node:path';
 import {promisify} from 'node:util';
 import test, {type ExecutionContext} from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
-import {byOne, bySeveral, placeQuestions, type PlaceOn} from '../../src/docker/ask-peers.ts';
+import {byOne, bySeveral, placeQuestions, type PlaceOn} from '../../src/docker/probes/ask-peers.ts';
 import type {PathEnd} from '../../src/engine/probe-ends.ts';
 import {unorderedPairs} from '../../src/engine/probe-pairs.ts';
 import {ownFolder} from '../_support/folder.ts';

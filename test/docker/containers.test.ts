@@ -2,7 +2,7 @@ import test from 'ava';
 import {loadNetwork} from '../../src/app/load-network.ts';
 import {containerName, deviceSpec, helperName, type Spec} from '../../src/docker/containers.ts';
 import {questionsSpec} from '../../src/docker/layer2/kernel-features.ts';
-import {panelSpec} from '../../src/docker/panel.ts';
+import {panelSpec} from '../../src/docker/panel/panel.ts';
 import {SMALLEST_DESIGN} from '../_support/networks.ts';
 
 const identity = {run: '0123456789ab', owner: 'nobody', design: 'small', image: 'image'};

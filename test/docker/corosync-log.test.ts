@@ -1,6 +1,6 @@
 import test from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
-import {corosyncLogReader, parseLine} from '../../src/docker/corosync-log.ts';
+import {corosyncLogReader, parseLine} from '../../src/docker/corosync/corosync-log.ts';
 
 const node = deviceId('n1');
 const NOW = Date.UTC(2026, 10, 21, 8, 40, 0);

@@ -1,5 +1,5 @@
 import test from 'ava';
-import {groupTiming} from '../../src/docker/group-probe.ts';
+import {groupTiming} from '../../src/docker/probes/group-probe.ts';
 
 const MEMBERS = [2, 3, 8, 16, 32, 64];
 

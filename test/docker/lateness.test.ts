@@ -1,7 +1,7 @@
 import test from 'ava';
 import {cableId} from '../../src/core/ids.ts';
-import {latenessOf} from '../../src/docker/lateness.ts';
-import type {PanelDirectionStats, PanelStats} from '../../src/docker/panel.types.ts';
+import {latenessOf} from '../../src/docker/panel/lateness.ts';
+import type {PanelDirectionStats, PanelStats} from '../../src/docker/panel/panel.types.ts';
 
 const CABLES = [cableId('a-b')];
 

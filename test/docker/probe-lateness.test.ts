@@ -1,5 +1,5 @@
 import test from 'ava';
-import {probeLateness} from '../../src/docker/probe-lateness.ts';
+import {probeLateness} from '../../src/docker/probes/probe-lateness.ts';
 
 const valuesOf = (remarks: Parameters<typeof probeLateness>[0]) => {
 	const note = probeLateness(remarks);

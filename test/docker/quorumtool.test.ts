@@ -1,6 +1,6 @@
 import test from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
-import {parseQuorumtool} from '../../src/docker/quorumtool.ts';
+import {parseQuorumtool} from '../../src/docker/corosync/quorumtool.ts';
 
 const node = deviceId('n1');
 

@@ -1,6 +1,11 @@
 import test from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
-import {doubtfulAmong, merged, rttPair, type RoundTrips} from '../../src/docker/rtt-probe.ts';
+import {
+	doubtfulAmong,
+	merged,
+	rttPair,
+	type RoundTrips,
+} from '../../src/docker/probes/rtt-probe.ts';
 import type {PathEnd} from '../../src/engine/probe-ends.ts';
 
 const end = (number: number): PathEnd => ({

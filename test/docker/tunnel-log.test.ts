@@ -1,6 +1,6 @@
 import test from 'ava';
 import {deviceId, overlayId} from '../../src/core/ids.ts';
-import {tunnelLogReader} from '../../src/docker/tunnel-log.ts';
+import {tunnelLogReader} from '../../src/docker/tunnels/tunnel-log.ts';
 import type {Overlay} from '../../src/network/network.types.ts';
 
 const server = deviceId('hub');

@@ -111,7 +111,7 @@ const FORBIDDEN = [
 	),
 	rule(
 		'Files are read and written through src/files, which follows no planted link and reads no device; only the lab’s own private folder is opened elsewhere.',
-		/^src\/(?!files\/|docker\/(run-directory|captures)\.ts)/,
+		/^src\/(?!files\/|docker\/(run-directory|panel\/captures)\.ts)/,
 		target => /^(node:)?fs(\/promises)?$/.test(target),
 	),
 	...REGISTRIES.map(folder => {

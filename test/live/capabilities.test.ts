@@ -21,10 +21,10 @@ import {
 	type RunIdentity,
 	type Spec,
 } from '../../src/docker/containers.ts';
-import {execute} from '../../src/docker/exec.ts';
+import {execute} from '../../src/docker/processes/exec.ts';
 import {nodeImageTag} from '../../src/docker/image.ts';
 import {formatOwner, newRunId, procTable, thisProcess} from '../../src/docker/labels.ts';
-import {listening, panelSpec, type Panel} from '../../src/docker/panel.ts';
+import {listening, panelSpec, type Panel} from '../../src/docker/panel/panel.ts';
 import {makeRunDirectory} from '../../src/docker/run-directory.ts';
 import {lan} from '../_support/small-network.ts';
 

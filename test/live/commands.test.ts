@@ -3,10 +3,10 @@ import test from 'ava';
 import type {Container} from 'dockerode';
 import {connectDocker} from '../../src/docker/client.ts';
 import {CONFINED} from '../../src/docker/containers.ts';
-import {execute} from '../../src/docker/exec.ts';
+import {execute} from '../../src/docker/processes/exec.ts';
 import {putFiles} from '../../src/docker/files.ts';
 import {nodeImageTag} from '../../src/docker/image.ts';
-import {closeLauncher} from '../../src/docker/launcher.ts';
+import {closeLauncher} from '../../src/docker/processes/launcher.ts';
 
 const client = connectDocker();
 

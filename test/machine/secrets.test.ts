@@ -6,7 +6,7 @@ import {join} from 'node:path';
 import {promisify} from 'node:util';
 import test from 'ava';
 import {connectDocker} from '../../src/docker/client.ts';
-import {executeOrThrow, execute} from '../../src/docker/exec.ts';
+import {executeOrThrow, execute} from '../../src/docker/processes/exec.ts';
 import {MAIN} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 import {labsOf} from './_support/labs-of.ts';

@@ -1,6 +1,6 @@
 /** Open vSwitch's two daemons in a device, and what is followed of them and of the kernel's bridges. */
-import {executeOrThrow, type Words} from '../exec.ts';
-import {follow} from '../followed-process.ts';
+import {executeOrThrow, type Words} from '../processes/exec.ts';
+import {follow} from '../processes/followed-process.ts';
 import type {Lab, LabNode} from '../lab.ts';
 import {kernelBridgeReader, openVswitchReader} from './port-log.ts';
 import {isOvsBridge, usesOpenVswitch} from './server-steps.ts';

@@ -15,7 +15,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Happening} from '../../engine/history.types.ts';
 import type {Network} from '../../network/network.types.ts';
-import type {Stamped} from '../corosync-log.ts';
+import type {Stamped} from '../corosync/corosync-log.ts';
 import {SWITCH_BRIDGE} from './switch-steps.ts';
 
 export type PortLogReader = (line: string) => Stamped | null;

@@ -7,7 +7,7 @@ import {
 	fencersNow,
 } from '../../engine/fence-device.ts';
 import {unlessGone} from '../client.ts';
-import {execute} from '../exec.ts';
+import {execute} from '../processes/exec.ts';
 import {canRun, type Lab, type LabNode} from '../lab.ts';
 
 /** Where Pacemaker's agents write in their node; a boot finds it empty. */

@@ -2,10 +2,10 @@
 import type {DaemonName} from '../../engine/effect.types.ts';
 import {ownText} from '../../files/own.ts';
 import type {Cluster, Fencing} from '../../network/cluster.types.ts';
-import type {Words} from '../exec.ts';
+import type {Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import {canRun, type Lab, type LabNode} from '../lab.ts';
-import {prepareDaemon} from '../node-daemons.ts';
+import {prepareDaemon} from '../processes/node-daemons.ts';
 import {createObserver} from '../workload/observer.ts';
 import {clusterConfiguration} from './cib.ts';
 import {pressPowerButton, TALK} from './power-button.ts';

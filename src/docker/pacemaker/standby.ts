@@ -1,7 +1,7 @@
 /** A node in maintenance: Pacemaker calls it standby, and moves its services away until it is over. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Effect} from '../../engine/effect.types.ts';
-import {executeOrThrow} from '../exec.ts';
+import {executeOrThrow} from '../processes/exec.ts';
 import {canRun, type Lab} from '../lab.ts';
 
 const isMaintained = (device: DeviceId, effects: readonly Effect[]): boolean =>

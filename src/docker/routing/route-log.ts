@@ -8,7 +8,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../network/network.types.ts';
 import {lookupOf} from '../../network/queries/lookup.ts';
-import type {Stamped} from '../corosync-log.ts';
+import type {Stamped} from '../corosync/corosync-log.ts';
 
 export function routeReader(network: Network, node: DeviceId): (line: string) => Stamped | null {
 	return line => {

@@ -2,12 +2,12 @@
 import type {DaemonName} from '../../engine/effect.types.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {AddressHolder, FloatingAddress} from '../../network/workload.types.ts';
-import {pidFileOf} from '../daemons.ts';
-import type {Words} from '../exec.ts';
+import {pidFileOf} from '../processes/daemons.ts';
+import type {Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import {nodeOf, type Lab} from '../lab.ts';
 import {addressedInterface} from '../layer2/server-steps.ts';
-import {runDaemon} from '../node-daemons.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 import {createObserver} from './observer.ts';
 
 const FOLDER = '/etc/ringproof';

@@ -1,10 +1,10 @@
 /** Ceph's monitors: one map for all of them, made for this run, and each monitor's own word for who is in quorum. */
 import {randomUUID} from 'node:crypto';
 import type {Ceph} from '../../network/workload.types.ts';
-import {execute, executeOrThrow} from '../exec.ts';
+import {execute, executeOrThrow} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import {nodeOf, type Lab, type LabNode} from '../lab.ts';
-import {runDaemon} from '../node-daemons.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 import {observerProgram} from './observers.ts';
 import {createObserver, type Observer} from './observer.ts';
 

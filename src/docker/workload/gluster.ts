@@ -2,10 +2,10 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {unavailable} from '../../core/errors.ts';
 import type {GlusterVolume, StackEnd} from '../../network/workload.types.ts';
-import {execute, executeOrThrow, type Words} from '../exec.ts';
+import {execute, executeOrThrow, type Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import {nodeOf, type Lab, type LabNode} from '../lab.ts';
-import {runDaemon} from '../node-daemons.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 import {observerProgram} from './observers.ts';
 import {createObserver, type Observer} from './observer.ts';
 

@@ -2,9 +2,9 @@
 import {unavailable} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {SharedDisk, StackEnd} from '../../network/workload.types.ts';
-import {execute, executeOrThrow, type Words} from '../exec.ts';
+import {execute, executeOrThrow, type Words} from '../processes/exec.ts';
 import type {Lab, LabNode} from '../lab.ts';
-import {runDaemon} from '../node-daemons.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 
 const READY_MS_MAX = 30_000;
 const ASK_AGAIN_MS = 200;

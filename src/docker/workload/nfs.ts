@@ -2,10 +2,10 @@
  * NFS as it runs in containers: NFS-Ganesha, a server that needs no kernel module, and the client inside qemu (libnfs).
  */
 import type {SharedDisk} from '../../network/workload.types.ts';
-import type {Words} from '../exec.ts';
+import type {Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import type {Lab, LabNode} from '../lab.ts';
-import {runDaemon} from '../node-daemons.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 
 const CONFIG = '/etc/ganesha/ringproof.conf';
 

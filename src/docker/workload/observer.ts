@@ -1,6 +1,6 @@
 /** A process in a node that looks at what a daemon does there, and lives as long as the node does. */
-import {startDaemon, type DaemonRun} from '../daemons.ts';
-import type {Words} from '../exec.ts';
+import {startDaemon, type DaemonRun} from '../processes/daemons.ts';
+import type {Words} from '../processes/exec.ts';
 import type {LabNode} from '../lab.ts';
 
 export type Observer = {

@@ -3,10 +3,10 @@
  * watchdog device in a container, so it runs without one.
  */
 import type {LeasedDisk} from '../../network/queries/leases.ts';
-import {executeOrThrow} from '../exec.ts';
+import {executeOrThrow} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import {nodeOf, type Lab, type LabNode} from '../lab.ts';
-import {runDaemon} from '../node-daemons.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 import {backingOf, diskPathOf} from './shared-disks.ts';
 import {createObserver, type Observer} from './observer.ts';
 import {observerProgram} from './observers.ts';

@@ -8,7 +8,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Network, PortRef} from '../../network/network.types.ts';
 import {deviceOf, portOf} from '../../network/queries/lookup.ts';
 import {userWays, type UserRouter, type UserWay} from '../../network/queries/user-ways.ts';
-import {executeOrThrow} from '../exec.ts';
+import {executeOrThrow} from '../processes/exec.ts';
 import {addressedInterface} from '../layer2/server-steps.ts';
 import {ip, setupScript} from '../layer2/steps.ts';
 import type {Step} from '../layer2/steps.types.ts';

@@ -2,7 +2,7 @@
 import type {Container} from 'dockerode';
 import {connectDocker} from '../../../src/docker/client.ts';
 import {containerName} from '../../../src/docker/containers.ts';
-import {execute, executeOrThrow, type Words} from '../../../src/docker/exec.ts';
+import {execute, executeOrThrow, type Words} from '../../../src/docker/processes/exec.ts';
 import type {Lab} from './lab.ts';
 
 /** Kept, and with each the process in it that starts its commands. */

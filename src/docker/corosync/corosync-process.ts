@@ -1,18 +1,18 @@
 /** The cluster's daemons on a node: configured once, started from a clean state, followed by their logs. */
 import {randomBytes} from 'node:crypto';
-import type {DeviceId} from '../core/ids.ts';
-import type {DaemonName} from '../engine/effect.types.ts';
-import type {Happening} from '../engine/history.types.ts';
-import type {Cluster} from '../network/cluster.types.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import type {DaemonName} from '../../engine/effect.types.ts';
+import type {Happening} from '../../engine/history.types.ts';
+import type {Cluster} from '../../network/cluster.types.ts';
 import {COROSYNC_AUTHKEY_PATH, COROSYNC_CONF_PATH, corosyncConf} from './corosync-conf.ts';
 import {corosyncLogReader} from './corosync-log.ts';
-import type {Words} from './exec.ts';
-import {putFiles, putFilesFromOutside} from './files.ts';
-import {canRun, nodeOf, type Lab, type LabNode} from './lab.ts';
-import {prepareDaemon, stopDaemon} from './node-daemons.ts';
-import {preparePacemaker} from './pacemaker/process.ts';
-import {labClusterDaemons} from './pacemaker/runs.ts';
-import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
+import type {Words} from '../processes/exec.ts';
+import {putFiles, putFilesFromOutside} from '../files.ts';
+import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {prepareDaemon, stopDaemon} from '../processes/node-daemons.ts';
+import {preparePacemaker} from '../pacemaker/process.ts';
+import {labClusterDaemons} from '../pacemaker/runs.ts';
+import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
 
 /** corosync is ready some 0.3 s after its start, when it has formed a membership of itself. */
 const COROSYNC_READY_MS_MAX = 15_000;

@@ -1,12 +1,12 @@
 /** The multicast probe: every member speaks to the group and listens to all others, all at one time. */
-import {pathEnds, type PathEnd} from '../engine/probe-ends.ts';
-import {orderedPairs} from '../engine/probe-pairs.ts';
-import type {Probe, ProbeResult} from '../engine/probe.types.ts';
+import {pathEnds, type PathEnd} from '../../engine/probe-ends.ts';
+import {orderedPairs} from '../../engine/probe-pairs.ts';
+import type {Probe, ProbeResult} from '../../engine/probe.types.ts';
 import {answersIn} from './ask-peers.ts';
-import type {Words} from './exec.ts';
-import type {Lab} from './lab.ts';
-import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
-import {placeIn} from './placed-command.ts';
+import type {Words} from '../processes/exec.ts';
+import type {Lab} from '../lab.ts';
+import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
+import {placeIn} from '../processes/placed-command.ts';
 
 /** How long each member sends to the group and listens: several times any delay that a ring could live with. */
 const GROUP_MS = 2000;

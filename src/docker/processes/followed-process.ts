@@ -1,8 +1,8 @@
 /** Processes of a device that are no daemons of the design: what they say goes into the history. */
 import {startDaemon} from './daemons.ts';
-import type {Stamped} from './corosync-log.ts';
+import type {Stamped} from '../corosync/corosync-log.ts';
 import type {Words} from './exec.ts';
-import type {Lab, LabNode} from './lab.ts';
+import type {Lab, LabNode} from '../lab.ts';
 
 export type Followed = {
 	readonly name: string;

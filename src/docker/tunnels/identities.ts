@@ -5,10 +5,10 @@
 import {generateKeyPair, X509Certificate} from 'node:crypto';
 import {promisify} from 'node:util';
 import type {Container} from 'dockerode';
-import {unavailable} from '../core/errors.ts';
-import type {DeviceId} from '../core/ids.ts';
-import type {TunnelIdentity} from '../overlays/_overlay.types.ts';
-import {execute} from './exec.ts';
+import {unavailable} from '../../core/errors.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import type {TunnelIdentity} from '../../overlays/_overlay.types.ts';
+import {execute} from '../processes/exec.ts';
 
 /** Longer than any lab lives. */
 const VALID_DAYS = '365';

@@ -1,10 +1,10 @@
 /** The patch panel's own container: the one helper that may look into the others' network namespaces. */
 import {join} from 'node:path';
 import type {Container} from 'dockerode';
-import {unavailable} from '../core/errors.ts';
-import {hasDevice} from '../files/own.ts';
+import {unavailable} from '../../core/errors.ts';
+import {hasDevice} from '../../files/own.ts';
 import {CAPTURES_FOLDER, makeCapturesFolder} from './captures.ts';
-import {messageOf, type DockerClient} from './client.ts';
+import {messageOf, type DockerClient} from '../client.ts';
 import {
 	CONFINED,
 	createContainer,
@@ -15,7 +15,7 @@ import {
 	TUN,
 	type RunIdentity,
 	type Spec,
-} from './containers.ts';
+} from '../containers.ts';
 import {connectPanel, type PanelClient} from './panel-client.ts';
 
 /** Held open by the panel so that the processor does not fall asleep between two frames. */

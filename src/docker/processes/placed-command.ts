@@ -1,8 +1,8 @@
 /** A command on a node that waits for the word, so that all that measure the network can keep one timetable. */
-import type {PathEnd} from '../engine/probe-ends.ts';
+import type {PathEnd} from '../../engine/probe-ends.ts';
 import {placeDaemon} from './daemons.ts';
 import type {Words} from './exec.ts';
-import {canRun, nodeOf, type Lab} from './lab.ts';
+import {canRun, nodeOf, type Lab} from '../lab.ts';
 
 export type PlacedCommand = {
 	readonly go: () => void;

@@ -1,7 +1,7 @@
 /** What a tunnel daemon's log says about its tunnels, as its kind reads it: each change once. */
-import type {DeviceId} from '../core/ids.ts';
-import type {Overlay} from '../network/network.types.ts';
-import {kindOf} from '../overlays/index.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import type {Overlay} from '../../network/network.types.ts';
+import {kindOf} from '../../overlays/index.ts';
 
 export type TunnelChange = {readonly peer: DeviceId; readonly state: 'up' | 'down'};
 

@@ -1,12 +1,12 @@
 /** Plugs that change places at the switches: the ports are made anew there, and the servers' cards stay as they are. */
-import type {Effect} from '../engine/effect.types.ts';
-import {pluggedNetwork} from '../engine/plugged.ts';
-import type {Cable, PortRef} from '../network/network.types.ts';
-import {forgetNeighbour} from './device-power.ts';
-import {execute, executeOrThrow} from './exec.ts';
-import {nodeOf, type Lab} from './lab.ts';
-import {setupScript} from './layer2/steps.ts';
-import {portSteps} from './layer2/switch-steps.ts';
+import type {Effect} from '../../engine/effect.types.ts';
+import {pluggedNetwork} from '../../engine/plugged.ts';
+import type {Cable, PortRef} from '../../network/network.types.ts';
+import {forgetNeighbour} from '../device-power.ts';
+import {execute, executeOrThrow} from '../processes/exec.ts';
+import {nodeOf, type Lab} from '../lab.ts';
+import {setupScript} from '../layer2/steps.ts';
+import {portSteps} from '../layer2/switch-steps.ts';
 import type {PanelEnd} from './panel.types.ts';
 import {plugEnd} from './wiring.ts';
 

@@ -1,8 +1,8 @@
 /** Starting, ending and watching the daemons of a node, with the history kept of it. */
-import type {DaemonName} from '../engine/effect.types.ts';
+import type {DaemonName} from '../../engine/effect.types.ts';
 import {placeDaemon} from './daemons.ts';
 import type {Words} from './exec.ts';
-import type {Lab, LabNode} from './lab.ts';
+import type {Lab, LabNode} from '../lab.ts';
 
 export type RunOptions = {
 	readonly daemon: DaemonName;

@@ -2,8 +2,8 @@
  * The patch panel's own lateness, noted for every scenario: figures taken while it was late are not the network's. Where
  * round trips were measured, only what was late meanwhile counts against them.
  */
-import type {Happening} from '../engine/history.types.ts';
-import type {CableId} from '../core/ids.ts';
+import type {Happening} from '../../engine/history.types.ts';
+import type {CableId} from '../../core/ids.ts';
 import type {PanelClient} from './panel-client.ts';
 import type {PanelStats} from './panel.types.ts';
 

@@ -2,7 +2,7 @@
  * How late the probes themselves were. A processor is missing to them as to the bridges and daemons on their way, so that
  * this tells what the machine may have added to the round trips, and it tells it of the very time in which they were taken.
  */
-import type {Happening} from '../engine/history.types.ts';
+import type {Happening} from '../../engine/history.types.ts';
 import type {Answer} from './ask-peers.ts';
 
 /** A probe that leaves so much after its time has waited for a processor; on a quiet machine it is 0.04 ms. */

@@ -1,8 +1,8 @@
 /** The packets of chosen cables, from the moment that they are plugged: the panel writes them into the run's own folder. */
 import {mkdir, readFile} from 'node:fs/promises';
 import {join} from 'node:path';
-import type {CableId} from '../core/ids.ts';
-import type {Capture} from '../engine/engine.types.ts';
+import type {CableId} from '../../core/ids.ts';
+import type {Capture} from '../../engine/engine.types.ts';
 import type {PanelClient} from './panel-client.ts';
 
 /** Inside the run's folder, which only its user may enter: keys and what the machines say to each other may be in there. */

@@ -2,11 +2,11 @@
  * corosync’s log turned into events. The reader keeps a node’s state between lines, because corosync tells one change in
  * several of them: see src/logs/words/corosync.ts.
  */
-import type {DeviceId} from '../core/ids.ts';
-import type {Happening} from '../engine/history.types.ts';
-import {signsOf} from '../logs/words/index.ts';
-import {type MemberListReader, memberLists} from '../logs/words/member-lists.ts';
-import type {Sign, SignKind} from '../logs/words/sign.types.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import type {Happening} from '../../engine/history.types.ts';
+import {signsOf} from '../../logs/words/index.ts';
+import {type MemberListReader, memberLists} from '../../logs/words/member-lists.ts';
+import type {Sign, SignKind} from '../../logs/words/sign.types.ts';
 
 /** An event with the wall-clock time of its log line, in ms since the epoch. */
 export type Stamped = {readonly unixMs: number; readonly happening: Happening};

@@ -7,12 +7,12 @@
  * the pairs that stand out after that are asked again, until ten of their round trips lie beyond the p99. Nothing that was
  * measured is left out.
  */
-import {pathEnds, type PathEnd} from '../engine/probe-ends.ts';
-import {FEW_PAIRS_MAX, roundTripIntervalMs, unorderedPairs} from '../engine/probe-pairs.ts';
-import type {Probe, ProbeResult, RttPair} from '../engine/probe.types.ts';
+import {pathEnds, type PathEnd} from '../../engine/probe-ends.ts';
+import {FEW_PAIRS_MAX, roundTripIntervalMs, unorderedPairs} from '../../engine/probe-pairs.ts';
+import type {Probe, ProbeResult, RttPair} from '../../engine/probe.types.ts';
 import {byOne, placeQuestions, PROBERS_AT_ONCE, type AskedPair} from './ask-peers.ts';
-import type {Lab} from './lab.ts';
-import {placeIn} from './placed-command.ts';
+import type {Lab} from '../lab.ts';
+import {placeIn} from '../processes/placed-command.ts';
 import {LATE_US, probeLateness} from './probe-lateness.ts';
 import {startResponders} from './responders.ts';
 

@@ -1,16 +1,16 @@
 /** The probes, asked with rp-probe and corosync's own tools from inside the nodes. */
 import {availableParallelism} from 'node:os';
-import {effectiveDaemon} from '../engine/effective.ts';
-import {pathEnds} from '../engine/probe-ends.ts';
-import {orderedPairs} from '../engine/probe-pairs.ts';
-import type {Probe, ProbeResult, QuorumState} from '../engine/probe.types.ts';
+import {effectiveDaemon} from '../../engine/effective.ts';
+import {pathEnds} from '../../engine/probe-ends.ts';
+import {orderedPairs} from '../../engine/probe-pairs.ts';
+import type {Probe, ProbeResult, QuorumState} from '../../engine/probe.types.ts';
 import {bySeveral, placeQuestions, PROBERS_AT_ONCE} from './ask-peers.ts';
-import {execute} from './exec.ts';
+import {execute} from '../processes/exec.ts';
 import {probeMulticast} from './group-probe.ts';
-import {canRun, nodeOf, type Lab} from './lab.ts';
-import {inParallel} from './parallel.ts';
-import {placeIn} from './placed-command.ts';
-import {parseQuorumtool, silentQuorum} from './quorumtool.ts';
+import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {inParallel} from '../parallel.ts';
+import {placeIn} from '../processes/placed-command.ts';
+import {parseQuorumtool, silentQuorum} from '../corosync/quorumtool.ts';
 import {startResponders} from './responders.ts';
 import {probeRtt} from './rtt-probe.ts';
 

@@ -2,12 +2,12 @@
  * Lost routes between two servers: each drops what comes from the other before anything of its own sees it. Neither
  * notices that it sends into the void, as neither would if a router on the way dropped its packets.
  */
-import type {DeviceId} from '../core/ids.ts';
-import {partedPeers} from '../engine/effective.ts';
-import type {Effect} from '../engine/effect.types.ts';
-import type {Network} from '../network/network.types.ts';
-import {executeOrThrow} from './exec.ts';
-import {nodeOf, type Lab} from './lab.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import {partedPeers} from '../../engine/effective.ts';
+import type {Effect} from '../../engine/effect.types.ts';
+import type {Network} from '../../network/network.types.ts';
+import {executeOrThrow} from '../processes/exec.ts';
+import {nodeOf, type Lab} from '../lab.ts';
 
 const TABLE = 'ringproof-routes';
 

@@ -9,7 +9,7 @@
  * Each container's launcher gets it, and hands it down. The panel's container gives it, because it sees the host's processes and has SYS_NICE.
  */
 import type {Container} from 'dockerode';
-import {messageOf} from './client.ts';
+import {messageOf} from '../client.ts';
 import {execute} from './exec.ts';
 
 export type RealTime = {

@@ -1,6 +1,6 @@
 /** Reads `corosync-quorumtool -s` (corosync 3.1, tools/corosync-quorumtool.c). */
-import type {DeviceId} from '../core/ids.ts';
-import type {QuorumState} from '../engine/probe.types.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import type {QuorumState} from '../../engine/probe.types.ts';
 
 /** Corosync does not answer at this node: it does not run, or stands still. */
 export const silentQuorum = (node: DeviceId): QuorumState => ({

@@ -1,6 +1,6 @@
 /** Commands inside a container: always an array of words, never a line for a shell. */
 import type {Container} from 'dockerode';
-import {unavailable} from '../core/errors.ts';
+import {unavailable} from '../../core/errors.ts';
 import {launcherOf, type Words} from './launcher.ts';
 
 export type {Words} from './launcher.ts';

@@ -1,8 +1,8 @@
 /** What answers the probes of other nodes. */
-import type {PathEnd} from '../engine/probe-ends.ts';
-import {startDaemon} from './daemons.ts';
-import {canRun, nodeOf, type Lab} from './lab.ts';
-import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
+import type {PathEnd} from '../../engine/probe-ends.ts';
+import {startDaemon} from '../processes/daemons.ts';
+import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
 
 /** Each node answers probes from the first one on until its container ends. */
 export async function startResponders(lab: Lab, ends: readonly PathEnd[]): Promise<void> {

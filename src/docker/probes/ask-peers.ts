@@ -4,10 +4,10 @@
  * commands stand ready before the first one asks.
  */
 import {availableParallelism} from 'node:os';
-import type {PathEnd} from '../engine/probe-ends.ts';
-import type {Words} from './exec.ts';
-import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
-import type {PlacedCommand} from './placed-command.ts';
+import type {PathEnd} from '../../engine/probe-ends.ts';
+import type {Words} from '../processes/exec.ts';
+import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
+import type {PlacedCommand} from '../processes/placed-command.ts';
 
 /** An object that rp-probe prints. */
 export type Answer = Readonly<Record<string, unknown>>;

@@ -1,6 +1,6 @@
 /** Talks to the patch panel over its Unix socket, one JSON object a line. */
 import {createConnection, type Socket} from 'node:net';
-import {unavailable} from '../core/errors.ts';
+import {unavailable} from '../../core/errors.ts';
 import {
 	PANEL_PROTOCOL,
 	type PanelCable,

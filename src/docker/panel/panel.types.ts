@@ -1,5 +1,5 @@
 /** What travels over the patch panel's socket: `lab/panel/PROTOCOL.md` in types. */
-import type {BurstLoss} from '../network/network.types.ts';
+import type {BurstLoss} from '../../network/network.types.ts';
 
 /** The version of the protocol that these types describe. */
 export const PANEL_PROTOCOL = 1;

@@ -1,4 +1,4 @@
-import type {WireState} from '../engine/effective.ts';
+import type {WireState} from '../../engine/effective.ts';
 import type {PanelSettings} from './panel.types.ts';
 
 /** The panel's words for a direction's state; a field that is not given stays as it is in the panel. */

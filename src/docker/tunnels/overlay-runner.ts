@@ -1,17 +1,17 @@
 /** Brings overlays up: identities, configuration files, the daemons of every member, and the wait for their tunnels. */
-import type {DeviceId} from '../core/ids.ts';
-import type {DaemonName} from '../engine/effect.types.ts';
-import type {HistoryEvent} from '../engine/history.types.ts';
-import type {Overlay} from '../network/network.types.ts';
-import type {TunnelDaemon, TunnelSecrets} from '../overlays/_overlay.types.ts';
-import {hasDaemon, kindOf, tunnelDaemon} from '../overlays/index.ts';
-import {execute, executeOrThrow} from './exec.ts';
-import {putFiles} from './files.ts';
+import type {DeviceId} from '../../core/ids.ts';
+import type {DaemonName} from '../../engine/effect.types.ts';
+import type {HistoryEvent} from '../../engine/history.types.ts';
+import type {Overlay} from '../../network/network.types.ts';
+import type {TunnelDaemon, TunnelSecrets} from '../../overlays/_overlay.types.ts';
+import {hasDaemon, kindOf, tunnelDaemon} from '../../overlays/index.ts';
+import {execute, executeOrThrow} from '../processes/exec.ts';
+import {putFiles} from '../files.ts';
 import {makeIdentity} from './identities.ts';
-import {movedAddresses} from './layer2/server-steps.ts';
-import {setupScript} from './layer2/steps.ts';
-import {nodeOf, type Lab, type LabNode} from './lab.ts';
-import {runDaemon} from './node-daemons.ts';
+import {movedAddresses} from '../layer2/server-steps.ts';
+import {setupScript} from '../layer2/steps.ts';
+import {nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {runDaemon} from '../processes/node-daemons.ts';
 import {tunnelLogReader} from './tunnel-log.ts';
 
 /** Twice what a client may take to find its server after its first packet was lost (OpenVPN resends after 2 s, 4 s). */

@@ -1,8 +1,8 @@
 /** The lab's cables: every one of them is the patch panel's, plugged into the containers at both ends. */
-import type {CableState} from '../engine/effective.ts';
-import {effectiveCable} from '../engine/effective.ts';
-import type {Cable, PortRef} from '../network/network.types.ts';
-import {nodeOf, type Lab} from './lab.ts';
+import type {CableState} from '../../engine/effective.ts';
+import {effectiveCable} from '../../engine/effective.ts';
+import type {Cable, PortRef} from '../../network/network.types.ts';
+import {nodeOf, type Lab} from '../lab.ts';
 import {panelSettings} from './panel-settings.ts';
 import type {PanelEnd, PanelSettings} from './panel.types.ts';
 
