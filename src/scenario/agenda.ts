@@ -12,6 +12,8 @@ export type Agenda = {
 	readonly pass: (durationMs: number) => Promise<void>;
 	/** Until the last of those faults has healed that do so by themselves. */
 	readonly temporaryMs: () => number;
+	/** When the latest fault or repair was in force: in a busy lab, seconds after it was noted. */
+	readonly enactedAtMs: () => number;
 	readonly waitFor: (
 		condition: Parameters<Engine['waitFor']>[0],
 		limitMs: number,
@@ -22,6 +24,7 @@ type Active = {readonly fault: PlannedFault; readonly healAtMs: number};
 
 export function createAgenda(engine: Engine): Agenda {
 	const active = new Map<string, Active>();
+	let enactedAtMs = 0;
 
 	const heal = async (id: string): Promise<void> => {
 		const found = active.get(id);
@@ -30,6 +33,7 @@ export function createAgenda(engine: Engine): Agenda {
 			// As at the start, first the word: a machine's boot is part of the recovery that is counted from here.
 			engine.record({kind: 'fault', ...found.fault, action: 'heal'});
 			await engine.heal(id);
+			enactedAtMs = engine.nowMs();
 		}
 	};
 
@@ -56,9 +60,11 @@ export function createAgenda(engine: Engine): Agenda {
 			// First the word, then the deed: whatever the fault does is later in the history than the fault.
 			engine.record({kind: 'fault', ...fault, action: 'start'});
 			await engine.apply(fault.id, fault.effects);
-			active.set(fault.id, {fault, healAtMs: engine.nowMs() + (forMs ?? Infinity)});
+			enactedAtMs = engine.nowMs();
+			active.set(fault.id, {fault, healAtMs: enactedAtMs + (forMs ?? Infinity)});
 		},
 		heal,
+		enactedAtMs: () => enactedAtMs,
 		healAll: async () => {
 			for (const id of [...active.keys()].reverse()) {
 				await heal(id);

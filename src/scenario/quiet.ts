@@ -62,9 +62,9 @@ const NEWS: readonly HistoryEvent['kind'][] = [
 ];
 
 /** When something last happened that the cluster may still be answering to. */
-function lastChangeMs({engine, meshes}: Quiet): number {
+function lastChangeMs({engine, agenda, meshes}: Quiet): number {
 	const last = engine
 		.history()
 		.findLast(event => NEWS.includes(event.kind) || meshes.isNews(event));
-	return last?.atMs ?? 0;
+	return Math.max(last?.atMs ?? 0, agenda.enactedAtMs());
 }

@@ -294,3 +294,17 @@ test('a fault aimed by name that cannot be is a mistake, one aimed by a role is 
 	const [run] = plans(scenario('role', [fault('partition', 'members')]));
 	t.regex(run?.refusal ?? '', /a server on each side/);
 });
+
+test('the cluster gets its time to notice from when a slow engine has caused the fault', async t => {
+	const prompt = scriptedEngine(network, {formsAfterMs: 10});
+	let inForceMs = NaN;
+	const apply: typeof prompt.apply = async (id, effects) => {
+		await prompt.pass(2 * QUIET_MS);
+		inForceMs = prompt.nowMs();
+		await prompt.apply(id, effects);
+	};
+	const cut = scenario('cut', [fault('cable-cut', 'cable:a-p'), settled]);
+	await runScenarios(plans(cut), {engine: {...prompt, apply}, network});
+	const healed = prompt.history().find(event => event.kind === 'fault' && event.action === 'heal');
+	t.is(healed?.atMs, inForceMs + QUIET_MS);
+});
