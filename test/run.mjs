@@ -27,7 +27,10 @@ const COUNTING = ['clean-up', 'errors', 'soak'].map(name => `test/machine/${name
 /** This one times single frames. */
 const TIMING = ['test/machine/panel.test.ts'];
 
-const OTHERS = MACHINE.filter(file => ![...COUNTING, ...TIMING].includes(file));
+/** This one takes as long as all the others. */
+const PACKAGES = ['test/machine/packages.test.ts'];
+
+const OTHERS = MACHINE.filter(file => ![...COUNTING, ...TIMING, ...PACKAGES].includes(file));
 
 /** @type {Record<string, import('./runner/step.mjs').Step[]>} */
 const GROUPS = {
@@ -46,7 +49,8 @@ const GROUPS = {
 		},
 	],
 	machine: [
-		{...labs('tests of commands and packages', 'machine'), isSerial: true, files: OTHERS},
+		{...labs('tests of commands', 'machine'), isSerial: true, files: OTHERS},
+		{...labs('tests of packages', 'machine'), isSerial: true, files: PACKAGES},
 		{
 			...labs('tests of what is left behind', 'machine'),
 			isSerial: true,

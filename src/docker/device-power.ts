@@ -73,10 +73,9 @@ async function endFirstProcess({container}: LabNode): Promise<void> {
 	const {run} = await launcherOf(container);
 	const ignore = (): void => undefined;
 	const words = ['sh', '-c', 'kill 1'] as const;
-	// A device that is out of processes or memory cannot start even that.
-	if ((await run({words, isPrompt: true, onStdout: ignore, onStderr: ignore})) !== 0) {
-		await container.kill();
-	}
+	await run({words, isPrompt: true, onStdout: ignore, onStderr: ignore});
+	// For a device that is out of processes or memory, and could not start even that.
+	await container.kill();
 }
 
 /** An orderly shutdown: the cluster's daemons say goodbye while the tunnels still carry it. */

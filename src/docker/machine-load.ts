@@ -50,6 +50,11 @@ export function machineLoad(waitedMs: () => number | null = waitedForCpuMs): Mac
 	};
 }
 
+/** Processes that want each processor, on the last minute's average. */
+const OVERLOAD = 4;
+
+export const isOverloaded = (): boolean => (loadavg()[0] ?? 0) > OVERLOAD * availableParallelism();
+
 function noteOf({passedMs, waitedMs}: Stretch): Happening {
 	const load = loadavg()[0] ?? 0;
 	const processors = availableParallelism();

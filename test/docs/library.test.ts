@@ -4,13 +4,16 @@ import {dirname, join, resolve} from 'node:path';
 import {promisify} from 'node:util';
 import test from 'ava';
 import {ownFolder} from '../_support/folder.ts';
+import {STAGED} from '../_support/staged.ts';
 
 const run = promisify(execFile);
 
 /** A folder with nothing but the packed tool, what it depends on, and what a test of the user's own takes. */
 async function userFolder(folder: string): Promise<void> {
 	const modules = join(folder, 'node_modules');
-	const packed = await run('npm', ['pack', '--ignore-scripts', '--pack-destination', folder]);
+	const packed = await run('npm', ['pack', '--ignore-scripts', '--pack-destination', folder], {
+		cwd: STAGED,
+	});
 	const tool = join(modules, 'ringproof');
 	await mkdir(tool, {recursive: true});
 	const tarball = join(folder, packed.stdout.trim().split('\n').at(-1) ?? '');

@@ -7,6 +7,9 @@ import {execute} from '../../src/docker/processes/exec.ts';
 import {putFiles} from '../../src/docker/files.ts';
 import {nodeImageTag} from '../../src/docker/image.ts';
 import {closeLauncher} from '../../src/docker/processes/launcher.ts';
+import {lanCluster} from '../_support/lab-networks.ts';
+import {openLab} from './_support/lab.ts';
+import {onDevice} from './_support/on-device.ts';
 
 const client = connectDocker();
 
@@ -96,4 +99,19 @@ test('no launcher outlives a container that shares the host’s processes', asyn
 		}),
 	);
 	t.deepEqual(new Set(codes), new Set([0]));
+});
+
+test('a node’s first process buries orphans, and its corosync has the lab’s tick', async t => {
+	await using lab = await openLab(lanCluster(2));
+	t.true(await lab.isWhole());
+	const shell = async (script: string): Promise<string> =>
+		(await onDevice(lab, 'n1', 'sh', '-c', script)).trim();
+	t.is(await shell('cat /proc/1/comm'), 'rp-run');
+	const orphan = await shell('sleep 0.2 >/dev/null 2>&1 & echo $!');
+	const isBuried = `for _ in $(seq 300); do [ -e /proc/${orphan} ] || exec echo buried; sleep 0.1; done`;
+	t.is(await shell(isBuried), 'buried');
+	t.regex(
+		await shell('cat $(grep -ls /usr/sbin/corosync /proc/[0-9]*/maps) /dev/null'),
+		/rp-tick\.so/,
+	);
 });

@@ -15,11 +15,15 @@ const FILES_MAX = 5;
 
 /**
  * @param {import('./step.mjs').Step & {folder: string}} step whose tests are files of the folder, as in "bonds › a title"
- * @param {import('./step.mjs').Outcome} first
+ * @param {import('./step.mjs').Outcome} said what came of the first try
  * @param {(test: import('./tap.mjs').TapTest) => void} onTest
  * @returns {Promise<SteadyOutcome>}
  */
-export async function secondTry(step, first, onTest) {
+export async function secondTry(step, said, onTest) {
+	const first =
+		step.files === undefined
+			? said
+			: {...said, failures: said.failures.map(withFile(step, step.files))};
 	const files = [...new Set(first.failures.map(({title}) => fileOf(step, title)))];
 	if (files.length === 0 || files.length > FILES_MAX || files.includes(undefined)) {
 		return {...first, unsteady: []};

@@ -3,8 +3,8 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {prove} from '../../src/app/prove.ts';
 import type {Result} from '../../src/scoring/result.types.ts';
-import {startBrowser} from '../_support/browser.ts';
-import {startSite, visit} from '../_support/site.ts';
+import {PAGE_MS_MAX, startBrowser} from '../_support/browser.ts';
+import {startSite} from '../_support/site.ts';
 
 const shipped = readdirSync('topology')
 	.filter(name => name.endsWith('.yaml'))
@@ -44,7 +44,9 @@ test('shipped designs of every kind get the same verdict, score, reasons and che
 	t.teardown(async () => {
 		await Promise.all([browser.close(), site.close()]);
 	});
-	const {page} = await visit(t, browser, site);
+	// Any page of the site may start its prover; the studio's own would go on playing its cluster meanwhile.
+	const page = await browser.newPage();
+	await page.goto(`${site.address}style.css`, {timeout: PAGE_MS_MAX});
 	for (const name of designs) {
 		const design = readFileSync(`topology/${name}`, 'utf8');
 		const inPage = page.evaluate(

@@ -15,6 +15,7 @@ import type {Lab} from '../lab.ts';
 import {placeIn} from '../processes/placed-command.ts';
 import {LATE_US, probeLateness} from './probe-lateness.ts';
 import {startResponders} from './responders.ts';
+import {isOverloaded} from '../machine-load.ts';
 
 type RttProbe = Probe & {kind: 'rtt'};
 
@@ -70,7 +71,8 @@ async function askRoundTrips(
 	const ask = await placeQuestions(placeIn(lab, 'prober'), pairs, (from, peers) =>
 		byOne(words(peers.length))(from, peers),
 	);
-	await lab.panel.spin(true);
+	// On an overloaded machine, the daemons need the processor more than frames need their last 30 µs.
+	await lab.panel.spin(!isOverloaded());
 	const {pairs: asked, remarks} = await lab.lateness.during(() =>
 		lab.load.during(lab.journal.nowMs, () => ask(isCrowd ? pairs.length : PROBERS_AT_ONCE)),
 	);

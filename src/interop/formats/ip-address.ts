@@ -4,7 +4,7 @@ import {bondMode, emptyInterface, isGuestPort} from './_interface.ts';
 import {linesOf, type Line} from './_lines.ts';
 
 /** `5: eno1.100@eno1: <BROADCAST,UP> mtu 1500 qdisc noqueue master vmbr0 state UP` */
-const HEAD = /^\d+: ([^\s:@]+)(?:@(\S+))?: <([^>]*)> mtu (\d+)(.*)$/;
+const HEAD = /^\d+: ([^\s:@]+)(?:@(\S+))?: <[^>]*> mtu (\d+)(.*)$/;
 
 export const ipAddress: Format = {
 	name: 'ip address',
@@ -14,7 +14,7 @@ export const ipAddress: Format = {
 		const blocks = blocksOf(excerpt);
 		const made = blocks.map(interfaceOf);
 		const masters = new Map(
-			blocks.map(({head}) => [head[1], /\bmaster (\S+)/.exec(head[5] ?? '')?.[1]]),
+			blocks.map(({head}) => [head[1], /\bmaster (\S+)/.exec(head[4] ?? '')?.[1]]),
 		);
 		const running = made.map(it => ({
 			...it,
@@ -49,7 +49,7 @@ function blocksOf(excerpt: Excerpt): readonly Block[] {
 }
 
 function interfaceOf({head, lines}: Block): Interface {
-	const [, name = '', below, , mtu] = head;
+	const [, name = '', below, mtu] = head;
 	const [first] = lines;
 	if (first === undefined) {
 		throw new Error('A block begins with its head.');
