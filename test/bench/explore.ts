@@ -151,10 +151,9 @@ const explorer = rateOf(cases, () => exploreAll(model, {depth: 2}));
 const bare = rateOf(cases, () => {
 	bareUnionFind(network, cases);
 });
-// Without its graphs the model asks the network's own queries. Single failures are slow enough.
-const packets = rateOf(caseCount(elements.length, 1), () =>
-	exploreAll({...model, graphs: null}, {depth: 1}),
-);
+// Without its graphs the model asks the network's own queries, of which a sample takes long enough.
+const sample = {...model, graphs: null, elements: elements.slice(0, 10)};
+const packets = rateOf(caseCount(sample.elements.length, 1), () => exploreAll(sample, {depth: 1}));
 const ratio = (a: number, b: number): number => Number((a / b).toFixed(2));
 const result = {
 	nodes: network.cluster?.members.length ?? 0,
