@@ -50,7 +50,7 @@ export function machineLoad(waitedMs: () => number | null = waitedForCpuMs): Mac
 	};
 }
 
-/** Processes that want each processor, on the last minute's average. */
+/** Processes that want each processor, on the last minute's average. Chosen, not measured: well above merely busy. */
 const OVERLOAD = 4;
 
 export const isOverloaded = (): boolean => (loadavg()[0] ?? 0) > OVERLOAD * availableParallelism();
