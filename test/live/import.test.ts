@@ -15,6 +15,7 @@ const run = promisify(execFile);
 /** One way, of each node's own line: far apart compared to what a busy machine adds. */
 const LINES_MS = {node1: 5, node2: 10, node3: 30};
 
+/** On Debian 12, whose full image the tests always have. Of another release a small one may be built, without sshd. */
 const DESIGN = `schemaVersion: 1
 name: distant
 title: Three nodes at different distances
@@ -33,7 +34,7 @@ ${Object.entries(LINES_MS)
 ${Object.keys(LINES_MS)
 	.map(name => `  ${name}-2: {ends: [${name}.eth1, deaf]}`)
 	.join('\n')}
-stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}], totem: {token: 2000}}}
+stack: {preset: proxmox-ve-8, corosync: {links: [{over: eth0}], totem: {token: 2000}}}
 `;
 
 test('import over SSH gives back the nodes, their settings and their distances', async t => {
