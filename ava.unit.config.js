@@ -3,12 +3,7 @@ import {ROOMS} from './build/test/rooms/rooms.js';
 import base from './ava.config.js';
 
 /** What takes longest begins first, so that nothing long is left to run alone at the end. */
-const LONGEST_FIRST = [
-	'designs.test.ts',
-	'simulator.room.ts',
-	'shipped-designs.test.ts',
-	'scenario.room.ts',
-];
+const LONGEST_FIRST = [...Object.keys(ROOMS).map(name => `${name}.room.ts`), 'page.test.ts'];
 
 function order(file) {
 	const place = LONGEST_FIRST.indexOf(basename(file));

@@ -25,7 +25,7 @@ const MACHINE = readdirSync('test/machine')
 const COUNTING = ['clean-up', 'errors', 'soak'].map(name => `test/machine/${name}.test.ts`);
 
 /** This one times single frames. */
-const TIMING = ['test/machine/panel.test.ts'];
+const TIMING = ['test/machine/panel-times.test.ts'];
 
 /** This one takes as long as all the others. */
 const PACKAGES = ['test/machine/packages.test.ts'];

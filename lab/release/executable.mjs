@@ -52,6 +52,6 @@ async function pack(staged) {
 		files[relative(staged, path)] = (await readFile(path)).toString('latin1');
 	}
 	return brotliCompressSync(JSON.stringify(files), {
-		params: {[constants.BROTLI_PARAM_QUALITY]: 9, [constants.BROTLI_PARAM_LGWIN]: 24},
+		params: {[constants.BROTLI_PARAM_QUALITY]: 6, [constants.BROTLI_PARAM_LGWIN]: 24},
 	});
 }

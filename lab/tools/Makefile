@@ -3,7 +3,7 @@
 CFLAGS ?= -O2 -g
 CFLAGS += -std=gnu11 -D_GNU_SOURCE -Wall -Wextra -Wshadow -Wconversion -Werror
 
-all: build/rp-probe build/rp-cpg build/rp-run build/rp-tick.so
+all: build/rp-probe build/rp-cpg build/rp-run build/rp-tick.so build/rp-brief.so
 
 build/rp-probe: probe.c respond.c roundtrip.c group.c mtu.c common.c common.h probe.h | build
 	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^)
@@ -14,8 +14,8 @@ build/rp-cpg: cpg.c common.c common.h | build
 build/rp-run: run.c common.c common.h | build
 	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^)
 
-build/rp-tick.so: tick.c | build
-	$(CC) $(CFLAGS) -shared -fPIC -o $@ $^
+build/rp-%.so: %.c | build
+	$(CC) $(CFLAGS) -shared -fPIC -o $@ $^ -ldl
 
 build:
 	mkdir -p $@

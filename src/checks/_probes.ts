@@ -16,7 +16,8 @@ export function answersInPeace<K extends Kind>(
 ): readonly Answer<K>[] {
 	return runs.flatMap(run => {
 		const active = new Set<string>();
-		return run.events.flatMap(event => {
+		const events = run.events.filter(event => event.kind === 'fault' || event.kind === 'probe');
+		return events.flatMap(event => {
 			if (event.kind === 'fault') {
 				if (event.action === 'start') {
 					active.add(event.id);

@@ -12,6 +12,7 @@ import {failuresOf, type Failure} from './failures.ts';
 import {type After, guestLosses, resetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, sharesAnything, votesLeft} from './votes.ts';
+import {onceEach} from '../core/once-each.ts';
 
 export type Forecast = {
 	readonly failure: Failure;
@@ -20,15 +21,8 @@ export type Forecast = {
 
 type Forecasts = readonly Forecast[] | null;
 
-/** The same for every set of runs. */
-const KNOWN = new WeakMap<Network, {readonly forecasts: Forecasts}>();
-
 /** `null`: the design has nothing that could be lost, or corosync refuses its quorum section. */
-export function forecastLosses(network: Network): Forecasts {
-	const known = KNOWN.get(network) ?? {forecasts: forecast(network)};
-	KNOWN.set(network, known);
-	return known.forecasts;
-}
+export const forecastLosses = onceEach(forecast);
 
 function forecast(network: Network): Forecasts {
 	const failures = failuresOf(network);

@@ -21,20 +21,19 @@ import {coldStarts} from './cold-start.ts';
 import {type Forecast, forecastLosses} from './forecast.ts';
 import {observationsOf, type Observation} from './observed.ts';
 import {observedLosses, resetGuests, toldSubjects} from './observe.ts';
+import {onceEach} from '../core/once-each.ts';
 
 type Rows = readonly Row[] | null;
 
-/** Several checks and the report ask for the same rows. */
-const KNOWN = new WeakMap<Network, WeakMap<readonly ScenarioRun[], Rows>>();
-
 /** `null`: the design has nothing that could be lost, or corosync refuses its quorum section. */
 export function consequencesOf(network: Network, runs: readonly ScenarioRun[]): Rows {
-	const known = KNOWN.get(network) ?? new WeakMap<readonly ScenarioRun[], Rows>();
-	KNOWN.set(network, known);
-	const rows = known.get(runs) ?? judged(network, runs);
-	known.set(runs, rows);
-	return rows;
+	return rowsOf(network)(runs);
 }
+
+/** Several checks and the report ask for the same rows. */
+const rowsOf = onceEach((network: Network) =>
+	onceEach((runs: readonly ScenarioRun[]) => judged(network, runs)),
+);
 
 function judged(network: Network, runs: readonly ScenarioRun[]): Rows {
 	const forecasts = forecastLosses(network);

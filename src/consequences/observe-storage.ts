@@ -4,7 +4,12 @@ import {formatDurationMs} from '../core/units.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
 import {tellsServices} from '../engine/service-spans.ts';
 import {inOrder, type Span} from '../engine/timeline.ts';
-import {followWorkload, storesOf, type WorkloadState} from '../engine/workload-state.ts';
+import {
+	concernsWorkload,
+	followWorkload,
+	storesOf,
+	type WorkloadState,
+} from '../engine/workload-state.ts';
 import type {Network} from '../network/network.types.ts';
 import {movedServices} from '../network/queries/moved-services.ts';
 import type {Loss} from './consequence.types.ts';
@@ -113,8 +118,9 @@ function gapsOf(
 	const end = (name: string, atMs: number): void => {
 		longestMs.set(name, Math.max(longestMs.get(name) ?? 0, atMs - (sinceMs.get(name) ?? atMs)));
 	};
+	let now = missing(workload.read([]));
 	for (const event of inOrder(run.events).filter(({atMs}) => atMs <= toMs)) {
-		const now = missing(workload.see(event));
+		now = concernsWorkload(event) ? missing(workload.see(event)) : now;
 		if (event.atMs < fromMs) {
 			continue;
 		}

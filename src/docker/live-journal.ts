@@ -16,7 +16,7 @@ export type LiveJournal = {
 	readonly pass: (durationMs: number) => Promise<void>;
 };
 
-/** A condition may also come true by time alone (`quorate for 2 s`), so it is looked at this often without an event. */
+/** A timed condition (`quorate for 2 s`) is looked at this often without an event. */
 const RECHECK_MS = 50;
 
 /**
@@ -54,7 +54,7 @@ export function openLiveJournal(): LiveJournal {
 			if (leftMs <= 0) {
 				return 'limit';
 			}
-			await eventOr(watchers, Math.min(leftMs, RECHECK_MS));
+			await eventOr(watchers, condition.isTimed === true ? Math.min(leftMs, RECHECK_MS) : leftMs);
 		}
 	};
 	return {

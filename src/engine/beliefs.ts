@@ -24,9 +24,12 @@ export function followBeliefs(nodes: readonly DeviceId[]): {
 	let next = 0;
 	const see = (event: Happening): ReadonlyMap<DeviceId, Belief> => {
 		const about = subjectOf(event);
+		if (about === null) {
+			return beliefs;
+		}
 		for (const node of about === 'everybody' ? nodes : [about]) {
-			const belief = node === null ? undefined : beliefs.get(node);
-			if (node !== null && belief !== undefined) {
+			const belief = beliefs.get(node);
+			if (belief !== undefined) {
 				beliefs.set(node, believe(belief, event, node));
 			}
 		}

@@ -63,6 +63,8 @@ export type Condition = {
 	readonly title: string;
 	/** Pure; gets the history so far and the engine's time. */
 	readonly holds: (history: readonly HistoryEvent[], nowMs: number) => boolean;
+	/** It may come to hold without an event; any other is looked at only when the history has grown. */
+	readonly isTimed?: true;
 };
 
 export type Lack = {

@@ -1,6 +1,7 @@
 /** Questions to a timeline about the cluster as a whole: when was there quorum, and was there ever too much of it. */
 import type {DeviceId} from '../core/ids.ts';
 import type {NodeTimeline, RunTimeline, Span} from './timeline.ts';
+import {onceEach} from '../core/once-each.ts';
 
 /** Two groups that share no member and were both quorate. */
 export type Overlap = Span & {
@@ -60,14 +61,8 @@ export function longestWithoutQuorum(
 
 type Moment = Span & {readonly witnesses: readonly Witness[]};
 
-const MOMENTS = new WeakMap<RunTimeline, readonly Moment[]>();
-
 /** The timeline in pieces in which nobody's belief changes, with all who run and are quorate. */
-function moments(timeline: RunTimeline): readonly Moment[] {
-	const known = MOMENTS.get(timeline) ?? findMoments(timeline);
-	MOMENTS.set(timeline, known);
-	return known;
-}
+const moments = onceEach(findMoments);
 
 function findMoments({nodes, fromMs, toMs}: RunTimeline): readonly Moment[] {
 	const edges = new Set([fromMs, toMs]);

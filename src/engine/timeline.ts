@@ -8,6 +8,7 @@ import {type Belief, DOWN, believe, sameBelief, subjectOf} from './beliefs.ts';
 import type {Effect} from './effect.types.ts';
 import type {HistoryEvent} from './history.types.ts';
 import type {ScenarioRun} from './run.types.ts';
+import {onceEach} from '../core/once-each.ts';
 
 export type Span = {readonly fromMs: number; readonly toMs: number};
 
@@ -38,20 +39,13 @@ export type RunTimeline = Span & {
 type Events = readonly HistoryEvent[];
 
 /** Every check asks for the same few timelines. */
-const TIMELINES = new WeakMap<
-	Events,
-	{readonly network: Network; readonly timeline: RunTimeline}
->();
+const timelinesOf = onceEach((network: Network) =>
+	onceEach((events: Events) => foldRun(network, inOrder(events))),
+);
 
 /** Folds one scenario's events, which are all there; an empty history gives a timeline of no length. */
 export function runTimeline(network: Network, {events}: Pick<ScenarioRun, 'events'>): RunTimeline {
-	const known = TIMELINES.get(events);
-	if (known?.network === network) {
-		return known.timeline;
-	}
-	const timeline = foldRun(network, inOrder(events));
-	TIMELINES.set(events, {network, timeline});
-	return timeline;
+	return timelinesOf(network)(events);
 }
 
 function foldRun(network: Network, events: Events): RunTimeline {

@@ -6,6 +6,7 @@ import type {Belief} from './beliefs.ts';
 import type {Network} from '../network/network.types.ts';
 import {movedServices} from '../network/queries/moved-services.ts';
 import type {Happening, HistoryEvent, StoreState} from './history.types.ts';
+import {onceEach} from '../core/once-each.ts';
 
 export type StoreView = {
 	readonly state: StoreState;
@@ -55,6 +56,13 @@ export function followWorkload(): {
 		},
 	};
 }
+
+/** Whether the state may be another one after it. */
+export function concernsWorkload(event: Happening): boolean {
+	return event.kind === 'daemon' ? event.daemon === 'ceph-mon' : CONCERNING.has(event.kind);
+}
+
+const CONCERNING = new Set<Happening['kind']>(['storage', 'holder', 'reach', 'device']);
 
 function see(draft: Draft, event: Happening): void {
 	const {stores, holders, reached, withoutMonitor} = draft;
@@ -177,15 +185,19 @@ type Store = {
 
 /** Every store that several servers share. */
 export function storesOf(network: Pick<Network, 'workload'>): readonly Store[] {
-	const disks = network.workload.sharedDisks.map(disk => ({
+	return storesIn(network.workload);
+}
+
+const storesIn = onceEach((workload: Network['workload']): readonly Store[] => {
+	const disks = workload.sharedDisks.map(disk => ({
 		store: disk.store,
 		nodes: disk.initiators.map(({device}) => device),
 		members: controllersOf(disk).length,
 	}));
-	const hosts = leasedDisk(network.workload)?.hosts.map(({device}) => device) ?? [];
+	const hosts = leasedDisk(workload)?.hosts.map(({device}) => device) ?? [];
 	const leases = {store: 'sanlock', nodes: hosts, members: hosts.length};
-	return [...replicatedStores(network), ...disks, ...(hosts.length === 0 ? [] : [leases])];
-}
+	return [...replicatedStores({workload}), ...disks, ...(hosts.length === 0 ? [] : [leases])];
+});
 
 /** Those of which there are several copies, or several who vote about them. */
 export function replicatedStores({

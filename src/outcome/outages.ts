@@ -4,7 +4,7 @@ import type {HistoryEvent} from '../engine/history.types.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
 import {tellsServices} from '../engine/service-spans.ts';
 import {inOrder, type Span} from '../engine/timeline.ts';
-import {storesOf} from '../engine/workload-state.ts';
+import {concernsWorkload, storesOf} from '../engine/workload-state.ts';
 import type {Network} from '../network/network.types.ts';
 import {contradiction, type Placed} from './claims.ts';
 import {isTold} from './judge-expectations.ts';
@@ -21,7 +21,9 @@ type Outage = {readonly name: string; readonly longestMs: number; readonly isDow
 
 /** A few words each: what ran twice, what was down when the steps had ended, and what had come back by then. */
 export function outagesOf(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
-	const told = {network, steps, events: inOrder(run.events)};
+	// The first event is the first look at things, whatever it tells.
+	const events = inOrder(run.events).filter((event, at) => at === 0 || concernsWorkload(event));
+	const told = {network, steps, events};
 	const found = outages(watchedIn(network, run), told);
 	const twice = outages(doublesIn(network), told).filter(({longestMs}) => longestMs >= TWICE_MS);
 	const down = found.filter(({isDown}) => isDown).map(({name}) => name);

@@ -1,6 +1,8 @@
 /**
  * A binary heap of things to do, by time and then by the order in which they were added, so that equal times never
  * depend on the heap's shape. Times live in a typed array beside the items: comparing them allocates nothing.
+ *
+ * Most events cause one that is due before all the timers. So the top stays empty after a `pop`, for the next `push` to fill.
  */
 export type EventQueue<Item> = {
 	/** `rank`: after all that comes at the same time without one, whenever that is added, and in the order of the ranks. */
@@ -31,29 +33,39 @@ export function createEventQueue<Item>(): EventQueue<Item> {
 		orders: new Float64Array(FIRST_CAPACITY),
 		items: [],
 		size: 0,
+		isTopEmpty: false,
 	};
 	let nextOrder = 0;
 	const pop = (): Item => {
+		fillTop(heap);
 		const item = heap.items[0];
-		if (heap.size === 0 || item === undefined) {
+		if (item === undefined) {
 			throw new Error('Nothing is left to do');
 		}
-		removeTop(heap);
+		heap.isTopEmpty = true;
 		return item;
 	};
+	const size = (): number => heap.size - Number(heap.isTopEmpty);
 	return {
 		push: (atMs, item, rank) => {
-			const place = makeRoom(heap, atMs, rank === undefined ? nextOrder : FIRST_RANKED + rank);
+			const order = rank === undefined ? nextOrder : FIRST_RANKED + rank;
+			const place = heap.isTopEmpty
+				? placeFromTop(heap, atMs, order)
+				: placeFromBelow(heap, atMs, order);
 			heap.items[place] = item;
 			nextOrder += 1;
 		},
-		peekMs: () => (heap.size > 0 ? (heap.times[0] ?? Infinity) : Infinity),
+		peekMs: () => {
+			fillTop(heap);
+			return heap.size > 0 ? (heap.times[0] ?? Infinity) : Infinity;
+		},
 		pop,
-		size: () => heap.size,
+		size,
 		drain: () => {
 			const all: Drained<Item>[] = [];
-			while (heap.size > 0) {
-				const [order = 0] = heap.orders;
+			while (size() > 0) {
+				fillTop(heap);
+				const order = heap.orders[0] ?? 0;
 				const rank = order >= FIRST_RANKED ? order - FIRST_RANKED : undefined;
 				all.push({atMs: heap.times[0] ?? Infinity, rank, item: pop()});
 			}
@@ -66,11 +78,13 @@ type Heap<Item> = {
 	times: Float64Array;
 	orders: Float64Array;
 	readonly items: (Item | undefined)[];
+	/** Places in use, an empty top among them. */
 	size: number;
+	isTopEmpty: boolean;
 };
 
 /** Gives the place for the item. */
-function makeRoom<Item>(heap: Heap<Item>, atMs: number, order: number): number {
+function placeFromBelow<Item>(heap: Heap<Item>, atMs: number, order: number): number {
 	if (heap.size === heap.times.length) {
 		heap.times = grown(heap.times);
 		heap.orders = grown(heap.orders);
@@ -95,25 +109,38 @@ function makeRoom<Item>(heap: Heap<Item>, atMs: number, order: number): number {
 	return index;
 }
 
-/** Fills the hole at the top from below, until what was last fits into it. */
-function removeTop<Item>(heap: Heap<Item>): void {
-	const {times, orders, items} = heap;
-	const last = heap.size - 1;
-	heap.size = last;
-	for (let hole = 0; hole !== last;) {
-		let next = 2 * hole + 1;
-		if (next + 1 < last && isEarlier(heap, next + 1, next)) {
-			next += 1;
+/** The same where the top is empty: what is earlier moves up. */
+function placeFromTop<Item>(heap: Heap<Item>, atMs: number, order: number): number {
+	const {times, orders, items, size} = heap;
+	let hole = 0;
+	for (let child = 1; child < size; child = 2 * hole + 1) {
+		if (child + 1 < size && isEarlier(heap, child + 1, child)) {
+			child += 1;
 		}
-		if (next >= last || isEarlier(heap, last, next)) {
-			next = last;
+		const childMs = times[child] ?? 0;
+		const childOrder = orders[child] ?? 0;
+		if (atMs < childMs || (atMs === childMs && order < childOrder)) {
+			break;
 		}
-		times[hole] = times[next] ?? 0;
-		orders[hole] = orders[next] ?? 0;
-		items[hole] = items[next];
-		hole = next;
+		times[hole] = childMs;
+		orders[hole] = childOrder;
+		items[hole] = items[child];
+		hole = child;
 	}
-	items[last] = undefined;
+	times[hole] = atMs;
+	orders[hole] = order;
+	heap.isTopEmpty = false;
+	return hole;
+}
+
+/** Nothing new has come for an empty top: the last item takes its way down from there. */
+function fillTop<Item>(heap: Heap<Item>): void {
+	if (heap.isTopEmpty) {
+		heap.size -= 1;
+		const {times, orders, items, size: last} = heap;
+		items[placeFromTop(heap, times[last] ?? 0, orders[last] ?? 0)] = items[last];
+		items[last] = undefined;
+	}
 }
 
 function isEarlier<Item>({times, orders}: Heap<Item>, a: number, b: number): boolean {

@@ -32,7 +32,7 @@ export type Session = {
 const SWITCHING_SETTLED_MS_MAX = 120_000;
 /** Tunnels that are not up by then are left to their daemons; the live lab waits as long. */
 const TUNNELS_UP_MS_MAX = 15_000;
-/** A condition may also come true by time alone, so it is looked at this often without an event. */
+/** A timed condition is looked at this often without an event. */
 const RECHECK_MS = 50;
 /** Orderly ends take no longer than this. */
 const ENDINGS_MS_MAX = 60_000;
@@ -92,6 +92,7 @@ export function changeNetwork({world, overlays}: Session, change: () => void): v
 export function waitFor(world: World, condition: Condition, limitMs: number): 'met' | 'limit' {
 	const {journal} = world;
 	const endMs = world.nowMs + quantised(limitMs);
+	const stepMs = condition.isTimed === true ? RECHECK_MS : Infinity;
 	for (;;) {
 		if (condition.holds(journal.history(), world.nowMs)) {
 			return 'met';
@@ -100,7 +101,7 @@ export function waitFor(world: World, condition: Condition, limitMs: number): 'm
 			return 'limit';
 		}
 		const seen = journal.history().length;
-		run(world, Math.min(endMs, world.nowMs + RECHECK_MS), () => journal.history().length > seen);
+		run(world, Math.min(endMs, world.nowMs + stepMs), () => journal.history().length > seen);
 	}
 }
 

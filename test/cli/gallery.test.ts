@@ -7,7 +7,7 @@ import test from 'ava';
 import {galleryEntry} from '../../src/docs/gallery-page.ts';
 import {GALLERY} from '../../src/interop/draft/gallery.ts';
 import {resultSchema} from '../../src/scoring/result.schema.ts';
-import {ringproof} from '../_support/cli.ts';
+import {ringproofHere} from '../_support/cli.ts';
 
 const FOLDER = 'topology/gallery';
 const LINES_MAX = 60;
@@ -24,7 +24,7 @@ test('every design gets the verdict that it says', async t => {
 	t.timeout(900_000);
 	const out = await mkdtemp(join(tmpdir(), 'ringproof-test-'));
 	const files = GALLERY.map(name => join(FOLDER, `${name}.yaml`));
-	const {stdout} = await ringproof([
+	const {stdout} = await ringproofHere([
 		...['prove', ...files, '--engine', 'simulator', '--json', '--out', out],
 	]);
 	await rm(out, {recursive: true, force: true});

@@ -1,12 +1,8 @@
 /** What a good engineer says of each shipped design once everything was tried: from the facts in its head. */
 import {readdirSync} from 'node:fs';
-import {mkdtemp, rm} from 'node:fs/promises';
-import {tmpdir} from 'node:os';
-import {join} from 'node:path';
 import test from 'ava';
-import {resultSchema} from '../../src/scoring/result.schema.ts';
-import type {Result, Verdict} from '../../src/scoring/result.types.ts';
-import {ringproof} from '../_support/cli.ts';
+import type {Verdict} from '../../src/scoring/result.types.ts';
+import {shippedProof} from '../_support/shipped-proofs.ts';
 
 const FOLDER = 'topology';
 
@@ -71,28 +67,10 @@ test('somebody has thought about every shipped design', t => {
 	t.deepEqual(names.toSorted(), Object.keys(EXPECTED).toSorted());
 });
 
-let out = '';
-let results: ReadonlyMap<string, Result> = new Map();
-
-// One process for all: all of them at once would wait for each other.
-test.before(async t => {
-	// Every scenario of every design, on a machine that may have other work.
-	t.timeout(900_000);
-	out = await mkdtemp(join(tmpdir(), 'ringproof-test-'));
-	const files = names.map(name => join(FOLDER, `${name}.yaml`));
-	const args = ['prove', ...files, '--engine', 'simulator', '--json', '--out', out];
-	const {stdout} = await ringproof(args);
-	const all = resultSchema.array().parse(JSON.parse(stdout));
-	results = new Map(all.map((result, index) => [names[index] ?? '', result]));
-});
-
-test.after.always(() => rm(out, {recursive: true, force: true}));
-
-for (const name of names) {
-	test(`${name} gets the verdict that its facts demand, with the reason`, t => {
-		const {verdict, checks = []} = results.get(name) ?? {};
+for (const [name, [expectedVerdict, expectedFailure, mended]] of Object.entries(EXPECTED)) {
+	test.serial(`${name} gets the verdict that its facts demand, with the reason`, async t => {
+		const {verdict, checks} = await shippedProof(t, `${FOLDER}/${name}.yaml`);
 		const failing = checks.filter(({status}) => status === 'fail').map(({id}) => id);
-		const [expectedVerdict, expectedFailure, mended] = EXPECTED[name] ?? [undefined, null];
 		t.is(verdict, expectedVerdict, failing.join(', '));
 		t.true(expectedFailure === null || failing.includes(expectedFailure), failing.join(', '));
 		t.true(
@@ -101,8 +79,8 @@ for (const name of names) {
 	});
 }
 
-test('the middle of a partial mesh is missed only when its pings go unanswered, and is missed then', t => {
-	const {consequences = []} = results.get('tinc-three-node-partial') ?? {};
+test('the middle of a partial mesh is missed only when its pings go unanswered, and is missed then', async t => {
+	const {consequences = []} = await shippedProof(t, `${FOLDER}/tinc-three-node-partial.yaml`);
 	const row = consequences.find(({id}) => id === 'server:node1');
 	t.like(row, {status: 'violated', evidence: 'simulated'});
 });

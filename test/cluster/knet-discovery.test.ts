@@ -165,7 +165,5 @@ test('a path that just carries the smallest MTU is used, a byte less and it is n
 		t.is(knet.link.hasValidMtu, isUsed);
 		t.deepEqual(knet.peer.active, isUsed ? [knet.link] : []);
 		t.is(knet.link.probedMs > probedMs, isUsed);
-		const changes = knet.take().filter(({says}) => says === 'will-change');
-		t.is(changes.length, isUsed ? 0 : 1);
 	}
 });

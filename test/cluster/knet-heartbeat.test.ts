@@ -52,10 +52,7 @@ test('two pongs are counted, the third brings the link up', t => {
 	}
 	t.deepEqual(counted, [1, 2, 2]);
 	const changes = knet.take().filter(({says}) => says !== 'transmit');
-	t.deepEqual(changes, [
-		{atMs: 1002, says: 'will-change'},
-		{atMs: 1002, says: 'up', link: 0},
-	]);
+	t.deepEqual(changes, [{atMs: 1002, says: 'up', link: 0}]);
 });
 
 test('a pong as late as the ping timeout counts, a later one is a sign of life only', t => {
@@ -163,10 +160,7 @@ test('what went down starts from nothing', t => {
 	knet.until(25_000);
 	const words = knet.take().filter(({says}) => says !== 'transmit');
 	const [{atMs} = {atMs: NaN}] = words;
-	t.deepEqual(words, [
-		{atMs, says: 'will-change'},
-		{atMs, says: 'down', link: 0},
-	]);
+	t.deepEqual(words, [{atMs, says: 'down', link: 0}]);
 	const {connected, pongs, pongMs, probedMs} = knet.link;
 	t.deepEqual(
 		{connected, pongs, pongMs, probedMs},

@@ -25,8 +25,9 @@ test('Waiting ends at the event that fulfils the condition', async t => {
 
 test('A condition that time alone fulfils is noticed without an event', async t => {
 	const journal = openLiveJournal();
-	const later: Condition = {title: 'later', holds: (_, nowMs) => nowMs >= 80};
-	t.is(await journal.waitFor(later, 20_000), 'met');
+	const later: Condition = {title: 'later', holds: (_, nowMs) => nowMs >= 80, isTimed: true};
+	// Far beyond the test's own limit: it must not be the end of the wait that notices.
+	t.is(await journal.waitFor(later, 3_600_000), 'met');
 });
 
 test('Events are numbered as they were learnt, and keep the time that they bear', t => {

@@ -2,7 +2,7 @@
 import {copyFile, readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
-import {ringproof, ringproofHere} from '../_support/cli.ts';
+import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 
 /** These need nodes to ask, or their logs. */
@@ -13,21 +13,27 @@ const EXIT_CODE_MAX = 2;
 
 const page = await readFile('docs/questions.md', 'utf8');
 
-test('every command that answers a question works, with the scenarios of the page', async t => {
-	t.timeout(900_000);
-	const cwd = await ownFolder(t);
-	for (const name of ['cluster', 'step1', 'step2']) {
-		await copyFile('topology/gallery/three-mini-pcs.yaml', join(cwd, `${name}.yaml`));
-	}
-	for (const [scenario, name = ''] of page.matchAll(/^schemaVersion: 1\nname: (\S+)\n[^`]+/gm)) {
-		await writeFile(join(cwd, `${name}.yaml`), scenario);
-	}
-	const commands = [...page.matchAll(/^ {4}ringproof (.+)$/gm)].map(([, line = '']) => line);
-	for (const line of commands.filter(command => !NEEDS_NODES.test(command))) {
-		const {exitCode, stderr} = await ringproof(line.split(' '), {cwd});
-		t.true(exitCode <= EXIT_CODE_MAX, `${line}\n${stderr}`);
-	}
-});
+test.serial(
+	'every command that answers a question works, with the scenarios of the page',
+	async t => {
+		t.timeout(900_000);
+		const cwd = await ownFolder(t);
+		for (const name of ['cluster', 'step1', 'step2']) {
+			await copyFile('topology/gallery/three-mini-pcs.yaml', join(cwd, `${name}.yaml`));
+		}
+		for (const [scenario, name = ''] of page.matchAll(/^schemaVersion: 1\nname: (\S+)\n[^`]+/gm)) {
+			await writeFile(join(cwd, `${name}.yaml`), scenario);
+		}
+		const before = process.cwd();
+		process.chdir(cwd);
+		t.teardown(() => process.chdir(before));
+		const commands = [...page.matchAll(/^ {4}ringproof (.+)$/gm)].map(([, line = '']) => line);
+		for (const line of commands.filter(command => !NEEDS_NODES.test(command))) {
+			const {exitCode, stderr} = await ringproofHere(line.split(' '));
+			t.true(exitCode <= EXIT_CODE_MAX, `${line}\n${stderr}`);
+		}
+	},
+);
 
 test('two sites at 10 ms are told what the page quotes', async t => {
 	const {stdout} = await ringproofHere(['check', 'topology/gallery/two-sites-10ms.yaml']);

@@ -27,6 +27,7 @@ async function lose({
 		{
 			title: 'n3 uses the spare tunnel',
 			holds: () => !sim.world.fabric.blockedPorts.has('n3.gre23'),
+			isTimed: true,
 		},
 		60_000,
 	);

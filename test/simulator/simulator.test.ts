@@ -84,7 +84,7 @@ test('A condition on time alone is met without an event', async t => {
 	const {sim} = await formed(THREE);
 	const fromMs = sim.nowMs();
 	const outcome = await sim.waitFor(
-		{title: 'a second later', holds: (_, nowMs) => nowMs >= fromMs + 1000},
+		{title: 'a second later', holds: (_, nowMs) => nowMs >= fromMs + 1000, isTimed: true},
 		5000,
 	);
 	t.is(outcome, 'met');

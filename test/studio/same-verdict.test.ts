@@ -1,10 +1,10 @@
 /** What the page says of a design is what `ringproof prove --engine simulator` says, check by check. */
 import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
-import {prove} from '../../src/app/prove.ts';
 import type {Result} from '../../src/scoring/result.types.ts';
 import {PAGE_MS_MAX, startBrowser} from '../_support/browser.ts';
 import {startSite} from '../_support/site.ts';
+import {shippedProof} from '../_support/shipped-proofs.ts';
 
 const shipped = readdirSync('topology')
 	.filter(name => name.endsWith('.yaml'))
@@ -19,7 +19,7 @@ const TWICE = new Set([
 /** A variant, such as `campus-san-leases` of `campus-san`, would run the same code for the same time again. */
 const designs = shipped
 	.filter(name => !TWICE.has(name) && !shipped.some(other => name.startsWith(`${other}-`)))
-	.map(name => `${name}.yaml`);
+	.map(name => `topology/${name}.yaml`);
 
 /** As the page has it; tests are typed for Node. */
 type Prover = new (
@@ -30,7 +30,6 @@ type Prover = new (
 		readonly data: {readonly kind: string; readonly result: Result; readonly message: string};
 	}) => void;
 	readonly postMessage: (request: object) => void;
-	readonly terminate: () => void;
 };
 
 /** Times of the day and of the work differ by nature. */
@@ -47,16 +46,16 @@ test('shipped designs of every kind get the same verdict, score, reasons and che
 	// Any page of the site may start its prover; the studio's own would go on playing its cluster meanwhile.
 	const page = await browser.newPage();
 	await page.goto(`${site.address}style.css`, {timeout: PAGE_MS_MAX});
-	for (const name of designs) {
-		const design = readFileSync(`topology/${name}`, 'utf8');
-		const inPage = page.evaluate(
-			request =>
+	const prover = await page.evaluateHandle(() => {
+		const inPageScope = globalThis as unknown as {Worker: Prover};
+		return new inPageScope.Worker('prover.js', {type: 'module'});
+	});
+	for (const file of designs) {
+		const inPage = await prover.evaluate(
+			(worker, request) =>
 				new Promise<Result>((resolve, reject) => {
-					const inPageScope = globalThis as unknown as {Worker: Prover};
-					const worker = new inPageScope.Worker('prover.js', {type: 'module'});
 					worker.onmessage = ({data}) => {
 						if (data.kind === 'proved') {
-							worker.terminate();
 							resolve(data.result);
 						} else if (data.kind === 'failed') {
 							reject(new Error(data.message));
@@ -64,9 +63,8 @@ test('shipped designs of every kind get the same verdict, score, reasons and che
 					};
 					worker.postMessage(request);
 				}),
-			{kind: 'prove', design, file: name},
+			{kind: 'prove', design: readFileSync(file, 'utf8'), file},
 		);
-		const {result} = await prove(design, {file: name});
-		t.deepEqual(lasting(await inPage), lasting(result), name);
+		t.deepEqual(lasting(inPage), lasting(await shippedProof(t, file)), file);
 	}
 });

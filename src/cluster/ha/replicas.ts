@@ -22,8 +22,8 @@ export function viewFiles(
 		const files = replicas.get(member);
 		newest = files !== undefined && files.version > newest.version ? files : newest;
 	}
-	const isSeenElsewhere = [...replicas].some(
-		([other, files]) => files === newest && !members.includes(other),
+	const isSeenElsewhere = [...replicas.keys()].some(
+		other => !members.includes(other) && replicas.get(other) === newest,
 	);
 	const files = isSeenElsewhere ? structuredClone(newest) : newest;
 	members.forEach(member => replicas.set(member, files));

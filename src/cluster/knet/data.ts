@@ -71,14 +71,8 @@ function dispatch(state: KnetState, {peer, userBytes, packet}: Dispatch, turn: K
 			break;
 		}
 	}
-	const [first] = peer.active;
-	if (
-		state.config.policy === 'rr' &&
-		first !== undefined &&
-		peer.active.length > 1 &&
-		packet.fragment === packet.fragments - 1
-	) {
-		peer.active = [...peer.active.slice(1), first];
+	if (state.config.policy === 'rr' && packet.fragment === packet.fragments - 1) {
+		peer.active = [...peer.active.slice(1), ...peer.active.slice(0, 1)];
 	}
 }
 

@@ -48,7 +48,6 @@ export function discoveryMs({
 	const sink: KnetSink = {
 		transmit: () => undefined,
 		deliver: () => undefined,
-		linksWillChange: () => undefined,
 		linkChanged: () => undefined,
 		interfaceMtuBytes: () => interfaceBytes,
 	};

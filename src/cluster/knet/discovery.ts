@@ -191,7 +191,7 @@ function finishProbe(state: KnetState, probe: Probe, turn: KnetTurn): void {
 	if (isValid) {
 		link.probedMs = turn.nowMs;
 	}
-	judgeLink(state, {...probe, isValid}, turn);
+	judgeLink(state, {...probe, isValid});
 	probeNext(state, turn);
 }
 
@@ -201,15 +201,14 @@ function finishProbe(state: KnetState, probe: Probe, turn: KnetTurn): void {
  * first.
  */
 function giveUpProbe(state: KnetState, probe: Probe, turn: KnetTurn): void {
-	judgeLink(state, {...probe, isValid: false}, turn);
+	judgeLink(state, {...probe, isValid: false});
 	probeNext(state, turn);
 }
 
 type Verdict = PeerLink & {readonly isValid: boolean};
 
-function judgeLink(state: KnetState, {peer, link, isValid}: Verdict, turn: KnetTurn): void {
+function judgeLink(state: KnetState, {peer, link, isValid}: Verdict): void {
 	if (isValid !== link.hasValidMtu) {
-		turn.sink.linksWillChange();
 		link.hasValidMtu = isValid;
 		chooseLinks(state, peer);
 	}

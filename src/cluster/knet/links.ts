@@ -13,7 +13,6 @@ export type PeerLink = {readonly peer: KnetPeer; readonly link: KnetLink};
 
 /** Three pongs came: data flows at once, in pieces as small as every link must carry, until the MTU is known (links.c:26). */
 export function connectLink(state: KnetState, {peer, link}: PeerLink, turn: KnetTurn): void {
-	turn.sink.linksWillChange();
 	link.connected = true;
 	chooseLinks(state, peer);
 	state.userBytesMax = smallestUserBytes(state.config.framing);
@@ -30,7 +29,6 @@ export function disconnectLink(state: KnetState, {peer, link}: PeerLink, turn: K
 	link.pongMs = NaN;
 	link.backoff = BACKOFF_START;
 	if (link.connected) {
-		turn.sink.linksWillChange();
 		link.connected = false;
 		chooseLinks(state, peer);
 		abortDiscovery(state, turn.nowMs);

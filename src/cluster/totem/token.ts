@@ -35,7 +35,7 @@ export function receiveToken(state: TotemState, token: OrfToken, turn: Turn): vo
 	if (!sameRing(token.ring, state.ring) || token.tokenSeq <= state.tokenSeq) {
 		return;
 	}
-	const next: OrfToken = {...token};
+	const next = copyOf(token);
 	const previousAru = state.lastAru;
 	state.lastAru = token.aru;
 	exchangeMessages(state, next, turn);
@@ -50,6 +50,13 @@ export function receiveToken(state: TotemState, token: OrfToken, turn: Turn): vo
 	} else {
 		passOn(state, next, turn);
 	}
+}
+
+/** Field by field: spreading it took a tenth of the time that a busy ring is simulated in. */
+function copyOf(token: OrfToken): OrfToken {
+	const {kind, ring, seq, tokenSeq, aru, aruNode, backlog, flowCount, retransFlag, retransmits} =
+		token;
+	return {kind, ring, seq, tokenSeq, aru, aruNode, backlog, flowCount, retransFlag, retransmits};
 }
 
 /** As the representative, once the commit token has come round for the second time (:3050). */

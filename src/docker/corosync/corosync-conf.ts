@@ -40,6 +40,8 @@ export function corosyncConf(
 				['to_stderr', isLab ? 'yes' : 'no'],
 				['to_syslog', isLab ? 'no' : 'yes'],
 				['timestamp', 'hires'],
+				// 8 MiB a node that nobody reads: the lab has the log itself.
+				...(isLab ? [['blackbox', 'off'] as const] : []),
 			],
 		},
 	];

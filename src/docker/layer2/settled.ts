@@ -12,7 +12,7 @@ const SETTLED_MS_MAX = 100_000;
 export async function awaitSpanningTrees(lab: Lab): Promise<void> {
 	if (lab.journal.history().some(({kind}) => kind === 'bridge-port')) {
 		await lab.journal.waitFor(
-			{title: 'the spanning trees have settled', holds: isSettled},
+			{title: 'the spanning trees have settled', holds: isSettled, isTimed: true},
 			SETTLED_MS_MAX,
 		);
 	}

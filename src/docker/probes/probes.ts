@@ -116,7 +116,8 @@ async function quorumStates(
 		const seconds = QUORUMTOOL_SECONDS[state === 'frozen' ? 'frozen' : 'running'];
 		const {stdout} = await execute(node.container, [
 			...(['timeout', '-s', 'KILL', seconds] as const),
-			...['corosync-quorumtool', '-s'],
+			// Asking is to hold corosync up as little as can be: lab/tools/brief.c.
+			...['env', 'LD_PRELOAD=/usr/local/bin/rp-brief.so', 'corosync-quorumtool', '-s'],
 		]);
 		return parseQuorumtool(device, stdout);
 	});

@@ -12,6 +12,7 @@ import {runScenarios} from '../../scenario/runner.ts';
 import {createSimulator} from '../../simulator/simulator.ts';
 import type {ClusterOutcome} from '../../forecast/model/cluster-outcome.ts';
 import {restsOf, splitStores} from './rest.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 export type CaseFinding = {
 	/** At rest, while all of the failures last. `null`: the cluster never was whole before them. */
@@ -69,14 +70,10 @@ export async function runPlan(
 }
 
 /** One for every network, since what is worked out about a network is kept with it. */
-const WITHOUT_SERVICES = new WeakMap<Network, Network>();
-
-function withoutServices(network: Network): Network {
-	const known = WITHOUT_SERVICES.get(network);
-	const bare = known ?? {...network, workload: {...network.workload, services: []}};
-	WITHOUT_SERVICES.set(network, bare);
-	return bare;
-}
+const withoutServices = onceEach((network: Network): Network => ({
+	...network,
+	workload: {...network.workload, services: []},
+}));
 
 export function planOf(network: Network, failures: CaseRequest['failures']): PlannedRun {
 	const now = {atMs: null, afterMs: 0};

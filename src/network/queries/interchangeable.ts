@@ -8,6 +8,7 @@ import {coloursOf} from '../symmetry/colours.ts';
 import {canExchange, grouped, groupsOf, type ColouredGraph} from '../symmetry/exchange.ts';
 import {graphOf, nameKey, type Graph} from '../symmetry/graph.ts';
 import {namelessForm} from '../symmetry/nameless.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 /** Anything that is made of devices, cables and overlays: a failure domain, a fault's target. */
 export type Part = {
@@ -54,15 +55,7 @@ function verticesOf(
 
 type Symmetry = {readonly graph: ColouredGraph; readonly names: Graph['names']};
 
-const SYMMETRIES = new WeakMap<Network, Symmetry>();
-
-function symmetryOf(network: Network): Symmetry {
-	const known = SYMMETRIES.get(network);
-	if (known !== undefined) {
-		return known;
-	}
+const symmetryOf = onceEach((network: Network): Symmetry => {
 	const graph = graphOf(namelessForm(network));
-	const symmetry = {graph: grouped(graph, coloursOf(graph)), names: graph.names};
-	SYMMETRIES.set(network, symmetry);
-	return symmetry;
-}
+	return {graph: grouped(graph, coloursOf(graph)), names: graph.names};
+});

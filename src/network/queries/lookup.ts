@@ -2,6 +2,7 @@
 import type {CableId, DeviceId, OverlayId} from '../../core/ids.ts';
 import type {Cable, Device, Network, Overlay, Port, PortRef} from '../network.types.ts';
 import type {CableDirection} from './removal.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 export type Lookup = {
 	readonly devices: ReadonlyMap<DeviceId, Device>;
@@ -35,18 +36,8 @@ export type Plug = {
 	readonly to: PortRef;
 };
 
-const LOOKUPS = new WeakMap<Network, Lookup>();
-
 /** Made once a network and kept as long as it lives. */
-export function lookupOf(network: Network): Lookup {
-	const known = LOOKUPS.get(network);
-	if (known !== undefined) {
-		return known;
-	}
-	const lookup = buildLookup(network);
-	LOOKUPS.set(network, lookup);
-	return lookup;
-}
+export const lookupOf = onceEach(buildLookup);
 
 export function deviceOf(network: Network, id: DeviceId): Device {
 	return found(lookupOf(network).devices.get(id), id);

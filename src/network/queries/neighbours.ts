@@ -6,8 +6,7 @@
 import type {InterfaceAddress, Network, PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {deviceOf, portKey, portOf} from './lookup.ts';
-
-const SEGMENTS = new WeakMap<Network, ReadonlyMap<string, readonly PortRef[]>>();
+import {onceEach} from '../../core/once-each.ts';
 
 /** The owner's port that packets for the address come to, asked for from `asking`; where they belong unless that is elsewhere. */
 export function answeringPort(
@@ -44,14 +43,7 @@ export function answersElsewhere(network: Network): boolean {
 	});
 }
 
-function segmentsOf(network: Network): ReadonlyMap<string, readonly PortRef[]> {
-	const known = SEGMENTS.get(network);
-	if (known !== undefined) {
-		return known;
-	}
-	const segments = new Map(
-		network.segments.flatMap(({ports}) => ports.map(port => [portKey(port), ports] as const)),
-	);
-	SEGMENTS.set(network, segments);
-	return segments;
-}
+const segmentsOf = onceEach(
+	({segments}: Network) =>
+		new Map(segments.flatMap(({ports}) => ports.map(port => [portKey(port), ports] as const))),
+);

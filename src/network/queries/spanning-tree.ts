@@ -10,6 +10,7 @@ import {floodFrom} from './flood.ts';
 import {lookupOf, portKey, portOf} from './lookup.ts';
 import {bridgedPorts} from './masters.ts';
 import type {View} from './view.types.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 /** A switch or a server's bridge that speaks the protocol. */
 export type SpeakingBridge = {
@@ -71,15 +72,8 @@ function isDisputed(
 	);
 }
 
-/** Made once a network, which every simulation of it asks for. */
-const SPEAKING_BRIDGES = new WeakMap<Network, readonly SpeakingBridge[]>();
-
 /** The best one first: its rank is what bridges compare. */
-export function speakingBridges(network: Network): readonly SpeakingBridge[] {
-	const known = SPEAKING_BRIDGES.get(network) ?? findSpeakingBridges(network);
-	SPEAKING_BRIDGES.set(network, known);
-	return known;
-}
+export const speakingBridges = onceEach(findSpeakingBridges);
 
 function findSpeakingBridges(network: Network): readonly SpeakingBridge[] {
 	const bridges = network.devices.flatMap((device): readonly SpeakingBridge[] => {

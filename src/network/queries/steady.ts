@@ -5,6 +5,7 @@ import {broadcastLoops} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {speakingPorts} from './spanning-tree.ts';
 import {viewOf} from './view.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 /**
  * New ways open where a loop is broken that drowned everything, where a spanning tree settles on other ports, and where a
@@ -23,13 +24,7 @@ export function onlyTakesAway(
 	);
 }
 
-const LOOPS = new WeakMap<Network, boolean>();
-
-function hasLoops(network: Network): boolean {
-	const known = LOOPS.get(network) ?? broadcastLoops(network).length > 0;
-	LOOPS.set(network, known);
-	return known;
-}
+const hasLoops = onceEach((network: Network) => broadcastLoops(network).length > 0);
 
 /** Cards of bonds that lose their link. */
 function bondsHit(network: Network, {cables, devices}: Removal): readonly PortRef[] {

@@ -12,6 +12,7 @@ import {messageWay, needsOfMessages, type RingEnd} from './messages.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {onlyTakesAway} from './steady.ts';
 import {hitBy} from './ways.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 /** For every running member the others that it does not exchange messages with; itself is not among them. */
 export type Strangers = ReadonlyMap<DeviceId, ReadonlySet<DeviceId>>;
@@ -98,17 +99,9 @@ function parted(network: Network, whole: Whole, {pairs, removal, hits}: Doubt): 
 	});
 }
 
-const WHOLES = new WeakMap<Network, Whole>();
-
-function wholeOf(network: Network): Whole | null {
-	const known = WHOLES.get(network);
-	if (known !== undefined || network.cluster === null) {
-		return known ?? null;
-	}
-	const whole = askWhole(network, network.cluster);
-	WHOLES.set(network, whole);
-	return whole;
-}
+const wholeOf = onceEach(
+	(network: Network) => network.cluster && askWhole(network, network.cluster),
+);
 
 function askWhole(network: Network, cluster: Cluster): Whole {
 	const {members, rings, transport} = cluster;

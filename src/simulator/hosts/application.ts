@@ -44,7 +44,7 @@ function isMissed({totem, cluster, transport, host, world}: Corosync): boolean {
 	if (!isTotemIdle(totem)) {
 		return true;
 	}
-	const reached = arrivals(transport.ways('group')[0]?.route ?? null, {
+	const reached = arrivals(transport.ways('group')[0] ?? null, {
 		packetBytes: MESSAGE.length,
 		multicast: true,
 	});

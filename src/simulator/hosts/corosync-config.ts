@@ -6,6 +6,7 @@ import {quorumConfigOf} from '../../cluster/votequorum/section.ts';
 import type {Cluster} from '../../network/cluster.types.ts';
 import type {World} from '../world.ts';
 import type {Host} from './host.ts';
+import {onceEach} from '../../core/once-each.ts';
 
 export function totemConfig(world: World, host: Host, cluster: Cluster): TotemConfig {
 	const nodeid = nodeidOf(cluster, host);
@@ -20,22 +21,14 @@ export function totemConfig(world: World, host: Host, cluster: Cluster): TotemCo
 	};
 }
 
-/** One for every cluster, as each member works out the same at every start. */
-const QUORUM_CONFIGS = new WeakMap<Cluster, QuorumConfig>();
-
 /** The quorum section as votequorum resolves it at its start. */
-export function quorumConfig(cluster: Cluster): QuorumConfig {
-	const known = QUORUM_CONFIGS.get(cluster);
-	if (known !== undefined) {
-		return known;
-	}
+export const quorumConfig = onceEach((cluster: Cluster): QuorumConfig => {
 	const result = quorumConfigOf(cluster);
 	if (!result.ok) {
 		throw new Error(`corosync would not start: ${result.error.message}`);
 	}
-	QUORUM_CONFIGS.set(cluster, result.config);
 	return result.config;
-}
+});
 
 export function nodeidOf(cluster: Cluster, host: Host): number {
 	const member = cluster.members.find(({device}) => device === host.server.id);

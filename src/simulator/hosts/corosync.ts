@@ -231,8 +231,7 @@ function expire(corosync: Corosync, atMs: number): void {
 		transport.expire(atMs);
 	}
 	const dueMs = Math.max(atMs, corosync.busyUntilMs);
-	const quorumDueMs = Math.min(Infinity, ...corosync.quorumDeadlinesMs.values());
-	if (quorumDueMs <= dueMs || nextDeadlineMs(corosync.totem) <= dueMs) {
+	if (mainLoopDeadlineMs(corosync) <= dueMs) {
 		expireMainLoop(corosync, atMs);
 	}
 	reschedule(corosync);
@@ -253,12 +252,14 @@ function expireMainLoop(corosync: Corosync, atMs: number): void {
 
 /** Makes sure that an event comes no later than the earliest timer. An event that comes too early does no harm. */
 function reschedule(corosync: Corosync): void {
-	let deadlineMs = Math.min(nextDeadlineMs(corosync.totem), corosync.transport.deadlineMs());
-	if (corosync.quorumDeadlinesMs.size > 0) {
-		deadlineMs = Math.min(deadlineMs, ...corosync.quorumDeadlinesMs.values());
-	}
+	const deadlineMs = Math.min(mainLoopDeadlineMs(corosync), corosync.transport.deadlineMs());
 	if (deadlineMs < corosync.wakeMs && !corosync.gone && !isFrozen(corosync)) {
 		corosync.wakeMs = deadlineMs;
 		corosync.world.queue.push(deadlineMs, corosync.wake);
 	}
+}
+
+function mainLoopDeadlineMs({totem, quorumDeadlinesMs}: Corosync): number {
+	const totemMs = nextDeadlineMs(totem);
+	return quorumDeadlinesMs.size === 0 ? totemMs : Math.min(totemMs, ...quorumDeadlinesMs.values());
 }

@@ -67,10 +67,8 @@ export type Transport = {
 	readonly tokenLost: (atMs: number) => void;
 	readonly thaw: (atMs: number) => void;
 	/** The ways that a message to a node, or to everybody, would take now. */
-	readonly ways: (to: number | 'group') => readonly Way[];
+	readonly ways: (to: number | 'group') => readonly (RouteNode | null)[];
 };
-
-export type Way = {readonly route: RouteNode | null; readonly multicast: boolean};
 
 /** What a transport is given to work with. */
 export type TransportOptions = {

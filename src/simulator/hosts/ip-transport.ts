@@ -92,11 +92,11 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 		thaw: () => undefined,
 		ways: to => {
 			if (to === 'group' && cluster.transport === 'udp') {
-				return [{route: world.router.multicast(from), multicast: true}];
+				return [world.router.multicast(from)];
 			}
 			return peers
 				.filter(peer => to === 'group' || peer.nodeid === to)
-				.map(({address}) => ({route: routeTo(address), multicast: false}));
+				.map(({address}) => routeTo(address));
 		},
 	};
 }

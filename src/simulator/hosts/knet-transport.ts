@@ -89,15 +89,15 @@ export function createKnetTransport(options: TransportOptions, cluster: Cluster)
 			}
 			thawKnet(state, atMs);
 		},
-		ways: to =>
-			state.peers
-				.filter(peer => to === 'group' || peer.nodeid === to)
-				.flatMap(({nodeid: peer, active}) =>
-					active.map(({number: link}) => ({
-						route: routes({to: peer, link}),
-						multicast: false,
-					})),
-				),
+		ways: to => {
+			const ways: (RouteNode | null)[] = [];
+			for (const {nodeid: peer, active} of state.peers) {
+				if (to === 'group' || peer === to) {
+					active.forEach(({number: link}) => ways.push(routes({to: peer, link})));
+				}
+			}
+			return ways;
+		},
 	};
 }
 
@@ -126,11 +126,6 @@ function knetSink(
 		},
 		deliver: message => {
 			receive(message, true, turn().nowMs);
-		},
-		linksWillChange: () => {
-			// What is worked off meanwhile may use the same turn for earlier moments.
-			const {nowMs} = turn();
-			turn().nowMs = nowMs;
 		},
 		linkChanged: (peer, link, up) => {
 			const state = up ? 'up' : 'down';

@@ -1,5 +1,5 @@
 import {sameRing} from '../../cluster/totem/messages.ts';
-import {wayState} from '../net/way.ts';
+import {isWayOpen} from '../net/way.ts';
 import type {Corosync} from './corosync.types.ts';
 
 /** A token with everything around it. */
@@ -28,8 +28,6 @@ function passesTokenOn({gone, frozenSinceMs, nodeid, totem, transport}: Corosync
 	return (
 		isAlive &&
 		(totem.tokenTarget === nodeid ||
-			transport
-				.ways(totem.tokenTarget)
-				.some(({route}) => wayState(route, PACKET_BYTES) !== 'closed'))
+			transport.ways(totem.tokenTarget).some(route => isWayOpen(route, PACKET_BYTES)))
 	);
 }

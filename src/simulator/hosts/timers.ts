@@ -4,7 +4,7 @@ import type {World} from '../world.ts';
 
 export type Timers<Name extends string> = {
 	readonly arm: (name: Name, delayMs: number, due: () => void) => void;
-	/** For this very moment, which may lie in what is about to be replayed; the rank is the event queue's. */
+	/** For this very moment; the rank is the event queue's. */
 	readonly armAt: (
 		name: Name,
 		at: {readonly atMs: number; readonly rank: number},

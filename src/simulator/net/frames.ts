@@ -33,8 +33,6 @@ export type Gate = {
 	readonly passes: (atMs: number, packet: Load) => boolean;
 	/** Whether the packet has to be there before it can be told if it passes, because others count. */
 	readonly counts: boolean;
-	/** Whether time alone will change the answer; everything else that could announces itself. */
-	readonly changesAlone: () => boolean;
 };
 
 /** A mere fork. */
@@ -42,7 +40,6 @@ export const OPEN_GATE: Gate = {
 	delayMs: 0,
 	passes: () => true,
 	counts: false,
-	changesAlone: () => false,
 };
 
 /** What tunnels have put around the packet so far, and how small its sender cuts it. */
@@ -131,7 +128,7 @@ function walk(queue: Happenings, frame: Frame, startMs: number): void {
 			}
 			atMs += node.gate.delayMs;
 			if (node.next.length > 1) {
-				fork(queue, {...frame, node}, atMs);
+				fork(queue, {kind: 'frame', packet, node, startNode, startMs: frame.startMs}, atMs);
 			}
 			node = first;
 		} else {
@@ -170,10 +167,10 @@ function takeTurn({turns, next}: RouteNode & {kind: 'turns'}): RouteNode | undef
 
 /** All branches of a fork but the first, which the walk itself takes. */
 function fork(queue: Happenings, frame: Frame, atMs: number): void {
-	const {node} = frame;
+	const {packet, node, startNode, startMs} = frame;
 	const branches = node.kind === 'gate' ? node.next : [];
 	for (const branch of branches.slice(1)) {
-		walk(queue, {...frame, node: branch}, atMs);
+		walk(queue, {kind: 'frame', packet, node: branch, startNode, startMs}, atMs);
 	}
 }
 

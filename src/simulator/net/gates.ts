@@ -25,7 +25,6 @@ export function createGates(world: World): Gates {
 				delayMs: isRouter ? world.profile.routerMs : world.profile.switchMs,
 				passes: () => device.powered,
 				counts: false,
-				changesAlone: () => false,
 			};
 			gates.set(device, gate);
 			return gate;
@@ -36,13 +35,11 @@ export function createGates(world: World): Gates {
 			passes: (_atMs, {isWhole, packetBytes}) =>
 				device.powered && !(isWhole === true && extraBytes === 0 && packetBytes > port.mtuBytes),
 			counts: false,
-			changesAlone: () => false,
 		}),
 		group: (domain, receiver) => ({
 			delayMs: 0,
 			passes: () => !forgetsGroups(domain) || isRemembered(world, receiver),
 			counts: false,
-			changesAlone: () => forgetsGroups(domain) && isRemembered(world, receiver),
 		}),
 		storm: end => {
 			const {device} = end.device;
@@ -77,7 +74,6 @@ function createStormGate(packetsPerSecond: number): Gate {
 			return true;
 		},
 		counts: true,
-		changesAlone: () => false,
 	};
 }
 

@@ -1,56 +1,20 @@
 /** What can be said of a way through the network before anything travels on it. */
-import type {Gate, Load, RouteNode} from './frames.ts';
-import {isOpen, transitMs} from './wire.ts';
+import type {Load, RouteNode} from './frames.ts';
+import {isOpen} from './wire.ts';
 
-/**
- * The time that every packet takes, if all take the same one; `closed`: none gets through; `unknown`: chance, jitter or
- * a queue decide.
- */
-export type WayState = number | 'closed' | 'unknown';
-
-/** Of a way without forks. */
-export function wayState(route: RouteNode | null, packetBytes: number): WayState {
+/** Whether a packet can get to the end of a way without forks, chance apart. Where cards take turns, one of them may. */
+export function isWayOpen(route: RouteNode | null, packetBytes: number): boolean {
 	let here = route;
-	let totalMs = 0;
-	let isCertain = true;
-	while (here !== null && here.kind !== 'arrival') {
+	while (here?.kind === 'wire' || here?.kind === 'gate') {
 		if (here.kind === 'wire') {
 			const bytes = Math.min(packetBytes + here.extraBytes, here.pieceBytesMax);
-			if (!isOpen(here.wire, {packetBytes: bytes, multicast: false})) {
-				return 'closed';
-			}
-			isCertain &&= here.wire.quiet;
-			totalMs += transitMs(here.wire, bytes);
-			here = here.next;
-		} else if (here.kind === 'turns') {
-			return 'unknown';
+			here = isOpen(here.wire, {packetBytes: bytes, multicast: false}) ? here.next : null;
 		} else {
-			const gate = gateState(here.gate, {packetBytes, multicast: false});
-			if (gate === 'closed') {
-				return 'closed';
-			}
-			isCertain &&= gate === 'open';
-			totalMs += here.gate.delayMs;
-			here = here.next[0] ?? null;
+			const passes = here.gate.counts || here.gate.passes(NaN, {packetBytes, multicast: false});
+			here = passes ? (here.next[0] ?? null) : null;
 		}
 	}
-	if (here === null) {
-		return 'closed';
-	}
-	return isCertain ? totalMs : 'unknown';
-}
-
-function gateState(
-	{counts, passes, changesAlone}: Gate,
-	load: Load,
-): 'open' | 'closed' | 'unknown' {
-	if (counts) {
-		return 'unknown';
-	}
-	if (!passes(NaN, load)) {
-		return 'closed';
-	}
-	return changesAlone() ? 'unknown' : 'open';
+	return here !== null;
 }
 
 /** Where a packet can get to now, chance apart: through wires and gates that are open. */

@@ -23,7 +23,7 @@ export type Wire = {
 	/** What the streams below come from. */
 	readonly prng: Prng;
 	/** A stream for each purpose that has been drawn for; most wires need none in a whole run. */
-	readonly draws: Partial<Record<DrawPurpose, Prng>>;
+	readonly draws: Map<DrawPurpose, Prng>;
 };
 
 type DrawPurpose =
@@ -60,7 +60,7 @@ export function createWire(name: string, state: WireState, prng: Prng): Wire {
 		busyUntilMs: 0,
 		inBadState: false,
 		prng,
-		draws: {},
+		draws: new Map(),
 	};
 	setWire(wire, {state, carrier: true, nowMs: 0});
 	return wire;
@@ -202,7 +202,10 @@ function happens(wire: Wire, purpose: DrawPurpose, ratio: number): boolean {
 }
 
 function draw({name, prng, draws}: Wire, purpose: DrawPurpose): number {
-	const stream = draws[purpose] ?? prng.fork(`${name} ${purpose}`);
-	draws[purpose] = stream;
+	let stream = draws.get(purpose);
+	if (stream === undefined) {
+		stream = prng.fork(`${name} ${purpose}`);
+		draws.set(purpose, stream);
+	}
 	return stream.next();
 }

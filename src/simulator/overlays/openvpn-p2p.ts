@@ -16,7 +16,7 @@ import {quantised} from '../clock.ts';
 import {daemonStarted, promptDaemon} from '../hosts/daemons.ts';
 import type {Host} from '../hosts/host.ts';
 import {launch, type Packet} from '../net/frames.ts';
-import {wayState} from '../net/way.ts';
+import {isWayOpen} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {connectTunnels, daemonName} from './tunnels.ts';
@@ -108,7 +108,7 @@ function hearPeer({world, ends}: Tunnel, end: End): void {
 		return;
 	}
 	const way = world.router.unicast(other.host.device, end.member.underlayAddress);
-	if (wayState(way, PING_BYTES) !== 'closed') {
+	if (isWayOpen(way, PING_BYTES)) {
 		end.heardMs = world.nowMs;
 	}
 }

@@ -41,7 +41,6 @@ export function connectTunnels(options: Options): OverlayRouting {
 		delayMs,
 		passes: (_atMs, load) => passes(load),
 		counts: false,
-		changesAlone: () => false,
 	});
 	return {
 		carriesMulticast: overlay.carriesMulticast,

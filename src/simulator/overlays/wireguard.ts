@@ -13,7 +13,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Prng} from '../../core/prng.ts';
 import type {Overlay} from '../../network/network.types.ts';
 import {memberOf} from '../../overlays/_common.ts';
-import {wayState} from '../net/way.ts';
+import {isWayOpen} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {createStateless} from './stateless.ts';
@@ -157,5 +157,5 @@ function reaches({world, overlay}: Tunnels, from: DeviceId, to: DeviceId): boole
 		host === undefined
 			? null
 			: world.router.unicast(host.device, memberOf(overlay, to).underlayAddress);
-	return wayState(way, HANDSHAKE_BYTES) !== 'closed';
+	return isWayOpen(way, HANDSHAKE_BYTES);
 }

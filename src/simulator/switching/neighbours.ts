@@ -7,7 +7,7 @@ import {endsFirstExchange, exchangeMs} from '../../network/queries/first-exchang
 import {hopsBetween, neighbourHops, type Hop} from '../../network/queries/routed-hops.ts';
 import {hopKey, isLinked} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
-import {wayState} from '../net/way.ts';
+import {isWayOpen} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 
 /** Of an OpenFabric hello between two servers. */
@@ -52,9 +52,7 @@ function stateOf({fabric, hosts, router}: World, {from, to}: Hop): HopState {
 	}
 	const isAwake = ({device}: PortRef): boolean => hosts.get(device)?.frozen === false;
 	const hears = (a: PortEnd | undefined, b: PortEnd | undefined): boolean =>
-		a !== undefined &&
-		b !== undefined &&
-		wayState(router.neighbour(a, b), HELLO_BYTES) !== 'closed';
+		a !== undefined && b !== undefined && isWayOpen(router.neighbour(a, b), HELLO_BYTES);
 	const [a, b] = ends;
 	return isAwake(from) && isAwake(to) && hears(a, b) && hears(b, a) ? 'open' : 'silent';
 }

@@ -25,7 +25,6 @@ type Asking =
 type Word =
 	| {readonly atMs: number; readonly says: 'transmit'; readonly sent: Transmission}
 	| {readonly atMs: number; readonly says: 'deliver'; readonly name: string}
-	| {readonly atMs: number; readonly says: 'will-change'}
 	| {readonly atMs: number; readonly says: 'up' | 'down'; readonly link: number};
 
 export type OneKnet = {
@@ -77,7 +76,6 @@ export function oneKnet(
 			const name = message.kind === 'data' ? String(message.payload) : message.kind;
 			said.push({atMs: nowMs, says: 'deliver', name});
 		},
-		linksWillChange: () => said.push({atMs: nowMs, says: 'will-change'}),
 		linkChanged: (_peer, link, up) => said.push({atMs: nowMs, says: up ? 'up' : 'down', link}),
 		interfaceMtuBytes: () =>
 			typeof interfaceMtuBytes === 'number' ? interfaceMtuBytes : interfaceMtuBytes(),

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay} from '../../../network/network.types.ts';
 import type {OpenvpnOptions} from '../../../overlays/openvpn.ts';
 import {daemonStarted, promptDaemon} from '../../hosts/daemons.ts';
-import {wayState} from '../../net/way.ts';
+import {isWayOpen} from '../../net/way.ts';
 import {after, type World} from '../../world.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName} from '../tunnels.ts';
@@ -73,7 +73,7 @@ function hearEverybody(openvpn: Openvpn): void {
 				continue;
 			}
 			const way = world.router.unicast(peer.host.device, node.member.underlayAddress);
-			if (wayState(way, CONTROL_BYTES) !== 'closed') {
+			if (isWayOpen(way, CONTROL_BYTES)) {
 				session.heardMs = world.nowMs;
 			}
 		}

@@ -1,3 +1,3 @@
 import {openRoom} from './room.ts';
 
-await openRoom('docker');
+await openRoom('proofs');

@@ -1,3 +1,3 @@
 import {openRoom} from './room.ts';
 
-await openRoom('simulator');
+await openRoom('parts');

@@ -1,3 +1,0 @@
-import {openRoom} from './room.ts';
-
-await openRoom('network');
