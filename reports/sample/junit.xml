@@ -120,7 +120,7 @@ nodeVotes: 2</failure>
 		<testcase classname="ringproof.Split brain" name="split-brain-never" time="0.000">
 			<system-out>Two partitions never have quorum at once: In 15 scenarios no two partitions had quorum at once for more than 10 s, and votequorum’s rules allow no such partition.
 Evidence: simulated
-Source: votequorum(5). Two partitions with quorum both write, and nobody can merge that later. An overlap shorter than one round of the HA manager (10 s) starts nothing.
+Source: votequorum(5). Two partitions with quorum both write, and nobody can merge that later. An overlap that ends by itself within one round of the HA manager (10 s) starts nothing.
 overlaps: 0
 scenarios: 15</system-out>
 		</testcase>

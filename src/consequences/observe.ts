@@ -1,7 +1,7 @@
 /** What runs showed of a single failure, in the same terms as the forecast. */
 import type {DeviceId} from '../core/ids.ts';
 import {formatDurationMs} from '../core/units.ts';
-import {longestWithoutQuorum, splitBrainSpans} from '../engine/quorum-time.ts';
+import {longestWithoutQuorum} from '../engine/quorum-time.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
 import {serviceTimelines, type ServiceTimeline} from '../engine/service-spans.ts';
 import {inOrder, type Span} from '../engine/timeline.ts';
@@ -17,6 +17,7 @@ import type {Loss} from './consequence.types.ts';
 import {fromReplica, isCutOffAlone} from './guests.ts';
 import type {Observation} from './observed.ts';
 import {losesMember, sharesAnything, votesLeft} from './votes.ts';
+import {lastingSplits} from './splits.ts';
 
 /** From the first fault to the end of the steps, with what it did while it lasted. */
 export function observedLosses(network: Network, observation: Observation): readonly Loss[] {
@@ -135,8 +136,8 @@ function management(network: Network, observation: Observation, within: Span): r
 		subject: 'cluster',
 		expected: domain !== null && !losesMember(network, dead),
 	} as const;
-	const apartMs = longest(splitBrainSpans(timeline).map(cutTo(within)));
-	if (apartMs > NOTICED_MS) {
+	const apartMs = longest(lastingSplits(network, observation.run, within));
+	if (apartMs > 0) {
 		const text = `two partitions had quorum at once for ${formatDurationMs(apartMs)}`;
 		return sharesAnything(network)
 			? [{...common, consequence: 'corrupts', text, lastsMs: apartMs}]

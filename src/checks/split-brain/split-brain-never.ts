@@ -1,12 +1,12 @@
 import {formatDurationMs} from '../../core/units.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {splitBrainSpans, type Overlap} from '../../engine/quorum-time.ts';
+import type {Overlap} from '../../engine/quorum-time.ts';
 import type {ScenarioRun} from '../../engine/run.types.ts';
-import {runTimeline} from '../../engine/timeline.ts';
 import type {Cluster} from '../../network/cluster.types.ts';
 import type {Network} from '../../network/network.types.ts';
 import {isFencedFirst} from '../../network/queries/fencing.ts';
 import {NOTICED_MS} from '../../consequences/noticed.ts';
+import {lastingSplits} from '../../consequences/splits.ts';
 import {sharesAnything} from '../../consequences/votes.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {isQuorateAlone} from '../_forecast.ts';
@@ -43,7 +43,7 @@ export const splitBrainNever: Check = {
 	},
 	category: 'split-brain',
 	source:
-		'votequorum(5). Two partitions with quorum both write, and nobody can merge that later. An overlap shorter than one round of the HA manager (10 s) starts nothing.',
+		'votequorum(5). Two partitions with quorum both write, and nobody can merge that later. An overlap that ends by itself within one round of the HA manager (10 s) starts nothing.',
 	gate: true,
 	judge(input) {
 		const {cluster} = input.network;
@@ -66,11 +66,7 @@ type Found = Overlap & {readonly run: ScenarioRun};
 /** The longest first. */
 function overlapsIn(network: Network, runs: readonly ScenarioRun[]): readonly Found[] {
 	return runs
-		.flatMap(run =>
-			splitBrainSpans(runTimeline(network, run))
-				.filter(({fromMs, toMs}) => toMs - fromMs > NOTICED_MS)
-				.map(overlap => ({...overlap, run})),
-		)
+		.flatMap(run => lastingSplits(network, run).map(overlap => ({...overlap, run})))
 		.sort((a, b) => b.toMs - b.fromMs - (a.toMs - a.fromMs));
 }
 
