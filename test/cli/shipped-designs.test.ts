@@ -80,7 +80,7 @@ for (const [name, [expectedVerdict, expectedFailure, mended]] of Object.entries(
 }
 
 test('the middle of a partial mesh is missed only when its pings go unanswered, and is missed then', async t => {
-	const {consequences = []} = await shippedProof(t, `${FOLDER}/tinc-three-node-partial.yaml`);
+	const {consequences} = await shippedProof(t, `${FOLDER}/tinc-three-node-partial.yaml`);
 	const row = consequences.find(({id}) => id === 'server:node1');
 	t.like(row, {status: 'violated', evidence: 'simulated'});
 });

@@ -50,7 +50,7 @@ test('import over SSH gives back the nodes, their settings and their distances',
 		const exec = ['exec', '-u', 'nobody', containerName(lab.engine.run, name)];
 		const prepare = `usermod --shell /bin/sh nobody; mkdir -m 777 /tmp/ssh; echo '${allowed}' >/tmp/ssh/allowed`;
 		await run('docker', [...exec.with(2, 'root'), 'sh', '-c', prepare]);
-		await run('docker', [...exec, 'ssh-keygen', '-q', '-N', '', '-f', '/tmp/ssh/host']);
+		await run('docker', [...exec, 'ssh-keygen', '-qt', 'ed25519', '-N', '', '-f', '/tmp/ssh/host']);
 	}
 	const config = join(folder, 'config');
 	// The lab has no network with this machine: the connection goes through the container's standard streams. As root sshd

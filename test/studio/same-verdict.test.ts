@@ -32,9 +32,10 @@ type Prover = new (
 	readonly postMessage: (request: object) => void;
 };
 
-/** Times of the day and of the work differ by nature. */
+/** Times of the day and of the work differ by nature, and only the command says which Node.js ran which version of it. */
 function lasting({startedAt: _at, durationMs: _for, ...result}: Result): unknown {
-	return JSON.parse(JSON.stringify(result));
+	const {node: _node, ringproof: _tool, ...versions} = result.engine.versions;
+	return JSON.parse(JSON.stringify({...result, engine: {...result.engine, versions}}));
 }
 
 test('shipped designs of every kind get the same verdict, score, reasons and checks in the browser', async t => {

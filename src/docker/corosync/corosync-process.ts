@@ -63,6 +63,9 @@ const CLUSTER_DAEMONS: readonly DaemonName[] = [
 	...(['corosync-qnetd', 'corosync', 'corosync-qdevice', 'pacemaker'] as const),
 ];
 
+/** 128 + SIGABRT. */
+const ABORTED = 134;
+
 const NOTHING = (): void => undefined;
 
 /** Writes corosync's configuration and a key of this run's own to every member. */
@@ -130,18 +133,7 @@ async function prepareClusterDaemon(
 ): Promise<() => void> {
 	const {journal} = lab;
 	if (daemon === 'corosync') {
-		const read = corosyncLogReader(node.device.id);
-		return prepareDaemon(lab, node, {
-			daemon,
-			command: startCorosync(lab.network.cluster?.transport === 'udp', afresh),
-			onLine: line => {
-				for (const {unixMs, happening} of read(line, Date.now())) {
-					if (!isOwnStall(happening, node, journal.nowMs())) {
-						journal.record(happening, journal.atUnixMs(unixMs));
-					}
-				}
-			},
-		});
+		return prepareCorosync(lab, node, afresh);
 	}
 	if (daemon !== 'corosync-qnetd') {
 		await awaitCorosync(lab, node);
@@ -155,6 +147,38 @@ async function prepareClusterDaemon(
 	const tls = lab.network.cluster?.qdevice?.tls === true ? 'req' : 'off';
 	const command: Words = daemon === 'corosync-qnetd' ? [...START_QNETD, tls] : START_QDEVICE;
 	return prepareDaemon(lab, node, {daemon, command, onLine: () => undefined});
+}
+
+/**
+ * Among members that start in the same millisecond, as real servers do not, corosync 3.1.7 has been seen to fail an assertion
+ * (totemsrp.c:2880, over udp). That says nothing about the design: one that aborts before it has met all others starts once more.
+ */
+async function prepareCorosync(lab: Lab, node: LabNode, afresh: boolean): Promise<() => void> {
+	const {journal, network} = lab;
+	const read = corosyncLogReader(node.device.id);
+	let again = afresh ? await prepareCorosync(lab, node, false) : NOTHING;
+	return prepareDaemon(lab, node, {
+		daemon: 'corosync',
+		command: startCorosync(network.cluster?.transport === 'udp', afresh),
+		onLine: line => {
+			for (const {unixMs, happening} of read(line, Date.now())) {
+				if (
+					happening.kind === 'membership' &&
+					happening.members.length === network.cluster?.members.length
+				) {
+					again = NOTHING;
+				}
+				if (!isOwnStall(happening, node, journal.nowMs())) {
+					journal.record(happening, journal.atUnixMs(unixMs));
+				}
+			}
+		},
+		onExit: exitCode => {
+			if (exitCode === ABORTED) {
+				again();
+			}
+		},
+	});
 }
 
 function startCorosync(usesGroup: boolean, afresh: boolean): Words {

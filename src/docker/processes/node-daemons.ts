@@ -13,6 +13,8 @@ export type RunOptions = {
 	readonly helpers?: string;
 	/** Called when the daemon is gone, however it went. */
 	readonly onEnd?: () => void;
+	/** Called when it has ended unasked, and the history says so. */
+	readonly onExit?: (exitCode: number) => void;
 };
 
 /** What a daemon said last is told when it ends unasked. */
@@ -34,7 +36,7 @@ export async function runDaemon(lab: Lab, node: LabNode, options: RunOptions): P
 export async function prepareDaemon(
 	lab: Lab,
 	node: LabNode,
-	{daemon, command, onLine, onEnd, isOrdinary = false, helpers = ''}: RunOptions,
+	{daemon, command, onLine, onEnd, onExit, isOrdinary = false, helpers = ''}: RunOptions,
 ): Promise<() => void> {
 	const lastLines: string[] = [];
 	const start = await placeDaemon(node.container, {
@@ -60,6 +62,7 @@ export async function prepareDaemon(
 			onEnd?.();
 			if (!node.expectedEnds.delete(daemon) && !node.ending) {
 				recordExit(lab, node, {daemon, exitCode, lastLines});
+				onExit?.(exitCode);
 			}
 		});
 	};
