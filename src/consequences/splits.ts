@@ -15,16 +15,11 @@ export function lastingSplits(
 	run: ScenarioRun,
 	within: Span = runTimeline(network, run),
 ): readonly Overlap[] {
+	const settled = run.events.filter(
+		event => event.kind === 'waited' && event.condition === 'settled' && event.outcome === 'met',
+	);
 	const isSettledIn = ({fromMs, toMs}: Span): boolean =>
-		!isFencedFirst(network.cluster) &&
-		run.events.some(
-			event =>
-				event.kind === 'waited' &&
-				event.condition === 'settled' &&
-				event.outcome === 'met' &&
-				fromMs < event.atMs &&
-				event.atMs <= toMs,
-		);
+		!isFencedFirst(network.cluster) && settled.some(({atMs}) => fromMs < atMs && atMs <= toMs);
 	return splitBrainSpans(runTimeline(network, run))
 		.map(({groups, fromMs, toMs}) => ({
 			groups,
