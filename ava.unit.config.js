@@ -1,3 +1,4 @@
+import {availableParallelism} from 'node:os';
 import {basename} from 'node:path';
 import {ROOMS} from './build/test/rooms/rooms.js';
 import base from './ava.config.js';
@@ -20,6 +21,8 @@ export default {
 		'test/rooms/*.room.ts',
 		...shared.map(part => `!test/${part}{/**,.test.ts}`),
 	],
+	// Mostly one of them waits for something.
+	concurrency: availableParallelism() + 1,
 	timeout: '10m',
 	sortTestFiles: (first, second) => order(first) - order(second),
 };

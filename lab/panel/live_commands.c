@@ -2,6 +2,7 @@
 #include "live.h"
 
 #include <stdio.h>
+#include <stdlib.h>
 #include <string.h>
 
 #define PID_MAX (1ll << 22)
@@ -215,6 +216,46 @@ static enum answer run_spin(struct panel *panel, struct request *request)
 	return ANSWER_READY;
 }
 
+struct lend_job {
+	struct job job;
+	struct reply_to to;
+	pid_t pid;
+	int refused;
+};
+
+static void lend(struct job *job)
+{
+	struct lend_job *lending = (struct lend_job *)job;
+	lending->refused = realtime_lend(lending->pid);
+}
+
+static void lend_done(struct job *job, struct live *live)
+{
+	struct lend_job *lending = (struct lend_job *)job;
+	struct out result = {0};
+	out_open(&result, NULL, '{');
+	out_boolean(&result, "granted", lending->refused == 0);
+	out_text(&result, "note", lending->refused == 0 ? "granted" : strerror(lending->refused));
+	out_close(&result, '}');
+	command_answer(&live->panel, lending->to, &result);
+	out_free(&result);
+	free(lending);
+}
+
+static enum answer run_realtime(struct panel *panel, struct request *request)
+{
+	int64_t pid = 0;
+	if (!json_require(request->root, "pid", &request->failure) ||
+		!json_want_integer(request->root, "pid", (int64_t[]){1, PID_MAX}, &pid, &request->failure)) {
+		return ANSWER_FAILED;
+	}
+	struct lend_job *lending = make_job(sizeof *lending, lend, lend_done);
+	lending->to = request->to;
+	lending->pid = (pid_t)pid;
+	workers_submit(&live_of(panel)->workers, LANE_PLUGS, &lending->job);
+	return ANSWER_LATER;
+}
+
 static enum answer run_shutdown(struct panel *panel, struct request *request)
 {
 	(void)request;
@@ -225,6 +266,7 @@ static enum answer run_shutdown(struct panel *panel, struct request *request)
 static const char *const no_fields[] = {NULL};
 static const char *const cable_field[] = {"cable", NULL};
 static const char *const spin_fields[] = {"on", NULL};
+static const char *const pid_field[] = {"pid", NULL};
 static const char *const end_fields[] = {"cable", "end", NULL};
 static const char *const plug_fields[] = {
 	"cable", "end", "pid", "interface", "mac", "mtuBytes", "ipv6", NULL};
@@ -239,6 +281,7 @@ const struct command live_commands[] = {
 	{"capture-stop", run_capture_stop, cable_field},
 	{"subscribe", run_subscribe, no_fields},
 	{"spin", run_spin, spin_fields},
+	{"realtime", run_realtime, pid_field},
 	{"shutdown", run_shutdown, no_fields},
 	{NULL, NULL, NULL},
 };

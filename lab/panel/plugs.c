@@ -41,18 +41,6 @@ struct carrier_job {
 	uint32_t generation;
 };
 
-/* What cannot even get the memory for a small job has no way on. */
-static void *make_job(size_t size, void (*run)(struct job *), void (*done)(struct job *, struct live *))
-{
-	struct job *job = calloc(1, size);
-	if (!job) {
-		abort();
-	}
-	job->run = run;
-	job->done = done;
-	return job;
-}
-
 /* The event's place holds the slot and the end; its generation is the plug's. */
 static void watch(struct live *live, const struct cable *cable, unsigned end, enum source source)
 {

@@ -17,6 +17,9 @@
 /* Above every normal process, below the kernel's interrupt threads (50). */
 #define PRIORITY 40
 
+/* Of the lab's daemons: below the cables. */
+#define LENT_PRIORITY 10
+
 #define NOTE(text, ...) snprintf(text, sizeof text, __VA_ARGS__)
 
 static bool request_fifo(void)
@@ -25,14 +28,14 @@ static bool request_fifo(void)
 	return sched_setscheduler(0, SCHED_FIFO, &parameters) == 0;
 }
 
-static bool write_own_thread(const char *path)
+static bool write_thread(const char *path, pid_t thread)
 {
 	char text[16];
 	int fd = open(path, O_WRONLY | O_CLOEXEC);
 	if (fd < 0) {
 		return false;
 	}
-	int length = snprintf(text, sizeof text, "%ld", syscall(SYS_gettid));
+	int length = snprintf(text, sizeof text, "%d", thread);
 	bool written = write(fd, text, (size_t)length) == length;
 	close(fd);
 	return written;
@@ -40,9 +43,10 @@ static bool write_own_thread(const char *path)
 
 /*
  * With real-time group scheduling (cgroup v1) a container's cpu group has no real-time budget, the root group has. The
- * group tree of a container is mounted read-only, so it is mounted once more for a moment and this thread moved.
+ * group tree of a container is mounted read-only, so it is mounted once more for a moment and the thread moved. Only its
+ * share of the processor is counted there: its namespaces and other limits stay the container's.
  */
-static bool join_root_cpu_group(void)
+static bool join_root_cpu_group(pid_t thread)
 {
 	char place[] = "/tmp/ringproof-cpu-XXXXXX";
 	char tasks[sizeof place + 8];
@@ -51,7 +55,7 @@ static bool join_root_cpu_group(void)
 	}
 	bool mounted = mount("cgroup", place, "cgroup", MS_NOSUID | MS_NODEV | MS_NOEXEC, "cpu") == 0;
 	NOTE(tasks, "%s/tasks", place);
-	bool joined = mounted && write_own_thread(tasks);
+	bool joined = mounted && write_thread(tasks, thread);
 	if (mounted) {
 		umount2(place, MNT_DETACH);
 	}
@@ -67,7 +71,7 @@ static void enter_fifo(struct realtime *realtime)
 		return;
 	}
 	int refused = errno;
-	if (refused == EPERM && join_root_cpu_group() && request_fifo()) {
+	if (refused == EPERM && join_root_cpu_group((pid_t)syscall(SYS_gettid)) && request_fifo()) {
 		realtime->fifo = true;
 		NOTE(realtime->fifo_note, "granted in the root cpu control group");
 		return;
@@ -75,6 +79,18 @@ static void enter_fifo(struct realtime *realtime)
 	NOTE(realtime->fifo_note,
 		"refused: %s; needs SYS_NICE (or root) and a real-time budget in the cpu control group",
 		strerror(refused));
+}
+
+int realtime_lend(pid_t pid)
+{
+	struct sched_param parameters = {.sched_priority = LENT_PRIORITY};
+	if (sched_setscheduler(pid, SCHED_RR, &parameters) == 0) {
+		return 0;
+	}
+	int refused = errno;
+	bool lent = refused == EPERM && join_root_cpu_group(pid) &&
+		sched_setscheduler(pid, SCHED_RR, &parameters) == 0;
+	return lent ? 0 : refused;
 }
 
 static void hold_latency(struct realtime *realtime)

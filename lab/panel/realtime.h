@@ -5,6 +5,7 @@
 #include "out.h"
 
 #include <stdbool.h>
+#include <sys/types.h>
 
 struct realtime {
 	bool fifo;
@@ -18,6 +19,9 @@ struct realtime {
 
 /* For the calling thread. Must run after the helper threads have started, which would inherit the priority. */
 void realtime_enter(struct realtime *realtime, bool wanted);
+
+/* For another process's first thread, and so for what that starts. May block. Gives 0, or why it was refused (errno). */
+int realtime_lend(pid_t pid);
 
 void realtime_write(const struct realtime *realtime, struct out *out, const char *key);
 

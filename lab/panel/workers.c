@@ -104,6 +104,18 @@ bool workers_start(struct workers *workers)
 	return started && workers->event_fd >= 0;
 }
 
+/* What cannot even get the memory for a small job has no way on. */
+void *make_job(size_t size, void (*run)(struct job *), void (*done)(struct job *, struct live *))
+{
+	struct job *job = calloc(1, size);
+	if (!job) {
+		abort();
+	}
+	job->run = run;
+	job->done = done;
+	return job;
+}
+
 void workers_submit(struct workers *workers, enum lane lane, struct job *job)
 {
 	pthread_mutex_lock(&workers->lock);

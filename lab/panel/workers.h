@@ -41,6 +41,8 @@ struct workers {
 
 /* False, with errno, when a thread or descriptor cannot be had. */
 bool workers_start(struct workers *workers);
+/* Zeroed memory of this size, which begins with a job. */
+void *make_job(size_t size, void (*run)(struct job *), void (*done)(struct job *, struct live *));
 void workers_submit(struct workers *workers, enum lane lane, struct job *job);
 /* Runs `done` of every finished job; to be called when the event descriptor is readable. */
 void workers_collect(struct workers *workers, struct live *live);

@@ -23,8 +23,7 @@ import {machineLoad} from './machine-load.ts';
 import {startOverlays} from './tunnels/overlay-runner.ts';
 import {startPanel} from './panel/panel.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
-import {closeLauncher} from './processes/launcher.ts';
-import {realTimeBy} from './processes/real-time.ts';
+import {realTimeBy} from './panel/real-time.ts';
 import {labClusterDaemons} from './pacemaker/runs.ts';
 import {makeRunDirectory} from './run-directory.ts';
 import {watchContainers} from './watch.ts';
@@ -82,7 +81,7 @@ export async function bringUp(options: BringUpOptions): Promise<LiveLab> {
 		reset: options.reset,
 		image,
 		panel: panel.client,
-		realTime: realTimeBy(panel.container),
+		realTime: realTimeBy(panel.client),
 		lateness: latenessOf(
 			panel.client,
 			network.cables.map(({id}) => id),
@@ -91,7 +90,6 @@ export async function bringUp(options: BringUpOptions): Promise<LiveLab> {
 		captures: capturesOf(panel.client, folder, captures),
 		close: () => {
 			watch.stop();
-			closeLauncher(panel.container);
 			void panel.client[Symbol.asyncDispose]();
 		},
 	};

@@ -29,7 +29,7 @@ export async function listLabs(
 ): Promise<readonly LabInfo[]> {
 	const containers = await labContainers(client, LABEL.run);
 	const labelled = containers.map(({Labels: labels}) => labels[LABEL.owner] ?? '');
-	const whole = await seeingAll(client, {table, owners: labelled}, containers[0]?.ImageID);
+	const whole = await seeingAll(client, {table, owners: labelled, image: containers[0]?.ImageID});
 	const runs = [...new Set(containers.map(({Labels: labels}) => labels[LABEL.run] ?? ''))].sort();
 	return runs.map(run => {
 		const own = containers.filter(({Labels: labels}) => labels[LABEL.run] === run);
@@ -56,19 +56,24 @@ export async function listLabs(
 	});
 }
 
-type Seen = {readonly table: ProcessTable; readonly owners: readonly string[]};
+type Seen = {
+	readonly table: ProcessTable;
+	readonly owners: readonly string[];
+	/** To look with; without one, any that is built. */
+	readonly image?: string | undefined;
+};
 
 /** The table with what the host knows, where an owner cannot be seen from here. */
 async function seeingAll(
 	client: DockerClient,
-	{table, owners}: Seen,
-	image: string | undefined,
+	{table, owners, image: given}: Seen,
 ): Promise<ProcessTable> {
 	const isHidden = owners.some(label => {
 		const owner = parseOwner(label);
 		return owner !== null && isForeign(owner, table);
 	});
-	if (!isHidden || image === undefined) {
+	const image = isHidden ? (given ?? (await builtImages(client))[0]) : undefined;
+	if (image === undefined) {
 		return table;
 	}
 	try {
@@ -137,7 +142,7 @@ export async function removeDeadLabs(
 	const living = new Set(labs.filter(({state}) => state !== 'dead').map(({run}) => run));
 	const folders = await runFolders();
 	const owners = folders.map(({owner}) => owner);
-	const whole = await seeingAll(client, {table, owners}, (await builtImages(client))[0]);
+	const whole = await seeingAll(client, {table, owners});
 	const left = folders.filter(({run, owner}) => !living.has(run) && isDead(owner, whole));
 	const all = [...new Set([...dead, ...left.map(({run}) => run)])].sort();
 	for (const run of all) {

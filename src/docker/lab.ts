@@ -9,7 +9,7 @@ import type {LiveJournal} from './live-journal.ts';
 import type {Lateness} from './panel/lateness.ts';
 import type {MachineLoad} from './machine-load.ts';
 import type {PanelClient} from './panel/panel-client.ts';
-import type {RealTime} from './processes/real-time.ts';
+import type {RealTime} from './panel/real-time.ts';
 
 export type Lab = {
 	readonly client: DockerClient;

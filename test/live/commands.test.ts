@@ -6,18 +6,18 @@ import {CONFINED} from '../../src/docker/containers.ts';
 import {execute} from '../../src/docker/processes/exec.ts';
 import {putFiles} from '../../src/docker/files.ts';
 import {nodeImageTag} from '../../src/docker/image.ts';
-import {closeLauncher} from '../../src/docker/processes/launcher.ts';
 import {lanCluster} from '../_support/lab-networks.ts';
 import {openLab} from './_support/lab.ts';
 import {onDevice} from './_support/on-device.ts';
 
 const client = connectDocker();
 
-async function started(settings: {readonly PidMode?: string} = {}): Promise<Container> {
+async function started(): Promise<Container> {
 	const container = await client.createContainer({
 		Image: await nodeImageTag(),
 		Entrypoint: ['sleep', 'infinity'],
-		HostConfig: {...CONFINED, Init: settings.PidMode === undefined, ...settings},
+		HostConfig: {...CONFINED, Init: true},
+		NetworkDisabled: true,
 	});
 	await container.start();
 	return container;
@@ -88,20 +88,7 @@ test('a file that several write at once is whole for each of them', async t => {
 	t.deepEqual(new Set(read), new Set(['whole']));
 });
 
-test('no launcher outlives a container that shares the host’s processes', async t => {
-	const codes = await Promise.all(
-		Array.from({length: 8}, async () => {
-			const container = await started({PidMode: 'host'});
-			const {exitCode} = await execute(container, ['true']);
-			closeLauncher(container);
-			await container.remove({force: true});
-			return exitCode;
-		}),
-	);
-	t.deepEqual(new Set(codes), new Set([0]));
-});
-
-test('a node’s first process buries orphans, and its corosync has the lab’s tick', async t => {
+test('a node’s first process buries orphans, and its corosync has the lab’s tick and real time', async t => {
 	await using lab = await openLab(lanCluster(2));
 	t.true(await lab.isWhole());
 	const shell = async (script: string): Promise<string> =>
@@ -114,4 +101,5 @@ test('a node’s first process buries orphans, and its corosync has the lab’s 
 		await shell('cat $(grep -ls /usr/sbin/corosync /proc/[0-9]*/maps) /dev/null'),
 		/rp-tick\.so/,
 	);
+	t.regex(await shell('chrt --pid $(pidof corosync)'), /SCHED_RR\n.*: 10$/);
 });

@@ -104,6 +104,13 @@ test('a plug that cannot work says why and leaves the end free', async t => {
 	await bench.plug('d', 'a', bench.a);
 });
 
+test('real time for a process that is gone is refused, with the reason', async t => {
+	await using bench = await openBench();
+	const dead = await bench.namespace();
+	await dead.end();
+	t.deepEqual(await bench.panel.lendRealTime(dead.pid), {granted: false, note: 'No such process'});
+});
+
 test('cables that are plugged at the same time all work, and all vanish with the panel', async t => {
 	await using bench = await openBench();
 	const names = Array.from({length: 12}, (_, index) => `c${String(index)}`);

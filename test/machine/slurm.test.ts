@@ -1,9 +1,9 @@
 /** A search that a real Slurm runs, on a cluster of one machine in a container, finds what the same search finds here. */
 import {spawnSync} from 'node:child_process';
-import {resolve} from 'node:path';
+import {relative, resolve} from 'node:path';
 import test from 'ava';
 import {nodeImageTag} from '../../src/docker/image.ts';
-import {ringproofHere} from '../_support/cli.ts';
+import {MAIN, ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 import {findings} from './_support/findings.ts';
 
@@ -32,7 +32,7 @@ mkdir -p /run/munge /var/spool/slurmctld /var/spool/slurmd; chown munge /run/mun
 su munge -s /bin/sh -c /usr/sbin/munged
 slurmctld; slurmd
 until sinfo --noheader --format=%T | grep -q idle; do sleep 0.2; done
-exec node build/src/cli/main.js ${SEARCH.join(' ')} --on slurm --parts 2 --out /tmp/out`;
+exec node ${relative('.', MAIN)} ${SEARCH.join(' ')} --on slurm --parts 2 --out /tmp/out`;
 
 test('explore --on slurm submits the parts, follows them and merges what they found', async t => {
 	t.timeout(900_000);

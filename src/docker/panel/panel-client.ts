@@ -34,6 +34,10 @@ export type PanelClient = AsyncDisposable & {
 	readonly resetStats: (cable?: string) => Promise<void>;
 	/** Off, frames leave some 30 µs later, for much less of a processor. */
 	readonly spin: (on: boolean) => Promise<void>;
+	/** For a process of the host and what it starts. */
+	readonly lendRealTime: (
+		pid: number,
+	) => Promise<{readonly granted: boolean; readonly note: string}>;
 	readonly startCapture: (cable: string, capture: CaptureOptions) => Promise<PanelCaptureResult>;
 	readonly stopCapture: (cable: string) => Promise<PanelCaptureResult>;
 	/** The listener hears of every end that is lost from now on. */
@@ -92,6 +96,7 @@ export async function connectPanel(
 		stats: cable => request('stats', {cable}),
 		resetStats: cable => request('reset-stats', cable === undefined ? {} : {cable}),
 		spin: on => request('spin', {on}),
+		lendRealTime: pid => request('realtime', {pid}),
 		startCapture: (cable, capture) => request('capture-start', {cable, ...capture}),
 		stopCapture: cable => request('capture-stop', {cable}),
 		subscribe: async listener => {

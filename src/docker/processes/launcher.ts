@@ -26,7 +26,7 @@ export type Launcher = {
 
 const launchers = new WeakMap<Container, Promise<Launcher>>();
 
-/** Starts one where this process has none: in the panel's container, or in a lab that another process has built. */
+/** Starts one where this process has none: in a lab that another process has built. */
 export function launcherOf(container: Container): Promise<Launcher> {
 	return launchers.get(container) ?? remember(container, startAnother(container));
 }
@@ -60,10 +60,7 @@ function remember(container: Container, connection: Promise<Duplex>): Promise<La
 	return opened;
 }
 
-/**
- * For a container that starts again, of whose former life Docker may not have told yet; and for one that ends and shares the
- * host's processes, where its launcher would outlive it.
- */
+/** For a container that starts again, of whose former life Docker may not have told yet. */
 export function closeLauncher(container: Container): void {
 	launchers.get(container)?.then(
 		({close}) => close(),
