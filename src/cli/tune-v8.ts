@@ -9,6 +9,8 @@ const FLAGS = [
 	'--interrupt-budget=1000000',
 	'--max-inlined-bytecode-size-cumulative=200',
 	'--semi-space-growth-factor=16',
+	// What one scenario has not called, the next one does.
+	'--no-flush-bytecode',
 ];
 
 // That of Node.js 20. Later ones have other flags, and complain of those that they do not know.

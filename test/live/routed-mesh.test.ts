@@ -3,6 +3,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../src/app/load-network.ts';
 import {cableId, deviceId, type DeviceId} from '../../src/core/ids.ts';
+import {whatHappened} from '../_support/what-happened.ts';
 import {openLab} from './_support/lab.ts';
 import {pings} from './_support/on-device.ts';
 
@@ -39,6 +40,8 @@ for (const [protocol, text] of Object.entries({OpenFabric: OPENFABRIC, OSPF})) {
 		await waitFor('every way is direct', isDirect);
 		const begin = engine.history().length;
 		for (const mode of ['no-carrier', 'silent'] as const) {
+			// One failure at a time: knet takes a link back some pings after its route, and outages that touch add up.
+			await engine.pass(lab.network.cluster?.totem.effectiveTokenMs ?? 0);
 			await engine.apply('cut', [{kind: 'cut', cable: cableId('n1-n2'), direction: 'both', mode}]);
 			await waitFor(`${mode}: both ends go over n3`, () => goes(N1, N2, N3) && goes(N2, N1, N3));
 			t.true(await pings(lab, 'n1', '10.15.15.2'));
@@ -49,6 +52,6 @@ for (const [protocol, text] of Object.entries({OpenFabric: OPENFABRIC, OSPF})) {
 			.history()
 			.slice(begin)
 			.filter(event => event.kind === 'membership' && event.members.length < 3);
-		t.deepEqual(left, []);
+		t.deepEqual(left, [], await whatHappened(lab.network, engine.history()));
 	});
 }

@@ -20,7 +20,7 @@ export type Trial = {
 const ALWAYS: InRoom = async work => work();
 
 /** One lab has at most as many runs; a design with more has several, side by side where there is room. */
-const RUNS_A_LAB = 7;
+const RUNS_A_LAB = 14;
 
 export async function runOnBoth(trial: Trial, inRoom: InRoom = ALWAYS): Promise<Tried> {
 	const {network, seed, plans} = trial;

@@ -17,6 +17,8 @@ export type Disagreement = {
 	readonly point: string;
 	readonly measured: string;
 	readonly simulated: string;
+	/** Of a verdict: the live lab's reason. */
+	readonly why?: string;
 };
 
 export type Comparison = {
@@ -51,12 +53,9 @@ export function compare({network, measured, simulated}: Tried): Comparison {
 		).length,
 		verdictCount: verdicts.length,
 		unmeasured: unmeasured.map(({where}) => where),
-		disagreements: [...answers, ...verdicts.filter(({leftOpen}) => !leftOpen)]
-			.filter(one => one.measured !== one.simulated)
-			.map(({where, point, measured: live, simulated: model}) => ({
-				...{where, point, measured: live},
-				simulated: model,
-			})),
+		disagreements: [...answers, ...verdicts.filter(({leftOpen}) => !leftOpen)].filter(
+			one => one.measured !== one.simulated,
+		),
 	};
 }
 
@@ -86,6 +85,7 @@ function verdictsOfBoth({network, measured, simulated}: Tried): readonly Verdict
 		.checks.map((check, index) => ({
 			...{where: check.id, point: 'verdict'},
 			measured: check.status,
+			why: check.reason,
 			leftOpen:
 				check.status === 'unknown' &&
 				(check.values['untrusted'] === true || check.values['simulatorOnly'] === true),
@@ -105,8 +105,12 @@ const DECIDED = ['pass', 'fail'];
 /** One block a disagreement, both answers under each other. */
 export function tableOf(disagreements: readonly Disagreement[]): string {
 	return disagreements
-		.map(({where, point, measured, simulated}) =>
-			[`${where}, ${point}`, `  live lab   ${measured}`, `  simulator  ${simulated}`].join('\n'),
+		.map(({where, point, measured, simulated, why}) =>
+			[
+				`${where}, ${point}`,
+				`  live lab   ${measured}${why === undefined ? '' : `: ${why}`}`,
+				`  simulator  ${simulated}`,
+			].join('\n'),
 		)
 		.join('\n');
 }
