@@ -1,7 +1,7 @@
 # The patch panel: one native process without libraries beyond libc and pthread.
 #
 #   make            build/ringproof-panel
-#   make sanitize   build/sanitize/ringproof-panel, with the address and undefined-behaviour sanitizers
+#   make sanitize   build/sanitize/sanitized-panel, with the address and undefined-behaviour sanitizers
 #   make wire       build/wire, the measuring device of tests and benchmarks
 #   make WERROR=1   warnings are errors (the tests build so)
 
@@ -34,8 +34,9 @@ wire: $(BUILD)/wire
 $(BUILD)/wire: $(wildcard test/wire*.c) test/wire.h Makefile | $(BUILD)
 	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^)
 
+# Under a name of its own: tests that look for what labs leave behind run at the same time.
 sanitize:
-	$(MAKE) BUILD=build/sanitize OPTIMISE=-O1 \
+	$(MAKE) BUILD=build/sanitize PROGRAM=build/sanitize/sanitized-panel OPTIMISE=-O1 \
 		CFLAGS='-O1 -g -fno-omit-frame-pointer -fsanitize=address,undefined -fno-sanitize-recover=all' WERROR=$(WERROR)
 
 clean:

@@ -42,17 +42,6 @@ export type ExploreOptions = {
 	readonly onProgress?: (judged: number) => void;
 };
 
-/** How many sets an exploration judges: n over 0, n over 1, …, n over depth. */
-export function caseCount(elementCount: number, depth: Depth): number {
-	let term = 1;
-	let sum = 1;
-	for (let size = 1; size <= depth; size += 1) {
-		term = (term * (elementCount - size + 1)) / size;
-		sum += term;
-	}
-	return sum;
-}
-
 export function exploreAll(model: StaticModel, {depth, onProgress}: ExploreOptions): Exploration {
 	const count = model.elements.length;
 	const walker = createWalker(model);

@@ -3,7 +3,6 @@
  *
  *   devices → lines → aggregates → routing → overlays → stacked ports → segments → routers' addresses → address plan → gateways → cluster → storage and services → failure domains → requirements
  */
-import {invalidInput} from '../core/errors.ts';
 import type {DocumentPath, PlaceOf} from '../core/places.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {checkAddressPlan, giveRoutersAddresses} from './compile/address-plan.ts';
@@ -36,15 +35,6 @@ export type CompileOptions = {
 	/** Parts of the document that the loader has refused and told. */
 	readonly refused?: readonly DocumentPath[];
 };
-
-/** Throws all mistakes at once, as invalid input (exit code 65). */
-export function compileNetwork(spec: DesignSpec, options: CompileOptions): Network {
-	const {network, problems} = compileDraft(spec, options);
-	if (problems.length > 0) {
-		throw invalidInput(problems);
-	}
-	return network;
-}
 
 /** Never throws for what the design says; with problems, the network is as far as it could be made out. */
 export function compileDraft(

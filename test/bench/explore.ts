@@ -12,7 +12,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import {availableParallelism} from 'node:os';
 import {basename} from 'node:path';
 import {elementsOf} from '../../src/forecast/elements.ts';
-import {caseCount, exploreAll} from '../../src/explore/exhaustive.ts';
+import {exploreAll} from '../../src/explore/exhaustive.ts';
 import {hireCrew} from '../../src/explore/run/crew.ts';
 import {planSearch, type SearchOptions} from '../../src/explore/run/search-plan.ts';
 import {runSearch} from '../../src/explore/run/search.ts';
@@ -203,3 +203,14 @@ function text(): string {
 }
 
 process.stdout.write(process.argv.includes('--json') ? `${JSON.stringify(result)}\n` : text());
+
+/** How many sets an exploration judges: n over 0, n over 1, …, n over depth. */
+function caseCount(elementCount: number, depth: number): number {
+	let term = 1;
+	let sum = 1;
+	for (let size = 1; size <= depth; size += 1) {
+		term = (term * (elementCount - size + 1)) / size;
+		sum += term;
+	}
+	return sum;
+}

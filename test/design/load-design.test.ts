@@ -1,7 +1,7 @@
 import test from 'ava';
 import fc from 'fast-check';
 import {EXIT, RingproofError, formatProblem, type Problem} from '../../src/core/errors.ts';
-import {loadDesign} from '../../src/design/load-design.ts';
+import {loadDesign} from '../_support/half-loaded.ts';
 import {DESIGN_LIMITS} from '../../src/design/limits.ts';
 import {loadNetwork} from '../../src/app/load-network.ts';
 import {problemsOf, shippedText, SMALLEST_DESIGN} from '../_support/networks.ts';

@@ -5,7 +5,8 @@ import {networkOf} from '../_support/networks.ts';
 import {openLab} from './_support/lab.ts';
 import {onDevice} from './_support/on-device.ts';
 
-const RATE_BPS = 100e6;
+/** A full queue then takes 100 ms: far more than a busy machine adds. */
+const RATE_BPS = 20e6;
 const PORT = 9000;
 
 const SINK = `use IO::Socket;
@@ -23,7 +24,7 @@ alarm 15;
 1 while syswrite($c, "x" x 65536);`;
 
 test('a transfer fills the queue of its cable, and the ring bears it', async t => {
-	await using lab = await openLab(networkOf(lanDesign(2).replaceAll('1Gbit', '100Mbit')));
+	await using lab = await openLab(networkOf(lanDesign(2).replaceAll('1Gbit', '20Mbit')));
 	t.true(await lab.isWhole());
 	await onDevice(lab, 'node2', 'sh', '-c', 'perl -e "$0" >/dev/null 2>&1 </dev/null', SINK);
 	await onDevice(lab, 'node1', 'sh', '-c', 'perl -e "$0" >/dev/null 2>&1 </dev/null', SOURCE);

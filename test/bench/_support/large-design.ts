@@ -5,7 +5,7 @@
  */
 import {NO_PLACES} from '../../../src/core/places.ts';
 import type {DesignSpec} from '../../../src/design/design.types.ts';
-import {compileNetwork} from '../../../src/network/compile.ts';
+import {compileNetwork} from '../../_support/half-loaded.ts';
 import type {Network} from '../../../src/network/network.types.ts';
 
 const NODES = 64;

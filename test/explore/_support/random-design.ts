@@ -3,7 +3,7 @@ import {NO_PLACES} from '../../../src/core/places.ts';
 import {createPrng, type Prng} from '../../../src/core/prng.ts';
 import {RingproofError} from '../../../src/core/errors.ts';
 import type {DesignSpec, OverlaySpec, StackSpec} from '../../../src/design/design.types.ts';
-import {compileNetwork} from '../../../src/network/compile.ts';
+import {compileNetwork} from '../../_support/half-loaded.ts';
 import type {Network} from '../../../src/network/network.types.ts';
 
 /** The next seed's design is taken where one cannot be compiled, so that every seed gives a network. */

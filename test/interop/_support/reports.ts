@@ -1,7 +1,7 @@
 /** Reports in the form of `pvereport` about invented clusters, and what an import makes of them. */
 import {readdirSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
-import {loadDesign} from '../../../src/design/load-design.ts';
+import {loadDesign} from '../../_support/half-loaded.ts';
 import type {DesignSpec} from '../../../src/design/design.types.ts';
 import {importFiles, type Imported, type InputFile} from '../../../src/interop/import.ts';
 

@@ -10,7 +10,7 @@ const PANEL = path.join(process.cwd(), 'lab', 'panel');
 const PROGRAMS = {
 	panel: {target: 'all', file: 'build/ringproof-panel'},
 	/** Also finds memory errors and undefined behaviour, at the price of speed. */
-	sanitized: {target: 'sanitize', file: 'build/sanitize/ringproof-panel'},
+	sanitized: {target: 'sanitize', file: 'build/sanitize/sanitized-panel'},
 	/** Measures from one network namespace to another. */
 	wire: {target: 'wire', file: 'build/wire'},
 } as const;
