@@ -1,10 +1,11 @@
 /** A real replica 2: both sides write while they are parted, and the copies contradict each other afterwards. */
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../src/app/load-network.ts';
 import {cableId, deviceId} from '../../src/core/ids.ts';
 import {createDockerEngine} from '../../src/docker/engine.ts';
 import type {HistoryEvent} from '../../src/engine/history.types.ts';
-import {followWorkload} from '../../src/engine/workload-state.ts';
+import {followWorkload, isWorkloadWhole} from '../../src/engine/workload-state.ts';
 import {glusterDesign} from '../_support/workload-designs.ts';
 
 /** Far beyond the ping-timeout of 2 s and the 3 s between two tries to connect. */
@@ -36,4 +37,15 @@ test.serial('two bricks without quorum: both sides write, and then nobody can re
 		history.some(event => event.kind === 'storage' && event.state === 'split-brain');
 	t.is(await engine.waitFor({title: 'split brain', holds: split}, WAIT_MS_MAX), 'met');
 	t.true(await says('available ab', 'available ab'));
+});
+
+test.serial('several volumes with an arbiter all come up', async t => {
+	const file = 'topology/dedibox-gluster-arbiter.yaml';
+	const network = loadNetwork(readFileSync(file, 'utf8'), file);
+	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	const workload = followWorkload();
+	const holds = (history: readonly HistoryEvent[]): boolean =>
+		isWorkloadWhole(network, workload.read(history));
+	await engine.up();
+	t.is(await engine.waitFor({title: 'whole', holds}, WAIT_MS_MAX), 'met');
 });

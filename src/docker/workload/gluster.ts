@@ -33,12 +33,12 @@ export async function startGluster(lab: Lab, volumes: readonly GlusterVolume[]):
 	for (const {address} of others) {
 		await executeOrThrow(container, gluster('peer', 'probe', address));
 	}
-	// glusterd locks a volume at a time, so that they do not wait for each other.
+	// One after the other: of orders that come at once, glusterd 10.3 leaves one unanswered in every other pool of three.
+	for (const volume of volumes) {
+		await createVolume(lab, nodeOf(lab, first.device), volume);
+	}
 	await Promise.all(
-		volumes.map(async volume => {
-			await createVolume(lab, nodeOf(lab, first.device), volume);
-			await Promise.all(volume.clients.map(client => startClient(lab, volume, client)));
-		}),
+		volumes.flatMap(volume => volume.clients.map(client => startClient(lab, volume, client))),
 	);
 }
 
