@@ -34,8 +34,6 @@ export type OverlayDefinition<
 	readonly resolve: (spec: SpecOf<Shape>, members: readonly DeviceId[]) => KindPart<Options>;
 	/** What each member needs before its daemon's files can be written. */
 	readonly identity: TunnelIdentity['kind'] | 'none';
-	/** A lab starts each member when the one before is ready, and not all in the same instant. */
-	readonly startsInTurn?: true;
 	/** What makes it is part of the kernel, and not of every kernel. */
 	readonly kernel?: KernelPart;
 	/** How its daemon writes of the tunnels. */

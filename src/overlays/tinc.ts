@@ -96,8 +96,6 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 	shape,
 	madeBy: 'process',
 	identity: 'rsa',
-	// Two that call each other at once each drop the other's connection as the second one, and may do so again at every retry.
-	startsInTurn: true,
 	log,
 	manual: {
 		title: 'tinc.conf(5): PingInterval, PingTimeout',

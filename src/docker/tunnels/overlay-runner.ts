@@ -70,14 +70,14 @@ async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 				await moveAddresses(lab, node, overlay);
 			};
 			node.wanted.set(overlayDaemon(overlay), start);
-			return {device, goesFirst: role === 'server' || kindOf(overlay).startsInTurn === true, start};
+			return {isServer: role === 'server', start};
 		}),
 	);
-	for (const {device, start} of starts.filter(({goesFirst}) => goesFirst)) {
-		await start();
-		await awaitListening(lab, overlay, device);
-	}
-	await Promise.all(starts.filter(({goesFirst}) => !goesFirst).map(({start}) => start()));
+	const begin = (isServer: boolean): Promise<unknown> =>
+		Promise.all(starts.filter(one => one.isServer === isServer).map(({start}) => start()));
+	await begin(true);
+	await awaitServers(lab, overlay);
+	await begin(false);
 }
 
 /** Where tunnels of Open vSwitch run over this one: its port goes into a bridge, which takes its address over. */
@@ -92,18 +92,21 @@ async function moveAddresses(lab: Lab, node: LabNode, overlay: Overlay): Promise
 }
 
 /** A client whose first packet finds nobody listening waits for seconds before its next one. */
-async function awaitListening(lab: Lab, overlay: Overlay, node: DeviceId): Promise<void> {
+async function awaitServers(lab: Lab, overlay: Overlay): Promise<void> {
+	const servers = overlay.members.filter(({role}) => role === 'server').map(({device}) => device);
 	const daemon = overlayDaemon(overlay);
 	await lab.journal.waitFor(
 		{
-			title: `${node} listens for ${overlay.id}`,
+			title: `the servers of ${overlay.id} accept clients`,
 			holds: history =>
-				history.some(
-					event =>
-						event.kind === 'daemon' &&
-						event.node === node &&
-						event.daemon === daemon &&
-						event.state === 'ready',
+				servers.every(node =>
+					history.some(
+						event =>
+							event.kind === 'daemon' &&
+							event.node === node &&
+							event.daemon === daemon &&
+							event.state === 'ready',
+					),
 				),
 		},
 		TUNNELS_UP_MS_MAX,
