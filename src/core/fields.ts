@@ -1,5 +1,6 @@
 /** The written forms that documents share. Each `error` is the phrase that completes "Write …" in a message. */
 import * as z from 'zod';
+import {PRICE_PATTERN} from './money.ts';
 import {DURATION_PATTERN, RATE_PATTERN, RATIO_PATTERN, SIZE_PATTERN} from './units.ts';
 
 export type WrittenForm = {
@@ -46,6 +47,14 @@ const RATIO: WrittenForm = {
 	examples: ['0.5%'],
 };
 
+const PRICE: WrittenForm = {
+	pattern: PRICE_PATTERN,
+	title: 'price',
+	phrase:
+		'an amount without thousands separators and a currency code, such as `4200 EUR` or `19.90 USD`',
+	examples: ['4200 EUR', '19.90 USD'],
+};
+
 /** Daemons whose settings are numbers of seconds. */
 const WHOLE_SECONDS: WrittenForm = {
 	pattern: /^0*[1-9][0-9]*(s|min|h)$/,
@@ -59,6 +68,7 @@ export const wholeSeconds = (description: string) => form(WHOLE_SECONDS, descrip
 export const rate = (description: string) => form(RATE, description);
 export const size = (description: string) => form(SIZE, description);
 export const ratio = (description: string) => form(RATIO, description);
+export const price = (description: string) => form(PRICE, description);
 
 /** Of a title, a purpose and the like. */
 export const TEXT_CHARACTERS_MAX = 2000;

@@ -9,6 +9,7 @@
  */
 import type {NetworkScope} from '../design/presets/providers.ts';
 import type {CableId, DeviceId, OverlayId, SiteId} from '../core/ids.ts';
+import type {Price} from '../core/money.ts';
 import type {FailureClass, PurposeName, Survival} from '../design/presets/purposes.ts';
 import type {Cluster} from './cluster.types.ts';
 import type {PortStack, PortVlans} from './layer2.types.ts';
@@ -42,6 +43,8 @@ export type Network = {
 	readonly traffic: Traffic;
 	readonly failureDomains: readonly FailureDomain[];
 	readonly requirements: Requirements;
+	/** By the part's place in the design, such as `servers.node1`. Left out where the design has no price. */
+	readonly prices?: Readonly<Record<string, Price>>;
 };
 
 /** What the server `at` finds for the server's name. */

@@ -1,6 +1,6 @@
 /** The written forms that the design's fields share. Each `error` is the phrase that completes "Write …" in a message. */
 import * as z from 'zod';
-import {deviceName, form, reference, whole, type WrittenForm} from '../../core/fields.ts';
+import {deviceName, form, price, reference, whole, type WrittenForm} from '../../core/fields.ts';
 
 export {
 	bool,
@@ -40,6 +40,11 @@ const SUBNET: WrittenForm = {
 export const addressWithPrefix = (description: string) => form(ADDRESS_WITH_PREFIX, description);
 export const address = (description: string) => form(ADDRESS, description);
 export const subnet = (description: string) => form(SUBNET, description);
+
+/** The `price` of a part. `compilePrices` finds it in every section of the design. */
+export const purchasePrice = price(
+	'What it costs to buy, such as `4200 EUR`. Write `0 EUR` for what you already own.',
+).optional();
 
 /** Sites, providers, cables, overlays: names that only the design knows. */
 export const thingName = z.string().regex(/^[A-Za-z0-9][A-Za-z0-9_-]{0,62}$/, {

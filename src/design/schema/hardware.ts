@@ -9,6 +9,7 @@ import {
 	interfaceName,
 	mtuBytes,
 	portVlans,
+	purchasePrice,
 	rate,
 	ratio,
 	reference,
@@ -25,6 +26,7 @@ export const siteSchema = z
 	.strictObject({
 		title: text('The site in words, such as `Paris DC3`.').optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 	})
 	.meta({description: 'A place whose power, cooling or entry point fails as a whole.'});
 
@@ -79,6 +81,7 @@ export const providerSchema = z
 			})
 			.optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 		...impairmentShape,
 	})
 	.meta({
@@ -143,6 +146,7 @@ export const serverSchema = z
 			.optional(),
 		resources: resourcesSchema.optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 		monthlyPriceEur: z
 			.number()
 			.min(0)
@@ -193,6 +197,7 @@ export const switchSchema = z
 		multicast: bool('Whether it forwards frames to multicast groups. Default: yes.').optional(),
 		mtu: mtuBytes('The largest packet that its ports pass. Default: 1500.').optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 	})
 	.meta({description: 'A layer-2 switch.'});
 
@@ -217,6 +222,7 @@ export const cableSchema = z
 		...impairmentShape,
 		reverse: reverseSchema.optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 	})
 	.meta({description: 'A cable; its settings hold for both directions unless `reverse` differs.'});
 
@@ -229,6 +235,7 @@ export const uplinkSchema = z
 		...impairmentShape,
 		reverse: reverseSchema.optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 	})
 	.meta({description: 'The line from a server or switch into a provider’s network.'});
 
@@ -245,6 +252,7 @@ export const sharedRiskSchema = z
 			.optional(),
 		cables: z.array(thingName).max(100).meta({description: 'Cables and uplinks.'}).optional(),
 		reliability: reliabilitySchema.optional(),
+		price: purchasePrice,
 	})
 	.meta({
 		description:
