@@ -1,6 +1,7 @@
 /** From what was found to the one document that every report is made of. */
 import type {ScenarioRun} from '../engine/run.types.ts';
 import type {ReportInput} from '../report/report.types.ts';
+import {hardwareOf} from '../report/summary/hardware.ts';
 import {judge} from '../scoring/judge.ts';
 import {RESULT_SCHEMA_VERSION} from '../scoring/result.schema.ts';
 import type {Result} from '../scoring/result.types.ts';
@@ -41,6 +42,7 @@ export function conclude({design, runs, startedAtMs, engine, ...rest}: Found): R
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
 		...judgement,
+		hardware: hardwareOf(network),
 	};
 	return {result, network, runs, designText: text, exploration: null};
 }

@@ -3,6 +3,7 @@ import {howWorse} from '../impact/change.ts';
 import type {Status} from '../checks/check.types.ts';
 import {CONSEQUENCES, type Consequence, type Row} from '../impact/consequence.types.ts';
 import {latencyFigures} from '../report/summary/latency.ts';
+import {type TradeOff, tradeOffOf} from '../report/summary/trade-off.ts';
 import {transfersOf} from '../report/summary/transfers.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
 
@@ -37,6 +38,8 @@ export type Comparison = {
 	/** Failures that cost something else on one side than on the other, the worst first. */
 	readonly failures: readonly FailureComparison[];
 	readonly checks: readonly CheckComparison[];
+	/** The difference in hardware, price and downtime. Left out where a result is too old to list its hardware. */
+	readonly tradeOff?: TradeOff;
 };
 
 export type FigureComparison = {
@@ -77,6 +80,10 @@ export function compareResults(one: Result, two: Result): Comparison {
 		})),
 		figures: compareFigures(one, two),
 		failures: compareFailures(one, two),
+		...(one.hardware &&
+			two.hardware && {
+				tradeOff: tradeOffOf({...one, hardware: one.hardware}, {...two, hardware: two.hardware}),
+			}),
 		checks: [...ids].map(id => {
 			const find = ({checks}: Result): CheckResult | undefined =>
 				checks.find(check => check.id === id);

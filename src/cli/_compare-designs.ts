@@ -2,9 +2,12 @@
 import {EXIT} from '../core/errors.ts';
 import {stableJson} from '../core/stable-json.ts';
 import {kindOf, readInput} from '../files/read.ts';
+import type {ReportInput} from '../report/report.types.ts';
+import {hardwareOf} from '../report/summary/hardware.ts';
 import type {Result} from '../scoring/result.types.ts';
 import {compareResults} from '../app/compare.ts';
 import {comparisonText} from './text/comparison.ts';
+import {designChanges} from './text/design-changes.ts';
 import {check} from '../app/check.ts';
 import {prove} from '../app/prove.ts';
 import {interruptible, type Guard} from './interruption.ts';
@@ -37,33 +40,41 @@ export async function compareDesigns(
 	const {json = false, quiet = false, all = false} = flags;
 	const progress = createProgress(terminal, {quiet});
 	return interruptible(terminal, async guard => {
-		const one = await resultOf(first, flags, {progress, guard});
-		const two = await resultOf(second, flags, {progress, guard});
-		const comparison = compareResults(one, two);
+		const one = await runOf(first, flags, {progress, guard});
+		const two = await runOf(second, flags, {progress, guard});
+		const comparison = compareResults(one.result, two.result);
+		const changes = designChanges(one.designText, two.designText);
 		terminal.out(
 			json
 				? stableJson(comparison, 2)
-				: comparisonText(comparison, {width: terminal.columns, colour: terminal.outColour, all}),
+				: comparisonText(comparison, {
+						width: terminal.columns,
+						colour: terminal.outColour,
+						all,
+						changes,
+					}),
 		);
-		return READINESS.indexOf(two.verdict) > READINESS.indexOf(one.verdict)
+		return READINESS.indexOf(two.result.verdict) > READINESS.indexOf(one.result.verdict)
 			? EXIT.notReady
 			: EXIT.ready;
 	});
 }
 
-async function resultOf(
+async function runOf(
 	path: string,
 	flags: CompareFlags,
 	{progress, guard}: {readonly progress: ProgressLine; readonly guard: Guard},
-): Promise<Result> {
+): Promise<ReportInput> {
 	if ((await kindOf(path)) === 'folder') {
-		return (await readRun(path)).result;
+		const run = await readRun(path);
+		// Runs of earlier releases do not list their hardware.
+		return {...run, result: {hardware: hardwareOf(run.network), ...run.result}};
 	}
 	const text = await readInput(path, 'design');
 	if (flags.static === true) {
-		return check(text, {file: path}).result;
+		return check(text, {file: path});
 	}
 	const {signal} = guard;
 	const onProgress = tellProgress(progress);
-	return (await prove(text, {file: path, seed: flags.seed, signal, onProgress})).result;
+	return prove(text, {file: path, seed: flags.seed, signal, onProgress});
 }

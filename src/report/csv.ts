@@ -6,18 +6,15 @@
  */
 import type {ScenarioRun} from '../engine/run.types.ts';
 import type {ProbeResult} from '../engine/probe.types.ts';
-import {visibleText} from './_markup.ts';
+import {csvText, type CsvValue as Value} from './_csv.ts';
 import type {ReportFormat} from './report.types.ts';
 
 export const csv: ReportFormat = {
 	id: 'csv',
 	fileName: 'samples.csv',
 	title: 'Every measured figure, for a spreadsheet',
-	render: ({runs}) =>
-		[COLUMNS, ...runs.flatMap(rowsOf)].map(row => `${row.map(cell).join(',')}\r\n`).join(''),
+	render: ({runs}) => csvText([COLUMNS, ...runs.flatMap(rowsOf)]),
 };
-
-type Value = string | number | boolean | null;
 
 const COLUMNS = [
 	'scenario',
@@ -62,13 +59,4 @@ function figuresOf(result: ProbeResult): readonly (readonly Value[])[] {
 	return pairs.flatMap(({from, to, ...figures}) =>
 		Object.entries<Value>(figures).map(([name, value]) => [path, from, to, name, value]),
 	);
-}
-
-/** Quoted where its content would act; a text that a spreadsheet would run as a formula gets an apostrophe before it. */
-function cell(value: Value): string {
-	if (typeof value !== 'string') {
-		return value === null ? '' : String(value);
-	}
-	const text = visibleText(value).replace(/^(?=[=+\-@\t])/, "'");
-	return /[",\n]/.test(text) ? `"${text.replace(/"/g, '""')}"` : text;
 }

@@ -29,6 +29,7 @@ import {failureTable} from './summary/failure-table.ts';
 import {hardwareOf} from './summary/hardware.ts';
 import {harmsOf} from './summary/harm.ts';
 import {openingOf} from './summary/opening.ts';
+import {orderOf} from './summary/order.ts';
 import {rankedIds} from './summary/scenarios.ts';
 import {purposeText, readyForText, verdictMeaning} from './summary/standing.ts';
 import {workloadText} from './summary/workload.ts';
@@ -48,6 +49,7 @@ async function render(input: ReportInput): Promise<string> {
 	const {result, network, runs, exploration} = input;
 	const table = failureTable(result.consequences);
 	const picture = pictureSection(input);
+	const order = orderOf(hardwareOf(network));
 	const content = {
 		standing: [verdictMeaning(result), purposeText(result), readyForText(result)].filter(
 			text => text !== null,
@@ -59,7 +61,8 @@ async function render(input: ReportInput): Promise<string> {
 		failures: table.lines,
 		harms: harmsOf(result),
 		changes: changesOf(result),
-		hardware: hardwareOf(network),
+		hardware: order.lines,
+		total: order.total,
 		assumed: assumptionsOf(input),
 		untested: untestedOf(input),
 		notes: result.engine.notes,
@@ -80,11 +83,11 @@ async function render(input: ReportInput): Promise<string> {
 		['costs', 'Failures', failureTableSection(table, room.failures)],
 		['harm', 'Worst outages', harmSection(content.harms, room.harms, listed)],
 		['reasons', 'What to change', changesSection(content.changes, room.changes)],
-		['hardware', 'Hardware', hardwareSection(content, room.hardware)],
+		['hardware', 'Hardware', hardwareSection(order, content.workload, room.hardware)],
 		['limits', 'Assumed, not tested', limitsSection(content, room.assumed)],
 	];
 	const continued = continuedSection(
-		content.hardware.slice(room.hardware),
+		{...order, lines: order.lines.slice(room.hardware)},
 		content.assumed.slice(room.assumed),
 	);
 	const appendix: readonly Section[] = [

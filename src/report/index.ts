@@ -6,6 +6,7 @@ import {html} from './html.ts';
 import {json} from './json.ts';
 import {junit} from './junit.ts';
 import {markdown} from './markdown.ts';
+import {order} from './order.ts';
 import type {ReportFormat} from './report.types.ts';
 import {sarif} from './sarif.ts';
 
@@ -18,4 +19,5 @@ export const REPORT_FORMATS: readonly ReportFormat[] = [
 	github,
 	csv,
 	badge,
+	order,
 ];

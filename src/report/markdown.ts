@@ -32,7 +32,8 @@ import {
 	meaningsOf,
 	OUTCOME_WORDS,
 } from './summary/failure-table.ts';
-import {euroText, hardwareOf, totalText} from './summary/hardware.ts';
+import {hardwareOf} from './summary/hardware.ts';
+import {orderOf} from './summary/order.ts';
 import {HARM_WORDS, harmsOf} from './summary/harm.ts';
 import {openingOf} from './summary/opening.ts';
 import {markedScenarios} from './summary/scenarios.ts';
@@ -134,18 +135,16 @@ function changes(result: Result): string {
 }
 
 function hardware(input: ReportInput): string {
-	const items = hardwareOf(input.network);
-	const total = totalText(items);
-	const rows = items.map(({count, item, names, detail, monthlyEur}) => [
+	const {priceColumns, lines, total} = orderOf(hardwareOf(input.network));
+	const rows = lines.map(({count, item, names, detail, prices}) => [
 		String(count),
 		names === '' ? item : `${item} (${escaped(names)})`,
-		detail,
-		...(total === null ? [] : [monthlyEur === null ? '–' : euroText(monthlyEur)]),
+		escaped(detail),
+		...prices,
 	]);
-	const columns = ['Qty', 'Item', 'Specification', ...(total === null ? [] : ['A month'])];
 	return paragraphs([
-		table(columns, rows),
-		total === null ? null : `Total: ${total}.`,
+		table(['Qty', 'Item', 'Specification', ...priceColumns], rows),
+		total,
 		workloadText(input),
 	]);
 }

@@ -6,6 +6,7 @@ import {consequencesOf} from '../impact/table.ts';
 import {hasNothingToJudge} from '../impact/subjects.ts';
 import {otherHarmOf, worstOutageOf} from '../impact/summary.ts';
 import {usersSummaryOf} from '../impact/users-summary.ts';
+import {yearlyDowntimeOf} from '../impact/yearly-downtime.ts';
 import {outcomeOf} from './ask.ts';
 import {riskPoints} from './risk.ts';
 import {isRare, timingRisksOf, withFrequency} from './timing-risks.ts';
@@ -35,6 +36,7 @@ export type Judgement = Pick<
 	| 'outcome'
 	| 'tests'
 	| 'users'
+	| 'yearlyDowntime'
 >;
 
 /** Pure: the same network and runs give the same judgement. */
@@ -50,6 +52,7 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	const {verdict, reasons, categories} = withExpectations(scoreChecks(results), scenarios);
 	const worstOutage = worstOutageOf(consequences);
 	const readyFor = purposesMet(input, results);
+	const yearlyDowntime = isBrokenAsBuilt(results) ? undefined : yearlyDowntimeOf(network, runs);
 	return {
 		verdict,
 		score: hasNothingToJudge(network)
@@ -62,12 +65,19 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		otherHarm: otherHarmOf(network, runs, consequences),
 		timingRisks: timingRisksOf(input),
 		...(worstOutage && {worstOutage}),
+		...(yearlyDowntime && {yearlyDowntime}),
 		...(readyFor && {readyFor}),
 		checks: results,
 		scenarios,
 		...judgeTests(network, runs),
 	};
 }
+
+/** Where the cluster does not work before anything fails, no yearly figure says anything. */
+const isBrokenAsBuilt = (results: readonly CheckResult[]): boolean =>
+	results.some(
+		({category, gate, status}) => category === 'reachability' && gate && status === 'fail',
+	);
 
 /** What `check` could not try must not read like something that it found. */
 function withNoFlawFirst(

@@ -2,6 +2,7 @@
 import {evidenceSchema, impactFields, rowSchema} from './impact.schema.ts';
 import * as z from 'zod';
 import {pipelineSchema} from './pipeline.schema.ts';
+import {purchaseFields} from './purchase.schema.ts';
 import {testFields} from './tests/schema.ts';
 
 export const RESULT_SCHEMA_VERSION = 4;
@@ -138,6 +139,7 @@ export const resultSchema = z
 		reasons: z.array(z.string()).describe('What decided the verdict, most important first.'),
 		consequences: z.array(rowSchema).describe('Each single failure and what it costs the owner.'),
 		...impactFields,
+		...purchaseFields,
 		...testFields,
 		categories: z.array(
 			z.object({

@@ -8,7 +8,8 @@ import {html} from '../../src/report/html.ts';
 import {markdown} from '../../src/report/markdown.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {failureTable} from '../../src/report/summary/failure-table.ts';
-import {hardwareOf, totalText} from '../../src/report/summary/hardware.ts';
+import {hardwareOf} from '../../src/report/summary/hardware.ts';
+import {orderOf} from '../../src/report/summary/order.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {shippedText} from '../_support/networks.ts';
@@ -193,14 +194,16 @@ test('the hardware list counts servers, ports by speed, switches and cables, and
 		'    interfaces:',
 		'    monthlyPriceEur: 99.9\n    interfaces:',
 	);
-	const items = hardwareOf(check(design).network);
+	const {lines, total} = orderOf(hardwareOf(check(design).network));
 	t.deepEqual(
-		items.map(({count, names, detail}) => [count, names, detail]),
+		lines.map(({count, names, detail}) => [count, names, detail]),
 		[
 			[5, 'node1 to node5', '8 cores, 152 GB RAM, 7 TB disk; ports: 2 × 1G, 2 × 25G'],
 			[2, 'switch1, switch2', 'ports: 5 × 1G, 5 × 25G, 2 × 100G'],
-			[22, '', '10 × 1G, 10 × 25G, 2 × 100G'],
+			[10, '', '1G'],
+			[10, '', '25G'],
+			[2, '', '100G'],
 		],
 	);
-	t.regex(totalText(items) ?? '', /^€499\.50 /);
+	t.is(total, 'Incomplete total: 499.50 EUR a month. It leaves out 24 parts without a price.');
 });

@@ -14,6 +14,7 @@ export const FORMAT_NAMES = [
 	'github',
 	'csv',
 	'badge',
+	'order',
 ] as const;
 
 type Options = {

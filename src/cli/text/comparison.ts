@@ -3,12 +3,20 @@ import {Chalk, type ChalkInstance} from 'chalk';
 import type {Category} from '../../checks/check.types.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {failureKind, failuresText} from '../../impact/failure-names.ts';
+import {priceText} from '../../core/money.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Consequence} from '../../impact/consequence.types.ts';
 import {CONSEQUENCE_WORDS} from '../../report/summary/failure-table.ts';
 import {visibleText} from '../../report/_markup.ts';
 import {CATEGORY_WORDS, scoreText, STATUS_WORDS, VERDICT_WORDS} from '../../report/_words.ts';
 import {wrapped} from '../../report/_wrap.ts';
+import type {HardwareItem} from '../../report/summary/hardware.ts';
+import {namesText} from '../../report/summary/order.ts';
+import {
+	downtimeChangeTexts,
+	priceChangeText,
+	type TradeOff,
+} from '../../report/summary/trade-off.ts';
 import {columns} from './columns.ts';
 import type {CheckComparison, Comparison, FailureComparison} from '../../app/compare.ts';
 
@@ -17,6 +25,8 @@ export type ComparisonTextOptions = {
 	readonly colour: boolean;
 	/** Also what is the same on both sides. */
 	readonly all: boolean;
+	/** What differs between the design files. */
+	readonly changes?: readonly string[];
 };
 
 const MARKS: Readonly<Record<CheckComparison['change'], string>> = {
@@ -48,8 +58,76 @@ export function comparisonText(comparison: Comparison, options: ComparisonTextOp
 	const same = checks.length - told.length;
 	const rest = same === 0 ? '' : `\n  ${String(same)} checks are the same on both sides.`;
 	const failures = comparison.failures.length === 0 ? '' : `${failureLines(comparison, paint)}\n\n`;
-	return `\n${head}\n\n${scores}\n\n${figureLines(comparison, paint)}${failures}${details.join('\n')}${rest}\n`;
+	return `\n${head}\n\n${tradeOffLines(comparison, options)}${scores}\n\n${figureLines(comparison, paint)}${failures}${details.join('\n')}${rest}\n`;
 }
+
+/** More are counted. */
+const CHANGES_SHOWN = 8;
+const LABEL_WIDTH = 10;
+
+function tradeOffLines(
+	{tradeOff}: Comparison,
+	{changes = [], all, width}: ComparisonTextOptions,
+): string {
+	const cut = (texts: readonly string[]): readonly string[] =>
+		all || texts.length <= CHANGES_SHOWN + 1
+			? texts
+			: [
+					...texts.slice(0, CHANGES_SHOWN),
+					`and ${texts.length - CHANGES_SHOWN} more; --all lists them`,
+				];
+	const blocks = {
+		Changed: cut(changes),
+		Hardware: tradeOff === undefined ? [] : cut(hardwareTexts(tradeOff)),
+		Price: tradeOff === undefined ? [] : [priceChangeText(tradeOff)],
+		Downtime: tradeOff === undefined ? [] : downtimeChangeTexts(tradeOff),
+	};
+	const lines = Object.entries(blocks).flatMap(([label, texts]) =>
+		texts
+			.flatMap(text =>
+				wrapped(visibleText(text), Math.max(40, width) - LABEL_WIDTH - 6).map((line, index) =>
+					index === 0 ? line : `  ${line}`,
+				),
+			)
+			.map((line, index) => `    ${(index === 0 ? label : '').padEnd(LABEL_WIDTH)}${line}`),
+	);
+	return lines.length === 0 ? '' : `${lines.join('\n')}\n\n`;
+}
+
+function hardwareTexts({added, removed, changed}: TradeOff): readonly string[] {
+	const pieces = (sign: string, item: HardwareItem): string => {
+		const facts = factsOf(item)
+			.slice(1)
+			.filter(text => text !== '');
+		return `${sign} ${item.names.length} × ${item.item}${facts.length === 0 ? '' : ` (${facts.join('; ')})`}`;
+	};
+	const differing = (item: HardwareItem, other: HardwareItem): string =>
+		factsOf(item)
+			.filter(text => text !== '' && !factsOf(other).includes(text))
+			.join('; ') || 'not stated';
+	return [
+		...added.map(item => pieces('+', item)),
+		...removed.map(item => pieces('−', item)),
+		...changed.map(
+			({before, after}) =>
+				`~ ${namesText(after.names)}: ${differing(before, after)} → ${differing(after, before)}`,
+		),
+	];
+}
+
+const factsOf = ({
+	item,
+	specification,
+	ports,
+	price,
+	monthlyEur,
+}: HardwareItem): readonly string[] => [
+	item,
+	specification,
+	ports && `ports: ${ports}`,
+	price === null ? '' : `${priceText(price)} each`,
+	monthlyEur === null ? '' : `${priceText({amount: monthlyEur, currency: 'EUR'})} a month each`,
+];
 
 function figureLines({figures}: Comparison, paint: ChalkInstance): string {
 	const textOf = (ms: number | null): string => (ms === null ? '–' : formatDurationMs(ms));

@@ -1,5 +1,6 @@
 /** Expected minutes a year without quorum, from how often the design's things fail and what their failures bring about. */
 import {createPrng} from '../../core/prng.ts';
+import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {liveThrough} from './long-run.ts';
 import {meanTimeToStop, standstillOf, type System} from './markov.ts';
@@ -19,7 +20,6 @@ export type AvailabilityRequest = {
 
 const MINUTE_MS = 60_000;
 const YEAR_MS = 365.25 * 24 * 60 * MINUTE_MS;
-export const MINUTES_A_YEAR = YEAR_MS / MINUTE_MS;
 
 /** Failures and repairs in the long run; they take well under a second. */
 const LONG_RUN_EVENTS = 400_000;

@@ -10,10 +10,11 @@ import {isSmallPart} from '../../impact/catalogue/failures.ts';
 import {combine} from '../../impact/catalogue/combine.ts';
 import {forecastOf} from '../../impact/cost.ts';
 import {type GuestOutage, guestOutagesOf} from '../../impact/guest-outages.ts';
+import {MINUTES_A_YEAR, minutesAYear} from '../../impact/yearly-downtime.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import type {Cut, EventCuts} from '../conclude/cut-sets.ts';
-import {MINUTES_A_YEAR, shareOfTimeFailed} from './availability.ts';
+import {shareOfTimeFailed} from './availability.ts';
 import {basisOf} from '../../impact/users-summary.ts';
 
 export type GuestDowntime = NonNullable<Exploration['guestDowntime']>;
@@ -39,7 +40,10 @@ export function guestDowntimeOf(request: GuestDowntimeRequest): GuestDowntime | 
 	const combinedMinutes = combinedMinutesOf(request, durations);
 	const guests = [...durations]
 		.map(([name, own]) => {
-			const causes = [...own].map(([failure, ms]) => ({failure, minutes: minutesOf(failure, ms)}));
+			const causes = [...own].map(([failure, ms]) => ({
+				failure,
+				minutes: minutesAYear(failure, ms),
+			}));
 			const single = sum(causes.map(({minutes}) => minutes));
 			return {name, causes, single, minutes: withinYear(single + combinedMinutes(name))};
 		})
@@ -94,15 +98,6 @@ function durationsOf({network, failures, outages, cuts}: GuestDowntimeRequest): 
 		singlesOf(own).forEach(number => note(subject ?? '', failures[number], Infinity));
 	}
 	return durations;
-}
-
-function minutesOf(failure: Failure, lastsMs: number): number {
-	const {reliability} = failure;
-	if (reliability === null) {
-		return 0;
-	}
-	const awayMs = lastsMs === Infinity ? reliability.mttrMs : lastsMs;
-	return (MINUTES_A_YEAR * awayMs) / (reliability.mtbfMs + reliability.mttrMs);
 }
 
 /** By guest: what failures cost together that it survives one by one. */

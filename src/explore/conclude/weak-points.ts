@@ -4,7 +4,8 @@ import {isSinglePoint} from '../../impact/table.ts';
 import type {Network} from '../../network/network.types.ts';
 import {participants} from '../../network/queries/participants.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {MINUTES_A_YEAR, shareOfTimeFailed} from '../availability/availability.ts';
+import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
+import {shareOfTimeFailed} from '../availability/availability.ts';
 import type {FoundCut} from './cut-sets.ts';
 import {type Failure, FAILURE_KINDS} from '../../impact/catalogue/failure.types.ts';
 

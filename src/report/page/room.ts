@@ -5,15 +5,15 @@
 import type {Answer, Fact} from '../summary/answer.types.ts';
 import type {Change} from '../summary/changes.ts';
 import type {FailureLine} from '../summary/failure-table.ts';
-import type {HardwareItem} from '../summary/hardware.ts';
 import type {Harm} from '../summary/harm.ts';
+import type {OrderLine} from '../summary/order.ts';
 
 /** The lists that can be cut. */
 type Lists = {
 	readonly failures: readonly FailureLine[];
 	readonly harms: readonly Harm[];
 	readonly changes: readonly Change[];
-	readonly hardware: readonly HardwareItem[];
+	readonly hardware: readonly OrderLine[];
 	readonly assumed: readonly string[];
 };
 
@@ -22,6 +22,7 @@ export type Content = Lists & {
 	readonly standing: readonly string[];
 	readonly opening: readonly Fact[];
 	readonly workload: string | null;
+	readonly total: string | null;
 	readonly answers: readonly Answer[];
 	readonly pictureHeight: number;
 	readonly untested: readonly string[];
@@ -83,6 +84,7 @@ function fixedHeight({
 	standing,
 	opening,
 	workload,
+	total,
 	answers,
 	pictureHeight,
 	untested,
@@ -103,6 +105,7 @@ function fixedHeight({
 		sum(standing.map(text => heightOf(text, 0.68))) +
 		sum(opening.map(({text}) => ROW_PADDING + heightOf(text, 0.76))) +
 		heightOf(workload ?? '') +
+		heightOf(total ?? '', 0.85) +
 		Math.max(0, ...cards) +
 		sum(wide) +
 		pictureHeight +
@@ -131,8 +134,9 @@ function heightsOf(lists: Lists): Readonly<Record<keyof Lists, readonly number[]
 			({text, remedy}) => ROW_PADDING + LINE + heightOf(text) + heightOf(remedy ?? '', 0.95),
 		),
 		hardware: lists.hardware.map(
-			({item, names, detail}) =>
-				ROW_PADDING + Math.max(heightOf(item + names, 0.36), heightOf(detail, 0.52)),
+			({item, names, detail, prices}) =>
+				ROW_PADDING +
+				Math.max(heightOf(item + names, 0.36), heightOf(detail, 0.52 - 0.08 * prices.length)),
 		),
 		assumed: lists.assumed.map(text => heightOf(text)),
 	};

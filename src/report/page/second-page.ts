@@ -1,8 +1,8 @@
 /** The second page to decide on: the harm that runs saw, what to change, what to buy, and the limits of the verdict. */
 import {type Markup, markup} from '../_markup.ts';
 import type {Change} from '../summary/changes.ts';
-import {euroText, type HardwareItem, totalText} from '../summary/hardware.ts';
 import {type Harm, HARM_WORDS} from '../summary/harm.ts';
+import type {Order} from '../summary/order.ts';
 import {anchor, prose, tag, toneMark} from './parts.ts';
 
 const FINDING_WORDS = {fail: 'must be fixed', risk: 'risk', unknown: 'open', pass: 'met'} as const;
@@ -46,23 +46,16 @@ ${items.length === 0 ? markup`<p>No check asks for a change; the outages above a
 ${others.length === 0 ? null : markup`<p class="also">Also, with their fixes in the appendix: ${others.map((change, index) => markup`${index === 0 ? '' : ' · '}${toneMark(change.tone, FINDING_WORDS[change.tone])}${name(change)}`)}</p>`}</section>`;
 }
 
-export function hardwareSection(
-	{
-		hardware: items,
-		workload,
-	}: {readonly hardware: readonly HardwareItem[]; readonly workload: string | null},
-	countMax: number,
-): Markup {
-	const total = totalText(items);
-	return markup`<section id="hardware"><h2>Hardware</h2>${hardwareTable(items.slice(0, countMax))}
-${rest(items.length - countMax, 'continued')}${total === null ? null : markup`<p class="total">Total: ${total}.</p>`}${workload === null ? null : markup`<p class="workload">${workload}</p>`}</section>`;
+export function hardwareSection(order: Order, workload: string | null, countMax: number): Markup {
+	const {lines, total} = order;
+	return markup`<section id="hardware"><h2>Hardware</h2>${hardwareTable({...order, lines: lines.slice(0, countMax)})}
+${rest(lines.length - countMax, 'continued')}${total === null ? null : markup`<p class="total">${total}</p>`}${workload === null ? null : markup`<p class="workload">${workload}</p>`}</section>`;
 }
 
-function hardwareTable(items: readonly HardwareItem[]): Markup {
-	const hasPrices = totalText(items) !== null;
-	return markup`<table><thead><tr><th scope="col" class="number">Qty</th><th scope="col">Item</th><th scope="col">Specification</th>${hasPrices ? markup`<th scope="col" class="number">A month</th>` : null}</tr></thead><tbody>${items.map(
-		({count, item, names, detail, monthlyEur}) =>
-			markup`<tr><td class="number">${count}</td><th scope="row">${item} <bdi class="names">${names}</bdi></th><td>${detail}</td>${hasPrices ? markup`<td class="number">${monthlyEur === null ? '–' : euroText(monthlyEur)}</td>` : null}</tr>`,
+function hardwareTable({priceColumns, lines}: Order): Markup {
+	return markup`<table><thead><tr><th scope="col" class="number">Qty</th><th scope="col">Item</th><th scope="col">Specification</th>${priceColumns.map(title => markup`<th scope="col" class="number">${title}</th>`)}</tr></thead><tbody>${lines.map(
+		({count, item, names, detail, prices}) =>
+			markup`<tr><td class="number">${count}</td><th scope="row">${item} <bdi class="names">${names}</bdi></th><td><bdi>${detail}</bdi></td>${prices.map(price => markup`<td class="number">${price}</td>`)}</tr>`,
 	)}</tbody></table>`;
 }
 
@@ -80,11 +73,8 @@ ${notes.length === 0 ? null : markup`<section><h2>Notes on this run</h2>${list(n
 }
 
 /** What the second page had no room for; `null`: it had room for all. */
-export function continuedSection(
-	hardware: readonly HardwareItem[],
-	assumed: readonly string[],
-): Markup | null {
-	return hardware.length + assumed.length === 0
+export function continuedSection(order: Order, assumed: readonly string[]): Markup | null {
+	return order.lines.length + assumed.length === 0
 		? null
-		: markup`<section id="continued">${hardware.length === 0 ? null : markup`<h2>Hardware, continued</h2>${hardwareTable(hardware)}`}${assumed.length === 0 ? null : markup`<h2>Assumed, continued</h2>${list(assumed)}`}</section>`;
+		: markup`<section id="continued">${order.lines.length === 0 ? null : markup`<h2>Hardware, continued</h2>${hardwareTable(order)}`}${assumed.length === 0 ? null : markup`<h2>Assumed, continued</h2>${list(assumed)}`}</section>`;
 }

@@ -5,6 +5,7 @@ import {named} from '../../outcome/words.ts';
 import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {NOTICED_MS} from '../../impact/noticed.ts';
+import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 
 type ExplorationEvent = Exploration['cutSets'][number]['event'];
@@ -113,8 +114,6 @@ export function yearlyRange({
 	const [from, to] = [yearlyText(lower), yearlyText(upper)];
 	return from === to || upper * 60 < 1 ? to : lower * 60 < 1 ? `up to ${to}` : `${from} to ${to}`;
 }
-
-const MINUTES_A_YEAR = 365.25 * 24 * 60;
 
 /** Rounded down, with as many digits as tell it from 100 %, and one more. */
 export function percentAvailable(minutesPerYear: number): string {

@@ -1,71 +1,128 @@
 /** What has to be bought or rented for the design. Machines that are guests, and their virtual cables, are left out. */
 import {counted} from '../../checks/_words.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {nameRanges} from '../../core/name-ranges.ts';
 import type {Cable, Device, Network, Server, Switch} from '../../network/network.types.ts';
+import {deviceOf} from '../../network/queries/lookup.ts';
+import type {Result} from '../../scoring/result.types.ts';
 import {rateOf, speedText} from '../picture/links.ts';
 
-export type HardwareItem = {
-	readonly count: number;
-	readonly item: string;
-	/** Empty for cables. */
-	readonly names: string;
-	readonly detail: string;
-	/** Of all `count` together; `null`: the design states none. */
-	readonly monthlyEur: number | null;
-};
+/** Equal pieces at one price. */
+export type HardwareItem = NonNullable<Result['hardware']>[number];
 
-/** More names or ranges than this are left to the picture. */
-const NAMES_MAX = 3;
+type Piece = {
+	/** Where the design has it, and so its price. */
+	readonly section: string;
+	readonly name: string;
+	readonly item: string;
+	readonly title?: string;
+	readonly specification?: string;
+	readonly ports?: string;
+	readonly monthlyEur?: number | null;
+};
 
 /** Variants of one item beyond these come last, so that a list that is cut still has switches and cables. */
 const VARIANTS_MAX = 4;
 
 export function hardwareOf(network: Network): readonly HardwareItem[] {
-	const byItem = [...groupBy(itemsOf(network), ({item}) => item).values()];
+	const pieces = piecesOf(network).map(piece => {
+		const {item, specification = '', ports = '', monthlyEur = null} = piece;
+		const price = network.prices?.[placeOf(piece)] ?? null;
+		return {piece, shared: {item, specification, ports, price, monthlyEur}};
+	});
+	const items = [...groupBy(pieces, ({shared}) => JSON.stringify(shared)).values()].map(same => {
+		const [{piece: first, shared}] = same;
+		const isTitled =
+			first.title !== first.name && same.every(({piece}) => piece.title === first.title);
+		return {
+			...shared,
+			names: same.map(({piece}) => piece.name),
+			title: isTitled ? (first.title ?? '') : '',
+		};
+	});
+	const byItem = [...groupBy(items, ({item}) => item).values()];
 	return [
 		...byItem.flatMap(variants => variants.slice(0, VARIANTS_MAX)),
 		...byItem.flatMap(variants => variants.slice(VARIANTS_MAX)),
 	];
 }
 
-function itemsOf(network: Network): readonly HardwareItem[] {
+const placeOf = ({section, name}: Piece): string => `${section}.${name}`;
+
+function piecesOf(network: Network): readonly Piece[] {
 	const guests = new Set(network.workload.services.map(({machine}) => machine));
 	const cables = network.cables.filter(({a, b}) => !guests.has(a.device) && !guests.has(b.device));
 	const ends = groupBy(
 		cables.flatMap(cable => [cable.a, cable.b].map(({device}) => ({device, cable}))),
 		({device}) => device,
 	);
-	const devices = network.devices.flatMap(device => {
-		const ports = portsText(ends.get(device.id)?.map(({cable}) => cable) ?? []);
-		return device.kind === 'router' || guests.has(device.id)
-			? []
-			: {device, ...describe(network, device, ports)};
-	});
-	const alike = groupBy(devices, ({item, detail, price}) => JSON.stringify([item, detail, price]));
-	return [
-		...[...alike.values()].map(same => {
-			const [{item, detail, price}] = same;
-			const monthlyEur = price === null ? null : price * same.length;
-			return {count: same.length, item, names: namesOf(same), detail, monthlyEur};
-		}),
-		...(['cable', 'uplink'] as const).flatMap(kind => {
-			const own = cables.filter(cable => cable.kind === kind);
-			const item = kind === 'cable' ? 'Cable' : 'Uplink to a provider';
-			return own.length === 0
+	const portsOf = ({id}: Device): string => speedsText(ends.get(id)?.map(({cable}) => cable) ?? []);
+	const pieces = [
+		...network.devices.flatMap(device =>
+			device.kind === 'router' || guests.has(device.id)
 				? []
-				: {count: own.length, item, names: '', detail: speedsText(own), monthlyEur: null};
-		}),
+				: {...devicePiece(network, device), ports: portsOf(device)},
+		),
+		...cables.toSorted(slowestFirst).map(cable => cablePiece(network, cable)),
+		...powerPieces(network),
 	];
+	return [...pieces, ...otherPricedPieces(network, new Set(pieces.map(placeOf)))];
 }
 
-function describe(network: Network, device: Server | Switch, ports: string) {
-	const isServer = device.kind === 'server';
+function devicePiece(network: Network, device: Server | Switch): Piece {
+	const {id: name, title} = device;
+	if (device.kind === 'switch') {
+		const isRented =
+			device.scope !== 'private' || network.prices?.[`providers.${name}`] !== undefined;
+		return {section: isRented ? 'providers' : 'switches', name, title, item: switchName(device)};
+	}
 	return {
-		item: isServer ? serverName(network, device) : switchName(device),
-		detail: [isServer ? resourcesText(device) : '', ports].filter(text => text !== '').join('; '),
-		price: isServer ? device.monthlyPriceEur : null,
+		section: 'servers',
+		name,
+		title,
+		item: serverName(network, device),
+		specification: resourcesText(device),
+		monthlyEur: device.monthlyPriceEur,
 	};
+}
+
+function cablePiece(network: Network, cable: Cable): Piece {
+	const common = {name: cable.id, specification: rateText(rateOf(cable))};
+	if (cable.kind === 'uplink') {
+		return {...common, section: 'uplinks', item: 'Uplink to a provider'};
+	}
+	const sites = new Set(
+		[cable.a, cable.b].flatMap(({device}) => deviceOf(network, device).site ?? []),
+	);
+	return {...common, section: 'cables', item: sites.size > 1 ? 'Cable between sites' : 'Cable'};
+}
+
+/** A shared risk counts as a UPS where it is called one. */
+function powerPieces({failureDomains}: Network): readonly Piece[] {
+	return failureDomains
+		.filter(
+			({id, kind, title}) => kind === 'shared-risk' && /\bups(?![a-z])/i.test(`${id} ${title}`),
+		)
+		.map(({id, title}) => ({
+			section: 'sharedRisks',
+			name: id.replace('shared-risk:', ''),
+			title,
+			item: 'UPS',
+		}));
+}
+
+const OTHER_ITEMS: Readonly<Record<string, string>> = {
+	sites: 'Site',
+	providers: 'Provider’s network',
+};
+
+/** Every price that the design states is in the sum, whatever it is for. */
+function otherPricedPieces({prices = {}}: Network, listed: ReadonlySet<string>): readonly Piece[] {
+	return Object.keys(prices)
+		.filter(place => !listed.has(place))
+		.map(place => {
+			const [section = '', name = ''] = place.split('.');
+			return {section, name, item: OTHER_ITEMS[section] ?? 'Other part'};
+		});
 }
 
 function serverName({cluster}: Network, {id, forwards}: Server): string {
@@ -107,31 +164,15 @@ function sizeText(bytes: number): string {
 	return `${Number((bytes / base ** power).toFixed(2))} ${'MGT'.charAt(power - 2)}${isBinary ? 'i' : ''}B`;
 }
 
-const portsText = (cables: readonly Cable[]): string =>
-	cables.length === 0 ? '' : `ports: ${speedsText(cables)}`;
+const slowestFirst = (a: Cable, b: Cable): number =>
+	(rateOf(a) ?? Number.MAX_VALUE) - (rateOf(b) ?? Number.MAX_VALUE);
 
-/** `2 × 1G, 2 × 25G`, the slowest first. */
+const rateText = (rateBps: number | null): string =>
+	rateBps === null ? 'any speed' : speedText(rateBps);
+
+/** `2 × 1G, 2 × 25G`. */
 function speedsText(cables: readonly Cable[]): string {
-	return [...groupBy(cables, rateOf)]
-		.sort(([a], [b]) => (a ?? Infinity) - (b ?? Infinity))
-		.map(
-			([rateBps, {length}]) => `${length} × ${rateBps === null ? 'any speed' : speedText(rateBps)}`,
-		)
+	return [...groupBy(cables.toSorted(slowestFirst), rateOf)]
+		.map(([rateBps, {length}]) => `${length} × ${rateText(rateBps)}`)
 		.join(', ');
-}
-
-function namesOf(same: readonly {readonly device: Device}[]): string {
-	const ranges = nameRanges(same.map(({device}) => device.id));
-	return ranges.length > NAMES_MAX + 1
-		? `${ranges.slice(0, NAMES_MAX).join(', ')} and others`
-		: ranges.join(', ');
-}
-
-export const euroText = (eur: number): string => `€${Number.isInteger(eur) ? eur : eur.toFixed(2)}`;
-
-/** `null`: nothing has a price. */
-export function totalText(items: readonly HardwareItem[]): string | null {
-	const prices = items.flatMap(({monthlyEur}) => monthlyEur ?? []);
-	const cents = prices.reduce((sum, price) => sum + Math.round(price * 100), 0);
-	return prices.length === 0 ? null : `${euroText(cents / 100)} a month for what has a price`;
 }

@@ -1,7 +1,7 @@
 /** Properties against a false green: no harm without a row, no gain from less redundancy, no downtime left out. */
 import {check} from '../../../src/app/index.ts';
 import {sum} from '../../../src/core/lists.ts';
-import {MINUTES_A_YEAR} from '../../../src/explore/availability/availability.ts';
+import {MINUTES_A_YEAR} from '../../../src/impact/yearly-downtime.ts';
 import {guestDowntimeOf} from '../../../src/explore/availability/guest-downtime.ts';
 import {planOf, runPlan} from '../../../src/explore/cases/simulate.ts';
 import {type Proof, proveNetwork} from '../../../src/explore/run/prove-network.ts';

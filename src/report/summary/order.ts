@@ -1,0 +1,88 @@
+/** The hardware as a list to order from: its lines, and a sum that says what it leaves out. */
+import {counted} from '../../checks/_words.ts';
+import {sum} from '../../core/lists.ts';
+import {type Price, priceText, sumsOf, times} from '../../core/money.ts';
+import {joined, nameRanges} from '../../core/name-ranges.ts';
+import type {HardwareItem} from './hardware.ts';
+
+export type OrderLine = {
+	readonly count: number;
+	readonly item: string;
+	/** Empty for cables. */
+	readonly names: string;
+	readonly detail: string;
+	/** One for each of the order's `priceColumns`. */
+	readonly prices: readonly string[];
+};
+
+export type Order = {
+	/** Only those that the design has prices for. */
+	readonly priceColumns: readonly string[];
+	readonly lines: readonly OrderLine[];
+	/** `null`: nothing has a price. */
+	readonly total: string | null;
+};
+
+/** More names or ranges than this are left to the picture and the CSV file. */
+const NAMES_MAX = 3;
+
+export const linePrice = ({price, names}: HardwareItem): Price | null =>
+	price && times(price, names.length);
+
+export const lineRent = ({monthlyEur, names}: HardwareItem): Price | null =>
+	monthlyEur === null ? null : times({amount: monthlyEur, currency: 'EUR'}, names.length);
+
+const PRICE_COLUMNS: readonly (readonly [string, (item: HardwareItem) => Price | null])[] = [
+	['Each', ({price}) => price],
+	['Price', linePrice],
+	['A month', lineRent],
+];
+
+export function orderOf(items: readonly HardwareItem[]): Order {
+	const columns = PRICE_COLUMNS.filter(([, priceOf]) => items.some(item => priceOf(item) !== null));
+	return {
+		priceColumns: columns.map(([title]) => title),
+		lines: items.map(item => ({
+			count: item.names.length,
+			item: item.item,
+			names: item.item.startsWith('Cable') ? '' : namesText(item.names),
+			detail: [item.title, item.specification, item.ports && `ports: ${item.ports}`]
+				.filter(text => text !== '')
+				.join('; '),
+			prices: columns
+				.map(([, priceOf]) => priceOf(item))
+				.map(price => (price === null ? '–' : priceText(price))),
+		})),
+		total: totalText(items),
+	};
+}
+
+export function namesText(names: readonly string[]): string {
+	const ranges = nameRanges(names);
+	return ranges.length > NAMES_MAX + 1
+		? `${ranges.slice(0, NAMES_MAX).join(', ')} and others`
+		: ranges.join(', ');
+}
+
+export const isUnpriced = ({price, monthlyEur}: HardwareItem): boolean =>
+	price === null && monthlyEur === null;
+
+export const pieceCount = (items: readonly HardwareItem[]): number =>
+	sum(items.map(({names}) => names.length));
+
+function totalText(items: readonly HardwareItem[]): string | null {
+	const once = sumsOf(items.flatMap(item => linePrice(item) ?? []));
+	const monthly = sumsOf(items.flatMap(item => lineRent(item) ?? []));
+	const amounts = [...once.map(priceText), ...monthly.map(rent => `${priceText(rent)} a month`)];
+	if (amounts.length === 0) {
+		return null;
+	}
+	const unpriced = pieceCount(items.filter(isUnpriced));
+	return [
+		`${unpriced === 0 ? 'Total' : 'Incomplete total'}: ${joined(amounts)}.`,
+		...(unpriced === 0 ? [] : [`It leaves out ${counted(unpriced, 'part')} without a price.`]),
+		...(new Set([...once, ...monthly].map(({currency}) => currency)).size > 1
+			? ['Currencies are not converted.']
+			: []),
+	].join(' ');
+}

@@ -1,0 +1,171 @@
+/** What a change costs to buy, beside what it does to the guests' downtime. For `compare` and for repairs. */
+import {counted} from '../../checks/_words.ts';
+import {groupBy} from '../../core/group-by.ts';
+import {type Price, priceText, sumsOf, times} from '../../core/money.ts';
+import {joined} from '../../core/name-ranges.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import type {YearlyDowntime} from '../../impact/yearly-downtime.ts';
+import {named} from '../../outcome/words.ts';
+import type {HardwareItem} from './hardware.ts';
+import {isUnpriced, linePrice, lineRent, pieceCount} from './order.ts';
+
+type Side = {
+	readonly hardware: readonly HardwareItem[];
+	readonly yearlyDowntime?: YearlyDowntime | undefined;
+};
+
+export type TradeOff = {
+	readonly added: readonly HardwareItem[];
+	readonly removed: readonly HardwareItem[];
+	/** Pieces that keep their name, and have other sizes, ports or prices. */
+	readonly changed: readonly {readonly before: HardwareItem; readonly after: HardwareItem}[];
+	/** The second less the first, for each currency that differs. */
+	readonly price: readonly Price[];
+	readonly monthlyEur: number;
+	/** How many of the pieces that differ have no price to tell the difference from. */
+	readonly unpriced: number;
+	/** `null`: that side has no guests, or does not work as built. */
+	readonly downtime: readonly [first: YearlyDowntime | null, second: YearlyDowntime | null];
+};
+
+export function tradeOffOf(first: Side, second: Side): TradeOff {
+	const [before, after] = [piecesByName(first), piecesByName(second)];
+	const pairs = [...after].flatMap(([name, piece]) => {
+		const earlier = before.get(name);
+		return earlier === undefined || kindOf(earlier) === kindOf(piece)
+			? []
+			: {before: earlier, after: piece};
+	});
+	const onlyIn = (own: typeof before, other: typeof before): readonly HardwareItem[] =>
+		[...own].flatMap(([name, piece]) => (other.has(name) ? [] : piece));
+	const [gone, come] = [onlyIn(before, after), onlyIn(after, before)];
+	const [added, removed] = [surplus(come, gone), surplus(gone, come)];
+	const changed = [
+		...groupBy(pairs, pair => kindOf(pair.before) + kindOf(pair.after)).values(),
+	].map(same => ({
+		before: merged(
+			same.map(pair => pair.before),
+			same[0].before,
+		),
+		after: merged(
+			same.map(pair => pair.after),
+			same[0].after,
+		),
+	}));
+	// A larger server at its old price has not been priced, and a price that only one side states is no difference.
+	const isPriced = (pair: (typeof changed)[number]): boolean =>
+		!isUnpriced(pair.before) &&
+		!isUnpriced(pair.after) &&
+		pricesOf(pair.before) !== pricesOf(pair.after);
+	const priced = changed.filter(isPriced);
+	const difference = (priceOf: (item: HardwareItem) => Price | null): readonly Price[] =>
+		sumsOf([
+			...[...added, ...priced.map(pair => pair.after)].flatMap(item => priceOf(item) ?? []),
+			...[...removed, ...priced.map(pair => pair.before)]
+				.flatMap(item => priceOf(item) ?? [])
+				.map(price => times(price, -1)),
+		]).filter(({amount}) => amount !== 0);
+	return {
+		added,
+		removed,
+		changed,
+		price: difference(linePrice),
+		monthlyEur: difference(lineRent)[0]?.amount ?? 0,
+		unpriced: pieceCount([
+			...[...added, ...removed].filter(isUnpriced),
+			...changed.filter(pair => !isPriced(pair)).map(pair => pair.after),
+		]),
+		downtime: [first.yearlyDowntime ?? null, second.yearlyDowntime ?? null],
+	};
+}
+
+/** One more cable takes a free port of a switch, but a server needs a NIC for it. */
+const isSwitch = ({item}: HardwareItem): boolean => /switch/i.test(item);
+
+/** Cables and devices may share a name. */
+function piecesByName({hardware}: Side): ReadonlyMap<string, HardwareItem> {
+	return new Map(
+		hardware.flatMap(line =>
+			line.names.map(name => [
+				`${line.ports === '' ? line.item : 'device'} ${name}`,
+				{...line, names: [name], ports: isSwitch(line) ? '' : line.ports},
+			]),
+		),
+	);
+}
+
+const pricesOf = ({price, monthlyEur}: HardwareItem): string =>
+	JSON.stringify([price?.amount, price?.currency, monthlyEur]);
+
+const kindOf = (piece: HardwareItem): string =>
+	JSON.stringify([piece.item, piece.specification, piece.ports, pricesOf(piece)]);
+
+const merged = (pieces: readonly HardwareItem[], like: HardwareItem): HardwareItem => ({
+	...like,
+	names: pieces.flatMap(({names}) => names),
+});
+
+/** The pieces that `others` has no equal of: a part that was only renamed is no purchase. */
+function surplus(
+	pieces: readonly HardwareItem[],
+	others: readonly HardwareItem[],
+): readonly HardwareItem[] {
+	const available = groupBy(others, kindOf);
+	return [...groupBy(pieces, kindOf)]
+		.map(([kind, same]) => merged(same.slice(available.get(kind)?.length ?? 0), same[0]))
+		.filter(({names}) => names.length > 0);
+}
+
+/** `+3,050 EUR, not counting 4 parts without a price`. */
+export function priceChangeText({price, monthlyEur, unpriced}: TradeOff): string {
+	const signed = (one: Price): string =>
+		`${one.amount < 0 ? '−' : '+'}${priceText({...one, amount: Math.abs(one.amount)})}`;
+	const amounts = [
+		...price.map(signed),
+		...(monthlyEur === 0 ? [] : [`${signed({amount: monthlyEur, currency: 'EUR'})} a month`]),
+	];
+	if (amounts.length === 0) {
+		return unpriced === 0
+			? 'the same'
+			: `unknown, with no price for the ${unpriced === 1 ? 'part that differs' : `${unpriced} parts that differ`}`;
+	}
+	return (
+		joined(amounts) +
+		(unpriced === 0 ? '' : `, not counting ${counted(unpriced, 'part')} without a price`)
+	);
+}
+
+/** The figures, then what they leave out. Empty where neither side has a figure. */
+export function downtimeChangeTexts({downtime: [first, second]}: TradeOff): readonly string[] {
+	if (first === null && second === null) {
+		return [];
+	}
+	const unrated = (side: YearlyDowntime | null): string =>
+		side === null || side.unrated.length === 0 ? 'nothing' : named(side.unrated);
+	const [before, after] = [unrated(first), unrated(second)];
+	const isUnrated = [first, second].some(side => side !== null && side.unrated.length > 0);
+	return [
+		`${downtimeText(first)} → ${downtimeText(second)} a year for the worst-hit guest, forecast from single failures`,
+		...(isUnrated
+			? [
+					`Not counted, for lack of a failure rate: ${before === after ? before : `${before} → ${after}`}.`,
+				]
+			: []),
+		...(first !== null && second !== null && first.countsSites !== second.countsSites
+			? [
+					`Only the ${first.countsSites ? 'first' : 'second'} figure counts the loss of a site: the other design names none.`,
+				]
+			: []),
+	];
+}
+
+function downtimeText(side: YearlyDowntime | null): string {
+	if (side === null) {
+		return 'unknown';
+	}
+	const {minutesPerYear, unrated, hasUnknownCosts} = side;
+	// Failure rates are rough, so seconds would be false precision beside many minutes.
+	const stepMs = minutesPerYear < 10 ? 1000 : 60_000;
+	const ms = Math.max(stepMs, Math.round((minutesPerYear * 60_000) / stepMs) * stepMs);
+	return `${unrated.length > 0 || hasUnknownCosts ? 'at least ' : ''}${minutesPerYear === 0 ? '0 s' : formatDurationMs(ms)}`;
+}

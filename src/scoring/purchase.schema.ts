@@ -1,0 +1,30 @@
+/** What a design needs to be bought, and how much downtime to expect for it. */
+import * as z from 'zod';
+
+const priceSchema = z.object({amount: z.number(), currency: z.string()});
+
+const hardwareItemSchema = z.object({
+	item: z.string().describe('What kind of part it is, such as `Cluster node`.'),
+	names: z.array(z.string()).describe('One name for each piece.'),
+	title: z.string().describe('The title that all of them have in the design, or empty.'),
+	specification: z.string(),
+	ports: z.string().describe('The ports in use on each piece, by speed.'),
+	price: priceSchema.nullable().describe('Of one piece; null: the design states none.'),
+	monthlyEur: z.number().nullable().describe('Of one piece; null: the design states none.'),
+});
+
+const yearlyDowntimeSchema = z.object({
+	minutesPerYear: z.number().nonnegative().describe('Of the guest that is away longest.'),
+	unrated: z
+		.array(z.string())
+		.describe('Failures that take guests away and are not counted, since they have no rate.'),
+	hasUnknownCosts: z.boolean().describe('Whether some failures may cost more than was counted.'),
+	countsSites: z.boolean().describe('Whether the design names sites, whose failures then count.'),
+});
+
+export const purchaseFields = {
+	hardware: z.array(hardwareItemSchema).describe('The parts to buy or rent.').optional(),
+	yearlyDowntime: yearlyDowntimeSchema
+		.describe('A forecast from the single failures and their rates. `explore` adds pairs.')
+		.optional(),
+};
