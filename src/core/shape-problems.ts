@@ -8,6 +8,7 @@ import {suggest} from './nearest.ts';
 import {formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {shortened} from './visible.ts';
 import {capital} from './capital.ts';
+import type {YamlDocument} from './yaml.ts';
 
 export type Issue = z.core.$ZodIssue;
 
@@ -43,10 +44,21 @@ const TYPE_PHRASES: Readonly<Record<string, string>> = {
 	record: 'a mapping of names to values',
 };
 
-export function problemsOfIssue(issue: Issue, root: unknown, placeOf: PlaceOf): readonly Problem[] {
+/** What to write instead of an unknown key, where a document has something better than the nearest spelling. */
+export type KeyHint = (key: string, path: DocumentPath) => string | undefined;
+
+export function problemsOfIssue(
+	issue: Issue,
+	{value: root, placeOf}: YamlDocument,
+	hint?: KeyHint,
+): readonly Problem[] {
 	const path = pathOf(issue);
 	if (issue.code === 'unrecognized_keys') {
-		return issue.keys.map(key => unknownKey(key, {path, message: issue.message, placeOf}));
+		return issue.keys.map(key => {
+			const problem = unknownKey(key, {path, message: issue.message, placeOf});
+			const remedy = hint?.(key, path);
+			return remedy === undefined ? problem : {...problem, remedy};
+		});
 	}
 	const written = valueAt(root, path);
 	if (written === undefined) {

@@ -7,7 +7,14 @@ import type * as z from 'zod';
 import type {Problem} from './errors.ts';
 import {nearest} from './nearest.ts';
 import type {DocumentPath, PlaceOf} from './places.ts';
-import {expectation, pathOf, problemsOfIssue, valueAt, type Issue} from './shape-problems.ts';
+import {
+	expectation,
+	pathOf,
+	problemsOfIssue,
+	valueAt,
+	type Issue,
+	type KeyHint,
+} from './shape-problems.ts';
 import type {YamlDocument} from './yaml.ts';
 
 export type Shaped<Value> = {
@@ -22,6 +29,7 @@ export type Shaped<Value> = {
 export function checkShape<Schema extends z.ZodType>(
 	schema: Schema,
 	document: YamlDocument,
+	hint?: KeyHint,
 ): Shaped<z.infer<Schema>> {
 	const {value, placeOf} = document;
 	const first = schema.safeParse(value, {error: expectation});
@@ -31,7 +39,7 @@ export function checkShape<Schema extends z.ZodType>(
 	const {issues} = first.error;
 	const unquoted = withoutQuotes(value, issues);
 	if (unquoted !== undefined) {
-		return checkShape(schema, {value: unquoted, placeOf});
+		return checkShape(schema, {value: unquoted, placeOf}, hint);
 	}
 	const stranger = issues.find(issue => isStranger(issue, value));
 	if (stranger !== undefined) {
@@ -44,7 +52,7 @@ export function checkShape<Schema extends z.ZodType>(
 		issue =>
 			valueAt(value, pathOf(issue)) !== undefined || valueAt(copy, pathOf(issue)) === undefined,
 	);
-	const problems = told.flatMap(issue => problemsOfIssue(issue, value, placeOf));
+	const problems = told.flatMap(issue => problemsOfIssue(issue, document, hint));
 	const second = schema.safeParse(copy);
 	return {value: second.success ? bare(second.data) : null, problems, mended, placeOf};
 }

@@ -12,6 +12,7 @@ export const DESIGN_LIMITS = {
 	cables: 1024,
 	uplinks: 512,
 	overlays: 32,
+	power: 64,
 	sharedRisks: 128,
 	addresses: 64,
 	services: 1000,
@@ -40,7 +41,7 @@ export function limitProblems(spec: DesignSpec, placeOf: PlaceOf): readonly Prob
 		const owner = isOfServer(part) ? `The server \`${String(path[1])}\`` : 'The design';
 		const problem: Problem = {
 			code: 'too-many-entries',
-			message: `${owner} has ${count} ${part}; at most ${limit} are taken.`,
+			message: `${owner} has ${count} ${part === 'power' ? 'power feeds' : part}; at most ${limit} are taken.`,
 			remedy: 'Split it into several designs.',
 			...(place !== undefined && {place}),
 		};
@@ -52,7 +53,7 @@ function counted(spec: DesignSpec): readonly Counted[] {
 	const {servers, stack} = spec;
 	const topLevel = [
 		...(['sites', 'providers', 'servers', 'switches', 'cables', 'uplinks', 'overlays'] as const),
-		...(['sharedRisks', 'addresses', 'services'] as const),
+		...(['power', 'sharedRisks', 'addresses', 'services'] as const),
 	].map(part => ({part, path: [part], entries: spec[part] ?? {}}));
 	const ofServers = Object.entries(servers).flatMap(([name, server]) =>
 		OF_SERVER.map(part => ({part, path: ['servers', name, part], entries: server[part] ?? {}})),

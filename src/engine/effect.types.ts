@@ -49,6 +49,12 @@ export type Effect =
 			readonly action: 'kill' | 'stop' | 'reboot' | 'freeze';
 	  }
 	| {
+			/** One of a device's two power supplies loses its feed. With both, the device is killed. */
+			readonly kind: 'supply';
+			readonly device: DeviceId;
+			readonly feed: string;
+	  }
+	| {
 			/** The HA manager moves everything that it runs on this server to others, and starts nothing there; heals by letting it return. */
 			readonly kind: 'maintenance';
 			readonly device: DeviceId;

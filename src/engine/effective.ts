@@ -4,6 +4,7 @@
  *
  *   cut, blocked multicast   add up: one active effect is enough
  *   impairment               a setting that several effects name is the youngest one's; one that none names is the design's
+ *   power supply             the second one that is lost kills the device
  *   device, daemon           down outranks frozen, frozen outranks running
  */
 import type {CableId, DeviceId} from '../core/ids.ts';
@@ -108,11 +109,12 @@ export function activeFlows(active: readonly Effect[]): readonly Flow[] {
 
 /** Whether the device runs under the active effects. */
 export function effectiveDevice(device: DeviceId, active: readonly Effect[]): RunState {
+	const own = active.filter(isOfPower).filter(effect => effect.device === device);
+	const [firstFeed] = own.flatMap(effect => (effect.kind === 'supply' ? effect.feed : []));
 	return worst(
-		active
-			.filter(effect => effect.kind === 'device')
-			.filter(effect => effect.device === device)
-			.map(effect => effect.action),
+		own.flatMap(effect =>
+			effect.kind === 'device' ? effect.action : effect.feed === firstFeed ? [] : 'kill',
+		),
 	);
 }
 
@@ -172,7 +174,7 @@ function worst(actions: readonly ('kill' | 'stop' | 'reboot' | 'freeze')[]): Run
 
 /** The devices whose power these effects touch, each once. */
 export function devicesOf(effects: readonly Effect[]): readonly DeviceId[] {
-	return [
-		...new Set(effects.filter(effect => effect.kind === 'device').map(effect => effect.device)),
-	];
+	return [...new Set(effects.filter(isOfPower).map(effect => effect.device))];
 }
+
+const isOfPower = (effect: Effect) => effect.kind === 'device' || effect.kind === 'supply';

@@ -77,6 +77,7 @@ const effectSchema = z.discriminatedUnion('kind', [
 	z.object({kind: z.literal('load'), flows: z.array(flowSchema)}),
 	z.object({kind: z.literal('swap'), cables: z.tuple([cableSchema, cableSchema])}),
 	z.object({kind: z.literal('block-multicast'), device: deviceSchema}),
+	z.object({kind: z.literal('supply'), device: deviceSchema, feed: z.string()}),
 	z.object({kind: z.literal('maintenance'), device: deviceSchema}),
 	z.object({kind: z.literal('part'), servers: z.tuple([deviceSchema, deviceSchema])}),
 	z.object({

@@ -1,5 +1,6 @@
 import * as z from 'zod';
 
+import {dualSuppliedBy} from '../network/queries/power.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 
@@ -7,11 +8,16 @@ export const sharedRisk = defineFault({
 	kind: 'shared-risk',
 	title: 'Failure of',
 	description:
-		'Everything listed under a `sharedRisks` entry fails at once: servers and switches lose power, cables lose carrier.',
+		'Everything listed under a `sharedRisks` entry fails at once: servers and switches lose power, cables lose carrier. A feed under `power` takes the devices that have no other feed left.',
 	accepts: ['shared-risk'],
 	params: z.strictObject({}),
 	start: ({network, targets}) => [
 		...onEachDevice(targets, 'kill'),
+		...targets.flatMap(({selector, name}) =>
+			dualSuppliedBy(network, selector).map(
+				device => ({kind: 'supply', device, feed: name}) as const,
+			),
+		),
 		...network.failureDomains
 			.filter(({id}) => targets.some(({selector}) => selector === id))
 			.flatMap(({cables}) => cables)

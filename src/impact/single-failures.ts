@@ -1,6 +1,7 @@
 /** The single failures that a design is asked about, and which of them a scenario has really caused. */
 import type {CableId, DeviceId, OverlayId} from '../core/ids.ts';
 import type {Effect} from '../engine/effect.types.ts';
+import {effectiveDevice} from '../engine/effective.ts';
 import type {FailureDomain, Network} from '../network/network.types.ts';
 import {isOnlooker} from './catalogue/failures.ts';
 
@@ -31,12 +32,13 @@ export function signatureOfDomain(network: Network, domain: FailureDomain): stri
  */
 export function signatureOfEffects(network: Network, effects: readonly Effect[]): string | null {
 	const lost: Lost = {devices: [], cables: [], overlays: []};
+	const isKilled = (device: DeviceId): boolean => effectiveDevice(device, effects) === 'killed';
 	for (const effect of effects) {
-		if (effect.kind === 'device') {
+		if (effect.kind === 'device' || (effect.kind === 'supply' && isKilled(effect.device))) {
 			lost.devices.push(effect.device);
 		} else if (effect.kind === 'cut' && effect.direction === 'both' && isSeen(network, effect)) {
 			lost.cables.push(effect.cable);
-		} else {
+		} else if (effect.kind !== 'supply') {
 			const overlay = effect.kind === 'daemon' ? hubOf(network, effect) : null;
 			if (overlay === null) {
 				return null;

@@ -12,10 +12,13 @@ import type {Compilation, CompileProblem} from './compile/compilation.ts';
 import {compileSites, draftDevices} from './compile/devices.ts';
 import {compileFailureDomains} from './compile/failure-domains.ts';
 import {finishDevices} from './compile/finish-devices.ts';
+import {withUsersBehindFirewalls} from './compile/firewalls.ts';
 import {compileGateways} from './compile/gateways.ts';
 import {compileLines} from './compile/lines.ts';
 import {compileNames} from './compile/names.ts';
 import {compileOverlays} from './compile/overlays.ts';
+import {compilePower, powerAssumptions} from './compile/power.ts';
+import {compilePrices} from './compile/prices.ts';
 import {compileRequirements} from './compile/requirements.ts';
 import {compileSegments} from './compile/segments.ts';
 import {compileFloatingAddresses, compileServices} from './compile/services.ts';
@@ -59,7 +62,14 @@ export function compileDraft(
 	compileGateways(compilation, drafts);
 	const cluster = compileCluster(compilation, drafts);
 	const devices = finishDevices(drafts);
-	const failureDomains = compileFailureDomains(compilation, {sites, devices, cables, overlays});
+	const power = compilePower(compilation, drafts);
+	const failureDomains = compileFailureDomains(compilation, {
+		sites,
+		devices,
+		cables,
+		overlays,
+		power,
+	});
 	const unconfirmed = (spec.unconfirmed ?? []).map(
 		({kind, text, worstCase = false, confirmed = false, failures = [], checks = []}) => ({
 			kind,
@@ -96,11 +106,18 @@ export function compileDraft(
 			services: compileServices(compilation, drafts),
 		},
 		traffic: compileTraffic(compilation, drafts, cluster),
+		...compilePrices(compilation),
+		power,
 		failureDomains,
 		requirements: {
 			...compileRequirements(compilation),
 			survival: compileSurvival(compilation, {devices, cluster, failureDomains}),
 		},
 	};
-	return {network, problems: compilation.problems};
+	const {problems, refused} = compilation;
+	if (problems.length > 0 || refused.length > 0) {
+		return {network, problems};
+	}
+	const assumptions = [...network.assumptions, ...powerAssumptions(network)];
+	return {network: withUsersBehindFirewalls({...network, assumptions}), problems};
 }

@@ -41,6 +41,7 @@ export type Network = {
 	/** Storage, moving addresses and services. */
 	readonly workload: Workload;
 	readonly traffic: Traffic;
+	readonly power: readonly PowerFeed[];
 	readonly failureDomains: readonly FailureDomain[];
 	readonly requirements: Requirements;
 	/** By the part's place in the design, such as `servers.node1`. Left out where the design has no price. */
@@ -73,6 +74,8 @@ export type Server = DeviceBase & {
 	readonly role: 'member' | 'arbiter' | 'bystander';
 	/** Whether it passes on packets for others, without changing their addresses. */
 	readonly forwards: boolean;
+	/** The design calls it a firewall. It is a bystander then. */
+	readonly isFirewall: boolean;
 	readonly routes: readonly StaticRoute[];
 	readonly resources: Resources | null;
 	readonly monthlyPriceEur: number | null;
@@ -204,6 +207,19 @@ export type Segment = {
 	readonly overlay: OverlayId | null;
 	readonly carriesMulticast: boolean;
 	readonly subnets: readonly string[];
+};
+
+/** A UPS or a circuit. */
+export type PowerFeed = {
+	readonly id: string;
+	readonly title: string;
+	readonly kind: 'ups' | 'mains';
+	/** That of its devices; `null`: they have none, or several. */
+	readonly site: SiteId | null;
+	/** The id of its failure domain, which holds only the devices that have no other feed. */
+	readonly domain: string;
+	/** Everything that is plugged into it. */
+	readonly devices: readonly DeviceId[];
 };
 
 /** Things that fail together. */

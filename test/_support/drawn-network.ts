@@ -61,6 +61,7 @@ export function draw({
 				forwards: false,
 				routes: [],
 				resources: null,
+				isFirewall: false,
 				monthlyPriceEur: null,
 			});
 		}),
@@ -96,6 +97,7 @@ export function draw({
 		segments: [],
 		cluster: {...clusterOf(names, star === undefined ? 'eth0' : 'tap0'), ...cluster},
 		traffic: DEFAULT_TRAFFIC,
+		power: [],
 		failureDomains: [],
 		names: [],
 		workload: NO_WORKLOAD,

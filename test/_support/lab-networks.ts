@@ -168,6 +168,7 @@ export function openvpnStar(options: StarOptions): Network {
 			options,
 		),
 		traffic: DEFAULT_TRAFFIC,
+		power: [],
 		failureDomains: [],
 		names: [],
 		workload: NO_WORKLOAD,
@@ -185,6 +186,7 @@ function starServer(number: number): Server {
 		forwards: false,
 		routes: [],
 		resources: null,
+		isFirewall: false,
 		monthlyPriceEur: null,
 		ports: [
 			{

@@ -49,6 +49,7 @@ export function sampleNetwork(names: readonly string[] = ['serveur1', 'serveur2'
 		segments: [],
 		cluster: cluster(ids),
 		traffic: DEFAULT_TRAFFIC,
+		power: [],
 		failureDomains: [
 			...ids.map(id => ({
 				id: `device:${id}`,
@@ -98,6 +99,7 @@ function server(id: DeviceId, index: number): Device {
 		forwards: false,
 		routes: [],
 		resources: null,
+		isFirewall: false,
 		monthlyPriceEur: null,
 		ports: [
 			port({name: 'eth0', index, address: `192.0.2.${String(index + 10)}`}),

@@ -39,6 +39,7 @@ export function lan(serverCount: number, wire: Partial<Impairment> = {}): Networ
 		forwards: false,
 		routes: [],
 		resources: null,
+		isFirewall: false,
 		monthlyPriceEur: null,
 		ports: [port(`eth0`, {number, address: `10.0.0.${number}`})],
 	}));
@@ -88,6 +89,7 @@ export function lan(serverCount: number, wire: Partial<Impairment> = {}): Networ
 		],
 		cluster: null,
 		traffic: DEFAULT_TRAFFIC,
+		power: [],
 		failureDomains: [],
 		names: [],
 		workload: NO_WORKLOAD,

@@ -28,6 +28,7 @@ const EFFECTS: {readonly [Kind in Effect['kind']]: Effect & {readonly kind: Kind
 	part: {kind: 'part', servers: [device, deviceId('n2')]},
 	device: {kind: 'device', device, action: 'reboot'},
 	maintenance: {kind: 'maintenance', device},
+	supply: {kind: 'supply', device, feed: 'ups1'},
 	daemon: {kind: 'daemon', device, daemon: 'corosync', action: 'freeze'},
 };
 

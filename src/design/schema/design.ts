@@ -14,6 +14,7 @@ import {
 } from './hardware.ts';
 import {hostSchema} from './hosts.ts';
 import {overlaySchema} from './overlays.ts';
+import {powerFeedSchema} from './power.ts';
 import {reliabilityDefaultsSchema} from './reliability.ts';
 import {floatingAddressSchema, serviceSchema} from './services.ts';
 import {stackSchema} from './stack.ts';
@@ -104,6 +105,10 @@ export const designSchema = z
 				description:
 					'What the servers’ names resolve to. Default: the addresses of the first corosync link, unchecked.',
 			})
+			.optional(),
+		power: z
+			.record(thingName, powerFeedSchema)
+			.meta({description: 'Power feeds. Each device names its own under `power`.'})
 			.optional(),
 		sharedRisks: z
 			.record(thingName, sharedRiskSchema)

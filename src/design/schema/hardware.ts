@@ -20,6 +20,7 @@ import {
 	whole,
 } from './fields.ts';
 import {bridging, interfaceSchema} from './interfaces.ts';
+import {suppliesSchema} from './power.ts';
 import {reliabilitySchema} from './reliability.ts';
 
 export const siteSchema = z
@@ -105,10 +106,10 @@ export const serverSchema = z
 		title: text('The server in words.').optional(),
 		site: reference('Where it stands: a name under `sites`.').optional(),
 		role: z
-			.enum(['member', 'arbiter', 'bystander'])
+			.enum(['member', 'arbiter', 'firewall', 'bystander'])
 			.meta({
 				description:
-					'`member`: runs corosync (the default with a stack); `arbiter`: runs qnetd only; `bystander`: neither.',
+					'`member`: runs corosync (the default with a stack); `arbiter`: runs qnetd only; `firewall`: routes between the guests on its network and their users behind its uplinks (a pair shares an entry under `addresses`); `bystander`: none of these.',
 			})
 			.optional(),
 		nodeid: whole('corosync’s nodeid. Default: numbered in the order of the file.', {
@@ -135,7 +136,7 @@ export const serverSchema = z
 			})
 			.optional(),
 		forwards: bool(
-			'Whether it routes for others, as a firewall does. Then it may be their gateway. Default: no.',
+			'Whether it routes for others. Then it may be their gateway. Default: only a firewall does.',
 		).optional(),
 		routes: z
 			.record(subnet('A subnet.'), address('The next hop.'))
@@ -145,6 +146,7 @@ export const serverSchema = z
 			})
 			.optional(),
 		resources: resourcesSchema.optional(),
+		power: suppliesSchema.optional(),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 		monthlyPriceEur: z
@@ -196,6 +198,7 @@ export const switchSchema = z
 			.optional(),
 		multicast: bool('Whether it forwards frames to multicast groups. Default: yes.').optional(),
 		mtu: mtuBytes('The largest packet that its ports pass. Default: 1500.').optional(),
+		power: suppliesSchema.optional(),
 		reliability: reliabilitySchema.optional(),
 		price: purchasePrice,
 	})
@@ -246,8 +249,7 @@ export const sharedRiskSchema = z
 			.array(deviceName)
 			.max(100)
 			.meta({
-				description:
-					'Servers and switches. One with two power supplies on different feeds outlives the loss of either: leave it out.',
+				description: 'Servers and switches that fail with it.',
 			})
 			.optional(),
 		cables: z.array(thingName).max(100).meta({description: 'Cables and uplinks.'}).optional(),
@@ -256,5 +258,5 @@ export const sharedRiskSchema = z
 	})
 	.meta({
 		description:
-			'Components that fail together for a reason that the design does not show, such as a power strip.',
+			'Components that fail together for a reason that the design does not show, such as a rack. Power feeds have their own section, `power`.',
 	});

@@ -1,6 +1,7 @@
 /** Which tasks a search consists of. The list hangs on the design and the options alone, so that shards agree about it. */
 import type {Network} from '../../network/network.types.ts';
 import {movedServices} from '../../network/queries/moved-services.ts';
+import {dualSuppliedBy} from '../../network/queries/power.ts';
 import {closureOf} from '../cases/closure.ts';
 import {whyTimed} from '../cases/timed.ts';
 import {type Depth, exploreAll, type Exploration} from '../exhaustive.ts';
@@ -182,7 +183,14 @@ function alikePairs(
 	network: Network,
 	elements: readonly Failure[],
 ): ReadonlyMap<number, readonly number[]> {
-	const closures = elements.map(({damage}) => closureOf(network, damage));
+	// A feed is like nothing else while devices survive it: they stop with their other feed.
+	const closures = elements.map(
+		({id, damage}) =>
+			new Set([
+				...closureOf(network, damage),
+				...(dualSuppliedBy(network, id).length > 0 ? [id] : []),
+			]),
+	);
 	const count = elements.length;
 	const known = new Map<string, readonly number[]>();
 	closures.forEach((closure, index) => {

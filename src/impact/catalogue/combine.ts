@@ -1,6 +1,7 @@
 /** Several failures at once, as one failure. */
 import {SURVIVALS} from '../../design/presets/purposes.ts';
 import type {Network} from '../../network/network.types.ts';
+import {unpoweredBy} from '../../network/queries/power.ts';
 import {demandOn} from '../demands.ts';
 import type {DamageParts} from '../forecast/damage.ts';
 import type {Failure} from './failure.types.ts';
@@ -9,15 +10,15 @@ import {findFailure} from './failures.ts';
 const ID_PREFIX = 'together:';
 
 /** Failures at once may cost as much as the one of which least is required. */
-export function combine(
-	{requirements}: Network,
-	first: Failure,
-	others: readonly Failure[],
-): Failure {
+export function combine(network: Network, first: Failure, others: readonly Failure[]): Failure {
 	const all = [first, ...others];
 	const leniency = (failure: Failure): number =>
-		SURVIVALS.indexOf(demandOn(requirements.survival, failure));
+		SURVIVALS.indexOf(demandOn(network.requirements.survival, failure));
 	const lenient = all.reduce((one, other) => (leniency(other) > leniency(one) ? other : one));
+	const withoutFeed = unpoweredBy(
+		network,
+		all.map(({id}) => id),
+	);
 	return {
 		id: ID_PREFIX + all.map(({id}) => id).join('+'),
 		kind: 'combination',
@@ -26,9 +27,9 @@ export function combine(
 		judgedBy: 'explore',
 		whole: lenient.whole,
 		parts: all,
-		damage: mergeDamage(all.map(({damage}) => damage)),
-		dead: new Set(all.flatMap(({dead}) => [...dead])),
-		unpowered: new Set(all.flatMap(({unpowered}) => [...unpowered])),
+		damage: mergeDamage([...all.map(({damage}) => damage), {devices: withoutFeed}]),
+		dead: new Set([...all.flatMap(({dead}) => [...dead]), ...withoutFeed]),
+		unpowered: new Set([...all.flatMap(({unpowered}) => [...unpowered]), ...withoutFeed]),
 		steps: all.flatMap(({steps}) => steps),
 		areStepsExact: all.every(({areStepsExact}) => areStepsExact),
 		reliability: null,

@@ -53,6 +53,7 @@ export function draftDevices(compilation: Compilation): DraftDevices {
 function draftServer(compilation: Compilation, name: string, spec: ServerSpec): DraftDevice {
 	const path = ['servers', name];
 	const role = spec.role ?? (compilation.spec.stack.preset === 'none' ? 'bystander' : 'member');
+	const isFirewall = role === 'firewall';
 	if (role !== 'member' && (spec.nodeid !== undefined || spec.votes !== undefined)) {
 		report(compilation, [...path, spec.nodeid === undefined ? 'votes' : 'nodeid'], {
 			code: 'not-a-member',
@@ -66,8 +67,9 @@ function draftServer(compilation: Compilation, name: string, spec: ServerSpec): 
 		id: deviceId(name),
 		title: spec.title ?? name,
 		site: siteOf(compilation, spec.site, path),
-		role,
-		forwards: spec.forwards ?? false,
+		role: isFirewall ? 'bystander' : role,
+		forwards: spec.forwards ?? isFirewall,
+		isFirewall,
 		routes: [],
 		resources: spec.resources === undefined ? null : resources(spec.resources),
 		monthlyPriceEur: spec.monthlyPriceEur ?? null,

@@ -1,7 +1,8 @@
 /** Failure together: every device, cable, site, provider, the hub of every star, and what the design declares. */
 import {cableId, deviceId, type CableId, type DeviceId} from '../../core/ids.ts';
-import type {Cable, Device, FailureDomain, Overlay, Site} from '../network.types.ts';
+import type {Cable, Device, FailureDomain, Overlay, PowerFeed, Site} from '../network.types.ts';
 import {linesOnCard} from '../queries/lines-on-card.ts';
+import {unpoweredBy} from '../queries/power.ts';
 import {isKnown, type Compilation} from './compilation.ts';
 import {reliabilityOf} from './reliability.ts';
 
@@ -10,6 +11,7 @@ type Parts = {
 	readonly devices: readonly Device[];
 	readonly cables: readonly Cable[];
 	readonly overlays: readonly Overlay[];
+	readonly power: readonly PowerFeed[];
 };
 
 type Draft = Omit<FailureDomain, 'reliability'>;
@@ -18,7 +20,7 @@ export function compileFailureDomains(
 	compilation: Compilation,
 	parts: Parts,
 ): readonly FailureDomain[] {
-	const {sites, devices, cables, overlays} = parts;
+	const {sites, devices, cables, overlays, power} = parts;
 	const domains = [
 		...devices.filter(device => !isProvider(compilation, device)).map(deviceDomain),
 		...cables.map(cable => cableDomain(devices, cable)),
@@ -31,6 +33,7 @@ export function compileFailureDomains(
 		...overlays.flatMap(overlay => hubDomain(overlay)),
 		...stacks(devices),
 		...sharedRisks(compilation),
+		...power.map(feed => feedDomain(feed, power)),
 	];
 	return domains.map(domain => ({...domain, reliability: reliabilityOf(compilation, domain.id)}));
 }
@@ -48,7 +51,7 @@ function deviceDomain(device: Device): Draft {
 	return {
 		id: `${device.kind}:${device.id}`,
 		kind: 'device',
-		title: `${device.kind} ${device.id}`,
+		title: `${device.kind === 'server' && device.isFirewall ? 'firewall' : device.kind} ${device.id}`,
 		devices: [device.id],
 		cables: [],
 		overlays: [],
@@ -121,6 +124,17 @@ function stacks(devices: readonly Device[]): readonly Draft[] {
 		cables: [],
 		overlays: [],
 	}));
+}
+
+function feedDomain({id, title, domain}: PowerFeed, power: readonly PowerFeed[]): Draft {
+	return {
+		id: domain,
+		kind: 'shared-risk',
+		title: title === id ? `power feed ${id}` : title,
+		devices: unpoweredBy({power}, [domain]),
+		cables: [],
+		overlays: [],
+	};
 }
 
 function sharedRisks(compilation: Compilation): readonly Draft[] {

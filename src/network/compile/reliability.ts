@@ -18,6 +18,7 @@ type Place = {
 		| 'providers'
 		| 'sites'
 		| 'overlays'
+		| 'power'
 		| 'sharedRisks';
 	/** `null`: there is no figure for the kind as a whole. */
 	readonly kind: ReliabilityKind | null;
@@ -38,7 +39,8 @@ const PLACES: Readonly<Record<string, Place>> = {
 export function reliabilityOf(compilation: Compilation, domainId: string): Reliability | null {
 	const {spec} = compilation;
 	const [word = '', name = ''] = domainId.split(':');
-	const place = own(PLACES, word);
+	const isFeed = word === 'shared-risk' && own(spec.power, name) !== undefined;
+	const place: Place | undefined = isFeed ? {part: 'power', kind: null} : own(PLACES, word);
 	if (place === undefined) {
 		throw new Error(`No figures for the failure domain ${domainId}.`);
 	}

@@ -130,7 +130,7 @@ function routes(network: Network, id: DeviceId): boolean {
 	return device.kind === 'server' && device.forwards;
 }
 
-function routersOf({workload}: Network, gateway: ServiceGateway): readonly DeviceId[] {
+export function routersOf({workload}: Network, gateway: ServiceGateway): readonly DeviceId[] {
 	return gateway.kind === 'server'
 		? [gateway.device]
 		: workload.addresses

@@ -24,6 +24,10 @@ export function faultSentence(
 
 /** `null`: it does things of several kinds, which its title names. */
 function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
+	const supply = effects.find(effect => effect.kind === 'supply');
+	if (supply !== undefined) {
+		return feedTold(supply.feed, effects);
+	}
 	const [first] = effects;
 	if (first === undefined || effects.some(({kind}) => kind !== first.kind)) {
 		return null;
@@ -58,6 +62,7 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 				repaired: `${first.device} takes its services back`,
 				source: null,
 			};
+		case 'supply':
 		case 'load':
 			return null;
 		case 'swap':
@@ -92,6 +97,15 @@ function cutTold(
 	}
 	const what = `${verb(names.length, 'The cable', 'The cables')} ${listed(names, 'cables')} ${verb(names.length, 'is', 'are')}`;
 	return {broken: `${what} cut`, repaired: `${what} back`, source: 'token'};
+}
+
+function feedTold(feed: string, effects: readonly Effect[]): Told {
+	const alone = effects.some(({kind}) => kind === 'device') ? powerTold('kill', effects) : null;
+	return {
+		broken: `The power feed ${feed} fails${alone === null ? '' : `: ${alone.broken}`}`,
+		repaired: `The power feed ${feed} is back`,
+		source: null,
+	};
 }
 
 function powerTold(

@@ -2,7 +2,9 @@
  * A network and its elements, compiled for asking the same question millions of times: these elements have failed, what
  * becomes of the cluster? Sets of servers are bits, everything else is a number.
  */
+import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../network/network.types.ts';
+import {dualSuppliedBy} from '../../../network/queries/power.ts';
 import {wordsFor} from '../bits.ts';
 import {compileWorkload, type WorkloadModel} from '../workload/model.ts';
 import {guestMachines} from '../../../workload/guest-machines.ts';
@@ -23,12 +25,16 @@ export type StaticModel = {
 	/** `null`: the network has no corosync, only storage and services. */
 	readonly ballot: Ballot | null;
 	readonly workload: WorkloadModel;
-	/** By element, and after those by machine that is a guest. */
+	/** By element, after those by machine that is a guest, and last by entry of `feedPairs`. */
 	readonly damages: readonly DamageParts[];
 	readonly hits: readonly Hits[];
+	readonly feedPairs: readonly FeedPair[];
 	/** `null`: labels cannot tell the ways of this network, and every case is asked packet by packet. */
 	readonly graphs: Graphs | null;
 };
+
+/** Two elements that are power feeds, and the devices that stop only when both have failed. */
+type FeedPair = {readonly elements: readonly number[]; readonly devices: readonly DeviceId[]};
 
 /** `null`: nothing of the network can be lost, or corosync would refuse its quorum section. */
 export function compileStatic(network: Network, elements: readonly Failure[]): StaticModel | null {
@@ -42,9 +48,11 @@ export function compileStatic(network: Network, elements: readonly Failure[]): S
 	}
 	const layout = countLayout(network, numbering);
 	const graphs = compileGraphs({network, workload, numbering, words});
+	const feedPairs = feedPairsOf(network, elements);
 	const damages = [
 		...elements.map(({damage}) => damage),
 		...guestMachines(network).map(({machine}) => ({devices: [machine]})),
+		...feedPairs.map(({devices}) => ({devices})),
 	];
 	return {
 		network,
@@ -56,6 +64,23 @@ export function compileStatic(network: Network, elements: readonly Failure[]): S
 		workload,
 		graphs,
 		damages,
+		feedPairs,
 		hits: damages.map(damage => compileHits({numbering, words, layout, graphs}, damage)),
 	};
+}
+
+function feedPairsOf(network: Network, elements: readonly Failure[]): readonly FeedPair[] {
+	const feeds = elements
+		.map(({id}, element) => ({element, id, devices: dualSuppliedBy(network, id)}))
+		.filter(({devices}) => devices.length > 0);
+	return feeds
+		.flatMap(one =>
+			feeds
+				.filter(other => other.element > one.element && other.id !== one.id)
+				.map(other => ({
+					elements: [one.element, other.element],
+					devices: one.devices.filter(device => other.devices.includes(device)),
+				})),
+		)
+		.filter(({devices}) => devices.length > 0);
 }

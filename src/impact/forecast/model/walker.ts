@@ -2,6 +2,7 @@
  * Walks from case to case by adding and taking back one element at a time. What a further failure does not touch is
  * shared with the case before it, so that walking over all pairs in order costs little more than their number.
  */
+import type {DeviceId} from '../../../core/ids.ts';
 import {addCommon, bitsOf, type Bits, clearAll, hasBit, keep} from '../bits.ts';
 import {
 	createWorkloadJudge,
@@ -40,7 +41,7 @@ export type Walker = {
 
 export function createWalker(model: StaticModel): Walker {
 	const workload = createWorkloadJudge(model.workload, model.words);
-	const walker = createPlainWalker(model, workload);
+	const walker = withFeedPairs(model, createPlainWalker(model, workload));
 	const machines = guestMachines(model.network);
 	if (machines.length === 0) {
 		return walker;
@@ -60,6 +61,41 @@ export function createWalker(model: StaticModel): Walker {
 	};
 }
 
+/** The second of two feeds also takes the devices that have a supply on each. */
+function withFeedPairs({feedPairs, damages}: StaticModel, walker: Walker): Walker {
+	if (feedPairs.length === 0) {
+		return walker;
+	}
+	const firstPair = damages.length - feedPairs.length;
+	const path: number[] = [];
+	const pushCounts: number[] = [];
+	return {
+		...walker,
+		push: element => {
+			path.push(element);
+			const pairs = feedPairs.flatMap(({elements}, index) =>
+				elements.includes(element) && elements.every(feed => path.includes(feed))
+					? firstPair + index
+					: [],
+			);
+			[element, ...pairs].forEach(walker.push);
+			pushCounts.push(1 + pairs.length);
+		},
+		pop: () => {
+			path.pop();
+			for (let left = pushCounts.pop() ?? 0; left > 0; left -= 1) {
+				walker.pop();
+			}
+		},
+	};
+}
+
+/** Beyond the elements and the guests' machines, every damage is one of lost power. */
+function unpoweredAt({elements, damages, feedPairs}: StaticModel, element: number): DeviceId[] {
+	const pair = feedPairs[element - (damages.length - feedPairs.length)];
+	return [...(elements[element]?.unpowered ?? pair?.devices ?? [])];
+}
+
 function createPlainWalker(model: StaticModel, workload: WorkloadJudge): Walker {
 	const failures = noFailures(model.layout);
 	const frames: Frame[] = [wholeFrame(model, failures)];
@@ -77,7 +113,7 @@ function createPlainWalker(model: StaticModel, workload: WorkloadJudge): Walker 
 	};
 	const failed: WorkloadCase['failed'] = () => ({
 		removal: damageOf(path.flatMap(element => model.damages[element] ?? [])).removal,
-		unpowered: new Set(path.flatMap(element => [...(model.elements[element]?.unpowered ?? [])])),
+		unpowered: new Set(path.flatMap(element => unpoweredAt(model, element))),
 	});
 	const workloadCase = (): WorkloadCase =>
 		ask((court, it) => ({verdict: court.verdict(it), moment: court.moment(it), failed}));
