@@ -21,7 +21,7 @@ export async function collectRemote(
 	{hosts, measure, config}: Remote,
 	terminal: Terminal,
 ): Promise<readonly InputFile[]> {
-	const ask = (host: string, script: string): Promise<string> => ssh({host, script, config});
+	const ask = sshAsker(config);
 	terminal.err(
 		`Reads from ${hosts.join(', ')}, and changes nothing there:\n${indented(READ_SCRIPT)}`,
 	);
@@ -63,25 +63,26 @@ export async function collectRemote(
 /** `root@pve1` → `pve1`. */
 const nameOf = (host: string): string => host.slice(host.lastIndexOf('@') + 1);
 
-const indented = (text: string): string => text.replace(/^/gm, '    ');
-
-type Asked = {readonly host: string; readonly script: string; readonly config: string | null};
+export const indented = (text: string): string => text.replace(/^/gm, '    ');
 
 /** Never asks for a password: a prompt among several machines would be answered for the wrong one. */
-function ssh({host, script, config}: Asked): Promise<string> {
-	const args = [
-		...(config === null ? [] : ['-F', config]),
-		'-o',
-		'BatchMode=yes',
-		'--',
-		host,
-		'sh -s',
-	];
-	return runProgram({
-		...{program: 'ssh', args, input: script, outputMax: FILE_LIMITS.imported},
-		failure: why =>
-			unavailable('ssh-failed', `\`${host}\` cannot be asked over SSH: ${why}.`, {
-				remedy: `Try \`ssh ${host} true\`; it has to work without a password.`,
-			}),
-	});
-}
+export const sshAsker =
+	(config: string | null) =>
+	(host: string, script: string): Promise<string> =>
+		runProgram({
+			program: 'ssh',
+			args: [
+				...(config === null ? [] : ['-F', config]),
+				'-o',
+				'BatchMode=yes',
+				'--',
+				host,
+				'sh -s',
+			],
+			input: script,
+			outputMax: FILE_LIMITS.imported,
+			failure: why =>
+				unavailable('ssh-failed', `\`${host}\` cannot be asked over SSH: ${why}.`, {
+					remedy: `Try \`ssh ${host} true\`; it has to work without a password.`,
+				}),
+		});

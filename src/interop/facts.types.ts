@@ -122,6 +122,29 @@ export type LacpState = {
 	readonly idle: readonly string[];
 };
 
+/** A running bond of the kernel. */
+export type BondState = {
+	readonly bond: string;
+	/** As in a design: `802.3ad`. */
+	readonly mode: string | null;
+	/** In the modes that have one. */
+	readonly activeMember: string | null;
+	readonly lacpRate: 'slow' | 'fast' | null;
+	/** `null`: the mode has no LACP, or the file was not read as root. */
+	readonly hasPartner: boolean | null;
+	readonly members: readonly BondMember[];
+};
+
+export type BondMember = {
+	readonly nic: string;
+	readonly isUp: boolean;
+	readonly permanentMac: string | null;
+	/** It is in the active aggregator, and forwards. `null`: as for `hasPartner`. */
+	readonly isAggregated: boolean | null;
+	/** The switch that answers on this NIC, and the rate that it asks for. */
+	readonly partner: {readonly mac: string; readonly lacpRate: 'slow' | 'fast'} | null;
+};
+
 /** A line of `/etc/hosts`. */
 type HostLine = {readonly address: string; readonly names: readonly string[]};
 
@@ -172,6 +195,8 @@ export type Ping = {
 	readonly received: number;
 	/** `null`: none came back. */
 	readonly rttMs: {readonly average: number; readonly deviation: number} | null;
+	/** Each reply's round trip; empty with `ping -q`. */
+	readonly samplesMs: readonly number[];
 };
 
 export type TunnelPeer = {
@@ -355,6 +380,7 @@ export type Facts = {
 	}>[];
 	readonly cibs: readonly Said<Cib>[];
 	readonly lacp: readonly Said<LacpState>[];
+	readonly bonds: readonly Said<BondState>[];
 	/** Storages that this machine should have, and cannot use just now. */
 	readonly inactiveStorages: readonly Said<string>[];
 	readonly disabledStorages: readonly string[];

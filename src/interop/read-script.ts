@@ -27,6 +27,7 @@ const CEPH_COMMANDS = ['ceph mon dump', 'ceph status', 'ceph osd tree', 'ceph os
 /** They hold no credentials, but names that users choose: a rule may be called `keycloak`. */
 const PLAIN_FILES = [
 	'/etc/hosts',
+	'/proc/net/bonding/*',
 	...['ha/resources', 'ha/groups', 'ha/rules', 'replication'].map(name => `/etc/pve/${name}.cfg`),
 ];
 

@@ -8,7 +8,7 @@ export type PingPlan = {readonly from: string; readonly commands: readonly strin
 const PINGS = 30;
 const LARGE_PINGS = 3;
 /** Headers of IP and ICMP, by family. */
-const HEADERS_BYTES = {4: 28, 6: 48};
+export const HEADERS_BYTES = {4: 28, 6: 48};
 
 /** Each pair once for its round trip, and with the largest packet that the interface allows. */
 export function pingPlans({devices}: Network, nodes: readonly string[]): readonly PingPlan[] {

@@ -1,5 +1,6 @@
 /** Link speeds by ethtool and cabling by LLDP, compared for the NICs that these have seen. */
 import {groupBy} from '../../core/group-by.ts';
+import {formatRateBps} from '../../core/quantity-text.ts';
 import type {Network, Port} from '../../network/network.types.ts';
 import type {Imported} from '../import.ts';
 import {listed} from '../notes.ts';
@@ -111,15 +112,12 @@ function speedDifferences(
 						{
 							weight: rateBps < wanted ? 'serious' : 'minor',
 							what: `link speed of ${node} ${name} (${address})`,
-							proven: rateText(wanted),
-							found: rateText(rateBps),
+							proven: formatRateBps(wanted),
+							found: formatRateBps(rateBps),
 						},
 					];
 		});
 }
-
-const rateText = (rateBps: number): string =>
-	rateBps >= 1e9 ? `${rateBps / 1e9} Gbit/s` : `${rateBps / 1e6} Mbit/s`;
 
 function cablingDifferences(all: readonly Below[]): readonly Difference[] {
 	const designed = designedNames(all);
@@ -142,8 +140,12 @@ function cablingDifferences(all: readonly Below[]): readonly Difference[] {
 	});
 }
 
+type FarEnd = Pick<Nic, 'peer' | 'isToSwitch'>;
+
 /** Which device of the design each real one is: the one of its name, else the one that has most of its cables. */
-function designedNames(all: readonly Below[]): ReadonlyMap<string, string> {
+export function designedNames(
+	all: readonly {readonly proven: readonly FarEnd[]; readonly found: readonly FarEnd[]}[],
+): ReadonlyMap<string, string> {
 	const pairs = all.flatMap(({proven, found}) =>
 		found.flatMap(real =>
 			proven

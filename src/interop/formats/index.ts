@@ -1,5 +1,6 @@
 /** Every kind of file and output that is read, the most telling first: a file that came by itself is the first that it is like. */
 import type {Format} from '../facts.types.ts';
+import {bonding} from './bonding.ts';
 import {cephConf} from './ceph-conf.ts';
 import {cephMonmap} from './ceph-monmap.ts';
 import {cephOsds} from './ceph-osds.ts';
@@ -64,6 +65,7 @@ export const FORMATS: readonly Format[] = [
 	glusterInfo,
 	drbdConf,
 	lldp,
+	bonding,
 	keepalived,
 	frrConf,
 	wireguard,

@@ -1,10 +1,12 @@
-/** `ping -q` of iputils: how far away another node is, and whether packets of a size arrive there. */
+/** `ping` of iputils: how far away another node is, and whether packets of a size arrive there. */
 import type {Excerpt, Format, Ping, Said} from '../facts.types.ts';
 import {linesOf} from './_lines.ts';
 
 const HEAD = /^PING [^\s(]+ ?\(([\da-fA-F.:]+)\).* (?:\d+\((\d+)\) bytes of data|(\d+) data bytes)/;
 /** For IPv6, ping prints the size without these. */
 const IPV6_HEADERS_BYTES = 48;
+/** A duplicate has `(DUP!)` behind its time. */
+const REPLY = /^\d+ bytes from .* time=([\d.]+) ms$/;
 const COUNTS = /^(\d+) packets transmitted, (\d+) received/;
 const TIMES = /^rtt min\/avg\/max\/mdev = [\d.]+\/([\d.]+)\/[\d.]+\/([\d.]+) ms/;
 
@@ -17,12 +19,15 @@ export const ping: Format = {
 
 function pingsIn(excerpt: Excerpt): readonly Said<Ping>[] {
 	const pings: Said<Ping>[] = [];
-	let head: Pick<Ping, 'to' | 'packetBytes'> | null = null;
+	let head: (Pick<Ping, 'to' | 'packetBytes'> & {samplesMs: number[]}) | null = null;
 	for (const {text, from} of linesOf(excerpt)) {
 		const [, to, bytes, payload] = HEAD.exec(text) ?? [];
 		if (to !== undefined) {
-			head = {to, packetBytes: Number(bytes ?? Number(payload) + IPV6_HEADERS_BYTES)};
+			const packetBytes = Number(bytes ?? Number(payload) + IPV6_HEADERS_BYTES);
+			head = {to, packetBytes, samplesMs: []};
 		}
+		const reply = REPLY.exec(text);
+		if (reply !== null) head?.samplesMs.push(Number(reply[1]));
 		const [, sent, received] = COUNTS.exec(text) ?? [];
 		if (head !== null && sent !== undefined) {
 			pings.push({
@@ -31,12 +36,9 @@ function pingsIn(excerpt: Excerpt): readonly Said<Ping>[] {
 			});
 		}
 		const [, average, deviation] = TIMES.exec(text) ?? [];
-		const last = pings.pop();
+		const last = average === undefined ? undefined : pings.pop();
 		if (last !== undefined) {
-			const rttMs =
-				average === undefined
-					? last.value.rttMs
-					: {average: Number(average), deviation: Number(deviation)};
+			const rttMs = {average: Number(average), deviation: Number(deviation)};
 			pings.push({...last, value: {...last.value, rttMs}});
 		}
 	}

@@ -158,6 +158,7 @@ const NO_FACTS: Facts = {
 	},
 	drbd: [],
 	lacp: [],
+	bonds: [],
 	cibs: [],
 	inactiveStorages: [],
 	disabledStorages: [],
