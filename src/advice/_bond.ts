@@ -1,6 +1,9 @@
 /** A second NIC beside a server's only one, and a bond of both. */
 import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
-import {addCable, type Lead, leadsAt, nextName} from './_cabling.ts';
+import {makeBond} from '../design/edit/bonds.ts';
+import {addCableLike} from '../design/edit/cables.ts';
+import {nextName} from '../design/edit/spec.ts';
+import {type Lead, leadsAt} from './_cabling.ts';
 import {overWith, rewriteOvers} from './_over.ts';
 
 /** `to`: a switch, or the NIC of another server that gets a second one too. */
@@ -13,7 +16,7 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 	);
 	const names = new Map<string, string>();
 	const nameFor = (card: string, like: string): string => {
-		const name = names.get(`${card} ${like}`) ?? (taken.has(like) ? nextName(like, taken) : like);
+		const name = names.get(`${card} ${like}`) ?? (taken.has(like) ? nextName(like, [...taken]) : like);
 		names.set(`${card} ${like}`, name);
 		taken.add(name);
 		return name;
@@ -31,14 +34,14 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		const bond = bondOf(machine, card);
 		if (bond === undefined) {
 			const name = nameFor(card, 'bond0');
-			makeBond(machine, name, [card, second]);
+			makeBond(machine, {bond: name, nic: card, second, mode: 'active-backup'});
 			bonds.set(`${server}.${card}`, name);
 		} else {
 			bond.ports?.push(second);
 		}
 		const far = to.replace(/(?<=\.).*/, peer => nameFor(peer, peer));
 		if (leadsAt(draft, `${server}.${second}`).length === 0) {
-			addCable(draft, [`${server}.${second}`, far], lead.cable);
+			addCableLike(draft, [`${server}.${second}`, far], lead.cable);
 		}
 	}
 	rewriteOvers(draft, (over, users) =>
@@ -68,26 +71,4 @@ function moveLeg(draft: DesignSpec, leg: SecondLeg): boolean {
 		cable.ends = cable.ends.map(end => (end === far ? leg.to : end));
 	}
 	return moved.length > 0;
-}
-
-/** The bond takes the NIC's addresses, and its place beneath VLANs and in bridges. */
-function makeBond({interfaces}: ServerSpec, name: string, ports: readonly [string, string]): void {
-	const [card] = ports;
-	const {address, moreAddresses, gateway, ...rest} = interfaces[card] ?? {};
-	for (const upper of Object.values(interfaces)) {
-		upper.of &&= upper.of === card ? name : upper.of;
-		upper.ports &&= upper.ports.map(port => (port === card ? name : port));
-		upper.vlans &&= Object.fromEntries(
-			Object.entries(upper.vlans).map(([port, vlans]) => [port === card ? name : port, vlans]),
-		);
-	}
-	interfaces[card] = rest;
-	interfaces[name] = {
-		kind: 'bond',
-		ports: [...ports],
-		mode: 'active-backup',
-		address,
-		moreAddresses,
-		gateway,
-	};
 }

@@ -1,11 +1,9 @@
-/** The cables of a design as written: where they lead, and new ones. */
-import {parseRateBps} from '../core/units.ts';
+/** The cables of a design as written: where they lead, and how many a change adds. */
 import type {CableSpec, DesignSpec} from '../design/design.types.ts';
+import {copyOf, deviceOf} from '../design/edit/spec.ts';
 import {createUnion} from '../network/compile/union.ts';
 import type {Network, PortRef} from '../network/network.types.ts';
 import {lookupOf, portKey} from '../network/queries/lookup.ts';
-import {freeName} from './_change.ts';
-import {copyOf} from './_repair.ts';
 
 /** A cable, seen from one of its ends. */
 export type Lead = {readonly name: string; readonly cable: CableSpec; readonly far: string};
@@ -50,39 +48,6 @@ export function cardsBeneath(network: Network, ref: PortRef): readonly PortRef[]
 		.flatMap(name => cardsBeneath(network, {device: ref.device, port: name}));
 }
 
-/** Of the same kind as `like`: its rate, delay, MTU and VLANs, without its defects. */
-export function addCable(
-	draft: DesignSpec,
-	ends: readonly [string, string],
-	like: Partial<CableSpec> = {},
-): CableSpec {
-	const {rate, oneWayDelay, mtu, vlans} = like;
-	const cable = copyOf({ends: [...ends], rate, oneWayDelay, mtu, vlans});
-	const word = ends
-		.join('-')
-		.replaceAll(/[^a-zA-Z\d]+/g, '-')
-		.toLowerCase()
-		.slice(0, 56);
-	const taken = Object.keys({...draft.cables, ...draft.uplinks});
-	const name = taken.includes(word) ? nextName(`${word}-1`, taken) : word;
-	(draft.cables ??= {})[name] = cable;
-	return cable;
-}
-
-/** Two cables as one aggregate, as fast as the fastest that the switch has. */
-export function addPeerLink(draft: DesignSpec, [one, other]: readonly [string, string]): void {
-	const lag = freeLag(draft, one);
-	const rates = leadsAt(draft, one).flatMap(({cable}) => cable.rate ?? []);
-	const [rate] = rates.toSorted((a, b) => (parseRateBps(b) ?? 0) - (parseRateBps(a) ?? 0));
-	addCable(draft, [one, other], {rate}).lag = lag;
-	addCable(draft, [one, other], {rate}).lag = lag;
-}
-
-export function freeLag(draft: DesignSpec, at: string): string {
-	const taken = Object.values(draft.cables ?? {}).map(({lag}) => [lag ?? '', true] as const);
-	return freeName(`${at}-lag`, Object.fromEntries(taken));
-}
-
 /** Whether two switches are joined by trunks that `isUp` lets pass. */
 export function switchIslands(
 	spec: DesignSpec,
@@ -108,28 +73,10 @@ export function enableSpanningTree(draft: DesignSpec, at: string): void {
 	}
 }
 
-/** `node1` of `node1.eth0`. */
-export const deviceAt = (end: string): string => end.replace(/\..*/, '');
-
 export function siteOf(spec: DesignSpec, end: string): string | undefined {
-	const device = deviceAt(end);
+	const device = deviceOf(end);
 	return (spec.servers[device] ?? spec.switches?.[device])?.site;
 }
-
-/** `eth2` beside `eth0` and `eth1`; `node4` beside `node3`. */
-export function nextName(like: string, taken: Iterable<string>): string {
-	const all = new Set(taken);
-	const [, stem = like, digits = '1'] = /^(.*?)(\d+)$/.exec(like) ?? [];
-	for (let number = Number(digits) + 1; ; number += 1) {
-		const name = `${stem}${String(number).padStart(digits.length, '0')}`;
-		if (!all.has(name)) {
-			return name;
-		}
-	}
-}
-
-export const deviceNames = (spec: DesignSpec): readonly string[] =>
-	Object.keys({...spec.servers, ...spec.switches, ...spec.providers});
 
 /** What a change adds to a design, counted by making it on a copy. */
 export function partsAdded(spec: DesignSpec, change: (draft: DesignSpec) => void) {

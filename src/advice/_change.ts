@@ -1,5 +1,4 @@
 /** What a change to a design is: when it makes sense, what it edits, and what it costs besides money. */
-import type {Document} from 'yaml';
 import type {DesignSpec} from '../design/design.types.ts';
 import type {Network} from '../network/network.types.ts';
 import type {Problem} from './_problems.ts';
@@ -28,31 +27,14 @@ export type Proposal = {
 	readonly monthlyEur: number | null;
 	/** What becomes worse; `null`: nothing. */
 	readonly weakens: string | null;
-	/** Edits the document in place; comments stay. */
-	readonly edit: (document: Document) => void;
+	/** Edits the design in place, its ranges written out. */
+	readonly change: (draft: DesignSpec) => void;
 };
 
 export type CorosyncSpec = NonNullable<DesignSpec['stack']['corosync']>;
 
 export function corosyncOf({spec}: DesignAsWritten): CorosyncSpec {
 	return spec.stack.corosync ?? {};
-}
-
-/** A name that nothing in the record has yet: the word itself, or with a number behind it. */
-export function freeName(word: string, taken: Readonly<Record<string, unknown>> = {}): string {
-	for (let number = 1; ; number += 1) {
-		const name = number === 1 ? word : `${word}${number}`;
-		if (!Object.hasOwn(taken, name)) {
-			return name;
-		}
-	}
-}
-
-/** Takes a key out where it is written; the library refuses to look for one in a mapping that is not there. */
-export function withoutKey(document: Document, path: readonly (string | number)[]): void {
-	if (document.hasIn(path)) {
-		document.deleteIn(path);
-	}
 }
 
 /** Interfaces that all these servers have, each with an address; by default the members. */

@@ -1,7 +1,7 @@
 /** How a design comes to speak knet. */
-import type {Document} from 'yaml';
+import type {DesignSpec} from '../design/design.types.ts';
+import {drop} from '../design/edit/spec.ts';
 import type {DesignAsWritten} from './_change.ts';
-import {withoutKey} from './_change.ts';
 
 /** Proxmox VE 5 has a corosync without knet: only its successor brings one. */
 export function needsNewProxmox({spec}: DesignAsWritten): boolean {
@@ -9,11 +9,9 @@ export function needsNewProxmox({spec}: DesignAsWritten): boolean {
 }
 
 /** Does nothing where the ring speaks knet already. */
-export function speakKnet(document: Document, design: DesignAsWritten): void {
-	if (design.network.cluster?.transport === 'knet') {
-		return;
+export function speakKnet({stack}: DesignSpec, design: DesignAsWritten): void {
+	if (design.network.cluster?.transport !== 'knet') {
+		drop(stack.corosync?.totem, 'transport');
+		stack.preset = needsNewProxmox(design) ? 'proxmox-ve-9' : 'corosync-3';
 	}
-	withoutKey(document, ['stack', 'corosync', 'totem', 'transport']);
-	const preset = needsNewProxmox(design) ? 'proxmox-ve-9' : 'corosync-3';
-	document.setIn(['stack', 'preset'], preset);
 }

@@ -1,48 +1,10 @@
-/** One more member, wired like another and with access to the same storage. */
+/** Which node a new one can be wired like, and who may use a store. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {isMapping} from '../core/ranges.ts';
-import {deviceNames, nextName} from './_cabling.ts';
-import {membersOf, rewriteOvers} from './_over.ts';
-import {copyOf} from './_repair.ts';
-import {partsLike} from './_server-like.ts';
+import {addServer} from '../design/edit/servers.ts';
+import {copyOf, nodesOf, unlessRefused} from '../design/edit/spec.ts';
 
-export const canCopyNode = (spec: DesignSpec, template: string): boolean =>
-	spec.stack.routing === undefined && partsLike({spec}, template, 'new') !== null;
-
-export function addNode(
-	draft: DesignSpec,
-	template: string,
-	name = nextName(template, deviceNames(draft)),
-): string {
-	addHardware(draft, template, name);
-	const alike = <Value>(value: Value): Value =>
-		isMapping(value) && Object.hasOwn(value, template)
-			? {...value, [name]: value[template]}
-			: value;
-	rewriteOvers(draft, alike);
-	const {fencing, corosync} = draft.stack;
-	if (fencing?.at !== undefined) {
-		fencing.at = alike(fencing.at);
-	}
-	for (const clients of clientLists(draft).filter(list => list.includes(template))) {
-		clients.push(name);
-	}
-	for (const resource of Object.values(draft.stack.drbd ?? {})) {
-		(resource.diskless ??= []).push(name);
-	}
-	// two_node is for exactly two; corosync would refuse it.
-	Object.assign(corosync?.quorum ?? {}, {two_node: undefined, expected_votes: undefined});
-	return name;
-}
-
-function addHardware(draft: DesignSpec, template: string, name: string): void {
-	for (const {path, value} of partsLike({spec: draft}, template, name) ?? []) {
-		let parent = draft as Record<string, unknown>;
-		for (const step of path.slice(0, -1)) {
-			parent = (parent[step] ??= {}) as typeof parent;
-		}
-		parent[path.at(-1) ?? ''] = copyOf(value);
-	}
+export function canCopyNode({services: _, ...hardware}: DesignSpec, template: string): boolean {
+	return unlessRefused(() => addServer(copyOf(hardware), template)) !== null;
 }
 
 /** By store: the lists of the servers that may use it. */
@@ -70,13 +32,7 @@ export function clientsByStore({stack}: DesignSpec): ReadonlyMap<string, string[
 	]);
 }
 
-function clientLists(draft: DesignSpec): readonly string[][] {
-	return [...clientsByStore(draft)]
-		.filter(([store]) => !store.startsWith('drbd:'))
-		.map(([, list]) => list);
-}
-
 /** The last of these, or of all members, that another can be wired like. */
-export function templateAmong(spec: DesignSpec, servers = membersOf(spec)): string | undefined {
+export function templateAmong(spec: DesignSpec, servers = nodesOf(spec)): string | undefined {
 	return servers.findLast(server => canCopyNode(spec, server));
 }

@@ -1,16 +1,14 @@
 /** The places where a design says which interface something runs over. */
 import type {DesignSpec} from '../design/design.types.ts';
+import {nodesOf} from '../design/edit/spec.ts';
 
 export type Over = string | Record<string, string>;
 
 /** `users`: the servers that it has to name an interface for. */
 type Rewrite = (over: Over, users: readonly string[]) => Over;
 
-export const membersOf = ({servers}: DesignSpec): readonly string[] =>
-	Object.keys(servers).filter(name => (servers[name]?.role ?? 'member') === 'member');
-
 export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
-	const members = membersOf(draft);
+	const members = nodesOf(draft);
 	for (const link of draft.stack.corosync?.links ?? []) {
 		link.over = rewrite(link.over, members);
 	}
@@ -22,7 +20,7 @@ export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
 }
 
 function rewriteServiceOvers(draft: DesignSpec, rewrite: Rewrite): void {
-	const members = membersOf(draft);
+	const members = nodesOf(draft);
 	for (const address of Object.values(draft.addresses ?? {})) {
 		const holders = Object.keys(address.holders);
 		address.over = rewrite(address.over, holders);
@@ -48,7 +46,7 @@ export function rewriteStorageOvers(
 			.map(([, store]) => store);
 	if (ceph !== undefined && isMeant('ceph')) {
 		const hosts = Object.keys(ceph.osds ?? {});
-		ceph.over = rewrite(ceph.over, [...membersOf({stack, ...draft}), ...ceph.monitors, ...hosts]);
+		ceph.over = rewrite(ceph.over, [...nodesOf({stack, ...draft}), ...ceph.monitors, ...hosts]);
 		ceph.cluster_network &&= rewrite(ceph.cluster_network, hosts);
 	}
 	if (gluster !== undefined && isMeant('gluster')) {

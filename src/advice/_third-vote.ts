@@ -1,11 +1,12 @@
 /** Where a store with two copies gets its third vote. */
 import type {DesignSpec} from '../design/design.types.ts';
-import type {StackEnd} from '../network/workload.types.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {lookupOf, portOf} from '../network/queries/lookup.ts';
 import {isInSubnet, subnetOf} from '../network/subnet.ts';
+import type {StackEnd} from '../network/workload.types.ts';
 import {siteOf} from './_cabling.ts';
-import {type DesignAsWritten, freeName} from './_change.ts';
+import type {DesignAsWritten} from './_change.ts';
 import {overWith, rewriteStorageOvers} from './_over.ts';
 import type {Purchase} from './_purchase.ts';
 import {witnessBeside} from './_witness.ts';
@@ -39,7 +40,7 @@ export function thirdVoteHost(
 		return {name: idle.device, where: idle.device, purchase: {}, connect: use(idle.device, port)};
 	}
 	const witness = witnessBeside(design, copies);
-	const name = freeName(word, design.spec.servers);
+	const name = freeName(word, devicesOf(design.spec));
 	return (
 		witness && {
 			name,

@@ -1,23 +1,14 @@
 /** A small machine that only votes: a QDevice, a Ceph monitor, an arbiter brick, a diskless DRBD node. */
 import type {DesignSpec, InterfaceSpec} from '../design/design.types.ts';
-import {REFUSED_BESIDE_QDEVICE} from '../design/schema/stack.ts';
+import {nextAddress, routedAddress} from '../design/edit/addresses.ts';
+import {addCableLike} from '../design/edit/cables.ts';
+import {copyOf, devicesOf, freeName} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {portKey, portOf} from '../network/queries/lookup.ts';
-import {addressesIn, freshSubnet, nextAddress} from './_addresses.ts';
-import {
-	addCable,
-	cardsBeneath,
-	isSwitch,
-	type Lead,
-	leadsAt,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
-import {type DesignAsWritten, freeName} from './_change.ts';
+import {cardsBeneath, isSwitch, type Lead, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import type {DesignAsWritten} from './_change.ts';
 import type {Purchase} from './_purchase.ts';
-import {copyOf, unique} from './_repair.ts';
+import {unique} from './_repair.ts';
 
 export type Witness = {
 	/** `on switch1`, `at a third site`. */
@@ -52,13 +43,13 @@ export function witnessBeside(design: DesignAsWritten, ends: readonly PortRef[])
 			(draft.sites ??= {})[site] ??= {};
 		}
 		draft.servers[name] = copyOf({...draft.servers[name], site, role, interfaces});
-		plugs.forEach(({far, cable}, index) => addCable(draft, [`${name}.eth${index}`, far], cable));
+		plugs.forEach(({far, cable}, index) => addCableLike(draft, [`${name}.eth${index}`, far], cable));
 		if (uplink !== undefined) {
 			(draft.uplinks ??= {})[`${name}-${uplink.to}`] = {...copyOf(uplink), from: `${name}.eth0`};
 		}
 	};
 	const parts = partsAdded(spec, draft =>
-		add(draft, freeName('witness', spec.servers), 'bystander'),
+		add(draft, freeName('witness', devicesOf(spec)), 'bystander'),
 	);
 	const to = uplink?.to ?? unique(plugs.map(({far}) => far)).join(' and ');
 	const at = Object.hasOwn(spec.sites ?? {}, String(site)) ? site : 'a third site';
@@ -97,11 +88,7 @@ function modelOf({spec, network}: DesignAsWritten, ends: readonly PortRef[]) {
 
 /** A hoster routes every machine by itself. */
 function addressIn(draft: DesignSpec, like: string, isRouted: boolean): InterfaceSpec {
-	const taken = addressesIn(draft);
-	const subnet = freshSubnet(taken);
-	return isRouted
-		? {address: `${subnet}.5/24`, gateway: `${subnet}.1`}
-		: {address: nextAddress(like, taken) ?? undefined};
+	return isRouted ? routedAddress(draft) : {address: nextAddress(draft, like)};
 }
 
 /** A site that has a switch of this network already, or a new one with a line to each of two sites. */
@@ -131,7 +118,7 @@ function atThirdSite(
 			);
 			return {...lead, cable: {...lead.cable, oneWayDelay: line?.cable.oneWayDelay}};
 		});
-	return {site: freeName('third-site', spec.sites), plugs};
+	return {site: freeName('third-site', Object.keys(spec.sites ?? {})), plugs};
 }
 
 function tagOf(spec: DesignSpec, {device, port}: PortRef): number | undefined {
@@ -175,12 +162,4 @@ export function qdeviceWitness(design: DesignAsWritten): Witness | null {
 		(found, ends) => found ?? witnessBeside(design, ends),
 		null,
 	);
-}
-
-export function useQdevice({stack}: DesignSpec, host: string): void {
-	const corosync = (stack.corosync ??= {});
-	const kept = Object.entries(corosync.quorum ?? {}).filter(
-		([key]) => !REFUSED_BESIDE_QDEVICE.includes(key),
-	);
-	corosync.quorum = {...Object.fromEntries(kept), device: {net: {host, algorithm: 'ffsplit'}}};
 }

@@ -1,14 +1,14 @@
-import {deviceNames, nextName} from './_cabling.ts';
+import {addServer} from '../design/edit/servers.ts';
+import {devicesOf, nextName, nodesOf} from '../design/edit/spec.ts';
 import type {Change} from './_change.ts';
-import {addNode, templateAmong} from './_new-node.ts';
-import {membersOf} from './_over.ts';
+import {templateAmong} from './_new-node.ts';
 import {repair} from './_repair.ts';
 
 /** A spare node, wired and sized like the one whose guests find no place. */
 export const anotherNode: Change = {
 	id: 'another-node',
 	propose({spec}, {hits}) {
-		const members = membersOf(spec);
+		const members = nodesOf(spec);
 		const homes = hits.flatMap(({guests}) => guests.map(({server}) => server));
 		const template =
 			templateAmong(
@@ -18,12 +18,12 @@ export const anotherNode: Change = {
 		if (template === undefined || hits.some(({id}) => id.startsWith('site:'))) {
 			return [];
 		}
-		const name = nextName(template, deviceNames(spec));
+		const name = nextName(template, devicesOf(spec));
 		const proposal = repair({
 			id: `another-node:${name}`,
 			title: `Add a spare node, ${name}, wired and sized like ${template}.`,
 			purchase: {servers: 1},
-			change: draft => addNode(draft, template, name),
+			change: draft => addServer(draft, template, name),
 		});
 		return [{...proposal, monthlyEur: spec.servers[template]?.monthlyPriceEur ?? null}];
 	},

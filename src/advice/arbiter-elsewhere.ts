@@ -1,6 +1,6 @@
+import {freeName, nodesOf} from '../design/edit/spec.ts';
 import {siteOf} from './_cabling.ts';
-import {type Change, type DesignAsWritten, freeName, type Proposal} from './_change.ts';
-import {membersOf} from './_over.ts';
+import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {repair} from './_repair.ts';
 import {qdeviceWitness, type Witness} from './_witness.ts';
 
@@ -11,7 +11,7 @@ export const arbiterElsewhere: Change = {
 		const {spec, network} = design;
 		const arbiter = network.cluster?.qdevice?.device ?? '';
 		const site = siteOf(spec, arbiter);
-		if (site === undefined || !membersOf(spec).some(member => siteOf(spec, member) === site)) {
+		if (site === undefined || !nodesOf(spec).some(member => siteOf(spec, member) === site)) {
 			return [];
 		}
 		const isCabled = Object.values(spec.cables ?? {}).some(({ends}) =>
@@ -36,7 +36,7 @@ function recabled(arbiter: string, witness: Witness): Proposal {
 }
 
 function moved({spec}: DesignAsWritten, arbiter: string): Proposal {
-	const site = freeName('arbiter-site', spec.sites);
+	const site = freeName('arbiter-site', Object.keys(spec.sites ?? {}));
 	return repair({
 		id: 'arbiter-elsewhere',
 		title: `Move the QDevice ${arbiter} to a site without cluster nodes.`,

@@ -1,11 +1,12 @@
+import {addServer, useQdevice} from '../design/edit/servers.ts';
+import {devicesOf, freeName, nodesOf} from '../design/edit/spec.ts';
 import {type CausedLoss, isDead} from './_caused-losses.ts';
-import {type Change, type DesignAsWritten, freeName, type Proposal} from './_change.ts';
-import {addNode, templateAmong} from './_new-node.ts';
-import {membersOf} from './_over.ts';
+import type {Change, DesignAsWritten, Proposal} from './_change.ts';
+import {templateAmong} from './_new-node.ts';
 import {totalOf} from './_purchase.ts';
 import {repair} from './_repair.ts';
 import {votesAhead} from './_votes.ts';
-import {qdeviceWitness, useQdevice} from './_witness.ts';
+import {qdeviceWitness} from './_witness.ts';
 
 /** A site or rack with most of the votes: as many nodes outside it, and a QDevice that decides between the halves. */
 export const balanceVotes: Change = {
@@ -21,7 +22,7 @@ function outweigh(design: DesignAsWritten, hit: CausedLoss): readonly Proposal[]
 	const {spec, network} = design;
 	const template = templateAmong(
 		spec,
-		membersOf(spec).filter(member => !isDead(hit, member)),
+		nodesOf(spec).filter(member => !isDead(hit, member)),
 	);
 	const present = network.cluster?.qdevice?.device;
 	const witness = present === undefined ? qdeviceWitness(design) : undefined;
@@ -29,7 +30,7 @@ function outweigh(design: DesignAsWritten, hit: CausedLoss): readonly Proposal[]
 		return [];
 	}
 	const count = votesAhead(design, hit);
-	const host = present ?? freeName('arbiter', spec.servers);
+	const host = present ?? freeName('arbiter', devicesOf(spec));
 	const nodes = `${count === 1 ? 'a node' : `${count} nodes`} outside ${hit.id.slice(hit.id.indexOf(':') + 1)}`;
 	return [
 		repair({
@@ -38,7 +39,7 @@ function outweigh(design: DesignAsWritten, hit: CausedLoss): readonly Proposal[]
 			purchase: totalOf([{servers: count}, witness?.purchase]),
 			change(draft) {
 				for (let added = 0; added < count; added += 1) {
-					addNode(draft, template);
+					addServer(draft, template);
 				}
 				witness?.add(draft, host, 'arbiter');
 				useQdevice(draft, host);

@@ -1,11 +1,12 @@
 import type {DesignSpec} from '../design/design.types.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {tableFailuresOf} from '../impact/catalogue/failures.ts';
 import {demandOn} from '../impact/demands.ts';
 import type {Network} from '../network/network.types.ts';
-import {type Change, type DesignAsWritten, freeName, type Proposal} from './_change.ts';
+import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {overWith} from './_over.ts';
 import {named, repair, unique} from './_repair.ts';
 import {witnessBeside} from './_witness.ts';
-import {tableFailuresOf} from '../impact/catalogue/failures.ts';
 
 /** Three monitors of which no required failure takes two: on servers that there are, or with one on a small machine elsewhere. */
 export const cephMonitors: Change = {
@@ -57,7 +58,7 @@ function withWitness(design: DesignAsWritten, chosen: readonly string[]): readon
 		design,
 		design.network.workload.ceph?.publicNetwork.filter(({device}) => chosen.includes(device)) ?? [],
 	);
-	const name = freeName('monitor', design.spec.servers);
+	const name = freeName('monitor', devicesOf(design.spec));
 	return witness === null
 		? []
 		: [

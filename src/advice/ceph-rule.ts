@@ -1,10 +1,12 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
+import {addServer} from '../design/edit/servers.ts';
+import {devicesOf, freeName, nodesOf} from '../design/edit/spec.ts';
 import type {Ceph} from '../network/workload.types.ts';
 import {siteOf} from './_cabling.ts';
-import {type Change, type DesignAsWritten, freeName, type Proposal} from './_change.ts';
-import {addNode, templateAmong} from './_new-node.ts';
-import {membersOf, overWith} from './_over.ts';
+import type {Change, DesignAsWritten, Proposal} from './_change.ts';
+import {templateAmong} from './_new-node.ts';
+import {overWith} from './_over.ts';
 import {named, repair, unique} from './_repair.ts';
 import {witnessBeside} from './_witness.ts';
 
@@ -65,7 +67,7 @@ function thirdHost(
 			? []
 			: publicNetwork
 					.map(({device}) => device)
-					.filter(id => membersOf(spec).includes(id) && !hosts.includes(id))
+					.filter(id => nodesOf(spec).includes(id) && !hosts.includes(id))
 					.slice(0, missing);
 	const template = templateAmong(spec, hosts);
 	const bought = missing - idle.length;
@@ -79,10 +81,12 @@ function thirdHost(
 			: []),
 	]);
 	const change = (draft: DesignSpec): void => {
-		const added = Array.from({length: bought}, () => addNode(draft, template ?? ''));
+		for (let added = 0; added < bought; added += 1) {
+			addServer(draft, template ?? '');
+		}
 		Object.assign(
 			draft.stack.ceph?.osds ?? {},
-			Object.fromEntries([...idle, ...added].map(host => [host, osdHosts[0]?.osds ?? 1])),
+			Object.fromEntries(idle.map(host => [host, osdHosts[0]?.osds ?? 1])),
 		);
 		setRule(draft, COPIES, 'host');
 	};
@@ -115,7 +119,7 @@ function stretchMode(
 	if (port === undefined || monitors.length < 4) {
 		return [];
 	}
-	const name = third?.device ?? freeName('monitor', spec.servers);
+	const name = third?.device ?? freeName('monitor', devicesOf(spec));
 	return [
 		repair({
 			id: 'ceph-rule:stretch-mode',

@@ -1,11 +1,12 @@
 import type {DesignSpec} from '../design/design.types.ts';
+import {freshSubnet} from '../design/edit/addresses.ts';
+import {freeName} from '../design/edit/spec.ts';
 import {readableAt} from '../network/queries/readable.ts';
 import {storagePaths} from '../workload/storage-paths.ts';
-import {addressesIn, freshSubnet} from './_addresses.ts';
-import {type Change, freeName} from './_change.ts';
+import {sharedStores} from '../workload/storage/index.ts';
+import type {Change} from './_change.ts';
 import {rewriteStorageOvers} from './_over.ts';
 import {named, repair, unique} from './_repair.ts';
-import {sharedStores} from '../workload/storage/index.ts';
 
 /** corosync's own encryption, and WireGuard for storage, which has none. */
 export const encryption: Change = {
@@ -29,9 +30,9 @@ export const encryption: Change = {
 		const members = unique(
 			stores.flatMap(({networks}) => networks.flat().map(({device}) => device)),
 		);
-		const name = freeName('storage-vpn', spec.overlays);
+		const name = freeName('storage-vpn', Object.keys(spec.overlays ?? {}));
 		const change = (draft: DesignSpec): void => {
-			const subnet = freshSubnet(addressesIn(draft));
+			const subnet = freshSubnet(draft);
 			const addresses = Object.fromEntries(
 				members.map((member, index) => [member, `${subnet}.${index + 1}`]),
 			);

@@ -1,10 +1,10 @@
 import type {StackSpec} from '../design/design.types.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {addNetwork} from '../design/edit/switches.ts';
 import type {Cluster, Fencing} from '../network/cluster.types.ts';
 import {msgwaitMs} from '../network/queries/fencing.ts';
-import {deviceNames} from './_cabling.ts';
-import {type Change, type DesignAsWritten, freeName, type Proposal} from './_change.ts';
-import {addressesIn, freshSubnet} from './_addresses.ts';
 import {isDead} from './_caused-losses.ts';
+import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import type {Problem} from './_problems.ts';
 import {repair} from './_repair.ts';
 
@@ -158,17 +158,7 @@ function reachableDevice(
 
 function managementSwitch({spec, network}: DesignAsWritten): Proposal {
 	const members = (network.cluster?.members ?? []).map(({device}) => device);
-	const name = freeName(
-		'bmc-switch',
-		Object.fromEntries(deviceNames(spec).map(device => [device, true])),
-	);
-	const subnet = freshSubnet(addressesIn(spec));
-	const port = freeName(
-		'mgmt',
-		Object.fromEntries(
-			members.flatMap(member => Object.entries(spec.servers[member]?.interfaces ?? {})),
-		),
-	);
+	const name = freeName('bmc-switch', devicesOf(spec));
 	const sites = new Set(members.map(member => spec.servers[member]?.site));
 	return repair({
 		id: 'fencing:own-switch',
@@ -176,12 +166,7 @@ function managementSwitch({spec, network}: DesignAsWritten): Proposal {
 		purchase: {switches: 1, nics: members.length, cables: 2 * members.length},
 		change(draft) {
 			(draft.switches ??= {})[name] = {site: sites.size === 1 ? [...sites][0] : undefined};
-			members.forEach((member, index) => {
-				Object.assign(draft.servers[member]?.interfaces ?? {}, {
-					[port]: {address: `${subnet}.${index + 1}/24`},
-				});
-				(draft.cables ??= {})[`${member}-${name}`] = {ends: [`${member}.${port}`, name]};
-			});
+			addNetwork(draft, {servers: members, nic: 'mgmt', to: () => name});
 			Object.assign((draft.stack.fencing ??= {}), {
 				agent: 'fence_ipmilan',
 				at: name,

@@ -1,3 +1,4 @@
+import {set} from '../design/edit/spec.ts';
 import {ringMtus} from '../network/queries/ring-mtu.ts';
 import type {Change} from './_change.ts';
 
@@ -17,7 +18,7 @@ export const fittingMtu: Change = {
 				costs: 'One line in corosync.conf.',
 				monthlyEur: 0,
 				weakens: 'It has to be raised by hand when the path is widened.',
-				edit: document => document.setIn(['stack', 'corosync', 'totem', 'knet_mtu'], fittingBytes),
+				change: draft => set(draft, {path: ['stack', 'corosync', 'totem', 'knet_mtu'], value: fittingBytes}),
 			},
 		];
 	},

@@ -1,10 +1,11 @@
 import type {DesignSpec} from '../design/design.types.ts';
+import {nodesOf} from '../design/edit/spec.ts';
 import type {Service} from '../network/workload.types.ts';
 import {findStore, sharedStores} from '../workload/storage/index.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {clientsByStore} from './_new-node.ts';
-import {membersOf, overWith, rewriteStorageOvers} from './_over.ts';
+import {overWith, rewriteStorageOvers} from './_over.ts';
 import type {Problem} from './_problems.ts';
 import {named, repair, unique} from './_repair.ts';
 
@@ -104,7 +105,7 @@ function replicas(
 	guests: readonly Service[],
 	{hits}: Problem,
 ): readonly Proposal[] {
-	const members = membersOf(spec);
+	const members = nodesOf(spec);
 	const plans = guests.flatMap(guest => {
 		const at = members.indexOf(guest.server);
 		const others = [...members.slice(at + 1), ...members.slice(0, at)];

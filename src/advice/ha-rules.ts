@@ -2,7 +2,6 @@ import type {DesignSpec, ServiceSpec} from '../design/design.types.ts';
 import {togetherSets} from '../workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../workload/rule-conflicts.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
-import {membersOf} from './_over.ts';
 import type {Problem} from './_problems.ts';
 import {named, repair, unique} from './_repair.ts';
 
@@ -31,7 +30,7 @@ const each =
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
 function widen({spec, network}: DesignAsWritten, {hits}: Problem): readonly Proposal[] {
-	const members = membersOf(spec);
+	const members = nodesOf(spec);
 	const hurt = hits
 		.flatMap(({guests}) => guests)
 		.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
@@ -72,7 +71,7 @@ function resolve(
 				}),
 			];
 		case 'priorities': {
-			const isOpen = (name: string): boolean => nodesOf(name).length === membersOf(spec).length;
+			const isOpen = (name: string): boolean => nodesOf(name).length === nodesOf(spec).length;
 			const change = each(guests, (service, name) =>
 				Object.assign(service, NO_NODE_RULE, isOpen(name) ? {} : {group: nodesOf(name)}),
 			);

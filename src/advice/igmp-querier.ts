@@ -1,3 +1,4 @@
+import {set} from '../design/edit/spec.ts';
 import {forgetfulBridges} from '../network/queries/multicast-groups.ts';
 import type {Change} from './_change.ts';
 
@@ -17,9 +18,9 @@ export const igmpQuerier: Change = {
 						costs: 'One setting at each switch.',
 						monthlyEur: 0,
 						weakens: null,
-						edit: document => {
+						change: draft => {
 							for (const id of silent) {
-								document.setIn(['switches', id, 'igmpQuerier'], true);
+								set(draft, {path: ['switches', id, 'igmpQuerier'], value: true});
 							}
 						},
 					},

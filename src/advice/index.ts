@@ -1,4 +1,5 @@
 /** Every change that `ringproof advise` knows, and which of them are tried for which problem. */
+import {unlessRefused} from '../design/edit/spec.ts';
 import type {Cause} from '../impact/consequence.types.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type Problem} from './_problems.ts';
@@ -242,12 +243,16 @@ export const CHANGES: readonly Change[] = [
 ];
 
 export function repairsFor(design: DesignAsWritten, problem: Problem): readonly Proposal[] {
-	return (REPAIRS[problem.cause] ?? []).flatMap(change => change.propose(design, problem));
+	return (REPAIRS[problem.cause] ?? []).flatMap(change => proposalsOf(change, design, problem));
 }
 
 export function generalProposals(design: DesignAsWritten): readonly Proposal[] {
-	return GENERAL.flatMap(change => change.propose(design, NO_PROBLEM));
+	return GENERAL.flatMap(change => proposalsOf(change, design, NO_PROBLEM));
 }
+
+/** None where the design refuses the edit, as a full subnet does. */
+const proposalsOf = (change: Change, design: DesignAsWritten, problem: Problem) =>
+	unlessRefused(() => change.propose(design, problem)) ?? [];
 
 /** `undefined`: there are repairs for it, though perhaps none for this design. */
 export const whyNoRepair = (cause: string): string | undefined => NO_REPAIR[cause];

@@ -18,7 +18,7 @@ export const knetTransport: Change = {
 						costs: 'An upgrade of every node, in one maintenance window.',
 						monthlyEur: 0,
 						weakens: 'The token of 3 s makes every answer to a failure slower than 1 s did.',
-						edit: document => speakKnet(document, design),
+						change: draft => speakKnet(draft, design),
 					},
 				],
 };

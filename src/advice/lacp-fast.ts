@@ -1,4 +1,5 @@
-import {type Change, withoutKey} from './_change.ts';
+import {set} from '../design/edit/spec.ts';
+import type {Change} from './_change.ts';
 import {named} from './_repair.ts';
 
 /**
@@ -25,10 +26,10 @@ export const lacpFast: Change = {
 						costs: 'One line for each bond, and the same on the switches.',
 						monthlyEur: 0,
 						weakens: null,
-						edit: document => {
+						change: draft => {
 							for (const {server, port} of slow) {
-								document.setIn(['servers', server, 'interfaces', port, 'lacpRate'], 'fast');
-								withoutKey(document, ['servers', server, 'interfaces', port, 'switchLacpRate']);
+								set(draft, {path: ['servers', server, 'interfaces', port, 'lacpRate'], value: 'fast'});
+								set(draft, {path: ['servers', server, 'interfaces', port, 'switchLacpRate'], value: undefined});
 							}
 						},
 					},

@@ -1,3 +1,4 @@
+import {set} from '../design/edit/spec.ts';
 import type {Change} from './_change.ts';
 
 /** Outlasts pauses of machines and short outages of lines, and still answers well before a watchdog of 60 s. */
@@ -15,8 +16,8 @@ export const longerToken: Change = {
 						costs: 'One line in corosync.conf.',
 						monthlyEur: 0,
 						weakens: `Every failure is noticed after 10 s instead of ${cluster.totem.effectiveTokenMs / 1000} s.`,
-						edit: document =>
-							document.setIn(['stack', 'corosync', 'totem', 'token'], LONGER_TOKEN_MS),
+						change: draft =>
+							set(draft, {path: ['stack', 'corosync', 'totem', 'token'], value: LONGER_TOKEN_MS}),
 					},
 				],
 };

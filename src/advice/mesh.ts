@@ -1,3 +1,4 @@
+import {copyOf} from '../design/edit/spec.ts';
 import {isDead} from './_caused-losses.ts';
 import type {Change} from './_change.ts';
 
@@ -18,14 +19,11 @@ export const mesh: Change = {
 							costs: 'Another daemon on every server, with keys of its own.',
 							monthlyEur: 0,
 							weakens: 'With its default timers tinc goes round a dead line only after a minute.',
-							edit: document => {
+							change: draft => {
 								const {subnet, addresses, device, underlay, title} = overlay;
 								const kept = {title, subnet, addresses, device, underlay};
 								const members = [overlay.server, ...overlay.clients];
-								const written = Object.entries({kind: 'tinc', members, ...kept}).filter(
-									([, value]) => value !== undefined,
-								);
-								document.setIn(['overlays', id], document.createNode(Object.fromEntries(written)));
+								(draft.overlays ??= {})[id] = copyOf({kind: 'tinc', members, ...kept});
 							},
 						},
 					],

@@ -1,6 +1,7 @@
 import {groupBy} from '../core/group-by.ts';
-import {isSwitch, leadsAt, addPeerLink, trunksAt, partsAdded} from './_cabling.ts';
 import type {DesignSpec} from '../design/design.types.ts';
+import {joinSwitches} from '../design/edit/switches.ts';
+import {isSwitch, leadsAt, partsAdded, trunksAt} from './_cabling.ts';
 import type {Change, Proposal} from './_change.ts';
 import {named, repair, unique} from './_repair.ts';
 
@@ -60,7 +61,7 @@ function pairUp(spec: DesignSpec): readonly Proposal[] {
 			Object.assign(draft.switches?.[name] ?? {}, {mlag: `${one}-pair`, keepalive: true});
 		}
 		if (!trunksAt(draft, one).some(({far}) => far === other)) {
-			addPeerLink(draft, [one, other]);
+			joinSwitches(draft, one, other);
 		}
 	};
 	const title = `Run ${one} and ${other} as an MLAG pair.`;

@@ -1,10 +1,11 @@
 import type {DesignSpec} from '../design/design.types.ts';
+import {copyOf, devicesOf, nextName} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {findStore} from '../workload/storage/index.ts';
-import {cardsBeneath, deviceNames, leadsAt, nextName} from './_cabling.ts';
+import {cardsBeneath, leadsAt} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
-import {copyOf, named, repair, unique} from './_repair.ts';
+import {named, repair, unique} from './_repair.ts';
 
 /** Two corosync links or two paths to a disk that end at one switch: the cables of the second move to another. */
 export const ownSwitch: Change = {
@@ -34,7 +35,7 @@ function moveLastPath(
 	if (moved.length === 0 || !moved.every(isOnIt)) {
 		return [];
 	}
-	const name = nextName(old, deviceNames(spec));
+	const name = nextName(old, devicesOf(spec));
 	const change = (draft: DesignSpec): void => {
 		const {site, kind, mtu} = spec.switches?.[old] ?? {};
 		(draft.switches ??= {})[name] = copyOf({site, kind, mtu});

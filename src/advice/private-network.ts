@@ -1,6 +1,6 @@
-import type {Document} from 'yaml';
-import {addressesIn, freshSubnet} from './_addresses.ts';
-import {type Change, type DesignAsWritten, freeName} from './_change.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {addNetwork, linksOf} from '../design/edit/switches.ts';
+import type {Change} from './_change.ts';
 import {speakKnet} from './_knet.ts';
 
 /**
@@ -34,42 +34,17 @@ export const privateNetwork: Change = {
 				purchase: {networks: 1, nics: members.length},
 				monthlyEur: null,
 				weakens: null,
-				edit: document => {
-					addNetwork(document, design, members);
-					speakKnet(document, design);
+				change(draft) {
+					const name = freeName('private', devicesOf(draft));
+					const title = 'Private network between the servers';
+					(draft.providers ??= {})[name] = {preset: 'switched', title};
+					const over = addNetwork(draft, {servers: members, nic: 'priv', to: () => name});
+					const links = linksOf(draft, network);
+					// Without priorities, knet prefers the first link.
+					links.splice(0, links.length, {over}, ...links.map(link => ({over: link.over})));
+					speakKnet(draft, design);
 				},
 			},
 		];
 	},
 };
-
-function addNetwork(
-	document: Document,
-	{spec, network}: DesignAsWritten,
-	members: readonly string[],
-): void {
-	const name = freeName('private', spec.providers);
-	const subnet = freshSubnet(addressesIn(spec));
-	const interfaces = members.map(member => spec.servers[member]?.interfaces ?? {});
-	const port = freeName('priv', Object.assign({}, ...interfaces) as Record<string, unknown>);
-	document.setIn(
-		['providers', name],
-		document.createNode({preset: 'switched', title: 'Private network between the servers'}),
-	);
-	members.forEach((member, index) => {
-		document.setIn(
-			['servers', member, 'interfaces', port],
-			document.createNode({address: `${subnet}.${index + 1}/24`}),
-		);
-		document.setIn(
-			['uplinks', `${member}-${name}`],
-			document.createNode({from: `${member}.${port}`, to: name}),
-		);
-	});
-	const implied = (network.cluster?.rings ?? []).map(({over}) => ({over}));
-	const links = spec.stack.corosync?.links ?? implied;
-	document.setIn(
-		['stack', 'corosync', 'links'],
-		document.createNode([{over: port}, ...links.map(({over}) => ({over}))]),
-	);
-}

@@ -1,15 +1,17 @@
-import type {Document} from 'yaml';
-import {addressesIn, freshSubnet} from './_addresses.ts';
-import {type Change, type DesignAsWritten, freeName} from './_change.ts';
-import {losesMajority} from './_votes.ts';
+import type {DesignSpec} from '../design/design.types.ts';
+import {routedAddress} from '../design/edit/addresses.ts';
+import {writeLine} from '../design/edit/cables.ts';
+import {addArbiterLike, useQdevice} from '../design/edit/servers.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import type {Change, DesignAsWritten} from './_change.ts';
+import {canCopyNode} from './_new-node.ts';
 import type {Purchase} from './_purchase.ts';
-import {editing} from './_repair.ts';
-import {addParts, type Parts, partsLike} from './_server-like.ts';
-import {qdeviceWitness, useQdevice} from './_witness.ts';
+import {losesMajority} from './_votes.ts';
+import {qdeviceWitness} from './_witness.ts';
 
 /** The arbiter's machine, and where it stands in words. */
 type Place = {
-	readonly add: (document: Document) => void;
+	readonly add: (draft: DesignSpec) => void;
 	readonly where: string;
 	readonly purchase: Purchase;
 };
@@ -21,7 +23,7 @@ export const quorumDevice: Change = {
 		const {spec, network} = design;
 		const members = network.cluster?.members ?? [];
 		const votes = members.reduce((sum, member) => sum + member.votes, 0);
-		const name = freeName('arbiter', spec.servers);
+		const name = freeName('arbiter', devicesOf(spec));
 		const isEven = members.length > 0 && network.cluster?.qdevice === null && votes % 2 === 0;
 		const place =
 			isEven && !losesMajority(design, problem)
@@ -40,9 +42,9 @@ export const quorumDevice: Change = {
 				monthlyEur: null,
 				weakens:
 					'For 2.6 to 4 s after a partition (measured), both sides can hold its vote; fence nodes before services move.',
-				edit: document => {
-					place.add(document);
-					editing(draft => useQdevice(draft, name))(document);
+				change: draft => {
+					place.add(draft);
+					useQdevice(draft, name);
 				},
 			},
 		];
@@ -66,18 +68,15 @@ function atPlaceOfItsOwn({spec, network}: DesignAsWritten, name: string): Place 
 	if (provider === undefined) {
 		return null;
 	}
-	const site = freeName('arbiter-site', spec.sites);
-	const subnet = freshSubnet(addressesIn(spec));
-	const eth0 = {address: `${subnet}.5/24`, gateway: `${subnet}.1`};
-	const parts: Parts = [
-		{path: ['sites', site], value: {title: 'Site of the QDevice'}},
-		{path: ['servers', name], value: {site, role: 'arbiter', interfaces: {eth0}}},
-		{path: ['uplinks', `${name}-${provider}`], value: {from: `${name}.eth0`, to: provider}},
-	];
+	const site = freeName('arbiter-site', Object.keys(spec.sites ?? {}));
 	return {
 		where: 'at a site of its own',
 		purchase: {smallMachines: 1, sites: 1},
-		add: document => addParts(document, parts),
+		add(draft) {
+			(draft.sites ??= {})[site] = {title: 'Site of the QDevice'};
+			draft.servers[name] = {site, role: 'arbiter', interfaces: {eth0: routedAddress(draft)}};
+			writeLine(draft, {ends: [`${name}.eth0`, provider], settings: {}});
+		},
 	};
 }
 
@@ -85,17 +84,14 @@ function atPlaceOfItsOwn({spec, network}: DesignAsWritten, name: string): Place 
 function besideMembers(design: DesignAsWritten, name: string): Place | null {
 	const witness = qdeviceWitness(design);
 	if (witness !== null) {
-		return {...witness, add: editing(draft => witness.add(draft, name, 'arbiter'))};
+		return {...witness, add: draft => witness.add(draft, name, 'arbiter')};
 	}
 	const template = design.network.cluster?.members.at(-1)?.device ?? '';
-	const parts = partsLike(design, template, name)?.map(({path, value}) =>
-		path[0] === 'servers' ? {path, value: {...(value as object), role: 'arbiter'}} : {path, value},
-	);
-	return parts === undefined
-		? null
-		: {
+	return canCopyNode(design.spec, template)
+		? {
 				where: `wired like ${template}`,
 				purchase: {smallMachines: 1},
-				add: document => addParts(document, parts),
-			};
+				add: draft => addArbiterLike(draft, template, name),
+			}
+		: null;
 }

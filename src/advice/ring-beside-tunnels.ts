@@ -1,3 +1,4 @@
+import {set} from '../design/edit/spec.ts';
 import {type Change, commonPorts, corosyncOf} from './_change.ts';
 
 /** knet goes from every member to every other one by itself: no tunnel, no star, no server in the middle. */
@@ -20,7 +21,7 @@ export const ringBesideTunnels: Change = {
 				costs: 'Open UDP 5405 to 5412 between the members.',
 				monthlyEur: 0,
 				weakens: 'The ring is in sight of the provider’s network; only corosync’s keys protect it.',
-				edit: document => document.setIn(['stack', 'corosync', 'links', place, 'over'], port),
+				change: draft => set(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
 			},
 		];
 	},

@@ -1,18 +1,12 @@
+import type {DesignSpec} from '../design/design.types.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {addNetwork, linksOf} from '../design/edit/switches.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {lookupOf} from '../network/queries/lookup.ts';
 import {stillReaches} from '../network/queries/still-reaches.ts';
-import {addressesIn, freshSubnet} from './_addresses.ts';
-import {
-	type Change,
-	commonPorts,
-	type DesignAsWritten,
-	freeName,
-	type Proposal,
-} from './_change.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Proposal} from './_change.ts';
 import {speakKnet} from './_knet.ts';
 import type {Problem} from './_problems.ts';
-import {editing} from './_repair.ts';
-import type {DesignSpec} from '../design/design.types.ts';
 
 /** Beyond this, one more link is not what a design lacks. */
 const LINKS_MAX = 2;
@@ -42,7 +36,7 @@ export const secondRingLink: Change = {
 				costs: 'Nothing to buy.',
 				monthlyEur: 0,
 				weakens: `Corosync shares ${port} with its other traffic.`,
-				edit: editing(draft => addLink(draft, design, port)),
+				change: (draft: DesignSpec) => linksOf(draft, design.network).push({over: port}),
 			}));
 		const sites = new Set(devices.filter(({id}) => members.includes(id)).map(({site}) => site));
 		const all = sites.size > 1 ? overCards : [...overCards, overOwnSwitch(design, members, nth)];
@@ -68,23 +62,10 @@ function survives({network}: DesignAsWritten, {hits}: Problem, port: string): bo
 		});
 }
 
-/** A design that lists no links has one all the same. */
-function addLink({stack}: DesignSpec, design: DesignAsWritten, over: string): void {
-	const [first] = design.network.cluster?.rings ?? [];
-	const ports = Object.fromEntries(
-		(first?.addresses ?? []).map(({device, port}) => [device, port]),
-	);
-	const implied = {over: first?.over.includes('/') === false ? first.over : ports};
-	((stack.corosync ??= {}).links ??= [implied]).push({over});
-}
-
 function overOwnSwitch(design: DesignAsWritten, members: readonly string[], nth: string): Proposal {
 	const {spec} = design;
-	const name = freeName('ring-switch', spec.switches);
-	const subnet = freshSubnet(addressesIn(spec));
+	const name = freeName('ring-switch', devicesOf(spec));
 	const site = spec.servers[members[0] ?? '']?.site;
-	const ports = members.flatMap(member => Object.entries(spec.servers[member]?.interfaces ?? {}));
-	const port = freeName('ring', Object.fromEntries(ports));
 	return {
 		id: 'second-ring-link:own-switch',
 		title: `Add a ${nth} corosync link over a switch of its own, ${name}.`,
@@ -92,16 +73,11 @@ function overOwnSwitch(design: DesignAsWritten, members: readonly string[], nth:
 		purchase: {switches: 1, nics: members.length, cables: members.length},
 		monthlyEur: null,
 		weakens: null,
-		edit: editing(draft => {
+		change(draft) {
 			(draft.switches ??= {})[name] = site === undefined ? {title: 'Corosync only'} : {site};
-			members.forEach((member, index) => {
-				Object.assign(draft.servers[member]?.interfaces ?? {}, {
-					[port]: {address: `${subnet}.${index + 1}/24`},
-				});
-				(draft.cables ??= {})[`${member}-${name}`] = {ends: [`${member}.${port}`, name]};
-			});
-			addLink(draft, design, port);
-		}),
+			const over = addNetwork(draft, {servers: members, nic: 'ring', to: () => name});
+			linksOf(draft, design.network).push({over});
+		},
 	};
 }
 
@@ -110,9 +86,9 @@ function withKnet(design: DesignAsWritten, proposal: Proposal): Proposal {
 	return {
 		...proposal,
 		title: `${proposal.title} That needs the knet transport of corosync 3.`,
-		edit(document) {
-			speakKnet(document, design);
-			proposal.edit(document);
+		change(draft) {
+			speakKnet(draft, design);
+			proposal.change(draft);
 		},
 	};
 }

@@ -1,24 +1,13 @@
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
+import {addCableLike} from '../design/edit/cables.ts';
+import {copyOf, deviceOf, devicesOf, freeName, lineNames, nextName} from '../design/edit/spec.ts';
+import {joinSwitches} from '../design/edit/switches.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {
-	addCable,
-	addPeerLink,
-	cardsBeneath,
-	deviceAt,
-	deviceNames,
-	enableSpanningTree,
-	isSwitch,
-	leadsAt,
-	nextName,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
-import {deadOf, type CausedLoss, isCut, isDead} from './_caused-losses.ts';
-import {type Change, type DesignAsWritten, freeName} from './_change.ts';
-import {copyOf, named, repair, unique} from './_repair.ts';
+import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
+import type {Change, DesignAsWritten} from './_change.ts';
+import {named, repair, unique} from './_repair.ts';
 
 /** Whatever hangs on one switch or one cable gets a bond with a second leg, to a switch that the failure leaves running. */
 export const secondSwitch: Change = {
@@ -89,7 +78,7 @@ function addHit({spec, network}: DesignAsWritten, plan: Plan, hit: CausedLoss): 
 		for (const {own, far} of leads.slice(0, Number(isLost))) {
 			if (isSwitch(spec, far)) {
 				addLeg(own, partnerOf(spec, plan, {name: far, hit}));
-			} else if (!isDead(hit, deviceAt(far))) {
+			} else if (!isDead(hit, deviceOf(far))) {
 				addLeg(own, far);
 				addLeg(far, own);
 			}
@@ -115,7 +104,7 @@ function partnerOf(
 	if (found === undefined && !isDead(hit, name)) {
 		return name;
 	}
-	const partner = found ?? nextName(name, [...deviceNames(spec), ...plan.twins.values()]);
+	const partner = found ?? nextName(name, [...devicesOf(spec), ...plan.twins.values()]);
 	plan.partners.set(name, partner);
 	if (found === undefined) {
 		plan.twins.set(name, partner);
@@ -169,7 +158,7 @@ function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void 
 		for (const {cable, far} of trunks.get(name) ?? []) {
 			const to = twins.get(far) ?? far;
 			if (!trunksAt(draft, twin).some(lead => lead.far === to)) {
-				addCable(draft, [twin, to], cable);
+				addCableLike(draft, [twin, to], cable);
 				enableSpanningTree(draft, twin);
 			}
 		}
@@ -181,7 +170,7 @@ function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void 
 function copyUplinks(draft: DesignSpec, name: string, partner: string): void {
 	for (const [id, uplink] of uplinksAt(draft, name)) {
 		if (!uplinksAt(draft, partner).some(([, {to}]) => to === uplink.to)) {
-			(draft.uplinks ??= {})[freeName(id, {...draft.cables, ...draft.uplinks})] = {
+			(draft.uplinks ??= {})[freeName(id, lineNames(draft))] = {
 				...copyOf(uplink),
 				from: partner,
 			};
@@ -206,9 +195,9 @@ function addTwin(draft: DesignSpec, name: string, twin: string): SwitchSpec {
 	const settings = copyOf({...old, title: undefined, priority: undefined, stack: undefined});
 	switches[twin] = settings;
 	if (old.kind === 'unmanaged') {
-		addCable(draft, [name, twin]);
+		addCableLike(draft, [name, twin]);
 	} else {
-		addPeerLink(draft, [name, twin]);
+		joinSwitches(draft, name, twin);
 	}
 	return settings;
 }

@@ -1,18 +1,11 @@
 import type {DesignSpec} from '../design/design.types.ts';
-import {
-	addCable,
-	addPeerLink,
-	enableSpanningTree,
-	freeLag,
-	isSwitch,
-	leadsAt,
-	partsAdded,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {addCableLike, freeLag} from '../design/edit/cables.ts';
+import {copyOf, freeName, lineNames} from '../design/edit/spec.ts';
+import {joinSwitches} from '../design/edit/switches.ts';
+import {enableSpanningTree, isSwitch, leadsAt, partsAdded, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from './_caused-losses.ts';
-import {type Change, freeName} from './_change.ts';
-import {copyOf, named, repair} from './_repair.ts';
+import type {Change} from './_change.ts';
+import {named, repair} from './_repair.ts';
 
 /** Switches that a failure separates get a cable that it leaves alone: beside the one that is cut, or around the switch that is lost. */
 export const secondTrunk: Change = {
@@ -58,7 +51,7 @@ function joinPartners(draft: DesignSpec): readonly string[] {
 		if (!isSwitch(draft, one) || !isSwitch(draft, other) || islandOf(one) === islandOf(other)) {
 			return [];
 		}
-		addPeerLink(draft, [one, other]);
+		joinSwitches(draft, one, other);
 		return [`${one}–${other}`];
 	});
 }
@@ -73,13 +66,13 @@ function doubleCables(draft: DesignSpec, hit: CausedLoss): readonly string[] {
 		if (trunksAt(draft, one).some(({far, name}) => far === other && !isCut(hit, name))) {
 			return [];
 		}
-		const second = addCable(draft, [one, other], cable);
+		const second = addCableLike(draft, [one, other], cable);
 		const switches = cable.ends.map(end => draft.switches?.[end] ?? {});
 		const isLeftToTree =
 			switches.every(({spanningTree}) => spanningTree === 'rstp') &&
 			!switches.every(({mlag, stack}) => (mlag ?? stack) !== undefined);
 		if (cable.lag !== undefined || !isLeftToTree) {
-			cable.lag ??= freeLag(draft, one);
+			cable.lag ??= freeLag(draft, `${one}-lag`);
 			second.lag = cable.lag;
 		}
 		return [`${one}–${other}`];
@@ -93,7 +86,7 @@ function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly string[] {
 		return [];
 	}
 	const from = trunksAt(draft, uplink.from)[0]?.far ?? uplink.from;
-	(draft.uplinks ??= {})[freeName(name, {...draft.cables, ...draft.uplinks})] = {
+	(draft.uplinks ??= {})[freeName(name, lineNames(draft))] = {
 		...copyOf(uplink),
 		from,
 	};
@@ -116,7 +109,7 @@ function bypass(draft: DesignSpec, {after}: CausedLoss): readonly string[] {
 		if (other === undefined) {
 			return [];
 		}
-		addCable(draft, [far, other.far], cable);
+		addCableLike(draft, [far, other.far], cable);
 		enableSpanningTree(draft, far);
 		return [`${far}–${other.far}`];
 	});

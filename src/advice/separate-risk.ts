@@ -1,6 +1,7 @@
 import type {DesignSpec} from '../design/design.types.ts';
+import {freeName} from '../design/edit/spec.ts';
 import {isSwitch} from './_cabling.ts';
-import {type Change, freeName, type Proposal} from './_change.ts';
+import type {Change, Proposal} from './_change.ts';
 import {named, repair} from './_repair.ts';
 
 /** With three, none has half of the votes, or two of three monitors. */
@@ -37,7 +38,7 @@ export const separateRisk: Change = {
 						list.some(part => group.includes(part))
 							? list.filter(part => group.includes(part))
 							: undefined;
-					const own = index === 0 ? name : freeName(`${name}-`, {...risks, [`${name}-`]: true});
+					const own = index === 0 ? name : freeName(name, Object.keys(risks));
 					const before = index === 0 ? risks[name] : {reliability: risks[name]?.reliability};
 					risks[own] = {...before, devices: only(devices), cables: only(cables)};
 				}

@@ -1,3 +1,4 @@
+import {set} from '../design/edit/spec.ts';
 import type {Change} from './_change.ts';
 
 /** What Proxmox VE writes for new clusters since 2026-02-12 (pve-cluster a7b1c76). */
@@ -19,11 +20,8 @@ export const smallerCoefficient: Change = {
 						costs: 'One line in corosync.conf.',
 						monthlyEur: 0,
 						weakens: 'A ring that is slow by its length tolerates less jitter.',
-						edit: document => {
-							document.setIn(
-								['stack', 'corosync', 'totem', 'token_coefficient'],
-								SMALLER_COEFFICIENT_MS,
-							);
+						change: draft => {
+							set(draft, {path: ['stack', 'corosync', 'totem', 'token_coefficient'], value: SMALLER_COEFFICIENT_MS});
 						},
 					},
 				],

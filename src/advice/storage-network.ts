@@ -1,6 +1,7 @@
-import type {Document} from 'yaml';
-import {addressesIn, freshSubnet} from './_addresses.ts';
-import {type Change, type DesignAsWritten, freeName} from './_change.ts';
+import type {DesignSpec} from '../design/design.types.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {addNetwork} from '../design/edit/switches.ts';
+import type {Change, DesignAsWritten} from './_change.ts';
 
 /** Storage that fills a cable holds the token up; on cables of its own it fills only those. */
 export const storageNetwork: Change = {
@@ -32,7 +33,7 @@ export const storageNetwork: Change = {
 						monthlyEur: null,
 						weakens:
 							'The new network is another single point of failure for storage, but not for corosync.',
-						edit: document => addNetwork(document, design, {stores, servers}),
+						change: draft => addStorageNetwork(draft, design, {stores, servers}),
 					},
 				];
 	},
@@ -63,53 +64,19 @@ function isRented({spec}: DesignAsWritten, servers: readonly string[]): boolean 
 	);
 }
 
-function addNetwork(
-	document: Document,
+function addStorageNetwork(
+	draft: DesignSpec,
 	design: DesignAsWritten,
 	{stores, servers}: {readonly stores: readonly StoreName[]; readonly servers: readonly string[]},
 ): void {
-	const {spec} = design;
-	const subnet = freshSubnet(addressesIn(spec));
-	const interfaces = servers.map(server => spec.servers[server]?.interfaces ?? {});
-	const overlays = spec.overlays ?? {};
-	const taken = Object.assign({}, overlays, ...interfaces) as Record<string, unknown>;
-	const port = freeName('store', taken);
-	const plug = addMiddle(document, design, servers);
-	servers.forEach((server, index) => {
-		document.setIn(
-			['servers', server, 'interfaces', port],
-			document.createNode({address: `${subnet}.${index + 1}/24`}),
-		);
-		plugIn(document, `${server}.${port}`, plug);
-	});
-	for (const store of stores) {
-		document.setIn(['stack', store, 'over'], port);
-	}
-}
-
-/** What the new cards are plugged into. */
-function addMiddle(document: Document, design: DesignAsWritten, servers: readonly string[]): Plug {
-	const {spec} = design;
+	const name = freeName('storage', devicesOf(draft));
 	const title = 'Storage, separate from corosync';
+	const [site, ...otherSites] = new Set(servers.map(server => draft.servers[server]?.site));
 	if (isRented(design, servers)) {
-		const to = freeName('storage', {...spec.providers, ...spec.switches, ...spec.servers});
-		document.setIn(['providers', to], document.createNode({preset: 'switched', title}));
-		return {section: 'uplinks', to};
+		(draft.providers ??= {})[name] = {preset: 'switched', title};
+	} else {
+		(draft.switches ??= {})[name] = {site: otherSites.length === 0 ? site : undefined, title};
 	}
-	const to = freeName('storage', {...spec.providers, ...spec.switches, ...spec.servers});
-	const sites = new Set(servers.map(server => spec.servers[server]?.site));
-	const [site] = sites;
-	document.setIn(
-		['switches', to],
-		document.createNode({...(sites.size === 1 && site !== undefined && {site}), title}),
-	);
-	return {section: 'cables', to};
-}
-
-type Plug = {readonly section: 'cables' | 'uplinks'; readonly to: string};
-
-function plugIn(document: Document, card: string, {section, to}: Plug): void {
-	const name = `${card.replace('.', '-')}-${to}`;
-	const value = section === 'uplinks' ? {from: card, to} : {ends: [card, to]};
-	document.setIn([section, name], document.createNode(value));
+	const over = addNetwork(draft, {servers, nic: 'store', to: () => name});
+	stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
 }

@@ -1,6 +1,7 @@
-import {type Change, freeName} from './_change.ts';
-import {addNode, canCopyNode} from './_new-node.ts';
-import {editing} from './_repair.ts';
+import {addServer} from '../design/edit/servers.ts';
+import {devicesOf, freeName} from '../design/edit/spec.ts';
+import type {Change} from './_change.ts';
+import {canCopyNode} from './_new-node.ts';
 
 /** One more member, wired like the last one: an odd number of votes has no halves. */
 export const thirdVoter: Change = {
@@ -14,7 +15,7 @@ export const thirdVoter: Change = {
 		if (template === undefined || isOdd) {
 			return [];
 		}
-		const name = freeName('voter', spec.servers);
+		const name = freeName('voter', devicesOf(spec));
 		if (!canCopyNode(spec, template) || hits.some(({id}) => id.startsWith('site:'))) {
 			return [];
 		}
@@ -27,7 +28,7 @@ export const thirdVoter: Change = {
 				monthlyEur: price ?? null,
 				weakens: null,
 				purchase: {servers: 1},
-				edit: editing(draft => addNode(draft, template, name)),
+				change: draft => addServer(draft, template, name),
 			},
 		];
 	},

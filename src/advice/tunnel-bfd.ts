@@ -1,3 +1,4 @@
+import {copyOf, set} from '../design/edit/spec.ts';
 import {treeAt} from '../network/queries/masters.ts';
 import {isOpenVswitchPort} from '../overlays/index.ts';
 import type {Change} from './_change.ts';
@@ -21,9 +22,9 @@ export const tunnelBfd: Change = {
 						costs: 'One setting of each GRE port, at both ends.',
 						monthlyEur: 0,
 						weakens: 'Three messages lost in a row take a tunnel out of the tree.',
-						edit: document => {
+						change: draft => {
 							for (const id of blind) {
-								document.setIn(['overlays', id, 'bfd'], document.createNode(QUICK));
+								set(draft, {path: ['overlays', id, 'bfd'], value: copyOf(QUICK)});
 							}
 						},
 					},

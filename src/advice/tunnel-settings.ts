@@ -1,4 +1,5 @@
 /** Settings of a tunnel's own daemon, as its kind in `src/overlays` recommends them. */
+import {copyOf, set} from '../design/edit/spec.ts';
 import {kindOf} from '../overlays/index.ts';
 import type {Change} from './_change.ts';
 
@@ -10,9 +11,9 @@ export const tunnelSettings: Change = {
 				.filter(({id, isMissing}) => isMissing(overlay) && helps(id, cause))
 				.map(({id, title, costs, weakens, keys}) => ({
 					...{id: `${id}:${name}`, title: title(name), costs, monthlyEur: 0, weakens},
-					edit: document => {
+					change: draft => {
 						for (const [key, value] of Object.entries(keys)) {
-							document.setIn(['overlays', name, key], document.createNode(value));
+							set(draft, {path: ['overlays', name, key], value: copyOf(value)});
 						}
 					},
 				})),

@@ -1,4 +1,5 @@
-import {type Change, corosyncOf, withoutKey} from './_change.ts';
+import {set} from '../design/edit/spec.ts';
+import {type Change, corosyncOf} from './_change.ts';
 
 /** two_node makes a lone node quorate: that is a split brain waiting for a cable. */
 export const withoutTwoNode: Change = {
@@ -13,7 +14,7 @@ export const withoutTwoNode: Change = {
 						costs: 'One line in corosync.conf.',
 						monthlyEur: 0,
 						weakens: 'With two votes, the loss of either node then stops the other one too.',
-						edit: document => withoutKey(document, ['stack', 'corosync', 'quorum', 'two_node']),
+						change: draft => set(draft, {path: ['stack', 'corosync', 'quorum', 'two_node'], value: undefined}),
 					},
 				],
 };

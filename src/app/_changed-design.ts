@@ -1,11 +1,10 @@
 /** A design with proposals carried out: as a value for the search, and as text that keeps all else as it stood. */
-import {Document, isAlias, visit} from 'yaml';
 import type {DesignAsWritten, Proposal} from '../advice/_change.ts';
 import {blockingProblems} from '../advice/_problems.ts';
 import {generalProposals, repairsFor} from '../advice/index.ts';
-import {RingproofError} from '../core/errors.ts';
 import {NO_PLACES} from '../core/places.ts';
-import {editDesignText} from '../design/edit/edit-design.ts';
+import {editDesignData} from '../design/edit/edit-design.ts';
+import {copyOf, unlessRefused} from '../design/edit/spec.ts';
 import {specOf} from '../design/load-design.ts';
 import {designSchema} from '../design/schema/design.ts';
 import {compileDraft} from '../network/compile.ts';
@@ -53,30 +52,21 @@ export function withProposals(
 	design: Design,
 	proposals: readonly Proposal[],
 ): ChangedDesign | null {
-	const text = editDesignText(design.text, document => {
-		// A change beneath an anchor must not reach its aliases.
-		visit(document, (_key, node) =>
-			isAlias(node)
-				? document.createNode(node.toJS(document), {flow: true, aliasDuplicateObjects: false})
-				: undefined,
-		);
-		proposals.forEach(({edit}) => edit(document));
-	});
-	try {
+	return unlessRefused(() => {
+		const text = editDesignData(design.text, draft => {
+			proposals.forEach(({change}) => change(draft));
+		});
 		return {text, network: loadNetwork(text, design.file), proposals};
-	} catch (error) {
-		if (error instanceof RingproofError) {
-			return null;
-		}
-		throw error;
-	}
+	});
 }
 
 /** The same without writing and reading text, which takes longer than a forecast. */
-export function withProposal({spec}: DesignAsWritten, {edit}: Proposal): DesignAsWritten | null {
-	const document = new Document(spec, {aliasDuplicateObjects: false});
-	edit(document);
-	const {data} = designSchema.safeParse(document.toJS());
-	const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
-	return data && compiled?.problems.length === 0 ? {spec: data, network: compiled.network} : null;
+export function withProposal({spec}: DesignAsWritten, {change}: Proposal): DesignAsWritten | null {
+	return unlessRefused(() => {
+		const draft = copyOf(spec);
+		change(draft);
+		const {data} = designSchema.safeParse(copyOf(draft));
+		const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
+		return data && compiled?.problems.length === 0 ? {spec: data, network: compiled.network} : null;
+	});
 }

@@ -1,5 +1,5 @@
 import test from 'ava';
-import {editDesignText} from '../../src/design/edit/edit-design.ts';
+import {editDesignData} from '../../src/design/edit/edit-design.ts';
 import {networkOf, problemsOf, shippedText} from '../_support/networks.ts';
 
 const CLEAN = shippedText('gallery/company');
@@ -17,8 +17,8 @@ for (const [how, text] of Object.entries({
 		t.deepEqual(networkOf(text), networkOf(CLEAN));
 		t.is(
 			networkOf(
-				editDesignText(text, document => {
-					document.set('name', 'other');
+				editDesignData(text, spec => {
+					spec.name = 'other';
 				}),
 			).name,
 			'other',

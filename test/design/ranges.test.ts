@@ -1,6 +1,8 @@
 import test from 'ava';
-import {parseDocument, stringify, type Document} from 'yaml';
-import {editDesignText, shortenDesign} from '../../src/design/edit/edit-design.ts';
+import {stringify} from 'yaml';
+import type {DesignSpec} from '../../src/design/design.types.ts';
+import {drop, set} from '../../src/design/edit/spec.ts';
+import {editDesignData, shortenDesign} from '../../src/design/edit/edit-design.ts';
 import {specOf} from '../../src/design/load-design.ts';
 import {GALLERY} from '../../src/interop/draft/gallery.ts';
 import {companyDesign} from '../_support/company-design.ts';
@@ -73,15 +75,15 @@ test('ranges within ranges cannot exhaust the memory', t => {
 	t.is(problemsOf('a1..4000: {b1..4000: {c1..4000: 1}}')[0]?.code, 'too-many-values');
 });
 
-const EDITS: readonly (readonly [string, (document: Document) => void, readonly string[]])[] = [
+const EDITS: readonly (readonly [string, (spec: DesignSpec) => void, readonly string[]])[] = [
 	[
 		'a change to all copies stays one line',
-		document => {
+		spec => {
 			for (const number of [1, 2, 3, 4, 5]) {
-				document.setIn(['servers', `node${number}`, 'interfaces', 'eth6'], {
+				set(spec, {path: ['servers', `node${number}`, 'interfaces', 'eth6'], value: {
 					address: `10.4.0.${number + 10}/24`,
-				});
-				document.setIn(['cables', `spare${number}`], {ends: [`node${number}.eth6`, 'switch1']});
+				}});
+				set(spec, {path: ['cables', `spare${number}`], value: {ends: [`node${number}.eth6`, 'switch1']}});
 			}
 		},
 		[
@@ -92,15 +94,15 @@ const EDITS: readonly (readonly [string, (document: Document) => void, readonly 
 	],
 	[
 		'a change to one copy splits its range',
-		document => {
-			document.setIn(['services', 'vm7', 'memory'], '64GB');
+		spec => {
+			set(spec, {path: ['services', 'vm7', 'memory'], value: '64GB'});
 		},
 		['vm1..6:', 'vm7:', 'vm8..10:', 'vm11..80:'],
 	],
 	[
 		'a removed copy shortens its range',
-		document => {
-			document.deleteIn(['services', 'vm80']);
+		spec => {
+			drop(spec.services, 'vm80');
 		},
 		['vm1..79:'],
 	],
@@ -108,10 +110,10 @@ const EDITS: readonly (readonly [string, (document: Document) => void, readonly 
 
 for (const [title, edit, parts] of EDITS) {
 	test(title, t => {
-		const edited = editDesignText(COMPANY, edit);
-		const longForm = parseDocument(stringify(specOf(COMPANY)));
+		const edited = editDesignData(COMPANY, edit);
+		const longForm = specOf(COMPANY);
 		edit(longForm);
-		t.deepEqual(networkOf(edited), networkOf(longForm.toString()));
+		t.deepEqual(networkOf(edited), networkOf(stringify(longForm)));
 		t.deepEqual(edited.match(/#.*/g), COMPANY.match(/#.*/g));
 		t.deepEqual(
 			parts.filter(part => !edited.includes(part)),

@@ -9,7 +9,7 @@ import {specOf} from '../../src/design/load-design.ts';
 import {PURPOSES} from '../../src/design/presets/purposes.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
 import type {Edit} from '../../src/studio/edit/edit.types.ts';
-import {devicesOf, isSingleNic, linesOf, nodesOf, storagesOf} from '../../src/studio/edit/spec.ts';
+import {devicesOf, isSingleNic, linesOf, nodesOf, storagesOf} from '../../src/design/edit/spec.ts';
 
 /** `RINGPROOF_EDITS=folder:seed` tries the designs of another folder, with another seed. */
 const [FOLDER, SEED = '1'] = process.env['RINGPROOF_EDITS']?.split(':') ?? [];

@@ -16,42 +16,40 @@ import {
 import {cleanPasted} from '../../core/pasted.ts';
 import {isMapping, type Mapping} from '../../core/ranges.ts';
 import type {DesignSpec} from '../design.types.ts';
+import {designSchema} from '../schema/design.ts';
 import {expanded, fold, isEqual, namesOf} from './fold.ts';
 import {writeKeepingFlow} from './keep-flow.ts';
+import {copyOf} from './spec.ts';
 
 /**
  * `edit` sees the design written out, with `servers.node7` where the text has `node1..16`. A change to all copies goes into their
- * one entry, a change to one splits the range. The text must be a design that loads.
+ * one entry, a change to one splits the range. The text must be a design that loads. A design in JSON comes back as YAML.
  */
-export function editDesignText(source: string, edit: (document: Document) => void): string {
-	const text = cleanPasted(source);
-	const document: Document = parseDocument(text);
-	const written: unknown = document.toJS();
-	const whole = expanded(written);
-	if (isEqual(whole, written)) {
-		edit(document);
-	} else {
-		const longForm = new Document(whole);
-		edit(longForm);
-		rewrite(document, fold(longForm.toJS(), written));
-	}
-	return writeKeepingFlow(document, text);
-}
-
-/** As `editDesignText`, for an edit of plain data. A design in JSON comes back as YAML. */
 export function editDesignData(source: string, edit: (spec: DesignSpec) => void): string {
 	const text = cleanPasted(source);
 	const document: Document = parseDocument(text);
 	const written: unknown = document.toJS();
 	const spec = expanded(written) as DesignSpec;
 	edit(spec);
-	const value = fold(spec, written);
+	const value = fold(withSectionsInOrder(copyOf(spec), written), written);
 	if (isMap(document.contents) && document.contents.flow === true) {
 		document.contents = newNode(document, value);
 	} else {
 		rewrite(document, value);
 	}
 	return writeKeepingFlow(document, text);
+}
+
+/** A new section goes where the reference has it, and not to the end of the file. */
+function withSectionsInOrder(spec: Mapping, written: unknown): Mapping {
+	const order = Object.keys(designSchema.shape);
+	const isNew = (name: string): boolean => !Object.hasOwn(written as Mapping, name);
+	const names = Object.keys(spec).filter(name => !isNew(name));
+	for (const name of Object.keys(spec).filter(isNew)) {
+		const next = names.findIndex(other => order.indexOf(other) > order.indexOf(name));
+		names.splice(next === -1 ? names.length : next, 0, name);
+	}
+	return Object.fromEntries(names.map(name => [name, spec[name]]));
 }
 
 /** The same design with a range wherever three or more entries differ only in their numbers. */

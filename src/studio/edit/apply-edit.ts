@@ -5,16 +5,16 @@ import {RingproofError} from '../../core/errors.ts';
 import type {DesignSpec} from '../../design/design.types.ts';
 import {editDesignData} from '../../design/edit/edit-design.ts';
 import type {Network} from '../../network/network.types.ts';
-import {addBond, removeBond} from './bonds.ts';
-import {addCable, moveCable, removeCable} from './cables.ts';
+import {addBond, removeBond} from '../../design/edit/bonds.ts';
+import {addCable, moveCable, removeCable} from '../../design/edit/cables.ts';
 import type {Edit} from './edit.types.ts';
 import {changeGuests, removeGuest, setGuestCount} from './guests.ts';
 import {removeDevice} from './remove-device.ts';
 import {rename} from './rename.ts';
-import {addQdevice, addServer} from './servers.ts';
-import {dropEmptySections, refuse, set} from './spec.ts';
+import {addQdevice, addServer} from '../../design/edit/servers.ts';
+import {dropEmptySections, refuse, set} from '../../design/edit/spec.ts';
 import {removeStorage} from './storage.ts';
-import {addLink, addSwitch, pair} from './switches.ts';
+import {addLink, addSwitch, pair} from '../../design/edit/switches.ts';
 
 export type Edited = Design & {
 	/** What was done beyond the obvious, in one sentence; empty where there is nothing to say. */

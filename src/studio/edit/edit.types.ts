@@ -1,7 +1,7 @@
 /** What the studio's controls can do to a design. */
+import type {Setting} from '../../design/edit/spec.ts';
 
-/** `value: undefined` takes the key out. */
-export type Setting = {readonly path: readonly (string | number)[]; readonly value: unknown};
+export type {Setting};
 
 export type GuestChange = {
 	readonly server?: string;

@@ -1,11 +1,11 @@
 /** Takes a server or a switch out of a design, with its cables. Its guests move to the other nodes. */
 import type {DesignSpec} from '../../design/design.types.ts';
-import {removeCable} from './cables.ts';
+import {removeCable} from '../../design/edit/cables.ts';
 import {evacuate} from './guests.ts';
-import {deviceReferences, dropAll, replaceInFailures} from './references.ts';
-import {devicesOf, drop, linesAt, refuse} from './spec.ts';
+import {deviceReferences, dropAll, replaceInFailures} from '../../design/edit/references.ts';
+import {devicesOf, drop, linesAt, refuse} from '../../design/edit/spec.ts';
 import {removeStorage} from './storage.ts';
-import {unpair} from './switches.ts';
+import {unpair} from '../../design/edit/switches.ts';
 
 /** What a design can do without. */
 const OPTIONAL = /^services\.[^.]+\.(machine|users|gateway)$|\.tiebreaker_mon$/;

@@ -8,8 +8,8 @@ import {
 	guestReferences,
 	replaceAll,
 	replaceInFailures,
-} from './references.ts';
-import {devicesOf, linesAt, linesOf, refuse} from './spec.ts';
+} from '../../design/edit/references.ts';
+import {devicesOf, linesAt, linesOf, refuse} from '../../design/edit/spec.ts';
 
 const cablesOf = (spec: DesignSpec): readonly string[] => linesOf(spec).map(({name}) => name);
 

@@ -1,7 +1,7 @@
 /** Shared storage: added when a guest first asks for it, removed when none uses it. */
 import type {DesignSpec} from '../../design/design.types.ts';
-import {addBox} from './servers.ts';
-import {drop, networksOf, nodesOf, refuse, set, storagesOf} from './spec.ts';
+import {addBox} from '../../design/edit/servers.ts';
+import {drop, networksOf, nodesOf, refuse, set, storagesOf} from '../../design/edit/spec.ts';
 
 type Ensured = {readonly name: string; readonly note: string};
 

@@ -2,7 +2,7 @@
 import type {DesignSpec} from '../../../design/design.types.ts';
 import {PURPOSES} from '../../../design/presets/purposes.ts';
 import {STACK_PRESETS} from '../../../design/presets/stacks.ts';
-import {nodesOf} from '../../edit/spec.ts';
+import {nodesOf} from '../../../design/edit/spec.ts';
 import type {Stage} from '../store.ts';
 import {Group, optionsOf, SelectField, setOne, SizeFields, TextField} from './fields.tsx';
 import {Bonds, Links} from './network.tsx';

@@ -1,7 +1,7 @@
 /** A server, a switch or a provider's network. */
 import type {DesignSpec, ServerSpec} from '../../../design/design.types.ts';
 import type {Edit} from '../../edit/edit.types.ts';
-import {devicesOf, endsFrom, linesAt, matesOf, nicOf} from '../../edit/spec.ts';
+import {devicesOf, endsFrom, linesAt, matesOf, nicOf} from '../../../design/edit/spec.ts';
 import {chosen} from '../hands.ts';
 import type {Stage} from '../store.ts';
 import {Resources} from './cluster.tsx';

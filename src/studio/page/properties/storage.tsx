@@ -1,6 +1,6 @@
 /** Where guests have their disks, and the settings of shared storage. */
 import type {DesignSpec, ServiceSpec} from '../../../design/design.types.ts';
-import {networksOf, storagesOf} from '../../edit/spec.ts';
+import {networksOf, storagesOf} from '../../../design/edit/spec.ts';
 import {
 	Action,
 	asNumber,

@@ -1,12 +1,26 @@
 /** What all edits ask of a design, whose ranges are written out. */
-import {invalidInput} from '../../core/errors.ts';
-import type {DesignSpec, ServerSpec} from '../../design/design.types.ts';
-import type {Setting} from './edit.types.ts';
+import {invalidInput, RingproofError} from '../../core/errors.ts';
+import type {DesignSpec, ServerSpec} from '../design.types.ts';
+
+/** `value: undefined` takes the key out. */
+export type Setting = {readonly path: readonly (string | number)[]; readonly value: unknown};
 
 type Holder = Record<string | number, unknown>;
 
 export function refuse(message: string): never {
 	throw invalidInput([{code: 'edit-refused', message}]);
+}
+
+/** `null`: the design does not allow the edit. */
+export function unlessRefused<Result>(edit: () => Result): Result | null {
+	try {
+		return edit();
+	} catch (error) {
+		if (error instanceof RingproofError) {
+			return null;
+		}
+		throw error;
+	}
 }
 
 /** The servers that can run guests. */
@@ -41,6 +55,7 @@ export function nextName(like: string, taken: readonly string[]): string {
 	}
 }
 
+/** Shares nothing with the original, and has no key whose value is `undefined`. */
 export const copyOf = <Value>(value: Value): Value => JSON.parse(JSON.stringify(value)) as Value;
 
 export function drop(holder: object | undefined, key: string | number): void {
@@ -108,6 +123,10 @@ export function linesOf({cables = {}, uplinks = {}}: DesignSpec): readonly Line[
 	];
 }
 
+export const lineNames = ({cables, uplinks}: DesignSpec): readonly string[] =>
+	Object.keys({...cables, ...uplinks});
+
+/** `node1` of `node1.eth0`. */
 export const deviceOf = (end: string): string => end.replace(/\..*$/, '');
 
 export const nicOf = (end: string): string => end.slice(end.indexOf('.') + 1);

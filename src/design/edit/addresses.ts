@@ -1,5 +1,5 @@
 /** Addresses for new interfaces. */
-import type {DesignSpec} from '../../design/design.types.ts';
+import type {DesignSpec} from '../design.types.ts';
 import {isInSubnet, parseAddress, subnetEdges, subnetOf} from '../../network/subnet.ts';
 import {refuse} from './spec.ts';
 

@@ -1,23 +1,9 @@
 /** Cables: which NIC, which address and which name a new one gets, so that nobody has to type them. */
-import type {DesignSpec, InterfaceSpec} from '../../design/design.types.ts';
 import {overlaps} from '../../network/subnet.ts';
+import type {CableSpec, DesignSpec, InterfaceSpec} from '../design.types.ts';
 import {freshSubnet, nextAddress, routedAddress} from './addresses.ts';
-import type {Edit} from './edit.types.ts';
 import {cableReferences, dropAll, replaceAll, replaceInFailures} from './references.ts';
-import {
-	deviceOf,
-	drop,
-	endsFrom,
-	entryOf,
-	freeName,
-	type Line,
-	linesAt,
-	linesOf,
-	nextName,
-	nicOf,
-	refuse,
-	set,
-} from './spec.ts';
+import {copyOf, deviceOf, drop, endsFrom, entryOf, freeName, type Line, lineNames, linesAt, linesOf, nextName, nicOf, refuse, set} from './spec.ts';
 
 /** Returns its name. */
 export function addCable(spec: DesignSpec, [one, other]: readonly [string, string]): string {
@@ -28,8 +14,20 @@ export function addCable(spec: DesignSpec, [one, other]: readonly [string, strin
 	return writeLine(spec, {ends: [first, endAt(spec, other, first)], settings: {}});
 }
 
+/** With the rate, delay, MTU and VLANs of `like`, and without its defects. */
+export function addCableLike(
+	spec: DesignSpec,
+	ends: readonly [string, string],
+	{rate, oneWayDelay, mtu, vlans}: Partial<CableSpec> = {},
+): CableSpec {
+	const name = writeLine(spec, {ends, settings: copyOf({rate, oneWayDelay, mtu, vlans})});
+	return entryOf(spec.cables, name);
+}
+
+type Move = {readonly cable: string; readonly end: 0 | 1; readonly to: string};
+
 /** Rate and delay stay. */
-export function moveCable(spec: DesignSpec, {cable, end, to}: Edit & {kind: 'move-cable'}): string {
+export function moveCable(spec: DesignSpec, {cable, end, to}: Move): string {
 	leaveLag(spec, cable);
 	const {ends, section, settings} = lineCalled(spec, cable);
 	const stays = ends[end === 0 ? 1 : 0];
@@ -79,7 +77,7 @@ export function writeLine(spec: DesignSpec, {ends, settings, name: wanted}: NewL
 	}
 	const name = freeName(
 		wanted ?? ends.map(deviceOf).join('-').slice(0, 60),
-		linesOf(spec).map(line => line.name),
+		lineNames(spec),
 	);
 	const from = ends.find(end => end !== to);
 	set(spec, {
@@ -103,6 +101,12 @@ function endAt(spec: DesignSpec, device: string, far: string): string {
 	interfaces[nic] ??= addressBeside(spec, far, Object.values(interfaces));
 	return `${device}.${nic}`;
 }
+
+export const freeLag = ({cables = {}}: DesignSpec, wanted: string): string =>
+	freeName(
+		wanted,
+		Object.values(cables).flatMap(({lag}) => lag ?? []),
+	);
 
 /** A name that none of these servers has. */
 export const freeInterface = (spec: DesignSpec, servers: readonly string[], like: string): string =>

@@ -1,5 +1,5 @@
 /** Where a design names a device, an interface, a cable or a guest. A server may be called `ceph` or `eth0`, so the place decides. */
-import type {DesignSpec} from '../../design/design.types.ts';
+import type {DesignSpec} from '../design.types.ts';
 import {deviceOf, drop, renameKey} from './spec.ts';
 
 export type Reference = {

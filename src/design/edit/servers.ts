@@ -1,6 +1,6 @@
 /** Further servers, wired like one that the design has: nodes, a QDevice, a storage box. */
-import type {DesignSpec, InterfaceSpec, ServerSpec} from '../../design/design.types.ts';
-import {REFUSED_BESIDE_QDEVICE} from '../../design/schema/stack.ts';
+import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design.types.ts';
+import {REFUSED_BESIDE_QDEVICE} from '../schema/stack.ts';
 import {isInSubnet} from '../../network/subnet.ts';
 import {nextAddress, routedAddress} from './addresses.ts';
 import {writeLine} from './cables.ts';
@@ -27,17 +27,40 @@ import {
 const SHARED_LISTS = /\.(clients|initiators|members)$/;
 const SHARED_ENTRIES = /^(stack|overlays|hosts)\.|\.network\./;
 
-export function addServer(spec: DesignSpec, like: string): string {
-	const {title: _title, nodeid, interfaces, ...settings} = entryOf(spec.servers, like);
-	const name = nextName(like, devicesOf(spec));
-	const nodeids = Object.values(spec.servers).map(server => server.nodeid ?? 0);
+/** A node gets access to the same storage, the same OSDs, and one vote. */
+export function addServer(
+	spec: DesignSpec,
+	like: string,
+	name = nextName(like, devicesOf(spec)),
+): string {
+	const {title: _title, votes: _votes, nodeid, interfaces, ...settings} = entryOf(spec.servers, like);
+	const nodeids = Object.values(spec.servers).map((server, index) => server.nodeid ?? index + 1);
 	const own = nodeid === undefined ? {} : {nodeid: Math.max(...nodeids) + 1};
 	wireLike(spec, {like, name, ports: Object.keys(interfaces), settings: {...own, ...settings}});
-	joinLike(spec, like, name);
+	joinLike(spec, {like, name, within: ''});
+	if (nodesOf(spec).includes(name)) {
+		joinReplicas(spec, like, name);
+		drop(spec.stack.corosync?.quorum, 'expected_votes');
+	}
 	if (nodesOf(spec).length > 2) {
 		drop(spec.stack.corosync?.quorum, 'two_node');
 	}
 	return `Added ${name}, wired like ${like}.`;
+}
+
+/** A machine for a QDevice, on all of a node's networks and in its tunnels. */
+export function addArbiterLike(spec: DesignSpec, like: string, name: string): void {
+	const {site, interfaces} = entryOf(spec.servers, like);
+	const settings = copyOf({site, role: 'arbiter'} as const);
+	wireLike(spec, {like, name, ports: Object.keys(interfaces), settings});
+	joinLike(spec, {like, name, within: 'overlays.'});
+}
+
+/** Removes the quorum options that corosync refuses beside a QDevice. */
+export function useQdevice(spec: DesignSpec, host: string): void {
+	REFUSED_BESIDE_QDEVICE.forEach(key => drop(spec.stack.corosync?.quorum, key));
+	const path = ['stack', 'corosync', 'quorum', 'device'];
+	set(spec, {path, value: {net: {host, algorithm: 'ffsplit'}}});
 }
 
 export function addQdevice(spec: DesignSpec): string {
@@ -55,8 +78,7 @@ export function addQdevice(spec: DesignSpec): string {
 		addressed[0] ??
 		refuse(`\`${like}\` has no cable to a switch or provider, so nothing would reach a QDevice.`);
 	const host = addBox(spec, {like, port, name: 'qdevice', role: 'arbiter'});
-	REFUSED_BESIDE_QDEVICE.forEach(key => drop(quorum, key));
-	set(spec, {path: ['stack', 'corosync', 'quorum', 'device'], value: {net: {host}}});
+	useQdevice(spec, host);
 	return `Added ${host}, on the network of ${like}’s ${port}.`;
 }
 
@@ -138,8 +160,12 @@ function interfaceLike(spec: DesignSpec, written: InterfaceSpec): InterfaceSpec 
 }
 
 /** Tunnels, Ceph's OSDs, shares and whatever else has an entry for each server. */
-function joinLike(spec: DesignSpec, like: string, name: string): void {
-	for (const {holder, key, path, as} of deviceReferences(spec, like)) {
+function joinLike(
+	spec: DesignSpec,
+	{like, name, within}: Readonly<Record<'like' | 'name' | 'within', string>>,
+): void {
+	const references = deviceReferences(spec, like).filter(({path}) => path.startsWith(within));
+	for (const {holder, key, path, as} of references) {
 		const value = holder[key];
 		if (path.endsWith('.between')) {
 			refuse(
@@ -148,8 +174,24 @@ function joinLike(spec: DesignSpec, like: string, name: string): void {
 		}
 		if (as === 'item' && SHARED_LISTS.test(path) && Array.isArray(holder)) {
 			holder.push(name);
+		} else if (/^overlays\..*\.server$/.test(path) && Array.isArray(holder['clients'])) {
+			holder['clients'].push(name);
 		} else if (as === 'key' && SHARED_ENTRIES.test(path) && !path.includes('.except.')) {
 			holder[name] = entryLike(spec, {path, value, name});
+		}
+	}
+}
+
+/** A node that holds a brick or a DRBD replica uses it without being listed. Its copy holds none, and has to be listed. */
+function joinReplicas({stack}: DesignSpec, like: string, name: string): void {
+	for (const resource of Object.values(stack.drbd ?? {})) {
+		if ([...resource.nodes, ...(resource.diskless ?? [])].includes(like)) {
+			(resource.diskless ??= []).push(name);
+		}
+	}
+	for (const volume of Object.values(stack.gluster?.volumes ?? {})) {
+		if (volume.clients === undefined && volume.bricks.includes(like)) {
+			volume.clients = [...volume.bricks.slice(0, volume.arbiter === true ? -1 : undefined), name];
 		}
 	}
 }

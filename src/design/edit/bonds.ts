@@ -1,7 +1,6 @@
 /** Turns a NIC into a bond over two switches, and back. */
-import type {DesignSpec, InterfaceSpec, ServerSpec} from '../../design/design.types.ts';
+import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design.types.ts';
 import {freeInterface, removeCable, writeLine} from './cables.ts';
-import type {Edit} from './edit.types.ts';
 import {interfaceReferences, replaceAll} from './references.ts';
 import {
 	copyOf,
@@ -17,7 +16,9 @@ import {
 } from './spec.ts';
 import {addSwitch, joinSwitches, pair} from './switches.ts';
 
-export function addBond(spec: DesignSpec, {nic, mode}: Edit & {kind: 'add-bond'}): string {
+type NewBond = {readonly nic: string; readonly mode: 'active-backup' | '802.3ad'};
+
+export function addBond(spec: DesignSpec, {nic, mode}: NewBond): string {
 	const servers = Object.keys(spec.servers).filter(name =>
 		isSingleNic(entryOf(spec.servers, name), nic),
 	);
@@ -38,22 +39,29 @@ export function addBond(spec: DesignSpec, {nic, mode}: Edit & {kind: 'add-bond'}
 			partners.add(partner);
 			writeLine(spec, {ends: [`${name}.${second}`, partner], settings: copyOf(line.settings)});
 		}
-		const {interfaces} = entryOf(spec.servers, name);
-		const {kind: _kind, extraLines, ...upper} = entryOf(interfaces, nic);
-		const lower: InterfaceSpec = upper.mtu === undefined ? {} : {mtu: upper.mtu};
-		replaceBelow(interfaces, nic, bond);
-		interfaces[nic] = {...lower, ...(extraLines && {extraLines})};
-		interfaces[second] = {...lower};
-		const lacp = mode === '802.3ad' && ({lacpRate: 'fast'} as const);
-		interfaces[bond] = {kind: 'bond', ports: [nic, second], mode, ...lacp, ...upper};
+		makeBond(entryOf(spec.servers, name), {bond, nic, second, mode});
 	}
 	replaceAbove(spec, {from: nic, to: bond, servers});
 	const cabled = partners.size === 0 ? '' : ` The new cables go to ${[...partners].join(', ')}.`;
 	return `Bonded ${nic} with ${second} as ${bond}.${cabled}`;
 }
 
+/** The bond takes the NIC's addresses, and its place beneath VLANs and in bridges. */
+export function makeBond(
+	{interfaces}: ServerSpec,
+	{bond, nic, second, mode}: NewBond & {readonly bond: string; readonly second: string},
+): void {
+	const {kind: _kind, extraLines, ...upper} = entryOf(interfaces, nic);
+	const lower: InterfaceSpec = upper.mtu === undefined ? {} : {mtu: upper.mtu};
+	replaceBelow(interfaces, nic, bond);
+	interfaces[nic] = {...lower, ...(extraLines && {extraLines})};
+	interfaces[second] = {...lower};
+	const lacp = mode === '802.3ad' && ({lacpRate: 'fast'} as const);
+	interfaces[bond] = {kind: 'bond', ports: [nic, second], mode, ...lacp, ...upper};
+}
+
 /** One that has no use on any of the servers, or a new one. */
-function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): string {
+export function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): string {
 	const all = servers.map(name => entryOf(spec.servers, name).interfaces);
 	const isSpare = (name: string): boolean =>
 		name !== nic &&
@@ -119,7 +127,7 @@ function partnerOf(spec: DesignSpec, id: string, mode: string): string {
 		addSwitch(spec, copyOf(settings));
 	joinSwitches(spec, id, partner);
 	if (mode === '802.3ad') {
-		pair(spec, {kind: 'pair', id, partner: {id: partner, as: 'mlag'}});
+		pair(spec, {id, partner: {id: partner, as: 'mlag'}});
 	}
 	return partner;
 }
