@@ -9,6 +9,7 @@ import {specOf} from '../design/load-design.ts';
 import {designSchema} from '../design/schema/design.ts';
 import {compileDraft} from '../network/compile.ts';
 import type {Network} from '../network/network.types.ts';
+import {rttGateMs, withRttGate} from '../network/rtt-gate.ts';
 import {judge} from '../scoring/judge.ts';
 import type {Design} from './design.ts';
 import {loadNetwork} from './load-network.ts';
@@ -56,17 +57,21 @@ export function withProposals(
 		const text = editDesignData(design.text, draft => {
 			proposals.forEach(({change}) => change(draft));
 		});
-		return {text, network: loadNetwork(text, design.file), proposals};
+		return {text, network: withSameRttGate(loadNetwork(text, design.file), design), proposals};
 	});
 }
 
 /** The same without writing and reading text, which takes longer than a forecast. */
-export function withProposal({spec}: DesignAsWritten, {change}: Proposal): DesignAsWritten | null {
+export function withProposal(design: DesignAsWritten, {change}: Proposal): DesignAsWritten | null {
 	return unlessRefused(() => {
-		const draft = copyOf(spec);
+		const draft = copyOf(design.spec);
 		change(draft);
 		const {data} = designSchema.safeParse(copyOf(draft));
 		const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
-		return data && compiled?.problems.length === 0 ? {spec: data, network: compiled.network} : null;
+		return data && compiled?.problems.length === 0 ? {spec: data, network: withSameRttGate(compiled.network, design)} : null;
 	});
 }
+
+/** `--max-rtt` is not in the design's text, and holds for its repairs too. */
+const withSameRttGate = (changed: Network, {network}: {readonly network: Network}): Network =>
+	withRttGate(changed, rttGateMs(network.requirements.lines));

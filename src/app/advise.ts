@@ -1,6 +1,7 @@
 /** Which changes turn a design's verdict, what they repair, cost and weaken. */
 import {workAlone} from '../explore/run/alone.ts';
 import type {HireCrew} from '../explore/run/crew.types.ts';
+import {rttGateMs} from '../network/rtt-gate.ts';
 import {lineDiff} from './_line-diff.ts';
 import {shellLine} from './_shell-line.ts';
 import {triedSetOf, unrepairedOf} from './_tried-set.ts';
@@ -61,11 +62,13 @@ export async function advise(
 
 	const {file, text, network} = design;
 	const {name, title} = network;
+	const maxRttMs = rttGateMs(network.requirements.lines);
+	const rttFlag = maxRttMs === undefined ? [] : ['--max-rtt', `${maxRttMs}ms`];
 	const advice: Advice = {
 		schemaVersion: ADVICE_SCHEMA_VERSION,
 		design: {name, title, file},
 		seed,
-		command: shellLine(['ringproof', 'advise', file, '--seed', String(seed)]),
+		command: shellLine(['ringproof', 'advise', file, '--seed', String(seed), ...rttFlag]),
 		verdict: base.judgement.verdict,
 		score: base.judgement.score,
 		turning: turning.map(set => triedSetOf(set, base)),

@@ -1,12 +1,15 @@
 /** What `advise` does with its flags. */
 import {advise} from '../app/advise.ts';
 import type {Advice} from '../app/advice.types.ts';
+import {loadNetwork} from '../app/load-network.ts';
 import {decoderFor, encodeLike} from '../core/encoding.ts';
 import {EXIT, usage} from '../core/errors.ts';
 import {stableJson} from '../core/stable-json.ts';
+import {visibleLine} from '../core/visible.ts';
 import {hireCrew} from '../explore/run/crew.ts';
 import {readBytes} from '../files/read.ts';
 import {writeWhole} from '../files/write.ts';
+import {withRttGate} from '../network/rtt-gate.ts';
 import {adviceText} from './text/advice.ts';
 import {createProgress} from './text/progress.ts';
 import {tellProgress} from './text/tell-progress.ts';
@@ -16,6 +19,7 @@ export type AdviseFlags = {
 	readonly apply?: string;
 	readonly choose?: number;
 	readonly alone?: boolean;
+	readonly maxRtt?: number;
 	readonly seed: number;
 	readonly workers?: number;
 	readonly json?: boolean;
@@ -31,14 +35,19 @@ export async function adviseDesign(
 		apply,
 		choose = 1,
 		alone = false,
+		maxRtt,
 		seed,
 		workers = null,
 		json = false,
 		quiet = false,
 	} = flags;
 	const original = await readBytes(file, 'design');
-	const {advice: found, changedText} = await advise(decoderFor(original).decode(original), {
-		...{file, seed, alone, choose},
+	const text = decoderFor(original).decode(original);
+	const design = {file, text, network: withRttGate(loadNetwork(text, file), maxRtt)};
+	const {advice: found, changedText} = await advise(design, {
+		seed,
+		alone,
+		choose,
 		hireCrew: setting => hireCrew(setting, workers),
 		onProgress: tellProgress(createProgress(terminal, {quiet})),
 	});
@@ -50,6 +59,10 @@ export async function adviseDesign(
 	const advice = {...found, applied: isApplied ? apply : null};
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(json ? stableJson(advice, 2) : adviceText(advice, {width, colour, chosen: choose}));
+	if (apply !== undefined && !isApplied) {
+		const why = isReady(advice) ? 'the design is ready as it is' : 'no known change makes the design ready';
+		terminal.err(`${visibleLine(apply)} was not written, because ${why}.`);
+	}
 	return exitCodeOf(advice);
 }
 
@@ -63,8 +76,8 @@ function requireChoice({turning: {length}}: Advice, choose: number): void {
 	}
 }
 
-function exitCodeOf({verdict, turning}: Advice): number {
-	return ['ready', 'ready-with-risks'].includes(verdict) || turning.length > 0
-		? EXIT.ready
-		: EXIT.notReady;
+const isReady = ({verdict}: Advice): boolean => ['ready', 'ready-with-risks'].includes(verdict);
+
+function exitCodeOf(advice: Advice): number {
+	return isReady(advice) || advice.turning.length > 0 ? EXIT.ready : EXIT.notReady;
 }

@@ -65,24 +65,32 @@ export const GENERAL_REPAIRS: Readonly<Record<Cause, string>> = {
 	slow: 'Shorten the timeouts that the timeline of the scenario shows, or run a second instance elsewhere and move an address between them.',
 };
 
-/** More failures than this are accepted by their class. */
-const ACCEPTED_BY_NAME_MAX = 5;
+const IDS_SHOWN_MAX = 5;
 
-/** For the violated ones among the rows. Nobody can accept damaged data. */
-export function acceptanceOf({failureDomains}: Network, rows: readonly Row[]): string | null {
+/** The entries of `requirements.accept` that would cover the violated ones among the rows. Nobody can accept damaged data. */
+export function acceptableIds({failureDomains}: Network, rows: readonly Row[]): readonly string[] {
+	const ids = rows
+		.filter(({status, consequence}) => status === 'violated' && consequence !== 'corrupts')
+		// An entry for a server would accept its loss too, which is more than a start without it.
+		.filter(row => row.class !== 'cold-start')
+		.map(({id}) => wholeOf(id));
+	return [...new Set(ids)].filter(id => failureDomains.some(domain => domain.id === id));
+}
+
+/** Failures are accepted by name: their class would also accept every other server or switch. */
+export function acceptanceOf(network: Network, rows: readonly Row[]): string | null {
 	const violated = rows.filter(({status}) => status === 'violated');
 	if (violated.length === 0 || violated.some(({consequence}) => consequence === 'corrupts')) {
 		return null;
 	}
-	const ids = [...new Set(violated.map(({id}) => wholeOf(id)))];
-	// An entry for a server would accept its loss too, which is more than a start without it.
-	const isColdStartOnly = violated.every(row => row.class === 'cold-start');
-	const isListable =
-		!isColdStartOnly &&
-		ids.length <= ACCEPTED_BY_NAME_MAX &&
-		ids.every(id => failureDomains.some(domain => domain.id === id));
-	const classes = [...new Set(violated.map(row => `${row.class}: accept`))];
-	return isListable
-		? `To live with the risk, list ${joined(ids.map(id => `\`${id}\``))} under \`requirements.accept\`.`
-		: `To live with every failure of ${classes.length === 1 ? 'this class' : 'these classes'}, set \`requirements.survive: {${classes.join(', ')}}\`.`;
+	if (violated.every(row => row.class === 'cold-start')) {
+		return 'To live with every failure of this class, set `requirements.survive: {cold-start: accept}`.';
+	}
+	const names = acceptableIds(network, violated).map(id => `\`${id}\``);
+	if (names.length > IDS_SHOWN_MAX) {
+		return `To live with one of these ${names.length} failures, list it under \`requirements.accept\`, such as ${names[0] ?? ''}.`;
+	}
+	return names.length === 0
+		? null
+		: `To live with the risk, list ${joined(names)} under \`requirements.accept\`.`;
 }

@@ -1,8 +1,10 @@
-import {readFile} from 'node:fs/promises';
+import {readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
+import type {Advice} from '../../src/app/advice.types.ts';
 import {ringproof, ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {loadedDesign} from '../_support/loaded-design.ts';
 
 const STAR = 'topology/openvpn-three-node.yaml';
 
@@ -43,4 +45,21 @@ test('advise: turns the verdict on a star that never forms, with a patch that ke
 		join(file, '..'),
 	]);
 	t.is(proof.exitCode, 0, proof.stdout);
+});
+
+test('advise: --max-rtt holds for the design and for its repairs', async t => {
+	const file = join(await ownFolder(t), 'design.yaml');
+	await writeFile(file, loadedDesign({purpose: 'none'}));
+	const {stdout} = await ringproofHere(['advise', file, '--max-rtt', '2ms', '--workers', '1', '--json']);
+	const {verdict, turning, command} = JSON.parse(stdout) as Advice;
+	t.is(verdict, 'not-ready');
+	t.true(turning[0]?.mends.includes('ring-under-load'));
+	t.regex(command, /--max-rtt 2ms$/);
+});
+
+test('advise: says why --apply wrote nothing', async t => {
+	const file = join(await ownFolder(t), 'better.yaml');
+	const {stderr} = await ringproofHere(['advise', 'topology/gallery/two-firewalls.yaml', '--apply', file, '--quiet']);
+	t.is(stderr, `${file} was not written, because the design is ready as it is.\n`);
+	await t.throwsAsync(readFile(file), {code: 'ENOENT'});
 });

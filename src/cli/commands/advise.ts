@@ -2,6 +2,7 @@
 import type {AdviseFlags} from '../_advise-design.ts';
 import type {CliCommand} from './_command.types.ts';
 import {upTo} from './_counts.ts';
+import {maxRttOption} from './_max-rtt.ts';
 import {COUNT_LIMITS} from '../runs/limits.ts';
 import {DEFAULT_SEED, seedOf} from './_seed.ts';
 
@@ -28,6 +29,7 @@ export const advise: CliCommand = (program, {terminal, action}) => {
 			upTo(3),
 		)
 		.option('--alone', 'try single changes only')
+		.addOption(maxRttOption())
 		.option('--seed <number>', 'random seed', seedOf, DEFAULT_SEED)
 		.option(
 			'--workers <threads>',

@@ -13,6 +13,7 @@ import {
 import {harmsOfFailure} from '../../play/harms.ts';
 import {playAlone} from '../hands.ts';
 import {stage} from '../store.ts';
+import {AcceptRisk} from './accept-risk.tsx';
 
 export function Matrix({rows}: {readonly rows: readonly Row[]}) {
 	const {lines} = failureTable(rows);
@@ -53,6 +54,7 @@ function Line({title, tone, rows, cells, evidence}: FailureLine) {
 					{title}
 				</button>
 				<p class="hint">{costs.join(' ') || 'Everything runs on.'}</p>
+				{network !== undefined && <AcceptRisk network={network} rows={rows} />}
 			</th>
 			<td>
 				<strong class={tone}>
