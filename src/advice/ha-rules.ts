@@ -1,4 +1,5 @@
 import type {DesignSpec, ServiceSpec} from '../design/design.types.ts';
+import {nodesOf} from '../design/edit/spec.ts';
 import {togetherSets} from '../workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../workload/rule-conflicts.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
@@ -58,7 +59,7 @@ function resolve(
 ): readonly Proposal[] {
 	const id = `ha-rules:${kind}`;
 	const names = named(guests);
-	const nodesOf = (name: string): string[] => [
+	const groupOf = (name: string): string[] => [
 		...(network.workload.services.find(guest => guest.name === name)?.group ?? []),
 	];
 	switch (kind) {
@@ -71,9 +72,9 @@ function resolve(
 				}),
 			];
 		case 'priorities': {
-			const isOpen = (name: string): boolean => nodesOf(name).length === nodesOf(spec).length;
+			const isOpen = (name: string): boolean => groupOf(name).length === nodesOf(spec).length;
 			const change = each(guests, (service, name) =>
-				Object.assign(service, NO_NODE_RULE, isOpen(name) ? {} : {group: nodesOf(name)}),
+				Object.assign(service, NO_NODE_RULE, isOpen(name) ? {} : {group: groupOf(name)}),
 			);
 			return [
 				repair({
@@ -87,7 +88,7 @@ function resolve(
 		case 'different-node-rules':
 		case 'too-few-nodes': {
 			const isLocal = guests.some(name => spec.services?.[name]?.replication !== undefined);
-			const group = unique(guests.flatMap(nodesOf));
+			const group = unique(guests.flatMap(groupOf));
 			const change = each(guests, service => {
 				Object.assign(service, NO_NODE_RULE, isLocal ? {group} : {});
 				service.replication &&= {
