@@ -16,7 +16,8 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 	);
 	const names = new Map<string, string>();
 	const nameFor = (card: string, like: string): string => {
-		const name = names.get(`${card} ${like}`) ?? (taken.has(like) ? nextName(like, [...taken]) : like);
+		const name =
+			names.get(`${card} ${like}`) ?? (taken.has(like) ? nextName(like, [...taken]) : like);
 		names.set(`${card} ${like}`, name);
 		taken.add(name);
 		return name;

@@ -5,7 +5,16 @@ import {addCableLike} from '../design/edit/cables.ts';
 import {copyOf, devicesOf, freeName} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {portKey, portOf} from '../network/queries/lookup.ts';
-import {cardsBeneath, isSwitch, type Lead, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	cardsBeneath,
+	isSwitch,
+	type Lead,
+	leadsAt,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
 import type {Purchase} from './_purchase.ts';
 import {unique} from './_repair.ts';
@@ -43,7 +52,9 @@ export function witnessBeside(design: DesignAsWritten, ends: readonly PortRef[])
 			(draft.sites ??= {})[site] ??= {};
 		}
 		draft.servers[name] = copyOf({...draft.servers[name], site, role, interfaces});
-		plugs.forEach(({far, cable}, index) => addCableLike(draft, [`${name}.eth${index}`, far], cable));
+		plugs.forEach(({far, cable}, index) =>
+			addCableLike(draft, [`${name}.eth${index}`, far], cable),
+		);
 		if (uplink !== undefined) {
 			(draft.uplinks ??= {})[`${name}-${uplink.to}`] = {...copyOf(uplink), from: `${name}.eth0`};
 		}

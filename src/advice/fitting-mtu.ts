@@ -18,7 +18,8 @@ export const fittingMtu: Change = {
 				costs: 'One line in corosync.conf.',
 				monthlyEur: 0,
 				weakens: 'It has to be raised by hand when the path is widened.',
-				change: draft => set(draft, {path: ['stack', 'corosync', 'totem', 'knet_mtu'], value: fittingBytes}),
+				change: draft =>
+					set(draft, {path: ['stack', 'corosync', 'totem', 'knet_mtu'], value: fittingBytes}),
 			},
 		];
 	},

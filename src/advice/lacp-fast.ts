@@ -28,8 +28,14 @@ export const lacpFast: Change = {
 						weakens: null,
 						change: draft => {
 							for (const {server, port} of slow) {
-								set(draft, {path: ['servers', server, 'interfaces', port, 'lacpRate'], value: 'fast'});
-								set(draft, {path: ['servers', server, 'interfaces', port, 'switchLacpRate'], value: undefined});
+								set(draft, {
+									path: ['servers', server, 'interfaces', port, 'lacpRate'],
+									value: 'fast',
+								});
+								set(draft, {
+									path: ['servers', server, 'interfaces', port, 'switchLacpRate'],
+									value: undefined,
+								});
 							}
 						},
 					},

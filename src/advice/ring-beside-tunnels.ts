@@ -21,7 +21,8 @@ export const ringBesideTunnels: Change = {
 				costs: 'Open UDP 5405 to 5412 between the members.',
 				monthlyEur: 0,
 				weakens: 'The ring is in sight of the provider’s network; only corosync’s keys protect it.',
-				change: draft => set(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
+				change: draft =>
+					set(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
 			},
 		];
 	},

@@ -4,7 +4,16 @@ import {copyOf, deviceOf, devicesOf, freeName, lineNames, nextName} from '../des
 import {joinSwitches} from '../design/edit/switches.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	cardsBeneath,
+	enableSpanningTree,
+	isSwitch,
+	leadsAt,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
 import {named, repair, unique} from './_repair.ts';

@@ -2,7 +2,14 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
 import {copyOf, freeName, lineNames} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
-import {enableSpanningTree, isSwitch, leadsAt, partsAdded, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	enableSpanningTree,
+	isSwitch,
+	leadsAt,
+	partsAdded,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from './_caused-losses.ts';
 import type {Change} from './_change.ts';
 import {named, repair} from './_repair.ts';

@@ -21,7 +21,10 @@ export const smallerCoefficient: Change = {
 						monthlyEur: 0,
 						weakens: 'A ring that is slow by its length tolerates less jitter.',
 						change: draft => {
-							set(draft, {path: ['stack', 'corosync', 'totem', 'token_coefficient'], value: SMALLER_COEFFICIENT_MS});
+							set(draft, {
+								path: ['stack', 'corosync', 'totem', 'token_coefficient'],
+								value: SMALLER_COEFFICIENT_MS,
+							});
 						},
 					},
 				],

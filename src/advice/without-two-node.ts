@@ -14,7 +14,8 @@ export const withoutTwoNode: Change = {
 						costs: 'One line in corosync.conf.',
 						monthlyEur: 0,
 						weakens: 'With two votes, the loss of either node then stops the other one too.',
-						change: draft => set(draft, {path: ['stack', 'corosync', 'quorum', 'two_node'], value: undefined}),
+						change: draft =>
+							set(draft, {path: ['stack', 'corosync', 'quorum', 'two_node'], value: undefined}),
 					},
 				],
 };

@@ -68,7 +68,9 @@ export function withProposal(design: DesignAsWritten, {change}: Proposal): Desig
 		change(draft);
 		const {data} = designSchema.safeParse(copyOf(draft));
 		const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
-		return data && compiled?.problems.length === 0 ? {spec: data, network: withSameRttGate(compiled.network, design)} : null;
+		return data && compiled?.problems.length === 0
+			? {spec: data, network: withSameRttGate(compiled.network, design)}
+			: null;
 	});
 }
 

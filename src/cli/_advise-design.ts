@@ -60,7 +60,9 @@ export async function adviseDesign(
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(json ? stableJson(advice, 2) : adviceText(advice, {width, colour, chosen: choose}));
 	if (apply !== undefined && !isApplied) {
-		const why = isReady(advice) ? 'the design is ready as it is' : 'no known change makes the design ready';
+		const why = isReady(advice)
+			? 'the design is ready as it is'
+			: 'no known change makes the design ready';
 		terminal.err(`${visibleLine(apply)} was not written, because ${why}.`);
 	}
 	return exitCodeOf(advice);

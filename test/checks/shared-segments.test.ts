@@ -1,7 +1,6 @@
 import assert from 'node:assert';
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {parseDocument} from 'yaml';
 import {NO_PROBLEM} from '../../src/advice/_problems.ts';
 import {ownVlans} from '../../src/advice/own-vlans.ts';
 import {subnetsKeptApart} from '../../src/checks/configuration/subnets-kept-apart.ts';
@@ -65,9 +64,8 @@ test('the repair gives each subnet a VLAN', t => {
 	const {spec} = draftDesign(FLAT, 'flat.yaml');
 	assert(spec !== null);
 	const [proposal] = ownVlans.propose({spec, network: networkOf(FLAT)}, NO_PROBLEM);
-	const document = parseDocument(JSON.stringify(spec));
-	proposal?.edit(document);
-	t.is(statusesOf(String(document)), 'pass pass pass');
+	proposal?.change(spec);
+	t.is(statusesOf(JSON.stringify(spec)), 'pass pass pass');
 });
 
 test('the gallery’s company keeps its subnets apart', t => {

@@ -50,7 +50,15 @@ test('advise: turns the verdict on a star that never forms, with a patch that ke
 test('advise: --max-rtt holds for the design and for its repairs', async t => {
 	const file = join(await ownFolder(t), 'design.yaml');
 	await writeFile(file, loadedDesign({purpose: 'none'}));
-	const {stdout} = await ringproofHere(['advise', file, '--max-rtt', '2ms', '--workers', '1', '--json']);
+	const {stdout} = await ringproofHere([
+		'advise',
+		file,
+		'--max-rtt',
+		'2ms',
+		'--workers',
+		'1',
+		'--json',
+	]);
 	const {verdict, turning, command} = JSON.parse(stdout) as Advice;
 	t.is(verdict, 'not-ready');
 	t.true(turning[0]?.mends.includes('ring-under-load'));
@@ -59,7 +67,13 @@ test('advise: --max-rtt holds for the design and for its repairs', async t => {
 
 test('advise: says why --apply wrote nothing', async t => {
 	const file = join(await ownFolder(t), 'better.yaml');
-	const {stderr} = await ringproofHere(['advise', 'topology/gallery/two-firewalls.yaml', '--apply', file, '--quiet']);
+	const {stderr} = await ringproofHere([
+		'advise',
+		'topology/gallery/two-firewalls.yaml',
+		'--apply',
+		file,
+		'--quiet',
+	]);
 	t.is(stderr, `${file} was not written, because the design is ready as it is.\n`);
 	await t.throwsAsync(readFile(file), {code: 'ENOENT'});
 });

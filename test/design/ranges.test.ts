@@ -80,10 +80,16 @@ const EDITS: readonly (readonly [string, (spec: DesignSpec) => void, readonly st
 		'a change to all copies stays one line',
 		spec => {
 			for (const number of [1, 2, 3, 4, 5]) {
-				set(spec, {path: ['servers', `node${number}`, 'interfaces', 'eth6'], value: {
-					address: `10.4.0.${number + 10}/24`,
-				}});
-				set(spec, {path: ['cables', `spare${number}`], value: {ends: [`node${number}.eth6`, 'switch1']}});
+				set(spec, {
+					path: ['servers', `node${number}`, 'interfaces', 'eth6'],
+					value: {
+						address: `10.4.0.${number + 10}/24`,
+					},
+				});
+				set(spec, {
+					path: ['cables', `spare${number}`],
+					value: {ends: [`node${number}.eth6`, 'switch1']},
+				});
 			}
 		},
 		[

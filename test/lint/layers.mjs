@@ -113,10 +113,20 @@ const FORBIDDEN = [
 		const allowed = new RegExp(`^src/(${[layer, ...lower].join('|')})/`);
 		return rule(
 			`src/${layer} may import only: ${lower.join(', ') || 'nothing'}.`,
-			new RegExp(`^src/${layer}/`),
+			new RegExp(`^src/(?!design/edit/)${layer}/`),
 			target => target.startsWith('src/') && !allowed.test(target),
 		);
 	}),
+	rule(
+		'The edits of a design may import only: core, overlays, design, network.',
+		/^src\/design\/edit\//,
+		target => /^src\/(?!(core|overlays|design|network)\/)/.test(target),
+	),
+	rule(
+		'A design is loaded and compiled without its edits, which import the network.',
+		/^src\/(design\/(?!edit\/)|network\/)/,
+		target => target.startsWith('src/design/edit/'),
+	),
 	rule(
 		'A layer that decides gets its data through arguments; files, sockets and processes belong to docker and cli. What decides also runs in a page.',
 		new RegExp(`^src/(${PURE})`),

@@ -77,7 +77,7 @@ test('bonds over a second switch remove the single points of failure of the firs
 test('an MLAG pair can lose a peer cable, and a switch', t => {
 	const {text} = after(START, {kind: 'add-bond', nic: 'eth0', mode: '802.3ad'});
 	const {cables = {}} = specOf(after(text, {kind: 'remove-cable', cable: 'peer-1'}).text);
-	t.deepEqual(cables['peer-2'], {ends: ['switch1', 'switch2']});
+	t.deepEqual(cables['peer-2'], {ends: ['switch1', 'switch2'], rate: '10Gbit'});
 	t.deepEqual(specOf(after(text, {kind: 'remove-device', id: 'switch2'}).text).switches, {
 		switch1: {},
 	});

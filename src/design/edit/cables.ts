@@ -3,7 +3,22 @@ import {overlaps} from '../../network/subnet.ts';
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../design.types.ts';
 import {freshSubnet, nextAddress, routedAddress} from './addresses.ts';
 import {cableReferences, dropAll, replaceAll, replaceInFailures} from './references.ts';
-import {copyOf, deviceOf, drop, endsFrom, entryOf, freeName, type Line, lineNames, linesAt, linesOf, nextName, nicOf, refuse, set} from './spec.ts';
+import {
+	copyOf,
+	deviceOf,
+	drop,
+	endsFrom,
+	entryOf,
+	freeName,
+	type Line,
+	lineNames,
+	linesAt,
+	linesOf,
+	nextName,
+	nicOf,
+	refuse,
+	set,
+} from './spec.ts';
 
 /** Returns its name. */
 export function addCable(spec: DesignSpec, [one, other]: readonly [string, string]): string {
@@ -75,10 +90,7 @@ export function writeLine(spec: DesignSpec, {ends, settings, name: wanted}: NewL
 	if (others.length > 0) {
 		refuse(`\`${ends[0]}\` and \`${ends[1]}\` are providers: only a server or switch has a cable.`);
 	}
-	const name = freeName(
-		wanted ?? ends.map(deviceOf).join('-').slice(0, 60),
-		lineNames(spec),
-	);
+	const name = freeName(wanted ?? ends.map(deviceOf).join('-').slice(0, 60), lineNames(spec));
 	const from = ends.find(end => end !== to);
 	set(spec, {
 		path: [to === undefined ? 'cables' : 'uplinks', name],

@@ -33,7 +33,13 @@ export function addServer(
 	like: string,
 	name = nextName(like, devicesOf(spec)),
 ): string {
-	const {title: _title, votes: _votes, nodeid, interfaces, ...settings} = entryOf(spec.servers, like);
+	const {
+		title: _title,
+		votes: _votes,
+		nodeid,
+		interfaces,
+		...settings
+	} = entryOf(spec.servers, like);
 	const nodeids = Object.values(spec.servers).map((server, index) => server.nodeid ?? index + 1);
 	const own = nodeid === undefined ? {} : {nodeid: Math.max(...nodeids) + 1};
 	wireLike(spec, {like, name, ports: Object.keys(interfaces), settings: {...own, ...settings}});

@@ -4,7 +4,19 @@ import type {Network} from '../../network/network.types.ts';
 import type {DesignSpec, SwitchSpec} from '../design.types.ts';
 import {freshSubnet} from './addresses.ts';
 import {freeInterface, freeLag, writeLine} from './cables.ts';
-import {copyOf, devicesOf, drop, endsFrom, entryOf, freeName, linesAt, matesOf, nextName, refuse, set} from './spec.ts';
+import {
+	copyOf,
+	devicesOf,
+	drop,
+	endsFrom,
+	entryOf,
+	freeName,
+	linesAt,
+	matesOf,
+	nextName,
+	refuse,
+	set,
+} from './spec.ts';
 
 /** Returns its name. */
 export function addSwitch(spec: DesignSpec, settings: SwitchSpec): string {

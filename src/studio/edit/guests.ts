@@ -3,7 +3,15 @@ import type {DesignSpec, ServiceSpec} from '../../design/design.types.ts';
 import {DESIGN_LIMITS} from '../../design/limits.ts';
 import type {Edit} from './edit.types.ts';
 import {dropAll, guestReferences} from '../../design/edit/references.ts';
-import {copyOf, drop, entryOf, nextName, nodesOf, refuse, storagesOf} from '../../design/edit/spec.ts';
+import {
+	copyOf,
+	drop,
+	entryOf,
+	nextName,
+	nodesOf,
+	refuse,
+	storagesOf,
+} from '../../design/edit/spec.ts';
 import {ensureStorage, removeStorage, usersOf} from './storage.ts';
 
 /** New guests are like the last one and go to the emptiest nodes; the last ones are removed first. */
