@@ -10,6 +10,7 @@ import {attachTo} from './attached.ts';
 import {bringUp, type LiveLab} from './bring-up.ts';
 import {detachLab, removeLab} from './cleanup.ts';
 import {connectDocker, dockerAnswers, messageOf, type DockerClient} from './client.ts';
+import {liveCorosyncFiles} from './corosync/corosync-files.ts';
 import {startClusterOn, stopClusterOn} from './corosync/corosync-process.ts';
 import {enact} from './effects.ts';
 import {openLiveJournal, type LiveJournal} from './live-journal.ts';
@@ -55,6 +56,7 @@ export function createDockerEngine(options: EngineOptions): DockerEngine {
 		up: () => up(session),
 		startCluster: nodes => startClusterOn(lab(), nodes),
 		stopCluster: nodes => stopClusterOn(lab(), nodes),
+		corosyncFiles: liveCorosyncFiles(lab),
 		nowMs: journal.nowMs,
 		apply: (id, effects) => {
 			if (faults.has(id)) {

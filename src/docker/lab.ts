@@ -2,6 +2,7 @@
 import type {Container} from 'dockerode';
 import type {DeviceId} from '../core/ids.ts';
 import type {DaemonName, Effect} from '../engine/effect.types.ts';
+import type {Cluster} from '../network/cluster.types.ts';
 import type {Device, Network} from '../network/network.types.ts';
 import type {DockerClient} from './client.ts';
 import type {DaemonRun} from './processes/daemons.ts';
@@ -43,6 +44,8 @@ export type LabNode = {
 	frozen: boolean;
 	/** When the lab last let it, or a daemon of it, run on: a stall that ends then is the fault's and not the machine's. */
 	thawedAtMs: number;
+	/** Its corosync.conf, where a scenario has written another than the design's. */
+	config?: Cluster;
 	/** Answers the probes of other nodes. */
 	responder: DaemonRun | null;
 	/** The daemons that run now. */

@@ -1,6 +1,7 @@
 /** The port that both engines implement. Time is the engine's: virtual or real. */
 import type {CableId, DeviceId} from '../core/ids.ts';
 import type {Network} from '../network/network.types.ts';
+import type {CorosyncFiles} from './corosync-files.ts';
 import type {DaemonName, Effect} from './effect.types.ts';
 import type {Happening, HistoryEvent} from './history.types.ts';
 import type {Probe, ProbeResult} from './probe.types.ts';
@@ -38,6 +39,8 @@ export type Engine = {
 	readonly startCluster: (nodes: readonly DeviceId[]) => Promise<void>;
 	/** Stops them orderly and forgets their state. */
 	readonly stopCluster: (nodes: readonly DeviceId[]) => Promise<void>;
+	/** Not given: the engine cannot change corosync's configuration. */
+	readonly corosyncFiles?: CorosyncFiles;
 	readonly nowMs: () => number;
 	/** Several effects may overlap on one target: what is in force is what all active ones together say. */
 	readonly apply: (id: string, effects: readonly Effect[]) => Promise<void>;

@@ -3,6 +3,7 @@
  * Times are the engine's clock in milliseconds since the lab was brought up.
  */
 import type {DeviceId} from '../core/ids.ts';
+import type {ConfigChange, ConfigSurvey} from './corosync-files.ts';
 import type {DaemonName, Effect} from './effect.types.ts';
 import type {ProbeResult} from './probe.types.ts';
 
@@ -147,6 +148,8 @@ export type Happening =
 			readonly node: DeviceId;
 			readonly state: 'reset' | 'acknowledged';
 	  }
+	| ConfigChange
+	| ConfigSurvey
 	| {readonly kind: 'probe'; readonly result: ProbeResult}
 	| {
 			/** The end of waiting: the condition came about, or its limit passed. */

@@ -27,6 +27,8 @@ export type Cluster = {
 	/** What becomes of a node's services when it is shut down or rebooted in order. */
 	readonly haShutdownPolicy: 'conditional' | 'freeze' | 'failover' | 'migrate';
 	readonly secauth: boolean;
+	/** Only the file of a cluster that a scenario changes has one. */
+	readonly configVersion?: number;
 };
 
 /** How Pacemaker has lost nodes powered off before others take their services. */

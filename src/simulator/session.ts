@@ -57,13 +57,15 @@ export function bringUp({world, overlays}: Session): void {
 }
 
 export function startCluster(session: Session, nodes: readonly DeviceId[]): void {
-	if (nodes.length === 0) {
+	const [first] = nodes;
+	if (first === undefined) {
 		return;
 	}
 	const context = clusterOf(session);
 	const {members} = context.cluster;
 	if (members.every(({device}) => corosyncOn(session, device) === undefined)) {
-		session.machines.begin(nodes.length < members.length ? 'cold' : 'warm');
+		const listed = hostOf(session, first).disk.config?.members ?? members;
+		session.machines.begin(nodes.length < listed.length ? 'cold' : 'warm');
 	}
 	const arbiter = context.cluster.qdevice?.device;
 	// The arbiter serves whoever comes; it is started with the first of them and stays.
@@ -153,7 +155,7 @@ function clusterOf({world, processes, ha}: Session): ClusterContext {
 	return {world, processes, ha, cluster: cluster satisfies Cluster};
 }
 
-function hostOf({world}: Session, node: DeviceId): Host {
+export function hostOf({world}: Session, node: DeviceId): Host {
 	const host = world.hosts.get(node);
 	if (host === undefined) {
 		throw new Error(`${node} is no server`);

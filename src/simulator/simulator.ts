@@ -6,6 +6,7 @@ import {resetDueMs} from '../cluster/ha/watchdog.ts';
 import type {DeviceId} from '../core/ids.ts';
 import type {Engine, EngineOptions} from '../engine/engine.types.ts';
 import {speakingPorts} from '../network/queries/spanning-tree.ts';
+import {simulatedCorosyncFiles} from './corosync-files.ts';
 import {applyEffects, healEffects} from './effects.ts';
 import type {Processes} from './hosts/cluster.ts';
 import {createHa} from './ha/services.ts';
@@ -80,6 +81,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 			soon(() => {
 				stopCluster(session, nodes);
 			}),
+		corosyncFiles: simulatedCorosyncFiles(session),
 		nowMs: () => world.nowMs,
 		apply: (id, effects) =>
 			soon(() => {

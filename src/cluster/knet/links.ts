@@ -1,7 +1,11 @@
 import {smallestUserBytes} from './sizes.ts';
 import {
 	BACKOFF_START,
+	createPeers,
+	findLink,
+	findPeer,
 	TICK_MS,
+	type KnetConfig,
 	type KnetLink,
 	type KnetPeer,
 	type KnetState,
@@ -35,6 +39,26 @@ export function disconnectLink(state: KnetState, {peer, link}: PeerLink, turn: K
 		scheduleLoop(state, turn.nowMs);
 		turn.sink.linkChanged(peer.nodeid, link.number, false);
 	}
+}
+
+/** corosync has reloaded: peers and links come and go, and those that stay keep their state under their new settings. */
+export function reconfigureKnet(state: KnetState, config: KnetConfig, nowMs: number): void {
+	state.peers = createPeers(config).map(fresh => {
+		const known = findPeer(state, fresh.nodeid);
+		const links = fresh.links.map(link => {
+			const kept = known && findLink(known, link.number);
+			return kept === undefined ? link : {...kept, priority: link.priority, timers: link.timers};
+		});
+		return {...(known ?? fresh), links};
+	});
+	state.config = config;
+	for (const peer of state.peers) {
+		chooseLinks(state, peer);
+	}
+	abortDiscovery(state, nowMs);
+	scheduleLoop(state, nowMs);
+	const naps = Math.floor((nowMs - state.tickMs) / TICK_MS) + 1;
+	state.nextTickMs = Math.min(state.nextTickMs, state.tickMs + naps * TICK_MS);
 }
 
 /** Which links carry data to a peer, by the policy (host.c:612). */

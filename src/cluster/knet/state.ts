@@ -127,8 +127,8 @@ export type Probe = {
 };
 
 export type KnetState = {
-	readonly config: KnetConfig;
-	readonly peers: readonly KnetPeer[];
+	config: KnetConfig;
+	peers: readonly KnetPeer[];
 	seq: number;
 	/** The heartbeat thread: its last tick, how many there were, and the next one that has something to do. */
 	tickMs: number;
@@ -166,13 +166,7 @@ const INCARNATION_SPAN = 2 ** 32;
 export function createKnet(config: KnetConfig, nowMs: number): KnetState {
 	return {
 		config,
-		peers: config.peers.map(peer => ({
-			nodeid: peer.nodeid,
-			links: peer.links.map(link => createLink(link, config)),
-			active: [],
-			seen: new Float64Array(SEEN_WINDOW),
-			fragments: new Map(),
-		})),
+		peers: createPeers(config),
 		seq: config.incarnation * INCARNATION_SPAN,
 		tickMs: nowMs,
 		tickNumber: 0,
@@ -186,6 +180,16 @@ export function createKnet(config: KnetConfig, nowMs: number): KnetState {
 		probe: null,
 		userBytesMax: smallestUserBytes(config.framing),
 	};
+}
+
+export function createPeers(config: KnetConfig): readonly KnetPeer[] {
+	return config.peers.map(peer => ({
+		nodeid: peer.nodeid,
+		links: peer.links.map(link => createLink(link, config)),
+		active: [],
+		seen: new Float64Array(SEEN_WINDOW),
+		fragments: new Map(),
+	}));
 }
 
 function createLink({number, priority, timers}: KnetLinkConfig, config: KnetConfig): KnetLink {

@@ -112,7 +112,8 @@ export type TotemConfig = {
 };
 
 export type TotemState = {
-	readonly config: TotemConfig;
+	/** A reload replaces its timers. */
+	config: TotemConfig;
 	readonly nodeid: number;
 	phase: Phase;
 	readonly deadlinesMs: Float64Array;

@@ -89,7 +89,7 @@ const raiseToBarrier = (vq: Votequorum, question: QuorumQuestion): number => {
 };
 
 /** Has every live member expect this many votes, as far as this node knows; 0 changes nothing. */
-const expectOfMembers = (vq: Votequorum, expectedVotes: number): void => {
+export const expectOfMembers = (vq: Votequorum, expectedVotes: number): void => {
 	if (expectedVotes === 0) return;
 	for (const peer of vq.peers) if (peer.state === 'member') peer.expectedVotes = expectedVotes;
 };

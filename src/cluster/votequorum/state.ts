@@ -19,7 +19,7 @@ export type Peer = {
  */
 export type Votequorum = {
 	readonly nodeid: number;
-	readonly config: QuorumConfig;
+	config: QuorumConfig;
 	readonly sink: VotequorumSink;
 	readonly own: Peer;
 	/** Every node ever heard of, the own one first. Dead ones stay, with what was last known. */
@@ -34,8 +34,8 @@ export type Votequorum = {
 	/** Lowest and highest member at the last moment when the votes alone made a quorum. */
 	lowestNodeid: number;
 	highestNodeid: number;
-	/** What this node expected when it started; allow_downscale does not go below. */
-	readonly expectedVotesBarrier: number;
+	/** What this node's configuration expects; allow_downscale does not go below. */
+	expectedVotesBarrier: number;
 	trackedExpectedVotes: number;
 
 	members: readonly number[];

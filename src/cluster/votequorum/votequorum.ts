@@ -40,6 +40,7 @@ import {
 	type VotequorumMessage,
 	type VotequorumTimer,
 } from './votequorum.types.ts';
+import {takeExpectedVotes} from './reload.ts';
 import {sendDeviceInfo, sendOwnInfo} from './send.ts';
 
 /**
@@ -120,6 +121,9 @@ export const deliver = (vq: Votequorum, senderNodeid: number, message: Votequoru
 			break;
 		case 'qdevice-register':
 			if (senderNodeid === vq.nodeid) acceptRegistration(vq);
+			break;
+		case 'expected-votes':
+			takeExpectedVotes(vq, message.votes);
 			break;
 	}
 };

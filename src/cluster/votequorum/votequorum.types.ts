@@ -41,8 +41,11 @@ export type NodeInfoMessage = {
  */
 export type QdeviceRegisterMessage = {readonly type: 'qdevice-register'};
 
+/** A reload has changed what its sender expects. */
+export type ExpectedVotesMessage = {readonly type: 'expected-votes'; readonly votes: number};
+
 /** What votequorum instances send each other, in totem's agreed order and also to themselves. */
-export type VotequorumMessage = NodeInfoMessage | QdeviceRegisterMessage;
+export type VotequorumMessage = NodeInfoMessage | QdeviceRegisterMessage | ExpectedVotesMessage;
 
 /** The two timers an instance may ask for; at most one of each runs at a time. */
 export type VotequorumTimer = 'last-man-standing' | 'qdevice';

@@ -57,12 +57,13 @@ const retransmitEntries = (cluster: Cluster, isLab: boolean): readonly Entry[] =
 	isLab && cluster.corosyncVersion === 2 ? [['cancel_token_hold_on_retransmit', 'yes']] : [];
 
 function totemSection(network: Network, cluster: Cluster, isLab: boolean): Section {
-	const {totem} = cluster;
+	const {totem, configVersion} = cluster;
 	return {
 		section: 'totem',
 		entries: [
 			['version', 2],
 			['cluster_name', cluster.name],
+			...(configVersion === undefined ? [] : [['config_version', configVersion] as const]),
 			['transport', cluster.transport],
 			...knetEntries(cluster),
 			['secauth', encrypts(cluster, isLab) ? 'on' : 'off'],

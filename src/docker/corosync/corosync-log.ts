@@ -3,6 +3,7 @@
  * several of them: see src/logs/words/corosync.ts.
  */
 import type {DeviceId} from '../../core/ids.ts';
+import {outdatedVersion, refusedAddresses} from '../../engine/corosync-files.ts';
 import type {Happening} from '../../engine/history.types.ts';
 import {signsOf} from '../../logs/words/index.ts';
 import {type MemberListReader, memberLists} from '../../logs/words/member-lists.ts';
@@ -31,10 +32,23 @@ export function corosyncLogReader(node: DeviceId): CorosyncLogReader {
 		}
 		const {unixMs, message} = parsed;
 		const signs = state.lists(message) ?? signsOf('corosync', message);
-		return signs
-			.flatMap(sign => READ.get(sign.kind)?.(sign, state) ?? [])
-			.map(happening => ({unixMs, happening}));
+		return [
+			...signs.flatMap(sign => READ.get(sign.kind)?.(sign, state) ?? []),
+			...configChanges(message, node),
+		].map(happening => ({unixMs, happening}));
 	};
+}
+
+function configChanges(message: string, node: DeviceId): readonly Happening[] {
+	const [, link] = /^new config has different address for link (\d)/.exec(message) ?? [];
+	const [, highest, own] =
+		/^Received config version \((\d+)\) is different than my config version \((\d+)\)/.exec(
+			message,
+		) ?? [];
+	return [
+		...(link === undefined ? [] : [refusedAddresses(node, Number(link))]),
+		...(own === undefined ? [] : [outdatedVersion(node, Number(own), Number(highest))]),
+	];
 }
 
 /** `Nov 21 08:39:26.120 notice  [MAIN  ] text`; `null` for a line of another form. */

@@ -113,6 +113,20 @@ function newArbiter(lab: Lab): readonly DeviceId[] {
 		: [arbiter];
 }
 
+/** Starts qnetd on an arbiter that a changed configuration names, unless it has one. */
+export async function needQnetd(lab: Lab, arbiter: DeviceId): Promise<void> {
+	const node = nodeOf(lab, arbiter);
+	const start = async (): Promise<void> => {
+		(await prepareClusterDaemon(lab, node, {daemon: 'corosync-qnetd'}))();
+	};
+	if (!node.wanted.has('corosync-qnetd')) {
+		node.wanted.set('corosync-qnetd', start);
+		if (canRun(node)) {
+			await start();
+		}
+	}
+}
+
 /** Stops them orderly; what corosync remembers goes with the next start. */
 export async function stopClusterOn(lab: Lab, devices: readonly DeviceId[]): Promise<void> {
 	await inParallel(devices, CONTAINERS_AT_ONCE, async device => {
@@ -134,6 +148,9 @@ async function prepareClusterDaemon(
 	const {journal} = lab;
 	if (daemon === 'corosync') {
 		return prepareCorosync(lab, node, afresh);
+	}
+	if (daemon === 'corosync-qdevice' && node.config?.qdevice === null) {
+		return NOTHING;
 	}
 	if (daemon !== 'corosync-qnetd') {
 		await awaitCorosync(lab, node);
@@ -164,7 +181,7 @@ async function prepareCorosync(lab: Lab, node: LabNode, afresh: boolean): Promis
 			for (const {unixMs, happening} of read(line, Date.now())) {
 				if (
 					happening.kind === 'membership' &&
-					happening.members.length === network.cluster?.members.length
+					happening.members.length === (node.config ?? network.cluster)?.members.length
 				) {
 					again = NOTHING;
 				}

@@ -139,7 +139,9 @@ function nodeOf(
 	return {
 		name: own,
 		services: ha.services,
-		members: cluster.members.map(({device}) => device),
+		get members() {
+			return (corosync()?.cluster ?? cluster).members.map(({device}) => device);
+		},
 		nowMs: () => world.nowMs,
 		quorate: () => corosync()?.quorum.quorate === true,
 		online,

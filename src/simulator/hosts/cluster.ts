@@ -65,14 +65,17 @@ function startDaemon(
 	host: Host,
 	name: DaemonName,
 ): void {
-	const {qdevice} = cluster;
+	const config = host.disk.config ?? cluster;
+	const {qdevice} = config;
 	const corosync = (): Corosync | undefined => processes.get(host.server.id);
 	if (name === 'corosync') {
-		startCorosync(world, host, {cluster, processes});
+		startCorosync(world, host, {cluster: config, processes});
 	} else if (name === 'corosync-qnetd') {
 		startQnetd(world, host);
-	} else if (name === 'corosync-qdevice' && qdevice !== null) {
-		startQdevice(world, host, {cluster, qdevice, corosync});
+	} else if (name === 'corosync-qdevice') {
+		if (qdevice !== null) {
+			startQdevice(world, host, {cluster: config, qdevice, corosync});
+		}
 	} else if (ha !== null) {
 		const running = (): Corosync | undefined =>
 			corosync()?.gone === true ? undefined : corosync();

@@ -10,15 +10,19 @@ import {onceEach} from '../../core/once-each.ts';
 
 export function totemConfig(world: World, host: Host, cluster: Cluster): TotemConfig {
 	const nodeid = nodeidOf(cluster, host);
-	const {effectiveTokenMs: tokenMs, ...settings} = cluster.totem;
 	return {
 		nodeid,
-		timers: totemTimers({...settings, tokenMs, tokenCoefficientMs: 0}, cluster.members.length),
+		timers: timersOf(cluster),
 		limits: TOTEM_LIMITS,
 		cancelHoldOnRetransmit: cluster.corosyncVersion === 2,
 		storedRingSeq: host.disk.ringSeq,
 		random: world.prng.fork(`corosync ${nodeid} ${host.disk.corosyncStarts}`).next,
 	};
+}
+
+export function timersOf({totem, members}: Cluster): TotemConfig['timers'] {
+	const {effectiveTokenMs: tokenMs, ...settings} = totem;
+	return totemTimers({...settings, tokenMs, tokenCoefficientMs: 0}, members.length);
 }
 
 /** The quorum section as votequorum resolves it at its start. */

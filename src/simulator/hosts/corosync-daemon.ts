@@ -13,6 +13,7 @@ import {
 } from './corosync.ts';
 import {startApplication} from './application.ts';
 import type {Corosync} from './corosync.types.ts';
+import {noteConfigChange} from './corosync-reload.ts';
 import {daemonStarted} from './daemons.ts';
 import type {Daemon, Host} from './host.ts';
 import {knetReadyMs} from './knet-transport.ts';
@@ -35,6 +36,7 @@ export function startCorosync(
 		state = 'running';
 		process = createCorosync(world, host, {cluster, processes});
 		processes.set(host.server.id, process);
+		noteConfigChange(process);
 		startApplication(process);
 	};
 	const daemon: Daemon = {

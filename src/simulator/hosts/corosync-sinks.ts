@@ -18,6 +18,7 @@ import {
 import type {VotequorumSink} from '../../cluster/votequorum/votequorum.types.ts';
 import type {Happening} from '../../engine/history.types.ts';
 import {quantised} from '../clock.ts';
+import {checkConfigVersion, hearConfigVersion, reloadConfig} from './corosync-reload.ts';
 import type {Corosync} from './corosync.types.ts';
 import {payloadBytes, type Payload} from './payload.ts';
 import {scattered} from './scattered.ts';
@@ -72,7 +73,7 @@ export function totemSink(self: Self): TotemSink {
 /** The services of corosync 3 that synchronise, in the order of their numbers (corodefs.h:44). */
 export function syncServices(self: Self): readonly SyncService[] {
 	return [
-		chattyService('cmap', self),
+		cmapService(self),
 		chattyService('cpg', self),
 		{name: 'quorum', init: nothing, process: () => true, activate: nothing},
 		{
@@ -150,6 +151,21 @@ export function quorumSink(corosync: Pick<Corosync, 'totem' | 'turn'>, self: Sel
 	};
 }
 
+function cmapService(self: Self): SyncService {
+	return {
+		name: 'cmap',
+		init: nothing,
+		process: () => {
+			const {configVersion = 0} = self().cluster;
+			send(self(), {kind: 'service', name: 'cmap', configVersion});
+			return true;
+		},
+		activate: () => {
+			checkConfigVersion(self());
+		},
+	};
+}
+
 /** A service that tells its own state once and is done. */
 function chattyService(name: string, self: Self): SyncService {
 	return {
@@ -179,6 +195,10 @@ function deliverPayload(corosync: Corosync, from: number, payload: Payload): voi
 			deliver(corosync.quorum, from, payload.message);
 			break;
 		case 'service':
+			hearConfigVersion(corosync, payload.configVersion ?? 0);
+			break;
+		case 'reload':
+			reloadConfig(corosync);
 			break;
 		case 'application':
 			for (const watcher of corosync.watchers) {

@@ -50,6 +50,8 @@ export function createCorosync(
 		world,
 		host,
 		cluster,
+		hasRefusedReload: false,
+		highestConfigVersion: 0,
 		nodeid,
 		totem,
 		turn,

@@ -4,6 +4,7 @@ import type {TotemMessage} from '../../cluster/totem/messages.ts';
 import type {TotemState, Turn} from '../../cluster/totem/state.ts';
 import type {Votequorum} from '../../cluster/votequorum/state.ts';
 import type {RingId, VotequorumTimer} from '../../cluster/votequorum/votequorum.types.ts';
+import type {RunningConfig} from '../../engine/corosync-files.ts';
 import type {Cluster} from '../../network/cluster.types.ts';
 import type {Call} from '../net/frames.ts';
 import type {DeviceId} from '../../core/ids.ts';
@@ -14,7 +15,11 @@ import type {Host} from './host.ts';
 export type Corosync = {
 	readonly world: World;
 	readonly host: Host;
-	readonly cluster: Cluster;
+	/** The configuration that it runs. */
+	cluster: Cluster;
+	hasRefusedReload: boolean;
+	/** The highest `config_version` among the members of the first ring that it joins; `null` once that is over. */
+	highestConfigVersion: number | null;
 	readonly nodeid: number;
 	readonly totem: TotemState;
 	readonly turn: Turn;
@@ -72,6 +77,12 @@ export type Transport = {
 	readonly reaches: (to: number, packetBytes: number) => boolean;
 	/** The way of a message to the multicast group; `null`: there is none. */
 	readonly groupWay: () => RouteNode | null;
+	/** Only kronosnet has links. */
+	readonly links?: {
+		/** Heartbeats that the file does not set follow from `tokenMs`. */
+		readonly reconfigure: (cluster: Cluster, tokenMs: number) => void;
+		readonly connected: () => RunningConfig['connected'];
+	};
 };
 
 /** What a transport is given to work with. */

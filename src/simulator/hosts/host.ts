@@ -1,5 +1,6 @@
 /** A server at work: its power, its disk, and the daemons that run or should run on it. */
 import type {DaemonName} from '../../engine/effect.types.ts';
+import type {Cluster} from '../../network/cluster.types.ts';
 import type {Server} from '../../network/network.types.ts';
 import type {FabricDevice} from '../net/fabric.types.ts';
 
@@ -45,6 +46,8 @@ export type Disk = {
 	expectedVotes: number;
 	/** How often corosync was started here. */
 	corosyncStarts: number;
+	/** corosync.conf, where a scenario has written another than the design's. */
+	config?: Cluster;
 };
 
 /** A process, as its host deals with it. */

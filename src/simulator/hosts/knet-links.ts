@@ -7,6 +7,7 @@ import {createExpress, timingKey, transitOf, type Timing} from '../net/express.t
 import {launch, type RouteNode} from '../net/frames.ts';
 import {certainTransitMs, chainOf, delayOf, isWayOpen} from '../net/way.ts';
 import type {World} from '../world.ts';
+import type {TransportOptions} from './corosync.types.ts';
 import type {Host} from './host.ts';
 import {arriveAtCorosync} from './ip-transport.ts';
 
@@ -22,6 +23,7 @@ export type KnetLinks = {
 
 type Link = {
 	readonly peer: Host;
+	readonly number: number;
 	readonly place: number;
 	readonly address: string;
 	readonly ownAddress: string;
@@ -35,8 +37,11 @@ type Link = {
 /** corosync's INTERFACE_MAX. */
 const LINKS_MAX = 8;
 
-export function createKnetLinks(world: World, cluster: Cluster, host: Host): KnetLinks {
-	const linkTo = followLinks(world, cluster, host);
+type Node = Pick<TransportOptions, 'world' | 'host' | 'processes'>;
+
+export function createKnetLinks(node: Node, cluster: Cluster): KnetLinks {
+	const {world} = node;
+	const linkTo = followLinks(node, cluster);
 	const arrive = arriveAtCorosync(world);
 	const express = createExpress(world.queue, arrive);
 	return {
@@ -82,9 +87,8 @@ const isListening = ({listeners, deaf}: Host): boolean =>
 
 /** Gives a link as the network is now. */
 function followLinks(
-	world: World,
+	{world, host: {device, server}, processes}: Node,
 	cluster: Cluster,
-	{device, server}: Host,
 ): (peer: number, number: number) => Link | undefined {
 	const {fabric, router, profile} = world;
 	const links = linksOf(world, cluster, server.id);
@@ -102,7 +106,9 @@ function followLinks(
 		return timing;
 	};
 	const renew = (link: Link, version: number): void => {
-		const route = router.unicast(device, link.address);
+		const theirs = processes.get(link.peer.server.id)?.cluster ?? cluster;
+		const isTaken = theirs === cluster || hasLink(theirs, link, server.id);
+		const route = isTaken ? router.unicast(device, link.address) : null;
 		const thereMs = certainTransitMs(route, pingBytes);
 		const back = Number.isNaN(thereMs) ? null : router.unicast(link.peer.device, link.ownAddress);
 		link.version = version;
@@ -121,6 +127,16 @@ function followLinks(
 	};
 }
 
+/** The peer listens on its own address of the link, and its access list lets in only the addresses of its node list. */
+function hasLink({rings}: Cluster, link: Link, sender: DeviceId): boolean {
+	return rings.some(
+		ring =>
+			ring.linkNumber === link.number &&
+			addressOn(ring, link.peer.server.id) === link.address &&
+			addressOn(ring, sender) === link.ownAddress,
+	);
+}
+
 function linksOf(
 	{hosts}: World,
 	{rings, members}: Cluster,
@@ -135,6 +151,7 @@ function linksOf(
 			if (peer !== undefined && address !== null && ownAddress !== null) {
 				links.set(nodeid * LINKS_MAX + ring.linkNumber, {
 					peer,
+					number: ring.linkNumber,
 					address,
 					ownAddress,
 					version: -1,

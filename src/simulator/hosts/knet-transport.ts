@@ -5,6 +5,7 @@ import {
 	type KnetConfig,
 	type KnetPacket,
 	type KnetSink,
+	type KnetState,
 	type KnetTurn,
 } from '../../cluster/knet/state.ts';
 import {
@@ -14,8 +15,10 @@ import {
 	sendKnet,
 	thawKnet,
 } from '../../cluster/knet/knet.ts';
+import {reconfigureKnet} from '../../cluster/knet/links.ts';
 import {framingOf} from '../../cluster/knet/sizes.ts';
 import {FROM_TOKEN, knetTimers} from '../../cluster/knet/timers.ts';
+import type {RunningConfig} from '../../engine/corosync-files.ts';
 import type {Cluster, Ring} from '../../network/cluster.types.ts';
 import type {Port} from '../../network/network.types.ts';
 import {hasDaemon} from '../../overlays/index.ts';
@@ -25,7 +28,7 @@ import type {Transport, TransportOptions} from './corosync.types.ts';
 import type {Host} from './host.ts';
 import {addressOn, createKnetLinks, type KnetLinks} from './knet-links.ts';
 import {createLoopback} from './loopback.ts';
-import {createJoinFilter} from './repeated-joins.ts';
+import {createJoinFilter, type JoinFilter} from './repeated-joins.ts';
 
 /** corosync's `knet_pmtud_interval` (exec/totemconfig.c:92). */
 const PMTUD_INTERVAL_MS = 30_000;
@@ -33,15 +36,30 @@ const PMTUD_INTERVAL_MS = 30_000;
 /** Packets that a frozen process finds in its sockets when it runs again: 8 MiB of buffer, small packets. */
 const BACKLOG_MAX = 4096;
 
+/** What a reload replaces. */
+type Wiring = {readonly links: KnetLinks; readonly whoNeeds: JoinFilter; readonly turn: KnetTurn};
+
 export function createKnetTransport(options: TransportOptions, cluster: Cluster): Transport {
 	const {world, host, nodeid, isFrozen, reschedule} = options;
 	// The threads have had one nap while the handle was opened, before there were links to look at.
-	const state = createKnet(knetConfig(options, cluster), world.nowMs - world.profile.knetLinksMs);
+	const state = createKnet(
+		knetConfig(options, cluster, cluster.totem.effectiveTokenMs),
+		world.nowMs - world.profile.knetLinksMs,
+	);
 	let backlog: KnetPacket[] = [];
 
-	const links = createKnetLinks(world, cluster, host);
-	const sink = knetSink(options, {cluster, links}, () => turn);
-	const turn: KnetTurn = {nowMs: world.nowMs, sink};
+	const wire = (config: Cluster): Wiring => {
+		const own = createKnetLinks(options, config);
+		return {
+			links: own,
+			whoNeeds: createJoinFilter(options, config, {peers: state.peers, links: own}),
+			turn: {
+				nowMs: world.nowMs,
+				sink: knetSink(options, {cluster: config, links: own}, () => turn),
+			},
+		};
+	};
+	let {links, whoNeeds, turn} = wire(cluster);
 	const at = (atMs: number): KnetTurn => {
 		turn.nowMs = atMs;
 		return turn;
@@ -62,7 +80,6 @@ export function createKnetTransport(options: TransportOptions, cluster: Cluster)
 	});
 
 	const loopBack = createLoopback(options);
-	const whoNeeds = createJoinFilter(options, cluster, {peers: state.peers, links});
 
 	return {
 		unicast: (to, message, atMs) => {
@@ -97,7 +114,20 @@ export function createKnetTransport(options: TransportOptions, cluster: Cluster)
 			findPeer(state, to)?.active.some(({number}) => links.isOpen(to, number, packetBytes)) ===
 			true,
 		groupWay: () => null,
+		links: {
+			reconfigure: (config, tokenMs) => {
+				reconfigureKnet(state, knetConfig(options, config, tokenMs), world.nowMs);
+				({links, whoNeeds, turn} = wire(config));
+			},
+			connected: () => connectedLinks(state),
+		},
 	};
+}
+
+function connectedLinks({peers}: KnetState): RunningConfig['connected'] {
+	return peers.flatMap(({nodeid, links}) =>
+		links.filter(({connected}) => connected).map(({number}) => ({peer: nodeid, link: number})),
+	);
 }
 
 function knetSink(
@@ -118,7 +148,12 @@ function knetSink(
 			const state = up ? 'up' : 'down';
 			world.journal.record({kind: 'knet-link', node, peer, link, state}, turn().nowMs);
 		},
-		interfaceMtuBytes: link => interfaceMtu(world, cluster.rings[link], host),
+		interfaceMtuBytes: link =>
+			interfaceMtu(
+				world,
+				cluster.rings.find(({linkNumber}) => linkNumber === link),
+				host,
+			),
 	};
 }
 
@@ -128,8 +163,11 @@ export function knetReadyMs(world: World): number {
 	return corosyncStartMs + knetThreadsMs + knetLinksMs;
 }
 
-function knetConfig({host, nodeid}: TransportOptions, cluster: Cluster): KnetConfig {
-	const {effectiveTokenMs} = cluster.totem;
+function knetConfig(
+	{host, nodeid}: TransportOptions,
+	cluster: Cluster,
+	effectiveTokenMs: number,
+): KnetConfig {
 	const peers = cluster.members
 		.filter(member => member.nodeid !== nodeid)
 		.map(member => ({

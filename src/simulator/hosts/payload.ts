@@ -6,7 +6,9 @@ export type Payload =
 	| SyncMessage
 	| {readonly kind: 'votequorum'; readonly message: VotequorumMessage}
 	/** What cmap and cpg tell each other while they synchronise. */
-	| {readonly kind: 'service'; readonly name: string}
+	| {readonly kind: 'service'; readonly name: string; readonly configVersion?: number}
+	/** Every member is to read its corosync.conf again. */
+	| {readonly kind: 'reload'}
 	/** A message of an application over cpg. */
 	| {readonly kind: 'application'; readonly text: string};
 
@@ -25,6 +27,7 @@ export function payloadBytes(payload: Payload): number {
 		case 'votequorum':
 			return PACKING_BYTES + VOTEQUORUM_BYTES;
 		case 'service':
+		case 'reload':
 			return PACKING_BYTES + SERVICE_BYTES;
 		case 'application':
 			return PACKING_BYTES + payload.text.length;
