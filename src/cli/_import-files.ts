@@ -2,7 +2,7 @@
 import {EXIT, invalidInput, usage} from '../core/errors.ts';
 import {stableJson} from '../core/stable-json.ts';
 import {importFiles, type Imported, type InputFile} from '../interop/import.ts';
-import {scoreText, VERDICT_WORDS} from '../report/_words.ts';
+import {scoreWords, VERDICT_WORDS} from '../report/_words.ts';
 import {foundNoFlaw} from '../scoring/verdict.ts';
 import {check} from '../app/check.ts';
 import {FILE_LIMITS} from '../files/limits.ts';
@@ -169,7 +169,7 @@ const tooMany = (file: string): Error =>
 /** What `ringproof check` would say first, and what it would say once every assumption is confirmed. */
 function verdictsOf(text: string, file = 'the design'): Verdicts {
 	const {result} = check(text, {file});
-	const verdict = `${VERDICT_WORDS[result.verdict]}, ${scoreText(result.score)} of 100`;
+	const verdict = `${VERDICT_WORDS[result.verdict]}, ${scoreWords(result)}`;
 	if (result.verdict === 'not-ready') return {verdict, reason: result.reasons[0] ?? null};
 	if (foundNoFlaw(result))
 		return {verdict, reason: 'No check fails. `ringproof prove` answers the rest.'};

@@ -67,7 +67,7 @@ export async function workersFor({devices}: Network): Promise<Pick<ProveOptions,
 }
 
 const LABS_MAX = 3;
-const CONTAINERS_PER_CORE = 11;
+const CONTAINERS_PER_CORE = 12;
 
 /** Labs idle for most of their time, but each takes the processor while a cluster forms. */
 export function labsFitting({devices}: Network): number {

@@ -4,7 +4,7 @@
  */
 import type {ScenarioRun} from '../engine/run.types.ts';
 import type {Network, SurvivalDemands} from '../network/network.types.ts';
-import {interchangeable} from '../network/queries/interchangeable.ts';
+import {interchangeableDomains} from '../network/queries/distinct-failures.ts';
 import {type Loss, type Row, stopsMoreThanGuests} from './consequence.types.ts';
 import {violatingPairs} from './combinations.ts';
 import {type Cost, costByAnalogy, costOf} from './evidence.ts';
@@ -102,10 +102,6 @@ function workOutCosts(network: Network, runs: readonly ScenarioRun[]): readonly 
 	}
 	return [...costs.values()];
 }
-
-const interchangeableDomains = onceEach((network: Network) =>
-	interchangeable(network, network.failureDomains),
-);
 
 /** Only those that say something: a start that works is no failure. */
 function coldStartRows(

@@ -1,7 +1,13 @@
 /** The words and figures that all reports share, so that a verdict reads the same everywhere. */
 import type {Category, Status} from '../checks/check.types.ts';
 import type {Evidence} from '../engine/engine.types.ts';
-import type {CheckResult, NodeSummary, ScenarioResult, Verdict} from '../scoring/result.types.ts';
+import type {
+	CheckResult,
+	NodeSummary,
+	Result,
+	ScenarioResult,
+	Verdict,
+} from '../scoring/result.types.ts';
 import {counted} from '../checks/_words.ts';
 
 export {elapsedText} from '../core/units.ts';
@@ -89,6 +95,19 @@ export function statusCounts(checks: readonly {status: Status}[]): string {
 /** `87` or `–` for a category that nothing was said about. */
 export function scoreText(score: number | null): string {
 	return score === null ? '–' : String(Math.round(score));
+}
+
+/** `null`: a forecast left the verdict open. Its score would mostly say that nothing was run. */
+export function shownScore(result: Result): string | null {
+	return result.verdict === 'inconclusive' && result.engine.kind === 'static'
+		? null
+		: scoreText(result.score);
+}
+
+/** `97 of 100`, or `not scored`. */
+export function scoreWords(result: Result): string {
+	const score = shownScore(result);
+	return score === null ? 'not scored' : `${score} of 100`;
 }
 
 /** Latency as the field writes it: in milliseconds also below one (`0.25 ms`), three significant digits. */

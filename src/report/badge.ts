@@ -3,7 +3,7 @@ import {pipelineOf} from '../scoring/pipeline.ts';
 import type {Result, Verdict} from '../scoring/result.types.ts';
 import {markup} from './_markup.ts';
 import {pipelineWords} from './_pipeline-words.ts';
-import {scoreText, VERDICT_WORDS} from './_words.ts';
+import {shownScore, VERDICT_WORDS} from './_words.ts';
 import type {ReportFormat} from './report.types.ts';
 import {headlineOf} from './test/words.ts';
 
@@ -12,11 +12,12 @@ export const badge: ReportFormat = {
 	fileName: 'badge.svg',
 	title: 'The verdict as a picture for a README',
 	render: ({result}) => {
-		const {verdict, score, engine} = result;
+		const {verdict, engine} = result;
 		const evidence = {measured: '', simulated: ' (simulated)', static: ' (forecast)'}[
 			engine.evidence
 		];
-		const words = pipelineWords(result) ?? `${VERDICT_WORDS[verdict]} ${scoreText(score)}`;
+		const words =
+			pipelineWords(result) ?? `${VERDICT_WORDS[verdict]} ${shownScore(result) ?? ''}`.trim();
 		return drawn(words.toLowerCase() + evidence, colourOf(result));
 	},
 };

@@ -4,7 +4,7 @@ import {outcomeOf} from '../scoring/tests/outcome.ts';
 import {type Alert, alertsOf} from './_alerts.ts';
 import {visibleText} from './_markup.ts';
 import {pipelineWords} from './_pipeline-words.ts';
-import {scoreText, VERDICT_WORDS} from './_words.ts';
+import {scoreWords, VERDICT_WORDS} from './_words.ts';
 import type {ReportFormat, ReportInput} from './report.types.ts';
 import {answersOf, answerText} from './summary/answers.ts';
 import {headlineOf} from './test/words.ts';
@@ -43,9 +43,7 @@ function render(input: ReportInput): string {
 }
 
 function statusText(result: Result): string {
-	return (
-		pipelineWords(result) ?? `${VERDICT_WORDS[result.verdict]}, ${scoreText(result.score)} of 100`
-	);
+	return pipelineWords(result) ?? `${VERDICT_WORDS[result.verdict]}, ${scoreWords(result)}`;
 }
 
 function command(

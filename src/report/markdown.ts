@@ -15,6 +15,7 @@ import {
 	quorateText,
 	SCENARIO_STATUS_WORDS,
 	scoreText,
+	scoreWords,
 	STATUS_WORDS,
 	statusCounts,
 	TONE_MARKS,
@@ -82,11 +83,11 @@ const paragraphs = (texts: readonly (string | null)[]): string =>
 	texts.filter(text => text !== null && text !== '').join('\n\n');
 
 function heading(result: Result): string {
-	const {design, verdict, score, seed, startedAt, durationMs, engine} = result;
+	const {design, verdict, seed, startedAt, durationMs, engine} = result;
 	const standing = [verdictMeaning(result), readyForText(result), purposeText(result)];
 	return paragraphs([
 		`# ${VERDICT_WORDS[verdict]}: ${escaped(design.title)}`,
-		`**${scoreText(score)} of 100.** ${prose(paragraphs(standing))}`,
+		`**${capital(scoreWords(result))}.** ${prose(paragraphs(standing))}`,
 		`${capital(triedText(result))}; seed ${seed}; ${dayAndMinute(startedAt)}; ${elapsedText(durationMs)}; design \`${design.sha256.slice(0, 12)}\`.`,
 		...engine.notes.map(note => `> ${prose(note)}`),
 	]);

@@ -8,7 +8,7 @@ import {
 	checkTitle,
 	elapsedText,
 	SCENARIO_STATUS_WORDS,
-	scoreText,
+	scoreWords,
 	statusCounts,
 	TONE_MARKS,
 	VERDICT_TONES,
@@ -90,16 +90,16 @@ export function terminalSummary(result: Result, options: TerminalOptions): strin
 }
 
 function headline(result: Result, screen: Screen): readonly string[] {
-	const {verdict, score, design, engine, seed, durationMs, checks} = result;
+	const {verdict, design, engine, seed, durationMs, checks} = result;
 	const {paint} = screen;
-	const [word, points] = [VERDICT_WORDS[verdict], scoreText(score)];
-	const start = `${word}  ${points} of 100  `;
+	const [word, points] = [VERDICT_WORDS[verdict], scoreWords(result)];
+	const start = `${word}  ${points}  `;
 	const [title = start, ...titleRest] = hanging(start, design.title, screen);
 	const took = engine.kind === 'static' ? '' : `, seed ${seed}, ${elapsedText(durationMs)}`;
 	const counts = statusCounts(checks.filter(({status}) => status !== 'not-applicable'));
 	const purpose = purposeText(result);
 	return [
-		`${tinted(VERDICT_TONES[verdict], screen).bold(word)}  ${paint.bold(points)} of 100  ${title.slice(start.length)}`,
+		`${tinted(VERDICT_TONES[verdict], screen).bold(word)}  ${points.replace(/^\d+/, digits => paint.bold(digits))}  ${title.slice(start.length)}`,
 		...titleRest,
 		...[noFlawText(result), readyForText(result), noGuestNetworkText(result)]
 			.flatMap(text => (text === null ? [] : hanging('', text, screen)))

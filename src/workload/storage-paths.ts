@@ -24,5 +24,10 @@ export const storagePaths = onceEach((network: Network): readonly StoragePath[] 
 
 /** The paths that it is left with after each single failure. */
 export const storageDetours = onceEach((network: Network): readonly Detour[] =>
-	detoursOf(network, storagePaths(network)),
+	detoursOf(network, storagePaths(network), 'all'),
+);
+
+/** The same for one failure of each kind. */
+export const distinctStorageDetours = onceEach((network: Network): readonly Detour[] =>
+	detoursOf(network, storagePaths(network), 'distinct'),
 );

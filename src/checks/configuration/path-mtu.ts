@@ -3,7 +3,7 @@ import {losesNoSize, pathFigures} from '../../network/queries/figures.ts';
 import {overlayOf, portOf} from '../../network/queries/lookup.ts';
 import {memberOf} from '../../overlays/_common.ts';
 import {pathTo} from '../../network/queries/path.ts';
-import {storageDetours, storagePaths} from '../../workload/storage-paths.ts';
+import {distinctStorageDetours, storagePaths} from '../../workload/storage-paths.ts';
 import type {StoragePath} from '../../network/queries/storage-paths.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
@@ -44,11 +44,15 @@ export const pathMtu: Check = {
 		if (ways.length === 0) {
 			return notApplicable(TEXT.nothing);
 		}
-		const afterFailures = storageDetours(network).map(detour => {
+		const afterFailures = distinctStorageDetours(network).map(detour => {
 			const way = storageWay(network, detour);
-			return {...way, title: `${way.title}, after ${detour.failure.title} fails,`};
+			return {
+				...way,
+				title: `${way.title}, after ${detour.failure.title} fails,`,
+				alike: detour.alike,
+			};
 		});
-		const lost = [...ways, ...afterFailures].filter(
+		const lost = [...ways.map(way => ({...way, alike: 1})), ...afterFailures].filter(
 			({sentBytes, passesBytes, splits}) => !splits && passesBytes < sentBytes,
 		);
 		const [worst] = lost.sort(
@@ -71,7 +75,7 @@ export const pathMtu: Check = {
 				reason: TEXT.lost(worst),
 				remedy: TEXT.remedy(passesBytes),
 			},
-			{way: title, sentBytes, passesBytes, lost: lost.length},
+			{way: title, sentBytes, passesBytes, lost: lost.reduce((sum, {alike}) => sum + alike, 0)},
 		);
 		// Storage stands still; guests behind a tunnel can be given smaller packets.
 		return {...found, gate: lost.some(({carriesStorage}) => carriesStorage)};

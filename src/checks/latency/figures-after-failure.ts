@@ -1,7 +1,7 @@
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../network/network.types.ts';
 import {ringDetours, type Detour} from '../../network/queries/detours.ts';
-import {storageDetours} from '../../workload/storage-paths.ts';
+import {distinctStorageDetours} from '../../workload/storage-paths.ts';
 import {pathFigures} from '../../network/queries/figures.ts';
 import type {Check} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
@@ -51,13 +51,13 @@ export const figuresAfterFailure: Check = {
 		if (!isImpaired(network)) {
 			return notApplicable(TEXT.noDetours);
 		}
-		const ring = backupsAmong(network, ringDetours(network));
-		const storage = backupsAmong(network, storageDetours(network));
+		const ring = backupsAmong(network, ringDetours(network, 'distinct'));
+		const storage = backupsAmong(network, distinctStorageDetours(network));
 		const [worst] = [...ringProblems(network, ring), ...storageProblems(network, storage)].sort(
 			(a, b) => Number(b.breaks) - Number(a.breaks),
 		);
 		if (worst === undefined) {
-			const count = ring.length + storage.length;
+			const count = [...ring, ...storage].reduce((sum, {alike}) => sum + alike, 0);
 			return count === 0
 				? notApplicable(TEXT.noDetours)
 				: passed('static', TEXT.holds(count), {paths: count, ...ringValues(ring)});

@@ -1,6 +1,6 @@
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../network/network.types.ts';
-import {storageDetours, storagePaths} from '../../workload/storage-paths.ts';
+import {distinctStorageDetours, storagePaths} from '../../workload/storage-paths.ts';
 import {pathFigures} from '../../network/queries/figures.ts';
 import type {StoragePath} from '../../network/queries/storage-paths.ts';
 import type {Check} from '../check.types.ts';
@@ -63,7 +63,7 @@ function slowestPath(network: Network): Slowest | null {
 	if (today === null || today.rateBps < RATE_BPS_MIN) {
 		return today;
 	}
-	const detours = storageDetours(network).map(({title, failure, ...way}) => ({
+	const detours = distinctStorageDetours(network).map(({title, failure, ...way}) => ({
 		...way,
 		title: `After ${failure.title} fails, ${title}`,
 	}));

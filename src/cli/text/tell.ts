@@ -2,7 +2,7 @@
 import {stableJson} from '../../core/stable-json.ts';
 import {terminalSummary} from '../../report/terminal.ts';
 import {visibleText} from '../../report/_markup.ts';
-import {scoreText, VERDICT_WORDS} from '../../report/_words.ts';
+import {scoreWords, VERDICT_WORDS} from '../../report/_words.ts';
 import {headlineOf} from '../../report/test/words.ts';
 import {outcomeOf} from '../../scoring/tests/outcome.ts';
 import type {Result} from '../../scoring/result.types.ts';
@@ -31,7 +31,7 @@ export const answerWords = (result: Result): string => visibleText(answerCells(r
 
 export function answerCells(result: Result): readonly [answer: string, detail: string] {
 	if (outcomeOf(result) === null) {
-		return [VERDICT_WORDS[result.verdict], `${scoreText(result.score)} of 100`];
+		return [VERDICT_WORDS[result.verdict], scoreWords(result)];
 	}
 	const {word, summary} = headlineOf(result);
 	return [word, summary];

@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {FailureDomain, Network} from '../network.types.ts';
 import type {StackEnd} from '../workload.types.ts';
+import {distinctFailures} from './distinct-failures.ts';
 import {pathTo} from './path.ts';
 import type {Path} from './path.types.ts';
 import {ringPath} from './reach.ts';
@@ -13,10 +14,15 @@ export type Detour = StoragePath & {
 	readonly failure: FailureDomain;
 	/** Before the failure. */
 	readonly usual: Path;
+	/** How many interchangeable failures it stands for, its own included. */
+	readonly alike: number;
 };
 
+/** Which failures are tried: all, or one of those that are interchangeable, which is enough to find the worst. */
+type Tried = 'all' | 'distinct';
+
 /** For corosync’s packets between every two members, link by link. */
-export function ringDetours(network: Network): readonly Detour[] {
+export function ringDetours(network: Network, tried: Tried = 'all'): readonly Detour[] {
 	const ways = (network.cluster?.rings ?? []).flatMap(({addresses}) =>
 		addresses.flatMap(from =>
 			addresses
@@ -27,11 +33,15 @@ export function ringDetours(network: Network): readonly Detour[] {
 				}),
 		),
 	);
-	return detoursOf(network, ways);
+	return detoursOf(network, ways, tried);
 }
 
 /** Only what the failure touches is asked anew; what has no way left is not among them. */
-export function detoursOf(network: Network, storage: readonly StoragePath[]): readonly Detour[] {
+export function detoursOf(
+	network: Network,
+	storage: readonly StoragePath[],
+	tried: Tried,
+): readonly Detour[] {
 	const needing = new Map<string, number[]>();
 	for (const [index, way] of storage.entries()) {
 		for (const need of needsOfPath(network, way.path)) {
@@ -40,7 +50,11 @@ export function detoursOf(network: Network, storage: readonly StoragePath[]): re
 			known.push(index);
 		}
 	}
-	return network.failureDomains.flatMap(failure => {
+	const failures =
+		tried === 'all'
+			? network.failureDomains.map(failure => [failure, 1] as const)
+			: [...distinctFailures(network)];
+	return failures.flatMap(([failure, alike]) => {
 		const removal = removalOf([failure]);
 		const touched = new Set(hitBy(removal).flatMap(name => needing.get(name) ?? []));
 		const hit = [...touched].sort((a, b) => a - b).flatMap(index => storage[index] ?? []);
@@ -56,7 +70,7 @@ export function detoursOf(network: Network, storage: readonly StoragePath[]): re
 			// A server that lost its only cable is found out by its own question, and not by one from everybody else.
 			const isLost = hitsOf(to) > hitsOf(from) && wayOf(to, from) === null;
 			const path = isLost ? null : wayOf(from, to);
-			return path === null ? [] : [{...way, path, failure, usual: way.path}];
+			return path === null ? [] : [{...way, path, failure, usual: way.path, alike}];
 		});
 	});
 }

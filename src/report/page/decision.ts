@@ -1,7 +1,14 @@
 /** The head of the two pages to decide on: the design, three plain sentences, the verdict with its purpose, and the answers. */
 import type {Result} from '../../scoring/result.types.ts';
 import {type Markup, markup} from '../_markup.ts';
-import {dayAndMinute, scoreText, TONE_MARKS, VERDICT_TONES, VERDICT_WORDS} from '../_words.ts';
+import {
+	dayAndMinute,
+	scoreWords,
+	shownScore,
+	TONE_MARKS,
+	VERDICT_TONES,
+	VERDICT_WORDS,
+} from '../_words.ts';
 import type {Answer, Fact} from '../summary/answer.types.ts';
 import {purposeText, readyForText, triedText, verdictMeaning} from '../summary/standing.ts';
 import {prose} from './parts.ts';
@@ -22,11 +29,12 @@ export function openingSection(sentences: readonly Fact[]): Markup | null {
 }
 
 export function verdictSection(result: Result): Markup {
-	const {verdict, score, scenarios} = result;
+	const {verdict, scenarios} = result;
+	const score = shownScore(result);
 	const isSkewed = scenarios.some(({untrusted}) => untrusted !== null);
 	const [purpose, readyFor] = [purposeText(result), readyForText(result)];
 	return markup`<section id="verdict" class="verdict ${VERDICT_TONES[verdict]}" aria-label="Verdict">
-<div><p class="verdict-word">${VERDICT_WORDS[verdict]}</p><p class="score"><strong>${scoreText(score)}</strong> of 100</p></div>
+<div><p class="verdict-word">${VERDICT_WORDS[verdict]}</p><p class="score">${score === null ? scoreWords(result) : markup`<strong>${score}</strong> of 100`}</p></div>
 <div><p><strong>${prose(verdictMeaning(result))}</strong>${readyFor === null ? null : markup` ${verdict === 'not-ready' ? markup`<strong>${prose(readyFor)}</strong>` : prose(readyFor)}`}</p>
 ${purpose === null ? null : markup`<p>${prose(purpose)}</p>`}
 ${isSkewed ? markup`<p>The host was overloaded, so timings are unreliable: see <a href="#limits">the notes</a>.</p>` : null}</div>

@@ -53,7 +53,7 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 		...(services.length > 0 && (result.users?.basis ?? basisOf(network).basis) === 'unknown'
 			? ['Whether users reach the guests: the design has no guest network.']
 			: []),
-		'NIC drivers, switch firmware, and load from guests, backups or migration.',
+		'NIC drivers, switch firmware, the speed of disks, and traffic that the design does not describe.',
 	];
 }
 

@@ -6,9 +6,11 @@ import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {Ring} from '../../network/cluster.types.ts';
 import type {FailureDomain, Network} from '../../network/network.types.ts';
-import {interchangeable} from '../../network/queries/interchangeable.ts';
+import {interchangeableDomains} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED, removalOf} from '../../network/queries/removal.ts';
+import {TRAFFIC_KINDS, type TrafficKind} from '../../network/traffic.types.ts';
 import {lanesOf, type CableChannel, type FlowEnds, type Lane} from './channels.ts';
+import {kindsOnCables} from './kinds-on-cables.ts';
 import {loadsOf, type Load} from './loads.ts';
 import {queueMs, shareCables} from './share.ts';
 
@@ -44,19 +46,40 @@ export function worstRoundTrip(network: Network, question: Question): LoadedRoun
 	const healthy = lanesOf(network, NOTHING_REMOVED);
 	const trips = lanesOf(network, removal).flatMap((lane, index) => {
 		const before = failure === null ? undefined : healthy[index];
-		const asked = before === undefined ? loads : changedLoads(question, before, lane);
+		const asked =
+			before === undefined ? loads : changedLoads(network, question, {before, after: lane});
 		return asked.length === 0 ? [] : roundTripsIn(lane, {...question, loads: asked});
 	});
 	return slowest(trips);
 }
 
 /** A failure makes a load worse only if it moves the load's flows, or corosync, onto other cables. */
-function changedLoads({ring, loads}: Question, before: Lane, after: Lane): readonly Load[] {
+function changedLoads(
+	network: Network,
+	{ring, loads}: Question,
+	{before, after}: {readonly before: Lane; readonly after: Lane},
+): readonly Load[] {
 	const hasMoved = (ends: FlowEnds): boolean => ![null, before(ends)].includes(after(ends));
-	return pairsOf(ring).some(({there, back}) => hasMoved(there) || hasMoved(back))
-		? loads
-		: loads.filter(({flows}) => flows.some(hasMoved));
+	if (pairsOf(ring).some(({there, back}) => hasMoved(there) || hasMoved(back))) {
+		return loads;
+	}
+	const kinds = kindsBeside(network)(ring)(before);
+	return loads.filter(
+		({kind, flows}) => (kind === 'limited' || kinds.has(kind)) && flows.some(hasMoved),
+	);
 }
+
+/** The traffic that can share a cable with a link while the link stays on the cables of this lane. */
+const kindsBeside = onceEach((network: Network) =>
+	onceEach((ring: Ring) =>
+		onceEach((lane: Lane): ReadonlySet<TrafficKind> => {
+			const cables = new Set(endsOf(ring).flatMap(ends => lane(ends)?.channels ?? []));
+			return new Set(
+				[...cables].flatMap(({cable}) => [...(kindsOnCables(network).get(cable) ?? TRAFFIC_KINDS)]),
+			);
+		}),
+	),
+);
 
 /** With nothing failed, for each of corosync's links. */
 export const healthyRoundTrips = onceEach(
@@ -72,7 +95,7 @@ export const healthyRoundTrips = onceEach(
 /** With nothing failed, or after a single failure that this link outlasts, such as a trunk whose traffic moves onto another. */
 function worstRoundTripEver(network: Network, ring: Ring): LoadedRoundTrip | null {
 	const loads = loadsOf(network);
-	const failures = loads.length === 0 ? [] : interchangeable(network, network.failureDomains);
+	const failures = loads.length === 0 ? [] : interchangeableDomains(network);
 	return slowest([
 		healthyRoundTrips(network).get(ring) ?? null,
 		...failures.map(([failure = null]) => worstRoundTrip(network, {ring, loads, failure})),
@@ -119,9 +142,7 @@ export function linksInUse(network: Network): readonly Ring[] {
 
 /** Every direction of a cable that corosync's links cross while nothing has failed. */
 export function cablesOfLinks(network: Network): ReadonlySet<CableChannel> {
-	const ends = (network.cluster?.rings ?? [])
-		.flatMap(ring => pairsOf(ring))
-		.flatMap(({there, back}) => [there, back]);
+	const ends = (network.cluster?.rings ?? []).flatMap(endsOf);
 	return new Set(
 		lanesOf(network, NOTHING_REMOVED).flatMap(lane =>
 			ends.flatMap(one => lane(one)?.channels ?? []),
@@ -187,6 +208,9 @@ function waitsUnder(
 			]),
 	);
 }
+
+const endsOf = (ring: Ring): readonly FlowEnds[] =>
+	pairsOf(ring).flatMap(({there, back}) => [there, back]);
 
 const pairsOf = onceEach(({addresses}: Ring) =>
 	addresses.flatMap((one, index) =>
