@@ -103,11 +103,12 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 	const beliefs = new Map(
 		runTimeline(network, run).nodes.map(({node, spans}) => [node, beliefOf(spans[0])]),
 	);
-	const faults = new Map<string, {readonly title: string; readonly effects: readonly Effect[]}>();
+	const faults = new Map<string, FaultEvent>();
 	const devices = new Map<string, Moment['devices'][number]>();
 	const tunnels = new Set<string>();
 	const knet = new Map<string, Map<string, number>>();
 	let cables = cablesUnder(network, []);
+	let hung: ReadonlySet<string> = new Set();
 	return {
 		see: event => {
 			const about = subjectOf(event);
@@ -118,9 +119,13 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 			}
 			if (event.kind === 'fault') {
 				followFault(faults, event);
+				// The engines cut the cables of a switch that hangs. The picture marks the switch.
+				const isHang = ({fault}: FaultEvent): boolean => fault === 'switch-hang';
+				const active = [...faults.values()];
+				hung = new Set(active.filter(isHang).flatMap(fault => hungSwitches(network, fault)));
 				cables = cablesUnder(
 					network,
-					[...faults.values()].flatMap(({effects}) => effects),
+					active.filter(fault => !isHang(fault)).flatMap(({effects}) => effects),
 				);
 			} else if (event.kind === 'device') {
 				devices.set(event.device, DEVICE_STATES[event.state]);
@@ -149,7 +154,9 @@ export function followRun(network: Network, run: Pick<ScenarioRun, 'events'>): F
 			tunnels: network.overlays.flatMap(overlay =>
 				overlay.tunnels.map(({a, b}) => (tunnels.has(tunnelKey(overlay.id, a, b)) ? 'down' : 'up')),
 			),
-			devices: network.devices.map(({id}) => devices.get(id) ?? 'running'),
+			devices: network.devices.map(({id}) =>
+				hung.has(id) && devices.get(id) !== 'down' ? 'frozen' : (devices.get(id) ?? 'running'),
+			),
 			faults: [...faults.values()].map(({title}) => title),
 		}),
 	};
@@ -160,15 +167,27 @@ function beliefOf(belief: Belief | undefined): Belief {
 	return {state, quorum, members};
 }
 
-function followFault(
-	faults: Map<string, {title: string; effects: readonly Effect[]}>,
-	{id, title, effects, action}: HistoryEvent & {kind: 'fault'},
-): void {
-	if (action === 'start') {
-		faults.set(id, {title, effects});
+type FaultEvent = HistoryEvent & {kind: 'fault'};
+
+function followFault(faults: Map<string, FaultEvent>, event: FaultEvent): void {
+	if (event.action === 'start') {
+		faults.set(event.id, event);
 	} else {
-		faults.delete(id);
+		faults.delete(event.id);
 	}
+}
+
+/** Those that the fault's title names, and all of whose cables it cuts. */
+function hungSwitches(network: Network, {title, effects}: FaultEvent): readonly string[] {
+	const cut = new Set(touchedCables(network, effects).map(({id}) => id));
+	const silent = network.devices
+		.filter(
+			({kind, ports}) =>
+				kind !== 'server' && ports.every(({cable}) => cable === null || cut.has(cable)),
+		)
+		.map(({id}) => id);
+	const named = silent.filter(id => title.split(/[\s,]+/).includes(id));
+	return named.length > 0 ? named : silent;
 }
 
 const DEVICE_STATES = {
@@ -214,6 +233,18 @@ function cableState(network: Network, cable: Cable, active: readonly Effect[]): 
 	}
 	const usual = effectiveCable(network, cable, []);
 	return sameWire(aToB, usual.aToB) && sameWire(bToA, usual.bToA) ? 'up' : 'worse';
+}
+
+/** Whether the cable is whole, but has no link because a device at its end has no power. */
+export function isDark(network: Network, moment: Moment, index: number): boolean {
+	const cable = network.cables[index];
+	return (
+		moment.cables[index] !== 'down' &&
+		network.devices.some(
+			({id}, place) =>
+				moment.devices[place] === 'down' && (id === cable?.a.device || id === cable?.b.device),
+		)
+	);
 }
 
 function sameWire(a: WireState, b: WireState): boolean {

@@ -17,8 +17,6 @@ const ONE_AND_A_HALF_MEGABYTES = 1.5e6;
 
 let browser: Browser;
 
-const openPlayer = (page: Page): Promise<void> => page.locator('#player > summary').click();
-
 test.before(async () => {
 	browser = await startBrowser();
 });
@@ -64,7 +62,6 @@ test.serial('hostile text runs nothing, loads nothing and says nothing', async t
 	t.is(await page.locator('script').count(), 1, 'the page’s own');
 	t.is(await page.locator('img').count(), 0);
 	t.true(await page.locator('.player').isVisible(), 'the replay works all the same');
-	await openPlayer(page);
 	await page.locator('[data-do=next]').click();
 	t.deepEqual(incidents, []);
 });
@@ -86,7 +83,6 @@ test.serial(
 	'by keyboard: the slider moves through a scenario and says what each node believed',
 	async t => {
 		const {page, incidents} = await openPage(t, browser, {html: await drawn.sample});
-		await openPlayer(page);
 		await page.getByLabel('Scenario', {exact: true}).selectOption('Cut between the servers');
 		const slider = page.getByLabel('Time in the scenario');
 		await slider.focus();
@@ -108,7 +104,6 @@ test.serial(
 
 test.serial('the buttons go from change to change, and playing ends by itself', async t => {
 	const {page} = await openPage(t, browser, {html: await drawn.sample});
-	await openPlayer(page);
 	await page.getByLabel('Scenario', {exact: true}).selectOption('Node crash: serveur2');
 	await page.getByLabel('Time in the scenario').press('Home');
 	const next = page.getByRole('button', {name: 'Next change'});

@@ -4,7 +4,14 @@
  */
 import type {Network} from '../../network/network.types.ts';
 import {type Markup, markup} from '../_markup.ts';
-import {beliefWords, type LinkState, type Moment, type NodeView, viewWords} from '../_replay.ts';
+import {
+	beliefWords,
+	isDark,
+	type LinkState,
+	type Moment,
+	type NodeView,
+	viewWords,
+} from '../_replay.ts';
 import {roleWords} from '../picture/diagram.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
@@ -14,6 +21,8 @@ import {shapes} from './topology.ts';
 
 /** How a part looks now: its classes, the words in the drawing and those of the table. */
 export type Look = {readonly classes: string; readonly word: string; readonly sentence: string};
+
+const DARK: Look = {classes: 'dark', word: '', sentence: 'no link'};
 
 /** Tints repeat after this many partitions; the letters go on. */
 const TINTS = 6;
@@ -29,7 +38,10 @@ export function looksOf(network: Network, moment: Moment): readonly Look[] {
 				? hardwareLook(power, roleWords(network, device))
 				: memberLook(view);
 		}),
-		...[...moment.cables, ...moment.tunnels].map(linkLook),
+		...moment.cables.map((state, index) =>
+			isDark(network, moment, index) ? DARK : linkLook(state),
+		),
+		...moment.tunnels.map(linkLook),
 	];
 }
 

@@ -14,7 +14,7 @@ import {
 	OUTCOME_WORDS,
 	tonesOf,
 } from '../summary/failure-table.ts';
-import {anchor, entry, prose, tag, toneMark} from './parts.ts';
+import {anchor, entry, prose, replayLink, tag, toneMark} from './parts.ts';
 
 /** Further lines of the appendix are on screen only. */
 const PRINTED_MAX = 20;
@@ -43,8 +43,10 @@ export function failureTableSection(
 <p class="aside">${omitted.length === 0 ? null : markup`<a href="#failure-details">The appendix</a> has ${omittedText(omitted)}. `}${key.join(' · ')}. ${meaningsOf(shown)}</p></section>`;
 }
 
-function tableRow({title, tone, cells, evidence, exceptions}: FailureLine, index: number): Markup {
-	return markup`<tr class="${tone}"><th scope="row">${toneMark(tone, OUTCOME_WORDS[tone])}<a href="#failure-${index}"><bdi>${title}</bdi></a></th>${cells.map(cell => markup`<td class="cost ${COST_CLASSES[cell.consequence]}" data-aspect="${ASPECT_WORDS[cell.aspect]}">${cellText(cell)}</td>`)}<td class="source">${evidence}${exceptions === '' ? null : markup`<small>; ${exceptions}</small>`}</td></tr>`;
+function tableRow(line: FailureLine, index: number): Markup {
+	const {title, tone, rows, cells, evidence, exceptions} = line;
+	const [scenario] = rows.flatMap(({runs}) => runs);
+	return markup`<tr class="${tone}"><th scope="row">${toneMark(tone, OUTCOME_WORDS[tone])}<a href="#failure-${index}"><bdi>${title}</bdi></a></th>${cells.map(cell => markup`<td class="cost ${COST_CLASSES[cell.consequence]}" data-aspect="${ASPECT_WORDS[cell.aspect]}">${cellText(cell)}</td>`)}<td class="source">${evidence}${exceptions === '' ? null : markup`<small>; ${exceptions}</small>`}${scenario === undefined ? null : markup` ${replayLink(scenario)}`}</td></tr>`;
 }
 
 /** `drawn`: the ids of the scenarios that the page has. */

@@ -13,8 +13,9 @@ const LINK_SCRIPT = `
 (() => {
 	'use strict';
 	const unfold = hash => {
-		const target = document.getElementById(hash.slice(1));
-		if (target instanceof HTMLDetailsElement) target.open = true;
+		for (let part = document.getElementById(hash.slice(1)); part !== null; part = part.parentElement) {
+			if (part instanceof HTMLDetailsElement) part.open = true;
+		}
 	};
 	addEventListener('click', ({target}) => unfold(target.closest('a')?.hash ?? ''));
 	unfold(location.hash);

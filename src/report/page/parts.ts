@@ -40,6 +40,10 @@ export function toneMark(tone: Tone | null, meaning: string): Markup {
 
 export const tag = (text: string): Markup => markup` <span class="tag">${text}</span>`;
 
+/** The replay's script shows it, where the scenario can be replayed. */
+export const replayLink = (scenario: string): Markup =>
+	markup`<a class="to-replay" href="#player" data-of="${anchor('scenario', scenario)}" hidden="">Replay</a>`;
+
 /** A row that prints by itself, and opens on screen to the evidence behind it. */
 export function entry(
 	{

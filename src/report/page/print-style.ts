@@ -15,7 +15,7 @@ export const PRINT_STYLE = `@media print {
 	.tag { font-size: 9.5px; } code, pre, .mono { font-size: 9.5px; line-height: 1.2; }
 	.verdict-word { font-size: 24px; } .verdict { margin: 8px 0 9px; }
 	th, td { padding-top: 2.5px; padding-bottom: 2.5px; } .legend { margin-bottom: 0; gap: 0 16px; }
-	tr, figure, li, dd, .entry, .answers, #plan, #harm, #latency, #repeat { break-inside: avoid; }
+	tr, figure, li, dd, .entry, .answers, #plan, #costs, #hardware, #harm, #latency, #repeat { break-inside: avoid; }
 	figure, .scrolls { overflow: visible; }
 	.ample { zoom: 1.15; }
 	.appendix { break-before: page; margin: 0; padding: 0; border: 0; }

@@ -13,7 +13,7 @@ const MISSES_MAX = 3;
 /** As many as the slider has steps. */
 const MOMENTS_MAX = 400;
 
-/** `null` when no scenario ran. `replays`: `count` of them, the most telling first. Of several, the player is folded. */
+/** `null` when no scenario ran. `replays`: `count` of them, the most telling first. */
 export function replaySection(
 	network: Network,
 	replays: Iterable<Replay>,
@@ -31,15 +31,15 @@ export function replaySection(
 			: '';
 	return markup`<section id="replay" data-replay="${jsonOf(network, kept)}"><h2>Replay</h2>
 <p class="aside">Step through a scenario: what failed, who formed a partition with whom, and what each node reported.${omitted} Each scenario’s timeline shows the same without scripts.</p>
-<details class="player" id="player" hidden=""${count === 1 ? markup` open=""` : null}><summary>Player</summary>
+<div class="player" id="player" hidden="">
 <div class="controls"><label for="replay-scenario">Scenario</label> <select id="replay-scenario">${kept.map(({title}, index) => markup`<option value="${index}">${title}</option>`)}</select>
 <span class="buttons"><button type="button" data-do="back">Previous change</button> <button type="button" data-do="play">Play</button> <button type="button" data-do="next">Next change</button></span></div>
 <p class="now" aria-live="polite"></p>
+<figure tabindex="0" role="group" aria-label="The network at this time">${replayStage(network, first)}</figure>
 <div class="strip" tabindex="0" role="group" aria-label="Time"><input type="range" min="0" max="1" value="0" aria-label="Time in the scenario"><div class="bands" aria-hidden="true"></div></div>
-<div class="scene"><figure tabindex="0" role="group" aria-label="The network at this time">${replayStage(network, first)}</figure>
-<table class="beliefs"><caption>What each device reports at this time</caption><thead><tr><th scope="col">Device</th><th scope="col">State</th></tr></thead><tbody>${network.devices.map((device, index) => markup`<tr class="${looks[index]?.classes ?? ''}" data-row="${index}"><th scope="row">${device.id}</th><td>${looks[index]?.sentence ?? ''}</td></tr>`)}</tbody></table></div>
 ${legend()}
-</details>
+<table class="beliefs"><caption>What each device reports at this time</caption><thead><tr><th scope="col">Device</th><th scope="col">State</th></tr></thead><tbody>${network.devices.map((device, index) => markup`<tr class="${looks[index]?.classes ?? ''}" data-row="${index}"><th scope="row">${device.id}</th><td>${looks[index]?.sentence ?? ''}</td></tr>`)}</tbody></table>
+</div>
 </section>`;
 }
 

@@ -15,12 +15,15 @@ import type {ReportInput} from '../report.types.ts';
 import {OUTCOME_WORDS} from '../summary/failure-table.ts';
 import {type MarkedScenario, markedScenarios, rankedIds} from '../summary/scenarios.ts';
 import {triedText} from '../summary/standing.ts';
-import {anchor, entry, prose, tag, toneMark} from './parts.ts';
+import {anchor, entry, prose, replayLink, tag, toneMark} from './parts.ts';
 
 /** What the timelines may take of the page; the least telling scenarios go without. */
 const TIMELINE_CHARACTERS_MAX = 700_000;
 /** So that the appendix keeps to six sheets. */
 const PRINTED = {scenarios: 40, timelines: 2, timelineHeight: 330};
+
+/** So many scenarios with the same story are one row, which opens to them. */
+const MERGED_MIN = 3;
 
 type Timeline = {readonly drawing: Markup; readonly isPrinted: boolean};
 
@@ -36,7 +39,7 @@ export function scenariosSection(
 	const printed = new Set(rankedIds(result).slice(0, PRINTED.scenarios));
 	const timelines = timelinesOf(network, ranked);
 	const runs = new Map(ranked.map(run => [run.id, run]));
-	const entries = scenarios.map(scenario => {
+	const entryOf = (scenario: MarkedScenario): Markup => {
 		const timeline = timelines.get(scenario.id);
 		const isOpen = timeline?.isPrinted === true;
 		const classes = `scenario${isOpen ? ' printed' : ''}${printed.has(scenario.id) ? '' : ' screen-only'}`;
@@ -45,8 +48,31 @@ export function scenariosSection(
 			summaryOf(scenario, result.engine.evidence),
 			evidenceOf(scenario, {network, run: runs.get(scenario.id), timeline}),
 		);
-	});
-	const more = scenarios.length - printed.size;
+	};
+	const isQuiet = ({id, tone, status, untrusted, happened}: MarkedScenario): boolean =>
+		(tone === 'pass' || tone === null) &&
+		status === 'completed' &&
+		untrusted === null &&
+		happened !== null &&
+		timelines.get(id)?.isPrinted !== true;
+	const groups = [
+		...groupBy(scenarios, one =>
+			isQuiet(one) ? JSON.stringify([one.tone, one.evidence, one.happened]) : one,
+		).values(),
+	];
+	const entries = groups.map((alike, index) =>
+		alike.length < MERGED_MIN
+			? alike.map(entryOf)
+			: entry(
+					{id: `alike-${index}`, classes: 'alike'},
+					summaryOf({...alike[0], title: mergedTitle(alike)}, result.engine.evidence),
+					markup`${alike.map(entryOf)}`,
+				),
+	);
+	const more = groups
+		.filter(({length}) => length < MERGED_MIN)
+		.flat()
+		.filter(({id}) => !printed.has(id)).length;
 	return markup`<section id="scenarios"><h2>Scenarios</h2>
 <p class="aside">${triedText(result)}. Those without a mark are not required failures.<span class="screen-only"> Each opens to its timeline.</span></p>
 ${entries}
@@ -54,6 +80,9 @@ ${more === 0 ? null : markup`<p class="aside print-only">The HTML report has ${m
 ${skipped(result.scenarios)}
 </section>`;
 }
+
+const mergedTitle = (alike: readonly MarkedScenario[]): string =>
+	`${alike.length} scenarios, such as “${alike[0]?.title ?? ''}”`;
 
 export function timelinesOf(
 	network: Network,
@@ -120,7 +149,7 @@ function evidenceOf(scenario: ScenarioResult, {network, run, timeline}: Context)
 		['After the repair', beliefsText(healed)],
 		['Unreliable timings', untrusted ?? ''],
 	].filter(([, text]) => text !== '');
-	return markup`${timeline?.drawing ?? null}<dl class="facts screen-only">${facts.map(([label = '', text = '']) => markup`<dt>${label}</dt><dd dir="auto">${prose(text)}</dd>`)}</dl><a class="to-replay" href="#player" hidden="">Replay</a>`;
+	return markup`${timeline?.drawing ?? null}<dl class="facts screen-only">${facts.map(([label = '', text = '']) => markup`<dt>${label}</dt><dd dir="auto">${prose(text)}</dd>`)}</dl>${replayLink(scenario.id)}`;
 }
 
 function beliefsText(nodes: readonly NodeSummary[]): string {

@@ -140,8 +140,7 @@ export const REPLAY_SCRIPT = `
 	find('[data-do=back]').addEventListener('click', () => step(-1));
 	find('[data-do=next]').addEventListener('click', () => step(1));
 	for (const [index, {anchor}] of data.scenarios.entries()) {
-		const link = document.querySelector('#' + anchor + ' .to-replay');
-		if (link !== null) {
+		for (const link of document.querySelectorAll('.to-replay[data-of="' + anchor + '"]')) {
 			link.hidden = false;
 			link.addEventListener('click', () => choose(index));
 		}

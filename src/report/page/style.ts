@@ -145,8 +145,10 @@ ${PICTURE_STYLE}
 .strip input { display: block; margin: .2rem 0 .1rem 18.3%; width: 80.6%; accent-color: var(--accent); }
 .strip .bands svg { display: block; width: 100%; height: auto; }
 .timeline .cursor { stroke: var(--ink); stroke-width: 1.6; }
-.scene { display: flex; flex-wrap: wrap; gap: 0 2.4rem; align-items: flex-start; } .scene figure { flex: 0 1 auto; max-width: 100%; }
-.beliefs { width: auto; flex: 1 1 17rem; min-width: 15rem; max-width: 30rem; margin: 0 0 1rem; } .beliefs caption { text-align: left; color: var(--soft); font-size: 12.5px; padding: .3rem 0; }
+.player { scroll-margin-top: .6rem; } .player > figure { margin-bottom: .3rem; }
+.player > figure svg { width: auto; min-width: min(100%, 20rem); max-height: max(18rem, 100vh - 10rem); margin: 0 auto; }
+.replay .link.dark { opacity: .45; } .replay .link.dark .wire { stroke: var(--faint); stroke-dasharray: 2 5; }
+.beliefs { max-width: 40rem; } .beliefs caption { text-align: left; color: var(--soft); font-size: 12.5px; padding: .3rem 0; }
 .beliefs .inquorate td { color: var(--fail); } .beliefs .down td { color: var(--soft); } .beliefs .quorate td { color: var(--pass); }
 .matrix { overflow-x: auto; margin: 0 0 .6rem; } .matrix table { width: auto; font-size: 12px; }
 .matrix th, .matrix td { padding: .12rem .3rem; border: 1px solid var(--line); } .matrix td, .matrix thead th { text-align: center; min-width: 1.5rem; }

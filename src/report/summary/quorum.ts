@@ -77,8 +77,11 @@ function headlineOf(
 	if (split === 'fail' || split === 'risk') {
 		return {tone: split, headline: 'Yes, but split brain is possible'};
 	}
-	return unclear.length > 0
-		? {tone: 'unknown', headline: `Unclear for ${unclear.length} of ${count} single failures`}
+	if (unclear.length > 0) {
+		return {tone: 'unknown', headline: `Unclear for ${unclear.length} of ${count} single failures`};
+	}
+	return split === 'unknown'
+		? {tone: split, headline: `Not confirmed: split brain is not ruled out`}
 		: {tone: split, headline: `Yes: all ${count} single failures`};
 }
 

@@ -62,6 +62,12 @@ export function waysFor(network: Network, thing: Thing): readonly Way[] {
 		case 'router':
 			return [
 				{title: thing.kind === 'switch' ? 'No power' : 'Outage', harms: [plain]},
+				...(plain.fault === 'switch-down'
+					? [
+							{title: 'Reboots', harms: [{...plain, fault: 'switch-restart'}]},
+							{title: 'Hangs', harms: [{...plain, fault: 'switch-hang'}]},
+						]
+					: []),
 				{
 					title: 'Blocks multicast',
 					harms: [{fault: 'multicast-block', target: plain.target}],

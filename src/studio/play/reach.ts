@@ -1,6 +1,8 @@
-/** Whether users get to each guest at one moment of the story, over what is left of the network. */
+/** Whether users get to each guest, and nodes to the QDevice, at one moment of the story, over what is left of the network. */
 import type {DeviceId} from '../../core/ids.ts';
+import {onceEach} from '../../core/once-each.ts';
 import type {Network} from '../../network/network.types.ts';
+import {arbiterReach} from '../../network/queries/arbiter.ts';
 import {NOTHING_REMOVED, type Removal, removal} from '../../network/queries/removal.ts';
 import {accessOf, type Unreached, whyUnreached} from '../../network/queries/users.ts';
 import type {Service} from '../../network/workload.types.ts';
@@ -18,21 +20,7 @@ type Place = {
 export function followReach(
 	network: Network,
 ): (service: Service, place: Place) => Unreached | null {
-	let last = {moment: null as Moment | null, key: '', removal: NOTHING_REMOVED};
-	// The queries remember their answers for one removal, so it has to stay the same object while nothing changes.
-	const removalAt = (moment: Moment): Removal => {
-		if (moment !== last.moment) {
-			const devices = network.devices
-				.filter((_, index) => moment.devices[index] !== 'running')
-				.map(({id}) => id);
-			const cables = network.cables
-				.filter((_, index) => moment.cables[index] === 'down' || moment.cables[index] === 'one-way')
-				.map(({id}) => id);
-			const key = JSON.stringify([devices, cables]);
-			last = {moment, key, removal: key === last.key ? last.removal : removal({devices, cables})};
-		}
-		return last.removal;
-	};
+	const removalAt = followRemoval(network);
 	return (service, {moment, on: server, holders}) => {
 		if (service.machine !== null) {
 			return null;
@@ -47,4 +35,35 @@ export function followReach(
 			...(held && {holders: held}),
 		});
 	};
+}
+
+/** What is out of order at a moment. The queries remember their answers for one removal, so it stays the same object while nothing changes. */
+export function followRemoval(network: Network): (moment: Moment) => Removal {
+	let last = {moment: null as Moment | null, key: '', removal: NOTHING_REMOVED};
+	return moment => {
+		if (moment !== last.moment) {
+			const devices = network.devices
+				.filter((_, index) => moment.devices[index] !== 'running')
+				.map(({id}) => id);
+			const cables = network.cables
+				.filter((_, index) => moment.cables[index] === 'down' || moment.cables[index] === 'one-way')
+				.map(({id}) => id);
+			const key = JSON.stringify([devices, cables]);
+			last = {moment, key, removal: key === last.key ? last.removal : removal({devices, cables})};
+		}
+		return last.removal;
+	};
+}
+
+/** The running nodes that do not reach the QDevice. Empty without one. */
+export function followQdevice(network: Network): (moment: Moment) => readonly DeviceId[] {
+	const removalAt = followRemoval(network);
+	const cutOff = onceEach((gone: Removal) => {
+		const reached = arbiterReach(network, gone);
+		const members = network.cluster?.qdevice ? network.cluster.members : [];
+		return members
+			.map(({device}) => device)
+			.filter(device => !gone.devices.has(device) && !reached.has(device));
+	});
+	return moment => cutOff(removalAt(moment));
 }

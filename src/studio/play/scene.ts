@@ -5,7 +5,7 @@ import {followWorkload, usableStores, type WorkloadState} from '../../engine/wor
 import type {Network} from '../../network/network.types.ts';
 import type {Unreached} from '../../network/queries/users.ts';
 import {followRun, type Moment} from '../../report/_replay.ts';
-import {followReach} from './reach.ts';
+import {followQdevice, followReach} from './reach.ts';
 
 export type Guest = {
 	readonly name: string;
@@ -27,6 +27,8 @@ export type Scene = {
 	readonly resetting: ReadonlySet<DeviceId>;
 	/** Stores that nobody can write to, and addresses that nobody answers at, by their names. */
 	readonly outOfReach: {readonly stores: readonly string[]; readonly addresses: readonly string[]};
+	/** Running nodes that do not reach the QDevice. */
+	readonly withoutQdevice: readonly DeviceId[];
 	/** The faults in force, by the names under which they are repaired. */
 	readonly faults: ReadonlySet<string>;
 };
@@ -62,8 +64,10 @@ export function followScene(network: Network): SceneFollower {
 		return [...told][0] ?? null;
 	};
 	const reach = followReach(network);
-	const withReach = (moment: Moment): Pick<Scene, 'moment' | 'guests'> => ({
+	const qdevice = followQdevice(network);
+	const withReach = (moment: Moment): Pick<Scene, 'moment' | 'guests' | 'withoutQdevice'> => ({
 		moment,
+		withoutQdevice: qdevice(moment),
 		guests: network.workload.services.flatMap(service => {
 			const guest = guests.get(service.name);
 			const on = guest?.on ?? null;

@@ -3,7 +3,8 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Cable, Network} from '../../network/network.types.ts';
 import type {Path, PathStep} from '../../network/queries/path.types.ts';
 import {pathTo} from '../../network/queries/path.ts';
-import {type CableDirection, removal, type Removal} from '../../network/queries/removal.ts';
+import type {CableDirection, Removal} from '../../network/queries/removal.ts';
+import {followRemoval} from './reach.ts';
 import type {Scene} from './scene.ts';
 
 export type CableStep = {readonly cable: Cable['id']; readonly direction: CableDirection};
@@ -23,22 +24,13 @@ export function tokenRounds(network: Network, {moment}: Scene): readonly (readon
 			groups.set(company.join(' '), company);
 		}
 	}
-	const gone = brokenIn(network, moment);
+	const gone = followRemoval(network)(moment);
 	return [...groups.values()].map(company => {
 		const nodes = members.filter(({nodeid}) => company.includes(nodeid)).map(({device}) => device);
 		return nodes.map((from, index) => {
 			const to = nodes[(index + 1) % nodes.length] ?? from;
 			return {from, cables: cablesBetween(network, {from, to}, gone)};
 		});
-	});
-}
-
-function brokenIn(network: Network, {devices, cables}: Scene['moment']): Removal {
-	return removal({
-		devices: network.devices.filter((_, index) => devices[index] !== 'running').map(({id}) => id),
-		cables: network.cables
-			.filter((_, index) => cables[index] === 'down' || cables[index] === 'one-way')
-			.map(({id}) => id),
 	});
 }
 

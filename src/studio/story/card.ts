@@ -1,8 +1,9 @@
 /** What a device, a cable or the whole cluster is like now, in the few words that stand in the picture, and as one hears it. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cable, Device, Network} from '../../network/network.types.ts';
-import type {NodeView} from '../../report/_replay.ts';
+import {isDark, type NodeView} from '../../report/_replay.ts';
 import type {Scene} from '../play/scene.ts';
+import {listed} from './words.ts';
 
 export type Tone = 'good' | 'bad' | 'wait' | 'off' | 'plain';
 
@@ -36,6 +37,10 @@ export function deviceCard(network: Network, device: Device, now: Now): Card {
 	}
 	if (power === 'frozen') {
 		return card('bad', 'frozen');
+	}
+	const {withoutQdevice} = now.scene;
+	if (device.id === network.cluster?.qdevice?.device && withoutQdevice.length > 0) {
+		return card('bad', 'QDevice cut off', `QDevice cut off from ${listed(withoutQdevice)}`);
 	}
 	const place = network.cluster?.members.findIndex(member => member.device === device.id) ?? -1;
 	const view = moment.nodes[place];
@@ -92,6 +97,9 @@ const LINK_WORDS = {up: 'works', worse: 'slowed down', 'one-way': 'one way only'
 
 /** `cable node1-switch1: cut`. */
 export function cableName(network: Network, cable: Cable, {moment}: Scene): string {
-	const state = moment.cables[network.cables.indexOf(cable)] ?? 'up';
-	return `${cable.kind} ${cable.id}: ${LINK_WORDS[state]}`;
+	const index = network.cables.indexOf(cable);
+	const words = isDark(network, moment, index)
+		? 'no link'
+		: LINK_WORDS[moment.cables[index] ?? 'up'];
+	return `${cable.kind} ${cable.id}: ${words}`;
 }

@@ -10,6 +10,7 @@ import {followLinks} from './links.ts';
 import type {Line, Sentence} from './line.types.ts';
 import {memberSentence, tokenSentence} from './membership.ts';
 import {followGuests} from './guests.ts';
+import {followVote} from './qdevice.ts';
 import {followStores} from './stores.ts';
 import {followUsers} from './users.ts';
 
@@ -20,6 +21,7 @@ export function createNarrator(network: Network): Narrator {
 	const beliefs = followBeliefs(members);
 	const parts = [
 		followLinks(network),
+		followVote(network),
 		followStores(network),
 		followGuests(network),
 		followUsers(network),

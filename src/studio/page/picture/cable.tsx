@@ -1,4 +1,5 @@
 import type {Cable} from '../../../network/network.types.ts';
+import {isDark} from '../../../report/_replay.ts';
 import {px} from '../../../report/drawing/svg.ts';
 import {cableName} from '../../story/card.ts';
 import {isSelected, press} from '../hands.ts';
@@ -18,12 +19,13 @@ export function CableButton({cable, index, drawn: {network, plan}}: Props) {
 	}
 	const isBuilding = mode.value === 'build';
 	const state = isBuilding ? 'up' : (now.moment.cables[index] ?? 'up');
+	const dark = !isBuilding && isDark(network, now.moment, index) ? 'dark' : '';
 
 	const points = pointsText(line.own);
 	const {x, y} = middleOf(line.own);
 	return (
 		<g
-			class={`cable ${state} ${isSelected({kind: 'cable', id: cable.id}) ? 'chosen' : ''}`}
+			class={`cable ${state} ${dark} ${isSelected({kind: 'cable', id: cable.id}) ? 'chosen' : ''}`}
 			aria-label={isBuilding ? `${cable.kind} ${cable.id}` : cableName(network, cable, now)}
 			{...buttonProps(() => press({kind: 'cable', id: cable.id}))}
 		>

@@ -1,0 +1,33 @@
+/** Which nodes lose the QDevice, and with it its vote. */
+import type {HistoryEvent} from '../../engine/history.types.ts';
+import type {Network} from '../../network/network.types.ts';
+import {followRun} from '../../report/_replay.ts';
+import {followQdevice} from '../play/reach.ts';
+import type {Sentence} from './line.types.ts';
+import {listed, verb} from './words.ts';
+
+export function followVote(network: Network): (event: HistoryEvent) => readonly Sentence[] {
+	const run = followRun(network, {events: []});
+	const cutOffAt = followQdevice(network);
+	let told: readonly string[] = [];
+	return event => {
+		if (event.kind !== 'fault' && event.kind !== 'device') {
+			return [];
+		}
+		run.see(event);
+		const moment = run.moment(event.atMs);
+		const [before, now] = [told, cutOffAt(moment)];
+		told = now;
+		const lost = now.filter(node => !before.includes(node));
+		if (lost.length > 0) {
+			const text = `${listed(lost)} no longer ${verb(lost.length, 'reaches', 'reach')} the QDevice, and cannot get its vote.`;
+			return [{text, tone: 'bad', source: 'quorum'}];
+		}
+		const isBack = network.devices.some(
+			({id}, place) => before.includes(id) && moment.devices[place] === 'running',
+		);
+		return isBack && now.length === 0
+			? [{text: 'The QDevice can be reached again.', tone: 'good', source: 'quorum'}]
+			: [];
+	};
+}
