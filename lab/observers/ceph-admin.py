@@ -1,7 +1,8 @@
-"""What an administrator does once for the lab's OSDs. It asks the monitors directly: each `ceph` command takes a second to start.
+"""What an administrator does for the lab's OSDs. It asks the monitors directly: each `ceph` command takes a second to start.
 
 usage: ceph-admin.py CONF osds UUID...      registers them as osd.0, osd.1, ...
        ceph-admin.py CONF pool NAME OSDS    waits a while for so many OSDs, and makes the pool anew with the defaults of CONF
+       ceph-admin.py CONF noout set|unset HOST
 """
 
 import json
@@ -29,6 +30,8 @@ if verb == "osds":
     # The monitors commit once a second, so all are asked for at once.
     with ThreadPoolExecutor(len(words)) as threads:
         list(threads.map(lambda osd: ask("osd new", id=osd[0], uuid=osd[1]), enumerate(words)))
+elif verb == "noout":
+    ask(f"osd {words[0]}-group", flags="noout", who=words[1:])
 else:
     name, count = words[0], int(words[1])
     end = time.monotonic() + PATIENCE_S

@@ -18,10 +18,11 @@ import {nodeOf, type Lab, type LabNode} from './lab.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
 import {dropLostRoutes, partedBy} from './routing/lost-routes.ts';
 import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './processes/node-daemons.ts';
-import {changeStandby} from './pacemaker/standby.ts';
+import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
 import {changePlugs, type Change} from './panel/swapped-plugs.ts';
 import {setCable} from './panel/wiring.ts';
 import {updateTraffic} from './traffic/flows.ts';
+import {changeNoout} from './workload/ceph-osds.ts';
 
 /** Everything that a fault says at once happens at once; daemons come after the devices that they run on. */
 export async function enact(lab: Lab, change: Change): Promise<void> {
@@ -37,13 +38,20 @@ export async function enact(lab: Lab, change: Change): Promise<void> {
 		...partedBy(touched).map(server => dropLostRoutes(lab, server, change.after)),
 	]);
 	await updateMlag(lab);
-	await Promise.all(
-		touched.flatMap(effect =>
-			effect.kind === 'maintenance' ? [changeStandby(lab, effect.device, change.after)] : [],
-		),
-	);
+	await Promise.all(touched.map(effect => enactRequest(lab, effect, change.after)));
 	await Promise.all(daemonTargets(touched).map(target => enactDaemon(lab, target, change)));
 	await updateTraffic(lab, change.after);
+}
+
+/** What people ask of Pacemaker or Ceph. */
+async function enactRequest(lab: Lab, effect: Effect, active: readonly Effect[]): Promise<void> {
+	if (effect.kind === 'maintenance') {
+		await changeStandby(lab, effect.device, active);
+	} else if (effect.kind === 'guests-off') {
+		await changeTargetRoles(lab, effect.guests, active);
+	} else if (effect.kind === 'noout') {
+		await changeNoout(lab, effect.device, active);
+	}
 }
 
 /** The effects that only one of the two lists holds. */

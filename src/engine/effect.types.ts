@@ -60,6 +60,26 @@ export type Effect =
 			readonly device: DeviceId;
 	  }
 	| {
+			/** Proxmox VE's HA manager releases all watchdogs and leaves the guests alone. */
+			readonly kind: 'ha-disarmed';
+	  }
+	| {
+			/** Ceph does not mark this host's OSDs out. */
+			readonly kind: 'noout';
+			readonly device: DeviceId;
+	  }
+	| {
+			/** These guests are shut down on purpose; heals by starting them. */
+			readonly kind: 'guests-off';
+			readonly guests: readonly string[];
+	  }
+	| {
+			/** These guests outside HA are migrated by hand; heals by migrating them back. */
+			readonly kind: 'guests-moved';
+			readonly guests: readonly string[];
+			readonly to: DeviceId;
+	  }
+	| {
 			/** Like a device, one daemon: SIGKILL, SIGTERM, SIGSTOP; heals by starting it again, or SIGCONT. */
 			readonly kind: 'daemon';
 			readonly device: DeviceId;

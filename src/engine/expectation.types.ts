@@ -15,6 +15,8 @@ export type Expectation = {
 	readonly written?: readonly WrittenClaim[] | undefined;
 	/** In a scenario that takes its targets in turn: the one whose turn it is. `moment` then ends in `for NAME`. */
 	readonly turn?: string | undefined;
+	/** Claims about a length of time count from the run's first expectation. Not given: from the first step. */
+	readonly since?: 'first-expect' | undefined;
 };
 
 export type WrittenClaim = {

@@ -79,6 +79,10 @@ const effectSchema = z.discriminatedUnion('kind', [
 	z.object({kind: z.literal('block-multicast'), device: deviceSchema}),
 	z.object({kind: z.literal('supply'), device: deviceSchema, feed: z.string()}),
 	z.object({kind: z.literal('maintenance'), device: deviceSchema}),
+	z.object({kind: z.literal('ha-disarmed')}),
+	z.object({kind: z.literal('noout'), device: deviceSchema}),
+	z.object({kind: z.literal('guests-off'), guests: z.array(z.string())}),
+	z.object({kind: z.literal('guests-moved'), guests: z.array(z.string()), to: deviceSchema}),
 	z.object({kind: z.literal('part'), servers: z.tuple([deviceSchema, deviceSchema])}),
 	z.object({
 		kind: z.literal('device'),
@@ -315,6 +319,7 @@ export const runHeadSchema = z.object({
 					.array(z.object({key: z.string(), text: z.string(), place: linePlaceSchema.nullable()}))
 					.optional(),
 				turn: z.string().optional(),
+				since: z.literal('first-expect').optional(),
 			}),
 		)
 		.max(20_000)

@@ -203,14 +203,17 @@ export function areServicesHome(network: Network, {holders}: WorkloadState): boo
 	});
 }
 
-/** Whether each of them runs on one server, which is quorate: nothing has to be moved, and nobody will be reset. */
+/** Whether each of them is `stopped` on purpose, or runs on one server, which is quorate: nothing has to be moved, and nobody will be reset. */
 export function areServicesSettled(
 	network: Network,
-	{holders}: WorkloadState,
+	{holders, stopped}: WorkloadState & {readonly stopped?: ReadonlySet<string>},
 	beliefs: ReadonlyMap<DeviceId, Belief>,
 ): boolean {
 	return movedServices(network).every(({name}) => {
 		const [node, ...others] = holders.get(`service:${name}`) ?? [];
+		if (stopped?.has(name) === true) {
+			return node === undefined;
+		}
 		const belief = node === undefined ? undefined : beliefs.get(node);
 		return others.length === 0 && belief?.state === 'running' && belief.quorum === 'yes';
 	});

@@ -1,13 +1,17 @@
-/** Every fault, in the order of the reference: cables, machines, daemons, places, partitions. */
+/** Every fault, in the order of the reference: cables, machines, planned work, daemons, places, partitions. */
 import type {Fault} from './_fault.ts';
 import {broadcastStorm} from './broadcast-storm.ts';
 import {cableCut} from './cable-cut.ts';
 import {cablesSwapped} from './cables-swapped.ts';
+import {cephNoout} from './ceph-noout.ts';
 import {daemonFreeze} from './daemon-freeze.ts';
 import {daemonKill} from './daemon-kill.ts';
 import {daemonRestart} from './daemon-restart.ts';
 import {firewallDrops} from './firewall-drops.ts';
 import {fullQueue} from './full-queue.ts';
+import {guestsMigrate} from './guests-migrate.ts';
+import {guestsStop} from './guests-stop.ts';
+import {haDisarm} from './ha-disarm.ts';
 import {impairment} from './impairment.ts';
 import {interfaceDown} from './interface-down.ts';
 import {load} from './load.ts';
@@ -46,6 +50,10 @@ export const FAULTS: readonly Fault[] = [
 	nodeFreeze,
 	nodeRestart,
 	nodeMaintenance,
+	haDisarm,
+	cephNoout,
+	guestsStop,
+	guestsMigrate,
 	daemonKill,
 	daemonFreeze,
 	daemonRestart,

@@ -32,7 +32,7 @@ type Rule = (scene: Scene) => string | null;
 
 /** In the order in which they are tried. */
 const RULES: Readonly<Record<Symptom['about'], readonly Rule[]>> = {
-	guests: [noQuorum, cephCopies, notMoved, fencedFirst, wasReset, storeBlocked],
+	guests: [noQuorum, cephCopies, disarmed, notMoved, fencedFirst, wasReset, storeBlocked],
 	users: [cutOff, noQuorum, cephCopies, notMoved, fencedFirst, wasReset, storeBlocked],
 	storage: [cephCopies, storeBlocked],
 	quorum: [noQuorum, wasReset, notNoticed],
@@ -136,14 +136,25 @@ function blockedStores({workload, idle}: Situation): readonly string[] {
 		.map(([store]) => store);
 }
 
-function notMoved({network, situation: {idle}, guest}: Scene): string | null {
+function notMoved({network, situation: {idle, byHand}, guest}: Scene): string | null {
 	const moved = new Set(movedServices(network));
 	const names = network.workload.services
-		.filter(service => !moved.has(service) && idle.has(service.server))
+		.filter(service => !moved.has(service) && !byHand.stopped.has(service.name))
+		.filter(({name, server}) => idle.has(byHand.hosts.get(name) ?? server))
 		.map(({name}) => name);
 	return names.length === 0 || (guest !== undefined && !names.includes(guest))
 		? null
 		: `Nothing restarts ${guestsText(network, names)}, which ${areOrIs(names)} not highly available`;
+}
+
+function disarmed({network, situation: {broken, workload, byHand}}: Scene): string | null {
+	const away = movedServices(network)
+		.map(({name}) => name)
+		.filter(name => !byHand.stopped.has(name))
+		.filter(name => (workload.holders.get(`service:${name}`)?.size ?? 0) === 0);
+	return away.length > 0 && broken.effects.some(({kind}) => kind === 'ha-disarmed')
+		? `HA was disarmed, so nothing moved or started ${guestsText(network, away)}`
+		: null;
 }
 
 /** The guests of a lost node wait until the HA manager knows that they cannot run there any more. */

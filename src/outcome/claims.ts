@@ -103,7 +103,9 @@ export function serviceHosts(
 		return [];
 	}
 	const isMoved = network.cluster !== null && service.highlyAvailable;
-	const hosts = isMoved ? holdersOf(`service:${name}`, situation) : [service.server];
+	const {stopped, hosts: migrated} = situation.byHand;
+	const byHand = stopped.has(name) ? [] : [migrated.get(name) ?? service.server];
+	const hosts = isMoved ? holdersOf(`service:${name}`, situation) : byHand;
 	const views = situation.workload.stores.get(service.storage);
 	return hosts.filter(
 		host => !situation.idle.has(host) && (views?.get(host)?.state ?? 'available') === 'available',

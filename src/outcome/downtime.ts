@@ -10,6 +10,7 @@ import {concernsWorkload, storesOf} from '../engine/workload-state.ts';
 import type {Network} from '../network/network.types.ts';
 import {movedServices} from '../network/queries/moved-services.ts';
 import type {Service} from '../network/workload.types.ts';
+import {type Stay, staysByHand, withoutPlannedStops} from './planned-outages.ts';
 import {followSituation, type Situation} from './situation.ts';
 
 type Subject = {
@@ -73,24 +74,35 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 	const timelines = new Map(
 		serviceTimelines(network, run).map(({service, spans}) => [service, spans]),
 	);
+	const byHand = staysByHand(network, run);
 	return network.workload.services.flatMap(service => {
 		const {name, server, storage} = service;
 		const blockedOn = (node: DeviceId) => spansOf(`blocked ${storage} ${node}`);
+		const offAt = (node: DeviceId) => spansOf(`off ${node}`);
 		const spans = timelines.get(name);
+		const stays = byHand.get(name);
 		if (spans === undefined) {
-			return moved.has(service)
-				? []
-				: {name, service, away: spansOf(`off ${server}`), twice: [], hung: blockedOn(server)};
+			const during = (spansAt: typeof offAt) =>
+				stays === undefined ? spansAt(server) : union(stays.flatMap(stay => within(stay, spansAt)));
+			const restarts = stays?.flatMap(({restart}) => restart ?? []) ?? [];
+			const away = restarts.length === 0 ? during(offAt) : union([...during(offAt), ...restarts]);
+			return moved.has(service) ? [] : {name, service, away, twice: [], hung: during(blockedOn)};
 		}
 		return {
 			name,
 			service,
-			away: spans.filter(({nodes}) => nodes.length === 0),
+			away: withoutPlannedStops(
+				spans.filter(({nodes}) => nodes.length === 0),
+				stays ?? [],
+			),
 			twice: spans.filter(({nodes}) => nodes.length > 1),
 			hung: union(spans.flatMap(span => clip(span.nodes.flatMap(blockedOn), span))),
 		};
 	});
 }
+
+const within = (stay: Stay, spansAt: (node: DeviceId) => readonly Span[]): readonly Span[] =>
+	stay.host === null ? [] : clip(spansAt(stay.host), stay);
 
 /** Guests are left out of this pass, so that an event costs the same however many there are. */
 function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {

@@ -91,9 +91,11 @@ function guestsAnswer(
 	const {phases, toMs: endMs} = runTimeline(network, run);
 	const repairMs = phases.find(({phase}) => phase === 'heal')?.fromMs ?? endMs;
 	const watched = {fromMs: window.fromMs, toMs: mark.atMs <= repairMs ? repairMs : endMs};
+	const isCounted = ({fromMs}: Span): boolean =>
+		one.expectation.since === undefined || fromMs >= window.fromMs;
 	const outages = downtimeOf(network, run)
 		.guests.flatMap(guest =>
-			clip(kind === 'downtime' ? stopsOf(guest) : guest.hung, watched)
+			clip((kind === 'downtime' ? stopsOf(guest) : guest.hung).filter(isCounted), watched)
 				.filter(span => span.fromMs <= mark.atMs && lengthOf(span) >= NOTICEABLE_MS)
 				.map(span => ({name: guest.name, span, longestMs: lengthOf(span)})),
 		)
@@ -160,13 +162,14 @@ function windowOf(one: Case): Span {
 }
 
 /** Where targets are taken in turn, each turn counts from the last expectation of the one before. */
-function sinceFirstStep({run, events, expectation: {turn}}: Case): readonly HistoryEvent[] {
+function sinceFirstStep({run, events, expectation: {turn, since}}: Case): readonly HistoryEvent[] {
 	const lastTurn = events.findLast(
 		event =>
 			turn !== undefined && event.kind === 'expectation' && !event.moment.endsWith(` for ${turn}`),
 	);
 	const begin =
 		lastTurn ??
+		events.find(({kind}) => since !== undefined && kind === 'expectation') ??
 		run.events.find(
 			event => event.kind === 'phase' && event.phase === 'faults' && event.state === 'begin',
 		);

@@ -2,6 +2,7 @@
 import type {DeviceId} from '../core/ids.ts';
 import {type Belief, followBeliefs} from '../engine/beliefs.ts';
 import type {Effect} from '../engine/effect.types.ts';
+import {followGuestsByHand, type GuestsByHand} from '../engine/guests-by-hand.ts';
 import type {Happening, HistoryEvent} from '../engine/history.types.ts';
 import {followWorkload, usableStores, type WorkloadState} from '../engine/workload-state.ts';
 import type {Network} from '../network/network.types.ts';
@@ -13,6 +14,7 @@ export type Situation = {
 	readonly workload: WorkloadState;
 	/** Without power, shut down, or standing still. */
 	readonly idle: ReadonlySet<DeviceId>;
+	readonly byHand: GuestsByHand;
 	/** The faults' effects and the idle devices. The same object until either changes, since paths are cached by it. */
 	readonly broken: {readonly effects: readonly Effect[]; readonly devices: readonly DeviceId[]};
 };
@@ -29,6 +31,8 @@ export function followSituation(network: Network): {
 	const idle = new Set<DeviceId>();
 	const faults = new Map<string, readonly Effect[]>();
 	let broken: Situation['broken'] = {effects: [], devices: []};
+	const seeGuests = followGuestsByHand(network);
+	let byHand: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	let next = 0;
 	const work = (state: WorkloadState): WorkloadState =>
 		state.stores.has(CEPH_POOL)
@@ -45,14 +49,15 @@ export function followSituation(network: Network): {
 		if (event.kind === 'device' || event.kind === 'fault') {
 			broken = {effects: [...faults.values()].flat(), devices: [...idle]};
 		}
-		return {beliefs: beliefs.see(event), workload: work(workload.see(event)), idle, broken};
+		byHand = seeGuests(event);
+		return {beliefs: beliefs.see(event), workload: work(workload.see(event)), idle, byHand, broken};
 	};
 	return {
 		see,
 		read: history => {
 			history.slice(next).forEach(see);
 			next = history.length;
-			return {beliefs: beliefs.read([]), workload: work(workload.read([])), idle, broken};
+			return {beliefs: beliefs.read([]), workload: work(workload.read([])), idle, byHand, broken};
 		},
 	};
 }

@@ -81,6 +81,13 @@ export const expectSchema = z.strictObject({
 	roundTripMax: durationMs(
 		'The 99th percentile of 200 round trips at this moment, between any two running nodes, on every corosync link that answers.',
 	).optional(),
+	since: z
+		.literal('first-expect', {error: '`first-expect`'})
+		.meta({
+			description:
+				'`reset` and the limits count only what begins after the first `expect` step. So a scenario can break something first, and judge what follows by itself.',
+		})
+		.optional(),
 	within: durationMs(
 		'All of this has to hold so soon after the last change, and stay so. Default: once the cluster has settled, and restarting nodes that `quorate` names are back.',
 	).optional(),

@@ -2,6 +2,7 @@
 import type {DeviceId} from '../core/ids.ts';
 import {followBeliefs, isWhole} from '../engine/beliefs.ts';
 import type {Engine} from '../engine/engine.types.ts';
+import {followGuestsByHand, type GuestsByHand} from '../engine/guests-by-hand.ts';
 import type {HistoryEvent} from '../engine/history.types.ts';
 import type {Probe} from '../engine/probe.types.ts';
 import {
@@ -61,10 +62,16 @@ export function createLab(engine: Engine, network: Network): Lab {
 		(network.cluster === null || isWhole(beliefs.read(history))) &&
 		isWorkloadWhole(network, workload.read(history), unwatched) &&
 		(!movesServices || areServicesHome(network, workload.read(history)));
+	const stoppedIn = followStopped(network);
 	const servicesRest = {
 		title: 'every service runs where there is quorum',
 		holds: (history: readonly HistoryEvent[]): boolean =>
-			!movesServices || areServicesSettled(network, workload.read(history), beliefs.read(history)),
+			!movesServices ||
+			areServicesSettled(
+				network,
+				{...workload.read(history), stopped: stoppedIn(history)},
+				beliefs.read(history),
+			),
 	};
 	const agenda = createAgenda(engine);
 	const awaitWrites = watchWrites(engine, agenda, network);
@@ -117,6 +124,22 @@ export function createLab(engine: Engine, network: Network): Lab {
 		waitForQuiet: async (quietness, limitMs) =>
 			waited('settled', await untilSettled(quiet, quietness, limitMs)),
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
+	};
+}
+
+/** Each call looks only at what is new in the history. */
+function followStopped(
+	network: Network,
+): (history: readonly HistoryEvent[]) => GuestsByHand['stopped'] {
+	const see = followGuestsByHand(network);
+	let stopped: GuestsByHand['stopped'] = new Set();
+	let next = 0;
+	return history => {
+		for (const event of history.slice(next)) {
+			({stopped} = see(event));
+		}
+		next = history.length;
+		return stopped;
 	};
 }
 

@@ -1,6 +1,7 @@
 /** How long a scenario may be, and how much it may ask for in one step. */
 export const SCENARIO_LIMITS = {
-	steps: 200,
+	/** A plan that reboots 32 nodes in turn takes some 600. */
+	steps: 1000,
 	/** Selectors of one step. */
 	targets: 50,
 	rampValues: 50,

@@ -29,7 +29,7 @@ type Written = Omit<WrittenClaim, 'place'> & {
 export function planExpected(
 	expected: Expected,
 	aim: ExpectedAim,
-): Pick<Expectation, 'withinMs' | 'claims' | 'written'> {
+): Pick<Expectation, 'withinMs' | 'since' | 'claims' | 'written'> {
 	const one = <Name extends keyof Expected>(
 		key: Name,
 		claimOf: (
@@ -65,6 +65,7 @@ export function planExpected(
 	];
 	return {
 		withinMs: expected.within ?? null,
+		...(expected.since !== undefined && {since: expected.since}),
 		claims: all.flatMap(({key, claims}) => claims.map(claim => ({...claim, key}))),
 		written: all.map(({key, text, path}) => ({key, text, place: aim.placeOf(path) ?? null})),
 	};

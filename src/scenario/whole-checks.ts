@@ -13,6 +13,7 @@ export function problemsOfSteps(steps: readonly Step[], placeOf: PlaceOf): reado
 		...unknownHeals(steps, placeOf),
 		...idsTwice(steps, placeOf),
 		...severalEach(steps, placeOf),
+		...sinceItself(steps, placeOf),
 		...tooLong(steps, placeOf),
 	];
 }
@@ -37,13 +38,27 @@ function unknownHeals(steps: readonly Step[], placeOf: PlaceOf): readonly Proble
 	});
 }
 
+/** Counted from its own moment, every limit would hold. */
+function sinceItself(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
+	const first = steps.find(step => step.kind === 'expect');
+	return first?.expected.since === undefined
+		? []
+		: [
+				problemAt(placeOf, first.path, {
+					code: 'conflicting-keys',
+					message: '`since: first-expect` needs an earlier `expect` step.',
+					remedy: 'Add one where the counting begins, or remove `since`.',
+				}),
+			];
+}
+
 /** An expectation that only says when would pass whatever happens. */
 export function expectsNothing(
 	expected: Expected,
 	path: DocumentPath,
 	placeOf: PlaceOf,
 ): readonly Problem[] {
-	return Object.keys(expected).some(key => key !== 'within')
+	return Object.keys(expected).some(key => key !== 'within' && key !== 'since')
 		? []
 		: [
 				problemAt(placeOf, path, {
@@ -77,6 +92,10 @@ export function unusedKeys(
 	if (head.seeds !== undefined && !isTest) {
 		const message = '`seeds` counts how often the expectations hold, and there are none.';
 		problems.push(conflict(['seeds'], message, 'Add `expect`, or `failOnHarm: true`.'));
+	}
+	if (head.expectAfterRepair?.since !== undefined && !steps.some(({kind}) => kind === 'expect')) {
+		const message = '`since: first-expect` needs an earlier `expect` step.';
+		problems.push(conflict(['expectAfterRepair', 'since'], message, 'Add one, or remove `since`.'));
 	}
 	if (head.each !== 'in-turn') {
 		return problems;

@@ -26,6 +26,7 @@ const BELOW_APP = [
 	'interop',
 	'logs',
 	'diagnosis',
+	'plan',
 ];
 
 /** What each layer may import besides itself. */
@@ -86,6 +87,22 @@ const MAY_IMPORT = {
 		'outcome',
 		'faults',
 	],
+	plan: [
+		'core',
+		'design',
+		'network',
+		'cluster',
+		'workload',
+		'engine',
+		'simulator',
+		'outcome',
+		'faults',
+		'scenario',
+		'impact',
+		'scoring',
+		'report',
+		'interop',
+	],
 	studio: [...BELOW_APP, 'app'],
 	app: [...BELOW_APP],
 	cli: [...BELOW_APP, 'app', 'studio'],
@@ -94,7 +111,7 @@ const MAY_IMPORT = {
 
 /** Layers that decide: what they know comes in through arguments, so that a result can be repeated. */
 const PURE = [
-	'(core|design|network|cluster|overlays|engine|workload|impact|simulator|faults|outcome|scenario|checks|scoring|report|advice|interop|logs|diagnosis)/',
+	'(core|design|network|cluster|overlays|engine|workload|impact|simulator|faults|outcome|scenario|checks|scoring|report|advice|interop|logs|diagnosis|plan)/',
 	'explore/(?!run/(crew|worker|search-journal)\\.)',
 	'app/(?!node\\.)',
 	'studio/(edit|page|play|story)/',

@@ -72,12 +72,16 @@ export function agentRound(agent: Agent): number | null {
 			leaving[isMaintained ? 'add' : 'delete'](node.name);
 		});
 	}
+	stopAsAsked(agent);
 	if (hasNothingToEnd(agent)) {
 		return finish(agent);
 	}
 	if (isFenceAsked(files, node.name)) {
 		agent.state = state === 'waiting' ? 'waiting' : 'lost';
 		return WAITING_ROUND_MS;
+	}
+	if (isDisarmed(agent, files)) {
+		return agent.ending === null ? WAITING_ROUND_MS : finish(agent);
 	}
 	if (isEmptied(agent, files)) {
 		releaseLock(node, agent.held, agentLock(node.name));
@@ -94,6 +98,37 @@ export function agentRound(agent: Agent): number | null {
 	agent.state = 'active';
 	node.feedWatchdog('agent');
 	return work(agent);
+}
+
+/** Without quorum nobody can change a service's requested state. */
+function stopAsAsked({node}: Agent): void {
+	for (const name of node.quorate() ? node.stoppedServices() : []) {
+		if (node.isRunning(name)) {
+			node.stop(name);
+		}
+	}
+}
+
+/** LRM.pm, the mode `disarm`: it releases its lock and its watchdog once no migration of its own is left, and takes no new lock. */
+function isDisarmed(agent: Agent, files: HaFiles): boolean {
+	const {node, state} = agent;
+	if (files.armedState === 'armed') {
+		if (files.released.has(node.name)) {
+			writeFiles(node, ({released}) => released.delete(node.name));
+		}
+		return false;
+	}
+	const orders = [...ordersOf(files, node.name).entries.values()];
+	if (state !== 'waiting' && (!node.quorate() || orders.some(order => order.state === 'migrate'))) {
+		return false;
+	}
+	if (state !== 'waiting') {
+		giveUp(agent);
+	}
+	if (!files.released.has(node.name)) {
+		writeFiles(node, ({released}) => released.add(node.name));
+	}
+	return true;
 }
 
 function hasNothingToEnd(agent: Agent): boolean {
@@ -182,8 +217,13 @@ function isFenceAsked(files: HaFiles, name: string): boolean {
 	return files.nodes.get(name) === 'fence' || ordersOf(files, name).awaitsFence;
 }
 
+/** Tools.pm, count_active_services, does not count those that are stopped. */
 function isIdle({node}: Agent): boolean {
-	return !ordersOf(node.files(), node.name).isActive;
+	const {isActive, entries} = ordersOf(node.files(), node.name);
+	const stopped = node.stoppedServices();
+	const areAllStopped =
+		stopped.size > 0 && entries.size > 0 && [...entries.keys()].every(name => stopped.has(name));
+	return !isActive || areAllStopped;
 }
 
 function hasBeenIdle(agent: Agent): boolean {
@@ -227,7 +267,7 @@ function carryOut(agent: Agent, name: string, {state, target}: ServiceEntry): bo
 	if (state === 'migrate') {
 		return target !== null && node.migrate(name, target);
 	}
-	if (state !== 'started') {
+	if (state !== 'started' || node.stoppedServices().has(name)) {
 		return null;
 	}
 	if (node.isRunning(name) || node.start(name)) {

@@ -28,6 +28,11 @@ export function direct(master: Direction): void {
 	const {node, settled} = master;
 	writeFiles(node, files => {
 		lookAtNodes(master, files);
+		if (node.isDisarmAsked()) {
+			disarm(master, files);
+			return;
+		}
+		files.armedState = 'armed';
 		const inputs = [
 			files,
 			files.lastUid,
@@ -49,6 +54,26 @@ export function direct(master: Direction): void {
 		});
 		master.settled = {inputs, waiting};
 	});
+}
+
+const UNFINISHED: readonly (ServiceEntry['state'] | undefined)[] = ['fence', 'recovery', 'migrate'];
+
+/** Manager.pm, handle_disarm: what is under way is finished first, and nodes that are offline do not count. */
+function disarm(master: Direction, files: HaFiles): void {
+	const {node} = master;
+	master.settled = null;
+	if (files.armedState === 'disarmed') {
+		return;
+	}
+	files.armedState = 'disarming';
+	const unfinished = node.services.filter(({name}) =>
+		UNFINISHED.includes(files.services.get(name)?.state),
+	);
+	if (unfinished.length > 0) {
+		advance(master, files, unfinished);
+	} else if (node.online().every(name => files.released.has(name))) {
+		files.armedState = 'disarmed';
+	}
 }
 
 /** Whether any of them got into another state. */

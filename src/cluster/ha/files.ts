@@ -18,6 +18,8 @@ export function emptyFiles(): HaFiles {
 		results: new Map(),
 		restarting: new Set(),
 		leaving: new Set(),
+		armedState: 'armed',
+		released: new Set(),
 		lastUid: 0,
 	};
 }

@@ -64,6 +64,10 @@ export type HaFiles = {
 	readonly restarting: Set<string>;
 	/** Nodes whose LRM is in the mode `maintenance`: their services move away, and are back once it is over. */
 	readonly leaving: Set<string>;
+	/** `disarmed`: every running node's LRM has released its watchdog, and the master may release its own. */
+	armedState: 'armed' | 'disarming' | 'disarmed';
+	/** Nodes whose LRM is in the mode `disarm`. */
+	readonly released: Set<string>;
 	lastUid: number;
 };
 
@@ -81,6 +85,10 @@ export type HaNode = {
 	readonly online: () => readonly string[];
 	/** Whether somebody has asked for this node's maintenance mode. */
 	readonly isMaintained: () => boolean;
+	/** Whether somebody has asked to disarm HA, and not to arm it again. */
+	readonly isDisarmAsked: () => boolean;
+	/** Services whose requested state is `stopped`. */
+	readonly stoppedServices: () => ReadonlySet<string>;
 	/** The files as this node sees them; without quorum, as it saw them last. */
 	readonly files: () => HaFiles;
 	/**

@@ -24,6 +24,7 @@ export type PacemakerNode = Pick<
 	/** Those that have had a controller, in that order: of a partition, the first one leads (election.c: the longest uptime). */
 	readonly joined: Set<string>;
 	readonly isMaintained: (node: string) => boolean;
+	readonly stoppedServices?: HaNode['stoppedServices'];
 	readonly isRunning: (service: string, on: string) => boolean;
 	/** `false`: it cannot be started there. */
 	readonly start: (service: string, on: string) => boolean;
@@ -130,6 +131,10 @@ function direct(node: PacemakerNode, files: HaFiles, {service, online}: Order): 
 	const {name} = service;
 	const places = online.filter(on => node.isRunning(name, on));
 	const [on] = places;
+	if (node.stoppedServices?.().has(name) === true) {
+		places.forEach(place => node.stop(name, place));
+		return;
+	}
 	if (on === undefined) {
 		start(node, files, service);
 		return;

@@ -89,7 +89,7 @@ function fenceDevices({agent, devices}: Fencing): readonly Element[] {
 			}));
 }
 
-const idOf = (service: string): string => `service-${service}`;
+export const idOf = (service: string): string => `service-${service}`;
 
 function resource({name}: Service): Element {
 	const id = idOf(name);

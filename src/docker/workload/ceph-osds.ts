@@ -1,9 +1,11 @@
 /** Ceph's OSDs, one in memory on each host, a pool with the design's size and rule, and on each node a client that writes to it. */
 import {randomUUID} from 'node:crypto';
+import type {DeviceId} from '../../core/ids.ts';
+import type {Effect} from '../../engine/effect.types.ts';
 import {shortageOf} from '../../network/queries/ceph-copies.ts';
 import {CEPH_POOL, type CephPool, type PoolOsd} from '../../network/queries/ceph-pool.ts';
 import {putFiles} from '../files.ts';
-import {nodeOf, type Lab, type LabNode} from '../lab.ts';
+import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
 import {execute, executeOrThrow} from '../processes/exec.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {CONF, placementGroups} from './ceph-conf.ts';
@@ -76,7 +78,7 @@ async function startOsd(
 			command: [
 				...osdWords(osd),
 				...['-f', '--no-mon-config', '--public-addr', osd.front, '--cluster-addr', osd.back],
-				...['--crush-location', `root=default${site} host=host.${osd.device}`],
+				...['--crush-location', `root=default${site} host=${bucketOf(osd.device)}`],
 			],
 			onLine: () => undefined,
 			isOrdinary: true,
@@ -93,6 +95,23 @@ async function startOsd(
 	};
 	node.wanted.set('ceph-osd', start);
 	await start();
+}
+
+const bucketOf = (host: DeviceId): string => `host.${host}`;
+
+/** Sets or unsets the flag from a node with an OSD. Monitors without quorum take no command, which the history then says. */
+export async function changeNoout(
+	lab: Lab,
+	host: DeviceId,
+	active: readonly Effect[],
+): Promise<void> {
+	const speaker = [...lab.nodes.values()].find(
+		node => canRun(node) && node.running.has('ceph-osd'),
+	);
+	const isSet = active.some(effect => effect.kind === 'noout' && effect.device === host);
+	if (speaker !== undefined) {
+		await administer(lab, speaker, ['noout', isSet ? 'set' : 'unset', bucketOf(host)]);
+	}
 }
 
 async function makePool(lab: Lab, {osds}: CephPool, node: LabNode): Promise<void> {

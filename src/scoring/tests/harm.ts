@@ -273,11 +273,17 @@ function isMentioned({claims, run}: Look, subject: string, span: Span): boolean 
 }
 
 /** By a claim about all the time up to its moment. Time without quorum is counted only up to there. */
-function isLimited({claims, repairMs}: Look, kind: Claim['kind'], span: Span): boolean {
+function isLimited({claims, repairMs, run}: Look, kind: Claim['kind'], span: Span): boolean {
 	const neededMs = kind === 'without-quorum' ? Math.min(span.toMs, repairMs) : span.fromMs;
+	const isCounted = ({since}: JudgedClaim['expectation']): boolean =>
+		since === undefined ||
+		run.events.some(event => event.kind === 'expectation' && event.atMs <= span.fromMs);
 	return (claims.get(kind) ?? []).some(
-		({mark, status}) =>
-			mark !== null && span.fromMs <= mark.atMs && (status === 'fail' || neededMs <= mark.atMs),
+		({mark, status, expectation}) =>
+			mark !== null &&
+			span.fromMs <= mark.atMs &&
+			(status === 'fail' || neededMs <= mark.atMs) &&
+			isCounted(expectation),
 	);
 }
 

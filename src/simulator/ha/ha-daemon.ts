@@ -24,7 +24,14 @@ import {activeEffects, after, type World} from '../world.ts';
 import {limitShutdown} from './blocked-shutdown.ts';
 import type {Ha} from './ha.types.ts';
 import {resetHost} from '../hosts/reset.ts';
-import {isRunning, losePowerOf, migrateService, startService, stopService} from './services.ts';
+import {
+	isRunning,
+	losePowerOf,
+	migrateService,
+	startService,
+	stoppedServices,
+	stopService,
+} from './services.ts';
 
 /** A write to the cluster file system waits for the ring's token, also while a new ring forms; it is looked at this often. */
 const TOKEN_AWAITED_MS = 200;
@@ -209,6 +216,8 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard}: NodeParts)
 		online,
 		isMaintained: () =>
 			activeEffects(world).some(effect => effect.kind === 'maintenance' && effect.device === on),
+		isDisarmAsked: () => activeEffects(world).some(({kind}) => kind === 'ha-disarmed'),
+		stoppedServices: () => stoppedServices(world),
 		files: () => viewFiles(ha.replicas, on, quorate() ? online() : null),
 		locksWatchedSinceMs: () => {
 			const lowest = lowestOf(corosync()?.quorum.members ?? []);

@@ -1,10 +1,11 @@
 /** Which services run on which host, and what is said of it. */
 import type {Replicas} from '../../cluster/ha/replicas.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import {stoppedGuests} from '../../engine/guests-by-hand.ts';
 import type {Network} from '../../network/network.types.ts';
 import {movedServices, reachableHosts} from '../../network/queries/moved-services.ts';
 import type {Host} from '../hosts/host.ts';
-import type {World} from '../world.ts';
+import {activeEffects, type World} from '../world.ts';
 import {haServices, startObstacle, unmanagedLoad} from '../../workload/ha-rules.ts';
 import type {Ha} from './ha.types.ts';
 
@@ -33,6 +34,9 @@ type Place = {readonly ha: Ha; readonly service: string; readonly on: DeviceId};
 export function isRunning({ha, service, on}: Place): boolean {
 	return ha.running.get(on)?.has(service) === true;
 }
+
+export const stoppedServices = (world: World): ReadonlySet<string> =>
+	stoppedGuests(activeEffects(world));
 
 export function startService(world: World, place: Place): boolean {
 	const {ha, service, on} = place;

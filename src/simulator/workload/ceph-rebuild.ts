@@ -12,7 +12,7 @@ import {formatDurationMs} from '../../core/units.ts';
 import type {Ceph} from '../../network/workload.types.ts';
 import {cephRebuild, type Rebuild} from '../../workload/traffic/rebuild.ts';
 import {flowRateBps, setOwnFlows} from '../load.ts';
-import type {World} from '../world.ts';
+import {activeEffects, type World} from '../world.ts';
 
 type Lost = {
 	readonly downAtMs: number;
@@ -42,7 +42,11 @@ export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
 				lost.set(device, {downAtMs: world.nowMs, rebuild: undefined, leftBytes: Infinity});
 			}
 		}
-		const [host, oldest] = [...lost].find(([device]) => !isRebuilt(device)) ?? [];
+		const [host, oldest] =
+			[...lost].find(
+				([device, {rebuild}]) =>
+					!isRebuilt(device) && (rebuild !== undefined || !hasNoout(world, device)),
+			) ?? [];
 		if (host === undefined || oldest === undefined || !isWritable) {
 			setOwnFlows(world, []);
 			return false;
@@ -54,6 +58,9 @@ export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
 	};
 	return {advance, isRebuilt};
 }
+
+const hasNoout = (world: World, host: DeviceId): boolean =>
+	activeEffects(world).some(effect => effect.kind === 'noout' && effect.device === host);
 
 type Marking = {
 	readonly ceph: Ceph;

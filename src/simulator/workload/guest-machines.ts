@@ -91,9 +91,13 @@ export function addGuestMachines(context: Context): GuestMachines {
 /** The server that runs the guest, or would start it now. */
 function hostOf({world, ha, isQuorate}: Context, machine: Machine): DeviceId | undefined {
 	const {guest} = machine;
-	const home = isPowered(world, guest.server) ? guest.server : undefined;
+	const moved = activeEffects(world)
+		.filter(effect => effect.kind === 'guests-moved')
+		.findLast(({guests}) => guests.includes(guest.name));
+	const server = moved?.to ?? guest.server;
+	const home = isPowered(world, server) ? server : undefined;
 	if (ha?.designed.has(guest.name) !== true) {
-		const mayStart = !needsQuorumToStart(world.network, guest) || isQuorate(guest.server);
+		const mayStart = !needsQuorumToStart(world.network, guest) || isQuorate(server);
 		return machine.isOn || mayStart ? home : undefined;
 	}
 	const host = guest.group.find(on => isRunning({ha, service: guest.name, on}));

@@ -63,6 +63,10 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 				source: null,
 			};
 		case 'supply':
+		case 'ha-disarmed':
+		case 'noout':
+		case 'guests-off':
+		case 'guests-moved':
 		case 'load':
 			return null;
 		case 'swap':

@@ -47,7 +47,11 @@ export function jobsOf(network: Network): readonly Job[] {
 	].flatMap(jobs => longest(jobs.filter(job => job !== null)) ?? []);
 }
 
-function migrationJob(network: Network, node: DeviceId, guests: readonly Service[]): Job | null {
+export function migrationJob(
+	network: Network,
+	node: DeviceId,
+	guests: readonly Service[],
+): Job | null {
 	const {limitBps} = network.traffic.migration;
 	const all = migrationTargets(network, node, guests).flatMap(
 		to => flowTo(network, {kind: 'migration', node, to, limitBps}) ?? [],

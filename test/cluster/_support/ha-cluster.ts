@@ -60,6 +60,8 @@ export function haCluster(options: HaClusterOptions): HaCluster {
 		quorate: () => membersOf(name).length > names.length / 2,
 		online: () => membersOf(name),
 		isMaintained: () => false,
+		isDisarmAsked: () => false,
+		stoppedServices: () => new Set(),
 		files: () => {
 			const members = membersOf(name);
 			return viewFiles(replicas, name, members.length > names.length / 2 ? members : null);

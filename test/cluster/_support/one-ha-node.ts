@@ -30,6 +30,8 @@ export function oneHaNode() {
 		quorate: () => world.quorate,
 		online: () => world.online,
 		isMaintained: () => world.isMaintained,
+		isDisarmAsked: () => false,
+		stoppedServices: () => new Set(),
 		files: () => files,
 		locksWatchedSinceMs: () => world.watchedMs,
 		otherGuests: name => world.otherGuests[name] ?? 0,

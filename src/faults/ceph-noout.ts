@@ -1,0 +1,23 @@
+import * as z from 'zod';
+
+import {defineFault, notRealisable} from './_fault.ts';
+
+export const cephNoout = defineFault({
+	kind: 'ceph-noout',
+	title: 'Ceph’s noout flag for',
+	description:
+		'`ceph osd set-group noout HOST`: while the fault lasts, Ceph does not mark these hosts’ OSDs out after ten minutes, and so rebuilds none of their copies.',
+	accepts: ['node', 'group'],
+	params: z.strictObject({}),
+	start({network, targets}) {
+		const servers = new Set(targets.flatMap(({devices}) => devices));
+		const hosts = network.workload.ceph?.osdHosts.filter(({device}) => servers.has(device)) ?? [];
+		if (hosts.length === 0) {
+			throw notRealisable(
+				'None of these servers has an OSD.',
+				'List them under `stack.ceph.osds`.',
+			);
+		}
+		return hosts.map(({device}) => ({kind: 'noout', device}));
+	},
+});

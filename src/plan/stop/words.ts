@@ -1,0 +1,190 @@
+/** The sentences about a stop: what it keeps, what it costs, what was lost before, and what is assumed. */
+import {capital} from '../../core/capital.ts';
+import {joined} from '../../core/name-ranges.ts';
+import {type Consequence, worstOf} from '../../impact/consequence.types.ts';
+import {worstFirst} from '../../impact/loss-text.ts';
+import type {Network} from '../../network/network.types.ts';
+import type {Service} from '../../network/workload.types.ts';
+import {areOrIs, guestsText, nodesText} from '../../outcome/words.ts';
+import {serverMemory} from '../../workload/capacity.ts';
+import {sharedStores} from '../../workload/storage/index.ts';
+import {restartsToMove, whyStuck, withHaDisarmed} from '../guests.ts';
+import {namesOf} from '../parts.ts';
+import type {StepCost} from '../plan.types.ts';
+import {forecast, type Start} from '../state/start.ts';
+import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
+
+const guests = (network: Network, some: readonly Service[]): string =>
+	guestsText(
+		network,
+		some.map(({name}) => name),
+	);
+
+const verb = (some: readonly unknown[], one: string, several: string): string =>
+	some.length === 1 ? one : several;
+
+/** Names may begin with a small letter, and keep it. */
+export const sentence = (text: string): string =>
+	`${/^(the|all|both|only|no|nobody|some|members|copies|two|even|sbd’s) /.test(text) ? capital(text) : text}.`;
+
+export const restarted = ({start, moves}: Assessment): readonly Service[] =>
+	[...moves.keys()].filter(guest => restartsToMove(start.design, guest));
+
+/** `quorum and storage stay, and no guest stops`, of one stop or of several in turn. */
+export function keptText(assessments: readonly [Assessment, ...Assessment[]]): string {
+	const {design, off} = assessments[0].start;
+	const kept = [
+		...(design.cluster === null ? [] : ['quorum']),
+		...(sharedStores(design).length === 0 ? [] : ['storage']),
+	];
+	const pinned = assessments.flatMap(one => one.pinned);
+	const moved = assessments.flatMap(restarted);
+	const stops = [
+		...(pinned.length === 0 ? [] : [pinnedText(design, pinned)]),
+		...(moved.length === 0 ? [] : [restartText(design, moved)]),
+	];
+	const stays =
+		kept.length === 0
+			? 'the other servers carry on'
+			: `${joined(kept)} ${verb(kept, 'is', 'are')} kept`;
+	if (design.workload.services.length === 0) {
+		return stays;
+	}
+	return stops.length === 0
+		? `${stays}, and no ${off.size > 0 ? 'further ' : ''}guest stops`
+		: `${stays}, but ${stops.join(', and ')}`;
+}
+
+const pinnedText = (network: Network, some: readonly Service[]): string =>
+	`${guests(network, some)} cannot migrate and ${verb(some, 'is', 'are')} shut down meanwhile`;
+
+const restartText = (network: Network, some: readonly Service[]): string =>
+	`${guests(network, some)} ${verb(some, 'restarts', 'restart')} to move`;
+
+export function costLines(assessment: Assessment): readonly string[] {
+	const {start, network, moves, pinned, stuck, losses} = assessment;
+	const moved = restarted(assessment);
+	const live = [...moves.keys()].filter(guest => !moved.includes(guest));
+	const targets = [...new Set(live.flatMap(guest => moves.get(guest) ?? []))];
+	const texts = [
+		worstFirst(network, losses),
+		disarmedText(assessment),
+		...stuck.slice(0, 3).map(one => whyStuck(start.network, one)),
+		pinned.length > 0 && pinnedText(start.network, pinned),
+		moved.length > 0 && restartText(start.network, moved),
+		live.length > 0 &&
+			`${guests(start.network, live)} ${verb(live, 'migrates', 'migrate')} live to ${nodesText(network, targets)}`,
+		...redundancyTexts(assessment),
+	].filter(text => typeof text === 'string');
+	return texts.length === 0 ? ['Nothing stops and nothing moves.'] : texts.map(sentence);
+}
+
+/** Where the watchdogs are part of the harm, the steps avoid that part. */
+function disarmedText(assessment: Assessment): string | null {
+	const {network, failure, losses, outvoted, start, pinned} = assessment;
+	if (outvoted.length === 0 || losses.length === 0 || !needsDisarming(assessment)) {
+		return null;
+	}
+	const left = addedLosses(forecast(withHaDisarmed(network), failure).losses, start.losses).filter(
+		({subject}) => !pinned.some(({name}) => name === subject),
+	);
+	const rest = worstFirst(network, left);
+	return `With HA disarmed, as in the steps below, no node is reset${rest === null ? '' : `, but ${rest}`}`;
+}
+
+function redundancyTexts({
+	start,
+	network,
+	halted,
+	outvoted,
+	losses,
+}: Assessment): readonly string[] {
+	if (losses.some(({aspect}) => aspect === 'management' || aspect === 'storage')) {
+		return [];
+	}
+	const weakened = sharedStores(start.network).filter(
+		({isReplicated, dataHosts}) => isReplicated && dataHosts.some(host => halted.includes(host)),
+	);
+	return [
+		...(outvoted.length === 0
+			? []
+			: [
+					`${nodesText(network, outvoted)} ${areOrIs(outvoted)} cut off from the cluster meanwhile`,
+				]),
+		...weakened.map(
+			({name}) =>
+				`${name === 'ceph' ? 'Ceph' : name} has fewer copies meanwhile, and writes can stall until it has noticed the stop`,
+		),
+	];
+}
+
+/** Of the step in which the part is off. */
+export function stopCost({network, losses}: Assessment): StepCost | null {
+	const text = worstFirst(network, losses);
+	const consequence: Consequence = worstOf(losses);
+	return text === null ? null : {consequence, text: sentence(text)};
+}
+
+export function lostLines({
+	design,
+	network,
+	down,
+	maintenance,
+	losses,
+	live,
+}: Start): readonly string[] {
+	const read = live?.down ?? [];
+	const stated = down.filter(({id}) => !read.some(({part}) => part.id === id));
+	const names = [...maintenance];
+	const harm = worstFirst(network, losses);
+	const broken = live?.links.filter(({isConnected}) => !isConnected) ?? [];
+	const votes = live?.votes ?? null;
+	return [
+		stated.length > 0 && `${namesOf(stated)} ${verb(stated, 'is', 'are')} down, as you state`,
+		...read.map(({sign}) => sign),
+		votes !== null &&
+			votes.total < votes.expected &&
+			`corosync has ${votes.total} of ${votes.expected} expected votes, and needs ${votes.needed}`,
+		...[...new Set(broken.map(({linkNumber}) => linkNumber))].map(number => {
+			const pairs = broken.filter(({linkNumber}) => linkNumber === number);
+			const more = pairs.length > 1 ? `, and for ${pairs.length - 1} more of the pairs` : '';
+			return `corosync’s link ${number} is down between ${joined(pairs[0]?.ends ?? [])}${more}`;
+		}),
+		(live?.ceph?.unclean.length ?? 0) > 0 &&
+			`Ceph has placement groups that are not clean: ${live?.ceph?.unclean.join(', ') ?? ''}`,
+		names.length > 0 && `${nodesText(design, names)} ${areOrIs(names)} in maintenance mode`,
+		(live?.ha?.state ?? 'armed') !== 'armed' && `HA is ${live?.ha?.state ?? ''}`,
+		harm,
+	]
+		.filter(text => typeof text === 'string')
+		.map(sentence);
+}
+
+export function assumptionsOf(start: Start, assessments: readonly Assessment[]): readonly string[] {
+	const {design, network, down, live} = start;
+	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
+	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
+	const lostHosts = (network.workload.ceph?.osdHosts ?? [])
+		.map(({device}) => device)
+		.filter(host => down.some(({dead}) => dead.has(host)));
+	return [
+		live === null
+			? `${down.length === 0 ? 'Everything' : 'Everything else'} is healthy, and the cluster is as designed: none was read. \`--ssh\`, \`--api\` or \`--report\` reads what is lost already.`
+			: 'The cluster has not changed since it was read, and is cabled and configured as designed; `ringproof audit` compares the two.',
+		...(live?.problems ?? []),
+		...(lostHosts.length === 0
+			? []
+			: [
+					`Ceph has not rebuilt the copies of ${nodesText(design, lostHosts)} elsewhere. A rebuild counts once the cluster shows those OSDs out and all placement groups clean.`,
+				]),
+		...(unsized.length === 0
+			? []
+			: [
+					`The guests fit on ${nodesText(design, unsized)}, whose memory the design does not state.`,
+				]),
+		...design.unconfirmed
+			.filter(({confirmed}) => !confirmed)
+			.slice(0, 3)
+			.map(({text}) => `The design has not confirmed this: ${text}`),
+	];
+}
