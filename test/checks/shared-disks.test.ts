@@ -63,6 +63,16 @@ test('two paths through one switch are one path', t => {
 	tells(t, reason, ['lun', 's1', 'a-s1']);
 });
 
+test('paths in one broadcast domain are not independent, unless VLANs separate them', t => {
+	const id = 'disk-paths-independent';
+	const joined = multipathDesign().replace('cables:', '$&\n  trunk: {ends: [s1, s2]}');
+	const {status, reason} = outcome(id, networkOf(joined));
+	t.is(status, 'fail');
+	tells(t, reason, ['lun', 'broadcast domain']);
+	const separated = joined.replaceAll(/(eth(\d), s\d\])/g, '$1, vlans: {untagged: 1$2}');
+	t.is(outcome(id, networkOf(separated)).status, 'pass');
+});
+
 test('one of two controllers may fail, and requests that wait forever end no watchdog', t => {
 	const guests = 'services: {web: {server: a, storage: "iscsi:lun"}}\n';
 	const id = 'services-outlive-their-storage';

@@ -1,5 +1,8 @@
+import {groupBy} from '../../core/group-by.ts';
 import {type Standing, standings} from '../../impact/forecast/standing.ts';
-import {controllersOf} from '../../network/queries/disk-paths.ts';
+import type {Network} from '../../network/network.types.ts';
+import {controllersOf, pathsOf} from '../../network/queries/disk-paths.ts';
+import {shareSegment} from '../../network/queries/shared-segments.ts';
 import type {SharedDisk} from '../../network/workload.types.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
@@ -13,6 +16,9 @@ const TEXT = {
 		`No switch, cable or other single component carries every path to ${counted(disks, 'shared disk')}.`,
 	shared: (disk: string, users: readonly string[], parts: readonly string[]) =>
 		`${foldedList(users)} can lose every path to ${disk} at once, by the failure of ${foldedList(parts)}.`,
+	oneSegment: (disk: string, users: readonly string[]) =>
+		`The paths from ${foldedList(users)} to ${disk} are in one broadcast domain. Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.`,
+	ownVlans: 'Give each path its own subnet and VLAN.',
 	remedy:
 		'Run each path over a network card, a cable and a switch of its own, to a port of its own on each controller.',
 };
@@ -50,6 +56,11 @@ export const diskPathsIndependent: Check = {
 		);
 		const [first] = losses;
 		const values = {disks: disks.length, sharedParts: losses.length};
+		const mixed = disks.find(disk => usersInOneSegment(network, disk).length > 0);
+		if (first === undefined && mixed !== undefined) {
+			const reason = TEXT.oneSegment(mixed.name, usersInOneSegment(network, mixed));
+			return failed('static', {reason, remedy: TEXT.ownVlans}, values);
+		}
 		return first === undefined
 			? passed('static', TEXT.apart(disks.length), values)
 			: failed(
@@ -70,6 +81,16 @@ export const diskPathsIndependent: Check = {
 				);
 	},
 };
+
+/** Servers that reach the disk by several interfaces, all in one broadcast domain. */
+function usersInOneSegment(network: Network, disk: SharedDisk): readonly string[] {
+	const initiators = pathsOf(disk).flatMap(path => path.initiators);
+	return [...groupBy(initiators, ({device}) => device)].flatMap(([server, [first, ...rest]]) => {
+		const others = rest.filter(({port}) => port !== first.port);
+		const isMixed = others.length > 0 && others.every(end => shareSegment(network, first, end));
+		return isMixed ? server : [];
+	});
+}
 
 /** The disk's only controller, or a place that holds them all, is no matter of its paths. */
 function isOwnFailure(disk: SharedDisk, {damage}: Failure): boolean {
