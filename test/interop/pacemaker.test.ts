@@ -83,6 +83,23 @@ test('what keeps Pacemaker from fencing or recovering is in the design, or repor
 	);
 });
 
+test('entities are decoded, and those of a DTD are not expanded', t => {
+	t.like(withCib(/value="birch"/g, 'value="&#98;irch"'), {record: judged(FILES).record});
+	const levels = Array.from({length: 30}, (_, at) => `<!ENTITY e${at + 1} "&e${at};&e${at};">`);
+	const bomb = changed(
+		changed(FILES, ['<cib ', `<!DOCTYPE cib [<!ENTITY e0 "x">${levels.join('')}]>\n<cib `], /cib/),
+		['type="Dummy"', 'type="&e30;"'],
+	);
+	t.regex(importFiles(bomb).text ?? '', /Pacemaker: .*&e30;/);
+});
+
+test('a configuration with a piece missing or nested without end is left out', t => {
+	const incomplete = /dropped: Pacemaker’s configuration is incomplete/;
+	t.regex(withCib('</constraints>', '').record, incomplete);
+	t.regex(withCib('<resources>', `$&${'<group>'.repeat(100_000)}`).record, incomplete);
+	t.notRegex(withCib(/<status>[^]*/g, '').record, incomplete);
+});
+
 test('sbd without a disk takes its timeout from its own file', t => {
 	const files = changed(
 		changed(FILES, ['class="stonith" type="fence_lab"', 'class="stonith" type="fence_watchdog"']),

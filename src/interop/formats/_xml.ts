@@ -1,4 +1,5 @@
-/** The elements of an XML file with their attributes and lines. The CIB has no text, and no DTD is read. */
+/** The elements of an XML file with their attributes and lines. The CIB has no text, and entities of a DTD are not expanded. */
+import sax from 'sax';
 import type {Excerpt, Origin} from '../facts.types.ts';
 
 export type Element = {
@@ -9,15 +10,11 @@ export type Element = {
 	isClosed: boolean;
 };
 
-const TAG = /<!--[^]*?(?:-->|$)|<(\/?)([\w:.-]+)(?![\w:.-])((?:[^<>"']|"[^"<]*"|'[^'<]*')*)>/g;
-const ATTRIBUTE = /(?<![\w:.-])([\w:.-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g;
-
 /** The CIB nests about ten deep. */
 const DEPTH_MAX = 64;
 
-/** An element without a name that holds those of the file. */
+/** An element without a name that holds those of the file. A paste may have prose around it, or end early. */
 export function readXml({what, file, firstLine, lines}: Excerpt): Element {
-	const text = lines.join('\n').replaceAll(/[“”″]/g, '"');
 	const root: Element = {
 		name: '',
 		attributes: new Map(),
@@ -26,34 +23,41 @@ export function readXml({what, file, firstLine, lines}: Excerpt): Element {
 		isClosed: true,
 	};
 	const open = [root];
-	let [line, counted] = [firstLine, 0];
-	for (const {1: closes, 2: name, 3: rest = '', index} of text.matchAll(TAG)) {
-		if (name === undefined) continue;
-		line += text.slice(counted, index).split('\n').length - 1;
-		counted = index;
-		if (closes === '/') {
-			const at = open.findLastIndex(element => element.name === name);
-			const [closed] = at > 0 ? open.splice(at) : [];
-			if (closed !== undefined) closed.isClosed = true;
-			continue;
-		}
-		const attributes = new Map(
-			[...rest.matchAll(ATTRIBUTE)].map(([, key = '', double, single]) => [
-				key,
-				double ?? single ?? '',
-			]),
-		);
+	let line = firstLine;
+	const parser = sax.parser(false, {lowercase: true, noscript: true});
+	parser.onopentagstart = () => {
+		line = firstLine + parser.line;
+	};
+	parser.onopentag = ({name, attributes}) => {
+		if (open.length > DEPTH_MAX) throw new RangeError('The elements are nested too deeply.');
 		const element: Element = {
 			name,
-			attributes,
+			attributes: new Map(Object.entries(attributes as Record<string, string>)),
 			children: [],
 			from: {what, file, line},
-			isClosed: rest.endsWith('/'),
+			isClosed: false,
 		};
 		open.at(-1)?.children.push(element);
-		if (!element.isClosed && open.length < DEPTH_MAX) open.push(element);
+		open.push(element);
+	};
+	parser.onclosetag = name => {
+		const element = open.pop();
+		// The parser also closes what was left open inside an element that ends.
+		if (element !== undefined) element.isClosed = hasEndTag(text, parser, name);
+	};
+	parser.onerror = () => void parser.resume();
+	const text = lines.join('\n').replaceAll(/[“”″]/g, '"');
+	try {
+		parser.write(text);
+	} catch (error) {
+		if (!(error instanceof RangeError)) throw error;
 	}
 	return root;
+}
+
+function hasEndTag(text: string, {startTagPosition, position}: sax.SAXParser, name: string) {
+	const tag = text.slice(startTagPosition - 1, position);
+	return tag.endsWith('/>') || tag.slice(2, -1).trim().toLowerCase() === name;
 }
 
 export const childrenOf = (parent: Element | undefined, name: string): readonly Element[] =>

@@ -269,8 +269,12 @@ function droppedIn(configuration: Element): readonly Said<string>[] {
 		[all('rsc_ticket'), 'tickets, which the design leaves out'],
 		[all('bundle'), 'bundles, which the design leaves out'],
 		[
-			all('primitive').filter(one => attributeOf(one, 'type') === 'remote'),
-			'remote nodes, which the design leaves out',
+			all('primitive').filter(
+				one =>
+					attributeOf(one, 'type') === 'remote' ||
+					optionsOf(one, 'meta_attributes').has('remote-node'),
+			),
+			'remote or guest nodes, which the design leaves out',
 		],
 		[
 			all('op').filter(one => attributeOf(one, 'on-fail') === 'block'),
