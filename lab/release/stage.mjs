@@ -5,6 +5,7 @@
 import {cp, mkdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {dirname, join, relative, resolve} from 'node:path';
 import {build} from 'esbuild';
+import {buildDigest, DIGEST_FILE} from '../../build/src/files/own.js';
 
 /** What is started, imported by name, or run in a thread of its own. */
 const ENTRIES = ['cli/main', 'cli/program', 'app/index', 'app/node', 'explore/run/worker'];
@@ -54,6 +55,7 @@ export async function stage(root, folder) {
 		minifySyntax: true,
 		minifyWhitespace: true,
 	});
+	await writeFile(join(folder, DIGEST_FILE), buildDigest());
 	await copyDeclarations(root, folder);
 	for (const path of [...FOLDERS, ...FILES]) {
 		await cp(join(root, path), join(folder, path), {

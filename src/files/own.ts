@@ -13,19 +13,27 @@ export const ownBytes = (path: string): Promise<Uint8Array> => readFile(ownPlace
 
 export const ownText = (path: string): Promise<string> => readFile(ownPlace(path), 'utf8');
 
+/** Where a package, which is bundled, has the digest of the compiled code that it was made with. */
+export const DIGEST_FILE = 'build/src/digest.txt';
+
 let codeDigest: string | undefined;
 
-/** Identifies the compiled code. Builds of one version can judge differently, and this tells them apart. */
+/** Identifies the code. Builds of one version can judge differently, and this tells them apart; packages of one build are equal. */
 export function buildDigest(): string {
-	if (codeDigest === undefined) {
-		const hash = createHash('sha256');
-		const names = readdirSync(ownPlace('build/src/'), {recursive: true, encoding: 'utf8'});
-		for (const name of names.filter(one => one.endsWith('.js')).sort()) {
-			hash.update(readFileSync(ownPlace(`build/src/${name}`)));
-		}
-		codeDigest = hash.digest('hex').slice(0, 16);
-	}
+	codeDigest ??= existsSync(ownPlace(DIGEST_FILE))
+		? readFileSync(ownPlace(DIGEST_FILE), 'utf8')
+		: compiledDigest();
 	return codeDigest;
+}
+
+/** A checkout's bundle repeats the compiled files, and not every checkout has one. */
+function compiledDigest(): string {
+	const hash = createHash('sha256');
+	const names = readdirSync(ownPlace('build/src/'), {recursive: true, encoding: 'utf8'});
+	for (const name of names.filter(one => /^(?!bundle\/).*\.js$/.test(one)).sort()) {
+		hash.update(readFileSync(ownPlace(`build/src/${name}`)));
+	}
+	return hash.digest('hex').slice(0, 16);
 }
 
 /** Throws where this kernel, or a container, does not show it. */

@@ -42,18 +42,19 @@ function findingsIn(text: string): unknown {
 	return {...rest, violating: random?.violating, violations};
 }
 
-// A journal counts only for the build that wrote it, so these tests run every command as a process.
+// In a whole run, `ringproof` is the bundled package and `ringproofHere` the compiled checkout.
 test('a search that is split and merged finds what the whole search finds', async t => {
 	const out = await ownFolder(t);
 	const whole = await ringproof(['explore', ...SEARCH, '--json', '--out', out]);
 	const second = await ringproof(['explore', ...SEARCH, '--shard', '2/2', '--out', out]);
 	t.is(second.exitCode, 0, second.stderr);
 	const parts = [(await firstPart).journal, second.stdout.trim()];
-	const half = await ringproof(['merge', parts[0] ?? '', '--out', out]);
+	const half = await ringproofHere(['merge', parts[0] ?? '', '--out', out]);
 	t.is(half.exitCode, 65);
 	t.regex(half.stderr, /parts-missing.*\d+ of \d+ cases have no answer/);
-	const merged = await ringproof(['merge', ...parts, '--json', '--quiet', '--out', out]);
+	const merged = await ringproofHere(['merge', ...parts, '--json', '--quiet', '--out', out]);
 	t.is(merged.exitCode, whole.exitCode, merged.stderr);
+	t.notRegex(merged.stderr, /another build/);
 	t.deepEqual(findingsIn(merged.stdout), findingsIn(whole.stdout));
 });
 
