@@ -58,7 +58,7 @@ function withoutRepeatedKind(title: string): string {
 
 /** As the subject of `fails`: users' titles often begin like a sentence, and a stack's names the event. */
 export const inSentence = (title: string): string =>
-	title.replace(/^restart of /, '').replace(/^(The|An?|Both|All) /, word => word.toLowerCase());
+	title.replace(/^restart of /, '').replace(/^(The|An?|One|Both|All) /, word => word.toLowerCase());
 
 /** The words that all titles begin with, and the space after them. */
 function commonWords([first = '', ...others]: readonly string[]): string {

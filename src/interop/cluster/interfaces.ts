@@ -271,11 +271,18 @@ function merged(written?: Interface, runs?: Interface): Interface | undefined {
 		gateway: written.gateway,
 		otherGateway: written.otherGateway,
 		unknownAddress: runs.addresses.length > 0 ? null : written.unknownAddress,
-		extraLines: written.extraLines,
+		extraLines: withRunningLines(written.extraLines, runs.extraLines),
 		stanza: written.stanza,
 		ports: written.ports.length > 0 ? written.ports : runs.ports,
 		implementation: written.implementation,
 	};
+}
+
+/** What runs has lines only for a bond's unusual link monitoring. A bad setting in the file alone takes effect at the next boot. */
+function withRunningLines(written: readonly string[], runs: readonly string[]): readonly string[] {
+	const keyOf = (line: string) => line.replaceAll('_', '-').split(' ')[0];
+	const others = written.filter(line => !runs.some(running => keyOf(running) === keyOf(line)));
+	return [...others, ...runs];
 }
 
 function tellMissing(

@@ -48,7 +48,13 @@ type Monitoring = Readonly<
  */
 export function monitoringLines(bond: Monitoring, unit: 'ms' | 's' = 'ms'): readonly string[] {
 	const msOf = (text: string | null | undefined): number | undefined =>
-		parseDurationMs((text ?? '').replace(/^[\d.]+$/, `$&${unit}`).replace(/sec$/, 's'));
+		parseDurationMs(
+			(text ?? '')
+				.replace(/^[\d.]+$/, `$&${unit}`)
+				// The long names of systemd.time(7).
+				.replace(/ *(ms|us|s|min)(ec|econd|ute)?s?$/, '$1')
+				.replace(/ *m$/, 'min'),
+		);
 	const [miimonMs = USUAL_MIIMON_MS, downdelayMs = 0, arpMs = 0] = [
 		bond.miimon,
 		bond.downdelay,

@@ -47,7 +47,7 @@ export const networkd: Format = {
 };
 
 const KNOWN =
-	/^(name|kind|description|address|gateway(onlink)?|mtubytes|bond|bridge|vlan|id|mode|lacptransmitrate|stp|dhcp|dns\w*|domains|ntp|ipv6\w+|ip\w*forward\w*|linklocaladdressing|(emit)?lldp|macaddress|required\w+|miimonitorsec|transmithashpolicy|primaryslave|(up|down)delaysec|metric|configurewithoutcarrier)$/;
+	/^(name|kind|description|address|gateway(onlink)?|mtubytes|bond|bridge|vlan|id|mode|lacptransmitrate|stp|dhcp|dns\w*|domains|ntp|ipv6\w+|ip\w*forward\w*|linklocaladdressing|(emit)?lldp|macaddress|required\w+|miimonitorsec|arpi(ntervalsec|ptargets)|transmithashpolicy|primaryslave|(up|down)delaysec|metric|configurewithoutcarrier)$/;
 
 const unknownKeys = ({name, options}: IniSection) =>
 	/^(Match|DHCP|IPv6|WireGuard)/.test(name)
