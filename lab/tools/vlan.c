@@ -1,10 +1,11 @@
 /*
  * rp-vlan: IEEE 802.1Q in user space, for kernels without VLAN interfaces or without VLAN filtering in bridges.
  *
- *   rp-vlan interface TAP NIC VLAN              TAP has the NIC's frames of that VLAN, without their tag
- *   rp-vlan port TAP NIC UNTAGGED [all|VLAN...]  TAP joins a plain bridge in the NIC's place, and all its frames have a tag
+ *   rp-vlan interface TAP NIC VLAN                          TAP has the NIC's frames of that VLAN, without their tag
+ *   rp-vlan port TAP NIC UNTAGGED [all|VLAN...] [!VLAN...]  TAP joins a plain bridge in the NIC's place
  *
- * UNTAGGED is the VLAN of the port's frames without a tag; with 0 they are dropped.
+ * UNTAGGED is the VLAN of the port's frames without a tag; with 0 they are dropped, and with `own` they stay without one, for the
+ * bridge's own address. The bridge does not get the frames of a !VLAN, which a VLAN interface beside it takes.
  */
 #include "common.h"
 #include "nic.h"
@@ -27,16 +28,21 @@ static void connect_tags(long at_nic, long at_tap)
 
 static void configure_port(int count, char **words)
 {
-	long untagged = parse_number("vlan", words[0], 0, VLAN_MAX);
+	bool is_own = strcmp(words[0], "own") == 0;
+	long untagged = is_own ? 0 : parse_number("vlan", words[0], 0, VLAN_MAX);
 
 	for (int i = 1; i < count; i++) {
+		if (words[i][0] == '!') {
+			upward[parse_number("vlan", words[i] + 1, 1, VLAN_MAX)] = DROP;
+			continue;
+		}
 		bool is_all = strcmp(words[i], "all") == 0;
 		long last = is_all ? VLAN_MAX : parse_number("vlan", words[i], 1, VLAN_MAX);
 
 		for (long vlan = is_all ? 1 : last; vlan <= last; vlan++)
 			connect_tags(vlan, vlan);
 	}
-	if (untagged != 0)
+	if (is_own || untagged != 0)
 		connect_tags(0, untagged);
 }
 

@@ -21,7 +21,7 @@ import {procTable} from './labels.ts';
 import {missingFeatures} from './layer2/kernel-features.ts';
 import {neededFeatures} from './layer2/lacks.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
-import {usesOpenVswitch} from './layer2/server-steps.ts';
+import {hasUserSpacePorts, usesOpenVswitch} from './layer2/server-steps.ts';
 import {awaitBonds, awaitSpanningTrees} from './layer2/settled.ts';
 import {latenessOf} from './panel/lateness.ts';
 import {machineLoad} from './machine-load.ts';
@@ -203,7 +203,7 @@ async function createNodes(
 					sharesCards:
 						serversWithStrictArp(network).has(device.id) ||
 						usesOpenVswitch(network, device) ||
-						device.ports.some(({over, vlans}) => over?.kind === 'bond' || vlans !== null),
+						hasUserSpacePorts(device),
 					isGateway: gateways.has(device.id),
 				}),
 			),

@@ -176,3 +176,20 @@ test('A switch that nobody names a stand-in for has one that can do its work', t
 	t.is(standIn('', {interfaces: bondOf('active-backup')}), 'linux-bridge');
 	t.is(standIn('kind: linux-bridge', {interfaces: bondOf('802.3ad')}), 'linux-bridge');
 });
+
+test('Without VLAN drivers, a filter keeps from a bridge what Linux would', t => {
+	const filters = (vlans: string, beside = ''): readonly string[] => {
+		const network = design({
+			interfaces: `eth0: {}, eth1: {}, br0: {kind: bridge, ports: [eth0], address: 10.0.0.1/24${vlans}}${beside}`,
+		});
+		return network.devices
+			.filter(({kind}) => kind === 'server')
+			.flatMap(server => deviceSteps(network, server, new Set(['vlans', 'vlan-filtering'])))
+			.filter(({tool, words}) => tool === 'rp-vlan' && words[0] === 'port')
+			.map(({words}) => words.slice(2).join(' '));
+	};
+	const beside = ', v20: {kind: vlan, of: eth0, tag: 20, address: 10.20.0.1/24}';
+	t.deepEqual(filters(', vlans: {eth0: {untagged: 1, tagged: all}}'), []);
+	t.deepEqual(filters(', vlans: {eth0: {untagged: 1, tagged: [10]}}'), ['eth0 own 10']);
+	t.deepEqual(filters('', beside), ['eth0 own all !20']);
+});

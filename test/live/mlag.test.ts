@@ -5,7 +5,7 @@ import {cableId, deviceId} from '../../src/core/ids.ts';
 import type {Effect} from '../../src/engine/effect.types.ts';
 import {mlagDesign, pairWithOrphans} from '../_support/mlag-design.ts';
 import {openLab, type Lab} from './_support/lab.ts';
-import {onDevice} from './_support/on-device.ts';
+import {onDevice, pings} from './_support/on-device.ts';
 
 /** Twice the 30 s after which a port that has lost its partner sends LACP again. */
 const WAIT_MS_MAX = 60_000;
@@ -184,3 +184,33 @@ const ping = (lab: Lab, from: string, address: string): Promise<string> =>
 		'ip neighbour flush to "$0"; ping -c 3 -i 0.1 -W 1 "$0" || true',
 		address,
 	);
+
+/** n1's bridge passes VLANs 10 and 30 but not 20, and a VLAN interface beside it takes the frames of VLAN 30. */
+const FILTERED = `
+schemaVersion: 1
+name: filtered
+title: VLANs on and beside a bridge
+servers:
+  n1:
+    interfaces:
+      eth0: {}
+      br0: {kind: bridge, ports: [eth0], address: 10.0.0.1/24, vlans: {eth0: {untagged: 1, tagged: [10, 30]}}}
+      br0.10: {kind: vlan, of: br0, tag: 10, address: 10.10.0.1/24}
+      br0.20: {kind: vlan, of: br0, tag: 20, address: 10.20.0.1/24}
+      br0.30: {kind: vlan, of: br0, tag: 30, address: 10.30.0.1/24}
+      eth0.30: {kind: vlan, of: eth0, tag: 30, address: 10.31.0.1/24}
+  n2:
+    interfaces:
+      eth0: {address: 10.0.0.2/24}
+      eth0.10: {kind: vlan, of: eth0, tag: 10, address: 10.10.0.2/24}
+      eth0.20: {kind: vlan, of: eth0, tag: 20, address: 10.20.0.2/24}
+      eth0.30: {kind: vlan, of: eth0, tag: 30, address: 10.30.0.2/24, moreAddresses: [10.31.0.2/24]}
+cables: {direct: {ends: [n1.eth0, n2.eth0]}}
+stack: {preset: none}
+`;
+
+test.serial('a bridge gets only the VLANs of its port that no interface beside it takes', async t => {
+	await using lab = await labOf(FILTERED);
+	const answers = await Promise.all([0, 10, 20, 30, 31].map(net => pings(lab, 'n1', `10.${net}.0.2`)));
+	t.deepEqual(answers, [true, true, false, false, true]);
+});

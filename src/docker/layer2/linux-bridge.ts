@@ -1,5 +1,6 @@
 /** Linux bridges, in switches and in servers, and what the kernel's bonds are told. */
 import type {BondPort, BridgePort, PortVlans} from '../../network/layer2.types.ts';
+import {DEFAULT_PORT_VLANS} from '../../network/vlan.ts';
 import type {MissingFeatures} from './kernel-features.ts';
 import {bridge, ip} from './steps.ts';
 import type {Step} from './steps.types.ts';
@@ -26,6 +27,8 @@ export type BridgedPort = {
 	readonly mac: string;
 	readonly mtuBytes: number;
 	readonly vlans: PortVlans | null;
+	/** Of the VLAN interfaces on this port, which take their frames before the bridge does. */
+	readonly tagsBeside?: readonly number[];
 	/** In the bridge's own measure. */
 	readonly cost: number;
 };
@@ -35,25 +38,31 @@ export function linuxBridge(
 	ports: readonly BridgedPort[],
 	missing: MissingFeatures,
 ): readonly Step[] {
-	if (!missing.has('vlan-filtering')) {
-		return kernelBridge(own, ports);
-	}
-	// A filter tags every frame, which would hide it from the bridge's own address.
-	const isFiltered = ({vlans}: BridgedPort): boolean => vlans !== null && !vlans.isBridgesOwn;
+	const filtersItself = !missing.has('vlan-filtering');
+	const takenTags = (port: BridgedPort): readonly number[] =>
+		missing.has('vlans') ? (port.tagsBeside ?? []) : [];
+	const filterOf = (port: BridgedPort): PortVlans | null => {
+		const vlans = (filtersItself ? null : port.vlans) ?? EVERY_FRAME;
+		const passesAll = vlans.isBridgesOwn === true && vlans.tagged === 'all';
+		return passesAll && takenTags(port).length === 0 ? null : vlans;
+	};
 	return [
-		...ports
-			.filter(isFiltered)
-			.flatMap(port => (port.vlans ? userSpaceFilter(port, port.vlans) : [])),
+		...ports.flatMap(port => {
+			const filter = filterOf(port);
+			return filter === null ? [] : userSpaceFilter(port, filter, takenTags(port));
+		}),
 		...kernelBridge(
 			own,
 			ports.map(port => ({
 				...port,
-				name: isFiltered(port) ? filterName(port) : port.name,
-				vlans: null,
+				name: filterOf(port) === null ? port.name : filterName(port),
+				vlans: filtersItself ? port.vlans : null,
 			})),
 		),
 	];
 }
+
+const EVERY_FRAME: PortVlans = {...DEFAULT_PORT_VLANS, isBridgesOwn: true};
 
 function kernelBridge(own: Bridging, ports: readonly BridgedPort[]): readonly Step[] {
 	const {name, mac, mtuBytes, spanningTree, priority, igmpSnooping, igmpQuerier} = own;

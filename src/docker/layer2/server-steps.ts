@@ -8,7 +8,7 @@
  *                         only through bridges (Documentation/howto/userspace-tunneling.rst)
  */
 import type {BridgePort, PortStack} from '../../network/layer2.types.ts';
-import type {Network, Overlay, Port, Server} from '../../network/network.types.ts';
+import type {Device, Network, Overlay, Port, Server} from '../../network/network.types.ts';
 import {isOpenVswitchPort} from '../../overlays/index.ts';
 import type {MissingFeatures} from './kernel-features.ts';
 import {kernelBond, linuxBridge} from './linux-bridge.ts';
@@ -42,6 +42,15 @@ export function usesOpenVswitch(network: Network, device: Network['devices'][num
 		? device.implementation === 'openvswitch'
 		: device.kind === 'server' &&
 				(device.ports.some(isOvsBridge) || tunnelCards(network, device).length > 0);
+}
+
+/** Whether a driver in user space may serve a NIC, which the kernel then sees as well: a bond's, or a bridge's filtered port. */
+export function hasUserSpacePorts({ports}: Device): boolean {
+	const bridged = ports.flatMap(({over}) => (over?.kind === 'bridge' ? over.ports : []));
+	return ports.some(
+		({over, vlans}) =>
+			over?.kind === 'bond' || vlans !== null || (over?.kind === 'vlan' && bridged.includes(over.port)),
+	);
 }
 
 /** Ports that are made of others, each behind those that it is made of. */
@@ -110,12 +119,16 @@ function stackedPort(port: StackedPort, {network, server, missing}: Host): reado
 						{name, mac, mtuBytes, ...over},
 						madeByNow(server, over).map(below => ({
 							...below,
+							tagsBeside: tagsOn(server, below),
 							cost: plainPortCost(portRateBps(network, {device: server.id, port: below.name})),
 						})),
 						missing,
 					);
 	}
 }
+
+const tagsOn = ({ports}: Server, {name}: Port): readonly number[] =>
+	ports.filter(isStacked).flatMap(({over}) => (over.kind === 'vlan' && over.port === name ? over.tag : []));
 
 const up = (name: string): Step => ip('link', 'set', name, 'up');
 

@@ -54,12 +54,21 @@ export function userSpaceVlan(own: Interface, {port, tag}: VlanPort): readonly S
 /** What joins a Linux bridge in the port's place. It is named by the port's hardware address: a longer name might not fit. */
 export const filterName = ({mac}: Pick<Port, 'mac'>): string => `rp${mac.replaceAll(':', '')}`;
 
-export function userSpaceFilter(port: Interface, {untagged, tagged}: PortVlans): readonly Step[] {
+/** @param takenTags those of VLAN interfaces on the port, whose frames the bridge does not get */
+export function userSpaceFilter(
+	port: Interface,
+	{untagged, tagged, isBridgesOwn}: PortVlans,
+	takenTags: readonly number[],
+): readonly Step[] {
 	const name = filterName(port);
-	const vlans = tagged === 'all' ? [tagged] : tagged.map(String);
+	const vlans = [
+		isBridgesOwn ? 'own' : String(untagged ?? 0),
+		...(tagged === 'all' ? [tagged] : tagged.map(String)),
+		...takenTags.map(tag => `!${tag}`),
+	];
 	return [
 		...tapDevice({...port, name}),
-		{tool: 'rp-vlan', words: ['port', name, port.name, String(untagged ?? 0), ...vlans]},
+		{tool: 'rp-vlan', words: ['port', name, port.name, ...vlans]},
 	];
 }
 
