@@ -70,6 +70,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 	const pool = cephPool(network);
 	const servers = network.devices.filter(({kind}) => kind === 'server').map(({id}) => id);
 	const addressed = new Set(devicesOf(config.publicNetwork));
+	const osdHosts = devicesOf(config.osdHosts).filter(host => addressed.has(host));
 	const replicating = devicesOf(config.clusterNetwork);
 	// In stretch mode OSDs use the monitors of their own site only.
 	const siteMonitors = new Map(
@@ -89,11 +90,22 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 			isReached(server) && (siteMonitors.get(server)?.some(isReached) ?? true);
 		const down = markedDown(replicating.filter(isServed), state);
 		const isUp = (host: DeviceId): boolean => isServed(host) && down?.includes(host) === false;
+		const up = osdHosts.filter(isUp);
+		const quorum = devicesOf(config.monitors).filter(
+			monitor => state.runs(monitor, 'ceph-mon') && state.connected(leader, monitor),
+		);
+		const hasMonitor = (host: DeviceId): boolean =>
+			quorum.some(monitor => state.connected(host, monitor));
 		const hasCopies =
 			down !== null &&
+			!isPartlyConnected(osdHosts.filter(hasMonitor), up, state) &&
 			(pool === null || !lacksReporters(pool, isUp)) &&
 			(layout === null || shortageOf(layout, isServed, isUp) === null);
-		return hasCopies ? {users: servers.filter(isServed), isSplit: false} : UNAVAILABLE;
+		// A client writes to every OSD in turn.
+		const isClient = (server: DeviceId): boolean =>
+			isServed(server) &&
+			(!addressed.has(server) || up.includes(server) || up.every(host => state.connected(server, host)));
+		return hasCopies ? {users: servers.filter(isClient), isSplit: false} : UNAVAILABLE;
 	};
 }
 
@@ -140,6 +152,22 @@ function leaderOf({monitors, tiebreaker}: Ceph, state: StorageState): DeviceId |
 		one =>
 			one !== tiebreaker &&
 			2 * running.filter(other => state.connected(one, other)).length > monitors.length,
+	);
+}
+
+/**
+ * Whether a host reaches some of the OSDs that are up on the public network, but not all. With too few reporters its OSDs stay
+ * up; with enough they are marked down, boot again and flap until they exit. Writes hang either way.
+ */
+function isPartlyConnected(
+	hosts: readonly DeviceId[],
+	up: readonly DeviceId[],
+	state: StorageState,
+): boolean {
+	return hosts.some(
+		host =>
+			up.some(other => other !== host && state.connected(host, other)) &&
+			up.some(other => !state.connected(host, other)),
 	);
 }
 
