@@ -115,6 +115,12 @@ export type SwitchUnion = {
 	readonly name: string;
 	/** Whether its members hear each other's heartbeat without the peer link. */
 	readonly keepalive: boolean;
+	/** How long this switch keeps its MLAG ports down after a boot while its peer runs; 0 in a stack. */
+	readonly initDelayMs: number;
+	/** The same while its peer is down. */
+	readonly reloadTimerMs: number;
+	/** Whether the secondary has its own LACP system id while the primary is dead. */
+	readonly lacpIdFallback: boolean;
 };
 
 /** `null`: that kind of frame is not limited. */

@@ -9,6 +9,7 @@ import {updateLoad} from './load.ts';
 import {deviceOf, setLines, setParted, setPlugs} from './net/fabric.ts';
 import {settleFrames} from './net/frames.ts';
 import {noteReports} from './net/gates.ts';
+import {holdMlagPorts} from './switching/mlag.ts';
 import {noticeLinks} from './switching/switching.ts';
 import {activeEffects, type World} from './world.ts';
 
@@ -40,6 +41,13 @@ function change(world: World, edit: () => void): void {
 			to: effectiveDevice(device, after),
 		});
 	}
+	const booted = devicesOf(touched).filter(
+		device => !isUp(effectiveDevice(device, before)) && isUp(effectiveDevice(device, after)),
+	);
+	holdMlagPorts(world, booted, () => {
+		noticeLinks(world);
+		updateLoad(world);
+	});
 	if (touched.some(({kind}) => kind === 'swap')) {
 		setPlugs(world.fabric, after);
 	}

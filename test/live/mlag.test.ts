@@ -209,8 +209,13 @@ cables: {direct: {ends: [n1.eth0, n2.eth0]}}
 stack: {preset: none}
 `;
 
-test.serial('a bridge gets only the VLANs of its port that no interface beside it takes', async t => {
-	await using lab = await labOf(FILTERED);
-	const answers = await Promise.all([0, 10, 20, 30, 31].map(net => pings(lab, 'n1', `10.${net}.0.2`)));
-	t.deepEqual(answers, [true, true, false, false, true]);
-});
+test.serial(
+	'a bridge gets only the VLANs of its port that no interface beside it takes',
+	async t => {
+		await using lab = await labOf(FILTERED);
+		const answers = await Promise.all(
+			[0, 10, 20, 30, 31].map(net => pings(lab, 'n1', `10.${net}.0.2`)),
+		);
+		t.deepEqual(answers, [true, true, false, false, true]);
+	},
+);

@@ -2,7 +2,11 @@
 import test from 'ava';
 import type {DeviceId} from '../../src/core/ids.ts';
 import {bondedText, type BondedOptions} from './_support/bonded.ts';
-import {allSee, cutCable, formed, isQuorate, type Running} from './_support/lan.ts';
+import {pathFigures} from '../../src/network/queries/figures.ts';
+import {pathTo} from '../../src/network/queries/path.ts';
+import {deviceOf} from '../../src/simulator/net/fabric.ts';
+import {isWayOpen} from '../../src/simulator/net/way.ts';
+import {allSee, cutCable, formed, isQuorate, simulate, type Running} from './_support/lan.ts';
 
 const N1 = 'n1' as DeviceId;
 
@@ -184,4 +188,23 @@ test('over two switches, LACP stays with the second after the first cable is rep
 		running.sim.world.fabric.bonds.get('n1.bond0')?.inUse.map(({name}) => name),
 		['eth1'],
 	);
+});
+
+test('a VLAN with a small MTU between a bridge and its bond drops large packets, as forecast', async t => {
+	const {network, sim} = simulate(
+		bondedText()
+			.replaceAll(/(eth\d): \{\}/g, '$1: {mtu: 9000}')
+			.replace('sw1: {', '$&mtu: 9000, ')
+			.replaceAll(
+				/bond0: \{(.*), address: (10\.0\.0\.\d\/24)\}/g,
+				'bond0: {$1, mtu: 9000}\n      v5: {kind: vlan, of: bond0, tag: 5, mtu: 1500}\n      br0: {kind: bridge, ports: [v5], mtu: 9000, address: $2}',
+			)
+			.replace('{over: bond0}', '{over: br0}'),
+	);
+	await sim.up();
+	const path = pathTo(network, {from: N1, address: '10.0.0.2'});
+	t.is(path && pathFigures(network, path).mtuBytes, 1500);
+	const route = sim.world.router.unicast(deviceOf(sim.world.fabric, N1), '10.0.0.2');
+	t.true(isWayOpen(route, 1500));
+	t.false(isWayOpen(route, 1501));
 });

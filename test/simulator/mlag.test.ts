@@ -9,6 +9,7 @@ import {removal} from '../../src/network/queries/removal.ts';
 import {deviceOf} from '../../src/simulator/net/fabric.ts';
 import {isWayOpen} from '../../src/simulator/net/way.ts';
 import {companyDesign} from '../_support/company-design.ts';
+import {outcome} from '../_support/judged.ts';
 import {pairWithOrphans as pair} from '../_support/mlag-design.ts';
 import {networkOf} from '../_support/networks.ts';
 import {simulate} from './_support/lan.ts';
@@ -143,4 +144,82 @@ for (const name of FIXTURES) {
 
 test('dual-homed nodes do not need the only peer cable', async t => {
 	t.deepEqual(await apart(companyDesign(5, 10, 1), ['peer1']), {forecast: '', simulated: ''});
+});
+
+const kill = (name: string): readonly Effect[] => [
+	{kind: 'device', device: deviceId(name), action: 'kill'},
+];
+
+/** A pair that is up, and the NICs that n1's bond uses after each of some waits. */
+async function runningPair(settings: string) {
+	const {sim} = simulate(pair(settings));
+	await sim.up();
+	const usedAfter = async (...waitsMs: number[]): Promise<readonly string[]> => {
+		const used: string[] = [];
+		for (const waitMs of waitsMs) {
+			await sim.pass(waitMs);
+			const nics = sim.world.fabric.bonds.get('n1.bond0')?.inUse ?? [];
+			used.push(nics.map(({name}) => name).join(' '));
+		}
+		return used;
+	};
+	return {sim, usedAfter};
+}
+
+test('a switch of a pair keeps its MLAG ports down after a boot, and a stack does not', async t => {
+	for (const [settings, expected] of [
+		[KEEPALIVE, ['eth0', 'eth0', 'eth0 eth1']],
+		[`${KEEPALIVE}, initDelay: 30s`, ['eth0', 'eth0 eth1', 'eth0 eth1']],
+		['stack: core', ['eth0 eth1', 'eth0 eth1', 'eth0 eth1']],
+	] as const) {
+		const {sim, usedAfter} = await runningPair(settings);
+		await sim.apply('off', kill('sw2'));
+		await sim.heal('off');
+		t.deepEqual(await usedAfter(10_000, 169_000, 5000), [...expected], settings);
+	}
+});
+
+test('after a power cut a switch waits five minutes for its peer, and not at all once that boots', async t => {
+	for (const doesPeerReturn of [false, true]) {
+		const {sim, usedAfter} = await runningPair(KEEPALIVE);
+		await sim.apply('first', kill('sw1'));
+		await sim.apply('second', kill('sw2'));
+		await sim.heal('first');
+		t.deepEqual(await usedAfter(200_000), ['']);
+		if (doesPeerReturn) await sim.heal('second');
+		t.deepEqual(
+			await usedAfter(5000, 100_000),
+			doesPeerReturn ? ['eth0 eth1', 'eth0 eth1'] : ['', 'eth0'],
+		);
+	}
+});
+
+test('bonds renegotiate when the secondary falls back to its own LACP id, and when it leaves that', async t => {
+	for (const [settings, lost, expected] of [
+		[KEEPALIVE, 'sw1', ['eth1', 'eth1']],
+		[`${KEEPALIVE}, lacpIdFallback: true`, 'sw1', ['', 'eth1']],
+		[`${KEEPALIVE}, lacpIdFallback: true`, 'sw2', ['eth0', 'eth0']],
+	] as const) {
+		const {sim, usedAfter} = await runningPair(settings);
+		await sim.apply('off', kill(lost));
+		t.deepEqual(await usedAfter(1500, 1500), [...expected]);
+		await sim.heal('off');
+		t.deepEqual(await usedAfter(1500, 1500), [...expected]);
+	}
+});
+
+test('the forecast names the wait for a missing peer, and counts the renegotiation', t => {
+	const network = (settings: string) =>
+		networkOf(
+			pair(settings).replace('corosync-3}', 'corosync-3, corosync: {links: [{over: bond0}]}}'),
+		);
+	t.regex(outcome('network-before-cluster', network(KEEPALIVE)).reason, /forms 5 min later/);
+	t.notRegex(outcome('network-before-cluster', network('stack: core')).reason, /later/);
+	t.like(outcome('switching-vs-token', network(`${KEEPALIVE}, lacpIdFallback: true`)).values, {
+		carrierMs: 2000,
+	});
+	t.throws(() => network('stack: core, initDelay: 1min'), {
+		message: /Only a switch of an MLAG pair/,
+	});
+	t.throws(() => network('mlag: core, lacpIdFallback: true'), {message: /needs a keepalive/});
 });

@@ -4,10 +4,12 @@ import type {DeviceId} from '../../core/ids.ts';
 import {slowerLacpRate} from '../../network/bond-timing.ts';
 import type {Ring} from '../../network/cluster.types.ts';
 import type {Network, Port, PortRef} from '../../network/network.types.ts';
-import {cableOf, deviceOf, overlayOf} from '../../network/queries/lookup.ts';
+import {cableOf, deviceOf, overlayOf, portOf} from '../../network/queries/lookup.ts';
 import {mastersOf, treeAt} from '../../network/queries/masters.ts';
+import {switchGroups} from '../../network/queries/mlag.ts';
 import type {Path, PathStep} from '../../network/queries/path.types.ts';
 import {ringPath} from '../../network/queries/reach.ts';
+import {cablesOf} from '../../network/queries/storage-paths.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
 import {LOOPBACK} from '../../network/routing.types.ts';
 import {viewOf} from '../../network/queries/view.ts';
@@ -110,6 +112,16 @@ export function readyAfterMs(network: Network, ring: Ring): number {
 	return Math.max(0, ...delays);
 }
 
+/** How long a switch of an MLAG pair that boots without its peer keeps the ring's ports down; zero: the ring uses no such port. */
+export function aloneReadyAfterMs(network: Network, ring: Ring): number {
+	const cables = new Set(pathsOf(network, ring).flatMap(cablesOf));
+	const timers = switchGroups(network)
+		.filter(({aggregates}) => aggregates.some(one => one.cables.some(id => cables.has(id))))
+		.flatMap(({members}) => members.map(id => deviceOf(network, id)))
+		.map(device => (device.kind === 'switch' ? (device.union?.reloadTimerMs ?? 0) : 0));
+	return Math.max(0, ...timers);
+}
+
 function pathsOf(network: Network, {addresses}: Ring): readonly Path[] {
 	return addresses.flatMap((from, index) =>
 		addresses.slice(index + 1).flatMap(to => ringPath(network, {from, to}) ?? []),
@@ -133,11 +145,19 @@ function lacpAt(network: Network, end: PortRef): Keeper | null {
 	if (bond === undefined || rate === null) {
 		return null;
 	}
+	// When the primary hangs, the bond first has to notice that, and then renegotiates with the secondary.
+	const renegotiationMs = switchGroups(network).some(
+		({lacpIdFallback, aggregates}) =>
+			lacpIdFallback &&
+			aggregates.some(({cables}) => cables.some(id => id === portOf(network, end).cable)),
+	)
+		? LACP_TIMES.aggregateWaitMs
+		: 0;
 	const periodMs = rate === 'fast' ? LACP_TIMES.fastMs : LACP_TIMES.slowMs;
 	return {
 		title: `LACP on ${named(end.device, bond)} (${rate})`,
-		silentMs: LACP_TIMES.missed * periodMs,
-		carrierMs: 0,
+		silentMs: LACP_TIMES.missed * periodMs + renegotiationMs,
+		carrierMs: renegotiationMs,
 		remedy:
 			rate === 'slow'
 				? 'Set `lacpRate: fast` at both ends'

@@ -1,12 +1,14 @@
 import {formatDurationMs} from '../../core/units.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
-import {readyAfterMs} from './_switching.ts';
+import {aloneReadyAfterMs, readyAfterMs} from './_switching.ts';
 
 const TEXT = {
 	atOnce: 'Switch ports forward traffic as soon as the link is up.',
 	figures: (readyMs: number, consensusMs: number) =>
 		`Bonds and switches forward no traffic for ${formatDurationMs(readyMs)} after link-up; corosync’s consensus timeout is ${formatDurationMs(consensusMs)}`,
+	withoutPeer: (ms: number) =>
+		` If only one switch of an MLAG pair returns from a power cut, the cluster forms ${formatDurationMs(ms)} later.`,
 	alone:
 		'A booting node forms a cluster of its own first, and its boot-time tasks (fencing, leases, mounts) fail',
 	remedy:
@@ -30,18 +32,20 @@ export const networkBeforeCluster: Check = {
 		}
 		// One link that carries in time is enough.
 		const readyMs = Math.min(...cluster.rings.map(ring => readyAfterMs(network, ring)));
+		const aloneMs = Math.min(...cluster.rings.map(ring => aloneReadyAfterMs(network, ring)));
+		const withoutPeer = aloneMs === 0 ? '' : TEXT.withoutPeer(aloneMs);
 		if (readyMs === 0) {
-			return passed('static', TEXT.atOnce, {readyMs});
+			return passed('static', TEXT.atOnce + withoutPeer, {readyMs});
 		}
 		const {consensusMs} = cluster.totem;
 		const values = {readyMs, consensusMs};
 		const figures = TEXT.figures(readyMs, consensusMs);
 		return readyMs < consensusMs
-			? passed('static', `${figures}.`, values)
+			? passed('static', `${figures}.${withoutPeer}`, values)
 			: failed(
 					'static',
 					{
-						reason: `${figures}. ${TEXT.alone}.`,
+						reason: `${figures}. ${TEXT.alone}.${withoutPeer}`,
 						remedy: TEXT.remedy,
 					},
 					values,

@@ -186,6 +186,15 @@ export const switchSchema = z
 		keepalive: bool(
 			'Whether its pair or stack has a heartbeat apart from the peer link (peer keepalive, backup IP, dual-active detection). If the peer link fails, the switch that is listed second then shuts its MLAG ports; without it both stay active. Default: no.',
 		).optional(),
+		initDelay: duration(
+			'How long a switch of an MLAG pair keeps its MLAG ports down after a boot, while its peer runs (reload delay, delay restore). Default: 180s, as on Cumulus Linux.',
+		).optional(),
+		reloadTimer: duration(
+			'How long it keeps them down after a boot if its peer does not appear. Default: 300s, as on Cumulus Linux.',
+		).optional(),
+		lacpIdFallback: bool(
+			'Whether the secondary of an MLAG pair uses its own LACP system id while the primary is dead, as Cumulus Linux does. All bonds then renegotiate, and forward nothing for 2 s. It needs `keepalive`. Default: no.',
+		).optional(),
 		corosyncPriority: bool(
 			'Whether it sends corosync’s frames ahead of all others (a strict priority queue), so that bulk traffic on its cables does not delay them. Default: no.',
 		).optional(),

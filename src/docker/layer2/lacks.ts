@@ -142,7 +142,7 @@ function serverLacks(server: Server): readonly Lack[] {
 	});
 }
 
-function mlagLacks(network: Network, {id, implementation}: Switch): readonly Lack[] {
+function mlagLacks(network: Network, {id, implementation, union}: Switch): readonly Lack[] {
 	const member = memberOf(network, id);
 	if (member === undefined) {
 		return [];
@@ -151,6 +151,7 @@ function mlagLacks(network: Network, {id, implementation}: Switch): readonly Lac
 	const reasons = [
 		implementation !== 'openvswitch' &&
 			'the lab builds them of Open vSwitch, and this switch is a Linux bridge or an IGMP querier.',
+		union?.lacpIdFallback === true && 'the lab’s pairs always keep their LACP system id.',
 		member.rank >= MEMBERS_MAX && `the lab builds stacks of at most ${MEMBERS_MAX} switches.`,
 		hasTree &&
 			member.ports.some(({shared, cables}) => shared !== null && isInLoop(network, cables)) &&

@@ -49,7 +49,9 @@ export function hasUserSpacePorts({ports}: Device): boolean {
 	const bridged = ports.flatMap(({over}) => (over?.kind === 'bridge' ? over.ports : []));
 	return ports.some(
 		({over, vlans}) =>
-			over?.kind === 'bond' || vlans !== null || (over?.kind === 'vlan' && bridged.includes(over.port)),
+			over?.kind === 'bond' ||
+			vlans !== null ||
+			(over?.kind === 'vlan' && bridged.includes(over.port)),
 	);
 }
 
@@ -128,7 +130,9 @@ function stackedPort(port: StackedPort, {network, server, missing}: Host): reado
 }
 
 const tagsOn = ({ports}: Server, {name}: Port): readonly number[] =>
-	ports.filter(isStacked).flatMap(({over}) => (over.kind === 'vlan' && over.port === name ? over.tag : []));
+	ports
+		.filter(isStacked)
+		.flatMap(({over}) => (over.kind === 'vlan' && over.port === name ? over.tag : []));
 
 const up = (name: string): Step => ip('link', 'set', name, 'up');
 

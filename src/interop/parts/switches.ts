@@ -52,7 +52,9 @@ export function switchesOf(
 		switches: Object.fromEntries(switches),
 		cables,
 		sharedRisks:
-			devices.length > 1 ? {'one-switch': {title: 'The switch that all networks are assumed to share', devices}} : {},
+			devices.length > 1
+				? {'one-switch': {title: 'The switch that all networks are assumed to share', devices}}
+				: {},
 	};
 }
 

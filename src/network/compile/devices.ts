@@ -4,11 +4,12 @@ import type {DocumentPath} from '../../core/places.ts';
 import {parseSizeBytes} from '../../core/units.ts';
 import type {ProviderSpec, ServerSpec, SwitchSpec} from '../../design/design.types.ts';
 import {PROVIDER_PRESETS, type NetworkScope} from '../../design/presets/providers.ts';
-import type {Resources, Site, StormControl, SwitchUnion} from '../network.types.ts';
+import type {Resources, Site, StormControl} from '../network.types.ts';
 import {interfacePort} from './addresses.ts';
 import {isKnown, report, type Compilation} from './compilation.ts';
 import type {DraftDevice, DraftDevices} from './draft.types.ts';
 import {DEFAULT_BRIDGE_PRIORITY} from './stacks.ts';
+import {unionOf} from './switch-union.ts';
 
 export function compileSites({spec}: Compilation): readonly Site[] {
 	return Object.entries(spec.sites ?? {}).map(([name, site]) => ({
@@ -122,33 +123,6 @@ function draftSwitch(compilation: Compilation, name: string, spec: SwitchSpec): 
 		ports: [],
 		path,
 	};
-}
-
-function unionOf(
-	compilation: Compilation,
-	{stack, mlag, keepalive = false}: SwitchSpec,
-	path: DocumentPath,
-): SwitchUnion | null {
-	if (stack !== undefined && mlag !== undefined) {
-		report(compilation, [...path, 'mlag'], {
-			code: 'stack-and-mlag',
-			message: 'A switch of a stack is in no MLAG pair of its own.',
-			remedy: 'Keep `stack` if both restart together, and `mlag` if they do not.',
-			part: 'key',
-		});
-	}
-	const name = stack ?? mlag;
-	if (name === undefined && keepalive) {
-		report(compilation, [...path, 'keepalive'], {
-			code: 'keepalive-without-peer',
-			message: 'A switch that stands alone has no peer to send keepalives to.',
-			remedy: 'Give both switches the same `mlag` or `stack`, or remove the key.',
-			part: 'key',
-		});
-	}
-	return name === undefined
-		? null
-		: {kind: stack === undefined ? 'mlag' : 'stack', name, keepalive};
 }
 
 /** Keys that take a switch with settings. */

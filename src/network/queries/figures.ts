@@ -1,5 +1,6 @@
 /** What a path does to packets: delay, jitter, loss, rate and MTU, from the settings of every cable that it crosses. */
-import type {Impairment, Network} from '../network.types.ts';
+import type {CableId} from '../../core/ids.ts';
+import type {Impairment, Network, PortRef} from '../network.types.ts';
 import {paddingOf, wholeBytesMax} from '../padding.ts';
 import {cableOf, overlayOf, portOf} from './lookup.ts';
 import type {Path, PathStep} from './path.types.ts';
@@ -63,10 +64,23 @@ function pathMtuBytes(network: Network, path: Path): number {
 
 /** Every interface between the sender's address and its cable limits the size. A receiver checks only at its NIC. */
 function stackMtuBytes(network: Network, {fromPort, steps: [first]}: Path): number {
+	return sendingMtuBytes(
+		network,
+		fromPort,
+		cable => first?.kind === 'cable' && first.cable === cable,
+	);
+}
+
+/** The largest packet that gets from an interface down to one of the cables that count. */
+export function sendingMtuBytes(
+	network: Network,
+	fromPort: PortRef,
+	counts: (cable: CableId) => boolean,
+): number {
 	const down = (name: string): number | null => {
 		const {mtuBytes, cable, over} = portOf(network, {device: fromPort.device, port: name});
 		if (over === null || cable !== null) {
-			return first?.kind === 'cable' && first.cable === cable ? mtuBytes : null;
+			return cable !== null && counts(cable) ? mtuBytes : null;
 		}
 		const below = (over.kind === 'vlan' ? [over.port] : over.ports).flatMap(
 			port => down(port) ?? [],

@@ -13,7 +13,7 @@ import type {BondMode} from '../layer2.types.ts';
 import type {Device, Network, PortRef, Switch, SwitchUnion} from '../network.types.ts';
 import {cableOf, deviceOf, lookupOf, portKey} from './lookup.ts';
 
-export type SwitchGroup = SwitchUnion & {
+export type SwitchGroup = Omit<SwitchUnion, 'initDelayMs' | 'reloadTimerMs'> & {
 	/** In the design's order; the first is the primary. */
 	readonly members: readonly DeviceId[];
 	readonly peerCables: readonly CableId[];
@@ -60,8 +60,10 @@ function groupOf(network: Network, union: SwitchUnion, switches: readonly Switch
 		return {name, ports: portsOf(own), cables: own.map(({cable}) => cable)};
 	});
 	return {
-		...union,
+		kind: union.kind,
+		name: union.name,
 		keepalive: switches.some(member => member.union?.keepalive === true),
+		lacpIdFallback: switches.some(member => member.union?.lacpIdFallback === true),
 		members,
 		peerCables: [...new Set(peers.map(({cable}) => cable))],
 		peerPorts: portsOf(peers),

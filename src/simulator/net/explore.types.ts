@@ -16,6 +16,8 @@ export type LayerTwo = {
 export type Gates = {
 	/** A server that routes, by the port that packets leave it through. */
 	readonly forwarder: (out: PortEnd, around: Around) => Gate;
+	/** The bonds, bridges and VLANs below a sender's interface; `null`: they pass whatever it and its NICs do. */
+	readonly stack: (start: PortEnd, around: Around) => Gate | null;
 	readonly device: (device: FabricDevice) => Gate;
 	/** A receiver of multicast, whom the bridges of the domain may have forgotten. */
 	readonly group: (domain: GroupDomain, receiver: FabricDevice) => Gate;

@@ -1,5 +1,5 @@
 /** The running network: the compiled one, with the state that changes while it runs. */
-import type {DeviceId} from '../../core/ids.ts';
+import type {CableId, DeviceId} from '../../core/ids.ts';
 import type {Prng} from '../../core/prng.ts';
 import {effectiveCable, effectiveMlag, touchedCables} from '../../engine/effective.ts';
 import type {Effect} from '../../engine/effect.types.ts';
@@ -24,6 +24,8 @@ export type Fabric = {
 	/** Bonds, by the `device.port` of the bond and of each of its cards. */
 	readonly bonds: ReadonlyMap<string, Bond>;
 	mlag: MlagState;
+	/** By a switch of an MLAG pair that has just booted: the cables whose ports it still keeps down. */
+	readonly mlagHolds: Map<DeviceId, ReadonlySet<CableId>>;
 	/** Ports that a spanning tree keeps from forwarding, as `device.port`. */
 	readonly blockedPorts: Set<string>;
 	/** Where a server that routes knows of a neighbour, as `hopKey`. */
@@ -85,6 +87,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 		plugs,
 		bonds,
 		mlag: effectiveMlag(network, []),
+		mlagHolds: new Map(),
 		blockedPorts: new Set(),
 		neighbours: new Set(),
 		parted: new Set(),
@@ -144,13 +147,15 @@ export function setLines(fabric: Fabric, active: readonly Effect[], nowMs: numbe
 		fabric.version += 1;
 	}
 	const touched = new Set(touchedCables(network, active));
+	const held = new Set([...fabric.mlagHolds.values()].flatMap(cables => [...cables]));
 	for (const line of lines) {
 		const before = [isDead(line.aToB), isDead(line.bToA)];
 		const {aToB, bToA, carrier} = touched.has(line.cable)
 			? effectiveCable(network, line.cable, active)
 			: line.design;
 		// A port without power at the other end shows no carrier either.
-		const linked = carrier && line.a.device.powered && line.b.device.powered;
+		const linked =
+			carrier && line.a.device.powered && line.b.device.powered && !held.has(line.cable.id);
 		setWire(line.aToB, {state: aToB, carrier: linked, nowMs});
 		setWire(line.bToA, {state: bToA, carrier: linked, nowMs});
 		if (before[0] !== isDead(line.aToB) || before[1] !== isDead(line.bToA)) {

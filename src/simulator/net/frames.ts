@@ -53,7 +53,7 @@ export type Around = {
 export const BARE: Around = {extraBytes: 0, pieceBytesMax: Infinity};
 
 /** What of a packet is on the wire at once. */
-function wireBytes({extraBytes, pieceBytesMax}: Around, packetBytes: number): number {
+export function wireBytes({extraBytes, pieceBytesMax}: Around, packetBytes: number): number {
 	return Math.min(packetBytes + extraBytes, pieceBytesMax);
 }
 

@@ -1,9 +1,10 @@
 /** What stands between wires: switches and routers that may be dead, that count, or that have forgotten a receiver. */
 import type {Network} from '../../network/network.types.ts';
+import {sendingMtuBytes} from '../../network/queries/figures.ts';
 import type {World} from '../world.ts';
 import type {Gates, GroupDomain} from './explore.types.ts';
-import type {FabricDevice} from './fabric.types.ts';
-import type {Gate} from './frames.ts';
+import type {FabricDevice, PortEnd} from './fabric.types.ts';
+import {wireBytes, type Gate} from './frames.ts';
 
 /**
  * How long a switch that snoops remembers a group member from whom nobody asks for a report: the group membership
@@ -37,6 +38,17 @@ export function createGates(world: World): Gates {
 				device.powered && !(isWhole === true && extraBytes === 0 && packetBytes > port.mtuBytes),
 			counts: false,
 		}),
+		stack: (start, around) => {
+			const bytesMax = innerMtuBytes(world.network, start);
+			if (bytesMax === null) {
+				return null;
+			}
+			return {
+				delayMs: 0,
+				passes: (_atMs, {packetBytes}) => wireBytes(around, packetBytes) <= bytesMax,
+				counts: false,
+			};
+		},
 		group: (domain, receiver) => ({
 			delayMs: 0,
 			passes: () => !forgetsGroups(domain) || isRemembered(world, receiver),
@@ -54,6 +66,16 @@ export function createGates(world: World): Gates {
 			return gate;
 		},
 	};
+}
+
+/** `null`: no bond, bridge or VLAN below this interface has a smaller MTU. The cables apply that of the NICs. */
+function innerMtuBytes(network: Network, {device, port}: PortEnd): number | null {
+	const inner = device.device.ports.filter(({over}) => over !== null);
+	if (inner.every(({mtuBytes}) => mtuBytes >= port.mtuBytes)) {
+		return null;
+	}
+	const bytes = sendingMtuBytes(network, {device: device.device.id, port: port.name}, () => true);
+	return bytes < port.mtuBytes ? bytes : null;
 }
 
 /** A tenth of a second's worth may come at once, as in the live lab's patch panel. */

@@ -14,7 +14,7 @@ import {explore} from './explore.ts';
 import type {GroupDomain, LayerTwo} from './explore.types.ts';
 import {hopKey, pairKey, type Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
-import {BARE, type Around, type RouteNode} from './frames.ts';
+import {BARE, type Around, type Gate, type RouteNode} from './frames.ts';
 import {versionBetween} from './route-versions.ts';
 
 export type Travel = {
@@ -74,7 +74,8 @@ export function createRouter(net: LayerTwo): Router {
 					start.port.overlay === null && isParted(fabric, start.device, end.device)
 						? null
 						: arrivalAtServer(end);
-				return explore(net, {start, kind: 'multicast', flow, around: BARE, land}).route;
+				const {route} = explore(net, {start, kind: 'multicast', flow, around: BARE, land});
+				return behind(net.gates.stack(start, BARE), route);
 			}),
 		neighbour: (from, to) =>
 			acrossLayerTwo(net, from, {
@@ -277,7 +278,11 @@ function acrossLayerTwo(
 	// Behind a split MLAG pair a lucky hash proves nothing.
 	return net.fabric.mlag.isDualActive && EXTREME_FLOWS.some(one => routeBy(one) === null)
 		? null
-		: routeBy(flow);
+		: behind(net.gates.stack(start, around), routeBy(flow));
+}
+
+function behind(gate: Gate | null, route: RouteNode | null): RouteNode | null {
+	return gate === null || route === null ? route : {kind: 'gate', gate, next: [route]};
 }
 
 /** A router takes packets for its own gateway address, and by proxy ARP those for a neighbour that it can reach. */
@@ -294,7 +299,8 @@ function throughRouter(net: LayerTwo, start: PortEnd, journey: Journey): RouteNo
 		isFound ||= onward !== null;
 		return onward;
 	};
-	return explore(net, {start, kind: 'unicast', flow, around, land, to: null}).route;
+	const found = explore(net, {start, kind: 'unicast', flow, around, land, to: null});
+	return behind(net.gates.stack(start, around), found.route);
 }
 
 /** From the router's other ports to the target; it has a host route to every server behind them. */

@@ -21,6 +21,7 @@ import {endAt, isLinked} from '../net/fabric.ts';
 import type {Plug} from '../net/fabric.types.ts';
 import {BARE, launch, type Packet, type RouteNode} from '../net/frames.ts';
 import type {World} from '../world.ts';
+import {switchesWithOwnLacpId} from './mlag.ts';
 import type {BondNode, LacpLink} from './switching.types.ts';
 
 /** IEEE 802.1AX-2014, 6.4.2.3: 110 bytes behind the Ethernet header. */
@@ -52,10 +53,16 @@ export function createBonding(world: World, changed: () => void): readonly BondN
 
 /** Cables or power have changed: every card sees what its link says. */
 export function noticeCards(world: World): void {
+	const withOwnId = switchesWithOwnLacpId(world);
 	for (const node of world.switching.bonds) {
 		for (const {card, lacp} of node.cards) {
 			if (lacp !== null) {
 				const linked = hasLink(world, node.bond, card);
+				notePartner(
+					world,
+					lacp,
+					withOwnId.some(id => id === card.plug?.far.device.device.id),
+				);
 				act(world, {link: lacp, atMs: world.nowMs}, () => {
 					setCarrier(lacp.near, linked, world.nowMs);
 					setCarrier(lacp.far, linked, world.nowMs);
@@ -64,6 +71,15 @@ export function noticeCards(world: World): void {
 		}
 		startDownDelays(world, node);
 		useCards(world, node);
+	}
+}
+
+/** A port whose partner has another system id is detached, and selected anew (IEEE 802.1AX, 6.4.9, update_Selected). */
+function notePartner(world: World, link: LacpLink, hasOtherPartner: boolean): void {
+	if (link.hasOtherPartner !== hasOtherPartner) {
+		link.hasOtherPartner = hasOtherPartner;
+		setCarrier(link.near, false, world.nowMs);
+		setCarrier(link.far, false, world.nowMs);
 	}
 }
 
@@ -149,6 +165,7 @@ function createLink(world: World, {bond, plug, changed}: Cabling): LacpLink {
 		there,
 		back: there === line.aToB ? line.bToA : line.aToB,
 		outbox,
+		hasOtherPartner: false,
 		changed,
 		wakeMs: Infinity,
 	};

@@ -74,6 +74,8 @@ export type LacpLink = {
 	readonly back: Wire;
 	/** What the ends have said and is not sent yet. */
 	readonly outbox: {readonly from: 'near' | 'far'; readonly message: Lacpdu}[];
+	/** The switch at the far end has left its pair's LACP system id. */
+	hasOtherPartner: boolean;
 	/** Has the bond look which of its cards it uses. */
 	readonly changed: () => void;
 	wakeMs: number;

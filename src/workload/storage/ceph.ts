@@ -104,7 +104,9 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 		// A client writes to every OSD in turn.
 		const isClient = (server: DeviceId): boolean =>
 			isServed(server) &&
-			(!addressed.has(server) || up.includes(server) || up.every(host => state.connected(server, host)));
+			(!addressed.has(server) ||
+				up.includes(server) ||
+				up.every(host => state.connected(server, host)));
 		return hasCopies ? {users: servers.filter(isClient), isSplit: false} : UNAVAILABLE;
 	};
 }
