@@ -4,6 +4,7 @@
  */
 import type {Row} from '../impact/consequence.types.ts';
 import {failureKind} from '../impact/failure-names.ts';
+import {HA_RESTART_MS} from '../impact/guests.ts';
 import {basisOf, guestsHit, stopsUsers} from '../impact/users-summary.ts';
 import type {Network} from '../network/network.types.ts';
 import type {CheckResult} from './result.types.ts';
@@ -21,6 +22,8 @@ const KIND_FACTORS: Readonly<Record<string, number>> = {
 
 /** A cluster without quorum keeps its guests running, but can start none. */
 const FROZEN_SHARE = 0.3;
+/** A cable whose failure resets a healthy node: its guests are back in minutes, but nothing of theirs had failed. */
+const NEEDLESS_RESET_SHARE = 0.5;
 /** Damaged data is worse than any outage. */
 const CORRUPTS_SHARE = 3;
 /** Guests without a known network count as if one switch carried them all, so that leaving it out gains nothing. */
@@ -28,6 +31,11 @@ const UNKNOWN_NETWORK_POINTS = 1;
 /** A failed check counts its category's weight over this: half a point for quorum, a tenth for configuration. */
 const WEIGHT_PER_POINT = 50;
 const MANDATORY_CHECK_POINTS = 2;
+/** These checks are about a cable that fails silently. Together they count less than a cable whose every failure resets a node. */
+const SILENT_CABLE_POINTS: Readonly<Record<string, number>> = {
+	'switching-vs-token': 0.05,
+	'switching-vs-watchdog': 0.05,
+};
 /** What does not work to begin with has no failure that could add to it. */
 const BROKEN_FROM_THE_START: Readonly<Record<string, number>> = {
 	'cluster-forms': 100,
@@ -57,6 +65,11 @@ function lastingShare(network: Network, row: Row): number {
 		if (cell.consequence === 'frozen') {
 			return FROZEN_SHARE;
 		}
+		if (cell.aspect === 'guests' && cell.consequence === 'interrupted') {
+			return failureKind(row) === 'cable' && cell.lastsMs !== null && cell.lastsMs >= HA_RESTART_MS
+				? NEEDLESS_RESET_SHARE
+				: 0;
+		}
 		// The cell of the users covers the guests, and the guests their storage.
 		const isCovered = cell.aspect === 'guests' || (cell.aspect === 'storage' && guests > 0);
 		if (isCovered || cell.origin === 'users' || !stopsUsers(row, cell)) {
@@ -71,7 +84,10 @@ function lastingShare(network: Network, row: Row): number {
 function checkPoints({id, status, gate, category}: CheckResult): number {
 	const weight = CATEGORY_WEIGHTS.find(one => one.category === category)?.weight ?? 0;
 	if (status === 'fail') {
-		return BROKEN_FROM_THE_START[id] ?? (gate ? MANDATORY_CHECK_POINTS : weight / WEIGHT_PER_POINT);
+		return (
+			BROKEN_FROM_THE_START[id] ??
+			(gate ? MANDATORY_CHECK_POINTS : (SILENT_CABLE_POINTS[id] ?? weight / WEIGHT_PER_POINT))
+		);
 	}
 	return status === 'unknown' ? weight / WEIGHT_PER_POINT / 2 : 0;
 }

@@ -45,9 +45,9 @@ export function memberSentence(
 }
 
 function majority(network: Network, nodeids: readonly number[]): string {
-	const {votes, total, needed} = ballotOf(network, nodeids);
+	const {votes, total} = ballotOf(network, nodeids);
 	const count = `${String(votes)} of ${String(total)} votes`;
-	if (votes >= needed) {
+	if (2 * votes > total) {
 		return `${count} are a majority`;
 	}
 	const {qdevice, quorum} = network.cluster ?? {};

@@ -1,4 +1,7 @@
 /** Small words that the page's sentences share. */
+import {quorumFor} from '../../cluster/votequorum/forecast.ts';
+import {quorumConfigOf} from '../../cluster/votequorum/section.ts';
+import {sum} from '../../core/lists.ts';
 import type {Network} from '../../network/network.types.ts';
 
 /** `node1`, `node1 and node2`, `node1, node2 and node3`; from five on they are counted. */
@@ -30,18 +33,17 @@ export function spanText(ms: number): string {
 export type Ballot = {
 	readonly votes: number;
 	readonly total: number;
-	/** More than half of them. */
 	readonly needed: number;
 };
 
 /** The votes of these nodes themselves, among all that the cluster counts. */
 export function ballotOf({cluster}: Network, nodeids: readonly number[]): Ballot {
-	const members = cluster?.members ?? [];
-	const sum = (some: typeof members): number => some.reduce((all, {votes}) => all + votes, 0);
-	const total = sum(members) + (cluster?.qdevice?.votes ?? 0);
+	const config = cluster === null ? null : quorumConfigOf(cluster);
+	const sums = config?.ok === true ? quorumFor(config.config) : null;
+	const own = cluster?.members.filter(({nodeid}) => nodeids.includes(nodeid)) ?? [];
 	return {
-		votes: sum(members.filter(({nodeid}) => nodeids.includes(nodeid))),
-		total,
-		needed: Math.floor(total / 2) + 1,
+		votes: sum(own.map(({votes}) => votes)),
+		total: sums?.expectedVotes ?? 0,
+		needed: sums?.quorumVotes ?? 0,
 	};
 }
