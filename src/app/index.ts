@@ -14,8 +14,10 @@ export {
 	importFiles,
 	loadScenario,
 	openDesign,
+	plan,
 	prove,
 	recheck,
+	renderPlan,
 	report,
 } from './library.ts';
 export {init} from './init.ts';
@@ -28,6 +30,8 @@ export type {Explained, ExplainOptions, LogFile} from './explain.ts';
 export type {Explored} from './conclude-search.ts';
 export type {Design} from './design.ts';
 export type {ExploreOptions} from './explore.ts';
+export type {PlanOptions} from './plan.ts';
+export type {Plan, PlanStep} from '../plan/plan.types.ts';
 export type {OnProgress, Progress} from './progress.types.ts';
 export type {MakeEngine, Proof, ProveOptions} from './prove.ts';
 export type {Rechecked} from './recheck.ts';

@@ -1,6 +1,8 @@
 /** The use cases with their arguments checked. */
 import * as z from 'zod';
 import {importFiles as importUnchecked} from '../interop/import.ts';
+import {renderPlan as renderUnchecked} from '../plan/render/index.ts';
+import {ROLLING_KINDS} from '../plan/rolling.ts';
 import {loadScenario as loadUnchecked} from '../scenario/load-scenario.ts';
 import {findScenario as findUnchecked} from '../scenario/suite.ts';
 import {
@@ -21,6 +23,7 @@ import {type Design, openDesign as openUnchecked} from './design.ts';
 import {explain as explainUnchecked} from './explain.ts';
 import {explore as exploreUnchecked} from './explore.ts';
 import {exportDesign as exportUnchecked} from './export.ts';
+import {plan as planUnchecked} from './plan.ts';
 import {prove as proveUnchecked} from './prove.ts';
 import {recheck as recheckUnchecked} from './recheck.ts';
 import {report as reportUnchecked} from './report.ts';
@@ -69,6 +72,16 @@ const exploreOptions = options({
 	schedules: z.int().nonnegative(),
 });
 
+const partNames = z.string().or(z.array(z.string()));
+
+const planOptions = options({
+	stop: partNames,
+	rolling: z.enum(ROLLING_KINDS),
+	shutdown: z.boolean(),
+	down: partNames,
+	simulate: z.boolean(),
+});
+
 export const advise = checkedAsync(
 	'advise',
 	{design, options: options({alone: flag, choose: z.int()})},
@@ -91,6 +104,15 @@ export const importFiles = checked(
 );
 export const loadScenario = checked('loadScenario', {text: z.string(), file}, loadUnchecked);
 export const openDesign = checked('openDesign', {design, file}, openUnchecked);
+export const plan = checkedAsync('plan', {design, options: planOptions}, planUnchecked);
+export const renderPlan = checkedAsync(
+	'renderPlan',
+	{
+		plan: made('what `plan` returns', ['answer', 'sections', 'steps']),
+		format: z.enum(['markdown', 'html', 'scenario', 'json']),
+	},
+	renderUnchecked,
+);
 export const prove = checkedAsync('prove', {design, options: proveOptions}, proveUnchecked);
 export const recheck = checked('recheck', {run}, recheckUnchecked);
 export const report = checkedAsync('report', {run, format: z.string()}, reportUnchecked);

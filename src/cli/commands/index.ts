@@ -14,6 +14,7 @@ import {exportCommand} from './export.ts';
 import {importCommand} from './import.ts';
 import {init} from './init.ts';
 import {merge} from './merge.ts';
+import {plan} from './plan.ts';
 import {prove} from './prove.ts';
 import {ps} from './ps.ts';
 import {recheck} from './recheck.ts';
@@ -37,6 +38,7 @@ export const COMMANDS: readonly CliCommand[] = [
 	importCommand,
 	exportCommand,
 	audit,
+	plan,
 	up,
 	watch,
 	studio,

@@ -23,7 +23,6 @@ export function planText(plan: Plan, columns: number): string {
 		...shownSections(plan).flatMap(({title, lines}) => listed(title, lines)),
 		...(plan.steps.length === 0 ? [] : ['', stepsTitle(plan)]),
 		...plan.steps.flatMap((step, index) => stepLines(step, index, width)),
-		...listed('Assumed', plan.assumptions),
 	]
 		.map(visibleLine)
 		.join('\n');

@@ -44,12 +44,12 @@ export function managerRound(manager: Manager): number {
 		manager.state = 'master';
 		manager.lastOnlineMs = new Map();
 	}
-	direct(manager);
 	if (node.files().armedState === 'disarmed') {
 		node.closeWatchdog('manager');
 	} else {
 		node.feedWatchdog('manager');
 	}
+	direct(manager);
 	return ROUND_MS;
 }
 

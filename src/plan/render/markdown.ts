@@ -19,7 +19,6 @@ export function planMarkdown(plan: Plan): string {
 		escaped(evidenceLine(plan)),
 		...shownSections(plan).map(({title, lines}) => section(escaped(title), list(lines.map(prose)))),
 		section(stepsTitle(plan), paragraphs(plan.steps.map(stepText))),
-		section('Assumed', list(plan.assumptions.map(prose))),
 	])}\n`;
 }
 

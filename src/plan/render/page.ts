@@ -15,15 +15,12 @@ import {
 const TONES: Readonly<Record<Answer, string>> = {yes: 'pass', no: 'fail', 'cannot-tell': 'unknown'};
 
 export function planPage(plan: Plan): Promise<string> {
-	const {title, answer, reason, steps, assumptions} = plan;
+	const {title, answer, reason, steps} = plan;
 	const parts = [
 		...shownSections(plan).map(part => ({...part, body: listOf(part.lines)})),
 		...(steps.length === 0
 			? []
 			: [{id: 'steps', title: stepsTitle(plan), body: markup`${steps.map(stepOf)}`}]),
-		...(assumptions.length === 0
-			? []
-			: [{id: 'assumed', title: 'Assumed', body: listOf(assumptions)}]),
 	];
 	return pageOf({
 		title,

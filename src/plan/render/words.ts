@@ -14,8 +14,10 @@ export const headline = ({answer, reason}: Plan): string => `${ANSWER_WORDS[answ
 export const evidenceLine = ({evidence, design}: Plan): string =>
 	`${evidence === 'static' ? 'Forecast' : 'Simulated'} for ${design}. Nothing was changed on any cluster.`;
 
-export const shownSections = ({sections}: Plan): readonly Section[] =>
-	sections.filter(({lines}) => lines.length > 0);
+export const shownSections = ({sections, assumptions}: Plan): readonly Section[] =>
+	[...sections, {id: 'assumed', title: 'Assumed', lines: assumptions}].filter(
+		({lines}) => lines.length > 0,
+	);
 
 /** The steps under a no are no recommendation. */
 export const stepsTitle = ({answer}: Plan): string =>

@@ -1,0 +1,107 @@
+/** Work on a running cluster: whether it is safe, and its steps in order. It reads what it is given, and changes nothing. */
+import {EXIT, RingproofError, usage} from '../core/errors.ts';
+import type {Failure} from '../impact/catalogue/failure.types.ts';
+import {findPart, namesOf, uniqueParts} from '../plan/parts.ts';
+import type {Plan} from '../plan/plan.types.ts';
+import {scenarioText} from '../plan/render/scenario.ts';
+import {planRolling, type RollingKind} from '../plan/rolling.ts';
+import {planShutdown} from '../plan/shutdown.ts';
+import {dependsOnTimers, withoutProof, withProof} from '../plan/simulated.ts';
+import {givenOf, type Start, startOf} from '../plan/state/start.ts';
+import {planStop} from '../plan/stop/plan-stop.ts';
+import {type Design, openDesign} from './design.ts';
+
+export type PlanOptions = {
+	/** Where the text stands, for messages and commands. */
+	readonly file?: string;
+	/** One of these three. `stop`: parts that are stopped together, by their names in the design. */
+	readonly stop?: string | readonly string[];
+	readonly rolling?: RollingKind;
+	readonly shutdown?: boolean;
+	/** Parts that are down already. */
+	readonly down?: string | readonly string[];
+	/** Whether the simulator runs the steps. Default: yes, except for a stop whose failover waits for no timer. */
+	readonly simulate?: boolean;
+	readonly signal?: AbortSignal;
+};
+
+/** @throws RingproofError with every mistake of the text (65), or for a part that the design lacks (64) */
+export async function plan(source: string | Design, options: PlanOptions = {}): Promise<Plan> {
+	const {rolling, shutdown = false, simulate, signal} = options;
+	const design = openDesign(source, options.file);
+	const {network, file} = design;
+	const partsOf = (names: PlanOptions['stop'] = []): readonly Failure[] =>
+		uniqueParts([names].flat().map(name => findPart(network, name)));
+	const [parts, down] = [partsOf(options.stop), partsOf(options.down)];
+	requireOneQuestion([parts.length > 0, rolling !== undefined, shutdown]);
+	requireNotDown(parts, down);
+	const start = startOf(givenOf({design: network, file, down, live: null}));
+	const forecast = forecastPlan(start, {parts, rolling});
+	const isTimed = parts.length === 0 || dependsOnTimers(network, parts);
+	const planned =
+		(simulate ?? (isTimed && forecast.answer !== 'no'))
+			? await simulated(design, forecast, signal)
+			: withTimersAssumed(forecast, isTimed);
+	return planned.answer === 'yes' && start.live === null
+		? {...planned, reason: `${planned.reason}. This assumes that everything else is healthy`}
+		: planned;
+}
+
+function forecastPlan(
+	start: Start,
+	{parts, rolling}: {readonly parts: readonly Failure[]; readonly rolling: RollingKind | undefined},
+): Plan {
+	if (rolling !== undefined) {
+		return planRolling(start, rolling);
+	}
+	return parts.length > 0 ? planStop(start, parts) : planShutdown(start);
+}
+
+function requireOneQuestion(asked: readonly boolean[]): void {
+	const count = asked.filter(Boolean).length;
+	if (count !== 1) {
+		throw usage(
+			'usage',
+			count === 0 ? 'There is nothing to plan.' : 'A plan answers one question.',
+			'Give one of `--stop PART`, `--rolling nodes`, `--rolling switches` and `--shutdown`.',
+		);
+	}
+}
+
+function requireNotDown(parts: readonly Failure[], down: readonly Failure[]): void {
+	const both = parts.filter(({id}) => down.some(part => part.id === id));
+	if (both.length > 0) {
+		throw usage(
+			'usage',
+			`\`--stop\` and \`--down\` both name ${namesOf(both)}.`,
+			'`--down` is for other parts, which are lost already.',
+		);
+	}
+}
+
+function withTimersAssumed(forecast: Plan, isTimed: boolean): Plan {
+	const assumption = `${isTimed ? 'Every failover is quick enough' : 'Pauses are short'}: a forecast knows no lengths. \`--simulate\` measures them.`;
+	return forecast.answer === 'no'
+		? forecast
+		: {...forecast, assumptions: [...forecast.assumptions, assumption]};
+}
+
+/** The simulator is loaded only here, so that a forecast answers as quickly as `check`. */
+async function simulated(design: Design, forecast: Plan, signal?: AbortSignal): Promise<Plan> {
+	const {prove} = await import('./prove.ts');
+	try {
+		const {result, runs, network} = await prove(design, {
+			scenario: scenarioText(forecast),
+			...(signal !== undefined && {signal}),
+		});
+		const [[test], [run]] = [result.tests ?? [], runs];
+		return test === undefined || run === undefined
+			? withoutProof(forecast, 'No scenario was run.')
+			: withProof(forecast, {network, test, run});
+	} catch (error) {
+		if (error instanceof RingproofError && error.exitCode === EXIT.unavailable) {
+			return withoutProof(forecast, error.problems.map(({message}) => message).join(' '));
+		}
+		throw error;
+	}
+}

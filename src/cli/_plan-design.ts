@@ -1,0 +1,69 @@
+/** What `plan` does with its flags. */
+import {extname} from 'node:path';
+import {plan, type PlanOptions} from '../app/plan.ts';
+import {EXIT} from '../core/errors.ts';
+import {visibleLine} from '../core/visible.ts';
+import {requireNotInput} from '../files/inputs.ts';
+import {writeWhole} from '../files/write.ts';
+import type {Answer, Plan} from '../plan/plan.types.ts';
+import type {PlanFormat} from '../plan/render/index.ts';
+import {headline} from '../plan/render/words.ts';
+import {readDesign} from './runs/read-design.ts';
+import {planText} from './text/plan.ts';
+import type {Terminal} from './text/terminal.ts';
+
+export type PlanFlags = Pick<PlanOptions, 'stop' | 'rolling' | 'shutdown' | 'down' | 'simulate'> & {
+	readonly format?: PlanFormat | 'text';
+	readonly json?: boolean;
+	readonly output?: string;
+};
+
+const EXIT_CODES: Readonly<Record<Answer, number>> = {
+	yes: EXIT.ready,
+	no: EXIT.notReady,
+	'cannot-tell': EXIT.inconclusive,
+};
+
+const FORMATS_BY_ENDING: Readonly<Record<string, PlanFormat>> = {
+	'.md': 'markdown',
+	'.html': 'html',
+	'.yaml': 'scenario',
+	'.yml': 'scenario',
+	'.json': 'json',
+};
+
+export async function planDesign(
+	file: string,
+	flags: PlanFlags,
+	terminal: Terminal,
+): Promise<number> {
+	const {output} = flags;
+	await requireNotInput(output, [file]);
+	const design = await readDesign(file);
+	terminal.status('Planning');
+	const planned = await plan(design, flags);
+	await show(planned, flags, terminal);
+	return EXIT_CODES[planned.answer];
+}
+
+/** Whatever the format, the answer is seen: a file or a pipe may be read by nobody. */
+async function show(planned: Plan, flags: PlanFlags, terminal: Terminal): Promise<void> {
+	const {output, json = false} = flags;
+	const format = json
+		? 'json'
+		: (flags.format ?? FORMATS_BY_ENDING[extname(output ?? '').toLowerCase()] ?? 'text');
+	const text =
+		format === 'text'
+			? `${planText(planned, terminal.columns)}\n`
+			: await (await import('../plan/render/index.ts')).renderPlan(planned, format);
+	const answer = visibleLine(headline(planned));
+	if (output !== undefined) {
+		await writeWhole(output, text);
+		terminal.out(`${answer}\nWrote ${visibleLine(output)}.`);
+		return;
+	}
+	terminal.out(text.replace(/\n$/, ''));
+	if (format === 'scenario') {
+		terminal.err(answer);
+	}
+}

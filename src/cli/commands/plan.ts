@@ -1,0 +1,51 @@
+/** `ringproof plan DESIGN …`: whether planned work is safe, and its steps. */
+import {Option} from 'commander';
+import type {PlanFlags} from '../_plan-design.ts';
+import type {CliCommand} from './_command.types.ts';
+
+const EXAMPLES = `
+Yes means that an orderly stop keeps quorum, storage, and every guest that can migrate. A part is a server, switch, cable,
+power feed, array or site, by its name in the design. The command changes nothing on any cluster.
+
+Examples:
+  ringproof plan cluster.yaml --stop node2
+  ringproof plan cluster.yaml --stop switch1 --down node4
+  ringproof plan cluster.yaml --rolling nodes --format html -o update.html
+  ringproof plan cluster.yaml --shutdown --format scenario -o shutdown.yaml
+
+Exit codes: 0 yes · 1 no · 2 cannot tell · 64 usage · 65 invalid input`;
+
+const collect = (name: string, names: readonly string[] = []): readonly string[] => [
+	...names,
+	name,
+];
+
+export const plan: CliCommand = (program, {terminal, action}) => {
+	program
+		.command('plan')
+		.description('say whether a stop, an update or a change is safe, and list its steps')
+		.argument('<design>', 'design file')
+		.option('--stop <part>', 'may this be stopped now? (repeat for several at once)', collect)
+		.addOption(
+			new Option('--rolling <what>', 'reboot one after the other').choices(['nodes', 'switches']),
+		)
+		.option('--shutdown', 'shut everything down, and start it again')
+		.option('--down <part>', 'this is down already (repeatable)', collect)
+		.option('--simulate', 'run the steps in the simulator (default: wherever timers decide)')
+		.option('--no-simulate', 'answer by the forecast alone')
+		.addOption(
+			new Option(
+				'--format <format>',
+				'`scenario` is for `prove`; `html` is a page to print',
+			).choices(['text', 'markdown', 'html', 'scenario', 'json']),
+		)
+		.addOption(new Option('--json', 'the same as --format json').conflicts('format'))
+		.option('-o, --output <file>', 'write to this file; its ending chooses the default format')
+		.addHelpText('after', EXAMPLES)
+		.action(
+			action(async (design: string, flags: PlanFlags) => {
+				const {planDesign} = await import('../_plan-design.ts');
+				return planDesign(design, flags, terminal);
+			}),
+		);
+};
