@@ -1,7 +1,7 @@
 /** A second NIC beside a server's only one, and a bond of both. */
 import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
 import {makeBond} from '../design/edit/bonds.ts';
-import {addCableLike} from '../design/edit/cables.ts';
+import {addCableLike, spareNics} from '../design/edit/cables.ts';
 import {nextName} from '../design/edit/spec.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
 import {overWith, rewriteOvers} from './_over.ts';
@@ -29,7 +29,8 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		if (machine === undefined || lead === undefined || moveLeg(draft, {server, card, to})) {
 			continue;
 		}
-		const second = nameFor(card, card);
+		const [spare] = to.includes('.') ? [] : spareNics(draft, server);
+		const second = spare ?? nameFor(card, card);
 		const {mtu} = machine.interfaces[card] ?? {};
 		machine.interfaces[second] = mtu === undefined ? {} : {mtu};
 		const bond = bondOf(machine, card);

@@ -4,6 +4,8 @@ import {copyOf, deviceOf} from '../design/edit/spec.ts';
 import {createUnion} from '../network/compile/union.ts';
 import type {Network, PortRef} from '../network/network.types.ts';
 import {lookupOf, portKey} from '../network/queries/lookup.ts';
+import type {DesignAsWritten} from './_change.ts';
+import {unique} from './_repair.ts';
 
 /** A cable, seen from one of its ends. */
 export type Lead = {readonly name: string; readonly cable: CableSpec; readonly far: string};
@@ -46,6 +48,16 @@ export function cardsBeneath(network: Network, ref: PortRef): readonly PortRef[]
 				ports.get(`${ref.device}.${name}`)?.overlay === null,
 		)
 		.flatMap(name => cardsBeneath(network, {device: ref.device, port: name}));
+}
+
+/** The cables beneath an interface. */
+export const leadsBeneath = ({spec, network}: DesignAsWritten, port: PortRef): readonly Lead[] =>
+	cardsBeneath(network, port).flatMap(card => leadsAt(spec, portKey(card)));
+
+/** The switches that these interfaces are plugged into. */
+export function switchesBeneath(design: DesignAsWritten, ports: readonly PortRef[]): readonly string[] {
+	const ends = ports.flatMap(port => leadsBeneath(design, port)).map(({far}) => far);
+	return unique(ends).filter(end => isSwitch(design.spec, end));
 }
 
 /** Whether two switches are joined by trunks that `isUp` lets pass. */

@@ -1,9 +1,10 @@
 /** The losses of the impact table, sorted by their causes, with what a repair has to know of each. */
 import {groupBy} from '../core/group-by.ts';
+import {tableFailuresOf} from '../impact/catalogue/failures.ts';
 import {violatingPairs} from '../impact/combinations.ts';
 import {type Cause, type Loss, type Row, stopsMoreThanGuests} from '../impact/consequence.types.ts';
-import {type Forecast, forecastLosses} from '../impact/cost.ts';
-import {leftToPeople, tooMuch} from '../impact/demands.ts';
+import {type Forecast, forecastLosses, forecastOf} from '../impact/cost.ts';
+import {demandOn, leftToPeople, tooMuch} from '../impact/demands.ts';
 import {damageOf} from '../impact/forecast/damage.ts';
 import type {After} from '../impact/guests.ts';
 import {rootLosses} from '../impact/causes.ts';
@@ -43,31 +44,42 @@ export function causedLossesOf(
 	rows: readonly Row[],
 	isRequired: boolean,
 ): readonly CausedLoss[] {
-	const {survival} = network.requirements;
-	const demands = new Map(rows.map(({id, demand}) => [id, demand]));
-	const found = [...(forecastLosses(network) ?? []), ...violatingPairs(network)].flatMap(
-		forecast => {
-			const {failure, losses} = forecast;
-			const demand = demands.get(failure.id);
-			if (demand === undefined) {
-				return [];
-			}
-			const harmful = isRequired
-				? tooMuch(losses, demand, survival)
-				: [
-						...tooMuch(losses, 'restart', survival),
-						...leftToPeople(losses, 'restart'),
-						...losses.filter(stopsMoreThanGuests),
-					];
-			return causesOfFailure(network, forecast, harmful);
-		},
-	);
+	const ids = new Set(rows.map(({id}) => id));
+	const found = [...(forecastLosses(network) ?? []), ...violatingPairs(network)]
+		.filter(({failure}) => ids.has(failure.id))
+		.flatMap(forecast => causesOfFailure(network, forecast, harmfulOf(network, forecast, isRequired)));
 	// The vote that lets the cluster survive the loss of a server also lets it start without one.
 	const lacksVotes = found.some(({cause, id}) => cause === 'votes' && id.startsWith('server:'));
 	const coldStarts = rows
 		.filter(row => row.class === 'cold-start' && !lacksVotes)
 		.map(({id, cause = 'votes'}) => ({...NOTHING_KNOWN, id, cause}));
 	return [...found, ...coldStarts];
+}
+
+function harmfulOf(network: Network, {failure, losses}: Forecast, isRequired: boolean): readonly Loss[] {
+	const {survival} = network.requirements;
+	return isRequired
+		? tooMuch(losses, demandOn(survival, failure), survival)
+		: [
+				...tooMuch(losses, 'restart', survival),
+				...leftToPeople(losses, 'restart'),
+				...losses.filter(stopsMoreThanGuests),
+			];
+}
+
+/** By failure: the causes of what it costs. Only these failures are forecast; one that the design does not have is left out. */
+export function causesByFailure(
+	network: Network,
+	ids: readonly string[],
+	isRequired: boolean,
+): ReadonlyMap<string, readonly Cause[]> {
+	const failures = tableFailuresOf(network).filter(({id}) => ids.includes(id));
+	return new Map(
+		(forecastOf(network, failures) ?? []).map(forecast => [
+			forecast.failure.id,
+			rootLosses(network, harmfulOf(network, forecast, isRequired), forecast.losses).map(({cause}) => cause),
+		]),
+	);
 }
 
 const NOTHING_KNOWN = {store: null, guests: [], after: null, ports: [], cutPorts: []} as const;

@@ -32,6 +32,12 @@ export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase 
 	);
 }
 
+/** 0: nothing to buy. 1: only cables, between ports that the design has. 2: anything else. */
+export function tierOf(purchase: Purchase = {}): number {
+	const {cables = 0, ...others} = purchase;
+	return Object.values(others).some(count => count > 0) ? 2 : Math.min(1, cables);
+}
+
 export function weightOf(purchase: Purchase = {}): number {
 	return NAMES.reduce((sum, name) => sum + THINGS[name].weight * (purchase[name] ?? 0), 1);
 }

@@ -1,17 +1,20 @@
 import type {DesignSpec} from '../design/design.types.ts';
-import {devicesOf, freeName} from '../design/edit/spec.ts';
-import {addNetwork, linksOf} from '../design/edit/switches.ts';
+import {devicesOf, freeName, linesAt} from '../design/edit/spec.ts';
+import {addNetwork, commonSpareNic, linksOf} from '../design/edit/switches.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {lookupOf} from '../network/queries/lookup.ts';
 import {stillReaches} from '../network/queries/still-reaches.ts';
+import {partsAdded, siteOf, switchesBeneath} from './_cabling.ts';
+import {isDead} from './_caused-losses.ts';
 import {type Change, commonPorts, type DesignAsWritten, type Proposal} from './_change.ts';
 import {speakKnet} from './_knet.ts';
 import type {Problem} from './_problems.ts';
+import {named, repair} from './_repair.ts';
 
 /** Beyond this, one more link is not what a design lacks. */
 const LINKS_MAX = 2;
 
-/** Another way for the ring: over cards that the members have already, or over a switch of its own. */
+/** Another corosync link: over a network that the members have, a direct cable, another switch that is there, or a new switch. */
 export const secondRingLink: Change = {
 	id: 'second-ring-link',
 	propose(design, problem) {
@@ -39,7 +42,7 @@ export const secondRingLink: Change = {
 				change: (draft: DesignSpec) => linksOf(draft, design.network).push({over: port}),
 			}));
 		const sites = new Set(devices.filter(({id}) => members.includes(id)).map(({site}) => site));
-		const all = sites.size > 1 ? overCards : [...overCards, overOwnSwitch(design, members, nth)];
+		const all = sites.size > 1 ? overCards : [...overCards, ...overNewNetwork(design, problem, nth)];
 		return cluster.transport === 'knet' ? all : all.map(proposal => withKnet(design, proposal));
 	},
 };
@@ -62,23 +65,37 @@ function survives({network}: DesignAsWritten, {hits}: Problem, port: string): bo
 		});
 }
 
-function overOwnSwitch(design: DesignAsWritten, members: readonly string[], nth: string): Proposal {
-	const {spec} = design;
-	const name = freeName('ring-switch', devicesOf(spec));
-	const site = spec.servers[members[0] ?? '']?.site;
-	return {
-		id: 'second-ring-link:own-switch',
-		title: `Add a ${nth} corosync link over a switch of its own, ${name}.`,
-		costs: `A switch, and a NIC and a cable for each of ${members.length} members.`,
-		purchase: {switches: 1, nics: members.length, cables: members.length},
-		monthlyEur: null,
-		weakens: null,
-		change(draft) {
-			(draft.switches ??= {})[name] = site === undefined ? {title: 'Corosync only'} : {site};
-			const over = addNetwork(draft, {servers: members, nic: 'ring', to: () => name});
-			linksOf(draft, design.network).push({over});
-		},
+function overNewNetwork(design: DesignAsWritten, {hits}: Problem, nth: string): readonly Proposal[] {
+	const {spec, network} = design;
+	const servers = (network.cluster?.members ?? []).map(({device}): string => device);
+	const site = spec.servers[servers[0] ?? '']?.site;
+	const spare = commonSpareNic(spec, servers);
+	const ports = spare === undefined ? 'a new NIC in each node' : `the spare port ${spare}`;
+	const link = (id: string, way: string, to?: string): Proposal => {
+		const change = (draft: DesignSpec): void => {
+			if (to !== undefined) {
+				(draft.switches ??= {})[to] ??= site === undefined ? {title: 'Corosync only'} : {site};
+			}
+			const over = addNetwork(draft, {servers, nic: 'ring', ...(to !== undefined && {to: () => to})});
+			linksOf(draft, network).push({over});
+		};
+		const title = `Add a ${nth} corosync link over ${way}, on ${ports}.`;
+		return repair({id: `second-ring-link:${id}`, title, purchase: partsAdded(spec, change), change});
 	};
+	const used = switchesBeneath(design, network.cluster?.rings.flatMap(({addresses}) => addresses) ?? []);
+	const other = Object.keys(spec.switches ?? {}).find(
+		name =>
+			siteOf(spec, name) === site && !used.includes(name) && !hits.some(hit => isDead(hit, name)),
+	);
+	const own = freeName('ring-switch', devicesOf(spec));
+	const isRented = servers.some(server =>
+		linesAt(spec, server).some(({section}) => section === 'uplinks'),
+	);
+	return [
+		...(servers.length === 2 && !isRented ? [link('direct', `a direct cable between ${named(servers)}`)] : []),
+		...(other === undefined ? [] : [link('other-switch', other, other)]),
+		link('own-switch', `a new switch of its own, ${own}`, own),
+	];
 }
 
 /** Only knet has several links. */

@@ -1,19 +1,11 @@
+import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
-import {addCableLike} from '../design/edit/cables.ts';
-import {copyOf, deviceOf, devicesOf, freeName, lineNames, nextName} from '../design/edit/spec.ts';
+import {addCableLike, freeLag} from '../design/edit/cables.ts';
+import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {
-	cardsBeneath,
-	enableSpanningTree,
-	isSwitch,
-	leadsAt,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
 import {named, repair, unique} from './_repair.ts';
@@ -30,6 +22,7 @@ export const secondSwitch: Change = {
 		for (const hit of hits.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
 			addHit(design, plan, hit);
 		}
+		addEqualNodes(spec, plan);
 		const legs = [...plan.legs.values()];
 		if (legs.length + plan.twins.size === 0) {
 			return [];
@@ -38,7 +31,7 @@ export const secondSwitch: Change = {
 		const purchase = partsAdded(spec, change);
 		const targets = unique(legs.map(({to}) => to));
 		const [olds, twins] = [[...plan.twins.keys()], [...plan.twins.values()]];
-		const added = `Add ${twins.length === 1 ? 'a second switch' : 'a second switch each'}, ${named(twins)}, beside ${named(olds)}`;
+		const added = `Add ${twins.length === 1 ? 'a second switch' : 'a second switch each'}, ${named(twins)}, beside ${named(olds)}${olds.every(old => needsMlag(spec, old)) ? ' as its MLAG peer' : ''}`;
 		const title =
 			twins.length === 0
 				? recablingTitle(spec, legs)
@@ -103,6 +96,37 @@ function addHit({spec, network}: DesignAsWritten, plan: Plan, hit: CausedLoss): 
 	}
 }
 
+/** Nodes that are wired alike stay alike, also at another site: the same NIC gets a second leg on all of them. */
+function addEqualNodes(spec: DesignSpec, plan: Plan): void {
+	const nodes = nodesOf(spec);
+	const legs = [...plan.legs.values()].filter(
+		({server, to}) => nodes.includes(server) && !to.includes('.'),
+	);
+	for (const [card, [{to}]] of groupBy(legs, leg => leg.card)) {
+		const isToTwin = [...plan.twins.values()].includes(to);
+		for (const server of nodes.filter(node => !plan.legs.has(`${node}.${card}`))) {
+			const cards = bondOf(entryOf(spec.servers, server), card)?.ports ?? [card];
+			const leads = cards.flatMap(one => leadsAt(spec, `${server}.${one}`));
+			const [far = '', ...others] = unique(leads.map(lead => lead.far));
+			const hasLeg = cards.some(one => plan.legs.has(`${server}.${one}`));
+			if (isSwitch(spec, far) && others.length === 0 && !hasLeg) {
+				const known = plan.partners.get(far) ?? existingPartner(spec, far, new Set());
+				const partner = known ?? (isToTwin ? newTwin(spec, plan, far) : far);
+				if (partner !== far || leads.length === 1) {
+					plan.legs.set(`${server}.${card}`, {server, card, to: partner});
+				}
+			}
+		}
+	}
+}
+
+function newTwin(spec: DesignSpec, {twins, partners}: Plan, name: string): string {
+	const twin = nextName(name, [...devicesOf(spec), ...twins.values()]);
+	twins.set(name, twin);
+	partners.set(name, twin);
+	return twin;
+}
+
 /** The switch itself where only a cable to it fails and it has no partner. */
 function partnerOf(
 	spec: DesignSpec,
@@ -113,11 +137,8 @@ function partnerOf(
 	if (found === undefined && !isDead(hit, name)) {
 		return name;
 	}
-	const partner = found ?? nextName(name, [...devicesOf(spec), ...plan.twins.values()]);
+	const partner = found ?? newTwin(spec, plan, name);
 	plan.partners.set(name, partner);
-	if (found === undefined) {
-		plan.twins.set(name, partner);
-	}
 	if (hit.id.startsWith('site:')) {
 		plan.lost.add(name);
 	}
@@ -167,8 +188,15 @@ function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void 
 		for (const {cable, far} of trunks.get(name) ?? []) {
 			const to = twins.get(far) ?? far;
 			if (!trunksAt(draft, twin).some(lead => lead.far === to)) {
-				addCableLike(draft, [twin, to], cable);
-				enableSpanningTree(draft, twin);
+				const second = addCableLike(draft, [twin, to], cable);
+				const isPaired = (id: string): boolean => draft.switches?.[id]?.mlag !== undefined;
+				const isFarAble = to === far ? draft.switches?.[far]?.kind !== 'unmanaged' : isPaired(to);
+				if (isPaired(twin) && isFarAble) {
+					cable.lag ??= freeLag(draft, `${far}-lag`);
+					second.lag = cable.lag;
+				} else {
+					enableSpanningTree(draft, twin);
+				}
 			}
 		}
 	}
@@ -187,18 +215,25 @@ function copyUplinks(draft: DesignSpec, name: string, partner: string): void {
 	}
 }
 
-/** Aggregates that end at the switch need both to act as one. */
-function addTwin(draft: DesignSpec, name: string, twin: string): SwitchSpec {
-	const switches = (draft.switches ??= {});
-	const old = switches[name] ?? {};
-	const hasAggregates = leadsAt(draft, name).some(({far}) => {
+/** Both act as one where bonds with LACP end at the switch, and where it has trunks and no spanning tree. */
+function needsMlag(spec: DesignSpec, name: string): boolean {
+	const {stack, kind, spanningTree} = entryOf(spec.switches, name);
+	const hasAggregates = leadsAt(spec, name).some(({far}) => {
 		const [server = '', card = ''] = far.split('.');
-		const machine = draft.servers[server];
+		const machine = spec.servers[server];
 		return ['802.3ad', 'balance-xor', 'balance-rr', 'balance-tcp'].includes(
 			(machine && bondOf(machine, card)?.mode) ?? '',
 		);
 	});
-	if (hasAggregates && old.stack === undefined && old.mlag === undefined) {
+	const hasTree = spanningTree === 'rstp' || spanningTree === 'stp';
+	const joinsOthers = kind !== 'unmanaged' && !hasTree && trunksAt(spec, name).length > 0;
+	return stack === undefined && (hasAggregates || joinsOthers);
+}
+
+function addTwin(draft: DesignSpec, name: string, twin: string): SwitchSpec {
+	const switches = (draft.switches ??= {});
+	const old = switches[name] ?? {};
+	if (old.mlag === undefined && needsMlag(draft, name)) {
 		Object.assign(old, {mlag: `${name}-pair`, keepalive: true});
 	}
 	const settings = copyOf({...old, title: undefined, priority: undefined, stack: undefined});

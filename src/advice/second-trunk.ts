@@ -1,26 +1,31 @@
+import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
 import {copyOf, freeName, lineNames} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
-import {
-	enableSpanningTree,
-	isSwitch,
-	leadsAt,
-	partsAdded,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from './_caused-losses.ts';
 import type {Change} from './_change.ts';
 import {named, repair} from './_repair.ts';
+
+const SENTENCES = {
+	peer: (ends: string) => `Join ${ends} by two cables in one LAG.`,
+	lag: (ends: string, route: string) =>
+		`Add a second cable for ${ends}, ${route}, in one LAG with the first.`,
+	tree: (ends: string, route: string) => `Add a line for ${ends}, ${route}, with RSTP against the loop.`,
+	uplink: (ends: string, route: string) => `Add a second uplink for ${ends}, ${route}.`,
+};
+
+/** `ends`: such as `switch1–switch2`. */
+type Added = {readonly kind: keyof typeof SENTENCES; readonly ends: string};
 
 /** Switches that a failure separates get a cable that it leaves alone: beside the one that is cut, or around the switch that is lost. */
 export const secondTrunk: Change = {
 	id: 'second-trunk',
 	propose({spec}, {hits}) {
-		let pairs: readonly string[] = [];
+		let added: readonly Added[] = [];
 		const change = (draft: DesignSpec): void => {
-			pairs = [
+			added = [
 				...joinPartners(draft),
 				...hits.flatMap(hit => [
 					...doubleCables(draft, hit),
@@ -30,22 +35,19 @@ export const secondTrunk: Change = {
 			];
 		};
 		const purchase = partsAdded(spec, change);
-		const isOfRisk = hits.some(({id}) => id.startsWith('shared-risk:'));
-		return pairs.length === 0
-			? []
-			: [
-					repair({
-						id: `second-trunk:${pairs.join('+')}`,
-						title: `Add a cable on a route of its own for ${named(pairs)}${isOfRisk ? ', outside the shared risk' : ''}, with LACP or RSTP against the loop.`,
-						purchase,
-						change,
-					}),
-				];
+		const route = hits.some(({id}) => id.startsWith('shared-risk:'))
+			? 'outside the shared risk'
+			: 'on a route of its own';
+		const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, own]) =>
+			SENTENCES[kind](named(own.map(({ends}) => ends)), route),
+		);
+		const id = `second-trunk:${added.map(({ends}) => ends).join('+')}`;
+		return added.length === 0 ? [] : [repair({id, title: sentences.join(' '), purchase, change})];
 	},
 };
 
 /** Switches that share bonds or an MLAG pair and have no cable between them. */
-function joinPartners(draft: DesignSpec): readonly string[] {
+function joinPartners(draft: DesignSpec): readonly Added[] {
 	const pairs = Object.entries(draft.servers).flatMap(([server, {interfaces}]) =>
 		Object.values(interfaces)
 			.filter(({kind}) => kind === 'bond')
@@ -59,11 +61,11 @@ function joinPartners(draft: DesignSpec): readonly string[] {
 			return [];
 		}
 		joinSwitches(draft, one, other);
-		return [`${one}–${other}`];
+		return [{kind: 'peer', ends: `${one}–${other}`}];
 	});
 }
 
-function doubleCables(draft: DesignSpec, hit: CausedLoss): readonly string[] {
+function doubleCables(draft: DesignSpec, hit: CausedLoss): readonly Added[] {
 	const trunks = Object.entries(draft.cables ?? {}).filter(
 		([name, {ends}]) =>
 			isCut(hit, name) && ends.every(end => isSwitch(draft, end) && !isDead(hit, end)),
@@ -82,11 +84,11 @@ function doubleCables(draft: DesignSpec, hit: CausedLoss): readonly string[] {
 			cable.lag ??= freeLag(draft, `${one}-lag`);
 			second.lag = cable.lag;
 		}
-		return [`${one}–${other}`];
+		return [{kind: second.lag === undefined ? 'tree' : 'lag', ends: `${one}–${other}`}];
 	});
 }
 
-function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly string[] {
+function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly Added[] {
 	const name = id.replace(/^uplink:/, '');
 	const uplink = draft.uplinks?.[name];
 	if (uplink === undefined || !isSwitch(draft, uplink.from)) {
@@ -97,14 +99,21 @@ function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly string[] {
 		...copyOf(uplink),
 		from,
 	};
-	return [`${from}–${uplink.to}`];
+	return [{kind: 'uplink', ends: `${from}–${uplink.to}`}];
 }
 
-function bypass(draft: DesignSpec, {after}: CausedLoss): readonly string[] {
+/** Closes a ring of sites. A switch that joins others within one site is a spine, and gets a second spine instead. */
+function bypass(draft: DesignSpec, {id, after}: CausedLoss): readonly Added[] {
 	const dead: ReadonlySet<string> = after?.removal.devices ?? new Set();
 	const cut: ReadonlySet<string> = after?.removal.cables ?? new Set();
 	const before = switchIslands(draft);
 	const edges = [...dead].flatMap(name => trunksAt(draft, name)).filter(({far}) => !dead.has(far));
+	const sites = new Set(edges.map(({far}) => siteOf(draft, far)));
+	const isSpine = (name: string): boolean =>
+		sites.size < 2 || (!id.startsWith('site:') && sites.has(siteOf(draft, name)));
+	if ([...dead].filter(name => isSwitch(draft, name)).every(isSpine)) {
+		return [];
+	}
 	return edges.flatMap(({far, cable}) => {
 		const islandOf = switchIslands(
 			draft,
@@ -118,6 +127,6 @@ function bypass(draft: DesignSpec, {after}: CausedLoss): readonly string[] {
 		}
 		addCableLike(draft, [far, other.far], cable);
 		enableSpanningTree(draft, far);
-		return [`${far}–${other.far}`];
+		return [{kind: 'tree', ends: `${far}–${other.far}`}];
 	});
 }

@@ -7,7 +7,7 @@
  */
 import type {DesignAsWritten, Proposal} from '../advice/_change.ts';
 import {blockingProblems, type Problem, problemsOf} from '../advice/_problems.ts';
-import {weightOf} from '../advice/_purchase.ts';
+import {tierOf, weightOf} from '../advice/_purchase.ts';
 import {repairsFor} from '../advice/index.ts';
 import {quorumConfigOf} from '../cluster/votequorum/section.ts';
 import {specOf} from '../design/load-design.ts';
@@ -55,6 +55,13 @@ export const isReady = ({judgement: {verdict}}: Pick<Candidate, 'judgement'>): b
 
 export const weightOfSet = ({proposals}: Candidate): number =>
 	proposals.reduce((sum, {purchase}) => sum + weightOf(purchase), 0);
+
+const tierOfSet = ({proposals}: Candidate): number =>
+	Math.max(0, ...proposals.map(({purchase}) => tierOf(purchase)));
+
+/** Free repairs come first, then those that need only cables, then purchases. */
+export const byEffort = (a: Candidate, b: Candidate): number =>
+	tierOfSet(a) - tierOfSet(b) || weightOfSet(a) - weightOfSet(b);
 
 type Search = TryRequest & {
 	/** By the ids of their changes. */
@@ -143,7 +150,7 @@ function priorityOf(candidate: Candidate): number {
 	const items = problems.reduce((sum, problem) => sum + problem.items.length, 0);
 	// Among heavy repairs, to go on with the nearest to ready is better than to try all others first.
 	return (
-		Math.sqrt(weightOfSet(candidate)) * 2 + PROBLEM_WEIGHT * problems.length + items / (items + 10)
+		tierOfSet(candidate) + Math.sqrt(weightOfSet(candidate)) * 2 + PROBLEM_WEIGHT * problems.length + items / (items + 10)
 	);
 }
 

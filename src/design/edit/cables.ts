@@ -120,6 +120,18 @@ export const freeLag = ({cables = {}}: DesignSpec, wanted: string): string =>
 		Object.values(cables).flatMap(({lag}) => lag ?? []),
 	);
 
+/** The NICs of a server that have no cable, no address and no other use. */
+export function spareNics(spec: DesignSpec, server: string): readonly string[] {
+	const {interfaces} = entryOf(spec.servers, server);
+	const used = new Set([
+		...linesAt(spec, server).map(line => nicOf(endsFrom(line, server)[0])),
+		...Object.values(interfaces).flatMap(({of, ports = [of]}) => ports),
+	]);
+	return Object.entries(interfaces)
+		.filter(([nic, {kind = 'card', address}]) => kind === 'card' && !address && !used.has(nic))
+		.map(([nic]) => nic);
+}
+
 /** A name that none of these servers has. */
 export const freeInterface = (spec: DesignSpec, servers: readonly string[], like: string): string =>
 	nextName(

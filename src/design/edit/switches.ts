@@ -3,20 +3,8 @@ import {parseRateBps} from '../../core/units.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {DesignSpec, SwitchSpec} from '../design.types.ts';
 import {freshSubnet} from './addresses.ts';
-import {freeInterface, freeLag, writeLine} from './cables.ts';
-import {
-	copyOf,
-	devicesOf,
-	drop,
-	endsFrom,
-	entryOf,
-	freeName,
-	linesAt,
-	matesOf,
-	nextName,
-	refuse,
-	set,
-} from './spec.ts';
+import {freeInterface, freeLag, spareNics, writeLine} from './cables.ts';
+import {copyOf, devicesOf, drop, endsFrom, entryOf, freeName, type Line, linesAt, matesOf, nextName, refuse, set} from './spec.ts';
 
 /** Returns its name. */
 export function addSwitch(spec: DesignSpec, settings: SwitchSpec): string {
@@ -69,22 +57,35 @@ export function joinSwitches(spec: DesignSpec, one: string, other: string): stri
 
 type NewNetwork = {
 	readonly servers: readonly string[];
-	/** The wanted name of each server's new NIC. */
+	/** The wanted name of a new NIC. */
 	readonly nic: string;
-	/** The switch or provider that a server is plugged into. */
-	readonly to: (server: string) => string;
+	/** The switch or provider that a server is plugged into. Not given: two servers are cabled to each other. */
+	readonly to?: (server: string) => string;
+	readonly settings?: Line['settings'];
 };
 
-/** A new NIC in each server, all in a new subnet. Returns the NIC's name. */
-export function addNetwork(spec: DesignSpec, {servers, nic: wanted, to}: NewNetwork): string {
+/** A new subnet, on a NIC that all the servers have spare or on a new one. Returns the NIC's name. */
+export function addNetwork(spec: DesignSpec, wanted: NewNetwork): string {
+	const {servers, to, settings = {}} = wanted;
 	const taken = servers.flatMap(name => Object.keys(entryOf(spec.servers, name).interfaces));
-	const nic = freeName(wanted, [...taken, ...Object.keys(spec.overlays ?? {})]);
+	const nic =
+		commonSpareNic(spec, servers) ??
+		freeName(wanted.nic, [...taken, ...Object.keys(spec.overlays ?? {})]);
 	const subnet = freshSubnet(spec);
 	for (const [index, name] of servers.entries()) {
-		entryOf(spec.servers, name).interfaces[nic] = {address: `${subnet}.${index + 1}/24`};
-		writeLine(spec, {ends: [`${name}.${nic}`, to(name)], settings: {}});
+		const {interfaces} = entryOf(spec.servers, name);
+		interfaces[nic] = {...interfaces[nic], address: `${subnet}.${index + 1}/24`};
+		const far = to?.(name) ?? (index === 0 ? `${servers[1] ?? ''}.${nic}` : undefined);
+		if (far !== undefined) {
+			writeLine(spec, {ends: [`${name}.${nic}`, far], settings: copyOf(settings)});
+		}
 	}
 	return nic;
+}
+
+export function commonSpareNic(spec: DesignSpec, servers: readonly string[]): string | undefined {
+	const [first = [], ...others] = servers.map(name => spareNics(spec, name));
+	return first.find(nic => others.every(spare => spare.includes(nic)));
 }
 
 /** A switch in each site, joined by lines as slow as the slowest that the design has. */
