@@ -1,13 +1,12 @@
-/** Where a store with two copies gets its third vote. */
+/** Where a store with two copies or two monitors gets its third vote. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {devicesOf, freeName, nodesOf} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
-import {lookupOf, portOf} from '../network/queries/lookup.ts';
-import {isInSubnet, subnetOf} from '../network/subnet.ts';
-import type {StackEnd} from '../network/workload.types.ts';
+import {portOf} from '../network/queries/lookup.ts';
 import {siteOf} from './_cabling.ts';
 import type {DesignAsWritten} from './_change.ts';
 import {overWith, rewriteStorageOvers} from './_over.ts';
+import {joinableOutsider, neighboursOf, outsiders} from './_own-witness.ts';
 import type {Purchase} from './_purchase.ts';
 import {witnessBeside} from './_witness.ts';
 
@@ -20,11 +19,11 @@ type Host = {
 	readonly connect: (draft: DesignSpec, store: string) => void;
 };
 
-/** A server that is on the copies' network and at none of their sites if they have two, or a new machine. */
+/** A server that is on the copies' network or can join it, at none of their sites if they have two; or else a new machine. */
 export function thirdVoteHost(
 	design: DesignAsWritten,
-	copies: readonly StackEnd[],
-	word: string,
+	copies: readonly PortRef[],
+	{word, mayBeNode = true}: {readonly word: string; readonly mayBeNode?: boolean},
 ): Host | null {
 	const use =
 		(name: string, port: string): Host['connect'] =>
@@ -34,10 +33,23 @@ export function thirdVoteHost(
 				(over, users) => overWith(over, users, (server, own) => (server === name ? port : own)),
 				store,
 			);
-	const idle = idleServer(design, copies);
+	const idle = idleServer(design, copies, mayBeNode);
 	if (idle !== undefined) {
 		const port = portOf(design.network, idle).overlay ?? idle.port;
 		return {name: idle.device, where: idle.device, purchase: {}, connect: use(idle.device, port)};
+	}
+	const joinable = joinableOutsider(design, copies);
+	if (joinable !== undefined) {
+		const {name, port, how, join} = joinable;
+		return {
+			name,
+			where: `${name}, ${how}`,
+			purchase: {},
+			connect(draft, store) {
+				join(draft);
+				use(name, port)(draft, store);
+			},
+		};
 	}
 	const witness = witnessBeside(design, copies);
 	const name = freeName(word, devicesOf(design.spec));
@@ -54,16 +66,12 @@ export function thirdVoteHost(
 	);
 }
 
-function idleServer(
-	{spec, network}: DesignAsWritten,
-	copies: readonly StackEnd[],
-): PortRef | undefined {
-	const subnets = copies.flatMap(copy => portOf(network, copy).addresses.map(subnetOf));
+/** A node outside the copies will do only where the caller has not ruled it out. */
+function idleServer(design: DesignAsWritten, copies: readonly PortRef[], mayBeNode: boolean): PortRef | undefined {
+	const {spec} = design;
 	const sites = new Set(copies.map(({device}) => siteOf(spec, device)));
-	return [...lookupOf(network).serverPorts].find(
-		([address, {device}]) =>
-			subnets.some(subnet => isInSubnet(address, subnet)) &&
-			!copies.some(copy => copy.device === device) &&
-			(sites.size === 1 || !sites.has(siteOf(spec, device))),
-	)?.[1];
+	const free = outsiders(design, copies).map(({id}) => id);
+	const isFreeNode = (device: string): boolean =>
+		nodesOf(spec).includes(device) && (sites.size === 1 ? mayBeNode : !sites.has(siteOf(spec, device)));
+	return neighboursOf(design, copies).find(([, {device}]) => free.includes(device) || isFreeNode(device))?.[1];
 }

@@ -2,19 +2,11 @@
 import type {DesignSpec, InterfaceSpec} from '../design/design.types.ts';
 import {nextAddress, routedAddress} from '../design/edit/addresses.ts';
 import {addCableLike} from '../design/edit/cables.ts';
-import {copyOf, devicesOf, freeName} from '../design/edit/spec.ts';
+import {copyOf, devicesOf, freeName, nodesOf} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {portKey, portOf} from '../network/queries/lookup.ts';
-import {
-	cardsBeneath,
-	isSwitch,
-	type Lead,
-	leadsAt,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {cardsBeneath, isSwitch, type Lead, leadsAt, leadsBeneath, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {type CausedLoss, isCut, isDead} from './_caused-losses.ts';
 import type {DesignAsWritten} from './_change.ts';
 import type {Purchase} from './_purchase.ts';
 import {unique} from './_repair.ts';
@@ -32,9 +24,13 @@ export type Witness = {
 };
 
 /** On the network of these ends, and at none of their sites if they have several. `null`: that network takes no further machine. */
-export function witnessBeside(design: DesignAsWritten, ends: readonly PortRef[]): Witness | null {
+export function witnessBeside(
+	design: DesignAsWritten,
+	ends: readonly PortRef[],
+	hits: readonly CausedLoss[] = [],
+): Witness | null {
 	const {spec} = design;
-	const [place, model] = [placeBeside(design, ends), modelOf(design, ends)];
+	const [place, model] = [placeBeside(design, ends, hits), modelOf(design, ends)];
 	if (place === null || model === null) {
 		return null;
 	}
@@ -68,7 +64,7 @@ export function witnessBeside(design: DesignAsWritten, ends: readonly PortRef[])
 	return {where, isElsewhere, purchase: {...parts, nics: 0, smallMachines: 1}, port, add};
 }
 
-function placeBeside({spec, network}: DesignAsWritten, ends: readonly PortRef[]) {
+function placeBeside({spec, network}: DesignAsWritten, ends: readonly PortRef[], hits: readonly CausedLoss[]) {
 	const cards = ends.flatMap(end => cardsBeneath(network, end)).map(portKey);
 	const leads = cards.flatMap(card => leadsAt(spec, card)).filter(({far}) => isSwitch(spec, far));
 	const uplinks = leads.length > 0 ? [] : Object.values(spec.uplinks ?? {});
@@ -77,8 +73,14 @@ function placeBeside({spec, network}: DesignAsWritten, ends: readonly PortRef[])
 	const isElsewhere = sites.length > 1;
 	const place = isElsewhere
 		? atThirdSite(spec, sites, leads)
-		: {site: sites[0], plugs: leads.slice(-1)};
+		: {site: sites[0], plugs: survivingLeads(leads, hits)};
 	return leads.length === 0 && uplink === undefined ? null : {...place, uplink, isElsewhere};
+}
+
+/** One to a switch that all the failures leave running, or else one to each of two switches. */
+function survivingLeads(leads: readonly Lead[], hits: readonly CausedLoss[]): readonly Lead[] {
+	const safe = leads.findLast(({far}) => !hits.some(hit => isDead(hit, far)));
+	return safe === undefined ? [...new Map(leads.map(lead => [lead.far, lead])).values()].slice(-2) : [safe];
 }
 
 /** What the last of the ends tells about its network. */
@@ -102,7 +104,7 @@ function addressIn(draft: DesignSpec, like: string, isRouted: boolean): Interfac
 	return isRouted ? routedAddress(draft) : {address: nextAddress(draft, like)};
 }
 
-/** A site that has a switch of this network already, or a new one with a line to each of two sites. */
+/** A site that has a switch of this network already, or any other site, or a new one, with a line to each of two sites. */
 function atThirdSite(
 	spec: DesignSpec,
 	sites: readonly (string | undefined)[],
@@ -129,10 +131,11 @@ function atThirdSite(
 			);
 			return {...lead, cable: {...lead.cable, oneWayDelay: line?.cable.oneWayDelay}};
 		});
-	return {site: freeName('third-site', Object.keys(spec.sites ?? {})), plugs};
+	const names = Object.keys(spec.sites ?? {});
+	return {site: names.find(site => !sites.includes(site)) ?? freeName('third-site', names), plugs};
 }
 
-function tagOf(spec: DesignSpec, {device, port}: PortRef): number | undefined {
+export function tagOf(spec: DesignSpec, {device, port}: PortRef): number | undefined {
 	const {kind, tag, ports: [below] = []} = spec.servers[device]?.interfaces[port] ?? {};
 	return kind === 'bridge' && below !== undefined ? tagOf(spec, {device, port: below}) : tag;
 }
@@ -160,8 +163,8 @@ function unplug(draft: DesignSpec, server: string): void {
 	);
 }
 
-/** On the first network of the members that takes one; corosync's own come first. */
-export function qdeviceWitness(design: DesignAsWritten): Witness | null {
+/** On the first network of the members that takes one; those that the failures leave whole come first, then corosync's own. */
+export function qdeviceWitness(design: DesignAsWritten, hits: readonly CausedLoss[] = []): Witness | null {
 	const {cluster, devices} = design.network;
 	const members = (cluster?.members ?? []).map(({device}) => device);
 	const names = devices.find(({id}) => id === members[0])?.ports.map(({name}) => name) ?? [];
@@ -169,8 +172,18 @@ export function qdeviceWitness(design: DesignAsWritten): Witness | null {
 		...(cluster?.rings ?? []).map(({addresses}) => addresses),
 		...names.map(port => members.map(device => ({device, port}))),
 	];
-	return networks.reduce<Witness | null>(
-		(found, ends) => found ?? witnessBeside(design, ends),
-		null,
-	);
+	const isCutOff = (end: PortRef, hit: CausedLoss): boolean =>
+		!isDead(hit, end.device) &&
+		leadsBeneath(design, end).every(({far, name}) => isDead(hit, far) || isCut(hit, name));
+	const isBroken = (ends: readonly PortRef[]): number =>
+		Number(hits.some(hit => ends.some(end => isCutOff(end, hit))));
+	return networks
+		.toSorted((a, b) => isBroken(a) - isBroken(b))
+		.reduce<Witness | null>((found, ends) => found ?? witnessBeside(design, ends, hits), null);
+}
+
+/** A site of the design without nodes. */
+export function witnessSite(spec: DesignSpec): string | undefined {
+	const used = new Set(nodesOf(spec).map(node => siteOf(spec, node)));
+	return Object.keys(spec.sites ?? {}).find(site => !used.has(site));
 }

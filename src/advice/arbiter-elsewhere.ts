@@ -2,7 +2,7 @@ import {freeName, nodesOf} from '../design/edit/spec.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {repair} from './_repair.ts';
-import {qdeviceWitness, type Witness} from './_witness.ts';
+import {qdeviceWitness, type Witness, witnessSite} from './_witness.ts';
 
 /** An arbiter in a failure domain of a voter falls with it, just when it is needed. */
 export const arbiterElsewhere: Change = {
@@ -36,13 +36,14 @@ function recabled(arbiter: string, witness: Witness): Proposal {
 }
 
 function moved({spec}: DesignAsWritten, arbiter: string): Proposal {
-	const site = freeName('arbiter-site', Object.keys(spec.sites ?? {}));
+	const own = witnessSite(spec);
+	const site = own ?? freeName('arbiter-site', Object.keys(spec.sites ?? {}));
 	return repair({
 		id: 'arbiter-elsewhere',
-		title: `Move the QDevice ${arbiter} to a site without cluster nodes.`,
-		purchase: {sites: 1},
+		title: `Move the QDevice ${arbiter} to ${own ?? 'a site without cluster nodes'}.`,
+		purchase: {sites: Number(own === undefined)},
 		change(draft) {
-			(draft.sites ??= {})[site] = {title: 'Site of the QDevice'};
+			(draft.sites ??= {})[site] ??= {title: 'Site of the QDevice'};
 			Object.assign(draft.servers[arbiter] ?? {}, {site});
 		},
 	});

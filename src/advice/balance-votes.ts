@@ -25,7 +25,7 @@ function outweigh(design: DesignAsWritten, hit: CausedLoss): readonly Proposal[]
 		nodesOf(spec).filter(member => !isDead(hit, member)),
 	);
 	const present = network.cluster?.qdevice?.device;
-	const witness = present === undefined ? qdeviceWitness(design) : undefined;
+	const witness = present === undefined ? qdeviceWitness(design, [hit]) : undefined;
 	if (template === undefined || witness === null) {
 		return [];
 	}

@@ -1,12 +1,11 @@
 import type {DesignSpec} from '../design/design.types.ts';
-import {devicesOf, freeName} from '../design/edit/spec.ts';
 import {tableFailuresOf} from '../impact/catalogue/failures.ts';
 import {demandOn} from '../impact/demands.ts';
 import type {Network} from '../network/network.types.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {overWith} from './_over.ts';
 import {named, repair, unique} from './_repair.ts';
-import {witnessBeside} from './_witness.ts';
+import {thirdVoteHost} from './_third-vote.ts';
 
 /** Three monitors of which no required failure takes two: on servers that there are, or with one on a small machine elsewhere. */
 export const cephMonitors: Change = {
@@ -54,21 +53,22 @@ function independent(network: Network, servers: readonly string[]): readonly str
 }
 
 function withWitness(design: DesignAsWritten, chosen: readonly string[]): readonly Proposal[] {
-	const witness = witnessBeside(
+	const ends = design.network.workload.ceph?.publicNetwork ?? [];
+	const host = thirdVoteHost(
 		design,
-		design.network.workload.ceph?.publicNetwork.filter(({device}) => chosen.includes(device)) ?? [],
+		ends.filter(({device}) => chosen.includes(device)),
+		{word: 'monitor', mayBeNode: false},
 	);
-	const name = freeName('monitor', devicesOf(design.spec));
-	return witness === null
+	return host === null
 		? []
 		: [
 				repair({
 					id: 'ceph-monitors:own-machine',
-					title: `Run the Ceph monitors on ${named(chosen)}, and a third on a small machine ${witness.where}.`,
-					purchase: witness.purchase,
+					title: `Run the Ceph monitors on ${named(chosen)}, and a third on ${host.where}.`,
+					purchase: host.purchase,
 					change(draft) {
-						witness.add(draft, name, 'bystander');
-						setMonitors(draft, [...chosen, name], new Map([[name, witness.port]]));
+						setMonitors(draft, [...chosen, host.name], new Map());
+						host.connect(draft, 'ceph');
 					},
 				}),
 			];

@@ -1,14 +1,13 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {addServer} from '../design/edit/servers.ts';
-import {devicesOf, freeName, nodesOf} from '../design/edit/spec.ts';
+import {drop, nodesOf} from '../design/edit/spec.ts';
 import type {Ceph} from '../network/workload.types.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {templateAmong} from './_new-node.ts';
-import {overWith} from './_over.ts';
 import {named, repair, unique} from './_repair.ts';
-import {witnessBeside} from './_witness.ts';
+import {thirdVoteHost} from './_third-vote.ts';
 
 const COPIES = 3;
 
@@ -105,44 +104,25 @@ function stretchMode(
 		device => siteOf(spec, device),
 	);
 	const monitors = [...bySite.values()].flatMap(hosts => hosts.slice(0, 2));
-	const third = publicNetwork.find(
-		({device}) => siteOf(spec, device) !== undefined && !bySite.has(siteOf(spec, device)),
+	const host = thirdVoteHost(
+		design,
+		publicNetwork.filter(({device}) => monitors.some(monitor => monitor === device)),
+		{word: 'monitor', mayBeNode: false},
 	);
-	const witness =
-		third === undefined
-			? witnessBeside(
-					design,
-					publicNetwork.filter(({device}) => monitors.includes(device)),
-				)
-			: null;
-	const port = third?.port ?? witness?.port;
-	if (port === undefined || monitors.length < 4) {
+	if (host === null || monitors.length < 4) {
 		return [];
 	}
-	const name = third?.device ?? freeName('monitor', devicesOf(spec));
 	return [
 		repair({
 			id: 'ceph-rule:stretch-mode',
-			title: `Run Ceph in stretch mode: two copies and two monitors at each site, and the tie-breaker monitor on ${witness === null ? name : `a small machine ${witness.where}`}.`,
-			purchase: witness?.purchase ?? {},
+			title: `Run Ceph in stretch mode: two copies and two monitors at each site, and the tie-breaker monitor on ${host.where}.`,
+			purchase: host.purchase,
 			weakens: 'Four copies take four times the space of the data.',
 			change(draft) {
-				witness?.add(draft, name, 'bystander');
 				const {ceph} = draft.stack;
-				const users = [...osdHosts.map(({device}) => device), name];
-				Object.assign(ceph ?? {}, {
-					monitors: [...monitors, name],
-					over: overWith(ceph?.over ?? port, users, (server, own) =>
-						server === name ? port : own,
-					),
-					...{
-						size: undefined,
-						min_size: undefined,
-						failure_domain: undefined,
-						election_strategy: undefined,
-					},
-					tiebreaker_mon: name,
-				});
+				['size', 'min_size', 'failure_domain', 'election_strategy'].forEach(key => drop(ceph, key));
+				Object.assign(ceph ?? {}, {monitors: [...monitors, host.name], tiebreaker_mon: host.name});
+				host.connect(draft, 'ceph');
 			},
 		}),
 	];

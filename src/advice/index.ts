@@ -3,6 +3,7 @@ import {unlessRefused} from '../design/edit/spec.ts';
 import type {Cause} from '../impact/consequence.types.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type Problem} from './_problems.ts';
+import {withSupplies} from './_supplies.ts';
 import {anotherNode} from './another-node.ts';
 import {arbiterBrick} from './arbiter-brick.ts';
 import {arbiterElsewhere} from './arbiter-elsewhere.ts';
@@ -38,6 +39,7 @@ import {quorumOptions} from './quorum-options.ts';
 import {ringBesideTunnels} from './ring-beside-tunnels.ts';
 import {routingProtocol} from './routing-protocol.ts';
 import {secondRingLink} from './second-ring-link.ts';
+import {secondSupply} from './second-supply.ts';
 import {secondSwitch} from './second-switch.ts';
 import {secondTrunk} from './second-trunk.ts';
 import {separateRisk} from './separate-risk.ts';
@@ -78,9 +80,10 @@ const GENERAL: readonly Change[] = [
 	thirdVoter,
 ];
 
+const SPREAD = [secondSupply, separateRisk];
 const ANOTHER_PATH = [mlagPair, passFrames, routingProtocol, secondTrunk, ownSwitch];
-const ANOTHER_HOST = [guestDisks, haRules, separateRisk];
-const ANOTHER_WAY_IN = [...ANOTHER_PATH, secondSwitch, separateRisk];
+const ANOTHER_HOST = [guestDisks, haRules, ...SPREAD];
+const ANOTHER_WAY_IN = [...ANOTHER_PATH, secondSwitch, ...SPREAD];
 const ANOTHER_VOTE = [quorumDevice, thirdVoter];
 const FASTER_FAILOVER = [
 	lacpFast,
@@ -99,7 +102,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 	votes: [
 		ownMachine,
 		quorumOptions,
-		separateRisk,
+		...SPREAD,
 		arbiterElsewhere,
 		quorumDevice,
 		balanceVotes,
@@ -113,22 +116,22 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 		secondRingLink,
 		secondSwitch,
 		privateNetwork,
-		separateRisk,
+		...SPREAD,
 		quorumDevice,
 	],
-	'qdevice-path': [mlagPair, secondTrunk, separateRisk, secondSwitch],
-	monitors: [ownMachine, cephMonitors, separateRisk, cephRule],
-	copies: [cephRule, separateRisk],
-	'storage-host': [ownMachine, ...STORAGE_VOTE, separateRisk],
+	'qdevice-path': [mlagPair, secondTrunk, ...SPREAD, secondSwitch],
+	monitors: [ownMachine, cephMonitors, ...SPREAD, cephRule],
+	copies: [cephRule, ...SPREAD],
+	'storage-host': [ownMachine, ...STORAGE_VOTE, ...SPREAD],
 	diverged: STORAGE_VOTE,
-	'storage-path': [...ANOTHER_PATH, secondSwitch, storageElsewhere, separateRisk, arbiterBrick],
-	unfenced: [fencing, separateRisk],
+	'storage-path': [...ANOTHER_PATH, secondSwitch, storageElsewhere, ...SPREAD, arbiterBrick],
+	unfenced: [fencing, ...SPREAD],
 	'runs-twice': [fencing],
 	pinned: ANOTHER_HOST,
 	'group-lost': ANOTHER_HOST,
 	'disk-access': ANOTHER_HOST,
 	'not-restarted': ANOTHER_HOST,
-	affinity: [haRules, guestDisks, separateRisk, anotherNode],
+	affinity: [haRules, guestDisks, ...SPREAD, anotherNode],
 	memory: [moreMemory, anotherNode],
 	users: ANOTHER_WAY_IN,
 	address: ANOTHER_WAY_IN,
@@ -252,7 +255,7 @@ export function generalProposals(design: DesignAsWritten): readonly Proposal[] {
 
 /** None where the design refuses the edit, as a full subnet does. */
 const proposalsOf = (change: Change, design: DesignAsWritten, problem: Problem) =>
-	unlessRefused(() => change.propose(design, problem)) ?? [];
+	unlessRefused(() => change.propose(design, problem).map(one => withSupplies(design, one))) ?? [];
 
 /** `undefined`: there are repairs for it, though perhaps none for this design. */
 export const whyNoRepair = (cause: string): string | undefined => NO_REPAIR[cause];

@@ -2,12 +2,16 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {routedAddress} from '../design/edit/addresses.ts';
 import {writeLine} from '../design/edit/cables.ts';
 import {addArbiterLike, useQdevice} from '../design/edit/servers.ts';
-import {devicesOf, freeName} from '../design/edit/spec.ts';
-import type {Change, DesignAsWritten} from './_change.ts';
+import {devicesOf, entryOf, freeName, set} from '../design/edit/spec.ts';
+import {isDead} from './_caused-losses.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Proposal} from './_change.ts';
 import {canCopyNode} from './_new-node.ts';
+import {neighboursOf, outsiders} from './_own-witness.ts';
+import type {Problem} from './_problems.ts';
 import type {Purchase} from './_purchase.ts';
+import {repair} from './_repair.ts';
 import {losesMajority} from './_votes.ts';
-import {qdeviceWitness} from './_witness.ts';
+import {qdeviceWitness, witnessSite} from './_witness.ts';
 
 /** The arbiter's machine, and where it stands in words. */
 type Place = {
@@ -15,6 +19,9 @@ type Place = {
 	readonly where: string;
 	readonly purchase: Purchase;
 };
+
+const WEAKENS =
+	'For 2.6 to 4 s after a partition (measured), both sides can hold its vote; fence nodes before services move.';
 
 /** An even number of votes gets one more, from a machine that runs neither corosync nor guests. */
 export const quorumDevice: Change = {
@@ -25,31 +32,48 @@ export const quorumDevice: Change = {
 		const votes = members.reduce((sum, member) => sum + member.votes, 0);
 		const name = freeName('arbiter', devicesOf(spec));
 		const isEven = members.length > 0 && network.cluster?.qdevice === null && votes % 2 === 0;
-		const place =
-			isEven && !losesMajority(design, problem)
-				? (atPlaceOfItsOwn(design, name) ?? besideMembers(design, name))
-				: null;
-		if (place === null) {
+		if (!isEven || losesMajority(design, problem)) {
 			return [];
 		}
-		return [
-			{
+		const place = atPlaceOfItsOwn(design, name) ?? besideMembers(design, name, problem);
+		const bought =
+			place &&
+			repair({
 				id: 'quorum-device',
-				title: `Add a quorum device on ${name}, ${place.where}.`,
-				costs:
-					'A small machine, such as a Raspberry Pi, that runs qnetd; it needs no fast network.',
+				title: `Add a QDevice on a new small machine, ${name}, ${place.where}.`,
 				purchase: place.purchase,
-				monthlyEur: null,
-				weakens:
-					'For 2.6 to 4 s after a partition (measured), both sides can hold its vote; fence nodes before services move.',
-				change: draft => {
+				weakens: WEAKENS,
+				change(draft) {
 					place.add(draft);
 					useQdevice(draft, name);
 				},
-			},
-		];
+			});
+		return [...onOwnMachine(design, problem), ...(bought === null ? [] : [bought])];
 	},
 };
+
+/** A backup server or a witness in a subnet of the nodes, which the failures leave running. */
+function onOwnMachine(design: DesignAsWritten, {hits}: Problem): readonly Proposal[] {
+	const members = (design.network.cluster?.members ?? []).map(({device}) => device);
+	const networks = commonPorts(design).map(port => members.map(device => ({device, port})));
+	const free = outsiders(design, networks[0] ?? []).map(({id}) => id);
+	return networks
+		.flatMap(ends => neighboursOf(design, ends))
+		.filter(([, {device}]) => free.includes(device) && !hits.some(hit => isDead(hit, device)))
+		.slice(0, 1)
+		.map(([address, {device}]) =>
+			repair({
+				id: `quorum-device:${device}`,
+				title: `Run a QDevice (corosync-qnetd) on ${device}, which is outside the cluster.`,
+				weakens: WEAKENS,
+				change(draft) {
+					entryOf(draft.servers, device).role = 'arbiter';
+					useQdevice(draft, device);
+					set(draft, {path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'], value: address});
+				},
+			}),
+		);
+}
 
 /** Best where no member stands: over a provider's network that routes every member there. */
 function atPlaceOfItsOwn({spec, network}: DesignAsWritten, name: string): Place | null {
@@ -68,12 +92,13 @@ function atPlaceOfItsOwn({spec, network}: DesignAsWritten, name: string): Place 
 	if (provider === undefined) {
 		return null;
 	}
-	const site = freeName('arbiter-site', Object.keys(spec.sites ?? {}));
+	const own = witnessSite(spec);
+	const site = own ?? freeName('arbiter-site', Object.keys(spec.sites ?? {}));
 	return {
-		where: 'at a site of its own',
-		purchase: {smallMachines: 1, sites: 1},
+		where: `at ${own ?? 'a site of its own'}`,
+		purchase: {smallMachines: 1, sites: Number(own === undefined)},
 		add(draft) {
-			(draft.sites ??= {})[site] = {title: 'Site of the QDevice'};
+			(draft.sites ??= {})[site] ??= {title: 'Site of the QDevice'};
 			draft.servers[name] = {site, role: 'arbiter', interfaces: {eth0: routedAddress(draft)}};
 			writeLine(draft, {ends: [`${name}.eth0`, provider], settings: {}});
 		},
@@ -81,8 +106,8 @@ function atPlaceOfItsOwn({spec, network}: DesignAsWritten, name: string): Place 
 }
 
 /** Where the members reach nothing else: on their own switches, or in their tunnels. */
-function besideMembers(design: DesignAsWritten, name: string): Place | null {
-	const witness = qdeviceWitness(design);
+function besideMembers(design: DesignAsWritten, name: string, {hits}: Problem): Place | null {
+	const witness = qdeviceWitness(design, hits);
 	if (witness !== null) {
 		return {...witness, add: draft => witness.add(draft, name, 'arbiter')};
 	}

@@ -1,13 +1,13 @@
-import type {DesignSpec} from '../design/design.types.ts';
 import {freeName} from '../design/edit/spec.ts';
 import {isSwitch} from './_cabling.ts';
-import type {Change, Proposal} from './_change.ts';
+import type {Change} from './_change.ts';
 import {named, repair} from './_repair.ts';
+import {isPowerRisk} from './_supplies.ts';
 
 /** With three, none has half of the votes, or two of three monitors. */
 const GROUPS = 3;
 
-/** What shares a rack, a power feed or a duct is spread over several, each of which may still fail; or it gets a second feed. */
+/** What shares a rack, a power feed or a duct is spread over several, each of which may still fail. */
 export const separateRisk: Change = {
 	id: 'separate-risk',
 	propose({spec}, {hits}) {
@@ -27,9 +27,15 @@ export const separateRisk: Change = {
 		const groups = Array.from({length: count}, (_, group) =>
 			parts.filter(part => parts.indexOf(part) % count === group),
 		);
+		const isPower = isPowerRisk(spec, name);
+		const [stays = [], second = [], third] = groups;
+		const moves = [
+			`${named(second)} to a second ${isPower ? 'power feed' : devices.length === 0 ? 'route' : 'rack or room'}`,
+			...(third === undefined ? [] : [`${named(third)} to a third`]),
+		];
 		const spread = repair({
 			id: `separate-risk:${name}`,
-			title: `Spread what shares ${title ?? name} over ${count} that fail independently: ${groups.map(named).join('; ')}.`,
+			title: `Leave only ${named(stays)} ${isPower ? 'on' : 'in'} ${title ?? name}. Move ${moves.join(', and ')}.`,
 			purchase: {feeds: count - 1},
 			change(draft) {
 				const risks = (draft.sharedRisks ??= {});
@@ -44,16 +50,6 @@ export const separateRisk: Change = {
 				}
 			},
 		});
-		return [spread, ...(devices.length > GROUPS ? [secondFeed(spec, name)] : [])];
+		return [spread];
 	},
 };
-
-function secondFeed(spec: DesignSpec, name: string): Proposal {
-	const {devices: [first = '', ...others] = [], title = name} = spec.sharedRisks?.[name] ?? {};
-	return repair({
-		id: `separate-risk:${name}:all`,
-		title: `Make ${named(others)} independent of ${title}: a second power supply on another feed, or a place elsewhere.`,
-		purchase: {feeds: others.length},
-		change: draft => Object.assign(draft.sharedRisks?.[name] ?? {}, {devices: [first]}),
-	});
-}

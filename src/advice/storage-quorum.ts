@@ -35,7 +35,7 @@ function forDrbd(
 	{name, store, nodes, copies}: DrbdResource,
 ): readonly Proposal[] {
 	const needsThird = copies % 2 === 0 && nodes.length === copies;
-	const host = needsThird ? thirdVoteHost(design, nodes, 'tie-breaker') : null;
+	const host = needsThird ? thirdVoteHost(design, nodes, {word: 'tie-breaker'}) : null;
 	if (needsThird ? host === null : design.spec.stack.drbd?.[name]?.quorum === 'majority') {
 		return [];
 	}

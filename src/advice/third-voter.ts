@@ -1,5 +1,5 @@
 import {addServer} from '../design/edit/servers.ts';
-import {devicesOf, freeName} from '../design/edit/spec.ts';
+import {devicesOf, nextName} from '../design/edit/spec.ts';
 import type {Change} from './_change.ts';
 import {canCopyNode} from './_new-node.ts';
 
@@ -15,7 +15,7 @@ export const thirdVoter: Change = {
 		if (template === undefined || isOdd) {
 			return [];
 		}
-		const name = freeName('voter', devicesOf(spec));
+		const name = nextName(template, devicesOf(spec));
 		if (!canCopyNode(spec, template) || hits.some(({id}) => id.startsWith('site:'))) {
 			return [];
 		}

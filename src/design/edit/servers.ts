@@ -24,7 +24,7 @@ import {
 } from './spec.ts';
 
 /** What every server of its kind takes part in. Monitors, bricks and replicas are counted, so a copy gets none. */
-const SHARED_LISTS = /\.(clients|initiators|members)$/;
+const SHARED_LISTS = /\.(clients|initiators|members|devices)$/;
 const SHARED_ENTRIES = /^(stack|overlays|hosts)\.|\.network\./;
 
 /** A node gets access to the same storage, the same OSDs, and one vote. */

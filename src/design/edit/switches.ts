@@ -36,7 +36,7 @@ export function pair(spec: DesignSpec, {id, partner}: Pairing): string {
 export function unpair(spec: DesignSpec, id: string): void {
 	const mates = matesOf(spec, id);
 	for (const name of [id, ...(mates.length === 1 ? mates : [])]) {
-		['mlag', 'stack', 'keepalive'].forEach(key => drop(spec.switches?.[name], key));
+		['mlag', 'stack', 'keepalive', 'initDelay', 'reloadTimer', 'lacpIdFallback'].forEach(key => drop(spec.switches?.[name], key));
 	}
 }
 
