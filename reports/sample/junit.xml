@@ -169,7 +169,7 @@ pair: from serveur1 to serveur2</system-out>
 			<property name="score" value="14"/>
 		</properties>
 		<testcase classname="ringproof.Redundancy" name="required-failures-survived" time="0.000">
-			<failure type="requirement-missed" message="Guests do not survive every required failure: If server serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The same goes for a cold start without serveur1 or serveur2.">Remedy: Add a quorum device on arbiter, at a site of its own. To live with the risk, list `server:serveur1` and `server:serveur2` under `requirements.accept`.
+			<failure type="requirement-missed" message="Guests do not survive every required failure: If server serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The same goes for a cold start without serveur1 or serveur2.">Remedy: Add a QDevice on a new small machine, arbiter, at a site of its own. To live with the risk, list `server:serveur1` and `server:serveur2` under `requirements.accept`.
 Evidence: simulated
 Source: The design’s requirements (`purpose`, `survive`, `accept`), or what its guests speak for.
 accepted: 

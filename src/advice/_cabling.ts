@@ -55,7 +55,10 @@ export const leadsBeneath = ({spec, network}: DesignAsWritten, port: PortRef): r
 	cardsBeneath(network, port).flatMap(card => leadsAt(spec, portKey(card)));
 
 /** The switches that these interfaces are plugged into. */
-export function switchesBeneath(design: DesignAsWritten, ports: readonly PortRef[]): readonly string[] {
+export function switchesBeneath(
+	design: DesignAsWritten,
+	ports: readonly PortRef[],
+): readonly string[] {
 	const ends = ports.flatMap(port => leadsBeneath(design, port)).map(({far}) => far);
 	return unique(ends).filter(end => isSwitch(design.spec, end));
 }

@@ -47,7 +47,9 @@ export function causedLossesOf(
 	const ids = new Set(rows.map(({id}) => id));
 	const found = [...(forecastLosses(network) ?? []), ...violatingPairs(network)]
 		.filter(({failure}) => ids.has(failure.id))
-		.flatMap(forecast => causesOfFailure(network, forecast, harmfulOf(network, forecast, isRequired)));
+		.flatMap(forecast =>
+			causesOfFailure(network, forecast, harmfulOf(network, forecast, isRequired)),
+		);
 	// The vote that lets the cluster survive the loss of a server also lets it start without one.
 	const lacksVotes = found.some(({cause, id}) => cause === 'votes' && id.startsWith('server:'));
 	const coldStarts = rows
@@ -56,7 +58,11 @@ export function causedLossesOf(
 	return [...found, ...coldStarts];
 }
 
-function harmfulOf(network: Network, {failure, losses}: Forecast, isRequired: boolean): readonly Loss[] {
+function harmfulOf(
+	network: Network,
+	{failure, losses}: Forecast,
+	isRequired: boolean,
+): readonly Loss[] {
 	const {survival} = network.requirements;
 	return isRequired
 		? tooMuch(losses, demandOn(survival, failure), survival)
@@ -77,7 +83,9 @@ export function causesByFailure(
 	return new Map(
 		(forecastOf(network, failures) ?? []).map(forecast => [
 			forecast.failure.id,
-			rootLosses(network, harmfulOf(network, forecast, isRequired), forecast.losses).map(({cause}) => cause),
+			rootLosses(network, harmfulOf(network, forecast, isRequired), forecast.losses).map(
+				({cause}) => cause,
+			),
 		]),
 	);
 }

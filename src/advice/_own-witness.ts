@@ -14,18 +14,28 @@ import {kindOf} from './_supplies.ts';
 import {tagOf} from './_witness.ts';
 
 /** No node, firewall, storage box or guest; and at none of the sites of the ends, if they have several. */
-export function outsiders({spec, network}: DesignAsWritten, ends: readonly PortRef[]): readonly Server[] {
+export function outsiders(
+	{spec, network}: DesignAsWritten,
+	ends: readonly PortRef[],
+): readonly Server[] {
 	const sites = new Set(ends.map(({device}) => siteOf(spec, device)));
 	const busy = new Set<string>([
 		...nodesOf(spec),
 		...ends.map(({device}) => device),
 		...guestMachines(network).map(({machine}) => machine),
-		...sharedStores(network).flatMap(({isReplicated, dataHosts}) => (isReplicated ? [] : dataHosts)),
+		...sharedStores(network).flatMap(({isReplicated, dataHosts}) =>
+			isReplicated ? [] : dataHosts,
+		),
 	]);
 	return network.devices
 		.filter(device => device.kind === 'server')
-		.filter(({id}) => Object.hasOwn(spec.servers, id) && !busy.has(id) && kindOf(spec, id) !== 'firewall')
-		.filter(({id}) => sites.size === 1 || (siteOf(spec, id) !== undefined && !sites.has(siteOf(spec, id))));
+		.filter(
+			({id}) => Object.hasOwn(spec.servers, id) && !busy.has(id) && kindOf(spec, id) !== 'firewall',
+		)
+		.filter(
+			({id}) =>
+				sites.size === 1 || (siteOf(spec, id) !== undefined && !sites.has(siteOf(spec, id))),
+		);
 }
 
 /** The interfaces of other machines in the subnets of these ends, by address. */
@@ -33,7 +43,8 @@ export function neighboursOf({network}: DesignAsWritten, ends: readonly PortRef[
 	const subnets = unique(ends.flatMap(end => portOf(network, end).addresses.map(subnetOf)));
 	return [...lookupOf(network).serverPorts].filter(
 		([address, {device}]) =>
-			subnets.some(subnet => isInSubnet(address, subnet)) && !ends.some(end => end.device === device),
+			subnets.some(subnet => isInSubnet(address, subnet)) &&
+			!ends.some(end => end.device === device),
 	);
 }
 
@@ -47,7 +58,10 @@ export type Joined = {
 };
 
 /** One whose cables lead to the switches of this network already, and that needs only a VLAN or an address there. */
-export function joinableOutsider(design: DesignAsWritten, ends: readonly PortRef[]): Joined | undefined {
+export function joinableOutsider(
+	design: DesignAsWritten,
+	ends: readonly PortRef[],
+): Joined | undefined {
 	const {spec} = design;
 	const like = ends.at(-1);
 	const [lead] = like === undefined ? [] : leadsBeneath(design, like);
@@ -58,16 +72,22 @@ export function joinableOutsider(design: DesignAsWritten, ends: readonly PortRef
 	const {address, mtu} = spec.servers[like.device]?.interfaces[like.port] ?? {};
 	const tag = tagOf(spec, like) ?? lead.cable.vlans?.untagged;
 	const isBeside = (port: PortRef): boolean =>
-		leadsBeneath(design, port).some(({far}) => isSwitch(spec, far) && islandOf(far) === islandOf(lead.far));
+		leadsBeneath(design, port).some(
+			({far}) => isSwitch(spec, far) && islandOf(far) === islandOf(lead.far),
+		);
 	const own = outsiders(design, ends)
 		.flatMap(({id, ports}) =>
-			ports.filter(({addresses}) => addresses.length > 0).map(({name}) => ({device: id, port: name})),
+			ports
+				.filter(({addresses}) => addresses.length > 0)
+				.map(({name}) => ({device: id, port: name})),
 		)
 		.find(isBeside);
 	if (own === undefined || address === undefined) {
 		return undefined;
 	}
-	return tag === undefined ? withSecondAddress(design, own, address) : withVlan(design, own, {tag, address, mtu});
+	return tag === undefined
+		? withSecondAddress(design, own, address)
+		: withVlan(design, own, {tag, address, mtu});
 }
 
 type Vlan = {readonly tag: number; readonly address: string; readonly mtu: number | undefined};
@@ -96,7 +116,11 @@ function withVlan(design: DesignAsWritten, own: PortRef, {tag, address, mtu}: Vl
 }
 
 /** Storage binds to an interface's first address. Only a QDevice can be told to keep the other one. */
-function withSecondAddress({network}: DesignAsWritten, own: PortRef, like: string): Joined | undefined {
+function withSecondAddress(
+	{network}: DesignAsWritten,
+	own: PortRef,
+	like: string,
+): Joined | undefined {
 	const qdevice = network.cluster?.qdevice;
 	return qdevice?.device === own.device
 		? {
@@ -107,7 +131,10 @@ function withSecondAddress({network}: DesignAsWritten, own: PortRef, like: strin
 					const written = entryOf(entryOf(draft.servers, own.device).interfaces, own.port);
 					written.moreAddresses = [written.address ?? [], written.moreAddresses ?? []].flat();
 					written.address = nextAddress(draft, like);
-					set(draft, {path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'], value: qdevice.address});
+					set(draft, {
+						path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'],
+						value: qdevice.address,
+					});
 				},
 			}
 		: undefined;

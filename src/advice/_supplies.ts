@@ -37,7 +37,9 @@ export function feedsAt(spec: DesignSpec, site: string | undefined): readonly st
 		const plugged = Object.keys(supplied).filter(
 			name => single.includes(name) || [supplied[name]?.power].flat().includes(feed),
 		);
-		return plugged.length === 0 || plugged.some(name => supplied[name]?.site === site) ? [feed] : [];
+		return plugged.length === 0 || plugged.some(name => supplied[name]?.site === site)
+			? [feed]
+			: [];
 	});
 }
 
@@ -45,7 +47,9 @@ export function feedsAt(spec: DesignSpec, site: string | undefined): readonly st
 export function plugInto(draft: DesignSpec, device: string, feeds: readonly string[]): void {
 	const [first = ''] = feeds;
 	if (Object.hasOwn(draft.power ?? {}, first)) {
-		Object.assign(suppliedOf(draft)[device] ?? {}, {power: feeds.length === 1 ? first : [...feeds]});
+		Object.assign(suppliedOf(draft)[device] ?? {}, {
+			power: feeds.length === 1 ? first : [...feeds],
+		});
 		return;
 	}
 	for (const [name, risk] of Object.entries(draft.sharedRisks ?? {})) {
@@ -76,7 +80,9 @@ export function withSupplies({spec}: DesignAsWritten, proposal: Proposal): Propo
 	const {services: _, ...hardware} = spec;
 	const draft: DesignSpec = copyOf(hardware);
 	proposal.change(draft);
-	const added = Object.keys(suppliedOf(draft)).filter(name => !Object.hasOwn(suppliedOf(spec), name));
+	const added = Object.keys(suppliedOf(draft)).filter(
+		name => !Object.hasOwn(suppliedOf(spec), name),
+	);
 	const plugs = added.flatMap(device => {
 		const feed = bestFeed(draft, device);
 		if (feed === undefined) {
@@ -104,7 +110,8 @@ function bestFeed(draft: DesignSpec, device: string): string | undefined {
 	const rivals = kind === 'switch' || kind === 'firewall' ? kind : 'member';
 	const single = singlyFed(draft);
 	const countOn = (feed: string): number =>
-		(single.get(feed) ?? []).filter(other => other !== device && kindOf(draft, other) === rivals).length;
+		(single.get(feed) ?? []).filter(other => other !== device && kindOf(draft, other) === rivals)
+			.length;
 	return [power].flat().length > 1
 		? undefined
 		: feedsAt(draft, site).toSorted((a, b) => countOn(a) - countOn(b))[0];

@@ -67,11 +67,18 @@ export function thirdVoteHost(
 }
 
 /** A node outside the copies will do only where the caller has not ruled it out. */
-function idleServer(design: DesignAsWritten, copies: readonly PortRef[], mayBeNode: boolean): PortRef | undefined {
+function idleServer(
+	design: DesignAsWritten,
+	copies: readonly PortRef[],
+	mayBeNode: boolean,
+): PortRef | undefined {
 	const {spec} = design;
 	const sites = new Set(copies.map(({device}) => siteOf(spec, device)));
 	const free = outsiders(design, copies).map(({id}) => id);
 	const isFreeNode = (device: string): boolean =>
-		nodesOf(spec).includes(device) && (sites.size === 1 ? mayBeNode : !sites.has(siteOf(spec, device)));
-	return neighboursOf(design, copies).find(([, {device}]) => free.includes(device) || isFreeNode(device))?.[1];
+		nodesOf(spec).includes(device) &&
+		(sites.size === 1 ? mayBeNode : !sites.has(siteOf(spec, device)));
+	return neighboursOf(design, copies).find(
+		([, {device}]) => free.includes(device) || isFreeNode(device),
+	)?.[1];
 }

@@ -5,7 +5,17 @@ import {addCableLike} from '../design/edit/cables.ts';
 import {copyOf, devicesOf, freeName, nodesOf} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {portKey, portOf} from '../network/queries/lookup.ts';
-import {cardsBeneath, isSwitch, type Lead, leadsAt, leadsBeneath, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	cardsBeneath,
+	isSwitch,
+	type Lead,
+	leadsAt,
+	leadsBeneath,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from './_caused-losses.ts';
 import type {DesignAsWritten} from './_change.ts';
 import type {Purchase} from './_purchase.ts';
@@ -64,7 +74,11 @@ export function witnessBeside(
 	return {where, isElsewhere, purchase: {...parts, nics: 0, smallMachines: 1}, port, add};
 }
 
-function placeBeside({spec, network}: DesignAsWritten, ends: readonly PortRef[], hits: readonly CausedLoss[]) {
+function placeBeside(
+	{spec, network}: DesignAsWritten,
+	ends: readonly PortRef[],
+	hits: readonly CausedLoss[],
+) {
 	const cards = ends.flatMap(end => cardsBeneath(network, end)).map(portKey);
 	const leads = cards.flatMap(card => leadsAt(spec, card)).filter(({far}) => isSwitch(spec, far));
 	const uplinks = leads.length > 0 ? [] : Object.values(spec.uplinks ?? {});
@@ -80,7 +94,9 @@ function placeBeside({spec, network}: DesignAsWritten, ends: readonly PortRef[],
 /** One to a switch that all the failures leave running, or else one to each of two switches. */
 function survivingLeads(leads: readonly Lead[], hits: readonly CausedLoss[]): readonly Lead[] {
 	const safe = leads.findLast(({far}) => !hits.some(hit => isDead(hit, far)));
-	return safe === undefined ? [...new Map(leads.map(lead => [lead.far, lead])).values()].slice(-2) : [safe];
+	return safe === undefined
+		? [...new Map(leads.map(lead => [lead.far, lead])).values()].slice(-2)
+		: [safe];
 }
 
 /** What the last of the ends tells about its network. */
@@ -164,7 +180,10 @@ function unplug(draft: DesignSpec, server: string): void {
 }
 
 /** On the first network of the members that takes one; those that the failures leave whole come first, then corosync's own. */
-export function qdeviceWitness(design: DesignAsWritten, hits: readonly CausedLoss[] = []): Witness | null {
+export function qdeviceWitness(
+	design: DesignAsWritten,
+	hits: readonly CausedLoss[] = [],
+): Witness | null {
 	const {cluster, devices} = design.network;
 	const members = (cluster?.members ?? []).map(({device}) => device);
 	const names = devices.find(({id}) => id === members[0])?.ports.map(({name}) => name) ?? [];

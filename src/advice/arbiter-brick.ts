@@ -8,7 +8,8 @@ export const arbiterBrick: Change = {
 	propose(design) {
 		const volumes = design.network.workload.gluster.filter(({bricks}) => bricks.length === 2);
 		const [first] = volumes;
-		const host = first === undefined ? null : thirdVoteHost(design, first.bricks, {word: 'arbiter-brick'});
+		const host =
+			first === undefined ? null : thirdVoteHost(design, first.bricks, {word: 'arbiter-brick'});
 		if (host === null) {
 			return [];
 		}

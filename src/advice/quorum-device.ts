@@ -69,7 +69,10 @@ function onOwnMachine(design: DesignAsWritten, {hits}: Problem): readonly Propos
 				change(draft) {
 					entryOf(draft.servers, device).role = 'arbiter';
 					useQdevice(draft, device);
-					set(draft, {path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'], value: address});
+					set(draft, {
+						path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'],
+						value: address,
+					});
 				},
 			}),
 		);

@@ -42,7 +42,8 @@ export const secondRingLink: Change = {
 				change: (draft: DesignSpec) => linksOf(draft, design.network).push({over: port}),
 			}));
 		const sites = new Set(devices.filter(({id}) => members.includes(id)).map(({site}) => site));
-		const all = sites.size > 1 ? overCards : [...overCards, ...overNewNetwork(design, problem, nth)];
+		const all =
+			sites.size > 1 ? overCards : [...overCards, ...overNewNetwork(design, problem, nth)];
 		return cluster.transport === 'knet' ? all : all.map(proposal => withKnet(design, proposal));
 	},
 };
@@ -65,7 +66,11 @@ function survives({network}: DesignAsWritten, {hits}: Problem, port: string): bo
 		});
 }
 
-function overNewNetwork(design: DesignAsWritten, {hits}: Problem, nth: string): readonly Proposal[] {
+function overNewNetwork(
+	design: DesignAsWritten,
+	{hits}: Problem,
+	nth: string,
+): readonly Proposal[] {
 	const {spec, network} = design;
 	const servers = (network.cluster?.members ?? []).map(({device}): string => device);
 	const site = spec.servers[servers[0] ?? '']?.site;
@@ -76,13 +81,25 @@ function overNewNetwork(design: DesignAsWritten, {hits}: Problem, nth: string): 
 			if (to !== undefined) {
 				(draft.switches ??= {})[to] ??= site === undefined ? {title: 'Corosync only'} : {site};
 			}
-			const over = addNetwork(draft, {servers, nic: 'ring', ...(to !== undefined && {to: () => to})});
+			const over = addNetwork(draft, {
+				servers,
+				nic: 'ring',
+				...(to !== undefined && {to: () => to}),
+			});
 			linksOf(draft, network).push({over});
 		};
 		const title = `Add a ${nth} corosync link over ${way}, on ${ports}.`;
-		return repair({id: `second-ring-link:${id}`, title, purchase: partsAdded(spec, change), change});
+		return repair({
+			id: `second-ring-link:${id}`,
+			title,
+			purchase: partsAdded(spec, change),
+			change,
+		});
 	};
-	const used = switchesBeneath(design, network.cluster?.rings.flatMap(({addresses}) => addresses) ?? []);
+	const used = switchesBeneath(
+		design,
+		network.cluster?.rings.flatMap(({addresses}) => addresses) ?? [],
+	);
 	const other = Object.keys(spec.switches ?? {}).find(
 		name =>
 			siteOf(spec, name) === site && !used.includes(name) && !hits.some(hit => isDead(hit, name)),
@@ -92,7 +109,9 @@ function overNewNetwork(design: DesignAsWritten, {hits}: Problem, nth: string): 
 		linesAt(spec, server).some(({section}) => section === 'uplinks'),
 	);
 	return [
-		...(servers.length === 2 && !isRented ? [link('direct', `a direct cable between ${named(servers)}`)] : []),
+		...(servers.length === 2 && !isRented
+			? [link('direct', `a direct cable between ${named(servers)}`)]
+			: []),
 		...(other === undefined ? [] : [link('other-switch', other, other)]),
 		link('own-switch', `a new switch of its own, ${own}`, own),
 	];

@@ -10,7 +10,9 @@ export const secondSupply: Change = {
 	id: 'second-supply',
 	propose({spec}, {hits}) {
 		const single = singlyFed(spec);
-		const failed = [...single.keys()].filter(feed => hits.some(({id}) => id === `shared-risk:${feed}`));
+		const failed = [...single.keys()].filter(feed =>
+			hits.some(({id}) => id === `shared-risk:${feed}`),
+		);
 		const [lost] = failed;
 		const devices = single.get(lost ?? '') ?? [];
 		if (lost === undefined || devices.length === 0) {
@@ -25,7 +27,8 @@ export const secondSupply: Change = {
 		const moved = secondsOfPairs(spec, {devices, onOther: single.get(other) ?? []});
 		const plan = {lost, other, isNew: present === undefined, moved};
 		const fed = [...devices, ...(single.get(other) ?? [])];
-		const isServer = (device: string): boolean => !['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device));
+		const isServer = (device: string): boolean =>
+			!['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device));
 		// Equal machines stay equal, whichever of the two feeds they are on.
 		const alike = (some: readonly string[]): readonly string[] =>
 			fed.filter(device => some.some(one => kindOf(spec, one) === kindOf(spec, device)));

@@ -3,7 +3,15 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
 import {copyOf, freeName, lineNames} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
-import {enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	enableSpanningTree,
+	isSwitch,
+	leadsAt,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from './_caused-losses.ts';
 import type {Change} from './_change.ts';
 import {named, repair} from './_repair.ts';
@@ -12,7 +20,8 @@ const SENTENCES = {
 	peer: (ends: string) => `Join ${ends} by two cables in one LAG.`,
 	lag: (ends: string, route: string) =>
 		`Add a second cable for ${ends}, ${route}, in one LAG with the first.`,
-	tree: (ends: string, route: string) => `Add a line for ${ends}, ${route}, with RSTP against the loop.`,
+	tree: (ends: string, route: string) =>
+		`Add a line for ${ends}, ${route}, with RSTP against the loop.`,
 	uplink: (ends: string, route: string) => `Add a second uplink for ${ends}, ${route}.`,
 };
 

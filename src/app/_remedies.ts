@@ -67,7 +67,11 @@ function acceptedText({requirements}: Network, problems: readonly Problem[]): st
 }
 
 /** Of the cheapest repairs for a problem, one that serves other problems too is preferred. What none fits gets its general sentence. */
-function firstRepairs(trial: Trial, problems: readonly Problem[], isRequired: boolean): readonly string[] {
+function firstRepairs(
+	trial: Trial,
+	problems: readonly Problem[],
+	isRequired: boolean,
+): readonly string[] {
 	const lists = problems.map(problem => repairsFor(trial.design, problem));
 	const served = ({id}: Proposal): number =>
 		lists.filter(list => list.some(other => other.id === id)).length;
@@ -105,7 +109,11 @@ function sampleOf({hits, cause}: Problem): readonly string[] {
 	);
 }
 
-type Wanted = {readonly problem: Problem; readonly ids: readonly string[]; readonly isRequired: boolean};
+type Wanted = {
+	readonly problem: Problem;
+	readonly ids: readonly string[];
+	readonly isRequired: boolean;
+};
 
 /** The first that removes the problem from all these failures, or else the first that removes it from most. */
 function mostHelpful(

@@ -150,7 +150,10 @@ function priorityOf(candidate: Candidate): number {
 	const items = problems.reduce((sum, problem) => sum + problem.items.length, 0);
 	// Among heavy repairs, to go on with the nearest to ready is better than to try all others first.
 	return (
-		tierOfSet(candidate) + Math.sqrt(weightOfSet(candidate)) * 2 + PROBLEM_WEIGHT * problems.length + items / (items + 10)
+		tierOfSet(candidate) +
+		Math.sqrt(weightOfSet(candidate)) * 2 +
+		PROBLEM_WEIGHT * problems.length +
+		items / (items + 10)
 	);
 }
 

@@ -4,7 +4,20 @@ import type {Network} from '../../network/network.types.ts';
 import type {DesignSpec, SwitchSpec} from '../design.types.ts';
 import {freshSubnet} from './addresses.ts';
 import {freeInterface, freeLag, spareNics, writeLine} from './cables.ts';
-import {copyOf, devicesOf, drop, endsFrom, entryOf, freeName, type Line, linesAt, matesOf, nextName, refuse, set} from './spec.ts';
+import {
+	copyOf,
+	devicesOf,
+	drop,
+	endsFrom,
+	entryOf,
+	freeName,
+	type Line,
+	linesAt,
+	matesOf,
+	nextName,
+	refuse,
+	set,
+} from './spec.ts';
 
 /** Returns its name. */
 export function addSwitch(spec: DesignSpec, settings: SwitchSpec): string {
@@ -36,7 +49,9 @@ export function pair(spec: DesignSpec, {id, partner}: Pairing): string {
 export function unpair(spec: DesignSpec, id: string): void {
 	const mates = matesOf(spec, id);
 	for (const name of [id, ...(mates.length === 1 ? mates : [])]) {
-		['mlag', 'stack', 'keepalive', 'initDelay', 'reloadTimer', 'lacpIdFallback'].forEach(key => drop(spec.switches?.[name], key));
+		['mlag', 'stack', 'keepalive', 'initDelay', 'reloadTimer', 'lacpIdFallback'].forEach(key =>
+			drop(spec.switches?.[name], key),
+		);
 	}
 }
 

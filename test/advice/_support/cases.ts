@@ -22,6 +22,8 @@ export const CASES: readonly (readonly [string, Partial<Shape>, string])[] = [
 	['no QDevice', PAIR, 'quorum-device'],
 	['no QDevice', PAIR, 'third-voter'],
 	['two nodes on one feed', {}, 'separate-risk:feed'],
+	['two nodes on one feed', {}, 'second-supply:node1'],
+	['both switches on one feed', {}, 'second-supply:move-switch2'],
 	['wait for all', {}, 'quorum-options:wait_for_all'],
 	['a short token', {}, 'default-timers'],
 	['a long token', {}, 'default-timers'],
