@@ -78,9 +78,7 @@ const cost = ({cells}: FailureLine): number => Math.max(0, ...cells.map(severity
 
 function lineOf(rows: readonly [Row, ...Row[]], all: readonly Row[]): FailureLine {
 	const [first] = rows;
-	const cells = first.cells.map((cell, index) =>
-		rows.reduce((worst, row) => worstCell(worst, row.cells[index] ?? worst), cell),
-	);
+	const cells = worstCells(rows);
 	return {
 		title: failuresText(rows, all),
 		tone: toneOf(first),
@@ -99,6 +97,23 @@ function lineOf(rows: readonly [Row, ...Row[]], all: readonly Row[]): FailureLin
 			)
 			.join(', '),
 	};
+}
+
+/** Each aspect's worst. A cell from another failure than that of the guests says which, as its figure may differ from theirs. */
+function worstCells(rows: readonly [Row, ...Row[]]): readonly Cell[] {
+	const cells = rows[0].cells.map((cell, index) =>
+		rows.reduce((worst, row) => worstCell(worst, row.cells[index] ?? worst), cell),
+	);
+	const has = (row: Row, {aspect, text}: Cell): boolean =>
+		row.cells.some(own => own.aspect === aspect && own.text === text);
+	const guests = cells.find(({aspect}) => aspect === 'guests');
+	const leading = guests && rows.find(row => has(row, guests));
+	return cells.map(cell => {
+		const source = leading && !has(leading, cell) ? rows.find(row => has(row, cell)) : undefined;
+		return source === undefined || cell.text === ''
+			? cell
+			: {...cell, text: `without ${source.title}, ${cell.text}`};
+	});
 }
 
 /** An unknown duration gives way to a known one. */
