@@ -1,9 +1,10 @@
 /** Which parts of the plan are single points of failure. */
+import {type Row, stopsMoreThanGuests} from '../impact/consequence.types.ts';
 import {isSinglePoint} from '../impact/table.ts';
 import type {FailureDomain, Network} from '../network/network.types.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
 
-/** Names as the plan's parts carry them: `device:serveur1`, `cable:uplink-1`, `overlay:vpn`, `site:paris`. */
+/** Names as the plan's parts carry them: `device:serveur1`, `cable:uplink-1`, `overlay:vpn`, `site:paris`, `shared-risk:ups1`. */
 export type WeakPoints = ReadonlySet<string>;
 
 /** Those of the failure table. Results that are older than it name them among the figures of their failed checks. */
@@ -11,7 +12,7 @@ export function weakPoints(network: Network, {consequences, checks}: Result): We
 	const named = new Set(
 		consequences.length > 0
 			? consequences
-					.filter(row => row.status === 'violated' || isSinglePoint(row))
+					.filter(row => row.status === 'violated' || isSinglePoint(row) || isArrayOutage(row))
 					.map(({id}) => id)
 			: checks
 					.filter(({category, status}) => category === 'redundancy' && status === 'fail')
@@ -20,16 +21,19 @@ export function weakPoints(network: Network, {consequences, checks}: Result): We
 	return new Set(network.failureDomains.filter(domain => named.has(domain.id)).flatMap(partsOf));
 }
 
+const isArrayOutage = (row: Row): boolean => row.class === 'array' && row.cells.some(stopsMoreThanGuests);
+
 function namesIn(check: CheckResult): readonly string[] {
 	return Object.values(check.values).flatMap(value =>
 		typeof value === 'string' ? value.split(/[,;]\s*/) : [],
 	);
 }
 
-/** A site is marked as a whole; marking each of its devices would say that each alone is a weak point. */
+/** A site or a shared risk is marked itself; marking each of its devices would say that each alone is a weak point. */
 function partsOf(domain: FailureDomain): readonly string[] {
 	switch (domain.kind) {
-		case 'site': {
+		case 'site':
+		case 'shared-risk': {
 			return [domain.id];
 		}
 		case 'overlay': {
@@ -39,8 +43,7 @@ function partsOf(domain: FailureDomain): readonly string[] {
 			return domain.cables.map(cable => `cable:${cable}`);
 		}
 		case 'device':
-		case 'provider':
-		case 'shared-risk': {
+		case 'provider': {
 			return [
 				...domain.devices.map(device => `device:${device}`),
 				...domain.overlays.map(overlay => `overlay:${overlay}`),

@@ -15,7 +15,8 @@ import {
 import {roleWords} from '../picture/diagram.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
-import {groundShapes, labelShapes, lineShapes, rectangle, text} from '../picture/shapes.ts';
+import {shortNames} from '../picture/names.ts';
+import {groundShapes, labelShapes, letterShapes, LID_HEIGHT, lineShapes, outlineShapes, rectangle, riskShapes, text} from '../picture/shapes.ts';
 import {px, shortened, svg} from './svg.ts';
 import {shapes} from './topology.ts';
 
@@ -99,7 +100,7 @@ export function replayStage(network: Network, moment: Moment): Markup {
 	const looks = looksOf(network, moment);
 	const picture = pictureOf(network, {
 		detail: 'every-part',
-		width: 900,
+		width: 1240,
 		boxWidth: 156,
 		labelOf: () => '',
 	});
@@ -118,14 +119,16 @@ export function replayStage(network: Network, moment: Moment): Markup {
 			const {x, y} = middleOf(line.own);
 			return markup`<g ${part(index, 'link')}><title>${cable?.id ?? line.overlay}</title>${shapes(lineShapes(line))}<path class="cross" d="M${px(x - 6)} ${px(y - 6)} l12 12 m0 -12 l-12 12"/></g>`;
 		});
+	const shortName = shortNames(picture.boxes.map(({id}) => id), 20);
 	const boxes = picture.boxes.map(box => {
+		const top = box.y + (box.isStorage ? LID_HEIGHT : 0);
 		const index = network.devices.indexOf(box.devices[0]);
 		const x = box.x + box.width / 2;
 		return markup`<g ${part(index, 'device')}><title>${box.devices[0].title}</title>${shapes([
-			rectangle('box', box, 4),
+			...outlineShapes(box, 4),
 			rectangle('shade', box, 4),
-			text('device-name', {x, y: box.y + 18}, shortened(box.id, 20)),
-			text('word', {x, y: box.y + 33}, looks[index]?.word ?? ''),
+			text('device-name', {x, y: top + 18}, shortName(box.id)),
+			text('word', {x, y: top + 33}, looks[index]?.word ?? ''),
 		])}</g>`;
 	});
 	return svg({...picture.view, label: 'The network at this time', className: 'topology replay'}, [
@@ -134,5 +137,6 @@ export function replayStage(network: Network, moment: Moment): Markup {
 		...lines,
 		shapes(labelShapes(picture)),
 		...boxes,
+		shapes([...letterShapes(picture), ...picture.risks.flatMap(riskShapes)]),
 	]);
 }

@@ -4,20 +4,25 @@ import {type Markup, markup} from '../_markup.ts';
 import type {WeakPoints} from '../_weak-points.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
+import {shortNames} from '../picture/names.ts';
 import type {Line, Picture, Point} from '../picture/picture.types.ts';
-import {NAME_CHARACTER_WIDTH, SMALL_CHARACTER_WIDTH} from '../picture/rows.ts';
 import {
 	groundShapes,
 	labelShapes,
+	letterShapes,
+	LID_HEIGHT,
 	lineShapes,
-	rectangle,
+	outlineShapes,
+	riskShapes,
 	type Shape,
 	text,
 } from '../picture/shapes.ts';
+import {NAME_CHARACTER_WIDTH, SMALL_CHARACTER_WIDTH} from '../picture/units.ts';
 import {px, SHEET_WIDTH, shortened, svg} from './svg.ts';
 
 export function overviewOf(network: Network, weak: WeakPoints): Picture {
 	const marked = new Set([
+		...weak,
 		...network.devices.filter(({id}) => weak.has(`device:${id}`)).map(({id}) => id),
 		...network.cables
 			.filter(({id}) => weak.has(`cable:${id}`))
@@ -28,13 +33,19 @@ export function overviewOf(network: Network, weak: WeakPoints): Picture {
 
 export function topologyDrawing(network: Network, picture: Picture, weak: WeakPoints): Markup {
 	const label = `Topology of ${network.title}: ${network.devices.length} devices, ${network.cables.length} cables, ${network.overlays.length} overlays`;
-	const weakSites = picture.sites.filter(({id}) => weak.has(`site:${id}`));
+	const weakFrames = [
+		...picture.sites.filter(({id}) => weak.has(`site:${id}`)),
+		...picture.groups.filter(({id}) => weak.has(id)),
+	];
+	const names = picture.boxes.map(({name}) => name);
 	return svg({...picture.view, label, className: 'topology'}, [
 		shapes(groundShapes(picture)),
 		...picture.lines.filter(({own}) => own.length > 0).map(line => link(line, weak)),
 		shapes(labelShapes(picture)),
-		...picture.boxes.map(box => deviceBox(box, weak)),
-		...weakSites.map(({x, y, width}) => weakMarker({x: x + width - 4, y: y + 2})),
+		...picture.boxes.map(box => deviceBox(box, weak, names)),
+		shapes(letterShapes(picture)),
+		...picture.risks.map(risk => riskBox(risk, weak.has(risk.id))),
+		...weakFrames.map(({x, y, width}) => weakMarker({x: x + width - 4, y: y + 2})),
 	]);
 }
 
@@ -42,29 +53,35 @@ export function shapes(list: readonly Shape[]): Markup {
 	return markup`${list.map(({tag, attributes, text: words}) => markup`<${tag}${Object.entries(attributes).map(([name, value]) => markup` ${name}="${value}"`)}>${words ?? null}</${tag}>`)}`;
 }
 
-function deviceBox(box: Picture['boxes'][number], weak: WeakPoints): Markup {
-	const {id, x, y, width, name, details, devices} = box;
+function deviceBox(box: Picture['boxes'][number], weak: WeakPoints, names: readonly string[]): Markup {
+	const {id, x, y, width, name, details, devices, isStorage} = box;
+	const top = y + (isStorage ? LID_HEIGHT : 0);
 	const [{kind}] = devices;
 	const isWeak = weak.has(`device:${id}`);
 	const centre = x + width / 2;
-	const stack = (devices.length === 1 ? [0] : [6, 3, 0]).map(offset =>
-		rectangle('box', {...box, x: x + offset, y: y + offset}, kind === 'router' ? 20 : 4),
+	const stack = (devices.length === 1 ? [0] : [6, 3, 0]).flatMap(offset =>
+		outlineShapes({...box, x: x + offset, y: y + offset}, kind === 'router' ? 20 : 4),
 	);
 	const words = [
 		text(
 			'device-name',
-			{x: centre, y: y + 18},
-			shortened(name, Math.floor(width / NAME_CHARACTER_WIDTH)),
+			{x: centre, y: top + 18},
+			shortNames(names, Math.floor(width / NAME_CHARACTER_WIDTH))(name),
 		),
 		...details.map((detail, index) =>
 			text(
 				'detail',
-				{x: centre, y: y + 33 + index * 14},
+				{x: centre, y: top + 33 + index * 14},
 				shortened(detail, Math.floor(width / SMALL_CHARACTER_WIDTH)),
 			),
 		),
 	];
 	return markup`<g class="device ${kind}${isWeak ? ' weak' : ''}" data-device="${devices.map(device => device.id).join(' ')}"><title>${devices.map(({title}) => title).join(', ')}${isWeak ? ' (single point of failure)' : ''}</title>${shapes([...stack, ...words])}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
+}
+
+function riskBox(risk: Picture['risks'][number], isWeak: boolean): Markup {
+	const {id, title, x, y, width} = risk;
+	return markup`<g class="risk-box${isWeak ? ' weak' : ''}" data-risk="${id}"><title>${title}${isWeak ? ' (single point of failure)' : ''}</title>${shapes(riskShapes(risk))}${isWeak ? weakMarker({x: x + width - 3, y: y + 1}) : null}</g>`;
 }
 
 function link(line: Line, weak: WeakPoints): Markup {
@@ -73,12 +90,14 @@ function link(line: Line, weak: WeakPoints): Markup {
 		overlay === null
 			? cables.some(({id}) => weak.has(`cable:${id}`))
 			: weak.has(`overlay:${overlay}`);
-	const body = markup`${shapes(lineShapes(line))}${isWeak ? weakMarker(middleOf(own.slice(-2))) : null}`;
+	const body = markup`${shapes(lineShapes(line))}${isWeak ? weakMarker(middleOf(isStraight(own) ? own : own.slice(-2))) : null}`;
 	const mark = isWeak ? ' weak' : '';
 	return overlay === null
 		? markup`<g class="cable${mark}"><title>${cables.map(({id, a, b}) => `${id}: ${a.device} ${a.port} – ${b.device} ${b.port}`).join('; ')}</title>${body}</g>`
 		: markup`<g class="tunnel${mark}" data-overlay="${overlay}"><title>${overlay} between ${from} and ${to}</title>${body}</g>`;
 }
+
+const isStraight = (points: readonly Point[]): boolean => points.every(({x}) => x === points[0]?.x);
 
 /** A small warning triangle around the point. */
 export function weakMarker({x, y}: Point): Markup {

@@ -20,6 +20,7 @@ export function pictureSection({network, result}: ReportInput): {
 <ul class="legend">${picture.legend.map(entry => markup`<li>${swatch(shapes([swatchShape(entry)]))}${legendText(entry)}</li>`)}
 ${picture.lines.some(({isBond}) => isBond) ? markup`<li>${swatch(markup`<path class="wire bond" d="M0 4h26"/>`)}bond</li>` : null}
 ${picture.buses.some(({overlay}) => overlay === null) ? markup`<li>${swatch(markup`<path class="wire" d="M0 4h26"/><circle class="branch" cx="13" cy="4" r="3"/>`)}each server has its own cable</li>` : null}
+${picture.risks.length === 0 ? null : markup`<li>letters: the power feeds and shared risks that a part depends on</li>`}
 ${weak.size === 0 ? null : markup`<li><svg width="18" height="16" aria-hidden="true">${weakMarker({x: 9, y: 9})}</svg>single point of failure</li>`}</ul>
 </section>`;
 	return {section, height: picture.view.height};

@@ -5,43 +5,71 @@ import type {Device, Network} from '../../network/network.types.ts';
 import {wrapped} from '../_wrap.ts';
 import {legendOf} from './legend.ts';
 import {linksOf} from './links.ts';
-import type {Box, Diagram, Link, PictureOptions} from './picture.types.ts';
+import type {Box, Diagram, Group, Link, PictureOptions, Risk} from './picture.types.ts';
+import {risksOf} from './risks.ts';
+import {isGateway, isMember} from './sides.ts';
+import {arrayGroups, isStorage, storageWords} from './storage.ts';
 
 /** As many servers as fit side by side on a sheet of A4. */
 const UNFOLDED_MAX = 6;
+/** Each site needs room for its frame. */
+const UNFOLDED_IN_SITES_MAX = 4;
 const DETAIL_CHARACTERS = 16;
 
 type Devices = Box['devices'];
 
-export function diagramOf(network: Network, options: PictureOptions): Diagram {
+export function diagramOf(network: Network, options: PictureOptions & {readonly isOneRow: boolean}): Diagram {
 	const legend = legendOf(network);
-	const {links, groups} = linksOf(network, legend, options);
-	const isMember = (device: Device): number =>
-		Number(device.kind === 'server' && device.role === 'member');
-	const devices = network.devices.toSorted(
-		(a, b) => isMember(b) - isMember(a) || naturalOrder(a.id, b.id),
-	);
+	const {links, groups, lower} = linksOf(network, legend, options);
+	const arrays = arrayGroups(network);
+	const risks = risksOf(network, arrays, options);
+	const risksAt = ({id}: Device): readonly Risk[] => risks.filter(({devices}) => devices.includes(id));
+	const rank = (device: Device): number => (isMember(device) ? 0 : isGateway(device) ? 2 : 1);
+	const devices = network.devices.toSorted((a, b) => rank(a) - rank(b) || naturalOrder(a.id, b.id));
 	const isFolded =
 		options.detail === 'overview' &&
-		devices.filter(({kind}) => kind === 'server').length > UNFOLDED_MAX;
+		devices.filter(({kind}) => kind === 'server').length > (network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX : UNFOLDED_MAX);
 	const alike = groupBy(devices, device =>
-		isFolded && device.kind === 'server'
+		isFolded && device.kind === 'server' && !isStorage(network, device)
 			? JSON.stringify([
 					device.site,
 					roleWords(network, device),
 					options.marked?.has(device.id),
+					risksAt(device).map(({id}) => id),
 					wiringOf(device, links),
 				])
 			: device.id,
 	);
-	const boxes = withEndsShown([...alike.values()])
+	const boxes = withEndsShown([...alike.values()], network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX + 1 : UNFOLDED_MAX)
 		.toSorted(([a], [b]) => devices.indexOf(a) - devices.indexOf(b))
-		.map(set => boxOf(network, set));
+		.map(set => ({
+			...boxOf(network, set, groups),
+			isStorage: isStorage(network, set[0]),
+			risks: risksAt(set[0]),
+		}));
+	const shown = {links: isFolded ? foldedLinks(links, boxes) : links, legend: legend.entries};
 	return {
 		boxes,
-		groups,
-		links: isFolded ? foldedLinks(links, boxes) : links,
-		legend: legend.entries,
+		groups: [...groups, ...arrays],
+		risks,
+		lower,
+		...(lower !== null && options.labelOf === undefined ? withLabelsInLegend(shown) : shown),
+	};
+}
+
+/** Straight cables stand too close for a label each: the legend has a network's usual one, and only the others keep theirs. */
+function withLabelsInLegend({links, legend}: Pick<Diagram, 'links' | 'legend'>): Pick<Diagram, 'links' | 'legend'> {
+	const usual = legend.map(entry => {
+		const cables = links.filter(({network}) => network === entry).flatMap(link => link.cables.map(() => link.label));
+		const [most = []] = [...groupBy(cables, label => label).values()].sort((a, b) => b.length - a.length);
+		return most.length > 1 && !cables.includes('') ? most[0] : undefined;
+	});
+	return {
+		links: links.map(link => (link.label === usual[link.network?.index ?? -1] ? {...link, label: ''} : link)),
+		legend: legend.map((entry, index) => {
+			const label = usual[index];
+			return label === undefined ? entry : {...entry, label};
+		}),
 	};
 }
 
@@ -56,7 +84,7 @@ function wiringOf({id}: Device, links: readonly Link[]): readonly string[] {
 }
 
 /** The first and the last of each set stand beside the fold, where the row has room for that. */
-function withEndsShown(sets: readonly Devices[]): readonly Devices[] {
+function withEndsShown(sets: readonly Devices[], countMax: number): readonly Devices[] {
 	const opened = sets.flatMap((set): readonly Devices[] => {
 		const [first, second, ...rest] = set;
 		const last = rest.pop();
@@ -65,14 +93,16 @@ function withEndsShown(sets: readonly Devices[]): readonly Devices[] {
 			: [[first], [second, ...rest], [last]];
 	});
 	const servers = opened.filter(([{kind}]) => kind === 'server');
-	return servers.length < UNFOLDED_MAX ? opened : sets;
+	return servers.length < countMax ? opened : sets;
 }
 
-function boxOf(network: Network, devices: Devices): Box {
+function boxOf(network: Network, devices: Devices, groups: readonly Group[]): Omit<Box, 'isStorage' | 'risks'> {
 	const [first] = devices;
 	const role = roleWords(network, first);
 	if (devices.length === 1) {
-		return {id: first.id, devices, name: first.id, details: [role]};
+		const union = first.kind === 'switch' && !groups.some(({members}) => members.includes(first.id)) ? first.union : null;
+		const detail = union === null ? role : `${role}, ${union.kind === 'mlag' ? 'MLAG' : 'stack'} ${union.name}`;
+		return {id: first.id, devices, name: first.id, details: [detail]};
 	}
 	const names = wrapped(nameRanges(devices.map(({id}) => id)).join(', '), DETAIL_CHARACTERS);
 	return {
@@ -84,7 +114,8 @@ function boxOf(network: Network, devices: Devices): Box {
 }
 
 /** What a box says beneath the device's name. */
-export function roleWords({cluster}: Network, device: Device): string {
+export function roleWords(network: Network, device: Device): string {
+	const {cluster} = network;
 	if (device.kind === 'router') {
 		return 'routed network';
 	}
@@ -98,7 +129,10 @@ export function roleWords({cluster}: Network, device: Device): string {
 	if (cluster?.qdevice?.device === device.id) {
 		return 'QDevice';
 	}
-	return device.forwards ? 'gateway' : 'server';
+	if (device.isFirewall) {
+		return 'firewall';
+	}
+	return storageWords(network, device) ?? (device.forwards ? 'gateway' : 'server');
 }
 
 /** The links of folded servers become one, but two cables of the same server stay two. */

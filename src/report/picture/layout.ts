@@ -15,12 +15,15 @@ import type {
 } from './picture.types.ts';
 import {pointAlong} from './lines.ts';
 import {centreOf, type Net, netsOf, type Pin, verticalsIn} from './pins.ts';
-import {GROUP_PADDING, type Rows, rowsOf, type Slot, SMALL_CHARACTER_WIDTH} from './rows.ts';
+import {type Rows, rowsOf, type Slot} from './rows.ts';
+import {LID_HEIGHT} from './shapes.ts';
 import {type Track, tracksIn} from './tracks.ts';
+import {GROUP_PADDING, SMALL_CHARACTER_WIDTH} from './units.ts';
 
 const MARGIN = 8;
 const SITE_HEADER = 28;
 const GROUP_HEADER = 20;
+const RISK = {widthMax: 240, height: 26, gap: 14} as const;
 /** From the lowest track to the row below: long enough to be marked, or to be clicked. */
 const DROP = {overview: 18, 'every-part': 28} as const;
 
@@ -35,8 +38,7 @@ type Level = {
 type Rectangles = (id: string) => Rectangle;
 
 export function pictureOf(network: Network, options: PictureOptions): Picture {
-	const diagram = diagramOf(network, options);
-	const rows = rowsOf(network, diagram, options);
+	const {diagram, rows} = arrangementOf(network, options);
 	const straight = straightLinks(diagram, rows);
 	const isStraight = new Set(straight.flat());
 	const nets = netsOf(
@@ -54,7 +56,7 @@ export function pictureOf(network: Network, options: PictureOptions): Picture {
 		height: heightOf(box, options),
 	}));
 	const groups = diagram.groups.map(group => {
-		const {y, height} = known(boxes.find(({id}) => group.switches.includes(id)));
+		const {y, height} = known(boxes.find(({id}) => group.members.includes(id)));
 		return {
 			...group,
 			...placed(group.id),
@@ -71,8 +73,11 @@ export function pictureOf(network: Network, options: PictureOptions): Picture {
 	const across = straight.flatMap(links => straightLines(links, at));
 	const routes = nets.map(net => routed(net, levels, at));
 	const lines = [...routes.flatMap(route => route.lines), ...across];
+	const risks = riskBoxes(diagram, viewOf([...sites, ...groups, ...boxes], levels));
 	return {
-		view: viewOf([...sites, ...groups, ...boxes], levels),
+		view: viewOf([...sites, ...groups, ...boxes, ...risks], levels),
+		isOneRow: diagram.lower !== null,
+		risks,
 		sites,
 		groups,
 		boxes,
@@ -85,6 +90,33 @@ export function pictureOf(network: Network, options: PictureOptions): Picture {
 	};
 }
 
+/** Each site's servers in one row between their switches, where the width allows it. */
+function arrangementOf(network: Network, options: PictureOptions): {readonly diagram: Diagram; readonly rows: Rows} {
+	const arranged = (isOneRow: boolean) => {
+		const diagram = diagramOf(network, {...options, isOneRow});
+		return {diagram, rows: rowsOf(network, diagram, options)};
+	};
+	const wide = arranged(true);
+	const parts = [...wide.rows.slots.values(), ...wide.rows.sites];
+	const width = Math.max(...parts.map(part => part.x + part.width)) - Math.min(...parts.map(({x}) => x));
+	return width <= options.width ? wide : arranged(false);
+}
+
+/** In rows beneath the rest. */
+function riskBoxes({risks}: Diagram, above: Rectangle): Picture['risks'] {
+	const width = Math.min(RISK.widthMax, 40 + Math.ceil(Math.max(0, ...risks.map(({title}) => title.length)) * 6.4));
+	const step = width + RISK.gap;
+	const aRow = Math.max(1, Math.floor(above.width / step));
+	const left = centreOf(above) - (Math.min(aRow, risks.length) * step - RISK.gap) / 2;
+	return risks.map((risk, index) => ({
+		...risk,
+		x: left + (index % aRow) * step,
+		y: above.y + above.height + 4 + Math.floor(index / aRow) * (RISK.height + RISK.gap),
+		width,
+		height: RISK.height,
+	}));
+}
+
 function known<Value>(value: Value | undefined): Value {
 	if (value === undefined) {
 		throw new Error('A part of the picture has no place.');
@@ -92,8 +124,8 @@ function known<Value>(value: Value | undefined): Value {
 	return value;
 }
 
-const heightOf = ({devices, details}: Box, {boxHeight}: PictureOptions): number =>
-	boxHeight?.(devices[0]) ?? 28 + details.length * 14;
+const heightOf = ({devices, details, isStorage}: Box, {boxHeight}: PictureOptions): number =>
+	(boxHeight?.(devices[0]) ?? 28 + details.length * 14) + (isStorage ? LID_HEIGHT : 0);
 
 /** One or two cables between neighbouring switches go straight across, if their labels fit the gap. */
 function straightLinks({links, boxes}: Diagram, {slots}: Rows): readonly (readonly Link[])[] {

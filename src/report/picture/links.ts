@@ -3,7 +3,8 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Cable, Device, Network, PortRef} from '../../network/network.types.ts';
 import {latencyText} from '../_words.ts';
 import type {Legend} from './legend.ts';
-import type {Link, PictureOptions, SwitchGroup} from './picture.types.ts';
+import type {Diagram, Group, Link, PictureOptions} from './picture.types.ts';
+import {lowerSwitches} from './sides.ts';
 
 /** Up to this many cables from servers to switches are drawn one by one; more run along buses. */
 const SINGLE_LINES_MAX = {overview: 4, 'every-part': 6} as const;
@@ -17,37 +18,42 @@ type Oriented = {readonly cable: Cable; readonly upper: PortRef; readonly lower:
 export function linksOf(
 	network: Network,
 	legend: Legend,
-	{detail, labelOf}: PictureOptions,
-): {readonly links: readonly Link[]; readonly groups: readonly SwitchGroup[]} {
+	{detail, labelOf, isOneRow}: PictureOptions & {readonly isOneRow: boolean},
+): Pick<Diagram, 'links' | 'groups' | 'lower'> {
 	const devices: Devices = new Map(network.devices.map(device => [device.id, device]));
 	const cables = network.cables.map(cable => oriented(devices, cable));
 	const bonds = [...groupBy(cables, ({lower}) => bondKey(devices, lower)).values()];
-	const groups = switchGroups(devices, bonds);
+	const candidates = switchGroups(devices, bonds);
+	const lower = isOneRow ? lowerSwitches(network, candidates) : null;
+	const groups = candidates.filter(({members}) => new Set(members.map(id => lower?.has(id))).size === 1);
 	const bundles = bonds.flatMap(bond => {
 		const group =
-			detail === 'overview' ? groups.find(({switches}) => spans(bond, switches)) : undefined;
+			detail === 'overview' ? groups.find(({members}) => spans(bond, members)) : undefined;
 		const keyOf = ({upper, cable}: Oriented): string =>
 			detail === 'overview' ? (group?.id ?? upper.device) : cable.id;
 		return [...groupBy(bond, keyOf).values()].map(parts => ({
 			from: group?.id ?? parts[0].upper.device,
 			to: parts[0].lower.device,
 			first: parts[0].cable,
+			site: devices.get(parts[0].upper.device)?.site ?? null,
+			isBond: detail === 'overview' && bond.length > 1,
 			cables: parts.map(({cable}) => cable),
 		}));
 	});
 	const isAccess = ({from, to}: Pick<Link, 'from' | 'to'>): boolean =>
 		devices.get(to)?.kind === 'server' && devices.get(from)?.kind !== 'server';
 	const hasBuses = bundles.filter(isAccess).length > SINGLE_LINES_MAX[detail];
-	const links = bundles.map(({first, ...bundle}): Link => {
+	const links = bundles.map(({first, site, ...bundle}): Link => {
 		const entry = legend.of.get(first) ?? null;
 		const label = labelOf?.(first) ?? cablesLabel(bundle.cables);
-		const bus = hasBuses && isAccess(bundle) ? [bundle.from, entry?.index, label].join(' ') : null;
+		// A cable into another site is a line of its own.
+		const isLocal = site === null || site === devices.get(bundle.to)?.site;
+		const bus = hasBuses && isAccess(bundle) && isLocal ? [bundle.from, entry?.index, label].join(' ') : null;
 		return {
 			...bundle,
 			tunnels: [],
 			overlay: null,
 			network: entry,
-			isBond: bundle.cables.length > 1,
 			label,
 			bus,
 		};
@@ -55,6 +61,7 @@ export function linksOf(
 	return {
 		links: [...links, ...tunnelLinks(network, legend, detail === 'overview' ? 3 : 10)],
 		groups,
+		lower,
 	};
 }
 
@@ -83,7 +90,7 @@ function spans(bond: readonly Oriented[], switches: readonly string[]): boolean 
 function switchGroups(
 	devices: Devices,
 	bonds: readonly (readonly Oriented[])[],
-): readonly SwitchGroup[] {
+): readonly Group[] {
 	const united = [...devices.values()].flatMap(device =>
 		device.kind === 'switch' && device.union !== null
 			? [
@@ -104,15 +111,15 @@ function switchGroups(
 			switches: [...new Set(bond.map(({upper}) => upper.device))],
 		})),
 	];
-	const groups: SwitchGroup[] = [];
+	const groups: Group[] = [];
 	for (const {title, switches} of candidates) {
 		const isFree = switches.every(
 			id =>
-				devices.get(id)?.kind === 'switch' && !groups.some(group => group.switches.includes(id)),
+				devices.get(id)?.kind === 'switch' && !groups.some(group => group.members.includes(id)),
 		);
 		const sites = new Set(switches.map(id => devices.get(id)?.site));
 		if (isFree && switches.length > 1 && switches.length <= 4 && sites.size === 1) {
-			groups.push({id: `group ${groups.length}`, title, switches});
+			groups.push({id: `group ${groups.length}`, kind: 'switches', title, members: switches});
 		}
 	}
 	return groups;

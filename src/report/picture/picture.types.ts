@@ -11,6 +11,8 @@ export type LegendEntry = {
 	readonly name: string;
 	readonly subnets: readonly string[];
 	readonly isTunnel: boolean;
+	/** What its cables without a label of their own have in common, such as `25G`. */
+	readonly label?: string;
 };
 
 /** One device, or several servers that are wired alike. */
@@ -19,13 +21,32 @@ export type Box = {
 	readonly devices: readonly [Device, ...Device[]];
 	readonly name: string;
 	readonly details: readonly string[];
+	/** It is a controller of an array, or a server that holds the others' disks. */
+	readonly isStorage: boolean;
+	/** The power feeds and other shared risks that it depends on. */
+	readonly risks: readonly Risk[];
 };
 
-/** Switches that bonds treat as one: an MLAG pair, a stack, or the two ends of an active-backup bond. */
-export type SwitchGroup = {
+/** A power feed or another shared risk. What depends on it carries its letter, so that no line passes for a cable. */
+export type Risk = {
+	/** Of its failure domain. */
 	readonly id: string;
+	readonly letter: string;
 	readonly title: string;
-	readonly switches: readonly string[];
+	readonly devices: readonly string[];
+	readonly cables: readonly string[];
+};
+
+/**
+ * Boxes in one frame: the controllers of an array, or switches that bonds treat as one (an MLAG pair, a stack, or the two ends of
+ * an active-backup bond).
+ */
+export type Group = {
+	/** Of an array: that of its chassis' failure domain. */
+	readonly id: string;
+	readonly kind: 'switches' | 'array';
+	readonly title: string;
+	readonly members: readonly string[];
 };
 
 /** A cable, bond or tunnel between two boxes or switch groups. Where a box is folded, it stands for one of each server. */
@@ -46,7 +67,10 @@ export type Link = {
 
 export type Diagram = {
 	readonly boxes: readonly Box[];
-	readonly groups: readonly SwitchGroup[];
+	readonly groups: readonly Group[];
+	readonly risks: readonly Risk[];
+	/** The switches that stand below their servers; `null`: all stand above, in rows that may wrap. */
+	readonly lower: ReadonlySet<string> | null;
 	readonly links: readonly Link[];
 	readonly legend: readonly LegendEntry[];
 };
@@ -64,7 +88,10 @@ export type Label = Point & {readonly text: string; readonly network: LegendEntr
 export type Picture = {
 	readonly view: Rectangle;
 	readonly sites: readonly (Rectangle & {readonly id: string; readonly title: string})[];
-	readonly groups: readonly (Rectangle & SwitchGroup)[];
+	readonly groups: readonly (Rectangle & Group)[];
+	readonly risks: readonly (Rectangle & Risk)[];
+	/** Whether each site has its servers in one row, between its switches. */
+	readonly isOneRow: boolean;
 	readonly boxes: readonly (Rectangle & Box)[];
 	readonly lines: readonly Line[];
 	/** The stretches that several lines share, each with the first of its links. */
@@ -86,6 +113,8 @@ export type PictureOptions = {
 	readonly boxHeight?: (device: Device) => number;
 	/** In place of speed, delay and loss. */
 	readonly labelOf?: (cable: Cable) => string;
-	/** Ids of servers that are never folded with unmarked ones. */
+	/** Ids of servers that are never folded with unmarked ones, and of shared risks that are always shown. */
 	readonly marked?: ReadonlySet<string>;
+	/** Default: shown. */
+	readonly hidesRisks?: boolean;
 };

@@ -10,7 +10,7 @@
  */
 import {groupBy} from '../../core/group-by.ts';
 import type {Link} from './picture.types.ts';
-import type {Rows, Slot} from './rows.ts';
+import {GUTTER_SPACING, type Rows, type Slot} from './rows.ts';
 
 /** Between the vertical lines of two nets. */
 const CLEARANCE = 7;
@@ -22,6 +22,8 @@ export type Pin = {
 	readonly channel: number;
 	/** The box at the other end of its first link. */
 	readonly peer: Slot;
+	/** Its place in the legend. */
+	readonly network: number;
 	x: number;
 };
 
@@ -36,15 +38,14 @@ export type Net = {
 export const centreOf = ({x, width}: Pick<Slot, 'x' | 'width'>): number => x + width / 2;
 
 export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
-	const nets = [...groupBy(links, link => link.bus ?? link).values()].map(own => netOf(own, rows));
-	for (const side of groupBy(
-		nets.flatMap(({pins}) => pins),
-		({box, channel}) => `${box} ${channel}`,
-	).values()) {
+	const nets = [...groupBy(links, link => busOf(link, rows) ?? link).values()].map(own => netOf(own, rows));
+	const pins = nets.flatMap(net => net.pins);
+	for (const side of groupBy(pins, ({box, channel}) => `${box} ${channel}`).values()) {
 		spread(side);
 	}
+	const straight = straighten(nets);
 	for (const net of nets) {
-		for (const pin of net.pins.filter(({slot, channel}) => slot.row < channel)) {
+		for (const pin of net.pins.filter(one => (one.slot.row < one.channel || one.slot.isBar === true) && !straight.has(one))) {
 			pin.x = clearPlace(pin, net, nets);
 		}
 	}
@@ -54,6 +55,38 @@ export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
 	return nets;
 }
 
+/** A bar needs no bus. A bus leaves its switch on one side only: one that went round it would pass for a cable. */
+function busOf({bus, overlay, from, to}: Link, {slots}: Rows): string | null {
+	const [slot, peer] = [slots.get(from), slots.get(to)];
+	if (bus === null || overlay !== null || slot === undefined || peer === undefined) {
+		return bus;
+	}
+	return faces(slot, peer) ? null : `${bus} ${Math.sign(peer.row - slot.row)}`;
+}
+
+/** Whether the box is straight above or below the bar. */
+const faces = (bar: Slot, box: Slot): boolean =>
+	bar.isBar === true && Math.abs(bar.row - box.row) === 1 && box.x >= bar.x && box.x + box.width <= bar.x + bar.width;
+
+/** Moves the pins of bars opposite those of their servers, and those between two bars into the gutter. Gives the pins that are settled. */
+function straighten(nets: readonly Net[]): ReadonlySet<Pin> {
+	const settled = new Set<Pin>();
+	const passing = new Map<Slot, number>();
+	for (const {from, to} of nets.flatMap(({links}) => (links.length === 1 ? links : []))) {
+		if (from.slot.isBar === true && to.slot.isBar === true && from.slot.x === to.slot.x && from.slot.isBelowServers !== to.slot.isBelowServers && Math.abs(from.slot.row - to.slot.row) === 2) {
+			const upper = from.slot.row < to.slot.row ? from.slot : to.slot;
+			const count = (passing.get(upper) ?? 0) + 1;
+			passing.set(upper, count);
+			to.x = upper.x + count * GUTTER_SPACING - 4;
+		} else if (!faces(from.slot, to.slot)) {
+			continue;
+		}
+		from.x = to.x;
+		settled.add(from).add(to);
+	}
+	return settled;
+}
+
 function netOf(links: readonly Link[], {slots}: Rows): Net {
 	const pins = new Map<string, Pin>();
 	const pinOf = (link: Link, end: 'from' | 'to'): Pin => {
@@ -61,15 +94,15 @@ function netOf(links: readonly Link[], {slots}: Rows): Net {
 		if (slot === undefined || peer === undefined) {
 			throw new Error(`The link from ${link.from} to ${link.to} has no box.`);
 		}
-		// Within a row, cables between switches pass above it, and those between servers below.
+		// Within a row, cables between switches pass on the side that is away from the servers, and those between servers below.
 		const isBelow =
 			link.overlay !== null ||
-			(slot.row === peer.row ? link.network !== null : slot.row < peer.row);
+			(slot.row === peer.row ? link.network !== null || slot.isBelowServers === true : slot.row < peer.row);
 		const channel = slot.row + Number(isBelow);
 		const isShared =
 			link.overlay === null ? end === 'from' : link.from !== link.to || end === 'from';
 		const key = isShared ? `${link[end]} ${channel}` : String(pins.size);
-		const pin = pins.get(key) ?? {box: link[end], slot, peer, channel, x: 0};
+		const pin = pins.get(key) ?? {box: link[end], slot, peer, channel, network: link.network?.index ?? -1, x: 0};
 		pins.set(key, pin);
 		return pin;
 	};
@@ -84,13 +117,18 @@ function netOf(links: readonly Link[], {slots}: Rows): Net {
 	};
 }
 
-/** In the order of their peers. Links within the row go outside, the shortest outermost, so that they nest. */
+/**
+ * In the order of their peers, and to one peer in that of the legend. Links within the row go outside, the shortest outermost, so
+ * that they nest.
+ */
 function spread(side: readonly Pin[]): void {
 	const order = ({slot, peer}: Pin): number => {
-		const reach = centreOf(peer) - centreOf(slot);
-		return slot.row === peer.row ? Math.sign(reach) * 1e6 - reach : reach;
+		const reach = faces(peer, slot) ? 0 : centreOf(peer) - centreOf(slot);
+		// What does not end at the bar has to pass it, at its nearer end.
+		return slot.row === peer.row ? Math.sign(reach) * 1e6 - reach : Math.abs(slot.row - peer.row) > 1 && isBesideBar ? 1e5 + reach : reach;
 	};
-	for (const [index, pin] of side.toSorted((a, b) => order(a) - order(b)).entries()) {
+	const isBesideBar = side.some(({slot, peer}) => faces(peer, slot));
+	for (const [index, pin] of side.toSorted((a, b) => order(a) - order(b) || a.network - b.network).entries()) {
 		const spacing = Math.min(PIN_SPACING_MAX, (pin.slot.width - 12) / side.length);
 		pin.x = Math.round(centreOf(pin.slot) + (index - (side.length - 1) / 2) * spacing);
 	}

@@ -1,50 +1,50 @@
 /**
- * The row and the horizontal place of each box. From the top: providers, gateways, core switches, access switches, servers.
- * Sites stand side by side and share their rows; what is too wide wraps.
+ * The row and the horizontal place of each box. From the top: providers, gateways, core switches, access switches, servers, and
+ * the switches below them. Sites stand side by side and share their rows; what is too wide wraps.
  */
 import {groupBy} from '../../core/group-by.ts';
 import type {Network, Site} from '../../network/network.types.ts';
-import type {Box, Diagram, PictureOptions, SwitchGroup} from './picture.types.ts';
+import type {Diagram, PictureOptions} from './picture.types.ts';
+import {witnessSites} from './sides.ts';
+import {GROUP_PADDING, lineWidth, NAME_CHARACTER_WIDTH, SMALL_CHARACTER_WIDTH, TIERS, type Unit, unitsOf} from './units.ts';
 
-/** Mean widths of a character, with a margin for fonts that are wider than Arial. */
-export const NAME_CHARACTER_WIDTH = 7.6;
-export const SMALL_CHARACTER_WIDTH = 5.9;
-export const GROUP_PADDING = 8;
 const SITE_PADDING = 14;
-const SITE_GAP = 20;
-const BOX_GAP = 14;
-/** Between switches: room for their cable and its label. */
-const SWITCH_GAP = 64;
+/** With the padding: room for a cable between two sites, and its label. */
+const SITE_GAP = 28;
+/** Between two cables that pass beside the servers. */
+export const GUTTER_SPACING = 16;
 
-export type Slot = {readonly x: number; readonly width: number; readonly row: number};
+export type Slot = {
+	readonly x: number;
+	readonly width: number;
+	readonly row: number;
+	/** A switch as wide as its row of servers, with a port straight above or below each of theirs. */
+	readonly isBar?: boolean;
+	readonly isBelowServers?: boolean;
+};
 
 export type Rows = {
 	readonly count: number;
-	/** Of boxes and switch groups, by id. */
+	/** Of boxes and groups, by id. */
 	readonly slots: ReadonlyMap<string, Slot>;
 	readonly sites: readonly (Site & Slot & {readonly lastRow: number})[];
 };
 
-/** What is never wrapped: a box, or the switches of a group. */
-type Unit = {
-	readonly boxes: readonly (Box & {readonly width: number})[];
-	readonly group: SwitchGroup | undefined;
+type Column = {
 	readonly site: Site | undefined;
-	readonly tier: number;
-	readonly width: number;
-	readonly gap: number;
+	readonly units: readonly Unit[];
+	/** Left of the servers, for the cables between the switches above and below them. */
+	readonly gutter: number;
+	width: number;
 };
-
-type Column = {readonly site: Site | undefined; readonly units: readonly Unit[]; width: number};
-
-const TIERS = {provider: 0, gateway: 1, core: 2, access: 3, server: 4} as const;
 
 export function rowsOf(network: Network, diagram: Diagram, options: PictureOptions): Rows {
 	const slots = new Map<string, Slot>();
 	const sites: Rows['sites'][number][] = [];
 	let count = 0;
-	for (const band of bandsOf(network, unitsOf(network, diagram, options), options.width)) {
-		let left = -bandWidth(band) / 2;
+	const units = unitsOf(network, diagram, options);
+	for (const band of bandsOf(network, {units, diagram}, options.width)) {
+		let left = Math.round(-bandWidth(band) / 2);
 		const placed = band.map(column => {
 			const x = left;
 			left += outerWidth(column) + SITE_GAP;
@@ -54,8 +54,16 @@ export function rowsOf(network: Network, diagram: Diagram, options: PictureOptio
 		for (const tier of Object.values(TIERS)) {
 			const top = count;
 			for (const {column, x, width} of placed) {
+				const inner = {x: x + (width - column.width) / 2, width: column.width};
 				for (const [index, line] of linesOf(column, tier).entries()) {
-					placeLine(line, {x, width, row: top + index}, slots);
+					const [first] = line;
+					const slot = {...inner, row: top + index, isBelowServers: tier === TIERS.lower};
+					if (first !== undefined && diagram.lower !== null && isBar(line, column)) {
+						slots.set(first.boxes[0].id, {...slot, isBar: true});
+					} else {
+						const gutter = tier === TIERS.server ? column.gutter : 0;
+						placeLine(line, {...slot, x: slot.x + gutter, width: slot.width - gutter}, slots);
+					}
 					count = Math.max(count, top + index + 1);
 				}
 			}
@@ -69,103 +77,95 @@ export function rowsOf(network: Network, diagram: Diagram, options: PictureOptio
 	return {count, slots, sites};
 }
 
-function unitsOf({sites}: Network, diagram: Diagram, options: PictureOptions): readonly Unit[] {
-	const groupOf = ({id}: Box): SwitchGroup | undefined =>
-		diagram.groups.find(({switches}) => switches.includes(id));
-	const servers = new Set(
-		diagram.boxes.filter(({devices}) => devices[0].kind === 'server').map(({id}) => id),
-	);
-	const access = new Set(diagram.links.filter(({to}) => servers.has(to)).map(({from}) => from));
-	const isFlat = diagram.links.every(({to}) => servers.has(to)) && !diagram.boxes.some(isGateway);
-	return [...groupBy(diagram.boxes, box => groupOf(box) ?? box).values()].map(members => {
-		const [first] = members;
-		const group = groupOf(first);
-		const boxes = members.map(box => ({...box, width: options.boxWidth ?? textWidth(box)}));
-		const gap = servers.has(first.id) ? BOX_GAP : SWITCH_GAP;
-		return {
-			boxes,
-			group,
-			gap,
-			site: sites.find(({id}) => id === first.devices[0].site),
-			tier: tierOf(
-				first,
-				[group ?? first, ...members].some(({id}) => access.has(id)),
-				isFlat,
-			),
-			width:
-				lineWidth(boxes.map(({width}) => ({width, gap}))) +
-				(group === undefined ? 0 : 2 * GROUP_PADDING),
-		};
-	});
-}
+const isBar = ([first, second]: readonly Unit[], {units}: Column): boolean =>
+	second === undefined &&
+	first?.boxes.length === 1 &&
+	(first.tier === TIERS.access || first.tier === TIERS.lower) &&
+	units.some(({tier}) => tier === TIERS.server);
 
-const isGateway = ({devices: [device]}: Box): boolean =>
-	device.kind === 'server' && device.forwards && device.role === 'bystander';
-
-/** In a flat network every cable ends at a server, and providers stand beside the switches. */
-function tierOf(box: Box, hasServers: boolean, isFlat: boolean): number {
-	const [{kind}] = box.devices;
-	if (kind === 'server') {
-		return isGateway(box) ? TIERS.gateway : TIERS.server;
-	}
-	if (kind === 'router' && !isFlat) {
-		return TIERS.provider;
-	}
-	return hasServers ? TIERS.access : TIERS.core;
-}
-
-function textWidth({name, details}: Box): number {
-	const widths = [
-		name.length * NAME_CHARACTER_WIDTH,
-		...details.map(text => text.length * SMALL_CHARACTER_WIDTH),
-	];
-	return Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16);
-}
-
-/** Sites that stand side by side. What connects them and has no site of its own stands above them all. */
+/** Sites that stand side by side. What connects them and has no site of its own stands above them all, and so does a witness. */
 function bandsOf(
-	{sites}: Network,
-	units: readonly Unit[],
+	network: Network,
+	{units, diagram}: {readonly units: readonly Unit[]; readonly diagram: Diagram},
 	widthMax: number,
 ): readonly (readonly Column[])[] {
-	const columnOf = (own: readonly Unit[]): Column[] =>
-		own.length === 0
-			? []
-			: [{site: own[0]?.site, units: own, width: Math.max(...own.map(({width}) => width))}];
-	const isShared = ({site, tier}: Unit): boolean => site === undefined && tier !== TIERS.server;
-	const columns = [...sites, undefined].flatMap(site =>
+	const columnOf = (own: readonly Unit[]): Column[] => {
+		const column = {site: own[0]?.site, units: own, gutter: gutterOf(own, diagram), width: Infinity};
+		const width = diagram.lower === null ? Math.max(...own.map(unit => unit.width)) : neededWidth(column);
+		return own.length === 0 ? [] : [{...column, width}];
+	};
+	const isShared = ({site, tier}: Unit): boolean =>
+		site === undefined && network.sites.length > 0 && tier < TIERS.server && !hasServersWithoutSite(units, tier);
+	const columns = [...network.sites, undefined].flatMap(site =>
 		columnOf(units.filter(unit => unit.site === site && !isShared(unit))),
 	);
+	const isWitness = ({site}: Column): boolean => witnessSites(network).has(site?.id ?? '');
+	const fits = (band: readonly Column[]): boolean => bandWidth(band) <= widthMax;
 	const bands = [
 		columnOf(units.filter(isShared)),
-		...wrap(columns, band => bandWidth(band) <= widthMax),
+		...wrap(columns.filter(isWitness), fits),
+		...wrap(columns.filter(column => !isWitness(column)), fits),
 	];
 	for (const band of bands) {
 		widen(band, widthMax);
 	}
+	for (const equal of groupBy(columns, shapeOf).values()) {
+		const width = Math.min(...equal.map(column => column.width));
+		for (const column of equal) {
+			column.width = width;
+		}
+	}
 	return bands;
 }
 
-/** Gives spare width to the tallest column for as long as that saves rows, and what is left to the sites' names. */
+/** Access switches without a site stay with the servers that have none, where most servers have none. */
+function hasServersWithoutSite(units: readonly Unit[], tier: number): boolean {
+	const servers = units.filter(unit => unit.tier === TIERS.server);
+	return tier === TIERS.access && 2 * servers.filter(({site}) => site === undefined).length > servers.length;
+}
+
+/** The same for sites that have to be drawn alike. */
+const shapeOf = ({site, units, gutter}: Column): string =>
+	JSON.stringify([site === undefined, gutter, units.map(({tier, width}) => [tier, width])]);
+
+function gutterOf(units: readonly Unit[], {links}: Diagram): number {
+	const idsIn = (tier: number) => new Set(units.filter(unit => unit.tier === tier).flatMap(({boxes}) => boxes.map(({id}) => id)));
+	const [upper, lower] = [idsIn(TIERS.access), idsIn(TIERS.lower)];
+	const passing = links.filter(({from, to}) => (upper.has(from) && lower.has(to)) || (upper.has(to) && lower.has(from)));
+	const labelWidth = Math.max(0, ...passing.map(({label}) => label.length * SMALL_CHARACTER_WIDTH));
+	return passing.length === 0 ? 0 : Math.ceil((passing.length + 0.5) * GUTTER_SPACING + Math.max(0, labelWidth - 24));
+}
+
+function neededWidth(column: Column): number {
+	return Math.max(
+		...Object.values(TIERS).flatMap(tier =>
+			linesOf(column, tier).map(line => lineWidth(line) + (tier === TIERS.server ? column.gutter : 0)),
+		),
+	);
+}
+
+/** Gives spare width to the tallest columns for as long as that saves rows, and what is left to the sites' names. */
 function widen(band: readonly Column[], widthMax: number): void {
-	const allLines = (column: Column): readonly (readonly Unit[])[] =>
-		Object.values(TIERS).flatMap(tier => linesOf(column, tier));
-	const wraps = (column: Column): number =>
-		allLines(column).length - allLines({...column, width: Infinity}).length;
+	const lineCount = (column: Column): number => Object.values(TIERS).flatMap(tier => linesOf(column, tier)).length;
+	const wraps = (column: Column): number => lineCount(column) - lineCount({...column, width: Infinity});
 	while (bandWidth(band) < widthMax) {
-		const [tallest] = band.toSorted((a, b) => wraps(b) - wraps(a));
-		if (tallest === undefined || wraps(tallest) === 0) {
+		const most = Math.max(0, ...band.map(wraps));
+		if (most === 0) {
 			break;
 		}
-		tallest.width += 4;
+		for (const column of band.filter(one => wraps(one) === most)) {
+			column.width += 4;
+		}
 	}
 	for (const column of band) {
-		column.width = Math.max(...allLines(column).map(lineWidth));
+		column.width = neededWidth(column);
 	}
 	const spare = Math.max(0, widthMax - bandWidth(band)) / band.length;
-	for (const column of band) {
-		const wanted = (column.site?.title.length ?? 0) * NAME_CHARACTER_WIDTH;
-		column.width += Math.max(0, Math.min(spare, wanted - column.width));
+	const wanted = band.map(column =>
+		Math.max(...band.filter(other => shapeOf(other) === shapeOf(column)).map(({site}) => site?.title.length ?? 0)) * NAME_CHARACTER_WIDTH,
+	);
+	for (const [index, column] of band.entries()) {
+		column.width += Math.floor(Math.max(0, Math.min(spare, (wanted[index] ?? 0) - column.width)));
 	}
 }
 
@@ -190,24 +190,20 @@ function wrap<Item>(items: readonly Item[], fits: (line: readonly Item[]) => boo
 }
 
 function placeLine(line: readonly Unit[], within: Slot, slots: Map<string, Slot>): void {
-	const {row} = within;
 	let left = Math.round(within.x + (within.width - lineWidth(line)) / 2);
 	for (const {group, boxes, width, gap} of line) {
 		let x = left;
 		if (group !== undefined) {
-			slots.set(group.id, {x, width, row});
+			slots.set(group.id, {...within, x, width});
 			x += GROUP_PADDING;
 		}
 		for (const box of boxes) {
-			slots.set(box.id, {x, width: box.width, row});
+			slots.set(box.id, {...within, x, width: box.width});
 			x += box.width + gap;
 		}
 		left += width + gap;
 	}
 }
-
-const lineWidth = (line: readonly Pick<Unit, 'width' | 'gap'>[]): number =>
-	line.reduce((sum, {width, gap}, index) => sum + width + (index === 0 ? 0 : gap), 0);
 
 const outerWidth = ({site, width}: Column): number =>
 	width + (site === undefined ? 0 : 2 * SITE_PADDING);

@@ -1,20 +1,75 @@
 /** The parts of a picture as SVG elements in plain data, which the report writes as text and the studio gives to Preact. */
 import {px, shortened} from '../drawing/svg.ts';
-import type {LegendEntry, Line, Link, Picture, Point, Rectangle} from './picture.types.ts';
+import {pointAlong} from './lines.ts';
+import type {Box, LegendEntry, Line, Link, Picture, Point, Rectangle, Risk} from './picture.types.ts';
 import {NETWORK_COLOURS} from './style.ts';
+import {LETTER_WIDTH} from './units.ts';
 
 export type Shape = {
-	readonly tag: 'rect' | 'text' | 'polyline' | 'circle';
+	readonly tag: 'rect' | 'text' | 'polyline' | 'circle' | 'path';
 	readonly attributes: Readonly<Record<string, string | number>>;
 	readonly text?: string;
 };
 
-/** Sites, switch groups and buses, beneath everything else. */
+/** Sites, groups and buses, beneath everything else. */
 export function groundShapes({sites, groups, buses}: Picture): readonly Shape[] {
 	return [
 		...sites.map(site => rectangle('site', site, 8)),
-		...groups.map(group => rectangle('switch-group', group, 6)),
+		...groups.map(group => rectangle(group.kind === 'array' ? 'chassis' : 'switch-group', group, 6)),
 		...buses.map(bus => polyline(bus, bus.points)),
+	];
+}
+
+/** By so much a storage box is taller, and its text lower. */
+export const LID_HEIGHT = 10;
+
+/** Storage is a cylinder, as in every network diagram. */
+export function outlineShapes(box: Rectangle & Pick<Box, 'isStorage'>, rx: number): readonly Shape[] {
+	const outline = rectangle('box', box, rx);
+	if (!box.isStorage) {
+		return [outline];
+	}
+	const [radius, ry] = [px(box.width / 2), 6];
+	return [
+		{...outline, attributes: {...outline.attributes, class: 'box storage', rx: radius, ry}},
+		{tag: 'path', attributes: {class: 'lid', d: `M${px(box.x)} ${px(box.y + ry)}a${radius} ${ry} 0 0 0 ${px(box.width)} 0`}},
+	];
+}
+
+/** The letters of the feeds and shared risks that each box and cable depends on. */
+export function letterShapes({boxes, lines, risks}: Picture): readonly Shape[] {
+	return [
+		...boxes.flatMap(({x, y, width, devices, risks: own}) =>
+			own.flatMap((risk, index) =>
+				letter(
+					risk,
+					devices[0].kind === 'server'
+						? {x: x - 1, y: y + 13 + index * LETTER_WIDTH}
+						: {x: x + width - 6 - (own.length - index - 0.5) * LETTER_WIDTH, y: y + 28},
+				),
+			),
+		),
+		...risks.flatMap(risk =>
+			lines
+				.filter(({cables}) => cables.some(({id}) => risk.cables.includes(id)))
+				.flatMap(({own}) => letter(risk, pointAlong(own, 0.3))),
+		),
+	];
+}
+
+export function riskShapes(risk: Picture['risks'][number]): readonly Shape[] {
+	const {x, y, width, height, title} = risk;
+	return [
+		rectangle('box', risk, height / 2),
+		...letter(risk, {x: x + 14, y: y + height / 2}),
+		text('risk-name', {x: x + 27, y: y + 17}, shortened(title, Math.floor((width - 38) / 6.4))),
+	];
+}
+
+function letter(risk: Risk, {x, y}: Point): readonly Shape[] {
+	return [
+		{tag: 'circle', attributes: {class: 'letter', cx: px(x), cy: px(y), r: 7.5}},
+		text('letter-name', {x, y: y + 4}, risk.letter),
 	];
 }
 
@@ -75,10 +130,11 @@ export function swatchShape(entry: LegendEntry): Shape {
 	};
 }
 
-/** `Ceph (10.3.0.0/24)`. */
-export function legendText({name, subnets}: LegendEntry): string {
+/** `Ceph (10.3.0.0/24), 25G`. */
+export function legendText({name, subnets, label}: LegendEntry): string {
 	const others = subnets.filter(subnet => subnet !== name);
-	return others.length === 0 || others.length > 2 ? name : `${name} (${others.join(', ')})`;
+	const named = others.length === 0 || others.length > 2 ? name : `${name} (${others.join(', ')})`;
+	return label === undefined ? named : `${named}, ${label}`;
 }
 
 export function rectangle(className: string, {x, y, width, height}: Rectangle, rx: number): Shape {

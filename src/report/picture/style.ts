@@ -19,6 +19,11 @@ export const PICTURE_STYLE = `${colours(0)}
 @media screen and (prefers-color-scheme: dark) { ${colours(1)} }
 .site { fill: var(--site); stroke: var(--edge); stroke-width: .6; }
 .switch-group { fill: var(--panel); stroke: var(--edge); stroke-dasharray: 4 3; }
+.chassis { fill: var(--panel); stroke: var(--soft); stroke-width: 1.2; }
+.lid { fill: none; stroke: var(--soft); stroke-width: 1.2; pointer-events: none; }
+.letter { fill: var(--ink); stroke: var(--paper); pointer-events: none; }
+svg .letter-name { font: 700 11px Arial, "Liberation Sans", sans-serif; fill: var(--paper); text-anchor: middle; pointer-events: none; }
+svg .risk-name { font: 11.5px Arial, "Liberation Sans", sans-serif; }
 .wire, .arc { fill: none; stroke: var(--net, var(--soft)); stroke-width: 1.8; stroke-linejoin: round; }
 .wire.bond { stroke-width: 4; }
 .arc { stroke-dasharray: 6 4; }

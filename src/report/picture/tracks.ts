@@ -1,6 +1,6 @@
 /** The horizontal parts of lines: how deep in a channel each net runs, so that none covers another, and where its label is. */
 import {around, type Net, verticalsIn} from './pins.ts';
-import {SMALL_CHARACTER_WIDTH} from './rows.ts';
+import {SMALL_CHARACTER_WIDTH} from './units.ts';
 
 const TRACK_SPACING = 9;
 const LABELLED_TRACK_SPACING = 18;

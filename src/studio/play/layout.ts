@@ -16,7 +16,7 @@ const NARROW_PX_MAX = 520;
 /** Below the smaller one labels cannot be read, and the picture scrolls instead. */
 const SCALE = {min: 0.7, max: 1.35};
 /** Longer rows, drawn smaller, may fit where the room is low. */
-const STRETCHES = [1, 1.15, 1.3];
+const STRETCHES = [1, 1.2, 1.4];
 
 /** In CSS pixels; on a page that scrolls the height is infinite. */
 export type Room = {readonly width: number; readonly height: number};
@@ -25,15 +25,17 @@ type Seats = {readonly rows: number; readonly aRow: number};
 
 export type Layout = {readonly plan: Picture; readonly seats: Seats; readonly scale: number};
 
-export function layoutIn(room: Room, network: Network): Layout {
+export function layoutIn(room: Room, network: Network, hidesRisks = false): Layout {
 	const seats = seatsOf(network, room.width);
 	const options = optionsOf(network, seats, room.width);
 	const layouts = STRETCHES.map(stretch => {
-		const plan = pictureOf(network, {...options, width: Math.max(360, room.width) * stretch});
+		const plan = pictureOf(network, {...options, hidesRisks, width: Math.max(360, room.width) * stretch});
 		const {width, height} = plan.view;
 		return {plan, seats, scale: Math.min(SCALE.max, room.width / width, room.height / height)};
 	});
-	const best = layouts.reduce((one, other) => (other.scale > one.scale ? other : one));
+	// Straight cables are easier to follow than larger boxes.
+	const straight = layouts.filter(({plan}) => plan.isOneRow && plan.view.width * SCALE.min <= room.width);
+	const best = (straight.length > 0 ? straight : layouts).reduce((one, other) => (other.scale > one.scale ? other : one));
 	return {...best, scale: Math.max(SCALE.min, best.scale)};
 }
 

@@ -1,0 +1,89 @@
+/** How wide each box is, and on which level of the network it stands. */
+import {groupBy} from '../../core/group-by.ts';
+import type {Network, Site} from '../../network/network.types.ts';
+import type {Box, Diagram, Group, PictureOptions} from './picture.types.ts';
+import {isGateway, neighboursIn} from './sides.ts';
+
+/** Mean widths of a character, with a margin for fonts that are wider than Arial. */
+export const NAME_CHARACTER_WIDTH = 7.6;
+export const SMALL_CHARACTER_WIDTH = 5.9;
+export const GROUP_PADDING = 8;
+const BOX_GAP = 14;
+/** Between switches: room for their cable and its label. */
+const SWITCH_GAP = 64;
+
+/** `outside`: a switch between the provider and the gateways. `lower`: switches below their servers. */
+export const TIERS = {provider: 0, outside: 1, gateway: 2, core: 3, access: 4, server: 5, lower: 6} as const;
+
+type Sized = Box & {readonly width: number};
+
+/** What is never wrapped: a box, or the boxes of a group. */
+export type Unit = {
+	readonly boxes: readonly [Sized, ...Sized[]];
+	readonly group: Group | undefined;
+	readonly site: Site | undefined;
+	readonly tier: number;
+	readonly width: number;
+	readonly gap: number;
+};
+
+export function unitsOf(network: Network, diagram: Diagram, options: PictureOptions): readonly Unit[] {
+	const groupOf = ({id}: Box): Group | undefined => diagram.groups.find(({members}) => members.includes(id));
+	const sized = diagram.boxes.map(box => ({...box, width: widthOf(box, options)}));
+	return [...groupBy(sized, box => groupOf(box) ?? box).values()].map(boxes => {
+		const [first] = boxes;
+		const group = groupOf(first);
+		const gap = first.devices[0].kind === 'server' ? BOX_GAP : SWITCH_GAP;
+		return {
+			boxes,
+			group,
+			gap,
+			site: network.sites.find(({id}) => id === first.devices[0].site),
+			tier: tierOf(network, boxes, diagram),
+			width: lineWidth(boxes.map(({width}) => ({width, gap}))) + (group === undefined ? 0 : 2 * GROUP_PADDING),
+		};
+	});
+}
+
+function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): number {
+	const [device] = boxes[0].devices;
+	const neighbours = neighboursIn(network);
+	const peers = boxes.flatMap(({devices}) => neighbours(devices[0]));
+	const isLower = ({id}: {readonly id: string}): boolean => lower?.has(id) === true;
+	if (device.kind === 'server') {
+		// Gateways stand together, beside the servers if one of them is cabled to a switch below those.
+		const isBeside = network.devices.some(one => isGateway(one) && one.site === device.site && neighbours(one).some(isLower));
+		return isGateway(device) && !isBeside ? TIERS.gateway : TIERS.server;
+	}
+	if (isLower(device)) {
+		return TIERS.lower;
+	}
+	// In a flat network every cable ends at a server, and providers stand beside the switches.
+	const isFlat = network.devices.every(one =>
+		one.kind === 'server' ? !isGateway(one) : neighbours(one).every(({kind}) => kind === 'server'),
+	);
+	if (device.kind === 'router' && !isFlat) {
+		return TIERS.provider;
+	}
+	if (peers.some(isGateway) && peers.every(one => isGateway(one) || one.kind === 'router')) {
+		return TIERS.outside;
+	}
+	return peers.some(one => one.kind === 'server' && !isGateway(one)) ? TIERS.access : TIERS.core;
+}
+
+/** Of the letter of a feed. A switch has them inside, a server on its edge. */
+export const LETTER_WIDTH = 16;
+
+function widthOf({name, details, devices, risks}: Box, {boxWidth}: PictureOptions): number {
+	const isServer = devices[0].kind === 'server';
+	const letters = isServer ? 0 : risks.length * LETTER_WIDTH;
+	const nameWidth = name.length * NAME_CHARACTER_WIDTH;
+	if (boxWidth !== undefined) {
+		return isServer ? boxWidth : Math.max(boxWidth, Math.min(220, Math.ceil(nameWidth) + 24) + letters);
+	}
+	const widths = [nameWidth, ...details.map(text => text.length * SMALL_CHARACTER_WIDTH)];
+	return Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16) + 2 * letters;
+}
+
+export const lineWidth = (line: readonly Pick<Unit, 'width' | 'gap'>[]): number =>
+	line.reduce((sum, {width, gap}, index) => sum + width + (index === 0 ? 0 : gap), 0);
