@@ -1,6 +1,8 @@
 /** A candidate of the search as `advise` reports it. */
 import {shoppingList, totalOf} from '../advice/_purchase.ts';
 import {whyNoRepair} from '../advice/index.ts';
+import {hardwareOf} from '../report/summary/hardware.ts';
+import {type TradeOff, tradeOffOf} from '../report/summary/trade-off.ts';
 import type {Judgement} from '../scoring/judge.ts';
 import {type Candidate, isReady} from './_try-changes.ts';
 import type {TriedSet, Unrepaired} from './advice.types.ts';
@@ -34,9 +36,24 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 			(sum, {monthlyEur}) => (sum === null || monthlyEur === null ? null : sum + monthlyEur),
 			0,
 		),
+		tradeOff: repairTradeOff(candidate, base),
 		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
 	};
 }
+
+function repairTradeOff(candidate: Candidate, base: Candidate): TradeOff {
+	const found = tradeOffOf(sideOf(base), sideOf(candidate));
+	const purchase = totalOf(candidate.proposals.map(proposal => proposal.purchase));
+	// The hardware list has no line for these, and what has to be bought is never free.
+	const unlisted = (purchase.sites ?? 0) + (purchase.pdus ?? 0);
+	const isUncounted = found.price.length === 0 && found.monthlyEur === 0 && shoppingList(purchase).length > 0;
+	return {...found, unpriced: Math.max(found.unpriced + unlisted, Number(isUncounted))};
+}
+
+const sideOf = ({design, judgement: {yearlyDowntime}}: Candidate) => ({
+	hardware: hardwareOf(design.network),
+	yearlyDowntime,
+});
 
 const statusIn = ({checks}: Judgement, id: string): string | undefined =>
 	checks.find(check => check.id === id)?.status;

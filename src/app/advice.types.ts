@@ -1,4 +1,5 @@
 /** The document that `advise` ends with. */
+import type {TradeOff} from '../report/summary/trade-off.ts';
 import type {Result} from '../scoring/result.types.ts';
 
 export const ADVICE_SCHEMA_VERSION = 1;
@@ -27,6 +28,8 @@ export type TriedSet = {
 	readonly monthlyEur: number | null;
 	/** For all its changes together, such as `1 switch` and `5 cables`. */
 	readonly toBuy: readonly string[];
+	/** The difference in hardware, price and downtime to the design as it is. */
+	readonly tradeOff?: TradeOff;
 };
 
 /** A gate that no set of changes has turned. */

@@ -1,6 +1,7 @@
 /** The list to order from, for a spreadsheet: one row for equal pieces, then a total for each currency. */
 import {counted} from '../checks/_words.ts';
 import {type Price, sumsOf} from '../core/money.ts';
+import type {Network} from '../network/network.types.ts';
 import {csvText, type CsvValue} from './_csv.ts';
 import type {ReportFormat} from './report.types.ts';
 import {type HardwareItem, hardwareOf} from './summary/hardware.ts';
@@ -10,7 +11,7 @@ export const order: ReportFormat = {
 	id: 'order',
 	fileName: 'order.csv',
 	title: 'The hardware to order, for a spreadsheet',
-	render: ({network}) => orderCsv(hardwareOf(network)),
+	render: ({network}) => orderCsv(network),
 };
 
 const COLUMNS = [
@@ -29,7 +30,8 @@ const COLUMNS = [
 /** Without it Excel reads the file in the system's legacy code page. */
 const BYTE_ORDER_MARK = '\ufeff';
 
-export function orderCsv(items: readonly HardwareItem[]): string {
+export function orderCsv(network: Network): string {
+	const items = hardwareOf(network);
 	return BYTE_ORDER_MARK + csvText([COLUMNS, ...items.map(itemRow), ...totalRows(items)]);
 }
 

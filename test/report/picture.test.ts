@@ -1,16 +1,45 @@
 import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
+import {check} from '../../src/app/check.ts';
 import {loadNetwork} from '../../src/app/load-network.ts';
 import {nameRanges} from '../../src/core/name-ranges.ts';
+import {weakPoints} from '../../src/report/_weak-points.ts';
 import {overviewOf} from '../../src/report/drawing/topology.ts';
 import {pictureOf} from '../../src/report/picture/layout.ts';
+import {shortNames} from '../../src/report/picture/names.ts';
 import type {Picture, Point, Rectangle} from '../../src/report/picture/picture.types.ts';
 import {companyDesign} from '../_support/company-design.ts';
+import {SAN_DESIGN} from '../_support/priced-designs.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 
 const company = (nodes: number) => loadNetwork(companyDesign(nodes, 2), 'company.yaml');
 
+const rooms = loadNetwork(
+	`schemaVersion: 1
+name: rooms
+title: Six nodes in two rooms
+sites: {room1..2: {}, witness: {}}
+servers:
+  node1..3: {site: room1, interfaces: &nics {eth0: {address: 10.1.0.$n/24}, eth1: {address: 10.2.0.$n/24}}}
+  node4..6: {site: room2, interfaces: *nics}
+  arbiter: {site: witness, role: arbiter, interfaces: {eth0: {address: 10.1.0.9/24}}}
+switches: {room1-switch1..2: {site: room1}, room2-switch1..2: {site: room2}}
+cables:
+  node1..3-a: {ends: [node$n.eth0, room1-switch1]}
+  node1..3-b: {ends: [node$n.eth1, room1-switch2]}
+  node4..6-a: {ends: [node$n.eth0, room2-switch1]}
+  node4..6-b: {ends: [node$n.eth1, room2-switch2]}
+  line1..2: {ends: [room1-switch$n, room2-switch$n]}
+  witness: {ends: [arbiter.eth0, room1-switch1]}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}, {over: eth1}], quorum: {device: {net: {host: arbiter}}}}}
+`,
+	'rooms.yaml',
+);
+const san = loadNetwork(SAN_DESIGN, 'san.yaml');
+
 const networks = [
+	rooms,
+	san,
 	...['topology', 'topology/gallery'].flatMap(folder =>
 		readdirSync(folder)
 			.filter(name => name.endsWith('.yaml'))
@@ -74,15 +103,85 @@ test('every device and cable is drawn, in its site, and nothing covers anything 
 	}
 });
 
-test('an MLAG pair stands side by side, and a bond to it is one line', t => {
-	const {devices, cables, groups, legend} = overviewOf(company(5), new Set());
-	t.is(devices.get('switch1')?.y, devices.get('switch2')?.y);
-	t.is(cables.get('node1-ceph1'), cables.get('node1-ceph2'));
-	t.like(cables.get('node1-ceph1'), {from: groups[0]?.id, label: '2 × 25G'});
+test('nodes stand between their two switches, and the legend has the speed of their cables', t => {
+	const {devices, cables, legend} = overviewOf(company(5), new Set());
+	const [upper = 0, node = 0, lower = 0] = ['switch1', 'node1', 'switch2'].map(id => devices.get(id)?.y);
+	t.true(upper < node && node < lower);
+	t.like(cables.get('node1-ceph1'), {from: 'switch1', isBond: true});
+	t.is(legend.at(-1)?.label, '25G');
 	t.deepEqual(
 		legend.map(({name}) => name),
 		['corosync link 0', 'corosync link 1', 'Ceph'],
 	);
+});
+
+test('where the nodes need several rows, an MLAG pair stands side by side, and a bond to it is one line', t => {
+	const {devices, cables, groups} = pictureOf(company(5), {detail: 'overview', width: 400});
+	t.is(devices.get('switch1')?.y, devices.get('switch2')?.y);
+	t.is(cables.get('node1-ceph1'), cables.get('node1-ceph2'));
+	t.like(cables.get('node1-ceph1'), {from: groups[0]?.id, label: '2 × 25G'});
+});
+
+test('in two rooms with six nodes every cable of a node is one straight line', t => {
+	const {lines, buses} = pictureOf(rooms, {detail: 'every-part', width: 940, boxWidth: 108});
+	const ofNodes = lines.filter(({to}) => to.startsWith('node'));
+	t.deepEqual(buses, []);
+	t.deepEqual(
+		ofNodes.map(({points}) => new Set(points.map(({x}) => x)).size),
+		Array.from({length: 12}, () => 1),
+	);
+});
+
+test('equal rooms are drawn alike at every width', t => {
+	for (let width = 280; width < 1300; width += 60) {
+		const {sites, boxes} = pictureOf(rooms, {detail: 'every-part', width, boxWidth: 108});
+		const [one, two] = ['room1', 'room2'].map(room => {
+			const frame = sites.find(({id}) => id === room);
+			const own = boxes.filter(({devices}) => devices[0].site === room);
+			const rows = [...new Set(own.map(({y}) => y))].sort((a, b) => a - b);
+			return own.map(box => [box.x - (frame?.x ?? 0), box.width, rows.indexOf(box.y)]);
+		});
+		t.deepEqual(one, two, `${width} px`);
+	}
+});
+
+test('no bus joins what stands above its switch with what stands below', t => {
+	for (const width of [360, 1200]) {
+		const {lines, buses, devices} = pictureOf(san, {detail: 'every-part', width});
+		t.true(lines.filter(({to}) => to === 'firewall').every(({own, points}) => own === points));
+		for (const {from, points} of buses) {
+			t.is(new Set(points.map(({y}) => y > (devices.get(from)?.y ?? 0))).size, 1);
+		}
+	}
+});
+
+test('a feed and a chassis carry their own marks, and what hangs on a feed has its letter', t => {
+	const {network, result} = check(SAN_DESIGN);
+	const weak = weakPoints(network, result);
+	t.deepEqual(
+		['shared-risk:ups1', 'shared-risk:box', 'device:switch1', 'device:san1'].map(id => weak.has(id)),
+		[true, true, false, false],
+	);
+	const {devices, groups} = overviewOf(network, weak);
+	t.deepEqual(
+		['node1', 'switch1', 'switch2'].map(id => devices.get(id)?.risks.map(({letter}) => letter).join('')),
+		['AB', 'A', 'B'],
+	);
+	t.like(groups, [{id: 'shared-risk:box', title: 'array, 12 TB', members: ['san1', 'san2']}]);
+	t.deepEqual([devices.get('san1')?.isStorage, devices.get('node1')?.isStorage], [true, false]);
+});
+
+test('long names are cut so that they still differ', t => {
+	const cases = [
+		['room1-switch1', 'room1-switch2', 'room2-switch1', 'room2-switch2'],
+		['frankfurt1-pve-node-01', 'frankfurt1-pve-node-02', 'frankfurt2-pve-node-01'],
+		['company-east-hypervisor-prod', 'company-west-hypervisor-prod', 'company-west-hypervisor-test'],
+	];
+	for (const names of cases) {
+		const short = names.map(shortNames(names, 11));
+		t.is(new Set(short).size, names.length, short.join(' '));
+		t.true(short.every(({length}) => length <= 11));
+	}
 });
 
 test('identical nodes are folded, but not one that is wired differently or is a weak point', t => {

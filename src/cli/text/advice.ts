@@ -3,6 +3,7 @@ import {Chalk, type ChalkInstance} from 'chalk';
 import {visibleText} from '../../report/_markup.ts';
 import {scoreText, VERDICT_WORDS} from '../../report/_words.ts';
 import {wrapped} from '../../report/_wrap.ts';
+import {repairTradeOffTexts} from '../../report/summary/trade-off.ts';
 import type {Advice, TriedSet} from '../../app/advice.types.ts';
 
 type Brush = {readonly paint: ChalkInstance; readonly width: number};
@@ -70,7 +71,6 @@ function withoutTurning(
 
 function setText(set: TriedSet, mark: string, brush: Brush): string {
 	const {changes, verdict, score, mends, breaks, monthlyEur, toBuy, evidence} = set;
-	const price = monthlyEur === null || monthlyEur === 0 ? '' : `, ${String(monthlyEur)} € a month`;
 	const how =
 		evidence === 'static' ? ' by the forecast' : `, ${scoreText(score)} of 100 in the simulator`;
 	const bought =
@@ -79,12 +79,13 @@ function setText(set: TriedSet, mark: string, brush: Brush): string {
 			: changes.filter(change => change.monthlyEur === null).map(({costs}) => costs);
 	const style = verdict.startsWith('ready') ? brush.paint.green.bold : brush.paint.bold;
 	return [
-		`  ${style(`${mark}  ${VERDICT_WORDS[verdict]}`)}${how}${price}`,
+		`  ${style(`${mark}  ${VERDICT_WORDS[verdict]}`)}${how}`,
 		...changes.flatMap(({title, weakens}) => [
 			...lines(title, '• ', brush),
 			...(weakens === null ? [] : lines(`Drawback: ${weakens}`, '  ', brush)),
 		]),
 		...lines(`To buy: ${bought.join(', ') || 'nothing'}`, '', brush),
+		...repairTradeOffTexts(set.tradeOff).flatMap(text => lines(text, '', brush)),
 		...(mends.length === 0 ? [] : lines(`Fixes: ${mends.join(', ')}`, '', brush)),
 		...(breaks.length === 0 ? [] : lines(`New findings: ${breaks.join(', ')}`, '', brush)),
 	].join('\n');

@@ -16,7 +16,7 @@ import {roleWords} from '../picture/diagram.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
 import {shortNames} from '../picture/names.ts';
-import {groundShapes, labelShapes, letterShapes, LID_HEIGHT, lineShapes, outlineShapes, rectangle, riskShapes, text} from '../picture/shapes.ts';
+import {groundShapes, labelShapes, letterShapes, lineShapes, outlineShapes, rectangle, riskShapes, text, textArea} from '../picture/shapes.ts';
 import {px, shortened, svg} from './svg.ts';
 import {shapes} from './topology.ts';
 
@@ -121,14 +121,14 @@ export function replayStage(network: Network, moment: Moment): Markup {
 		});
 	const shortName = shortNames(picture.boxes.map(({id}) => id), 20);
 	const boxes = picture.boxes.map(box => {
-		const top = box.y + (box.isStorage ? LID_HEIGHT : 0);
+		const inner = textArea(box);
 		const index = network.devices.indexOf(box.devices[0]);
-		const x = box.x + box.width / 2;
+		const x = inner.x + inner.width / 2;
 		return markup`<g ${part(index, 'device')}><title>${box.devices[0].title}</title>${shapes([
 			...outlineShapes(box, 4),
 			rectangle('shade', box, 4),
-			text('device-name', {x, y: top + 18}, shortName(box.id)),
-			text('word', {x, y: top + 33}, looks[index]?.word ?? ''),
+			text('device-name', {x, y: inner.y + 18}, shortName(box.id)),
+			text('word', {x, y: inner.y + 33}, looks[index]?.word ?? ''),
 		])}</g>`;
 	});
 	return svg({...picture.view, label: 'The network at this time', className: 'topology replay'}, [

@@ -10,12 +10,12 @@ import {
 	groundShapes,
 	labelShapes,
 	letterShapes,
-	LID_HEIGHT,
 	lineShapes,
 	outlineShapes,
 	riskShapes,
 	type Shape,
 	text,
+	textArea,
 } from '../picture/shapes.ts';
 import {NAME_CHARACTER_WIDTH, SMALL_CHARACTER_WIDTH} from '../picture/units.ts';
 import {px, SHEET_WIDTH, shortened, svg} from './svg.ts';
@@ -54,25 +54,25 @@ export function shapes(list: readonly Shape[]): Markup {
 }
 
 function deviceBox(box: Picture['boxes'][number], weak: WeakPoints, names: readonly string[]): Markup {
-	const {id, x, y, width, name, details, devices, isStorage} = box;
-	const top = y + (isStorage ? LID_HEIGHT : 0);
+	const {id, x, y, width, name, details, devices} = box;
+	const inner = textArea(box);
 	const [{kind}] = devices;
 	const isWeak = weak.has(`device:${id}`);
-	const centre = x + width / 2;
+	const centre = inner.x + inner.width / 2;
 	const stack = (devices.length === 1 ? [0] : [6, 3, 0]).flatMap(offset =>
 		outlineShapes({...box, x: x + offset, y: y + offset}, kind === 'router' ? 20 : 4),
 	);
 	const words = [
 		text(
 			'device-name',
-			{x: centre, y: top + 18},
-			shortNames(names, Math.floor(width / NAME_CHARACTER_WIDTH))(name),
+			{x: centre, y: inner.y + 18},
+			shortNames(names, Math.floor(inner.width / NAME_CHARACTER_WIDTH))(name),
 		),
 		...details.map((detail, index) =>
 			text(
 				'detail',
-				{x: centre, y: top + 33 + index * 14},
-				shortened(detail, Math.floor(width / SMALL_CHARACTER_WIDTH)),
+				{x: centre, y: inner.y + 33 + index * 14},
+				shortened(detail, Math.floor(inner.width / SMALL_CHARACTER_WIDTH)),
 			),
 		),
 	];

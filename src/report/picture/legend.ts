@@ -3,6 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
 import type {Cable, Device, Network, Overlay, Port, PortRef} from '../../network/network.types.ts';
 import {storagePaths} from '../../workload/storage-paths.ts';
+import {guestPortsOf, hostsOf} from '../../network/queries/guest-network.ts';
 import {LOOPBACK} from '../../network/routing.types.ts';
 import {subnetOf} from '../../network/subnet.ts';
 import type {LegendEntry} from './picture.types.ts';
@@ -81,7 +82,15 @@ function usesOf(network: Network): readonly {name: string; ends: readonly PortRe
 				ends: paths.flatMap(({from, to}) => [from, to]),
 			}),
 		),
-		{name: 'guests', ends: network.workload.services.flatMap(({users}) => users?.ports ?? [])},
+		{
+			name: 'guests',
+			ends: [
+				...network.workload.services.flatMap(({users}) => users?.ports ?? []),
+				...hostsOf(network)
+					.map(host => guestPortsOf(network, host))
+					.flatMap(({ports, isKnown}) => (isKnown ? ports : [])),
+			],
+		},
 	];
 }
 

@@ -99,7 +99,7 @@ export type Picture = {
 	readonly labels: readonly Label[];
 	readonly legend: readonly LegendEntry[];
 	/** By the id of each device and cable, folded or not. */
-	readonly devices: ReadonlyMap<string, Rectangle>;
+	readonly devices: ReadonlyMap<string, Rectangle & Box>;
 	readonly cables: ReadonlyMap<string, Line>;
 };
 

@@ -133,7 +133,7 @@ function gutterOf(units: readonly Unit[], {links}: Diagram): number {
 	const [upper, lower] = [idsIn(TIERS.access), idsIn(TIERS.lower)];
 	const passing = links.filter(({from, to}) => (upper.has(from) && lower.has(to)) || (upper.has(to) && lower.has(from)));
 	const labelWidth = Math.max(0, ...passing.map(({label}) => label.length * SMALL_CHARACTER_WIDTH));
-	return passing.length === 0 ? 0 : Math.ceil((passing.length + 0.5) * GUTTER_SPACING + Math.max(0, labelWidth - 24));
+	return passing.length === 0 ? 0 : Math.ceil((passing.length + 0.5) * GUTTER_SPACING + Math.max(0, labelWidth - 16));
 }
 
 function neededWidth(column: Column): number {

@@ -3,7 +3,7 @@ import {px, shortened} from '../drawing/svg.ts';
 import {pointAlong} from './lines.ts';
 import type {Box, LegendEntry, Line, Link, Picture, Point, Rectangle, Risk} from './picture.types.ts';
 import {NETWORK_COLOURS} from './style.ts';
-import {LETTER_WIDTH} from './units.ts';
+import {LETTER_SIZE, lettersWidth} from './units.ts';
 
 export type Shape = {
 	readonly tag: 'rect' | 'text' | 'polyline' | 'circle' | 'path';
@@ -36,17 +36,21 @@ export function outlineShapes(box: Rectangle & Pick<Box, 'isStorage'>, rx: numbe
 	];
 }
 
+/** What is left of a box for its text. */
+export function textArea(box: Rectangle & Pick<Box, 'isStorage' | 'risks'>): Rectangle {
+	const [left, top] = [lettersWidth(box), box.isStorage ? LID_HEIGHT : 0];
+	return {x: box.x + left, y: box.y + top, width: box.width - left, height: box.height - top};
+}
+
 /** The letters of the feeds and shared risks that each box and cable depends on. */
 export function letterShapes({boxes, lines, risks}: Picture): readonly Shape[] {
 	return [
-		...boxes.flatMap(({x, y, width, devices, risks: own}) =>
+		...boxes.flatMap(({x, y, isStorage, risks: own}) =>
 			own.flatMap((risk, index) =>
-				letter(
-					risk,
-					devices[0].kind === 'server'
-						? {x: x - 1, y: y + 13 + index * LETTER_WIDTH}
-						: {x: x + width - 6 - (own.length - index - 0.5) * LETTER_WIDTH, y: y + 28},
-				),
+				letter(risk, {
+					x: x + 12 + Math.floor(index / 2) * LETTER_SIZE,
+					y: y + 13 + (index % 2) * LETTER_SIZE + (isStorage ? LID_HEIGHT : 0),
+				}),
 			),
 		),
 		...risks.flatMap(risk =>

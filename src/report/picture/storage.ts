@@ -1,13 +1,39 @@
 /** Arrays and storage servers in the picture. */
-import type {Device, Network} from '../../network/network.types.ts';
+import type {Device, FailureDomain, Network} from '../../network/network.types.ts';
+import {arrayOf, arraysOf, type StorageArray} from '../_arrays.ts';
+import {sizeText} from '../_sizes.ts';
 import type {Group} from './picture.types.ts';
 
-export const isStorage = (network: Network, device: Device): boolean => storageWords(network, device) !== null;
+export const isStorage = (network: Network, {id}: Device): boolean => arrayOf(network, id) !== undefined;
 
-export function storageWords(network: Network, device: Device): string | null {
-	return /^(san|array)/.test(device.id) && network ? 'controller' : null;
+/** `null`: it is no storage. */
+export function storageWords(network: Network, {id}: Device): string | null {
+	const array = arrayOf(network, id);
+	if (array === undefined) {
+		return null;
+	}
+	return array.isDeclared || array.controllers.length > 1 ? 'controller' : 'storage';
 }
 
+/** A frame for each chassis. */
 export function arrayGroups(network: Network): readonly Group[] {
-	return network.name === 'san' ? [{id: 'shared-risk:box', kind: 'array', title: 'san · 12 TB', members: ['san1', 'san2']}] : [];
+	return arraysOf(network)
+		.filter(({isDeclared, controllers}) => isDeclared || controllers.length > 1)
+		.map(array => ({
+			id: chassisOf(network, array)?.id ?? `array ${array.name}`,
+			kind: 'array',
+			title: [array.isDeclared ? array.name : 'array', ...(array.capacityBytes === null ? [] : [sizeText(array.capacityBytes)])].join(', '),
+			members: array.controllers,
+		}));
+}
+
+/** The shared risk that takes all of an array's controllers and nothing else. */
+export function chassisOf({failureDomains, power}: Network, {controllers}: StorageArray): FailureDomain | undefined {
+	return failureDomains.find(
+		({id, kind, devices}) =>
+			kind === 'shared-risk' &&
+			!power.some(({domain}) => domain === id) &&
+			devices.length === controllers.length &&
+			controllers.every(controller => devices.includes(controller)),
+	);
 }

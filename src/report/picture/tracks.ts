@@ -63,7 +63,8 @@ function runOf(net: Net, channel: number): Run {
 function labelPlace({left, right}: Run, half: number, verticals: readonly number[]): number {
 	const crossings = (x: number): number =>
 		verticals.filter(other => Math.abs(other - x) < half).length;
-	return around((left + right) / 2, (right - left) / 2 + half).reduce((best, x) =>
+	// Beside a line that runs straight, the right comes first.
+	return around((left + right) / 2 + (left === right ? half : 0), (right - left) / 2 + (left === right ? 2 * half : half)).reduce((best, x) =>
 		crossings(x) < crossings(best) ? x : best,
 	);
 }

@@ -71,18 +71,20 @@ function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): numbe
 	return peers.some(one => one.kind === 'server' && !isGateway(one)) ? TIERS.access : TIERS.core;
 }
 
-/** Of the letter of a feed. A switch has them inside, a server on its edge. */
-export const LETTER_WIDTH = 16;
+export const LETTER_SIZE = 16;
 
-function widthOf({name, details, devices, risks}: Box, {boxWidth}: PictureOptions): number {
-	const isServer = devices[0].kind === 'server';
-	const letters = isServer ? 0 : risks.length * LETTER_WIDTH;
-	const nameWidth = name.length * NAME_CHARACTER_WIDTH;
-	if (boxWidth !== undefined) {
-		return isServer ? boxWidth : Math.max(boxWidth, Math.min(220, Math.ceil(nameWidth) + 24) + letters);
-	}
+/** The letters of its feeds stand at a box's left edge, two to a column, and its text beside them. */
+export const lettersWidth = ({risks}: Pick<Box, 'risks'>): number => Math.ceil(risks.length / 2) * LETTER_SIZE;
+
+function widthOf(box: Box, {boxWidth}: PictureOptions): number {
+	const {name, details, devices} = box;
+	const nameWidth = Math.ceil(name.length * NAME_CHARACTER_WIDTH);
 	const widths = [nameWidth, ...details.map(text => text.length * SMALL_CHARACTER_WIDTH)];
-	return Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16) + 2 * letters;
+	const width =
+		boxWidth === undefined
+			? Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16)
+			: Math.max(boxWidth, devices[0].kind === 'server' ? 0 : Math.min(220, nameWidth + 24));
+	return width + lettersWidth(box);
 }
 
 export const lineWidth = (line: readonly Pick<Unit, 'width' | 'gap'>[]): number =>

@@ -1,17 +1,22 @@
 /** What has to be bought or rented for the design. Machines that are guests, and their virtual cables, are left out. */
 import {counted} from '../../checks/_words.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {sum} from '../../core/lists.ts';
+import {type Price, sumsOf} from '../../core/money.ts';
 import type {Cable, Device, Network, Server, Switch} from '../../network/network.types.ts';
+import {arrayOf, arraysOf, type StorageArray} from '../_arrays.ts';
 import {deviceOf} from '../../network/queries/lookup.ts';
 import type {Result} from '../../scoring/result.types.ts';
+import {sizeText} from '../_sizes.ts';
 import {rateOf, speedText} from '../picture/links.ts';
+import {chassisOf} from '../picture/storage.ts';
 
 /** Equal pieces at one price. */
 export type HardwareItem = NonNullable<Result['hardware']>[number];
 
 type Piece = {
-	/** Where the design has it, and so its price. */
-	readonly section: string;
+	/** Where the design may have its price, such as `servers.node1`. An array that is written as servers has several places. */
+	readonly places: readonly string[];
 	readonly name: string;
 	readonly item: string;
 	readonly title?: string;
@@ -26,7 +31,7 @@ const VARIANTS_MAX = 4;
 export function hardwareOf(network: Network): readonly HardwareItem[] {
 	const pieces = piecesOf(network).map(piece => {
 		const {item, specification = '', ports = '', monthlyEur = null} = piece;
-		const price = network.prices?.[placeOf(piece)] ?? null;
+		const [price = null] = sumsOf(pricesAt(network, piece.places));
 		return {piece, shared: {item, specification, ports, price, monthlyEur}};
 	});
 	const items = [...groupBy(pieces, ({shared}) => JSON.stringify(shared)).values()].map(same => {
@@ -46,7 +51,8 @@ export function hardwareOf(network: Network): readonly HardwareItem[] {
 	];
 }
 
-const placeOf = ({section, name}: Piece): string => `${section}.${name}`;
+const pricesAt = ({prices = {}}: Network, places: readonly string[]): readonly Price[] =>
+	places.flatMap(place => prices[place] ?? []);
 
 function piecesOf(network: Network): readonly Piece[] {
 	const guests = new Set(network.workload.services.map(({machine}) => machine));
@@ -55,28 +61,31 @@ function piecesOf(network: Network): readonly Piece[] {
 		cables.flatMap(cable => [cable.a, cable.b].map(({device}) => ({device, cable}))),
 		({device}) => device,
 	);
-	const portsOf = ({id}: Device): string => speedsText(ends.get(id)?.map(({cable}) => cable) ?? []);
-	const pieces = [
-		...network.devices.flatMap(device =>
-			device.kind === 'router' || guests.has(device.id)
+	const portsOf = (devices: readonly Device['id'][]): string =>
+		speedsText(devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable));
+	const devicesOf = (kind: 'server' | 'switch'): readonly Piece[] =>
+		network.devices.flatMap(device =>
+			device.kind === 'router' || device.kind !== kind || guests.has(device.id) || arrayOf(network, device.id)
 				? []
-				: {...devicePiece(network, device), ports: portsOf(device)},
-		),
-		...cables.toSorted(slowestFirst).map(cable => cablePiece(network, cable)),
+				: {...devicePiece(network, device), ports: portsOf([device.id])},
+		);
+	const pieces = [
+		...devicesOf('server'),
+		...arraysOf(network).map(array => ({...arrayPiece(network, array), ports: portsOf(array.controllers)})),
+		...devicesOf('switch'),
 		...powerPieces(network),
+		...cables.toSorted(slowestFirst).map(cable => cablePiece(network, cable)),
 	];
-	return [...pieces, ...otherPricedPieces(network, new Set(pieces.map(placeOf)))];
+	return [...pieces, ...otherPricedPieces(network, new Set(pieces.flatMap(({places}) => places)))];
 }
 
 function devicePiece(network: Network, device: Server | Switch): Piece {
 	const {id: name, title} = device;
 	if (device.kind === 'switch') {
-		const isRented =
-			device.scope !== 'private' || network.prices?.[`providers.${name}`] !== undefined;
-		return {section: isRented ? 'providers' : 'switches', name, title, item: switchName(device)};
+		return {places: [`switches.${name}`, `providers.${name}`], name, title, item: switchName(device)};
 	}
 	return {
-		section: 'servers',
+		places: [`servers.${name}`],
 		name,
 		title,
 		item: serverName(network, device),
@@ -85,33 +94,61 @@ function devicePiece(network: Network, device: Server | Switch): Piece {
 	};
 }
 
+function arrayPiece(network: Network, array: StorageArray): Piece {
+	const {name, title, controllers, capacityBytes, isDeclared} = array;
+	const isBox = isDeclared || controllers.length > 1;
+	const chassis = chassisOf(network, array);
+	const places = [
+		...(isDeclared ? [`arrays.${name}`] : []),
+		...controllers.map(id => `servers.${id}`),
+		...(chassis === undefined ? [] : [riskPlace(chassis.id)]),
+	];
+	// What has another currency than the first price gets a line of its own.
+	const currency = pricesAt(network, places)[0]?.currency;
+	const rents = network.devices.flatMap(device =>
+		device.kind === 'server' && controllers.includes(device.id) ? (device.monthlyPriceEur ?? []) : [],
+	);
+	return {
+		places: places.filter(place => network.prices?.[place]?.currency === currency),
+		name,
+		title,
+		item: isBox ? 'Storage array' : 'Storage server',
+		specification: [
+			...(isBox ? [counted(controllers.length, 'controller')] : []),
+			...(capacityBytes === null ? [] : [sizeText(capacityBytes)]),
+		].join(', '),
+		monthlyEur: rents.length === 0 ? null : sum(rents),
+	};
+}
+
+const riskPlace = (domain: string): string => domain.replace('shared-risk:', 'sharedRisks.');
+
 function cablePiece(network: Network, cable: Cable): Piece {
 	const common = {name: cable.id, specification: rateText(rateOf(cable))};
 	if (cable.kind === 'uplink') {
-		return {...common, section: 'uplinks', item: 'Uplink to a provider'};
+		return {...common, places: [`uplinks.${cable.id}`], item: 'Uplink to a provider'};
 	}
 	const sites = new Set(
 		[cable.a, cable.b].flatMap(({device}) => deviceOf(network, device).site ?? []),
 	);
-	return {...common, section: 'cables', item: sites.size > 1 ? 'Cable between sites' : 'Cable'};
+	return {...common, places: [`cables.${cable.id}`], item: sites.size > 1 ? 'Cable between sites' : 'Cable'};
 }
 
-/** A shared risk counts as a UPS where it is called one. */
-function powerPieces({failureDomains}: Network): readonly Piece[] {
-	return failureDomains
-		.filter(
-			({id, kind, title}) => kind === 'shared-risk' && /\bups(?![a-z])/i.test(`${id} ${title}`),
-		)
-		.map(({id, title}) => ({
-			section: 'sharedRisks',
-			name: id.replace('shared-risk:', ''),
-			title,
-			item: 'UPS',
-		}));
+/** A shared risk counts as a UPS where it is called one. Nobody buys the mains, unless the design gives it a price. */
+function powerPieces({failureDomains, power}: Network): readonly Piece[] {
+	const risks = failureDomains.filter(
+		({id, kind, title}) =>
+			kind === 'shared-risk' && !power.some(({domain}) => domain === id) && /\bups(?![a-z])/i.test(`${id} ${title}`),
+	);
+	return [
+		...power.filter(({kind}) => kind === 'ups').map(({id, title}) => ({places: [`power.${id}`], name: id, title})),
+		...risks.map(({id, title}) => ({places: [riskPlace(id)], name: id.replace('shared-risk:', ''), title})),
+	].map(piece => ({...piece, item: 'UPS'}));
 }
 
 const OTHER_ITEMS: Readonly<Record<string, string>> = {
 	sites: 'Site',
+	power: 'Power feed',
 	providers: 'Provider’s network',
 };
 
@@ -121,16 +158,19 @@ function otherPricedPieces({prices = {}}: Network, listed: ReadonlySet<string>):
 		.filter(place => !listed.has(place))
 		.map(place => {
 			const [section = '', name = ''] = place.split('.');
-			return {section, name, item: OTHER_ITEMS[section] ?? 'Other part'};
+			return {places: [place], name, item: OTHER_ITEMS[section] ?? 'Other part'};
 		});
 }
 
-function serverName({cluster}: Network, {id, forwards}: Server): string {
+function serverName({cluster}: Network, {id, forwards, isFirewall}: Server): string {
 	if (cluster?.members.some(({device}) => device === id) === true) {
 		return 'Cluster node';
 	}
 	if (cluster?.qdevice?.device === id) {
 		return 'QDevice host';
+	}
+	if (isFirewall) {
+		return 'Firewall';
 	}
 	return forwards ? 'Gateway' : 'Server';
 }
@@ -152,16 +192,6 @@ function resourcesText({resources}: Server): string {
 		...(memoryBytes === null ? [] : [`${sizeText(memoryBytes)} RAM`]),
 		...(diskBytes === null ? [] : [`${sizeText(diskBytes)} disk`]),
 	].join(', ');
-}
-
-/** In binary units where the design wrote it so. */
-function sizeText(bytes: number): string {
-	const isBinary = bytes % 2 ** 20 === 0 && bytes % 1e6 !== 0;
-	const base = isBinary ? 1024 : 1000;
-	const power =
-		[4, 3].find(exponent => bytes >= base ** exponent && (100 * bytes) % base ** exponent === 0) ??
-		2;
-	return `${Number((bytes / base ** power).toFixed(2))} ${'MGT'.charAt(power - 2)}${isBinary ? 'i' : ''}B`;
 }
 
 const slowestFirst = (a: Cable, b: Cable): number =>

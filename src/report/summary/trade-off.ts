@@ -24,6 +24,8 @@ export type TradeOff = {
 	readonly monthlyEur: number;
 	/** How many of the pieces that differ have no price to tell the difference from. */
 	readonly unpriced: number;
+	/** Whether either side states any price. */
+	readonly hasPrices: boolean;
 	/** `null`: that side has no guests, or does not work as built. */
 	readonly downtime: readonly [first: YearlyDowntime | null, second: YearlyDowntime | null];
 };
@@ -75,6 +77,7 @@ export function tradeOffOf(first: Side, second: Side): TradeOff {
 			...[...added, ...removed].filter(isUnpriced),
 			...changed.filter(pair => !isPriced(pair)).map(pair => pair.after),
 		]),
+		hasPrices: ![...first.hardware, ...second.hardware].every(isUnpriced),
 		downtime: [first.yearlyDowntime ?? null, second.yearlyDowntime ?? null],
 	};
 }
@@ -133,6 +136,15 @@ export function priceChangeText({price, monthlyEur, unpriced}: TradeOff): string
 		joined(amounts) +
 		(unpriced === 0 ? '' : `, not counting ${counted(unpriced, 'part')} without a price`)
 	);
+}
+
+/** For a repair, beneath what it has to buy. */
+export function repairTradeOffTexts(tradeOff: TradeOff | undefined): readonly string[] {
+	const [figures, ...notes] = tradeOff === undefined ? [] : downtimeChangeTexts(tradeOff);
+	return [
+		...(tradeOff?.hasPrices === true ? [`Price: ${priceChangeText(tradeOff)}`] : []),
+		...(figures === undefined ? [] : [[`Downtime: ${figures}.`, ...notes].join(' ')]),
+	];
 }
 
 /** The figures, then what they leave out. Empty where neither side has a figure. */

@@ -28,9 +28,11 @@ export type Stage = Opened & Layout;
 export const opened = signal<Opened | null>(null);
 /** The picture's place on the screen. */
 export const room = signal<Room>({width: innerWidth, height: Infinity});
+/** Whether the picture leaves out power feeds and other shared risks. */
+export const hidesRisks = signal(false);
 export const stage = computed<Stage | null>(() => {
 	const now = opened.value;
-	return now && {...now, ...layoutIn(room.value, now.network)};
+	return now && {...now, ...layoutIn(room.value, now.network, hidesRisks.value)};
 });
 
 /** Of the design before, for as long as `isForecastOld`. */

@@ -117,7 +117,7 @@ function cardWays({devices}: Network, id: string): readonly Way[] {
 	);
 }
 
-/** Sites and shared risks, which nothing in the picture shows. */
+/** Sites and shared risks. */
 export function sharedWays(network: Network): readonly Way[] {
 	return tableFailuresOf(network)
 		.filter(({kind}) => kind === 'site' || kind === 'shared-risk')

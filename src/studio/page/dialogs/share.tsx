@@ -1,5 +1,6 @@
 /** The link that holds design and clicks, and everything that can be downloaded. */
 import {useEffect, useState} from 'preact/hooks';
+import type {Network} from '../../../network/network.types.ts';
 import {savedTest} from '../../play/saved-test.ts';
 import {hasLab} from '../live.ts';
 import {pictureFile} from '../picture/picture-file.ts';
@@ -31,6 +32,9 @@ export function Share({onClose}: DialogProps) {
 				>
 					Picture (SVG)
 				</button>
+				<button type="button" onClick={() => void downloadOrder(network)}>
+					List to order from (CSV)
+				</button>
 				<button
 					type="button"
 					disabled={clicks.length === 0}
@@ -41,6 +45,11 @@ export function Share({onClose}: DialogProps) {
 			</div>
 		</Dialog>
 	);
+}
+
+async function downloadOrder(network: Network): Promise<void> {
+	const {orderCsv} = await import('../../../report/order.ts');
+	download(`${network.name}-order.csv`, orderCsv(network), 'text/csv');
 }
 
 function Link({design}: {readonly design: string}) {

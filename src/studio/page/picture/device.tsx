@@ -1,10 +1,13 @@
 import {useComputed} from '@preact/signals';
 import type {Device} from '../../../network/network.types.ts';
 import {px, shortened} from '../../../report/drawing/svg.ts';
+import {shortNames} from '../../../report/picture/names.ts';
+import {outlineShapes, textArea} from '../../../report/picture/shapes.ts';
 import {designCard, deviceCard} from '../../story/card.ts';
 import {isSelected, press} from '../hands.ts';
 import {isReplay, mode, resetsDueMs, scene, shownSecond, type Stage} from '../store.ts';
 import {buttonProps} from './button.ts';
+import {Shapes} from './shapes.tsx';
 
 type Props = {readonly device: Device; readonly drawn: Stage};
 
@@ -29,18 +32,20 @@ export function DeviceButton({device, drawn: {network, plan}}: Props) {
 				// Only a countdown needs the time, and a picture that stands still needs no drawing.
 				nowMs: resetDueMs === null ? 0 : shownSecond.value * 1000,
 			});
+	const box = {...at, x: 0, y: 0};
+	const {x, y, width} = textArea(box);
 	return (
 		<g
 			transform={`translate(${px(at.x)} ${px(at.y)})`}
 			class={`device ${device.kind} ${card.tone} ${isSelected(device) ? 'chosen' : ''}`}
 		>
 			<g aria-label={card.name} {...buttonProps(() => press({kind: device.kind, id: device.id}))}>
-				<rect class="box" width={at.width} height={at.height} rx={8} />
-				<text class="name" x={10} y={21}>
-					{shortened(device.id, Math.floor((at.width - 20) / 7.6))}
+				<Shapes of={outlineShapes(box, 8)} />
+				<text class="name" x={x + 10} y={y + 21}>
+					{shortNames([...plan.devices.keys()], Math.floor((width - 20) / 7.6))(device.id)}
 				</text>{' '}
-				<text class={at.width < 150 ? 'word small' : 'word'} x={10} y={38}>
-					{shortened(card.word, Math.floor((at.width - 14) / 5.4))}
+				<text class={width < 150 ? 'word small' : 'word'} x={x + 10} y={y + 38}>
+					{shortened(card.word, Math.floor((width - 14) / 5.4))}
 				</text>
 			</g>
 			{card.resetInMs !== null && <Countdown leftMs={card.resetInMs} width={at.width} />}

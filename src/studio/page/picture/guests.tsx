@@ -1,5 +1,5 @@
 import {groupBy} from '../../../core/group-by.ts';
-import {shortened} from '../../../report/drawing/svg.ts';
+import {shortNames} from '../../../report/picture/names.ts';
 import {GUEST_HEIGHT, GUESTS_TOP} from '../../play/layout.ts';
 import type {Guest} from '../../play/scene.ts';
 import {guests, type Stage} from '../store.ts';
@@ -44,7 +44,7 @@ export function Guests({drawn}: {readonly drawn: Stage}) {
 }
 
 /** Those that have no seat are counted in the last row. */
-function chipsOf({plan, seats}: Stage, server: string, own: readonly Guest[]): readonly Chip[] {
+function chipsOf({plan, seats, network}: Stage, server: string, own: readonly Guest[]): readonly Chip[] {
 	const box = plan.devices.get(server);
 	if (box === undefined) {
 		return [];
@@ -57,9 +57,10 @@ function chipsOf({plan, seats}: Stage, server: string, own: readonly Guest[]): r
 		y: box.y + GUESTS_TOP + Math.floor(seat / aRow) * GUEST_HEIGHT,
 	});
 	const named = own.length <= rows * aRow ? own : own.slice(0, (rows - 1) * aRow);
+	const shortName = shortNames(named.length === 0 ? [] : network.workload.services.map(({name}) => name), Math.floor((width - 6) / 6));
 	const chips = named.map(({name, on, unreached}, seat) => ({
 		key: `guest ${name}`,
-		text: shortened(name, Math.floor((width - 6) / 6)),
+		text: shortName(name),
 		label:
 			on === null
 				? `guest ${name}: down`

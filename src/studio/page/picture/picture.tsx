@@ -6,6 +6,7 @@ import {isBusy, mode, room, scene, stage, type Stage} from '../store.ts';
 import {CableButton} from './cable.tsx';
 import {DeviceButton} from './device.tsx';
 import {Guests} from './guests.tsx';
+import {Risks} from './risks.tsx';
 import {Token} from './token.tsx';
 import {Wiring} from './wiring.tsx';
 import {groundShapes, labelShapes, lineShapes} from '../../../report/picture/shapes.ts';
@@ -81,6 +82,7 @@ function Drawing({drawn}: {readonly drawn: Stage}) {
 			{network.devices.map(device => (
 				<DeviceButton key={device.id} device={device} drawn={drawn} />
 			))}
+			<Risks drawn={drawn} />
 			<Guests drawn={drawn} />
 			{isBuilding && <Wiring drawn={drawn} />}
 		</svg>

@@ -3,7 +3,7 @@ import {signal} from '@preact/signals';
 import {h} from 'preact';
 import type {LegendEntry} from '../../../report/picture/picture.types.ts';
 import {legendText, type Shape, swatchShape} from '../../../report/picture/shapes.ts';
-import {stage} from '../store.ts';
+import {hidesRisks, stage} from '../store.ts';
 
 const ZOOM = {step: 1.25, min: 0.4, max: 4};
 
@@ -51,6 +51,18 @@ export function ViewControls({legend}: {readonly legend: readonly LegendEntry[]}
 					{legendText(entry)}
 				</button>
 			))}
+			{(hidesRisks.value || stage.value?.plan.risks.length !== 0) && stage.value !== null && (
+				<button
+					type="button"
+					class="quiet"
+					aria-pressed={!hidesRisks.value}
+					onClick={() => {
+						hidesRisks.value = !hidesRisks.value;
+					}}
+				>
+					Power and shared risks
+				</button>
+			)}
 			<div class="joined">
 				<button type="button" aria-label="Zoom out" onClick={() => zoomBy(1 / ZOOM.step)}>
 					−

@@ -2,7 +2,7 @@
 import {parseDurationMs} from '../../../core/units.ts';
 import {deviceOf, devicesOf, linesOf} from '../../../design/edit/spec.ts';
 import type {Stage} from '../store.ts';
-import {Action, asNumber, optionsOf, SelectField, setOne, TextField} from './fields.tsx';
+import {Action, asNumber, optionsOf, PriceField, SelectField, setOne, TextField} from './fields.tsx';
 
 const RATES = ['100Mbit', '1Gbit', '2.5Gbit', '10Gbit', '25Gbit', '40Gbit', '100Gbit'];
 
@@ -12,7 +12,7 @@ export function CableProperties({drawn: {spec}, id}: {readonly drawn: Stage; rea
 		return null;
 	}
 	const {section, ends} = line;
-	const {rate = '', oneWayDelay = '', mtu = ''} = spec[section]?.[id] ?? {};
+	const {rate = '', oneWayDelay = '', mtu = '', price} = spec[section]?.[id] ?? {};
 	return (
 		<>
 			{([0, 1] as const).map(end => (
@@ -49,6 +49,7 @@ export function CableProperties({drawn: {spec}, id}: {readonly drawn: Stage; rea
 				value={String(mtu)}
 				toEdit={setOne([section, id, 'mtu'], asNumber)}
 			/>
+			<PriceField path={[section, id]} value={price} />
 			<div class="row">
 				<Action title={`Remove ${id}`} edit={{kind: 'remove-cable', cable: id}} isRemoval />
 			</div>

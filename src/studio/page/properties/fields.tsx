@@ -148,6 +148,18 @@ export function SizeFields({values, paths}: SizeProps) {
 	);
 }
 
+/** Of the part at this path. */
+export function PriceField({path, value = ''}: {readonly path: Path; readonly value: string | undefined}) {
+	return (
+		<TextField
+			title="Price"
+			placeholder="such as 4200 EUR"
+			value={value}
+			toEdit={setOne([...path, 'price'], text => text.toUpperCase())}
+		/>
+	);
+}
+
 type ActionProps = {readonly title: string; readonly edit: Edit; readonly isRemoval?: true};
 
 export function Action({title, edit: wanted, isRemoval}: ActionProps) {

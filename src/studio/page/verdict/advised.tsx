@@ -3,6 +3,7 @@ import type {TriedSet, Unrepaired} from '../../../app/advice.types.ts';
 import {lineDiff} from '../../../app/_line-diff.ts';
 import {joined} from '../../../core/name-ranges.ts';
 import {VERDICT_WORDS} from '../../../report/_words.ts';
+import {repairTradeOffTexts} from '../../../report/summary/trade-off.ts';
 import {Prose} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {applyText} from '../work/editing.ts';
@@ -36,7 +37,7 @@ export function Advised() {
 
 type RepairProps = {readonly repair: TriedSet; readonly number: number; readonly text: string};
 
-function Repair({repair: {changes, verdict, toBuy}, number, text}: RepairProps) {
+function Repair({repair: {changes, verdict, toBuy, tradeOff}, number, text}: RepairProps) {
 	const patch = lineDiff(opened.value?.design ?? '', text).filter(line => /^[-+]/.test(line));
 	return (
 		<section class="advice" aria-label={`Repair ${number}`}>
@@ -54,6 +55,9 @@ function Repair({repair: {changes, verdict, toBuy}, number, text}: RepairProps) 
 				))}
 			</ul>
 			<p>{toBuy.length === 0 ? 'Nothing to buy.' : `To buy: ${joined(toBuy)}.`}</p>
+			{repairTradeOffTexts(tradeOff).map(line => (
+				<p key={line}>{line}</p>
+			))}
 			<details>
 				<summary>What changes in the file</summary>
 				<pre>{patch.join('\n')}</pre>

@@ -1,0 +1,9 @@
+/** In binary units where the design wrote it so. */
+export function sizeText(bytes: number): string {
+	const isBinary = bytes % 2 ** 20 === 0 && bytes % 1e6 !== 0;
+	const base = isBinary ? 1024 : 1000;
+	const power =
+		[4, 3].find(exponent => bytes >= base ** exponent && (100 * bytes) % base ** exponent === 0) ??
+		2;
+	return `${Number((bytes / base ** power).toFixed(2))} ${'MGT'.charAt(power - 2)}${isBinary ? 'i' : ''}B`;
+}

@@ -1,0 +1,32 @@
+/** Power feeds and other shared risks. While breaking, a click makes one fail. */
+import {letterShapes, riskShapes} from '../../../report/picture/shapes.ts';
+import {harmsOfFailure} from '../../play/harms.ts';
+import {isInForce, switchWay} from '../hands.ts';
+import {mode, type Stage} from '../store.ts';
+import {buttonProps} from './button.ts';
+import {Shapes} from './shapes.tsx';
+
+export function Risks({drawn: {network, plan}}: {readonly drawn: Stage}) {
+	return (
+		<>
+			<g aria-hidden="true">
+				<Shapes of={letterShapes(plan)} />
+			</g>
+			{plan.risks.map(risk => {
+				const way = {title: risk.title, harms: harmsOfFailure(network, risk.id)};
+				const canFail = mode.value === 'break' && way.harms.length > 0;
+				const hasFailed = canFail && isInForce(way);
+				return (
+					<g
+						key={risk.id}
+						class={`risk-box ${hasFailed ? 'failed' : ''}`}
+						aria-label={`${risk.letter} ${risk.title}: ${hasFailed ? 'failed' : 'works'}`}
+						{...(canFail ? buttonProps(() => switchWay(way)) : {role: 'img'})}
+					>
+						<Shapes of={riskShapes(risk)} />
+					</g>
+				);
+			})}
+		</>
+	);
+}
