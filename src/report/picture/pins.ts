@@ -38,7 +38,10 @@ export type Net = {
 export const centreOf = ({x, width}: Pick<Slot, 'x' | 'width'>): number => x + width / 2;
 
 export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
-	const nets = [...groupBy(links, link => busOf(link, rows) ?? link).values()].map(own => netOf(own, rows));
+	const nets = [...groupBy(links, link => busOf(link, rows) ?? link).values()]
+		// A bus of two would look like a cable between its two servers.
+		.flatMap(own => (own.length === 2 && own[0].overlay === null ? own.map(link => [link]) : [own]))
+		.map(own => netOf(own, rows));
 	const pins = nets.flatMap(net => net.pins);
 	for (const side of groupBy(pins, ({box, channel}) => `${box} ${channel}`).values()) {
 		spread(side);
@@ -66,23 +69,30 @@ function busOf({bus, overlay, from, to}: Link, {slots}: Rows): string | null {
 
 /** Whether the box is straight above or below the bar. */
 const faces = (bar: Slot, box: Slot): boolean =>
-	bar.isBar === true && Math.abs(bar.row - box.row) === 1 && box.x >= bar.x && box.x + box.width <= bar.x + bar.width;
+	bar.isBar === true && Math.abs(bar.row - box.row) === 1 && isWithin(bar, box);
+
+const isWithin = (bar: Slot, box: Slot): boolean => box.x >= bar.x && box.x + box.width <= bar.x + bar.width;
 
 /** Moves the pins of bars opposite those of their servers, and those between two bars into the gutter. Gives the pins that are settled. */
 function straighten(nets: readonly Net[]): ReadonlySet<Pin> {
 	const settled = new Set<Pin>();
-	const passing = new Map<Slot, number>();
-	for (const {from, to} of nets.flatMap(({links}) => (links.length === 1 ? links : []))) {
-		if (from.slot.isBar === true && to.slot.isBar === true && from.slot.x === to.slot.x && from.slot.isBelowServers !== to.slot.isBelowServers && Math.abs(from.slot.row - to.slot.row) === 2) {
-			const upper = from.slot.row < to.slot.row ? from.slot : to.slot;
-			const count = (passing.get(upper) ?? 0) + 1;
-			passing.set(upper, count);
-			to.x = upper.x + count * GUTTER_SPACING - 4;
-		} else if (!faces(from.slot, to.slot)) {
-			continue;
+	const passing = new Map<number, number>();
+	for (const {link, from, to} of nets.flatMap(({links}) => (links.length === 1 ? links : []))) {
+		const bars = [from, to].filter(({slot}) => slot.isBar === true);
+		const [bar] = bars;
+		const passesServers =
+			link.network === null && from.slot.isBelowServers !== to.slot.isBelowServers && Math.abs(from.slot.row - to.slot.row) === 2;
+		if (faces(from.slot, to.slot)) {
+			from.x = to.x;
+			settled.add(from).add(to);
+		} else if (bar !== undefined && passesServers && isWithin(bar.slot, bar.peer)) {
+			const count = (passing.get(bar.slot.x) ?? 0) + 1;
+			passing.set(bar.slot.x, count);
+			for (const pin of bars) {
+				pin.x = bar.slot.x + count * GUTTER_SPACING - 4;
+				settled.add(pin);
+			}
 		}
-		from.x = to.x;
-		settled.add(from).add(to);
 	}
 	return settled;
 }
