@@ -46,7 +46,8 @@ function repairTradeOff(candidate: Candidate, base: Candidate): TradeOff {
 	const purchase = totalOf(candidate.proposals.map(proposal => proposal.purchase));
 	// The hardware list has no line for these, and what has to be bought is never free.
 	const unlisted = (purchase.sites ?? 0) + (purchase.pdus ?? 0);
-	const isUncounted = found.price.length === 0 && found.monthlyEur === 0 && shoppingList(purchase).length > 0;
+	const isUncounted =
+		found.price.length === 0 && found.monthlyEur === 0 && shoppingList(purchase).length > 0;
 	return {...found, unpriced: Math.max(found.unpriced + unlisted, Number(isUncounted))};
 }
 

@@ -18,12 +18,21 @@ export const arraysOf = onceEach(({devices, workload}: Network): readonly Storag
 	for (const disk of workload.sharedDisks) {
 		const servers = devices
 			.filter(device => device.kind === 'server')
-			.filter(({id, role, forwards}) => role === 'bystander' && !forwards && controllersOf(disk).includes(id))
+			.filter(
+				({id, role, forwards}) =>
+					role === 'bystander' && !forwards && controllersOf(disk).includes(id),
+			)
 			.filter(({id}) => !all.some(({controllers}) => controllers.includes(id)));
 		for (const own of groupBy(servers, ({site}) => site).values()) {
 			const controllers = own.map(({id}) => id);
 			const name = controllers.join(' and ');
-			all.push({name, title: name, controllers, capacityBytes: own[0].resources?.diskBytes ?? null, isDeclared: false});
+			all.push({
+				name,
+				title: name,
+				controllers,
+				capacityBytes: own[0].resources?.diskBytes ?? null,
+				isDeclared: false,
+			});
 		}
 	}
 	return all;

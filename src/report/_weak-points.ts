@@ -21,7 +21,8 @@ export function weakPoints(network: Network, {consequences, checks}: Result): We
 	return new Set(network.failureDomains.filter(domain => named.has(domain.id)).flatMap(partsOf));
 }
 
-const isArrayOutage = (row: Row): boolean => row.class === 'array' && row.cells.some(stopsMoreThanGuests);
+const isArrayOutage = (row: Row): boolean =>
+	row.class === 'array' && row.cells.some(stopsMoreThanGuests);
 
 function namesIn(check: CheckResult): readonly string[] {
 	return Object.values(check.values).flatMap(value =>

@@ -8,7 +8,11 @@ import {MINUTES_A_YEAR} from '../../src/impact/yearly-downtime.ts';
 import {orderCsv} from '../../src/report/order.ts';
 import {hardwareOf} from '../../src/report/summary/hardware.ts';
 import {orderOf} from '../../src/report/summary/order.ts';
-import {downtimeChangeTexts, priceChangeText, type TradeOff} from '../../src/report/summary/trade-off.ts';
+import {
+	downtimeChangeTexts,
+	priceChangeText,
+	type TradeOff,
+} from '../../src/report/summary/trade-off.ts';
 import {SAN_DESIGN} from '../_support/priced-designs.ts';
 
 const orderFor = (design: string) => orderOf(hardwareOf(loadNetwork(design, 'design.yaml')));
@@ -35,7 +39,9 @@ function tradeOff(first: string, second: string): TradeOff {
 test('the list has the array as one part, the firewall and the UPSs, and a sum for each currency', t => {
 	const {lines, total} = orderFor(SAN_DESIGN);
 	t.deepEqual(
-		lines.filter(({item}) => !item.startsWith('Cable')).map(({count, item, prices}) => [count, item, prices[1]]),
+		lines
+			.filter(({item}) => !item.startsWith('Cable'))
+			.map(({count, item, prices}) => [count, item, prices[1]]),
 		[
 			[4, 'Cluster node', '37,600 EUR'],
 			[1, 'Firewall', '1,200 USD'],
@@ -46,25 +52,43 @@ test('the list has the array as one part, the firewall and the UPSs, and a sum f
 		],
 	);
 	t.is(lines[2]?.detail, '2 controllers, 12 TB; ports: 4 × 25G');
-	t.is(total, 'Incomplete total: 70,800 EUR and 1,200 USD. It leaves out 24 parts without a price. Currencies are not converted.');
+	t.is(
+		total,
+		'Incomplete total: 70,800 EUR and 1,200 USD. It leaves out 24 parts without a price. Currencies are not converted.',
+	);
 });
 
 test('the total is complete only if every part has a price, and there is none without prices', t => {
 	t.is(orderFor(SMALL).total, 'Total: 6,500.30 EUR.');
 	t.like(orderFor(SMALL.replaceAll(/price: [\d.]+ EUR,?/g, '')), {total: null, priceColumns: []});
-	t.is(orderFor(`${SMALL}sharedRisks: {rack: {devices: [sw], price: 99.70 EUR}}`).total, 'Total: 6,600 EUR.');
+	t.is(
+		orderFor(`${SMALL}sharedRisks: {rack: {devices: [sw], price: 99.70 EUR}}`).total,
+		'Total: 6,600 EUR.',
+	);
 });
 
 test('a price that could be misread is refused', t => {
 	for (const price of ['4.200 EUR', '"4,200 EUR"', '4200', '-5 EUR', '€4200']) {
-		t.throws(() => loadNetwork(SMALL.replace('500 EUR', price), 'x.yaml'), {message: /4200 EUR|wrong form/}, price);
+		t.throws(
+			() => loadNetwork(SMALL.replace('500 EUR', price), 'x.yaml'),
+			{message: /4200 EUR|wrong form/},
+			price,
+		);
 	}
 });
 
 test('in the CSV file amounts are numbers, and what users wrote stays text', t => {
 	const rowOf = (title: string): string | undefined =>
-		orderCsv(loadNetwork(SMALL.replace('{price: 500', `{title: ${JSON.stringify(title)}, price: 500`), 'x.yaml')).split('\r\n')[2];
-	t.is(rowOf('Aruba "6300", 24 ports'), '1,Switch,sw,"Aruba ""6300"", 24 ports",,3 × 1G,500,500,EUR,');
+		orderCsv(
+			loadNetwork(
+				SMALL.replace('{price: 500', `{title: ${JSON.stringify(title)}, price: 500`),
+				'x.yaml',
+			),
+		).split('\r\n')[2];
+	t.is(
+		rowOf('Aruba "6300", 24 ports'),
+		'1,Switch,sw,"Aruba ""6300"", 24 ports",,3 × 1G,500,500,EUR,',
+	);
 	for (const text of ['=1+1', ' @SUM(A1)', '007', '1E5', '3-4', 'Mar1']) {
 		t.true(rowOf(text)?.includes(`,'${text},`), text);
 	}
@@ -78,14 +102,25 @@ test('the difference in price counts what was added, and never takes an unpriced
 	t.is(price(SMALL.replace('500 EUR', '400 EUR')), '−100 EUR');
 	t.is(price(SMALL.replace('{sw:', '{core:').replace('sw]', 'core]')), 'the same');
 	t.is(price(SMALL.replace('64GB', '128GB')), 'unknown, with no price for the 3 parts that differ');
-	t.is(price(SMALL.replace('price: 500 EUR', '')), 'unknown, with no price for the part that differs');
+	t.is(
+		price(SMALL.replace('price: 500 EUR', '')),
+		'unknown, with no price for the part that differs',
+	);
 });
 
 test('downtime counts each failure with its rate, and names those that have none', t => {
-	const minutes = ({mtbfMs, mttrMs}: {mtbfMs: number; mttrMs: number}): number => (MINUTES_A_YEAR * mttrMs) / (mtbfMs + mttrMs);
+	const minutes = ({mtbfMs, mttrMs}: {mtbfMs: number; mttrMs: number}): number =>
+		(MINUTES_A_YEAR * mttrMs) / (mtbfMs + mttrMs);
 	const {server, switch: aSwitch, cable} = RELIABILITY_PRESETS;
 	const found = tradeOff(SMALL, `${SMALL}sharedRisks: {strip: {devices: [n1, n2]}}`);
-	t.true(Math.abs((found.downtime[0]?.minutesPerYear ?? 0) - minutes(server) - minutes(aSwitch) - minutes(cable)) < 0.01);
+	t.true(
+		Math.abs(
+			(found.downtime[0]?.minutesPerYear ?? 0) -
+				minutes(server) -
+				minutes(aSwitch) -
+				minutes(cable),
+		) < 0.01,
+	);
 	const [figures, note] = downtimeChangeTexts(found);
 	t.regex(figures ?? '', /^34 min → at least 34 min a year/);
 	t.regex(note ?? '', /nothing → strip/);

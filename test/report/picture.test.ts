@@ -105,7 +105,9 @@ test('every device and cable is drawn, in its site, and nothing covers anything 
 
 test('nodes stand between their two switches, and the legend has the speed of their cables', t => {
 	const {devices, cables, legend} = overviewOf(company(5), new Set());
-	const [upper = 0, node = 0, lower = 0] = ['switch1', 'node1', 'switch2'].map(id => devices.get(id)?.y);
+	const [upper = 0, node = 0, lower = 0] = ['switch1', 'node1', 'switch2'].map(
+		id => devices.get(id)?.y,
+	);
 	t.true(upper < node && node < lower);
 	t.like(cables.get('node1-ceph1'), {from: 'switch1', isBond: true});
 	t.is(legend.at(-1)?.label, '25G');
@@ -159,12 +161,19 @@ test('a feed and a chassis carry their own marks, and what hangs on a feed has i
 	const {network, result} = check(SAN_DESIGN);
 	const weak = weakPoints(network, result);
 	t.deepEqual(
-		['shared-risk:ups1', 'shared-risk:box', 'device:switch1', 'device:san1'].map(id => weak.has(id)),
+		['shared-risk:ups1', 'shared-risk:box', 'device:switch1', 'device:san1'].map(id =>
+			weak.has(id),
+		),
 		[true, true, false, false],
 	);
 	const {devices, groups} = overviewOf(network, weak);
 	t.deepEqual(
-		['node1', 'switch1', 'switch2'].map(id => devices.get(id)?.risks.map(({letter}) => letter).join('')),
+		['node1', 'switch1', 'switch2'].map(id =>
+			devices
+				.get(id)
+				?.risks.map(({letter}) => letter)
+				.join(''),
+		),
 		['AB', 'A', 'B'],
 	);
 	t.like(groups, [{id: 'shared-risk:box', title: 'array, 12 TB', members: ['san1', 'san2']}]);
@@ -175,7 +184,11 @@ test('long names are cut so that they still differ', t => {
 	const cases = [
 		['room1-switch1', 'room1-switch2', 'room2-switch1', 'room2-switch2'],
 		['frankfurt1-pve-node-01', 'frankfurt1-pve-node-02', 'frankfurt2-pve-node-01'],
-		['company-east-hypervisor-prod', 'company-west-hypervisor-prod', 'company-west-hypervisor-test'],
+		[
+			'company-east-hypervisor-prod',
+			'company-west-hypervisor-prod',
+			'company-west-hypervisor-test',
+		],
 	];
 	for (const names of cases) {
 		const short = names.map(shortNames(names, 11));

@@ -16,7 +16,17 @@ import {roleWords} from '../picture/diagram.ts';
 import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
 import {shortNames} from '../picture/names.ts';
-import {groundShapes, labelShapes, letterShapes, lineShapes, outlineShapes, rectangle, riskShapes, text, textArea} from '../picture/shapes.ts';
+import {
+	groundShapes,
+	labelShapes,
+	letterShapes,
+	lineShapes,
+	outlineShapes,
+	rectangle,
+	riskShapes,
+	text,
+	textArea,
+} from '../picture/shapes.ts';
 import {px, shortened, svg} from './svg.ts';
 import {shapes} from './topology.ts';
 
@@ -119,7 +129,10 @@ export function replayStage(network: Network, moment: Moment): Markup {
 			const {x, y} = middleOf(line.own);
 			return markup`<g ${part(index, 'link')}><title>${cable?.id ?? line.overlay}</title>${shapes(lineShapes(line))}<path class="cross" d="M${px(x - 6)} ${px(y - 6)} l12 12 m0 -12 l-12 12"/></g>`;
 		});
-	const shortName = shortNames(picture.boxes.map(({id}) => id), 20);
+	const shortName = shortNames(
+		picture.boxes.map(({id}) => id),
+		20,
+	);
 	const boxes = picture.boxes.map(box => {
 		const inner = textArea(box);
 		const index = network.devices.indexOf(box.devices[0]);

@@ -53,7 +53,11 @@ export function shapes(list: readonly Shape[]): Markup {
 	return markup`${list.map(({tag, attributes, text: words}) => markup`<${tag}${Object.entries(attributes).map(([name, value]) => markup` ${name}="${value}"`)}>${words ?? null}</${tag}>`)}`;
 }
 
-function deviceBox(box: Picture['boxes'][number], weak: WeakPoints, names: readonly string[]): Markup {
+function deviceBox(
+	box: Picture['boxes'][number],
+	weak: WeakPoints,
+	names: readonly string[],
+): Markup {
 	const {id, x, y, width, name, details, devices} = box;
 	const inner = textArea(box);
 	const [{kind}] = devices;

@@ -18,17 +18,22 @@ const DETAIL_CHARACTERS = 16;
 
 type Devices = Box['devices'];
 
-export function diagramOf(network: Network, options: PictureOptions & {readonly isOneRow: boolean}): Diagram {
+export function diagramOf(
+	network: Network,
+	options: PictureOptions & {readonly isOneRow: boolean},
+): Diagram {
 	const legend = legendOf(network);
 	const {links, groups, lower} = linksOf(network, legend, options);
 	const arrays = arrayGroups(network);
 	const risks = risksOf(network, arrays, options);
-	const risksAt = ({id}: Device): readonly Risk[] => risks.filter(({devices}) => devices.includes(id));
+	const risksAt = ({id}: Device): readonly Risk[] =>
+		risks.filter(({devices}) => devices.includes(id));
 	const rank = (device: Device): number => (isMember(device) ? 0 : isGateway(device) ? 2 : 1);
 	const devices = network.devices.toSorted((a, b) => rank(a) - rank(b) || naturalOrder(a.id, b.id));
 	const isFolded =
 		options.detail === 'overview' &&
-		devices.filter(({kind}) => kind === 'server').length > (network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX : UNFOLDED_MAX);
+		devices.filter(({kind}) => kind === 'server').length >
+			(network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX : UNFOLDED_MAX);
 	const alike = groupBy(devices, device =>
 		isFolded && device.kind === 'server' && !isStorage(network, device)
 			? JSON.stringify([
@@ -40,7 +45,10 @@ export function diagramOf(network: Network, options: PictureOptions & {readonly 
 				])
 			: device.id,
 	);
-	const boxes = withEndsShown([...alike.values()], network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX + 1 : UNFOLDED_MAX)
+	const boxes = withEndsShown(
+		[...alike.values()],
+		network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX + 1 : UNFOLDED_MAX,
+	)
 		.toSorted(([a], [b]) => devices.indexOf(a) - devices.indexOf(b))
 		.map(set => ({
 			...boxOf(network, set, groups),
@@ -58,14 +66,23 @@ export function diagramOf(network: Network, options: PictureOptions & {readonly 
 }
 
 /** Straight cables stand too close for a label each: the legend has a network's usual one, and only the others keep theirs. */
-function withLabelsInLegend({links, legend}: Pick<Diagram, 'links' | 'legend'>): Pick<Diagram, 'links' | 'legend'> {
+function withLabelsInLegend({
+	links,
+	legend,
+}: Pick<Diagram, 'links' | 'legend'>): Pick<Diagram, 'links' | 'legend'> {
 	const usual = legend.map(entry => {
-		const cables = links.filter(({network}) => network === entry).flatMap(link => link.cables.map(() => link.label));
-		const [most = []] = [...groupBy(cables, label => label).values()].sort((a, b) => b.length - a.length);
+		const cables = links
+			.filter(({network}) => network === entry)
+			.flatMap(link => link.cables.map(() => link.label));
+		const [most = []] = [...groupBy(cables, label => label).values()].sort(
+			(a, b) => b.length - a.length,
+		);
 		return most.length > 1 && !cables.includes('') ? most[0] : undefined;
 	});
 	return {
-		links: links.map(link => (link.label === usual[link.network?.index ?? -1] ? {...link, label: ''} : link)),
+		links: links.map(link =>
+			link.label === usual[link.network?.index ?? -1] ? {...link, label: ''} : link,
+		),
 		legend: legend.map((entry, index) => {
 			const label = usual[index];
 			return label === undefined ? entry : {...entry, label};
@@ -96,12 +113,20 @@ function withEndsShown(sets: readonly Devices[], countMax: number): readonly Dev
 	return servers.length < countMax ? opened : sets;
 }
 
-function boxOf(network: Network, devices: Devices, groups: readonly Group[]): Omit<Box, 'isStorage' | 'risks'> {
+function boxOf(
+	network: Network,
+	devices: Devices,
+	groups: readonly Group[],
+): Omit<Box, 'isStorage' | 'risks'> {
 	const [first] = devices;
 	const role = roleWords(network, first);
 	if (devices.length === 1) {
-		const union = first.kind === 'switch' && !groups.some(({members}) => members.includes(first.id)) ? first.union : null;
-		const detail = union === null ? role : `${role}, ${union.kind === 'mlag' ? 'MLAG' : 'stack'} ${union.name}`;
+		const union =
+			first.kind === 'switch' && !groups.some(({members}) => members.includes(first.id))
+				? first.union
+				: null;
+		const detail =
+			union === null ? role : `${role}, ${union.kind === 'mlag' ? 'MLAG' : 'stack'} ${union.name}`;
 		return {id: first.id, devices, name: first.id, details: [detail]};
 	}
 	const names = wrapped(nameRanges(devices.map(({id}) => id)).join(', '), DETAIL_CHARACTERS);

@@ -91,20 +91,27 @@ export function pictureOf(network: Network, options: PictureOptions): Picture {
 }
 
 /** Each site's servers in one row between their switches, where the width allows it. */
-function arrangementOf(network: Network, options: PictureOptions): {readonly diagram: Diagram; readonly rows: Rows} {
+function arrangementOf(
+	network: Network,
+	options: PictureOptions,
+): {readonly diagram: Diagram; readonly rows: Rows} {
 	const arranged = (isOneRow: boolean) => {
 		const diagram = diagramOf(network, {...options, isOneRow});
 		return {diagram, rows: rowsOf(network, diagram, options)};
 	};
 	const wide = arranged(true);
 	const parts = [...wide.rows.slots.values(), ...wide.rows.sites];
-	const width = Math.max(...parts.map(part => part.x + part.width)) - Math.min(...parts.map(({x}) => x));
+	const width =
+		Math.max(...parts.map(part => part.x + part.width)) - Math.min(...parts.map(({x}) => x));
 	return width <= options.width ? wide : arranged(false);
 }
 
 /** In rows beneath the rest. */
 function riskBoxes({risks}: Diagram, above: Rectangle): Picture['risks'] {
-	const width = Math.min(RISK.widthMax, 40 + Math.ceil(Math.max(0, ...risks.map(({title}) => title.length)) * 6.4));
+	const width = Math.min(
+		RISK.widthMax,
+		40 + Math.ceil(Math.max(0, ...risks.map(({title}) => title.length)) * 6.4),
+	);
 	const step = width + RISK.gap;
 	const aRow = Math.max(1, Math.floor(above.width / step));
 	const left = centreOf(above) - (Math.min(aRow, risks.length) * step - RISK.gap) / 2;

@@ -25,7 +25,9 @@ export function linksOf(
 	const bonds = [...groupBy(cables, ({lower}) => bondKey(devices, lower)).values()];
 	const candidates = switchGroups(devices, bonds);
 	const lower = isOneRow ? lowerSwitches(network, candidates) : null;
-	const groups = candidates.filter(({members}) => new Set(members.map(id => lower?.has(id))).size === 1);
+	const groups = candidates.filter(
+		({members}) => new Set(members.map(id => lower?.has(id))).size === 1,
+	);
 	const bundles = bonds.flatMap(bond => {
 		const group =
 			detail === 'overview' ? groups.find(({members}) => spans(bond, members)) : undefined;
@@ -48,7 +50,8 @@ export function linksOf(
 		const label = labelOf?.(first) ?? cablesLabel(bundle.cables);
 		// A cable into another site is a line of its own.
 		const isLocal = site === null || site === devices.get(bundle.to)?.site;
-		const bus = hasBuses && isAccess(bundle) && isLocal ? [bundle.from, entry?.index, label].join(' ') : null;
+		const bus =
+			hasBuses && isAccess(bundle) && isLocal ? [bundle.from, entry?.index, label].join(' ') : null;
 		return {
 			...bundle,
 			tunnels: [],
@@ -87,10 +90,7 @@ function spans(bond: readonly Oriented[], switches: readonly string[]): boolean 
 }
 
 /** A switch is in one group at most, and a group within one site. */
-function switchGroups(
-	devices: Devices,
-	bonds: readonly (readonly Oriented[])[],
-): readonly Group[] {
+function switchGroups(devices: Devices, bonds: readonly (readonly Oriented[])[]): readonly Group[] {
 	const united = [...devices.values()].flatMap(device =>
 		device.kind === 'switch' && device.union !== null
 			? [
@@ -114,8 +114,7 @@ function switchGroups(
 	const groups: Group[] = [];
 	for (const {title, switches} of candidates) {
 		const isFree = switches.every(
-			id =>
-				devices.get(id)?.kind === 'switch' && !groups.some(group => group.members.includes(id)),
+			id => devices.get(id)?.kind === 'switch' && !groups.some(group => group.members.includes(id)),
 		);
 		const sites = new Set(switches.map(id => devices.get(id)?.site));
 		if (isFree && switches.length > 1 && switches.length <= 4 && sites.size === 1) {

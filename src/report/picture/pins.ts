@@ -48,7 +48,9 @@ export function netsOf(links: readonly Link[], rows: Rows): readonly Net[] {
 	}
 	const straight = straighten(nets);
 	for (const net of nets) {
-		for (const pin of net.pins.filter(one => (one.slot.row < one.channel || one.slot.isBar === true) && !straight.has(one))) {
+		for (const pin of net.pins.filter(
+			one => (one.slot.row < one.channel || one.slot.isBar === true) && !straight.has(one),
+		)) {
 			pin.x = clearPlace(pin, net, nets);
 		}
 	}
@@ -71,7 +73,8 @@ function busOf({bus, overlay, from, to}: Link, {slots}: Rows): string | null {
 const faces = (bar: Slot, box: Slot): boolean =>
 	bar.isBar === true && Math.abs(bar.row - box.row) === 1 && isWithin(bar, box);
 
-const isWithin = (bar: Slot, box: Slot): boolean => box.x >= bar.x && box.x + box.width <= bar.x + bar.width;
+const isWithin = (bar: Slot, box: Slot): boolean =>
+	box.x >= bar.x && box.x + box.width <= bar.x + bar.width;
 
 /** Moves the pins of bars opposite those of their servers, and those between two bars into the gutter. Gives the pins that are settled. */
 function straighten(nets: readonly Net[]): ReadonlySet<Pin> {
@@ -81,7 +84,9 @@ function straighten(nets: readonly Net[]): ReadonlySet<Pin> {
 		const bars = [from, to].filter(({slot}) => slot.isBar === true);
 		const [bar] = bars;
 		const passesServers =
-			link.network === null && from.slot.isBelowServers !== to.slot.isBelowServers && Math.abs(from.slot.row - to.slot.row) === 2;
+			link.network === null &&
+			from.slot.isBelowServers !== to.slot.isBelowServers &&
+			Math.abs(from.slot.row - to.slot.row) === 2;
 		if (faces(from.slot, to.slot)) {
 			from.x = to.x;
 			settled.add(from).add(to);
@@ -107,12 +112,21 @@ function netOf(links: readonly Link[], {slots}: Rows): Net {
 		// Within a row, cables between switches pass on the side that is away from the servers, and those between servers below.
 		const isBelow =
 			link.overlay !== null ||
-			(slot.row === peer.row ? link.network !== null || slot.isBelowServers === true : slot.row < peer.row);
+			(slot.row === peer.row
+				? link.network !== null || slot.isBelowServers === true
+				: slot.row < peer.row);
 		const channel = slot.row + Number(isBelow);
 		const isShared =
 			link.overlay === null ? end === 'from' : link.from !== link.to || end === 'from';
 		const key = isShared ? `${link[end]} ${channel}` : String(pins.size);
-		const pin = pins.get(key) ?? {box: link[end], slot, peer, channel, network: link.network?.index ?? -1, x: 0};
+		const pin = pins.get(key) ?? {
+			box: link[end],
+			slot,
+			peer,
+			channel,
+			network: link.network?.index ?? -1,
+			x: 0,
+		};
 		pins.set(key, pin);
 		return pin;
 	};
@@ -135,10 +149,16 @@ function spread(side: readonly Pin[]): void {
 	const order = ({slot, peer}: Pin): number => {
 		const reach = faces(peer, slot) ? 0 : centreOf(peer) - centreOf(slot);
 		// What does not end at the bar has to pass it, at its nearer end.
-		return slot.row === peer.row ? Math.sign(reach) * 1e6 - reach : Math.abs(slot.row - peer.row) > 1 && isBesideBar ? 1e5 + reach : reach;
+		return slot.row === peer.row
+			? Math.sign(reach) * 1e6 - reach
+			: Math.abs(slot.row - peer.row) > 1 && isBesideBar
+				? 1e5 + reach
+				: reach;
 	};
 	const isBesideBar = side.some(({slot, peer}) => faces(peer, slot));
-	for (const [index, pin] of side.toSorted((a, b) => order(a) - order(b) || a.network - b.network).entries()) {
+	for (const [index, pin] of side
+		.toSorted((a, b) => order(a) - order(b) || a.network - b.network)
+		.entries()) {
 		const spacing = Math.min(PIN_SPACING_MAX, (pin.slot.width - 12) / side.length);
 		pin.x = Math.round(centreOf(pin.slot) + (index - (side.length - 1) / 2) * spacing);
 	}

@@ -6,17 +6,34 @@ import type {Group, PictureOptions, Risk} from './picture.types.ts';
 const RISKS_MAX = 6;
 
 /** An array's chassis has its frame instead. */
-export function risksOf(network: Network, groups: readonly Group[], options: PictureOptions): readonly Risk[] {
+export function risksOf(
+	network: Network,
+	groups: readonly Group[],
+	options: PictureOptions,
+): readonly Risk[] {
 	const {marked = new Set(), hidesRisks = false} = options;
 	const others = network.failureDomains.filter(
 		({id, kind}) =>
-			kind === 'shared-risk' && !network.power.some(({domain}) => domain === id) && !groups.some(group => group.id === id),
+			kind === 'shared-risk' &&
+			!network.power.some(({domain}) => domain === id) &&
+			!groups.some(group => group.id === id),
 	);
 	const shown = [
 		...network.power.map(({domain, title, devices}) => ({id: domain, title, devices, cables: []})),
-		...others.filter(({id, devices}) => marked.has(id) || (others.length <= RISKS_MAX && devices.length > 1)),
+		...others.filter(
+			({id, devices}) => marked.has(id) || (others.length <= RISKS_MAX && devices.length > 1),
+		),
 	];
-	return hidesRisks ? [] : shown.map(({id, title, devices, cables}, index) => ({id, title, devices, cables, letter: letterOf(index)}));
+	return hidesRisks
+		? []
+		: shown.map(({id, title, devices, cables}, index) => ({
+				id,
+				title,
+				devices,
+				cables,
+				letter: letterOf(index),
+			}));
 }
 
-const letterOf = (index: number): string => (index < 26 ? String.fromCodePoint(65 + index) : String(index + 1));
+const letterOf = (index: number): string =>
+	index < 26 ? String.fromCodePoint(65 + index) : String(index + 1);

@@ -6,7 +6,15 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Network, Site} from '../../network/network.types.ts';
 import type {Diagram, PictureOptions} from './picture.types.ts';
 import {witnessSites} from './sides.ts';
-import {GROUP_PADDING, lineWidth, NAME_CHARACTER_WIDTH, SMALL_CHARACTER_WIDTH, TIERS, type Unit, unitsOf} from './units.ts';
+import {
+	GROUP_PADDING,
+	lineWidth,
+	NAME_CHARACTER_WIDTH,
+	SMALL_CHARACTER_WIDTH,
+	TIERS,
+	type Unit,
+	unitsOf,
+} from './units.ts';
 
 const SITE_PADDING = 14;
 /** With the padding: room for a cable between two sites, and its label. */
@@ -90,12 +98,21 @@ function bandsOf(
 	widthMax: number,
 ): readonly (readonly Column[])[] {
 	const columnOf = (own: readonly Unit[]): Column[] => {
-		const column = {site: own[0]?.site, units: own, gutter: gutterOf(own, diagram), width: Infinity};
-		const width = diagram.lower === null ? Math.max(...own.map(unit => unit.width)) : neededWidth(column);
+		const column = {
+			site: own[0]?.site,
+			units: own,
+			gutter: gutterOf(own, diagram),
+			width: Infinity,
+		};
+		const width =
+			diagram.lower === null ? Math.max(...own.map(unit => unit.width)) : neededWidth(column);
 		return own.length === 0 ? [] : [{...column, width}];
 	};
 	const isShared = ({site, tier}: Unit): boolean =>
-		site === undefined && network.sites.length > 0 && tier < TIERS.server && !hasServersWithoutSite(units, tier);
+		site === undefined &&
+		network.sites.length > 0 &&
+		tier < TIERS.server &&
+		!hasServersWithoutSite(units, tier);
 	const columns = [...network.sites, undefined].flatMap(site =>
 		columnOf(units.filter(unit => unit.site === site && !isShared(unit))),
 	);
@@ -104,7 +121,10 @@ function bandsOf(
 	const bands = [
 		columnOf(units.filter(isShared)),
 		...wrap(columns.filter(isWitness), fits),
-		...wrap(columns.filter(column => !isWitness(column)), fits),
+		...wrap(
+			columns.filter(column => !isWitness(column)),
+			fits,
+		),
 	];
 	for (const band of bands) {
 		widen(band, widthMax);
@@ -121,7 +141,10 @@ function bandsOf(
 /** Access switches without a site stay with the servers that have none, where most servers have none. */
 function hasServersWithoutSite(units: readonly Unit[], tier: number): boolean {
 	const servers = units.filter(unit => unit.tier === TIERS.server);
-	return tier === TIERS.access && 2 * servers.filter(({site}) => site === undefined).length > servers.length;
+	return (
+		tier === TIERS.access &&
+		2 * servers.filter(({site}) => site === undefined).length > servers.length
+	);
 }
 
 /** The same for sites that have to be drawn alike. */
@@ -129,25 +152,34 @@ const shapeOf = ({site, units, gutter}: Column): string =>
 	JSON.stringify([site === undefined, gutter, units.map(({tier, width}) => [tier, width])]);
 
 function gutterOf(units: readonly Unit[], {links}: Diagram): number {
-	const idsIn = (tier: number) => new Set(units.filter(unit => unit.tier === tier).flatMap(({boxes}) => boxes.map(({id}) => id)));
+	const idsIn = (tier: number) =>
+		new Set(units.filter(unit => unit.tier === tier).flatMap(({boxes}) => boxes.map(({id}) => id)));
 	const [upper, lower] = [idsIn(TIERS.access), idsIn(TIERS.lower)];
-	const passing = links.filter(({from, to}) => (upper.has(from) && lower.has(to)) || (upper.has(to) && lower.has(from)));
+	const passing = links.filter(
+		({from, to}) => (upper.has(from) && lower.has(to)) || (upper.has(to) && lower.has(from)),
+	);
 	const labelWidth = Math.max(0, ...passing.map(({label}) => label.length * SMALL_CHARACTER_WIDTH));
-	return passing.length === 0 ? 0 : Math.ceil((passing.length + 0.5) * GUTTER_SPACING + Math.max(0, labelWidth - 16));
+	return passing.length === 0
+		? 0
+		: Math.ceil((passing.length + 0.5) * GUTTER_SPACING + Math.max(0, labelWidth - 16));
 }
 
 function neededWidth(column: Column): number {
 	return Math.max(
 		...Object.values(TIERS).flatMap(tier =>
-			linesOf(column, tier).map(line => lineWidth(line) + (tier === TIERS.server ? column.gutter : 0)),
+			linesOf(column, tier).map(
+				line => lineWidth(line) + (tier === TIERS.server ? column.gutter : 0),
+			),
 		),
 	);
 }
 
 /** Gives spare width to the tallest columns for as long as that saves rows, and what is left to the sites' names. */
 function widen(band: readonly Column[], widthMax: number): void {
-	const lineCount = (column: Column): number => Object.values(TIERS).flatMap(tier => linesOf(column, tier)).length;
-	const wraps = (column: Column): number => lineCount(column) - lineCount({...column, width: Infinity});
+	const lineCount = (column: Column): number =>
+		Object.values(TIERS).flatMap(tier => linesOf(column, tier)).length;
+	const wraps = (column: Column): number =>
+		lineCount(column) - lineCount({...column, width: Infinity});
 	while (bandWidth(band) < widthMax) {
 		const most = Math.max(0, ...band.map(wraps));
 		if (most === 0) {
@@ -161,8 +193,13 @@ function widen(band: readonly Column[], widthMax: number): void {
 		column.width = neededWidth(column);
 	}
 	const spare = Math.max(0, widthMax - bandWidth(band)) / band.length;
-	const wanted = band.map(column =>
-		Math.max(...band.filter(other => shapeOf(other) === shapeOf(column)).map(({site}) => site?.title.length ?? 0)) * NAME_CHARACTER_WIDTH,
+	const wanted = band.map(
+		column =>
+			Math.max(
+				...band
+					.filter(other => shapeOf(other) === shapeOf(column))
+					.map(({site}) => site?.title.length ?? 0),
+			) * NAME_CHARACTER_WIDTH,
 	);
 	for (const [index, column] of band.entries()) {
 		column.width += Math.floor(Math.max(0, Math.min(spare, (wanted[index] ?? 0) - column.width)));

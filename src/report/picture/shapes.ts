@@ -1,7 +1,16 @@
 /** The parts of a picture as SVG elements in plain data, which the report writes as text and the studio gives to Preact. */
 import {px, shortened} from '../drawing/svg.ts';
 import {pointAlong} from './lines.ts';
-import type {Box, LegendEntry, Line, Link, Picture, Point, Rectangle, Risk} from './picture.types.ts';
+import type {
+	Box,
+	LegendEntry,
+	Line,
+	Link,
+	Picture,
+	Point,
+	Rectangle,
+	Risk,
+} from './picture.types.ts';
 import {NETWORK_COLOURS} from './style.ts';
 import {LETTER_SIZE, lettersWidth} from './units.ts';
 
@@ -15,7 +24,9 @@ export type Shape = {
 export function groundShapes({sites, groups, buses}: Picture): readonly Shape[] {
 	return [
 		...sites.map(site => rectangle('site', site, 8)),
-		...groups.map(group => rectangle(group.kind === 'array' ? 'chassis' : 'switch-group', group, 6)),
+		...groups.map(group =>
+			rectangle(group.kind === 'array' ? 'chassis' : 'switch-group', group, 6),
+		),
 		...buses.map(bus => polyline(bus, bus.points)),
 	];
 }
@@ -24,7 +35,10 @@ export function groundShapes({sites, groups, buses}: Picture): readonly Shape[] 
 export const LID_HEIGHT = 10;
 
 /** Storage is a cylinder, as in every network diagram. */
-export function outlineShapes(box: Rectangle & Pick<Box, 'isStorage'>, rx: number): readonly Shape[] {
+export function outlineShapes(
+	box: Rectangle & Pick<Box, 'isStorage'>,
+	rx: number,
+): readonly Shape[] {
 	const outline = rectangle('box', box, rx);
 	if (!box.isStorage) {
 		return [outline];
@@ -32,7 +46,13 @@ export function outlineShapes(box: Rectangle & Pick<Box, 'isStorage'>, rx: numbe
 	const [radius, ry] = [px(box.width / 2), 6];
 	return [
 		{...outline, attributes: {...outline.attributes, class: 'box storage', rx: radius, ry}},
-		{tag: 'path', attributes: {class: 'lid', d: `M${px(box.x)} ${px(box.y + ry)}a${radius} ${ry} 0 0 0 ${px(box.width)} 0`}},
+		{
+			tag: 'path',
+			attributes: {
+				class: 'lid',
+				d: `M${px(box.x)} ${px(box.y + ry)}a${radius} ${ry} 0 0 0 ${px(box.width)} 0`,
+			},
+		},
 	];
 }
 

@@ -4,7 +4,8 @@ import {arrayOf, arraysOf, type StorageArray} from '../_arrays.ts';
 import {sizeText} from '../_sizes.ts';
 import type {Group} from './picture.types.ts';
 
-export const isStorage = (network: Network, {id}: Device): boolean => arrayOf(network, id) !== undefined;
+export const isStorage = (network: Network, {id}: Device): boolean =>
+	arrayOf(network, id) !== undefined;
 
 /** `null`: it is no storage. */
 export function storageWords(network: Network, {id}: Device): string | null {
@@ -22,13 +23,19 @@ export function arrayGroups(network: Network): readonly Group[] {
 		.map(array => ({
 			id: chassisOf(network, array)?.id ?? `array ${array.name}`,
 			kind: 'array',
-			title: [array.isDeclared ? array.name : 'array', ...(array.capacityBytes === null ? [] : [sizeText(array.capacityBytes)])].join(', '),
+			title: [
+				array.isDeclared ? array.name : 'array',
+				...(array.capacityBytes === null ? [] : [sizeText(array.capacityBytes)]),
+			].join(', '),
 			members: array.controllers,
 		}));
 }
 
 /** The shared risk that takes all of an array's controllers and nothing else. */
-export function chassisOf({failureDomains, power}: Network, {controllers}: StorageArray): FailureDomain | undefined {
+export function chassisOf(
+	{failureDomains, power}: Network,
+	{controllers}: StorageArray,
+): FailureDomain | undefined {
 	return failureDomains.find(
 		({id, kind, devices}) =>
 			kind === 'shared-risk' &&

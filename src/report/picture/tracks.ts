@@ -64,7 +64,8 @@ function labelPlace({left, right}: Run, half: number, verticals: readonly number
 	const crossings = (x: number): number =>
 		verticals.filter(other => Math.abs(other - x) < half).length;
 	// Beside a line that runs straight, the right comes first.
-	return around((left + right) / 2 + (left === right ? half : 0), (right - left) / 2 + (left === right ? 2 * half : half)).reduce((best, x) =>
-		crossings(x) < crossings(best) ? x : best,
-	);
+	return around(
+		(left + right) / 2 + (left === right ? half : 0),
+		(right - left) / 2 + (left === right ? 2 * half : half),
+	).reduce((best, x) => (crossings(x) < crossings(best) ? x : best));
 }

@@ -13,7 +13,15 @@ const BOX_GAP = 14;
 const SWITCH_GAP = 64;
 
 /** `outside`: a switch between the provider and the gateways. `lower`: switches below their servers. */
-export const TIERS = {provider: 0, outside: 1, gateway: 2, core: 3, access: 4, server: 5, lower: 6} as const;
+export const TIERS = {
+	provider: 0,
+	outside: 1,
+	gateway: 2,
+	core: 3,
+	access: 4,
+	server: 5,
+	lower: 6,
+} as const;
 
 type Sized = Box & {readonly width: number};
 
@@ -27,8 +35,13 @@ export type Unit = {
 	readonly gap: number;
 };
 
-export function unitsOf(network: Network, diagram: Diagram, options: PictureOptions): readonly Unit[] {
-	const groupOf = ({id}: Box): Group | undefined => diagram.groups.find(({members}) => members.includes(id));
+export function unitsOf(
+	network: Network,
+	diagram: Diagram,
+	options: PictureOptions,
+): readonly Unit[] {
+	const groupOf = ({id}: Box): Group | undefined =>
+		diagram.groups.find(({members}) => members.includes(id));
 	const sized = diagram.boxes.map(box => ({...box, width: widthOf(box, options)}));
 	return [...groupBy(sized, box => groupOf(box) ?? box).values()].map(boxes => {
 		const [first] = boxes;
@@ -40,7 +53,9 @@ export function unitsOf(network: Network, diagram: Diagram, options: PictureOpti
 			gap,
 			site: network.sites.find(({id}) => id === first.devices[0].site),
 			tier: tierOf(network, boxes, diagram),
-			width: lineWidth(boxes.map(({width}) => ({width, gap}))) + (group === undefined ? 0 : 2 * GROUP_PADDING),
+			width:
+				lineWidth(boxes.map(({width}) => ({width, gap}))) +
+				(group === undefined ? 0 : 2 * GROUP_PADDING),
 		};
 	});
 }
@@ -52,7 +67,9 @@ function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): numbe
 	const isLower = ({id}: {readonly id: string}): boolean => lower?.has(id) === true;
 	if (device.kind === 'server') {
 		// Gateways stand together, beside the servers if one of them is cabled to a switch below those.
-		const isBeside = network.devices.some(one => isGateway(one) && one.site === device.site && neighbours(one).some(isLower));
+		const isBeside = network.devices.some(
+			one => isGateway(one) && one.site === device.site && neighbours(one).some(isLower),
+		);
 		return isGateway(device) && !isBeside ? TIERS.gateway : TIERS.server;
 	}
 	if (isLower(device)) {
@@ -74,7 +91,8 @@ function tierOf(network: Network, boxes: Unit['boxes'], {lower}: Diagram): numbe
 export const LETTER_SIZE = 16;
 
 /** The letters of its feeds stand at a box's left edge, two to a column, and its text beside them. */
-export const lettersWidth = ({risks}: Pick<Box, 'risks'>): number => Math.ceil(risks.length / 2) * LETTER_SIZE;
+export const lettersWidth = ({risks}: Pick<Box, 'risks'>): number =>
+	Math.ceil(risks.length / 2) * LETTER_SIZE;
 
 function widthOf(box: Box, {boxWidth}: PictureOptions): number {
 	const {name, details, devices} = box;

@@ -65,13 +65,19 @@ function piecesOf(network: Network): readonly Piece[] {
 		speedsText(devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable));
 	const devicesOf = (kind: 'server' | 'switch'): readonly Piece[] =>
 		network.devices.flatMap(device =>
-			device.kind === 'router' || device.kind !== kind || guests.has(device.id) || arrayOf(network, device.id)
+			device.kind === 'router' ||
+			device.kind !== kind ||
+			guests.has(device.id) ||
+			arrayOf(network, device.id)
 				? []
 				: {...devicePiece(network, device), ports: portsOf([device.id])},
 		);
 	const pieces = [
 		...devicesOf('server'),
-		...arraysOf(network).map(array => ({...arrayPiece(network, array), ports: portsOf(array.controllers)})),
+		...arraysOf(network).map(array => ({
+			...arrayPiece(network, array),
+			ports: portsOf(array.controllers),
+		})),
 		...devicesOf('switch'),
 		...powerPieces(network),
 		...cables.toSorted(slowestFirst).map(cable => cablePiece(network, cable)),
@@ -82,7 +88,12 @@ function piecesOf(network: Network): readonly Piece[] {
 function devicePiece(network: Network, device: Server | Switch): Piece {
 	const {id: name, title} = device;
 	if (device.kind === 'switch') {
-		return {places: [`switches.${name}`, `providers.${name}`], name, title, item: switchName(device)};
+		return {
+			places: [`switches.${name}`, `providers.${name}`],
+			name,
+			title,
+			item: switchName(device),
+		};
 	}
 	return {
 		places: [`servers.${name}`],
@@ -106,7 +117,9 @@ function arrayPiece(network: Network, array: StorageArray): Piece {
 	// What has another currency than the first price gets a line of its own.
 	const currency = pricesAt(network, places)[0]?.currency;
 	const rents = network.devices.flatMap(device =>
-		device.kind === 'server' && controllers.includes(device.id) ? (device.monthlyPriceEur ?? []) : [],
+		device.kind === 'server' && controllers.includes(device.id)
+			? (device.monthlyPriceEur ?? [])
+			: [],
 	);
 	return {
 		places: places.filter(place => network.prices?.[place]?.currency === currency),
@@ -131,18 +144,30 @@ function cablePiece(network: Network, cable: Cable): Piece {
 	const sites = new Set(
 		[cable.a, cable.b].flatMap(({device}) => deviceOf(network, device).site ?? []),
 	);
-	return {...common, places: [`cables.${cable.id}`], item: sites.size > 1 ? 'Cable between sites' : 'Cable'};
+	return {
+		...common,
+		places: [`cables.${cable.id}`],
+		item: sites.size > 1 ? 'Cable between sites' : 'Cable',
+	};
 }
 
 /** A shared risk counts as a UPS where it is called one. Nobody buys the mains, unless the design gives it a price. */
 function powerPieces({failureDomains, power}: Network): readonly Piece[] {
 	const risks = failureDomains.filter(
 		({id, kind, title}) =>
-			kind === 'shared-risk' && !power.some(({domain}) => domain === id) && /\bups(?![a-z])/i.test(`${id} ${title}`),
+			kind === 'shared-risk' &&
+			!power.some(({domain}) => domain === id) &&
+			/\bups(?![a-z])/i.test(`${id} ${title}`),
 	);
 	return [
-		...power.filter(({kind}) => kind === 'ups').map(({id, title}) => ({places: [`power.${id}`], name: id, title})),
-		...risks.map(({id, title}) => ({places: [riskPlace(id)], name: id.replace('shared-risk:', ''), title})),
+		...power
+			.filter(({kind}) => kind === 'ups')
+			.map(({id, title}) => ({places: [`power.${id}`], name: id, title})),
+		...risks.map(({id, title}) => ({
+			places: [riskPlace(id)],
+			name: id.replace('shared-risk:', ''),
+			title,
+		})),
 	].map(piece => ({...piece, item: 'UPS'}));
 }
 

@@ -1,12 +1,14 @@
 /** What is done to the design as a whole: another one, undo, and the ways to take it along. */
 import {useEffect, useState} from 'preact/hooks';
-import {NewCluster} from './dialogs/new-cluster.tsx';
-import {Open} from './dialogs/open.tsx';
-import {Share} from './dialogs/share.tsx';
+import {lazy} from './lazy.tsx';
 import {isWriting} from './openers.ts';
 import {stage} from './store.ts';
 import {canStep, stepThroughTexts} from './work/editing.ts';
 import {current, isUnsaved} from './work/history.ts';
+
+const NewCluster = lazy(async () => (await import('./dialogs/new-cluster.tsx')).NewCluster);
+const Open = lazy(async () => (await import('./dialogs/open.tsx')).Open);
+const Share = lazy(async () => (await import('./dialogs/share.tsx')).Share);
 
 const DIALOGS = [
 	{title: 'New cluster', view: NewCluster},

@@ -1,15 +1,17 @@
 /** Beside the picture: events or properties, the guests, the YAML, or the findings. */
 import {chosen} from './hands.ts';
+import {lazy} from './lazy.tsx';
 import {Notice} from './notice.tsx';
-import {Guests} from './properties/guests.tsx';
-import {Properties} from './properties/properties.tsx';
 import {mode, problems, stage, type Stage, tab} from './store.ts';
 import {Story} from './story.tsx';
 import {Breaking, Together} from './tools/breaking.tsx';
-import {Findings} from './verdict/findings.tsx';
 import {assessment} from './verdict/judging.ts';
 import {current} from './work/history.ts';
 import {Yaml} from './yaml/yaml.tsx';
+
+const Guests = lazy(async () => (await import('./properties/guests.tsx')).Guests);
+const Properties = lazy(async () => (await import('./properties/properties.tsx')).Properties);
+const Findings = lazy(async () => (await import('./verdict/findings.tsx')).Findings);
 
 export function Panel() {
 	const drawn = stage.value;

@@ -29,13 +29,21 @@ export function layoutIn(room: Room, network: Network, hidesRisks = false): Layo
 	const seats = seatsOf(network, room.width);
 	const options = optionsOf(network, seats, room.width);
 	const layouts = STRETCHES.map(stretch => {
-		const plan = pictureOf(network, {...options, hidesRisks, width: Math.max(360, room.width) * stretch});
+		const plan = pictureOf(network, {
+			...options,
+			hidesRisks,
+			width: Math.max(360, room.width) * stretch,
+		});
 		const {width, height} = plan.view;
 		return {plan, seats, scale: Math.min(SCALE.max, room.width / width, room.height / height)};
 	});
 	// Straight cables are easier to follow than larger boxes.
-	const straight = layouts.filter(({plan}) => plan.isOneRow && plan.view.width * SCALE.min <= room.width);
-	const best = (straight.length > 0 ? straight : layouts).reduce((one, other) => (other.scale > one.scale ? other : one));
+	const straight = layouts.filter(
+		({plan}) => plan.isOneRow && plan.view.width * SCALE.min <= room.width,
+	);
+	const best = (straight.length > 0 ? straight : layouts).reduce((one, other) =>
+		other.scale > one.scale ? other : one,
+	);
 	return {...best, scale: Math.max(SCALE.min, best.scale)};
 }
 

@@ -10,9 +10,11 @@ type Told = {readonly broken: string; readonly repaired: string; readonly source
 
 export function faultSentence(
 	network: Network,
-	{title, effects, action}: HistoryEvent & {readonly kind: 'fault'},
+	{fault, title, effects, action}: HistoryEvent & {readonly kind: 'fault'},
 ): Sentence {
-	const {broken, repaired, source} = tellingOf(network, effects) ?? {
+	const {broken, repaired, source} = (fault === 'switch-hang'
+		? null
+		: tellingOf(network, effects)) ?? {
 		broken: title,
 		repaired: `Over: ${title}`,
 		source: null,

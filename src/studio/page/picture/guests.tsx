@@ -44,7 +44,11 @@ export function Guests({drawn}: {readonly drawn: Stage}) {
 }
 
 /** Those that have no seat are counted in the last row. */
-function chipsOf({plan, seats, network}: Stage, server: string, own: readonly Guest[]): readonly Chip[] {
+function chipsOf(
+	{plan, seats, network}: Stage,
+	server: string,
+	own: readonly Guest[],
+): readonly Chip[] {
 	const box = plan.devices.get(server);
 	if (box === undefined) {
 		return [];
@@ -57,7 +61,10 @@ function chipsOf({plan, seats, network}: Stage, server: string, own: readonly Gu
 		y: box.y + GUESTS_TOP + Math.floor(seat / aRow) * GUEST_HEIGHT,
 	});
 	const named = own.length <= rows * aRow ? own : own.slice(0, (rows - 1) * aRow);
-	const shortName = shortNames(named.length === 0 ? [] : network.workload.services.map(({name}) => name), Math.floor((width - 6) / 6));
+	const shortName = shortNames(
+		named.length === 0 ? [] : network.workload.services.map(({name}) => name),
+		Math.floor((width - 6) / 6),
+	);
 	const chips = named.map(({name, on, unreached}, seat) => ({
 		key: `guest ${name}`,
 		text: shortName(name),

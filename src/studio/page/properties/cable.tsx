@@ -2,7 +2,15 @@
 import {parseDurationMs} from '../../../core/units.ts';
 import {deviceOf, devicesOf, linesOf} from '../../../design/edit/spec.ts';
 import type {Stage} from '../store.ts';
-import {Action, asNumber, optionsOf, PriceField, SelectField, setOne, TextField} from './fields.tsx';
+import {
+	Action,
+	asNumber,
+	optionsOf,
+	PriceField,
+	SelectField,
+	setOne,
+	TextField,
+} from './fields.tsx';
 
 const RATES = ['100Mbit', '1Gbit', '2.5Gbit', '10Gbit', '25Gbit', '40Gbit', '100Gbit'];
 

@@ -149,7 +149,13 @@ export function SizeFields({values, paths}: SizeProps) {
 }
 
 /** Of the part at this path. */
-export function PriceField({path, value = ''}: {readonly path: Path; readonly value: string | undefined}) {
+export function PriceField({
+	path,
+	value = '',
+}: {
+	readonly path: Path;
+	readonly value: string | undefined;
+}) {
 	return (
 		<TextField
 			title="Price"
