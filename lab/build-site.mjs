@@ -1,5 +1,5 @@
 // Writes the studio as a folder of static files, for any web server. Run through `npm run build:site`, which compiles first.
-import {copyFile, mkdir, readdir, readFile, rm, writeFile} from 'node:fs/promises';
+import {copyFile, readdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {gzipSync} from 'node:zlib';
@@ -8,6 +8,7 @@ import {loadNetwork} from '../build/src/app/load-network.js';
 import {COLOURS} from '../build/src/report/page/colours.js';
 import {PICTURE_STYLE} from '../build/src/report/picture/style.js';
 import {writeDocs} from './site/docs.mjs';
+import {writeExamples} from './site/examples.mjs';
 import {writeIncidents} from './site/incidents.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
@@ -26,16 +27,10 @@ for (const name of await readdir(folder).catch(() => [])) {
 		await rm(join(folder, name));
 	}
 }
-const gallery = [{name: network.name, title: network.title}];
-await mkdir(join(folder, 'designs'), {recursive: true});
-for (const source of ['topology/gallery', 'topology']) {
-	for (const file of (await readdir(join(ROOT, source))).filter(name => name.endsWith('.yaml'))) {
-		const {name, title} = loadNetwork(await readFile(join(ROOT, source, file), 'utf8'), file);
-		gallery.push({name, title});
-		await copyFile(join(ROOT, source, file), join(folder, 'designs', `${name}.yaml`));
-	}
-}
-
+const gallery = [
+	{name: network.name, title: network.title},
+	...(await writeExamples(ROOT, folder)),
+];
 const incidents = await writeIncidents(ROOT, folder);
 
 const {metafile} = await build({

@@ -38,10 +38,14 @@ export async function galleryPage(): Promise<string> {
 	return `${INTRODUCTION}\n${items.join('')}`;
 }
 
-/** From the comment at the top: a paragraph on what it is, and one that starts with the verdict. */
 export async function galleryEntry(name: GalleryName): Promise<GalleryEntry> {
 	const file = galleryPlace(name);
 	const text = await readInput(file, 'design');
+	return {title: loadNetwork(text, file).title, ...galleryComment(text, file)};
+}
+
+/** From the comment at the top: a paragraph on what it is, and one that starts with the verdict. */
+export function galleryComment(text: string, file: string): Omit<GalleryEntry, 'title'> {
 	const [, about = '', judged = ''] = (/^(#.*\n)+/.exec(text)?.[0] ?? '')
 		.split(/^#\n/m)
 		.map(paragraph => paragraph.replace(/^# /gm, '').trim().replace(/\s+/g, ' '));
@@ -49,7 +53,7 @@ export async function galleryEntry(name: GalleryName): Promise<GalleryEntry> {
 	if (!isVerdict(verdict)) {
 		throw new Error(`${file} does not say its verdict in the second paragraph of its comment.`);
 	}
-	return {title: loadNetwork(text, file).title, about, verdict, why};
+	return {about, verdict, why};
 }
 
 const isVerdict = (word: string): word is Verdict => Object.hasOwn(VERDICT_WORDS, word);

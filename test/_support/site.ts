@@ -15,6 +15,7 @@ const TYPES: Readonly<Record<string, string>> = {
 	'.html': 'text/html',
 	'.js': 'text/javascript',
 	'.css': 'text/css',
+	'.svg': 'image/svg+xml',
 	'.yaml': 'text/yaml',
 };
 

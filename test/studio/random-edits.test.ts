@@ -5,6 +5,7 @@ import {type Design, openDesign} from '../../src/app/design.ts';
 import {init} from '../../src/app/init.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {createPrng, type Prng} from '../../src/core/prng.ts';
+import {firewallsOf} from '../../src/design/edit/firewalls.ts';
 import {specOf} from '../../src/design/load-design.ts';
 import {PURPOSES} from '../../src/design/presets/purposes.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
@@ -51,6 +52,10 @@ function randomEdit({text}: Design, prng: Prng): Edit {
 		{kind: 'add-switch'},
 		{kind: 'add-qdevice'},
 		{kind: 'add-link'},
+		{kind: 'add-firewall'},
+		{kind: 'add-uplink', firewall: any(firewallsOf(spec))},
+		{kind: 'add-ups'},
+		{kind: 'remove-feed', feed: any(Object.keys(spec.power ?? {}))},
 		{kind: 'remove-device', id: any(Object.keys({...spec.servers, ...spec.switches}))},
 		{kind: 'add-cable', between: [device, other]},
 		{kind: 'move-cable', cable, end: prng.below(2) === 0 ? 0 : 1, to: device},

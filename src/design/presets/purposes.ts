@@ -71,6 +71,13 @@ export const PURPOSES = {
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',
 	},
+	'home-ha': {
+		title:
+			'Home lab with HA: guests restart automatically; a switch or power failure may stop everything',
+		survive: {...NOTHING, component: 'restart'},
+		backWithin: HA_BACK_WITHIN,
+		source: 'What owners of home clusters write that they live with.',
+	},
 	company: {
 		title: 'No high availability: guests are restarted by hand',
 		survive: BY_HAND,

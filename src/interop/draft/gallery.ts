@@ -22,6 +22,21 @@ export const GALLERY = [
 
 export type GalleryName = (typeof GALLERY)[number];
 
+/** As the studio lists them. */
+export const GALLERY_GROUPS: Readonly<Record<string, readonly GalleryName[]>> = {
+	'At home': ['three-mini-pcs', 'two-nodes-and-a-pi', 'old-pcs'],
+	'In a company': ['company', 'five-nodes-two-switches', 'two-firewalls'],
+	Storage: [
+		'san-two-controllers',
+		'full-mesh-ceph',
+		'routed-mesh-ceph',
+		'gluster-pair-arbiter',
+		'drbd-pair',
+	],
+	'Several rooms or sites': ['two-rooms', 'site-to-site-vpn', 'two-sites-10ms'],
+	'Rented servers': ['rented-wireguard', 'vswitch'],
+};
+
 export const galleryPlace = (name: GalleryName): string => `topology/gallery/${name}.yaml`;
 
 /** With the comment that says what it is, and in the place of the schema's, which is not beside it any more, where it is from. */

@@ -4,6 +4,13 @@ import {loadNetwork} from '../../app/load-network.ts';
 import {RingproofError} from '../../core/errors.ts';
 import type {DesignSpec} from '../../design/design.types.ts';
 import {editDesignData} from '../../design/edit/edit-design.ts';
+import {
+	addFirewall,
+	addSecondFirewall,
+	addUplink,
+	firewallsOf,
+} from '../../design/edit/firewalls.ts';
+import {addUps, removePowerFeed} from '../../design/edit/power.ts';
 import type {Network} from '../../network/network.types.ts';
 import {addBond, removeBond} from '../../design/edit/bonds.ts';
 import {addCable, moveCable, removeCable} from '../../design/edit/cables.ts';
@@ -38,6 +45,13 @@ const EDITORS: Editors = {
 	'add-server': (spec, {like}) => addServer(spec, like),
 	'add-switch': spec => `Added ${addSwitch(spec, {})}.`,
 	'add-qdevice': addQdevice,
+	'add-firewall': (spec, _edit, network) => {
+		const [first] = firewallsOf(spec);
+		return first === undefined ? addFirewall(spec, network) : addSecondFirewall(spec, first);
+	},
+	'add-uplink': (spec, {firewall}) => addUplink(spec, firewall),
+	'add-ups': addUps,
+	'remove-feed': (spec, {feed}) => removePowerFeed(spec, feed),
 	'remove-device': (spec, {id}) => removeDevice(spec, id),
 	'add-cable': (spec, {between}) => `Added the cable ${addCable(spec, between)}.`,
 	'move-cable': moveCable,

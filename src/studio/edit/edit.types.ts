@@ -21,6 +21,11 @@ export type Edit =
 	| {readonly kind: 'add-server'; readonly like: string}
 	| {readonly kind: 'add-switch'}
 	| {readonly kind: 'add-qdevice'}
+	/** With a line to the internet. Beside the only one, it makes a pair. */
+	| {readonly kind: 'add-firewall'}
+	| {readonly kind: 'add-uplink'; readonly firewall: string}
+	| {readonly kind: 'add-ups'}
+	| {readonly kind: 'remove-feed'; readonly feed: string}
 	| {readonly kind: 'remove-device'; readonly id: string}
 	| {readonly kind: 'add-cable'; readonly between: readonly [string, string]}
 	| {readonly kind: 'move-cable'; readonly cable: string; readonly end: 0 | 1; readonly to: string}

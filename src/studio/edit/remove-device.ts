@@ -1,6 +1,7 @@
 /** Takes a server or a switch out of a design, with its cables. Its guests move to the other nodes. */
 import type {DesignSpec} from '../../design/design.types.ts';
 import {removeCable} from '../../design/edit/cables.ts';
+import {dissolvePair, firewallsOf} from '../../design/edit/firewalls.ts';
 import {evacuate} from './guests.ts';
 import {deviceReferences, dropAll, replaceInFailures} from '../../design/edit/references.ts';
 import {devicesOf, drop, linesAt, refuse} from '../../design/edit/spec.ts';
@@ -16,6 +17,11 @@ export function removeDevice(spec: DesignSpec, id: string): string {
 		refuse(`The design has no \`${id}\`.`);
 	}
 	const notes = [`Removed ${id}.`, ...evacuate(spec, id)];
+	dissolvePair(spec, id);
+	const providers = linesAt(spec, id).flatMap(({section, ends}) =>
+		section === 'uplinks' ? ends[1] : [],
+	);
+	const isFirewall = firewallsOf(spec).includes(id);
 	linesAt(spec, id).forEach(({name}) => removeCable(spec, name));
 	if (Object.hasOwn(spec.switches ?? {}, id)) {
 		unpair(spec, id);
@@ -32,6 +38,12 @@ export function removeDevice(spec: DesignSpec, id: string): string {
 	dropAll(deviceReferences(spec, id));
 	replaceInFailures(spec, id, null);
 	dropEmptyRisks(spec);
+	// The internet came with the firewall, and goes with the last one.
+	for (const provider of isFirewall ? providers : []) {
+		if (linesAt(spec, provider).length === 0) {
+			dropAll(deviceReferences(spec, provider));
+		}
+	}
 	return notes.join(' ');
 }
 

@@ -9,6 +9,7 @@ import {Action} from './properties/fields.tsx';
 import {Prose} from './prose.tsx';
 import {setMode} from './simulation.ts';
 import {Situation} from './situation.tsx';
+import {LatestEvents} from './story.tsx';
 import {message, mode, stage} from './store.ts';
 
 const MODES = [
@@ -43,6 +44,7 @@ export function Canvas() {
 				{isBuilding ? <Palette /> : <Situation />}
 			</div>
 			<Picture />
+			{!isBuilding && <LatestEvents />}
 			{isBuilding ? (
 				<p class="controls hint">
 					Click a part to change it. Drag from a device’s dot to another device to lay a cable.
@@ -61,6 +63,7 @@ function Palette() {
 		return null;
 	}
 	const nodes = nodesOf(spec);
+	const firewalls = Object.values(spec.servers).filter(({role}) => role === 'firewall');
 	const like =
 		nodes.findLast(node => !linesAt(spec, node).some(line => isDirect(spec, line))) ?? nodes.at(-1);
 	return (
@@ -71,6 +74,13 @@ function Palette() {
 				<Action title="Add QDevice" edit={{kind: 'add-qdevice'}} />
 			)}
 			{network.cluster !== null && <Action title="Add corosync link" edit={{kind: 'add-link'}} />}
+			{firewalls.length < 2 && (
+				<Action
+					title={firewalls.length === 0 ? 'Add firewall' : 'Add second firewall'}
+					edit={{kind: 'add-firewall'}}
+				/>
+			)}
+			<Action title="Add UPS" edit={{kind: 'add-ups'}} />
 		</div>
 	);
 }

@@ -1,11 +1,20 @@
 /** The designs that come with the page. */
+import type {Verdict} from '../../scoring/result.types.ts';
 import type {Incident} from '../play/incident.ts';
+
+export type Example = {
+	readonly name: string;
+	readonly title: string;
+	/** Designs of the gallery have these two, and a thumbnail. */
+	readonly group?: string;
+	readonly verdict?: Verdict;
+};
 
 /** Put in by the build (lab/build-site.mjs). */
 declare const FIRST_VIEW: {
 	readonly design: string;
 	/** What visitors can start from; the first one's text is `design`. */
-	readonly gallery: readonly {readonly name: string; readonly title: string}[];
+	readonly gallery: readonly Example[];
 	readonly incidents: readonly Incident[];
 };
 

@@ -25,6 +25,7 @@ export type Studio = {readonly address: string; readonly close: () => Promise<vo
 const TYPES: Readonly<Record<string, string>> = {
 	'.html': 'text/html; charset=utf-8',
 	'.js': 'text/javascript; charset=utf-8',
+	'.svg': 'image/svg+xml',
 	'.css': 'text/css; charset=utf-8',
 	'.yaml': 'text/yaml; charset=utf-8',
 	'.json': 'application/json',
@@ -117,7 +118,7 @@ async function sendFile(
 	readPage: StudioOptions['readPage'],
 	path: string,
 ): Promise<void> {
-	if (!/^((designs|incidents|docs)\/)?[\w-]+\.(html|js|css|yaml|json|txt|png)$/.test(path)) {
+	if (!/^((designs|incidents|docs)\/)?[\w-]+\.(html|js|css|yaml|json|txt|png|svg)$/.test(path)) {
 		refuse(response, 404);
 		return;
 	}

@@ -1,7 +1,10 @@
 /** Other clusters: saved ones, one's own files, examples, and failures that really happened. */
 import {useState} from 'preact/hooks';
-import {gallery, incidents} from '../examples.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {VERDICT_WORDS} from '../../../report/_words.ts';
+import {type Example, gallery, incidents} from '../examples.ts';
 import {openFiles, openFromGallery, playIncident} from '../openers.ts';
+import {VERDICT_TONES} from '../verdict/bar.tsx';
 import {openDesign, openWork} from '../work/editing.ts';
 import {current, ownFile} from '../work/history.ts';
 import {forget, savedWorks, type Work} from '../work/saved.ts';
@@ -20,7 +23,9 @@ export function Open({onClose}: DialogProps) {
 						open: () => openDesign(file, 'example'),
 					},
 				]),
-		...gallery.map(({name, title}) => ({title, open: () => openFromGallery(name)})),
+		...gallery
+			.filter(({group}) => group === undefined)
+			.map(({name, title}) => ({title, open: () => openFromGallery(name)})),
 	];
 	const played = incidents.map(incident => ({
 		title: incident.title,
@@ -28,7 +33,7 @@ export function Open({onClose}: DialogProps) {
 	}));
 	return (
 		<Dialog title="Open" onClose={onClose}>
-			<div class="columns">
+			<div class="columns open">
 				<div>
 					<label class="drop">
 						<input
@@ -47,9 +52,15 @@ export function Open({onClose}: DialogProps) {
 					</label>
 					<Saved onClose={onClose} />
 					<Entries title="Outages that really happened" entries={played} onClose={onClose} />
+					<Entries title="More examples" entries={examples} onClose={onClose} />
 				</div>
 				<div>
-					<Entries title="Examples" entries={examples} onClose={onClose} />
+					{[...groupBy(gallery, ({group}) => group)].map(
+						([title, designs]) =>
+							title !== undefined && (
+								<Cards key={title} title={title} designs={designs} onClose={onClose} />
+							),
+					)}
 				</div>
 			</div>
 			<p class="footer hint">
@@ -57,6 +68,35 @@ export function Open({onClose}: DialogProps) {
 				<a href="licences.txt">Licences</a>
 			</p>
 		</Dialog>
+	);
+}
+
+function Cards({
+	title,
+	designs,
+	onClose,
+}: DialogProps & {title: string; designs: readonly Example[]}) {
+	return (
+		<section aria-label={title}>
+			<h3>{title}</h3>
+			<ul class="cards">
+				{designs.map(({name, title: about, verdict = 'inconclusive'}) => (
+					<li key={name}>
+						<button
+							type="button"
+							onClick={() => {
+								void openFromGallery(name);
+								onClose();
+							}}
+						>
+							<img src={`designs/${name}.svg`} alt="" loading="lazy" />
+							<span>{about}</span>{' '}
+							<small class={VERDICT_TONES[verdict]}>{VERDICT_WORDS[verdict]}</small>
+						</button>
+					</li>
+				))}
+			</ul>
+		</section>
 	);
 }
 

@@ -1,13 +1,26 @@
 /** What holds for the whole cluster: its purpose, the size of its nodes, its networks and its storage. */
 import type {DesignSpec} from '../../../design/design.types.ts';
-import {PURPOSES} from '../../../design/presets/purposes.ts';
+import {type PurposeName, PURPOSES} from '../../../design/presets/purposes.ts';
 import {STACK_PRESETS} from '../../../design/presets/stacks.ts';
 import {nodesOf} from '../../../design/edit/spec.ts';
 import type {Stage} from '../store.ts';
-import {Group, optionsOf, SelectField, setOne, SizeFields, TextField} from './fields.tsx';
+import {Group, type Options, SelectField, setOne, SizeFields, TextField} from './fields.tsx';
 import {Bonds, Links} from './network.tsx';
+import {PowerFeeds} from './power.tsx';
 import {Storage} from './storage.tsx';
 import {Traffic} from './traffic.tsx';
+
+const PURPOSE_NAMES: Readonly<Record<PurposeName, string>> = {
+	home: 'Home lab',
+	'home-ha': 'Home lab with HA',
+	company: 'Company, without HA',
+	'company-ha': 'Company, with HA',
+	'two-sites': 'Two sites, without HA',
+	'two-sites-ha': 'Two sites, with HA',
+	none: 'Nothing required',
+};
+
+const PURPOSE_OPTIONS: Options = Object.entries(PURPOSE_NAMES);
 
 export function ClusterProperties({spec, network}: Stage) {
 	const nodes = nodesOf(spec);
@@ -21,13 +34,13 @@ export function ClusterProperties({spec, network}: Stage) {
 				<SelectField
 					title="Platform"
 					value={spec.stack.preset}
-					options={optionsOf(Object.keys(STACK_PRESETS))}
+					options={Object.entries(STACK_PRESETS).map(([name, {title}]) => [name, title])}
 					toEdit={setOne(['stack', 'preset'])}
 				/>
 				<SelectField
 					title="Purpose"
 					value={stated ?? ''}
-					options={[['', 'derived from the guests'], ...optionsOf(Object.keys(PURPOSES))]}
+					options={[['', 'derived from the guests'], ...PURPOSE_OPTIONS]}
 					toEdit={setOne(['requirements', 'purpose'])}
 				/>
 				<p class="hint">{PURPOSES[purpose].title}.</p>
@@ -35,6 +48,7 @@ export function ClusterProperties({spec, network}: Stage) {
 			<Storage spec={spec} />
 			<Bonds spec={spec} />
 			{network.cluster !== null && <Links spec={spec} />}
+			<PowerFeeds network={network} />
 			<Traffic spec={spec} />
 			<Group title={`Each of ${nodes.length} nodes`}>
 				<Resources spec={spec} servers={nodes} />

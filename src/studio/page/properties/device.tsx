@@ -16,8 +16,12 @@ import {
 	setOne,
 	TextField,
 } from './fields.tsx';
+import {Supplies} from './power.tsx';
 
 type Props = {readonly spec: DesignSpec; readonly id: string};
+
+/** A QDevice and a firewall hold no guests, and have their own ways of being doubled. */
+const isSized = ({role}: ServerSpec): boolean => role !== 'arbiter' && role !== 'firewall';
 
 export function DeviceProperties({
 	drawn: {spec},
@@ -34,7 +38,11 @@ export function DeviceProperties({
 			{isSwitch && <Switch spec={spec} id={id} />}
 			<Cables spec={spec} id={id} />
 			<div class="row">
-				{server !== undefined && server.role !== 'arbiter' && (
+				{server?.role === 'firewall' &&
+					linesAt(spec, id).every(({section}) => section === 'cables') && (
+						<Action title="Add uplink" edit={{kind: 'add-uplink', firewall: id}} />
+					)}
+				{server !== undefined && isSized(server) && (
 					<Action title="Duplicate" edit={{kind: 'add-server', like: id}} />
 				)}
 				{(server !== undefined || isSwitch) && (
@@ -74,7 +82,8 @@ function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 	return (
 		<>
 			<Site spec={spec} id={id} section="servers" />
-			{server.role !== 'arbiter' && <Resources spec={spec} servers={[id]} />}
+			<Supplies spec={spec} path={['servers', id]} power={server.power} />
+			{isSized(server) && <Resources spec={spec} servers={[id]} />}
 			<Group title="Addresses">
 				{addressed.map(([port, {address}]) => (
 					<TextField
@@ -85,7 +94,7 @@ function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 					/>
 				))}
 			</Group>
-			{ceph !== undefined && (
+			{ceph !== undefined && server.role !== 'firewall' && (
 				<Group title="Ceph">
 					<TextField
 						title="OSDs"
@@ -135,6 +144,7 @@ function Switch({spec, id}: Props) {
 	return (
 		<>
 			<Site spec={spec} id={id} section="switches" />
+			<Supplies spec={spec} path={['switches', id]} power={spec.switches?.[id]?.power} />
 			<SelectField
 				title="Pair"
 				value={mate === undefined ? '' : `${mlag === undefined ? 'stack' : 'mlag'} ${mate}`}

@@ -7,7 +7,7 @@ import {Prose} from '../prose.tsx';
 import {isForecastOld, stage, tab} from '../store.ts';
 import {ask, assessment, cancel, proved, work} from './judging.ts';
 
-const TONES: Readonly<Record<Verdict, Tone>> = {
+export const VERDICT_TONES: Readonly<Record<Verdict, Tone>> = {
 	ready: 'pass',
 	'ready-with-risks': 'risk',
 	'not-ready': 'fail',
@@ -36,7 +36,7 @@ type TileProps = {readonly tone: Tone; readonly label: string; readonly text: st
 
 function verdictTile({result: {verdict, score, engine}, isFlawless}: Assessment): TileProps {
 	return {
-		tone: TONES[verdict],
+		tone: VERDICT_TONES[verdict],
 		label:
 			engine.kind === 'static' ? 'Verdict, forecast' : `Simulated, ${Math.round(score)} of 100`,
 		text: isFlawless ? 'No fatal flaw' : VERDICT_WORDS[verdict],

@@ -3,7 +3,7 @@ import {computed, effect, signal} from '@preact/signals';
 import type {Advice} from '../../../app/advice.types.ts';
 import type {Assessment} from '../../play/assessment.ts';
 import type {ProverReply, ProverRequest} from '../../play/messages.types.ts';
-import {complain, forecast, stage} from '../store.ts';
+import {complain, forecast, stage, tab} from '../store.ts';
 import {download} from '../work/download.ts';
 import {inTurn} from '../work/editing.ts';
 
@@ -76,6 +76,9 @@ function hear(reply: ProverReply): void {
 			break;
 		case 'proved':
 			proved.value = reply;
+			if (now.what === 'prove' && tab.value !== 'yaml') {
+				tab.value = 'findings';
+			}
 			work.value = now.what === 'report' ? {...now, now: 'Writing the report'} : null;
 			break;
 		case 'advised':

@@ -1,0 +1,46 @@
+// The designs that the studio opens: the gallery in groups, with thumbnails and verdicts, and the longer case studies.
+import {mkdir, readdir, readFile, writeFile} from 'node:fs/promises';
+import {join} from 'node:path';
+import {loadNetwork} from '../../build/src/app/load-network.js';
+import {galleryComment} from '../../build/src/docs/gallery-page.js';
+import {GALLERY_GROUPS, galleryPlace} from '../../build/src/interop/draft/gallery.js';
+import {overviewOf, topologyDrawing} from '../../build/src/report/drawing/topology.js';
+import {COLOURS} from '../../build/src/report/page/colours.js';
+import {PICTURE_STYLE} from '../../build/src/report/picture/style.js';
+
+/** At this size only shapes and colours can be made out. */
+const THUMBNAIL_STYLE = `${COLOURS}${PICTURE_STYLE}
+text { display: none; } .box { fill: var(--box); stroke: var(--soft); stroke-width: 4; }
+.switch .box { fill: var(--p1); } .wire, .arc { stroke-width: 5; }`;
+
+/** Writes their files into `designs`, and returns the list for the page. */
+export async function writeExamples(root, folder) {
+	await mkdir(join(folder, 'designs'), {recursive: true});
+	const copy = async file => {
+		const text = await readFile(join(root, file), 'utf8');
+		const network = loadNetwork(text, file);
+		await writeFile(join(folder, 'designs', `${network.name}.yaml`), text);
+		return {text, network, entry: {name: network.name, title: network.title}};
+	};
+	const examples = [];
+	for (const [group, names] of Object.entries(GALLERY_GROUPS)) {
+		for (const file of names.map(galleryPlace)) {
+			const {text, network, entry} = await copy(file);
+			await writeFile(join(folder, 'designs', `${network.name}.svg`), thumbnailOf(network));
+			examples.push({...entry, group, verdict: galleryComment(text, file).verdict});
+		}
+	}
+	for (const file of await readdir(join(root, 'topology'))) {
+		if (file.endsWith('.yaml')) {
+			examples.push((await copy(join('topology', file))).entry);
+		}
+	}
+	return examples;
+}
+
+function thumbnailOf(network) {
+	const unmarked = new Set();
+	return topologyDrawing(network, overviewOf(network, unmarked), unmarked)
+		.markup.replace('<svg ', '<svg xmlns="http://www.w3.org/2000/svg" ')
+		.replace(/<\/svg>$/, () => `<style>${THUMBNAIL_STYLE}</style></svg>`);
+}

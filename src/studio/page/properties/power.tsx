@@ -1,0 +1,70 @@
+/** The power feeds of the cluster, and the supplies of one device. */
+import type {DesignSpec} from '../../../design/design.types.ts';
+import type {Edit, Setting} from '../../edit/edit.types.ts';
+import type {Stage} from '../store.ts';
+import {Action, Group, optionsOf, SelectField, setOne} from './fields.tsx';
+
+export function PowerFeeds({network: {power, failureDomains}}: Pick<Stage, 'network'>) {
+	return power.length === 0 ? null : (
+		<Group title="Power">
+			{power.map(({id, kind, devices, domain}) => {
+				const alone = failureDomains.find(candidate => candidate.id === domain)?.devices ?? [];
+				return (
+					<div key={id}>
+						<SelectField
+							title={id}
+							value={kind === 'ups' ? '' : kind}
+							options={[
+								['', 'UPS'],
+								['mains', 'mains, without a UPS'],
+							]}
+							toEdit={setOne(['power', id, 'kind'])}
+						/>
+						<div class="heading">
+							<p class="hint">
+								Devices on it: {devices.length}. Without another feed:{' '}
+								{alone.length > 3 ? alone.length : alone.join(', ') || 'none'}.
+							</p>
+							<Action title={`Remove ${id}`} edit={{kind: 'remove-feed', feed: id}} isRemoval />
+						</div>
+					</div>
+				);
+			})}
+		</Group>
+	);
+}
+
+type Props = {
+	readonly spec: DesignSpec;
+	/** Of the device's entry. */
+	readonly path: Setting['path'];
+	readonly power: string | readonly string[] | undefined;
+};
+
+export function Supplies({spec, path, power = []}: Props) {
+	const feeds = Object.keys(spec.power ?? {});
+	const [first = '', second = ''] = [power].flat();
+	const plug = (...wanted: readonly string[]): Edit => {
+		const names = wanted.filter(name => name !== '');
+		return {
+			kind: 'set',
+			settings: [{path: [...path, 'power'], value: names.length > 1 ? names : names[0]}],
+		};
+	};
+	return feeds.length === 0 ? null : (
+		<>
+			<SelectField
+				title="Power supply"
+				value={first}
+				options={[['', 'not given'], ...optionsOf(feeds)]}
+				toEdit={feed => plug(feed, second)}
+			/>
+			<SelectField
+				title="Second supply"
+				value={second}
+				options={[['', 'none'], ...optionsOf(feeds)]}
+				toEdit={feed => plug(first, feed)}
+			/>
+		</>
+	);
+}
