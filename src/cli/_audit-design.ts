@@ -9,27 +9,57 @@ import {nothingToImport, readImported} from './_import-files.ts';
 import type {Terminal} from './text/terminal.ts';
 import {visibleText} from '../report/_markup.ts';
 import {collectApi} from './_collect-api.ts';
+import {collectRemote} from './_collect-remote.ts';
 import type {ApiFlags} from './commands/_api-options.ts';
 
-type Wanted = ApiFlags & {
-	readonly design: string;
-	readonly files: readonly string[];
-	readonly json: boolean;
+export type AuditFlags = ApiFlags & {
+	readonly json?: boolean;
+	readonly ssh?: readonly string[];
+	readonly sshConfig?: string;
+	readonly measure?: boolean;
+	readonly load?: boolean;
+	readonly output?: string;
 };
 
-export async function auditDesign(
-	{design, files, json, ...flags}: Wanted,
-	terminal: Terminal,
-): Promise<number> {
-	if (files.length === 0 && flags.api === undefined) {
+type Wanted = AuditFlags & {readonly design: string; readonly files: readonly string[]};
+
+export async function auditDesign(wanted: Wanted, terminal: Terminal): Promise<number> {
+	requireFittingFlags(wanted);
+	if (wanted.measure !== true) return compareSettings(wanted, terminal);
+	const {acceptHardware} = await import('./_accept-hardware.ts');
+	return acceptHardware(wanted.design, wanted, terminal);
+}
+
+function requireFittingFlags({files, api, ssh, measure = false, load, output}: Wanted): void {
+	const hasFiles = files.length > 0 || api !== undefined;
+	if (measure && (ssh === undefined || hasFiles)) {
+		throw usage(
+			'usage',
+			'`--measure` runs on the nodes themselves, and takes no files and no `--api`.',
+			'Name every node, as in `--ssh root@pve1 root@pve2 root@pve3`.',
+		);
+	}
+	if (!measure && (load ?? output) !== undefined) {
+		const flag = load === undefined ? '--output' : '--load';
+		throw usage('usage', `\`${flag}\` is part of the acceptance test.`, 'Add `--measure`.');
+	}
+	if (!hasFiles && ssh === undefined) {
 		throw usage(
 			'usage',
 			'There is nothing to compare the design with.',
-			'Name a file, a folder, or a node with `--api`.',
+			'Name a file, a folder, or a node with `--api` or `--ssh`.',
 		);
 	}
+}
+
+async function compareSettings(wanted: Wanted, terminal: Terminal): Promise<number> {
+	const {design, files, json = false, ssh: hosts, sshConfig: config = null} = wanted;
 	const text = await readInput(design, 'design');
-	const imported = [...(await readImported(files)), ...(await collectApi(flags))];
+	const imported = [
+		...(await readImported(files)),
+		...(await collectApi(wanted)),
+		...(hosts === undefined ? [] : await collectRemote({hosts, measure: false, config}, terminal)),
+	];
 	const audited = audit(text, imported, {file: design});
 	if (audited === null) {
 		throw nothingToImport(imported);

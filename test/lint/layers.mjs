@@ -27,6 +27,7 @@ const BELOW_APP = [
 	'logs',
 	'diagnosis',
 	'plan',
+	'acceptance',
 ];
 
 /** What each layer may import besides itself. */
@@ -43,7 +44,7 @@ const MAY_IMPORT = {
 	docker: ['core', 'files', 'logs', 'network', 'overlays', 'engine', 'workload'],
 	faults: ['core', 'overlays', 'network', 'workload', 'engine'],
 	outcome: ['core', 'network', 'workload', 'engine'],
-	scenario: ['core', 'network', 'workload', 'engine', 'outcome', 'faults'],
+	scenario: ['core', 'network', 'cluster', 'workload', 'engine', 'outcome', 'faults'],
 	workload: ['core', 'design', 'network', 'cluster'],
 	impact: ['core', 'overlays', 'design', 'network', 'cluster', 'engine', 'outcome', 'workload'],
 	checks: ['core', 'overlays', 'network', 'cluster', 'engine', 'outcome', 'workload', 'impact'],
@@ -103,6 +104,7 @@ const MAY_IMPORT = {
 		'report',
 		'interop',
 	],
+	acceptance: ['core', 'network', 'workload', 'checks', 'report', 'interop'],
 	studio: [...BELOW_APP, 'app'],
 	app: [...BELOW_APP],
 	cli: [...BELOW_APP, 'app', 'studio'],
@@ -111,7 +113,7 @@ const MAY_IMPORT = {
 
 /** Layers that decide: what they know comes in through arguments, so that a result can be repeated. */
 const PURE = [
-	'(core|design|network|cluster|overlays|engine|workload|impact|simulator|faults|outcome|scenario|checks|scoring|report|advice|interop|logs|diagnosis|plan)/',
+	'(core|design|network|cluster|overlays|engine|workload|impact|simulator|faults|outcome|scenario|checks|scoring|report|advice|interop|logs|diagnosis|plan|acceptance)/',
 	'explore/(?!run/(crew|worker|search-journal)\\.)',
 	'app/(?!node\\.)',
 	'studio/(edit|page|play|story)/',

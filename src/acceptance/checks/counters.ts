@@ -1,0 +1,48 @@
+/** Each NIC's errors and link changes, before and after everything was sent. */
+import type {Check} from '../acceptance.types.ts';
+import type {Measured} from '../measure.ts';
+import {type Link, LINKS, linksIn} from '../read/links.ts';
+import {gapOf} from '../read/shell.ts';
+import {
+	checkOf,
+	counted,
+	fail,
+	nicItem,
+	type Outcome,
+	pass,
+	passing,
+	unmeasured,
+} from './_check.ts';
+
+export function counterChecks({nics, counted: answers}: Measured): readonly Check[] {
+	const items = nics.map(nic =>
+		nicItem(nic, 'no errors', (machine, name) => {
+			const own = answers.get(nic.node) ?? new Map();
+			const [before, after] = [machine.links.get(name), linksIn(own).get(name)];
+			return before && after ? judge(before, after) : unmeasured(gapOf(own, LINKS));
+		}),
+	);
+	const measured = `${passing(items)} of ${counted(items.length, 'NIC')} clean`;
+	return checkOf({id: 'error-counters', title: 'Error counters', measured}, items);
+}
+
+/** Ethernet allows one bad bit in 10^12, which is one full frame in 80 million. Plugging a cable in damages a few. */
+const ERRORS_PER_PACKET_MAX = 1e-6;
+const PLUGGING_ERRORS = 10;
+
+const REMEDY = 'Replace its cable or transceiver. The counters start again at a reboot.';
+
+function judge(before: Link, after: Link): Outcome {
+	const {errors, carrierChanges, receivedPackets, sentPackets} = after;
+	const [newErrors, linkChanges] = [errors - before.errors, carrierChanges - before.carrierChanges];
+	const values = {errors, newErrors, linkChanges, packets: receivedPackets + sentPackets};
+	if (receivedPackets < before.receivedPackets)
+		return unmeasured('its counters were reset meanwhile');
+	if (newErrors > 0)
+		return {...fail(`${counted(newErrors, 'error')} during the test`, REMEDY), values};
+	if (linkChanges > 0) return {...fail('its link went down or up during the test', REMEDY), values};
+	const text =
+		errors === 0 ? 'no errors' : `${counted(errors, 'error')} in ${values.packets} packets`;
+	const isBad = errors > PLUGGING_ERRORS + values.packets * ERRORS_PER_PACKET_MAX;
+	return {...(isBad ? fail(text, REMEDY) : pass(text)), values};
+}

@@ -1,0 +1,15 @@
+/** What the terminal and the page say alike. */
+import type {Check, Status} from './acceptance.types.ts';
+
+export const MARKS: Readonly<Record<Status, string>> = {pass: '✓', fail: '✕', unmeasured: '?'};
+
+/** `2 of 64 differ`. */
+export function resultText({status, items}: Check): string {
+	const count = items.filter(item => item.status === status).length;
+	if (status === 'pass') return 'matches';
+	const word = status === 'unmeasured' ? 'unmeasured' : count === 1 ? 'differs' : 'differ';
+	return `${count} of ${items.length} ${word}`;
+}
+
+/** `2026-12-26 06:05 UTC`. */
+export const timeText = (iso: string): string => `${iso.slice(0, 16).replace('T', ' ')} UTC`;

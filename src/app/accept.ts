@@ -1,0 +1,24 @@
+/** The acceptance test: whether delivered hardware is what the design assumes. */
+import type {Acceptance} from '../acceptance/acceptance.types.ts';
+import {judge} from '../acceptance/judge.ts';
+import {measure, type MeasureOptions} from '../acceptance/measure.ts';
+import {type Design, identityOf, openDesign} from './design.ts';
+
+export type AcceptOptions = MeasureOptions & {
+	readonly file?: string;
+	/** For the page. */
+	readonly measuredAt: Date;
+};
+
+/** @throws RingproofError (64) for a host that is no server of the design, and what `ask` throws if no host answers */
+export async function accept(source: string | Design, options: AcceptOptions): Promise<Acceptance> {
+	const design = openDesign(source, options.file);
+	const {name, title, file, sha256} = identityOf(design);
+	return {
+		schemaVersion: 1,
+		evidence: 'measured',
+		design: {name, title, file, sha256},
+		measuredAt: options.measuredAt.toISOString(),
+		...judge(await measure(design.network, options)),
+	};
+}

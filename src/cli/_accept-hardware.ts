@@ -1,0 +1,47 @@
+/** What `audit --measure` does with its flags. */
+import {acceptancePage} from '../acceptance/page.ts';
+import {accept} from '../app/accept.ts';
+import {EXIT} from '../core/errors.ts';
+import {stableJson} from '../core/stable-json.ts';
+import {requireNotInput} from '../files/inputs.ts';
+import {readInput} from '../files/read.ts';
+import {writeWhole} from '../files/write.ts';
+import type {AuditFlags} from './_audit-design.ts';
+import {indented, sshAsker} from './_collect-remote.ts';
+import {acceptanceText} from './text/acceptance.ts';
+import type {Terminal} from './text/terminal.ts';
+
+const EXIT_CODES = {
+	accepted: EXIT.ready,
+	'not-accepted': EXIT.notReady,
+	incomplete: EXIT.inconclusive,
+};
+
+export async function acceptHardware(
+	design: string,
+	flags: AuditFlags,
+	terminal: Terminal,
+): Promise<number> {
+	const {ssh: hosts = [], sshConfig, load = false, output, json = false} = flags;
+	await requireNotInput(output, [design, sshConfig]);
+	const acceptance = await accept(await readInput(design, 'design'), {
+		file: design,
+		hosts,
+		ask: sshAsker(sshConfig ?? null),
+		load,
+		measuredAt: new Date(),
+		onRound: ({title, host, script}) => {
+			terminal.err(`${title}. On ${host}, and likewise on the others:\n${indented(script)}`);
+			terminal.status(title);
+		},
+	});
+	// The result comes first, so that a page that cannot be written does not lose it.
+	terminal.out(json ? stableJson(acceptance, 2) : acceptanceText(acceptance, terminal.columns));
+	if (output === undefined) {
+		if (!json) terminal.err('`-o acceptance.html` writes this as a page to sign.');
+	} else {
+		await writeWhole(output, acceptancePage(acceptance));
+		terminal.err(`The page to sign: ${output}`);
+	}
+	return EXIT_CODES[acceptance.verdict];
+}
