@@ -2,7 +2,7 @@
 import {availableParallelism} from 'node:os';
 import {requireAble, wholeLack} from '../app/lacks.ts';
 import type {MakeEngine, ProveOptions} from '../app/prove.ts';
-import {labNetwork} from '../docker/lab-network.ts';
+import {storesLeftOut} from '../docker/lab-network.ts';
 import type {EngineKind} from '../engine/engine.types.ts';
 import type {Network} from '../network/network.types.ts';
 import type {Guard} from './interruption.ts';
@@ -28,10 +28,11 @@ export async function chooseEngines(
 	const options = {network, seed: 0, onProgress: () => undefined};
 	if (choice === 'auto') {
 		// Only the default suite fills in what a lab leaves out.
-		if (!isDefaultSuite && labNetwork(network) !== network) {
+		const [leftOut] = isDefaultSuite ? [] : storesLeftOut(network);
+		if (leftOut !== undefined) {
 			return {
 				kinds: ['simulator'],
-				notes: ['Simulated, because a live lab runs no DRBD and no SMB.'],
+				notes: [`Simulated, because a live lab lacks ${leftOut.what}.`],
 			};
 		}
 		const lack = await wholeLack(await engineOf('docker', guard)(options));

@@ -1,5 +1,6 @@
 /** The design document as written: quantities are still text, presets are still names (see src/network for what they mean). */
 import type * as z from 'zod';
+import type {arraySchema} from './schema/arrays.ts';
 import type {designSchema} from './schema/design.ts';
 import type {interfaceSchema} from './schema/interfaces.ts';
 import type {overlaySchema} from './schema/overlays.ts';
@@ -14,6 +15,7 @@ import type {floatingAddressSchema, serviceSchema} from './schema/services.ts';
 import type {stackSchema} from './schema/stack.ts';
 
 export type DesignSpec = z.infer<typeof designSchema>;
+export type ArraySpec = z.infer<typeof arraySchema>;
 export type ProviderSpec = z.infer<typeof providerSchema>;
 export type InterfaceSpec = z.infer<typeof interfaceSchema>;
 export type ServerSpec = z.infer<typeof serverSchema>;

@@ -1,13 +1,18 @@
 /** How large a design may be. Beyond these the engines would exhaust the machine long before they gave an answer. */
 import type {Problem} from '../core/errors.ts';
 import type {DocumentPath, PlaceOf} from '../core/places.ts';
+import {machinePath, machinesOf} from './arrays.ts';
 import type {DesignSpec} from './design.types.ts';
+import {WRITTEN_KINDS} from './storage.ts';
 
 /** corosync itself stops at 384 nodes (exec/totemsrp.c, PROCESSOR_COUNT_MAX); 50 are the most that were reported in use. */
 export const DESIGN_LIMITS = {
 	sites: 64,
 	providers: 32,
 	servers: 128,
+	arrays: 16,
+	/** Of one array. */
+	controllers: 8,
 	switches: 128,
 	cables: 1024,
 	uplinks: 512,
@@ -38,7 +43,11 @@ export function limitProblems(spec: DesignSpec, placeOf: PlaceOf): readonly Prob
 			return [];
 		}
 		const place = placeOf(path, 'key');
-		const owner = isOfServer(part) ? `The server \`${String(path[1])}\`` : 'The design';
+		const owner = isOfServer(part)
+			? `The server \`${String(path.at(-2))}\``
+			: part === 'controllers'
+				? `The array \`${String(path[1])}\``
+				: 'The design';
 		const problem: Problem = {
 			code: 'too-many-entries',
 			message: `${owner} has ${count} ${part === 'power' ? 'power feeds' : part}; at most ${limit} are taken.`,
@@ -50,24 +59,29 @@ export function limitProblems(spec: DesignSpec, placeOf: PlaceOf): readonly Prob
 }
 
 function counted(spec: DesignSpec): readonly Counted[] {
-	const {servers, stack} = spec;
 	const topLevel = [
 		...(['sites', 'providers', 'servers', 'switches', 'cables', 'uplinks', 'overlays'] as const),
-		...(['power', 'sharedRisks', 'addresses', 'services'] as const),
+		...(['power', 'arrays', 'sharedRisks', 'addresses', 'services'] as const),
 	].map(part => ({part, path: [part], entries: spec[part] ?? {}}));
-	const ofServers = Object.entries(servers).flatMap(([name, server]) =>
-		OF_SERVER.map(part => ({part, path: ['servers', name, part], entries: server[part] ?? {}})),
+	const ofServers = Object.entries(machinesOf(spec)).flatMap(([name, server]) =>
+		OF_SERVER.map(part => ({
+			part,
+			path: [...machinePath(spec, name), part],
+			entries: server[part] ?? {},
+		})),
 	);
 	return [
 		...topLevel,
 		...ofServers,
-		{
-			part: 'volumes',
-			path: ['stack', 'gluster', 'volumes'],
-			entries: stack.gluster?.volumes ?? {},
-		},
-		...(['iscsi', 'nfs', 'smb', 'drbd'] as const).map(kind => {
-			return {part: 'disks' as const, path: ['stack', kind], entries: stack[kind] ?? {}};
-		}),
+		...Object.entries(spec.arrays ?? {}).map(([name, {controllers}]) => ({
+			part: 'controllers' as const,
+			path: ['arrays', name, 'controllers'],
+			entries: controllers,
+		})),
+		...Object.values(WRITTEN_KINDS).map(({path, noun, stores}) => ({
+			part: noun === 'volume' ? ('volumes' as const) : ('disks' as const),
+			path: ['stack', ...path],
+			entries: stores(spec.stack),
+		})),
 	];
 }

@@ -3,6 +3,9 @@
  * and hardware address; this makes bonds, bridges and VLANs of them, and gives them their addresses and routes.
  */
 import type {Device, Network, Port, Router, Server} from '../network/network.types.ts';
+import {portKey} from '../network/queries/lookup.ts';
+import {portsSharingSubnets} from '../network/queries/routes.ts';
+import {subnetOf} from '../network/subnet.ts';
 import {loopbackSteps} from './routing/routing-steps.ts';
 import type {MissingFeatures} from './layer2/kernel-features.ts';
 import {addressedInterface, serverSteps} from './layer2/server-steps.ts';
@@ -22,6 +25,7 @@ export function deviceSteps(
 				...serverSteps(network, device, missing),
 				...device.ports.filter(isOwn).flatMap(port => serverPort(network, device, port)),
 				...loopbackSteps(network, device),
+				...sourceRoutes(network, device),
 			];
 		case 'router':
 			return [LOOPBACK_UP, ...routerCommands(network, device)];
@@ -50,6 +54,35 @@ function serverPort(network: Network, server: Server, port: Port): readonly Step
 			.filter(route => route.port === port.name)
 			.map(route => ip('route', 'replace', route.subnet, 'via', route.gateway)),
 	];
+}
+
+/** Routing tables from here on are free: the kernel's own are 253 to 255. */
+const FIRST_TABLE = 1000;
+
+/** An array with several ports in one subnet answers on the port that was asked: each address gets a routing table of its own. */
+function sourceRoutes(network: Network, server: Server): readonly Step[] {
+	const sharing = portsSharingSubnets(network);
+	return server.ports
+		.filter(port => isOwn(port) && sharing.has(portKey({device: server.id, port: port.name})))
+		.flatMap(port => port.addresses.map(address => ({port, address})))
+		.flatMap(({port, address}, index) => {
+			const table = String(FIRST_TABLE + index);
+			const name = addressedInterface(network, server, port);
+			return [
+				ip(
+					'route',
+					'replace',
+					subnetOf(address),
+					'dev',
+					name,
+					'src',
+					address.address,
+					'table',
+					table,
+				),
+				ip('rule', 'add', 'from', address.address, 'table', table),
+			];
+		});
 }
 
 /**

@@ -13,7 +13,7 @@ import {TUN} from './containers.ts';
 import {kernelLacks, missingFeatures} from './layer2/kernel-features.ts';
 import {layer2Lacks, neededFeatures} from './layer2/lacks.ts';
 import {type BuiltImage, imageFor, nodeImageTag} from './image.ts';
-import {labNetwork} from './lab-network.ts';
+import {labNetwork, storesLeftOut} from './lab-network.ts';
 import {neighbourLacks} from './neighbour-lacks.ts';
 
 const SIMULATED = {
@@ -83,8 +83,8 @@ export function networkLacks(network: Network): readonly Lack[] {
 		...network.devices.flatMap(deviceLacks),
 		...layer2Lacks(network),
 		...tunnelLacks(network),
-		...initiatorLacks(network),
-		...drbdLacks(network),
+		...initiatorLacks(labNetwork(network)),
+		...storesLeftOut(network).map(({what, why}) => ({what, why, ...SIMULATED})),
 		...leaseLacks(network),
 		...workloadLacks(network),
 		...serviceLacks(network),
@@ -143,26 +143,14 @@ function fuseLacks({workload: {gluster, sharedDisks}}: Network): readonly Lack[]
 
 /** The kernel's initiator is one for the whole machine, and needs a module: no container can have its own. */
 function initiatorLacks({workload: {sharedDisks}}: Network): readonly Lack[] {
-	const shares = sharedDisks.flatMap(({name, initiator}): readonly Lack[] =>
-		initiator === 'smb'
-			? [
-					{
-						what: `SMB for the share ${name}`,
-						why: 'mounting it needs the kernel module cifs, which containers cannot bring along.',
-						...SIMULATED,
-					},
-				]
-			: initiator === 'nfs'
-				? [
-						{
-							what: `the kernel’s NFS client for the share ${name}`,
-							why: 'it needs a module; the lab mounts with libnfs, from a real NFS server.',
-							remedy: 'Take what comes after 3 minutes without the server from the simulator.',
-							isPartial: true,
-						},
-					]
-				: [],
-	);
+	const shares = sharedDisks
+		.filter(({initiator}) => initiator === 'nfs')
+		.map(({name}): Lack => ({
+			what: `the kernel’s NFS client for the share ${name}`,
+			why: 'it needs a module; the lab mounts with libnfs, from a real NFS server.',
+			remedy: 'Take what comes after 3 minutes without the server from the simulator.',
+			isPartial: true,
+		}));
 	return [...shares, ...iscsiLacks(sharedDisks)];
 }
 
@@ -189,14 +177,6 @@ function multipathLack({name}: SharedDisk): Lack {
 			'It shows which paths are left. Take how long guests stand still when one fails from the simulator.',
 		isPartial: true,
 	};
-}
-
-function drbdLacks({workload: {drbd}}: Network): readonly Lack[] {
-	return drbd.map(({name}) => ({
-		what: `DRBD for the resource ${name}`,
-		why: 'it is a kernel module with the same resources for the whole machine, which containers cannot bring along.',
-		...SIMULATED,
-	}));
 }
 
 /** What keeps a lease's owner from outliving it is the watchdog, and a container has none. */

@@ -3,7 +3,7 @@ import type {CableId, DeviceId} from '../core/ids.ts';
 import type {Impairment} from '../network/network.types.ts';
 import type {DiskServer} from '../network/queries/disk-server.ts';
 import type {Flow} from '../network/traffic.types.ts';
-import type {DiskName} from '../network/workload.types.ts';
+import type {StorageName} from '../network/workload.types.ts';
 
 export type Direction = 'both' | 'aToB' | 'bToA';
 
@@ -90,7 +90,8 @@ export type Effect =
 /**
  * Daemons that a lab runs in a server. An overlay's daemon is `overlay:<its name>`, the one that holds a moving address
  * `address:<its name>`, the mount of a Gluster volume `gluster:<its name>`, the initiator of an iSCSI disk
- * `iscsi:<its name>`, the mount of a share `nfs:<its name>` or `smb:<its name>`, a DRBD resource `drbd:<its name>`. glusterd stands for its bricks too, pve-ha-manager
+ * `iscsi:<its name>`, the mount of a share `nfs:<its name>` or `smb:<its name>`, a DRBD resource `drbd:<its name>`, and so for every kind of
+ * storage. `mirror:<the preferred array>` runs on the controllers and the witness of a mirrored pair. glusterd stands for its bricks too, pve-ha-manager
  * for the LRM, the CRM and the watchdog multiplexer of that package.
  */
 export type DaemonName =
@@ -106,6 +107,5 @@ export type DaemonName =
 	| 'pacemaker'
 	| `overlay:${string}`
 	| `address:${string}`
-	| `gluster:${string}`
-	| `drbd:${string}`
-	| DiskName;
+	| `mirror:${string}`
+	| Exclude<StorageName, 'local' | 'ceph'>;

@@ -2,6 +2,8 @@
 import * as z from 'zod';
 import {cableId, type DeviceId, deviceId, NAME_PATTERN} from '../core/ids.ts';
 import {TRAFFIC_KINDS} from '../network/traffic.types.ts';
+import {DISK_SERVERS} from '../network/queries/disk-server.ts';
+import {NAMED_KINDS} from '../workload/storage/kind.ts';
 import type {DaemonName, Effect} from './effect.types.ts';
 import type {HistoryEvent} from './history.types.ts';
 import type {ProbePath, ProbeResult} from './probe.types.ts';
@@ -14,11 +16,15 @@ const ratioSchema = z.number().min(0).max(1);
 const membersSchema = z.array(z.int()).max(1024);
 const nullableMs = z.number().nonnegative().nullable();
 
+const DAEMONS = [
+	...['corosync', 'corosync-qdevice', 'corosync-qnetd', 'pve-ha-manager', 'pacemaker'],
+	...['ceph-mon', 'ceph-osd', 'glusterd', 'sanlock', ...DISK_SERVERS],
+	`(${['overlay', 'address', 'mirror', ...NAMED_KINDS].join('|')}):.+`,
+];
+
 const daemonSchema = z
 	.string()
-	.regex(
-		/^(corosync|corosync-qdevice|corosync-qnetd|ceph-mon|ceph-osd|glusterd|tgtd|nfsd|smbd|sanlock|pve-ha-manager|pacemaker|(overlay|address|gluster|drbd|iscsi|nfs|smb):.+)$/,
-	)
+	.regex(new RegExp(`^(${DAEMONS.join('|')})$`))
 	.transform(name => name as DaemonName);
 
 const pathSchema = z

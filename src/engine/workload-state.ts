@@ -180,7 +180,7 @@ export function isWorkloadWhole(
 			.every(({store, nodes, members}) =>
 				nodes.every(node => {
 					const view = state.stores.get(store)?.get(node);
-					return view?.state === 'available' && view.members.length === members;
+					return view?.state === 'available' && view.members.length === members(node);
 				}),
 			) &&
 		held.every(of => state.holders.get(of)?.size === 1)
@@ -223,8 +223,8 @@ type Store = {
 	readonly store: string;
 	/** Whose daemons say what it is like. */
 	readonly nodes: readonly DeviceId[];
-	/** How many copies or votes it has when nothing is lost. */
-	readonly members: number;
+	/** How many copies, votes or controllers a node sees when nothing is lost. */
+	readonly members: (node: DeviceId) => number;
 };
 
 /** Every store that several servers share. */
@@ -235,6 +235,6 @@ export function storesOf(network: Pick<Network, 'workload'>): readonly Store[] {
 const storesIn = onceEach((workload: Network['workload']): readonly Store[] => {
 	const stores = sharedStores({workload}).map(({name, status}) => ({store: name, ...status}));
 	const hosts = leasedDisk(workload)?.hosts.map(({device}) => device) ?? [];
-	const leases = {store: 'sanlock', nodes: hosts, members: hosts.length};
+	const leases = {store: 'sanlock', nodes: hosts, members: () => hosts.length};
 	return [...stores, ...(hosts.length === 0 ? [] : [leases])];
 });

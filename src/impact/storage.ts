@@ -60,6 +60,7 @@ function withAllPaths({powered}: Standing, {damage}: Failure): StorageState {
 		isPowered: server => powered.has(server),
 		runs: (server, daemon) => powered.has(server) && stopped[daemon]?.includes(server) !== true,
 		isQuorate: () => true,
+		hasLink: ({device}) => powered.has(device),
 		connected: (one, other) => powered.has(one) && powered.has(other),
 	};
 }

@@ -3,6 +3,7 @@
  * As in the compiled network, every default is resolved and a missing thing is `null`.
  */
 import type {DeviceId} from '../core/ids.ts';
+import type {DiskKind} from '../design/storage.ts';
 
 export type Cluster = {
 	readonly name: string;
@@ -37,7 +38,7 @@ export type Fencing = {
 	readonly agent: 'fence_ipmilan' | 'fence_sbd' | 'fence_watchdog' | null;
 	readonly devices: readonly FenceDevice[];
 	/** The store that holds sbd's slots. */
-	readonly disk: `iscsi:${string}` | null;
+	readonly disk: `${DiskKind}:${string}` | null;
 	/** After so long without a sign of life, sbd's watchdog resets its node. */
 	readonly watchdogMs: number;
 	/** When the others take a node for reset by its watchdog. */

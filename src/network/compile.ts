@@ -1,19 +1,22 @@
 /**
  * From the document to the network: one pass after the other, each in its own file, all mistakes collected.
  *
- *   devices → lines → aggregates → routing → overlays → stacked ports → segments → routers' addresses → address plan → gateways → cluster → storage and services → failure domains → requirements
+ *   arrays' parts → devices → lines → aggregates → routing → overlays → stacked ports → segments → routers' addresses → address plan → gateways → cluster → storage and services → failure domains → requirements
  */
 import type {DocumentPath, PlaceOf} from '../core/places.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {checkAddressPlan, giveRoutersAddresses} from './compile/address-plan.ts';
 import {compileAggregates} from './compile/aggregates.ts';
+import {withArrayParts} from './compile/array-parts.ts';
+import {compileArrays} from './compile/arrays.ts';
 import {compileCluster} from './compile/cluster.ts';
-import type {Compilation, CompileProblem} from './compile/compilation.ts';
+import type {CompileProblem} from './compile/compilation.ts';
 import {compileSites, draftDevices} from './compile/devices.ts';
 import {compileFailureDomains} from './compile/failure-domains.ts';
 import {finishDevices} from './compile/finish-devices.ts';
 import {withUsersBehindFirewalls} from './compile/firewalls.ts';
 import {compileGateways} from './compile/gateways.ts';
+import {numberHbas} from './compile/hbas.ts';
 import {compileLines} from './compile/lines.ts';
 import {compileNames} from './compile/names.ts';
 import {compileOverlays} from './compile/overlays.ts';
@@ -32,6 +35,7 @@ import {joinDefaultVlan} from './compile/default-vlan.ts';
 import {compileDrbd} from './compile/drbd.ts';
 import {compileGluster, compileSanlock} from './compile/storage.ts';
 import {compileTraffic} from './compile/traffic.ts';
+import {withWorkingPaths} from './compile/zoning.ts';
 import type {Network} from './network.types.ts';
 
 export type CompileOptions = {
@@ -46,7 +50,7 @@ export function compileDraft(
 	spec: DesignSpec,
 	options: CompileOptions,
 ): {readonly network: Network; readonly problems: readonly CompileProblem[]} {
-	const compilation: Compilation = {refused: [], ...options, spec, problems: []};
+	const compilation = withArrayParts({refused: [], ...options, spec, problems: []});
 	const sites = compileSites(compilation);
 	const drafts = draftDevices(compilation);
 	const cables = compileLines(compilation, drafts);
@@ -61,6 +65,7 @@ export function compileDraft(
 	checkAddressPlan(compilation, drafts, {segments, cables});
 	compileGateways(compilation, drafts);
 	const cluster = compileCluster(compilation, drafts);
+	numberHbas(compilation, drafts, segments);
 	const devices = finishDevices(drafts);
 	const power = compilePower(compilation, drafts);
 	const failureDomains = compileFailureDomains(compilation, {
@@ -99,8 +104,9 @@ export function compileDraft(
 		workload: {
 			ceph: compileCeph(compilation, drafts),
 			gluster: compileGluster(compilation, drafts),
+			arrays: compileArrays(compilation, drafts),
 			sharedDisks: compileSharedDisks(compilation, drafts),
-			drbd: compileDrbd(compilation, drafts),
+			drbd: compileDrbd(compilation, drafts, cluster),
 			sanlock: compileSanlock(compilation, drafts),
 			addresses: compileFloatingAddresses(compilation, drafts),
 			services: compileServices(compilation, drafts),
@@ -119,5 +125,5 @@ export function compileDraft(
 		return {network, problems};
 	}
 	const assumptions = [...network.assumptions, ...powerAssumptions(network)];
-	return {network: withUsersBehindFirewalls({...network, assumptions}), problems};
+	return {network: withUsersBehindFirewalls(withWorkingPaths({...network, assumptions})), problems};
 }

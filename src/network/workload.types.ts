@@ -1,5 +1,6 @@
 /** What runs on the network besides corosync, every default resolved: shared storage, moving addresses, services. */
-import type {DeviceId} from '../core/ids.ts';
+import type {DeviceId, SiteId} from '../core/ids.ts';
+import type {DiskKind, NamedKind, ShareKind} from '../design/storage.ts';
 
 /** A daemon's end: the address that it is reached at. */
 export type StackEnd = {
@@ -11,6 +12,8 @@ export type StackEnd = {
 export type Workload = {
 	readonly ceph: Ceph | null;
 	readonly gluster: readonly GlusterVolume[];
+	/** Those that the design declares; `arraysOf` also finds those that are written as servers. */
+	readonly arrays: readonly StorageArray[];
 	readonly sharedDisks: readonly SharedDisk[];
 	readonly drbd: readonly DrbdResource[];
 	readonly sanlock: Sanlock | null;
@@ -58,28 +61,61 @@ export type GlusterQuorum =
 	| {readonly type: 'none' | 'auto'}
 	| {readonly type: 'fixed'; readonly count: number};
 
-/** A disk over iSCSI, or a folder with disks as files over NFS or SMB, held by one machine. */
+/** A SAN or NAS. Its controllers are servers among the network's devices. */
+export type StorageArray = {
+	readonly name: string;
+	readonly title: string;
+	readonly site: SiteId | null;
+	/** The preferred one first. */
+	readonly controllers: readonly DeviceId[];
+	readonly capacityBytes: number | null;
+	/** How long the other controllers hold all requests when one fails. */
+	readonly takeoverMs: number;
+	/** `false`: the design writes its controllers as servers. */
+	readonly isDeclared: boolean;
+	readonly mirror: Mirror | null;
+};
+
+/** Synchronous mirroring with another array. Both have it, and differ in `partner` and `isPreferred` only. */
+export type Mirror = {
+	readonly partner: string;
+	/** Whether this array continues where both could. */
+	readonly isPreferred: boolean;
+	/** From the loss of the partner until an array continues alone. */
+	readonly takeoverMs: number;
+	/** For each sync link, the controllers of both arrays that are on it. */
+	readonly syncNetworks: readonly (readonly StackEnd[])[];
+	readonly witness: DeviceId | null;
+	/** The witness, then the controllers; empty without a witness. */
+	readonly witnessNetwork: readonly StackEnd[];
+};
+
+/** A disk on a SAN, or a folder with disks as files over NFS or SMB, held by one machine or array. */
 export type SharedDisk = {
 	readonly name: string;
 	/** What services and histories call it, such as `nfs:guests`. */
 	readonly store: DiskName;
-	/** Who holds it and who uses it, by their ends of the first path. */
+	/** Who holds it and who uses it, each by the end of its first path. */
 	readonly target: StackEnd;
 	readonly initiators: readonly StackEnd[];
 	/** `files`: each guest has a file of its own, and the server that holds them knows who opened it. */
 	readonly protection: 'none' | 'leases' | 'cluster-lvm' | 'single-user' | 'files';
-	/** `open-iscsi`: the kernel’s; `libiscsi`: the one inside qemu; `nfs` and `smb`: the kernel’s file systems. */
-	readonly initiator: 'open-iscsi' | 'libiscsi' | 'nfs' | 'smb';
+	/** `open-iscsi`: the kernel’s; `libiscsi`: the one inside qemu; the others are the kernel’s drivers and file systems. */
+	readonly initiator: 'open-iscsi' | 'libiscsi' | 'nvme-tcp' | 'fc' | 'sas' | 'nfs' | 'smb';
 	/** How long requests wait for a lost session before they fail; `null`: for ever, as with libiscsi and NFS. */
 	readonly replacementTimeoutMs: number | null;
 	/** `null`: there is one path only. */
 	readonly multipath: Multipath | null;
+	/** Of a share on an array: the ports to which its address moves, in this order. */
+	readonly standby: readonly DiskPath[];
 };
 
-/** dm-multipath above several sessions. */
+/** dm-multipath, or NVMe's own multipath, above several sessions. */
 export type Multipath = {
 	/** Every path, in the order in which controllers are preferred. */
 	readonly paths: readonly DiskPath[];
+	/** Interfaces that the design names for the disk and that reach no target, on hosts that have another path. */
+	readonly idlePorts: readonly StackEnd[];
 	readonly pollingIntervalMs: number;
 	/** How long requests wait once no path is left; `null`: for ever. */
 	readonly noPathWaitMs: number | null;
@@ -100,6 +136,9 @@ export type DrbdResource = {
 	/** Copies that a node must reach to write; 0: none but one to read from. */
 	readonly quorum: number;
 	readonly onNoQuorum: 'suspend-io' | 'io-error';
+	readonly fencing: 'dont-care' | 'resource-only' | 'resource-and-stonith';
+	/** Pacemaker powers a lost node off before it promotes another. */
+	readonly hasStonith: boolean;
 	/** One disk for several writers; otherwise each guest has one of its own. */
 	readonly allowsTwoPrimaries: boolean;
 	/** A write is done before the other copies have it (protocol A). */
@@ -117,9 +156,9 @@ export type Sanlock = {
 	readonly watchdog: boolean;
 };
 
-export type DiskName = `${'iscsi' | 'nfs' | 'smb'}:${string}`;
+export type DiskName = `${DiskKind | ShareKind}:${string}`;
 
-export type StorageName = 'local' | 'ceph' | `gluster:${string}` | `drbd:${string}` | DiskName;
+export type StorageName = 'local' | 'ceph' | `${NamedKind}:${string}`;
 
 export type FloatingAddress = {
 	readonly name: string;

@@ -146,8 +146,8 @@ function createSession({network, seed, profile = LAB_PROFILE}: SimulatorOptions)
 		}
 	};
 	const ha = createHa(network, beforePowerChanges);
-	addWorkload(world, beforePowerChanges, ha);
 	const processes: Processes = new Map();
+	addWorkload(world, {beforePowerChanges, ha, corosyncOf: node => corosyncOn({processes}, node)});
 	const isQuorate = (node: DeviceId): boolean =>
 		corosyncOn({processes}, node)?.quorum.quorate === true;
 	const machines = addGuestMachines({world, ha, isQuorate, beforePowerChanges});

@@ -3,6 +3,7 @@ import {onceEach} from '../core/once-each.ts';
 import type {Network} from '../network/network.types.ts';
 import {type Detour, detoursOf} from '../network/queries/detours.ts';
 import {pathTo} from '../network/queries/path.ts';
+import {questionFrom} from '../network/queries/routes.ts';
 import type {StoragePath} from '../network/queries/storage-paths.ts';
 import {sharedStores} from './storage/index.ts';
 
@@ -15,7 +16,7 @@ export const storagePaths = onceEach((network: Network): readonly StoragePath[] 
 				tos
 					.filter(to => to.device !== from.device)
 					.flatMap(to => {
-						const path = pathTo(network, {from: from.device, address: to.address});
+						const path = pathTo(network, questionFrom(network, from, to.address));
 						return path === null ? [] : [{...traffic, from, to, path}];
 					}),
 			),

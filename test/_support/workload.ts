@@ -4,6 +4,7 @@ import type {Workload} from '../../src/network/workload.types.ts';
 export const NO_WORKLOAD: Workload = {
 	ceph: null,
 	gluster: [],
+	arrays: [],
 	sharedDisks: [],
 	drbd: [],
 	sanlock: null,

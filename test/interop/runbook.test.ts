@@ -4,6 +4,7 @@ import test from 'ava';
 import {companyDesign} from '../_support/company-design.ts';
 import {importFiles} from '../../src/interop/import.ts';
 import {STORAGE_KINDS} from '../../src/workload/storage/index.ts';
+import {arrayDesign} from '../_support/realistic/arrays.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {pacemakerText} from '../simulator/_support/pacemaker.ts';
 import {servicesText} from '../simulator/_support/services.ts';
@@ -55,6 +56,8 @@ test('every kind of storage has its commands, in every version', t => {
 		ceph: ['ceph', /pveceph pool create ceph --size 3 --min_size 2 --add_storages 1/],
 		gluster: ['gluster', /gluster volume set data network\.ping-timeout 42/],
 		iscsi: ['iscsi', /pvesm add lvm data --vgname data --shared 1/],
+		nvme: ['nvme', /nvme connect-all[^]*pvesm add lvm data --vgname data --shared 1/],
+		hba: ['fc', /install multipath[^]*pvesm add lvm data --vgname data --shared 1/],
 		nas: ['smb', /pvesm add cifs data /],
 		drbd: ['drbd', /drbdadm up data/],
 		replicated: ['replicated', /pvesr create-local-job .* node2 --schedule '\*\/15'/],
@@ -63,7 +66,9 @@ test('every kind of storage has its commands, in every version', t => {
 		const [storage, command] = shown[kind];
 		for (const preset of ['proxmox-ve-5', 'proxmox-ve-7', 'proxmox-ve-9']) {
 			const done = exported(
-				realisticDesign(1, {storage, preset, nodes: 3, guests: 6, fabric: 'mlag'}),
+				storage === 'nvme' || storage === 'fc'
+					? withPreset(arrayDesign({protocol: storage}), preset)
+					: realisticDesign(1, {storage, preset, nodes: 3, guests: 6, fabric: 'mlag'}),
 			);
 			t.regex(done.runbook, command);
 			t.notThrows(() => callsOf(done));

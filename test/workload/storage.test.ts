@@ -25,6 +25,7 @@ test('Ceph does without one host on its cluster network, but not without that ne
 			isPowered: () => true,
 			runs: () => true,
 			isQuorate: () => true,
+			hasLink: () => true,
 			connected: (one, other, index) => index !== 1 || !isCut([one, other]),
 		}).users.length;
 	t.is(

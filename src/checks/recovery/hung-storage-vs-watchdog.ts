@@ -1,4 +1,4 @@
-import {NOP_INTERVAL_MS} from '../../cluster/iscsi/initiator.ts';
+import {SESSION_TIMING} from '../../cluster/iscsi/timing.ts';
 import {
 	renewalFailMs,
 	renewalMs,
@@ -15,9 +15,10 @@ const TEXT = {
 	libiscsi: 'qemu accesses the disk itself, so a hung service can be killed at any time.',
 	figures: (disk: string, letsGoMs: number, resetMs: number) =>
 		`I/O to ${disk} fails ${formatDurationMs(letsGoMs)} after its path is lost; the watchdog can fire after ${formatDurationMs(resetMs)}`,
-	queues: (disk: string) =>
-		`I/O to ${disk} waits forever once no path is left (\`no_path_retry: queue\`), and no signal ends a process meanwhile: the watchdog resets the server.`,
+	queues: (disk: string, setting: string) =>
+		`I/O to ${disk} waits forever once no path is left (\`${setting}\`), and no signal ends a process meanwhile: the watchdog resets the server.`,
 	retry: 'Set `no_path_retry` to `fail` or to a few checks.',
+	nvme: 'Set `ctrl_loss_tmo` to a few times the reconnect delay of 10 s.',
 	late: 'Until then hung processes cannot be killed, and the server is reset',
 	remedy: (limitMs: number) =>
 		`Set \`node.session.timeo.replacement_timeout\` below ${formatDurationMs(limitMs)} (5 to 15 s with multipath).`,
@@ -39,15 +40,18 @@ export const hungStorageVsWatchdog: Check = {
 			return notApplicable(TEXT.noLeases);
 		}
 		const {disk, ioTimeoutMs} = leased;
-		if (disk.replacementTimeoutMs === null) {
+		if (disk.initiator === 'libiscsi') {
 			return passed('static', TEXT.libiscsi);
 		}
 		const noPathWaitMs = disk.multipath === null ? 0 : disk.multipath.noPathWaitMs;
-		if (noPathWaitMs === null) {
-			return failed('static', {reason: TEXT.queues(disk.name), remedy: TEXT.retry});
+		const isNvme = disk.initiator === 'nvme-tcp';
+		if (noPathWaitMs === null || disk.replacementTimeoutMs === null) {
+			const reason = TEXT.queues(disk.name, isNvme ? 'ctrl_loss_tmo: -1' : 'no_path_retry: queue');
+			return failed('static', {reason, remedy: isNvme ? TEXT.nvme : TEXT.retry});
 		}
-		// A NOP-Out is sent after one interval of silence and given up after another.
-		const letsGoMs = 2 * NOP_INTERVAL_MS + disk.replacementTimeoutMs + noPathWaitMs;
+		const {silenceMs, answerMs} = SESSION_TIMING[disk.initiator];
+		const noticedMs = silenceMs + answerMs;
+		const letsGoMs = noticedMs + disk.replacementTimeoutMs + noPathWaitMs;
 		// The last renewal may lie as long back as one is due after another, and the last keepalive a test before the end.
 		const resetMs =
 			renewalFailMs(ioTimeoutMs) - renewalMs(ioTimeoutMs) + WATCHDOG_MS - WATCHDOG_TEST_MS;
@@ -59,7 +63,11 @@ export const hungStorageVsWatchdog: Check = {
 					'static',
 					{
 						reason: `${figures}. ${TEXT.late}.`,
-						remedy: noPathWaitMs > 0 ? TEXT.retry : TEXT.remedy(resetMs - 2 * NOP_INTERVAL_MS),
+						remedy: isNvme
+							? TEXT.nvme
+							: noPathWaitMs > 0
+								? TEXT.retry
+								: TEXT.remedy(resetMs - noticedMs),
 					},
 					values,
 				);

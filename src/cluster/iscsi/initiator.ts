@@ -1,6 +1,6 @@
 /**
- * An iSCSI initiator as far as it decides when a request to a disk comes back, and how. NFS and SMB over TCP differ from it in
- * their times only.
+ * An iSCSI initiator as far as it decides when a request to a disk comes back, and how. NVMe/TCP, HBAs, NFS and SMB differ from it in
+ * their times only (timing.ts).
  *
  *   logged in ──no answer to its NOP-Out──▶ recovering ──a login is answered──▶ logged in, all that is open is sent again
  *                                               │
@@ -17,6 +17,7 @@ import type {
 	InitiatorTimer,
 	SessionAnswer,
 } from './initiator.types.ts';
+import {SESSION_TIMING} from './timing.ts';
 
 type Open = {readonly body: unknown; readonly done: Completion};
 
@@ -33,45 +34,11 @@ export type Initiator = {
 	loginTries: number;
 };
 
-/** etc/iscsid.conf: noop_out_interval and noop_out_timeout; block/iscsi.c of qemu: NOP_INTERVAL. */
-export const NOP_INTERVAL_MS = 5000;
-
-/**
- * NOP-Outs that may be open when the next one is due. open-iscsi’s timeout of 5 s after its interval of 5 s is one;
- * block/iscsi.c of qemu says MAX_NOP_FAILURES.
- */
-const NOPS_OPEN_MAX: Readonly<Record<InitiatorConfig['kind'], number>> = {
-	'open-iscsi': 1,
-	libiscsi: 3,
-	nfs: 0,
-	smb: 0,
-};
-
-/**
- * Mounts ask nothing; silence while something is open ends their session. nfs(5): timeo of 60 s, thrice with its retrans of 2,
- * which net/sunrpc/xprtsock.c makes the socket's TCP_USER_TIMEOUT. fs/smb/client/connect.c, server_unresponsive: three times
- * the echo_interval of 60 s.
- */
-const MOUNT_SILENCE_MS = 180_000;
-
-const silenceMs = ({kind}: InitiatorConfig): number =>
-	kind === 'nfs' || kind === 'smb' ? MOUNT_SILENCE_MS : NOP_INTERVAL_MS;
+const timingOf = ({config}: Initiator) => SESSION_TIMING[config.kind];
 
 /** Until a request is sent again. Linux: TCP_RTO_MIN, and the doubling of RFC 6298, 5.5, up to TCP_RTO_MAX. */
 const RETRANSMIT_MS = 200;
 const RETRANSMIT_MS_MAX = 120_000;
-
-/** usr/initiator.c of open-iscsi: ISCSI_CONN_ERR_REOPEN_DELAY. */
-const REOPEN_MS = 3000;
-
-/**
- * From one SYN of a login to the next (RFC 6298: 1 s, doubling), until etc/iscsid.conf’s login_timeout of 15 s ends the
- * attempt and the next one begins.
- */
-const LOGIN_WAITS_MS = [1000, 2000, 4000, 8000 + REOPEN_MS] as const;
-
-/** The same for a mount, which gives a connection 60 s (xprtsock.c, XS_TCP_CONN_TO) and begins anew 3 s later (XS_TCP_INIT_REEST_TO). */
-const CONNECT_WAITS_MS = [1000, 2000, 4000, 8000, 16_000, 29_000 + REOPEN_MS] as const;
 
 export function createInitiator(config: InitiatorConfig, sink: InitiatorSink): Initiator {
 	return {
@@ -101,7 +68,7 @@ export function handleInitiator(initiator: Initiator, input: InitiatorInput): vo
 			break;
 		case 'refused':
 			if (initiator.phase === 'logged-in') {
-				lose(initiator, REOPEN_MS);
+				lose(initiator, timingOf(initiator).reopenMs);
 			}
 			break;
 		case 'timer':
@@ -145,7 +112,7 @@ function hear(initiator: Initiator, answer: SessionAnswer): void {
 	initiator.retransmitMs = RETRANSMIT_MS;
 	if (initiator.config.kind !== 'libiscsi') {
 		// The kernel asks only when it has heard nothing for a while.
-		sink.setTimer('nop', silenceMs(initiator.config));
+		sink.setTimer('nop', timingOf(initiator).silenceMs);
 	}
 	if (answer.kind === 'request') {
 		const request = open.get(answer.number);
@@ -165,7 +132,7 @@ function welcome(initiator: Initiator): void {
 	initiator.retransmitMs = RETRANSMIT_MS;
 	sink.cancelTimer('login');
 	sink.cancelTimer('replacement');
-	sink.setTimer('nop', silenceMs(initiator.config));
+	sink.setTimer('nop', timingOf(initiator).silenceMs);
 	sendAll(initiator);
 }
 
@@ -189,14 +156,15 @@ function expire(initiator: Initiator, timer: InitiatorTimer): void {
 }
 
 function ask(initiator: Initiator): void {
-	const {sink, config, unanswered} = initiator;
-	if (unanswered >= NOPS_OPEN_MAX[config.kind]) {
+	const {sink, unanswered} = initiator;
+	const {keepalivesOpenMax, answerMs} = timingOf(initiator);
+	if (unanswered >= keepalivesOpenMax) {
 		lose(initiator, 0);
 		return;
 	}
 	initiator.unanswered += 1;
 	sink.send({kind: 'nop'});
-	sink.setTimer('nop', NOP_INTERVAL_MS);
+	sink.setTimer('nop', answerMs);
 }
 
 /** The session is lost: the first new login after this time. */
@@ -213,9 +181,8 @@ function lose(initiator: Initiator, loginInMs: number): void {
 }
 
 function login(initiator: Initiator): void {
-	const {kind} = initiator.config;
-	const waits = kind === 'nfs' || kind === 'smb' ? CONNECT_WAITS_MS : LOGIN_WAITS_MS;
-	const waitMs = waits[initiator.loginTries % waits.length] ?? REOPEN_MS;
+	const {loginWaitsMs, reopenMs} = timingOf(initiator);
+	const waitMs = loginWaitsMs[initiator.loginTries % loginWaitsMs.length] ?? reopenMs;
 	initiator.loginTries += 1;
 	initiator.sink.send({kind: 'login'});
 	initiator.sink.setTimer('login', waitMs);

@@ -1,8 +1,8 @@
 /** The state machine of an iSCSI initiator, or of a mounted NFS or SMB share: what it gets and does. */
 
 export type InitiatorConfig = {
-	/** `open-iscsi`: the kernel's, as its iscsid sets it; `libiscsi`: the one inside qemu 7.2; `nfs`, `smb`: the kernel's mounts. */
-	readonly kind: 'open-iscsi' | 'libiscsi' | 'nfs' | 'smb';
+	/** `open-iscsi`: the kernel's, as its iscsid sets it; `libiscsi`: the one inside qemu 7.2; the others are the kernel's drivers and mounts. */
+	readonly kind: 'open-iscsi' | 'libiscsi' | 'nvme-tcp' | 'fc' | 'sas' | 'nfs' | 'smb';
 	/** How long requests wait for a lost session before they fail; `null`: for ever. libiscsi and NFS have no such limit. */
 	readonly replacementTimeoutMs: number | null;
 };
@@ -26,7 +26,7 @@ export type InitiatorInput =
 	| {readonly type: 'start'}
 	| {readonly type: 'submit'; readonly body: unknown; readonly done: Completion}
 	| {readonly type: 'answer'; readonly answer: SessionAnswer}
-	/** The target’s kernel says that nobody listens there. */
+	/** The target says that it serves nothing there, or an HBA that the link is down. */
 	| {readonly type: 'refused'}
 	| {readonly type: 'timer'; readonly timer: InitiatorTimer}
 	/** The initiator ends: what is open fails. */

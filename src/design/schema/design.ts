@@ -2,6 +2,7 @@
 import * as z from 'zod';
 import {PROFILES} from '../presets/profiles.ts';
 import {FAILURE_CLASSES, PURPOSES, SURVIVALS} from '../presets/purposes.ts';
+import {arraySchema} from './arrays.ts';
 import {deviceName, duration, text, thingName} from './fields.ts';
 import {
 	cableSchema,
@@ -89,6 +90,7 @@ export const designSchema = z
 			.meta({description: 'Hosting companies’ networks.'})
 			.optional(),
 		servers: z.record(deviceName, serverSchema).meta({description: 'The machines.'}),
+		arrays: z.record(deviceName, arraySchema).meta({description: 'Storage arrays.'}).optional(),
 		switches: z
 			.record(deviceName, switchSchema)
 			.meta({description: 'Layer-2 switches.'})

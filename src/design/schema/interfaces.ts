@@ -35,8 +35,11 @@ export const bridging = {
 export const interfaceSchema = z
 	.strictObject({
 		kind: z
-			.enum(['card', 'vlan', 'bond', 'bridge'])
-			.meta({description: 'A network card, or made of other interfaces. Default: `card`.'})
+			.enum(['card', 'vlan', 'bond', 'bridge', 'hba'])
+			.meta({
+				description:
+					'A network card, or made of other interfaces. `hba`: a Fibre Channel or SAS port, which has no address. Default: `card`.',
+			})
 			.optional(),
 		address: addressWithPrefix('The address with its prefix length.').optional(),
 		moreAddresses: z

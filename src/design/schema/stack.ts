@@ -7,7 +7,9 @@ import {
 	cephSchema,
 	drbdSchema,
 	glusterSchema,
+	hbaDiskSchema,
 	iscsiSchema,
+	nvmeSchema,
 	sanlockSchema,
 	shareSchema,
 } from './storage.ts';
@@ -187,6 +189,18 @@ export const stackSchema = z
 		iscsi: z
 			.record(thingName, iscsiSchema)
 			.meta({description: 'Shared disks over iSCSI.'})
+			.optional(),
+		nvme: z
+			.record(thingName, nvmeSchema)
+			.meta({description: 'Shared disks over NVMe/TCP.'})
+			.optional(),
+		fc: z
+			.record(thingName, hbaDiskSchema)
+			.meta({description: 'Shared disks over Fibre Channel.'})
+			.optional(),
+		sas: z
+			.record(thingName, hbaDiskSchema)
+			.meta({description: 'Shared disks over SAS.'})
 			.optional(),
 		nfs: z
 			.record(thingName, shareSchema)

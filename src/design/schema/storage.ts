@@ -1,4 +1,4 @@
-/** Storage that servers share: Ceph, Gluster, sanlock and iSCSI, with the daemons' own keys where they have any. */
+/** Storage that servers share: Ceph, Gluster, DRBD, disks on a SAN, shares and sanlock, with the daemons' own keys where they have any. */
 import * as z from 'zod';
 import {bool, deviceName, over, reference, thingName, whole} from './fields.ts';
 
@@ -123,47 +123,65 @@ const multipathSchema = z
 	})
 	.meta({description: 'multipath.conf, for a disk with several paths.'});
 
+/** What all disks on a SAN have. */
+const diskShape = {
+	target: z
+		.union(
+			[
+				deviceName,
+				z
+					.array(deviceName)
+					.min(1, {error: 'at least one controller'})
+					.max(8, {error: 'at most 8 controllers'}),
+			],
+			{error: 'the name of an array or server, or a list of controllers'},
+		)
+		.meta({
+			description:
+				'The array or server that holds the disk. A list names servers that are the controllers of one array, the preferred one first.',
+		}),
+	initiators: servers('The servers that use it.'),
+	over: z
+		.union(
+			[
+				over('What the target and its initiators speak over'),
+				z
+					.array(over('One path'))
+					.min(1, {error: 'at least one path'})
+					.max(8, {error: 'at most 8 paths'}),
+			],
+			{error: 'the name of an interface or overlay, or a list with one for each path'},
+		)
+		.meta({
+			description:
+				'What target and initiators speak over: an interface or overlay, for all servers or for each. With multipath a list, `[eth1, eth2]`. Every port of an array in the subnet of that interface is a path; a target that is a server needs an interface of that name.',
+		}),
+	zoning: z
+		.record(
+			deviceName,
+			z
+				.array(reference('An array, a controller, or `controller.port`.'))
+				.min(1, {error: 'at least one target'})
+				.max(64),
+		)
+		.meta({
+			description:
+				'The targets that an initiator may see, such as `{node1..2: [east]}`. Default: all that it reaches.',
+		})
+		.optional(),
+	protection: z
+		.enum(['none', 'leases', 'cluster-lvm', 'single-user'])
+		.meta({
+			description:
+				'What keeps two servers from writing to the same place: sanlock’s leases, cluster locks over LVM, or use by one server only. Default: `none`.',
+		})
+		.optional(),
+};
+
 export const iscsiSchema = z
 	.strictObject({
-		target: z
-			.union(
-				[
-					deviceName,
-					z
-						.array(deviceName)
-						.min(1, {error: 'at least one controller'})
-						.max(8, {error: 'at most 8 controllers'}),
-				],
-				{error: 'a server’s name, or a list of an array’s controllers'},
-			)
-			.meta({
-				description:
-					'The server or SAN that holds the disk. Of an array with several controllers each is a server: `[san-a, san-b]`, the preferred one first.',
-			}),
-		initiators: servers('The servers that use it.'),
-		over: z
-			.union(
-				[
-					over('What the target and its initiators speak over'),
-					z
-						.array(over('One path'))
-						.min(1, {error: 'at least one path'})
-						.max(8, {error: 'at most 8 paths'}),
-				],
-				{error: 'the name of an interface or overlay, or a list with one for each path'},
-			)
-			.meta({
-				description:
-					'What target and initiators speak over: an interface or overlay, for all servers or for each. With multipath a list, `[eth1, eth2]`; a controller without that interface is not on that path.',
-			}),
+		...diskShape,
 		multipath: multipathSchema.optional(),
-		protection: z
-			.enum(['none', 'leases', 'cluster-lvm', 'single-user'])
-			.meta({
-				description:
-					'What keeps two servers from writing to the same place: sanlock’s leases, cluster locks over LVM, or use by one server only. Default: `none`.',
-			})
-			.optional(),
 		initiator: z
 			.enum(['open-iscsi', 'libiscsi'])
 			.meta({
@@ -176,6 +194,23 @@ export const iscsiSchema = z
 		).optional(),
 	})
 	.meta({description: 'A disk that several servers see over iSCSI.'});
+
+export const nvmeSchema = z
+	.strictObject({
+		...diskShape,
+		ctrl_loss_tmo: whole(
+			'Seconds that requests wait without any path before they fail; -1: for ever. Default: 600.',
+			{min: -1, max: 86_400},
+		).optional(),
+	})
+	.meta({description: 'A namespace over NVMe/TCP, with the kernel’s own multipath.'});
+
+export const hbaDiskSchema = z
+	.strictObject({...diskShape, multipath: multipathSchema.optional()})
+	.meta({
+		description:
+			'A LUN over Fibre Channel or SAS. `over` names the initiators’ interfaces of `kind: hba`; every port of the target that is cabled to one, directly or through switches, is a path.',
+	});
 
 export const drbdSchema = z
 	.strictObject({
@@ -202,6 +237,13 @@ export const drbdSchema = z
 					'Whether requests wait or fail while there is no quorum. Default: `suspend-io`.',
 			})
 			.optional(),
+		fencing: z
+			.enum(['dont-care', 'resource-only', 'resource-and-stonith'])
+			.meta({
+				description:
+					'What a Primary does when it loses a peer, with Pacemaker and crm-fence-peer.9.sh. `resource-only`: it bars the outdated copy from promotion, and keeps writing meanwhile. `resource-and-stonith`: it also holds all writes until the peer is barred or powered off. Default: `dont-care`.',
+			})
+			.optional(),
 		'allow-two-primaries': bool(
 			'Whether two nodes may write at once, as with LVM for all guests on one resource. Without it each guest has a resource of its own, set up like this one. Default: no.',
 		).optional(),
@@ -222,7 +264,10 @@ export const drbdSchema = z
 
 export const shareSchema = z
 	.strictObject({
-		server: deviceName.meta({description: 'The server or NAS that holds the files.'}),
+		server: deviceName.meta({
+			description:
+				'The server or array that holds the files. An array’s first port in the clients’ subnet has the share’s address, which moves to the next when that port or its controller fails.',
+		}),
 		clients: servers('The servers that mount it.'),
 		over: over('What the server and its clients speak over'),
 	})

@@ -19,7 +19,9 @@ const STORAGE: StorageAdapters<Lab, Promise<unknown>> = {
 		await makeDisks(lab, shares);
 		await startSharedDisks(lab, shares);
 	},
-	// A kernel module, which the lab names among its lacks.
+	// Kernel modules and hardware, which the lab names among its lacks.
+	nvme: () => Promise.resolve(),
+	hba: () => Promise.resolve(),
 	drbd: () => Promise.resolve(),
 	// No daemon takes part between two replications.
 	replicated: () => Promise.resolve(),

@@ -71,6 +71,7 @@ export function addDrbd({workload}: Network, add: Add): void {
 		);
 		if (quorum === 0) add('minor', `on-no-quorum of ${store}`, onNoQuorum);
 		add('serious', `connect interval of ${store}`, `${resource.connectIntervalMs} ms`);
+		add('serious', `fencing policy of ${store}`, resource.fencing);
 		add('serious', `two primaries of ${store}`, resource.allowsTwoPrimaries);
 		add('serious', `asynchronous writes of ${store}`, resource.isAsynchronous);
 		add(

@@ -1,10 +1,16 @@
 /** Which machines the runbook sets up, by which tools, and at which address it finds them. */
 import type {DeviceId} from '../../core/ids.ts';
+import {onceEach} from '../../core/once-each.ts';
 import type {Network, Server} from '../../network/network.types.ts';
 import {controllersOf} from '../../network/queries/disk-paths.ts';
+import {isHba} from '../../network/queries/hbas.ts';
 
-export const serversOf = ({devices}: Network): readonly Server[] =>
-	devices.filter(device => device.kind === 'server');
+/** Without their HBAs, which have no settings of a network interface. */
+export const serversOf = onceEach(({devices}: Network): readonly Server[] =>
+	devices
+		.filter(device => device.kind === 'server')
+		.map(server => ({...server, ports: server.ports.filter(port => !isHba(port))})),
+);
 
 export const idsOf = (servers: readonly Server[]): readonly DeviceId[] => servers.map(({id}) => id);
 
@@ -22,7 +28,10 @@ export const isRhel = ({cluster}: Network): boolean => cluster?.preset === 'rhel
 
 /** A SAN or NAS outside the cluster has its own interface, and no shell to count on. */
 export function appliancesOf(network: Network): readonly Server[] {
-	const targets = new Set(network.workload.sharedDisks.flatMap(controllersOf));
+	const targets = new Set([
+		...network.workload.sharedDisks.flatMap(controllersOf),
+		...network.workload.arrays.flatMap(({controllers}) => controllers),
+	]);
 	return serversOf(network).filter(({id, role}) => role === 'bystander' && targets.has(id));
 }
 

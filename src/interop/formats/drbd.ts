@@ -4,7 +4,7 @@ import {writtenLines} from './_lines.ts';
 
 /** The others concern disks, rates and secrets. */
 const OPTIONS =
-	/^(protocol|quorum|on-no-quorum|allow-two-primaries|ping-int|ping-timeout|connect-int|fencing)$/;
+	/^(protocol|quorum|on-no-quorum|allow-two-primaries|ping-int|ping-timeout|connect-int|fencing|fence-peer)$/;
 
 export const drbdConf: Format = {
 	name: 'drbd.conf',

@@ -7,6 +7,7 @@ import {holderOf} from '../cluster/stack.ts';
 import {overOf} from '../cluster/ways.ts';
 import type {DrbdSection, Said} from '../facts.types.ts';
 import {comment, dropped, EVERYTHING, listed, placeText, type Notes} from '../notes.ts';
+import {newestCib} from './fencing.ts';
 
 type DrbdSpec = NonNullable<StackSpec['drbd']>[string];
 
@@ -21,7 +22,7 @@ export function drbdOf(cluster: ImportedCluster, notes: Notes): Pick<StackSpec, 
 
 function resourceOf(
 	{value, from}: Said<DrbdSection>,
-	{nodes, facts}: ImportedCluster,
+	{nodes, facts, configuration}: ImportedCluster,
 	notes: Notes,
 ): readonly (readonly [string, DrbdSpec])[] {
 	const name = plainName(value.name ?? '');
@@ -41,11 +42,18 @@ function resourceOf(
 	}
 	const common = facts.drbd.find(section => section.value.name === null)?.value.options ?? [];
 	const options = new Map([...common, ...value.options]);
-	if (
-		options.get('fencing')?.startsWith('resource-') === true ||
-		/^\d/.test(options.get('quorum') ?? '')
-	) {
-		drop('has `fencing` or a numeric `quorum`, which a design cannot express.');
+	if (/^\d/.test(options.get('quorum') ?? '')) {
+		drop('has a numeric `quorum`, which a design cannot express.');
+	}
+	const asksPacemaker =
+		(options.get('fence-peer') ?? '').includes('crm-fence-peer') &&
+		newestCib(facts) !== undefined &&
+		configuration !== null;
+	if (options.get('fencing')?.startsWith('resource-') === true && !asksPacemaker) {
+		drop(
+			'has `fencing`, which a design can express only with the handler crm-fence-peer.9.sh and Pacemaker’s CIB among the files.',
+		);
+		options.delete('fencing');
 	}
 	const named = (isDiskless: boolean): string[] =>
 		ends.filter(({host}) => value.diskless.includes(host) === isDiskless).map(({node}) => node);
@@ -58,6 +66,7 @@ function resourceOf(
 const CHOICES = {
 	protocol: ['A', 'B', 'C'],
 	quorum: ['off', 'majority', 'all'],
+	fencing: ['resource-only', 'resource-and-stonith'],
 	'on-no-quorum': ['suspend-io', 'io-error'],
 };
 

@@ -1,4 +1,6 @@
 /** Addresses of the whole design: routers get their gateways' addresses, and no two things may claim the same. */
+import {arrayWithController} from '../../design/arrays.ts';
+import {targetNames} from '../../design/storage.ts';
 import type {Cable, InterfaceAddress, Segment} from '../network.types.ts';
 import {isInSubnet, overlaps, subnetOf} from '../subnet.ts';
 import {report, type Compilation} from './compilation.ts';
@@ -65,14 +67,19 @@ function checkDuplicates(compilation: Compilation, servers: readonly DraftServer
 	}
 }
 
-/** Two interfaces in one subnet make the way out ambiguous. */
+/** Two interfaces in one subnet make the way out ambiguous, except on an array, which answers on the port that was asked. */
 function checkOverlaps(compilation: Compilation, server: DraftServer): void {
+	const {spec} = compilation;
+	const isArray =
+		arrayWithController(spec, server.id) !== undefined ||
+		(server.role !== 'member' && !server.forwards && targetNames(spec).includes(server.id));
 	const subnets = server.ports.flatMap(port =>
 		port.addresses.map(address => ({port, subnet: subnetOf(address)})),
 	);
 	for (const [index, later] of subnets.entries()) {
 		const earlier = subnets
 			.slice(0, index)
+			.filter(({subnet}) => !isArray || subnet !== later.subnet)
 			.find(({port, subnet}) => port !== later.port && overlaps(subnet, later.subnet));
 		if (earlier !== undefined) {
 			report(compilation, addressPath(later.port), {

@@ -1,120 +1,165 @@
-/** The paths to a disk over iSCSI: each network that its initiators use, to each controller that is there. */
+/** The paths to a disk or share: each network that its hosts use, to each port that a controller has there. */
 import type {DocumentPath} from '../../core/places.ts';
-import type {StackSpec} from '../../design/design.types.ts';
-import type {DiskPath, Multipath} from '../workload.types.ts';
-import {own, report, type Compilation} from './compilation.ts';
-import type {DraftDevices} from './draft.types.ts';
-import {endsOf, type Over, serversOf} from './ends.ts';
+import {arrayWithController, findArray, servingMachines} from '../../design/arrays.ts';
+import {isInSubnet, subnetOf} from '../subnet.ts';
+import type {DiskPath, StackEnd} from '../workload.types.ts';
+import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
+import type {DraftDevices, DraftServer} from './draft.types.ts';
+import {addressedEnds, endsOf, hbaEnd, type Over, serversOf} from './ends.ts';
+import {zoned} from './zoning.ts';
 
-/** multipath-tools, libmultipath/defaults.h: DEFAULT_CHECKINT, in s. */
-const POLLING_INTERVAL_S = 5;
+type WrittenPaths = {
+	/** Of the disk or share. */
+	readonly path: DocumentPath;
+	readonly target: string | readonly string[];
+	readonly targetKey: string;
+	readonly hosts: readonly string[];
+	readonly hostsKey: string;
+	readonly over: Over | Over[];
+	readonly zoning?: Readonly<Record<string, readonly string[]>> | undefined;
+	/** Whether `over` names HBAs instead of interfaces with an address. */
+	readonly usesHbas: boolean;
+};
 
-type DiskSpec = NonNullable<StackSpec['iscsi']>[string];
-type Written = {readonly spec: DiskSpec; readonly path: readonly string[]};
+/** One entry of `over`. */
+type Fabric = {readonly over: Over; readonly overPath: DocumentPath; readonly isOnly: boolean};
+
+type Context = {
+	readonly compilation: Compilation;
+	readonly devices: DraftDevices;
+	readonly written: WrittenPaths;
+};
 
 /** All paths to the first controller come first: an array prefers the controller that owns the disk (SPC-4, ALUA). */
-export function iscsiPaths(
+export function compilePaths(
 	compilation: Compilation,
 	devices: DraftDevices,
-	{spec, path}: Written,
+	written: WrittenPaths,
 ): readonly DiskPath[] {
-	const isList = typeof spec.target !== 'string';
-	const controllers = serversOf(compilation, devices, {
-		...{names: [spec.target].flat(), path: [...path, 'target'], form: isList ? 'list' : 'single'},
-	}).map(({id}) => String(id));
-	const initiators = serversOf(compilation, devices, {
-		...{names: spec.initiators, path: [...path, 'initiators'], form: 'list'},
-	}).map(({id}) => String(id));
-	const networks = Array.isArray(spec.over)
-		? spec.over.map((over, index) => ({over, overPath: [...path, 'over', index], isOne: false}))
-		: [{over: spec.over as Over, overPath: [...path, 'over'], isOne: true}];
-	const found = networks.map(({over, overPath, isOne}) => {
-		const ends = {path: [...path, 'initiators'], form: 'list', over, overPath} as const;
-		const there = controllers.filter(name => isOne || isOn(devices, name, over));
-		return {
-			targets: endsOf(compilation, devices, {...ends, names: there}),
-			initiators: endsOf(compilation, devices, {...ends, names: initiators}),
-		};
+	const {path, over} = written;
+	const context = {compilation, devices, written};
+	const controllers = controllersOf(context);
+	const hosts = serversOf(compilation, devices, {
+		names: written.hosts,
+		path: [...path, written.hostsKey],
+		form: 'list',
 	});
-	checkControllers(compilation, controllers, {found, path});
-	return controllers.flatMap(controller =>
-		found.flatMap(({targets, initiators: users}) =>
-			targets
-				.filter(({device}) => device === controller)
-				.map(target => ({target, initiators: users})),
-		),
+	const fabrics: readonly Fabric[] = Array.isArray(over)
+		? over.map((one, index) => ({over: one, overPath: [...path, 'over', index], isOnly: false}))
+		: [{over, overPath: [...path, 'over'], isOnly: true}];
+	const used = fabrics.map(fabric => {
+		const named = hosts.filter(({id}) => fabric.isOnly || nameOn(fabric.over, id) !== undefined);
+		return {...fabric, hosts: endsOn(context, fabric, named)};
+	});
+	const paths = controllers.flatMap(controller =>
+		used.flatMap(fabric => pathsTo(context, controller, fabric)),
 	);
+	checkEverybodyOnAPath(context, paths, {controllers, hosts});
+	return zoned(compilation, paths, written);
 }
 
-function isOn(devices: DraftDevices, name: string, over: Over): boolean {
-	const server = devices.get(name);
-	const wanted = typeof over === 'string' ? over : own(over, name);
-	return (
-		server?.kind === 'server' &&
-		server.ports.some(port => port.overlay === wanted || port.name === wanted)
-	);
-}
+const nameOn = (over: Over, server: string): string | undefined =>
+	typeof over === 'string' ? over : own(over, server);
 
-/** Of several paths each controller has to be on one; on a single one that is told of its interface. */
-function checkControllers(
-	compilation: Compilation,
-	controllers: readonly string[],
-	{
-		found,
-		path,
-	}: {
-		readonly found: readonly {readonly targets: DiskPath['initiators']}[];
-		readonly path: DocumentPath;
-	},
-): void {
-	const there = found.flatMap(({targets}) => targets.map(({device}) => String(device)));
-	const missing = found.length > 1 ? controllers.filter(name => !there.includes(name)) : [];
-	for (const name of missing) {
-		report(compilation, [...path, 'target'], {
-			code: 'controller-without-path',
-			message: `\`${name}\` is on none of the disk’s paths.`,
-			remedy: `Name an interface of \`${name}\` with an address under \`over\`.`,
+function controllersOf({compilation, devices, written}: Context): readonly DraftServer[] {
+	const {spec} = compilation;
+	const names = [written.target].flat();
+	const path = [...written.path, written.targetKey];
+	const form = typeof written.target === 'string' ? 'single' : 'list';
+	if (spec.arrays === undefined) {
+		return serversOf(compilation, devices, {names, path, form});
+	}
+	const candidates = [...Object.keys(spec.arrays), ...Object.keys(spec.servers)];
+	const known = names.filter((name, index) => {
+		const at = form === 'list' ? [...path, index] : path;
+		return isKnown(compilation, {name, path: at, what: 'an array or a server', candidates});
+	});
+	const machines = servingMachines(spec, known);
+	const arrays = [...new Set(machines.map(name => arrayWithController(spec, name) ?? ''))];
+	const isPair = arrays.some(name => {
+		const partner = findArray(spec, name)?.mirror?.with;
+		return partner !== undefined && arrays.includes(partner);
+	});
+	if (arrays.length > (isPair ? 2 : 1)) {
+		report(compilation, path, {
+			code: 'targets-not-mirrored',
+			message:
+				'These targets do not hold the same data: they are neither one array nor a mirrored pair.',
+			remedy: 'Name one array, or give the preferred one a `mirror` with the other.',
 		});
 	}
+	return machines.map(name => devices.get(name)).filter(device => device?.kind === 'server');
 }
 
-export function multipathOf(
-	compilation: Compilation,
+function endsOn(
+	{compilation, devices, written}: Context,
+	{over, overPath}: Fabric,
+	machines: readonly DraftServer[],
+): readonly StackEnd[] {
+	if (written.usesHbas) {
+		return machines.flatMap(machine => hbaEnd(compilation, machine, {over, overPath}) ?? []);
+	}
+	const names = machines.map(({id}) => String(id));
+	return endsOf(compilation, devices, {names, path: written.path, form: 'single', over, overPath});
+}
+
+/** An array offers every port that lies in a host's subnet. A server, or a controller that `over` names, offers that interface. */
+function pathsTo(
+	context: Context,
+	controller: DraftServer,
+	fabric: Fabric & {readonly hosts: readonly StackEnd[]},
+): readonly DiskPath[] {
+	const {compilation, devices, written} = context;
+	const {over, isOnly, hosts} = fabric;
+	const findsPorts =
+		written.usesHbas || arrayWithController(compilation.spec, controller.id) !== undefined;
+	if (findsPorts && (typeof over === 'string' || own(over, controller.id) === undefined)) {
+		return addressedEnds(controller, {hbas: written.usesHbas})
+			.map(target => ({target, initiators: hosts.filter(host => isBeside(devices, host, target))}))
+			.filter(({initiators}) => initiators.length > 0);
+	}
+	const wanted = nameOn(over, controller.id);
+	const isThere = controller.ports.some(port => port.overlay === wanted || port.name === wanted);
+	const targets = isOnly || isThere ? endsOn(context, fabric, [controller]) : [];
+	return targets.map(target => ({target, initiators: hosts}));
+}
+
+function isBeside(devices: DraftDevices, host: StackEnd, target: StackEnd): boolean {
+	const port = devices.get(host.device)?.ports.find(({name}) => name === host.port);
+	const [first] = port?.addresses ?? [];
+	return first !== undefined && isInSubnet(target.address, subnetOf(first));
+}
+
+function checkEverybodyOnAPath(
+	{compilation, written}: Context,
 	paths: readonly DiskPath[],
-	{spec, path}: Written,
-): Multipath | null {
-	const {multipath: written, initiator, replacement_timeout: replacement} = spec;
-	if (paths.length < 2) {
-		if (written !== undefined && paths.length === 1) {
-			report(compilation, [...path, 'multipath'], {
-				code: 'multipath-without-paths',
-				message: 'The disk has one path, which `multipath` has no use for.',
-				remedy: 'List the paths under `over`, or the controllers under `target`.',
-				part: 'key',
-			});
-		}
-		return null;
+	{controllers, hosts}: Record<'controllers' | 'hosts', readonly DraftServer[]>,
+): void {
+	const {path, targetKey, usesHbas} = written;
+	const causes = [path, ['servers'], ['arrays'], ...(usesHbas ? [['cables']] : [])];
+	if (causes.some(part => isTold(compilation, part))) {
+		return;
 	}
-	if (initiator === 'libiscsi') {
-		report(compilation, [...path, 'initiator'], {
-			code: 'multipath-with-libiscsi',
-			message: 'libiscsi has one session for each disk: it cannot use several paths.',
-			remedy: 'Let the initiator be `open-iscsi`, or name one target and one path.',
+	const ends = paths.flatMap(({target, initiators}) => [target, ...initiators]);
+	const isLeftOut = ({id}: DraftServer): boolean => !ends.some(({device}) => device === id);
+	const unused = controllers.filter(isLeftOut);
+	for (const {id} of unused) {
+		const isOfArray = arrayWithController(compilation.spec, id) !== undefined;
+		report(compilation, [...path, targetKey], {
+			code: 'controller-without-path',
+			message: `\`${id}\` is on none of the disk’s paths.`,
+			remedy: usesHbas
+				? `Cable an HBA of \`${id}\` to an HBA that \`over\` names, or to its switch.`
+				: isOfArray
+					? `Give a port of \`${id}\` an address in a subnet of the hosts’ \`over\`. If a router is in between, name its port under \`over\`.`
+					: `Name an interface of \`${id}\` with an address under \`over\`.`,
 		});
 	}
-	if (replacement !== undefined) {
-		report(compilation, [...path, 'replacement_timeout'], {
-			code: 'no-replacement-timeout',
-			message: 'With several paths multipathd overrides `replacement_timeout`.',
-			remedy: 'Write `multipath: {fast_io_fail_tmo: …}` instead.',
-			part: 'key',
+	for (const {id} of unused.length > 0 ? [] : hosts.filter(isLeftOut)) {
+		report(compilation, [...path, 'over'], {
+			code: 'host-without-path',
+			message: `\`${id}\` is on none of the disk’s paths.`,
+			remedy: `Under \`over\`, name an interface of \`${id}\` that ${usesHbas ? 'is cabled to the target or its switch' : 'shares a subnet with the target'}.`,
 		});
 	}
-	const {polling_interval: pollingS = POLLING_INTERVAL_S, no_path_retry: retry = 'fail'} =
-		written ?? {};
-	return {
-		paths,
-		pollingIntervalMs: 1000 * pollingS,
-		noPathWaitMs: retry === 'queue' ? null : retry === 'fail' ? 0 : 1000 * pollingS * retry,
-	};
 }

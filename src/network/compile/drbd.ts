@@ -1,4 +1,6 @@
 /** DRBD's resources, with the defaults of its version 9. */
+import type {Cluster} from '../cluster.types.ts';
+import {isFencedFirst} from '../queries/fencing.ts';
 import type {DrbdResource} from '../workload.types.ts';
 import {report, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
@@ -12,10 +14,11 @@ const PING_TIMEOUT_TENTHS = 5;
 export function compileDrbd(
 	compilation: Compilation,
 	devices: DraftDevices,
+	cluster: Cluster | null,
 ): readonly DrbdResource[] {
 	return Object.entries(compilation.spec.stack.drbd ?? {}).map(([name, spec]) => {
 		const path = ['stack', 'drbd', name];
-		const {quorum = 'off', diskless = []} = spec;
+		const {quorum = 'off', diskless = [], fencing = 'dont-care'} = spec;
 		const ends = {form: 'list', over: spec.over, overPath: [...path, 'over']} as const;
 		const withCopy = endsOf(compilation, devices, {
 			...ends,
@@ -33,10 +36,20 @@ export function compileDrbd(
 				remedy: 'Name it under `nodes` if it has a disk, else under `diskless`.',
 			});
 		}
+		if (fencing !== 'dont-care' && (cluster?.fencing ?? null) === null) {
+			report(compilation, [...path, 'fencing'], {
+				code: 'drbd-fencing-without-pacemaker',
+				message: `\`fencing: ${fencing}\` asks Pacemaker to bar the other copy, and this design has no Pacemaker.`,
+				remedy:
+					'Use `quorum: majority` with a third node instead, or a preset with Pacemaker and `stack.fencing`.',
+			});
+		}
 		return {
 			...{name, store: `drbd:${name}` as const, nodes: [...withCopy, ...without], copies},
 			quorum: {off: 0, majority: Math.floor(copies / 2) + 1, all: copies}[quorum],
 			onNoQuorum: spec['on-no-quorum'] ?? 'suspend-io',
+			fencing,
+			hasStonith: isFencedFirst(cluster),
 			allowsTwoPrimaries: spec['allow-two-primaries'] ?? false,
 			isAsynchronous: spec.protocol === 'A',
 			pingIntervalMs: 1000 * (spec['ping-int'] ?? PING_INT_S),

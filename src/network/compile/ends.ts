@@ -1,5 +1,6 @@
 /** The ends of a stack's daemons: servers by name, and the port and address that each speaks over. */
 import type {DocumentPath} from '../../core/places.ts';
+import {isHba} from '../queries/hbas.ts';
 import type {StackEnd} from '../workload.types.ts';
 import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
@@ -63,7 +64,7 @@ export function findEnd(server: DraftServer, over: Over): StackEnd | null {
 	const port = server.ports.find(({overlay}) => overlay === name);
 	const found = port ?? server.ports.find(candidate => candidate.name === name);
 	const [address] = found?.addresses ?? [];
-	return found === undefined || address === undefined
+	return found === undefined || address === undefined || isHba(found)
 		? null
 		: {device: server.id, port: found.name, address: address.address};
 }
@@ -93,7 +94,38 @@ function endOf(
 	return null;
 }
 
-function addressed({ports}: DraftServer): string {
-	const names = ports.filter(({addresses}) => addresses.length > 0).map(({name}) => name);
+/** The HBA that `over` names for the server; `null` after reporting that it has none of that name. */
+export function hbaEnd(
+	compilation: Compilation,
+	server: DraftServer,
+	{over, overPath}: Pick<EndsOf, 'over' | 'overPath'>,
+): StackEnd | null {
+	const name = typeof over === 'string' ? over : own(over, server.id);
+	const hbas = addressedEnds(server, {hbas: true});
+	const end = hbas.find(({port}) => port === name);
+	if (end === undefined && !isTold(compilation, server.path) && !isTold(compilation, overPath)) {
+		report(compilation, overPath, {
+			code: 'not-an-hba',
+			message:
+				name === undefined
+					? `No HBA is named for \`${server.id}\`.`
+					: `\`${server.id}\` has no HBA \`${name}\`.`,
+			remedy: `Name one of its interfaces with \`kind: hba\`: ${hbas.map(({port}) => port).join(', ') || 'it has none'}.`,
+		});
+	}
+	return end ?? null;
+}
+
+/** One for each interface with an IP address, or for each HBA. */
+export function addressedEnds({id, ports}: DraftServer, {hbas = false} = {}): readonly StackEnd[] {
+	return ports
+		.filter(port => isHba(port) === hbas)
+		.flatMap(({name, addresses}) =>
+			addresses.slice(0, 1).map(({address}) => ({device: id, port: name, address})),
+		);
+}
+
+function addressed(server: DraftServer): string {
+	const names = addressedEnds(server).map(({port}) => port);
 	return names.length === 0 ? 'it has none' : names.join(', ');
 }

@@ -1,6 +1,8 @@
 /** Pacemaker's fencing with every default resolved, and where each member's fence device can be reached. */
 import type {DeviceId} from '../../core/ids.ts';
 import {parseDurationMs} from '../../core/units.ts';
+import {servingMachines} from '../../design/arrays.ts';
+import {writtenDisks} from '../../design/storage.ts';
 import type {ClusterMember, Fencing} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-services.ts';
 import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
@@ -54,7 +56,7 @@ export function compileFencing(
 				delayMs: ms(typeof delay === 'string' ? delay : own(delay, member)),
 			};
 		}),
-		disk: diskOf(spec),
+		disk: diskOf(compilation, spec),
 		watchdogMs,
 		assumedAfterMs: assumed === undefined ? 2 * watchdogMs : ms(assumed),
 		timeoutMs: ms(spec['stonith-timeout'] ?? STONITH_TIMEOUT),
@@ -62,8 +64,10 @@ export function compileFencing(
 	};
 }
 
-const diskOf = ({agent, disk}: Spec): Fencing['disk'] =>
-	agent === 'fence_sbd' && disk !== undefined ? `iscsi:${disk}` : null;
+function diskOf(compilation: Compilation, {agent, disk}: Spec): Fencing['disk'] {
+	const found = writtenDisks(compilation.spec).find(({name}) => name === disk);
+	return agent === 'fence_sbd' && found !== undefined ? `${found.kind}:${found.name}` : null;
+}
 
 function checkStack(compilation: Compilation, preset: string): void {
 	if (hasHaManager(preset)) {
@@ -106,13 +110,14 @@ function placeOf(
 
 /** The machine that has sbd's disk, or the controllers of its array. */
 function targetsOf(compilation: Compilation, {disk}: Spec): readonly (string | undefined)[] {
-	const {iscsi = {}} = compilation.spec.stack;
+	const disks = writtenDisks(compilation.spec);
 	const path = [...PATH, disk === undefined ? 'agent' : 'disk'];
 	if (!isTold(compilation, path)) {
-		const what = 'a shared disk under `iscsi`, which `fence_sbd` needs';
-		isKnown(compilation, {name: disk ?? '', path, what, candidates: Object.keys(iscsi)});
+		const what = 'a shared disk under `iscsi`, `nvme`, `fc` or `sas`, which `fence_sbd` needs';
+		isKnown(compilation, {name: disk ?? '', path, what, candidates: disks.map(({name}) => name)});
 	}
-	return [own(iscsi, disk ?? '')?.target].flat();
+	const target = disks.find(({name}) => name === disk)?.disk.target ?? [];
+	return servingMachines(compilation.spec, [target].flat());
 }
 
 function switchOf(

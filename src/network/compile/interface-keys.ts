@@ -8,6 +8,7 @@ type Key = keyof InterfaceSpec;
 
 const KINDS: Readonly<Record<Kind, {required: readonly Key[]; optional: readonly Key[]}>> = {
 	card: {required: [], optional: []},
+	hba: {required: [], optional: []},
 	vlan: {required: ['of', 'tag'], optional: []},
 	bond: {
 		required: ['ports', 'mode'],

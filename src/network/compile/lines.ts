@@ -193,7 +193,11 @@ function serverEnd(
 	}
 	const interfaces = compilation.spec.servers[device.id]?.interfaces ?? {};
 	const kind = interfaces[name]?.kind ?? 'card';
-	if (kind !== 'card' && !(path[0] === 'uplinks' && isVlanOfCard(interfaces, name))) {
+	if (
+		kind !== 'card' &&
+		kind !== 'hba' &&
+		!(path[0] === 'uplinks' && isVlanOfCard(interfaces, name))
+	) {
 		report(compilation, path, {
 			code: 'not-a-card',
 			message: `\`${device.id}.${name}\` is a ${kind}, into which nothing can be plugged.`,

@@ -1,5 +1,6 @@
 /** Gluster and leases, with the daemons' own defaults. */
 import type {StackSpec} from '../../design/design.types.ts';
+import {writtenDisks} from '../../design/storage.ts';
 import type {GlusterQuorum, GlusterVolume, Sanlock, StorageName} from '../workload.types.ts';
 import {report, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
@@ -118,7 +119,9 @@ function checkHostsSeeDisk(
 	compilation: Compilation,
 	{hosts, storage}: NonNullable<StackSpec['sanlock']>,
 ): void {
-	const disk = compilation.spec.stack.iscsi?.[storage.replace(/^iscsi:/, '')];
+	const disk = writtenDisks(compilation.spec).find(
+		({kind, name}) => storage === `${kind}:${name}`,
+	)?.disk;
 	for (const name of disk === undefined ? [] : Object.keys(hosts)) {
 		if (disk?.initiators.includes(name) === false) {
 			report(compilation, ['stack', 'sanlock', 'hosts', name], {

@@ -17,7 +17,7 @@ import type {View} from './view.types.ts';
 
 /** `null`: no packet gets there. Asking for an own address is a mistake of the caller. */
 export function findPath(view: View, question: Question): Path | null {
-	const key = `${question.from} ${question.address}`;
+	const key = `${question.from} ${question.address} ${question.port ?? ''}`;
 	const known = view.paths.get(key);
 	if (known !== undefined) {
 		return known;

@@ -9,7 +9,7 @@ import type {Network, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
 import {deviceOf, lookupOf, overlayOf} from './lookup.ts';
 import type {Question} from './path.types.ts';
-import {routeOf, sourceAddress, type Route} from './routes.ts';
+import {routeFor, sourceAddress, type Route} from './routes.ts';
 
 /** From one server to the next, which has `address` at `target`: over layer 2, and through a provider at most. */
 export type Leg = Question & {readonly route: Route; readonly target: PortRef};
@@ -26,10 +26,12 @@ export type Course = {
 /** The same object for the same question. */
 export function courseOf(network: Network, question: Question): Course {
 	const known = coursesOf(network).get(question.from);
-	let course = known?.get(question.address);
+	const key =
+		question.port === undefined ? question.address : `${question.address} ${question.port}`;
+	let course = known?.get(key);
 	if (course === undefined) {
 		course = findCourse(network, question);
-		known?.set(question.address, course);
+		known?.set(key, course);
 	}
 	return course;
 }
@@ -38,12 +40,12 @@ const coursesOf = onceEach(
 	({devices}: Network) => new Map(devices.map(({id}) => [id, new Map<string, Course>()])),
 );
 
-function findCourse(network: Network, {from, address}: Question): Course {
+function findCourse(network: Network, {from, address, port}: Question): Course {
 	const goal = lookupOf(network).serverPorts.get(address)?.device;
 	const legs: Leg[] = [];
 	let at = from;
 	for (;;) {
-		const leg = legFrom(network, {from: at, address});
+		const leg = legFrom(network, {from: at, address, port: at === from ? port : undefined});
 		if (leg === null) {
 			return {legs, drop: {at, why: 'no-route'}};
 		}
@@ -62,9 +64,10 @@ function findCourse(network: Network, {from, address}: Question): Course {
 	}
 }
 
-function legFrom(network: Network, {from, address}: Question): Leg | null {
+function legFrom(network: Network, question: Question): Leg | null {
+	const {from, address} = question;
 	const {serverPorts} = lookupOf(network);
-	const route = routeOf(network, from, address);
+	const route = routeFor(network, question);
 	const target = serverPorts.get(address);
 	if (route === null || target === undefined) {
 		return null;

@@ -3,7 +3,12 @@ import type {CableId, DeviceId, OverlayId} from '../../core/ids.ts';
 import type {PortRef} from '../network.types.ts';
 import type {CableDirection} from './removal.ts';
 
-export type Question = {readonly from: DeviceId; readonly address: string};
+export type Question = {
+	readonly from: DeviceId;
+	readonly address: string;
+	/** The port to leave by, where several are in the address's subnet: see `questionFrom`. */
+	readonly port?: string | undefined;
+};
 
 export type Path = {
 	/** The port that the packet leaves its device through; its MTU is the first limit. */

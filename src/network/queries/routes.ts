@@ -1,8 +1,10 @@
 /** The routing tables of servers, as far as a design can fill them: connected subnets, static routes, one default gateway a family. */
 import type {DeviceId} from '../../core/ids.ts';
-import type {Device, Network, Port} from '../network.types.ts';
+import {onceEach} from '../../core/once-each.ts';
+import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
-import {deviceOf} from './lookup.ts';
+import {deviceOf, portKey} from './lookup.ts';
+import type {Question} from './path.types.ts';
 
 export type Route = {
 	readonly port: Port;
@@ -31,6 +33,43 @@ export function routeOf(network: Network, from: DeviceId, address: string): Rout
 	const found = findRoute(known, deviceOf(network, from), address);
 	known.routes.set(key, found);
 	return found;
+}
+
+/** For packets from this port's address. An array with several ports in one subnet answers on the port that was asked. */
+export function questionFrom(network: Network, from: PortRef, address: string): Question {
+	const sharing = portsSharingSubnets(network);
+	return sharing.size > 0 && sharing.has(portKey(from))
+		? {from: from.device, address, port: from.port}
+		: {from: from.device, address};
+}
+
+/** By `portKey`: ports in the same subnet as another port of their server. Only arrays and HBAs may have them. */
+export const portsSharingSubnets = onceEach(
+	({devices}: Network): ReadonlyMap<string, PortRef> =>
+		new Map(
+			devices
+				.filter(({kind}) => kind === 'server')
+				.flatMap(({id, ports}) => {
+					const subnets = ports.flatMap(subnetsOf);
+					const isShared = (subnet: string): boolean =>
+						subnets.indexOf(subnet) !== subnets.lastIndexOf(subnet);
+					return ports
+						.filter(port => subnetsOf(port).some(isShared))
+						.map(({name}) => ({device: id, port: name}));
+				})
+				.map(port => [portKey(port), port]),
+		),
+);
+
+const subnetsOf = ({addresses}: Port): readonly string[] => [...new Set(addresses.map(subnetOf))];
+
+/** The route of the question's own port where the address is its neighbour, and otherwise that of the routing table. */
+export function routeFor(network: Network, {from, address, port: name}: Question): Route | null {
+	const port =
+		name === undefined ? undefined : deviceOf(network, from).ports.find(one => one.name === name);
+	return port !== undefined && subnetsOf(port).some(subnet => isInSubnet(address, subnet))
+		? {port, gateway: null}
+		: routeOf(network, from, address);
 }
 
 /** As the kernel chooses: the longest prefix, else the default gateway of the family. */

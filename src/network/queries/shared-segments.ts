@@ -9,6 +9,8 @@ import {onceEach} from '../../core/once-each.ts';
 import type {Network, PortRef, Segment} from '../network.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {deviceOf, portOf} from './lookup.ts';
+import {isHba, isHbaAddress} from './hbas.ts';
+import {portsSharingSubnets} from './routes.ts';
 
 export type SharedSegment = {
 	readonly segment: Segment;
@@ -25,7 +27,9 @@ export const sharedSegments = onceEach((network: Network): readonly SharedSegmen
 			const device = deviceOf(network, server);
 			const subnets = [...new Set(ports.flatMap(port => ipv4SubnetsOf(network, port)))];
 			// Storage arrays are built to have several ports in one subnet.
-			const isArray = device.kind === 'server' && device.role === 'bystander' && subnets.length < 2;
+			const isArray =
+				network.workload.arrays.some(({controllers}) => controllers.includes(server)) ||
+				(device.kind === 'server' && device.role !== 'member' && subnets.length < 2);
 			return device.kind !== 'server' || ports.length < 2 || isArray
 				? []
 				: [{segment, server, ports: ports.map(({port}) => port), subnets}];
@@ -39,8 +43,11 @@ export const sharedSegments = onceEach((network: Network): readonly SharedSegmen
  */
 export const serversWithStrictArp = onceEach(
 	(network: Network): ReadonlySet<DeviceId> =>
-		new Set(
-			network.segments.flatMap(({ports}) =>
+		new Set([
+			...[...portsSharingSubnets(network).values()]
+				.filter(port => !isHba(portOf(network, port)))
+				.map(({device}) => device),
+			...network.segments.flatMap(({ports}) =>
 				[...groupBy(ports, ({device}) => device)]
 					.filter(
 						([device, own]) =>
@@ -50,7 +57,7 @@ export const serversWithStrictArp = onceEach(
 					)
 					.map(([device]) => device),
 			),
-		),
+		]),
 );
 
 /** Whether traffic to one of two different interfaces may arrive on the other. */
@@ -67,5 +74,5 @@ export function shareSegment(network: Network, one: PortRef, other: PortRef): bo
 
 export const ipv4SubnetsOf = (network: Network, port: PortRef): readonly string[] =>
 	portOf(network, port)
-		.addresses.filter(({family}) => family === 4)
+		.addresses.filter(({family, address}) => family === 4 && !isHbaAddress(address))
 		.map(subnetOf);

@@ -49,6 +49,10 @@ export function orderFencing(world: World, order: Order): void {
 				done(false);
 			} else if (by().length > 0) {
 				world.journal.record({kind: 'fence', node: target, state: 'acknowledged'});
+				const host = world.hosts.get(target);
+				if (host !== undefined) {
+					host.fencedMs = world.nowMs;
+				}
 				done(true);
 			}
 		});

@@ -25,6 +25,8 @@ export type Host = {
 	ending: HostEnding | null;
 	/** Counts the times that power was lost, so that what was planned before it does not happen after it. */
 	powerCycles: number;
+	/** When Pacemaker last learnt that it had fenced this machine. */
+	fencedMs: number;
 };
 
 export type HostEnding = {
@@ -74,5 +76,6 @@ export function createHost(device: FabricDevice, server: Server): Host {
 		frozen: false,
 		ending: null,
 		powerCycles: 0,
+		fencedMs: -Infinity,
 	};
 }

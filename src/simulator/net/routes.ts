@@ -7,7 +7,7 @@ import {courseOf, type Leg} from '../../network/queries/legs.ts';
 import {answeringPort} from '../../network/queries/neighbours.ts';
 import type {PortRef} from '../../network/network.types.ts';
 import {hopsBetween, routedEnds, type RoutedEnds} from '../../network/queries/routed-hops.ts';
-import {routeOf, sourceAddress, type Route} from '../../network/queries/routes.ts';
+import {questionFrom, routeOf, sourceAddress, type Route} from '../../network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../network/subnet.ts';
 import {EXTREME_FLOWS} from './bond.ts';
 import {explore} from './explore.ts';
@@ -18,6 +18,8 @@ import {BARE, type Around, type Gate, type RouteNode} from './frames.ts';
 import {versionBetween} from './route-versions.ts';
 
 export type Travel = {
+	/** As in a `Question`. */
+	readonly port?: string | undefined;
 	readonly around?: Around;
 	/** What comes behind the last wire; the packet's arrival unless a tunnel takes it further. */
 	readonly last?: RouteNode;
@@ -26,6 +28,8 @@ export type Travel = {
 export type Router = {
 	/** From a server to whoever has the address; null: there is no way. */
 	readonly unicast: (from: FabricDevice, address: string, travel?: Travel) => RouteNode | null;
+	/** The same from one of the server's addresses, which may decide the port that it leaves by. */
+	readonly unicastFrom: (from: PortEnd, address: string) => RouteNode | null;
 	/** From a port to all other ports of its broadcast domain. */
 	readonly multicast: (from: PortEnd) => RouteNode | null;
 	/** What the bridges of the port's broadcast domain do about groups. */
@@ -50,7 +54,7 @@ export function createRouter(net: LayerTwo): Router {
 			const {around = BARE, last = arrival(target)} = travel;
 			return acrossServers(net, routed, {from, target, around, last, flow: flowOf(from, address)});
 		}
-		const {legs, drop} = courseOf(network, {from: from.device.id, address});
+		const {legs, drop} = courseOf(network, {from: from.device.id, address, port: travel.port});
 		if (target === undefined || drop !== null) {
 			return null;
 		}
@@ -67,6 +71,12 @@ export function createRouter(net: LayerTwo): Router {
 	return {
 		unicast: (from, address, travel) =>
 			travel === undefined ? knownUnicast(from, address) : find(from, address, travel),
+		unicastFrom: (start, address) => {
+			const {port} = questionFrom(network, refOf(start), address);
+			return port === undefined
+				? knownUnicast(start.device, address)
+				: known(`${start.key} ${address}`, () => find(start.device, address, {port}));
+		},
 		multicast: start =>
 			known(`${start.key} multicast`, () => {
 				const flow = `${start.device.index}>group`;

@@ -11,40 +11,51 @@ import {
 	submitToPaths,
 } from '../../cluster/iscsi/multipath.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {controllersOf, pathsOf} from '../../network/queries/disk-paths.ts';
+import {controllersOf, pathsFrom} from '../../network/queries/disk-paths.ts';
 import {diskServer} from '../../network/queries/disk-server.ts';
 import type {SharedDisk, StackEnd} from '../../network/workload.types.ts';
 import {quantised} from '../clock.ts';
 import type {Host} from '../hosts/host.ts';
+import {type Arrays, hasLink} from './array.ts';
 import type {OpenDisk} from './disk.types.ts';
 import {type Rank, SESSION_TIMERS} from './disk-writer.ts';
 import {HEADER_BYTES, type TargetReply, type TargetRequest} from './iscsi-target.ts';
 import type {Process} from './process.ts';
 
-type Part = {readonly disk: SharedDisk; readonly device: DeviceId; readonly rank: Rank};
+type Part = {
+	readonly disk: SharedDisk;
+	readonly device: DeviceId;
+	readonly rank: Rank;
+	readonly arrays: Arrays;
+};
+
+type OpenSession = {
+	readonly session: Initiator;
+	readonly own: StackEnd;
+	/** A share's address may move. */
+	readonly target: () => StackEnd;
+};
 
 /** What a write carries. */
 const BLOCK_BYTES = 4096;
 
 export function openSessions(process: Process, part: Part): OpenDisk {
-	const {disk, device} = part;
-	const sessions = pathsOf(disk).flatMap(({target, initiators}, path) => {
-		const own = initiators.find(end => end.device === device);
-		if (own === undefined) {
-			return [];
-		}
+	const {disk, device, arrays} = part;
+	const sessions = pathsFrom(disk, device).map(({own, target: first}, path): OpenSession => {
+		const target = (): StackEnd => (disk.standby.length === 0 ? first : arrays.portalOf(disk));
 		const session: Initiator = createInitiator(
 			{kind: disk.initiator, replacementTimeoutMs: disk.replacementTimeoutMs},
 			sinkOf(process, {...part, own, target, path}, input => {
 				handleInitiator(session, input);
 			}),
 		);
-		return [{session, target: target.device}];
+		return {session, own, target};
 	});
 	const multipath = disk.multipath && aboveSessions(process, part, sessions);
 	for (const {session} of sessions) {
 		handleInitiator(session, {type: 'start'});
 	}
+	const unwatch = diskServer(disk) === 'scsi-target' ? watchLinks(process, sessions) : null;
 	const isStuck = (): boolean =>
 		sessions.some(({session}) => session.open.size > 0 && session.phase !== 'failed');
 	const [first] = sessions;
@@ -61,7 +72,7 @@ export function openSessions(process: Process, part: Part): OpenDisk {
 			const {path, answer} = body as TargetReply;
 			const session = sessions[path]?.session;
 			if (session !== undefined) {
-				handleInitiator(session, {type: 'answer', answer});
+				handleInitiator(session, answer === null ? {type: 'refused'} : {type: 'answer', answer});
 			}
 			if (multipath !== null) {
 				lookForNewPaths(multipath);
@@ -74,6 +85,7 @@ export function openSessions(process: Process, part: Part): OpenDisk {
 			}
 		},
 		stop: () => {
+			unwatch?.();
 			for (const {session} of sessions) {
 				handleInitiator(session, {type: 'stop'});
 			}
@@ -84,16 +96,33 @@ export function openSessions(process: Process, part: Part): OpenDisk {
 		reached: () =>
 			controllersOf(disk).filter(controller =>
 				sessions.some(
-					({session, target}) => target === controller && session.phase === 'logged-in',
+					({session, target}) => target().device === controller && session.phase === 'logged-in',
 				),
 			),
+	};
+}
+
+/** A fabric tells an HBA at once that a port has gone. What is returned ends the watch. */
+function watchLinks({world, timers}: Process, sessions: readonly OpenSession[]): () => void {
+	const look = (): void => {
+		timers.arm('links', 0, () => {
+			for (const {session, own, target} of sessions) {
+				if (!hasLink(world, own) || !hasLink(world, target())) {
+					handleInitiator(session, {type: 'refused'});
+				}
+			}
+		});
+	};
+	world.linkWatchers.add(look);
+	return () => {
+		world.linkWatchers.delete(look);
 	};
 }
 
 function aboveSessions(
 	{timers, world}: Process,
 	{disk, rank}: Part,
-	sessions: readonly {readonly session: Initiator; readonly target: DeviceId}[],
+	sessions: readonly OpenSession[],
 ): Multipath | null {
 	const {multipath: config} = disk;
 	if (config === null) {
@@ -117,16 +146,12 @@ function aboveSessions(
 	const multipath = createMultipath(
 		config,
 		sink,
-		sessions.map(({session, target}) => ({session, group: controllers.indexOf(target)})),
+		sessions.map(({session, target}) => ({session, group: controllers.indexOf(target().device)})),
 	);
 	return multipath;
 }
 
-type Session = Part & {
-	readonly own: StackEnd;
-	readonly target: StackEnd;
-	readonly path: number;
-};
+type Session = Part & Omit<OpenSession, 'session'> & {readonly path: number};
 
 function sinkOf(
 	{world, timers, unicast, host}: Process,
@@ -137,8 +162,15 @@ function sinkOf(
 	return {
 		send: message => {
 			const bytes = message.kind === 'request' ? writeBytes : HEADER_BYTES;
-			const request: TargetRequest = {disk: disk.store, address: own.address, path, message};
-			unicast({address: target.address, daemon: diskServer(disk)}, request, bytes);
+			const portal = target();
+			const request: TargetRequest = {
+				disk: disk.store,
+				address: own.address,
+				portal,
+				path,
+				message,
+			};
+			unicast({address: portal.address, daemon: diskServer(disk), from: own}, request, bytes);
 		},
 		setTimer: (timer, delayMs) => {
 			const at = {

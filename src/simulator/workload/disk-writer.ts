@@ -1,6 +1,6 @@
 /** What a server writes to a block of its own on a shared disk, twice a second, and what it says of the disk. */
 import type {StoreState} from '../../engine/history.types.ts';
-import {pathsOf} from '../../network/queries/disk-paths.ts';
+import {pathsFrom} from '../../network/queries/disk-paths.ts';
 import type {SharedDisk, StackEnd} from '../../network/workload.types.ts';
 import type {OpenDisk} from './disk.types.ts';
 import type {Process} from './process.ts';
@@ -32,8 +32,8 @@ type Written = {
 
 export function keepWriting(process: Process, opened: OpenDisk, written: Written): DiskWriter {
 	const {timers, world} = process;
-	const {rank, disk} = written;
-	const writerRank = pathsOf(disk).length * SESSION_TIMERS.length;
+	const {rank, disk, own} = written;
+	const writerRank = pathsFrom(disk, own.device).length * SESSION_TIMERS.length;
 	const ranks = writerRank + (disk.multipath === null ? 1 : 3);
 	const say = createVoice(process, opened, written);
 	let sinceMs: number | null = null;

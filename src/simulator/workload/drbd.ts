@@ -9,6 +9,7 @@ import type {StoreState} from '../../engine/history.types.ts';
 import type {DrbdResource, StackEnd} from '../../network/workload.types.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
+import type {LostPeer, PeerFencing} from './drbd-fencing.ts';
 import {addProcess, type Machine, type Process} from './process.ts';
 
 /** From loading the resource to its first try to connect. */
@@ -58,6 +59,7 @@ export type DrbdPart = {
 	readonly own: StackEnd;
 	/** The disks that guests on this node write now; `null`: the design names no guest. */
 	readonly written: () => readonly string[] | null;
+	readonly fencing: PeerFencing;
 };
 
 type Node = DrbdPart & {
@@ -65,6 +67,8 @@ type Node = DrbdPart & {
 	readonly peers: readonly Peer[];
 	readonly hasCopy: boolean;
 	hasQuorum: boolean;
+	/** The `fencing` policy holds its writes, or has barred its copy. */
+	isSuspended: boolean;
 	splitSinceMs: number | null;
 	said: string;
 };
@@ -84,7 +88,14 @@ type Metadata = ReadonlyMap<DeviceId, Peer['alone']>;
 function run(process: Process, part: DrbdPart, alone: Metadata): Machine {
 	const {nodes, copies} = part.resource;
 	const peers = nodes.map((end, index): Peer => ({
-		...{end, hasCopy: index < copies, state: 'away', heardMs: 0, sees: [], triedMs: -Infinity},
+		...{
+			end,
+			hasCopy: index < copies,
+			state: 'away',
+			heardMs: process.world.nowMs,
+			sees: [],
+			triedMs: -Infinity,
+		},
 		...{askedMs: null, waitingSinceMs: null, alone: alone.get(end.device) ?? new Set()},
 	}));
 	const isOwn = ({end}: Peer): boolean => end.device === part.own.device;
@@ -93,7 +104,7 @@ function run(process: Process, part: DrbdPart, alone: Metadata): Machine {
 		process,
 		peers: peers.filter(peer => !isOwn(peer)),
 		hasCopy: peers.some(peer => isOwn(peer) && peer.hasCopy),
-		...{hasQuorum: false, splitSinceMs: null, said: ''},
+		...{hasQuorum: false, isSuspended: false, splitSinceMs: null, said: ''},
 	};
 	const beat = (): void => {
 		process.timers.arm('beat', WRITE_INTERVAL_MS, beat);
@@ -185,6 +196,9 @@ function meet(node: Node, peer: Peer, alone: readonly string[]): void {
 	if (peer.hasCopy && node.hasCopy && alone.some(disk => peer.alone.has(disk))) {
 		node.splitSinceMs ??= node.process.world.nowMs;
 	}
+	if (peer.hasCopy && node.hasCopy) {
+		node.fencing.release(node.own.device, peer.end.device);
+	}
 	peer.alone.clear();
 	peer.state = 'connected';
 	peer.waitingSinceMs = null;
@@ -218,10 +232,22 @@ function look(node: Node): void {
 	}
 	node.hasQuorum = mayWrite(node);
 	const disks = node.hasQuorum ? disksToWrite(node) : [];
-	if (disks.length > 0 && peers.every(({askedMs}) => askedMs === null)) {
+	node.isSuspended =
+		disks.length > 0 && !node.fencing.allows(node.own.device, disks, lostPeers(node));
+	if (disks.length > 0 && !node.isSuspended && peers.every(({askedMs}) => askedMs === null)) {
 		write(node, disks);
 	}
 	judge(node);
+}
+
+function lostPeers({peers}: Node): readonly LostPeer[] {
+	return peers
+		.filter(({hasCopy, state}) => hasCopy && state !== 'connected')
+		.map(({end, heardMs, state}) => ({
+			device: end.device,
+			heardMs,
+			isOutdated: state === 'outdated',
+		}));
 }
 
 /** drbd_receiver.c, drbd_ack_receiver: silence for ping-int, a ping, and ping-timeout for its answer. */
@@ -311,7 +337,7 @@ function judge(node: Node): void {
 			? 'split-brain'
 			: isRefused
 				? 'failed'
-				: node.hasQuorum && !isHeldUp
+				: node.hasQuorum && !isHeldUp && !node.isSuspended
 					? 'available'
 					: 'blocked',
 	);

@@ -18,24 +18,27 @@ import type {
 } from '../../network/workload.types.ts';
 import type {Ha} from '../ha/ha.types.ts';
 import {isRunning} from '../ha/services.ts';
+import type {Corosync} from '../hosts/corosync.types.ts';
 import type {Host} from '../hosts/host.ts';
+import {ringCarries} from '../hosts/ring-carries.ts';
 import type {World} from '../world.ts';
 import {applyAdapters} from '../../workload/storage/index.ts';
 import {guestsOn, type StorageAdapters} from '../../workload/storage/kind.ts';
 import {addAddressDaemon} from './address.ts';
+import {addArrays, type Arrays} from './array.ts';
 import {addMonitor} from './ceph-mon.ts';
 import {addPool} from './ceph-pool.ts';
 import {addDrbd} from './drbd.ts';
+import {createPeerFencing} from './drbd-fencing.ts';
 import {addBricks} from './gluster-brick.ts';
 import {addGlusterClient} from './gluster-client.ts';
 import {addDiskInitiator} from './iscsi-initiator.ts';
 import {addTarget, type DiskContent} from './iscsi-target.ts';
 import {addSanlock} from './sanlock.ts';
 
-/** `beforePowerChanges` is called before a watchdog takes a machine's power and gives it back. */
-export function addWorkload(world: World, beforePowerChanges: () => void, ha: Ha | null): void {
+export function addWorkload(world: World, context: Omit<Context, 'world' | 'arrays'>): void {
 	const {workload} = world.network;
-	applyAdapters(workload, STORAGE, {world, beforePowerChanges, ha});
+	applyAdapters(workload, STORAGE, {...context, world, arrays: addArrays(world)});
 	for (const address of workload.addresses) {
 		for (const holder of address.holders) {
 			addAddressDaemon(world, hostOf(world, holder.device), {address, holder});
@@ -45,14 +48,19 @@ export function addWorkload(world: World, beforePowerChanges: () => void, ha: Ha
 
 type Context = {
 	readonly world: World;
+	/** Called before a watchdog takes a machine's power and gives it back. */
 	readonly beforePowerChanges: () => void;
+	readonly corosyncOf: (node: DeviceId) => Corosync | undefined;
 	readonly ha: Ha | null;
+	readonly arrays: Arrays;
 };
 
 const STORAGE: StorageAdapters<Context, void> = {
 	ceph: addCeph,
 	gluster: addGluster,
 	iscsi: addSharedDisks,
+	nvme: addSharedDisks,
+	hba: addSharedDisks,
 	nas: addSharedDisks,
 	drbd: addDrbdResources,
 	// Replicas only decide where a guest can start, which placement knows.
@@ -83,9 +91,18 @@ function addGluster(gluster: readonly GlusterVolume[], {world}: Context): void {
 	}
 }
 
-function addDrbdResources(drbd: readonly DrbdResource[], {world, ha}: Context): void {
+function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}: Context): void {
+	const sharesMembership = (node: DeviceId, peer: DeviceId): boolean => {
+		const [own, other] = [corosyncOf(node), corosyncOf(peer)];
+		return own !== undefined && own.totem.members.includes(other?.nodeid ?? 0) && ringCarries(own);
+	};
 	for (const resource of drbd) {
 		const guests = guestsOn(world.network.workload, resource.store);
+		const fencing = createPeerFencing(world, {
+			resource,
+			runsPacemaker: ha !== null,
+			sharesMembership,
+		});
 		for (const own of resource.nodes) {
 			const isHere = ({name, server}: Service): boolean =>
 				ha?.designed.has(name) === true
@@ -93,14 +110,14 @@ function addDrbdResources(drbd: readonly DrbdResource[], {world, ha}: Context): 
 					: server === own.device;
 			const written = (): readonly string[] | null =>
 				guests.length === 0 ? null : guests.filter(isHere).map(({name}) => name);
-			addDrbd(world, hostOf(world, own.device), {resource, own, written});
+			addDrbd(world, hostOf(world, own.device), {resource, own, written, fencing});
 		}
 	}
 }
 
 function addSharedDisks(
 	sharedDisks: readonly SharedDisk[],
-	{world, beforePowerChanges}: Context,
+	{world, beforePowerChanges, arrays}: Context,
 ): void {
 	const {workload} = world.network;
 	const leased = leasedDisk(workload);
@@ -112,6 +129,7 @@ function addSharedDisks(
 			const disks = here.filter(disk => diskServer(disk) === name);
 			addTarget(world, hostOf(world, device), {
 				name,
+				arrays,
 				disks: new Map([...contents].filter(([name]) => disks.some(({store}) => store === name))),
 			});
 		}
@@ -119,7 +137,7 @@ function addSharedDisks(
 	for (const disk of sharedDisks) {
 		for (const own of disk.initiators) {
 			const host = hostOf(world, own.device);
-			const access = addDiskInitiator(world, host, {disk, own});
+			const access = addDiskInitiator(world, host, {disk, own, arrays});
 			const hostId = leased?.hosts.find(({device}) => device === own.device)?.hostId;
 			if (leased?.disk === disk && hostId !== undefined) {
 				addSanlock(world, host, {leased, hostId, access, beforePowerChanges});

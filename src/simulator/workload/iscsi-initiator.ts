@@ -2,6 +2,7 @@
 import type {SharedDisk, StackEnd} from '../../network/workload.types.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
+import type {Arrays} from './array.ts';
 import {keepWriting} from './disk-writer.ts';
 import type {DiskAccess, OpenDisk} from './disk.types.ts';
 import {openSessions} from './disk-sessions.ts';
@@ -10,16 +11,16 @@ import {addProcess} from './process.ts';
 /** From starting the initiator to its first login. */
 const START_MS = 200;
 
-type Part = {readonly disk: SharedDisk; readonly own: StackEnd};
+type Part = {readonly disk: SharedDisk; readonly own: StackEnd; readonly arrays: Arrays};
 
-export function addDiskInitiator(world: World, host: Host, {disk, own}: Part): DiskAccess {
+export function addDiskInitiator(world: World, host: Host, {disk, own, arrays}: Part): DiskAccess {
 	let running: OpenDisk | null = null;
 	addProcess(world, host, {
 		name: disk.store,
 		startMs: START_MS,
 		begin: process => {
 			const rank = {value: 0};
-			const opened = openSessions(process, {disk, device: own.device, rank});
+			const opened = openSessions(process, {disk, device: own.device, rank, arrays});
 			running = opened;
 			const writer = keepWriting(process, opened, {disk, own, rank});
 			const end = (): void => {

@@ -1,21 +1,25 @@
-/** tgtd, nfsd or smbd: the machine that holds the disks and answers for them. */
+/** tgtd, nfsd and their like: the machine or controller that holds the disks and answers for them. */
 import type {SessionAnswer, SessionMessage} from '../../cluster/iscsi/initiator.types.ts';
 import type {DiskServer} from '../../network/queries/disk-server.ts';
-import type {DiskName} from '../../network/workload.types.ts';
+import type {DiskName, StackEnd} from '../../network/workload.types.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
+import type {Arrays} from './array.ts';
 import {addProcess, type Machine, type Process} from './process.ts';
 
 export type TargetRequest = {
 	readonly disk: DiskName;
 	/** Where the initiator is reached. */
 	readonly address: string;
-	/** Which of its sessions it is, in the order of the disk's paths. */
+	/** The port that it asks. */
+	readonly portal: StackEnd;
+	/** Which of the initiator's sessions it is. */
 	readonly path: number;
 	readonly message: SessionMessage;
 };
 
-export type TargetReply = {readonly path: number; readonly answer: SessionAnswer};
+/** Without an answer the target ends the session. */
+export type TargetReply = {readonly path: number; readonly answer: SessionAnswer | null};
 
 /** What the disk does with the body of a request; it survives every restart. */
 export type DiskContent = (body: unknown) => unknown;
@@ -26,32 +30,56 @@ const START_MS = 500;
 /** The headers of iSCSI, TCP and IP: all of a login’s last step, a NOP and an answer to a write. */
 export const HEADER_BYTES = 48 + 40;
 
-type Disks = ReadonlyMap<DiskName, DiskContent>;
+/** How often a paused array looks whether it may answer again. */
+const RESUME_CHECK_MS = 250;
 
-export function addTarget(
-	world: World,
-	host: Host,
-	{name, disks}: {readonly name: DiskServer; readonly disks: Disks},
-): void {
+type Target = {
+	readonly name: DiskServer;
+	readonly disks: ReadonlyMap<DiskName, DiskContent>;
+	readonly arrays: Arrays;
+};
+
+export function addTarget(world: World, host: Host, target: Target): void {
 	addProcess(world, host, {
-		name,
+		name: target.name,
 		startMs: START_MS,
-		begin: process => serve(process, disks),
+		begin: process => serve(process, target),
 	});
 }
 
-function serve(process: Process, disks: Disks): Machine {
+function serve({host, timers, unicast}: Process, {disks, arrays}: Target): Machine {
+	const controller = host.server.id;
+	/** Each request once, however often it was sent. */
+	const held = new Map<string, TargetRequest>();
+	const resume = (): void => {
+		const requests = [...held.values()];
+		held.clear();
+		requests.forEach(receive);
+	};
+	const receive = (request: TargetRequest): void => {
+		const {disk, address, portal, path, message} = request;
+		const content = disks.get(disk);
+		const mode = arrays.modeOf(controller);
+		if (mode === 'paused' && message.kind === 'request') {
+			if (held.size === 0) {
+				timers.arm('resume', RESUME_CHECK_MS, resume);
+			}
+			held.set(`${disk} ${address} ${path} ${message.number}`, request);
+		} else if (content !== undefined) {
+			const answer = mode === 'offline' ? null : answerTo(message, content);
+			const reply: TargetReply = {path, answer};
+			unicast({address, daemon: disk, from: portal}, reply, HEADER_BYTES);
+		}
+	};
+	const end = (): void => {
+		arrays.takeOver(controller);
+	};
 	return {
 		receive: body => {
-			const {disk, address, path, message} = body as TargetRequest;
-			const content = disks.get(disk);
-			if (content !== undefined) {
-				const reply: TargetReply = {path, answer: answerTo(message, content)};
-				process.unicast({address, daemon: disk}, reply, HEADER_BYTES);
-			}
+			receive(body as TargetRequest);
 		},
-		stop: () => undefined,
-		killed: () => undefined,
+		stop: end,
+		killed: end,
 	};
 }
 

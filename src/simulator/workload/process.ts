@@ -1,6 +1,7 @@
 /** A daemon of the storage or of a moving address: its time to start, its timers, its packets, its standing still. */
 import type {DaemonName} from '../../engine/effect.types.ts';
-import type {Port} from '../../network/network.types.ts';
+import type {Port, PortRef} from '../../network/network.types.ts';
+import {endAt} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {launch, type Packet, type RouteNode} from '../net/frames.ts';
 import {after, type World} from '../world.ts';
@@ -27,9 +28,9 @@ export type Process = {
 	readonly host: Host;
 	readonly name: DaemonName;
 	readonly timers: Timers<string>;
-	/** To the daemon of this name at this address; of the sender's own name if none is given. */
+	/** To the daemon of this name at this address; of the sender's own name if none is given. `from`: the port whose address sends. */
 	readonly unicast: (
-		to: {readonly address: string; readonly daemon?: DaemonName},
+		to: {readonly address: string; readonly daemon?: DaemonName; readonly from?: PortRef},
 		body: unknown,
 		bytes: number,
 	) => void;
@@ -154,7 +155,7 @@ function sending(
 		return arrive;
 	};
 	return {
-		unicast: ({address, daemon = name}, body, bytes) => {
+		unicast: ({address, daemon = name, from}, body, bytes) => {
 			if (ownAddresses.has(address)) {
 				after(world, world.profile.loopbackMs, atMs => {
 					const listener = host.listeners.get(daemon);
@@ -166,7 +167,10 @@ function sending(
 				});
 				return;
 			}
-			const route = world.router.unicast(host.device, address);
+			const route =
+				from === undefined
+					? world.router.unicast(host.device, address)
+					: world.router.unicastFrom(endAt(host.device, from.port), address);
 			send(route, {packetBytes: bytes, multicast: false, body, arrive: arrivalAt(daemon)});
 		},
 		multicast: (from, body, bytes) => {

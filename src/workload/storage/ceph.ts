@@ -51,7 +51,7 @@ export const ceph: StorageKind<Ceph> = {
 			],
 			serverDaemons: daemonsOn(monitors, 'ceph-mon'),
 			clientDaemons: [],
-			status: {nodes: monitors, members: monitors.length},
+			status: {nodes: monitors, members: () => monitors.length},
 			isReplicated: true,
 			mayDiverge: false,
 			splitBrain: SPLIT_BRAIN,

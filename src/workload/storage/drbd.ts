@@ -12,16 +12,28 @@ import {
 	type Store,
 } from './kind.ts';
 
-const splitBrainWords = ({quorum}: DrbdResource): Store['splitBrain'] => ({
-	rule:
-		quorum > 0
-			? 'Writes need a majority of the copies'
-			: 'Guests stay on their server, so only one copy is written to directly',
-	risk: names =>
-		`DRBD has no quorum for ${names}: when the nodes lose each other, each can become Primary and write, and afterwards one side’s data has to be discarded.`,
-	remedy:
-		'Set `quorum: majority` and give the resource a third node; it needs no disk (`diskless`).',
-});
+/** Writes wait until the peer is barred or powered off, so the copy that is promoted later has all of them. */
+const isFenced = ({fencing, hasStonith}: DrbdResource): boolean =>
+	fencing === 'resource-and-stonith' && hasStonith;
+
+function splitBrainWords(resource: DrbdResource): Store['splitBrain'] {
+	const {quorum, fencing, hasStonith} = resource;
+	const withoutQuorum = isFenced(resource)
+		? 'Writes wait until a lost peer is barred from promotion or powered off'
+		: 'Guests stay on their server, so only one copy is written to directly';
+	const gap =
+		fencing === 'resource-only'
+			? 'with `fencing: resource-only` a Primary that is cut off keeps writing until it is fenced'
+			: fencing === 'resource-and-stonith'
+				? 'its `fencing` policy needs a working fence device, so each side of a partition can become Primary and write'
+				: 'when the nodes lose each other, each can become Primary and write';
+	return {
+		rule: quorum > 0 ? 'Writes need a majority of the copies' : withoutQuorum,
+		risk: names =>
+			`DRBD has no quorum for ${names}: ${gap}, and afterwards one side’s data has to be discarded.`,
+		remedy: `Set \`quorum: majority\` and give the resource a third node; it needs no disk (\`diskless\`).${hasStonith ? ' With Pacemaker, `fencing: resource-and-stonith` works too.' : ''}`,
+	};
+}
 
 export const drbd: StorageKind<DrbdResource> = {
 	configs: workload => workload.drbd,
@@ -51,7 +63,7 @@ export const drbd: StorageKind<DrbdResource> = {
 			],
 			serverDaemons: [],
 			clientDaemons: daemonsOn(devicesOf(nodes), store),
-			status: {nodes: devicesOf(nodes), members: copies},
+			status: {nodes: devicesOf(nodes), members: () => copies},
 			isReplicated: true,
 			mayDiverge: mayDiverge(resource, guests),
 			splitBrain: splitBrainWords(resource),
@@ -68,15 +80,14 @@ export const drbd: StorageKind<DrbdResource> = {
  * Without quorum a copy is written wherever a node becomes Primary: where a cluster restarts a guest, where several guests share
  * the resource, and by hand or another manager where the design names no guest.
  */
-function mayDiverge(
-	{store, copies, quorum, allowsTwoPrimaries}: DrbdResource,
-	services: readonly Service[],
-): boolean {
+function mayDiverge(resource: DrbdResource, services: readonly Service[]): boolean {
+	const {store, copies, quorum, allowsTwoPrimaries} = resource;
 	const guests = services.filter(({storage}) => storage === store);
 	const homes = new Set(guests.map(({server}) => server));
 	return (
 		copies > 1 &&
 		quorum === 0 &&
+		!isFenced(resource) &&
 		(guests.length === 0 ||
 			guests.some(({highlyAvailable}) => highlyAvailable) ||
 			(allowsTwoPrimaries && homes.size > 1))
@@ -99,6 +110,13 @@ function availability(
 	});
 	const arePartitioned = (writers: readonly DeviceId[]): boolean =>
 		writers.some(one => writers.some(other => !state.connected(one, other)));
+	if (isFenced(resource) && arePartitioned(users)) {
+		// Of two Primaries only one can bar the other.
+		const [first] = users;
+		const isBarred = (node: DeviceId): boolean =>
+			allowsTwoPrimaries && first !== undefined && !state.connected(first, node);
+		return {users: users.filter(node => !isBarred(node)), isSplit: false};
+	}
 	if (guests.length === 0 || !arePartitioned(users)) {
 		return {users, isSplit: arePartitioned(users)};
 	}

@@ -39,7 +39,7 @@ export const gluster: StorageKind<GlusterVolume> = {
 			traffic: [{title: `the volume ${volume.name}`, froms: clients, tos: bricks}],
 			serverDaemons: daemonsOn(devicesOf(bricks), 'glusterd'),
 			clientDaemons: daemonsOn(devicesOf(clients), name),
-			status: {nodes: devicesOf(clients), members: bricks.length},
+			status: {nodes: devicesOf(clients), members: () => bricks.length},
 			isReplicated: true,
 			mayDiverge: mayBeWrittenApart(volume),
 			splitBrain: SPLIT_BRAIN,

@@ -5,6 +5,7 @@ import type {Workload} from '../../network/workload.types.ts';
 import {ceph} from './ceph.ts';
 import {drbd} from './drbd.ts';
 import {gluster} from './gluster.ts';
+import {hba} from './hba.ts';
 import {iscsi} from './iscsi.ts';
 import type {
 	FullCopies,
@@ -15,11 +16,12 @@ import type {
 	Store,
 } from './kind.ts';
 import {nas} from './nas.ts';
+import {nvme} from './nvme.ts';
 import {replicated} from './replicated.ts';
 
 type Registry = {readonly [Kind in StorageKindName]: StorageKind<StorageConfigs[Kind]>};
 
-const KINDS: Registry = {ceph, gluster, iscsi, nas, drbd, replicated};
+const KINDS: Registry = {ceph, gluster, iscsi, nvme, hba, nas, drbd, replicated};
 
 /** In the order in which stores are listed and started. */
 export const STORAGE_KINDS = Object.keys(KINDS) as readonly StorageKindName[];

@@ -1,19 +1,11 @@
 /** A disk over iSCSI, with or without multipath. */
+import {diskServer} from '../../network/queries/disk-server.ts';
 import type {SharedDisk} from '../../network/workload.types.ts';
-import {diskCopies, diskStore} from './_shared-disk.ts';
+import {blockStore, diskCopies} from './_shared-disk.ts';
 import type {StorageKind} from './kind.ts';
 
 export const iscsi: StorageKind<SharedDisk> = {
-	configs: ({sharedDisks}) => sharedDisks.filter(({protection}) => protection !== 'files'),
+	configs: ({sharedDisks}) => sharedDisks.filter(disk => diskServer(disk) === 'tgtd'),
 	fullCopies: diskCopies,
-	store(disk) {
-		const {name, multipath, replacementTimeoutMs} = disk;
-		return diskStore(disk, {
-			title: `the shared disk ${name}`,
-			blocksForever: multipath?.noPathWaitMs === null,
-			// A failed session times out first; a repaired path waits for its next check.
-			failoverMs:
-				multipath === null ? 0 : Math.max(replacementTimeoutMs ?? 0, multipath.pollingIntervalMs),
-		});
-	},
+	store: blockStore,
 };

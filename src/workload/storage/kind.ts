@@ -19,6 +19,9 @@ export type StorageConfigs = {
 	readonly ceph: Ceph;
 	readonly gluster: GlusterVolume;
 	readonly iscsi: SharedDisk;
+	readonly nvme: SharedDisk;
+	/** Fibre Channel and SAS. */
+	readonly hba: SharedDisk;
 	/** NFS and SMB. */
 	readonly nas: SharedDisk;
 	readonly drbd: DrbdResource;
@@ -71,8 +74,11 @@ export type Store = {
 	/** Daemons that serve it, and those that use it; the former start first. */
 	readonly serverDaemons: readonly PlacedDaemon[];
 	readonly clientDaemons: readonly PlacedDaemon[];
-	/** Whose daemons report its state in a history, and how many copies or votes they see when nothing has failed. */
-	readonly status: {readonly nodes: readonly DeviceId[]; readonly members: number};
+	/** Whose daemons report its state in a history, and how many copies, votes or controllers each sees when nothing has failed. */
+	readonly status: {
+		readonly nodes: readonly DeviceId[];
+		readonly members: (node: DeviceId) => number;
+	};
 	/** It has several copies, or several servers vote on it. */
 	readonly isReplicated: boolean;
 	/** Its settings allow a split brain. */
@@ -124,6 +130,8 @@ export type StorageState = {
 	readonly runs: (server: DeviceId, daemon: StorageDaemon) => boolean;
 	/** True for every server where there is no corosync. */
 	readonly isQuorate: (server: DeviceId) => boolean;
+	/** Its server has power, and a cable beneath the port shows a link. */
+	readonly hasLink: (port: StackEnd) => boolean;
 	/** Both have power, and packets get there and back on that one of the store's `networks`. */
 	readonly connected: (one: DeviceId, other: DeviceId, network?: number) => boolean;
 };
@@ -145,3 +153,5 @@ export const daemonsOn = (
 
 export const guestsOn = ({services}: Workload, store: StorageName): readonly Service[] =>
 	services.filter(({storage}) => storage === store);
+
+export {NAMED_KINDS} from '../../design/storage.ts';

@@ -6,8 +6,8 @@ import type {StorageKind} from './kind.ts';
 export const nas: StorageKind<SharedDisk> = {
 	configs: ({sharedDisks}) => sharedDisks.filter(({protection}) => protection === 'files'),
 	fullCopies: diskCopies,
-	store: share =>
-		diskStore(share, {
+	store: (share, workload) =>
+		diskStore(share, workload, {
 			title: `the share ${share.name}`,
 			blocksForever: share.initiator === 'nfs',
 			failoverMs: 0,

@@ -41,6 +41,8 @@ const EXCHANGES: StorageAdapters<Network, readonly Exchange[]> = {
 			];
 		}),
 	iscsi: disks => disks.flatMap(sharedDiskExchanges),
+	nvme: disks => disks.flatMap(sharedDiskExchanges),
+	hba: disks => disks.flatMap(sharedDiskExchanges),
 	nas: shares => shares.flatMap(sharedDiskExchanges),
 	drbd: (resources, network) =>
 		resources.flatMap(({nodes, copies, store}) => {

@@ -240,6 +240,7 @@ const workloadOf = (stack: string, rest = '') =>
 
 test('a design that says nothing has no storage, no addresses and no services', t => {
 	t.deepEqual(networkOf(WHOLE_DESIGN).workload, {
+		arrays: [],
 		ceph: null,
 		gluster: [],
 		sharedDisks: [],

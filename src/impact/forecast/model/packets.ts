@@ -8,6 +8,7 @@ import {portKey, portOf} from '../../../network/queries/lookup.ts';
 import {answeringPort} from '../../../network/queries/neighbours.ts';
 import {exchangeMessages, memberReach} from '../../../network/queries/reach.ts';
 import type {Removal} from '../../../network/queries/removal.ts';
+import {questionFrom} from '../../../network/queries/routes.ts';
 import {stillReaches} from '../../../network/queries/still-reaches.ts';
 import type {StackEnd} from '../../../network/workload.types.ts';
 
@@ -63,7 +64,7 @@ export function trafficAmong(network: Network, ends: readonly StackEnd[]): Traff
 	const connects: Traffic['connects'] = removal => {
 		const getsThrough = stillReaches(network, removal);
 		const reaches = (from: StackEnd, to: StackEnd): boolean =>
-			getsThrough({from: from.device, address: to.address});
+			getsThrough(questionFrom(network, from, to.address));
 		return ([one, other]) =>
 			(endsOf.get(one) ?? []).some(here =>
 				(endsOf.get(other) ?? []).some(there => reaches(here, there) && reaches(there, here)),
@@ -79,9 +80,9 @@ export function trafficAmong(network: Network, ends: readonly StackEnd[]): Traff
 
 /** Routing tables and ARP decide which ports packets leave and arrive by, whatever has failed. */
 function portsUsed(network: Network, ends: readonly StackEnd[]): readonly PortRef[] {
-	const legs = ends.flatMap(({device: from}) =>
+	const legs = ends.flatMap(from =>
 		ends.flatMap(({device, address}) =>
-			device === from ? [] : courseOf(network, {from, address}).legs,
+			device === from.device ? [] : courseOf(network, questionFrom(network, from, address)).legs,
 		),
 	);
 	const ports = legs.flatMap(({from, route, target, address}) => {

@@ -1,5 +1,7 @@
 /** The model's bits, as the storage kinds ask for them. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {hasLink} from '../../../network/queries/guest-network.ts';
+import type {Removal} from '../../../network/queries/removal.ts';
 import type {StorageDaemon, StorageState} from '../../../workload/storage/kind.ts';
 import {type Bits, hasBit} from '../bits.ts';
 import type {StoreModel, WorkloadModel} from './model.ts';
@@ -19,8 +21,12 @@ export type WorkloadMoment = {
 export function storageState(
 	model: WorkloadModel,
 	{nets}: StoreModel,
-	{powered, withMonitor, withGlusterd, quorate, reach}: WorkloadMoment,
+	{
+		moment,
+		failed,
+	}: {readonly moment: WorkloadMoment; readonly failed: () => {readonly removal: Removal}},
 ): StorageState {
+	const {powered, withMonitor, withGlusterd, quorate, reach} = moment;
 	const isPowered = (server: DeviceId): boolean => hasServer(model, powered, server);
 	const running: Partial<Record<StorageDaemon, Bits>> = {
 		'ceph-mon': withMonitor,
@@ -30,6 +36,7 @@ export function storageState(
 		isPowered,
 		runs: (server, daemon) => hasServer(model, running[daemon] ?? powered, server),
 		isQuorate: server => quorate === null || hasServer(model, quorate, server),
+		hasLink: port => isPowered(port.device) && hasLink(model.network, port, failed().removal),
 		connected(one, other, network = 0) {
 			const row = reach[nets[network] ?? -1]?.[model.servers.get(one) ?? -1];
 			return isPowered(one) && isPowered(other) && (one === other || hasServer(model, row, other));

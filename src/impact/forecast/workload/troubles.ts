@@ -38,7 +38,7 @@ type Guests = {
 export type WorkloadCase = {
 	readonly verdict: Verdict;
 	readonly moment: WorkloadMoment;
-	/** What has failed. Only fence devices make that matter to guests, so it is worked out on demand. */
+	/** What has failed. Only fence devices and shares that move make that matter, so it is worked out on demand. */
 	readonly failed: () => Omit<Lost, 'standing'>;
 };
 
@@ -54,10 +54,9 @@ export function createWorkloadJudge(model: WorkloadModel, words: number): Worklo
 /** The subjects that are in trouble, by their numbers in the model. */
 export function judgeWorkload(judge: WorkloadJudge, it: WorkloadCase): Bits {
 	const {model, users, troubles} = judge;
-	const {moment} = it;
 	clearAll(troubles);
 	model.stores.forEach((store, index) => {
-		const found = store.availability(storageState(model, store, moment));
+		const found = store.availability(storageState(model, store, it));
 		const bits = users[index] ?? bitsOf(0, []);
 		clearAll(bits);
 		found.users.forEach(server => setBit(bits, model.servers.get(server) ?? 0));

@@ -9,6 +9,12 @@ import {clientsOf, nodesFlag, storageId} from './_proxmox.ts';
 /** By convention the first resource's; the others count up. */
 const FIRST_PORT = 7788;
 
+/** drbd-utils' scripts that bar a peer in Pacemaker, and let it back. */
+const FENCE_HANDLERS = [
+	'fence-peer "/usr/lib/drbd/crm-fence-peer.9.sh";',
+	'unfence-peer "/usr/lib/drbd/crm-unfence-peer.9.sh";',
+];
+
 export function drbdStep(resource: DrbdResource, context: ExportContext): Step {
 	const {network} = context;
 	const {name, store, nodes, copies, allowsTwoPrimaries} = resource;
@@ -25,6 +31,10 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): Step {
 			...when(
 				!allowsTwoPrimaries,
 				`The step makes one resource. Each guest needs its own with the same \`options\` and \`net\`: copy the file with another minor and port, or give them to a LINSTOR resource group${members.length === 0 ? '' : ` behind a storage \`${id}\``}.`,
+			),
+			...when(
+				resource.fencing !== 'dont-care',
+				`Add ${name} to Pacemaker as a promotable clone of \`ocf:linbit:drbd\`: its fence-peer handler looks for that resource.`,
 			),
 			...when(allowsTwoPrimaries, `Make ${name} primary on ${listed(withDisk)} at every boot.`),
 		],
@@ -57,7 +67,7 @@ export function drbdStep(resource: DrbdResource, context: ExportContext): Step {
 }
 
 function resourceText(resource: DrbdResource, minor: number, {spec}: ExportContext): string {
-	const {name, nodes, copies, quorum, isAsynchronous} = resource;
+	const {name, nodes, copies, quorum, isAsynchronous, fencing} = resource;
 	const stated = spec?.stack.drbd?.[name] ?? null;
 	const protocol = stated?.protocol ?? (isAsynchronous ? 'A' : 'C');
 	const needed = quorum > Math.floor(copies / 2) + 1 ? 'all' : 'majority';
@@ -73,7 +83,9 @@ function resourceText(resource: DrbdResource, minor: number, {spec}: ExportConte
 				`ping-int ${seconds(resource.pingIntervalMs)};`,
 				`ping-timeout ${resource.pingTimeoutMs / 100};`,
 				`connect-int ${seconds(resource.connectIntervalMs)};`,
+				...when(fencing !== 'dont-care', `fencing ${fencing};`),
 			]),
+			...(fencing === 'dont-care' ? [] : section('handlers', FENCE_HANDLERS)),
 			...nodes.flatMap(({device, address}, index) =>
 				section(`on ${device}`, [
 					`node-id ${index};`,

@@ -2,12 +2,14 @@
 import {applyAdapters} from '../../../workload/storage/index.ts';
 import type {StorageAdapters} from '../../../workload/storage/kind.ts';
 import type {ExportContext, Step} from '../step.types.ts';
+import {arraySteps} from './arrays.ts';
 import {cephStep} from './ceph.ts';
 import {drbdStep} from './drbd.ts';
 import {glusterStep} from './gluster.ts';
 import {iscsiStep} from './iscsi.ts';
 import {nasStep} from './nas.ts';
 import {replicationStep, zfsPoolStep} from './replicated.ts';
+import {hbaStep, nvmeStep} from './san.ts';
 import {sanlockSteps} from './sanlock.ts';
 
 type StorageSteps = {readonly beforeGuests: readonly Step[]; readonly afterGuests: readonly Step[]};
@@ -18,6 +20,8 @@ const STORAGE: StorageAdapters<ExportContext, StorageSteps> = {
 	ceph: (clusters, context) => first(...clusters.map(ceph => cephStep(ceph, context))),
 	gluster: (volumes, context) => first(...volumes.map(volume => glusterStep(volume, context))),
 	iscsi: (disks, context) => first(iscsiStep(disks, context)),
+	nvme: (disks, context) => first(nvmeStep(disks, context)),
+	hba: (disks, context) => first(hbaStep(disks, context)),
 	nas: (shares, context) => first(nasStep(shares, context)),
 	drbd: (resources, context) => first(...resources.map(one => drbdStep(one, context))),
 	replicated: (guests, context) => ({
@@ -29,7 +33,11 @@ const STORAGE: StorageAdapters<ExportContext, StorageSteps> = {
 export function storageSteps(context: ExportContext): StorageSteps {
 	const kinds = applyAdapters(context.network.workload, STORAGE, context);
 	return {
-		beforeGuests: [...kinds.flatMap(({beforeGuests}) => beforeGuests), ...sanlockSteps(context)],
+		beforeGuests: [
+			...arraySteps(context),
+			...kinds.flatMap(({beforeGuests}) => beforeGuests),
+			...sanlockSteps(context),
+		],
 		afterGuests: kinds.flatMap(({afterGuests}) => afterGuests),
 	};
 }

@@ -1,12 +1,20 @@
 /** iSCSI: sessions on every path, their timeouts, multipath, and LVM on top. */
+import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../network/network.types.ts';
-import {controllersOf} from '../../../network/queries/disk-paths.ts';
+import {controllersOf, pathsFrom, pathsOf} from '../../../network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../../network/workload.types.ts';
 import {devicesOf} from '../../../workload/storage/kind.ts';
-import {fileText, listed, run, runEach, seconds, when} from '../blocks.ts';
+import {listed, run, runEach, seconds, when} from '../blocks.ts';
 import {isRhel} from '../machines.ts';
 import type {Block, ExportContext, Step} from '../step.types.ts';
+import {
+	lvmCommands,
+	multipathConf,
+	multipathPackage,
+	multipathSetup,
+	protectionLeft,
+} from './_block-device.ts';
 import {bracketed, clientsOf, nodesFlag, storageId} from './_proxmox.ts';
 
 export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext): Step {
@@ -15,7 +23,7 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 		disks.filter(
 			disk => disk.initiator === 'open-iscsi' && devicesOf(disk.initiators).includes(device),
 		);
-	const multipathed = initiators.filter(device => multipathConf(disksOf(device)) !== null);
+	const multipath = multipathSetup(initiators, disksOf);
 	const differing = initiators.filter(device => differ(disksOf(device)));
 	return {
 		title: 'iSCSI',
@@ -30,47 +38,43 @@ export function iscsiStep(disks: readonly SharedDisk[], {network}: ExportContext
 			on: devicesOf(disk.initiators),
 			names: packagesOf(network, disk),
 		})),
-		files: multipathed.map(device => ({
-			...{device, path: '/etc/multipath.conf', set: 'multipath'},
-			text: multipathConf(disksOf(device)) ?? '',
-		})),
+		files: multipath.files,
 		blocks: [
-			...run(multipathed, [
-				'sh apply.sh install multipath',
-				'systemctl enable multipathd',
-				'systemctl restart multipathd',
-			]),
+			...multipath.blocks,
 			...runEach(initiators, device => disksOf(device).flatMap(disk => login(disk, device))),
 			...disks.flatMap(disk => proxmoxStorage(network, disk)),
-			`Check: \`${multipathed.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows every path of ${listed(disks.map(({name}) => name))} on each machine.`,
+			`Check: \`${multipath.files.length === 0 ? 'iscsiadm -m session' : 'multipath -ll'}\` shows every path of ${listed(disks.map(({name}) => name))} on each machine.`,
 		],
 	};
 }
 
-const pathsOf = (disk: SharedDisk) => disk.multipath?.paths ?? [disk];
-
 function leftOf(network: Network, disk: SharedDisk): readonly string[] {
-	const {name, initiators, protection} = disk;
-	const portals = pathsOf(disk).map(({target}) => target.address);
-	const {others} = clientsOf(network, initiators);
+	const {name, initiators} = disk;
+	const portals = [...new Set(pathsOf(disk).map(({target}) => target.address))];
 	return [
 		`On ${listed(controllersOf(disk))}, create the LUN ${name} with ${portals.length === 1 ? 'the portal' : 'the portals'} ${portals.join(', ')}, for ${listed(devicesOf(initiators))}.`,
-		...when(
-			protection === 'cluster-lvm' && others.length > 0,
-			`Set up shared LVM (lvmlockd) on ${name} for ${listed(others)}.`,
-		),
-		...when(
-			protection === 'single-user',
-			`See to it that only one machine at a time uses ${name}.`,
-		),
+		...zoningLeft(disk),
+		...protectionLeft(network, disk),
 	];
 }
 
+function zoningLeft(disk: SharedDisk): readonly string[] {
+	const portalsOf = (host: DeviceId) => pathsFrom(disk, host).map(({target}) => target.address);
+	const all = new Set(pathsOf(disk).map(({target}) => target.address));
+	const zoned = devicesOf(disk.initiators).filter(host => new Set(portalsOf(host)).size < all.size);
+	return [...groupBy(zoned, host => portalsOf(host).join(', '))].map(
+		([portals, hosts]) => `Offer ${listed(hosts)} only these portals of ${disk.name}: ${portals}.`,
+	);
+}
+
 function packagesOf(network: Network, {initiator, multipath}: SharedDisk): readonly string[] {
-	const [kernel, library, mapper] = isRhel(network)
-		? ['iscsi-initiator-utils', 'libiscsi-utils', 'device-mapper-multipath']
-		: ['open-iscsi', 'libiscsi-bin', 'multipath-tools'];
-	return [initiator === 'libiscsi' ? library : kernel, ...when(multipath !== null, mapper)];
+	const [kernel, library] = isRhel(network)
+		? ['iscsi-initiator-utils', 'libiscsi-utils']
+		: ['open-iscsi', 'libiscsi-bin'];
+	return [
+		initiator === 'libiscsi' ? library : kernel,
+		...when(multipath !== null, multipathPackage(network)),
+	];
 }
 
 /** In iscsid.conf, since each discovery resets a target's own record from there. */
@@ -81,9 +85,7 @@ function login(disk: SharedDisk, device: DeviceId): readonly string[] {
 			'node.session.timeo.replacement_timeout': seconds(disk.replacementTimeoutMs ?? 0),
 		}),
 	};
-	const portals = pathsOf(disk)
-		.filter(({initiators}) => devicesOf(initiators).includes(device))
-		.map(({target}) => bracketed(target.address));
+	const portals = pathsFrom(disk, device).map(({target}) => bracketed(target.address));
 	return [
 		...Object.entries(settings).map(
 			([key, value]) => `sed -i 's/^${key} *=.*/${key} = ${value}/' /etc/iscsi/iscsid.conf`,
@@ -91,26 +93,6 @@ function login(disk: SharedDisk, device: DeviceId): readonly string[] {
 		...portals.map(portal => `iscsiadm -m discovery -t sendtargets -p ${portal}`),
 		...portals.map(portal => `iscsiadm -m node -p ${portal} --login`),
 	];
-}
-
-/** `overrides`, because the built-in table of arrays beats `defaults`. */
-function multipathConf(disks: readonly SharedDisk[]): string | null {
-	const disk = disks.find(({multipath}) => multipath !== null);
-	if (!disk?.multipath) {
-		return null;
-	}
-	const {pollingIntervalMs, noPathWaitMs} = disk.multipath;
-	const checks = noPathWaitMs === null ? 'queue' : noPathWaitMs / pollingIntervalMs;
-	return fileText([
-		'defaults {',
-		'\tfind_multipaths yes',
-		`\tpolling_interval ${seconds(pollingIntervalMs)}`,
-		'}',
-		'overrides {',
-		`\tno_path_retry ${checks === 0 ? 'fail' : checks}`,
-		`\tfast_io_fail_tmo ${seconds(disk.replacementTimeoutMs ?? 0)}`,
-		'}',
-	]);
 }
 
 function differ(disks: readonly SharedDisk[]): boolean {
@@ -124,17 +106,18 @@ function proxmoxStorage(network: Network, disk: SharedDisk): readonly Block[] {
 	const {nodes} = clientsOf(network, disk.initiators);
 	const [id, only] = [storageId(network, store), nodesFlag(network, nodes)];
 	const where = `--portal ${bracketed(target.address)} --target <IQN-OF-${name}>`;
+	if (zoningLeft(disk).length > 0) {
+		// Proxmox VE's own iSCSI storage has one portal for all nodes. The sessions above start by themselves.
+		const note = 'with the empty LUN’s device under /dev/mapper';
+		return run(nodes.slice(0, 1), lvmCommands(network, disk), note);
+	}
 	if (initiator === 'libiscsi' || (protection !== 'cluster-lvm' && multipath === null)) {
 		const type = initiator === 'libiscsi' ? 'iscsidirect' : 'iscsi';
 		return run(nodes.slice(0, 1), [`pvesm add ${type} ${id} ${where} --content images${only}`]);
 	}
 	return run(
 		nodes.slice(0, 1),
-		[
-			`pvesm add iscsi ${id}-target ${where} --content none${only}`,
-			`vgcreate ${id} <DEVICE-OF-${name}>`,
-			`pvesm add lvm ${id} --vgname ${id} --shared 1 --content images,rootdir${only}`,
-		],
+		[`pvesm add iscsi ${id}-target ${where} --content none${only}`, ...lvmCommands(network, disk)],
 		`with the empty LUN’s device under ${multipath === null ? '/dev/disk/by-id' : '/dev/mapper'}`,
 	);
 }

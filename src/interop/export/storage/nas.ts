@@ -1,5 +1,6 @@
 /** NFS and SMB shares, mounted as they were proven: NFS `hard`, SMB `soft`. Both are the defaults. */
 import type {Network} from '../../../network/network.types.ts';
+import {portKey} from '../../../network/queries/lookup.ts';
 import type {SharedDisk} from '../../../network/workload.types.ts';
 import {listed, run} from '../blocks.ts';
 import {isRhel, proxmoxVersion} from '../machines.ts';
@@ -11,8 +12,8 @@ export function nasStep(shares: readonly SharedDisk[], {network}: ExportContext)
 	return {
 		title: 'File shares',
 		left: shares.map(
-			({name, target, initiator, initiators}) =>
-				`On ${target.device}, share a folder for ${name} by ${initiator.toUpperCase()}, writable for root at ${listed(initiators.map(({address}) => address))}.`,
+			({name, target, initiator, initiators, standby}) =>
+				`On ${target.device}, share a folder for ${name} by ${initiator.toUpperCase()}, writable for root at ${listed(initiators.map(({address}) => address))}.${standby.length === 0 ? '' : ` Let its address ${target.address} fail over to ${listed(standby.map(path => portKey(path.target)))}.`}`,
 		),
 		packages: shares.map(({initiator, initiators}) => ({
 			on: clientsOf(network, initiators).others,

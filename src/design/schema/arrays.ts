@@ -1,0 +1,78 @@
+/** Storage arrays: a chassis with controllers, perhaps mirrored to a second one. */
+import * as z from 'zod';
+import {
+	deviceName,
+	duration,
+	interfaceName,
+	over,
+	purchasePrice,
+	reference,
+	size,
+	text,
+} from './fields.ts';
+import {interfaceSchema} from './interfaces.ts';
+import {suppliesSchema} from './power.ts';
+import {reliabilitySchema} from './reliability.ts';
+
+const controllerSchema = z
+	.strictObject({
+		interfaces: z.record(interfaceName, interfaceSchema).meta({
+			description: 'Its ports, written like a server’s interfaces. Several may share a subnet.',
+		}),
+		reliability: reliabilitySchema.optional(),
+	})
+	.meta({description: 'A controller. Cables name its ports as `controller.port`.'});
+
+const mirrorSchema = z
+	.strictObject({
+		with: deviceName.meta({description: 'The other array.'}),
+		over: z
+			.union(
+				[
+					over('The controllers’ ports for the sync link'),
+					z
+						.array(over('One sync link'))
+						.min(1, {error: 'at least one link'})
+						.max(8, {error: 'at most 8 links'}),
+				],
+				{error: 'the name of a port, or a list with one for each link'},
+			)
+			.meta({description: 'The controllers’ port for the sync link, or a list of several links.'}),
+		witness: deviceName
+			.meta({
+				description:
+					'The server that decides which array continues without the sync link. Default: none, and only this array ever continues alone.',
+			})
+			.optional(),
+		witnessOver: over(
+			'What the controllers and the witness speak over, if not the first subnet that they share',
+		).optional(),
+		takeover: duration(
+			'How long I/O pauses until one array continues alone; see the vendor’s figure. Default: 30s, which is an assumption.',
+		).optional(),
+	})
+	.meta({
+		description:
+			'Synchronous mirroring of all disks and shares. Write it on the preferred array, which continues when the sync link fails.',
+	});
+
+export const arraySchema = z
+	.strictObject({
+		title: text('The array in words.').optional(),
+		site: reference('Where it stands: a name under `sites`.').optional(),
+		capacity: size('Usable space for the guests’ disks.').optional(),
+		controllers: z
+			.record(deviceName, controllerSchema)
+			.meta({description: 'Its controllers, the preferred one first.'}),
+		takeover: duration(
+			'How long I/O pauses when a controller fails; see the vendor’s figure. Default: 30s, which is an assumption.',
+		).optional(),
+		mirror: mirrorSchema.optional(),
+		power: suppliesSchema.optional(),
+		price: purchasePrice,
+		reliability: reliabilitySchema.optional(),
+	})
+	.meta({
+		description:
+			'A SAN or NAS. Its chassis fails as `shared-risk:array-NAME`, and `reliability` is that of the chassis.',
+	});
