@@ -2,10 +2,16 @@ import test from 'ava';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {disagreementsIn} from './_support/agreement.ts';
 
+/** The first two designs also have two power feeds. */
+const SUPPLIES = [{supplies: 'dual'}, {supplies: 'mixed'}] as const;
+
 for (const [index, storage] of (
 	['ceph', 'replicated', 'gluster', 'iscsi', 'nfs', 'drbd'] as const
 ).entries()) {
 	test(`forecast, simulation and exploration agree on a drawn design with ${storage} storage, under any names`, async t => {
-		t.deepEqual(await disagreementsIn(realisticDesign(2001 + index, {storage, nodes: 3})), []);
+		t.deepEqual(
+			await disagreementsIn(realisticDesign(2001 + index, {storage, nodes: 3, ...SUPPLIES[index]})),
+			[],
+		);
 	});
 }

@@ -22,14 +22,19 @@ const {values} = parseArgs({
 	},
 });
 
+/** Every third design has two power feeds. */
+function withSupplies(seed: number): string {
+	return realisticDesign(seed, seed % 3 === 0 ? {supplies: seed % 2 === 0 ? 'dual' : 'mixed'} : {});
+}
+
 const {designOf, findingsFor} = values.completeness
 	? {
 			designOf: (seed: number) => infrastructureDesign(drawInfrastructure(seed)),
 			findingsFor: async (seed: number) => gapsIn(drawInfrastructure(seed), seed),
 		}
 	: {
-			designOf: realisticDesign,
-			findingsFor: async (seed: number) => disagreementsIn(realisticDesign(seed)),
+			designOf: withSupplies,
+			findingsFor: async (seed: number) => disagreementsIn(withSupplies(seed)),
 		};
 
 if (values.show === undefined) {

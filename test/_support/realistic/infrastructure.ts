@@ -61,11 +61,17 @@ export function infrastructureDesign(shape: Infrastructure): string {
 		name: 'drawn',
 		title: `${shape.nodes} nodes on ${shape.storage}`,
 		...(shape.hasRooms && {sites: {room1: {}, room2: {}, room3: {}}}),
-		servers: serversOf(shape, machines),
-		switches: switchesOf(shape),
+		servers: plugged(shape, serversOf(shape, machines)),
+		switches: plugged(shape, switchesOf(shape)),
 		cables: cablesOf(shape, machines),
 		...wayOutOf(shape),
-		sharedRisks: risksOf(shape, machines),
+		power: Object.fromEntries(
+			numbered('feed', shape.feeds).map(feed => [
+				feed,
+				{reliability: {mtbf: '30000h', mttr: '2h'}},
+			]),
+		),
+		...(shape.controllers === 2 && {sharedRisks: {chassis: {devices: ['filer1', 'filer2']}}}),
 		stack: stackOf(shape),
 		services: guestsOf(shape),
 		...(shape.purpose !== null && {requirements: {purpose: shape.purpose}}),
@@ -114,7 +120,7 @@ function serversOf(shape: Infrastructure, machines: readonly Machine[]): Section
 			{
 				role,
 				...(shape.hasRooms && {site}),
-				...(isFirewall && {forwards: true}),
+				...(isFirewall && (shape.statesUsers ? {role: 'firewall'} : {forwards: true})),
 				...(role === 'member' &&
 					isRouted(shape) && {
 						routes: {'10.9.0.0/16': `10.9.${index + 1}.1`},
@@ -213,24 +219,15 @@ function wayOutOf({firewalls}: Infrastructure): Section {
 	};
 }
 
-/** With two feeds, what has two power supplies is on both. One feed carries everything. */
-function risksOf(shape: Infrastructure, machines: readonly Machine[]): Section {
-	const reliability = {mtbf: '30000h', mttr: '2h'};
-	const singleFed = (side: number): readonly string[] => [
-		...numbered('switch', shape.switches).filter(name => name === `switch${side}`),
-		...numbered('firewall', shape.firewalls).filter(name => name === `firewall${side}`),
-		...(side === 2 && shape.hasQdevice ? ['witness1'] : []),
-	];
-	const all = [...machines.map(({name}) => name), ...numbered('switch', shape.switches)];
-	const feeds = shape.feeds === 1 ? [all] : [singleFed(1), singleFed(2)].slice(0, shape.feeds);
-	return {
-		...Object.fromEntries(
-			feeds
-				.filter(devices => devices.length > 0)
-				.map((devices, index) => [`feed${index + 1}`, {devices, reliability}]),
-		),
-		...(shape.controllers === 2 && {chassis: {devices: ['filer1', 'filer2']}}),
-	};
+/** With two feeds, switches, firewalls and the witness have one supply, and all else has two. One feed carries everything. */
+function plugged({feeds}: Infrastructure, devices: Section): Section {
+	const entries = Object.entries(devices).map(([name, device]): [string, object] => {
+		const [, side = name === 'witness1' ? '2' : undefined] =
+			/^(?:switch|firewall)(\d)$/.exec(name) ?? [];
+		const power = feeds === 1 ? 'feed1' : side === undefined ? ['feed1', 'feed2'] : `feed${side}`;
+		return [name, {...device, power}];
+	});
+	return feeds === 0 ? devices : Object.fromEntries(entries);
 }
 
 function stackOf(shape: Infrastructure): object {
@@ -264,7 +261,9 @@ function guestsOf({nodes, storage, hasHa, statesUsers, firewalls}: Infrastructur
 			storage === 'replicated'
 				? {replication: {to: [next]}, group: [server, next]}
 				: {storage: storage === 'local' || storage === 'ceph' ? storage : `${storage}:data`};
-		const users = {users: 'internet', gateway: firewalls === 2 ? 'gateway' : 'firewall1'};
+		// Every other guest leaves it to the firewall's role.
+		const gateway = firewalls === 2 ? 'gateway' : 'firewall1';
+		const users = index % 2 === 0 && {users: 'internet', gateway};
 		return [`vm${index + 1}`, {server, highlyAvailable: hasHa, ...disk, ...(statesUsers && users)}];
 	});
 	return Object.fromEntries(guests);

@@ -66,10 +66,31 @@ export function drawNetwork(shape: Shape) {
 		...USES[fabric],
 		servers,
 		...fabricParts,
+		...(shape.supplies !== undefined && withFeeds(shape, servers, fabricParts.switches)),
 		cables: Object.fromEntries(
 			[...cables, ...trunks].map((cable, index) => [`cable${index + 1}`, cable]),
 		),
 		...(shape.hasPowerFeed && {sharedRisks: {feed1: {devices: ['node1', 'switch1']}}}),
+	};
+}
+
+function withFeeds({supplies}: Shape, servers: Section, switches: Section) {
+	const feeds = ['feed2', 'feed3'];
+	const hasOneSupply = (name: string): boolean =>
+		supplies === 'mixed' && /^(node|witness)1$/.test(name);
+	const plugged = (devices: Section, powerOf: (name: string, index: number) => unknown): Section =>
+		Object.fromEntries(
+			Object.entries(devices).map(([name, device], index) => [
+				name,
+				{...device, power: powerOf(name, index)},
+			]),
+		);
+	return {
+		power: Object.fromEntries(feeds.map(feed => [feed, {}])),
+		servers: plugged(servers, name => (hasOneSupply(name) ? feeds[0] : feeds)),
+		switches: plugged(switches, (_, index) =>
+			Object.keys(switches).length === 1 ? feeds : feeds[index % 2],
+		),
 	};
 }
 

@@ -24,6 +24,8 @@ export type Shape = {
 	readonly hasHa: boolean;
 	readonly hasRules: boolean;
 	readonly hasPowerFeed: boolean;
+	/** Two feeds. `dual`: each machine has a supply on both, each switch on one. `mixed`: node1 and the witness have one supply. */
+	readonly supplies?: 'dual' | 'mixed';
 	readonly memory: 'ample' | 'tight' | 'unstated';
 };
 
