@@ -39,6 +39,13 @@ const FILTERED_FILES = [
 	'/etc/openvpn/*.conf /etc/openvpn/*/*.conf /etc/tinc/*/tinc.conf /etc/tinc/*/tinc-up /etc/tinc/*/hosts/*',
 ];
 
+/** The options of the CIB whose values the import reads. Any other may be an agent's password. */
+const CIB_OPTIONS = [
+	'(stonith|fencing)-[a-z-]+|no-quorum-policy|symmetric-cluster|maintenance(-mode)?|stop-all-resources|standby',
+	'priority-fencing-delay|(default-)?resource-stickiness|target-role|is-managed|promotable',
+	'pcmk_(host_(list|map)|delay_(base|max))|host(list|name)|delay|ip(addr)?|drbd_resource',
+].join('|');
+
 const HOOK = String.raw`^\s*(pre-?|post-?)?(up|down)[ \t=]+`;
 
 export const READ_SCRIPT = String.raw`export LC_ALL=C PATH="$PATH:/usr/sbin:/sbin"
@@ -50,6 +57,11 @@ redacted() { plain | sed -E -e '/^\s*<[a-z]/,/^\s*<\//d' -e '/-----BEGIN/,/-----
 	-e '/${HOOK}(\S*\/)?${NETWORK_PROGRAM}\s/I!s/(${HOOK}[^ \t=]+)[ \t=].+/\1 <removed>/I' \
 	-e 's/(\b(xfrm|macsec|curl|wget|notify\w*|script)\s|:\/\/).*/\1<removed>/'; }
 guest() { sed -E -n -e '/^\[/q' -e 's/:\/\/[^,]*//' -e '/^(name|hostname|cores|sockets|memory|template|rootfs|hookscript|cicustom|(scsi|virtio|ide|sata|efidisk|tpmstate|mp|net|ipconfig|hostpci|usb|dev)[0-9]+):/p'; }
+cib() { sed -E -e 's/<!--.*-->//' -e '/<!--/,/-->/d' -e '/<(alerts|acls)>/,/<\/(alerts|acls)>/d' \
+	-e 's/ (description|exit-reason|op-[a-z-]*digest)="[^"]*"//g' \
+	-e '/<nvpair /{/ name="(${CIB_OPTIONS})"/!s/ value="[^"]*"/ value=""/;}'; }
+drbd() { sed -E -e 's/(shared-secret\s+)("[^"]*"|[^;]*)/\1removed/' -e 's/"[^"]*[ /][^"]*"/removed/g' | plain; }
+watchdog() { grep -E '^SBD_WATCHDOG_TIMEOUT='; }
 options() { grep -E '^(ha|crs|fencing):'; }
 ${COMMANDS.map(command => `run ${command}`).join('\n')}
 if [ -e /etc/ceph/ceph.conf ]; then ${CEPH_COMMANDS.map(command => `run ${command};`).join(' ')} fi
@@ -58,4 +70,7 @@ show plain ${PLAIN_FILES.join(' ')}
 ${FILTERED_FILES.map(files => `show redacted ${files}`).join('\n')}
 show guest /etc/pve/nodes/*/qemu-server/*.conf /etc/pve/nodes/*/lxc/*.conf
 show options /etc/pve/datacenter.cfg
+run cibadmin --query | cib
+show drbd /etc/drbd.d/*.res /etc/drbd.d/global_common.conf
+show watchdog /etc/sysconfig/sbd /etc/default/sbd
 true`;

@@ -8,6 +8,7 @@ import {importFiles} from '../../src/interop/import.ts';
 import {READ_SCRIPT} from '../../src/interop/read-script.ts';
 import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
+import {filesIn, judged} from './_support/cases.ts';
 
 const SECRET = 'Quince7Marmalade';
 
@@ -31,6 +32,7 @@ iface eth0 inet static
 	'frr/frr.conf': `router bgp 1\n neighbor 10.0.0.2 password ${SECRET}\n ip ospf message-digest-key 1 md5 ${SECRET}\n`,
 	'keepalived/keepalived.conf': `vrrp_instance a {\n authentication { auth_pass ${SECRET} }\n}\n`,
 	'openvpn/a.conf': `dev tun\nclient\n<auth-user-pass>\nme\n${SECRET}\n</auth-user-pass>\n`,
+	'drbd.d/r0.res': `resource r0 {\n net { shared-secret "a #${SECRET}"; protocol C; }\n handlers { split-brain "/bin/notify ${SECRET}"; }\n}\n`,
 	'restic-password': `${SECRET}\n`,
 };
 
@@ -80,7 +82,30 @@ test('the script for SSH removes credentials on the node, and keeps names that l
 		'passive',
 		'mtu 9000',
 		'=migrate',
+		'protocol C; }',
 	]) {
 		t.true(output.includes(kept), kept);
 	}
+});
+
+test('the script for SSH gives the same design as the whole CIB, without agents’ parameters', async t => {
+	const files = filesIn('test/fixtures/audit/pacemaker');
+	const cib = join(await ownFolder(t), 'cib.xml');
+	const text = (files.find(({name}) => name === 'cib.xml')?.text ?? '')
+		.replace('hunter2', SECRET)
+		.replace('name="password"', 'name="community"')
+		.replace('<group id="web"', `<!-- old:\n<primitive id="${SECRET}"/> -->\n$& description="${SECRET}"`)
+		.replace(
+			'</configuration>',
+			`<alerts>\n<recipient id="a" value="${SECRET}"/>\n</alerts>\n$&`,
+		);
+	await writeFile(cib, text);
+	const input = READ_SCRIPT.replace(
+		/^run\(\).*/m,
+		() => `run() { [ "$1" = cibadmin ] && echo "# $*" && cat ${cib}; }`,
+	).replace(/^show\(\).*/m, 'show() { :; }');
+	const output = execFileSync('sh', ['-s'], {input, encoding: 'utf8'});
+	t.notRegex(output, new RegExp(`${SECRET}|hunter2|digest`));
+	const remote = judged(files.map(file => (file.name === 'cib.xml' ? {...file, text: output} : file)));
+	t.deepEqual(remote.spec, judged(files).spec);
 });
