@@ -3,6 +3,7 @@ import {EXIT, invalidInput, usage} from '../core/errors.ts';
 import {stableJson} from '../core/stable-json.ts';
 import {importFiles, type Imported, type InputFile} from '../interop/import.ts';
 import {scoreWords, VERDICT_WORDS} from '../report/_words.ts';
+import type {Result} from '../scoring/result.types.ts';
 import {foundNoFlaw} from '../scoring/verdict.ts';
 import {check} from '../app/check.ts';
 import {FILE_LIMITS} from '../files/limits.ts';
@@ -183,6 +184,16 @@ function verdictsOf(text: string, file = 'the design'): Verdicts {
 		reason:
 			then?.verdict === 'not-ready'
 				? `Not ready if the assumptions hold: ${then.reasons[0] ?? ''}`
-				: null,
+				: nextStepOf(result),
 	};
+}
+
+/** Why the verdict is inconclusive: open questions, or only that nothing has been simulated yet. */
+function nextStepOf({checks}: Result): string | null {
+	const statusOf = (id: string) => checks.find(one => one.id === id)?.status;
+	if (statusOf('import-confirmed') === 'unknown')
+		return 'The verdict waits for the entries of `unconfirmed` that have no `worstCase`.';
+	return statusOf('required-failures-survived') === 'pass'
+		? 'The forecast survives every required failure, and nothing has been simulated yet.'
+		: null;
 }

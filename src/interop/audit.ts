@@ -5,7 +5,7 @@
 import type {Network} from '../network/network.types.ts';
 import {compareCables} from './audit/cables.ts';
 import {withoutKept} from './audit/kept.ts';
-import {addInterfaces} from './audit/machines.ts';
+import {addInterfaces, addSwitchRate} from './audit/machines.ts';
 import {PARTS} from './audit/parts.ts';
 import type {Amount, Difference, Part, Weight} from './audit/traits.types.ts';
 import type {Imported} from './import.ts';
@@ -54,6 +54,7 @@ export function compareWithRunning(
 				proven.devices.find(other => other.id === id)?.ports ?? all,
 			);
 			addInterfaces({id, ports}, add);
+			addSwitchRate(device, found, add);
 			if (hasNames)
 				add(
 					'minor',

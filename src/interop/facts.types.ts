@@ -120,6 +120,8 @@ export type LacpState = {
 	readonly hasPartner: boolean;
 	/** Ports with a link that are not in the aggregate, and so carry nothing. */
 	readonly idle: readonly string[];
+	/** The rate that the switch asks for, and so times out by: the slowest of its ports. `null`: not shown. */
+	readonly switchRate: 'slow' | 'fast' | null;
 };
 
 /** A running bond of the kernel. */
@@ -384,6 +386,8 @@ export type Facts = {
 	/** Storages that this machine should have, and cannot use just now. */
 	readonly inactiveStorages: readonly Said<string>[];
 	readonly disabledStorages: readonly string[];
+	/** `ceph status` shows every OSD up, and no request or placement group that waits. */
+	readonly workingCeph: readonly Origin[];
 	readonly pings: readonly Said<Ping>[];
 	readonly multicast: readonly Said<Multicast>[];
 	readonly hosts: readonly Said<HostLine>[];

@@ -1,8 +1,11 @@
+import {spawn} from 'node:child_process';
+import {once} from 'node:events';
 import {readFile, stat, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {gzipSync} from 'node:zlib';
 import test from 'ava';
-import {ringproof, ringproofHere} from '../_support/cli.ts';
+import {shellLine} from '../../src/core/shell-line.ts';
+import {MAIN, ringproof, ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 
 const REPORTS = 'test/fixtures/reports/grove';
@@ -58,4 +61,32 @@ test('an exported design is a folder a machine, with a runbook and no key', asyn
 	t.is((await stat(join(out, 'serveur2/etc/openvpn/vpn/key.pem'))).mode & 0o777, 0o600);
 	t.true(runbook.includes('sh apply.sh keys'), 'the runbook says how to make it');
 	t.regex(await read('serveur1/etc/network/interfaces'), /address 198\.51\.100\.10\/24/);
+});
+
+test('at a terminal it asks about the switches, again after a wrong answer', async t => {
+	const file = join(await ownFolder(t), 'cluster.yaml');
+	const command = shellLine([process.execPath, MAIN, 'import', REPORTS, '-o', file]);
+	const env = {PATH: process.env['PATH'], TERM: 'xterm', NO_COLOR: '1'};
+	// util-linux's `script` gives the command a pseudo-terminal.
+	const child = spawn('script', ['--quiet', '--return', '--command', command, '/dev/null'], {env});
+	const dialogue = [
+		['I do not know', 'eno9/eno2'],
+		['Did you mean `eno2`', '3'],
+		['The number 3 does not say', 'left=eno1,enp65s0f0np0/right=eno2,enp65s0f1np1'],
+	];
+	let shown = '';
+	child.stdout.setEncoding('utf8').on('data', (text: string) => {
+		shown += text;
+		const [prompt, answer] = dialogue[0] ?? [];
+		if (prompt !== undefined && shown.includes(prompt)) {
+			dialogue.shift();
+			child.stdin.write(`${answer ?? ''}\n`);
+		}
+	});
+	t.deepEqual(await once(child, 'close'), [0, null], shown);
+	t.regex(
+		shown,
+		/enp65s0f0np0 and enp65s0f1np1: 10\.30\.0\.0\/24[^]*Which NICs go to which switch\?/,
+	);
+	t.regex(await readFile(file, 'utf8'), /ends: \[cedar\.enp65s0f1np1, right\]/);
 });

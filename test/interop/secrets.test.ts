@@ -94,11 +94,11 @@ test('the script for SSH gives the same design as the whole CIB, without agentsâ
 	const text = (files.find(({name}) => name === 'cib.xml')?.text ?? '')
 		.replace('hunter2', SECRET)
 		.replace('name="password"', 'name="community"')
-		.replace('<group id="web"', `<!-- old:\n<primitive id="${SECRET}"/> -->\n$& description="${SECRET}"`)
 		.replace(
-			'</configuration>',
-			`<alerts>\n<recipient id="a" value="${SECRET}"/>\n</alerts>\n$&`,
-		);
+			'<group id="web"',
+			`<!-- old:\n<primitive id="${SECRET}"/> -->\n$& description="${SECRET}"`,
+		)
+		.replace('</configuration>', `<alerts>\n<recipient id="a" value="${SECRET}"/>\n</alerts>\n$&`);
 	await writeFile(cib, text);
 	const input = READ_SCRIPT.replace(
 		/^run\(\).*/m,
@@ -106,6 +106,8 @@ test('the script for SSH gives the same design as the whole CIB, without agentsâ
 	).replace(/^show\(\).*/m, 'show() { :; }');
 	const output = execFileSync('sh', ['-s'], {input, encoding: 'utf8'});
 	t.notRegex(output, new RegExp(`${SECRET}|hunter2|digest`));
-	const remote = judged(files.map(file => (file.name === 'cib.xml' ? {...file, text: output} : file)));
+	const remote = judged(
+		files.map(file => (file.name === 'cib.xml' ? {...file, text: output} : file)),
+	);
 	t.deepEqual(remote.spec, judged(files).spec);
 });

@@ -4,7 +4,8 @@ import type {ImportFlags} from '../_import-files.ts';
 import {withApiOptions} from './_api-options.ts';
 
 const EXAMPLES = `
-Run \`pvereport > NODE.txt\` on every Proxmox VE node and import all of them together; one is enough to begin with.
+Run \`(pvereport; tail -vn+1 /etc/pve/ha/*.cfg) > NODE.txt\` on every Proxmox VE node and import all of them together.
+One is enough to begin with.
 A corosync.conf or /etc/network/interfaces by itself works too, and so does a folder of such files.
 Passwords and keys are not copied. What had to be guessed is listed in the design, under \`unconfirmed\`.
 

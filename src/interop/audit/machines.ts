@@ -1,7 +1,7 @@
 /** What is compared of each machine: interfaces, routes, tunnels, names and sizes. */
 import type {DeviceId} from '../../core/ids.ts';
 import {USUAL_MIIMON_MS} from '../../network/bond-timing.ts';
-import type {Network, Port} from '../../network/network.types.ts';
+import type {Device, Network, Port} from '../../network/network.types.ts';
 import type {Add, Amount} from './traits.types.ts';
 
 /** By address: the same card has another name on another machine. */
@@ -78,6 +78,17 @@ function layerOf(over: NonNullable<Port['over']>): string {
 			return `VLAN ${over.tag}`;
 		case 'bridge':
 			return `${over.implementation === 'openvswitch' ? 'OVS ' : ''}bridge${over.spanningTree === 'none' ? '' : ` with ${over.spanningTree.toUpperCase()} (priority ${over.priority})`}${over.igmpSnooping ? ', IGMP snooping' : ''}${over.igmpQuerier ? ', IGMP querier' : ''}`;
+	}
+}
+
+/** Only where the files show the switch's rate for each fast bond of the machine. */
+export function addSwitchRate({id, ports}: Device, found: Network, add: Add): void {
+	const fastBonds = (all: readonly Port[]) =>
+		all.flatMap(({over}) => (over?.kind === 'bond' && over.lacpRate === 'fast' ? over : []));
+	const running = fastBonds(found.devices.find(device => device.id === id)?.ports ?? []);
+	if (running.length > 0 && running.every(({switchLacpRate}) => switchLacpRate !== undefined)) {
+		const slow = fastBonds(ports).filter(({switchLacpRate}) => switchLacpRate === 'slow');
+		add('serious', `fast bonds of ${id} whose switch has the slow LACP rate`, slow.length);
 	}
 }
 

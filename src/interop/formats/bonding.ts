@@ -15,9 +15,10 @@ export const bonding: Format = {
 		const bonds = bondsIn(excerpt);
 		const lacp = bonds.flatMap(({value: {bond, hasPartner, members}, from}) => {
 			const idle = members.filter(({isUp, isAggregated}) => isUp && isAggregated === false);
+			const switchRate = slowestRate(members.flatMap(({partner}) => partner?.lacpRate ?? []));
 			return hasPartner === null
 				? []
-				: [{value: {bond, hasPartner, idle: idle.map(({nic}) => nic)}, from}];
+				: [{value: {bond, hasPartner, idle: idle.map(({nic}) => nic), switchRate}, from}];
 		});
 		return {facts: {bonds, lacp}};
 	},
@@ -56,6 +57,12 @@ const NO_PARTNER = '00:00:00:00:00:00';
 /** Bits of a port's state (IEEE 802.1AX). */
 const SHORT_TIMEOUT = 0x02;
 const COLLECTING_AND_DISTRIBUTING = 0x30;
+
+export const rateOfState = (portState: number): 'slow' | 'fast' =>
+	(portState & SHORT_TIMEOUT) === 0 ? 'slow' : 'fast';
+
+export const slowestRate = (rates: readonly ('slow' | 'fast')[]): 'slow' | 'fast' | null =>
+	rates.includes('slow') ? 'slow' : (rates[0] ?? null);
 
 const valueIn = (text: string, key: string): string | null =>
 	new RegExp(`^${key}:[ \\t]*(.+)$`, 'm').exec(text)?.[1] ?? null;
@@ -98,6 +105,6 @@ function memberOf(text: string, activeAggregator: string | null): BondMember {
 
 function partnerOf(text: string): BondMember['partner'] {
 	const mac = valueIn(text, 'system mac address');
-	const isFast = (Number(valueIn(text, 'port state')) & SHORT_TIMEOUT) !== 0;
-	return mac === null || mac === NO_PARTNER ? null : {mac, lacpRate: isFast ? 'fast' : 'slow'};
+	const lacpRate = rateOfState(Number(valueIn(text, 'port state')));
+	return mac === null || mac === NO_PARTNER ? null : {mac, lacpRate};
 }

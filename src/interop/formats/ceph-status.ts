@@ -1,5 +1,5 @@
-/** `ceph status`, also as `pveceph status`: the monitors by name. */
-import type {Format} from '../facts.types.ts';
+/** `ceph status`, also as `pveceph status`: the monitors by name, and whether the OSDs work. */
+import type {Excerpt, Format, Origin} from '../facts.types.ts';
 import {linesOf} from './_lines.ts';
 
 /** `mon: 3 daemons, quorum a,b (age 6w), out of quorum: c` */
@@ -11,6 +11,7 @@ export const cephStatus: Format = {
 	isLike: lines => lines.some(line => MONITORS.test(line)),
 	read: excerpt => ({
 		facts: {
+			workingCeph: workingOsds(excerpt),
 			monitors: linesOf(excerpt).flatMap(({text, from}) => {
 				const [, inside = '', outside = ''] = MONITORS.exec(text) ?? [];
 				return [...inside.split(','), ...outside.split(',')]
@@ -20,3 +21,15 @@ export const cephStatus: Format = {
 		},
 	}),
 };
+
+const ALL_UP = /^\s*osd: (\d+) osds: \1 up\b/;
+const WAITS =
+	/slow|block|stuck|inactive|peering|activating|stale|unknown|\bdown\b|laggy|heartbeat/i;
+
+function workingOsds(excerpt: Excerpt): readonly Origin[] {
+	const lines = linesOf(excerpt);
+	const hasData = lines.some(({text}) => /^\s*objects:\s+[1-9]/.test(text));
+	return hasData && !lines.some(({text}) => WAITS.test(text))
+		? lines.filter(({text}) => ALL_UP.test(text)).map(({from}) => from)
+		: [];
+}

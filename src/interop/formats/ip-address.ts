@@ -2,6 +2,7 @@
 import type {Excerpt, Format, Interface, LacpState, Said} from '../facts.types.ts';
 import {bondMode, emptyInterface, isGuestPort, monitoringLines} from './_interface.ts';
 import {linesOf, type Line} from './_lines.ts';
+import {rateOfState, slowestRate} from './bonding.ts';
 
 /** `5: eno1.100@eno1: <BROADCAST,UP> mtu 1500 qdisc noqueue master vmbr0 state UP` */
 const HEAD = /^\d+: ([^\s:@]+)(?:@(\S+))?: <[^>]*> mtu (\d+)(.*)$/;
@@ -78,6 +79,9 @@ function interfaceOf({head, lines}: Block): Interface {
 /** IEEE 802.1AX, the actor's port state: collecting and distributing. */
 const FORWARDS = 0x30;
 
+const isUpIn = (port: string, bond: string): boolean =>
+	port.includes(` master ${bond} `) && !/NO-CARRIER| state DOWN/.test(port);
+
 function lacpOf({head, lines}: Block, blocks: readonly Block[]): readonly Said<LacpState>[] {
 	const [, bond = ''] = head;
 	const textOf = (own: readonly Line[]): string => own.map(({text}) => text.trim()).join(' ');
@@ -88,13 +92,19 @@ function lacpOf({head, lines}: Block, blocks: readonly Block[]): readonly Said<L
 		const text = textOf(port.lines);
 		const own = / ad_aggregator_id (\d+)/.exec(text)?.[1] ?? aggregator;
 		const state = Number(/ ad_actor_oper_port_state (\d+)/.exec(text)?.[1] ?? FORWARDS);
-		const isUp = text.includes(` master ${bond} `) && !/NO-CARRIER| state DOWN/.test(text);
-		return isUp && (own !== aggregator || (state & FORWARDS) !== FORWARDS)
+		return isUpIn(text, bond) && (own !== aggregator || (state & FORWARDS) !== FORWARDS)
 			? (port.head[1] ?? [])
 			: [];
 	});
 	const hasPartner = !textOf(lines).includes('ad_partner_mac 00:00:00:00:00:00');
-	return [{value: {bond, hasPartner, idle}, from: first.from}];
+	const partnerStates = blocks.flatMap(port => {
+		const text = textOf(port.lines);
+		const state = / ad_partner_oper_port_state (\d+)/.exec(text)?.[1];
+		const isUsed = isUpIn(text, bond) && !idle.includes(port.head[1] ?? '');
+		return state !== undefined && isUsed && hasPartner ? Number(state) : [];
+	});
+	const switchRate = slowestRate(partnerStates.map(rateOfState));
+	return [{value: {bond, hasPartner, idle, switchRate}, from: first.from}];
 }
 
 type Named = {readonly name: string; readonly below: string | null};

@@ -162,6 +162,7 @@ const NO_FACTS: Facts = {
 	cibs: [],
 	inactiveStorages: [],
 	disabledStorages: [],
+	workingCeph: [],
 	...{hosts: [], corosync: [], membership: [], resources: [], guests: [], haServices: []},
 	...{storages: [], monitors: [], osds: [], pools: [], poolDefaults: [], cephRules: []},
 	...{stoppedGuests: [], portals: [], dropped: [], defects: [], formats: []},

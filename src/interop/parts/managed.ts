@@ -39,7 +39,7 @@ export function managedBy(cluster: ImportedCluster, notes: Notes): Managed {
 	if (groups.size > 0 || (managed.size > 0 && !facts.formats.includes('HA configuration'))) {
 		notes.questions.push({
 			weight: 76,
-			text: `Do HA groups or rules limit where guests run? None are assumed${groups.size > 0 ? `, though resources.cfg names ${listed([...groups])}` : ', as `pvereport` does not show them'}. Add the files of /etc/pve/ha.`,
+			text: `Do HA groups or rules limit where guests run? None are assumed${groups.size > 0 ? `, though resources.cfg names ${listed([...groups])}` : ', as `pvereport` does not show them'}. Add the output of \`tail -vn+1 /etc/pve/ha/*.cfg\`.`,
 			path: ['services'],
 		});
 	}

@@ -8,6 +8,7 @@ import {partsBelow} from '../cluster/stack.ts';
 import type {Interface, NodeResources, Said} from '../facts.types.ts';
 import {comment, dropped, minor, listed, placeText, type Notes} from '../notes.ts';
 import {gatewaysAmong} from './gateways.ts';
+import {askAboutSwitchRates, switchRateOf} from './lacp-rate.ts';
 import {bare} from '../addresses.ts';
 
 type Known = {
@@ -22,7 +23,7 @@ export function serversOf(
 	notes: Notes,
 ): Record<string, ServerSpec> {
 	const gatewayOf = gatewaysAmong(nodes, notes);
-	return Object.fromEntries(
+	const servers = Object.fromEntries(
 		nodes.map(node => {
 			const own = resources.find(({value}) => shortName(value.node) === node.name);
 			const path = ['servers', node.name];
@@ -33,12 +34,14 @@ export function serversOf(
 				...(node.nodeid !== null && {nodeid: node.nodeid}),
 				...(node.votes !== null && node.votes !== 1 && {votes: node.votes}),
 				...(own !== undefined && {resources: resourcesOf(own.value)}),
-				...interfacesOf(node, tunnels, notes),
+				...interfacesOf(node, {nodes, tunnels}, notes),
 				...gatewayOf(node),
 			};
 			return [node.name, server];
 		}),
 	);
+	askAboutSwitchRates(servers, notes);
+	return servers;
 }
 
 const GIB = 2 ** 30;
@@ -55,7 +58,7 @@ const resourcesOf = ({cpuCores, memoryBytes}: NodeResources) => ({
 
 function interfacesOf(
 	node: Node,
-	tunnels: ReadonlySet<string>,
+	{nodes, tunnels}: Pick<Known, 'nodes' | 'tunnels'>,
 	notes: Notes,
 ): Pick<ServerSpec, 'interfaces' | 'extraStanzas'> {
 	const {name, interfaces, guestBridges = []} = node;
@@ -107,7 +110,7 @@ function interfacesOf(
 			.filter(it => kept.has(it))
 			.map(it => {
 				comment(notes, ['servers', name, 'interfaces', it.name], placeText(it.from));
-				return [it.name, interfaceSpec(it, known)];
+				return [it.name, {...interfaceSpec(it, known), ...switchRateOf(it, node, nodes)}];
 			}),
 	);
 	return {interfaces: specs, ...(extraStanzas.length > 0 && {extraStanzas})};

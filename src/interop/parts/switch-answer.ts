@@ -37,6 +37,8 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 		const on = (side: number) => known.cards.filter(card => sideOf(card, known) === side);
 		return {isStack, switches: [0, 1].map(side => ({name: null, cards: on(side)}))};
 	}
+	if (/^\d{1,3}$/.test(text))
+		throw usage('usage', `The number ${text} does not say which NICs go where.`, FORM);
 	const groups = text.split(/[/;|]/).map(group => {
 		const [, name, list = ''] = /^\s*(?:([\w.-]+)\s*=)?(.*)$/s.exec(group) ?? [];
 		const words = list.split(/[\s,]+/).filter(Boolean);

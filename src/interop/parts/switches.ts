@@ -3,14 +3,16 @@ import {groupBy} from '../../core/group-by.ts';
 import type {CableSpec, SwitchSpec} from '../../design/design.types.ts';
 import {createUnion} from '../../network/compile/union.ts';
 import type {Node} from '../cluster/cluster.types.ts';
+import type {Facts} from '../facts.types.ts';
 import {listed, type Notes} from '../notes.ts';
 import type {Cabling, Known} from './cabling.ts';
+import {switchMtu} from './jumbo-frames.ts';
 import {carriesMulticast} from './multicast.ts';
 import type {Wiring} from './wiring.types.ts';
 
 export function switchesOf(
 	cablings: readonly Cabling[],
-	{nodes, answer}: Known,
+	{nodes, answer, facts}: Known & {readonly facts: Facts},
 	notes: Notes,
 ): {readonly [Key in 'switches' | 'cables' | 'sharedRisks']: NonNullable<Wiring[Key]>} {
 	const uses = cablings.flatMap(cabling => {
@@ -27,11 +29,7 @@ export function switchesOf(
 			name,
 			{
 				title: `Carries ${subnets.length === 0 ? 'the guests’ network' : listed(subnets)}`,
-				...mtuOf(
-					name,
-					own.map(({cabling}) => cabling),
-					{nodes, notes},
-				),
+				...switchMtu({name, cablings: own.map(({cabling}) => cabling)}, {nodes, facts}, notes),
 				...(own.some(({multicast}) => multicast === false) && {multicast: false}),
 				...(isStack ? {stack: 'stack1'} : pair !== undefined && {mlag: pair.names.join('-')}),
 			},
@@ -56,29 +54,6 @@ export function switchesOf(
 				? {'one-switch': {title: 'The switch that all networks are assumed to share', devices}}
 				: {},
 	};
-}
-
-/** What the NICs are set to, a switch is taken to pass: if it does not, large packets vanish. */
-function mtuOf(
-	name: string,
-	cablings: readonly Cabling[],
-	{nodes, notes}: {readonly nodes: readonly Node[]; readonly notes: Notes},
-): Pick<SwitchSpec, 'mtu'> {
-	const mtus = cablings
-		.flatMap(({wire}) => wire.cards)
-		.map(
-			card =>
-				nodes.find(node => node.name === card.node)?.interfaces.find(it => it.name === card.name)
-					?.mtu ?? 1500,
-		);
-	const mtu = Math.max(1500, ...mtus);
-	if (mtu === 1500) return {};
-	notes.questions.push({
-		weight: 50,
-		text: `Does ${name} pass packets of ${String(mtu)} bytes? That is assumed. \`ping -M do -s ${String(mtu - 28)}\` from node to node shows it.`,
-		path: ['switches', name],
-	});
-	return {mtu};
 }
 
 /** `isProven`: a running bond has ports on both in one aggregate. */

@@ -60,7 +60,7 @@ export function wiringOf(
 		notes,
 	);
 	const rented = rentedNetworks(cluster, wires.filter(isRented), notes);
-	const between = switchesOf(cablings, known, notes);
+	const between = switchesOf(cablings, {...known, facts: cluster.facts}, notes);
 	const portOf = switchPorts(nodes, notes);
 	const down = new Set(
 		nodes.flatMap(node =>
