@@ -13,6 +13,8 @@ import {
 	priceChangeText,
 	type TradeOff,
 } from '../../src/report/summary/trade-off.ts';
+import {workloadText} from '../../src/report/summary/workload.ts';
+import {formatGiB} from '../../src/workload/capacity.ts';
 import {SAN_DESIGN} from '../_support/priced-designs.ts';
 
 const orderFor = (design: string) => orderOf(hardwareOf(loadNetwork(design, 'design.yaml')));
@@ -55,6 +57,14 @@ test('the list has the array as one part, the firewall and the UPSs, and a sum f
 	t.is(
 		total,
 		'Incomplete total: 70,800 EUR and 1,200 USD. It leaves out 24 parts without a price. Currencies are not converted.',
+	);
+});
+
+test('the workload is stated with what it leaves free on the array', t => {
+	const text = workloadText(check(SAN_DESIGN.replace('highlyAvailable: true', '$&, disk: 1TB')));
+	t.true(
+		text?.includes(`Reserve on san1 and san2: ${formatGiB(12e12 - 8e12)} of disk space.`),
+		text ?? '',
 	);
 });
 

@@ -50,6 +50,7 @@ export const ROOMS = {
 		'report/formats',
 		'report/html',
 		'report/markup',
+		'report/order',
 		'report/peer-lines',
 		'report/published-schemas',
 		'report/replay',

@@ -1,6 +1,7 @@
 /** Arrays and storage servers in the picture. */
 import type {Device, FailureDomain, Network} from '../../network/network.types.ts';
-import {arrayOf, arraysOf, type StorageArray} from '../_arrays.ts';
+import {arrayOf, arraysOf} from '../../network/queries/arrays.ts';
+import type {StorageArray} from '../../network/workload.types.ts';
 import {sizeText} from '../_sizes.ts';
 import type {Group} from './picture.types.ts';
 

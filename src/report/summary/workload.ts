@@ -3,6 +3,8 @@ import {counted} from '../../checks/_words.ts';
 import {maxOf} from '../../core/lists.ts';
 import {joined} from '../../core/name-ranges.ts';
 import type {Network} from '../../network/network.types.ts';
+import {arraysOf, arraysServing} from '../../network/queries/arrays.ts';
+import {controllersOf} from '../../network/queries/disk-paths.ts';
 import {hostsOf} from '../../network/queries/guest-network.ts';
 import type {Result} from '../../scoring/result.types.ts';
 import {formatGiB, serverMemory} from '../../workload/capacity.ts';
@@ -31,11 +33,16 @@ export function workloadText({
 		...(diskBytes === 0 ? [] : [`${formatGiB(diskBytes)} of disks`]),
 	];
 	const reserves = [...memoryReserve(network, memoryBytes), ...cephReserve(result)];
+	const onArrays = arrayReserves(network);
 	return [
 		`Workload: ${counted(services.length, 'guest')}${sizes.length === 0 ? '' : ` with ${joined(sizes)}`}.`,
-		reserves.length === 0
-			? 'The design gives too few sizes to tell the reserve.'
-			: `Reserve with the largest server down: ${reserves.join('; ')}.`,
+		...(reserves.length === 0
+			? []
+			: [`Reserve with the largest server down: ${reserves.join('; ')}.`]),
+		...(onArrays.length === 0 ? [] : [`Reserve on ${onArrays.join('; on ')}.`]),
+		...(reserves.length + onArrays.length === 0
+			? ['The design gives too few sizes to tell the reserve.']
+			: []),
 	].join(' ');
 }
 
@@ -55,6 +62,27 @@ function cephReserve({checks}: Result): readonly string[] {
 	return typeof neededGiB === 'number' && typeof thereGiB === 'number'
 		? [reserveText((thereGiB - neededGiB) * GIB, 'of raw space in Ceph')]
 		: [];
+}
+
+function arrayReserves(network: Network): readonly string[] {
+	const {workload} = network;
+	return arraysOf(network).flatMap(array => {
+		const stores = new Set<string>(
+			workload.sharedDisks
+				.filter(
+					disk =>
+						arraysServing(workload, disk).includes(array) ||
+						controllersOf(disk).some(id => array.controllers.includes(id)),
+				)
+				.map(({store}) => store),
+		);
+		const neededBytes = sum(
+			workload.services.filter(({storage}) => stores.has(storage)).map(({diskBytes}) => diskBytes),
+		);
+		return array.capacityBytes === null || neededBytes === 0
+			? []
+			: `${array.name}: ${reserveText(array.capacityBytes - neededBytes, 'of disk space')}`;
+	});
 }
 
 const reserveText = (bytes: number, what: string): string =>
