@@ -14,10 +14,12 @@ import {type Design, openDesign} from './design.ts';
 export type PlanOptions = {
 	/** Where the text stands, for messages and commands. */
 	readonly file?: string;
-	/** One of these three. `stop`: parts that are stopped together, by their names in the design. */
+	/** One of these four. `stop`: parts that are stopped together, by their names in the design. */
 	readonly stop?: string | readonly string[];
 	readonly rolling?: RollingKind;
 	readonly shutdown?: boolean;
+	/** The design that the cluster is to become. */
+	readonly to?: string | Design;
 	/** Parts that are down already. */
 	readonly down?: string | readonly string[];
 	/** Whether the simulator runs the steps. Default: yes, except for a stop whose failover waits for no timer. */
@@ -33,14 +35,21 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 	const partsOf = (names: PlanOptions['stop'] = []): readonly Failure[] =>
 		uniqueParts([names].flat().map(name => findPart(network, name)));
 	const [parts, down] = [partsOf(options.stop), partsOf(options.down)];
-	requireOneQuestion([parts.length > 0, rolling !== undefined, shutdown]);
+	requireOneQuestion([parts.length > 0, rolling !== undefined, shutdown, options.to !== undefined]);
 	requireNotDown(parts, down);
 	const start = startOf(givenOf({design: network, file, down, live: null}));
-	const forecast = forecastPlan(start, {parts, rolling});
+	const next = options.to === undefined ? null : openDesign(options.to, 'new.yaml');
+	const forecast =
+		next === null
+			? forecastPlan(start, {parts, rolling})
+			: (await import('./_draft-change.ts')).draftChange(design, next, start.down);
+	if (next !== null && forecast.steps.length === 0) {
+		return forecast;
+	}
 	const isTimed = parts.length === 0 || dependsOnTimers(network, parts);
 	const planned =
 		(simulate ?? (isTimed && forecast.answer !== 'no'))
-			? await simulated(design, forecast, signal)
+			? await simulated(next ?? design, forecast, signal)
 			: withTimersAssumed(forecast, isTimed);
 	return planned.answer === 'yes' && start.live === null
 		? {...planned, reason: `${planned.reason}. This assumes that everything else is healthy`}
@@ -63,7 +72,7 @@ function requireOneQuestion(asked: readonly boolean[]): void {
 		throw usage(
 			'usage',
 			count === 0 ? 'There is nothing to plan.' : 'A plan answers one question.',
-			'Give one of `--stop PART`, `--rolling nodes`, `--rolling switches` and `--shutdown`.',
+			'Give one of `--stop PART`, `--rolling nodes`, `--rolling switches` and `--shutdown`, or a second design.',
 		);
 	}
 }

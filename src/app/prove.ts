@@ -16,6 +16,7 @@ import {fillIn} from './_fill-in.ts';
 import {runInLabs, type LabsRequest} from './_labs.ts';
 import {measureAgain, type MeasuredAgain} from './_measure-again.ts';
 import {namedScenarios, type ScenarioSource} from './_named-scenarios.ts';
+import {designFor} from './_patched-design.ts';
 import type {Broken} from './_run-planned.ts';
 import {shellLine} from './_shell-line.ts';
 import {simulate} from './_simulate.ts';
@@ -91,7 +92,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 	const {signal, onBroken, hireCrew, seeds} = options;
 	const scenarios = namedScenarios(options);
 	const startedAtMs = clock();
-	const design = openDesign(source, options.file);
+	const design = designFor(openDesign(source, options.file), scenarios);
 	const {network} = design;
 	const refusal = refusalToStart(network);
 	const plans = refusal.length === 0 ? plansFor(network, {scenarios, every, seed, seeds}) : [];

@@ -33,15 +33,16 @@ const FORMATS_BY_ENDING: Readonly<Record<string, PlanFormat>> = {
 };
 
 export async function planDesign(
-	file: string,
+	[file, newFile]: readonly [string, string | undefined],
 	flags: PlanFlags,
 	terminal: Terminal,
 ): Promise<number> {
 	const {output} = flags;
-	await requireNotInput(output, [file]);
+	await requireNotInput(output, [file, newFile ?? file]);
 	const design = await readDesign(file);
+	const change = newFile === undefined ? {} : {to: await readDesign(newFile)};
 	terminal.status('Planning');
-	const planned = await plan(design, flags);
+	const planned = await plan(design, {...flags, ...change});
 	await show(planned, flags, terminal);
 	return EXIT_CODES[planned.answer];
 }

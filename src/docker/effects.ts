@@ -16,6 +16,7 @@ import {
 import {bootDevice, freezeDevice, killDevice, stopDevice, thawDevice} from './device-power.ts';
 import {nodeOf, type Lab, type LabNode} from './lab.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
+import {setMtus} from './layer2/interface-mtu.ts';
 import {dropLostRoutes, partedBy} from './routing/lost-routes.ts';
 import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './processes/node-daemons.ts';
 import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
@@ -38,6 +39,7 @@ export async function enact(lab: Lab, change: Change): Promise<void> {
 		...partedBy(touched).map(server => dropLostRoutes(lab, server, change.after)),
 	]);
 	await updateMlag(lab);
+	await setMtus(lab, touched, change.after);
 	await Promise.all(touched.map(effect => enactRequest(lab, effect, change.after)));
 	await Promise.all(daemonTargets(touched).map(target => enactDaemon(lab, target, change)));
 	await updateTraffic(lab, change.after);

@@ -5,11 +5,14 @@ import {ROLES} from '../faults/_roles.ts';
 import type {Fault} from '../faults/_fault.ts';
 import {FAULTS} from '../faults/index.ts';
 import {
+	editConfigStepSchema,
 	expectStepSchema,
 	faultStepSchema,
 	healStepSchema,
 	probeStepSchema,
 	rampStepSchema,
+	reloadStepSchema,
+	restartStepSchema,
 	startStepSchema,
 	stopStepSchema,
 	waitStepSchema,
@@ -37,7 +40,7 @@ expect: {services: running, within: 4min}
 
 A run has four phases: the cluster forms, the steps run in order, everything still broken is repaired, and the cluster gets the
 time to re-form that its own timers need. A step does one thing: it starts or ends a fault, ramps one through several values,
-waits, probes, states an expectation, or starts or stops the cluster's daemons.
+waits, probes, states an expectation, edits corosync.conf, or starts or stops the cluster's daemons.
 
 Keys in **bold** are required. Values are written like this: ${quantities}. For completion in your editor, begin with
 \`# yaml-language-server: $schema=./scenario.schema.json\`; \`ringproof schema scenario\` prints that file.
@@ -56,6 +59,9 @@ const OTHER_STEPS = [
 	probeStepSchema,
 	startStepSchema,
 	stopStepSchema,
+	editConfigStepSchema,
+	reloadStepSchema,
+	restartStepSchema,
 	expectStepSchema,
 ];
 
@@ -66,6 +72,7 @@ export function scenarioReference(): string {
 		`## The document\n\n${keyTable(root)}`,
 		`## \`needs\`\n\n${keyTable(asSchema(root.properties?.['needs'] ?? {}))}`,
 		`## \`expect\`\n\n${EXPECTING}\n\n${keyTable(asSchema(root.properties?.['expect'] ?? {}))}`,
+		`## \`configBefore\` and \`editConfig\`\n\n${keyTable(asSchema(root.properties?.['configBefore'] ?? {}))}`,
 		selectorTable(),
 		`## Faults\n\nEvery fault can be ended again, and then everything is as the design says. All faults have these keys:\n\n${keyTable(commonKeys())}`,
 		...FAULTS.map(faultSection),

@@ -8,7 +8,7 @@
  *   device, daemon           down outranks frozen, frozen outranks running
  */
 import type {CableId, DeviceId} from '../core/ids.ts';
-import type {Cable, Device, Impairment, Network} from '../network/network.types.ts';
+import type {Cable, Device, Impairment, Network, Port} from '../network/network.types.ts';
 import {cableOf, deviceOf} from '../network/queries/lookup.ts';
 import {mlagState, suspendedBy, switchGroups, type MlagState} from '../network/queries/mlag.ts';
 import type {Flow} from '../network/traffic.types.ts';
@@ -99,6 +99,14 @@ export function partedPeers(device: DeviceId, active: readonly Effect[]): readon
 			: [],
 	);
 	return [...new Set(peers)];
+}
+
+/** The MTU of a server's interface: the youngest effect's, or the design's. */
+export function effectiveMtuBytes(device: DeviceId, port: Port, active: readonly Effect[]): number {
+	const own = active
+		.filter(effect => effect.kind === 'mtu')
+		.findLast(effect => effect.device === device && effect.port === port.name);
+	return own?.mtuBytes ?? port.mtuBytes;
 }
 
 /** The bulk flows that run; one that several effects name runs once. */

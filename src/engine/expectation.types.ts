@@ -67,6 +67,15 @@ export type ClaimBody =
 			readonly durationMsMax: number;
 	  }
 	| {
+			/** Whether the last edit was written, and every listed node has the shared corosync.conf and runs it. */
+			readonly kind: 'config';
+			readonly isApplied: boolean;
+	  }
+	| {
+			/** `links`: all of the shared corosync.conf are connected. `mtu`: no cable drops what two servers may send each other. */
+			readonly kind: 'links' | 'mtu';
+	  }
+	| {
 			/** The 99th percentile between any two running nodes, on any corosync link that answers. */
 			readonly kind: 'round-trip';
 			readonly rttMsMax: number;

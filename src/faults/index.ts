@@ -14,6 +14,7 @@ import {guestsStop} from './guests-stop.ts';
 import {haDisarm} from './ha-disarm.ts';
 import {impairment} from './impairment.ts';
 import {interfaceDown} from './interface-down.ts';
+import {interfaceMtu} from './interface-mtu.ts';
 import {load} from './load.ts';
 import {multicastBlock} from './multicast-block.ts';
 import {nodeFreeze} from './node-freeze.ts';
@@ -38,6 +39,7 @@ export const FAULTS: readonly Fault[] = [
 	cableCut,
 	portShut,
 	interfaceDown,
+	interfaceMtu,
 	wrongVlan,
 	cablesSwapped,
 	impairment,

@@ -1,8 +1,6 @@
 import * as z from 'zod';
 
-import type {CableId, DeviceId} from '../core/ids.ts';
-import type {Network} from '../network/network.types.ts';
-import {portOf} from '../network/queries/lookup.ts';
+import {cablesBeneath} from '../network/queries/cables-beneath.ts';
 import {defineFault, notRealisable} from './_fault.ts';
 
 export const interfaceDown = defineFault({
@@ -35,17 +33,3 @@ export const interfaceDown = defineFault({
 			}));
 		}),
 });
-
-function cablesBeneath(network: Network, device: DeviceId, name: string): readonly CableId[] {
-	const own = network.devices.find(({id}) => id === device)?.ports ?? [];
-	if (own.every(port => port.name !== name)) {
-		return [];
-	}
-	const {cable, over} = portOf(network, {device, port: name});
-	if (cable !== null) {
-		return [cable];
-	}
-	return over?.kind === 'bond' || over?.kind === 'bridge'
-		? over.ports.flatMap(port => cablesBeneath(network, device, port))
-		: [];
-}

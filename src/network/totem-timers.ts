@@ -6,6 +6,19 @@ export type WrittenTotem = Omit<TotemSettings, 'effectiveTokenMs' | 'consensusMs
 	readonly consensusMs: number | null;
 };
 
+/** corosync does not start with less (exec/totemconfig.c, MINIMUM_TIMEOUT); the schemas hold the written timers to it. */
+export const RETRANSMIT_MS_MIN = 30;
+
+export function retransmitMsOf(totem: TotemSettings): number {
+	return Math.trunc(totem.effectiveTokenMs / (totem.tokenRetransmitsBeforeLossConst + 0.2));
+}
+
+/** A consensus that equals the computed one counts as not written. */
+export function writtenTotemOf({effectiveTokenMs, ...written}: TotemSettings): WrittenTotem {
+	const computed = totemSettings({...written, tokenMs: effectiveTokenMs, consensusMs: null}, 2);
+	return computed.consensusMs === written.consensusMs ? {...written, consensusMs: null} : written;
+}
+
 /** `nodeCount` is the length of the nodelist, not of the live membership. */
 export function totemSettings(written: WrittenTotem, nodeCount: number): TotemSettings {
 	const effectiveTokenMs =

@@ -8,6 +8,7 @@ import type {Network} from '../network/network.types.ts';
 import {copyLayout, shortageOf} from '../network/queries/ceph-copies.ts';
 import {movedServices, resetterOf} from '../network/queries/moved-services.ts';
 import {runningGuest} from './claims.ts';
+import {configTroubles, troubleWords} from './config-answers.ts';
 import {whyCutOff} from './reach.ts';
 import {brokenWords} from './fault-words.ts';
 import {type Situation, situationAfter} from './situation.ts';
@@ -80,7 +81,8 @@ export function causeOf(
 		({fromMs, toMs}) => fromMs <= symptom.atMs && symptom.atMs <= toMs,
 	);
 	const reason = RULES[symptom.about].map(rule => rule(scene)).find(text => text !== null);
-	const sentences = [brokenWords(faults), reason ?? ''].filter(text => text !== '');
+	const troubles = configTroubles(before).map(troubleWords);
+	const sentences = [brokenWords(faults), ...troubles, reason ?? ''].filter(text => text !== '');
 	return sentences.length === 0 || (reason === undefined && symptom.orFaults !== true)
 		? null
 		: `${sentences.join('. ')}.`;
@@ -92,15 +94,16 @@ function cutOff({network, situation, guest}: Scene): string | null {
 	return why === null ? null : `Users did not reach ${guest ?? ''}: ${why}`;
 }
 
-function noQuorum({network: {cluster}, situation: {beliefs}}: Scene): string | null {
+function noQuorum({network: {cluster}, situation: {beliefs}, before}: Scene): string | null {
 	const running = [...beliefs.values()].filter(({state}) => state === 'running');
 	if (cluster === null || running.some(({quorum}) => quorum !== 'no')) {
 		return null;
 	}
 	const largest = Math.max(0, ...running.map(({members}) => members.length));
+	const listed = before.findLast(event => event.kind === 'configs')?.nodes ?? cluster.members;
 	return largest === 0
 		? 'No node ran corosync'
-		: `No partition had quorum: the largest had ${largest} of ${cluster.members.length} nodes`;
+		: `No partition had quorum: the largest had ${largest} of ${listed.length} nodes`;
 }
 
 function cephCopies({network, situation}: Scene): string | null {

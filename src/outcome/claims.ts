@@ -181,6 +181,12 @@ export function claimWords(claim: Claim): string {
 			return `no guest is down for more than ${formatDurationMs(claim.durationMsMax)}`;
 		case 'stall':
 			return `no guest waits more than ${formatDurationMs(claim.durationMsMax)} for its disk`;
+		case 'config':
+			return `the new corosync.conf is ${claim.isApplied ? 'applied' : 'pending'}`;
+		case 'links':
+			return 'all corosync links are connected';
+		case 'mtu':
+			return 'packets fit the path MTU';
 		case 'round-trip':
 			return `round trips of at most ${formatDurationMs(claim.rttMsMax)}`;
 	}

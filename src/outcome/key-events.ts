@@ -71,7 +71,10 @@ function nodeChanges(network: Network, run: ScenarioRun): readonly Change[] {
 		const what = event.state === 'reset' ? `reset by ${resetterOf(network)}` : 'fenced';
 		return [{atMs: event.atMs, kind: 'nodes', name: event.node, what}];
 	});
-	return [...quorum, ...fences];
+	const configs = run.events
+		.filter(event => event.kind === 'config')
+		.map(({atMs, node, text}): Change => ({atMs, kind: 'nodes', name: node, what: text}));
+	return [...quorum, ...fences, ...configs];
 }
 
 function workloadChanges(network: Network, run: ScenarioRun): readonly Change[] {

@@ -8,7 +8,9 @@ import {clip, lengthOf} from '../engine/spans.ts';
 import {runTimeline, type Span} from '../engine/timeline.ts';
 import type {Answer, Case} from './answer.types.ts';
 import type {MomentaryClaim} from './claims.ts';
+import {configAnswer, linksAnswer} from './config-answers.ts';
 import {downtimeOf, stopsOf} from './downtime.ts';
+import {mtuAnswer} from './mtu-answer.ts';
 import {lengthText, NOTICEABLE_MS} from './outages.ts';
 import {situationAfter} from './situation.ts';
 import {guestsText, named} from './words.ts';
@@ -24,6 +26,12 @@ export function runningAnswer(claim: Exclude<Claim, MomentaryClaim>, one: Case):
 		case 'downtime':
 		case 'stall':
 			return guestsAnswer(claim, one);
+		case 'config':
+			return configAnswer(claim.isApplied, one);
+		case 'links':
+			return linksAnswer(one);
+		case 'mtu':
+			return mtuAnswer(one);
 		case 'round-trip':
 			return roundTripAnswer(claim.rttMsMax, one);
 	}

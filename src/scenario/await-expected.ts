@@ -5,6 +5,7 @@ import {contradiction, isMomentary} from '../outcome/claims.ts';
 import {isTold} from '../outcome/judge-expectations.ts';
 import {RAN_ON} from '../outcome/momentary-answers.ts';
 import {followSituation} from '../outcome/situation.ts';
+import {catchUp, survey} from './config/cluster-files.ts';
 import type {Lab} from './lab.ts';
 import type {Patience} from './patience.ts';
 import {plannedProbes} from './planned-probes.ts';
@@ -50,6 +51,10 @@ export async function awaitExpected(
 		for (const probe of plannedProbes(ROUND_TRIPS, lab.network)) {
 			await lab.probe(probe);
 		}
+	}
+	if (lab.files !== null && claims.some(({kind}) => kind === 'config' || kind === 'links')) {
+		await catchUp(lab.files);
+		engine.record(await survey(lab.files));
 	}
 	if (isLate) {
 		const outcome = await lab.waitFor(expected, lab.temporaryMs() + patience.settleLimitMs);

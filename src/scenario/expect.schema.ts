@@ -88,6 +88,21 @@ export const expectSchema = z.strictObject({
 				'`reset` and the limits count only what begins after the first `expect` step. So a scenario can break something first, and judge what follows by itself.',
 		})
 		.optional(),
+	config: z
+		.enum(['applied', 'pending'])
+		.meta({
+			description:
+				'`applied`: the last edit was written, and every listed node has the shared corosync.conf as its local file and runs it. `pending`: that is not so.',
+		})
+		.optional(),
+	links: z
+		.literal('connected')
+		.meta({description: 'Every link of the shared corosync.conf is connected between all listed nodes.'})
+		.optional(),
+	mtu: z
+		.literal('fits')
+		.meta({description: 'Between two servers of a subnet, the cables pass the largest packet that both interfaces allow. It is computed from the MTUs in force.'})
+		.optional(),
 	within: durationMs(
 		'All of this has to hold so soon after the last change, and stay so. Default: once the cluster has settled, and restarting nodes that `quorate` names are back.',
 	).optional(),

@@ -1,6 +1,6 @@
 /** The engine as the runner uses it. Waiting never lasts longer than its limit, whatever the cluster does. */
 import type {DeviceId} from '../core/ids.ts';
-import {followBeliefs, isWhole} from '../engine/beliefs.ts';
+import {type Belief, followBeliefs, isWhole} from '../engine/beliefs.ts';
 import type {Engine} from '../engine/engine.types.ts';
 import {followGuestsByHand, type GuestsByHand} from '../engine/guests-by-hand.ts';
 import type {HistoryEvent} from '../engine/history.types.ts';
@@ -18,6 +18,7 @@ import {participants} from '../network/queries/participants.ts';
 import {sharedStores} from '../workload/storage/index.ts';
 import {type Agenda, createAgenda} from './agenda.ts';
 import {watchWrites} from './ceph-writes.ts';
+import type {ClusterFiles} from './config/cluster-files.ts';
 import {watchMeshes} from './mesh-rest.ts';
 import type {Quietness} from './patience.ts';
 import {untilSettled, type QuietWait} from './quiet.ts';
@@ -26,6 +27,8 @@ export type Lab = Agenda & {
 	readonly engine: Engine;
 	readonly network: Network;
 	readonly members: readonly DeviceId[];
+	/** `null`: every member has the design's corosync.conf. */
+	files: ClusterFiles | null;
 	/** Whether the engine runs an HA manager, which moves services and resets nodes. */
 	readonly movesServices: boolean;
 	/** Whether there is anything whose state a fault could break: a cluster, storage, a moving address. */
@@ -59,7 +62,7 @@ export function createLab(engine: Engine, network: Network): Lab {
 	const movesServices = runsHaManager(engine, members);
 	const unwatched = storesLeftOut(engine, network);
 	const isAllWhole = (history: readonly HistoryEvent[]): boolean =>
-		(network.cluster === null || isWhole(beliefs.read(history))) &&
+		(network.cluster === null || isWhole(listedOnly(lab, beliefs.read(history)))) &&
 		isWorkloadWhole(network, workload.read(history), unwatched) &&
 		(!movesServices || areServicesHome(network, workload.read(history)));
 	const stoppedIn = followStopped(network);
@@ -80,8 +83,9 @@ export function createLab(engine: Engine, network: Network): Lab {
 		engine.record({kind: 'waited', condition, outcome});
 		return outcome;
 	};
-	return {
+	const lab: Lab = {
 		...agenda,
+		files: null,
 		engine,
 		network,
 		members,
@@ -96,7 +100,7 @@ export function createLab(engine: Engine, network: Network): Lab {
 			}
 		},
 		waitForWhole: async limitMs => {
-			const title = wholeTitle(network);
+			const title = wholeTitle(lab);
 			return waited(title, await agenda.waitFor({title, holds: isAllWhole}, limitMs));
 		},
 		isAsDesigned: () => {
@@ -113,7 +117,7 @@ export function createLab(engine: Engine, network: Network): Lab {
 				return 'met';
 			}
 			const deadlineMs = engine.nowMs() + limitMs;
-			while (!(await countsEveryVote(engine))) {
+			while (!(await countsEveryVote(lab))) {
 				if (engine.nowMs() >= deadlineMs) {
 					return waited('every vote is counted', 'limit');
 				}
@@ -125,6 +129,14 @@ export function createLab(engine: Engine, network: Network): Lab {
 			waited('settled', await untilSettled(quiet, quietness, limitMs)),
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
+	return lab;
+}
+
+/** The members that the node list has at present. */
+export const listedMembers = ({files, members}: Lab): readonly DeviceId[] => files?.shared.nodes ?? members;
+
+function listedOnly({files}: Lab, beliefs: ReadonlyMap<DeviceId, Belief>): ReadonlyMap<DeviceId, Belief> {
+	return files === null ? beliefs : new Map([...beliefs].filter(([node]) => files.shared.nodes.includes(node)));
 }
 
 /** Each call looks only at what is new in the history. */
@@ -143,10 +155,10 @@ function followStopped(
 	};
 }
 
-const wholeTitle = ({cluster}: Network): string =>
-	cluster === null
+const wholeTitle = (lab: Lab): string =>
+	lab.network.cluster === null
 		? 'storage and addresses whole'
-		: `one quorate membership of all ${cluster.members.length} members`;
+		: `one quorate membership of all ${listedMembers(lab).length} members`;
 
 /** Where the engine has no such daemon, nobody says where services are, and nothing waits for them. */
 export function runsHaManager({daemons}: Engine, members: readonly DeviceId[]): boolean {
@@ -166,11 +178,11 @@ function storesLeftOut({kind, daemons}: Engine, network: Network): readonly stri
 		.map(({name}) => name);
 }
 
-async function countsEveryVote(engine: Engine): Promise<boolean> {
-	const result = await engine.probe({kind: 'quorum'});
+async function countsEveryVote(lab: Lab): Promise<boolean> {
+	const result = await lab.engine.probe({kind: 'quorum'});
 	return (
 		result.kind === 'quorum' &&
-		result.nodes.every(
+		result.nodes.filter(({node}) => listedMembers(lab).includes(node)).every(
 			({totalVotes, expectedVotes}) => totalVotes !== null && totalVotes === expectedVotes,
 		)
 	);

@@ -61,6 +61,8 @@ function scenarioOf(head: z.output<typeof scenarioSchema>): Omit<Scenario, 'step
 		startCluster,
 		recovery,
 		expectAfterRepair: expectAfterRepair ?? null,
+		...(head.configBefore !== undefined && {configBefore: head.configBefore}),
+		...(head.designPatch !== undefined && {designPatch: head.designPatch}),
 		...(head.each === 'in-turn' && {each: head.each}),
 		...(head.seeds !== undefined && {seeds: head.seeds}),
 		...(head.failOnHarm && {failsOnHarm: true}),

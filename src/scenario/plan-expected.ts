@@ -61,6 +61,9 @@ export function planExpected(
 		]),
 		...guestsMax('downtimeMax', 'downtime'),
 		...guestsMax('stallMax', 'stall'),
+		...one('config', state => [state, {kind: 'config', isApplied: state === 'applied'}]),
+		...one('links', text => [text, {kind: 'links'}]),
+		...one('mtu', text => [text, {kind: 'mtu'}]),
 		...one('roundTripMax', rttMsMax => [`${rttMsMax} ms`, {kind: 'round-trip', rttMsMax}]),
 	];
 	return {

@@ -9,7 +9,12 @@ import type {Expectation} from '../engine/expectation.types.ts';
 import type {Probe} from '../engine/probe.types.ts';
 import {isEachSelector, isNamedSelector, resolveSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
+import type {Cluster} from '../network/cluster.types.ts';
 import type {Network} from '../network/network.types.ts';
+import {flawOf, type ConfigEdit} from './config/config-file.ts';
+import type {WrittenEdit} from './config/edit.schema.ts';
+import {changesConfig, planChanges, type PlannedChanges} from './config/plan-changes.ts';
+import {planEdit} from './config/plan-edit.ts';
 import {nothingFor, unmetNeed} from './needs.ts';
 import {planExpected} from './plan-expected.ts';
 import {plannedProbes, ringsOf} from './planned-probes.ts';
@@ -109,12 +114,14 @@ function planRun(aim: Aim): PlannedRun {
 	try {
 		const startNodes = startNodesOf(aim);
 		const steps = collecting(scenario.steps, (step, index) => planStep(step, index, aim));
+		const changes = changesConfig(scenario) ? changesOf(steps, aim) : undefined;
 		const {expectAfterRepair: expected} = scenario;
 		const step = {kind: 'expect', atMs: null, afterMs: 0, path: ['expectAfterRepair']} as const;
 		return {
 			...named,
-			startNodes,
+			startNodes: startNodes.filter(node => changes?.first.nodes.includes(node) ?? true),
 			steps,
+			...(changes && {changes}),
 			...(expected !== null && {expectAfterRepair: expectationOf({...step, expected}, aim)}),
 		};
 	} catch (error) {
@@ -164,9 +171,47 @@ function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 			return {kind: 'expect', expectation: expectationOf(step, aim)};
 		case 'cluster':
 			return {kind: 'cluster', action: step.action, nodes: membersAmong(step, aim)};
+		case 'corosync':
+			return {kind: 'corosync', action: step.action, nodes: membersAmong(step, aim)};
+		case 'config': {
+			const nodes = step.targets.length === 0 ? [] : membersAmong(step, aim);
+			return {kind: 'config', edit: editOf(step.edit, step, aim), file: step.file, nodes};
+		}
 		case 'heal':
 		case 'wait':
 			return step;
+	}
+}
+
+function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
+	const head = {kind: 'heal', id: '', atMs: null, afterMs: 0, path: ['configBefore']} as const;
+	const changes = planChanges(
+		changeableCluster(aim),
+		editOf(aim.scenario.configBefore ?? {}, head, aim),
+		steps.flatMap(step => (step.kind === 'config' ? step.edit : [])),
+	);
+	const flaw = flawOf(changes.first);
+	if (flaw !== null) {
+		const message = `corosync would not start with this configuration, since ${flaw}.`;
+		throw atStep(head, aim, {code: 'conflicting-keys', message, remedy: 'Begin with one that runs.'});
+	}
+	return changes;
+}
+
+function changeableCluster({network: {cluster}}: Aim): Cluster {
+	if (cluster?.transport !== 'knet') {
+		throw new Refused('Changes of corosync.conf are modelled for the transport `knet` only.');
+	}
+	return cluster;
+}
+
+function editOf(written: WrittenEdit, step: Step, aim: Aim): ConfigEdit {
+	const membersOf = (targets: readonly string[]) => membersAmong({...step, targets}, aim);
+	try {
+		return planEdit(written, {network: aim.network, cluster: changeableCluster(aim), membersOf});
+	} catch (error) {
+		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
+		throw problem === undefined || problem.place !== undefined ? error : atStep(step, aim, problem);
 	}
 }
 

@@ -4,6 +4,8 @@ import type {Effect} from '../engine/effect.types.ts';
 import type {Expectation} from '../engine/expectation.types.ts';
 import type {Probe} from '../engine/probe.types.ts';
 import type {TestRun} from '../engine/run.types.ts';
+import type {ConfigEdit} from './config/config-file.ts';
+import type {PlannedChanges} from './config/plan-changes.ts';
 import type {Action, Scenario} from './scenario.types.ts';
 
 /** One scenario against one choice of targets. */
@@ -20,6 +22,8 @@ export type PlannedRun = {
 	readonly steps: readonly PlannedStep[];
 	/** What has to be true after the repair; not given: nothing is expected. */
 	readonly expectAfterRepair?: Expectation;
+	/** Given where the scenario changes corosync's configuration. */
+	readonly changes?: PlannedChanges;
 	/** Given where the scenario is a test. */
 	readonly test?: TestRun;
 	/** Why this design cannot be asked this; `null`: it can. */
@@ -49,6 +53,14 @@ export type PlannedAction =
 	| Extract<Action, {kind: 'wait'}>
 	| {readonly kind: 'probe'; readonly probes: readonly Probe[]}
 	| {readonly kind: 'expect'; readonly expectation: Expectation}
+	| {
+			readonly kind: 'config';
+			readonly edit: ConfigEdit;
+			readonly file: 'shared' | 'local';
+			/** Empty: the step names none. */
+			readonly nodes: readonly DeviceId[];
+	  }
+	| {readonly kind: 'corosync'; readonly action: 'reload' | 'restart'; readonly nodes: readonly DeviceId[]}
 	| {
 			readonly kind: 'cluster';
 			readonly action: 'start' | 'stop';

@@ -93,6 +93,7 @@ const NEWS: readonly HistoryEvent['kind'][] = [
 	'storage',
 	'holder',
 	'fence',
+	'config',
 ];
 
 /** When something last happened that the cluster may still be answering to. */

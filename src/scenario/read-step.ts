@@ -11,11 +11,14 @@ import type {Fault} from '../faults/_fault.ts';
 import {FAULTS} from '../faults/index.ts';
 import type {Action, ProbeSpec, Step} from './scenario.types.ts';
 import {
+	editConfigStepSchema,
 	expectStepSchema,
 	faultStepSchemas,
 	healStepSchema,
 	probeStepSchema,
 	rampStepSchema,
+	reloadStepSchema,
+	restartStepSchema,
 	startStepSchema,
 	stopStepSchema,
 	waitStepSchema,
@@ -43,6 +46,9 @@ const ACTIONS = [
 	'probe',
 	'startCluster',
 	'stopCluster',
+	'editConfig',
+	'reloadCorosync',
+	'restartCorosync',
 	'expect',
 ] as const;
 
@@ -119,6 +125,10 @@ function readAction(reading: Reading): Step | null {
 				action: 'stop',
 				targets: stopCluster,
 			}));
+		case 'editConfig':
+		case 'reloadCorosync':
+		case 'restartCorosync':
+			return readChange(reading, word);
 		case 'expect':
 			return shaped(reading, expectStepSchema, ({expect}) => {
 				const isRead = reading.problems.length === 0;
@@ -127,6 +137,30 @@ function readAction(reading: Reading): Step | null {
 				);
 				return {kind: 'expect', expected: expect};
 			});
+	}
+}
+
+function readChange(reading: Reading, word: 'editConfig' | `${'reload' | 'restart'}Corosync`): Step | null {
+	switch (word) {
+		case 'editConfig':
+			return shaped(reading, editConfigStepSchema, ({editConfig, file, target = []}) => ({
+				kind: 'config',
+				edit: editConfig,
+				file,
+				targets: target,
+			}));
+		case 'reloadCorosync':
+			return shaped(reading, reloadStepSchema, ({reloadCorosync}) => ({
+				kind: 'corosync',
+				action: 'reload',
+				targets: reloadCorosync,
+			}));
+		case 'restartCorosync':
+			return shaped(reading, restartStepSchema, ({restartCorosync}) => ({
+				kind: 'corosync',
+				action: 'restart',
+				targets: restartCorosync,
+			}));
 	}
 }
 

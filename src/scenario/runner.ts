@@ -21,7 +21,8 @@ import type {ScenarioRun} from '../engine/run.types.ts';
 import type {Network} from '../network/network.types.ts';
 import {situationAfter} from '../outcome/situation.ts';
 import {awaitExpected} from './await-expected.ts';
-import {type Lab, createLab} from './lab.ts';
+import {openClusterFiles, restoreFiles} from './config/cluster-files.ts';
+import {type Lab, createLab, listedMembers} from './lab.ts';
 import {type Patience, patienceFor} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {runSteps} from './steps.ts';
@@ -44,7 +45,8 @@ export const FAILED_STARTS_MAX = 2;
 
 type Session = {
 	readonly lab: Lab;
-	readonly patience: Patience;
+	/** By the longest timers that the present scenario has. */
+	patience: Patience;
 	/** How long a cluster that has just formed is left alone. */
 	readonly restMs: number;
 	condition: Condition;
@@ -87,7 +89,7 @@ export async function runOne(
 ): Promise<ScenarioRun> {
 	const {engine} = session.lab;
 	const refusal =
-		plan.refusal ?? nothingToBreak(plan, session) ?? missingDaemon(plan, session.lab.engine);
+		plan.refusal ?? nothingToBreak(plan, session) ?? missingDaemon(plan, engine) ?? missingFiles(plan, engine);
 	if (refusal !== null) {
 		return outcomeOf(plan, engine, {status: 'not-applicable', reason: refusal, events: []});
 	}
@@ -117,12 +119,13 @@ async function perform(
 	session: Session,
 	signal: AbortSignal | undefined,
 ): Promise<Ending> {
-	const {lab, patience} = session;
+	const {lab} = session;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();
 	const started = await inPhase(lab, 'bring-up', () => bringUp(plan, session));
+	const {patience} = session;
 	// Whatever kept the members apart before anything was broken will not be gone at the end.
-	const mayBeWhole = session.condition === 'whole' || started.size < lab.members.length;
+	const mayBeWhole = session.condition === 'whole' || started.size < listedMembers(lab).length;
 	if (session.condition !== 'whole' && needsWhole(plan, lab)) {
 		const limit = formatDurationMs(patience.formLimitMs);
 		return {reason: `The cluster did not form before the first fault, within ${limit}.`};
@@ -138,7 +141,11 @@ async function perform(
 		});
 	} finally {
 		session.condition = 'unclear';
-		await inPhase(lab, 'heal', () => lab.healAll());
+		await inPhase(lab, 'heal', async () => {
+			// The repair does not bring back a node that was removed from the cluster.
+			await lab.engine.stopCluster(lab.members.filter(node => !listedMembers(lab).includes(node)));
+			await lab.healAll();
+		});
 	}
 	const repairedMs = lab.engine.nowMs();
 	await inPhase(lab, 'settle', async () => {
@@ -157,7 +164,7 @@ async function perform(
 const isHarmless = (step: PlannedStep): boolean =>
 	step.kind === 'fault'
 		? step.fault.fault === 'load'
-		: step.kind !== 'ramp' && step.kind !== 'cluster';
+		: !['ramp', 'cluster', 'config', 'corosync'].includes(step.kind);
 
 /**
  * A test that ends with an expectation keeps its faults until the cluster has settled, to show what they cost. One that
@@ -180,16 +187,18 @@ function isAllOff({members, network, engine}: Lab): boolean {
 export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<DeviceId>> {
 	const {lab} = session;
 	const started = new Set(plan.startNodes);
-	if (session.condition === 'whole' && started.size === lab.members.length) {
+	const hasItsFiles = lab.files?.shared === plan.changes?.first && !isEdited(lab);
+	if (session.condition === 'whole' && hasItsFiles && started.size === listedMembers(lab).length) {
 		return started;
 	}
 	if (session.condition !== 'cold') {
 		await lab.engine.stopCluster(lab.members);
 		await renewTunnels(lab);
 	}
+	await writeFirstFiles(plan, session);
 	await lab.engine.startCluster(plan.startNodes);
 	session.condition = 'unclear';
-	if (started.size === lab.members.length && lab.hasState) {
+	if (started.size === listedMembers(lab).length && lab.hasState) {
 		const outcome = await lab.waitForWhole(session.patience.formLimitMs);
 		session.condition = outcome === 'met' ? 'whole' : 'unclear';
 		session.failedStarts = outcome === 'met' ? 0 : session.failedStarts + 1;
@@ -201,6 +210,25 @@ export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<D
 	}
 	return started;
 }
+
+/** The configuration that the run starts from, which is the design's unless the scenario changes it. */
+async function writeFirstFiles({changes}: PlannedRun, session: Session): Promise<void> {
+	const {lab} = session;
+	const {engine, network, files} = lab;
+	if (changes !== undefined && network.cluster !== null) {
+		const cluster = {...network.cluster, totem: changes.slowest};
+		session.patience = patienceFor({...network, cluster}, lab);
+		lab.files = await openClusterFiles(engine, network, changes.first);
+	} else if (files !== null) {
+		session.patience = patienceFor(network, lab);
+		await restoreFiles(files);
+		lab.files = null;
+	}
+}
+
+/** A reload or a restart changes nothing while every file has its first version. */
+const isEdited = ({files}: Lab): boolean =>
+	[...(files?.local.values() ?? [])].some(({version}) => version > 1);
 
 async function afterForming(session: Session): Promise<void> {
 	const {lab, patience, restMs} = session;
@@ -216,7 +244,7 @@ async function settle(
 	started: ReadonlySet<DeviceId>,
 ): Promise<void> {
 	const {lab, patience} = session;
-	const missing = lab.members.filter(member => !started.has(member));
+	const missing = listedMembers(lab).filter(member => !started.has(member));
 	if (missing.length > 0) {
 		await lab.engine.startCluster(missing);
 	}
@@ -292,12 +320,18 @@ function missingDaemon({steps}: PlannedRun, engine: Engine): string | null {
 		: `The engine \`${engine.kind}\` runs no ${missing.daemon}, so that none can fail on ${missing.device}.`;
 }
 
+function missingFiles({changes}: PlannedRun, engine: Engine): string | null {
+	return changes === undefined || engine.corosyncFiles !== undefined
+		? null
+		: `The engine \`${engine.kind}\` cannot change corosync.conf.`;
+}
+
 /** Whether a fault is meant to hit the whole cluster while it runs. */
-export function needsWhole({startNodes, steps}: PlannedRun, {members, hasState}: Lab): boolean {
+export function needsWhole({startNodes, steps, changes}: PlannedRun, {members, hasState}: Lab): boolean {
 	return (
 		hasState &&
-		startNodes.length === members.length &&
-		steps.some(({kind}) => kind === 'fault' || kind === 'ramp')
+		startNodes.length === (changes?.first.nodes ?? members).length &&
+		steps.some(({kind}) => ['fault', 'ramp', 'config', 'corosync'].includes(kind))
 	);
 }
 

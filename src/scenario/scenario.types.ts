@@ -2,6 +2,7 @@
 import type {DocumentPath, PlaceOf} from '../core/places.ts';
 import type {ProbePath} from '../engine/probe.types.ts';
 import type {Fault, Params} from '../faults/_fault.ts';
+import type {WrittenEdit} from './config/edit.schema.ts';
 import type {Expected} from './expect.schema.ts';
 
 export type Scenario = {
@@ -22,6 +23,10 @@ export type Scenario = {
 	/** What the scenario expects after its last step is the last of them. */
 	readonly steps: readonly Step[];
 	readonly expectAfterRepair: Expected | null;
+	/** Where corosync.conf differs from the design before the first step. */
+	readonly configBefore?: WrittenEdit;
+	/** Merged into the design before anything runs. */
+	readonly designPatch?: Readonly<Record<string, unknown>>;
 	/** Not given: each target of `each:` gets a run of its own. */
 	readonly each?: 'in-turn';
 	/** How many seeds it is run with; not given: one. */
@@ -72,6 +77,14 @@ export type Action =
 	  }
 	| {readonly kind: 'probe'; readonly probe: ProbeSpec}
 	| {readonly kind: 'expect'; readonly expected: Expected}
+	| {
+			readonly kind: 'config';
+			readonly edit: WrittenEdit;
+			readonly file: 'shared' | 'local';
+			/** Empty: the step names none. */
+			readonly targets: readonly string[];
+	  }
+	| {readonly kind: 'corosync'; readonly action: 'reload' | 'restart'; readonly targets: readonly string[]}
 	| {
 			readonly kind: 'cluster';
 			readonly action: 'start' | 'stop';

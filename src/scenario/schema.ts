@@ -5,6 +5,7 @@ import {text, whole} from '../core/fields.ts';
 import {durationMs} from '../core/quantity-schemas.ts';
 import type {Fault} from '../faults/_fault.ts';
 import {FAULTS} from '../faults/index.ts';
+import {configEditSchema} from './config/edit.schema.ts';
 import {expectSchema} from './expect.schema.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
 import {SELECTOR_PHRASE, selectors} from './selector.schema.ts';
@@ -104,6 +105,30 @@ export const stopStepSchema = z
 	.strictObject({stopCluster: selectors, ...timing})
 	.meta({title: 'stopCluster', description: 'Stops the cluster’s daemons cleanly.'});
 
+export const editConfigStepSchema = z
+	.strictObject({
+		editConfig: configEditSchema.meta({description: 'What changes. `config_version` rises by one.'}),
+		file: z.enum(['shared', 'local']).prefault('shared').meta({
+			description:
+				'`shared`, the default: the file in /etc/pve, which needs quorum. It is copied to the nodes of that partition, and they reload. Without Proxmox VE it is copied to all nodes that have power. `local`: the targets’ files in /etc/corosync, without a reload.',
+		}),
+		target: selectors
+			.meta({description: 'Where it is edited. Default: the shared file on a node with quorum, the local files on all listed nodes.'})
+			.optional(),
+		...timing,
+	})
+	.meta({title: 'editConfig', description: 'Edits corosync.conf. It needs the transport `knet`.'});
+
+export const reloadStepSchema = z.strictObject({reloadCorosync: selectors, ...timing}).meta({
+	title: 'reloadCorosync',
+	description: '`corosync-cfgtool -R` on the targets: every member of their partitions reads its own local file.',
+});
+
+export const restartStepSchema = z.strictObject({restartCorosync: selectors, ...timing}).meta({
+	title: 'restartCorosync',
+	description: 'Restarts corosync on all targets at once, each with its local file.',
+});
+
 export const expectStepSchema = z
 	.strictObject({
 		expect: expectSchema.meta({description: 'The same keys as in the scenario’s own `expect`.'}),
@@ -171,6 +196,16 @@ const scenarioWords = {
 		})
 		.prefault('all')
 		.meta({description: 'Which members run before the first step. Default: `all`.'}),
+	configBefore: configEditSchema
+		.meta({description: 'Where corosync.conf differs from the design before the first step. The same keys as in `editConfig`.'})
+		.optional(),
+	designPatch: z
+		.record(z.string(), z.unknown(), {error: 'a mapping with keys of a design'})
+		.meta({
+			description:
+				'Merged into the design, such as a node that exists only until the scenario removes it. `null` removes a key. Such a scenario runs by itself.',
+		})
+		.optional(),
 	recovery: z.enum(['brief', 'full']).prefault('brief').meta({
 		description:
 			'How long to wait for recovery at the end: `brief`: as the cluster’s timers need; `full`: also until tunnels have restored their sessions. The simulator always waits in full.',
@@ -214,6 +249,9 @@ export const wholeScenarioSchema = z.strictObject({
 				probeStepSchema,
 				startStepSchema,
 				stopStepSchema,
+				editConfigStepSchema,
+				reloadStepSchema,
+				restartStepSchema,
 				expectStepSchema,
 			]),
 		)

@@ -2,6 +2,7 @@
 import type {DeviceId} from '../core/ids.ts';
 import type {Probe} from '../engine/probe.types.ts';
 import {awaitExpected} from './await-expected.ts';
+import {catchUp, editLocal, editShared, noteUnlisted, restartDaemons} from './config/cluster-files.ts';
 import type {Lab} from './lab.ts';
 import {type Patience, SERVICES_MS} from './patience.ts';
 import type {PlannedStep} from './plan.types.ts';
@@ -29,6 +30,9 @@ export async function runSteps(
 		if (startMs > lab.engine.nowMs()) {
 			await lab.pass(startMs - lab.engine.nowMs());
 		}
+		if (lab.files !== null) {
+			await catchUp(lab.files);
+		}
 		const stepMs = lab.engine.nowMs();
 		await runStep(step, {...context, changedMs});
 		if (step.kind === 'ramp') {
@@ -54,7 +58,7 @@ function waitsInFull(step: PlannedStep, lab: Lab): boolean {
 	);
 }
 
-const CHANGES: readonly PlannedStep['kind'][] = ['fault', 'heal', 'cluster'];
+const CHANGES: readonly PlannedStep['kind'][] = ['fault', 'heal', 'cluster', 'config', 'corosync'];
 
 async function runStep(
 	step: PlannedStep,
@@ -83,6 +87,29 @@ async function runStep(
 		case 'cluster':
 			await runCluster(step, context);
 			break;
+		case 'config':
+		case 'corosync':
+			await runChange(step, lab);
+			break;
+	}
+}
+
+async function runChange(step: Extract<PlannedStep, {kind: 'config' | 'corosync'}>, {files}: Lab): Promise<void> {
+	if (files === null) {
+		throw new Error('The run has not opened the cluster’s files');
+	}
+	if (step.kind === 'config' && step.file === 'shared') {
+		await editShared(files, step.edit, step.nodes);
+	} else if (step.kind === 'config') {
+		for (const node of step.nodes.length > 0 ? step.nodes : files.shared.nodes) {
+			await editLocal(files, step.edit, node);
+		}
+	} else if (step.action === 'restart') {
+		await restartDaemons(files, step.nodes, ['corosync', 'corosync-qdevice']);
+	} else {
+		for (const node of step.nodes) {
+			await files.onNodes.reload(node);
+		}
 	}
 }
 
@@ -137,6 +164,9 @@ async function runCluster(
 	{lab, started}: StepContext,
 ): Promise<void> {
 	if (action === 'start') {
+		if (lab.files !== null) {
+			noteUnlisted(lab.files, nodes);
+		}
 		await lab.engine.startCluster(nodes);
 		nodes.forEach(node => started.add(node));
 	} else {

@@ -175,6 +175,8 @@ function ownDurationMs(step: Step): number {
 		case 'fault':
 		case 'heal':
 		case 'cluster':
+		case 'config':
+		case 'corosync':
 			return 0;
 		case 'expect':
 			return step.expected.within ?? 0;

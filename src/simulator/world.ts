@@ -2,7 +2,8 @@
 import type {DeviceId} from '../core/ids.ts';
 import {createPrng, type Prng} from '../core/prng.ts';
 import type {Effect} from '../engine/effect.types.ts';
-import type {Network} from '../network/network.types.ts';
+import {effectiveMtuBytes} from '../engine/effective.ts';
+import type {Network, Port} from '../network/network.types.ts';
 import {quantised, TIME_LIMIT_MS} from './clock.ts';
 import {createEventQueue} from './event-queue.ts';
 import type {Host} from './hosts/host.ts';
@@ -115,6 +116,11 @@ function step(world: World, atMs: number): void {
 /** Does something after a while; durations are brought to the clock's grid. */
 export function after(world: World, delayMs: number, call: (atMs: number) => void): void {
 	world.queue.push(world.nowMs + quantised(delayMs), {kind: 'call', call});
+}
+
+/** Of a server's interface, as it is set now. */
+export function mtuOf(world: World, device: DeviceId, port: Port): number {
+	return world.effects.size === 0 ? port.mtuBytes : effectiveMtuBytes(device, port, activeEffects(world));
 }
 
 export function activeEffects(world: World): readonly Effect[] {

@@ -12,6 +12,7 @@ Examples:
   ringproof plan cluster.yaml --stop switch1 --down node4
   ringproof plan cluster.yaml --rolling nodes --format html -o update.html
   ringproof plan cluster.yaml --shutdown --format scenario -o shutdown.yaml
+  ringproof plan three-nodes.yaml four-nodes.yaml -o runbook.md
 
 Exit codes: 0 yes · 1 no · 2 cannot tell · 64 usage · 65 invalid input`;
 
@@ -25,6 +26,7 @@ export const plan: CliCommand = (program, {terminal, action}) => {
 		.command('plan')
 		.description('say whether a stop, an update or a change is safe, and list its steps')
 		.argument('<design>', 'design file')
+		.argument('[new]', 'the design that the cluster is to become')
 		.option('--stop <part>', 'may this be stopped now? (repeat for several at once)', collect)
 		.addOption(
 			new Option('--rolling <what>', 'reboot one after the other').choices(['nodes', 'switches']),
@@ -43,9 +45,9 @@ export const plan: CliCommand = (program, {terminal, action}) => {
 		.option('-o, --output <file>', 'write to this file; its ending chooses the default format')
 		.addHelpText('after', EXAMPLES)
 		.action(
-			action(async (design: string, flags: PlanFlags) => {
+			action(async (design: string, next: string | undefined, flags: PlanFlags) => {
 				const {planDesign} = await import('../_plan-design.ts');
-				return planDesign(design, flags, terminal);
+				return planDesign([design, next], flags, terminal);
 			}),
 		);
 };

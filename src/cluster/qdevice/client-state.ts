@@ -34,6 +34,7 @@ export type QdeviceInput =
 			readonly nodeids: readonly number[];
 	  }
 	| {readonly type: 'quorum-notified'; readonly quorate: boolean}
+	| {readonly type: 'nodelist-reloaded'; readonly nodeids: readonly number[]}
 	| {readonly type: 'connected'}
 	| {readonly type: 'connection-lost'}
 	| {readonly type: 'message'; readonly message: QnetdMessage}
@@ -61,7 +62,7 @@ export type QdeviceClient = {
 	readonly nodeid: number;
 	readonly clusterName: string;
 	/** The nodelist of corosync.conf. */
-	readonly configNodeids: readonly number[];
+	configNodeids: readonly number[];
 	readonly config: QdeviceNetConfig;
 	readonly sink: QdeviceSink;
 	phase: QdevicePhase;

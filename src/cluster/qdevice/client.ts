@@ -65,6 +65,9 @@ const dispatch = (client: QdeviceClient, input: QdeviceInput): void => {
 		case 'quorum-notified':
 			takeQuorum(client, input.quorate);
 			break;
+		case 'nodelist-reloaded':
+			takeNodelist(client, input.nodeids);
+			break;
 		case 'connected':
 			greet(client);
 			break;
@@ -146,6 +149,11 @@ const reportChange = (client: QdeviceClient, heuristics: HeuristicsResult): void
 		client.sink.send({type: 'heuristics-change', heuristics});
 	}
 	scheduleHeuristics(client);
+};
+
+const takeNodelist = (client: QdeviceClient, nodeids: readonly number[]): void => {
+	client.configNodeids = nodeids;
+	if (client.phase === 'attached') client.sink.send({type: 'config', initial: false, nodeids});
 };
 
 /** qnetd knows who this is; now it gets everything that a decision needs. */

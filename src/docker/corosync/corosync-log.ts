@@ -20,6 +20,7 @@ type State = {
 	members: readonly number[];
 	quorate: boolean;
 	ready: boolean;
+	movedLink?: string | undefined;
 };
 
 /** A reader for one start of corosync on one node. */
@@ -34,13 +35,19 @@ export function corosyncLogReader(node: DeviceId): CorosyncLogReader {
 		const signs = state.lists(message) ?? signsOf('corosync', message);
 		return [
 			...signs.flatMap(sign => READ.get(sign.kind)?.(sign, state) ?? []),
-			...configChanges(message, node),
+			...configChanges(message, state),
 		].map(happening => ({unixMs, happening}));
 	};
 }
 
-function configChanges(message: string, node: DeviceId): readonly Happening[] {
-	const [, link] = /^new config has different address for link (\d)/.exec(message) ?? [];
+/** A refused reload logs every changed address, and then that it gives up. */
+function configChanges(message: string, state: State): readonly Happening[] {
+	const {node} = state;
+	state.movedLink ??= /^new config has different address for link (\d)/.exec(message)?.[1];
+	const link = message.startsWith('Cannot configure new interface') ? state.movedLink : undefined;
+	if (link !== undefined) {
+		state.movedLink = undefined;
+	}
 	const [, highest, own] =
 		/^Received config version \((\d+)\) is different than my config version \((\d+)\)/.exec(
 			message,

@@ -3,7 +3,7 @@ import type {StackSpec} from '../../design/design.types.ts';
 import {STACK_PRESETS, type CorosyncDefaults} from '../../design/presets/stacks.ts';
 import type {Cluster, ClusterMember} from '../cluster.types.ts';
 import {hasHaManager} from '../queries/moved-services.ts';
-import {totemSettings} from '../totem-timers.ts';
+import {RETRANSMIT_MS_MIN, retransmitMsOf, totemSettings} from '../totem-timers.ts';
 import {report, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
 import {compileFencing} from './fencing.ts';
@@ -78,12 +78,9 @@ function writtenTotem(totem: Totem, defaults: CorosyncDefaults) {
 	};
 }
 
-/** corosync does not start with less (exec/totemconfig.c, MINIMUM_TIMEOUT); the schema holds the written timers to it. */
-const RETRANSMIT_MS_MIN = 30;
-
 function checkRetransmits(compilation: Compilation, totem: Cluster['totem']): void {
 	const {effectiveTokenMs, tokenRetransmitsBeforeLossConst: count} = totem;
-	const retransmitMs = Math.trunc(effectiveTokenMs / (count + 0.2));
+	const retransmitMs = retransmitMsOf(totem);
 	if (retransmitMs < RETRANSMIT_MS_MIN) {
 		const key = 'token_retransmits_before_loss_const';
 		const isWritten = compilation.spec.stack.corosync?.totem?.[key] !== undefined;

@@ -11,6 +11,7 @@ import type {Network} from '../../network/network.types.ts';
 import {resetterOf, serviceNamed} from '../../network/queries/moved-services.ts';
 import type {JudgedClaim} from '../../outcome/answer.types.ts';
 import type {Symptom} from '../../outcome/cause.ts';
+import {configTroubles, troubleWords} from '../../outcome/config-answers.ts';
 import {downtimeOf, stopsOf} from '../../outcome/downtime.ts';
 import {memoryShortages} from '../../outcome/memory.ts';
 import {lengthText, NOTICEABLE_MS, TWICE_MS} from '../../outcome/outages.ts';
@@ -59,7 +60,7 @@ export function unmentionedHarm(
 		({asked}) => ('name' in asked ? `${asked.kind}:${asked.name}` : asked.kind),
 	);
 	const look = {network, run, watched: {fromMs: steps.fromMs, toMs}, repairMs: steps.toMs, claims};
-	return [dataAtRisk, guestsDown, usersCutOff, outOfMemory, othersDown, noQuorum, resets].flatMap(
+	return [dataAtRisk, guestsDown, usersCutOff, outOfMemory, othersDown, noQuorum, resets, configFailed].flatMap(
 		find => find(look),
 	);
 }
@@ -240,6 +241,14 @@ function resets(look: Look): readonly Harm[] {
 	return first === undefined
 		? []
 		: [{kind: 'reset', text, symptom: {atMs: first.atMs, about: 'reset'}}];
+}
+
+/** A refused reload keeps quorum, so nothing else shows it. */
+function configFailed({run, claims}: Look): readonly Harm[] {
+	const marksMs = (claims.get('config') ?? []).flatMap(({mark}) => mark?.atMs ?? []);
+	return configTroubles(inOrder(run.events))
+		.filter(({atMs}) => marksMs.every(markMs => markMs < atMs))
+		.map(trouble => ({kind: 'config', text: troubleWords(trouble), symptom: {atMs: trouble.atMs, about: 'other'}}));
 }
 
 /** Too long to sit out, or ended only by the repair. */

@@ -21,7 +21,7 @@ const claimSchema = z.object({
 });
 
 const harmSchema = z.object({
-	kind: z.enum(['data', 'guests', 'users', 'storage', 'addresses', 'quorum', 'reset']),
+	kind: z.enum(['data', 'guests', 'users', 'storage', 'addresses', 'quorum', 'reset', 'config']),
 	text: z.string(),
 });
 

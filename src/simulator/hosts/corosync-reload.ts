@@ -23,6 +23,9 @@ export function reloadConfig(corosync: Corosync): void {
 	corosync.transport.links?.reconfigure(config, before.totem.effectiveTokenMs);
 	reloadVotequorum(corosync.quorum, quorumConfig(config));
 	noteConfigChange(corosync);
+	for (const watcher of corosync.watchers) {
+		watcher.reloaded?.(config.members.map(({nodeid}) => nodeid), corosync.turn.nowMs);
+	}
 }
 
 function hasMovedAddress({rings}: Cluster, {linkNumber, addresses}: Ring): boolean {

@@ -54,6 +54,7 @@ export type Watcher = {
 	readonly quorumChanged?: (quorate: boolean, atMs: number) => void;
 	/** Votequorum synchronises for a new ring. */
 	readonly ringFormed?: (members: readonly number[], ring: RingId, atMs: number) => void;
+	readonly reloaded?: (nodeids: readonly number[], atMs: number) => void;
 	/** A token of this ring that was not seen before. */
 	readonly tokenReceived?: (atMs: number) => void;
 	/** The process has ended, however it did; its clients' sockets say so. */

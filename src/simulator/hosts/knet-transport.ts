@@ -22,7 +22,7 @@ import type {RunningConfig} from '../../engine/corosync-files.ts';
 import type {Cluster, Ring} from '../../network/cluster.types.ts';
 import type {Port} from '../../network/network.types.ts';
 import {hasDaemon} from '../../overlays/index.ts';
-import type {World} from '../world.ts';
+import {mtuOf, type World} from '../world.ts';
 import {daemonName} from '../overlays/tunnels.ts';
 import type {Transport, TransportOptions} from './corosync.types.ts';
 import type {Host} from './host.ts';
@@ -197,7 +197,7 @@ function knetConfig(
 function interfaceMtu(world: World, ring: Ring | undefined, host: Host): number {
 	const own = ring?.addresses.find(({device}) => device === host.server.id);
 	const port = own === undefined ? undefined : world.fabric.owners.get(own.address)?.port;
-	return port === undefined || isWithoutDaemon(world, port, host) ? 0 : port.mtuBytes;
+	return port === undefined || isWithoutDaemon(world, port, host) ? 0 : mtuOf(world, host.server.id, port);
 }
 
 /** What the kernel itself tunnels has no daemon that could be missing. */

@@ -125,6 +125,9 @@ function createProcess(options: ProcessOptions): Process {
 		quorumChanged: (quorate, atMs) => {
 			tell({type: 'quorum-notified', quorate}, atMs);
 		},
+		reloaded: (nodeids, atMs) => {
+			tell({type: 'nodelist-reloaded', nodeids}, atMs);
+		},
 		gone: () => {
 			hearLater(options.corosyncGone, world.nowMs);
 		},

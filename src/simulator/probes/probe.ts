@@ -5,7 +5,7 @@ import {orderedPairs} from '../../engine/probe-pairs.ts';
 import type {Probe, ProbeResult, QuorumState} from '../../engine/probe.types.ts';
 import {isFrozen} from '../hosts/corosync.ts';
 import {flowRateBps} from '../load.ts';
-import {activeEffects} from '../world.ts';
+import {activeEffects, mtuOf} from '../world.ts';
 import {echo} from './echo.ts';
 import {canAnswer, probeEnds, type ProbeEnd} from './ends.ts';
 import {probeMulticast} from './multicast.ts';
@@ -83,7 +83,7 @@ type SizeRequest = {
 };
 
 function sizeCrosses({world, pass}: ProbeContext, {from, to, packetBytes}: SizeRequest): boolean {
-	if (packetBytes > from.port.port.mtuBytes) {
+	if (packetBytes > mtuOf(world, from.device, from.port.port)) {
 		return false;
 	}
 	const answers: number[] = [];

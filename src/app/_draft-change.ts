@@ -1,0 +1,27 @@
+/** The plan from one design of a cluster to another, before the simulator has run it. */
+import {invalidInput} from '../core/errors.ts';
+import {specOf} from '../design/load-design.ts';
+import type {Failure} from '../impact/catalogue/failure.types.ts';
+import {planChange} from '../plan/change/plan-change.ts';
+import type {Side} from '../plan/change/scope.ts';
+import type {Plan} from '../plan/plan.types.ts';
+import {patchedDesign} from './_patched-design.ts';
+import type {Design} from './design.ts';
+
+/** @throws RingproofError (65) for a design without a cluster */
+export function draftChange(old: Design, next: Design, down: readonly Failure[]): Plan {
+	return planChange({
+		old: sideOf(old),
+		next: sideOf(next),
+		down,
+		compile: patch => patchedDesign(next, patch).network,
+	});
+}
+
+function sideOf({file, text, network}: Design): Side {
+	if (network.cluster === null) {
+		const message = `${file} has no corosync cluster, so there is no change to plan.`;
+		throw invalidInput([{code: 'nothing-to-plan', message, remedy: 'Give both designs a `stack.preset` with corosync.'}]);
+	}
+	return {file, spec: specOf(text), network, cluster: network.cluster};
+}

@@ -1,0 +1,33 @@
+/** Changes to plain data as JSON Merge Patch has them (RFC 7386): mappings are merged, `null` removes a key, all else replaces. */
+import {isMapping, type Mapping} from './ranges.ts';
+import {stableJson} from './stable-json.ts';
+
+/** Keys come from users' files, so one such as `constructor` must not find what every object inherits. */
+export const valueOf = (holder: unknown, key: string): unknown =>
+	isMapping(holder) && Object.hasOwn(holder, key) ? holder[key] : undefined;
+
+export const keysOf = (...values: readonly unknown[]): readonly string[] => [
+	...new Set(values.flatMap(value => (isMapping(value) ? Object.keys(value) : []))),
+];
+
+export const isSame = (one: unknown, other: unknown): boolean =>
+	stableJson([one ?? null]) === stableJson([other ?? null]);
+
+export function mergePatch(target: unknown, patch: Mapping): Mapping {
+	const entries = keysOf(target, patch).map(key => {
+		const [before, change] = [valueOf(target, key), valueOf(patch, key)];
+		return [key, isMapping(change) ? mergePatch(before, change) : change === undefined ? before : change] as const;
+	});
+	return Object.fromEntries(entries.filter(([, value]) => value !== null));
+}
+
+/** The patch that makes `to` of `from`. */
+export function patchBetween(from: Mapping, to: Mapping): Mapping {
+	const changed = keysOf(from, to).filter(key => !isSame(valueOf(from, key), valueOf(to, key)));
+	return Object.fromEntries(
+		changed.map(key => {
+			const [before, after] = [valueOf(from, key), valueOf(to, key)];
+			return [key, isMapping(before) && isMapping(after) ? patchBetween(before, after) : (after ?? null)];
+		}),
+	);
+}

@@ -1,0 +1,16 @@
+/** Gives servers' interfaces the MTUs that the active effects say. */
+import type {Effect} from '../../engine/effect.types.ts';
+import {effectiveMtuBytes} from '../../engine/effective.ts';
+import {portOf} from '../../network/queries/lookup.ts';
+import {canRun, nodeOf, type Lab} from '../lab.ts';
+import {executeOrThrow} from '../processes/exec.ts';
+
+export async function setMtus(lab: Lab, touched: readonly Effect[], active: readonly Effect[]): Promise<void> {
+	for (const {device, port} of touched.filter(effect => effect.kind === 'mtu')) {
+		const node = nodeOf(lab, device);
+		const mtu = String(effectiveMtuBytes(device, portOf(lab.network, {device, port}), active));
+		if (canRun(node)) {
+			await executeOrThrow(node.container, ['ip', 'link', 'set', 'dev', port, 'mtu', mtu]);
+		}
+	}
+}
