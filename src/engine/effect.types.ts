@@ -23,6 +23,13 @@ export type Effect =
 			readonly settings: Partial<Impairment>;
 	  }
 	| {
+			/** A server's interface has this MTU instead of the design's larger one. */
+			readonly kind: 'mtu';
+			readonly device: DeviceId;
+			readonly port: string;
+			readonly mtuBytes: number;
+	  }
+	| {
 			/** These flows send as fast as they may, on the routes that the network has at each moment. */
 			readonly kind: 'load';
 			readonly flows: readonly Flow[];

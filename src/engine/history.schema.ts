@@ -80,6 +80,7 @@ const effectSchema = z.discriminatedUnion('kind', [
 		direction: directionSchema,
 		settings: settingsSchema,
 	}),
+	portSchema.extend({kind: z.literal('mtu'), mtuBytes: countSchema}),
 	z.object({kind: z.literal('load'), flows: z.array(flowSchema)}),
 	z.object({kind: z.literal('swap'), cables: z.tuple([cableSchema, cableSchema])}),
 	z.object({kind: z.literal('block-multicast'), device: deviceSchema}),
@@ -243,6 +244,31 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 	z.object({...atNode('holder'), of: z.string(), held: z.boolean()}),
 	z.object({...atNode('reach'), service: z.string(), reached: z.boolean()}),
 	z.object({...atNode('fence'), state: z.enum(['reset', 'acknowledged'])}),
+	z.object({
+		...atNode('config'),
+		state: z.enum(['edited', 'not-written', 'refused', 'outdated', 'unlisted']),
+		text: z.string(),
+	}),
+	z.object({
+		...when,
+		kind: z.literal('configs'),
+		sharedVersion: countSchema,
+		nodes: z.array(
+			z.object({
+				node: deviceSchema,
+				fileVersion: countSchema,
+				hasSharedFile: z.boolean(),
+				running: z
+					.object({
+						version: countSchema,
+						tokenMs: countSchema,
+						hasRefused: z.boolean(),
+						missing: z.array(z.object({peer: deviceSchema, link: countSchema})),
+					})
+					.nullable(),
+			}),
+		),
+	}),
 	z.object({...when, kind: z.literal('probe'), result: probeResultSchema}),
 	z.object({
 		...when,
@@ -278,6 +304,8 @@ const claimBodySchema = z.discriminatedUnion('kind', [
 	z.object({kind: z.literal('memberships'), countMax: countSchema}),
 	z.object({kind: z.literal('without-quorum'), durationMsMax: z.number().nonnegative()}),
 	z.object({kind: z.enum(['downtime', 'stall']), durationMsMax: z.number().nonnegative()}),
+	z.object({kind: z.literal('config'), isApplied: z.boolean()}),
+	z.object({kind: z.enum(['links', 'mtu'])}),
 	z.object({kind: z.literal('round-trip'), rttMsMax: z.number().nonnegative()}),
 ]);
 
