@@ -21,7 +21,13 @@ export function draftChange(old: Design, next: Design, down: readonly Failure[])
 function sideOf({file, text, network}: Design): Side {
 	if (network.cluster === null) {
 		const message = `${file} has no corosync cluster, so there is no change to plan.`;
-		throw invalidInput([{code: 'nothing-to-plan', message, remedy: 'Give both designs a `stack.preset` with corosync.'}]);
+		throw invalidInput([
+			{
+				code: 'nothing-to-plan',
+				message,
+				remedy: 'Give both designs a `stack.preset` with corosync.',
+			},
+		]);
 	}
 	return {file, spec: specOf(text), network, cluster: network.cluster};
 }

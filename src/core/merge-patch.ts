@@ -16,7 +16,10 @@ export const isSame = (one: unknown, other: unknown): boolean =>
 export function mergePatch(target: unknown, patch: Mapping): Mapping {
 	const entries = keysOf(target, patch).map(key => {
 		const [before, change] = [valueOf(target, key), valueOf(patch, key)];
-		return [key, isMapping(change) ? mergePatch(before, change) : change === undefined ? before : change] as const;
+		return [
+			key,
+			isMapping(change) ? mergePatch(before, change) : change === undefined ? before : change,
+		] as const;
 	});
 	return Object.fromEntries(entries.filter(([, value]) => value !== null));
 }
@@ -27,7 +30,10 @@ export function patchBetween(from: Mapping, to: Mapping): Mapping {
 	return Object.fromEntries(
 		changed.map(key => {
 			const [before, after] = [valueOf(from, key), valueOf(to, key)];
-			return [key, isMapping(before) && isMapping(after) ? patchBetween(before, after) : (after ?? null)];
+			return [
+				key,
+				isMapping(before) && isMapping(after) ? patchBetween(before, after) : (after ?? null),
+			];
 		}),
 	);
 }

@@ -33,7 +33,9 @@ function difference({sharedVersion, nodes}: ConfigSurvey): string | null {
 		if (running.hasRefused) {
 			return 'the last reload was refused';
 		}
-		return hasSharedFile ? null : `the local file (config_version ${fileVersion}) was not the shared one`;
+		return hasSharedFile
+			? null
+			: `the local file (config_version ${fileVersion}) was not the shared one`;
 	});
 	const first = texts.find(text => text !== null);
 	const alike = nodes.filter((_, index) => texts[index] === first).map(({node}) => node);
@@ -51,9 +53,13 @@ export function linksAnswer({later}: Case): Answer {
 	}
 	for (const {node, running} of survey.nodes) {
 		const [first] = running?.missing ?? [];
-		const peers = running?.missing.filter(({link}) => link === first?.link).map(({peer}) => peer) ?? [];
+		const peers =
+			running?.missing.filter(({link}) => link === first?.link).map(({peer}) => peer) ?? [];
 		if (first !== undefined) {
-			return {status: 'fail', found: `link ${first.link} did not connect ${node} to ${named(peers, 'or')}`};
+			return {
+				status: 'fail',
+				found: `link ${first.link} did not connect ${node} to ${named(peers, 'or')}`,
+			};
 		}
 	}
 	return {status: 'pass', found: 'every link connected every pair of nodes'};

@@ -97,11 +97,16 @@ export const expectSchema = z.strictObject({
 		.optional(),
 	links: z
 		.literal('connected')
-		.meta({description: 'Every link of the shared corosync.conf is connected between all listed nodes.'})
+		.meta({
+			description: 'Every link of the shared corosync.conf is connected between all listed nodes.',
+		})
 		.optional(),
 	mtu: z
 		.literal('fits')
-		.meta({description: 'Between two servers of a subnet, the cables pass the largest packet that both interfaces allow. It is computed from the MTUs in force.'})
+		.meta({
+			description:
+				'Between two servers of a subnet, the cables pass the largest packet that both interfaces allow. It is computed from the MTUs in force.',
+		})
 		.optional(),
 	within: durationMs(
 		'All of this has to hold so soon after the last change, and stay so. Default: once the cluster has settled, and restarting nodes that `quorate` names are back.',

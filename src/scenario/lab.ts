@@ -133,10 +133,16 @@ export function createLab(engine: Engine, network: Network): Lab {
 }
 
 /** The members that the node list has at present. */
-export const listedMembers = ({files, members}: Lab): readonly DeviceId[] => files?.shared.nodes ?? members;
+export const listedMembers = ({files, members}: Lab): readonly DeviceId[] =>
+	files?.shared.nodes ?? members;
 
-function listedOnly({files}: Lab, beliefs: ReadonlyMap<DeviceId, Belief>): ReadonlyMap<DeviceId, Belief> {
-	return files === null ? beliefs : new Map([...beliefs].filter(([node]) => files.shared.nodes.includes(node)));
+function listedOnly(
+	{files}: Lab,
+	beliefs: ReadonlyMap<DeviceId, Belief>,
+): ReadonlyMap<DeviceId, Belief> {
+	return files === null
+		? beliefs
+		: new Map([...beliefs].filter(([node]) => files.shared.nodes.includes(node)));
 }
 
 /** Each call looks only at what is new in the history. */
@@ -182,8 +188,8 @@ async function countsEveryVote(lab: Lab): Promise<boolean> {
 	const result = await lab.engine.probe({kind: 'quorum'});
 	return (
 		result.kind === 'quorum' &&
-		result.nodes.filter(({node}) => listedMembers(lab).includes(node)).every(
-			({totalVotes, expectedVotes}) => totalVotes !== null && totalVotes === expectedVotes,
-		)
+		result.nodes
+			.filter(({node}) => listedMembers(lab).includes(node))
+			.every(({totalVotes, expectedVotes}) => totalVotes !== null && totalVotes === expectedVotes)
 	);
 }

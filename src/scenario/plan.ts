@@ -193,7 +193,11 @@ function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
 	const flaw = flawOf(changes.first);
 	if (flaw !== null) {
 		const message = `corosync would not start with this configuration, since ${flaw}.`;
-		throw atStep(head, aim, {code: 'conflicting-keys', message, remedy: 'Begin with one that runs.'});
+		throw atStep(head, aim, {
+			code: 'conflicting-keys',
+			message,
+			remedy: 'Begin with one that runs.',
+		});
 	}
 	return changes;
 }

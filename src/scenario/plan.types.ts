@@ -60,7 +60,11 @@ export type PlannedAction =
 			/** Empty: the step names none. */
 			readonly nodes: readonly DeviceId[];
 	  }
-	| {readonly kind: 'corosync'; readonly action: 'reload' | 'restart'; readonly nodes: readonly DeviceId[]}
+	| {
+			readonly kind: 'corosync';
+			readonly action: 'reload' | 'restart';
+			readonly nodes: readonly DeviceId[];
+	  }
 	| {
 			readonly kind: 'cluster';
 			readonly action: 'start' | 'stop';

@@ -140,7 +140,10 @@ function readAction(reading: Reading): Step | null {
 	}
 }
 
-function readChange(reading: Reading, word: 'editConfig' | `${'reload' | 'restart'}Corosync`): Step | null {
+function readChange(
+	reading: Reading,
+	word: 'editConfig' | `${'reload' | 'restart'}Corosync`,
+): Step | null {
 	switch (word) {
 		case 'editConfig':
 			return shaped(reading, editConfigStepSchema, ({editConfig, file, target = []}) => ({

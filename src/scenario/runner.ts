@@ -89,7 +89,10 @@ export async function runOne(
 ): Promise<ScenarioRun> {
 	const {engine} = session.lab;
 	const refusal =
-		plan.refusal ?? nothingToBreak(plan, session) ?? missingDaemon(plan, engine) ?? missingFiles(plan, engine);
+		plan.refusal ??
+		nothingToBreak(plan, session) ??
+		missingDaemon(plan, engine) ??
+		missingFiles(plan, engine);
 	if (refusal !== null) {
 		return outcomeOf(plan, engine, {status: 'not-applicable', reason: refusal, events: []});
 	}
@@ -327,7 +330,10 @@ function missingFiles({changes}: PlannedRun, engine: Engine): string | null {
 }
 
 /** Whether a fault is meant to hit the whole cluster while it runs. */
-export function needsWhole({startNodes, steps, changes}: PlannedRun, {members, hasState}: Lab): boolean {
+export function needsWhole(
+	{startNodes, steps, changes}: PlannedRun,
+	{members, hasState}: Lab,
+): boolean {
 	return (
 		hasState &&
 		startNodes.length === (changes?.first.nodes ?? members).length &&

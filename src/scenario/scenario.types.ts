@@ -84,7 +84,11 @@ export type Action =
 			/** Empty: the step names none. */
 			readonly targets: readonly string[];
 	  }
-	| {readonly kind: 'corosync'; readonly action: 'reload' | 'restart'; readonly targets: readonly string[]}
+	| {
+			readonly kind: 'corosync';
+			readonly action: 'reload' | 'restart';
+			readonly targets: readonly string[];
+	  }
 	| {
 			readonly kind: 'cluster';
 			readonly action: 'start' | 'stop';

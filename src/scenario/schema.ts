@@ -107,13 +107,18 @@ export const stopStepSchema = z
 
 export const editConfigStepSchema = z
 	.strictObject({
-		editConfig: configEditSchema.meta({description: 'What changes. `config_version` rises by one.'}),
+		editConfig: configEditSchema.meta({
+			description: 'What changes. `config_version` rises by one.',
+		}),
 		file: z.enum(['shared', 'local']).prefault('shared').meta({
 			description:
 				'`shared`, the default: the file in /etc/pve, which needs quorum. It is copied to the nodes of that partition, and they reload. Without Proxmox VE it is copied to all nodes that have power. `local`: the targets’ files in /etc/corosync, without a reload.',
 		}),
 		target: selectors
-			.meta({description: 'Where it is edited. Default: the shared file on a node with quorum, the local files on all listed nodes.'})
+			.meta({
+				description:
+					'Where it is edited. Default: the shared file on a node with quorum, the local files on all listed nodes.',
+			})
 			.optional(),
 		...timing,
 	})
@@ -121,7 +126,8 @@ export const editConfigStepSchema = z
 
 export const reloadStepSchema = z.strictObject({reloadCorosync: selectors, ...timing}).meta({
 	title: 'reloadCorosync',
-	description: '`corosync-cfgtool -R` on the targets: every member of their partitions reads its own local file.',
+	description:
+		'`corosync-cfgtool -R` on the targets: every member of their partitions reads its own local file.',
 });
 
 export const restartStepSchema = z.strictObject({restartCorosync: selectors, ...timing}).meta({
@@ -197,7 +203,10 @@ const scenarioWords = {
 		.prefault('all')
 		.meta({description: 'Which members run before the first step. Default: `all`.'}),
 	configBefore: configEditSchema
-		.meta({description: 'Where corosync.conf differs from the design before the first step. The same keys as in `editConfig`.'})
+		.meta({
+			description:
+				'Where corosync.conf differs from the design before the first step. The same keys as in `editConfig`.',
+		})
 		.optional(),
 	designPatch: z
 		.record(z.string(), z.unknown(), {error: 'a mapping with keys of a design'})

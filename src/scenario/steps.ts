@@ -2,7 +2,13 @@
 import type {DeviceId} from '../core/ids.ts';
 import type {Probe} from '../engine/probe.types.ts';
 import {awaitExpected} from './await-expected.ts';
-import {catchUp, editLocal, editShared, noteUnlisted, restartDaemons} from './config/cluster-files.ts';
+import {
+	catchUp,
+	editLocal,
+	editShared,
+	noteUnlisted,
+	restartDaemons,
+} from './config/cluster-files.ts';
 import type {Lab} from './lab.ts';
 import {type Patience, SERVICES_MS} from './patience.ts';
 import type {PlannedStep} from './plan.types.ts';
@@ -94,7 +100,10 @@ async function runStep(
 	}
 }
 
-async function runChange(step: Extract<PlannedStep, {kind: 'config' | 'corosync'}>, {files}: Lab): Promise<void> {
+async function runChange(
+	step: Extract<PlannedStep, {kind: 'config' | 'corosync'}>,
+	{files}: Lab,
+): Promise<void> {
 	if (files === null) {
 		throw new Error('The run has not opened the cluster’s files');
 	}

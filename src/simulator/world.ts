@@ -120,7 +120,9 @@ export function after(world: World, delayMs: number, call: (atMs: number) => voi
 
 /** Of a server's interface, as it is set now. */
 export function mtuOf(world: World, device: DeviceId, port: Port): number {
-	return world.effects.size === 0 ? port.mtuBytes : effectiveMtuBytes(device, port, activeEffects(world));
+	return world.effects.size === 0
+		? port.mtuBytes
+		: effectiveMtuBytes(device, port, activeEffects(world));
 }
 
 export function activeEffects(world: World): readonly Effect[] {

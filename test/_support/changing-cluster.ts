@@ -23,31 +23,48 @@ export type ClusterShape = {
 export function clusterDesign(shape: ClusterShape): string {
 	const {nodes, links = [0], nics = links, subnet = 0, arbiter, mtu, totem, ceph = false} = shape;
 	const interfacesOf = (host: number) =>
-		Object.fromEntries(nics.map(nic => [`eth${nic}`, {address: `10.${subnet}.${nic}.${host}/24`, mtu}]));
+		Object.fromEntries(
+			nics.map(nic => [`eth${nic}`, {address: `10.${subnet}.${nic}.${host}/24`, mtu}]),
+		);
 	const machines = [
 		...nodes.map(number => ({name: `pve${number}`, host: number, role: undefined})),
-		...(arbiter === undefined ? [] : [{name: arbiter, host: 200 + arbiter.length, role: 'arbiter'}]),
+		...(arbiter === undefined
+			? []
+			: [{name: arbiter, host: 200 + arbiter.length, role: 'arbiter'}]),
 	];
 	const storage = nodes.slice(0, 3).map(number => `pve${number}`);
 	const quorum = {...shape.quorum, ...(arbiter !== undefined && {device: {net: {host: arbiter}}})};
-	return stringify({
-		schemaVersion: 1,
-		name: 'changing',
-		title: 'A cluster that changes',
-		servers: Object.fromEntries(machines.map(({name, host, role}) => [name, {role, interfaces: interfacesOf(host)}])),
-		switches: Object.fromEntries(nics.map(nic => [`sw${nic}`, {mtu}])),
-		cables: Object.fromEntries(
-			machines.flatMap(({name}) => nics.map(nic => [`${name}-sw${nic}`, {ends: [`${name}.eth${nic}`, `sw${nic}`]}])),
-		),
-		stack: {
-			preset: shape.preset ?? 'proxmox-ve-8',
-			corosync: {totem, links: links.map(nic => ({over: `eth${nic}`})), quorum},
-			ceph: ceph
-				? {monitors: storage, over: `eth${nics[0] ?? 0}`, osds: Object.fromEntries(storage.map(name => [name, 1]))}
-				: undefined,
+	return stringify(
+		{
+			schemaVersion: 1,
+			name: 'changing',
+			title: 'A cluster that changes',
+			servers: Object.fromEntries(
+				machines.map(({name, host, role}) => [name, {role, interfaces: interfacesOf(host)}]),
+			),
+			switches: Object.fromEntries(nics.map(nic => [`sw${nic}`, {mtu}])),
+			cables: Object.fromEntries(
+				machines.flatMap(({name}) =>
+					nics.map(nic => [`${name}-sw${nic}`, {ends: [`${name}.eth${nic}`, `sw${nic}`]}]),
+				),
+			),
+			stack: {
+				preset: shape.preset ?? 'proxmox-ve-8',
+				corosync: {totem, links: links.map(nic => ({over: `eth${nic}`})), quorum},
+				ceph: ceph
+					? {
+							monitors: storage,
+							over: `eth${nics[0] ?? 0}`,
+							osds: Object.fromEntries(storage.map(name => [name, 1])),
+						}
+					: undefined,
+			},
+			services: ceph
+				? {web: {server: storage[0], storage: 'ceph', highlyAvailable: true}}
+				: shape.services,
 		},
-		services: ceph ? {web: {server: storage[0], storage: 'ceph', highlyAvailable: true}} : shape.services,
-	}, {aliasDuplicateObjects: false});
+		{aliasDuplicateObjects: false},
+	);
 }
 
 export function changeScenario(name: string, keys: Readonly<Record<string, unknown>>): string {

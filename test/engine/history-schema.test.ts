@@ -23,6 +23,7 @@ const EFFECTS: {readonly [Kind in Effect['kind']]: Effect & {readonly kind: Kind
 			},
 		],
 	},
+	mtu: {kind: 'mtu', device, port: 'eth0', mtuBytes: 1500},
 	swap: {kind: 'swap', cables: [cable, cableId('c2')]},
 	'block-multicast': {kind: 'block-multicast', device},
 	part: {kind: 'part', servers: [device, deviceId('n2')]},

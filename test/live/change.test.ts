@@ -11,28 +11,43 @@ const SHAPE = {nodes: [1, 2, 3], nics: [0, 1], totem: {token: 1000, token_coeffi
 /** What became of each configuration, and what every node ran at each check. */
 function configsOf({runs}: Proof): unknown {
 	return runs.map(({events}) => ({
-		changes: events.flatMap(event => (event.kind === 'config' ? `${event.node} ${event.text}` : [])).sort(),
-		surveys: events.flatMap(event => (event.kind === 'configs' ? [event.sharedVersion, event.nodes] : [])),
+		changes: events
+			.flatMap(event => (event.kind === 'config' ? `${event.node} ${event.text}` : []))
+			.sort(),
+		surveys: events.flatMap(event =>
+			event.kind === 'configs' ? [event.sharedVersion, event.nodes] : [],
+		),
 	}));
 }
 
-async function passesInBoth(t: ExecutionContext, design: string, scenario: readonly string[]): Promise<void> {
+async function passesInBoth(
+	t: ExecutionContext,
+	design: string,
+	scenario: readonly string[],
+): Promise<void> {
 	const simulated = await prove(design, {scenario});
 	const live = await prove(design, {scenario, engine: createDockerEngine});
 	for (const {result} of [simulated, live]) {
 		const missed = result.tests?.flatMap(({name, claims, reason}) => [
 			...(reason === null ? [] : [`${name}: ${reason}`]),
-			...claims.filter(({status}) => status !== 'pass').map(({moment, found}) => `${name}, ${moment}: ${found}`),
+			...claims
+				.filter(({status}) => status !== 'pass')
+				.map(({moment, found}) => `${name}, ${moment}: ${found}`),
 		]);
 		t.deepEqual(missed, [], result.engine.kind);
 	}
 	t.deepEqual(configsOf(live), configsOf(simulated));
 }
 
-test.serial('a new link, a new node, addresses changed in place and an old config_version', async t => {
-	const scenarios = Object.entries(CHANGES).map(([name, keys]) => changeScenario(name.toLowerCase(), keys));
-	await passesInBoth(t, clusterDesign(SHAPE), scenarios);
-});
+test.serial(
+	'a new link, a new node, addresses changed in place and an old config_version',
+	async t => {
+		const scenarios = Object.entries(CHANGES).map(([name, keys]) =>
+			changeScenario(name.toLowerCase(), keys),
+		);
+		await passesInBoth(t, clusterDesign(SHAPE), scenarios);
+	},
+);
 
 test.serial('the plan that gives the only link new addresses needs no restart', async t => {
 	const to = clusterDesign({...SHAPE, nics: [0], subnet: 9});

@@ -5,7 +5,11 @@ import {portOf} from '../../network/queries/lookup.ts';
 import {canRun, nodeOf, type Lab} from '../lab.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 
-export async function setMtus(lab: Lab, touched: readonly Effect[], active: readonly Effect[]): Promise<void> {
+export async function setMtus(
+	lab: Lab,
+	touched: readonly Effect[],
+	active: readonly Effect[],
+): Promise<void> {
 	for (const {device, port} of touched.filter(effect => effect.kind === 'mtu')) {
 		const node = nodeOf(lab, device);
 		const mtu = String(effectiveMtuBytes(device, portOf(lab.network, {device, port}), active));

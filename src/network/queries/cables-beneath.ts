@@ -3,7 +3,11 @@ import type {Network} from '../network.types.ts';
 import {portOf} from './lookup.ts';
 
 /** The cables of a NIC, or of the NICs in a bond or bridge. */
-export function cablesBeneath(network: Network, device: DeviceId, name: string): readonly CableId[] {
+export function cablesBeneath(
+	network: Network,
+	device: DeviceId,
+	name: string,
+): readonly CableId[] {
 	const own = network.devices.find(({id}) => id === device)?.ports ?? [];
 	if (own.every(port => port.name !== name)) {
 		return [];

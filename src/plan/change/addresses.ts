@@ -12,7 +12,10 @@ export type AddressChange = {
 	readonly isInOtherUse: boolean;
 };
 
-export function addressChanges({old}: Scope, differences: readonly Difference[]): readonly AddressChange[] {
+export function addressChanges(
+	{old}: Scope,
+	differences: readonly Difference[],
+): readonly AddressChange[] {
 	const {workload, overlays} = old.network;
 	const underlays = overlays.flatMap(({members}) => members);
 	const used = JSON.stringify([{...workload, services: []}, underlays]);

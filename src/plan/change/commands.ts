@@ -63,15 +63,24 @@ function editEverywhere(versions: Versions): readonly Commands[] {
 	const spread =
 		tool === 'pcs'
 			? ['pcs cluster sync', 'pcs cluster reload corosync']
-			: [...others.map(node => shellLine(['scp', LOCAL_FILE, `${node}:${LOCAL_FILE}`])), 'corosync-cfgtool -R'];
-	return run(editor, ...editCopy(versions, LOCAL_FILE, [`cp ${COPY} ${LOCAL_FILE}`, ...spread].join(' && ')));
+			: [
+					...others.map(node => shellLine(['scp', LOCAL_FILE, `${node}:${LOCAL_FILE}`])),
+					'corosync-cfgtool -R',
+				];
+	return run(
+		editor,
+		...editCopy(versions, LOCAL_FILE, [`cp ${COPY} ${LOCAL_FILE}`, ...spread].join(' && ')),
+	);
 }
 
 function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 	const editor = editorOf(versions);
 	const {members, rings} = clusterIn(versions.after);
 	const {nodeid, votes} = members.find(({device}) => device === node) ?? {nodeid: 0, votes: 1};
-	const links = rings.map(ring => ({number: ring.linkNumber, address: addressOn(ring, node) ?? ''}));
+	const links = rings.map(ring => ({
+		number: ring.linkNumber,
+		address: addressOn(ring, node) ?? '',
+	}));
 	const peer = rings[0]?.addresses.find(({device}) => editor.includes(device))?.address ?? '';
 	switch (toolOf(versions.before)) {
 		case 'pvecm': {
@@ -84,7 +93,11 @@ function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 		}
 		case 'pcs': {
 			const addresses = links.map(({address}) => `addr=${address}`);
-			return run(editor, shellLine(['pcs', 'host', 'auth', node]), shellLine(['pcs', 'cluster', 'node', 'add', node, ...addresses, '--start', '--enable']));
+			return run(
+				editor,
+				shellLine(['pcs', 'host', 'auth', node]),
+				shellLine(['pcs', 'cluster', 'node', 'add', node, ...addresses, '--start', '--enable']),
+			);
 		}
 		case null:
 			return [
@@ -112,16 +125,35 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 	const {device, address, algorithm} = qdevice;
 	const tool = toolOf(before);
 	if (tool === 'pcs') {
-		const options = [`host=${address}`, `algorithm=${algorithm}`, `tie_breaker=${qdevice.tieBreaker}`];
+		const options = [
+			`host=${address}`,
+			`algorithm=${algorithm}`,
+			`tie_breaker=${qdevice.tieBreaker}`,
+		];
 		return [
-			...run([device], 'dnf install pcs corosync-qnetd', 'pcs qdevice setup model net --enable --start'),
+			...run(
+				[device],
+				'dnf install pcs corosync-qnetd',
+				'pcs qdevice setup model net --enable --start',
+			),
 			...run(after.nodes, 'dnf install corosync-qdevice'),
-			...run(editorOf(versions), shellLine(['pcs', 'host', 'auth', address]), shellLine(['pcs', 'quorum', 'device', 'add', 'model', 'net', ...options])),
+			...run(
+				editorOf(versions),
+				shellLine(['pcs', 'host', 'auth', address]),
+				shellLine(['pcs', 'quorum', 'device', 'add', 'model', 'net', ...options]),
+			),
 		];
 	}
-	const packages = [...run([device], 'apt install corosync-qnetd'), ...run(after.nodes, 'apt install corosync-qdevice')];
+	const packages = [
+		...run([device], 'apt install corosync-qnetd'),
+		...run(after.nodes, 'apt install corosync-qdevice'),
+	];
 	if (tool === null) {
-		return [...packages, ...editEverywhere(versions), ...run(after.nodes, 'systemctl enable --now corosync-qdevice')];
+		return [
+			...packages,
+			...editEverywhere(versions),
+			...run(after.nodes, 'systemctl enable --now corosync-qdevice'),
+		];
 	}
 	const isOdd = after.nodes.length % 2 === 1;
 	const written: Qdevice = {
@@ -134,10 +166,16 @@ function addQdevice(versions: Versions, qdevice: Qdevice): readonly Commands[] {
 	const asPvecmHasIt = {...after, settings: {...after.settings, qdevice: written}};
 	return [
 		...packages,
-		...run(editorOf(versions), shellLine(['pvecm', 'qdevice', 'setup', address, ...(isOdd ? ['--force'] : [])])),
+		...run(
+			editorOf(versions),
+			shellLine(['pvecm', 'qdevice', 'setup', address, ...(isOdd ? ['--force'] : [])]),
+		),
 		...(isSame(written, qdevice)
 			? []
-			: [...editEverywhere({before: asPvecmHasIt, after}), ...run(after.nodes, 'systemctl restart corosync-qdevice')]),
+			: [
+					...editEverywhere({before: asPvecmHasIt, after}),
+					...run(after.nodes, 'systemctl restart corosync-qdevice'),
+				]),
 	];
 }
 
@@ -148,6 +186,9 @@ function removeQdevice(versions: Versions): readonly Commands[] {
 		case 'pcs':
 			return run(editorOf(versions), 'pcs quorum device remove');
 		case null:
-			return [...editEverywhere(versions), ...run(versions.after.nodes, 'systemctl disable --now corosync-qdevice')];
+			return [
+				...editEverywhere(versions),
+				...run(versions.after.nodes, 'systemctl disable --now corosync-qdevice'),
+			];
 	}
 }

@@ -16,16 +16,36 @@ export type Difference = {
 };
 
 /** They describe the cluster, and nothing has to be done to it when they change. */
-const DESCRIPTIONS = new Set(['name', 'title', 'builtBy', 'assumptions', 'unconfirmed', 'requirements', 'reliability']);
+const DESCRIPTIONS = new Set([
+	'name',
+	'title',
+	'builtBy',
+	'assumptions',
+	'unconfirmed',
+	'requirements',
+	'reliability',
+]);
 
 const NOTES = new Set(['title', 'price', 'monthlyPrice', 'reliability']);
 
 /** Mappings of names, where a missing one is an empty one. */
-const SECTIONS = new Set(['sites', 'providers', 'switches', 'cables', 'uplinks', 'overlays', 'services']);
+const SECTIONS = new Set([
+	'sites',
+	'providers',
+	'switches',
+	'cables',
+	'uplinks',
+	'overlays',
+	'services',
+]);
 
 /** corosync's own section and the nodeids are compared as they are compiled, and are left out here. */
 export function differencesOf(scope: Scope): readonly Difference[] {
-	const compare = (path: readonly string[], before: unknown, after: unknown): readonly Difference[] => {
+	const compare = (
+		path: readonly string[],
+		before: unknown,
+		after: unknown,
+	): readonly Difference[] => {
 		if (isSame(before, after) || isLeftOut(path)) {
 			return [];
 		}
@@ -35,7 +55,9 @@ export function differencesOf(scope: Scope): readonly Difference[] {
 			return [{path, before, after, kind}];
 		}
 		return isSection || (isMapping(before) && isMapping(after))
-			? keysOf(before, after).flatMap(key => compare([...path, key], valueOf(before, key), valueOf(after, key)))
+			? keysOf(before, after).flatMap(key =>
+					compare([...path, key], valueOf(before, key), valueOf(after, key)),
+				)
 			: [{path, before, after, kind: 'other'}];
 	};
 	return compare([], scope.old.spec, scope.next.spec);
@@ -70,11 +92,16 @@ function kindOf(scope: Scope, found: Found): Difference['kind'] | null {
 	if (section === 'services' && rest.length === 0 && hasLeft(scope, found)) {
 		return 'guest';
 	}
-	const isList = ['overlays', 'hosts', 'sharedRisks', 'power'].includes(section ?? '') || path.join('.') === 'stack.routing';
+	const isList =
+		['overlays', 'hosts', 'sharedRisks', 'power'].includes(section ?? '') ||
+		path.join('.') === 'stack.routing';
 	return isList && path.length === 2 && differsInNamesOnly(scope, found) ? 'list' : null;
 }
 
-function isPartOf({machines, ports, cables, forwarders, overlays}: Hardware, path: readonly string[]): boolean {
+function isPartOf(
+	{machines, ports, cables, forwarders, overlays}: Hardware,
+	path: readonly string[],
+): boolean {
 	const [section, name = '', key, port, ...rest] = path;
 	if (section === 'servers' && key === 'interfaces') {
 		return rest.length === 0 && ports.has(`${name}.${port ?? ''}`);
@@ -91,7 +118,11 @@ function isPartOf({machines, ports, cables, forwarders, overlays}: Hardware, pat
 	return key === undefined && names.get(section ?? '')?.has(name) === true;
 }
 
-function kindAtServer({coming, going}: Scope, server: string, [key, port, setting]: readonly string[]): Difference['kind'] | null {
+function kindAtServer(
+	{coming, going}: Scope,
+	server: string,
+	[key, port, setting]: readonly string[],
+): Difference['kind'] | null {
 	if (key === 'role') {
 		return coming.machines.has(server) || going.machines.has(server) ? 'role' : null;
 	}
@@ -108,7 +139,10 @@ function hasLeft({removed}: Scope, {before, after}: Found): boolean {
 	if (!isMapping(before) || !isMapping(after)) {
 		return false;
 	}
-	return isSame(without(isMoved ? {...before, server: after['server']} : before, new Set(removed)), after);
+	return isSame(
+		without(isMoved ? {...before, server: after['server']} : before, new Set(removed)),
+		after,
+	);
 }
 
 function differsInNamesOnly({coming, going}: Scope, {before, after}: Found): boolean {
@@ -118,12 +152,17 @@ function differsInNamesOnly({coming, going}: Scope, {before, after}: Found): boo
 
 /** Without the list items and keys that are one of these names, or a port of one. */
 function without(value: unknown, names: ReadonlySet<string>): unknown {
-	const isNamed = (item: unknown): boolean => typeof item === 'string' && names.has(item.split('.')[0] ?? '');
+	const isNamed = (item: unknown): boolean =>
+		typeof item === 'string' && names.has(item.split('.')[0] ?? '');
 	if (Array.isArray(value)) {
 		return value.filter(item => !isNamed(item)).map(item => without(item, names));
 	}
 	return isMapping(value)
-		? Object.fromEntries(Object.entries(value).filter(([key]) => !isNamed(key)).map(([key, inner]) => [key, without(inner, names)]))
+		? Object.fromEntries(
+				Object.entries(value)
+					.filter(([key]) => !isNamed(key))
+					.map(([key, inner]) => [key, without(inner, names)]),
+			)
 		: value;
 }
 
@@ -131,5 +170,9 @@ export function mentions(value: unknown, names: readonly string[]): boolean {
 	if (typeof value === 'string') {
 		return names.includes(value.split('.')[0] ?? '');
 	}
-	return typeof value === 'object' && value !== null && Object.entries(value).some(entry => entry.some(part => mentions(part, names)));
+	return (
+		typeof value === 'object' &&
+		value !== null &&
+		Object.entries(value).some(entry => entry.some(part => mentions(part, names)))
+	);
 }

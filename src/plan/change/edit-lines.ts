@@ -20,7 +20,9 @@ export function editLines(before: ConfigFile, after: ConfigFile): readonly strin
 		...setKeys('quorum', changedKeys(quorumKeys(before), quorumKeys(after))),
 		...(isSame(was.qdevice, is.qdevice) ? [] : setQdevice(was.qdevice, is.qdevice)),
 		// A file without a version gets its first.
-		...(hasHaManager(was.preset) ? [] : [`grep -q config_version: ${COPY} || ${append('^totem {', ['  config_version: 1'])}`]),
+		...(hasHaManager(was.preset)
+			? []
+			: [`grep -q config_version: ${COPY} || ${append('^totem {', ['  config_version: 1'])}`]),
 		perl(String.raw`s/config_version:\s*\K(\d+)/$1+1/e`),
 	];
 }
@@ -30,14 +32,19 @@ const sed = (script: string): string => shellLine(['sed', '-i', script, COPY]);
 /** For what spans several lines. */
 const perl = (script: string): string => shellLine(['perl', '-0pi', '-e', script, COPY]);
 
-const append = (pattern: string, lines: readonly string[]): string => sed(`/${pattern}/a\\${lines.join('\\n')}`);
+const append = (pattern: string, lines: readonly string[]): string =>
+	sed(`/${pattern}/a\\${lines.join('\\n')}`);
 
 const keyLines = (keys: Keys, indent: string): readonly string[] =>
 	Object.entries(keys).flatMap(([key, value]) =>
 		value === null || value === false ? [] : `${indent}${key}: ${value === true ? 1 : value}`,
 	);
 
-const sectionLines = (name: string, inner: readonly string[]): readonly string[] => [`  ${name} {`, ...inner, '  }'];
+const sectionLines = (name: string, inner: readonly string[]): readonly string[] => [
+	`  ${name} {`,
+	...inner,
+	'  }',
+];
 
 function setKeys(section: string, keys: Keys): readonly string[] {
 	const lines = keyLines(keys, '  ');
@@ -67,7 +74,9 @@ function setLink(before: Ring | undefined, ring: Ring): readonly string[] {
 		return isSame(linkKeys(before), linkKeys(ring)) ? [] : [removeInterface(linkNumber), section];
 	}
 	return [
-		...addresses.map(({device, address}) => append(String.raw`^\s*name: ${device}$`, [`    ring${linkNumber}_addr: ${address}`])),
+		...addresses.map(({device, address}) =>
+			append(String.raw`^\s*name: ${device}$`, [`    ring${linkNumber}_addr: ${address}`]),
+		),
 		section,
 	];
 }
@@ -76,9 +85,13 @@ function setNodes(before: Cluster, after: Cluster): readonly string[] {
 	const onlyIn = (one: Cluster, other: Cluster) =>
 		one.members.filter(({device}) => other.members.every(member => member.device !== device));
 	return [
-		...onlyIn(before, after).map(({device}) => perl(String.raw`s/\s*node \{[^}]*name: ${device}\s[^}]*\}//`)),
+		...onlyIn(before, after).map(({device}) =>
+			perl(String.raw`s/\s*node \{[^}]*name: ${device}\s[^}]*\}//`),
+		),
 		...onlyIn(after, before).map(({device, nodeid, votes}) => {
-			const addresses = after.rings.map(ring => [`ring${ring.linkNumber}_addr`, addressOn(ring, device) ?? null] as const);
+			const addresses = after.rings.map(
+				ring => [`ring${ring.linkNumber}_addr`, addressOn(ring, device) ?? null] as const,
+			);
 			const keys = {name: device, nodeid, quorum_votes: votes, ...Object.fromEntries(addresses)};
 			return append('^nodelist {', sectionLines('node', keyLines(keys, '    ')));
 		}),
@@ -87,7 +100,8 @@ function setNodes(before: Cluster, after: Cluster): readonly string[] {
 
 /** A section that is there keeps its TLS. */
 function setQdevice(before: Qdevice | null, after: Qdevice | null): readonly string[] {
-	const removal = before === null ? [] : [perl(String.raw`s/\s*device \{[^{]*net \{[^}]*\}[^}]*\}//`)];
+	const removal =
+		before === null ? [] : [perl(String.raw`s/\s*device \{[^{]*net \{[^}]*\}[^}]*\}//`)];
 	if (after === null) {
 		return removal;
 	}
@@ -98,6 +112,11 @@ function setQdevice(before: Qdevice | null, after: Qdevice | null): readonly str
 		keep_active_partition_tie_breaker: after.keepActivePartitionTieBreaker ? 'on' : 'off',
 		tls: before !== null || after.tls ? 'on' : 'off',
 	};
-	const inner = [...keyLines({model: 'net', votes: after.votes}, '    '), '    net {', ...keyLines(net, '      '), '    }'];
+	const inner = [
+		...keyLines({model: 'net', votes: after.votes}, '    '),
+		'    net {',
+		...keyLines(net, '      '),
+		'    }',
+	];
 	return [...removal, append('^quorum {', sectionLines('device', inner))];
 }

@@ -27,7 +27,11 @@ export function exposureOf(stage: Network, {file, absent, down}: State): Exposur
 	const cluster = clusterIn(file);
 	// The forecast takes a link's place for its number. Guests and storage have no say in quorum.
 	const rings = cluster.rings.map((ring, linkNumber) => ({...ring, linkNumber}));
-	const network = {...stage, cluster: {...cluster, rings}, workload: {...stage.workload, services: []}};
+	const network = {
+		...stage,
+		cluster: {...cluster, rings},
+		workload: {...stage.workload, services: []},
+	};
 	const gone = [...down, ...absent.map(node => serverPart(stage, node))];
 	const failures = tableFailuresOf(stage).filter(({id}) => !gone.some(one => one.id === id));
 	const [now, ...after] = forecastAll(network, [
@@ -42,7 +46,11 @@ export function newlyFatal(stage: Network, now: Exposure, before: Exposure): str
 	const fresh = now.fatal.filter(failure => !before.fatal.includes(failure));
 	// A node's cables and daemons add nothing to the node itself.
 	const nodes = new Set(fresh.filter(({kind}) => kind === 'server').flatMap(({dead}) => [...dead]));
-	const own = fresh.filter(({kind}) => nodes.size === 0 || !['cable', 'uplink', 'nic', 'daemon'].includes(kind));
-	const kinds = [...groupBy(own, failureKind).values()].map(alike => failuresText(alike, tableFailuresOf(stage)));
+	const own = fresh.filter(
+		({kind}) => nodes.size === 0 || !['cable', 'uplink', 'nic', 'daemon'].includes(kind),
+	);
+	const kinds = [...groupBy(own, failureKind).values()].map(alike =>
+		failuresText(alike, tableFailuresOf(stage)),
+	);
 	return kinds.length === 0 ? null : joined(kinds, 'or');
 }

@@ -57,18 +57,22 @@ function portChanges({old, next}: Scope): readonly PortChange[] {
 
 /** The cables that have an MTU of their own, or a switch with one, that changes. */
 function cableChanges({old, next}: Scope, written: readonly Difference[]): readonly CableChange[] {
-	const named = (section: string) => written.filter(({path}) => path[0] === section).map(({path}) => path[1] ?? '');
+	const named = (section: string) =>
+		written.filter(({path}) => path[0] === section).map(({path}) => path[1] ?? '');
 	return next.network.cables.flatMap(({id, a, b, impairment}) => {
 		const switches = named('switches').filter(name => name === a.device || name === b.device);
 		const owners = [...switches, ...named('cables').filter(name => name === id)];
 		const fromBytes = old.network.cables.find(cable => cable.id === id)?.impairment.aToB.mtuBytes;
-		return owners.length === 0 || fromBytes === undefined ? [] : {cable: id, owners, fromBytes, toBytes: impairment.aToB.mtuBytes};
+		return owners.length === 0 || fromBytes === undefined
+			? []
+			: {cable: id, owners, fromBytes, toBytes: impairment.aToB.mtuBytes};
 	});
 }
 
 const smaller = ({fromBytes, toBytes}: Sizes): number => Math.min(fromBytes, toBytes);
 
-const idOf = (sizes: Sizes, what: string): string => `mtu-${sizes.fromBytes}-${sizes.toBytes}-${what}`;
+const idOf = (sizes: Sizes, what: string): string =>
+	`mtu-${sizes.fromBytes}-${sizes.toBytes}-${what}`;
 
 function portFaults(changes: readonly PortChange[]): readonly Fault[] {
 	return [...groupBy(changes, change => idOf(change, change.port.name))].map(([id, own]) => ({
@@ -85,15 +89,23 @@ function cableFaults(changes: readonly CableChange[]): readonly Fault[] {
 	return [...groupBy(changed, change => idOf(change, 'cables'))].flatMap(([id, own]) =>
 		Array.from({length: Math.ceil(own.length / SCENARIO_LIMITS.targets)}, (_, part) => ({
 			fault: 'impairment',
-			target: own.slice(part * SCENARIO_LIMITS.targets, (part + 1) * SCENARIO_LIMITS.targets).map(({cable}) => `cable:${cable}`),
+			target: own
+				.slice(part * SCENARIO_LIMITS.targets, (part + 1) * SCENARIO_LIMITS.targets)
+				.map(({cable}) => `cable:${cable}`),
 			mtu: smaller(own[0]),
 			id: part === 0 ? id : `${id}-${part}`,
 		})),
 	);
 }
 
-function scenarioOf({fromBytes, toBytes}: Sizes, faults: readonly Fault[]): readonly ScenarioStep[] {
-	return [...(toBytes < fromBytes ? faults : faults.map(({id}) => ({heal: id}))), {expect: {mtu: 'fits'}}];
+function scenarioOf(
+	{fromBytes, toBytes}: Sizes,
+	faults: readonly Fault[],
+): readonly ScenarioStep[] {
+	return [
+		...(toBytes < fromBytes ? faults : faults.map(({id}) => ({heal: id}))),
+		{expect: {mtu: 'fits'}},
+	];
 }
 
 function switchStep(changes: readonly CableChange[]): readonly PlanStep[] {
@@ -109,7 +121,10 @@ function switchStep(changes: readonly CableChange[]): readonly PlanStep[] {
 			text: 'Use the values of the new design, with the vendor’s commands. Some switches count the Ethernet header too, and some restart a port for this: change one at a time.',
 			commands: [],
 			check: {text: 'Every port shows the new MTU, and has its link.', commands: []},
-			wayBack: {text: 'Set the old MTU again, before any later step is undone on the servers.', commands: []},
+			wayBack: {
+				text: 'Set the old MTU again, before any later step is undone on the servers.',
+				commands: [],
+			},
 			durationMs: null,
 			cost: null,
 			scenario: scenarioOf(first, cableFaults(changes)),
@@ -132,7 +147,14 @@ function serverStep({old, next}: Scope, changes: readonly PortChange[]): readonl
 			check: {text: 'Packets of the full size get through.', commands: fullSizePings(changes)},
 			wayBack: {
 				text: 'Set the old MTU again, while the switches pass it.',
-				commands: setMtu(next.network, changes.map(change => ({...change, fromBytes: change.toBytes, toBytes: change.fromBytes}))),
+				commands: setMtu(
+					next.network,
+					changes.map(change => ({
+						...change,
+						fromBytes: change.toBytes,
+						toBytes: change.fromBytes,
+					})),
+				),
 			},
 			durationMs: 60_000,
 			cost:
@@ -148,10 +170,19 @@ function serverStep({old, next}: Scope, changes: readonly PortChange[]): readonl
 }
 
 /** Machines with the same lines share a block. */
-function blocks(changes: readonly PortChange[], linesOf: (own: readonly PortChange[]) => readonly string[]): readonly Commands[] {
-	const machines = [...groupBy(changes, ({device}) => device)].map(([device, own]) => ({device, lines: linesOf(own)}));
+function blocks(
+	changes: readonly PortChange[],
+	linesOf: (own: readonly PortChange[]) => readonly string[],
+): readonly Commands[] {
+	const machines = [...groupBy(changes, ({device}) => device)].map(([device, own]) => ({
+		device,
+		lines: linesOf(own),
+	}));
 	return [...groupBy(machines, ({lines}) => lines.join('\n')).values()].flatMap(alike =>
-		run(alike.map(({device}) => device), ...alike[0].lines),
+		run(
+			alike.map(({device}) => device),
+			...alike[0].lines,
+		),
 	);
 }
 
@@ -160,16 +191,26 @@ function setMtu(network: Network, changes: readonly PortChange[]): readonly Comm
 	const rank = ({device, port, fromBytes, toBytes}: PortChange): number =>
 		Math.sign(toBytes - fromBytes) * withPortsBeneath(network, {device, port: port.name}).length;
 	return blocks(changes, own =>
-		own.toSorted((a, b) => rank(a) - rank(b)).map(({port, toBytes}) => shellLine(['ip', 'link', 'set', 'dev', port.name, 'mtu', String(toBytes)])),
+		own
+			.toSorted((a, b) => rank(a) - rank(b))
+			.map(({port, toBytes}) =>
+				shellLine(['ip', 'link', 'set', 'dev', port.name, 'mtu', String(toBytes)]),
+			),
 	);
 }
 
 /** To the other changed servers of each subnet. IP and ICMP headers take 28 bytes, or 48 with IPv6. */
 function fullSizePings(changes: readonly PortChange[]): readonly Commands[] {
-	const ends = changes.flatMap(change => change.port.addresses.map(address => ({...change, address})));
+	const ends = changes.flatMap(change =>
+		change.port.addresses.map(address => ({...change, address})),
+	);
 	return [...groupBy(ends, ({address}) => subnetOf(address)).values()].flatMap(own => {
-		const bytes = Math.min(...own.map(({toBytes}) => toBytes)) - (own[0].address.family === 4 ? 28 : 48);
+		const bytes =
+			Math.min(...own.map(({toBytes}) => toBytes)) - (own[0].address.family === 4 ? 28 : 48);
 		const addresses = shellLine(own.map(({address}) => address.address));
-		return run(own.map(({device}) => device), `for address in ${addresses}; do ping -q -c 3 -M do -s ${bytes} "$address" || break; done`);
+		return run(
+			own.map(({device}) => device),
+			`for address in ${addresses}; do ping -q -c 3 -M do -s ${bytes} "$address" || break; done`,
+		);
 	});
 }

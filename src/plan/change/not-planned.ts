@@ -17,7 +17,9 @@ export function notPlanned(scope: Scope, differences: readonly Difference[]): re
 		...corosyncLines(scope),
 		...nodeidLines(scope),
 		...addressChanges(scope, differences).flatMap(({node, before, isInOtherUse}) =>
-			isInOtherUse ? `${node} keeps ${before ?? ''}: storage or a tunnel uses it too, and moving those is not planned.` : [],
+			isInOtherUse
+				? `${node} keeps ${before ?? ''}: storage or a tunnel uses it too, and moving those is not planned.`
+				: [],
 		),
 		...[...alike.values()].map(differenceLine),
 	];
@@ -31,7 +33,9 @@ function differenceLine([first, ...others]: readonly [Difference, ...Difference[
 function verbOf({before, after}: Pick<Difference, 'before' | 'after'>): string {
 	const text = (value: unknown): string | null => {
 		const items: readonly unknown[] = [value].flat();
-		return items.some(item => typeof item === 'object') ? null : shortened(items.map(String).join(', '));
+		return items.some(item => typeof item === 'object')
+			? null
+			: shortened(items.map(String).join(', '));
 	};
 	if (before === undefined || after === undefined) {
 		return before === undefined ? 'is new' : 'is gone';
@@ -54,11 +58,15 @@ function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope):
 	const isPortMoved = after.rings.some(
 		({linkNumber, udpPort}) => udpPort !== (before.rings[linkNumber]?.udpPort ?? 5405 + linkNumber),
 	);
-	const isTlsChanged = before.qdevice !== null && after.qdevice !== null && before.qdevice.tls !== after.qdevice.tls;
+	const isTlsChanged =
+		before.qdevice !== null && after.qdevice !== null && before.qdevice.tls !== after.qdevice.tls;
 	return [
 		...Object.entries(START_KEYS)
 			.filter(([, read]) => !isSame(read(before), read(after)))
-			.map(([key]) => `\`${key}\` changes. corosync reads it only when it starts, so all nodes would have to restart.`),
+			.map(
+				([key]) =>
+					`\`${key}\` changes. corosync reads it only when it starts, so all nodes would have to restart.`,
+			),
 		...(before.secauth === after.secauth ? [] : ['`secauth` changes.']),
 		...(isPortMoved ? ['`mcastport` of a link changes.'] : []),
 		...(isTlsChanged ? ['`tls` of the QDevice changes.'] : []),
@@ -69,7 +77,9 @@ function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope):
 function nodeidLines(scope: Scope): readonly string[] {
 	return [...nodeidsOf(scope)].flatMap(([node, nodeid]) => {
 		const written = valueOf(valueOf(scope.next.spec.servers, node), 'nodeid');
-		return typeof written === 'number' && written !== nodeid && !scope.removed.some(one => one === node)
+		return typeof written === 'number' &&
+			written !== nodeid &&
+			!scope.removed.some(one => one === node)
 			? `${node} has the nodeid ${nodeid} after the plan, not ${written}: a node keeps its nodeid, and a new one gets one that the old cluster does not use.`
 			: [];
 	});
@@ -77,8 +87,12 @@ function nodeidLines(scope: Scope): readonly string[] {
 
 /** Of every node of either design. */
 export function nodeidsOf({old, next, added}: Scope): ReadonlyMap<string, number> {
-	const nodeids = new Map<string, number>(old.cluster.members.map(({device, nodeid}) => [device, nodeid]));
-	for (const {device, nodeid} of next.cluster.members.filter(member => added.includes(member.device))) {
+	const nodeids = new Map<string, number>(
+		old.cluster.members.map(({device, nodeid}) => [device, nodeid]),
+	);
+	for (const {device, nodeid} of next.cluster.members.filter(member =>
+		added.includes(member.device),
+	)) {
 		const taken = [...nodeids.values()];
 		nodeids.set(device, taken.includes(nodeid) ? Math.max(...taken) + 1 : nodeid);
 	}

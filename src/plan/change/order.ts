@@ -19,7 +19,10 @@ type Purpose =
 	| {readonly kind: 'timers' | 'knet-mtu' | 'overrides' | 'add-qdevice' | 'remove-qdevice'};
 
 /** The files of both designs, with the nodes of both. */
-export function endsOf({old, next, kept}: Scope, stage: Cluster): readonly [first: ConfigFile, last: ConfigFile] {
+export function endsOf(
+	{old, next, kept}: Scope,
+	stage: Cluster,
+): readonly [first: ConfigFile, last: ConfigFile] {
 	const fileOf = (own: Cluster, other: Cluster): ConfigFile => ({
 		version: 1,
 		nodes: nodesOf(stage).filter(node => nodesOf(own).includes(node)),
@@ -30,7 +33,11 @@ export function endsOf({old, next, kept}: Scope, stage: Cluster): readonly [firs
 				const others = twin?.addresses.filter(({device}) => !kept.includes(device)) ?? [];
 				return {...ring, addresses: [...ring.addresses, ...others]};
 			}),
-			quorum: {...stage.quorum, twoNode: own.quorum.twoNode, expectedVotes: own.quorum.expectedVotes},
+			quorum: {
+				...stage.quorum,
+				twoNode: own.quorum.twoNode,
+				expectedVotes: own.quorum.expectedVotes,
+			},
 			knetMtuBytes: own.knetMtuBytes,
 			qdevice: stage.qdevice && own.qdevice,
 		},
@@ -54,7 +61,10 @@ export function editsBetween(
 	const journey: Journey = {scope, last, file: first, edits: []};
 	const {added, removed} = scope;
 	const alive = removed.filter(node => !dead.includes(node));
-	removeNodes(journey, removed.filter(node => dead.includes(node)));
+	removeNodes(
+		journey,
+		removed.filter(node => dead.includes(node)),
+	);
 	const isSlower = reformationMs(last) >= reformationMs(first);
 	if (isSlower) {
 		setTimers(journey);
@@ -76,8 +86,15 @@ export function editsBetween(
 	for (const node of added) {
 		editNodes(journey, {kind: 'add-node', node}, [...journey.file.nodes, node]);
 	}
-	removeNodes(journey, alive.filter(node => !goFirst.includes(node)));
-	edit(journey, {kind: 'add-qdevice'}, {qdevice: journey.file.settings.qdevice ?? last.settings.qdevice});
+	removeNodes(
+		journey,
+		alive.filter(node => !goFirst.includes(node)),
+	);
+	edit(
+		journey,
+		{kind: 'add-qdevice'},
+		{qdevice: journey.file.settings.qdevice ?? last.settings.qdevice},
+	);
 	setOverrides(journey, last.settings.quorum);
 	setTimers(journey);
 	edit(journey, {kind: 'knet-mtu'}, {knetMtuBytes: last.settings.knetMtuBytes});
@@ -95,7 +112,12 @@ function reformationMs({totem}: ConfigFile): number {
 const isPcs = ({scope}: Journey): boolean => scope.old.cluster.preset === 'rhel-ha';
 
 /** Nothing is added if nothing changes. */
-function edit(journey: Journey, purpose: Purpose, settings: Partial<Cluster>, rest: Partial<ConfigFile> = {}): void {
+function edit(
+	journey: Journey,
+	purpose: Purpose,
+	settings: Partial<Cluster>,
+	rest: Partial<ConfigFile> = {},
+): void {
 	const before = journey.file;
 	const changed = {...before, ...rest, settings: {...before.settings, ...settings}};
 	if (isSame(changed, before)) {
@@ -104,23 +126,45 @@ function edit(journey: Journey, purpose: Purpose, settings: Partial<Cluster>, re
 	const {quorum, qdevice} = changed.settings;
 	// pcs writes two_node by itself whenever it changes the nodes or the QDevice.
 	const setsTwoNode = isPcs(journey) && /-(node|qdevice)$/.test(purpose.kind);
-	const twoNode = setsTwoNode ? changed.nodes.length === 2 && qdevice === null && !quorum.autoTieBreaker : quorum.twoNode;
-	journey.file = {...changed, version: before.version + 1, settings: {...changed.settings, quorum: {...quorum, twoNode}}};
+	const twoNode = setsTwoNode
+		? changed.nodes.length === 2 && qdevice === null && !quorum.autoTieBreaker
+		: quorum.twoNode;
+	journey.file = {
+		...changed,
+		version: before.version + 1,
+		settings: {...changed.settings, quorum: {...quorum, twoNode}},
+	};
 	journey.edits.push({...purpose, before, after: journey.file});
 }
 
 function editNodes(journey: Journey, purpose: Purpose, nodes: readonly DeviceId[]): void {
-	edit(journey, purpose, {}, {nodes: nodesOf(journey.file.settings).filter(node => nodes.includes(node))});
+	edit(
+		journey,
+		purpose,
+		{},
+		{nodes: nodesOf(journey.file.settings).filter(node => nodes.includes(node))},
+	);
 }
 
 function removeNodes(journey: Journey, nodes: readonly DeviceId[]): void {
 	for (const node of nodes) {
-		editNodes(journey, {kind: 'remove-node', node}, journey.file.nodes.filter(one => one !== node));
+		editNodes(
+			journey,
+			{kind: 'remove-node', node},
+			journey.file.nodes.filter(one => one !== node),
+		);
 	}
 }
 
-function setOverrides(journey: Journey, {twoNode, expectedVotes}: Pick<Cluster['quorum'], 'twoNode' | 'expectedVotes'>): void {
-	edit(journey, {kind: 'overrides'}, {quorum: {...journey.file.settings.quorum, twoNode, expectedVotes}});
+function setOverrides(
+	journey: Journey,
+	{twoNode, expectedVotes}: Pick<Cluster['quorum'], 'twoNode' | 'expectedVotes'>,
+): void {
+	edit(
+		journey,
+		{kind: 'overrides'},
+		{quorum: {...journey.file.settings.quorum, twoNode, expectedVotes}},
+	);
 }
 
 /** With the priorities and heartbeats of the links that stay. */
@@ -151,7 +195,9 @@ function changeLinks(journey: Journey): void {
 		edit(journey, {kind: 'remove-link', ring, isTemporary}, {rings: others});
 	};
 	const before = journey.file;
-	for (const ring of last.settings.rings.filter(({linkNumber}) => !ringNumbered(before, linkNumber))) {
+	for (const ring of last.settings.rings.filter(
+		({linkNumber}) => !ringNumbered(before, linkNumber),
+	)) {
 		add(ring);
 	}
 	for (const ring of before.settings.rings) {

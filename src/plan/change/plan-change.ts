@@ -9,7 +9,14 @@ import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import type {Network} from '../../network/network.types.ts';
 import {designedFile, flawOf, type ConfigFile} from '../../scenario/config/config-file.ts';
 import {findPart} from '../parts.ts';
-import type {Plan, PlanStep, ScenarioFrame, ScenarioStep, Section, StepCost} from '../plan.types.ts';
+import type {
+	Plan,
+	PlanStep,
+	ScenarioFrame,
+	ScenarioStep,
+	Section,
+	StepCost,
+} from '../plan.types.ts';
 import {givenOf, startOf} from '../state/start.ts';
 import {faultSteps, healthStep} from '../steps/health.ts';
 import {nodeSelector} from '../steps/shell.ts';
@@ -50,7 +57,9 @@ export function planChange(request: ChangeRequest): Plan {
 	const differences = differencesOf(scope);
 	const unplanned = notPlanned(scope, differences);
 	const blank = blankPlan(scope, unplanned);
-	const dead = [...scope.kept, ...scope.removed].filter(node => request.down.some(part => part.dead.has(node)));
+	const dead = [...scope.kept, ...scope.removed].filter(node =>
+		request.down.some(part => part.dead.has(node)),
+	);
 	const refusal = refusalOf(scope, dead);
 	if (refusal !== null) {
 		return {...blank, ...refusal};
@@ -59,9 +68,16 @@ export function planChange(request: ChangeRequest): Plan {
 	const stage = compiled(request, patch);
 	if (typeof stage === 'string' || stage.cluster === null) {
 		const why = typeof stage === 'string' ? stage : '';
-		const lines = [why, 'Plan the removals first, to a design in between, and the additions from there.'];
+		const lines = [
+			why,
+			'Plan the removals first, to a design in between, and the additions from there.',
+		];
 		const reason = 'the old and the new parts cannot exist side by side';
-		return {...blank, reason, sections: [{id: 'conflict', title: 'Conflict', lines}, ...blank.sections]};
+		return {
+			...blank,
+			reason,
+			sections: [{id: 'conflict', title: 'Conflict', lines}, ...blank.sections],
+		};
 	}
 	const [first, last] = endsOf(scope, stage.cluster);
 	const down = request.down.map(({id}) => findPart(stage, id));
@@ -69,7 +85,10 @@ export function planChange(request: ChangeRequest): Plan {
 	const edits = editsBetween(scope, [first, last], dead);
 	const flaw = [first, ...edits.map(({after}) => after)].map(flawOf).find(one => one !== null);
 	if (flaw !== undefined) {
-		return {...blank, reason: `corosync would not start with a configuration on the way, since ${flaw}`};
+		return {
+			...blank,
+			reason: `corosync would not start with a configuration on the way, since ${flaw}`,
+		};
 	}
 	const configBefore = writtenEdit(stage, designedFile(stage.cluster), first);
 	const head = {...(keysOf(patch).length > 0 && {designPatch: patch}), configBefore};
@@ -78,7 +97,11 @@ export function planChange(request: ChangeRequest): Plan {
 }
 
 function blankPlan({old, next}: Scope, unplanned: readonly string[]): Plan {
-	const slug = next.network.name.toLowerCase().replaceAll(/[^a-z0-9]+/g, '-').slice(0, 50).replaceAll(/^-|-$/g, '');
+	const slug = next.network.name
+		.toLowerCase()
+		.replaceAll(/[^a-z0-9]+/g, '-')
+		.slice(0, 50)
+		.replaceAll(/^-|-$/g, '');
 	return {
 		schemaVersion: 1,
 		name: slug === '' ? 'change' : `change-to-${slug}`,
@@ -94,7 +117,10 @@ function blankPlan({old, next}: Scope, unplanned: readonly string[]): Plan {
 	};
 }
 
-function refusalOf(scope: Scope, dead: readonly DeviceId[]): Pick<Plan, 'answer' | 'reason'> | null {
+function refusalOf(
+	scope: Scope,
+	dead: readonly DeviceId[],
+): Pick<Plan, 'answer' | 'reason'> | null {
 	const {old, next, kept, removed} = scope;
 	const off = dead.filter(node => kept.includes(node));
 	if (off.length > 0) {
@@ -105,7 +131,11 @@ function refusalOf(scope: Scope, dead: readonly DeviceId[]): Pick<Plan, 'answer'
 		return {answer: 'cannot-tell', reason: 'changes are planned for corosync 3 over `knet` only'};
 	}
 	return kept.length === 0 || (kept.length < 2 && removed.length > 0 && hasNewLinks(scope))
-		? {answer: 'cannot-tell', reason: 'too few nodes stay to carry this change. Plan it in two parts, with a design in between'}
+		? {
+				answer: 'cannot-tell',
+				reason:
+					'too few nodes stay to carry this change. Plan it in two parts, with a design in between',
+			}
 		: null;
 }
 
@@ -126,17 +156,46 @@ function withSteps(blank: Plan, change: Change, edits: readonly Edit[]): Plan {
 	const exposure = exposureOf(stage, {file: first, absent: [], down});
 	const prepare = prepareSteps(scope, differences);
 	if (!exposure.hasQuorum) {
-		const isRescue = dead.length === 0 && edits.length > 0 && edits.every(({kind}) => kind === 'add-link');
+		const isRescue =
+			dead.length === 0 && edits.length > 0 && edits.every(({kind}) => kind === 'add-link');
 		return isRescue
-			? answered(blank, change, {before: [], steps: [...prepare, ...rescueSteps(stage, {before: first, after: last})]})
-			: {...blank, answer: 'no', reason: 'the cluster has no quorum. Repair what is down, or plan nothing but a new link around it'};
+			? answered(blank, change, {
+					before: [],
+					steps: [...prepare, ...rescueSteps(stage, {before: first, after: last})],
+				})
+			: {
+					...blank,
+					answer: 'no',
+					reason:
+						'the cluster has no quorum. Repair what is down, or plan nothing but a new link around it',
+				};
 	}
 	const mtu = mtuSteps(scope, differences);
 	// knet_mtu falls before the interfaces' MTU does, and rises after it.
-	const early = edits.findLastIndex(edit => edit.kind === 'knet-mtu' && (edit.after.settings.knetMtuBytes ?? Infinity) < (edit.before.settings.knetMtuBytes ?? Infinity)) + 1;
-	const stepsFor = (some: readonly Edit[]) => some.flatMap(edit => stepsOfEdit(change, edit, exposure));
-	const work = [...prepare, ...stepsFor(edits.slice(0, early)), ...mtu.steps, ...stepsFor(edits.slice(early)), ...cleanUpSteps(scope, differences)];
-	const start = startOf(givenOf({design: scope.old.network, file: scope.old.file, down: down.map(({id}) => findPart(scope.old.network, id)), live: null}));
+	const early =
+		edits.findLastIndex(
+			edit =>
+				edit.kind === 'knet-mtu' &&
+				(edit.after.settings.knetMtuBytes ?? Infinity) <
+					(edit.before.settings.knetMtuBytes ?? Infinity),
+		) + 1;
+	const stepsFor = (some: readonly Edit[]) =>
+		some.flatMap(edit => stepsOfEdit(change, edit, exposure));
+	const work = [
+		...prepare,
+		...stepsFor(edits.slice(0, early)),
+		...mtu.steps,
+		...stepsFor(edits.slice(early)),
+		...cleanUpSteps(scope, differences),
+	];
+	const start = startOf(
+		givenOf({
+			design: scope.old.network,
+			file: scope.old.file,
+			down: down.map(({id}) => findPart(scope.old.network, id)),
+			live: null,
+		}),
+	);
 	const steps = work.length === 0 ? [] : [healthStep(start, {isNetwork: true}), ...work];
 	const plan = answered(blank, change, {before: mtu.before, steps});
 	return {...plan, sections: [...afterwards(change, exposure), ...plan.sections]};
@@ -150,9 +209,16 @@ function stepsOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly Pl
 	const exposure = exposureOf(stage, {file, absent: isAlive ? [edit.node] : [], down});
 	const isFinal = !isAlive && isSame({...file, version: 1}, last);
 	const fatal = isFinal ? null : newlyFatal(stage, exposure, atFirst);
-	const until = edit.kind === 'add-node' ? `Until ${edit.node} has joined` : edit.kind === 'remove-node' && isAlive ? `Until ${edit.node} is removed` : 'After this step';
+	const until =
+		edit.kind === 'add-node'
+			? `Until ${edit.node} has joined`
+			: edit.kind === 'remove-node' && isAlive
+				? `Until ${edit.node} is removed`
+				: 'After this step';
 	const cost: StepCost | null = exposure.hasQuorum
-		? fatal === null ? null : {consequence: 'unnoticed', text: `${until}, quorum is lost if ${fatal} fails.`}
+		? fatal === null
+			? null
+			: {consequence: 'unnoticed', text: `${until}, quorum is lost if ${fatal} fails.`}
 		: {consequence: 'frozen', text: `${until}, the cluster has no quorum.`};
 	const step = editStep(stage, edit, dead);
 	if (edit.kind === 'remove-node' && isAlive) {
@@ -165,21 +231,33 @@ function stepsOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly Pl
 function afterwards({scope, stage, last, down}: Change, atFirst: Exposure): readonly Section[] {
 	const fatal = newlyFatal(stage, exposureOf(stage, {file: last, absent: [], down}), atFirst);
 	const nodeids = nodeidsOf(scope);
-	const renumbered = scope.next.cluster.members.filter(({device, nodeid}) => nodeids.get(device) !== nodeid);
+	const renumbered = scope.next.cluster.members.filter(
+		({device, nodeid}) => nodeids.get(device) !== nodeid,
+	);
 	const lines = [
-		...(fatal === null ? [] : [`Quorum is lost if ${fatal} fails, which the old cluster survives.`]),
+		...(fatal === null
+			? []
+			: [`Quorum is lost if ${fatal} fails, which the old cluster survives.`]),
 		...(renumbered.length === 0
 			? []
-			: [`Write the real nodeids into ${scope.next.file}: ${joined(renumbered.map(({device}) => `${device} has ${nodeids.get(device) ?? 0}`))}.`]),
+			: [
+					`Write the real nodeids into ${scope.next.file}: ${joined(renumbered.map(({device}) => `${device} has ${nodeids.get(device) ?? 0}`))}.`,
+				]),
 	];
 	return [{id: 'afterwards', title: 'Afterwards', lines}];
 }
 
-function answered(blank: Plan, change: Change, work: Pick<ScenarioFrame, 'before'> & Pick<Plan, 'steps'>): Plan {
+function answered(
+	blank: Plan,
+	change: Change,
+	work: Pick<ScenarioFrame, 'before'> & Pick<Plan, 'steps'>,
+): Plan {
 	const {scope} = change;
 	const {steps} = work;
 	const count = blank.sections.flatMap(({lines}) => lines).length;
-	const costly = steps.flatMap(({cost}, index) => (cost === null || cost.consequence === 'unnoticed' ? [] : `step ${index + 1}`));
+	const costly = steps.flatMap(({cost}, index) =>
+		cost === null || cost.consequence === 'unnoticed' ? [] : `step ${index + 1}`,
+	);
 	const safe = `${steps.length} steps lead to the new design${costly.length === 0 ? ' without an outage' : `, at the cost that is named in ${joined(costly)}`}`;
 	return {
 		...blank,
@@ -201,15 +279,28 @@ function answered(blank: Plan, change: Change, work: Pick<ScenarioFrame, 'before
 }
 
 /** What is down already fails first, and its cost is left out of the limits. */
-function frameOf({stage, first, last, down, dead}: Change, {before, steps}: Pick<ScenarioFrame, 'before'> & Pick<Plan, 'steps'>): ScenarioFrame {
+function frameOf(
+	{stage, first, last, down, dead}: Change,
+	{before, steps}: Pick<ScenarioFrame, 'before'> & Pick<Plan, 'steps'>,
+): ScenarioFrame {
 	const isFrozen = steps.some(({cost}) => cost?.consequence === 'frozen');
 	const alive = first.nodes.filter(node => !dead.includes(node));
-	const given: readonly ScenarioStep[] = down.length === 0 ? [] : [...down.flatMap(faultSteps), {wait: 'settled'}, {expect: {quorate: isFrozen ? 'none' : nodeSelector(stage, alive)}}];
+	const given: readonly ScenarioStep[] =
+		down.length === 0
+			? []
+			: [
+					...down.flatMap(faultSteps),
+					{wait: 'settled'},
+					{expect: {quorate: isFrozen ? 'none' : nodeSelector(stage, alive)}},
+				];
 	const expect = {
 		quorate: nodeSelector(stage, last.nodes),
 		...(!isFrozen && {withoutQuorumMax: '5s'}),
 		...(down.length > 0 && {since: 'first-expect'}),
 		...(down.length > 0 && !isFrozen && {reset: 'none'}),
 	};
-	return {before: [...before, ...given], keys: {expect, ...(down.length === 0 && {failOnHarm: true})}};
+	return {
+		before: [...before, ...given],
+		keys: {expect, ...(down.length === 0 && {failOnHarm: true})},
+	};
 }

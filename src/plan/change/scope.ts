@@ -35,7 +35,8 @@ export type Hardware = {
 	readonly overlays: ReadonlySet<string>;
 };
 
-export const nodesOf = ({members}: Cluster): readonly DeviceId[] => members.map(({device}) => device);
+export const nodesOf = ({members}: Cluster): readonly DeviceId[] =>
+	members.map(({device}) => device);
 
 export function scopeOf(old: Side, next: Side): Scope {
 	const [before, after] = [nodesOf(old.cluster), nodesOf(next.cluster)];
@@ -63,17 +64,25 @@ function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
 		...nodesOf(cluster).filter(node => !nodesOf(other).includes(node)),
 		...(arbiter === undefined || arbiter === other.qdevice?.device ? [] : [arbiter]),
 	]);
-	const known = new Set(other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)));
-	const ends = cluster.rings.flatMap(({addresses}) => addresses).filter(({address}) => !known.has(address));
+	const known = new Set(
+		other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)),
+	);
+	const ends = cluster.rings
+		.flatMap(({addresses}) => addresses)
+		.filter(({address}) => !known.has(address));
 	const ports = new Set(ends.flatMap(end => withPortsBeneath(network, end)).map(portKey));
 	const isOwn = (end: PortRef): boolean => machines.has(end.device) || ports.has(portKey(end));
 	const own = network.cables.filter(({a, b}) => isOwn(a) || isOwn(b));
 	const servers = new Set(network.devices.filter(({kind}) => kind === 'server').map(({id}) => id));
 	const forwarders = new Set([
 		...own.flatMap(({a, b}) => [a.device, b.device]).filter(device => !servers.has(device)),
-		...network.segments.filter(segment => segment.ports.some(isOwn)).flatMap(({switches}) => switches),
+		...network.segments
+			.filter(segment => segment.ports.some(isOwn))
+			.flatMap(({switches}) => switches),
 	]);
-	const trunks = network.cables.filter(({a, b}) => forwarders.has(a.device) && forwarders.has(b.device));
+	const trunks = network.cables.filter(
+		({a, b}) => forwarders.has(a.device) && forwarders.has(b.device),
+	);
 	return {
 		machines,
 		ports,
@@ -87,5 +96,8 @@ function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
 export function withPortsBeneath(network: Network, {device, port}: PortRef): readonly PortRef[] {
 	const {over} = portOf(network, {device, port});
 	const beneath = over === null ? [] : over.kind === 'vlan' ? [over.port] : over.ports;
-	return [{device, port}, ...beneath.flatMap(name => withPortsBeneath(network, {device, port: name}))];
+	return [
+		{device, port},
+		...beneath.flatMap(name => withPortsBeneath(network, {device, port: name})),
+	];
 }

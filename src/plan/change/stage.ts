@@ -16,20 +16,35 @@ const STORAGE = ['ceph', 'gluster', 'drbd', 'iscsi', 'nfs', 'smb', 'sanlock'];
 export function stageOf(scope: Scope, differences: readonly Difference[]): Mapping {
 	const {old, next} = scope;
 	const settings: readonly Setting[] = [
-		...(['name', 'title', 'builtBy', 'assumptions'] as const).map((key): Setting => [[key], next.spec[key]]),
+		...(['name', 'title', 'builtBy', 'assumptions'] as const).map((key): Setting => [
+			[key],
+			next.spec[key],
+		]),
 		// Risks that the owner accepts may name parts that only one design has, and a plan's proof does not ask for them.
-		[['requirements'], isSame(old.spec.requirements, next.spec.requirements) ? old.spec.requirements : undefined],
+		[
+			['requirements'],
+			isSame(old.spec.requirements, next.spec.requirements) ? old.spec.requirements : undefined,
+		],
 		...differences.flatMap(difference => settingsFor(scope, difference)),
 		...emptiedNodes(scope),
 		...nodeidSettings(scope),
 		[['stack', 'corosync'], corosyncOf(scope)],
 	];
-	return settings.reduce<Mapping>((stage, [path, value]) => withValue(stage, path, value), old.spec);
+	return settings.reduce<Mapping>(
+		(stage, [path, value]) => withValue(stage, path, value),
+		old.spec,
+	);
 }
 
-function withValue(holder: unknown, [key = '', ...rest]: readonly string[], value: unknown): Mapping {
+function withValue(
+	holder: unknown,
+	[key = '', ...rest]: readonly string[],
+	value: unknown,
+): Mapping {
 	const inner = rest.length === 0 ? value : withValue(valueOf(holder, key), rest, value);
-	const entries = keysOf(holder, {[key]: inner}).map(own => [own, own === key ? inner : valueOf(holder, own)] as const);
+	const entries = keysOf(holder, {[key]: inner}).map(
+		own => [own, own === key ? inner : valueOf(holder, own)] as const,
+	);
 	return Object.fromEntries(entries.filter(([, kept]) => kept !== undefined));
 }
 
@@ -49,7 +64,10 @@ function settingsFor(scope: Scope, difference: Difference): readonly Setting[] {
 			return [];
 		case 'other': {
 			// The design does not load without the site or the fence device of a new node.
-			const isNeeded = path[0] === 'sites' ? before === undefined : path[1] === 'fencing' && (mentions(path, scope.added) || mentions(after, scope.added));
+			const isNeeded =
+				path[0] === 'sites'
+					? before === undefined
+					: path[1] === 'fencing' && (mentions(path, scope.added) || mentions(after, scope.added));
 			return isNeeded ? [[path, union(before, after)]] : [];
 		}
 	}
@@ -67,7 +85,9 @@ function union(before: unknown, after: unknown): unknown {
 		return items.filter((item, index) => items.findIndex(other => isSame(other, item)) === index);
 	}
 	return isMapping(before) && isMapping(after)
-		? Object.fromEntries(keysOf(before, after).map(key => [key, union(valueOf(before, key), valueOf(after, key))]))
+		? Object.fromEntries(
+				keysOf(before, after).map(key => [key, union(valueOf(before, key), valueOf(after, key))]),
+			)
 		: (before ?? after);
 }
 
@@ -94,7 +114,9 @@ function mtuBytesAt({spec, network}: Side, path: readonly string[]): number {
 
 /** Guests and storage have left the nodes that are removed. A guest that goes to a new node is left out of the proof. */
 function emptiedNodes({old, next, added, removed}: Scope): readonly Setting[] {
-	const guests = Object.entries(old.spec.services ?? {}).filter(([, guest]) => mentions(guest, removed));
+	const guests = Object.entries(old.spec.services ?? {}).filter(([, guest]) =>
+		mentions(guest, removed),
+	);
 	return [
 		...guests.map(([name]): Setting => {
 			const after = valueOf(next.spec.services, name);
@@ -106,13 +128,17 @@ function emptiedNodes({old, next, added, removed}: Scope): readonly Setting[] {
 
 /** The sections of storage and moving addresses that name one of these nodes. */
 export function storageOn({spec}: Side, nodes: readonly string[]): readonly (readonly string[])[] {
-	return [...STORAGE.map(kind => ['stack', kind]), ['addresses']].filter(path => mentions(valueAt(spec, path), nodes));
+	return [...STORAGE.map(kind => ['stack', kind]), ['addresses']].filter(path =>
+		mentions(valueAt(spec, path), nodes),
+	);
 }
 
 function nodeidSettings(scope: Scope): readonly Setting[] {
 	const {next, removed} = scope;
 	const nodeids = nodeidsOf(scope);
-	const isAsNew = removed.length === 0 && next.cluster.members.every(({device, nodeid}) => nodeids.get(device) === nodeid);
+	const isAsNew =
+		removed.length === 0 &&
+		next.cluster.members.every(({device, nodeid}) => nodeids.get(device) === nodeid);
 	return [...nodeids].map(([node, nodeid]): Setting => {
 		const path = ['servers', node, 'nodeid'];
 		return [path, isAsNew ? valueAt(next.spec, path) : nodeid];
@@ -125,7 +151,9 @@ function corosyncOf({old, next, added, removed}: Scope): Mapping | undefined {
 	const refusesQdevice = quorum.autoTieBreaker || quorum.lastManStanding || quorum.allowDownscale;
 	const device = refusesQdevice ? undefined : (after?.quorum?.device ?? before?.quorum?.device);
 	const firstLinks = [...old.cluster.rings.slice(0, 1), ...next.cluster.rings.slice(0, 1)];
-	const over = Object.fromEntries(firstLinks.flatMap(({addresses}) => addresses.map(end => [end.device, end.port])).reverse());
+	const over = Object.fromEntries(
+		firstLinks.flatMap(({addresses}) => addresses.map(end => [end.device, end.port])).reverse(),
+	);
 	const links = removed.length === 0 ? after?.links : added.length === 0 ? before?.links : [{over}];
 	const section = mergePatch(before, {
 		links: links ?? null,

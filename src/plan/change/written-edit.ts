@@ -41,8 +41,16 @@ export const changedKeys = (before: Keys, after: Keys): Keys =>
 export function writtenEdit(stage: Network, before: ConfigFile, after: ConfigFile): ScenarioStep {
 	const selectors = (from: ConfigFile, to: ConfigFile): readonly string[] =>
 		asRanges(to.nodes.filter(node => !from.nodes.includes(node))).map(name => `node:${name}`);
-	const numbers = new Set([before, after].flatMap(({settings}) => settings.rings.map(({linkNumber}) => linkNumber)));
-	const links = [...numbers].map(number => [number, writtenLink(stage, ringNumbered(before, number), ringNumbered(after, number))] as const);
+	const numbers = new Set(
+		[before, after].flatMap(({settings}) => settings.rings.map(({linkNumber}) => linkNumber)),
+	);
+	const links = [...numbers].map(
+		number =>
+			[
+				number,
+				writtenLink(stage, ringNumbered(before, number), ringNumbered(after, number)),
+			] as const,
+	);
 	const {qdevice} = after.settings;
 	return {
 		...withoutEmpty({
@@ -53,7 +61,10 @@ export function writtenEdit(stage: Network, before: ConfigFile, after: ConfigFil
 			quorum: writtenKeys(quorumKeys(before), quorumKeys(after)),
 		}),
 		...(!isSame(before.settings.qdevice, qdevice) && {
-			qdevice: qdevice === null ? 'none' : writtenKeys(qdeviceKeys(stage.cluster?.qdevice ?? qdevice), qdeviceKeys(qdevice)),
+			qdevice:
+				qdevice === null
+					? 'none'
+					: writtenKeys(qdeviceKeys(stage.cluster?.qdevice ?? qdevice), qdeviceKeys(qdevice)),
 		}),
 	};
 }
@@ -62,7 +73,9 @@ const withoutEmpty = (values: Readonly<Record<string, object | string>>): Scenar
 	Object.fromEntries(Object.entries(values).filter(([, value]) => Object.keys(value).length > 0));
 
 const writtenKeys = (before: Keys, after: Keys): Keys =>
-	Object.fromEntries(Object.entries(changedKeys(before, after)).map(([key, value]) => [key, value ?? 'default']));
+	Object.fromEntries(
+		Object.entries(changedKeys(before, after)).map(([key, value]) => [key, value ?? 'default']),
+	);
 
 const qdeviceKeys = (qdevice: Qdevice): Keys => ({
 	host: qdevice.device,
@@ -73,17 +86,26 @@ const qdeviceKeys = (qdevice: Qdevice): Keys => ({
 	keep_active_partition_tie_breaker: qdevice.keepActivePartitionTieBreaker,
 });
 
-function writtenLink(stage: Network, before: Ring | undefined, after: Ring | undefined): ScenarioStep | 'none' {
+function writtenLink(
+	stage: Network,
+	before: Ring | undefined,
+	after: Ring | undefined,
+): ScenarioStep | 'none' {
 	if (after === undefined) {
 		return 'none';
 	}
 	const isKnown = after.addresses.every(end => before?.addresses.some(known => isSame(known, end)));
-	return {...(!isKnown && {over: overOf(stage, after)}), ...writtenKeys(linkKeys(before), linkKeys(after))};
+	return {
+		...(!isKnown && {over: overOf(stage, after)}),
+		...writtenKeys(linkKeys(before), linkKeys(after)),
+	};
 }
 
 /** An interface stands for its first address. */
 function overOf(stage: Network, {addresses}: Ring): string | Keys {
-	const names = addresses.map(end => (portOf(stage, end).addresses[0]?.address === end.address ? end.port : end.address));
+	const names = addresses.map(end =>
+		portOf(stage, end).addresses[0]?.address === end.address ? end.port : end.address,
+	);
 	return new Set(names).size === 1
 		? (names[0] ?? '')
 		: Object.fromEntries(addresses.map(({device}, index) => [device, names[index] ?? '']));

@@ -53,7 +53,11 @@ export async function openClusterFiles(
 	};
 	for (const {device} of network.cluster.members) {
 		const nodes = [...new Set([...first.nodes, device])];
-		const own = {...first, nodes, settings: first.nodes.includes(device) ? first.settings : network.cluster};
+		const own = {
+			...first,
+			nodes,
+			settings: first.nodes.includes(device) ? first.settings : network.cluster,
+		};
 		await writeLocal(files, device, own);
 	}
 	return files;
@@ -85,7 +89,12 @@ export async function editShared(
 	}
 	const powered = file.nodes.filter(node => !files.now().idle.has(node));
 	const reached = hasPmxcfs(files) ? [...partitionOf(files, editor), ...edit.addNodes] : powered;
-	record(files, editor, 'edited', `wrote config_version ${file.version} of the shared corosync.conf`);
+	record(
+		files,
+		editor,
+		'edited',
+		`wrote config_version ${file.version} of the shared corosync.conf`,
+	);
 	await engine.stopCluster(edit.removeNodes.filter(node => !files.now().idle.has(node)));
 	files.shared = file;
 	files.upToDate = new Set(powered.filter(node => reached.includes(node)));
@@ -117,7 +126,11 @@ function flawText(file: ConfigFile): string | null {
 }
 
 /** corosync notices at its next reload or start. */
-export async function editLocal(files: ClusterFiles, edit: ConfigEdit, node: DeviceId): Promise<void> {
+export async function editLocal(
+	files: ClusterFiles,
+	edit: ConfigEdit,
+	node: DeviceId,
+): Promise<void> {
 	const file = edited(files.local.get(node) ?? files.shared, edit);
 	const obstacle = files.now().idle.has(node)
 		? 'the node is down'
@@ -134,7 +147,9 @@ export async function editLocal(files: ClusterFiles, edit: ConfigEdit, node: Dev
 
 /** pmxcfs gives a node that has rejoined the shared file, without a reload. */
 export async function catchUp(files: ClusterFiles): Promise<void> {
-	const behind = hasPmxcfs(files) ? files.shared.nodes.filter(node => !files.upToDate.has(node)) : [];
+	const behind = hasPmxcfs(files)
+		? files.shared.nodes.filter(node => !files.upToDate.has(node))
+		: [];
 	for (const node of behind) {
 		if (partitionOf(files, node).some(peer => files.upToDate.has(peer))) {
 			files.upToDate.add(node);
@@ -185,14 +200,23 @@ export async function survey({shared, local, onNodes}: ClusterFiles): Promise<Co
 		const config = await onNodes.ask(node);
 		const missing = wanted.members.flatMap(({device: peer, nodeid}) =>
 			wanted.rings
-				.filter(({linkNumber}) => peer !== node && config?.connected.some(one => one.peer === nodeid && one.link === linkNumber) !== true)
+				.filter(
+					({linkNumber}) =>
+						peer !== node &&
+						config?.connected.some(one => one.peer === nodeid && one.link === linkNumber) !== true,
+				)
 				.map(({linkNumber: link}) => ({peer, link})),
 		);
 		return {
 			node,
 			fileVersion: file.version,
 			hasSharedFile: stableJson(clusterIn(file)) === stableJson(wanted),
-			running: config && {version: config.version, tokenMs: config.tokenMs, hasRefused: config.hasRefused, missing},
+			running: config && {
+				version: config.version,
+				tokenMs: config.tokenMs,
+				hasRefused: config.hasRefused,
+				missing,
+			},
 		};
 	});
 	return {kind: 'configs', sharedVersion: shared.version, nodes: await Promise.all(nodes)};
@@ -206,6 +230,11 @@ function partitionOf({design, now}: ClusterFiles, node: DeviceId): readonly Devi
 
 const hasPmxcfs = ({design}: ClusterFiles): boolean => hasHaManager(design.preset);
 
-function record({engine}: ClusterFiles, node: DeviceId, state: ConfigChange['state'], text: string): void {
+function record(
+	{engine}: ClusterFiles,
+	node: DeviceId,
+	state: ConfigChange['state'],
+	text: string,
+): void {
 	engine.record({kind: 'config', node, state, text});
 }

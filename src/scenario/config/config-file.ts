@@ -2,7 +2,13 @@
 import {quorumConfigOf} from '../../cluster/votequorum/section.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cluster, Qdevice, QuorumSettings, Ring} from '../../network/cluster.types.ts';
-import {RETRANSMIT_MS_MIN, retransmitMsOf, totemSettings, writtenTotemOf, type WrittenTotem} from '../../network/totem-timers.ts';
+import {
+	RETRANSMIT_MS_MIN,
+	retransmitMsOf,
+	totemSettings,
+	writtenTotemOf,
+	type WrittenTotem,
+} from '../../network/totem-timers.ts';
 
 export type ConfigFile = {
 	readonly version: number;
@@ -39,9 +45,14 @@ export function designedFile(cluster: Cluster): ConfigFile {
 }
 
 /** Every edit raises `config_version` by one. */
-export function edited({version, nodes, settings, totem}: ConfigFile, edit: ConfigEdit): ConfigFile {
+export function edited(
+	{version, nodes, settings, totem}: ConfigFile,
+	edit: ConfigEdit,
+): ConfigFile {
 	const {knetMtuBytes = settings.knetMtuBytes, qdevice = settings.qdevice} = edit;
-	const listed = new Set([...nodes, ...edit.addNodes].filter(node => !edit.removeNodes.includes(node)));
+	const listed = new Set(
+		[...nodes, ...edit.addNodes].filter(node => !edit.removeNodes.includes(node)),
+	);
 	const rings = new Map(settings.rings.map(ring => [ring.linkNumber, ring]));
 	for (const [number, link] of edit.links) {
 		const ring = rings.get(number) ?? newRing(number);

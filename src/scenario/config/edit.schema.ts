@@ -16,16 +16,31 @@ const orDefault = (description: string, range: {min: number; max: number}) =>
 const linkSchema = z
 	.strictObject({
 		over: z
-			.union([text('An interface or an overlay.'), z.record(z.string(), text('Its interface or address.'))], {
-				error: 'the name of an interface, or a mapping of nodes to interfaces or addresses',
+			.union(
+				[
+					text('An interface or an overlay.'),
+					z.record(z.string(), text('Its interface or address.')),
+				],
+				{
+					error: 'the name of an interface, or a mapping of nodes to interfaces or addresses',
+				},
+			)
+			.meta({
+				description:
+					'An interface of every node, or for each node an interface or one of its addresses.',
 			})
-			.meta({description: 'An interface of every node, or for each node an interface or one of its addresses.'})
 			.optional(),
-		knet_link_priority: whole('With passive links, the highest is used.', {min: 0, max: 255}).optional(),
+		knet_link_priority: whole('With passive links, the highest is used.', {
+			min: 0,
+			max: 255,
+		}).optional(),
 		knet_ping_interval: orDefault('In ms.', TIMER_MS),
 		knet_ping_timeout: orDefault('In ms.', TIMER_MS),
 		knet_pong_count: orDefault('Answers after which a link is up.', {min: 1, max: 127}),
-		knet_ping_precision: orDefault('Heartbeats over which the latency is averaged.', {min: 1, max: 1_000_000}),
+		knet_ping_precision: orDefault('Heartbeats over which the latency is averaged.', {
+			min: 1,
+			max: 1_000_000,
+		}),
 	})
 	.meta({title: 'link'});
 
@@ -52,16 +67,34 @@ const qdeviceSchema = z
 	.meta({title: 'QDevice'});
 
 export const configEditSchema = z.strictObject({
-	addNodes: selectors.meta({description: 'Members of the design that enter the node list. They get the file, and `startCluster` starts them.'}).optional(),
-	removeNodes: selectors.meta({description: 'Members that leave the node list. An edit of the shared file stops corosync on those that run.'}).optional(),
+	addNodes: selectors
+		.meta({
+			description:
+				'Members of the design that enter the node list. They get the file, and `startCluster` starts them.',
+		})
+		.optional(),
+	removeNodes: selectors
+		.meta({
+			description:
+				'Members that leave the node list. An edit of the shared file stops corosync on those that run.',
+		})
+		.optional(),
 	links: z
 		.record(
 			z.string().regex(/^[0-7]$/, {error: 'a link number from 0 to 7'}),
 			z.union([z.literal('none'), linkSchema], {error: '`none`, or a link such as `{over: eth1}`'}),
 		)
-		.meta({description: 'By link number: `none` removes the link. `{over: eth1}` adds it or changes its addresses; `over` also takes a mapping of nodes to interfaces or addresses. The `knet_` keys are those of a design’s link.'})
+		.meta({
+			description:
+				'By link number: `none` removes the link. `{over: eth1}` adds it or changes its addresses; `over` also takes a mapping of nodes to interfaces or addresses. The `knet_` keys are those of a design’s link.',
+		})
 		.optional(),
-	totem: totemSchema.meta({description: 'Timers and `knet_mtu`, as in a design. `default` removes `consensus` or `knet_mtu`.'}).optional(),
+	totem: totemSchema
+		.meta({
+			description:
+				'Timers and `knet_mtu`, as in a design. `default` removes `consensus` or `knet_mtu`.',
+		})
+		.optional(),
 	quorum: z
 		.strictObject({
 			two_node: bool('Quorum of one for two nodes.').optional(),
@@ -71,7 +104,10 @@ export const configEditSchema = z.strictObject({
 		.optional(),
 	qdevice: z
 		.union([z.literal('none'), qdeviceSchema], {error: '`none`, or `{}` for the design’s QDevice'})
-		.meta({description: '`none` removes the QDevice. `{}` sets up the design’s; `host`, `address`, `algorithm`, `votes` and the tie breakers override it.'})
+		.meta({
+			description:
+				'`none` removes the QDevice. `{}` sets up the design’s; `host`, `address`, `algorithm`, `votes` and the tie breakers override it.',
+		})
 		.optional(),
 });
 

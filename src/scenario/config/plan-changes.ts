@@ -12,7 +12,10 @@ export type PlannedChanges = {
 };
 
 export function changesConfig({configBefore, steps, expectAfterRepair}: Scenario): boolean {
-	const expected = [...steps.flatMap(step => (step.kind === 'expect' ? step.expected : [])), expectAfterRepair];
+	const expected = [
+		...steps.flatMap(step => (step.kind === 'expect' ? step.expected : [])),
+		expectAfterRepair,
+	];
 	return (
 		configBefore !== undefined ||
 		steps.some(({kind}) => kind === 'config' || kind === 'corosync') ||
@@ -20,14 +23,21 @@ export function changesConfig({configBefore, steps, expectAfterRepair}: Scenario
 	);
 }
 
-export function planChanges(cluster: Cluster, before: ConfigEdit, edits: readonly ConfigEdit[]): PlannedChanges {
+export function planChanges(
+	cluster: Cluster,
+	before: ConfigEdit,
+	edits: readonly ConfigEdit[],
+): PlannedChanges {
 	const first = {...edited(designedFile(cluster), before), version: 1};
 	let file = first;
 	let slowest = totemSettings(file.totem, cluster.members.length);
 	for (const edit of edits) {
 		file = edited(file, edit);
 		const totem = totemSettings(file.totem, cluster.members.length);
-		if (totem.effectiveTokenMs + totem.consensusMs > slowest.effectiveTokenMs + slowest.consensusMs) {
+		if (
+			totem.effectiveTokenMs + totem.consensusMs >
+			slowest.effectiveTokenMs + slowest.consensusMs
+		) {
 			slowest = totem;
 		}
 	}

@@ -70,11 +70,17 @@ function linkEdit(link: WrittenLink, aim: EditAim): LinkEdit {
 }
 
 /** A member without such an interface has no address: the edit then fails only while that member is listed. */
-function addressesOver(over: NonNullable<WrittenLink['over']>, {network, cluster}: EditAim): Ring['addresses'] {
+function addressesOver(
+	over: NonNullable<WrittenLink['over']>,
+	{network, cluster}: EditAim,
+): Ring['addresses'] {
 	const members = cluster.members.map(({device}) => device);
 	const candidatesOn = (device: DeviceId) =>
 		deviceOf(network, device).ports.flatMap(({name, overlay, addresses}) =>
-			addresses.map(({address}) => ({names: [name, overlay, address], end: {device, port: name, address}})),
+			addresses.map(({address}) => ({
+				names: [name, overlay, address],
+				end: {device, port: name, address},
+			})),
 		);
 	const find = (devices: readonly DeviceId[], name: string): Ring['addresses'] => {
 		const found = devices.flatMap(
@@ -111,7 +117,11 @@ function qdeviceOf(
 	const arbiters = network.devices.filter(one => one.kind === 'server' && one.role === 'arbiter');
 	const arbiter = arbiters.find(({id}) => id === host);
 	if (arbiter === undefined) {
-		throw wrongName(`"${host}" is no arbiter.`, host, arbiters.map(({id}) => id));
+		throw wrongName(
+			`"${host}" is no arbiter.`,
+			host,
+			arbiters.map(({id}) => id),
+		);
 	}
 	const own = arbiter.ports.flatMap(port => port.addresses.map(({address}) => address));
 	const isDesigned = arbiter.id === qdevice.device;

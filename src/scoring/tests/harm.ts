@@ -60,9 +60,16 @@ export function unmentionedHarm(
 		({asked}) => ('name' in asked ? `${asked.kind}:${asked.name}` : asked.kind),
 	);
 	const look = {network, run, watched: {fromMs: steps.fromMs, toMs}, repairMs: steps.toMs, claims};
-	return [dataAtRisk, guestsDown, usersCutOff, outOfMemory, othersDown, noQuorum, resets, configFailed].flatMap(
-		find => find(look),
-	);
+	return [
+		dataAtRisk,
+		guestsDown,
+		usersCutOff,
+		outOfMemory,
+		othersDown,
+		noQuorum,
+		resets,
+		configFailed,
+	].flatMap(find => find(look));
 }
 
 function dataAtRisk({network, run, watched}: Look): readonly Harm[] {
@@ -248,7 +255,11 @@ function configFailed({run, claims}: Look): readonly Harm[] {
 	const marksMs = (claims.get('config') ?? []).flatMap(({mark}) => mark?.atMs ?? []);
 	return configTroubles(inOrder(run.events))
 		.filter(({atMs}) => marksMs.every(markMs => markMs < atMs))
-		.map(trouble => ({kind: 'config', text: troubleWords(trouble), symptom: {atMs: trouble.atMs, about: 'other'}}));
+		.map(trouble => ({
+			kind: 'config',
+			text: troubleWords(trouble),
+			symptom: {atMs: trouble.atMs, about: 'other'},
+		}));
 }
 
 /** Too long to sit out, or ended only by the repair. */

@@ -24,7 +24,10 @@ export function reloadConfig(corosync: Corosync): void {
 	reloadVotequorum(corosync.quorum, quorumConfig(config));
 	noteConfigChange(corosync);
 	for (const watcher of corosync.watchers) {
-		watcher.reloaded?.(config.members.map(({nodeid}) => nodeid), corosync.turn.nowMs);
+		watcher.reloaded?.(
+			config.members.map(({nodeid}) => nodeid),
+			corosync.turn.nowMs,
+		);
 	}
 }
 

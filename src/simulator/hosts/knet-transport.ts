@@ -197,7 +197,9 @@ function knetConfig(
 function interfaceMtu(world: World, ring: Ring | undefined, host: Host): number {
 	const own = ring?.addresses.find(({device}) => device === host.server.id);
 	const port = own === undefined ? undefined : world.fabric.owners.get(own.address)?.port;
-	return port === undefined || isWithoutDaemon(world, port, host) ? 0 : mtuOf(world, host.server.id, port);
+	return port === undefined || isWithoutDaemon(world, port, host)
+		? 0
+		: mtuOf(world, host.server.id, port);
 }
 
 /** What the kernel itself tunnels has no daemon that could be missing. */

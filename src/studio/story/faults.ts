@@ -71,6 +71,8 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 		case 'guests-moved':
 		case 'load':
 			return null;
+		case 'mtu':
+			return null;
 		case 'swap':
 			return {
 				broken: `The plugs of ${first.cables.join(' and ')} are swapped`,
