@@ -2,6 +2,7 @@
 
 import type {PortVlans} from '../network/layer2.types.ts';
 import type {Cib} from './pacemaker.types.ts';
+import type {State} from './state.types.ts';
 import type {FrrConfig, HostRoute, SubnetRoute} from './routing.types.ts';
 
 /** `corosync.conf (pve1.txt:213)`. */
@@ -417,6 +418,8 @@ export type Facts = {
 	readonly membership: readonly Said<Membership>[];
 	readonly settings: readonly Setting[];
 	readonly portals: readonly Said<{readonly host: string; readonly target: string}>[];
+	/** What works and what is lost at this moment. */
+	readonly state: readonly Said<State>[];
 	readonly stoppedGuests: readonly string[];
 	/** NICs without a link, by ethtool. */
 	readonly unplugged: readonly string[];

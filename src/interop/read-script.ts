@@ -74,3 +74,8 @@ run cibadmin --query | cib
 show drbd /etc/drbd.d/*.res /etc/drbd.d/global_common.conf
 show watchdog /etc/sysconfig/sbd /etc/default/sbd
 true`;
+
+/** What `plan --ssh` runs: the same, and what corosync says of its votes and links. */
+export const STATE_SCRIPT = `${READ_SCRIPT.replace(/true$/, '')}run corosync-quorumtool -s
+run corosync-cfgtool -n
+true`;

@@ -96,7 +96,14 @@ const turnName = ({parts}: Assessment): string => parts.map(nameOf).join(' and '
 function nodesOf(design: Network): readonly Failure[] {
 	const hosts = sharedStores(design).flatMap(store => (store.isReplicated ? store.dataHosts : []));
 	const monitors = design.workload.ceph?.monitors.map(({device}) => device) ?? [];
-	const others = [...membersOf(design), ...hosts].toSorted(naturalOrder);
+	const unclustered = [
+		...design.workload.services.map(({server}) => server),
+		...design.workload.addresses.flatMap(({holders}) => holders.map(({device}) => device)),
+	];
+	const others = [
+		...(design.cluster === null ? unclustered : membersOf(design)),
+		...hosts,
+	].toSorted(naturalOrder);
 	return [...new Set([...monitors.toSorted(naturalOrder), ...others])].map(node =>
 		serverPart(design, node),
 	);

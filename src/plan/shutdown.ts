@@ -2,8 +2,10 @@
 import {sum} from '../core/lists.ts';
 import type {DeviceId} from '../core/ids.ts';
 import {joined, nameRanges} from '../core/name-ranges.ts';
+import {formatDurationMs} from '../core/units.ts';
 import {worstFirst} from '../impact/loss-text.ts';
 import {membersOf} from '../interop/export/machines.ts';
+import type {Network} from '../network/network.types.ts';
 import {haManagerOf, movedServices} from '../network/queries/moved-services.ts';
 import {guestMachines} from '../workload/guest-machines.ts';
 import {sharedStores} from '../workload/storage/index.ts';
@@ -15,7 +17,7 @@ import {noout} from './steps/ceph.ts';
 import {allGuestsShutDown} from './steps/guests.ts';
 import {disarmedHa} from './steps/ha.ts';
 import {backAsBefore, frameOf, healthCheck, healthStep, runningMembers} from './steps/health.ts';
-import {type Gate, serversOff} from './steps/power.ts';
+import {type Gate, mlagHoldMs, serversOff} from './steps/power.ts';
 import {nested} from './steps/shell.ts';
 import {assess, hasWatchdogs} from './stop/assess.ts';
 import {lostSection, type Verdict, verdictOn} from './stop/plan-stop.ts';
@@ -43,7 +45,7 @@ export function planShutdown(start: Start): Plan {
 			}),
 		),
 	].filter(one => one !== null);
-	const steps = [healthStep(start, {isNetwork: false}), ...nested(brackets, [POWER_CUT])];
+	const steps = [healthStep(start, {isNetwork: false}), ...nested(brackets, [powerCut(design)])];
 	const {answer, reason, sections} = verdictOnShutdown(start);
 	const lengthOf = (half: 'open' | 'close'): string =>
 		roundedDuration(sum(brackets.map(one => one[half].durationMs ?? 0)));
@@ -83,19 +85,23 @@ export function planShutdown(start: Start): Plan {
 	};
 }
 
-const POWER_CUT: PlanStep = {
-	title: 'Switch off the network and the power, and later switch them on',
-	text: 'Switches and routers go last, and come back first.',
-	commands: [],
-	check: {
-		text: 'Every switch has booted and forwards traffic before the first server starts.',
+function powerCut(design: Network): PlanStep {
+	const heldMs = mlagHoldMs(design, new Set(design.devices.map(({id}) => id)));
+	const held = ` MLAG ports stay down for up to ${formatDurationMs(heldMs)} after the boot.`;
+	return {
+		title: 'Switch off the network and the power, and later switch them on',
+		text: `Switches and routers go last, and come back first.${heldMs > 0 ? held : ''}`,
 		commands: [],
-	},
-	wayBack: null,
-	durationMs: null,
-	cost: null,
-	scenario: [],
-};
+		check: {
+			text: 'Every switch has booted and forwards traffic before the first server starts.',
+			commands: [],
+		},
+		wayBack: null,
+		durationMs: null,
+		cost: null,
+		scenario: [],
+	};
+}
 
 const PARTLY_BACK: Gate = {
 	check: {

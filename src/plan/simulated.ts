@@ -6,6 +6,7 @@ import {runTimeline} from '../engine/timeline.ts';
 import type {Failure} from '../impact/catalogue/failure.types.ts';
 import {carrierDelayMs} from '../network/bond-timing.ts';
 import type {Network} from '../network/network.types.ts';
+import {switchGroups} from '../network/queries/mlag.ts';
 import {downtimeOf} from '../outcome/downtime.ts';
 import {NOTICEABLE_MS} from '../outcome/outages.ts';
 import type {TestResult} from '../scoring/tests/schema.ts';
@@ -38,7 +39,10 @@ export function dependsOnTimers(network: Network, parts: readonly Failure[]): bo
 	const hasSlowBond = devices.some(({ports}) =>
 		ports.some(({over}) => over?.kind === 'bond' && carrierDelayMs(over) > 0),
 	);
-	return hasTimedNetwork || (!parts.every(isNode) && (hasTimedStorage || hasSlowBond));
+	const renegotiates = switchGroups(network).some(({lacpIdFallback}) => lacpIdFallback);
+	return (
+		hasTimedNetwork || (!parts.every(isNode) && (hasTimedStorage || hasSlowBond || renegotiates))
+	);
 }
 
 type Proof = {readonly network: Network; readonly test: TestResult; readonly run: ScenarioRun};

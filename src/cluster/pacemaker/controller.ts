@@ -15,7 +15,7 @@ import {DC_DEADTIME_MS, REACTION_MS} from './times.ts';
 /** What a node's controller finds around it. It gives its orders to all nodes of its partition. */
 export type PacemakerNode = Pick<
 	HaNode,
-	'name' | 'services' | 'nowMs' | 'quorate' | 'files' | 'otherGuests'
+	'name' | 'services' | 'nowMs' | 'quorate' | 'files' | 'otherGuests' | 'stoppedServices'
 > & {
 	/** Every node of the cluster. */
 	readonly members: readonly string[];
@@ -24,7 +24,6 @@ export type PacemakerNode = Pick<
 	/** Those that have had a controller, in that order: of a partition, the first one leads (election.c: the longest uptime). */
 	readonly joined: Set<string>;
 	readonly isMaintained: (node: string) => boolean;
-	readonly stoppedServices?: HaNode['stoppedServices'];
 	readonly isRunning: (service: string, on: string) => boolean;
 	/** `false`: it cannot be started there. */
 	readonly start: (service: string, on: string) => boolean;
@@ -131,7 +130,7 @@ function direct(node: PacemakerNode, files: HaFiles, {service, online}: Order): 
 	const {name} = service;
 	const places = online.filter(on => node.isRunning(name, on));
 	const [on] = places;
-	if (node.stoppedServices?.().has(name) === true) {
+	if (node.stoppedServices().has(name)) {
 		places.forEach(place => node.stop(name, place));
 		return;
 	}

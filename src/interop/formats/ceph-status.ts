@@ -1,5 +1,6 @@
 /** `ceph status`, also as `pveceph status`: the monitors by name, and whether the OSDs work. */
 import type {Excerpt, Format, Origin} from '../facts.types.ts';
+import {cephHealthIn} from './_ceph-health.ts';
 import {linesOf} from './_lines.ts';
 
 /** `mon: 3 daemons, quorum a,b (age 6w), out of quorum: c` */
@@ -11,6 +12,7 @@ export const cephStatus: Format = {
 	isLike: lines => lines.some(line => MONITORS.test(line)),
 	read: excerpt => ({
 		facts: {
+			state: cephHealthIn(excerpt),
 			workingCeph: workingOsds(excerpt),
 			monitors: linesOf(excerpt).flatMap(({text, from}) => {
 				const [, inside = '', outside = ''] = MONITORS.exec(text) ?? [];

@@ -1,5 +1,6 @@
 /** `ha-manager status`: which guests the HA manager looks after, and where they run. */
-import type {Format} from '../facts.types.ts';
+import type {Excerpt, Format, Said} from '../facts.types.ts';
+import type {HaState} from '../state.types.ts';
 import {sentencesFor, writtenLines} from './_lines.ts';
 
 export const haStatus: Format = {
@@ -33,6 +34,7 @@ export const haStatus: Format = {
 						`${node} is in maintenance mode and takes no guests. The design has it in service.`,
 				),
 			],
+			state: haStateIn(excerpt),
 			haServices: writtenLines(excerpt).flatMap(({text, from}) => {
 				const [, id, node, state] =
 					/^service ((?:vm|ct):\d+) \(([^,\s]+), ([^)]+)\)/.exec(text) ?? [];
@@ -43,3 +45,26 @@ export const haStatus: Format = {
 		},
 	}),
 };
+
+const ARMED_STATES = ['disarming', 'disarmed', 'standby', 'armed'] as const;
+
+/** None where no manager has ever run. */
+function haStateIn(excerpt: Excerpt): readonly Said<HaState>[] {
+	const lines = writtenLines(excerpt);
+	const agents = lines.flatMap(({text, from}) => {
+		const [, node, status] = /^lrm (\S+) \((.*)/.exec(text) ?? [];
+		return node === undefined || status === undefined ? [] : {node, status, from};
+	});
+	const nodesWith = (pattern: RegExp): readonly string[] =>
+		agents.filter(({status}) => pattern.test(status)).map(({node}) => node);
+	const armedState = ARMED_STATES.find(state =>
+		lines.some(({text}) => text.startsWith(`fencing ${state}`)),
+	);
+	const value: HaState = {
+		kind: 'ha',
+		armedState: armedState ?? 'armed',
+		maintenance: nodesWith(/^maintenance/),
+		silent: nodesWith(/dead\?|^unable|^(restart|reboot|shutdown) mode|^lost_agent_lock/),
+	};
+	return agents.slice(0, 1).map(({from}) => ({value, from}));
+}

@@ -6,6 +6,7 @@ import {cephMonmap} from './ceph-monmap.ts';
 import {cephOsds} from './ceph-osds.ts';
 import {cephPools} from './ceph-pools.ts';
 import {cephStatus} from './ceph-status.ts';
+import {cfgtool} from './cfgtool.ts';
 import {cib} from './cib.ts';
 import {clusterResources} from './cluster-resources.ts';
 import {corosyncConf} from './corosync-conf.ts';
@@ -59,6 +60,7 @@ export const FORMATS: readonly Format[] = [
 	datacenterCfg,
 	jobsCfg,
 	pvecmStatus,
+	cfgtool,
 	iscsiSessions,
 	multipathConf,
 	guestList,

@@ -1,9 +1,10 @@
 /** `pvecm status`, `pvecm nodes` and `corosync-quorumtool`: the members at that moment. */
 import type {Format} from '../facts.types.ts';
+import type {VotesState} from '../state.types.ts';
 import {writtenLines} from './_lines.ts';
 
 /** `0x00000001  1  A,V,NMW 10.0.0.1 (local)`; the third column is there with a QDevice. */
-const MEMBER = /^(0x[\da-f]+|\d+)\s+(\d{1,3})\s+(?:(?:NR|N?A,N?V,N?MW)\s+)?(\S+)(?: \(local\))?$/;
+const MEMBER = /^(0x[\da-f]+|\d+)\s+(\d{1,3})\s+(?:(NR|N?A,N?V,N?MW)\s+)?(\S+)(?: \(local\))?$/;
 
 const TITLE = /^(Cluster|Quorum|Votequorum|Membership) information$/;
 
@@ -20,10 +21,10 @@ export const pvecmStatus: Format = {
 				?.text.slice(key.length + 1)
 				.trim() ?? null;
 		const rows = lines.flatMap(({text, from}) => {
-			const [, id, votes, host] = MEMBER.exec(text) ?? [];
+			const [, id, votes, flags, host] = MEMBER.exec(text) ?? [];
 			return host === undefined || Number(id) === 0
 				? []
-				: [{nodeid: Number(id), votes: Number(votes), host, from}];
+				: [{nodeid: Number(id), votes: Number(votes), host, from, flags}];
 		});
 		// A paste may list them twice, by name and by address.
 		const byAddressLast = rows.toSorted(
@@ -34,7 +35,7 @@ export const pvecmStatus: Format = {
 		const from = members[0]?.from;
 		if (from === undefined) return {facts: {}};
 		const value = {
-			members,
+			members: members.map(({flags, ...member}) => member),
 			name: field('Name'),
 			transport: field('Transport'),
 			expectedVotes: Number(expected),
@@ -44,8 +45,33 @@ export const pvecmStatus: Format = {
 		return {
 			facts: {
 				membership: [{value, from}],
+				state: votesIn(field, members).map(votes => ({value: votes, from})),
 				defects: total !== null && Number(total) < Number(expected) ? [{value: missing, from}] : [],
 			},
 		};
 	},
 };
+
+type Row = {readonly nodeid: number; readonly host: string; readonly flags: string | undefined};
+
+/** None for a bare list of members. Without quorum the line is `Quorum: 2 Activity blocked`. */
+function votesIn(
+	field: (key: string) => string | null,
+	rows: readonly Row[],
+): readonly VotesState[] {
+	const figure = (key: string): number => Number.parseInt(field(key) ?? '', 10);
+	const [expected, total, needed] = [
+		figure('Expected votes'),
+		figure('Total votes'),
+		figure('Quorum'),
+	];
+	const members = rows.map(({nodeid, host, flags}) => ({
+		nodeid,
+		host,
+		hasDeviceVote: flags === undefined ? null : flags.startsWith('A,V,'),
+	}));
+	const isQuorate = /^Yes/.test(field('Quorate') ?? '') || /\bQuorate\b/.test(field('Flags') ?? '');
+	return Number.isNaN(expected + total + needed)
+		? []
+		: [{kind: 'votes', expected, total, needed, isQuorate, members}];
+}

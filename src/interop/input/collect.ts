@@ -160,6 +160,7 @@ const NO_FACTS: Facts = {
 	lacp: [],
 	bonds: [],
 	cibs: [],
+	state: [],
 	inactiveStorages: [],
 	disabledStorages: [],
 	workingCeph: [],

@@ -14,6 +14,8 @@ export type Live = {
 	readonly links: readonly Link[];
 	/** By `node1.eth0`: whether it has a link, and its bond uses it. */
 	readonly nics: ReadonlyMap<string, boolean>;
+	/** Storages for guests that a node should have, and cannot use. */
+	readonly withoutStorage: ReadonlyMap<DeviceId, readonly string[]>;
 	readonly ceph: CephHealth | null;
 	/** By the design's name of a host. */
 	readonly osds: ReadonlyMap<DeviceId, readonly Osd[]> | null;
@@ -30,6 +32,8 @@ export type Live = {
 
 export type Votes = {
 	readonly members: ReadonlySet<DeviceId>;
+	/** Members for which no QDevice votes. */
+	readonly withoutDeviceVote: readonly DeviceId[];
 	readonly expected: number;
 	readonly total: number;
 	readonly needed: number;
@@ -45,6 +49,7 @@ export type Link = {
 export type CephHealth = {
 	/** States of placement groups that lack copies or take no writes, such as `12 active+undersized`. */
 	readonly unclean: readonly string[];
+	readonly monitorsOut: readonly DeviceId[];
 };
 
 export type Osd = {readonly id: string; readonly isUp: boolean; readonly isIn: boolean};
@@ -54,6 +59,8 @@ export type HaStatus = {
 	readonly maintenance: ReadonlySet<DeviceId>;
 	/** Running nodes whose manager has stopped reporting. */
 	readonly silent: ReadonlySet<DeviceId>;
+	/** Nodes on which an HA guest is started. */
+	readonly occupied: ReadonlySet<DeviceId>;
 	/** Guests that are being fenced, recovered or moved: `vm:100 (migrate)`. */
 	readonly busy: readonly string[];
 };

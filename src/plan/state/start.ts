@@ -7,8 +7,9 @@ import {type Forecast, forecastOf} from '../../impact/cost.ts';
 import {damageOf} from '../../impact/forecast/damage.ts';
 import type {Standing} from '../../impact/forecast/standing.types.ts';
 import {fatesAfter} from '../../impact/guests.ts';
+import type {Cluster} from '../../network/cluster.types.ts';
 import type {Network} from '../../network/network.types.ts';
-import type {Service} from '../../network/workload.types.ts';
+import type {Ceph, Service} from '../../network/workload.types.ts';
 import {evacuate, withGuestsAt, withHaDisarmed} from '../guests.ts';
 import {together, uniqueParts} from '../parts.ts';
 import type {Live} from './live.types.ts';
@@ -120,10 +121,22 @@ function asRead(design: Network, live: Live): Network {
 		return server === guest.server ? [] : [[guest, server] as const];
 	});
 	const ceph = workload.ceph && cephAsRead(workload.ceph, live);
-	return withGuestsAt({...design, workload: {...workload, services, ceph}}, new Map(moves));
+	const cluster = design.cluster && clusterAsRead(design.cluster, live);
+	return withGuestsAt(
+		{...design, cluster, workload: {...workload, services, ceph}},
+		new Map(moves),
+	);
 }
 
-type Ceph = NonNullable<Network['workload']['ceph']>;
+export const votesOf = ({members, qdevice}: Cluster): number =>
+	members.reduce((sum, {votes}) => sum + votes, qdevice?.votes ?? 0);
+
+/** corosync also expects the vote of a node that is gone and still in its list. */
+function clusterAsRead(designed: Cluster, {votes}: Live): Cluster {
+	return votes === null || votes.expected <= votesOf(designed) || designed.qdevice !== null
+		? designed
+		: {...designed, quorum: {...designed.quorum, expectedVotes: votes.expected, twoNode: false}};
+}
 
 /** A host whose OSDs are all out holds no copy once every placement group is clean. */
 function cephAsRead(designed: Ceph, {ceph, osds, pool}: Live): Ceph {

@@ -6,6 +6,7 @@ import type {Standing} from '../../impact/forecast/standing.types.ts';
 import {membersOf, proxmoxVersion} from '../../interop/export/machines.ts';
 import type {Network} from '../../network/network.types.ts';
 import {movedServices} from '../../network/queries/moved-services.ts';
+import {startObstacle} from '../../workload/ha-rules.ts';
 import {sharedStores} from '../../workload/storage/index.ts';
 import type {Instruction, PlanStep, ScenarioFrame, ScenarioStep} from '../plan.types.ts';
 import type {Start} from '../state/start.ts';
@@ -163,6 +164,23 @@ export function backAsBefore(start: Start): ScenarioStep {
 export const faultSteps = ({steps}: Failure): readonly ScenarioStep[] =>
 	steps.map(({fault, target, params}) => ({fault, target, ...params}));
 
+/** The simulator starts with every guest where the design has it. */
+function guestsAsRead({design, live}: Start): readonly ScenarioStep[] {
+	return design.workload.services.flatMap((guest): readonly ScenarioStep[] => {
+		const {name, server, highlyAvailable, machine} = guest;
+		const [target, node] = [`node:${server}`, live?.guests.get(name)];
+		if (node === null && machine === null) {
+			return [{fault: 'guests-stop', target, guests: [name]}];
+		}
+		const isMoved = node !== undefined && node !== null && node !== server && !highlyAvailable;
+		return isMoved &&
+			membersOf(design).includes(node) &&
+			startObstacle(design, guest, node) === null
+			? [{fault: 'guests-migrate', target, to: {[node]: [name]}}]
+			: [];
+	});
+}
+
 type Limits = {
 	/** Guests restart to move, and are away for a moment. */
 	readonly hasRestarts: boolean;
@@ -175,6 +193,7 @@ export function frameOf(start: Start, {hasRestarts, isShutdown = false}: Limits)
 	const {design, down, maintenance, isHaDisarmed} = start;
 	const hasHa = movedServices(design).length > 0;
 	const given = [
+		...guestsAsRead(start),
 		...(hasHa && maintenance.size > 0
 			? [
 					{fault: 'node-maintenance', target: nodeSelector(design, [...maintenance])},

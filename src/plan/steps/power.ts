@@ -1,6 +1,7 @@
 /** Steps that switch something off, and on again. */
 import type {DeviceId} from '../../core/ids.ts';
 import {joined, nameRanges} from '../../core/name-ranges.ts';
+import {formatDurationMs} from '../../core/units.ts';
 import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import {appliancesOf} from '../../interop/export/machines.ts';
 import type {Network} from '../../network/network.types.ts';
@@ -85,6 +86,7 @@ export function partOff(
 		: isReboot
 			? ['Update and reboot', 'Wait for']
 			: ['Switch off', 'Switch on'];
+	const heldMs = mlagHoldMs(network, part.dead);
 	const faults = faultSteps(part).map((step, index) => ({
 		...step,
 		id: faultId(network, `${part.kind.slice(0, 6)}${index === 0 ? '' : index}-off`, name),
@@ -100,11 +102,32 @@ export function partOff(
 		},
 		{
 			title: `${on} ${name}`,
+			...(heldMs > 0 && {
+				text: `A switch of an MLAG pair keeps its MLAG ports down for ${formatDurationMs(heldMs)} after it has booted. It answers before it carries them.`,
+			}),
 			commands: [],
 			check: after.check,
-			durationMs: isCable ? SHUTDOWN_MS : BOOT_MS,
+			durationMs: isCable ? SHUTDOWN_MS : BOOT_MS + heldMs,
 			// A switch that is back takes a while to forward, and no expectation would wait for that.
-			scenario: [...faults.map(({id}) => ({heal: id})), {wait: '2min'}, after.expect],
+			scenario: [
+				...faults.map(({id}) => ({heal: id})),
+				{wait: `${Math.ceil(heldMs / 60_000) + 2}min`},
+				after.expect,
+			],
 		},
+	);
+}
+
+/** How long the MLAG ports of these switches stay down after a boot. One that finds no peer waits for the reload timer. */
+export function mlagHoldMs({devices}: Network, booting: ReadonlySet<DeviceId>): number {
+	const unions = devices.flatMap(device =>
+		device.kind === 'switch' && booting.has(device.id) ? (device.union ?? []) : [],
+	);
+	const isWhole = (name: string): boolean => unions.filter(union => union.name === name).length > 1;
+	return Math.max(
+		0,
+		...unions.map(({name, initDelayMs, reloadTimerMs}) =>
+			Math.max(initDelayMs, isWhole(name) ? reloadTimerMs : 0),
+		),
 	);
 }

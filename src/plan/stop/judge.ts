@@ -1,11 +1,10 @@
 /** Whether a stop is allowed by the forecast, and if not, what has to happen first. */
 import type {DeviceId} from '../../core/ids.ts';
 import {shellLine} from '../../core/shell-line.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import type {Loss} from '../../impact/consequence.types.ts';
 import {causeOf, worstFirst} from '../../impact/loss-text.ts';
 import {GENERAL_REPAIRS} from '../../impact/remedies.ts';
-import {areOrIs, nodesText} from '../../outcome/words.ts';
+import {nodesText} from '../../outcome/words.ts';
 import {whyStuck} from '../guests.ts';
 import {nameOf, namesOf, serverPart} from '../parts.ts';
 import {type Start, startOf} from '../state/start.ts';
@@ -39,21 +38,22 @@ function whyNot(assessment: Assessment): string | null {
 		return `even before the stop, ${already}`;
 	}
 	const harm = worstFirst(network, harmOf(assessment));
+	const cutOff = outvotedWithGuests(assessment);
+	const outvoted = `${nodesText(network, cutOff)} would lose quorum with guests running`;
 	if (harm !== null) {
-		return harm;
+		const isTold =
+			cutOff.length === 0 || harmOf(assessment).some(({aspect}) => aspect === 'management');
+		return isTold ? harm : `${outvoted}; ${harm}`;
 	}
 	const [first, ...others] = stuck;
 	if (first !== undefined) {
 		const more = others.length === 1 ? '1 more guest finds' : `${others.length} more guests find`;
 		return whyStuck(start.network, first) + (others.length === 0 ? '' : `; ${more} no place`);
 	}
-	const cutOff = outvotedWithGuests(assessment);
-	return cutOff.length === 0
-		? null
-		: `${nodesText(network, cutOff)} would lose quorum, and ${areOrIs(cutOff)} running guests`;
+	return cutOff.length === 0 ? null : outvoted;
 }
 
-const outvotedWithGuests = ({outvoted, network, start}: Assessment): readonly DeviceId[] =>
+export const outvotedWithGuests = ({outvoted, network, start}: Assessment): readonly DeviceId[] =>
 	outvoted.filter(node =>
 		network.workload.services.some(({name, server}) => server === node && !start.off.has(name)),
 	);
@@ -81,11 +81,13 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 		return {first: `take ${nodesText(design, [...maintenance])} out of maintenance first`};
 	}
 	const nodes = nodesInTheWay(assessment).map(node => serverPart(design, node));
-	if (nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
-		const command = stopCommand(start, [...nodes, ...parts]);
+	// With every user of a store shut down, its loss would go unnoticed.
+	const isLocal = !harmOf(assessment).some(({aspect}) => aspect === 'storage');
+	if (isLocal && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
+		const flags = shellLine(nodes.flatMap(node => ['--stop', nameOf(node)]));
 		return {
 			first: `empty and shut down ${namesOf(nodes)} first`,
-			advice: [`\`${command}\` has the steps for both.`],
+			advice: [`With \`${flags}\` added, this command has the steps for all of it.`],
 		};
 	}
 	if (parts.length > 1 && parts.every(part => isAllowed(start, [part]))) {
@@ -113,16 +115,4 @@ function generalAdvice(assessment: Assessment): readonly string[] {
 			: ['Shut down guests that you can spare, or make a place for them on another node.'];
 	}
 	return [`Only a change to the cluster avoids this. ${GENERAL_REPAIRS[cause]}`];
-}
-
-function stopCommand({file, down}: Start, parts: readonly Failure[]): string {
-	const flags = (flag: string, some: readonly Failure[]) =>
-		some.flatMap(one => [flag, nameOf(one)]);
-	return shellLine([
-		'ringproof',
-		'plan',
-		file,
-		...flags('--stop', parts),
-		...flags('--down', down),
-	]);
 }

@@ -5,6 +5,7 @@ import {copyLayout, shortageOf} from '../../network/queries/ceph-copies.ts';
 import {ringPath} from '../../network/queries/reach.ts';
 import {named, nodesText} from '../../outcome/words.ts';
 import type {Link, Live} from '../state/live.types.ts';
+import {votesOf} from '../state/start.ts';
 import {osdHostsAmong} from '../steps/ceph.ts';
 import type {Assessment} from './assess.ts';
 import type {Objection} from './judge.ts';
@@ -14,6 +15,13 @@ export function liveObjection(assessment: Assessment): Objection | null {
 	const {live} = assessment.start;
 	const rules = [tooFewVotes, lastLink, cephCopies, haNotReady];
 	return live === null ? null : (rules.map(rule => rule(assessment, live)).find(Boolean) ?? null);
+}
+
+/** The forecast would blame the design for it, so this comes first. */
+export function staleVotes(assessment: Assessment): Objection | null {
+	const {live, design} = assessment.start;
+	const hasMore = design.cluster !== null && (live?.votes?.expected ?? 0) > votesOf(design.cluster);
+	return live !== null && hasMore ? tooFewVotes(assessment, live) : null;
 }
 
 /** corosync may expect more votes than the design has, such as that of a node that was never removed from its list. */
@@ -31,7 +39,7 @@ function tooFewVotes({start, standing}: Assessment, {votes}: Live): Objection | 
 		!standing.powered.has(qdevice.device) &&
 		start.standing.powered.has(qdevice.device);
 	const left = votes.total - lostVotes - (losesArbiter ? qdevice.votes : 0);
-	const designed = members.reduce((sum, member) => sum + member.votes, qdevice?.votes ?? 0);
+	const designed = votesOf(cluster);
 	const isExplained = votes.expected <= designed;
 	if (votes.isQuorate && (left >= votes.needed || (isExplained && cluster.quorum.autoTieBreaker))) {
 		return null;
@@ -144,7 +152,11 @@ function haNotReady({start, moves, halted}: Assessment, {ha}: Live): Objection |
 			first: 'run `ha-manager crm-command arm-ha` first',
 		};
 	}
-	const waiting = full.filter(node => ha.maintenance.has(node) || ha.silent.has(node));
+	const waiting = halted.filter(
+		node =>
+			(ha.maintenance.has(node) && ha.occupied.has(node)) ||
+			(ha.silent.has(node) && full.includes(node)),
+	);
 	return waiting.length === 0
 		? null
 		: {

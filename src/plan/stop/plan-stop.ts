@@ -8,7 +8,7 @@ import type {Start} from '../state/start.ts';
 import {frameOf, healthStep} from '../steps/health.ts';
 import {assess, type Assessment, isHarm} from './assess.ts';
 import {objectionTo} from './judge.ts';
-import {liveObjection} from './objections.ts';
+import {liveObjection, staleVotes} from './objections.ts';
 import {furtherFailures, oneMoreLines} from './one-more.ts';
 import {stopSteps} from './stop-steps.ts';
 import {unreadThatMatters} from './unread.ts';
@@ -44,7 +44,7 @@ export type Verdict = Pick<Plan, 'answer' | 'sections'> & {
 };
 
 export function verdictOn(assessment: Assessment): Verdict {
-	const objection = objectionTo(assessment) ?? liveObjection(assessment);
+	const objection = staleVotes(assessment) ?? objectionTo(assessment) ?? liveObjection(assessment);
 	if (objection !== null) {
 		const {reason, first, advice = []} = objection;
 		return {

@@ -22,6 +22,7 @@ import {
 import {type Gate, partOff, serversOff} from '../steps/power.ts';
 import {type Bracket, faultId, nested, run} from '../steps/shell.ts';
 import {type Assessment, needsDisarming} from './assess.ts';
+import {outvotedWithGuests} from './judge.ts';
 import {stopCost} from './words.ts';
 
 type Manner = {
@@ -115,7 +116,10 @@ function duringGate(assessment: Assessment): Gate {
 	const {design} = start;
 	const running = runningMembers(start).filter(node => standing.powered.has(node));
 	const isLost = (aspect: string): boolean => losses.some(loss => loss.aspect === aspect);
-	const quorate = isLost('management') ? running : running.filter(node => !outvoted.includes(node));
+	const busy = outvotedWithGuests(assessment);
+	const quorate = running.filter(
+		node => isLost('management') || !outvoted.includes(node) || busy.includes(node),
+	);
 	const hasStorage = isLost('storage') || keepsStorage(start.standing, standing);
 	const monitor = design.workload.ceph?.monitors.find(({device}) => standing.powered.has(device));
 	return {

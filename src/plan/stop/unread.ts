@@ -13,6 +13,7 @@ import {named, nodesText} from '../../outcome/words.ts';
 import {findStore} from '../../workload/storage/index.ts';
 import {nameOf, together} from '../parts.ts';
 import type {Live} from '../state/live.types.ts';
+import {nicName} from '../state/members.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {osdHostsAmong} from '../steps/ceph.ts';
 import {addedLosses, type Assessment, isHarm} from './assess.ts';
@@ -52,6 +53,13 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 		others.length > 0 &&
 			`${nodesText(design, halted)} also runs ${named(others)}, which the design lacks; import the cluster again`,
 		doubtfulLink(assessment, live),
+		...assessment.parts.map(part => live.down.find(one => one.part.id === part.id)?.sign),
+		...[...new Set(moves.values())].map(node => {
+			const storages = live.withoutStorage.get(node) ?? [];
+			return (
+				storages.length > 0 && `guests may move to ${node}, where ${named(storages)} is not active`
+			);
+		}),
 	].filter(text => typeof text === 'string');
 }
 
@@ -193,6 +201,6 @@ function isSeen(design: Network, live: Live, failure: Failure): boolean {
 		return failure.damage.tunnels === undefined;
 	}
 	return cablesOf(design, failure).some(({a, b}) =>
-		[a, b].some(({device, port}) => live.nics.get(`${device}.${port}`) === true),
+		[a, b].some(({device, port}) => live.nics.get(nicName({device, port})) === true),
 	);
 }

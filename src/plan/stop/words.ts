@@ -164,6 +164,7 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 	const {design, network, down, live} = start;
 	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
 	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
+	const unplaced = design.workload.services.filter(({name}) => live?.guests.has(name) !== true);
 	const lostHosts = (network.workload.ceph?.osdHosts ?? [])
 		.map(({device}) => device)
 		.filter(host => down.some(({dead}) => dead.has(host)));
@@ -172,6 +173,11 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 			? `${down.length === 0 ? 'Everything' : 'Everything else'} is healthy, and the cluster is as designed: none was read. \`--ssh\`, \`--api\` or \`--report\` reads what is lost already.`
 			: 'The cluster has not changed since it was read, and is cabled and configured as designed; `ringproof audit` compares the two.',
 		...(live?.problems ?? []),
+		...(live === null || unplaced.length === 0
+			? []
+			: [
+					`What was read does not name ${guests(design, unplaced)}, so the design says where each runs.`,
+				]),
 		...(lostHosts.length === 0
 			? []
 			: [

@@ -16,7 +16,7 @@ import {createTimers} from '../hosts/timers.ts';
 import {activeEffects, after, type World} from '../world.ts';
 import {orderFencing, readsDisk} from './fence-order.ts';
 import type {HaContext} from './ha-daemon.ts';
-import {isRunning, losePowerOf, startService, stopService} from './services.ts';
+import {isRunning, losePowerOf, startService, stoppedServices, stopService} from './services.ts';
 
 type Context = HaContext & {readonly fencing: Fencing};
 
@@ -150,6 +150,7 @@ function nodeOf(
 			activeEffects(world).some(effect => effect.kind === 'maintenance' && effect.device === name),
 		// Unlike Proxmox VE's, its files can be written without quorum.
 		files: () => viewFiles(ha.replicas, own, [...new Set([own, ...online()])]),
+		stoppedServices: () => stoppedServices(world),
 		otherGuests: name => ha.otherGuests.get(name) ?? 0,
 		isRunning: (service, on) => isRunning({ha, service, on: deviceId(on)}),
 		start: (service, on) => startService(world, {ha, service, on: deviceId(on)}),
