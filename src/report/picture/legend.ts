@@ -7,6 +7,7 @@ import {guestPortsOf, hostsOf} from '../../network/queries/guest-network.ts';
 import {LOOPBACK} from '../../network/routing.types.ts';
 import {subnetOf} from '../../network/subnet.ts';
 import type {LegendEntry} from './picture.types.ts';
+import {fabricOf} from './storage.ts';
 
 export type Legend = {
 	readonly entries: readonly LegendEntry[];
@@ -40,8 +41,9 @@ export function legendOf(network: Network): Legend {
 			.join(' + ');
 	const cables = network.cables.flatMap(cable => {
 		const ends = [cable.a, cable.b].flatMap(({device}) => devices.get(device) ?? []);
-		const subnets = subnetsAt([cable.a, cable.b]);
-		const name = trafficOn(subnets) || fallbackName(ends, subnets);
+		const fabric = fabricOf(network, cable);
+		const subnets = fabric === null ? subnetsAt([cable.a, cable.b]) : [];
+		const name = fabric === null ? trafficOn(subnets) || fallbackName(ends, subnets) : `storage over ${fabric}`;
 		return ends.some(({kind}) => kind === 'server')
 			? [{part: cable, name, subnets, isTunnel: false}]
 			: [];

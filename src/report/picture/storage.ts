@@ -1,6 +1,8 @@
 /** Arrays and storage servers in the picture. */
-import type {Device, FailureDomain, Network} from '../../network/network.types.ts';
+import type {Cable, Device, FailureDomain, Network} from '../../network/network.types.ts';
 import {arrayOf, arraysOf} from '../../network/queries/arrays.ts';
+import {isHba} from '../../network/queries/hbas.ts';
+import {portOf} from '../../network/queries/lookup.ts';
 import type {StorageArray} from '../../network/workload.types.ts';
 import {sizeText} from '../_sizes.ts';
 import type {Group} from './picture.types.ts';
@@ -44,4 +46,13 @@ export function chassisOf(
 			devices.length === controllers.length &&
 			controllers.every(controller => devices.includes(controller)),
 	);
+}
+
+/** What a cable between HBAs carries; `null`: it is Ethernet. */
+export function fabricOf(network: Network, {a, b}: Cable): string | null {
+	if (![a, b].some(end => isHba(portOf(network, end)))) {
+		return null;
+	}
+	const used = new Set(network.workload.sharedDisks.map(({initiator}) => initiator));
+	return used.has('fc') === used.has('sas') ? 'FC or SAS' : used.has('fc') ? 'FC' : 'SAS';
 }

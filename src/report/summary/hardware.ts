@@ -10,7 +10,7 @@ import {deviceOf} from '../../network/queries/lookup.ts';
 import type {Result} from '../../scoring/result.types.ts';
 import {sizeText} from '../_sizes.ts';
 import {rateOf, speedText} from '../picture/links.ts';
-import {chassisOf} from '../picture/storage.ts';
+import {chassisOf, fabricOf} from '../picture/storage.ts';
 
 /** Equal pieces at one price. */
 export type HardwareItem = NonNullable<Result['hardware']>[number];
@@ -63,7 +63,7 @@ function piecesOf(network: Network): readonly Piece[] {
 		({device}) => device,
 	);
 	const portsOf = (devices: readonly Device['id'][]): string =>
-		speedsText(devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable));
+		speedsText(network, devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable));
 	const devicesOf = (kind: 'server' | 'switch'): readonly Piece[] =>
 		network.devices.flatMap(device =>
 			device.kind === 'router' ||
@@ -138,7 +138,7 @@ function arrayPiece(network: Network, array: StorageArray): Piece {
 const riskPlace = (domain: string): string => domain.replace('shared-risk:', 'sharedRisks.');
 
 function cablePiece(network: Network, cable: Cable): Piece {
-	const common = {name: cable.id, specification: rateText(rateOf(cable))};
+	const common = {name: cable.id, specification: portText(network, cable)};
 	if (cable.kind === 'uplink') {
 		return {...common, places: [`uplinks.${cable.id}`], item: 'Uplink to a provider'};
 	}
@@ -223,12 +223,15 @@ function resourcesText({resources}: Server): string {
 const slowestFirst = (a: Cable, b: Cable): number =>
 	(rateOf(a) ?? Number.MAX_VALUE) - (rateOf(b) ?? Number.MAX_VALUE);
 
-const rateText = (rateBps: number | null): string =>
-	rateBps === null ? 'any speed' : speedText(rateBps);
+/** `25G`, `32G FC`. */
+function portText(network: Network, cable: Cable): string {
+	const [rateBps, fabric] = [rateOf(cable), fabricOf(network, cable)];
+	return (rateBps === null ? 'any speed' : speedText(rateBps)) + (fabric === null ? '' : ` ${fabric}`);
+}
 
 /** `2 × 1G, 2 × 25G`. */
-function speedsText(cables: readonly Cable[]): string {
-	return [...groupBy(cables.toSorted(slowestFirst), rateOf)]
-		.map(([rateBps, {length}]) => `${length} × ${rateText(rateBps)}`)
+function speedsText(network: Network, cables: readonly Cable[]): string {
+	return [...groupBy(cables.toSorted(slowestFirst), cable => portText(network, cable))]
+		.map(([port, {length}]) => `${length} × ${port}`)
 		.join(', ');
 }

@@ -1,6 +1,7 @@
 /** What a device, a cable or the whole cluster is like now, in the few words that stand in the picture, and as one hears it. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Cable, Device, Network} from '../../network/network.types.ts';
+import {isHba} from '../../network/queries/hbas.ts';
 import {isDark, type NodeView} from '../../report/_replay.ts';
 import type {Scene} from '../play/scene.ts';
 import {listed} from './words.ts';
@@ -67,7 +68,7 @@ function designWord(device: Device): string | undefined {
 	}
 	const main =
 		ports.find(({gateway}) => gateway !== null) ??
-		ports.find(({addresses}) => addresses.length > 0);
+		ports.find(port => port.addresses.length > 0 && !isHba(port));
 	return device.role === 'arbiter' ? 'QDevice' : main?.addresses[0]?.address;
 }
 
