@@ -43,7 +43,10 @@ export function legendOf(network: Network): Legend {
 		const ends = [cable.a, cable.b].flatMap(({device}) => devices.get(device) ?? []);
 		const fabric = fabricOf(network, cable);
 		const subnets = fabric === null ? subnetsAt([cable.a, cable.b]) : [];
-		const name = fabric === null ? trafficOn(subnets) || fallbackName(ends, subnets) : `storage over ${fabric}`;
+		const name =
+			fabric === null
+				? trafficOn(subnets) || fallbackName(ends, subnets)
+				: `storage over ${fabric}`;
 		return ends.some(({kind}) => kind === 'server')
 			? [{part: cable, name, subnets, isTunnel: false}]
 			: [];

@@ -63,7 +63,10 @@ function piecesOf(network: Network): readonly Piece[] {
 		({device}) => device,
 	);
 	const portsOf = (devices: readonly Device['id'][]): string =>
-		speedsText(network, devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable));
+		speedsText(
+			network,
+			devices.flatMap(id => ends.get(id) ?? []).map(({cable}) => cable),
+		);
 	const devicesOf = (kind: 'server' | 'switch'): readonly Piece[] =>
 		network.devices.flatMap(device =>
 			device.kind === 'router' ||
@@ -226,7 +229,9 @@ const slowestFirst = (a: Cable, b: Cable): number =>
 /** `25G`, `32G FC`. */
 function portText(network: Network, cable: Cable): string {
 	const [rateBps, fabric] = [rateOf(cable), fabricOf(network, cable)];
-	return (rateBps === null ? 'any speed' : speedText(rateBps)) + (fabric === null ? '' : ` ${fabric}`);
+	return (
+		(rateBps === null ? 'any speed' : speedText(rateBps)) + (fabric === null ? '' : ` ${fabric}`)
+	);
 }
 
 /** `2 × 1G, 2 × 25G`. */
