@@ -4,10 +4,13 @@ import {usage} from '../core/errors.ts';
 import {parseSizeBytes} from '../core/units.ts';
 import {
 	type Answers,
+	flagOf,
 	GUESTS_MAX,
 	isBackupInterval,
 	isLimit,
 	NODES,
+	PART_CONDITIONS,
+	PART_QUESTIONS,
 	QUESTIONS,
 } from '../interop/draft/answers.types.ts';
 import {type Draft, draftDesign} from '../interop/draft/draft.ts';
@@ -26,7 +29,7 @@ const size = z
 	.string()
 	.refine(text => (parseSizeBytes(text) ?? 0) > 0, 'expected a size such as 8GiB');
 
-const choices = Object.entries(QUESTIONS).map(
+const choices = Object.entries({...QUESTIONS, ...PART_QUESTIONS}).map(
 	([name, question]) => [name, z.enum(Object.keys(question.choices))] as const,
 );
 
@@ -55,9 +58,15 @@ export function init(given: Partial<Answers> = {}): Draft {
 			'Take the network `redundant`.',
 		);
 	}
-	const flags = Object.entries(answers).flatMap(([name, value]) => [
-		`--${name.replace(/[A-Z]/, '-$&').toLowerCase()}`,
-		String(value),
-	]);
+	for (const [name, {text, holds}] of Object.entries(PART_CONDITIONS)) {
+		if (name in answers && !holds(answers)) {
+			throw usage(
+				'usage',
+				`\`${flagOf(name)}\` takes ${text}.`,
+				'Leave it out, or change that answer.',
+			);
+		}
+	}
+	const flags = Object.entries(answers).flatMap(([name, value]) => [flagOf(name), String(value)]);
 	return draftDesign(answers, shellLine(['ringproof', 'init', ...flags]));
 }

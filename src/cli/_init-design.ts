@@ -9,7 +9,7 @@ import {FILE_LIMITS} from '../files/limits.ts';
 import {ownText} from '../files/own.ts';
 import {filesHere, kindOf, readInput} from '../files/read.ts';
 import {writeWhole} from '../files/write.ts';
-import type {Answers} from '../interop/draft/answers.types.ts';
+import {type Answers, flagOf} from '../interop/draft/answers.types.ts';
 import type {Draft} from '../interop/draft/draft.ts';
 import {GALLERY, type GalleryName, galleryPlace, ownCopy} from '../interop/draft/gallery.ts';
 import {isReport} from '../interop/input/headings.ts';
@@ -38,6 +38,7 @@ export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<
 	await offerImport(terminal);
 	const {text, questions, obstacle} = await firstDraft(flags, terminal);
 	await writeWhole(output, text);
+	terminal.restartClock?.();
 	const onProgress = tellProgress(createProgress(terminal, {quiet: false}));
 	const run = await prove(text, {file: output, onProgress});
 	const {result} = run;
@@ -63,9 +64,7 @@ async function firstDraft(flags: InitFlags, terminal: Terminal): Promise<Draft> 
 	const isOpen = process.stdin.isTTY && yes === undefined && Object.keys(answers).length === 0;
 	const like = named ?? (isOpen ? await askLike(terminal) : undefined);
 	if (like !== undefined) {
-		const ignored = Object.keys(answers).map(
-			key => `--${key.replace(/[A-Z]/g, '-$&').toLowerCase()}`,
-		);
+		const ignored = Object.keys(answers).map(flagOf);
 		if (ignored.length > 0) {
 			terminal.err(
 				`Ignored: ${ignored.join(', ')}. \`--like\` copies its design as it is; leave it out to get a design from your answers.`,

@@ -9,6 +9,8 @@ export type Ticker = {
 	readonly show: (text: string) => void;
 	/** Once this returns, nothing is written until the next `show`. */
 	readonly stop: () => void;
+	/** Later lines count the seconds from now. */
+	readonly restart: () => void;
 };
 
 export type TickerOptions = {
@@ -24,17 +26,18 @@ const STOPS = 1;
 
 /** As text, so that it also runs from the bundle and the single binary. */
 const THREAD = `
-const {parentPort, workerData: {shared, before, after, everyMs, originMs}} = require('node:worker_threads');
+const {parentPort, workerData: {shared, before, after, everyMs}} = require('node:worker_threads');
 const {writeSync} = require('node:fs');
 let line = null;
-let writtenAtMs = originMs;
+let writtenAtMs = 0;
 parentPort.on('message', message => {
 	line = message;
 });
 setInterval(() => {
-	const elapsedMs = Date.now() - originMs;
+	if (line === null) return;
+	const elapsedMs = Date.now() - line.originMs;
 	const dueMs = Math.min(everyMs[1], Math.max(everyMs[0], elapsedMs / 20));
-	if (line === null || Date.now() - writtenAtMs < dueMs || Atomics.compareExchange(shared, ${LOCK}, 0, 1) !== 0) return;
+	if (Date.now() - Math.max(writtenAtMs, line.originMs) < dueMs || Atomics.compareExchange(shared, ${LOCK}, 0, 1) !== 0) return;
 	try {
 		if (Atomics.load(shared, ${STOPS}) === line.stops) {
 			writeSync(2, before + String(Math.floor(elapsedMs / 1000)).padStart(3) + ' s  ' + line.text + after);
@@ -52,13 +55,14 @@ setInterval(() => {
 export function createTicker(options: TickerOptions): Ticker {
 	const shared = new Int32Array(new SharedArrayBuffer(2 * Int32Array.BYTES_PER_ELEMENT));
 	let thread: Worker | null | undefined;
+	let originMs = performance.timeOrigin;
 	return {
+		restart: () => {
+			originMs = Date.now();
+		},
 		show: text => {
-			thread =
-				thread === undefined
-					? start({...options, shared, originMs: performance.timeOrigin})
-					: thread;
-			thread?.postMessage({text, stops: Atomics.load(shared, STOPS)});
+			thread = thread === undefined ? start({...options, shared}) : thread;
+			thread?.postMessage({text, originMs, stops: Atomics.load(shared, STOPS)});
 		},
 		stop: () => {
 			Atomics.add(shared, STOPS, 1);

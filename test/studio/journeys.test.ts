@@ -108,3 +108,49 @@ test.serial('five nodes with Ceph, MLAG and 80 guests', async t => {
 	t.regex(await designOf(page), /^ {2}guest1\.\.80: .*storage: ceph, highlyAvailable: true/m);
 	t.deepEqual(incidents, []);
 });
+
+test.serial('a company with an array, a firewall and two UPSs', async t => {
+	t.timeout(600_000);
+	const {page, incidents} = await visit(t, browser, {...site, viewport, bypassCSP: true});
+	await button(page, 'New cluster').click();
+	const form = page.getByRole('dialog');
+	await form.getByLabel('Guests', {exact: true}).fill('30');
+	t.is(await form.getByLabel('How many controllers').count(), 0, 'asked only of an array');
+	for (const value of ['redundant', 'san', 'company-ha']) {
+		await form.locator(`input[value="${value}"]`).check();
+	}
+	await form.getByLabel('How many controllers').selectOption('one');
+	await form.getByLabel('Which firewall').selectOption('one');
+	await form.getByLabel('How is everything powered?').selectOption('two');
+	t.deepEqual(await violations(page), []);
+	await button(page, 'Create').click();
+
+	await button(page, /^\w+ san1:/).click();
+	await button(page, 'Add controller').click();
+	await button(page, /^\w+ san2:/).waitFor();
+	await enter(page, 'Capacity', '12 TB');
+	await button(page, /^switch switch2:/).click();
+	await page.getByLabel('Power supply').selectOption('ups1');
+	await button(page, /Not ready/).waitFor();
+	await page.getByLabel('Power supply').selectOption('ups2');
+
+	const report = await readyReport(t, page);
+	for (const part of [/san1/, /san2/, /fw1/, /ups1/, /ups2/, /uplink1/]) {
+		t.regex(report, part);
+	}
+	const {servers, switches, arrays} = specOf(await designOf(page));
+	t.like(servers, {node1: {power: ['ups1', 'ups2']}, fw1: {role: 'firewall'}});
+	t.like(switches, {switch1: {power: 'ups1'}, switch2: {power: 'ups2'}});
+	t.like(arrays, {san: {capacity: '12TB', power: ['ups1', 'ups2']}});
+	t.deepEqual(Object.keys(arrays?.['san']?.controllers ?? {}), ['san1', 'san2']);
+
+	await button(page, 'Break').click();
+	await button(page, /^server node1: quorate/).waitFor();
+	const firewall = button(page, /^\w+ fw1:/);
+	await firewall.click();
+	await page.locator('.situation').getByText('Nobody reaches the 30 guests').waitFor();
+	const {width = 0, height = 0} = (await firewall.boundingBox()) ?? {};
+	await firewall.click({position: {x: width - 8, y: height - 8}});
+	await page.getByText('Users reach their guests again.').waitFor();
+	t.deepEqual(incidents, []);
+});

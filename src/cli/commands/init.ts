@@ -2,10 +2,12 @@
 import {InvalidArgumentError, Option} from 'commander';
 import {parseSizeBytes} from '../../core/units.ts';
 import {
+	flagOf,
 	GUEST_SIZE,
 	GUESTS_MAX,
 	isBackupInterval,
 	isLimit,
+	PART_QUESTIONS,
 	QUESTIONS,
 } from '../../interop/draft/answers.types.ts';
 import {GALLERY} from '../../interop/draft/gallery.ts';
@@ -22,6 +24,7 @@ Examples:
   ringproof init
   ringproof init --nodes 3 --where room --network redundant --storage ceph --purpose company-ha
   ringproof init --nodes 5 --guests 80 --network mlag --storage ceph --purpose company-ha --yes
+  ringproof init --nodes 3 --network redundant --storage san --firewall one --power two --purpose company-ha --yes
   ringproof init --like two-nodes-and-a-pi
   ringproof init --nodes 2 --where rented --yes -o pair.yaml
 
@@ -33,9 +36,12 @@ export const init: CliCommand = (program, {terminal, action}) => {
 		.description('create a first design from a few answers, and check it')
 		.addOption(new Option('--like <design>', 'start from a design of the gallery').choices(GALLERY))
 		.option('--nodes <count>', 'number of machines that run guests (2 to 32)', upTo(32));
-	for (const [name, {text, choices}] of Object.entries(QUESTIONS)) {
+	for (const [name, {text, choices}] of Object.entries({...QUESTIONS, ...PART_QUESTIONS})) {
 		command.addOption(
-			new Option(`--${name} <${name}>`, decapitalised(text)).choices(Object.keys(choices)),
+			new Option(
+				`${flagOf(name)} <${name in QUESTIONS ? name : 'answer'}>`,
+				decapitalised(text),
+			).choices(Object.keys(choices)),
 		);
 	}
 	command

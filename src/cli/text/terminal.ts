@@ -13,6 +13,8 @@ export type Terminal = {
 	 * a log. An empty text ends it, and so does anything else that is written.
 	 */
 	readonly status: (text: string) => void;
+	/** The elapsed seconds count from now on, as after questions that a person has answered. */
+	readonly restartClock?: () => void;
 	readonly columns: number;
 	/** A person sits in front of standard error: one changing line instead of one line a step. */
 	readonly interactive: boolean;
@@ -90,6 +92,7 @@ export function processTerminal(): ProcessTerminal {
 				hasStatus = true;
 			}
 		},
+		restartClock: ticker.restart,
 		columns,
 		interactive,
 		outColour: colour(stdout),

@@ -7,7 +7,7 @@ type Powered = {site?: string | undefined; power?: string | string[] | undefined
 /** What has a plug: servers that are no guests, switches and arrays. */
 export function poweredDevices(spec: DesignSpec): ReadonlyMap<string, Powered> {
 	const virtual = new Set(Object.values(spec.services ?? {}).map(({machine}) => machine));
-	const devices = Object.entries<Powered>({...spec.servers, ...spec.switches});
+	const devices = Object.entries<Powered>({...spec.servers, ...spec.switches, ...spec.arrays});
 	return new Map(devices.filter(([name]) => !virtual.has(name)));
 }
 
@@ -51,7 +51,11 @@ export function addUps(spec: DesignSpec): string {
 
 export function removePowerFeed(spec: DesignSpec, name: string): string {
 	entryOf(spec.power, name);
-	for (const device of Object.values<Powered>({...spec.servers, ...spec.switches})) {
+	for (const device of Object.values<Powered>({
+		...spec.servers,
+		...spec.switches,
+		...spec.arrays,
+	})) {
 		if (suppliesOf(device).includes(name)) {
 			setSupplies(
 				device,

@@ -25,7 +25,7 @@ export const QUESTIONS = {
 			local: 'in the machine that runs them',
 			ceph: 'on Ceph, in all machines',
 			gluster: 'on Gluster, a copy in each of two or three machines',
-			san: 'on a storage box that all reach',
+			san: 'on a storage array (SAN or NAS)',
 			zfs: 'on local ZFS, replicated to a second machine',
 		},
 	},
@@ -34,12 +34,99 @@ export const QUESTIONS = {
 		choices: {
 			home: 'the other guests; I start the lost ones again',
 			company: 'the other guests, also when a switch fails',
-			'company-ha': 'all guests: lost ones start elsewhere by themselves',
+			'company-ha': 'all guests: lost ones start elsewhere by themselves, also when a switch fails',
+			'home-ha': 'all guests, as above, but a switch may stop everything (a home with HA)',
 		},
 	},
 } as const;
 
-type Choices = typeof QUESTIONS;
+/** Asked where their conditions hold. The first choice is the default. */
+export const PART_QUESTIONS = {
+	surviveSite: {
+		text: 'May a whole room or site fail?',
+		choices: {
+			no: 'no: I accept that this stops the cluster',
+			yes: 'yes: the other one has to carry on',
+		},
+	},
+	controllers: {
+		text: 'How many controllers does the array have?',
+		choices: {two: 'two, in one chassis', one: 'one'},
+	},
+	protocol: {
+		text: 'How do the machines reach the array?',
+		choices: {
+			iscsi: 'by iSCSI',
+			nfs: 'by NFS',
+			nvme: 'by NVMe/TCP',
+			fc: 'by Fibre Channel, over two switches of its own',
+		},
+	},
+	firewall: {
+		text: 'Which firewall is between the guests and their users?',
+		choices: {
+			none: 'leave it out of the design',
+			one: 'one, on one line: I accept that either cuts users off',
+			pair: 'a pair that shares one address',
+		},
+	},
+	uplinks: {
+		text: 'How many lines lead to the internet?',
+		choices: {
+			two: 'two, one for each firewall',
+			one: 'one: I accept that its failure cuts users off',
+		},
+	},
+	power: {
+		text: 'How is everything powered?',
+		choices: {
+			none: 'leave it out of the design',
+			one: 'by one UPS: I accept that its failure stops everything',
+			two: 'by two UPSs, with two supplies in each machine',
+		},
+	},
+} as const;
+
+export type PartName = keyof typeof PART_QUESTIONS;
+
+type Condition = {readonly text: string; readonly holds: (answers: Partial<Answers>) => boolean};
+
+const ON_PREMISES: Condition = {
+	text: 'machines on your own premises, not `--where rented`',
+	holds: ({where}) => where !== 'rented',
+};
+
+const OWN_ARRAY: Condition = {
+	text: '`--storage san` on your own premises',
+	holds: ({where, storage}) => storage === 'san' && where !== 'rented',
+};
+
+/** What each of these questions takes of the answers before it. */
+export const PART_CONDITIONS: Readonly<Record<PartName, Condition>> = {
+	surviveSite: {
+		text: '`--where rooms` or `--where sites`',
+		holds: ({where}) => where === 'rooms' || where === 'sites',
+	},
+	controllers: OWN_ARRAY,
+	protocol: OWN_ARRAY,
+	firewall: ON_PREMISES,
+	uplinks: {
+		text: '`--firewall pair`',
+		holds: ({where, firewall}) => firewall === 'pair' && where !== 'rented',
+	},
+	power: ON_PREMISES,
+};
+
+export const isAsked = (name: string, answers: Partial<Answers>): boolean =>
+	!Object.hasOwn(PART_CONDITIONS, name) || PART_CONDITIONS[name as PartName].holds(answers);
+
+/** `--guest-cores` for `guestCores`. */
+export const flagOf = (name: string): string =>
+	`--${name.replaceAll(/[A-Z]/g, '-$&').toLowerCase()}`;
+
+type Chosen<Questions extends Record<string, {choices: object}>> = {
+	readonly [Name in keyof Questions]: keyof Questions[Name]['choices'];
+};
 
 /** The size of one guest, where nobody gives it. */
 export const GUEST_SIZE = {guestCores: 2, guestMemory: '8GiB', guestDisk: '100GiB'};
@@ -60,6 +147,6 @@ export type Answers = {
 	readonly backupEvery?: string;
 	/** A rate. */
 	readonly migrationLimit?: string;
-} & Readonly<Partial<typeof GUEST_SIZE>> & {
-		readonly [Name in keyof Choices]: keyof Choices[Name]['choices'];
-	};
+} & Readonly<Partial<typeof GUEST_SIZE>> &
+	Chosen<typeof QUESTIONS> &
+	Partial<Chosen<typeof PART_QUESTIONS>>;

@@ -8,6 +8,7 @@ import {guestsOf, nodeResources} from './guests.ts';
 import {hasArbiter} from './machines.ts';
 import {obstacleOf} from './obstacle.ts';
 import {rentedWiring} from './rented.ts';
+import {requirementsOf} from './requirements.ts';
 import {storageOf} from './storage.ts';
 import {trafficOf} from './traffic.ts';
 import {ownWiring} from './wiring.ts';
@@ -49,7 +50,7 @@ export function draftDesign(answers: Answers, command: string): Draft {
 		},
 		services: guestsOf(answers, storage.disk),
 		traffic: trafficOf(answers),
-		requirements: {purpose: answers.purpose},
+		requirements: requirementsOf(answers, hardware),
 	};
 	notes.questions.splice(0, notes.questions.length, ...byWeight(notes.questions));
 	const head = [

@@ -8,6 +8,7 @@ export const GALLERY = [
 	'vswitch',
 	'five-nodes-two-switches',
 	'company',
+	'company-san',
 	'full-mesh-ceph',
 	'routed-mesh-ceph',
 	'san-two-controllers',
@@ -25,7 +26,7 @@ export type GalleryName = (typeof GALLERY)[number];
 /** As the studio lists them. */
 export const GALLERY_GROUPS: Readonly<Record<string, readonly GalleryName[]>> = {
 	'At home': ['three-mini-pcs', 'two-nodes-and-a-pi', 'old-pcs'],
-	'In a company': ['company', 'five-nodes-two-switches', 'two-firewalls'],
+	'In a company': ['company-san', 'company', 'five-nodes-two-switches', 'two-firewalls'],
 	Storage: [
 		'san-two-controllers',
 		'full-mesh-ceph',

@@ -3,46 +3,100 @@ import type {Answers} from './answers.types.ts';
 
 export type Machine = {
 	readonly name: string;
-	readonly kind: 'node' | 'arbiter' | 'san' | 'backup';
+	readonly kind: 'node' | 'arbiter' | 'controller' | 'backup' | 'firewall';
 	/** The last part of its address in every network; .1 is the gateway's. */
 	readonly host: number;
 	/** Of two rooms or sites. */
 	readonly place: 0 | 1;
+	/** Of two switches and two power feeds, where it has one cable or one supply. */
+	readonly side: 0 | 1;
 	readonly usesStorageNetwork: boolean;
 };
 
 export const nodeNames = ({nodes}: Answers): readonly string[] =>
 	Array.from({length: nodes}, (_, index) => `node${index + 1}`);
 
+export const isHa = ({purpose}: Answers): boolean => purpose.endsWith('-ha');
+
+export const survivesSite = ({surviveSite}: Answers): boolean => surviveSite === 'yes';
+
+/** Guests reach their disks over Ethernet. */
+export const hasNetworkStorage = ({storage, protocol}: Answers): boolean =>
+	storage !== 'local' && storage !== 'zfs' && protocol !== 'fc';
+
 /** Whoever asks for redundancy gets an odd number of votes. */
-export const hasArbiter = ({nodes, network, purpose}: Answers): boolean =>
-	nodes % 2 === 0 && (network !== 'single' || purpose === 'company-ha');
+export const hasArbiter = (answers: Answers): boolean =>
+	answers.nodes % 2 === 0 &&
+	(answers.network !== 'single' || isHa(answers) || survivesSite(answers));
+
+/** Ceph's stretch mode takes two monitors in each place, and one on the arbiter. */
+export const isStretched = (answers: Answers): boolean =>
+	answers.storage === 'ceph' && survivesSite(answers) && hasArbiter(answers) && answers.nodes >= 4;
+
+/** The arbiter has a brick where no third node can, or where the third one has to be in a third place. */
+export const hasArbiterBrick = (answers: Answers): boolean =>
+	answers.storage === 'gluster' &&
+	hasArbiter(answers) &&
+	(answers.nodes === 2 || survivesSite(answers));
 
 export function machinesOf(answers: Answers): readonly Machine[] {
-	const {nodes, storage} = answers;
-	const machines = nodeNames(answers).map((name, index): Machine => ({
-		name,
-		kind: 'node',
-		host: 11 + index,
-		place: index < nodes / 2 ? 0 : 1,
-		usesStorageNetwork: storage !== 'local' && storage !== 'zfs',
-	}));
-	if (hasArbiter(answers)) {
-		const usesStorageNetwork = nodes === 2 && storage === 'gluster';
-		machines.push({name: 'arbiter', kind: 'arbiter', host: 90, place: 0, usesStorageNetwork});
+	const nodes = nodeNames(answers).map((name, index) =>
+		machine(
+			{name, kind: 'node', host: 11 + index},
+			{
+				place: index < answers.nodes / 2 ? 0 : 1,
+				usesStorageNetwork: hasNetworkStorage(answers),
+			},
+		),
+	);
+	const arbiter = machine(
+		{name: 'arbiter', kind: 'arbiter', host: 90},
+		{side: 1, usesStorageNetwork: isStretched(answers) || hasArbiterBrick(answers)},
+	);
+	return [
+		...nodes,
+		...(hasArbiter(answers) ? [arbiter] : []),
+		...controllersOf(answers),
+		...(answers.backupEvery === undefined
+			? []
+			: [machine({name: 'backup', kind: 'backup', host: 110})]),
+		...firewallsOf(answers),
+	];
+}
+
+function machine(
+	identity: Pick<Machine, 'name' | 'kind' | 'host'>,
+	rest: Partial<Machine> = {},
+): Machine {
+	return {...identity, place: 0, side: 0, usesStorageNetwork: false, ...rest};
+}
+
+/** A hoster's storage box shows as one machine. Where a place may fail, each has an array. */
+export function controllersOf(answers: Answers): readonly Machine[] {
+	const {storage, where, controllers} = answers;
+	const each = where === 'rented' || controllers === 'one' ? 1 : 2;
+	const count = storage === 'san' ? each * (survivesSite(answers) ? 2 : 1) : 0;
+	return Array.from({length: count}, (_, index) =>
+		machine(
+			{name: where === 'rented' ? 'san' : `san${index + 1}`, kind: 'controller', host: 101 + index},
+			{place: index < each ? 0 : 1, usesStorageNetwork: hasNetworkStorage(answers)},
+		),
+	);
+}
+
+export function firewallsOf({firewall = 'none'}: Answers): readonly Machine[] {
+	if (firewall !== 'pair') {
+		return firewall === 'one' ? [machine({name: 'fw1', kind: 'firewall', host: 1})] : [];
 	}
-	if (storage === 'san') {
-		machines.push({name: 'san', kind: 'san', host: 100, place: 0, usesStorageNetwork: true});
-	}
-	if (answers.backupEvery !== undefined) {
-		machines.push({name: 'backup', kind: 'backup', host: 110, place: 0, usesStorageNetwork: false});
-	}
-	return machines;
+	return ([0, 1] as const).map(side =>
+		machine({name: `fw${side + 1}`, kind: 'firewall', host: 2 + side}, {side, place: side}),
+	);
 }
 
 export const ROLES = {
 	node: {},
 	arbiter: {role: 'arbiter'},
-	san: {role: 'bystander'},
+	controller: {role: 'bystander'},
 	backup: {role: 'bystander'},
+	firewall: {role: 'firewall'},
 } as const;

@@ -1,8 +1,9 @@
 /** Answers that no choice of hardware makes ready, each with its reason in one sentence. */
 import type {Answers} from './answers.types.ts';
-import {hasArbiter} from './machines.ts';
+import {sharesOneLine} from './firewalls.ts';
+import {hasArbiter, isHa, hasNetworkStorage, survivesSite} from './machines.ts';
 
-const isShared = ({storage}: Answers): boolean => storage !== 'local' && storage !== 'zfs';
+const hasFirewall = ({firewall = 'none'}: Answers): boolean => firewall !== 'none';
 
 const OBSTACLES: readonly (readonly [(answers: Answers) => boolean, string])[] = [
 	[
@@ -10,7 +11,7 @@ const OBSTACLES: readonly (readonly [(answers: Answers) => boolean, string])[] =
 		'Ceph needs three nodes to keep writing without one of them: take a third, or `--storage zfs`.',
 	],
 	[
-		({purpose, storage}) => purpose === 'company-ha' && storage === 'local',
+		answers => isHa(answers) && answers.storage === 'local',
 		'A guest whose only disk is in the failed node cannot start elsewhere: take `--storage zfs` or shared storage.',
 	],
 	[
@@ -22,23 +23,48 @@ const OBSTACLES: readonly (readonly [(answers: Answers) => boolean, string])[] =
 			answers.where === 'rented' &&
 			answers.nodes === 2 &&
 			answers.network === 'single' &&
-			isShared(answers),
+			hasNetworkStorage(answers),
 		'The QDevice can side with the node that has lost the private network and its storage: take `--storage zfs`.',
 	],
 	[
 		answers =>
 			answers.network === 'single' &&
 			answers.where !== 'rented' &&
-			(answers.purpose === 'company-ha' || (answers.purpose === 'company' && isShared(answers))),
-		'With one network, the failure of a switch stops the guests: take `--network redundant`.',
+			(answers.purpose === 'company-ha' ||
+				(answers.purpose === 'company' && hasNetworkStorage(answers))),
+		'With one network, the failure of a switch stops the guests: take `--network redundant`, or accept that with `--purpose home-ha` or `home`.',
 	],
 	[
 		answers =>
 			answers.network === 'single' &&
 			['rooms', 'sites'].includes(answers.where) &&
 			answers.nodes > 3 &&
-			isShared(answers),
+			hasNetworkStorage(answers),
 		'With one line between the two places, its failure cuts guests off from their storage: take `--network redundant`.',
+	],
+	[
+		answers =>
+			answers.network === 'single' &&
+			['rooms', 'sites'].includes(answers.where) &&
+			(answers.firewall === 'pair' || (isHa(answers) && answers.nodes > 3)),
+		'With one line between the two places, its failure cuts guests off from their firewall or their replicas: take `--network redundant`.',
+	],
+	[
+		answers =>
+			answers.network === 'single' && answers.purpose === 'company' && hasFirewall(answers),
+		'With one network, the failure of a switch cuts users off: take `--network redundant`.',
+	],
+	[
+		answers => survivesSite(answers) && answers.nodes % 2 === 1,
+		'With an odd number of nodes, the place that has more of them takes quorum with it: take an even number.',
+	],
+	[
+		answers => survivesSite(answers) && answers.network === 'single',
+		'With one network, the QDevice hangs on the first place and is lost with it: take `--network redundant`.',
+	],
+	[
+		answers => survivesSite(answers) && (answers.firewall === 'one' || sharesOneLine(answers)),
+		'Users are cut off with the place that has the only firewall or line: take `--firewall pair` with two lines.',
 	],
 ];
 

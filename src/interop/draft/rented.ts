@@ -38,12 +38,12 @@ export function rentedWiring(answers: Answers, notes: Notes): Wiring {
 				...(usesStorageNetwork && {rate: '10Gbit'}),
 			};
 		}
-		if (kind !== 'san') {
+		if (kind !== 'controller') {
 			uplinks[`${name}-public`] = {from: `${name}.eth1`, to: 'public'};
 		}
 	}
 	const providers = {private: {preset: 'ovh-vrack'}, public: {preset: 'routed'}} as const;
-	const wiring = {providers, servers, uplinks, links: ['eth0'], forStorage: 'eth0'};
+	const wiring: Wiring = {providers, servers, uplinks, links: ['eth0'], forStorage: ['eth0']};
 	if (answers.network === 'single') {
 		return wiring;
 	}

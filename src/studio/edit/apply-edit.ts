@@ -10,17 +10,18 @@ import {
 	addUplink,
 	firewallsOf,
 } from '../../design/edit/firewalls.ts';
+import {addController, withControllersAsServers} from '../../design/edit/arrays.ts';
 import {addUps, removePowerFeed} from '../../design/edit/power.ts';
 import type {Network} from '../../network/network.types.ts';
 import {addBond, removeBond} from '../../design/edit/bonds.ts';
 import {addCable, moveCable, removeCable} from '../../design/edit/cables.ts';
 import type {Edit} from './edit.types.ts';
 import {changeGuests, removeGuest, setGuestCount} from './guests.ts';
-import {removeDevice} from './remove-device.ts';
+import {removeArray, removeDevice} from './remove-device.ts';
 import {rename} from './rename.ts';
 import {addQdevice, addServer} from '../../design/edit/servers.ts';
 import {dropEmptySections, refuse, set} from '../../design/edit/spec.ts';
-import {removeStorage} from './storage.ts';
+import {addIscsiArray, removeStorage} from './storage.ts';
 import {addLink, addSwitch, pair} from '../../design/edit/switches.ts';
 
 export type Edited = Design & {
@@ -50,6 +51,9 @@ const EDITORS: Editors = {
 		return first === undefined ? addFirewall(spec, network) : addSecondFirewall(spec, first);
 	},
 	'add-uplink': (spec, {firewall}) => addUplink(spec, firewall),
+	'add-array': spec => `${addIscsiArray(spec).note} Move guests to it under Guests’ disks.`,
+	'add-controller': (spec, {array}) => addController(spec, array),
+	'remove-array': (spec, {array}) => removeArray(spec, array),
 	'add-ups': addUps,
 	'remove-feed': (spec, {feed}) => removePowerFeed(spec, feed),
 	'remove-device': (spec, {id}) => removeDevice(spec, id),
@@ -66,12 +70,23 @@ const EDITORS: Editors = {
 	'remove-storage': (spec, {storage}) => removeStorage(spec, storage),
 };
 
+/** They treat an array's controller like any other machine. */
+const WIRING_EDITS: ReadonlySet<Edit['kind']> = new Set([
+	'rename',
+	'remove-device',
+	'add-cable',
+	'move-cable',
+	'add-bond',
+	'remove-bond',
+]);
+
 /** @throws RingproofError (65) that names what is in the way */
 export function applyEdit({text: before, network, file}: Design, edit: Edit): Edited {
 	const editor = EDITORS[edit.kind] as (spec: DesignSpec, edit: Edit, network: Network) => string;
 	let note = '';
 	const text = editDesignData(before, spec => {
-		note = editor(spec, edit, network);
+		const run = (): string => editor(spec, edit, network);
+		note = WIRING_EDITS.has(edit.kind) ? withControllersAsServers(spec, run) : run();
 		dropEmptySections(spec);
 	});
 	try {

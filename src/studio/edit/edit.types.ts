@@ -24,6 +24,10 @@ export type Edit =
 	/** With a line to the internet. Beside the only one, it makes a pair. */
 	| {readonly kind: 'add-firewall'}
 	| {readonly kind: 'add-uplink'; readonly firewall: string}
+	/** With two controllers and an iSCSI disk. */
+	| {readonly kind: 'add-array'}
+	| {readonly kind: 'add-controller'; readonly array: string}
+	| {readonly kind: 'remove-array'; readonly array: string}
 	| {readonly kind: 'add-ups'}
 	| {readonly kind: 'remove-feed'; readonly feed: string}
 	| {readonly kind: 'remove-device'; readonly id: string}

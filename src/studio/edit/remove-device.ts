@@ -2,9 +2,12 @@
 import type {DesignSpec} from '../../design/design.types.ts';
 import {removeCable} from '../../design/edit/cables.ts';
 import {dissolvePair, firewallsOf} from '../../design/edit/firewalls.ts';
+import {withControllersAsServers} from '../../design/edit/arrays.ts';
+import {chassisName} from '../../design/arrays.ts';
+import {WRITTEN_KINDS, writtenStores} from '../../design/storage.ts';
 import {evacuate} from './guests.ts';
 import {deviceReferences, dropAll, replaceInFailures} from '../../design/edit/references.ts';
-import {devicesOf, drop, linesAt, refuse} from '../../design/edit/spec.ts';
+import {devicesOf, drop, entryOf, linesAt, refuse, set} from '../../design/edit/spec.ts';
 import {removeStorage} from './storage.ts';
 import {unpair} from '../../design/edit/switches.ts';
 
@@ -45,6 +48,32 @@ export function removeDevice(spec: DesignSpec, id: string): string {
 		}
 	}
 	return notes.join(' ');
+}
+
+/** With its controllers, and with the disks and shares that it holds unless its mirror goes on serving them. */
+export function removeArray(spec: DesignSpec, name: string): string {
+	const {controllers, mirror} = entryOf(spec.arrays, name);
+	const [preferred] =
+		Object.entries(spec.arrays ?? {}).find(([, other]) => other.mirror?.with === name) ?? [];
+	const partner = mirror?.with ?? preferred;
+	const notes = writtenStores(spec)
+		.filter(({holders}) => holders.includes(name))
+		.map(({kind, store}) => {
+			if (partner === undefined) {
+				return removeStorage(spec, store);
+			}
+			set(spec, {
+				path: ['stack', ...store.split(':'), WRITTEN_KINDS[kind].holdersKey],
+				value: partner,
+			});
+			return `${partner} now holds ${store}.`;
+		});
+	const names = Object.keys(controllers);
+	withControllersAsServers(spec, () => names.forEach(controller => removeDevice(spec, controller)));
+	drop(spec.arrays?.[preferred ?? ''], 'mirror');
+	drop(spec.arrays, name);
+	drop(spec.requirements?.accept, `shared-risk:${chassisName(name)}`);
+	return [`Removed ${name}.`, ...notes].join(' ');
 }
 
 function dropEmptyRisks({sharedRisks = {}}: DesignSpec): void {

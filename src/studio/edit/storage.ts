@@ -1,7 +1,16 @@
 /** Shared storage: added when a guest first asks for it, removed when none uses it. */
 import type {DesignSpec} from '../../design/design.types.ts';
+import {addArray} from '../../design/edit/arrays.ts';
 import {addBox} from '../../design/edit/servers.ts';
-import {drop, networksOf, nodesOf, refuse, set, storagesOf} from '../../design/edit/spec.ts';
+import {
+	drop,
+	freeName,
+	networksOf,
+	nodesOf,
+	refuse,
+	set,
+	storagesOf,
+} from '../../design/edit/spec.ts';
 
 type Ensured = {readonly name: string; readonly note: string};
 
@@ -18,8 +27,6 @@ export function ensureStorage(spec: DesignSpec, wanted: string): Ensured {
 	}
 	const nodes = [...nodesOf(spec)];
 	const over = storageNetwork(spec);
-	const box = (called: string): string =>
-		addBox(spec, {like: nodes.at(-1) ?? '', port: over, name: called, role: 'bystander'});
 	switch (wanted) {
 		case 'ceph': {
 			const monitors = nodes.slice(0, nodes.length >= 5 ? 5 : 3);
@@ -30,18 +37,32 @@ export function ensureStorage(spec: DesignSpec, wanted: string): Ensured {
 			spec.stack.gluster = {over, volumes: {disks: {bricks: nodes.slice(0, 3), clients: nodes}}};
 			return {name: 'gluster:disks', note: `Added a Gluster volume over ${over}.`};
 		case 'nfs': {
-			const server = box('nas');
+			const server = addBox(spec, {
+				like: nodes.at(-1) ?? '',
+				port: over,
+				name: 'nas',
+				role: 'bystander',
+			});
 			set(spec, {path: ['stack', 'nfs', 'disks'], value: {server, clients: nodes, over}});
 			return {name: 'nfs:disks', note: `Added ${server}, with an NFS share over ${over}.`};
 		}
-		case 'iscsi': {
-			const value = {target: box('san'), initiators: nodes, over, protection: 'cluster-lvm'};
-			set(spec, {path: ['stack', 'iscsi', 'disks'], value});
-			return {name: 'iscsi:disks', note: `Added ${value.target}, with an iSCSI disk over ${over}.`};
-		}
+		case 'iscsi':
+			return addIscsiArray(spec);
 		default:
 			return refuse(`The design has no storage \`${wanted}\`.`);
 	}
+}
+
+export function addIscsiArray(spec: DesignSpec): Ensured {
+	const initiators = [...nodesOf(spec)];
+	const over = storageNetwork(spec);
+	const target = addArray(spec, {like: initiators.at(-1) ?? '', port: over});
+	const disk = freeName('disks', Object.keys(spec.stack.iscsi ?? {}));
+	const multipath = {no_path_retry: 'queue'};
+	const value = {target, initiators, over, protection: 'cluster-lvm', multipath};
+	set(spec, {path: ['stack', 'iscsi', disk], value});
+	const note = `Added the array ${target}, with two controllers and an iSCSI disk over ${over}.`;
+	return {name: `iscsi:${disk}`, note};
 }
 
 /** Best a bond, and one that corosync does not use. */

@@ -74,6 +74,7 @@ function Palette() {
 				<Action title="Add QDevice" edit={{kind: 'add-qdevice'}} />
 			)}
 			{network.cluster !== null && <Action title="Add corosync link" edit={{kind: 'add-link'}} />}
+			{spec.arrays === undefined && <Action title="Add array" edit={{kind: 'add-array'}} />}
 			{firewalls.length < 2 && (
 				<Action
 					title={firewalls.length === 0 ? 'Add firewall' : 'Add second firewall'}

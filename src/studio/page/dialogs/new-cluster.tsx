@@ -1,7 +1,15 @@
 /** The questions of `ringproof init`, as a form. */
 import {useState} from 'preact/hooks';
 import {capital} from '../../../core/capital.ts';
-import {GUEST_SIZE, GUESTS_MAX, NODES, QUESTIONS} from '../../../interop/draft/answers.types.ts';
+import {
+	type Answers,
+	GUEST_SIZE,
+	GUESTS_MAX,
+	isAsked,
+	NODES,
+	PART_QUESTIONS,
+	QUESTIONS,
+} from '../../../interop/draft/answers.types.ts';
 import {Prose} from '../prose.tsx';
 import {createCluster} from '../work/editing.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
@@ -35,11 +43,20 @@ const NUMBERS = [
 	},
 ];
 
+const ALL_QUESTIONS = Object.entries({...QUESTIONS, ...PART_QUESTIONS});
+
+/** Only the questions that are shown have a value. */
+const choicesIn = (form: FormData): Partial<Answers> =>
+	Object.fromEntries(
+		ALL_QUESTIONS.flatMap(([name]) => (form.has(name) ? [[name, form.get(name)]] : [])),
+	);
+
 export function NewCluster({onClose}: DialogProps) {
+	const [choices, setChoices] = useState<Partial<Answers>>({});
 	const [refusal, setRefusal] = useState('');
 	const create = async (form: FormData): Promise<void> => {
 		const answers = Object.fromEntries([
-			...Object.keys(QUESTIONS).map(name => [name, form.get(name)] as const),
+			...Object.entries(choicesIn(form)),
 			...(form.has('backup') ? [['backupEvery', '1d'] as const] : []),
 			...NUMBERS.map(({name, unit}) => {
 				const number = Number(form.get(name));
@@ -56,6 +73,7 @@ export function NewCluster({onClose}: DialogProps) {
 	return (
 		<Dialog title="New cluster" onClose={onClose}>
 			<form
+				onChange={({currentTarget}) => setChoices(choicesIn(new FormData(currentTarget)))}
 				onSubmit={event => {
 					event.preventDefault();
 					void create(new FormData(event.currentTarget));
@@ -70,10 +88,10 @@ export function NewCluster({onClose}: DialogProps) {
 					))}
 				</div>
 				<div class="columns">
-					{Object.entries(QUESTIONS).map(([name, {text, choices}]) => (
+					{Object.entries(QUESTIONS).map(([name, question]) => (
 						<fieldset key={name}>
-							<legend>{text}</legend>
-							{Object.entries<string>(choices).map(([value, words], index) => (
+							<legend>{question.text}</legend>
+							{Object.entries<string>(question.choices).map(([value, words], index) => (
 								<label key={value} class="choice">
 									<input type="radio" name={name} value={value} defaultChecked={index === 0} />
 									{capital(words)}
@@ -81,6 +99,22 @@ export function NewCluster({onClose}: DialogProps) {
 							))}
 						</fieldset>
 					))}
+				</div>
+				<div class="parts">
+					{Object.entries(PART_QUESTIONS)
+						.filter(([name]) => isAsked(name, choices))
+						.map(([name, question]) => (
+							<label key={name}>
+								{question.text}
+								<select name={name}>
+									{Object.entries<string>(question.choices).map(([value, words]) => (
+										<option key={value} value={value}>
+											{capital(words)}
+										</option>
+									))}
+								</select>
+							</label>
+						))}
 				</div>
 				<label class="choice">
 					<input type="checkbox" name="backup" />A backup server, with a backup every day

@@ -1,9 +1,11 @@
 /** A server, a switch or a provider's network. */
+import {arrayWithController, machinePath, machinesOf} from '../../../design/arrays.ts';
 import type {DesignSpec, ServerSpec} from '../../../design/design.types.ts';
 import type {Edit} from '../../edit/edit.types.ts';
 import {devicesOf, endsFrom, linesAt, matesOf, nicOf} from '../../../design/edit/spec.ts';
 import {chosen} from '../hands.ts';
 import type {Stage} from '../store.ts';
+import {ArrayProperties} from './array.tsx';
 import {Resources} from './cluster.tsx';
 import {
 	Action,
@@ -31,10 +33,13 @@ export function DeviceProperties({
 	readonly id: string;
 }) {
 	const server = spec.servers[id];
+	const array = arrayWithController(spec, id);
 	const isSwitch = Object.hasOwn(spec.switches ?? {}, id);
 	return (
 		<>
 			{server !== undefined && <Server spec={spec} id={id} server={server} />}
+			{array !== undefined && <ArrayProperties spec={spec} name={array} />}
+			{array !== undefined && <Addresses spec={spec} id={id} />}
 			{isSwitch && <Switch spec={spec} id={id} />}
 			<Cables spec={spec} id={id} />
 			<div class="row">
@@ -45,7 +50,7 @@ export function DeviceProperties({
 				{server !== undefined && isSized(server) && (
 					<Action title="Duplicate" edit={{kind: 'add-server', like: id}} />
 				)}
-				{(server !== undefined || isSwitch) && (
+				{(server !== undefined || isSwitch || array !== undefined) && (
 					<Action title={`Remove ${id}`} edit={{kind: 'remove-device', id}} isRemoval />
 				)}
 			</div>
@@ -76,24 +81,12 @@ function Site({spec, id, section}: Props & {readonly section: 'servers' | 'switc
 
 function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 	const {ceph} = spec.stack;
-	const addressed = Object.entries(server.interfaces).filter(
-		([, {address}]) => address !== undefined,
-	);
 	return (
 		<>
 			<Site spec={spec} id={id} section="servers" />
 			<Supplies spec={spec} path={['servers', id]} power={server.power} />
 			{isSized(server) && <Resources spec={spec} servers={[id]} />}
-			<Group title="Addresses">
-				{addressed.map(([port, {address}]) => (
-					<TextField
-						key={port}
-						title={port}
-						value={address}
-						toEdit={setOne(['servers', id, 'interfaces', port, 'address'])}
-					/>
-				))}
-			</Group>
+			<Addresses spec={spec} id={id} />
 			{ceph !== undefined && server.role !== 'firewall' && (
 				<Group title="Ceph">
 					<TextField
@@ -121,6 +114,24 @@ function Server({spec, id, server}: Props & {readonly server: ServerSpec}) {
 				</Group>
 			)}
 		</>
+	);
+}
+
+function Addresses({spec, id}: Props) {
+	const addressed = Object.entries(machinesOf(spec)[id]?.interfaces ?? {}).filter(
+		([, {address}]) => address !== undefined,
+	);
+	return (
+		<Group title="Addresses">
+			{addressed.map(([port, {address}]) => (
+				<TextField
+					key={port}
+					title={port}
+					value={address}
+					toEdit={setOne([...machinePath(spec, id), 'interfaces', port, 'address'])}
+				/>
+			))}
+		</Group>
 	);
 }
 

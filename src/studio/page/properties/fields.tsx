@@ -23,7 +23,7 @@ export const asNumber = (text: string): number | string =>
 	Number.isNaN(Number(text)) ? text : Number(text);
 
 /** `64` and `64 GB` are sizes too. */
-const asSize = (text: string): string =>
+export const asSize = (text: string): string =>
 	/^[\d.]+$/.test(text) ? `${text}GiB` : text.replaceAll(' ', '');
 
 /** `undefined`: they differ, or there are none. */

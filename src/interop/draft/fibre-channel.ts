@@ -1,0 +1,30 @@
+/** Two Fibre Channel fabrics, each with a switch in every place and a port in every node and controller. */
+import type {Answers} from './answers.types.ts';
+import {machinesOf} from './machines.ts';
+import type {Wiring} from './wiring.types.ts';
+
+const RATE = '32Gbit';
+
+export function withFibreChannel(wiring: Wiring, answers: Answers): Wiring {
+	if (answers.protocol !== 'fc') {
+		return wiring;
+	}
+	const {servers, switches = {}, cables = {}} = structuredClone(wiring);
+	const users = machinesOf(answers).filter(({kind}) => kind === 'node' || kind === 'controller');
+	for (const fabric of [1, 2]) {
+		const own = new Set<string>();
+		for (const {name} of users) {
+			const {site, interfaces = {}} = servers[name] ?? {};
+			const to = `${site === undefined ? '' : `${site}-`}fc-switch${fabric}`;
+			own.add(to);
+			switches[to] = site === undefined ? {} : {site};
+			interfaces[`fc${fabric}`] = {kind: 'hba'};
+			cables[`${name}-fc${fabric}`] = {ends: [`${name}.fc${fabric}`, to], rate: RATE};
+		}
+		if (own.size > 1) {
+			const oneWayDelay = cables['line1']?.oneWayDelay;
+			cables[`fc-line${fabric}`] = {ends: [...own], oneWayDelay, rate: RATE};
+		}
+	}
+	return {...wiring, servers, switches, cables, forStorage: ['fc1', 'fc2']};
+}
