@@ -79,6 +79,7 @@ const planOptions = options({
 	rolling: z.enum(ROLLING_KINDS),
 	shutdown: z.boolean(),
 	down: partNames,
+	reports: files,
 	simulate: z.boolean(),
 });
 

@@ -1,12 +1,14 @@
 /** Work on a running cluster: whether it is safe, and its steps in order. It reads what it is given, and changes nothing. */
 import {EXIT, RingproofError, usage} from '../core/errors.ts';
 import type {Failure} from '../impact/catalogue/failure.types.ts';
+import type {InputFile} from '../interop/import.ts';
 import {findPart, namesOf, uniqueParts} from '../plan/parts.ts';
 import type {Plan} from '../plan/plan.types.ts';
 import {scenarioText} from '../plan/render/scenario.ts';
 import {planRolling, type RollingKind} from '../plan/rolling.ts';
 import {planShutdown} from '../plan/shutdown.ts';
 import {dependsOnTimers, withoutProof, withProof} from '../plan/simulated.ts';
+import {withStateRead} from '../plan/state/on-change.ts';
 import {givenOf, type Start, startOf} from '../plan/state/start.ts';
 import {planStop} from '../plan/stop/plan-stop.ts';
 import {type Design, openDesign} from './design.ts';
@@ -22,6 +24,8 @@ export type PlanOptions = {
 	readonly to?: string | Design;
 	/** Parts that are down already. */
 	readonly down?: string | readonly string[];
+	/** What the running cluster says of itself, such as the output of `pvereport`. Default: it is taken for healthy. */
+	readonly reports?: readonly InputFile[];
 	/** Whether the simulator runs the steps. Default: yes, except for a stop whose failover waits for no timer. */
 	readonly simulate?: boolean;
 	readonly signal?: AbortSignal;
@@ -29,7 +33,7 @@ export type PlanOptions = {
 
 /** @throws RingproofError with every mistake of the text (65), or for a part that the design lacks (64) */
 export async function plan(source: string | Design, options: PlanOptions = {}): Promise<Plan> {
-	const {rolling, shutdown = false, simulate, signal} = options;
+	const {rolling, shutdown = false, reports, simulate, signal} = options;
 	const design = openDesign(source, options.file);
 	const {network, file} = design;
 	const partsOf = (names: PlanOptions['stop'] = []): readonly Failure[] =>
@@ -37,12 +41,16 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 	const [parts, down] = [partsOf(options.stop), partsOf(options.down)];
 	requireOneQuestion([parts.length > 0, rolling !== undefined, shutdown, options.to !== undefined]);
 	requireNotDown(parts, down);
-	const start = startOf(givenOf({design: network, file, down, live: null}));
+	const live =
+		reports === undefined
+			? null
+			: (await import('../plan/state/read-live.ts')).readLive(network, reports);
+	const start = startOf(givenOf({design: network, file, down, live}));
 	const next = options.to === undefined ? null : openDesign(options.to, 'new.yaml');
 	const forecast =
 		next === null
 			? forecastPlan(start, {parts, rolling})
-			: (await import('./_draft-change.ts')).draftChange(design, next, start.down);
+			: withStateRead((await import('./_draft-change.ts')).draftChange(design, next, start.down), start);
 	if (next !== null && forecast.steps.length === 0) {
 		return forecast;
 	}
@@ -51,7 +59,7 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 		(simulate ?? (isTimed && forecast.answer !== 'no'))
 			? await simulated(next ?? design, forecast, signal)
 			: withTimersAssumed(forecast, isTimed);
-	return planned.answer === 'yes' && start.live === null
+	return planned.answer === 'yes' && (live === null || next !== null)
 		? {...planned, reason: `${planned.reason}. This assumes that everything else is healthy`}
 		: planned;
 }

@@ -1,18 +1,19 @@
 /** What `plan` does with its flags. */
 import {extname} from 'node:path';
 import {plan, type PlanOptions} from '../app/plan.ts';
-import {EXIT} from '../core/errors.ts';
+import {EXIT, usage} from '../core/errors.ts';
 import {visibleLine} from '../core/visible.ts';
 import {requireNotInput} from '../files/inputs.ts';
 import {writeWhole} from '../files/write.ts';
 import type {Answer, Plan} from '../plan/plan.types.ts';
 import type {PlanFormat} from '../plan/render/index.ts';
 import {headline} from '../plan/render/words.ts';
+import type {StateFlags} from './_collect-state.ts';
 import {readDesign} from './runs/read-design.ts';
 import {planText} from './text/plan.ts';
 import type {Terminal} from './text/terminal.ts';
 
-export type PlanFlags = Pick<PlanOptions, 'stop' | 'rolling' | 'shutdown' | 'down' | 'simulate'> & {
+export type PlanFlags = StateFlags & Pick<PlanOptions, 'stop' | 'rolling' | 'shutdown' | 'down' | 'simulate'> & {
 	readonly format?: PlanFormat | 'text';
 	readonly json?: boolean;
 	readonly output?: string;
@@ -38,13 +39,26 @@ export async function planDesign(
 	terminal: Terminal,
 ): Promise<number> {
 	const {output} = flags;
-	await requireNotInput(output, [file, newFile ?? file]);
+	await requireNotInput(output, [file, newFile, flags.tokenFile, flags.sshConfig, ...(flags.report ?? [])]);
 	const design = await readDesign(file);
 	const change = newFile === undefined ? {} : {to: await readDesign(newFile)};
+	const state = await stateOf(flags, terminal);
 	terminal.status('Planning');
-	const planned = await plan(design, {...flags, ...change});
+	const planned = await plan(design, {...flags, ...change, ...state});
 	await show(planned, flags, terminal);
 	return EXIT_CODES[planned.answer];
+}
+
+async function stateOf(flags: PlanFlags, terminal: Terminal): Promise<Pick<PlanOptions, 'reports'>> {
+	const {report, ssh, sshConfig, api, tokenFile, fingerprint} = flags;
+	if (sshConfig !== undefined && ssh === undefined) {
+		throw usage('usage', '`--ssh-config` needs `--ssh`.', 'Add `--ssh root@NODE`.');
+	}
+	if ((report ?? ssh ?? api ?? tokenFile ?? fingerprint) === undefined) {
+		return {};
+	}
+	const {collectState} = await import('./_collect-state.ts');
+	return {reports: await collectState(flags, terminal)};
 }
 
 /** Whatever the format, the answer is seen: a file or a pipe may be read by nobody. */

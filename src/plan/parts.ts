@@ -4,6 +4,7 @@ import type {DeviceId} from '../core/ids.ts';
 import {joined} from '../core/name-ranges.ts';
 import {suggest} from '../core/nearest.ts';
 import {shortened} from '../core/visible.ts';
+import {chassisName} from '../design/arrays.ts';
 import {combine} from '../impact/catalogue/combine.ts';
 import type {Failure} from '../impact/catalogue/failure.types.ts';
 import {findFailure} from '../impact/catalogue/failures.ts';
@@ -24,9 +25,10 @@ export const isServer = ({kind}: Failure): boolean => kind === 'server' || kind 
  * @throws RingproofError (64) for a name that the design lacks, or has twice
  */
 export function findPart(network: Network, name: string): Failure {
-	const id = name.replace(/^(node|arbiter):/, 'server:').replace(/^(power|array):/, 'shared-risk:');
+	const id = name.replace(/^(node|arbiter):/, 'server:').replace(/^power:/, 'shared-risk:');
 	const domains = network.failureDomains.filter(({kind}) => kind !== 'overlay');
-	const found = domains.filter(domain => domain.id === id || nameOf(domain) === id);
+	const chassis = `shared-risk:${chassisName(name.replace(/^array:/, ''))}`;
+	const found = domains.filter(domain => [id, chassis].includes(domain.id) || nameOf(domain) === id);
 	const [domain, ...others] = found.length > 0 ? found : cableAt(network, name);
 	if (domain === undefined) {
 		throw usage(

@@ -1,6 +1,7 @@
 /** `ringproof plan DESIGN …`: whether planned work is safe, and its steps. */
 import {Option} from 'commander';
 import type {PlanFlags} from '../_plan-design.ts';
+import {withApiOptions} from './_api-options.ts';
 import type {CliCommand} from './_command.types.ts';
 
 const EXAMPLES = `
@@ -10,11 +11,12 @@ power feed, array or site, by its name in the design. The command changes nothin
 Examples:
   ringproof plan cluster.yaml --stop node2
   ringproof plan cluster.yaml --stop switch1 --down node4
+  ringproof plan cluster.yaml --stop switch1 --ssh root@pve1 root@pve2 root@pve3
   ringproof plan cluster.yaml --rolling nodes --format html -o update.html
   ringproof plan cluster.yaml --shutdown --format scenario -o shutdown.yaml
   ringproof plan three-nodes.yaml four-nodes.yaml -o runbook.md
 
-Exit codes: 0 yes · 1 no · 2 cannot tell · 64 usage · 65 invalid input`;
+Exit codes: 0 yes · 1 no · 2 cannot tell · 64 usage · 65 invalid input · 69 SSH or the API failed`;
 
 const collect = (name: string, names: readonly string[] = []): readonly string[] => [
 	...names,
@@ -22,7 +24,7 @@ const collect = (name: string, names: readonly string[] = []): readonly string[]
 ];
 
 export const plan: CliCommand = (program, {terminal, action}) => {
-	program
+	const command = program
 		.command('plan')
 		.description('say whether a stop, an update or a change is safe, and list its steps')
 		.argument('<design>', 'design file')
@@ -33,6 +35,10 @@ export const plan: CliCommand = (program, {terminal, action}) => {
 		)
 		.option('--shutdown', 'shut everything down, and start it again')
 		.option('--down <part>', 'this is down already (repeatable)', collect)
+		.option('--report <file...>', 'read what is lost already from `pvereport` output, or a folder of it')
+		.option('--ssh <host...>', 'read it from running nodes, such as root@pve1')
+		.option('--ssh-config <file>', 'an ssh_config to use instead of your own');
+	withApiOptions(command)
 		.option('--simulate', 'run the steps in the simulator (default: wherever timers decide)')
 		.option('--no-simulate', 'answer by the forecast alone')
 		.addOption(
