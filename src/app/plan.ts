@@ -50,7 +50,10 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 	const forecast =
 		next === null
 			? forecastPlan(start, {parts, rolling})
-			: withStateRead((await import('./_draft-change.ts')).draftChange(design, next, start.down), start);
+			: withStateRead(
+					(await import('./_draft-change.ts')).draftChange(design, next, start.down),
+					start,
+				);
 	if (next !== null && forecast.steps.length === 0) {
 		return forecast;
 	}

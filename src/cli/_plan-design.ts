@@ -13,11 +13,12 @@ import {readDesign} from './runs/read-design.ts';
 import {planText} from './text/plan.ts';
 import type {Terminal} from './text/terminal.ts';
 
-export type PlanFlags = StateFlags & Pick<PlanOptions, 'stop' | 'rolling' | 'shutdown' | 'down' | 'simulate'> & {
-	readonly format?: PlanFormat | 'text';
-	readonly json?: boolean;
-	readonly output?: string;
-};
+export type PlanFlags = StateFlags &
+	Pick<PlanOptions, 'stop' | 'rolling' | 'shutdown' | 'down' | 'simulate'> & {
+		readonly format?: PlanFormat | 'text';
+		readonly json?: boolean;
+		readonly output?: string;
+	};
 
 const EXIT_CODES: Readonly<Record<Answer, number>> = {
 	yes: EXIT.ready,
@@ -39,7 +40,13 @@ export async function planDesign(
 	terminal: Terminal,
 ): Promise<number> {
 	const {output} = flags;
-	await requireNotInput(output, [file, newFile, flags.tokenFile, flags.sshConfig, ...(flags.report ?? [])]);
+	await requireNotInput(output, [
+		file,
+		newFile,
+		flags.tokenFile,
+		flags.sshConfig,
+		...(flags.report ?? []),
+	]);
 	const design = await readDesign(file);
 	const change = newFile === undefined ? {} : {to: await readDesign(newFile)};
 	const state = await stateOf(flags, terminal);
@@ -49,7 +56,10 @@ export async function planDesign(
 	return EXIT_CODES[planned.answer];
 }
 
-async function stateOf(flags: PlanFlags, terminal: Terminal): Promise<Pick<PlanOptions, 'reports'>> {
+async function stateOf(
+	flags: PlanFlags,
+	terminal: Terminal,
+): Promise<Pick<PlanOptions, 'reports'>> {
 	const {report, ssh, sshConfig, api, tokenFile, fingerprint} = flags;
 	if (sshConfig !== undefined && ssh === undefined) {
 		throw usage('usage', '`--ssh-config` needs `--ssh`.', 'Add `--ssh root@NODE`.');

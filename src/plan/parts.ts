@@ -28,7 +28,9 @@ export function findPart(network: Network, name: string): Failure {
 	const id = name.replace(/^(node|arbiter):/, 'server:').replace(/^power:/, 'shared-risk:');
 	const domains = network.failureDomains.filter(({kind}) => kind !== 'overlay');
 	const chassis = `shared-risk:${chassisName(name.replace(/^array:/, ''))}`;
-	const found = domains.filter(domain => [id, chassis].includes(domain.id) || nameOf(domain) === id);
+	const found = domains.filter(
+		domain => [id, chassis].includes(domain.id) || nameOf(domain) === id,
+	);
 	const [domain, ...others] = found.length > 0 ? found : cableAt(network, name);
 	if (domain === undefined) {
 		throw usage(

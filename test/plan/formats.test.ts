@@ -51,7 +51,10 @@ test('the API shows a node that is offline, and lacks corosync’s links', async
 	const serve = (down: readonly number[]) =>
 		apiServer(t, {
 			'/nodes': {
-				data: [1, 2, 3].map(node => ({node: `node${node}`, status: down.includes(node) ? 'offline' : 'online'})),
+				data: [1, 2, 3].map(node => ({
+					node: `node${node}`,
+					status: down.includes(node) ? 'offline' : 'online',
+				})),
 			},
 			...Object.fromEntries(
 				reportsOf({nodes: 3, down, without: /cfgtool/}).map(({name, text}) => [
@@ -83,13 +86,28 @@ test('users’ text stays text in every format', async t => {
 		...planned,
 		title: text,
 		reason: text,
-		steps: step === undefined ? [] : [{...step, title: text, scenario: [{wait: '1s'}], commands: [{on: [text], lines: ['```']}]}],
+		steps:
+			step === undefined
+				? []
+				: [
+						{
+							...step,
+							title: text,
+							scenario: [{wait: '1s'}],
+							commands: [{on: [text], lines: ['```']}],
+						},
+					],
 	};
 	t.notRegex(await renderPlan(planted, 'html'), /<img/);
 	const markdown = await renderPlan(planted, 'markdown');
 	t.notRegex(markdown, /<img|[^\\]\*a/);
 	t.regex(markdown, /````sh\n```\n````/);
-	const {title, steps} = loadScenario(await renderPlan({...planted, title: text.replace('\n', ' ')}, 'scenario'));
+	const {title, steps} = loadScenario(
+		await renderPlan({...planted, title: text.replace('\n', ' ')}, 'scenario'),
+	);
 	t.is(title, text.replace('\n', ' '));
-	t.deepEqual(steps.map(({kind}) => kind), ['wait', 'expect']);
+	t.deepEqual(
+		steps.map(({kind}) => kind),
+		['wait', 'expect'],
+	);
 });

@@ -67,7 +67,13 @@ test(
 	'node1',
 	/^no: HA guests are still on node1/,
 );
-test('a migration has to end first', answerIs, {nodes: 4, guestState: 'migrate'}, 'node2', /^no: .*vm:101/);
+test(
+	'a migration has to end first',
+	answerIs,
+	{nodes: 4, guestState: 'migrate'},
+	'node2',
+	/^no: .*vm:101/,
+);
 test(
 	'scrubbing takes no copy away',
 	answerIs,
@@ -97,10 +103,28 @@ test(
 	'node2',
 	/^yes/,
 );
-test('a dead bond member forbids the other switch', answerIs, {nodes: 3, deadNics: ['2.eth3']}, 'switch1', /^no: .*Bring node2-ceph2 back first/);
+test(
+	'a dead bond member forbids the other switch',
+	answerIs,
+	{nodes: 3, deadNics: ['2.eth3']},
+	'switch1',
+	/^no: .*Bring node2-ceph2 back first/,
+);
 test('it allows its own', answerIs, {nodes: 3, deadNics: ['2.eth3']}, 'switch2', /^yes/);
-test('a dead link with carrier forbids the other switch', answerIs, {nodes: 3, deadLinks: ['3.1']}, 'switch1', /^no: .*Bring node3-ring2 back first/);
-test('so does one between two nodes only', answerIs, {nodes: 3, deadLinks: ['2-3.1']}, 'switch1', /^no: .*link 1 between node2 and node3/);
+test(
+	'a dead link with carrier forbids the other switch',
+	answerIs,
+	{nodes: 3, deadLinks: ['3.1']},
+	'switch1',
+	/^no: .*Bring node3-ring2 back first/,
+);
+test(
+	'so does one between two nodes only',
+	answerIs,
+	{nodes: 3, deadLinks: ['2-3.1']},
+	'switch1',
+	/^no: .*link 1 between node2 and node3/,
+);
 test(
 	'a disarmed manager would not empty a node',
 	answerIs,
@@ -109,16 +133,61 @@ test(
 	/^no: HA is disarmed.*arm-ha/,
 );
 
-test('unread votes matter', answerIs, {nodes: 3, without: /pvecm/}, 'node2', /^cannot-tell: the votes/);
-test('unread Ceph matters for a node', answerIs, {nodes: 3, without: /ceph/}, 'node2', /^cannot-tell: Ceph/);
-test('unread HA matters for a node', answerIs, {nodes: 3, without: /ha-manager/}, 'node2', /^cannot-tell: .*HA is armed/);
-test('unread links matter for a switch', answerIs, {nodes: 3, without: /cfgtool/}, 'switch1', /^cannot-tell: corosync’s links/);
-test('unread bonds matter for a switch', answerIs, {nodes: 3, without: /bonding/}, 'switch1', /^cannot-tell: .*node1-ceph2/);
-test('neither matters for a node', answerIs, {nodes: 3, without: /cfgtool|bonding/}, 'node2', /^yes/);
-test('bonds do not matter for a corosync cable', answerIs, {nodes: 3, without: /bonding|ceph/}, 'node1-ring1', /^yes/);
+test(
+	'unread votes matter',
+	answerIs,
+	{nodes: 3, without: /pvecm/},
+	'node2',
+	/^cannot-tell: the votes/,
+);
+test(
+	'unread Ceph matters for a node',
+	answerIs,
+	{nodes: 3, without: /ceph/},
+	'node2',
+	/^cannot-tell: Ceph/,
+);
+test(
+	'unread HA matters for a node',
+	answerIs,
+	{nodes: 3, without: /ha-manager/},
+	'node2',
+	/^cannot-tell: .*HA is armed/,
+);
+test(
+	'unread links matter for a switch',
+	answerIs,
+	{nodes: 3, without: /cfgtool/},
+	'switch1',
+	/^cannot-tell: corosync’s links/,
+);
+test(
+	'unread bonds matter for a switch',
+	answerIs,
+	{nodes: 3, without: /bonding/},
+	'switch1',
+	/^cannot-tell: .*node1-ceph2/,
+);
+test(
+	'neither matters for a node',
+	answerIs,
+	{nodes: 3, without: /cfgtool|bonding/},
+	'node2',
+	/^yes/,
+);
+test(
+	'bonds do not matter for a corosync cable',
+	answerIs,
+	{nodes: 3, without: /bonding|ceph/},
+	'node1-ring1',
+	/^yes/,
+);
 
 test('a cluster with a node that the design lacks gets no yes', async t => {
-	const {answer, reason} = await forecast(cluster({nodes: 3}), {stop: 'node2', reports: reportsOf({nodes: 4})});
+	const {answer, reason} = await forecast(cluster({nodes: 3}), {
+		stop: 'node2',
+		reports: reportsOf({nodes: 4}),
+	});
 	t.is(answer, 'cannot-tell');
 	t.regex(reason, /which the design lacks/);
 });
@@ -131,5 +200,7 @@ test('a rolling update and a shutdown wait for Ceph too', async t => {
 
 test('files that show no cluster are refused', async t => {
 	const reports = [{name: 'notes.txt', text: 'Buy milk.'}];
-	await t.throwsAsync(forecast(cluster({nodes: 3}), {stop: 'node1', reports}), {message: /notes\.txt/});
+	await t.throwsAsync(forecast(cluster({nodes: 3}), {stop: 'node1', reports}), {
+		message: /notes\.txt/,
+	});
 });

@@ -39,7 +39,9 @@ test('the second switch of an MLAG pair waits until the first carries its ports 
 	const planned = await plan(three, {rolling: 'switches'});
 	t.is(planned.answer, 'yes');
 	t.is(titlesOf(planned).filter(title => title === 'Disarm HA').length, 1);
-	const hasty = JSON.parse(JSON.stringify(planned).replaceAll('"wait":"5min"', '"wait":"1min"')) as Plan;
+	const hasty = JSON.parse(
+		JSON.stringify(planned).replaceAll('"wait":"5min"', '"wait":"1min"'),
+	) as Plan;
 	t.regex((await proved(three, hasty)).why, /stalled for/);
 });
 
@@ -66,7 +68,7 @@ test('a guest that is sent to a rebooting node stays, and stops with its own', a
   - {wait: settled}
   - {fault: node-stop, target: node:node2}
 expect: {services: running}`;
-	t.regex((await proved(design, order('{wait: 1min}'))).why, /web does not run/);
+	t.regex((await proved(design, order('{wait: 1min}'))).why, /web was down/);
 	t.like(await proved(design, order('{wait: formed}')), {outcome: 'passed'});
 });
 
@@ -89,19 +91,31 @@ const GUESTS = '{fault: guests-stop, target: members}';
 const stop = (nodes: string): string => `{fault: node-stop, target: 'node:${nodes}'}`;
 
 test('on battery, disarming HA before the guests stop is safe too', async t => {
-	const order = onBattery(DISARM, GUESTS, '{fault: ceph-noout, target: members}', stop('node1..2'), stop('node3'));
+	const order = onBattery(
+		DISARM,
+		GUESTS,
+		'{fault: ceph-noout, target: members}',
+		stop('node1..2'),
+		stop('node3'),
+	);
 	t.like(await proved(three, order), {outcome: 'passed'});
 });
 
 test('guests that stop after the first hosts hang on Ceph', async t => {
 	const first = "{fault: guests-stop, target: 'node:node1..2'}";
-	const {outcome, why} = await proved(three, onBattery(DISARM, first, stop('node1..2'), stop('node3')));
+	const {outcome, why} = await proved(
+		three,
+		onBattery(DISARM, first, stop('node1..2'), stop('node3')),
+	);
 	t.is(outcome, 'failed');
 	t.regex(why, /vm3 stalled for/);
 });
 
 test('with HA armed, the last node is reset', async t => {
-	t.regex((await proved(three, onBattery(GUESTS, stop('node1..2'), stop('node3')))).why, /node3 was reset/);
+	t.regex(
+		(await proved(three, onBattery(GUESTS, stop('node1..2'), stop('node3')))).why,
+		/node3 was reset/,
+	);
 });
 
 test('HA has to be disarmed in time, and with quorum', async t => {
@@ -122,16 +136,23 @@ test('noout keeps Ceph from marking a host out', async t => {
 			four,
 			`steps: [${first}, ${stop('node4')}, {wait: 11min}]\nexpect: {storage: usable}`,
 		);
-		return events.some(event => event.kind === 'note' && event.topic === 'ceph-rebuild');
+		const steps = events.slice(
+			0,
+			events.findIndex(({kind}) => kind === 'expectation'),
+		);
+		return steps.some(event => event.kind === 'note' && event.topic === 'ceph-rebuild');
 	};
 	t.true(await marks('{wait: 0s}'));
 	t.false(await marks('{fault: ceph-noout, target: node:node4}'));
 });
 
 test('limits since the first expectation leave earlier outages to the list of harm', async t => {
-	const steps = 'steps: [{fault: node-kill, target: node:node1}, {expect: {services: running}}, {wait: 1min}]';
+	const steps =
+		'steps: [{fault: node-kill, target: node:node1}, {expect: {services: running}}, {wait: 1min}]';
 	t.like(await proved(three, `${steps}\nexpect: {downtimeMax: 0s}`), {outcome: 'failed'});
-	t.like(await proved(three, `${steps}\nexpect: {downtimeMax: 0s, since: first-expect}`), {outcome: 'passed'});
+	t.like(await proved(three, `${steps}\nexpect: {downtimeMax: 0s, since: first-expect}`), {
+		outcome: 'passed',
+	});
 	await t.throwsAsync(proved(three, 'steps: []\nexpect: {downtimeMax: 0s, since: first-expect}'), {
 		message: /needs an earlier `expect` step/,
 	});

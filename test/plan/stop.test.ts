@@ -81,13 +81,15 @@ test('a power feed may stop while every device has another', async t => {
 
 test('an array is found by its name, and one of its controllers may stop', async t => {
 	const design = arrayDesign({protocol: 'iscsi'});
-	const [, array = '', controller = ''] = /^arrays:\n {2}([\w-]+):.*?controllers:\s+\{?([\w-]+):/ms.exec(design) ?? [];
+	const [, array = '', controller = ''] =
+		/^arrays:\n {2}([\w-]+):.*?controllers:\s+\{?([\w-]+):/ms.exec(design) ?? [];
 	t.like(await forecast(design, {stop: array}), {answer: 'no'});
 	t.like(await plan(design, {stop: controller}), {answer: 'yes', evidence: 'simulated'});
 });
 
 test('guests that find no memory elsewhere make it a no', async t => {
-	const services = '{vm1..3: {server: node1..3, storage: ceph, highlyAvailable: true, memory: 40GB}}';
+	const services =
+		'{vm1..3: {server: node1..3, storage: ceph, highlyAvailable: true, memory: 40GB}}';
 	const {answer, reason} = await plan(cluster({nodes: 3, services}), {stop: 'node1'});
 	t.is(answer, 'no');
 	t.regex(reason, /vm1 needs 37.3 GiB of memory/);
@@ -101,8 +103,14 @@ test('guests outside HA are migrated by hand, and local ones are shut down and n
   files: {server: node1, storage: local}`;
 	const planned = await plan(cluster({nodes: 3, services}), {stop: 'node1', simulate: true});
 	t.is(planned.answer, 'yes');
-	t.regex(planned.reason, /files cannot migrate and is shut down meanwhile, and dns restarts to move/);
-	t.regex(commandsOf(planned).join('\n'), /for name in my-db; do\n {2}qm migrate .* node\d --online/);
+	t.regex(
+		planned.reason,
+		/files cannot migrate and is shut down meanwhile, and dns restarts to move/,
+	);
+	t.regex(
+		commandsOf(planned).join('\n'),
+		/for name in my-db; do\n {2}qm migrate .* node\d --online/,
+	);
 	t.regex(commandsOf(planned).join('\n'), /pct migrate .* --restart/);
 });
 

@@ -10,6 +10,7 @@ export const ROOMS = {
 		'explore',
 		'scenario',
 		'advice',
+		'plan',
 		'reality',
 		'cli/gallery',
 		'cli/shipped-designs',

@@ -35,7 +35,10 @@ export const plan: CliCommand = (program, {terminal, action}) => {
 		)
 		.option('--shutdown', 'shut everything down, and start it again')
 		.option('--down <part>', 'this is down already (repeatable)', collect)
-		.option('--report <file...>', 'read what is lost already from `pvereport` output, or a folder of it')
+		.option(
+			'--report <file...>',
+			'read what is lost already from `pvereport` output, or a folder of it',
+		)
 		.option('--ssh <host...>', 'read it from running nodes, such as root@pve1')
 		.option('--ssh-config <file>', 'an ssh_config to use instead of your own');
 	withApiOptions(command)

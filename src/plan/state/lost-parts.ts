@@ -99,15 +99,15 @@ function deadLines(design: Network, live: Known, cables: readonly Cable[]): read
 const isAt = ({a, b}: Cable, device: DeviceId): boolean =>
 	a.device === device || b.device === device;
 
-/** A corosync link on this very NIC is down to every peer that was read, and works between others. */
-function isSilent({cluster}: Network, {links}: Known, nic: PortRef): boolean {
+/** A corosync link on this very NIC is down to every peer, and works between others. */
+function isSilent({cluster}: Network, {links, votes}: Known, nic: PortRef): boolean {
 	const ring = cluster?.rings.find(({addresses}) =>
 		addresses.some(end => nicName(end) === nicName(nic)),
 	);
 	const all = links.filter(({linkNumber}) => linkNumber === ring?.linkNumber);
 	const own = all.filter(({ends}) => ends.includes(nic.device));
 	return (
-		own.length > 0 &&
+		own.length === (votes?.members.size ?? 0) - 1 &&
 		own.every(({isConnected}) => !isConnected) &&
 		all.some(({isConnected}) => isConnected)
 	);

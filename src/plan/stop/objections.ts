@@ -31,8 +31,10 @@ function tooFewVotes({start, standing}: Assessment, {votes}: Live): Objection | 
 		return null;
 	}
 	const {members, qdevice} = cluster;
+	const remaining =
+		standing.quorate?.size === 0 ? standing.powered : (standing.quorate ?? standing.powered);
 	const lostVotes = members
-		.filter(({device}) => votes.members.has(device) && standing.quorate?.has(device) !== true)
+		.filter(({device}) => votes.members.has(device) && !remaining.has(device))
 		.reduce((sum, member) => sum + member.votes, 0);
 	const losesArbiter =
 		qdevice !== null &&

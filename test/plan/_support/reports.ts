@@ -22,7 +22,8 @@ export type State = {
 	readonly without?: RegExp;
 };
 
-const numbers = (count: number): readonly number[] => Array.from({length: count}, (_, index) => index + 1);
+const numbers = (count: number): readonly number[] =>
+	Array.from({length: count}, (_, index) => index + 1);
 
 /** One for each node that runs. */
 export function reportsOf(state: State): readonly InputFile[] {
@@ -54,7 +55,8 @@ export function reportsOf(state: State): readonly InputFile[] {
 
 const hostOf = ({guestsOn}: State, guest: number): number => guestsOn?.[guest - 1] ?? guest;
 
-const isDead = ({deadNics}: State, node: number, nic: string): boolean => deadNics?.includes(`${node}.${nic}`) === true;
+const isDead = ({deadNics}: State, node: number, nic: string): boolean =>
+	deadNics?.includes(`${node}.${nic}`) === true;
 
 function addresses(state: State, node: number): string {
 	return ['eth0', 'eth1', 'eth2', 'eth3']
@@ -67,7 +69,8 @@ function addresses(state: State, node: number): string {
 
 function bond(state: State, node: number): string {
 	const members = ['eth2', 'eth3'].map(
-		nic => `Slave Interface: ${nic}\nMII Status: ${isDead(state, node, nic) ? 'down' : 'up'}\nAggregator ID: 1\n`,
+		nic =>
+			`Slave Interface: ${nic}\nMII Status: ${isDead(state, node, nic) ? 'down' : 'up'}\nAggregator ID: 1\n`,
 	);
 	return `Ethernet Channel Bonding Driver: v6.14.8-2-pve
 
@@ -107,7 +110,12 @@ function links({deadLinks = []}: State, own: number, up: readonly number[]): str
 		.filter(peer => peer !== own)
 		.map(peer => {
 			const lines = [0, 1].map(link => {
-				const isDown = [`${own}.${link}`, `${peer}.${link}`, `${own}-${peer}.${link}`, `${peer}-${own}.${link}`].some(name => deadLinks.includes(name));
+				const isDown = [
+					`${own}.${link}`,
+					`${peer}.${link}`,
+					`${own}-${peer}.${link}`,
+					`${peer}-${own}.${link}`,
+				].some(name => deadLinks.includes(name));
 				return `   LINK: ${link} udp (10.${link + 1}.0.${own}->10.${link + 1}.0.${peer}) enabled ${isDown ? '' : 'connected '}mtu: 1397`;
 			});
 			return `nodeid: ${peer} reachable\n${lines.join('\n')}\n`;
@@ -116,24 +124,32 @@ function links({deadLinks = []}: State, own: number, up: readonly number[]): str
 }
 
 function haStatus(state: State): string {
-	const {nodes, fencing = 'armed (CRM watchdog active)', maintenance = [], guestState = 'started'} = state;
+	const {
+		nodes,
+		fencing = 'armed (CRM watchdog active)',
+		maintenance = [],
+		guestState = 'started',
+	} = state;
 	const time = 'Tue Mar  4 09:12:44 2025';
 	return [
 		'quorum OK',
 		`master node1 (active, ${time})`,
 		`fencing ${fencing}`,
 		...numbers(nodes).map(
-			node => `lrm node${node} (${maintenance.includes(node) ? 'maintenance mode' : 'active'}, watchdog active, ${time})`,
+			node =>
+				`lrm node${node} (${maintenance.includes(node) ? 'maintenance mode' : 'active'}, watchdog active, ${time})`,
 		),
 		...numbers(nodes).map(
-			guest => `service vm:${100 + guest} (node${hostOf(state, guest)}, ${guest === 1 ? guestState : 'started'})`,
+			guest =>
+				`service vm:${100 + guest} (node${hostOf(state, guest)}, ${guest === 1 ? guestState : 'started'})`,
 		),
 	].join('\n');
 }
 
 function cephStatus({nodes, down = [], placementGroups = ['128 active+clean']}: State): string {
 	const monitors = numbers(nodes - 1 + (nodes % 2));
-	const names = (isDown: boolean) => monitors.filter(node => down.includes(node) === isDown).map(node => `node${node}`);
+	const names = (isDown: boolean) =>
+		monitors.filter(node => down.includes(node) === isDown).map(node => `node${node}`);
 	const out = names(true).length === 0 ? '' : `, out of quorum: ${names(true).join(', ')}`;
 	return `  services:
     mon: ${monitors.length} daemons, quorum ${names(false).join(',')} (age 2m)${out}
