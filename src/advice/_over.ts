@@ -1,6 +1,8 @@
 /** The places where a design says which interface something runs over. */
+import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {nodesOf} from '../design/edit/spec.ts';
+import {HBA_KINDS, writtenStores} from '../design/storage.ts';
 
 export type Over = string | Record<string, string>;
 
@@ -37,36 +39,26 @@ export function rewriteStorageOvers(
 	rewrite: Rewrite,
 	only?: string,
 ): void {
-	const {ceph, gluster} = stack;
+	const {ceph} = stack;
 	const isMeant = (name: string): boolean =>
 		only === undefined || only === name || only.startsWith(`${name}:`);
-	const some = <Store>(kind: string, stores: Record<string, Store> = {}): readonly Store[] =>
-		Object.entries(stores)
-			.filter(([name]) => isMeant(`${kind}:${name}`))
-			.map(([, store]) => store);
 	if (ceph !== undefined && isMeant('ceph')) {
 		const hosts = Object.keys(ceph.osds ?? {});
 		ceph.over = rewrite(ceph.over, [...nodesOf({stack, ...draft}), ...ceph.monitors, ...hosts]);
 		ceph.cluster_network &&= rewrite(ceph.cluster_network, hosts);
 	}
-	if (gluster !== undefined && isMeant('gluster')) {
-		const users = Object.values(gluster.volumes).flatMap(({bricks, clients = []}) => [
-			...bricks,
-			...clients,
-		]);
-		gluster.over = rewrite(gluster.over, users);
-	}
-	for (const disk of some('iscsi', stack.iscsi)) {
-		const users = [...disk.initiators, disk.target].flat();
-		disk.over = Array.isArray(disk.over)
-			? disk.over.map(path => rewrite(path, users))
-			: rewrite(disk.over, users);
-	}
-	for (const share of [...some('nfs', stack.nfs), ...some('smb', stack.smb)]) {
-		share.over = rewrite(share.over, [...share.clients, share.server]);
-	}
-	for (const resource of some('drbd', stack.drbd)) {
-		resource.over = rewrite(resource.over, [...resource.nodes, ...(resource.diskless ?? [])]);
+	// Gluster's volumes share one network. HBAs are no interfaces that anything else could use.
+	const stores = writtenStores({stack}).filter(({kind}) => !HBA_KINDS.includes(kind));
+	for (const [network, sharing] of groupBy(stores, store => store.network)) {
+		if (sharing.some(({kind, store}) => isMeant(store) || only === kind)) {
+			// An array offers its ports in the hosts' subnet by itself.
+			const users = sharing
+				.flatMap(({holders, clients = []}) => [...holders, ...clients])
+				.filter(name => Object.hasOwn(draft.servers, name));
+			network.over = Array.isArray(network.over)
+				? network.over.map(path => rewrite(path, users))
+				: rewrite(network.over, users);
+		}
 	}
 }
 

@@ -1,10 +1,10 @@
+import {writtenStores} from '../design/storage.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {nodesOf} from '../design/edit/spec.ts';
 import type {Service} from '../network/workload.types.ts';
 import {findStore, sharedStores} from '../workload/storage/index.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
-import {clientsByStore} from './_new-node.ts';
 import {overWith, rewriteStorageOvers} from './_over.ts';
 import type {Problem} from './_problems.ts';
 import {named, repair, unique} from './_repair.ts';
@@ -44,11 +44,10 @@ function access({spec, network}: DesignAsWritten, guests: readonly Service[]): r
 			id: `guest-disks:${store}`,
 			title: `Give ${named(blind)} access to ${store}.`,
 			change(draft) {
-				const resource = draft.stack.drbd?.[store.replace('drbd:', '')];
-				(resource === undefined
-					? clientsByStore(draft).get(store)
-					: (resource.diskless ??= [])
-				)?.push(...blind);
+				writtenStores(draft)
+					.find(one => one.store === store)
+					?.editClients()
+					.push(...blind);
 				rewriteStorageOvers(
 					draft,
 					(over, users) => overWith(over, users, (_, port) => port ?? like),

@@ -1,4 +1,5 @@
 import type {DeviceId} from '../core/ids.ts';
+import {arrayWithController} from '../design/arrays.ts';
 import type {Network} from '../network/network.types.ts';
 import {diskUsage} from '../workload/capacity.ts';
 import {rebuildGroups, usableBytes} from '../workload/storage/_ceph-capacity.ts';
@@ -12,7 +13,7 @@ const FILL_RATIO = 0.8;
 
 export const moreDisk: Change = {
 	id: 'more-disk',
-	propose({network}, {cause}) {
+	propose({spec, network}, {cause}) {
 		const disks = new Map(
 			network.devices.flatMap(device => {
 				const bytes = device.kind === 'server' ? device.resources?.diskBytes : null;
@@ -22,20 +23,29 @@ export const moreDisk: Change = {
 		const {servers, sizeGiB} =
 			cause === 'disks-fit' ? forWholeDisks(network) : forCeph(network, disks);
 		const small = servers.filter(server => (disks.get(server) ?? Infinity) < sizeGiB * GIB);
+		// The controllers of an array have one capacity.
+		const owners = new Map(
+			small.map(server => [arrayWithController(spec, server) ?? server, server]),
+		);
 		const diskGiB = Math.ceil(
-			small.reduce((sum, server) => sum + sizeGiB - (disks.get(server) ?? 0) / GIB, 0),
+			[...owners.values()].reduce(
+				(sum, server) => sum + sizeGiB - (disks.get(server) ?? 0) / GIB,
+				0,
+			),
 		);
 		return small.length === 0
 			? []
 			: [
 					repair({
 						id: `more-disk:${sizeGiB}GiB`,
-						title: `Raise the disk space of ${named(small)} to ${sizeGiB} GiB each.`,
+						title: `Raise the disk space of ${named([...owners.keys()])} to ${sizeGiB} GiB${owners.size === 1 && spec.arrays !== undefined ? '' : ' each'}.`,
 						purchase: {diskGiB},
-						change: draft =>
-							small.forEach(server =>
-								Object.assign(draft.servers[server]?.resources ?? {}, {disk: `${sizeGiB}GiB`}),
-							),
+						change(draft) {
+							for (const name of owners.keys()) {
+								Object.assign(draft.servers[name]?.resources ?? {}, {disk: `${sizeGiB}GiB`});
+								Object.assign(draft.arrays?.[name] ?? {}, {capacity: `${sizeGiB}GiB`});
+							}
+						},
 					}),
 				];
 	},

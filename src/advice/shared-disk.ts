@@ -1,19 +1,19 @@
+import {writtenDisks} from '../design/storage.ts';
 import type {Change} from './_change.ts';
 import {named, repair} from './_repair.ts';
 
-/** Locks on an iSCSI disk that several servers write to, and requests that wait for a path instead of failing. */
+/** Locks on a disk that several servers write to, and requests that wait for a path instead of failing. */
 export const sharedDisk: Change = {
 	id: 'shared-disk',
-	propose({spec, network}, {cause}) {
-		const disks = Object.entries(spec.stack.iscsi ?? {});
+	propose({network}, {cause}) {
 		const isOpen = cause === 'shared-disks-protected';
-		const names = disks
-			.filter(([name, {protection = 'none', over, target, multipath}]) =>
-				isOpen
-					? protection === 'none' && network.cluster?.fencing?.disk !== `iscsi:${name}`
-					: [over, target].some(Array.isArray) && multipath?.no_path_retry !== 'queue',
-			)
-			.map(([name]) => name);
+		// NVMe has no multipath.conf, and its requests wait for ten minutes.
+		const disks = network.workload.sharedDisks.filter(({store, protection, multipath, initiator}) =>
+			isOpen
+				? protection === 'none' && network.cluster?.fencing?.disk !== store
+				: multipath !== null && multipath.noPathWaitMs !== null && initiator !== 'nvme-tcp',
+		);
+		const names = disks.map(({name}) => name);
 		if (names.length === 0 || (isOpen && network.cluster === null)) {
 			return [];
 		}
@@ -23,14 +23,12 @@ export const sharedDisk: Change = {
 				title: isOpen
 					? `Put LVM with cluster locks on ${named(names)}.`
 					: `Set \`no_path_retry queue\` for ${named(names)} in multipath.conf.`,
-				change({stack}) {
-					for (const disk of names.flatMap(name => stack.iscsi?.[name] ?? [])) {
-						Object.assign(
-							disk,
-							isOpen
-								? {protection: 'cluster-lvm'}
-								: {multipath: {...disk.multipath, no_path_retry: 'queue'}},
-						);
+				change(draft) {
+					for (const {kind, name, disk} of writtenDisks(draft)) {
+						const multipath = {...('multipath' in disk && disk.multipath), no_path_retry: 'queue'};
+						if (disks.some(({store}) => store === `${kind}:${name}`)) {
+							Object.assign(disk, isOpen ? {protection: 'cluster-lvm'} : {multipath});
+						}
 					}
 				},
 			}),

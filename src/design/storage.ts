@@ -21,13 +21,18 @@ export const NAMED_KINDS = ['gluster', ...DISK_KINDS, 'drbd', ...SHARE_KINDS] as
 
 export type NamedKind = (typeof NAMED_KINDS)[number];
 
+/** Kinds whose paths run between host bus adapters, and carry no IP. */
+export const HBA_KINDS: readonly NamedKind[] = ['fc', 'sas'];
+
 /** The objects and lists are those of the design, so an edit of one changes the design. */
 type WrittenStore = {
 	/** Servers or arrays that hold its data. */
 	readonly holders: readonly string[];
 	/** Servers that use it, where the design lists them apart from the holders. */
 	readonly clients: string[] | undefined;
-	/** The same list, added to the design with its default where it is left out. */
+	/** Whether its holders use it without being listed as clients. */
+	readonly holdersUseIt: boolean;
+	/** The list of clients, added to the design with its default where it is left out. */
 	readonly editClients: () => string[];
 	/** The entry whose `over` names its network; a list has one network for each path. */
 	readonly network: {over: Over | Over[]};
@@ -60,6 +65,7 @@ const diskKind = (kind: DiskKind): WrittenKind => ({
 		mapStores<DiskSpec>(stack[kind], disk => ({
 			holders: [disk.target].flat(),
 			clients: disk.initiators,
+			holdersUseIt: false,
 			editClients: () => disk.initiators,
 			network: disk,
 		})),
@@ -74,6 +80,7 @@ const shareKind = (kind: ShareKind): WrittenKind => ({
 		mapStores(stack[kind], share => ({
 			holders: [share.server],
 			clients: share.clients,
+			holdersUseIt: false,
 			editClients: () => share.clients,
 			network: share,
 		})),
@@ -91,6 +98,7 @@ export const WRITTEN_KINDS: Readonly<Record<NamedKind, WrittenKind>> = {
 				: mapStores(gluster.volumes, volume => ({
 						holders: volume.bricks,
 						clients: volume.clients,
+						holdersUseIt: volume.clients === undefined,
 						editClients: () =>
 							(volume.clients ??= volume.bricks.slice(0, volume.arbiter === true ? -1 : undefined)),
 						network: gluster,
@@ -109,6 +117,7 @@ export const WRITTEN_KINDS: Readonly<Record<NamedKind, WrittenKind>> = {
 			mapStores(drbd, resource => ({
 				holders: resource.nodes,
 				clients: resource.diskless,
+				holdersUseIt: true,
 				editClients: () => (resource.diskless ??= []),
 				network: resource,
 			})),

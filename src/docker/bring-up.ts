@@ -2,10 +2,11 @@
 import type {CableId, DeviceId} from '../core/ids.ts';
 import type {Effect} from '../engine/effect.types.ts';
 import type {Network} from '../network/network.types.ts';
-import {controllersOf, diskEnds} from '../network/queries/disk-paths.ts';
+import {controllersOf} from '../network/queries/disk-paths.ts';
 import {diskServer} from '../network/queries/disk-server.ts';
 import {userWays} from '../network/queries/user-ways.ts';
 import {serversWithStrictArp} from '../network/queries/shared-segments.ts';
+import {sharedStores} from '../workload/storage/index.ts';
 import {addCable} from './panel/wiring.ts';
 import {capturesOf, type Captures} from './panel/captures.ts';
 import {removeDeadLabs} from './cleanup.ts';
@@ -151,11 +152,9 @@ async function startTunnels(lab: LiveLab): Promise<void> {
 
 /** Whether storage or an address that moves may be reached through a tunnel: its way is not a bare card, or is routed. */
 function needsTunnels({devices, workload}: Network): boolean {
-	const {ceph, gluster, sharedDisks, addresses, services} = workload;
+	const {addresses, services} = workload;
 	const ends = [
-		...(ceph === null ? [] : [...ceph.publicNetwork, ...ceph.clusterNetwork]),
-		...gluster.flatMap(({bricks, clients}) => [...bricks, ...clients]),
-		...sharedDisks.flatMap(diskEnds),
+		...sharedStores({workload}).flatMap(({networks}) => networks.flat()),
 		...addresses.flatMap(({holders}) => holders),
 		...services.flatMap(({users}) => users?.ports ?? []),
 	];

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../core/ids.ts';
 import type {Network, Server} from '../network/network.types.ts';
-import {participants} from '../network/queries/participants.ts';
+import {participants} from '../workload/participants.ts';
 import {pathTo} from '../network/queries/path.ts';
 import {sharedStores} from '../workload/storage/index.ts';
 import type {ProbePath} from './probe.types.ts';

@@ -2,7 +2,7 @@
 import type {CableId} from '../core/ids.ts';
 import type {Cluster} from '../network/cluster.types.ts';
 import type {Network} from '../network/network.types.ts';
-import {participants} from '../network/queries/participants.ts';
+import {participants} from '../workload/participants.ts';
 import type {Path} from '../network/queries/path.types.ts';
 import {ringPath} from '../network/queries/reach.ts';
 import {cablesOf} from '../network/queries/storage-paths.ts';

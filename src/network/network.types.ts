@@ -149,6 +149,11 @@ export type Port = {
 	readonly mac: string;
 	readonly mtuBytes: number;
 	readonly addresses: readonly InterfaceAddress[];
+	/**
+	 * Only on an HBA. It carries no IP, but paths are found by addresses, so it has one from 240.0.0.0/4 (reserved by RFC 1112). That
+	 * is never shown or exported.
+	 */
+	readonly fabricAddress?: InterfaceAddress;
 	/** The default gateway that is reached through this port, as an address without prefix. */
 	readonly gateway: string | null;
 	readonly cable: CableId | null;

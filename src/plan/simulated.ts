@@ -10,6 +10,7 @@ import {switchGroups} from '../network/queries/mlag.ts';
 import {downtimeOf} from '../outcome/downtime.ts';
 import {NOTICEABLE_MS} from '../outcome/outages.ts';
 import type {TestResult} from '../scoring/tests/schema.ts';
+import {sharedStores} from '../workload/storage/index.ts';
 import {isServer} from './parts.ts';
 import type {Plan} from './plan.types.ts';
 import {sentence} from './stop/words.ts';
@@ -31,11 +32,7 @@ export function dependsOnTimers(network: Network, parts: readonly Failure[]): bo
 				device.ports.some(({over}) => over?.kind === 'bridge' && over.ports.length > 1),
 		);
 	const hasTimedStorage =
-		workload.gluster.length +
-			workload.drbd.length +
-			workload.sharedDisks.length +
-			workload.addresses.length >
-		0;
+		sharedStores({workload}).some(({name}) => name !== 'ceph') || workload.addresses.length > 0;
 	const hasSlowBond = devices.some(({ports}) =>
 		ports.some(({over}) => over?.kind === 'bond' && carrierDelayMs(over) > 0),
 	);

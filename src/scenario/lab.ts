@@ -14,7 +14,7 @@ import {
 } from '../engine/workload-state.ts';
 import type {Network} from '../network/network.types.ts';
 import {movedServices} from '../network/queries/moved-services.ts';
-import {participants} from '../network/queries/participants.ts';
+import {participants} from '../workload/participants.ts';
 import {sharedStores} from '../workload/storage/index.ts';
 import {type Agenda, createAgenda} from './agenda.ts';
 import {watchWrites} from './ceph-writes.ts';

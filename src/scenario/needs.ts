@@ -1,5 +1,5 @@
 import type {Network} from '../network/network.types.ts';
-import {participants} from '../network/queries/participants.ts';
+import {participants} from '../workload/participants.ts';
 import type {Needs} from './scenario.types.ts';
 
 /** What the design lacks for the scenario, in a sentence; `null`: nothing. */

@@ -1,4 +1,5 @@
 import test from 'ava';
+import {arrayDesign} from '../_support/realistic/arrays.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {disagreementsIn} from './_support/agreement.ts';
 
@@ -15,3 +16,8 @@ for (const [index, storage] of (
 		);
 	});
 }
+
+test('they agree on a mirrored pair whose hosts see only their own room’s array', async t => {
+	const design = arrayDesign({nodes: 2, mirror: 'with-witness', syncCables: 1, isZoned: true});
+	t.deepEqual(await disagreementsIn(design), []);
+});

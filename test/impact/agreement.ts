@@ -1,10 +1,12 @@
 /**
  * `npm run agreement -- --from 1 --count 500 --journal FILE`: goes on where the journal ends. `--show SEED` prints a design.
  * `--completeness` draws designs with routers, firewalls, arrays, sites and power feeds, and asks their properties instead.
+ * `--arrays` draws clusters with a storage array or a mirrored pair, over every protocol.
  */
 import {appendFileSync, existsSync, readFileSync} from 'node:fs';
 import process from 'node:process';
 import {parseArgs} from 'node:util';
+import {arrayDesign, drawArrayShape} from '../_support/realistic/arrays.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {disagreementsIn} from './_support/agreement.ts';
 import {drawInfrastructure, infrastructureDesign} from '../_support/realistic/infrastructure.ts';
@@ -18,6 +20,7 @@ const {values} = parseArgs({
 		count: {type: 'string', default: '500'},
 		journal: {type: 'string'},
 		show: {type: 'string'},
+		arrays: {type: 'boolean', default: false},
 		completeness: {type: 'boolean', default: false},
 	},
 });
@@ -27,14 +30,17 @@ function withSupplies(seed: number): string {
 	return realisticDesign(seed, seed % 3 === 0 ? {supplies: seed % 2 === 0 ? 'dual' : 'mixed'} : {});
 }
 
+const drawn = (seed: number): string =>
+	values.arrays ? arrayDesign(drawArrayShape(seed)) : withSupplies(seed);
+
 const {designOf, findingsFor} = values.completeness
 	? {
 			designOf: (seed: number) => infrastructureDesign(drawInfrastructure(seed)),
 			findingsFor: async (seed: number) => gapsIn(drawInfrastructure(seed), seed),
 		}
 	: {
-			designOf: withSupplies,
-			findingsFor: async (seed: number) => disagreementsIn(withSupplies(seed)),
+			designOf: drawn,
+			findingsFor: async (seed: number) => disagreementsIn(drawn(seed)),
 		};
 
 if (values.show === undefined) {

@@ -75,3 +75,56 @@ test.serial('a disk with two controllers is there over every path that is left',
 	await engine.heal('controller');
 	t.true(await says('available', 'ca cb'));
 });
+
+const ARRAY = `schemaVersion: 1
+name: array
+title: Two hosts, and an array whose four ports share a subnet
+servers:
+  host1..2: {interfaces: {eth0: {address: 10.2.1.$n/24}}}
+arrays:
+  san:
+    controllers:
+      san1..2: {interfaces: {p1: {address: 10.2.1.10$n/24}, p2: {address: 10.2.1.20$n/24}}}
+switches: {switch1: {}}
+cables:
+  host1..2-eth0: {ends: [host$n.eth0, switch1]}
+  san1..2-p1: {ends: [san$n.p1, switch1]}
+  san1..2-p2: {ends: [san$n.p2, switch1]}
+stack:
+  preset: none
+  iscsi: {lun: {target: san, initiators: [host1..2], over: eth0, protection: cluster-lvm}}
+`;
+
+test.serial(
+	'an array serves its disk with a controller powered off, on either port of the other',
+	async t => {
+		const network = loadNetwork(ARRAY, 'array.yaml');
+		await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+		const writeThrough = async (controllers: string): Promise<boolean> => {
+			const workload = followWorkload();
+			const holds = (history: readonly HistoryEvent[]): boolean => {
+				const views = [...(workload.read(history).stores.get('iscsi:lun')?.values() ?? [])];
+				return views.length === 2 && views.every(({members}) => members.join(' ') === controllers);
+			};
+			return (
+				(await engine.waitFor({title: `writes to ${controllers}`, holds}, WAIT_MS_MAX)) === 'met'
+			);
+		};
+		const cut = (cable: string): Promise<unknown> =>
+			engine.apply(cable, [
+				{kind: 'cut', cable: cableId(cable), direction: 'both', mode: 'silent'},
+			]);
+		await engine.up();
+		t.true(await writeThrough('san1 san2'));
+		await engine.apply('power', [{kind: 'device', device: deviceId('san1'), action: 'kill'}]);
+		t.true(await writeThrough('san2'));
+		await cut('san2-p2');
+		await cut('san2-p1');
+		t.true(await writeThrough(''));
+		// Linux by itself would answer through the first port, which stays cut.
+		await engine.heal('san2-p2');
+		t.true(await writeThrough('san2'));
+		await engine.heal('power');
+		t.true(await writeThrough('san1 san2'));
+	},
+);

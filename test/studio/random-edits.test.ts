@@ -10,7 +10,8 @@ import {specOf} from '../../src/design/load-design.ts';
 import {PURPOSES} from '../../src/design/presets/purposes.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
 import type {Edit} from '../../src/studio/edit/edit.types.ts';
-import {devicesOf, isSingleNic, linesOf, nodesOf, storagesOf} from '../../src/design/edit/spec.ts';
+import {devicesOf, isSingleNic, linesOf, nodesOf} from '../../src/design/edit/spec.ts';
+import {storeNames} from '../../src/design/storage.ts';
 
 /** `RINGPROOF_EDITS=folder:seed` tries the designs of another folder, with another seed. */
 const [FOLDER, SEED = '1'] = process.env['RINGPROOF_EDITS']?.split(':') ?? [];
@@ -75,7 +76,7 @@ function randomEdit({text}: Design, prng: Prng): Edit {
 		{kind: 'change-guests', names: [guest], to: {storage, server: node}},
 		{kind: 'change-guests', names: guests, to: {highlyAvailable: prng.below(2) === 0}},
 		{kind: 'remove-guest', name: guest},
-		{kind: 'remove-storage', storage: any(storagesOf(spec))},
+		{kind: 'remove-storage', storage: any(storeNames(spec))},
 		{
 			kind: 'set',
 			settings: [{path: ['requirements', 'purpose'], value: any(Object.keys(PURPOSES))}],

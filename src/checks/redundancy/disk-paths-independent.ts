@@ -2,6 +2,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {type Standing, standings} from '../../impact/forecast/standing.ts';
 import type {Network} from '../../network/network.types.ts';
 import {controllersOf, pathsOf} from '../../network/queries/disk-paths.ts';
+import {portKey} from '../../network/queries/lookup.ts';
 import {shareSegment} from '../../network/queries/shared-segments.ts';
 import type {SharedDisk} from '../../network/workload.types.ts';
 import type {Check} from '../check.types.ts';
@@ -18,6 +19,9 @@ const TEXT = {
 		`${foldedList(users)} can lose every path to ${disk} at once, by the failure of ${foldedList(parts)}.`,
 	oneSegment: (disk: string, users: readonly string[]) =>
 		`The paths from ${foldedList(users)} to ${disk} are in one broadcast domain. Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.`,
+	idle: (disk: string, ports: readonly string[]) =>
+		`${foldedList(ports)} ${ports.length === 1 ? 'reaches' : 'reach'} no target of ${disk}, even while nothing has failed.`,
+	connect: 'Check the cables, VLANs and addresses of these interfaces, or take them out of `over`.',
 	ownVlans: 'Give each path its own subnet and VLAN.',
 	remedy:
 		'Run each path over a network card, a cable and a switch of its own, to a port of its own on each controller.',
@@ -56,6 +60,12 @@ export const diskPathsIndependent: Check = {
 		);
 		const [first] = losses;
 		const values = {disks: disks.length, sharedParts: losses.length};
+		for (const {name, multipath} of disks) {
+			const idle = multipath?.idlePorts.map(portKey) ?? [];
+			if (idle.length > 0) {
+				return failed('static', {reason: TEXT.idle(name, idle), remedy: TEXT.connect}, values);
+			}
+		}
 		const mixed = disks.find(disk => usersInOneSegment(network, disk).length > 0);
 		if (first === undefined && mixed !== undefined) {
 			const reason = TEXT.oneSegment(mixed.name, usersInOneSegment(network, mixed));

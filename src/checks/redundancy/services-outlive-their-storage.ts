@@ -1,3 +1,4 @@
+import {arraysServing} from '../../network/queries/arrays.ts';
 import {controllersOf} from '../../network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../network/workload.types.ts';
 import {guestsText} from '../../outcome/words.ts';
@@ -9,7 +10,8 @@ import {lossesOf} from '../../impact/table.ts';
 const TEXT = {
 	noServices: 'No service uses a shared disk.',
 	local: 'Services use shared disks on their own server only.',
-	several: 'Every shared disk has a second controller.',
+	several: (arrays: readonly string[]) =>
+		`Every shared disk has a second controller.${arrays.length === 0 ? '' : ` A failure of the chassis of ${foldedList(arrays, 'or')} still stops its guests.`}`,
 	alone: (targets: readonly string[], guests: string, count: number) =>
 		`If ${foldedList(targets, 'or')} fails, ${guests} ${count === 1 ? 'loses its disk' : 'lose their disks'}.`,
 	remedy:
@@ -36,10 +38,16 @@ export const servicesOutliveTheirStorage: Check = {
 		const alone = users.filter(({lost}) => lost.length > 0);
 		const lost = [...new Set(alone.flatMap(user => user.lost))];
 		const values = {disks: users.length, servicesLost: lost.length, services: services.length};
+		const serving = users.flatMap(({disk}) => arraysServing(network.workload, disk));
+		const unmirrored = [...new Set(serving)]
+			.filter(({mirror}) => mirror === null)
+			.map(({name}) => name);
 		return alone.length === 0
 			? passed(
 					'static',
-					users.some(({disk}) => controllersOf(disk).length > 1) ? TEXT.several : TEXT.local,
+					users.some(({disk}) => controllersOf(disk).length > 1)
+						? TEXT.several(unmirrored)
+						: TEXT.local,
 					values,
 				)
 			: failed(

@@ -7,6 +7,8 @@ const TEXT = {
 	unstated: 'No server that holds whole guest disks states its disk space.',
 	figures: ({server, localBytes, copyBytes, totalBytes}: DiskUsage) =>
 		`Guest disks${copyBytes > 0 ? ' and replicas' : ''} need ${formatGiB(localBytes + copyBytes)} on ${server}, which has room for ${formatGiB(totalBytes ?? 0)}.`,
+	array: (name: string, {copyBytes, totalBytes}: DiskUsage) =>
+		`Guest disks need ${formatGiB(copyBytes)} on the array ${name}, which has room for ${formatGiB(totalBytes ?? 0)}.`,
 	full: ' Once they fill it, writes fail.',
 	unchecked: (servers: readonly string[]) =>
 		servers.length === 0 ? '' : ` Not checked, for lack of a \`disk\`: ${foldedList(servers)}.`,
@@ -33,12 +35,18 @@ export const disksFit: Check = {
 		}
 		const over = stated.filter(server => freeBytes(server) < 0);
 		const values = {servers: stated.length, overfull: over.length};
-		const figures = TEXT.figures(tightest);
+		const arrayWith = ({server}: DiskUsage): string | undefined =>
+			network.workload.arrays.find(({controllers}) => controllers.includes(server))?.name;
+		const namesOf = (some: readonly DiskUsage[]): readonly string[] => [
+			...new Set(some.map(one => arrayWith(one) ?? one.server)),
+		];
+		const array = arrayWith(tightest);
+		const figures = array === undefined ? TEXT.figures(tightest) : TEXT.array(array, tightest);
 		if (over.length === 0) {
-			const unstated = usage.filter(one => !stated.includes(one)).map(({server}) => server);
+			const unstated = namesOf(usage.filter(one => !stated.includes(one)));
 			return passed('static', figures + TEXT.unchecked(unstated), values);
 		}
-		const remedy = TEXT.remedy(over.map(({server}) => server));
+		const remedy = TEXT.remedy(namesOf(over));
 		// Local disks alone are often thin-provisioned, and no failover depends on them.
 		const gate = over.some(({copyBytes}) => copyBytes > 0);
 		return {...failed('static', {reason: figures + TEXT.full, remedy}, values), gate};

@@ -1,5 +1,6 @@
 /** Where a design names a device, an interface, a cable or a guest. A server may be called `ceph` or `eth0`, so the place decides. */
 import type {DesignSpec} from '../design.types.ts';
+import {WRITTEN_KINDS} from '../storage.ts';
 import {deviceOf, drop, renameKey} from './spec.ts';
 
 export type Reference = {
@@ -14,9 +15,16 @@ export type Reference = {
 const ANY = '[^.]+';
 const under = (...paths: readonly string[]): RegExp => new RegExp(`^(?:${paths.join('|')})$`);
 
+const storeAt = (path: readonly string[]): string => ['stack', ...path, ANY].join('\\.');
+const STORE = `(?:${Object.values(WRITTEN_KINDS)
+	.map(({path}) => storeAt(path))
+	.join('|')})`;
+const MIRROR = `arrays\\.${ANY}\\.mirror`;
+
 /** One interface for all servers, or one for each. */
 const OVER = [
 	`stack\\..*\\.(?:over|cluster_network)`,
+	`${MIRROR}\\.(?:over|witnessOver)`,
 	`addresses\\.${ANY}\\.(?:over|track)`,
 	`services\\.${ANY}\\.network`,
 	`traffic\\.${ANY}\\.over`,
@@ -24,6 +32,7 @@ const OVER = [
 ].join('|');
 
 const DEVICE_KEYS = under(
+	`${STORE}\\.zoning\\.${ANY}`,
 	`(?:servers|switches|providers|hosts|hosts\\.${ANY}\\.except|${OVER})\\.${ANY}`,
 	`stack\\.(?:ceph\\.osds|sanlock\\.hosts|routing\\.addresses|fencing\\.(?:at|pcmk_delay_base))\\.${ANY}`,
 	`(?:addresses\\.${ANY}\\.holders|services\\.${ANY}\\.group|overlays\\.${ANY}\\.(?!reliability)${ANY})\\.${ANY}`,
@@ -35,7 +44,11 @@ const DEVICE_VALUES = under(
 	`services\\.${ANY}\\.(?:server|machine|group|users|gateway|replication\\.to)`,
 	`overlays\\.${ANY}\\.(?:server|clients|members|between|connectTo\\.${ANY})`,
 	`stack\\.(?:ceph\\.(?:monitors|tiebreaker_mon)|corosync\\.quorum\\.device\\.net\\.host|fencing\\.at(?:\\.${ANY})?)`,
-	`stack\\.(?:gluster\\.volumes|iscsi|nfs|smb|drbd)\\.${ANY}\\.(?:bricks|clients|initiators|target|server|nodes|diskless)`,
+	...Object.values(WRITTEN_KINDS).map(
+		({path, holdersKey, clientsKey}) => `${storeAt(path)}\\.(?:${holdersKey}|${clientsKey})`,
+	),
+	`${STORE}\\.zoning\\.${ANY}`,
+	`${MIRROR}\\.(?:with|witness)`,
 );
 
 const INTERFACE_VALUES = under(`(?:${OVER})(?:\\.${ANY})?`);

@@ -1,5 +1,6 @@
 /** Further servers, wired like one that the design has: nodes, a QDevice, a storage box. */
 import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design.types.ts';
+import {writtenStores} from '../storage.ts';
 import {REFUSED_BESIDE_QDEVICE} from '../schema/stack.ts';
 import {isInSubnet} from '../../network/subnet.ts';
 import {nextAddress, routedAddress} from './addresses.ts';
@@ -189,15 +190,11 @@ function joinLike(
 }
 
 /** A node that holds a brick or a DRBD replica uses it without being listed. Its copy holds none, and has to be listed. */
-function joinReplicas({stack}: DesignSpec, like: string, name: string): void {
-	for (const resource of Object.values(stack.drbd ?? {})) {
-		if ([...resource.nodes, ...(resource.diskless ?? [])].includes(like)) {
-			(resource.diskless ??= []).push(name);
-		}
-	}
-	for (const volume of Object.values(stack.gluster?.volumes ?? {})) {
-		if (volume.clients === undefined && volume.bricks.includes(like)) {
-			volume.clients = [...volume.bricks.slice(0, volume.arbiter === true ? -1 : undefined), name];
+function joinReplicas(spec: DesignSpec, like: string, name: string): void {
+	for (const {holders, clients, editClients, holdersUseIt} of writtenStores(spec)) {
+		const isUser = (holdersUseIt && holders.includes(like)) || clients?.includes(like) === true;
+		if (isUser && clients?.includes(name) !== true) {
+			editClients().push(name);
 		}
 	}
 }

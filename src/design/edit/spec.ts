@@ -156,17 +156,6 @@ export function networksOf(spec: DesignSpec): readonly string[] {
 	];
 }
 
-/** The shared storages, by the names that guests use. */
-export function storagesOf({stack}: DesignSpec): readonly string[] {
-	const {gluster, iscsi, nfs, smb, drbd} = stack;
-	return [
-		...(stack.ceph === undefined ? [] : ['ceph']),
-		...Object.entries({gluster: gluster?.volumes, iscsi, nfs, smb, drbd}).flatMap(
-			([kind, entries = {}]) => Object.keys(entries).map(name => `${kind}:${name}`),
-		),
-	];
-}
-
 export function isSingleNic({interfaces}: ServerSpec, nic: string): boolean {
 	return (
 		Object.hasOwn(interfaces, nic) &&

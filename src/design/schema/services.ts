@@ -105,7 +105,7 @@ export const serviceSchema = z
 		memory: size('Main memory.').optional(),
 		disk: size('Disk space.').optional(),
 		storage: reference(
-			'Where its disk lies: `local`, `ceph`, `gluster:VOLUME`, `iscsi:DISK`, `drbd:RESOURCE`, `nfs:SHARE` or `smb:SHARE`. Default: `local`.',
+			'Where its disk lies: `local`, `ceph`, `gluster:VOLUME`, `iscsi:DISK`, `nvme:DISK`, `fc:DISK`, `sas:DISK`, `drbd:RESOURCE`, `nfs:SHARE` or `smb:SHARE`. Default: `local`.',
 		).optional(),
 		replication: replicationSchema.optional(),
 		highlyAvailable: bool(

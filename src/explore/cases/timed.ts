@@ -2,7 +2,7 @@
 import type {Cluster} from '../../network/cluster.types.ts';
 import type {Network} from '../../network/network.types.ts';
 import {type ClusterOutcome} from '../../impact/forecast/model/cluster-outcome.ts';
-import {mayBeWrittenApart} from '../../workload/storage/gluster.ts';
+import {sharedStores} from '../../workload/storage/index.ts';
 import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 /** Why, in words for the reader; `null`: votes and cables decide alone. */
@@ -11,7 +11,7 @@ export function whyTimed(
 	failing: readonly Pick<Failure, 'kind'>[],
 	forecast: ClusterOutcome,
 ): string | null {
-	const {cluster, overlays, workload} = network;
+	const {cluster, overlays} = network;
 	if (failing.some(({kind}) => kind === 'multicast')) {
 		// A ring that runs does without multicast until its next change (measured); the forecast looks past that change.
 		return null;
@@ -31,9 +31,10 @@ export function whyTimed(
 	if (cluster !== null && hasMemory(cluster)) {
 		return 'the quorum rules remember what happened before';
 	}
-	return workload.gluster.some(mayBeWrittenApart)
-		? 'copies of a volume remember which writes the others missed'
-		: null;
+	return (
+		sharedStores(network).find(store => store.whyOrderMatters !== undefined)?.whyOrderMatters ??
+		null
+	);
 }
 
 function hasMemory({quorum}: Cluster): boolean {

@@ -2,7 +2,7 @@
 import type {Row} from '../../impact/consequence.types.ts';
 import {isSinglePoint} from '../../impact/table.ts';
 import type {Network} from '../../network/network.types.ts';
-import {participants} from '../../network/queries/participants.ts';
+import {participants} from '../../workload/participants.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
 import {shareOfTimeFailed} from '../availability/availability.ts';

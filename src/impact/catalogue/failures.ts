@@ -56,10 +56,18 @@ export function isOnlooker(network: Network, {kind, devices}: FailureDomain): bo
 function domainFailure(network: Network, domain: FailureDomain): Failure {
 	const {id, title, devices, cables, overlays, reliability} = domain;
 	const kind = kindOf(network, domain);
+	const isController =
+		kind === 'server' &&
+		network.workload.arrays.some(({controllers}) => controllers.some(one => devices.includes(one)));
 	return {
 		id,
 		kind,
-		title: kind === 'arbiter' ? `arbiter ${devices.join()}` : title,
+		title:
+			kind === 'arbiter'
+				? `arbiter ${devices.join()}`
+				: isController
+					? `controller ${devices.join()}`
+					: title,
 		class: classOf(network, domain),
 		judgedBy: kind === 'site' && holdsEveryServer(network, domain) ? 'never' : 'table',
 		whole: id,

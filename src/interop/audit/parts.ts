@@ -1,5 +1,6 @@
 /** The parts of a design that `audit` compares, in the order of its report. */
 import type {Network} from '../../network/network.types.ts';
+import {diskServer} from '../../network/queries/disk-server.ts';
 import {addCluster, addFencing} from './cluster.ts';
 import {
 	addBridges,
@@ -24,6 +25,10 @@ const hasPacemaker = ({cluster}: Network): boolean => (cluster?.fencing ?? null)
 
 const hasHa = ({workload}: Network): boolean =>
 	workload.services.some(({highlyAvailable}) => highlyAvailable);
+
+/** No file that is read tells these apart from iSCSI, or shows their paths. */
+const hasUnreadDisks = ({workload}: Network): boolean =>
+	workload.sharedDisks.some(disk => ['nvmet', 'scsi-target'].includes(diskServer(disk)));
 
 export const PARTS: readonly Part[] = [
 	{
@@ -68,7 +73,9 @@ export const PARTS: readonly Part[] = [
 	{title: 'Gluster', isIn: ({workload}) => workload.gluster.length > 0, addTraits: addGluster},
 	{
 		title: 'multipath',
-		isIn: ({workload}) => workload.sharedDisks.some(({multipath}) => multipath !== null),
+		isIn: network =>
+			!hasUnreadDisks(network) &&
+			network.workload.sharedDisks.some(({multipath}) => multipath !== null),
 		isOptional: true,
 		formats: ['storage.cfg', 'multipath.conf'],
 		addTraits: addMultipath,
@@ -88,9 +95,15 @@ export const PARTS: readonly Part[] = [
 	},
 	{
 		title: 'shared storage',
-		isIn: ({workload}) => workload.sharedDisks.length > 0,
+		isIn: network => !hasUnreadDisks(network) && network.workload.sharedDisks.length > 0,
 		formats: ['storage.cfg'],
 		addTraits: addSharedDisks,
+	},
+	{
+		title: 'shared storage over NVMe/TCP, Fibre Channel or SAS',
+		isIn: hasUnreadDisks,
+		isTold: () => false,
+		addTraits: () => undefined,
 	},
 	{
 		title: 'DRBD',
@@ -123,7 +136,8 @@ export const PARTS: readonly Part[] = [
 	{
 		title: 'guests’ storage',
 		// storage.cfg does not tell which of its storages lie on DRBD.
-		isIn: network => hasHa(network) && network.workload.drbd.length === 0,
+		isIn: network =>
+			hasHa(network) && network.workload.drbd.length === 0 && !hasUnreadDisks(network),
 		isOptional: true,
 		formats: ['storage.cfg', 'guest configuration'],
 		addTraits: addOfManaged('storage', ({storage}) => storage),

@@ -126,7 +126,7 @@ function pathsTo(
 
 function isBeside(devices: DraftDevices, host: StackEnd, target: StackEnd): boolean {
 	const port = devices.get(host.device)?.ports.find(({name}) => name === host.port);
-	const [first] = port?.addresses ?? [];
+	const first = port?.fabricAddress ?? port?.addresses[0];
 	return first !== undefined && isInSubnet(target.address, subnetOf(first));
 }
 

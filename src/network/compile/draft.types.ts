@@ -8,6 +8,7 @@ export type DraftPort = {
 	readonly name: string;
 	mtuBytes: number;
 	addresses: readonly InterfaceAddress[];
+	fabricAddress?: InterfaceAddress;
 	readonly gateway: string | null;
 	cable: CableId | null;
 	readonly overlay: OverlayId | null;

@@ -1,6 +1,7 @@
 /** The ends of a stack's daemons: servers by name, and the port and address that each speaks over. */
 import type {DocumentPath} from '../../core/places.ts';
 import {isHba} from '../queries/hbas.ts';
+import {pathAddresses} from '../queries/lookup.ts';
 import type {StackEnd} from '../workload.types.ts';
 import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftServer} from './draft.types.ts';
@@ -64,7 +65,7 @@ export function findEnd(server: DraftServer, over: Over): StackEnd | null {
 	const port = server.ports.find(({overlay}) => overlay === name);
 	const found = port ?? server.ports.find(candidate => candidate.name === name);
 	const [address] = found?.addresses ?? [];
-	return found === undefined || address === undefined || isHba(found)
+	return found === undefined || address === undefined
 		? null
 		: {device: server.id, port: found.name, address: address.address};
 }
@@ -120,8 +121,10 @@ export function hbaEnd(
 export function addressedEnds({id, ports}: DraftServer, {hbas = false} = {}): readonly StackEnd[] {
 	return ports
 		.filter(port => isHba(port) === hbas)
-		.flatMap(({name, addresses}) =>
-			addresses.slice(0, 1).map(({address}) => ({device: id, port: name, address})),
+		.flatMap(port =>
+			pathAddresses(port)
+				.slice(0, 1)
+				.map(({address}) => ({device: id, port: port.name, address})),
 		);
 }
 

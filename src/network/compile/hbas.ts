@@ -1,4 +1,4 @@
-/** Host bus adapters: each fabric or direct cable becomes a subnet of its own (see queries/hbas.ts), and carries nothing else. */
+/** Host bus adapters: each fabric or direct cable becomes a subnet of its own (see `Port.fabricAddress`), and carries nothing else. */
 import {groupBy} from '../../core/group-by.ts';
 import type {PortRef, Segment} from '../network.types.ts';
 import {portKey} from '../queries/lookup.ts';
@@ -29,7 +29,7 @@ export function numberHbas(
 		for (const [index, hba] of members.entries()) {
 			checkKeys(compilation, hba);
 			const bytes = [240 + ((fabric >> 8) % 15), fabric % 256, (index + 1) >> 8, (index + 1) % 256];
-			hba.port.addresses = [{address: bytes.join('.'), prefixLength: 16, family: 4}];
+			hba.port.fabricAddress = {address: bytes.join('.'), prefixLength: 16, family: 4};
 		}
 	}
 }

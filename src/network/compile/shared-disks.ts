@@ -3,6 +3,7 @@ import type {DocumentPath} from '../../core/places.ts';
 import type {StackSpec} from '../../design/design.types.ts';
 import {
 	type DiskKind,
+	HBA_KINDS,
 	SHARE_KINDS,
 	type ShareKind,
 	type WrittenDisk,
@@ -67,7 +68,7 @@ function compileDisk(
 		hostsKey: 'initiators',
 		over: spec.over,
 		zoning: spec.zoning,
-		usesHbas: kind === 'fc' || kind === 'sas',
+		usesHbas: HBA_KINDS.includes(kind),
 	});
 	const session = sessionOf(compilation, kind, {spec, path, paths});
 	const ends = paths.flatMap(({initiators}) => initiators);

@@ -1,10 +1,14 @@
-/**
- * Ports of Fibre Channel and SAS. They carry no IP, but paths are found by addresses, so the compiler numbers them from
- * 240.0.0.0/4 (reserved by RFC 1112), which no design can write. Such an address must never be shown or exported.
- */
-import type {Port} from '../network.types.ts';
+/** Ports of Fibre Channel and SAS, and the switches between them. */
+import type {Network, Port, Switch} from '../network.types.ts';
+import {portOf} from './lookup.ts';
 
-export const isHba = ({addresses: [first]}: Pick<Port, 'addresses'>): boolean =>
-	first !== undefined && isHbaAddress(first.address);
+export const isHba = ({fabricAddress}: Pick<Port, 'fabricAddress'>): boolean =>
+	fabricAddress !== undefined;
 
-export const isHbaAddress = (address: string): boolean => /^2[45]\d\./.test(address);
+/** A Fibre Channel or SAS switch: the compiler lets nothing else share a segment with an HBA. */
+export function isFabricSwitch(network: Network, {id}: Pick<Switch, 'id'>): boolean {
+	return network.segments.some(
+		({switches, ports}) =>
+			switches.includes(id) && ports.some(port => isHba(portOf(network, port))),
+	);
+}

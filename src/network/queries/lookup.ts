@@ -1,6 +1,14 @@
 /** Finding things of a compiled network by name, without walking its lists each time. */
 import type {CableId, DeviceId, OverlayId} from '../../core/ids.ts';
-import type {Cable, Device, Network, Overlay, Port, PortRef} from '../network.types.ts';
+import type {
+	Cable,
+	Device,
+	InterfaceAddress,
+	Network,
+	Overlay,
+	Port,
+	PortRef,
+} from '../network.types.ts';
 import type {CableDirection} from './removal.ts';
 import {onceEach} from '../../core/once-each.ts';
 
@@ -76,7 +84,7 @@ function buildLookup(network: Network): Lookup {
 			own.set(port.name, end);
 			ends.set(end.key, end);
 			ports.set(end.key, port);
-			for (const {address} of device.kind === 'server' ? port.addresses : []) {
+			for (const {address} of device.kind === 'server' ? pathAddresses(port) : []) {
 				serverPorts.set(address, ref);
 			}
 		}
@@ -114,4 +122,12 @@ function found<Thing>(thing: Thing | undefined, name: string): Thing {
 		throw new Error(`The network has no ${name}.`);
 	}
 	return thing;
+}
+
+/** The addresses by which paths lead to the port: its IP addresses, or an HBA's stand-in for one. */
+export function pathAddresses({
+	addresses,
+	fabricAddress,
+}: Pick<Port, 'addresses' | 'fabricAddress'>): readonly InterfaceAddress[] {
+	return fabricAddress === undefined ? addresses : [fabricAddress];
 }

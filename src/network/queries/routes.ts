@@ -3,7 +3,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
-import {deviceOf, portKey} from './lookup.ts';
+import {deviceOf, pathAddresses, portKey} from './lookup.ts';
 import type {Question} from './path.types.ts';
 
 export type Route = {
@@ -61,7 +61,9 @@ export const portsSharingSubnets = onceEach(
 		),
 );
 
-const subnetsOf = ({addresses}: Port): readonly string[] => [...new Set(addresses.map(subnetOf))];
+const subnetsOf = (port: Port): readonly string[] => [
+	...new Set(pathAddresses(port).map(subnetOf)),
+];
 
 /** The route of the question's own port where the address is its neighbour, and otherwise that of the routing table. */
 export function routeFor(network: Network, {from, address, port: name}: Question): Route | null {
@@ -84,7 +86,7 @@ function findRoute({neighbours}: Known, device: Device, address: string): Route 
 	const written = device.kind === 'server' ? device.routes : [];
 	const [first] = ports
 		.flatMap(port => [
-			...port.addresses.map(own => ({port, subnet: subnetOf(own), gateway: null})),
+			...pathAddresses(port).map(own => ({port, subnet: subnetOf(own), gateway: null})),
 			...written.filter(route => route.port === port.name).map(route => ({...route, port})),
 		])
 		.filter(fits)

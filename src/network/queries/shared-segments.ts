@@ -9,7 +9,7 @@ import {onceEach} from '../../core/once-each.ts';
 import type {Network, PortRef, Segment} from '../network.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {deviceOf, portOf} from './lookup.ts';
-import {isHba, isHbaAddress} from './hbas.ts';
+import {isHba} from './hbas.ts';
 import {portsSharingSubnets} from './routes.ts';
 
 export type SharedSegment = {
@@ -74,5 +74,5 @@ export function shareSegment(network: Network, one: PortRef, other: PortRef): bo
 
 export const ipv4SubnetsOf = (network: Network, port: PortRef): readonly string[] =>
 	portOf(network, port)
-		.addresses.filter(({family, address}) => family === 4 && !isHbaAddress(address))
+		.addresses.filter(({family}) => family === 4)
 		.map(subnetOf);

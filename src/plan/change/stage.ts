@@ -4,6 +4,7 @@
  */
 import {isSame, keysOf, mergePatch, valueOf} from '../../core/merge-patch.ts';
 import {isMapping, type Mapping} from '../../core/ranges.ts';
+import {NAMED_KINDS} from '../../design/storage.ts';
 import {lookupOf} from '../../network/queries/lookup.ts';
 import {type Difference, mentions} from './differences.ts';
 import {nodeidsOf} from './not-planned.ts';
@@ -11,7 +12,7 @@ import type {Scope, Side} from './scope.ts';
 
 type Setting = readonly [path: readonly string[], value: unknown];
 
-const STORAGE = ['ceph', 'gluster', 'drbd', 'iscsi', 'nfs', 'smb', 'sanlock'];
+const STORAGE = ['ceph', ...NAMED_KINDS, 'sanlock'];
 
 export function stageOf(scope: Scope, differences: readonly Difference[]): Mapping {
 	const {old, next} = scope;

@@ -5,7 +5,7 @@ import {effectiveCable, effectiveMlag, touchedCables} from '../../engine/effecti
 import type {Effect} from '../../engine/effect.types.ts';
 import {pluggedNetwork} from '../../engine/plugged.ts';
 import type {Device, Network, PortRef} from '../../network/network.types.ts';
-import {portKey} from '../../network/queries/lookup.ts';
+import {portKey, pathAddresses} from '../../network/queries/lookup.ts';
 import type {MlagState} from '../../network/queries/mlag.ts';
 import type {Hop} from '../../network/queries/routed-hops.ts';
 import {createBonds, type Bond} from './bond.ts';
@@ -50,7 +50,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 	for (const {device, ends: own} of devices) {
 		for (const end of own.values()) {
 			ends.set(end.key, end);
-			for (const {address} of device.kind === 'server' ? end.port.addresses : []) {
+			for (const {address} of device.kind === 'server' ? pathAddresses(end.port) : []) {
 				owners.set(address, end);
 			}
 		}

@@ -3,15 +3,8 @@ import type {DesignSpec, ServiceSpec} from '../../design/design.types.ts';
 import {DESIGN_LIMITS} from '../../design/limits.ts';
 import type {Edit} from './edit.types.ts';
 import {dropAll, guestReferences} from '../../design/edit/references.ts';
-import {
-	copyOf,
-	drop,
-	entryOf,
-	nextName,
-	nodesOf,
-	refuse,
-	storagesOf,
-} from '../../design/edit/spec.ts';
+import {copyOf, drop, entryOf, nextName, nodesOf, refuse} from '../../design/edit/spec.ts';
+import {DISK_KINDS, storeNames} from '../../design/storage.ts';
 import {ensureStorage, removeStorage, usersOf} from './storage.ts';
 
 /** New guests are like the last one and go to the emptiest nodes; the last ones are removed first. */
@@ -34,7 +27,7 @@ function addGuest(spec: DesignSpec): void {
 	const names = Object.keys(services);
 	const last = names.at(-1) ?? '';
 	const guest: ServiceSpec = copyOf(
-		services[last] ?? {server: '', storage: storagesOf(spec)[0] ?? 'local'},
+		services[last] ?? {server: '', storage: storeNames(spec)[0] ?? 'local'},
 	);
 	['title', 'machine', 'group', 'strict', 'apartFrom', 'togetherWith'].forEach(key =>
 		drop(guest, key),
@@ -57,7 +50,7 @@ export function changeGuests(
 	spec: DesignSpec,
 	{names, to}: Edit & {kind: 'change-guests'},
 ): string {
-	const used = storagesOf(spec).filter(storage => usersOf(spec, storage).length > 0);
+	const used = storeNames(spec).filter(storage => usersOf(spec, storage).length > 0);
 	const added = to.storage === undefined ? null : ensureStorage(spec, to.storage);
 	for (const guest of names.map(name => entryOf(spec.services, name))) {
 		if (to.server !== undefined) {
@@ -71,7 +64,8 @@ export function changeGuests(
 			store(spec, guest, added.name);
 		}
 	}
-	const forLocks = [spec.stack.sanlock?.storage, `iscsi:${spec.stack.fencing?.disk ?? ''}`];
+	const {sanlock, fencing} = spec.stack;
+	const forLocks = [sanlock?.storage, ...DISK_KINDS.map(kind => `${kind}:${fencing?.disk ?? ''}`)];
 	const unused = used.filter(
 		storage => usersOf(spec, storage).length === 0 && !forLocks.includes(storage),
 	);

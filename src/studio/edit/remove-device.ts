@@ -8,12 +8,15 @@ import {WRITTEN_KINDS, writtenStores} from '../../design/storage.ts';
 import {evacuate} from './guests.ts';
 import {deviceReferences, dropAll, replaceInFailures} from '../../design/edit/references.ts';
 import {devicesOf, drop, entryOf, linesAt, refuse, set} from '../../design/edit/spec.ts';
+import {DISK_KINDS, SHARE_KINDS} from '../../design/storage.ts';
 import {removeStorage} from './storage.ts';
 import {unpair} from '../../design/edit/switches.ts';
 
 /** What a design can do without. */
 const OPTIONAL = /^services\.[^.]+\.(machine|users|gateway)$|\.tiebreaker_mon$/;
-const STORAGE_HOST = /^stack\.(nfs|smb|iscsi)\.([^.]+)\.(server|target)$/;
+const STORAGE_HOST = new RegExp(
+	`^stack\\.(${[...DISK_KINDS, ...SHARE_KINDS].join('|')})\\.([^.]+)\\.(server|target)$`,
+);
 
 export function removeDevice(spec: DesignSpec, id: string): string {
 	if (!devicesOf(spec).includes(id)) {

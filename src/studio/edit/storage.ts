@@ -2,15 +2,8 @@
 import type {DesignSpec} from '../../design/design.types.ts';
 import {addArray} from '../../design/edit/arrays.ts';
 import {addBox} from '../../design/edit/servers.ts';
-import {
-	drop,
-	freeName,
-	networksOf,
-	nodesOf,
-	refuse,
-	set,
-	storagesOf,
-} from '../../design/edit/spec.ts';
+import {drop, freeName, networksOf, nodesOf, refuse, set} from '../../design/edit/spec.ts';
+import {storeNames} from '../../design/storage.ts';
 
 type Ensured = {readonly name: string; readonly note: string};
 
@@ -19,7 +12,7 @@ export const usersOf = ({services = {}}: DesignSpec, storage: string): readonly 
 
 /** `wanted`: the name of a storage, or a kind. */
 export function ensureStorage(spec: DesignSpec, wanted: string): Ensured {
-	const name = ['local', 'zfs', ...storagesOf(spec)].find(
+	const name = ['local', 'zfs', ...storeNames(spec)].find(
 		known => known === wanted || known.startsWith(`${wanted}:`),
 	);
 	if (name !== undefined) {

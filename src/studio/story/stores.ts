@@ -1,4 +1,5 @@
 /** Whether shared storage can be written, as the first and the last server that may say so. */
+import {NAMED_KINDS, WRITTEN_KINDS} from '../../design/storage.ts';
 import type {HistoryEvent} from '../../engine/history.types.ts';
 import {followWorkload, usableStores} from '../../engine/workload-state.ts';
 import type {Network} from '../../network/network.types.ts';
@@ -58,7 +59,6 @@ function sentenceOf(
 }
 
 function titleOf(kind: string, name: string): string {
-	return kind === 'ceph'
-		? 'Ceph'
-		: `The ${{gluster: 'volume', iscsi: 'disk', drbd: 'DRBD resource'}[kind] ?? 'share'} ${name}`;
+	const named = NAMED_KINDS.find(one => one === kind);
+	return named === undefined ? 'Ceph' : `The ${WRITTEN_KINDS[named].noun} ${name}`;
 }

@@ -55,6 +55,8 @@ export function diskStore(disk: SharedDisk, workload: Workload, traits: Traits):
 		isReplicated: false,
 		mayDiverge: false,
 		splitBrain: null,
+		whyOrderMatters:
+			arrays.length > 1 ? 'an array that has missed writes cannot take over' : undefined,
 		blocksForever,
 		reactionMs,
 		silenceMs: reactionMs,

@@ -67,6 +67,8 @@ export const drbd: StorageKind<DrbdResource> = {
 			isReplicated: true,
 			mayDiverge: mayDiverge(resource, guests),
 			splitBrain: splitBrainWords(resource),
+			whyOrderMatters:
+				resource.fencing === 'dont-care' ? undefined : 'an outdated copy is barred from promotion',
 			blocksForever: false,
 			reactionMs,
 			silenceMs: reactionMs,

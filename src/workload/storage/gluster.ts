@@ -43,6 +43,9 @@ export const gluster: StorageKind<GlusterVolume> = {
 			isReplicated: true,
 			mayDiverge: mayBeWrittenApart(volume),
 			splitBrain: SPLIT_BRAIN,
+			whyOrderMatters: mayBeWrittenApart(volume)
+				? 'copies of a volume remember which writes the others missed'
+				: undefined,
 			blocksForever: false,
 			// A brick is given up after two ping timeouts at most; the client reports that, and each step after it.
 			reactionMs: 2 * pingTimeoutMs + 10_000,

@@ -85,6 +85,8 @@ export type Store = {
 	readonly mayDiverge: boolean;
 	/** `null`: it has one copy. */
 	readonly splitBrain: SplitBrainWords | null;
+	/** For the reader, as a reason to simulate two failures. Not given: their order makes no difference. */
+	readonly whyOrderMatters?: string | undefined;
 	/** Requests wait until it is back, and never fail. */
 	readonly blocksForever: boolean;
 	/** From a fault or repair until its daemons have reacted, and the longest that they report nothing meanwhile. */

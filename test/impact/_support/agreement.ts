@@ -4,6 +4,7 @@ import {check, explore, prove} from '../../../src/app/index.ts';
 import {createPerformer} from '../../../src/explore/run/perform.ts';
 import type {Row} from '../../../src/impact/consequence.types.ts';
 import type {Network} from '../../../src/network/network.types.ts';
+import {arraysOf} from '../../../src/network/queries/arrays.ts';
 import {movedServices} from '../../../src/network/queries/moved-services.ts';
 import type {Result} from '../../../src/scoring/result.types.ts';
 import {failuresOf} from '../../../src/impact/catalogue/failures.ts';
@@ -18,6 +19,7 @@ export async function disagreementsIn(text: string): Promise<readonly string[]> 
 		...compareRows('exploration', forecast, await exploredRows(network, forecast)),
 		...(await compareCutSets(text)),
 		...compareVerdicts(result, other),
+		...cheaperThanTheirCables(network, result.consequences),
 		...[...result.scenarios, ...other.scenarios]
 			.filter(({status}) => status === 'failed')
 			.map(({id, reason}) => `ending: ${id}: ${reason ?? ''}`),
@@ -68,6 +70,30 @@ async function compareCutSets(text: string): Promise<readonly string[]> {
 				? []
 				: `cut sets: ${id} stops ${cuts.length} guests, in the table ${down}`;
 		});
+}
+
+/** Writes are half a second apart, so equal outages can differ by that much. */
+const WRITE_INTERVAL_MS = 500;
+
+/** The failure of an array's controller takes its cables along, so it cannot cost the guests less than one of them. */
+function cheaperThanTheirCables(network: Network, rows: readonly Row[]): readonly string[] {
+	const costMs = (id: string): number => {
+		const cell = rows.find(row => row.id === id)?.cells.find(({aspect}) => aspect === 'guests');
+		return cell?.consequence === 'down' ? Infinity : (cell?.lastsMs ?? 0);
+	};
+	return arraysOf(network)
+		.flatMap(({controllers}) => controllers)
+		.flatMap(controller =>
+			network.cables
+				.filter(({a, b}) => a.device === controller || b.device === controller)
+				.filter(
+					({id}) => costMs(`cable:${id}`) > costMs(`server:${controller}`) + WRITE_INTERVAL_MS,
+				)
+				.map(
+					({id}) =>
+						`controllers: ${controller} costs ${costMs(`server:${controller}`)} ms, its cable ${id} ${costMs(`cable:${id}`)} ms`,
+				),
+		);
 }
 
 function compareVerdicts(one: Result, other: Result): readonly string[] {

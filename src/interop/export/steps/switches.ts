@@ -11,6 +11,7 @@ import type {
 	Segment,
 	Switch,
 } from '../../../network/network.types.ts';
+import {isFabricSwitch} from '../../../network/queries/hbas.ts';
 import {deviceOf, lookupOf, portKey, portOf} from '../../../network/queries/lookup.ts';
 import {isAggregated, switchGroups} from '../../../network/queries/mlag.ts';
 import {DEFAULT_PORT_VLANS, DEFAULT_VLAN} from '../../../network/vlan.ts';
@@ -77,6 +78,14 @@ function switchBlocks(network: Network, device: Switch): readonly Block[] {
 			],
 		];
 	});
+	if (isFabricSwitch(network, device)) {
+		const note = 'A Fibre Channel or SAS switch. Its zones follow the paths in the storage step.';
+		return [
+			`### ${device.id}`,
+			note,
+			{head: ['Cable', 'To', 'Speed'], rows: rows.map(row => row.slice(0, 3))},
+		];
+	}
 	return [
 		`### ${device.id}`,
 		settingsOf(network, device)

@@ -1,6 +1,7 @@
 /** Where guests have their disks, and the settings of shared storage. */
 import type {DesignSpec, ServiceSpec} from '../../../design/design.types.ts';
-import {networksOf, storagesOf} from '../../../design/edit/spec.ts';
+import {networksOf} from '../../../design/edit/spec.ts';
+import {storeNames} from '../../../design/storage.ts';
 import {
 	Action,
 	asNumber,
@@ -30,7 +31,7 @@ const storageOf = ({storage = 'local', replication}: ServiceSpec): string =>
 	replication === undefined ? storage : 'zfs';
 
 export function GuestStorage({spec, names}: Props & {readonly names: readonly string[]}) {
-	const named = storagesOf(spec).filter(name => name.includes(':'));
+	const named = storeNames(spec).filter(name => name.includes(':'));
 	const guests = names.flatMap(name => spec.services?.[name] ?? []);
 	const replicated = names.filter(name => spec.services?.[name]?.replication !== undefined);
 	return (
@@ -69,7 +70,7 @@ export function Storage({spec}: Props) {
 			) : (
 				<GuestStorage spec={spec} names={names} />
 			)}
-			{storagesOf(spec).map(storage => (
+			{storeNames(spec).map(storage => (
 				<div key={storage}>
 					<Network spec={spec} storage={storage} />
 					{storage === 'ceph' && <Ceph spec={spec} />}

@@ -1,19 +1,16 @@
 /** Who a cluster is made of where there is no corosync: the servers that share storage or an address. */
-import type {DeviceId} from '../../core/ids.ts';
-import type {Network} from '../network.types.ts';
-import {diskEnds} from './disk-paths.ts';
+import type {DeviceId} from '../core/ids.ts';
+import type {Network} from '../network/network.types.ts';
+import {sharedStores} from './storage/index.ts';
 
 /** The members of corosync's cluster, or else every server with a part in the workload; in the network's order. */
 export function participants({cluster, workload, devices}: Network): readonly DeviceId[] {
 	if (cluster !== null) {
 		return cluster.members.map(({device}) => device);
 	}
-	const {ceph, gluster, sharedDisks, drbd, sanlock, addresses} = workload;
+	const {sanlock, addresses} = workload;
 	const ends = [
-		...(ceph?.monitors ?? []),
-		...gluster.flatMap(({bricks, clients}) => [...bricks, ...clients]),
-		...sharedDisks.flatMap(diskEnds),
-		...drbd.flatMap(({nodes}) => nodes),
+		...sharedStores({workload}).flatMap(store => [...store.serverDaemons, ...store.clientDaemons]),
 		...(sanlock?.hosts ?? []),
 		...addresses.flatMap(({holders}) => holders),
 	];
