@@ -8,7 +8,6 @@ import {patienceFor} from '../../scenario/patience.ts';
 import {createSimulator} from '../../simulator/simulator.ts';
 import {type Click, isHeal} from './clicks.ts';
 import type {Reply} from './messages.types.ts';
-import {plannedClick} from './planned-click.ts';
 
 export type Play = {
 	/** Since the visitor first saw the cluster; what it took to form is before 0. */
@@ -45,6 +44,8 @@ export async function playOn(engine: PlayedEngine, network: Network): Promise<Pl
 		nowMs,
 		pass: lab.pass,
 		act: async step => {
+			// The scenario planner is large, and the page's first view does not need it.
+			const {plannedClick} = await import('./planned-click.ts');
 			// An orderly end takes a while: what is repeated has to begin when this began.
 			const atMs = nowMs();
 			if (isHeal(step)) {
