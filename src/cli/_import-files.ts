@@ -1,4 +1,5 @@
 /** What `import` does with its flags: reads the files, writes the design, and says what it could not know. */
+import {CONFIRM} from '../checks/_words.ts';
 import {EXIT, invalidInput, usage} from '../core/errors.ts';
 import {stableJson} from '../core/stable-json.ts';
 import {importFiles, type Imported, type InputFile} from '../interop/import.ts';
@@ -175,10 +176,8 @@ function verdictsOf(text: string, file = 'the design'): Verdicts {
 	if (foundNoFlaw(result))
 		return {verdict, reason: 'No check fails. `ringproof prove` answers the rest.'};
 	const confirmed = text.replaceAll(/^ {2}- kind: guessed$/gm, '$&\n    confirmed: true');
-	const then =
-		result.verdict === 'inconclusive' && confirmed !== text
-			? check(confirmed, {file}).result
-			: null;
+	const waitsForAnswer = result.checks.some(({gate, remedy}) => gate && remedy === CONFIRM);
+	const then = waitsForAnswer && confirmed !== text ? check(confirmed, {file}).result : null;
 	return {
 		verdict,
 		reason:

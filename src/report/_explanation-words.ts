@@ -6,6 +6,7 @@ import type {
 	Period,
 	Step,
 } from '../diagnosis/explanation.types.ts';
+import {stackOf} from '../diagnosis/reading/programs.ts';
 
 export const FIRST_TITLES: Readonly<Record<FirstCause['certainty'], string>> = {
 	sure: 'The first thing that went wrong',
@@ -30,7 +31,10 @@ export const plannedParts = ({
 /** It clears only the programs whose lines were understood. */
 export function noLossText({unrest, open, planned, logs: {programs = []}}: Explanation): string {
 	const cleared = programs.filter(({isRead, errorCount}) => isRead && errorCount === 0);
-	const noLoss = `These lines show no ${planned.length > 0 ? 'unplanned ' : ''}loss of quorum or of a node.`;
+	const noLoss =
+		programs.length === 0 || planned.length > 0 || stackOf(programs).hasCorosync
+			? `These lines show no ${planned.length > 0 ? 'unplanned ' : ''}loss of quorum or of a node.`
+			: 'These lines cannot show whether the cluster lost quorum or a node.';
 	if (unrest !== null || open.length > 0 || programs.some(({errorCount}) => errorCount > 0)) {
 		return noLoss;
 	}

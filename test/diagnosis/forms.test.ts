@@ -111,6 +111,17 @@ test('every form of journalctl is read', async t => {
 	}
 });
 
+test('entries of several lines are read alike with a terminal’s colours and padding', async t => {
+	for (const form of ['verbose', 'json-pretty', 'json']) {
+		const text = await readFile(`test/fixtures/logs/journal/${form}.log`, 'utf8');
+		const pasted = text.replaceAll(/^.+$/gm, '\u001B[32m$&\u001B[0m  ');
+		const [clean, coloured] = await Promise.all(
+			[text, pasted].map(async one => (await explainFiles({'a.log': [one]})).outage),
+		);
+		t.deepEqual(coloured, clean, form);
+	}
+});
+
 test('a binary message of any length in a JSON journal is read', async t => {
 	const bytes = [...Buffer.from(HANG.padEnd(200_000))];
 	const entry = {__REALTIME_TIMESTAMP: '1781013600000000', _TRANSPORT: 'kernel', MESSAGE: bytes};

@@ -176,3 +176,39 @@ test('Ceph in a container is read, from its own output and from the journal', as
 		t.regex(outage?.first?.text ?? '', /osd\.5 stopped answering/);
 	}
 });
+
+test('lines without a cluster daemon do not deny a loss of quorum', async t => {
+	const gluster = 'glusterd[9]: C [MSGID: 106002] 0-management: Server quorum lost for volume vms.';
+	const text = printed(await explainOnly([0, 'beta', gluster]));
+	t.regex(text, /cannot show whether[^]*Server quorum lost/);
+	t.notRegex(text, /show no loss/);
+});
+
+test('a monitor that shuts down for want of space is told with its cause', async t => {
+	const line =
+		'ceph-mon[9]: 2026-06-09T14:00:00.000+0000 7f00aa0006c0 -1 mon.beta@0(leader).data_health(44) reached critical levels of available space on local monitor storage -- shutdown!';
+	t.regex(printed(await explainOnly([0, 'beta', line])), /lost mon\.beta[^]*disk of beta was full/);
+});
+
+test('a decision to fence is not told as its outcome', async t => {
+	const {outage} = await explainOnly(
+		pacemaker(0, 'controld', 'error: Result of stop operation for data on alpha: Timed Out'),
+		pacemaker(1, 'schedulerd', 'warning: Cluster node alpha will be fenced: data failed there'),
+	);
+	t.deepEqual(outage?.lost, ['alpha was to be fenced; the logs do not show the outcome.']);
+});
+
+test('fencing without a device names that, and is not offered as a cause of the loss', async t => {
+	const text = printed(
+		await explainOnly(
+			...misses(0, 'alpha', [['beta'], ['alpha', 'gamma']]),
+			pacemaker(
+				9,
+				'fenced',
+				"error: Operation 'reboot' targeting beta by unknown node for pacemaker-controld.7@alpha: Error occurred (No fence device)",
+			),
+		),
+	);
+	t.regex(text, /failed to fence beta: No fence device/);
+	t.notRegex(text, /does not lead to/);
+});

@@ -46,6 +46,21 @@ test('a file with only the kernel’s lines is read as a log', async t => {
 	t.regex(JSON.stringify(outage), /eno1/);
 });
 
+test('the studio clears no program that it does not read, and takes Ceph’s logs', async t => {
+	const played = async (...lines: string[]) => {
+		const text = lines.map(line => `2026-11-21T03:10:00+0000 pve1 ${line}\n`).join('');
+		return ((await playLogs([{name: 'pve1.log', text}])) ?? t.fail()).outage;
+	};
+	const quiet = await played(
+		'pmxcfs[5]: [status] notice: received log',
+		'zed[7]: error: sdb FAULTED',
+	);
+	t.notRegex(quiet.lost.join(), /Nothing was lost/);
+	t.regex(JSON.stringify(quiet.unread), /zed logged.*FAULTED/);
+	const ceph = await played('ceph-osd[9]: osd.1 812 marked down 6 > osd_max_markdown_count 5');
+	t.regex(ceph.lost.join(), /Ceph lost osd\.1/);
+});
+
 test('logs that are dropped are explained, and play who had quorum when', async t => {
 	const [browser, site] = await Promise.all([startBrowser(), startSite()]);
 	t.teardown(() => Promise.all([browser.close(), site.close()]));

@@ -1,5 +1,6 @@
 /** Fencing that failed: until it succeeds, Pacemaker starts none of the lost node's resources elsewhere. */
 import {groupBy} from '../../core/group-by.ts';
+import type {SignKind} from '../../logs/words/sign.types.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
 
@@ -15,6 +16,25 @@ export function fenceAgentError(facts: OutageFacts): Observation | undefined {
 	return lines.some(({kind}) => kind === 'fence-failed')
 		? lines.find(({kind, what = ''}) => kind === 'unknown-error' && what.startsWith('fence_'))
 		: undefined;
+}
+
+const SHOW_A_LOSS: ReadonlySet<SignKind> = new Set([
+	'membership',
+	'quorum-lost',
+	'peer-lost',
+	'fenced',
+	'was-fenced',
+	'fence-failed',
+]);
+
+/** Whether the lines show the decision to fence a node, and nothing of its leaving the cluster. */
+export function isOnlyToBeFenced(facts: OutageFacts, node: string): boolean {
+	const lines = around(facts);
+	return (
+		lines.some(({kind, names = []}) => kind === 'fencing' && names.includes(node)) &&
+		!lines.some(({kind}) => SHOW_A_LOSS.has(kind)) &&
+		facts.ends.every(end => end.node !== node)
+	);
 }
 
 export function failedFencingLines(facts: OutageFacts): readonly string[] {

@@ -6,7 +6,7 @@ import {NOTICEABLE_MS} from '../timeline/absences.ts';
 import type {MachineStop, StopKind} from '../timeline/machine-stops.ts';
 import type {OutageFacts} from './outage-facts.types.ts';
 import type {SignKind} from '../../logs/words/sign.types.ts';
-import {failedFencingLines} from './fencing.ts';
+import {failedFencingLines, isOnlyToBeFenced} from './fencing.ts';
 
 export function lostIn(facts: OutageFacts): readonly string[] {
 	const {outage, ends} = facts;
@@ -135,7 +135,9 @@ function outLines(facts: OutageFacts): readonly string[] {
 		)
 		.toSorted(([a], [b]) => (a < b ? -1 : 1));
 	// Of one that went down it is said how, and that nobody saw it come back.
+	const undecided = [...open].filter(node => isOnlyToBeFenced(facts, node)).sort();
 	const gone = [...open]
+		.filter(node => !undecided.includes(node))
 		.filter(node => facts.ends.every(end => end.node !== node || end.bootMs !== null))
 		.filter(
 			node =>
@@ -163,5 +165,10 @@ function outLines(facts: OutageFacts): readonly string[] {
 		...(gone.length === 0 || isWhole
 			? []
 			: [`${named(gone)} ${wasOrWere(gone)} still out of the quorate cluster when the logs end.`]),
+		...(undecided.length === 0
+			? []
+			: [
+					`${named(undecided)} ${wasOrWere(undecided)} to be fenced; the logs do not show the outcome.`,
+				]),
 	];
 }

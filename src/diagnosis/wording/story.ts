@@ -62,6 +62,8 @@ export function outageStory(
 		.map(({atMs, text, quote}) => ({atMs, text, quote}));
 	return {
 		...story,
+		// Fencing that failed is told as a loss.
+		runnersUp: story.runnersUp.filter(({cause}) => cause !== 'fence-failed'),
 		chain: [...story.chain, ...steps].sort((a, b) => a.atMs - b.atMs),
 		nextTime: [
 			...new Set([...story.nextTime, ...further.flatMap(({first}) => remedyFor(first, facts))]),

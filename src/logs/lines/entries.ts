@@ -10,6 +10,8 @@
  *           "_HOSTNAME" : "pve1",
  */
 
+import {withoutColours} from './read-line.ts';
+
 type Emit = (text: string, line: number) => void;
 
 export type EntryReader = {
@@ -68,7 +70,8 @@ export function entryReader(emit: Emit): EntryReader {
 		return pretty !== null;
 	};
 	const read = (raw: string, line: number): void => {
-		const text = raw.startsWith(RECORD) ? raw.slice(1) : raw;
+		// journalctl colours these forms at a terminal, and a paste pads its lines.
+		const text = withoutColours(raw.startsWith(RECORD) ? raw.slice(1) : raw).trimEnd();
 		if (readPretty(text, line)) {
 			return;
 		}
@@ -84,7 +87,7 @@ export function entryReader(emit: Emit): EntryReader {
 		} else if (JSON_BEGIN.test(text)) {
 			emitJson(text.replace(JSON_BEGIN, ''), line, emit);
 		} else {
-			emit(text, line);
+			emit(raw, line);
 		}
 	};
 	return {read, end};
@@ -93,8 +96,12 @@ export function entryReader(emit: Emit): EntryReader {
 function emitJson(text: string, line: number, emit: Emit): void {
 	let entry: Readonly<Record<string, unknown>>;
 	try {
-		entry = JSON.parse(text) as Readonly<Record<string, unknown>>;
+		entry = JSON.parse(text.slice(0, text.lastIndexOf('}') + 1)) as Readonly<
+			Record<string, unknown>
+		>;
 	} catch {
+		// An entry that a pager has cut still counts as a line that was not understood.
+		emit(text, line);
 		return;
 	}
 	const fields: Fields = new Map(

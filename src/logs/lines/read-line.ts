@@ -102,10 +102,12 @@ export const withoutEscapes = (text: string): string =>
 /** Escape, `[`, numbers and `m`. */
 const COLOURS = new RegExp(`${String.fromCharCode(27)}\\[[\\d;]*m`, 'g');
 
+export const withoutColours = (text: string): string =>
+	text.includes('\u001B') ? text.replace(COLOURS, '') : text;
+
 /** Marks of quotes, lists, tables, editors, colours of terminals, what `grep` puts before a line. */
 export const undecorated = (text: string): string =>
-	text
-		.replace(COLOURS, '')
+	withoutColours(text)
 		// Ceph in a container names the channel first.
 		.replace(/^(?:debug|cluster|audit) (?=\d{4}-)/, '')
 		// A crash leaves zeros in syslog, and pagers show them as `^@`.

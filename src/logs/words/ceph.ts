@@ -125,6 +125,13 @@ export const CEPH: readonly Rule[] = [
 		sign: ([detail], message) => aboutItself('ceph-start-failed', message, detail),
 	},
 	{
+		pattern: /(mon\.[\w.-]+)@.* reached critical levels of available space/,
+		sign: ([what = '']) => [
+			{kind: 'disk-full', what: `${what} had too little space for its database`},
+			{kind: 'ceph-died', what},
+		],
+	},
+	{
 		pattern: /Health check (?:failed|update): (\d+\/\d+ mons? down), quorum/,
 		sign: ([which = '']) => ({kind: 'monitors-down', what: which}),
 	},

@@ -47,7 +47,7 @@ function Frame({label, title, children}: FrameProps) {
 	);
 }
 
-function Explained({title, lost, first, line, nextTime}: Outage) {
+function Explained({title, lost, first, line, nextTime, unread}: Outage) {
 	return (
 		<Frame label="What the logs tell" title={title}>
 			<p>
@@ -60,6 +60,13 @@ function Explained({title, lost, first, line, nextTime}: Outage) {
 			)}
 			{line !== null && <pre>{line}</pre>}
 			<Items items={nextTime} />
+			{unread.length > 0 && <h3>Not understood, so not cleared</h3>}
+			{unread.map(part => (
+				<div key={part.text}>
+					<p>{part.text}</p>
+					{part.line !== null && <pre>{part.line}</pre>}
+				</div>
+			))}
 		</Frame>
 	);
 }

@@ -5,6 +5,7 @@ import {editDesignData} from '../../design/edit/edit-design.ts';
 import type {Explanation} from '../../diagnosis/explanation.types.ts';
 import type {HistoryEvent} from '../../engine/history.types.ts';
 import type {InputFile} from '../../interop/import.ts';
+import {noLossText, unreadParts} from '../../report/_explanation-words.ts';
 import {dayTimeText, onDay} from '../../report/_when.ts';
 import type {Outage} from './outage.types.ts';
 import type {Run} from './run.ts';
@@ -21,9 +22,15 @@ const OF_A_CLUSTER = /\[(?:TOTEM|KNET|QUORUM) *\]|watchdog-mux|pve-ha-[cl]rm\[|p
 const OF_A_NODE =
 	/\d:\d\d:\d\d\S* (?:\[\d+\] )?\S+ +(?:kernel:|(?:pacemaker[\w-]*|crmd|pengine|stonith-ng|sbd)\b)/;
 
+/** A daemon's line in the journal or in its own log, or one of the cluster log. */
+const OF_CEPH =
+	/\bceph-(?:osd|mon)\[\d+\]: |\d [\da-f]{8,16} +-?\d+ (?:osd|mon)\.| : cluster \[[A-Z]{3}\] /;
+
 /** `null`: none of them is a log. A design among them, or what one can be made of, is the cluster that wrote them. */
 export async function playLogs(files: readonly InputFile[]): Promise<PlayedLogs | null> {
-	const logs = files.filter(({text}) => OF_A_CLUSTER.test(text) || OF_A_NODE.test(text));
+	const logs = files.filter(({text}) =>
+		[OF_A_CLUSTER, OF_A_NODE, OF_CEPH].some(form => form.test(text)),
+	);
 	if (logs.length === 0) {
 		return null;
 	}
@@ -74,12 +81,16 @@ function withHaOfLogs(design: Design, events: readonly HistoryEvent[]): Design {
 	return openDesign(text, design.file);
 }
 
-function outageOf({logs, outage, unrest}: Explanation): Outage {
+function outageOf(explanation: Explanation): Outage {
+	const {logs, outage, unrest} = explanation;
+	const unread = unreadParts(explanation).map(({text, quote}) => ({
+		text,
+		line: quote?.text.trim() ?? null,
+	}));
 	const told = outage ?? unrest;
 	const title = `What happened${onDay(logs, told?.fromMs ?? logs.fromMs)}`;
 	if (told === null) {
-		const lost = ['Nothing was lost, as far as these logs go.'];
-		return {title, lost, first: null, line: null, nextTime: []};
+		return {title, lost: [noLossText(explanation)], first: null, line: null, nextTime: [], unread};
 	}
 	const {lost, first, nextTime} = told;
 	return {
@@ -88,6 +99,7 @@ function outageOf({logs, outage, unrest}: Explanation): Outage {
 		first: first === null ? null : `${dayTimeText(logs, first.atMs)}: ${first.text}`,
 		line: first?.quote?.text.trim() ?? null,
 		nextTime,
+		unread,
 	};
 }
 

@@ -5,4 +5,6 @@ export type Outage = {
 	readonly first: string | null;
 	readonly line: string | null;
 	readonly nextTime: readonly string[];
+	/** What was not understood, and so is not cleared. */
+	readonly unread: readonly {readonly text: string; readonly line: string | null}[];
 };
