@@ -18,6 +18,8 @@ export type Agenda = {
 	readonly isBroken: () => boolean;
 	/** When the latest fault or repair was in force: in a busy lab, seconds after it was noted. */
 	readonly enactedAtMs: () => number;
+	/** A step has done something that the history will show only a moment later. */
+	readonly noteEnacted: () => void;
 	readonly waitFor: (
 		condition: Parameters<Engine['waitFor']>[0],
 		limitMs: number,
@@ -76,6 +78,9 @@ export function createAgenda(engine: Engine): Agenda {
 		},
 		heal,
 		enactedAtMs: () => enactedAtMs,
+		noteEnacted: () => {
+			enactedAtMs = engine.nowMs();
+		},
 		healAll: async () => {
 			for (const id of [...active.keys()].reverse()) {
 				await heal(id);

@@ -92,10 +92,12 @@ async function runStep(
 			break;
 		case 'cluster':
 			await runCluster(step, context);
+			lab.noteEnacted();
 			break;
 		case 'config':
 		case 'corosync':
 			await runChange(step, lab);
+			lab.noteEnacted();
 			break;
 	}
 }

@@ -16,7 +16,11 @@ export function editLines(before: ConfigFile, after: ConfigFile): readonly strin
 		...was.rings.filter(({linkNumber}) => !ringNumbered(after, linkNumber)).flatMap(removeLink),
 		...is.rings.flatMap(ring => setLink(ringNumbered(before, ring.linkNumber), ring)),
 		...setNodes(was, is),
-		...setKeys('totem', changedKeys(totemKeys(before), totemKeys(after))),
+		...setKeys('totem', {
+			// `ringproof export` writes the computed consensus into the file, where it would not follow a new token.
+			...(!isSame(before.totem, after.totem) && {consensus: after.totem.consensusMs}),
+			...changedKeys(totemKeys(before), totemKeys(after)),
+		}),
 		...setKeys('quorum', changedKeys(quorumKeys(before), quorumKeys(after))),
 		...(isSame(was.qdevice, is.qdevice) ? [] : setQdevice(was.qdevice, is.qdevice)),
 		// A file without a version gets its first.

@@ -3,7 +3,8 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {DesignSpec} from '../../design/design.types.ts';
 import type {Cluster, Ring} from '../../network/cluster.types.ts';
 import type {Network, PortRef} from '../../network/network.types.ts';
-import {portKey, portOf} from '../../network/queries/lookup.ts';
+import {deviceOf, portKey, portOf} from '../../network/queries/lookup.ts';
+import {subnetOf} from '../../network/subnet.ts';
 
 /** One of the two designs. */
 export type Side = {
@@ -64,12 +65,20 @@ function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
 		...nodesOf(cluster).filter(node => !nodesOf(other).includes(node)),
 		...(arbiter === undefined || arbiter === other.qdevice?.device ? [] : [arbiter]),
 	]);
-	const known = new Set(
-		other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)),
-	);
-	const ends = cluster.rings
-		.flatMap(({addresses}) => addresses)
-		.filter(({address}) => !known.has(address));
+	const known = new Set(other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)));
+	const linkEnds = cluster.rings.flatMap(({addresses}) => addresses).filter(({address}) => !known.has(address));
+	const subnets = linkEnds.flatMap(end => portOf(network, end).addresses.map(subnetOf));
+	// An arbiter that stays moves with the links, or to another address of its own.
+	const arbiterEnds = (arbiter === undefined ? [] : deviceOf(network, arbiter).ports)
+		.filter(({addresses}) =>
+			addresses.some(
+				one =>
+					subnets.includes(subnetOf(one)) ||
+					(one.address === cluster.qdevice?.address && one.address !== other.qdevice?.address),
+			),
+		)
+		.flatMap(({name}) => (arbiter === undefined ? [] : {device: arbiter, port: name}));
+	const ends: readonly PortRef[] = [...linkEnds, ...arbiterEnds];
 	const ports = new Set(ends.flatMap(end => withPortsBeneath(network, end)).map(portKey));
 	const isOwn = (end: PortRef): boolean => machines.has(end.device) || ports.has(portKey(end));
 	const own = network.cables.filter(({a, b}) => isOwn(a) || isOwn(b));

@@ -70,7 +70,6 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 		case 'guests-off':
 		case 'guests-moved':
 		case 'load':
-			return null;
 		case 'mtu':
 			return null;
 		case 'swap':
