@@ -146,7 +146,11 @@ async function perform(
 		session.condition = 'unclear';
 		await inPhase(lab, 'heal', async () => {
 			// The repair does not bring back a node that was removed from the cluster.
-			await lab.engine.stopCluster(lab.members.filter(node => !listedMembers(lab).includes(node)));
+			if (lab.files !== null) {
+				await lab.engine.stopCluster(
+					lab.members.filter(node => !listedMembers(lab).includes(node)),
+				);
+			}
 			await lab.healAll();
 		});
 	}

@@ -78,9 +78,10 @@ export const CHANGES = {
 	addLink: {
 		steps: [
 			{editConfig: {links: {1: {over: 'eth1'}}}},
-			{expect: {...APPLIED, membershipsMax: 0}},
-			{fault: 'switch-down', target: 'switch:sw0'},
+			{expect: APPLIED},
+			{fault: 'cable-cut', target: 'cable:pve1-sw0', id: 'pulled'},
 			{expect: {quorate: 'members'}},
+			{heal: 'pulled'},
 		],
 	},
 	addNode: {

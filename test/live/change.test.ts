@@ -42,9 +42,12 @@ async function passesInBoth(
 test.serial(
 	'a new link, a new node, addresses changed in place and an old config_version',
 	async t => {
-		const scenarios = Object.entries(CHANGES).map(([name, keys]) =>
-			changeScenario(name.toLowerCase(), keys),
-		);
+		const {addNode, addLink, oldVersion, addressesInPlace} = CHANGES;
+		const steps = [...addNode.steps, ...addLink.steps, ...oldVersion.steps];
+		const scenarios = [
+			changeScenario('in-place', addressesInPlace),
+			changeScenario('growth', {...addNode, steps}),
+		];
 		await passesInBoth(t, clusterDesign(SHAPE), scenarios);
 	},
 );

@@ -28,8 +28,11 @@ const commandsOf = ({steps}: Plan): string =>
 
 /** The plan's scenario with two of its steps exchanged. */
 function exchanged(planned: Plan, one: RegExp, other: RegExp): string {
-	const find = (title: RegExp): PlanStep | undefined => planned.steps.find(step => title.test(step.title));
-	const steps = planned.steps.map(step => (step === find(one) ? find(other) : step === find(other) ? find(one) : step) ?? step);
+	const find = (title: RegExp): PlanStep | undefined =>
+		planned.steps.find(step => title.test(step.title));
+	const steps = planned.steps.map(
+		step => (step === find(one) ? find(other) : step === find(other) ? find(one) : step) ?? step,
+	);
 	return scenarioText({...planned, steps});
 }
 
@@ -45,7 +48,10 @@ test('a node that was off during an edit exits over its config_version (corosync
 });
 
 test('nothing is planned while a node that stays is off', async t => {
-	const planned = await plan(SPARE_NIC, {to: clusterDesign({...THREE, links: [0, 1]}), down: 'pve3'});
+	const planned = await plan(SPARE_NIC, {
+		to: clusterDesign({...THREE, links: [0, 1]}),
+		down: 'pve3',
+	});
 	t.like(planned, {answer: 'no', steps: []});
 	tells(t, planned.reason, ['pve3', 'config_version']);
 });
@@ -60,17 +66,26 @@ test('a node that was only cut off gets the file when it merges, and runs the ol
 		{expect: {config: 'applied'}},
 	]);
 	t.is(result?.outcome, 'passed');
-	tells(t, result?.claims.find(({key}) => key === 'config')?.found, ['config_version 2', '1 ran on pve3']);
+	tells(t, result?.claims.find(({key}) => key === 'config')?.found, [
+		'config_version 2',
+		'1 ran on pve3',
+	]);
 });
 
 test('addresses that are edited in place are refused while quorum stays, and a restart of all completes the move', async t => {
-	t.is((await tested(SPARE_NIC, changeScenario('in-place', CHANGES.addressesInPlace)))?.outcome, 'passed');
+	t.is(
+		(await tested(SPARE_NIC, changeScenario('in-place', CHANGES.addressesInPlace)))?.outcome,
+		'passed',
+	);
 	const edit = {editConfig: {links: {0: {over: 'eth1'}}}};
 	const hoped = await ofSteps(SPARE_NIC, [edit, {expect: {config: 'applied'}}]);
 	t.is(hoped?.outcome, 'failed');
 	tells(t, hoped?.cause, ['pve1, pve2 and pve3 refused the reload', 'link 0']);
 	const unasked = await ofSteps(SPARE_NIC, [edit, {expect: {quorate: 'members'}}]);
-	t.deepEqual(unasked?.harm.map(({kind}) => kind), ['config']);
+	t.deepEqual(
+		unasked?.harm.map(({kind}) => kind),
+		['config'],
+	);
 });
 
 test('the plan for new addresses goes over a temporary link, and fails in another order', async t => {
@@ -91,12 +106,24 @@ test('the plan for new addresses goes over a temporary link, and fails in anothe
 });
 
 test('a second link is added without a restart or a new membership, and carries the cluster', async t => {
-	t.is((await tested(SPARE_NIC, changeScenario('add', CHANGES.addLink)))?.outcome, 'passed');
+	t.is(
+		(
+			await tested(
+				SPARE_NIC,
+				changeScenario('add', {...CHANGES.addLink, expect: {membershipsMax: 1}}),
+			)
+		)?.outcome,
+		'passed',
+	);
 	const planned = await plan(clusterDesign(THREE), {to: clusterDesign({...THREE, links: [0, 1]})});
 	t.is(planned.answer, 'yes');
 	tells(t, commandsOf(planned), ['ring1_addr: 10.0.1.3', 'linknumber: 1', 'config_version']);
 	t.notRegex(commandsOf(planned), /restart/);
-	t.true(planned.steps.slice(1).every(({wayBack, check}) => wayBack !== null && check.commands.length > 0));
+	t.true(
+		planned.steps
+			.slice(1)
+			.every(({wayBack, check}) => wayBack !== null && check.commands.length > 0),
+	);
 });
 
 test('a new link that does not connect is a no', async t => {
@@ -107,7 +134,10 @@ test('a new link that does not connect is a no', async t => {
 });
 
 test('two nodes without their only link cannot write the shared file, so the plan edits the local ones', async t => {
-	const [old, to] = [clusterDesign({nodes: [1, 2], nics: [0, 1]}), clusterDesign({nodes: [1, 2], links: [0, 1]})];
+	const [old, to] = [
+		clusterDesign({nodes: [1, 2], nics: [0, 1]}),
+		clusterDesign({nodes: [1, 2], links: [0, 1]}),
+	];
 	const usual = await ofSteps(old, [
 		{fault: 'switch-down', target: 'switch:sw0'},
 		{editConfig: {links: {1: {over: 'eth1'}}}, after: '20s'},
@@ -124,11 +154,18 @@ test('two nodes without their only link cannot write the shared file, so the pla
 test('a node that stays in the list after it is gone leaves two of three without quorum (hotsos#511)', async t => {
 	const four = clusterDesign({nodes: [1, 2, 3, 4]});
 	const gone = {fault: 'node-stop', target: 'node:pve4'};
-	const oneMore = [{fault: 'node-kill', target: 'node:pve3', after: '30s'}, {expect: {quorate: ['node:pve1', 'node:pve2']}}];
+	const oneMore = [
+		{fault: 'node-kill', target: 'node:pve3', after: '30s'},
+		{expect: {quorate: ['node:pve1', 'node:pve2']}},
+	];
 	const listed = await ofSteps(four, [gone, ...oneMore]);
 	t.is(listed?.outcome, 'failed');
 	tells(t, listed?.cause, ['2 of 4 nodes']);
-	const removed = await ofSteps(four, [gone, {editConfig: {removeNodes: 'node:pve4'}, after: '30s'}, ...oneMore]);
+	const removed = await ofSteps(four, [
+		gone,
+		{editConfig: {removeNodes: 'node:pve4'}, after: '30s'},
+		...oneMore,
+	]);
 	t.is(removed?.outcome, 'passed');
 	const planned = await plan(four, {to: clusterDesign(THREE), down: 'pve4'});
 	t.is(planned.answer, 'yes');
@@ -137,7 +174,10 @@ test('a node that stays in the list after it is gone leaves two of three without
 });
 
 test('under Ceph the MTU falls on the servers first and rises on the switches first (Cedille#607)', async t => {
-	const [jumbo, plain] = [clusterDesign({...THREE, ceph: true, mtu: 9000}), clusterDesign({...THREE, ceph: true})];
+	const [jumbo, plain] = [
+		clusterDesign({...THREE, ceph: true, mtu: 9000}),
+		clusterDesign({...THREE, ceph: true}),
+	];
 	const lower = await plan(jumbo, {to: plain});
 	t.is(lower.answer, 'yes');
 	t.deepEqual(titles(lower).slice(1), ['Lower the MTU on pve1 to pve3', 'Lower the MTU of sw0']);
@@ -147,7 +187,10 @@ test('under Ceph the MTU falls on the servers first and rises on the switches fi
 	t.is(raise.answer, 'yes');
 	t.deepEqual(titles(raise).slice(1), ['Raise the MTU of sw0', 'Raise the MTU on pve1 to pve3']);
 	tells(t, raise.steps[2]?.check.commands[0]?.lines[0], ['-s 8972']);
-	for (const [planned, design] of [[lower, plain], [raise, jumbo]] as const) {
+	for (const [planned, design] of [
+		[lower, plain],
+		[raise, jumbo],
+	] as const) {
 		const wrong = await tested(design, exchanged(planned, / on pve1/, / of sw0/));
 		tells(t, missed(wrong), ['9000 bytes', 'only 1500']);
 	}
@@ -157,8 +200,12 @@ test('a sixth node is listed before it votes, and one that starts unlisted stays
 	const to = clusterDesign({nodes: [1, 2, 3, 4, 5, 6], links: [0, 1]});
 	const planned = await plan(clusterDesign({nodes: [1, 2, 3, 4, 5], links: [0, 1]}), {to});
 	t.is(planned.answer, 'yes');
-	tells(t, commandsOf(planned), ['pvecm add 10.0.0.1 --link0 10.0.0.6 --link1 10.0.1.6 --nodeid 6']);
-	const early = await ofSteps(to, [{startCluster: 'node:pve6'}, {expect: {quorate: 'members'}}], {configBefore: {removeNodes: 'node:pve6'}});
+	tells(t, commandsOf(planned), [
+		'pvecm add 10.0.0.1 --link0 10.0.0.6 --link1 10.0.1.6 --nodeid 6',
+	]);
+	const early = await ofSteps(to, [{startCluster: 'node:pve6'}, {expect: {quorate: 'members'}}], {
+		configBefore: {removeNodes: 'node:pve6'},
+	});
 	tells(t, early?.cause, ['pve6', 'node list']);
 });
 
@@ -178,9 +225,16 @@ test('with two of three nodes up, listing a fourth takes quorum away', async t =
 });
 
 test('the QDevice goes before a node comes, and the plan says what a failure costs in between', async t => {
-	const planned = await plan(clusterDesign({nodes: [1, 2], arbiter: 'pi'}), {to: clusterDesign({nodes: [1, 2, 3, 4], arbiter: 'pi'})});
+	const planned = await plan(clusterDesign({nodes: [1, 2], arbiter: 'pi'}), {
+		to: clusterDesign({nodes: [1, 2, 3, 4], arbiter: 'pi'}),
+	});
 	t.is(planned.answer, 'yes');
-	t.deepEqual(titles(planned).slice(2), ['Remove the QDevice', 'Add pve3 to the cluster', 'Add pve4 to the cluster', 'Set up the QDevice on pi']);
+	t.deepEqual(titles(planned).slice(2), [
+		'Remove the QDevice',
+		'Add pve3 to the cluster',
+		'Add pve4 to the cluster',
+		'Set up the QDevice on pi',
+	]);
 	tells(t, planned.steps[2]?.cost?.text, ['quorum is lost if', 'pve1 or pve2']);
 	t.is(planned.steps.at(-1)?.cost, null);
 });

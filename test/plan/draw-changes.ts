@@ -10,5 +10,7 @@ for (let seed = from; seed <= to; seed += 1) {
 		console.log(`seed ${seed}: ${flaw}`);
 	}
 }
-console.log(`${to - from + 1 - flawed} of ${to - from + 1} plans pass their proof and end in the new design.`);
+console.log(
+	`${to - from + 1 - flawed} of ${to - from + 1} plans pass their proof and end in the new design.`,
+);
 process.exitCode = flawed === 0 ? 0 : 1;

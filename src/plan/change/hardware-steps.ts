@@ -117,7 +117,8 @@ export function cleanUpSteps(
 			? ' If a node’s name resolves to one, change /etc/hosts first and restart `pve-cluster`, one node at a time.'
 			: '';
 	const texts = [
-		hardware.length > 0 && `corosync no longer uses ${hardwareWords(hardware)}. Make sure that nothing else does.`,
+		hardware.length > 0 &&
+			`corosync no longer uses ${hardwareWords(hardware)}. Make sure that nothing else does.`,
 		changes.length > 0 &&
 			`Log in over the new addresses, and remove the old ones from the permanent network configuration too.${names}`,
 	].filter(text => text !== false);

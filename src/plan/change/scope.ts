@@ -65,8 +65,12 @@ function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
 		...nodesOf(cluster).filter(node => !nodesOf(other).includes(node)),
 		...(arbiter === undefined || arbiter === other.qdevice?.device ? [] : [arbiter]),
 	]);
-	const known = new Set(other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)));
-	const linkEnds = cluster.rings.flatMap(({addresses}) => addresses).filter(({address}) => !known.has(address));
+	const known = new Set(
+		other.rings.flatMap(({addresses}) => addresses.map(({address}) => address)),
+	);
+	const linkEnds = cluster.rings
+		.flatMap(({addresses}) => addresses)
+		.filter(({address}) => !known.has(address));
 	const subnets = linkEnds.flatMap(end => portOf(network, end).addresses.map(subnetOf));
 	// An arbiter that stays moves with the links, or to another address of its own.
 	const arbiterEnds = (arbiter === undefined ? [] : deviceOf(network, arbiter).ports)

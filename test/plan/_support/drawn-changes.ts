@@ -20,10 +20,19 @@ export function drawnPair(seed: number): readonly [old: string, next: string] {
 	const kept = ceph ? [1, 2, 3] : pick([1, 2], [1, 2, 3], [1, 3, 4]);
 	const draws: Readonly<Record<string, () => Partial<ClusterShape>>> = {
 		nodes: () => ({nodes: [...kept, ...pick([], [], [5], [6], [5, 7])]}),
-		links: () => ({links: ceph ? pick([0], [0, 1], [0, 2]) : pick([0], [1], [0, 1], [1, 0], [0, 2], [1, 2])}),
+		links: () => ({
+			links: ceph ? pick([0], [0, 1], [0, 2]) : pick([0], [1], [0, 1], [1, 0], [0, 2], [1, 2]),
+		}),
 		subnet: () => ({subnet: ceph ? 0 : pick(0, 9)}),
 		arbiter: () => pick({}, {arbiter: 'pi'}, {arbiter: 'witness'}),
-		totem: () => ({totem: pick({}, {token: 1000}, {token: 5000, consensus: 7000}, {token_coefficient: 125, knet_mtu: 1400})}),
+		totem: () => ({
+			totem: pick(
+				{},
+				{token: 1000},
+				{token: 5000, consensus: 7000},
+				{token_coefficient: 125, knet_mtu: 1400},
+			),
+		}),
 		mtu: () => pick({}, {mtu: 9000}),
 	};
 	const parts = Object.values(draws).map(draw => {
@@ -31,9 +40,15 @@ export function drawnPair(seed: number): readonly [old: string, next: string] {
 		return [before, prng.below(2) === 0 ? before : draw()] as const;
 	});
 	const designOf = (side: 0 | 1): string => {
-		const shape = Object.assign({nodes: kept, preset, ceph}, ...parts.map(part => part[side])) as ClusterShape;
+		const shape = Object.assign(
+			{nodes: kept, preset, ceph},
+			...parts.map(part => part[side]),
+		) as ClusterShape;
 		const isLonePair = shape.nodes.length === 2 && shape.arbiter === undefined;
-		return clusterDesign({...shape, ...(isLonePair && preset === 'corosync-3' && {quorum: {two_node: 1}})});
+		return clusterDesign({
+			...shape,
+			...(isLonePair && preset === 'corosync-3' && {quorum: {two_node: 1}}),
+		});
 	};
 	return [designOf(0), designOf(1)];
 }
@@ -49,9 +64,12 @@ export async function flawOfPlan(old: string, next: string): Promise<string | nu
 	}
 	const ends = endsOf(planned, next);
 	const wrong = [old, next].findIndex(
-		(text, index) => !isDeepStrictEqual(inForce(ends[index]), inForce(openDesign(text).network.cluster)),
+		(text, index) =>
+			!isDeepStrictEqual(inForce(ends[index]), inForce(openDesign(text).network.cluster)),
 	);
-	return wrong === -1 ? null : `it ${wrong === 0 ? 'begins' : 'ends'} in ${JSON.stringify(inForce(ends[wrong]))}`;
+	return wrong === -1
+		? null
+		: `it ${wrong === 0 ? 'begins' : 'ends'} in ${JSON.stringify(inForce(ends[wrong]))}`;
 }
 
 /** The configurations before and after the scenario's edits, read from its file. */
