@@ -61,8 +61,7 @@ async function render(input: ReportInput): Promise<string> {
 		failures: table.lines,
 		harms: harmsOf(result),
 		changes: changesOf(result),
-		hardware: order.lines,
-		total: order.total,
+		hardware: order,
 		assumed: assumptionsOf(input),
 		untested: untestedOf(input),
 		notes: result.engine.notes,
@@ -83,11 +82,11 @@ async function render(input: ReportInput): Promise<string> {
 		['costs', 'Failures', failureTableSection(table, room.failures)],
 		['harm', 'Worst outages', harmSection(content.harms, room.harms, listed)],
 		['reasons', 'What to change', changesSection(content.changes, room.changes)],
-		['hardware', 'Hardware', hardwareSection(order, content.workload, room.hardware)],
+		['hardware', 'Hardware', hardwareSection(order, content.workload, room.hardware > 1)],
 		['limits', 'Assumed, not tested', limitsSection(content, room.assumed)],
 	];
 	const continued = continuedSection(
-		{...order, lines: order.lines.slice(room.hardware)},
+		room.hardware > 1 ? null : order,
 		content.assumed.slice(room.assumed),
 	);
 	const appendix: readonly Section[] = [

@@ -108,12 +108,10 @@ export function partitionLetter({state, partition}: NodeView): string {
 /** Every device and cable as at the moment; the parts are numbered for the script. */
 export function replayStage(network: Network, moment: Moment): Markup {
 	const looks = looksOf(network, moment);
-	const picture = pictureOf(network, {
-		detail: 'every-part',
-		width: 1240,
-		boxWidth: 156,
-		labelOf: () => '',
-	});
+	const options = {detail: 'every-part', boxWidth: 156, labelOf: () => ''} as const;
+	// Straight cables are worth smaller lettering.
+	const wide = pictureOf(network, {...options, width: 1400});
+	const picture = wide.isOneRow ? wide : pictureOf(network, {...options, width: 1100});
 	const firstCable = network.devices.length;
 	const firstTunnel = firstCable + network.cables.length;
 	const part = (index: number, kind: string): Markup =>
@@ -129,10 +127,7 @@ export function replayStage(network: Network, moment: Moment): Markup {
 			const {x, y} = middleOf(line.own);
 			return markup`<g ${part(index, 'link')}><title>${cable?.id ?? line.overlay}</title>${shapes(lineShapes(line))}<path class="cross" d="M${px(x - 6)} ${px(y - 6)} l12 12 m0 -12 l-12 12"/></g>`;
 		});
-	const shortName = shortNames(
-		picture.boxes.map(({id}) => id),
-		20,
-	);
+	const names = picture.boxes.map(({id}) => id);
 	const boxes = picture.boxes.map(box => {
 		const inner = textArea(box);
 		const index = network.devices.indexOf(box.devices[0]);
@@ -140,7 +135,7 @@ export function replayStage(network: Network, moment: Moment): Markup {
 		return markup`<g ${part(index, 'device')}><title>${box.devices[0].title}</title>${shapes([
 			...outlineShapes(box, 4),
 			rectangle('shade', box, 4),
-			text('device-name', {x, y: inner.y + 18}, shortName(box.id)),
+			text('device-name', {x, y: inner.y + 18}, shortNames(names, Math.floor(inner.width / 7.6))(box.id)),
 			text('word', {x, y: inner.y + 33}, looks[index]?.word ?? ''),
 		])}</g>`;
 	});

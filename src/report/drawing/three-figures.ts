@@ -11,8 +11,8 @@ import {EVIDENCE_TAGS, latencyText} from '../_words.ts';
 import type {LatencyFigure} from '../summary/latency.ts';
 import {px, SHEET_WIDTH, shortened, svg, ticks} from './svg.ts';
 
-const GUTTER = 100;
-const RIGHT_MARGIN = 150;
+const GUTTER = 160;
+const RIGHT_MARGIN = 90;
 const AXIS_HEIGHT = 26;
 const ROW_HEIGHT = 42;
 const BAR_HEIGHT = 16;
@@ -27,7 +27,7 @@ export function threeFiguresDrawing(figures: readonly LatencyFigure[], targetMs:
 	const targetX = xOf(targetMs);
 	const bar = ({label: name, ms, evidence, cause}: LatencyFigure, row: number): Markup => {
 		const [top, tone] = [topOf(row), ms < targetMs ? 'within' : 'over'];
-		return markup`<g><title>${cause}</title><text class="row-name" x="0" y="${top + 13}">${name}</text><rect class="${tone}" x="${GUTTER}" y="${top}" width="${px(xOf(ms) - GUTTER)}" height="${BAR_HEIGHT}"/><text class="figure ${tone}" x="${SHEET_WIDTH}" y="${top + 13}" text-anchor="end">${latencyText(ms)} (${EVIDENCE_TAGS[evidence]})</text><text class="aside" x="${GUTTER}" y="${top + 30}">${shortened(cause, CAUSE_CHARACTERS)}</text><line class="limit" x1="${px(targetX)}" x2="${px(targetX)}" y1="${top - 5}" y2="${top + BAR_HEIGHT + 3}"/></g>`;
+		return markup`<g><title>${cause}</title><text class="row-name" x="0" y="${top + 13}">${name}</text><rect class="${tone}" x="${GUTTER}" y="${top}" width="${px(xOf(ms) - GUTTER)}" height="${BAR_HEIGHT}"/><text class="figure ${tone}" x="0" y="${top + 30}">${latencyText(ms)} (${EVIDENCE_TAGS[evidence]})</text><text class="aside" x="${GUTTER}" y="${top + 30}">${shortened(cause, CAUSE_CHARACTERS)}</text><line class="limit" x1="${px(targetX)}" x2="${px(targetX)}" y1="${top - 5}" y2="${top + BAR_HEIGHT + 3}"/></g>`;
 	};
 	return svg({width: SHEET_WIDTH, height: bottom + 14, label, className: 'latency three-figures'}, [
 		...ticks(0, endMs, 8).map(

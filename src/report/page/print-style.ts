@@ -16,6 +16,7 @@ export const PRINT_STYLE = `@media print {
 	.verdict-word { font-size: 24px; } .verdict { margin: 8px 0 9px; }
 	th, td { padding-top: 2.5px; padding-bottom: 2.5px; } .legend { margin-bottom: 0; gap: 0 16px; }
 	tr, figure, li, dd, .entry, .answers, #plan, #costs, #hardware, #harm, #latency, #repeat { break-inside: avoid; }
+	#repeat { break-before: avoid; }
 	figure, .scrolls { overflow: visible; }
 	.ample { zoom: 1.15; }
 	.appendix { break-before: page; margin: 0; padding: 0; border: 0; }

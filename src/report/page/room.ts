@@ -6,14 +6,15 @@ import type {Answer, Fact} from '../summary/answer.types.ts';
 import type {Change} from '../summary/changes.ts';
 import type {FailureLine} from '../summary/failure-table.ts';
 import type {Harm} from '../summary/harm.ts';
-import type {OrderLine} from '../summary/order.ts';
+import type {Order} from '../summary/order.ts';
 
 /** The lists that can be cut. */
 type Lists = {
 	readonly failures: readonly FailureLine[];
 	readonly harms: readonly Harm[];
 	readonly changes: readonly Change[];
-	readonly hardware: readonly OrderLine[];
+	/** It counts as two entries: its summary, and the whole list in place of that. */
+	readonly hardware: Order;
 	readonly assumed: readonly string[];
 };
 
@@ -22,7 +23,6 @@ export type Content = Lists & {
 	readonly standing: readonly string[];
 	readonly opening: readonly Fact[];
 	readonly workload: string | null;
-	readonly total: string | null;
 	readonly answers: readonly Answer[];
 	readonly pictureHeight: number;
 	readonly untested: readonly string[];
@@ -67,16 +67,15 @@ const TURNS: readonly (readonly [list: keyof Lists, upTo: number])[] = [
 	['assumed', 1],
 	['harms', 2],
 	['failures', 5],
-	['hardware', 4],
+	['hardware', 1],
 	['changes', 3],
 	['failures', 10],
-	['hardware', 8],
+	['hardware', 2],
 	['harms', 4],
 	['assumed', 4],
 	['changes', 8],
 	['failures', 16],
 	['harms', 6],
-	['hardware', Infinity],
 	['assumed', Infinity],
 ];
 
@@ -84,7 +83,7 @@ function fixedHeight({
 	standing,
 	opening,
 	workload,
-	total,
+	hardware,
 	answers,
 	pictureHeight,
 	untested,
@@ -105,7 +104,7 @@ function fixedHeight({
 		sum(standing.map(text => heightOf(text, 0.68))) +
 		sum(opening.map(({text}) => ROW_PADDING + heightOf(text, 0.76))) +
 		heightOf(workload ?? '') +
-		heightOf(total ?? '', 0.85) +
+		heightOf(hardware.total ?? '', 0.85) +
 		Math.max(0, ...cards) +
 		sum(wide) +
 		pictureHeight +
@@ -133,11 +132,16 @@ function heightsOf(lists: Lists): Readonly<Record<keyof Lists, readonly number[]
 		changes: lists.changes.map(
 			({text, remedy}) => ROW_PADDING + LINE + heightOf(text) + heightOf(remedy ?? '', 0.95),
 		),
-		hardware: lists.hardware.map(
-			({item, names, detail, prices}) =>
-				ROW_PADDING +
-				Math.max(heightOf(item + names, 0.36), heightOf(detail, 0.52 - 0.08 * prices.length)),
-		),
+		hardware: hardwareHeights(lists.hardware),
 		assumed: lists.assumed.map(text => heightOf(text)),
 	};
+}
+
+function hardwareHeights({summary, lines}: Order): readonly number[] {
+	const short = heightOf(summary, 0.7);
+	const rows = lines.map(
+		({item, names, detail, prices}) =>
+			ROW_PADDING + Math.max(heightOf(item + names, 0.36), heightOf(detail, 0.52 - 0.08 * prices.length)),
+	);
+	return [short, sum(rows) - short];
 }

@@ -46,14 +46,19 @@ ${items.length === 0 ? markup`<p>No check asks for a change; the outages above a
 ${others.length === 0 ? null : markup`<p class="also">Also, with their fixes in the appendix: ${others.map((change, index) => markup`${index === 0 ? '' : ' · '}${toneMark(change.tone, FINDING_WORDS[change.tone])}${name(change)}`)}</p>`}</section>`;
 }
 
-export function hardwareSection(order: Order, workload: string | null, countMax: number): Markup {
-	const {lines, total} = order;
-	return markup`<section id="hardware"><h2>Hardware</h2>${hardwareTable({...order, lines: lines.slice(0, countMax)})}
-${rest(lines.length - countMax, 'continued')}${total === null ? null : markup`<p class="total">${total}</p>`}${workload === null ? null : markup`<p class="workload">${workload}</p>`}</section>`;
+/** A list to order from stays in one piece: here if `hasRoom`, else in the appendix. */
+export function hardwareSection(order: Order, workload: string | null, hasRoom: boolean): Markup {
+	const list = hasRoom
+		? hardwareTable(order)
+		: markup`<p class="workload">${order.summary}. <a href="#continued">The appendix</a> has the list to order from.</p>`;
+	return markup`<section id="hardware"><h2>Hardware</h2>${list}
+${totalLine(order)}${workload === null ? null : markup`<p class="workload">${workload}</p>`}</section>`;
 }
 
+const totalLine = ({total}: Order): Markup | null => (total === null ? null : markup`<p class="total">${total}</p>`);
+
 function hardwareTable({priceColumns, lines}: Order): Markup {
-	return markup`<table><thead><tr><th scope="col" class="number">Qty</th><th scope="col">Item</th><th scope="col">Specification</th>${priceColumns.map(title => markup`<th scope="col" class="number">${title}</th>`)}</tr></thead><tbody>${lines.map(
+	return markup`<table class="order"><thead><tr><th scope="col" class="number">Qty</th><th scope="col">Item</th><th scope="col">Specification</th>${priceColumns.map(title => markup`<th scope="col" class="number">${title}</th>`)}</tr></thead><tbody>${lines.map(
 		({count, item, names, detail, prices}) =>
 			markup`<tr><td class="number">${count}</td><th scope="row">${item} <bdi class="names">${names}</bdi></th><td><bdi>${detail}</bdi></td>${prices.map(price => markup`<td class="number">${price}</td>`)}</tr>`,
 	)}</tbody></table>`;
@@ -73,8 +78,8 @@ ${notes.length === 0 ? null : markup`<section><h2>Notes on this run</h2>${list(n
 }
 
 /** What the second page had no room for; `null`: it had room for all. */
-export function continuedSection(order: Order, assumed: readonly string[]): Markup | null {
-	return order.lines.length + assumed.length === 0
+export function continuedSection(order: Order | null, assumed: readonly string[]): Markup | null {
+	return order === null && assumed.length === 0
 		? null
-		: markup`<section id="continued">${order.lines.length === 0 ? null : markup`<h2>Hardware, continued</h2>${hardwareTable(order)}`}${assumed.length === 0 ? null : markup`<h2>Assumed, continued</h2>${list(assumed)}`}</section>`;
+		: markup`<section id="continued">${order === null ? null : markup`<h2>The list to order from</h2>${hardwareTable(order)}${totalLine(order)}`}${assumed.length === 0 ? null : markup`<h2>Assumed, continued</h2>${list(assumed)}`}</section>`;
 }

@@ -62,7 +62,8 @@ dt { color: var(--soft); } dd { margin: 0; overflow-wrap: anywhere; }
 .harms dt { grid-column: 1; font-size: .92em; } .harms dd { grid-column: 2; display: flex; }
 .changes { list-style: none; margin: 0; padding: 0; } .changes li { display: flex; margin: 0 0 .6em; } .changes p { margin: 0; max-width: none; }
 .fix { color: var(--accent); } .also { max-width: none; } .also .mark { width: 1.1em; }
-#hardware table { margin-bottom: .3em; } .total { max-width: none; text-align: right; font-weight: 600; }
+.order { margin-bottom: .3em; } .order .number { white-space: nowrap; } .total { max-width: none; font-weight: 600; }
+.costs .to-replay { margin-left: .5em; color: var(--accent); }
 .limits ul, #continued ul { margin: 0 0 .3em; padding-left: 1.4em; font-size: .92em; }
 .appendix { margin-top: 4rem; padding-top: 1rem; border-top: 3px solid var(--ink); } .appendix > .kicker + section > h2:first-child { margin-top: 0; border: 0; }
 summary { cursor: pointer; padding: .35em 0; }
@@ -146,7 +147,7 @@ ${PICTURE_STYLE}
 .strip .bands svg { display: block; width: 100%; height: auto; }
 .timeline .cursor { stroke: var(--ink); stroke-width: 1.6; }
 .player { scroll-margin-top: .6rem; } .player > figure { margin-bottom: .3rem; }
-.player > figure svg { width: auto; min-width: min(100%, 20rem); max-height: max(18rem, 100vh - 10rem); margin: 0 auto; }
+.player > figure svg { width: auto; max-height: max(18rem, 100vh - 10rem); margin: 0 auto; }
 .replay .link.dark { opacity: .45; } .replay .link.dark .wire { stroke: var(--faint); stroke-dasharray: 2 5; }
 .beliefs { max-width: 40rem; } .beliefs caption { text-align: left; color: var(--soft); font-size: 12.5px; padding: .3rem 0; }
 .beliefs .inquorate td { color: var(--fail); } .beliefs .down td { color: var(--soft); } .beliefs .quorate td { color: var(--pass); }
@@ -172,6 +173,8 @@ ${PICTURE_STYLE}
 	.opening, .answers, .harms, .facts { grid-template-columns: minmax(0, 1fr); } .harms dd { grid-column: 1; }
 	.costs thead { position: absolute; left: -999rem; } .costs tbody, .costs tbody tr, .costs tbody th, .costs td { display: block; border: 0; }
 	.costs tbody tr { padding-bottom: .4em; border-bottom: 1px solid var(--line); } .costs tbody th { padding-bottom: 0; } .costs td { padding: 0 0 0 1.4em; }
+	.order :is(th, td) { overflow-wrap: normal; padding-right: .5em; } .order .number { white-space: normal; } .order :is(td, thead th):nth-child(4):not(:last-child) { display: none; }
+	.player > figure svg { max-width: none; max-height: 26rem; }
 	.source::before { content: "Evidence: "; }
 	.cost::before { content: attr(data-aspect) ": "; color: var(--soft); font-weight: 400; }
 }

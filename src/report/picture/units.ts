@@ -2,12 +2,13 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Network, Site} from '../../network/network.types.ts';
 import type {Box, Diagram, Group, PictureOptions} from './picture.types.ts';
-import {isGateway, neighboursIn} from './sides.ts';
+import {isGateway, isMember, neighboursIn} from './sides.ts';
 
 /** Mean widths of a character, with a margin for fonts that are wider than Arial. */
 export const NAME_CHARACTER_WIDTH = 7.6;
 export const SMALL_CHARACTER_WIDTH = 5.9;
 export const GROUP_PADDING = 8;
+const SMALL_BOX_WIDTH = 108;
 const BOX_GAP = 14;
 /** Between switches: room for their cable and its label. */
 const SWITCH_GAP = 64;
@@ -98,10 +99,12 @@ function widthOf(box: Box, {boxWidth}: PictureOptions): number {
 	const {name, details, devices} = box;
 	const nameWidth = Math.ceil(name.length * NAME_CHARACTER_WIDTH);
 	const widths = [nameWidth, ...details.map(text => text.length * SMALL_CHARACTER_WIDTH)];
-	const width =
-		boxWidth === undefined
-			? Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16)
-			: Math.max(boxWidth, devices[0].kind === 'server' ? 0 : Math.min(220, nameWidth + 24));
+	const fitting = Math.max(SMALL_BOX_WIDTH, Math.min(220, nameWidth + 24));
+	if (boxWidth === undefined) {
+		return Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16) + lettersWidth(box);
+	}
+	// Nodes are all of one width. Other servers need no more than their name does, and switches no less.
+	const width = isMember(devices[0]) ? boxWidth : Math[devices[0].kind === 'server' ? 'min' : 'max'](boxWidth, fitting);
 	return width + lettersWidth(box);
 }
 

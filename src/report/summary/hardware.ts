@@ -26,9 +26,6 @@ type Piece = {
 	readonly monthlyEur?: number | null;
 };
 
-/** Variants of one item beyond these come last, so that a list that is cut still has switches and cables. */
-const VARIANTS_MAX = 4;
-
 export function hardwareOf(network: Network): readonly HardwareItem[] {
 	const pieces = piecesOf(network).map(piece => {
 		const {item, specification = '', ports = '', monthlyEur = null} = piece;
@@ -45,11 +42,7 @@ export function hardwareOf(network: Network): readonly HardwareItem[] {
 			title: isTitled ? (first.title ?? '') : '',
 		};
 	});
-	const byItem = [...groupBy(items, ({item}) => item).values()];
-	return [
-		...byItem.flatMap(variants => variants.slice(0, VARIANTS_MAX)),
-		...byItem.flatMap(variants => variants.slice(VARIANTS_MAX)),
-	];
+	return [...groupBy(items, ({item}) => item).values()].flat();
 }
 
 const pricesAt = ({prices = {}}: Network, places: readonly string[]): readonly Price[] =>

@@ -1,5 +1,6 @@
 /** The hardware as a list to order from: its lines, and a sum that says what it leaves out. */
 import {counted} from '../../checks/_words.ts';
+import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import {type Price, priceText, sumsOf, times} from '../../core/money.ts';
 import {joined, nameRanges} from '../../core/name-ranges.ts';
@@ -19,6 +20,8 @@ export type Order = {
 	/** Only those that the design has prices for. */
 	readonly priceColumns: readonly string[];
 	readonly lines: readonly OrderLine[];
+	/** `4 × Cluster node, 2 × Switch, 22 × Cable`, where there is no room for the lines. */
+	readonly summary: string;
 	/** `null`: nothing has a price. */
 	readonly total: string | null;
 };
@@ -53,6 +56,7 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 				.map(([, priceOf]) => priceOf(item))
 				.map(price => (price === null ? '–' : priceText(price))),
 		})),
+		summary: [...groupBy(items, ({item}) => item)].map(([item, own]) => `${pieceCount(own)} × ${item}`).join(', '),
 		total: totalText(items),
 	};
 }
