@@ -14,7 +14,7 @@ export type YearlyDowntime = {
 	readonly minutesPerYear: number;
 	readonly unrated: readonly string[];
 	readonly hasUnknownCosts: boolean;
-	readonly countsSites: boolean;
+	readonly covers: readonly ('site' | 'uplink')[];
 };
 
 /** `undefined`: the design has no guests, or no impact table. */
@@ -54,7 +54,9 @@ export function yearlyDowntimeOf(
 		hasUnknownCosts: (consequencesOf(network, runs) ?? []).some(({cells}) =>
 			cells.some(({unknown}) => unknown === true),
 		),
-		countsSites: network.failureDomains.some(({kind}) => kind === 'site'),
+		covers: (['site', 'uplink'] as const).filter(kind =>
+			failuresOf(network).some(failure => failure.kind === kind),
+		),
 	};
 }
 

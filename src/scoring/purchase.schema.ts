@@ -19,7 +19,9 @@ const yearlyDowntimeSchema = z.object({
 		.array(z.string())
 		.describe('Failures that take guests away and are not counted, since they have no rate.'),
 	hasUnknownCosts: z.boolean().describe('Whether some failures may cost more than was counted.'),
-	countsSites: z.boolean().describe('Whether the design names sites, whose failures then count.'),
+	covers: z
+		.array(z.enum(['site', 'uplink']))
+		.describe('Which of these the design names, so that their failures count.'),
 });
 
 export const purchaseFields = {

@@ -53,7 +53,7 @@ test('the list has the array as one part, the firewall and the UPSs, and a sum f
 			[1, 'Uplink to a provider', '–'],
 		],
 	);
-	t.is(lines[2]?.detail, '2 controllers, 12 TB; ports: 4 × 25G');
+	t.is(lines[2]?.detail, '2 controllers, 12 TB, 2 power supplies; ports: 4 × 25G');
 	t.is(
 		total,
 		'Incomplete total: 70,800 EUR and 1,200 USD. It leaves out 24 parts without a price. Currencies are not converted.',
@@ -134,6 +134,13 @@ test('downtime counts each failure with its rate, and names those that have none
 	const [figures, note] = downtimeChangeTexts(found);
 	t.regex(figures ?? '', /^34 min → at least 34 min a year/);
 	t.regex(note ?? '', /nothing → strip/);
+});
+
+test('a second power supply is a purchase, and a site that only one design names is pointed out', t => {
+	const fed = `${SMALL.replace('{price: 500', '{power: ups1, price: 500')}power: {ups1..2: {}}`;
+	t.is(tradeOff(fed, fed.replace('power: ups1', 'power: [ups1, ups2]')).unpriced, 1);
+	const housed = `${SMALL.replaceAll(/\{price: ([25])/g, '{site: room, price: $1')}sites: {room: {}}`;
+	t.regex(downtimeChangeTexts(tradeOff(SMALL, housed)).at(-1) ?? '', /^Only the second .* sites/);
 });
 
 test('compare names what was changed, once for equal parts', t => {

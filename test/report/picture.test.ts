@@ -118,7 +118,7 @@ test('nodes stand between their two switches, and the legend has the speed of th
 });
 
 test('where the nodes need several rows, an MLAG pair stands side by side, and a bond to it is one line', t => {
-	const {devices, cables, groups} = pictureOf(company(5), {detail: 'overview', width: 400});
+	const {devices, cables, groups} = pictureOf(company(5), {detail: 'overview', width: 150});
 	t.is(devices.get('switch1')?.y, devices.get('switch2')?.y);
 	t.is(cables.get('node1-ceph1'), cables.get('node1-ceph2'));
 	t.like(cables.get('node1-ceph1'), {from: groups[0]?.id, label: '2 × 25G'});
@@ -178,6 +178,12 @@ test('a feed and a chassis carry their own marks, and what hangs on a feed has i
 	);
 	t.like(groups, [{id: 'shared-risk:box', title: 'array, 12 TB', members: ['san1', 'san2']}]);
 	t.deepEqual([devices.get('san1')?.isStorage, devices.get('node1')?.isStorage], [true, false]);
+});
+
+test('an overview folds equal nodes before it gives up straight cables', t => {
+	const {isOneRow, boxes} = pictureOf(company(5), {detail: 'overview', width: 400});
+	t.true(isOneRow);
+	t.true(boxes.some(({name}) => name === '5 nodes'));
 });
 
 test('long names are cut so that they still differ', t => {

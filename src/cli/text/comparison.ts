@@ -170,7 +170,7 @@ function changeWords({consequence: [one, two], violated, worse, unknown}: Failur
 	const isOpen = unknown[1] && worse[1] === null;
 	const after = one === two ? `${wordOf(two)}, ${change}` : wordOf(two);
 	return [
-		violated[1] ? '✕' : isOpen ? '?' : '✓',
+		violated[1] ? '✕' : isOpen ? '?' : two === 'down' || two === 'corrupts' ? '!' : '✓',
 		unknown[0] ? `${wordOf(one)} or worse` : wordOf(one),
 		isOpen ? `${wordOf(two)} or worse: part of the cost is unknown` : after,
 	] as const;

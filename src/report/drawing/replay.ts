@@ -135,7 +135,11 @@ export function replayStage(network: Network, moment: Moment): Markup {
 		return markup`<g ${part(index, 'device')}><title>${box.devices[0].title}</title>${shapes([
 			...outlineShapes(box, 4),
 			rectangle('shade', box, 4),
-			text('device-name', {x, y: inner.y + 18}, shortNames(names, Math.floor(inner.width / 7.6))(box.id)),
+			text(
+				'device-name',
+				{x, y: inner.y + 18},
+				shortNames(names, Math.floor(inner.width / 7.6))(box.id),
+			),
 			text('word', {x, y: inner.y + 33}, looks[index]?.word ?? ''),
 		])}</g>`;
 	});

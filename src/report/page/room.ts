@@ -141,7 +141,8 @@ function hardwareHeights({summary, lines}: Order): readonly number[] {
 	const short = heightOf(summary, 0.7);
 	const rows = lines.map(
 		({item, names, detail, prices}) =>
-			ROW_PADDING + Math.max(heightOf(item + names, 0.36), heightOf(detail, 0.52 - 0.08 * prices.length)),
+			ROW_PADDING +
+			Math.max(heightOf(item + names, 0.36), heightOf(detail, 0.52 - 0.08 * prices.length)),
 	);
 	return [short, sum(rows) - short];
 }

@@ -55,7 +55,8 @@ export function hardwareSection(order: Order, workload: string | null, hasRoom: 
 ${totalLine(order)}${workload === null ? null : markup`<p class="workload">${workload}</p>`}</section>`;
 }
 
-const totalLine = ({total}: Order): Markup | null => (total === null ? null : markup`<p class="total">${total}</p>`);
+const totalLine = ({total}: Order): Markup | null =>
+	total === null ? null : markup`<p class="total">${total}</p>`;
 
 function hardwareTable({priceColumns, lines}: Order): Markup {
 	return markup`<table class="order"><thead><tr><th scope="col" class="number">Qty</th><th scope="col">Item</th><th scope="col">Specification</th>${priceColumns.map(title => markup`<th scope="col" class="number">${title}</th>`)}</tr></thead><tbody>${lines.map(

@@ -12,16 +12,17 @@ import {arrayGroups, isStorage, storageWords} from './storage.ts';
 
 /** As many servers as fit side by side on a sheet of A4. */
 const UNFOLDED_MAX = 6;
-/** Each site needs room for its frame. */
-const UNFOLDED_IN_SITES_MAX = 4;
 const DETAIL_CHARACTERS = 16;
 
 type Devices = Box['devices'];
 
-export function diagramOf(
-	network: Network,
-	options: PictureOptions & {readonly isOneRow: boolean},
-): Diagram {
+export type Arrangement = {
+	readonly isOneRow: boolean;
+	/** Equal servers become one box, however few they are. */
+	readonly foldsAll: boolean;
+};
+
+export function diagramOf(network: Network, options: PictureOptions & Arrangement): Diagram {
 	const legend = legendOf(network);
 	const {links, groups, lower} = linksOf(network, legend, options);
 	const arrays = arrayGroups(network);
@@ -31,9 +32,9 @@ export function diagramOf(
 	const rank = (device: Device): number => (isMember(device) ? 0 : isGateway(device) ? 2 : 1);
 	const devices = network.devices.toSorted((a, b) => rank(a) - rank(b) || naturalOrder(a.id, b.id));
 	const isFolded =
-		options.detail === 'overview' &&
-		devices.filter(({kind}) => kind === 'server').length >
-			(network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX : UNFOLDED_MAX);
+		options.foldsAll ||
+		(options.detail === 'overview' &&
+			devices.filter(({kind}) => kind === 'server').length > UNFOLDED_MAX);
 	const alike = groupBy(devices, device =>
 		isFolded && device.kind === 'server' && !isStorage(network, device)
 			? JSON.stringify([
@@ -45,10 +46,7 @@ export function diagramOf(
 				])
 			: device.id,
 	);
-	const boxes = withEndsShown(
-		[...alike.values()],
-		network.sites.length > 1 ? UNFOLDED_IN_SITES_MAX + 1 : UNFOLDED_MAX,
-	)
+	const boxes = (options.foldsAll ? [...alike.values()] : withEndsShown([...alike.values()]))
 		.toSorted(([a], [b]) => devices.indexOf(a) - devices.indexOf(b))
 		.map(set => ({
 			...boxOf(network, set, groups),
@@ -101,7 +99,7 @@ function wiringOf({id}: Device, links: readonly Link[]): readonly string[] {
 }
 
 /** The first and the last of each set stand beside the fold, where the row has room for that. */
-function withEndsShown(sets: readonly Devices[], countMax: number): readonly Devices[] {
+function withEndsShown(sets: readonly Devices[]): readonly Devices[] {
 	const opened = sets.flatMap((set): readonly Devices[] => {
 		const [first, second, ...rest] = set;
 		const last = rest.pop();
@@ -110,7 +108,7 @@ function withEndsShown(sets: readonly Devices[], countMax: number): readonly Dev
 			: [[first], [second, ...rest], [last]];
 	});
 	const servers = opened.filter(([{kind}]) => kind === 'server');
-	return servers.length < countMax ? opened : sets;
+	return servers.length < UNFOLDED_MAX ? opened : sets;
 }
 
 function boxOf(

@@ -1,7 +1,7 @@
 /** The picture of a network, for the report, the replay and the studio. Pure: the same network gives the same picture. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../network/network.types.ts';
-import {diagramOf} from './diagram.ts';
+import {type Arrangement, diagramOf} from './diagram.ts';
 import type {
 	Box,
 	Diagram,
@@ -95,15 +95,23 @@ function arrangementOf(
 	network: Network,
 	options: PictureOptions,
 ): {readonly diagram: Diagram; readonly rows: Rows} {
-	const arranged = (isOneRow: boolean) => {
-		const diagram = diagramOf(network, {...options, isOneRow});
+	const arranged = (arrangement: Arrangement) => {
+		const diagram = diagramOf(network, {...options, ...arrangement});
 		return {diagram, rows: rowsOf(network, diagram, options)};
 	};
-	const wide = arranged(true);
-	const parts = [...wide.rows.slots.values(), ...wide.rows.sites];
-	const width =
-		Math.max(...parts.map(part => part.x + part.width)) - Math.min(...parts.map(({x}) => x));
-	return width <= options.width ? wide : arranged(false);
+	const fits = ({rows}: {readonly rows: Rows}): boolean => {
+		const parts = [...rows.slots.values(), ...rows.sites];
+		return (
+			Math.max(...parts.map(part => part.x + part.width)) - Math.min(...parts.map(({x}) => x)) <=
+			options.width
+		);
+	};
+	// An overview folds equal servers where that makes them fit, or puts the sites side by side.
+	const [lowest] = (options.detail === 'overview' ? [false, true] : [false])
+		.map(foldsAll => arranged({isOneRow: true, foldsAll}))
+		.filter(fits)
+		.sort((a, b) => a.rows.count - b.rows.count);
+	return lowest ?? arranged({isOneRow: false, foldsAll: false});
 }
 
 /** In rows beneath the rest. */

@@ -104,7 +104,9 @@ function widthOf(box: Box, {boxWidth}: PictureOptions): number {
 		return Math.min(260, Math.ceil(Math.max(84, ...widths)) + 16) + lettersWidth(box);
 	}
 	// Nodes are all of one width. Other servers need no more than their name does, and switches no less.
-	const width = isMember(devices[0]) ? boxWidth : Math[devices[0].kind === 'server' ? 'min' : 'max'](boxWidth, fitting);
+	const width = isMember(devices[0])
+		? boxWidth
+		: Math[devices[0].kind === 'server' ? 'min' : 'max'](boxWidth, fitting);
 	return width + lettersWidth(box);
 }
 

@@ -5,6 +5,7 @@ import {sum} from '../../core/lists.ts';
 import {type Price, sumsOf} from '../../core/money.ts';
 import type {Cable, Device, Network, Server, Switch} from '../../network/network.types.ts';
 import {arrayOf, arraysOf} from '../../network/queries/arrays.ts';
+import {feedsOf} from '../../network/queries/power.ts';
 import type {StorageArray} from '../../network/workload.types.ts';
 import {deviceOf} from '../../network/queries/lookup.ts';
 import type {Result} from '../../scoring/result.types.ts';
@@ -90,6 +91,7 @@ function devicePiece(network: Network, device: Server | Switch): Piece {
 			name,
 			title,
 			item: switchName(device),
+			specification: suppliesText(network, name).join(''),
 		};
 	}
 	return {
@@ -97,7 +99,7 @@ function devicePiece(network: Network, device: Server | Switch): Piece {
 		name,
 		title,
 		item: serverName(network, device),
-		specification: resourcesText(device),
+		specification: [...resourceTexts(device), ...suppliesText(network, name)].join(', '),
 		monthlyEur: device.monthlyPriceEur,
 	};
 }
@@ -126,6 +128,7 @@ function arrayPiece(network: Network, array: StorageArray): Piece {
 		specification: [
 			...(isBox ? [counted(controllers.length, 'controller')] : []),
 			...(capacityBytes === null ? [] : [sizeText(capacityBytes)]),
+			...controllers.slice(0, 1).flatMap(id => suppliesText(network, id)),
 		].join(', '),
 		monthlyEur: rents.length === 0 ? null : sum(rents),
 	};
@@ -207,13 +210,16 @@ function switchName({scope, union, managed}: Switch): string {
 	return managed ? 'Switch' : 'Unmanaged switch';
 }
 
-function resourcesText({resources}: Server): string {
+const suppliesText = (network: Network, id: Device['id']): readonly string[] =>
+	feedsOf(network, id).length > 1 ? [`${feedsOf(network, id).length} power supplies`] : [];
+
+function resourceTexts({resources}: Server): readonly string[] {
 	const {cpuCores = null, memoryBytes = null, diskBytes = null} = resources ?? {};
 	return [
 		...(cpuCores === null ? [] : [counted(cpuCores, 'core')]),
 		...(memoryBytes === null ? [] : [`${sizeText(memoryBytes)} RAM`]),
 		...(diskBytes === null ? [] : [`${sizeText(diskBytes)} disk`]),
-	].join(', ');
+	];
 }
 
 const slowestFirst = (a: Cable, b: Cable): number =>

@@ -56,7 +56,9 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 				.map(([, priceOf]) => priceOf(item))
 				.map(price => (price === null ? '–' : priceText(price))),
 		})),
-		summary: [...groupBy(items, ({item}) => item)].map(([item, own]) => `${pieceCount(own)} × ${item}`).join(', '),
+		summary: [...groupBy(items, ({item}) => item)]
+			.map(([item, own]) => `${pieceCount(own)} × ${item}`)
+			.join(', '),
 		total: totalText(items),
 	};
 }

@@ -163,13 +163,24 @@ export function downtimeChangeTexts({downtime: [first, second]}: TradeOff): read
 					`Not counted, for lack of a failure rate: ${before === after ? before : `${before} → ${after}`}.`,
 				]
 			: []),
-		...(first !== null && second !== null && first.countsSites !== second.countsSites
-			? [
-					`Only the ${first.countsSites ? 'first' : 'second'} figure counts the loss of a site: the other design names none.`,
-				]
-			: []),
+		...(first === null || second === null
+			? []
+			: [...onlyCovered('first', first, second), ...onlyCovered('second', second, first)]),
 	];
 }
+
+/** A design that names no site or uplink is not spared their failures. */
+const onlyCovered = (
+	which: string,
+	own: YearlyDowntime,
+	other: YearlyDowntime,
+): readonly string[] =>
+	own.covers
+		.filter(kind => !other.covers.includes(kind))
+		.map(
+			kind =>
+				`Only the ${which} figure counts the failures of ${kind}s: the other design names none.`,
+		);
 
 function downtimeText(side: YearlyDowntime | null): string {
 	if (side === null) {

@@ -1,10 +1,10 @@
 /** An array, which is shown with each of its controllers. */
 import type {DesignSpec} from '../../../design/design.types.ts';
-import {Action, asSize, Group, setOne, TextField} from './fields.tsx';
+import {Action, asSize, Group, PriceField, setOne, TextField} from './fields.tsx';
 import {Supplies} from './power.tsx';
 
 export function ArrayProperties({spec, name}: {readonly spec: DesignSpec; readonly name: string}) {
-	const {capacity = '', takeover = '', power, controllers = {}} = spec.arrays?.[name] ?? {};
+	const {capacity = '', takeover = '', power, price, controllers = {}} = spec.arrays?.[name] ?? {};
 	const path = ['arrays', name];
 	return (
 		<Group title={`Array ${name}`}>
@@ -24,6 +24,7 @@ export function ArrayProperties({spec, name}: {readonly spec: DesignSpec; readon
 				)}
 			/>
 			<Supplies spec={spec} path={path} power={power} />
+			<PriceField path={path} value={price} />
 			<div class="row">
 				<Action title="Add controller" edit={{kind: 'add-controller', array: name}} />
 				<Action title={`Remove ${name}`} edit={{kind: 'remove-array', array: name}} isRemoval />

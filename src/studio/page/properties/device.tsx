@@ -14,6 +14,7 @@ import {
 	Group,
 	type Options,
 	optionsOf,
+	PriceField,
 	SelectField,
 	setOne,
 	TextField,
@@ -41,6 +42,12 @@ export function DeviceProperties({
 			{array !== undefined && <ArrayProperties spec={spec} name={array} />}
 			{array !== undefined && <Addresses spec={spec} id={id} />}
 			{isSwitch && <Switch spec={spec} id={id} />}
+			{(server !== undefined || isSwitch) && (
+				<PriceField
+					path={[isSwitch ? 'switches' : 'servers', id]}
+					value={(server ?? spec.switches?.[id])?.price}
+				/>
+			)}
 			<Cables spec={spec} id={id} />
 			<div class="row">
 				{server?.role === 'firewall' &&

@@ -148,17 +148,17 @@ export function SizeFields({values, paths}: SizeProps) {
 	);
 }
 
-/** Of the part at this path. */
-export function PriceField({
-	path,
-	value = '',
-}: {
+type PriceProps = {
+	readonly title?: string;
+	/** Of the part. */
 	readonly path: Path;
 	readonly value: string | undefined;
-}) {
+};
+
+export function PriceField({title = 'Price', path, value = ''}: PriceProps) {
 	return (
 		<TextField
-			title="Price"
+			title={title}
 			placeholder="such as 4200 EUR"
 			value={value}
 			toEdit={setOne([...path, 'price'], text => text.toUpperCase())}
