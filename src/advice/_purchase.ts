@@ -46,6 +46,13 @@ export function weightOf(purchase: Purchase = {}): number {
 	return NAMES.reduce((sum, name) => sum + THINGS[name].weight * (purchase[name] ?? 0), 1);
 }
 
+/** Whether `whole` has everything of `part`, and more. */
+export function buysMore(whole: Purchase, part: Purchase): boolean {
+	return (
+		NAMES.every(name => (whole[name] ?? 0) >= (part[name] ?? 0)) && weightOf(whole) > weightOf(part)
+	);
+}
+
 /** `1 switch`, `3 cables`. */
 export function shoppingList(purchase: Purchase): readonly string[] {
 	return NAMES.flatMap(name => {

@@ -24,7 +24,7 @@ export function repair({id, title, purchase = {}, weakens, change}: Repair): Pro
 	};
 }
 
-const NAMED_MAX = 4;
+const NAMED_MAX = 8;
 
 /** `node1 to node16`, `a and b`, `a, b, c and 9 more`. */
 export function named(names: readonly string[]): string {

@@ -40,7 +40,7 @@ export const storageElsewhere: Change = {
 					repair({
 						id: `storage-elsewhere:${name}`,
 						title: `Run ${name} over ${port}, which its servers have already.`,
-						weakens: `Storage shares ${port} with its other traffic.`,
+						weakens: `Storage shares ${port} with ${network.cluster?.rings.some(({over}) => over === port) === true ? 'corosync' : 'its other traffic'}.`,
 						change: draft => rewriteStorageOvers(draft, () => port, name),
 					}),
 				),

@@ -7,7 +7,7 @@
  */
 import type {DesignAsWritten, Proposal} from '../advice/_change.ts';
 import {blockingProblems, type Problem, problemsOf} from '../advice/_problems.ts';
-import {tierOf, weightOf} from '../advice/_purchase.ts';
+import {buysMore, type Purchase, tierOf, totalOf, weightOf} from '../advice/_purchase.ts';
 import {repairsFor} from '../advice/index.ts';
 import {quorumConfigOf} from '../cluster/votequorum/section.ts';
 import {specOf} from '../design/load-design.ts';
@@ -59,14 +59,39 @@ export const weightOfSet = ({proposals}: Candidate): number =>
 const tierOfSet = ({proposals}: Candidate): number =>
 	Math.max(0, ...proposals.map(({purchase}) => tierOf(purchase)));
 
-/** Free repairs come first, then those that need only cables, then purchases. */
-export const byEffort = (a: Candidate, b: Candidate): number =>
-	tierOfSet(a) - tierOfSet(b) || weightOfSet(a) - weightOfSet(b);
+/** Free repairs come first, then those that need only cables, then purchases; within each, those that add no finding. */
+export function byEffort(base: Candidate): (a: Candidate, b: Candidate) => number {
+	const before = failedChecks(base);
+	const addsFinding = (set: Candidate): number =>
+		Number(failedChecks(set).some(id => !before.includes(id)));
+	return (a, b) =>
+		tierOfSet(a) - tierOfSet(b) || addsFinding(a) - addsFinding(b) || weightOfSet(a) - weightOfSet(b);
+}
+
+const failedChecks = ({judgement}: Candidate): readonly string[] =>
+	judgement.checks.filter(({status}) => status === 'fail').map(({id}) => id);
+
+const purchaseOf = ({proposals}: Candidate): Purchase =>
+	totalOf(proposals.map(({purchase}) => purchase));
+
+/** Nobody would order it beside the other, which buys a part of the same and leaves no more findings or drawbacks. */
+function isWaste(set: Candidate, other: Candidate): boolean {
+	const findings = failedChecks(set);
+	const drawbacks = new Set(set.proposals.map(({weakens}) => weakens));
+	return (
+		buysMore(purchaseOf(set), purchaseOf(other)) &&
+		set.judgement.score <= other.judgement.score &&
+		failedChecks(other).every(id => findings.includes(id)) &&
+		other.proposals.every(({weakens}) => weakens === null || drawbacks.has(weakens))
+	);
+}
 
 type Search = TryRequest & {
 	/** By the ids of their changes. */
 	readonly tried: Map<string, Candidate | null>;
 	readonly open: Candidate[];
+	/** The forecasts of the sets that the simulator found ready. */
+	readonly results: Candidate[];
 	readonly left: {forecasts: number; proofs: number};
 };
 
@@ -82,7 +107,7 @@ export async function tryChanges(request: TryRequest): Promise<Tried> {
 		text,
 	};
 	const left = budgetFor(network.cluster?.members.length ?? 0);
-	const search: Search = {...request, tried: new Map(), open: [], left};
+	const search: Search = {...request, tried: new Map(), open: [], results: [], left};
 	await (isReady(base) ? tryAgainstRisks(search, base) : findRepairs(search, base));
 	return {base, candidates: [...search.tried.values()].filter(candidate => candidate !== null)};
 }
@@ -94,20 +119,23 @@ async function proofOf(crew: Crew, network: Network): Promise<Judgement> {
 }
 
 async function findRepairs(search: Search, base: Candidate): Promise<void> {
-	const {open, left} = search;
+	const {open, left, results} = search;
 	// What only runs show is often a consequence of what the forecast shows too.
 	const forecast = forecastOf(base.design, []);
 	open.push(forecast.problems.length > 0 ? forecast : base);
-	const results: Candidate[] = [];
 	while (results.length < RESULTS_MAX && left.proofs > 0) {
 		// One at first: what the simulator holds against it, it would hold against the others too.
 		const wanted = results.length === 0 ? 1 : Math.min(RESULTS_MAX - results.length, left.proofs);
-		const clean = nextClean(search, results, wanted);
+		const clean = nextClean(search, wanted);
 		if (clean.length === 0) {
 			return;
 		}
 		for (const proven of await proveAll(search, clean)) {
-			(isReady(proven) ? results : open).push(proven);
+			if (isReady(proven)) {
+				results.push(...clean.filter(({proposals}) => proposals === proven.proposals));
+			} else {
+				open.push(proven);
+			}
 		}
 		search.onProgress(results.length, RESULTS_MAX);
 	}
@@ -116,10 +144,9 @@ async function findRepairs(search: Search, base: Candidate): Promise<void> {
 /** The lightest candidates that the forecast finds nothing against. */
 function nextClean(
 	search: Search,
-	results: readonly Candidate[],
 	wanted: number,
 ): readonly Candidate[] {
-	const {open} = search;
+	const {open, results} = search;
 	const clean: Candidate[] = [];
 	const weightMax = 2 * Math.min(...results.map(weightOfSet)) + 15;
 	const countMax = Math.min(...results.map(({proposals}) => proposals.length)) + 1;
@@ -137,7 +164,9 @@ function nextClean(
 			continue;
 		}
 		if (next.problems.length === 0 && next.text === null) {
-			clean.push(next);
+			if (![...results, ...clean].some(other => isWaste(next, other))) {
+				clean.push(next);
+			}
 		} else if (next.proposals.length < (search.alone ? 1 : CHANGES_MAX)) {
 			open.push(...extended(search, next));
 		}
@@ -157,7 +186,7 @@ function priorityOf(candidate: Candidate): number {
 	);
 }
 
-export const includes = (whole: Candidate, part: Candidate): boolean =>
+export const includes = (whole: Pick<Candidate, 'proposals'>, part: Candidate): boolean =>
 	part.proposals.every(({id}) => whole.proposals.some(other => other.id === id));
 
 /** By each repair that does something about the first problem that has any. */
@@ -176,14 +205,15 @@ function extended(search: Search, parent: Candidate): readonly Candidate[] {
 	return [];
 }
 
-/** `null`: it was tried before, does not fit the design, or the budget is spent. */
+/** `null`: it was tried before, adds to a set that is enough, does not fit the design, or the budget is spent. */
 function withRepair(
-	{tried, left}: Search,
+	{tried, left, results}: Search,
 	parent: Candidate,
 	proposal: Proposal,
 ): Candidate | null {
 	const proposals = [...parent.proposals, proposal];
-	if (left.forecasts <= 0 || tried.has(keyOf(proposals))) {
+	const isNeedless = results.some(result => includes({proposals}, result));
+	if (left.forecasts <= 0 || isNeedless || tried.has(keyOf(proposals))) {
 		return null;
 	}
 	left.forecasts -= 1;
@@ -241,18 +271,20 @@ async function proveAll(
 /** Of a design that is ready, single changes that remove a risk. */
 async function tryAgainstRisks(search: Search, base: Candidate): Promise<void> {
 	const {design, judgement} = base;
-	const helpful = judgement.checks
-		.filter(({status}) => status === 'fail')
-		.flatMap(check =>
-			problemsOf(design.network, judgement, check)
-				.flatMap(problem => repairsFor(design, problem))
-				.flatMap(proposal => withRepair(search, base, proposal) ?? [])
-				.filter(
-					({problems, judgement: {checks}}) =>
-						problems.length === 0 &&
-						checks.some(({id, status}) => id === check.id && status !== 'fail'),
-				)
-				.slice(0, 1),
-		);
-	await proveAll(search, helpful.slice(0, RESULTS_MAX));
+	const helpful = new Set<Candidate>();
+	for (const check of judgement.checks.filter(({status}) => status === 'fail')) {
+		const helps = (set: Candidate): boolean =>
+			set.problems.length === 0 && !failedChecks(set).includes(check.id);
+		const proposals = problemsOf(design.network, judgement, check)
+			.flatMap(problem => repairsFor(design, problem))
+			.toSorted((a, b) => tierOf(a.purchase) - tierOf(b.purchase) || weightOf(a.purchase) - weightOf(b.purchase));
+		for (const proposal of helpful.size < RESULTS_MAX ? proposals : []) {
+			const set = search.tried.get(proposal.id) ?? withRepair(search, base, proposal);
+			if (set !== null && helps(set)) {
+				helpful.add(set);
+				break;
+			}
+		}
+	}
+	await proveAll(search, [...helpful]);
 }

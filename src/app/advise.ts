@@ -88,7 +88,7 @@ function turningSets({base, candidates}: Tried): readonly Candidate[] {
 			set =>
 				!ready.some(other => other.proposals.length < set.proposals.length && includes(set, other)),
 		)
-		.toSorted((a, b) => byEffort(a, b) || b.judgement.score - a.judgement.score)
+		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score)
 		.slice(0, RESULTS_MAX);
 }
 
@@ -97,7 +97,7 @@ function whatIsLeft({base, candidates}: Tried): Pick<Advice, 'nearest' | 'unrepa
 	// The forecast alone cannot tell that a set without problems is any good.
 	const known = candidates.filter(({problems, text}) => problems.length > 0 || text !== null);
 	const [nearest = base] = [base, ...known].toSorted(
-		(a, b) => a.problems.length - b.problems.length || byEffort(a, b),
+		(a, b) => a.problems.length - b.problems.length || byEffort(base)(a, b),
 	);
 	return {
 		nearest: nearest === base ? null : triedSetOf(nearest, base),
