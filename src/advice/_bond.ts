@@ -1,13 +1,21 @@
 /** A second NIC beside a server's only one, and a bond of both. */
-import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
+import type {CableSpec, DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
+import {nextAddress} from '../design/edit/addresses.ts';
 import {makeBond} from '../design/edit/bonds.ts';
-import {addCableLike, spareNics} from '../design/edit/cables.ts';
-import {nextName} from '../design/edit/spec.ts';
+import {addCableLike, freeInterface, spareNics} from '../design/edit/cables.ts';
+import {copyOf, entryOf, nextName} from '../design/edit/spec.ts';
 import {type Lead, leadsAt} from './_cabling.ts';
+import {replug} from './_other-switch.ts';
 import {overWith, rewriteOvers} from './_over.ts';
 
 /** `to`: a switch, or the NIC of another server that gets a second one too. */
-export type SecondLeg = {readonly server: string; readonly card: string; readonly to: string};
+export type SecondLeg = {
+	readonly server: string;
+	readonly card: string;
+	readonly to: string;
+	/** The ports of a controller that serve a disk: they are paths of their own, and are never bonded. */
+	readonly portals?: readonly string[] | undefined;
+};
 
 export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 	// The same name on every server, so that `over` can stay one word.
@@ -23,10 +31,15 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		return name;
 	};
 	const bonds = new Map<string, string>();
-	for (const {server, card, to} of legs) {
+	for (const leg of legs) {
+		const {server, card, to} = leg;
 		const machine = draft.servers[server];
 		const [lead] = leadsAt(draft, `${server}.${card}`);
-		if (machine === undefined || lead === undefined || moveLeg(draft, {server, card, to})) {
+		if (machine === undefined || lead === undefined || moveLeg(draft, leg)) {
+			continue;
+		}
+		if (leg.portals !== undefined) {
+			addPortLike(draft, {server, name: card, like: entryOf(machine.interfaces, card), to, cable: lead.cable});
 			continue;
 		}
 		const [spare] = to.includes('.') ? [] : spareNics(draft, server);
@@ -51,6 +64,22 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 	);
 }
 
+type NewPort = {
+	readonly server: string;
+	readonly name: string;
+	readonly like: InterfaceSpec;
+	readonly to: string;
+	readonly cable: CableSpec;
+};
+
+/** A spare or new port with an address of its own in the subnet of `like`. */
+export function addPortLike(draft: DesignSpec, {server, name, like, to, cable}: NewPort): void {
+	const {interfaces} = entryOf(draft.servers, server);
+	const [port = Object.hasOwn(interfaces, name) ? freeInterface(draft, [server], name) : name] = spareNics(draft, server);
+	interfaces[port] = copyOf({mtu: like.mtu, address: nextAddress(draft, like.address ?? '')});
+	addCableLike(draft, [`${server}.${port}`, to], cable);
+}
+
 export function bondOf({interfaces}: ServerSpec, card: string): InterfaceSpec | undefined {
 	return Object.values(interfaces).find(
 		({kind, ports}) => kind === 'bond' && ports?.includes(card) === true,
@@ -58,9 +87,9 @@ export function bondOf({interfaces}: ServerSpec, card: string): InterfaceSpec | 
 }
 
 /** Where a bond has several cables and none to the target switch, half of them are plugged in there. */
-export function cablesToMove(spec: DesignSpec, {server, card, to}: SecondLeg): readonly Lead[] {
+export function cablesToMove(spec: DesignSpec, {server, card, to, portals}: SecondLeg): readonly Lead[] {
 	const machine = spec.servers[server];
-	const cards = (machine && bondOf(machine, card)?.ports) ?? [];
+	const cards = portals ?? (machine && bondOf(machine, card)?.ports) ?? [];
 	const leads = cards.flatMap(one => leadsAt(spec, `${server}.${one}`));
 	return to.includes('.') || leads.some(({far}) => far === to)
 		? []
@@ -69,8 +98,6 @@ export function cablesToMove(spec: DesignSpec, {server, card, to}: SecondLeg): r
 
 function moveLeg(draft: DesignSpec, leg: SecondLeg): boolean {
 	const moved = cablesToMove(draft, leg);
-	for (const {cable, far} of moved) {
-		cable.ends = cable.ends.map(end => (end === far ? leg.to : end));
-	}
+	moved.forEach(lead => replug(draft, lead, leg.to));
 	return moved.length > 0;
 }

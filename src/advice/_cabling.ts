@@ -103,6 +103,7 @@ export function partsAdded(spec: DesignSpec, change: (draft: DesignSpec) => void
 	return {
 		switches: more('switches'),
 		nics: more('nics'),
+		hbas: more('hbas'),
 		cables: more('cables'),
 		lines: more('lines'),
 		sites: more('sites'),
@@ -122,6 +123,7 @@ function partsOf(spec: DesignSpec) {
 		sites: Object.keys(spec.sites ?? {}).length,
 		switches: Object.keys(spec.switches ?? {}).length,
 		nics: interfaces.filter(({kind = 'card'}) => kind === 'card').length,
+		hbas: interfaces.filter(({kind}) => kind === 'hba').length,
 		cables: cables.length - lines.length + Object.keys(spec.uplinks ?? {}).length,
 		lines: lines.length,
 	};

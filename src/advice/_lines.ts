@@ -19,6 +19,9 @@ export function pathsFor(network: Network, check: string): readonly Path[] {
 		];
 	}
 
+	if (check === 'storage-rate') {
+		return [...storagePaths(network), ...storageDetours(network)].map(({path}) => path);
+	}
 	return check.startsWith('storage-')
 		? storagePaths(network).map(({path}) => path)
 		: ringPaths(network);

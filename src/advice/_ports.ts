@@ -20,15 +20,9 @@ export function portsAffectedBy(
 		return qdevicePorts(network);
 	}
 	if (cause === 'storage-path') {
-		return storagePorts(network, store ?? '');
+		return findStore(network, store ?? '')?.networks.flat() ?? [];
 	}
 	return cause === 'users' || cause === 'address' ? userPorts(network) : [];
-}
-
-/** Replicas need all of their networks; of the paths to an array, one is enough. */
-function storagePorts(network: Network, store: string): readonly PortRef[] {
-	const {networks = [], isReplicated = false} = findStore(network, store) ?? {};
-	return (isReplicated ? networks : networks.slice(0, 1)).flat();
 }
 
 /** Its own, and those of the servers in its subnet. */

@@ -17,6 +17,7 @@ const THINGS = {
 	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2},
 	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5},
 	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2},
+	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4},
 	cables: {one: 'cable', many: 'cables', weight: 0.05},
 	memoryGiB: {one: 'GiB of memory', many: 'GiB of memory', weight: 1 / 128},
 	diskGiB: {one: 'GiB of disk space', many: 'GiB of disk space', weight: 1 / 2000},

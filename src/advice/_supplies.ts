@@ -1,17 +1,12 @@
 /** What is plugged into which power feed, and where the devices that a repair adds are plugged in. */
 import type {DesignSpec} from '../design/design.types.ts';
+import {poweredDevices, setSupplies} from '../design/edit/power.ts';
 import {copyOf, drop} from '../design/edit/spec.ts';
 import {isSwitch} from './_cabling.ts';
 import type {DesignAsWritten, Proposal} from './_change.ts';
 import {named} from './_repair.ts';
 
-type Supplied = {power?: string | string[] | undefined; site?: string | undefined};
-
-/** Everything that can have a `power` key, by name. */
-export const suppliedOf = (spec: DesignSpec): Readonly<Record<string, Supplied>> => ({
-	...spec.servers,
-	...spec.switches,
-});
+const suppliedOf = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
 
 /** A shared risk does not say what it is, so its name has to. */
 export const isPowerRisk = ({sharedRisks = {}}: DesignSpec, name: string): boolean =>
@@ -47,9 +42,7 @@ export function feedsAt(spec: DesignSpec, site: string | undefined): readonly st
 export function plugInto(draft: DesignSpec, device: string, feeds: readonly string[]): void {
 	const [first = ''] = feeds;
 	if (Object.hasOwn(draft.power ?? {}, first)) {
-		Object.assign(suppliedOf(draft)[device] ?? {}, {
-			power: feeds.length === 1 ? first : [...feeds],
-		});
+		setSupplies(poweredDevices(draft).get(device) ?? {}, feeds);
 		return;
 	}
 	for (const [name, risk] of Object.entries(draft.sharedRisks ?? {})) {
@@ -69,6 +62,9 @@ export function kindOf(spec: DesignSpec, device: string): string {
 	if (isSwitch(spec, device)) {
 		return 'switch';
 	}
+	if (!Object.hasOwn(spec.servers, device)) {
+		return 'array';
+	}
 	return forwards === true ? 'firewall' : role;
 }
 
@@ -77,11 +73,11 @@ export function withSupplies({spec}: DesignAsWritten, proposal: Proposal): Propo
 	if (singlyFed(spec).size === 0) {
 		return proposal;
 	}
-	const {services: _, ...hardware} = spec;
-	const draft: DesignSpec = copyOf(hardware);
+	const draft = copyOf(spec);
 	proposal.change(draft);
+	const before = poweredDevices(spec);
 	const added = Object.keys(suppliedOf(draft)).filter(
-		name => !Object.hasOwn(suppliedOf(spec), name),
+		name => !before.has(name),
 	);
 	const plugs = added.flatMap(device => {
 		const feed = bestFeed(draft, device);

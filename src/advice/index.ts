@@ -38,6 +38,9 @@ import {quorumDevice} from './quorum-device.ts';
 import {quorumOptions} from './quorum-options.ts';
 import {ringBesideTunnels} from './ring-beside-tunnels.ts';
 import {routingProtocol} from './routing-protocol.ts';
+import {secondController} from './second-controller.ts';
+import {secondFirewall} from './second-firewall.ts';
+import {secondPath} from './second-path.ts';
 import {secondRingLink} from './second-ring-link.ts';
 import {secondSupply} from './second-supply.ts';
 import {secondSwitch} from './second-switch.ts';
@@ -55,6 +58,7 @@ import {trafficNetwork} from './traffic-network.ts';
 import {tunnelBfd} from './tunnel-bfd.ts';
 import {tunnelSettings} from './tunnel-settings.ts';
 import {withoutTwoNode} from './without-two-node.ts';
+import {zoning} from './zoning.ts';
 
 /** What can be offered for a design without asking what is wrong with it: settings first, then what has to be bought. */
 const GENERAL: readonly Change[] = [
@@ -83,7 +87,7 @@ const GENERAL: readonly Change[] = [
 const SPREAD = [secondSupply, separateRisk];
 const ANOTHER_PATH = [mlagPair, passFrames, routingProtocol, secondTrunk, ownSwitch];
 const ANOTHER_HOST = [guestDisks, haRules, ...SPREAD];
-const ANOTHER_WAY_IN = [...ANOTHER_PATH, secondSwitch, ...SPREAD];
+const ANOTHER_WAY_IN = [...ANOTHER_PATH, secondSwitch, secondFirewall, ...SPREAD];
 const ANOTHER_VOTE = [quorumDevice, thirdVoter];
 const FASTER_FAILOVER = [
 	lacpFast,
@@ -122,9 +126,9 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 	'qdevice-path': [mlagPair, secondTrunk, ...SPREAD, secondSwitch],
 	monitors: [ownMachine, cephMonitors, ...SPREAD, cephRule],
 	copies: [cephRule, ...SPREAD],
-	'storage-host': [ownMachine, ...STORAGE_VOTE, ...SPREAD],
+	'storage-host': [zoning, secondController, ownMachine, ...STORAGE_VOTE, ...SPREAD],
 	diverged: STORAGE_VOTE,
-	'storage-path': [...ANOTHER_PATH, secondSwitch, storageElsewhere, ...SPREAD, arbiterBrick],
+	'storage-path': [zoning, secondPath, ...ANOTHER_PATH, secondSwitch, storageElsewhere, ...SPREAD, arbiterBrick],
 	unfenced: [fencing, ...SPREAD],
 	'runs-twice': [fencing],
 	pinned: ANOTHER_HOST,
@@ -221,6 +225,8 @@ const BY_CHECK: Readonly<Record<string, readonly Change[]>> = {
 	'ring-mtu': [fittingMtu],
 	'ring-and-storage': [linkPriority, ownVlans, secondRingLink, storageNetwork],
 	'storage-rate': [betterLines],
+	'services-outlive-their-storage': [secondController],
+	'disk-paths-independent': [secondPath],
 	'monitors-odd': [cephMonitors],
 };
 
@@ -236,7 +242,7 @@ const NO_REPAIR: Readonly<Record<string, string>> = {
 	'ha-rules-valid':
 		'The affinity rules contradict each other, and only their author knows which one is meant.',
 	users:
-		'The users depend on a single gateway, provider or address; a second one needs addresses that only you can assign.',
+		'The users depend on a single switch, provider or address; a second one needs addresses that only you can assign.',
 };
 
 export const REPAIRS: Readonly<Record<string, readonly Change[]>> = {...BY_CAUSE, ...BY_CHECK};

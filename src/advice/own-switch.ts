@@ -1,18 +1,20 @@
-import type {DesignSpec} from '../design/design.types.ts';
-import {copyOf, devicesOf, nextName} from '../design/edit/spec.ts';
+import {nicOf} from '../design/edit/spec.ts';
 import type {PortRef} from '../network/network.types.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {findStore} from '../workload/storage/index.ts';
-import {cardsBeneath, leadsAt} from './_cabling.ts';
+import {cardsBeneath, isSwitch, leadsAt} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
+import {multipathDisks} from './_disk-paths.ts';
+import {replug, switchesBeside} from './_other-switch.ts';
 import {named, repair, unique} from './_repair.ts';
 
-/** Two corosync links or two paths to a disk that end at one switch: the cables of the second move to another. */
+/** Two corosync links or two networks of a store that end at one switch: the cables of the second move to another. */
 export const ownSwitch: Change = {
 	id: 'own-switch',
 	propose: (design, {hits}) =>
 		hits
 			.filter(({id, store}) => id.startsWith('switch:') && store !== 'ceph')
+			.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
 			.slice(0, 1)
 			.flatMap(({id, store}) => moveLastPath(design, id.replace('switch:', ''), store)),
 };
@@ -35,18 +37,19 @@ function moveLastPath(
 	if (moved.length === 0 || !moved.every(isOnIt)) {
 		return [];
 	}
-	const name = nextName(old, devicesOf(spec));
-	const change = (draft: DesignSpec): void => {
-		const {site, kind, mtu} = spec.switches?.[old] ?? {};
-		(draft.switches ??= {})[name] = copyOf({site, kind, mtu});
-		for (const {cable} of moved.flatMap(card => leadsAt(draft, card))) {
-			cable.ends = cable.ends.map(end => (end === old ? name : end));
-		}
-	};
-	const what = store === null ? 'the second corosync link' : `the second path to ${store}`;
-	const cards = named(moved.map(card => card.slice(card.indexOf('.') + 1)));
-	const title = `Move ${what} (${cards}) from ${old} to a switch of its own, ${name}.`;
-	return [
-		repair({id: `own-switch:${store ?? 'corosync'}`, title, purchase: {switches: 1}, change}),
-	];
+	const leads = moved.flatMap(card => leadsAt(spec, card));
+	const what = store === null ? 'the second corosync link' : `the second network of ${store}`;
+	const cards = named(moved.map(nicOf));
+	return switchesBeside({spec, network}, {old, moved: leads, mayExist: true, isForStorage: store !== null}).map(
+		({name, words, purchase, add}) =>
+			repair({
+				id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
+				title: `Move ${what} (${cards}) from ${old} to ${words}.`,
+				purchase,
+				change(draft) {
+					add(draft);
+					leads.forEach(lead => replug(draft, lead, name));
+				},
+			}),
+	);
 }

@@ -7,16 +7,17 @@ import {storageDetours} from '../workload/storage-paths.ts';
 import {cardsBeneath, isSwitch} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {cablesOn, lineNamed} from './_lines.ts';
+import {withControllers} from './_machines.ts';
 import {named, repair, unique} from './_repair.ts';
 
 /** Storage packets that are larger than their path: the path is widened, or they are made smaller. */
-export const pathMtu: Change = {
+export const pathMtu: Change = withControllers({
 	id: 'path-mtu',
 	propose(design) {
 		const ways = narrowWays(design.network);
 		return ways.length === 0 ? [] : [...raise(design, ways), lower(design, ways)];
 	},
-};
+});
 
 type Ways = ReturnType<typeof narrowWays>;
 

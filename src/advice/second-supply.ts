@@ -1,9 +1,10 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
+import {poweredDevices} from '../design/edit/power.ts';
 import {copyOf, nextName} from '../design/edit/spec.ts';
 import type {Change, Proposal} from './_change.ts';
 import {named, repair} from './_repair.ts';
-import {feedsAt, kindOf, plugInto, singlyFed, suppliedOf} from './_supplies.ts';
+import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
 
 /** A feed that takes too much with it: one of each pair moves to another feed, and what has no stand-in gets a supply on both. */
 export const secondSupply: Change = {
@@ -18,7 +19,7 @@ export const secondSupply: Change = {
 		if (lost === undefined || devices.length === 0) {
 			return [];
 		}
-		const {site} = suppliedOf(spec)[devices[0] ?? ''] ?? {};
+		const {site} = poweredDevices(spec).get(devices[0] ?? '') ?? {};
 		const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
 		const present = feedsAt(spec, site).find(
 			feed => feed !== lost && isDeclared(feed) === isDeclared(lost),

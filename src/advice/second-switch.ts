@@ -1,35 +1,20 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
-import {
-	copyOf,
-	deviceOf,
-	devicesOf,
-	entryOf,
-	freeName,
-	lineNames,
-	nextName,
-	nodesOf,
-} from '../design/edit/spec.ts';
+import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
+import {controllersOf, diskEnds, pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {
-	cardsBeneath,
-	enableSpanningTree,
-	isSwitch,
-	leadsAt,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
+import {hasBondedHosts, multipathDisks} from './_disk-paths.ts';
+import {withControllers} from './_machines.ts';
 import {named, repair, unique} from './_repair.ts';
 
 /** Whatever hangs on one switch or one cable gets a bond with a second leg, to a switch that the failure leaves running. */
-export const secondSwitch: Change = {
+export const secondSwitch: Change = withControllers({
 	id: 'second-switch',
 	propose(design, {hits}) {
 		const {spec} = design;
@@ -53,26 +38,43 @@ export const secondSwitch: Change = {
 		const title =
 			twins.length === 0
 				? recablingTitle(spec, legs)
-				: `${added}${legs.length === 0 ? ', with the same uplinks' : `, and bond ${nicsOf(legs)} across both`}.`;
+				: `${added}${legs.length === 0 ? ', with the same uplinks' : `, and ${legsText(legs)}`}.`;
 		const id =
 			twins.length === 0
 				? `second-switch:cable-to-${targets.join('+')}`
 				: `second-switch:${olds.join('+')}`;
 		return [repair({id, title, purchase, change})];
 	},
-};
+});
 
 const nicsOf = (legs: readonly SecondLeg[]): string =>
 	`${named(legs.map(({card}) => card))} of ${named(legs.map(({server}) => server))}`;
 
+const portalsText = (legs: readonly SecondLeg[]): string => named(legs.map(({server}) => server));
+
+function legsText(legs: readonly SecondLeg[]): string {
+	const bonds = legs.filter(({portals}) => portals === undefined);
+	const portals = legs.filter(leg => !bonds.includes(leg));
+	return named([
+		...(bonds.length > 0 ? [`bond ${nicsOf(bonds)} across both`] : []),
+		...(portals.length > 0 ? [`give ${portalsText(portals)} a port on each`] : []),
+	]);
+}
+
 function recablingTitle(spec: DesignSpec, legs: readonly SecondLeg[]): string {
-	const targets = unique(legs.map(({to}) => to));
-	const moved = legs.map(leg => cablesToMove(spec, leg));
-	if (moved.every(({length}) => length > 0)) {
-		return `Plug ${named(moved.flat().map(({name}) => name))} into ${named(targets)}, so that each bond spans two switches.`;
-	}
-	const where = targets.every(to => isSwitch(spec, to)) ? `, to ${named(targets)}` : '';
-	return `Bond ${nicsOf(legs)} with a second cable${where}.`;
+	const moved = legs.flatMap(leg => cablesToMove(spec, leg).map(({name}) => ({name, to: leg.to})));
+	const moves = [...groupBy(moved, ({to}) => to)].map(([to, own]) => `${named(own.map(({name}) => name))} into ${to}`);
+	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
+	const toSwitch = groupBy(added, ({to, portals}) => `${isSwitch(spec, to) ? to : ''} ${portals === undefined}`);
+	return [
+		...(moves.length > 0 ? [`Plug ${named(moves)}, so that each machine is on two switches.`] : []),
+		...[...toSwitch.values()].map(own => {
+			const [{to, portals}] = own;
+			return portals === undefined
+				? `Bond ${nicsOf(own)} with a second cable${isSwitch(spec, to) ? `, to ${to}` : ''}.`
+				: `Give ${portalsText(own)} a second port, on ${to}.`;
+		}),
+	].join(' ');
 }
 
 type Plan = {
@@ -85,22 +87,40 @@ type Plan = {
 	readonly lost: Set<string>;
 };
 
-function addHit({spec, network}: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
+function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
+	const {spec, network} = design;
+	const disks = multipathDisks(design);
+	const portsOnDisks = (isBonded: boolean) =>
+		disks.filter(disk => hasBondedHosts(network, disk) === isBonded).flatMap(diskEnds);
+	// Separate paths are repaired by another path, and not by a bond.
+	const paths = new Set(portsOnDisks(false).map(portKey));
+	const targets = network.workload.sharedDisks.flatMap(pathsOf).map(({target}) => target);
+	const controllers: readonly string[] = disks.flatMap(controllersOf);
+	const portalsOf = (server: string): readonly string[] | undefined =>
+		controllers.includes(server)
+			? unique(portsOnDisks(true).filter(({device}) => device === server).map(({port}) => port))
+			: undefined;
 	const addLeg = (from: string, to: string): void => {
 		const [server = '', card = ''] = from.split('.');
-		plan.legs.set(from, plan.legs.get(from) ?? {server, card, to});
+		const portals = portalsOf(server);
+		const key = portals === undefined ? from : server;
+		plan.legs.set(key, plan.legs.get(key) ?? {server, card, to, portals});
 	};
-	for (const port of hit.cutPorts.filter(({device}) => !isDead(hit, device))) {
-		const leads = cardsBeneath(network, port).flatMap(card =>
-			leadsAt(spec, portKey(card)).map(lead => ({...lead, own: portKey(card)})),
+	const cut = new Map(hit.cutPorts.map(port => [portKey(port), port]));
+	for (const port of [...cut.values()].filter(one => !isDead(hit, one.device) && !paths.has(portKey(one)))) {
+		// A controller is cut off only with all of its ports.
+		const own = targets.filter(({device}) => device === port.device);
+		const ports = own.some(end => end.port === port.port) ? own : [port];
+		const leads = ports.flatMap(one => cardsBeneath(network, one)).flatMap(card =>
+			leadsAt(spec, portKey(card)).map(lead => ({...lead, from: portKey(card)})),
 		);
 		const isLost = leads.every(({far, name}) => isDead(hit, far) || isCut(hit, name));
-		for (const {own, far} of leads.slice(0, Number(isLost))) {
+		for (const {from, far} of leads.slice(0, Number(isLost))) {
 			if (isSwitch(spec, far)) {
-				addLeg(own, partnerOf(spec, plan, {name: far, hit}));
+				addLeg(from, partnerOf(spec, plan, {name: far, hit}));
 			} else if (!isDead(hit, deviceOf(far))) {
-				addLeg(own, far);
-				addLeg(far, own);
+				addLeg(from, far);
+				addLeg(far, from);
 			}
 		}
 	}

@@ -1,5 +1,8 @@
+import {set} from '../design/edit/spec.ts';
+import {diskEnds} from '../network/queries/disk-paths.ts';
 import type {DrbdResource} from '../network/workload.types.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
+import {outsiders} from './_own-witness.ts';
 import {named, repair} from './_repair.ts';
 import {thirdVoteHost} from './_third-vote.ts';
 
@@ -25,10 +28,47 @@ export const storageQuorum: Change = {
 		});
 		return [
 			...(volumes.length > 0 ? [auto] : []),
+			...drbd.flatMap(withStonith).slice(0, 1),
+			...mirrorWitness(design),
 			...drbd.flatMap(resource => forDrbd(design, resource)).slice(0, 1),
 		];
 	},
 };
+
+/** Under Pacemaker with fencing, two copies need no third vote. */
+function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly Proposal[] {
+	const value = 'resource-and-stonith';
+	return hasStonith && fencing !== value
+		? [
+				repair({
+					id: `storage-quorum:${store}:fencing`,
+					title: `Set \`fencing ${value}\` on the DRBD resource ${name}, with the handler crm-fence-peer.9.sh.`,
+					weakens: 'Writes pause until a lost peer is fenced.',
+					change: draft => set(draft, {path: ['stack', 'drbd', name, 'fencing'], value}),
+				}),
+			]
+		: [];
+}
+
+/** Without a witness, only the preferred array of a pair ever continues alone. */
+function mirrorWitness(design: DesignAsWritten): readonly Proposal[] {
+	const {spec, network} = design;
+	return Object.entries(spec.arrays ?? {}).flatMap(([name, {mirror}]) => {
+		if (mirror === undefined || mirror.witness !== undefined) {
+			return [];
+		}
+		const ends = network.workload.sharedDisks.flatMap(diskEnds);
+		return outsiders(design, ends)
+			.slice(0, 1)
+			.map(({id}) =>
+				repair({
+					id: `storage-quorum:${name}`,
+					title: `Run the witness of the mirror between ${name} and ${mirror.with} on ${id}.`,
+					change: draft => set(draft, {path: ['arrays', name, 'mirror', 'witness'], value: id}),
+				}),
+			);
+	});
+}
 
 function forDrbd(
 	design: DesignAsWritten,

@@ -26,6 +26,8 @@ type Trial = {
 	readonly design: DesignAsWritten;
 	/** By the proposal's title. `null`: it makes no valid design. */
 	readonly changed: Map<string, Network | null>;
+	/** By the cause and its failures, which several checks report alike. */
+	readonly repairs: Map<string, readonly Proposal[]>;
 };
 
 export function withRemedies(
@@ -39,7 +41,7 @@ export function withRemedies(
 	if (spec === null) {
 		return judgement;
 	}
-	const trial: Trial = {design: {spec, network}, changed: new Map()};
+	const trial: Trial = {design: {spec, network}, changed: new Map(), repairs: new Map()};
 	const checks = judgement.checks.map(check =>
 		isRepaired(check) ? {...check, remedy: remedyOf(trial, judgement, check)} : check,
 	);
@@ -72,7 +74,7 @@ function firstRepairs(
 	problems: readonly Problem[],
 	isRequired: boolean,
 ): readonly string[] {
-	const lists = problems.map(problem => repairsFor(trial.design, problem));
+	const lists = problems.map(problem => repairsIn(trial, problem));
 	const served = ({id}: Proposal): number =>
 		lists.filter(list => list.some(other => other.id === id)).length;
 	const chosen: Proposal[] = [];
@@ -97,6 +99,13 @@ function firstRepairs(
 		}
 	}
 	return [...chosen.map(({title}) => title), ...general];
+}
+
+function repairsIn({design, repairs}: Trial, problem: Problem): readonly Proposal[] {
+	const key = [problem.cause, ...problem.items].join();
+	const found = repairs.get(key) ?? repairsFor(design, problem);
+	repairs.set(key, found);
+	return found;
 }
 
 /** The failures to try a repair on. The forecast knows nothing of cold starts, pairs, and what only a run showed. */

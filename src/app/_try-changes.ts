@@ -12,6 +12,7 @@ import {repairsFor} from '../advice/index.ts';
 import {quorumConfigOf} from '../cluster/votequorum/section.ts';
 import {specOf} from '../design/load-design.ts';
 import type {Crew} from '../explore/run/crew.types.ts';
+import {stopsMoreThanGuests} from '../impact/consequence.types.ts';
 import type {Network} from '../network/network.types.ts';
 import {judge, type Judgement} from '../scoring/judge.ts';
 import {withProposal, withProposals} from './_changed-design.ts';
@@ -268,23 +269,35 @@ async function proveAll(
 	return proven.flat();
 }
 
+const outagesOf = ({judgement}: Candidate): number =>
+	judgement.consequences.filter(({cells}) => cells.some(stopsMoreThanGuests)).length;
+
 /** Of a design that is ready, single changes that remove a risk. */
 async function tryAgainstRisks(search: Search, base: Candidate): Promise<void> {
 	const {design, judgement} = base;
 	const helpful = new Set<Candidate>();
 	for (const check of judgement.checks.filter(({status}) => status === 'fail')) {
-		const helps = (set: Candidate): boolean =>
-			set.problems.length === 0 && !failedChecks(set).includes(check.id);
-		const proposals = problemsOf(design.network, judgement, check)
+		const problems = problemsOf(design.network, judgement, check);
+		const countIn = (found: readonly Problem[]): number => found.flatMap(({items}) => items).length;
+		// One change may remove some of a check's findings, such as one of two single points of failure.
+		const helps = (set: Candidate): boolean => {
+			const after = set.judgement.checks.find(({id, status}) => id === check.id && status === 'fail');
+			const left = after === undefined ? [] : problemsOf(set.design.network, set.judgement, after);
+			const isBetter = countIn(left) < countIn(problems) || outagesOf(set) < outagesOf(base);
+			return set.problems.length === 0 && isBetter;
+		};
+		const proposals = problems
 			.flatMap(problem => repairsFor(design, problem))
 			.toSorted((a, b) => tierOf(a.purchase) - tierOf(b.purchase) || weightOf(a.purchase) - weightOf(b.purchase));
 		for (const proposal of helpful.size < RESULTS_MAX ? proposals : []) {
 			const set = search.tried.get(proposal.id) ?? withRepair(search, base, proposal);
 			if (set !== null && helps(set)) {
 				helpful.add(set);
-				break;
+				if (!failedChecks(set).includes(check.id)) {
+					break;
+				}
 			}
 		}
 	}
-	await proveAll(search, [...helpful]);
+	await proveAll(search, [...helpful].slice(0, RESULTS_MAX));
 }

@@ -213,6 +213,11 @@ test('every change of the catalogue has its outcome here', t => {
 		'priority-queue',
 		'traffic-limit',
 		'traffic-network',
+		// These four have theirs in orderable.test.ts.
+		'second-controller',
+		'second-firewall',
+		'second-path',
+		'zoning',
 	];
 	const ofTunnels = OVERLAYS.flatMap(kind => kindOf(kind).betterSettings ?? []);
 	const all = [...CHANGES.filter(({id}) => id !== 'tunnel-settings'), ...ofTunnels];

@@ -50,7 +50,7 @@ function withoutTurning(
 	if (verdict === 'ready' || verdict === 'ready-with-risks') {
 		const better = tried.filter(
 			set =>
-				set.evidence === 'simulated' && set.verdict.startsWith('ready') && set.mends.length > 0,
+				set.evidence === 'simulated' && set.verdict.startsWith('ready'),
 		);
 		const more = better.length === 0 ? '' : ' Each of these removes a risk:';
 		return [

@@ -1,7 +1,7 @@
 /** Switches: further ones, pairs, and one for a corosync link of its own. */
 import {parseRateBps} from '../../core/units.ts';
 import type {Network} from '../../network/network.types.ts';
-import type {DesignSpec, SwitchSpec} from '../design.types.ts';
+import type {DesignSpec, InterfaceSpec, SwitchSpec} from '../design.types.ts';
 import {freshSubnet} from './addresses.ts';
 import {freeInterface, freeLag, spareNics, writeLine} from './cables.ts';
 import {
@@ -77,19 +77,21 @@ type NewNetwork = {
 	/** The switch or provider that a server is plugged into. Not given: two servers are cabled to each other. */
 	readonly to?: (server: string) => string;
 	readonly settings?: Line['settings'];
+	/** The kind and MTU of the NICs. An HBA gets no address. */
+	readonly like?: Pick<InterfaceSpec, 'kind' | 'mtu'>;
 };
 
 /** A new subnet, on a NIC that all the servers have spare or on a new one. Returns the NIC's name. */
 export function addNetwork(spec: DesignSpec, wanted: NewNetwork): string {
-	const {servers, to, settings = {}} = wanted;
+	const {servers, to, settings = {}, like = {}} = wanted;
 	const taken = servers.flatMap(name => Object.keys(entryOf(spec.servers, name).interfaces));
 	const nic =
-		commonSpareNic(spec, servers) ??
+		(like.kind === 'hba' ? undefined : commonSpareNic(spec, servers)) ??
 		freeName(wanted.nic, [...taken, ...Object.keys(spec.overlays ?? {})]);
 	const subnet = freshSubnet(spec);
 	for (const [index, name] of servers.entries()) {
 		const {interfaces} = entryOf(spec.servers, name);
-		interfaces[nic] = {...interfaces[nic], address: `${subnet}.${index + 1}/24`};
+		interfaces[nic] = {...interfaces[nic], ...like, ...(like.kind !== 'hba' && {address: `${subnet}.${index + 1}/24`})};
 		const far = to?.(name) ?? (index === 0 ? `${servers[1] ?? ''}.${nic}` : undefined);
 		if (far !== undefined) {
 			writeLine(spec, {ends: [`${name}.${nic}`, far], settings: copyOf(settings)});

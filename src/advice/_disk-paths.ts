@@ -1,0 +1,39 @@
+/** How the hosts and controllers of a disk on a SAN are cabled. */
+import {groupBy} from '../core/group-by.ts';
+import type {DesignSpec} from '../design/design.types.ts';
+import {writtenDisks} from '../design/storage.ts';
+import type {Network, PortRef} from '../network/network.types.ts';
+import {arraysServing} from '../network/queries/arrays.ts';
+import {pathsOf} from '../network/queries/disk-paths.ts';
+import {portKey} from '../network/queries/lookup.ts';
+import type {SharedDisk} from '../network/workload.types.ts';
+import {cardsBeneath} from './_cabling.ts';
+import type {DesignAsWritten} from './_change.ts';
+
+/** The block devices that get their redundancy from multipath: those on an array, and those with several paths. */
+export function multipathDisks({spec, network}: DesignAsWritten): readonly SharedDisk[] {
+	const stores = writtenDisks(spec).map(({kind, name}) => `${kind}:${name}`);
+	return network.workload.sharedDisks.filter(
+		disk =>
+			stores.includes(disk.store) &&
+			(disk.multipath !== null || arraysServing(network.workload, disk).length > 0),
+	);
+}
+
+/** By machine: the hosts' ports that the design names, whether or not they reach a target, and the controllers' ports. */
+export function portsOf(spec: DesignSpec, disk: SharedDisk): ReadonlyMap<string, readonly PortRef[]> {
+	const written = writtenDisks(spec).find(({kind, name}) => `${kind}:${name}` === disk.store);
+	const hosts = disk.initiators.flatMap(({device}) =>
+		[written?.disk.over ?? []]
+			.flat()
+			.flatMap(over => (typeof over === 'string' ? over : (over[device] ?? [])))
+			.map(port => ({device, port})),
+	);
+	const targets = pathsOf(disk).map(({target}) => target);
+	const ends = new Map([...hosts, ...targets].map(end => [portKey(end), end]));
+	return groupBy([...ends.values()], ({device}): string => device);
+}
+
+/** Hosts that bond their NICs see all ports of the array in one subnet. Other hosts need a network for each path. */
+export const hasBondedHosts = (network: Network, {initiators}: SharedDisk): boolean =>
+	initiators.some(end => cardsBeneath(network, end).length > 1);
