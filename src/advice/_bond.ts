@@ -39,7 +39,13 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 			continue;
 		}
 		if (leg.portals !== undefined) {
-			addPortLike(draft, {server, name: card, like: entryOf(machine.interfaces, card), to, cable: lead.cable});
+			addPortLike(draft, {
+				server,
+				name: card,
+				like: entryOf(machine.interfaces, card),
+				to,
+				cable: lead.cable,
+			});
 			continue;
 		}
 		const [spare] = to.includes('.') ? [] : spareNics(draft, server);
@@ -75,7 +81,8 @@ type NewPort = {
 /** A spare or new port with an address of its own in the subnet of `like`. */
 export function addPortLike(draft: DesignSpec, {server, name, like, to, cable}: NewPort): void {
 	const {interfaces} = entryOf(draft.servers, server);
-	const [port = Object.hasOwn(interfaces, name) ? freeInterface(draft, [server], name) : name] = spareNics(draft, server);
+	const [port = Object.hasOwn(interfaces, name) ? freeInterface(draft, [server], name) : name] =
+		spareNics(draft, server);
 	interfaces[port] = copyOf({mtu: like.mtu, address: nextAddress(draft, like.address ?? '')});
 	addCableLike(draft, [`${server}.${port}`, to], cable);
 }
@@ -87,7 +94,10 @@ export function bondOf({interfaces}: ServerSpec, card: string): InterfaceSpec | 
 }
 
 /** Where a bond has several cables and none to the target switch, half of them are plugged in there. */
-export function cablesToMove(spec: DesignSpec, {server, card, to, portals}: SecondLeg): readonly Lead[] {
+export function cablesToMove(
+	spec: DesignSpec,
+	{server, card, to, portals}: SecondLeg,
+): readonly Lead[] {
 	const machine = spec.servers[server];
 	const cards = portals ?? (machine && bondOf(machine, card)?.ports) ?? [];
 	const leads = cards.flatMap(one => leadsAt(spec, `${server}.${one}`));

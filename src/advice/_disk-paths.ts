@@ -21,7 +21,10 @@ export function multipathDisks({spec, network}: DesignAsWritten): readonly Share
 }
 
 /** By machine: the hosts' ports that the design names, whether or not they reach a target, and the controllers' ports. */
-export function portsOf(spec: DesignSpec, disk: SharedDisk): ReadonlyMap<string, readonly PortRef[]> {
+export function portsOf(
+	spec: DesignSpec,
+	disk: SharedDisk,
+): ReadonlyMap<string, readonly PortRef[]> {
 	const written = writtenDisks(spec).find(({kind, name}) => `${kind}:${name}` === disk.store);
 	const hosts = disk.initiators.flatMap(({device}) =>
 		[written?.disk.over ?? []]

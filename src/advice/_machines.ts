@@ -8,7 +8,10 @@ export const withControllers = ({id, propose}: Change): Change => ({
 		const controllers = Object.values(spec.arrays ?? {}).flatMap(({site, controllers: own}) =>
 			Object.entries(own).map(([name, one]) => [name, {...one, site, role: 'bystander'}] as const),
 		);
-		const design = {spec: {...spec, servers: {...spec.servers, ...Object.fromEntries(controllers)}}, network};
+		const design = {
+			spec: {...spec, servers: {...spec.servers, ...Object.fromEntries(controllers)}},
+			network,
+		};
 		return propose(design, problem).map(proposal => ({
 			...proposal,
 			change: draft => withControllersAsServers(draft, () => proposal.change(draft)),

@@ -24,25 +24,34 @@ type Wanted = {
 };
 
 /** One that is there has to stand at the same site, run ports as fast, pass frames as large, and restart by itself. */
-export function switchesBeside(design: DesignAsWritten, {old, moved, mayExist, isForStorage}: Wanted): readonly OtherSwitch[] {
+export function switchesBeside(
+	design: DesignAsWritten,
+	{old, moved, mayExist, isForStorage}: Wanted,
+): readonly OtherSwitch[] {
 	const {spec, network} = design;
-	const ofCorosync = switchesBeneath(design, network.cluster?.rings.flatMap(({addresses}) => addresses) ?? []);
+	const ofCorosync = switchesBeneath(
+		design,
+		network.cluster?.rings.flatMap(({addresses}) => addresses) ?? [],
+	);
 	const avoided = isForStorage && !ofCorosync.includes(old) ? ofCorosync : [];
 	const {site, kind, mtu, stack, price} = entryOf(spec.switches, old);
 	const fastest = (leads: readonly Lead[]): number =>
 		Math.max(0, ...leads.map(({cable}) => parseRateBps(cable.rate ?? '') ?? 0));
 	const isForHbas = (name: string): boolean =>
-		leadsAt(spec, name).some(({far}) => spec.servers[deviceOf(far)]?.interfaces[nicOf(far)]?.kind === 'hba');
-	const [present] = Object.entries(spec.switches ?? {}).find(
-		([name, other]) =>
-			name !== old &&
-			!avoided.includes(name) &&
-			other.site === site &&
-			(stack === undefined || other.stack !== stack) &&
-			(other.mtu ?? 1500) >= (mtu ?? 1500) &&
-			!isForHbas(name) &&
-			(leadsAt(spec, name).length === 0 || fastest(leadsAt(spec, name)) >= fastest(moved)),
-	) ?? [];
+		leadsAt(spec, name).some(
+			({far}) => spec.servers[deviceOf(far)]?.interfaces[nicOf(far)]?.kind === 'hba',
+		);
+	const [present] =
+		Object.entries(spec.switches ?? {}).find(
+			([name, other]) =>
+				name !== old &&
+				!avoided.includes(name) &&
+				other.site === site &&
+				(stack === undefined || other.stack !== stack) &&
+				(other.mtu ?? 1500) >= (mtu ?? 1500) &&
+				!isForHbas(name) &&
+				(leadsAt(spec, name).length === 0 || fastest(leadsAt(spec, name)) >= fastest(moved)),
+		) ?? [];
 	const name = nextName(old, devicesOf(spec));
 	const bought: OtherSwitch = {
 		name,

@@ -76,9 +76,7 @@ export function withSupplies({spec}: DesignAsWritten, proposal: Proposal): Propo
 	const draft = copyOf(spec);
 	proposal.change(draft);
 	const before = poweredDevices(spec);
-	const added = Object.keys(suppliedOf(draft)).filter(
-		name => !before.has(name),
-	);
+	const added = Object.keys(suppliedOf(draft)).filter(name => !before.has(name));
 	const plugs = added.flatMap(device => {
 		const feed = bestFeed(draft, device);
 		if (feed === undefined) {

@@ -40,16 +40,18 @@ function moveLastPath(
 	const leads = moved.flatMap(card => leadsAt(spec, card));
 	const what = store === null ? 'the second corosync link' : `the second network of ${store}`;
 	const cards = named(moved.map(nicOf));
-	return switchesBeside({spec, network}, {old, moved: leads, mayExist: true, isForStorage: store !== null}).map(
-		({name, words, purchase, add}) =>
-			repair({
-				id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
-				title: `Move ${what} (${cards}) from ${old} to ${words}.`,
-				purchase,
-				change(draft) {
-					add(draft);
-					leads.forEach(lead => replug(draft, lead, name));
-				},
-			}),
+	return switchesBeside(
+		{spec, network},
+		{old, moved: leads, mayExist: true, isForStorage: store !== null},
+	).map(({name, words, purchase, add}) =>
+		repair({
+			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
+			title: `Move ${what} (${cards}) from ${old} to ${words}.`,
+			purchase,
+			change(draft) {
+				add(draft);
+				leads.forEach(lead => replug(draft, lead, name));
+			},
+		}),
 	);
 }

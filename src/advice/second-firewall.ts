@@ -14,7 +14,9 @@ export const secondFirewall: Change = {
 			name =>
 				kindOf(spec, name) === 'firewall' &&
 				!Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, name)) &&
-				hits.some(hit => isDead(hit, name) || linesAt(spec, name).some(line => isCut(hit, line.name))),
+				hits.some(
+					hit => isDead(hit, name) || linesAt(spec, name).some(line => isCut(hit, line.name)),
+				),
 		);
 		if (first === undefined) {
 			return [];

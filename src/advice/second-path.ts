@@ -34,7 +34,9 @@ export const secondPath: Change = withControllers({
 });
 
 const isOverTunnel = (spec: DesignSpec, disk: SharedDisk): boolean =>
-	[...portsOf(spec, disk).values()].flat().some(({device, port}) => spec.servers[device]?.interfaces[port] === undefined);
+	[...portsOf(spec, disk).values()]
+		.flat()
+		.some(({device, port}) => spec.servers[device]?.interfaces[port] === undefined);
 
 const subnetAt = (network: Network, end: PortRef): string =>
 	portOf(network, end).addresses.map(subnetOf)[0] ?? '';
@@ -87,12 +89,21 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Pro
 	}
 	const {kind, mtu} = spec.servers[disk.target.device]?.interfaces[disk.target.port] ?? {};
 	const like = copyOf({kind: kind === 'hba' ? kind : undefined, mtu});
-	return switchesBeside(design, {old, moved: [lead], mayExist: kind !== 'hba', isForStorage: true}).map(({name, words, add}) => {
+	return switchesBeside(design, {
+		old,
+		moved: [lead],
+		mayExist: kind !== 'hba',
+		isForStorage: true,
+	}).map(({name, words, add}) => {
 		const change = (draft: DesignSpec): void => {
 			add(draft);
 			const nic = freeInterface(draft, [...ports.keys()], disk.initiators[0]?.port ?? 'eth0');
 			const settings = {rate: lead.cable.rate};
-			addPath(draft, disk.store, addNetwork(draft, {servers: [...ports.keys()], nic, like, to: () => name, settings}));
+			addPath(
+				draft,
+				disk.store,
+				addNetwork(draft, {servers: [...ports.keys()], nic, like, to: () => name, settings}),
+			);
 		};
 		return repair({
 			id: `second-path:${disk.store}:${name}`,
@@ -110,20 +121,31 @@ function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[
 	const networkOf = (end: PortRef, index: number): string =>
 		isHbaAt(design, end) ? String(index % 2) : subnetAt(network, end);
 	const ends = machines.flatMap(own =>
-		own.map((end, index) => ({end, network: networkOf(end, index), isSingle: own.length > 1 && switchesBeneath(design, own).length === 1})),
+		own.map((end, index) => ({
+			end,
+			network: networkOf(end, index),
+			isSingle: own.length > 1 && switchesBeneath(design, own).length === 1,
+		})),
 	);
 	const byNetwork = [...groupBy(ends, one => one.network).values()];
 	const strays = byNetwork.flatMap(own => {
-		const [right] = switchesBeneath(design, own.filter(({isSingle}) => !isSingle).map(({end}) => end));
+		const [right] = switchesBeneath(
+			design,
+			own.filter(({isSingle}) => !isSingle).map(({end}) => end),
+		);
 		return own
 			.filter(({isSingle}) => isSingle)
 			.flatMap(({end}) => leadsBeneath(design, end))
 			.flatMap(lead =>
-				right !== undefined && right !== lead.far && siteOf(spec, right) === siteOf(spec, lead.far) ? [{lead, to: right}] : [],
+				right !== undefined && right !== lead.far && siteOf(spec, right) === siteOf(spec, lead.far)
+					? [{lead, to: right}]
+					: [],
 			);
 	});
 	if (strays.length > 0) {
-		const moves = [...groupBy(strays, ({to}) => to)].map(([to, own]) => `${named(own.map(({lead}) => lead.name))} into ${to}`);
+		const moves = [...groupBy(strays, ({to}) => to)].map(
+			([to, own]) => `${named(own.map(({lead}) => lead.name))} into ${to}`,
+		);
 		return [
 			repair({
 				id: `second-path:${disk.store}:recable`,
@@ -134,22 +156,26 @@ function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[
 	}
 	const second = (byNetwork[1] ?? []).map(({end}) => end);
 	const [old, ...others] = switchesBeneath(design, second);
-	const isShared = switchesBeneath(design, (byNetwork[0] ?? []).map(({end}) => end)).includes(old ?? '');
+	const isShared = switchesBeneath(
+		design,
+		(byNetwork[0] ?? []).map(({end}) => end),
+	).includes(old ?? '');
 	if (old === undefined || others.length > 0 || !isShared) {
 		return [];
 	}
 	const moved = second.flatMap(end => leadsBeneath(design, end));
 	const mayExist = !second.some(end => isHbaAt(design, end));
-	return switchesBeside(design, {old, moved, mayExist, isForStorage: true}).map(({name, words, add, purchase}) =>
-		repair({
-			id: `second-path:${disk.store}:${name}`,
-			title: `Move the second path to the disk ${disk.name} from ${old} to ${words}: port ${named(second.map(({port}) => port))} of ${named(second.map(({device}) => device))}.`,
-			purchase,
-			change(draft) {
-				add(draft);
-				moved.forEach(lead => replug(draft, lead, name));
-			},
-		}),
+	return switchesBeside(design, {old, moved, mayExist, isForStorage: true}).map(
+		({name, words, add, purchase}) =>
+			repair({
+				id: `second-path:${disk.store}:${name}`,
+				title: `Move the second path to the disk ${disk.name} from ${old} to ${words}: port ${named(second.map(({port}) => port))} of ${named(second.map(({device}) => device))}.`,
+				purchase,
+				change(draft) {
+					add(draft);
+					moved.forEach(lead => replug(draft, lead, name));
+				},
+			}),
 	);
 }
 
@@ -161,14 +187,25 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Pr
 	const missing = controllersOf(disk).flatMap(controller =>
 		hostEnds
 			.filter(end => !isHbaAt(design, end))
-			.filter(end => !ports.get(controller)?.some(own => subnetAt(network, own) === subnetAt(network, end)))
+			.filter(
+				end =>
+					!ports.get(controller)?.some(own => subnetAt(network, own) === subnetAt(network, end)),
+			)
 			.flatMap(end => leadsBeneath(design, end).map(lead => ({controller, end, lead})))
-			.filter(({lead}) => isSwitch(spec, lead.far) && siteOf(spec, lead.far) === siteOf(spec, controller)),
+			.filter(
+				({lead}) => isSwitch(spec, lead.far) && siteOf(spec, lead.far) === siteOf(spec, controller),
+			),
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {controller, end, lead} of missing) {
 			const like = entryOf(entryOf(spec.servers, end.device).interfaces, end.port);
-			addPortLike(draft, {server: controller, name: end.port, like, to: lead.far, cable: lead.cable});
+			addPortLike(draft, {
+				server: controller,
+				name: end.port,
+				like,
+				to: lead.far,
+				cable: lead.cable,
+			});
 		}
 	};
 	return missing.length === 0

@@ -1,12 +1,30 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
-import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
+import {
+	copyOf,
+	deviceOf,
+	devicesOf,
+	entryOf,
+	freeName,
+	lineNames,
+	nextName,
+	nodesOf,
+} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	cardsBeneath,
+	enableSpanningTree,
+	isSwitch,
+	leadsAt,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
 import {hasBondedHosts, multipathDisks} from './_disk-paths.ts';
@@ -63,9 +81,14 @@ function legsText(legs: readonly SecondLeg[]): string {
 
 function recablingTitle(spec: DesignSpec, legs: readonly SecondLeg[]): string {
 	const moved = legs.flatMap(leg => cablesToMove(spec, leg).map(({name}) => ({name, to: leg.to})));
-	const moves = [...groupBy(moved, ({to}) => to)].map(([to, own]) => `${named(own.map(({name}) => name))} into ${to}`);
+	const moves = [...groupBy(moved, ({to}) => to)].map(
+		([to, own]) => `${named(own.map(({name}) => name))} into ${to}`,
+	);
 	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
-	const toSwitch = groupBy(added, ({to, portals}) => `${isSwitch(spec, to) ? to : ''} ${portals === undefined}`);
+	const toSwitch = groupBy(
+		added,
+		({to, portals}) => `${isSwitch(spec, to) ? to : ''} ${portals === undefined}`,
+	);
 	return [
 		...(moves.length > 0 ? [`Plug ${named(moves)}, so that each machine is on two switches.`] : []),
 		...[...toSwitch.values()].map(own => {
@@ -98,7 +121,11 @@ function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
 	const controllers: readonly string[] = disks.flatMap(controllersOf);
 	const portalsOf = (server: string): readonly string[] | undefined =>
 		controllers.includes(server)
-			? unique(portsOnDisks(true).filter(({device}) => device === server).map(({port}) => port))
+			? unique(
+					portsOnDisks(true)
+						.filter(({device}) => device === server)
+						.map(({port}) => port),
+				)
 			: undefined;
 	const addLeg = (from: string, to: string): void => {
 		const [server = '', card = ''] = from.split('.');
@@ -107,13 +134,15 @@ function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
 		plan.legs.set(key, plan.legs.get(key) ?? {server, card, to, portals});
 	};
 	const cut = new Map(hit.cutPorts.map(port => [portKey(port), port]));
-	for (const port of [...cut.values()].filter(one => !isDead(hit, one.device) && !paths.has(portKey(one)))) {
+	for (const port of [...cut.values()].filter(
+		one => !isDead(hit, one.device) && !paths.has(portKey(one)),
+	)) {
 		// A controller is cut off only with all of its ports.
 		const own = targets.filter(({device}) => device === port.device);
 		const ports = own.some(end => end.port === port.port) ? own : [port];
-		const leads = ports.flatMap(one => cardsBeneath(network, one)).flatMap(card =>
-			leadsAt(spec, portKey(card)).map(lead => ({...lead, from: portKey(card)})),
-		);
+		const leads = ports
+			.flatMap(one => cardsBeneath(network, one))
+			.flatMap(card => leadsAt(spec, portKey(card)).map(lead => ({...lead, from: portKey(card)})));
 		const isLost = leads.every(({far, name}) => isDead(hit, far) || isCut(hit, name));
 		for (const {from, far} of leads.slice(0, Number(isLost))) {
 			if (isSwitch(spec, far)) {

@@ -17,9 +17,14 @@ export const zoning: Change = {
 			}
 			const wider = zones.map(
 				([host, targets]) =>
-					[host, unique(targets.map(one => arrayWithController(spec, deviceOf(one)) ?? one))] as const,
+					[
+						host,
+						unique(targets.map(one => arrayWithController(spec, deviceOf(one)) ?? one)),
+					] as const,
 			);
-			const narrow = wider.filter(([host, targets]) => String(targets) !== String(disk.zoning?.[host]));
+			const narrow = wider.filter(
+				([host, targets]) => String(targets) !== String(disk.zoning?.[host]),
+			);
 			const write = (value: unknown) => (draft: DesignSpec) =>
 				set(draft, {path: ['stack', kind, name, 'zoning'], value});
 			const toArrays = repair({

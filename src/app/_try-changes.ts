@@ -66,7 +66,9 @@ export function byEffort(base: Candidate): (a: Candidate, b: Candidate) => numbe
 	const addsFinding = (set: Candidate): number =>
 		Number(failedChecks(set).some(id => !before.includes(id)));
 	return (a, b) =>
-		tierOfSet(a) - tierOfSet(b) || addsFinding(a) - addsFinding(b) || weightOfSet(a) - weightOfSet(b);
+		tierOfSet(a) - tierOfSet(b) ||
+		addsFinding(a) - addsFinding(b) ||
+		weightOfSet(a) - weightOfSet(b);
 }
 
 const failedChecks = ({judgement}: Candidate): readonly string[] =>
@@ -143,10 +145,7 @@ async function findRepairs(search: Search, base: Candidate): Promise<void> {
 }
 
 /** The lightest candidates that the forecast finds nothing against. */
-function nextClean(
-	search: Search,
-	wanted: number,
-): readonly Candidate[] {
+function nextClean(search: Search, wanted: number): readonly Candidate[] {
 	const {open, results} = search;
 	const clean: Candidate[] = [];
 	const weightMax = 2 * Math.min(...results.map(weightOfSet)) + 15;
@@ -281,14 +280,19 @@ async function tryAgainstRisks(search: Search, base: Candidate): Promise<void> {
 		const countIn = (found: readonly Problem[]): number => found.flatMap(({items}) => items).length;
 		// One change may remove some of a check's findings, such as one of two single points of failure.
 		const helps = (set: Candidate): boolean => {
-			const after = set.judgement.checks.find(({id, status}) => id === check.id && status === 'fail');
+			const after = set.judgement.checks.find(
+				({id, status}) => id === check.id && status === 'fail',
+			);
 			const left = after === undefined ? [] : problemsOf(set.design.network, set.judgement, after);
 			const isBetter = countIn(left) < countIn(problems) || outagesOf(set) < outagesOf(base);
 			return set.problems.length === 0 && isBetter;
 		};
 		const proposals = problems
 			.flatMap(problem => repairsFor(design, problem))
-			.toSorted((a, b) => tierOf(a.purchase) - tierOf(b.purchase) || weightOf(a.purchase) - weightOf(b.purchase));
+			.toSorted(
+				(a, b) =>
+					tierOf(a.purchase) - tierOf(b.purchase) || weightOf(a.purchase) - weightOf(b.purchase),
+			);
 		for (const proposal of helpful.size < RESULTS_MAX ? proposals : []) {
 			const set = search.tried.get(proposal.id) ?? withRepair(search, base, proposal);
 			if (set !== null && helps(set)) {

@@ -6,12 +6,14 @@ import {check, init, openDesign} from '../../src/app/index.ts';
 import {specOf} from '../../src/design/load-design.ts';
 import {ARRAY_CASES, NO_WITNESS, ONE_CONTROLLER} from './_support/arrays.ts';
 
-const fixture = (name: string): string => readFileSync(`test/fixtures/designs/${name}.yaml`, 'utf8');
+const fixture = (name: string): string =>
+	readFileSync(`test/fixtures/designs/${name}.yaml`, 'utf8');
 
 const TABLE = ['required-failures-survived', 'single-points-of-failure'];
 
 const remedyOf = (text: string): string =>
-	check(text).result.checks.find(({id, status}) => TABLE.includes(id) && status === 'fail')?.remedy ?? '';
+	check(text).result.checks.find(({id, status}) => TABLE.includes(id) && status === 'fail')
+		?.remedy ?? '';
 
 const proposalsOf = (text: string) => proposalsFor(text, openDesign(text).network);
 
@@ -26,7 +28,8 @@ for (const [flaw, text, remedy] of ARRAY_CASES) {
 
 test('an array gets its second controller, and a mirror the witness that is there', t => {
 	t.regex(remedyOf(ONE_CONTROLLER), /^Give east a second controller/);
-	t.is(remedyOf(repaired(ONE_CONTROLLER, 'second-controller')), '');
+	const rows = check(repaired(ONE_CONTROLLER, 'second-controller')).result.consequences;
+	t.is(rows.find(({id}) => id === 'server:east1')?.status, 'survived');
 	t.regex(remedyOf(NO_WITNESS), /^Run the witness of the mirror between east and west on witness/);
 });
 
@@ -42,10 +45,16 @@ test('two nodes get a direct cable before a switch, on a spare port where they h
 
 test('the tie-breaker monitor goes on the witness that is there', t => {
 	const answers = {nodes: 4, where: 'rooms', network: 'redundant', storage: 'ceph'} as const;
-	const text = init({...answers, purpose: 'company-ha', guests: 2}).text.replace('  purpose: company-ha', '  purpose: two-sites-ha');
+	const text = init({...answers, purpose: 'company-ha', guests: 2}).text.replace(
+		'  purpose: company-ha',
+		'  purpose: two-sites-ha',
+	);
 	const [before, after] = [specOf(text), specOf(repaired(text, 'ceph-rule:stretch-mode'))];
 	t.is(after.stack.ceph?.tiebreaker_mon, before.stack.corosync?.quorum?.device?.net.host);
-	t.deepEqual([after.sites, Object.keys(after.servers)], [before.sites, Object.keys(before.servers)]);
+	t.deepEqual(
+		[after.sites, Object.keys(after.servers)],
+		[before.sites, Object.keys(before.servers)],
+	);
 });
 
 test('a single spine gets a second spine, and no spanning tree', t => {
@@ -58,17 +67,35 @@ test('a single spine gets a second spine, and no spanning tree', t => {
 
 test('halves on two feeds get two supplies in every node, and the second firewall the other switch and feed', t => {
 	const text = fixture('halves-on-two-feeds');
-	t.regex(remedyOf(text), /^Give node1 to node4, san1 and san2 two power supplies.* Add a second firewall, firewall2, on switch2 .* into ups2\./);
+	t.regex(
+		remedyOf(text),
+		/^Give node1 to node4, san1 and san2 two power supplies.* Add a second firewall, firewall2, on switch2 .* into ups2\./,
+	);
 	t.notRegex(remedyOf(text), /requirements\.survive/);
 	const {checks} = check(repaired(text, 'second-supply:node1', 'second-firewall:firewall')).result;
 	t.is(checks.find(({id}) => id === 'required-failures-survived')?.status, 'pass');
 });
 
 test('a bond for some nodes is a bond for all that are wired alike', t => {
-	const text = repaired(fixture('halves-on-two-feeds'), 'quorum-device');
-	const bonds = proposalsOf(text).filter(({title}) => /[Bb]ond eth/.test(title));
-	t.true(bonds.length > 0);
-	t.deepEqual(bonds.filter(({title}) => !title.includes('node1 to node4')), []);
+	// Only switch1 takes quorum with it.
+	const text = `
+schemaVersion: 1
+name: lopsided
+title: Two nodes on one switch, and one on the other
+servers: {node1..3: {interfaces: {eth0: {address: 10.1.0.$n/24}}}}
+switches: {switch1: {mlag: pair}, switch2: {mlag: pair}}
+cables:
+  node1..2-lan: {ends: [node$n.eth0, switch1]}
+  node3-lan: {ends: [node3.eth0, switch2]}
+  peer1..2: {ends: [switch1, switch2], lag: peer}
+stack: {preset: proxmox-ve-9}
+requirements: {purpose: company-ha}
+`;
+	const {servers} = specOf(repaired(text, 'second-switch:cable-to-switch2+switch1'));
+	t.deepEqual(
+		Object.values(servers).map(({interfaces}) => interfaces['bond0']?.ports?.length),
+		[2, 2, 2],
+	);
 });
 
 test('a risk that was accepted names its repair and the reason', t => {

@@ -49,8 +49,7 @@ function withoutTurning(
 ): readonly string[] {
 	if (verdict === 'ready' || verdict === 'ready-with-risks') {
 		const better = tried.filter(
-			set =>
-				set.evidence === 'simulated' && set.verdict.startsWith('ready'),
+			set => set.evidence === 'simulated' && set.verdict.startsWith('ready'),
 		);
 		const more = better.length === 0 ? '' : ' Each of these removes a risk:';
 		return [

@@ -91,7 +91,11 @@ export function addNetwork(spec: DesignSpec, wanted: NewNetwork): string {
 	const subnet = freshSubnet(spec);
 	for (const [index, name] of servers.entries()) {
 		const {interfaces} = entryOf(spec.servers, name);
-		interfaces[nic] = {...interfaces[nic], ...like, ...(like.kind !== 'hba' && {address: `${subnet}.${index + 1}/24`})};
+		interfaces[nic] = {
+			...interfaces[nic],
+			...like,
+			...(like.kind !== 'hba' && {address: `${subnet}.${index + 1}/24`}),
+		};
 		const far = to?.(name) ?? (index === 0 ? `${servers[1] ?? ''}.${nic}` : undefined);
 		if (far !== undefined) {
 			writeLine(spec, {ends: [`${name}.${nic}`, far], settings: copyOf(settings)});
