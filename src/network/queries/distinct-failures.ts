@@ -1,4 +1,5 @@
 /** Single failures that differ by more than their names. */
+import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {FailureDomain, Network} from '../network.types.ts';
 import {interchangeable} from './interchangeable.ts';
@@ -24,3 +25,17 @@ export const distinctFailures = onceEach((network: Network): ReadonlyMap<Failure
 	}
 	return distinct;
 });
+
+/** These servers without those that an earlier one stands for. */
+export function distinctServers(
+	network: Network,
+	servers: readonly DeviceId[],
+): readonly DeviceId[] {
+	const distinct = distinctFailures(network);
+	const repeats = new Set(
+		network.failureDomains.flatMap(one =>
+			one.kind === 'device' && !distinct.has(one) ? one.devices : [],
+		),
+	);
+	return servers.filter(server => !repeats.has(server));
+}

@@ -1,5 +1,6 @@
 /** What a path does to packets: delay, jitter, loss, rate and MTU, from the settings of every cable that it crosses. */
 import type {CableId} from '../../core/ids.ts';
+import {onceEach} from '../../core/once-each.ts';
 import type {Impairment, Network, PortRef} from '../network.types.ts';
 import {paddingOf, wholeBytesMax} from '../padding.ts';
 import {cableOf, overlayOf, portOf} from './lookup.ts';
@@ -19,6 +20,14 @@ export type PathFigures = {
 };
 
 export function pathFigures(network: Network, path: Path): PathFigures {
+	return knownFigures(network)(path);
+}
+
+const knownFigures = onceEach((network: Network) =>
+	onceEach((path: Path) => figuresOf(network, path)),
+);
+
+function figuresOf(network: Network, path: Path): PathFigures {
 	const lines = cablesOf(network, path);
 	const rates = lines.flatMap(({rateBps}) => rateBps ?? []);
 	return {

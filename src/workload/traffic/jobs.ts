@@ -6,6 +6,7 @@ import {groupBy} from '../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
 import type {Network} from '../../network/network.types.ts';
+import {distinctServers} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
 import type {Flow} from '../../network/traffic.types.ts';
 import type {Service} from '../../network/workload.types.ts';
@@ -38,10 +39,10 @@ const DAY_MS = 86_400_000;
 /** The longest job of each kind that the design has and gives sizes for. */
 export function jobsOf(network: Network): readonly Job[] {
 	const nodes = [...guestsByNode(network)];
-	const hosts = network.workload.ceph?.osdHosts ?? [];
+	const hosts = (network.workload.ceph?.osdHosts ?? []).map(({device}) => device);
 	return [
 		nodes.map(([node, guests]) => migrationJob(network, node, guests)),
-		hosts.map(({device}) => rebuildJob(network, device)),
+		distinctServers(network, hosts).map(host => rebuildJob(network, host)),
 		[backupJob(network)],
 		[replicationJob(network)],
 	].flatMap(jobs => longest(jobs.filter(job => job !== null)) ?? []);
