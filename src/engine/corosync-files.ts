@@ -47,6 +47,8 @@ export type ConfigSurvey = {
 			readonly version: number;
 			readonly tokenMs: number;
 			readonly hasRefused: boolean;
+			/** The shared file has a QDevice, and the node does not count all votes. */
+			readonly lacksQdevice: boolean;
 			/** Links of the shared file that are not connected. */
 			readonly missing: readonly {readonly peer: DeviceId; readonly link: number}[];
 		} | null;

@@ -263,6 +263,7 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 						version: countSchema,
 						tokenMs: countSchema,
 						hasRefused: z.boolean(),
+						lacksQdevice: z.boolean(),
 						missing: z.array(z.object({peer: deviceSchema, link: countSchema})),
 					})
 					.nullable(),

@@ -62,7 +62,10 @@ export function linksAnswer({later}: Case): Answer {
 			};
 		}
 	}
-	return {status: 'pass', found: 'every link connected every pair of nodes'};
+	const lacking = survey.nodes.filter(({running}) => running?.lacksQdevice).map(({node}) => node);
+	return lacking.length > 0
+		? {status: 'fail', found: `the QDevice did not vote for ${named(lacking)}`}
+		: {status: 'pass', found: 'every link connected every pair of nodes'};
 }
 
 export type ConfigTrouble = Pick<ConfigChange, 'state' | 'text'> & {

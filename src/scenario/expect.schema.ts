@@ -98,7 +98,8 @@ export const expectSchema = z.strictObject({
 	links: z
 		.literal('connected')
 		.meta({
-			description: 'Every link of the shared corosync.conf is connected between all listed nodes.',
+			description:
+				'Every link of the shared corosync.conf is connected between all listed nodes, and its QDevice votes.',
 		})
 		.optional(),
 	mtu: z

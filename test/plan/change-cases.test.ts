@@ -133,6 +133,13 @@ test('a new link that does not connect is a no', async t => {
 	tells(t, planned.reason, ['link 1', 'pve2']);
 });
 
+test('a new QDevice that the nodes do not reach is a no, although they keep quorum', async t => {
+	const to = clusterDesign({nodes: [1, 2], arbiter: 'pi'}).replace('10.0.0.202', '10.0.7.202');
+	const planned = await plan(clusterDesign({nodes: [1, 2]}), {to});
+	t.is(planned.answer, 'no');
+	tells(t, planned.reason, ['QDevice did not vote']);
+});
+
 test('two nodes without their only link cannot write the shared file, so the plan edits the local ones', async t => {
 	const [old, to] = [
 		clusterDesign({nodes: [1, 2], nics: [0, 1]}),

@@ -7,6 +7,7 @@
  * without it, the shared file stands for the one that pcs or the administrator copies to every node that has power.
  */
 import type {DeviceId} from '../../core/ids.ts';
+import {sum} from '../../core/lists.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import type {ConfigChange, ConfigSurvey, CorosyncFiles} from '../../engine/corosync-files.ts';
 import type {DaemonName} from '../../engine/effect.types.ts';
@@ -193,8 +194,17 @@ export function noteUnlisted(files: ClusterFiles, started: readonly DeviceId[]):
 	}
 }
 
-export async function survey({shared, local, onNodes}: ClusterFiles): Promise<ConfigSurvey> {
+export async function survey({
+	engine,
+	shared,
+	local,
+	onNodes,
+}: ClusterFiles): Promise<ConfigSurvey> {
 	const wanted = clusterIn(shared);
+	const allVotes = sum([...wanted.members, wanted.qdevice].map(voter => voter?.votes ?? 0));
+	const probe = wanted.qdevice === null ? null : await engine.probe({kind: 'quorum'});
+	const lacking =
+		probe?.kind === 'quorum' ? probe.nodes.filter(({totalVotes}) => totalVotes !== allVotes) : [];
 	const nodes = wanted.members.map(async ({device: node}) => {
 		const file = local.get(node) ?? shared;
 		const config = await onNodes.ask(node);
@@ -215,6 +225,7 @@ export async function survey({shared, local, onNodes}: ClusterFiles): Promise<Co
 				version: config.version,
 				tokenMs: config.tokenMs,
 				hasRefused: config.hasRefused,
+				lacksQdevice: lacking.some(one => one.node === node),
 				missing,
 			},
 		};
