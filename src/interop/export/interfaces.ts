@@ -162,14 +162,17 @@ const bondOptions = ({
 	...(lacpRate === null ? [] : [`bond-lacp-rate ${lacpRate}`]),
 ];
 
+export const isVlanAware = ({over}: Pick<Port, 'over'>, all: readonly Port[]): boolean =>
+	over?.kind === 'bridge' &&
+	over.implementation === 'linux-bridge' &&
+	all.some(({name, vlans}) => vlans !== null && over.ports.includes(name));
+
 const bridgeOptions = (over: BridgePort, all: readonly Port[]): readonly string[] => [
 	...(over.spanningTree === 'rstp'
 		? ['# RSTP needs the package mstpd; without it this is STP.']
 		: []),
 	// Without it the kernel ignores what the ports say of VLANs.
-	...(all.some(({name, vlans}) => vlans !== null && over.ports.includes(name))
-		? ['bridge-vlan-aware yes', 'bridge-vids 2-4094']
-		: []),
+	...(isVlanAware({over}, all) ? ['bridge-vlan-aware yes', 'bridge-vids 2-4094'] : []),
 	`bridge-ports ${over.ports.length === 0 ? 'none' : over.ports.join(' ')}`,
 	`bridge-stp ${over.spanningTree === 'none' ? 'off' : 'on'}`,
 	...(over.spanningTree === 'none'

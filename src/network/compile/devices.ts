@@ -87,10 +87,12 @@ function draftServer(compilation: Compilation, name: string, spec: ServerSpec): 
 const nicMtu = (own: number | undefined, ofBond: number | undefined): number | undefined =>
 	own === undefined ? ofBond : Math.min(own, ofBond ?? own);
 
-/** A bond gives its MTU to its cards (Documentation/networking/bonding.rst). */
+/** A bond gives its MTU to its NICs (Documentation/networking/bonding.rst). One that states none has the smallest of theirs. */
 function bondMtu(spec: ServerSpec, card: string): number | undefined {
 	const bonds = Object.values(spec.interfaces).filter(({kind}) => kind === 'bond');
-	return bonds.find(({ports}) => ports?.includes(card) === true)?.mtu;
+	const bond = bonds.find(({ports}) => ports?.includes(card) === true);
+	const ofNics = (bond?.ports ?? []).map(nic => spec.interfaces?.[nic]?.mtu);
+	return bond?.mtu ?? (ofNics.some(mtu => mtu !== undefined) ? Math.min(...ofNics.map(mtu => mtu ?? 1500)) : undefined);
 }
 
 function resources(spec: NonNullable<ServerSpec['resources']>): Resources {

@@ -10,6 +10,8 @@ import glob
 import importlib
 import json
 import os
+import shlex
+import shutil
 import socket
 import struct
 import subprocess
@@ -18,6 +20,7 @@ import time
 import traceback
 
 IFUPDOWN2 = '/usr/share/ifupdown2'
+IFUPDOWN2_CONF = '/etc/network/ifupdown2/ifupdown2.conf'
 CLONE_NEWNET, CLONE_NEWNS = 0x40000000, 0x20000
 SIOCGIFFLAGS, SIOCSIFFLAGS, IFF_UP, IFF_NOARP = 0x8913, 0x8914, 0x1, 0x80
 IP_MTU_DISCOVER, IP_PMTUDISC_PROBE, ETH_P_ALL = 10, 3, 3
@@ -87,6 +90,9 @@ def ifup(device, server):
     for setting, value in server['sysctl'].items():
         with open('/proc/sys/' + setting.replace('.', '/'), 'w') as file:
             file.write(value)
+    shutil.copy('/ifupdown2.conf', IFUPDOWN2_CONF)
+    for script in server['ifupdown2Edits']:
+        subprocess.run(['busybox', *shlex.split(script, comments=True)], check=True)
     with open('/etc/network/interfaces', 'w') as file:
         file.write(server['interfaces'])
     child = os.fork()
@@ -198,6 +204,7 @@ try:
     os.environ['PATH'] = '/usr/sbin:/usr/bin'
     for module in sorted(glob.glob('/modules/*')):
         subprocess.run(['busybox', 'insmod', module], check=True)
+    shutil.copy(IFUPDOWN2_CONF, '/ifupdown2.conf')
     sys.path[1:1] = [IFUPDOWN2, IFUPDOWN2 + '/addons', os.path.dirname(IFUPDOWN2)]
     import ifupdown2.__main__ as ifupdown2
 

@@ -13,7 +13,7 @@ const SETTLE_SECONDS = {lacp: 6, other: 1.5};
 const START_SECONDS = {lacp: 35, other: 2};
 
 export function jobOf(name: string, text: string) {
-	const {network, read, runbook} = exported(text);
+	const {network, read, runbook, blocks} = exported(text);
 	const tables = portTables(runbook);
 	const servers = network.devices.filter(({kind}) => kind === 'server');
 	const hasLacp = runbook.includes('LACP');
@@ -25,6 +25,9 @@ export function jobOf(name: string, text: string) {
 				{
 					interfaces: read(`${id}/etc/network/interfaces`),
 					sysctl: settingsIn(read(`${id}/etc/sysctl.d/90-arp.conf`)),
+					ifupdown2Edits: blocks
+						.filter(({on, script}) => on.includes(id) && script.includes('ifupdown2.conf'))
+						.map(({script}) => script),
 					nics: ports.filter(({cable}) => cable !== null).map(port => port.name),
 					addressed: ports.filter(({addresses}) => addresses.length > 0).map(port => port.name),
 				},

@@ -4,7 +4,7 @@ import type {Network, Port, Server} from '../../../network/network.types.ts';
 import {serversWithStrictArp} from '../../../network/queries/shared-segments.ts';
 import {ROLLBACK_SECONDS} from '../apply/network.ts';
 import {fileText, listed, run, when} from '../blocks.ts';
-import {interfacesText, usesOpenVswitch} from '../interfaces.ts';
+import {interfacesText, isVlanAware, usesOpenVswitch} from '../interfaces.ts';
 import {addressOfName} from '../../../network/queries/names.ts';
 import {
 	appliancesOf,
@@ -64,6 +64,7 @@ export function networkStep(context: ExportContext): Step {
 				head: ['Machine', 'Interface', 'Made of', 'Address', 'Gateway', 'MTU'],
 				rows: tabled.flatMap(interfaceRows),
 			}),
+			...allowVlanBridges(hosts),
 			...(hosts.length === 0 ? [] : applying(network, hosts)),
 			...strictArp(sharing),
 			...run(
@@ -98,6 +99,15 @@ function applying(network: Network, hosts: readonly Server[]): readonly Block[] 
 		'To go back later: `sh apply.sh restore network`.',
 	];
 }
+
+const allowVlanBridges = (hosts: readonly Server[]): readonly Block[] =>
+	run(
+		idsOf(hosts.filter(({ports}) => ports.filter(port => isVlanAware(port, ports)).length > 1)),
+		[
+			"sed -i 's/^multiple_vlan_aware_bridge_support=0/multiple_vlan_aware_bridge_support=1/' /etc/network/ifupdown2/ifupdown2.conf",
+		],
+		'because Debian’s ifupdown2 ignores a second VLAN-aware bridge otherwise',
+	);
 
 const strictArp = (machines: readonly DeviceId[]): readonly Block[] =>
 	run(
