@@ -17,6 +17,8 @@ export type Cib = {
 		readonly other: string;
 		readonly score: number;
 	}[];
+	/** The mandatory ones: `next` runs only while `first` does. */
+	readonly orders: readonly {readonly first: string; readonly next: string}[];
 };
 
 export type CibFenceDevice = {

@@ -83,6 +83,35 @@ test('what keeps Pacemaker from fencing or recovering is in the design, or repor
 	);
 });
 
+test('options by reference, start orders and fail counts are not overlooked', t => {
+	const byReference = judged(
+		changed(changed(FILES, ['<group id="web">', '$&<meta_attributes id-ref="frozen"/>']), [
+			'</resources>',
+			'<template id="t"><meta_attributes id="frozen"><nvpair id="n" name="is-managed" value="false"/></meta_attributes></template>$&',
+		]),
+	);
+	t.regex(byReference.record, /does not manage, and so does not recover: web/);
+	const ordered = (first: string, more = '') =>
+		withConstraint(`<rsc_order id="o" first="${first}" then="server" ${more}/>`).record;
+	t.regex(ordered('batch'), /dropped: Pacemaker stops web while batch is down/);
+	t.notRegex(ordered('batch', 'kind="Optional"') + ordered('cache'), /dropped/);
+	const failed = withCib(
+		/<node_state [^>]*uname="ash"[^>]*>/g,
+		'$&<nvpair id="f" name="fail-count-server#start_0" value="INFINITY"/>',
+	);
+	t.regex(failed.record, /conflict: server has failed on ash/);
+});
+
+test('resources that run nowhere yet are spread over equally good nodes', t => {
+	const idle = ['a', 'b', 'c', 'd'].map(id => `<primitive id="${id}" class="ocf" type="Dummy"/>`);
+	t.like(withCib('<resources>', `$&${idle.join('')}`).services, {
+		a: {server: 'ash'},
+		b: {server: 'birch'},
+		c: {server: 'ash'},
+		d: {server: 'birch'},
+	});
+});
+
 test('entities are decoded, and those of a DTD are not expanded', t => {
 	t.like(withCib(/value="birch"/g, 'value="&#98;irch"'), {record: judged(FILES).record});
 	const levels = Array.from({length: 30}, (_, at) => `<!ENTITY e${at + 1} "&e${at};&e${at};">`);

@@ -16,6 +16,7 @@ export const cib: Format = {
 	isLike: lines => lines.some(line => START.test(line)),
 	read: excerpt => {
 		const root = readXml(excerpt);
+		resolveReferences(root);
 		const [head] = allBelow(root, 'cib');
 		const configuration = allBelow(root, 'configuration')[0] ?? root;
 		const part = (name: string): Element | undefined => childrenOf(configuration, name)[0];
@@ -63,15 +64,39 @@ export const cib: Format = {
 				location => locationsOf(location) ?? [],
 			),
 			colocations: childrenOf(part('constraints'), 'rsc_colocation').flatMap(colocationsOf),
+			orders: childrenOf(part('constraints'), 'rsc_order').filter(isMandatory).flatMap(ordersOf),
 		};
 		return {
-			facts: {cibs: [{value, from: (head ?? root).from}], dropped: droppedIn(configuration)},
+			facts: {
+				cibs: [{value, from: (head ?? root).from}],
+				dropped: droppedIn(configuration),
+				defects: known.status.flatMap(failedForGood),
+			},
 			unread: allBelow(part('crm_config'), 'nvpair')
 				.map(pair => ({word: attributeOf(pair, 'name').slice(0, 40), from: pair.from}))
 				.filter(({word}) => !KNOWN.test(word)),
 		};
 	},
 };
+
+/** No real set has more, and each reference to it is a copy. */
+const OPTIONS_MAX = 100;
+
+/** An option, or a set of them, may stand for another by `id-ref`. */
+function resolveReferences(root: Element): void {
+	for (const name of ['nvpair', 'meta_attributes', 'instance_attributes']) {
+		const all = allBelow(root, name);
+		const byId = new Map(all.map(one => [one.attributes.get('id'), one]));
+		for (const reference of all.filter(one => one.attributes.has('id-ref'))) {
+			const target = byId.get(attributeOf(reference, 'id-ref'));
+			const copies = (target?.children ?? []).slice(0, OPTIONS_MAX);
+			Object.assign(reference, {
+				attributes: new Map([...(target?.attributes ?? []), ...reference.attributes]),
+				children: copies.map(child => ({...child, children: []})),
+			});
+		}
+	}
+}
 
 export const isTrue = (text: string | undefined): boolean =>
 	/^(true|on|yes|y|1)$/i.test(text ?? '');
@@ -221,15 +246,18 @@ function locationsOf(location: Element): Cib['locations'] | null {
 	return named.flatMap(resource => all.map(place => ({resource, ...place})));
 }
 
-/** Of sets, each resource goes with the one before it; within a set that is not sequential, none does. */
-function colocationsOf(colocation: Element): Cib['colocations'] {
-	const score = scoreOf(attributeOf(colocation, 'score'));
-	const sets = childrenOf(colocation, 'resource_set').map(set => ({
+const setsOf = (constraint: Element) =>
+	childrenOf(constraint, 'resource_set').map(set => ({
 		ids: childrenOf(set, 'resource_ref')
 			.map(one => attributeOf(one, 'id'))
 			.slice(0, 64),
 		isSequential: !isFalse(set.attributes.get('sequential')),
 	}));
+
+/** Of sets, each resource goes with the one before it; within a set that is not sequential, none does. */
+function colocationsOf(colocation: Element): Cib['colocations'] {
+	const score = scoreOf(attributeOf(colocation, 'score'));
+	const sets = setsOf(colocation);
 	if (sets.length === 0)
 		return [
 			{resource: attributeOf(colocation, 'rsc'), other: attributeOf(colocation, 'with-rsc'), score},
@@ -243,6 +271,37 @@ function colocationsOf(colocation: Element): Cib['colocations'] {
 			})),
 		),
 	);
+}
+
+function isMandatory(order: Element): boolean {
+	const kind = attributeOf(order, 'kind');
+	return kind === '' ? attributeOf(order, 'score') !== '0' : kind === 'Mandatory';
+}
+
+/** Of sets, each resource starts after those of the set before it, and in a sequential set after the one before it. */
+function ordersOf(order: Element): Cib['orders'] {
+	const sets = setsOf(order);
+	if (sets.length === 0)
+		return [{first: attributeOf(order, 'first'), next: attributeOf(order, 'then')}];
+	return sets.flatMap(({ids, isSequential}, at) =>
+		ids.flatMap((next, index) =>
+			[...(isSequential ? ids.slice(0, index) : []), ...(sets[at - 1]?.ids ?? [])].map(first => ({
+				first,
+				next,
+			})),
+		),
+	);
+}
+
+/** A start that has failed sets the count to INFINITY. */
+function failedForGood(node: Element): readonly Said<string>[] {
+	return allBelow(node, 'nvpair').flatMap(pair => {
+		const resource = /^fail-count-([^#]+)/.exec(attributeOf(pair, 'name'))?.[1];
+		const value = `${resource ?? ''} has failed on ${attributeOf(node, 'uname')}, and Pacemaker keeps it off that node until \`crm_resource --cleanup\`. The design lets it run there.`;
+		return resource !== undefined && scoreOf(attributeOf(pair, 'value')) >= MANDATORY
+			? {value, from: pair.from}
+			: [];
+	});
 }
 
 function droppedIn(configuration: Element): readonly Said<string>[] {

@@ -36,6 +36,7 @@ export function resourcesOf(
 			cib,
 			nodes,
 			at: partner?.server,
+			taken: [...services.values()].map(({server}) => server),
 		});
 		if (place === null) {
 			serious(
@@ -65,6 +66,7 @@ export function resourcesOf(
 			...(store === undefined ? {replication: {to}} : {storage: `drbd:${store}`}),
 		});
 	}
+	reportOrders(said, {services, nodes}, notes);
 	askAboutData([...services.values()], unknown, notes);
 	return Object.fromEntries(
 		[...services].map(([resource, service]) => [nameOf(resource), service]),
@@ -147,12 +149,14 @@ type Known = {
 	readonly cib: Cib;
 	readonly nodes: readonly string[];
 	readonly at: string | undefined;
+	/** The node of each resource that has been placed. */
+	readonly taken: readonly string[];
 };
 
 /** Of resources that run together. `null`: no node is left. */
 function placeOf(
 	together: readonly CibResource[],
-	{cib, nodes, at}: Known,
+	{cib, nodes, at, taken}: Known,
 ): Pick<ServiceSpec, 'server' | 'group' | 'failback'> | null {
 	const isOptIn = isFalse(cib.properties.get('symmetric-cluster'));
 	const scoresOf = ({ids}: CibResource, node: string): readonly number[] =>
@@ -177,10 +181,15 @@ function placeOf(
 	const running = together.flatMap(({runsOn, kind}) =>
 		runsOn === null || kind === 'clone' ? [] : shortName(runsOn),
 	);
+	const load = (node: string): number => taken.filter(other => other === node).length;
+	// Of equally good nodes, Pacemaker takes the one with the fewest resources.
+	const [emptiest = best] = allowed
+		.filter(node => sumAt(node) === sumAt(best))
+		.toSorted((a, b) => load(a) - load(b));
 	const server =
 		[at ?? '', ...running].find(
 			node => allowed.includes(node) && (!failback || sumAt(node) === sumAt(best)),
-		) ?? best;
+		) ?? emptiest;
 	if (lead === 0) return {server, ...(allowed.length < nodes.length && {group: allowed})};
 	return {
 		server,
@@ -188,6 +197,42 @@ function placeOf(
 		group: Object.fromEntries(allowed.map(node => [node, Math.min(MANDATORY, sumAt(node))])),
 	};
 }
+
+/** A design has no start order. That matters where the first resource cannot follow the next one to another node. */
+function reportOrders(
+	{value: cib, from}: Said<Cib>,
+	{
+		services,
+		nodes,
+	}: {readonly services: ReadonlyMap<CibResource, ServiceSpec>; readonly nodes: readonly string[]},
+	notes: Notes,
+): void {
+	const owners = new Map(cib.resources.flatMap(one => one.ids.map(id => [id, one] as const)));
+	const isConfined = (resource: CibResource): boolean => {
+		const {highlyAvailable = false, group = nodes} = services.get(resource) ?? {};
+		return (
+			resource.kind === 'single' && (!highlyAvailable || Object.keys(group).length < nodes.length)
+		);
+	};
+	for (const order of cib.orders.slice(0, ORDERS_MAX)) {
+		const [first, next] = [owners.get(order.first), owners.get(order.next)];
+		if (
+			first &&
+			next &&
+			services.has(next) &&
+			isConfined(first) &&
+			!withNeeded(next, cib).includes(first)
+		) {
+			dropped(
+				notes,
+				`Pacemaker stops ${nameOf(next)} while ${nameOf(first)} is down, which cannot run on every node. The design has no start order.`,
+				{from},
+			);
+		}
+	}
+}
+
+const ORDERS_MAX = 1000;
 
 /** A guest of a design has a disk. A replica on every node lets it start anywhere, as a resource without data does. */
 function askAboutData(

@@ -92,7 +92,12 @@ function bondMtu(spec: ServerSpec, card: string): number | undefined {
 	const bonds = Object.values(spec.interfaces).filter(({kind}) => kind === 'bond');
 	const bond = bonds.find(({ports}) => ports?.includes(card) === true);
 	const ofNics = (bond?.ports ?? []).map(nic => spec.interfaces?.[nic]?.mtu);
-	return bond?.mtu ?? (ofNics.some(mtu => mtu !== undefined) ? Math.min(...ofNics.map(mtu => mtu ?? 1500)) : undefined);
+	return (
+		bond?.mtu ??
+		(ofNics.some(mtu => mtu !== undefined)
+			? Math.min(...ofNics.map(mtu => mtu ?? 1500))
+			: undefined)
+	);
 }
 
 function resources(spec: NonNullable<ServerSpec['resources']>): Resources {
