@@ -5,7 +5,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import test from 'ava';
 import {galleryEntry} from '../../src/docs/gallery-page.ts';
-import {GALLERY} from '../../src/interop/draft/gallery.ts';
+import {GALLERY, GALLERY_GROUPS} from '../../src/interop/draft/gallery.ts';
 import {resultSchema} from '../../src/scoring/result.schema.ts';
 import {ringproofHere} from '../_support/cli.ts';
 
@@ -15,6 +15,8 @@ const LINES_MAX = 60;
 test('the page lists every design of the folder, and each is short enough to be read', t => {
 	const files = readdirSync(FOLDER);
 	t.deepEqual(files.toSorted(), GALLERY.map(name => `${name}.yaml`).toSorted());
+	t.deepEqual(Object.values(GALLERY_GROUPS).flat().toSorted(), GALLERY.toSorted(), 'in the studio');
+	t.true(readFileSync(join(FOLDER, 'company-san.yaml'), 'utf8').trimEnd().split('\n').length <= 50);
 	for (const file of files) {
 		t.true(readFileSync(join(FOLDER, file), 'utf8').split('\n').length <= LINES_MAX, file);
 	}

@@ -59,6 +59,7 @@ export const ROOMS = {
 		'report/terminal',
 		'studio/complete',
 		'studio/edit',
+		'studio/parts',
 		'studio/play',
 		'studio/random-edits',
 		'studio/saved-test',

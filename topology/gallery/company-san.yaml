@@ -23,18 +23,12 @@ servers:
   fw1:
     role: firewall
     power: [ups1, ups2]
-    interfaces:
-      {
-        lan1..2: {},
-        lan: {kind: bond, ports: [lan1, lan2], mode: active-backup, address: 10.0.0.1/24},
-        wan: {address: 198.51.100.2/30, gateway: 198.51.100.1},
-      }
+    interfaces: {lan1..2: {}, lan: {kind: bond, ports: [lan1, lan2], mode: active-backup, address: 10.0.0.1/24}, wan: {address: 198.51.100.2/30, gateway: 198.51.100.1}}
 arrays:
   san:
     power: [ups1, ups2]
     capacity: 12TB
-    controllers:
-      {san1..2: {interfaces: {p1: {address: 10.3.0.10$n/24}, p2: {address: 10.4.0.10$n/24}}}}
+    controllers: {san1..2: {interfaces: {p1: {address: 10.3.0.10$n/24}, p2: {address: 10.4.0.10$n/24}}}}
 switches: {switch1..2: {power: ups$n}} # one supply each
 cables:
   node1..3-ring1: {ends: [node$n.eth0, switch1], rate: 1Gbit, vlans: {untagged: 11}}
@@ -51,31 +45,6 @@ uplinks: {uplink1: {from: fw1.wan, to: internet, rate: 1Gbit}}
 stack:
   preset: proxmox-ve-9
   corosync: {links: [{over: eth0}, {over: eth1}]}
-  iscsi:
-    {
-      vms:
-        {
-          target: san,
-          initiators: [node1..3],
-          over: [eth2, eth3],
-          protection: cluster-lvm,
-          multipath: {no_path_retry: queue},
-        },
-    }
-services:
-  {
-    vm1..45:
-      {
-        server: node1..3,
-        storage: "iscsi:vms",
-        highlyAvailable: true,
-        cpuCores: 2,
-        memory: 8GiB,
-        disk: 150GB,
-      },
-  }
-requirements:
-  {
-    purpose: company-ha,
-    accept: {"server:fw1": A spare is on the shelf., "uplink:uplink1": The street has one line.},
-  }
+  iscsi: {vms: {target: san, initiators: [node1..3], over: [eth2, eth3], protection: cluster-lvm, multipath: {no_path_retry: queue}}}
+services: {vm1..45: {server: node1..3, storage: "iscsi:vms", highlyAvailable: true, cpuCores: 2, memory: 8GiB, disk: 150GB}}
+requirements: {purpose: company-ha, accept: {"server:fw1": A spare is on the shelf., "uplink:uplink1": The street has one line.}}

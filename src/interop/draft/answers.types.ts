@@ -63,7 +63,7 @@ export const PART_QUESTIONS = {
 		},
 	},
 	firewall: {
-		text: 'Which firewall is between the guests and their users?',
+		text: 'Which firewall do users come through?',
 		choices: {
 			none: 'leave it out of the design',
 			one: 'one, on one line: I accept that either cuts users off',

@@ -21,7 +21,7 @@ import {removeArray, removeDevice} from './remove-device.ts';
 import {rename} from './rename.ts';
 import {addQdevice, addServer} from '../../design/edit/servers.ts';
 import {dropEmptySections, refuse, set} from '../../design/edit/spec.ts';
-import {addIscsiArray, removeStorage} from './storage.ts';
+import {addBackupServer, addIscsiArray, removeStorage} from './storage.ts';
 import {addLink, addSwitch, pair} from '../../design/edit/switches.ts';
 
 export type Edited = Design & {
@@ -54,6 +54,7 @@ const EDITORS: Editors = {
 	'add-array': spec => `${addIscsiArray(spec).note} Move guests to it under Guests’ disks.`,
 	'add-controller': (spec, {array}) => addController(spec, array),
 	'remove-array': (spec, {array}) => removeArray(spec, array),
+	'add-backup-server': addBackupServer,
 	'add-ups': addUps,
 	'remove-feed': (spec, {feed}) => removePowerFeed(spec, feed),
 	'remove-device': (spec, {id}) => removeDevice(spec, id),

@@ -29,6 +29,8 @@ export type Edit =
 	| {readonly kind: 'add-controller'; readonly array: string}
 	| {readonly kind: 'remove-array'; readonly array: string}
 	| {readonly kind: 'add-ups'}
+	/** On the nodes' management network, with a daily job. */
+	| {readonly kind: 'add-backup-server'}
 	| {readonly kind: 'remove-feed'; readonly feed: string}
 	| {readonly kind: 'remove-device'; readonly id: string}
 	| {readonly kind: 'add-cable'; readonly between: readonly [string, string]}

@@ -58,6 +58,17 @@ export function addIscsiArray(spec: DesignSpec): Ensured {
 	return {name: `iscsi:${disk}`, note};
 }
 
+export function addBackupServer(spec: DesignSpec): string {
+	const like = nodesOf(spec).at(-1) ?? refuse('`servers` has no node to back up.');
+	const interfaces = spec.servers[like]?.interfaces ?? {};
+	const port =
+		networksOf(spec).find(name => name === 'vmbr0' || interfaces[name]?.gateway !== undefined) ??
+		storageNetwork(spec);
+	const to = addBox(spec, {like, port, name: 'backup', role: 'bystander'});
+	set(spec, {path: ['traffic', 'backup', 'to'], value: to});
+	return `Added ${to}, on the network of ${like}’s ${port}.`;
+}
+
 /** Best a bond, and one that corosync does not use. */
 function storageNetwork(spec: DesignSpec): string {
 	const networks = networksOf(spec);

@@ -1,6 +1,6 @@
 /** An array, which is shown with each of its controllers. */
 import type {DesignSpec} from '../../../design/design.types.ts';
-import {Action, asSize, Group, PriceField, setOne, TextField} from './fields.tsx';
+import {Action, asSize, Group, PriceField, setOne, TextField, withUnit} from './fields.tsx';
 import {Supplies} from './power.tsx';
 
 export function ArrayProperties({spec, name}: {readonly spec: DesignSpec; readonly name: string}) {
@@ -19,9 +19,7 @@ export function ArrayProperties({spec, name}: {readonly spec: DesignSpec; readon
 				title="Takeover time"
 				placeholder="30s, assumed"
 				value={takeover}
-				toEdit={setOne([...path, 'takeover'], text =>
-					/^[\d.]+$/.test(text) ? `${text}s` : text.replaceAll(' ', ''),
-				)}
+				toEdit={setOne([...path, 'takeover'], withUnit('s'))}
 			/>
 			<Supplies spec={spec} path={path} power={power} />
 			<PriceField path={path} value={price} />

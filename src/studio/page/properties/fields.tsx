@@ -22,9 +22,15 @@ export const setOne = (path: Path, convert?: (text: string) => unknown): FieldPr
 export const asNumber = (text: string): number | string =>
 	Number.isNaN(Number(text)) ? text : Number(text);
 
-/** `64` and `64 GB` are sizes too. */
-export const asSize = (text: string): string =>
-	/^[\d.]+$/.test(text) ? `${text}GiB` : text.replaceAll(' ', '');
+/** A bare number gets the unit; `64 GB` and `1,5 ms` are read too. */
+export const withUnit =
+	(unit: string) =>
+	(text: string): string => {
+		const plain = text.replaceAll(' ', '').replace(/^(\d+),(\d{1,2})(?!\d)/, '$1.$2');
+		return /^[\d.]+$/.test(plain) ? plain + unit : plain;
+	};
+
+export const asSize = withUnit('GiB');
 
 /** `undefined`: they differ, or there are none. */
 export const common = (

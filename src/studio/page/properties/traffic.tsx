@@ -2,13 +2,15 @@
 import type {DesignSpec} from '../../../design/design.types.ts';
 import type {Edit} from '../../edit/edit.types.ts';
 import {networksOf, nodesOf} from '../../../design/edit/spec.ts';
-import {CheckField, Group, optionsOf, SelectField, setOne, TextField} from './fields.tsx';
+import {CheckField, Group, optionsOf, SelectField, setOne, TextField, withUnit} from './fields.tsx';
 
 type Props = {readonly spec: DesignSpec};
 
 /** `500` and `500 Mbit/s` are rates too. */
-const asRate = (text: string): string =>
-	/^[\d.]+$/.test(text) ? `${text}Mbit` : text.replaceAll(' ', '').replace(/\/s$/, '');
+const asRate = (text: string): string => withUnit('Mbit')(text).replace(/\/s$/, '');
+
+/** No server can have this name. */
+const NEW_SERVER = '+';
 
 export function Traffic({spec}: Props) {
 	const hasReplication = Object.values(spec.services ?? {}).some(
@@ -19,18 +21,18 @@ export function Traffic({spec}: Props) {
 			<Transfer spec={spec} kind="migration" title="Migration" />
 			{hasReplication && <Transfer spec={spec} kind="replication" title="Replication" />}
 			<Backup spec={spec} />
-			<Limit spec={spec} kind="guests" title="Limit of a guest" />
+			<Limit spec={spec} kind="guests" title="Limit of a guest’s NIC" />
 			<TextField
-				title="Changed per day"
+				title="Data changed a day"
 				placeholder="such as 5%"
 				value={spec.traffic?.changedPerDay ?? ''}
-				toEdit={setOne(['traffic', 'changedPerDay'])}
+				toEdit={setOne(['traffic', 'changedPerDay'], withUnit('%'))}
 			/>
 			<TextField
-				title="Round trip below"
+				title="Corosync round trip below"
 				placeholder="such as 2ms"
 				value={spec.requirements?.maxRtt ?? ''}
-				toEdit={setOne(['requirements', 'maxRtt'])}
+				toEdit={setOne(['requirements', 'maxRtt'], withUnit('ms'))}
 			/>
 		</Group>
 	);
@@ -58,7 +60,7 @@ function Limit({spec, kind, title}: Titled<'migration' | 'replication' | 'backup
 	return (
 		<TextField
 			title={title}
-			placeholder="none"
+			placeholder="none, or Mbit/s"
 			value={spec.traffic?.[kind]?.limit ?? ''}
 			toEdit={setOne(['traffic', kind, 'limit'], asRate)}
 		/>
@@ -68,7 +70,9 @@ function Limit({spec, kind, title}: Titled<'migration' | 'replication' | 'backup
 function Backup({spec}: Props) {
 	const backup = spec.traffic?.backup;
 	const nodes = nodesOf(spec);
-	const servers = Object.keys(spec.servers).filter(name => !nodes.includes(name));
+	const servers = Object.keys(spec.servers).filter(
+		name => !nodes.includes(name) && spec.servers[name]?.role !== 'firewall',
+	);
 	const set = (path: readonly string[], value: unknown): Edit => ({
 		kind: 'set',
 		settings: [{path: ['traffic', 'backup', ...path], value}],
@@ -78,8 +82,18 @@ function Backup({spec}: Props) {
 			<SelectField
 				title="Backup to"
 				value={backup?.to ?? ''}
-				options={[['', 'no backup'], ...optionsOf([...servers, ...nodes])]}
-				toEdit={to => (to === '' ? set([], undefined) : set(['to'], to))}
+				options={[
+					['', 'no backup'],
+					...optionsOf([...servers, ...nodes]),
+					[NEW_SERVER, 'a new backup server'],
+				]}
+				toEdit={to =>
+					to === NEW_SERVER
+						? {kind: 'add-backup-server'}
+						: to === ''
+							? set([], undefined)
+							: set(['to'], to)
+				}
 			/>
 			{backup !== undefined && (
 				<>
@@ -87,7 +101,7 @@ function Backup({spec}: Props) {
 						title="Backup every"
 						placeholder="1d"
 						value={backup.every ?? ''}
-						toEdit={setOne(['traffic', 'backup', 'every'])}
+						toEdit={setOne(['traffic', 'backup', 'every'], withUnit('d'))}
 					/>
 					<Limit spec={spec} kind="backup" title="Backup limit" />
 					<CheckField
