@@ -14,6 +14,7 @@ import {openPlay, repeatPlay} from '../../src/studio/play/play.ts';
 import {openRun} from '../../src/studio/play/run.ts';
 import {sceneAt} from '../../src/studio/play/scene.ts';
 import {tokenRounds} from '../../src/studio/play/token-way.ts';
+import {cableName, deviceCard} from '../../src/studio/story/card.ts';
 import {foldLines} from '../../src/studio/story/fold-lines.ts';
 import {createNarrator} from '../../src/studio/story/narrator.ts';
 
@@ -158,3 +159,29 @@ test('everything that the page offers to break can be broken, in every shipped d
 		}
 	}
 });
+
+for (const [title, switchWord, cableWord] of [
+	['No power', 'no power', 'no link'],
+	['Reboots', 'no power', 'no link'],
+	['Hangs', 'frozen', 'works'],
+] as const) {
+	test(`${title}: the picture shows the switch, its cables and the QDevice behind it as they are`, async t => {
+		const file = 'topology/gallery/two-nodes-and-a-pi.yaml';
+		const pair = loadNetwork(readFileSync(file, 'utf8'), file);
+		const play = await openPlay({network: pair, seed: 1});
+		const way = waysFor(pair, {kind: 'switch', id: 'switch1'}).find(one => one.title === title);
+		for (const harm of way?.harms ?? []) {
+			await play.act({...harm, id: 'b1'});
+		}
+		await play.pass(1000);
+		const events = play.eventsFrom(0);
+		const now = {scene: sceneAt(pair, events, Infinity), resetsDueMs: new Map(), nowMs: 0};
+		t.deepEqual(
+			pair.devices.filter(({id}) => id === 'pi' || id === 'switch1').map(device => deviceCard(pair, device, now).word),
+			['QDevice cut off', switchWord],
+		);
+		t.true(pair.cables.every(cable => cableName(pair, cable, now.scene).endsWith(cableWord)));
+		const narrator = createNarrator(pair);
+		t.true(events.flatMap(narrator.see).some(({text}) => text.includes('no longer reach the QDevice')));
+	});
+}

@@ -2,6 +2,7 @@
  * The plan at one moment of a scenario: partitions as tints with a letter, nodes without quorum hatched, broken links
  * crossed out, and what each node believes. The replay's script changes the classes and words of this very drawing.
  */
+import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../network/network.types.ts';
 import {type Markup, markup} from '../_markup.ts';
 import {
@@ -17,6 +18,7 @@ import {pictureOf} from '../picture/layout.ts';
 import {middleOf} from '../picture/lines.ts';
 import {shortNames} from '../picture/names.ts';
 import {
+	busShape,
 	groundShapes,
 	labelShapes,
 	letterShapes,
@@ -116,6 +118,12 @@ export function replayStage(network: Network, moment: Moment): Markup {
 	const firstTunnel = firstCable + network.cables.length;
 	const part = (index: number, kind: string): Markup =>
 		markup`class="${kind} ${looks[index]?.classes ?? ''}" data-part="${index}" data-kind="${kind}"`;
+	// The bus of a switch follows that switch's state.
+	const buses = [...groupBy(picture.buses, ({from, overlay}) => (overlay === null ? from : null))].map(([from, own]) => {
+		const index = network.devices.findIndex(({id}) => id === from);
+		const body = shapes(own.map(busShape));
+		return index === -1 ? body : markup`<g ${part(index, 'bus')}>${body}</g>`;
+	});
 	const lines = picture.lines
 		.filter(({own}) => own.length > 0)
 		.map(line => {
@@ -146,6 +154,7 @@ export function replayStage(network: Network, moment: Moment): Markup {
 	return svg({...picture.view, label: 'The network at this time', className: 'topology replay'}, [
 		markup`<defs><pattern id="replay-hatch" width="8" height="8" patternUnits="userSpaceOnUse" patternTransform="rotate(45)"><rect class="stripe" width="3" height="8"/></pattern></defs>`,
 		shapes(groundShapes(picture)),
+		...buses,
 		...lines,
 		shapes(labelShapes(picture)),
 		...boxes,

@@ -7,6 +7,7 @@ import {middleOf} from '../picture/lines.ts';
 import {shortNames} from '../picture/names.ts';
 import type {Line, Picture, Point} from '../picture/picture.types.ts';
 import {
+	busShape,
 	groundShapes,
 	labelShapes,
 	letterShapes,
@@ -39,7 +40,7 @@ export function topologyDrawing(network: Network, picture: Picture, weak: WeakPo
 	];
 	const names = picture.boxes.map(({name}) => name);
 	return svg({...picture.view, label, className: 'topology'}, [
-		shapes(groundShapes(picture)),
+		shapes([...groundShapes(picture), ...picture.buses.map(busShape)]),
 		...picture.lines.filter(({own}) => own.length > 0).map(line => link(line, weak)),
 		shapes(labelShapes(picture)),
 		...picture.boxes.map(box => deviceBox(box, weak, names)),

@@ -148,7 +148,7 @@ ${PICTURE_STYLE}
 .timeline .cursor { stroke: var(--ink); stroke-width: 1.6; }
 .player { scroll-margin-top: .6rem; } .player > figure { margin-bottom: .3rem; }
 .player > figure svg { width: auto; max-height: max(18rem, 100vh - 10rem); margin: 0 auto; }
-.replay .link.dark { opacity: .45; } .replay .link.dark .wire { stroke: var(--faint); stroke-dasharray: 2 5; }
+.replay :is(.link.dark, .bus.down) { opacity: .6; } .replay :is(.link.dark, .bus.down) .wire { stroke: var(--faint); stroke-dasharray: 2 5; }
 .beliefs { max-width: 40rem; } .beliefs caption { text-align: left; color: var(--soft); font-size: 12.5px; padding: .3rem 0; }
 .beliefs .inquorate td { color: var(--fail); } .beliefs .down td { color: var(--soft); } .beliefs .quorate td { color: var(--pass); }
 .matrix { overflow-x: auto; margin: 0 0 .6rem; } .matrix table { width: auto; font-size: 12px; }

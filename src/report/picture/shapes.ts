@@ -20,16 +20,17 @@ export type Shape = {
 	readonly text?: string;
 };
 
-/** Sites, groups and buses, beneath everything else. */
-export function groundShapes({sites, groups, buses}: Picture): readonly Shape[] {
+/** Sites and groups, beneath everything else. */
+export function groundShapes({sites, groups}: Picture): readonly Shape[] {
 	return [
 		...sites.map(site => rectangle('site', site, 8)),
 		...groups.map(group =>
 			rectangle(group.kind === 'array' ? 'chassis' : 'switch-group', group, 6),
 		),
-		...buses.map(bus => polyline(bus, bus.points)),
 	];
 }
+
+export const busShape = (bus: Picture['buses'][number]): Shape => polyline(bus, bus.points);
 
 /** By so much a storage box is taller, and its text lower. */
 export const LID_HEIGHT = 10;

@@ -9,7 +9,7 @@ import {Guests} from './guests.tsx';
 import {Risks} from './risks.tsx';
 import {Token} from './token.tsx';
 import {Wiring} from './wiring.tsx';
-import {groundShapes, labelShapes, lineShapes} from '../../../report/picture/shapes.ts';
+import {busShape, groundShapes, labelShapes, lineShapes} from '../../../report/picture/shapes.ts';
 import {Shapes, ViewControls, zoom} from './shapes.tsx';
 
 const PADDING_PX = 12;
@@ -89,12 +89,18 @@ function Drawing({drawn}: {readonly drawn: Stage}) {
 	);
 }
 
-/** Sites and tunnels, which nobody clicks. */
-function Ground({plan}: Stage) {
-	const tunnels = (mode.value === 'break' ? scene.value?.moment.tunnels : null) ?? [];
+/** Sites, buses and tunnels, which nobody clicks. */
+function Ground({network, plan}: Stage) {
+	const {tunnels = [], devices = []} = (mode.value === 'break' ? scene.value?.moment : null) ?? {};
+	const isOff = (device: string): boolean => devices[network.devices.findIndex(({id}) => id === device)] === 'down';
 	return (
 		<g aria-hidden="true">
 			<Shapes of={groundShapes(plan)} />
+			{plan.buses.map((bus, index) => (
+				<g key={`bus ${index}`} class={bus.overlay === null && isOff(bus.from) ? 'dark' : ''}>
+					<Shapes of={[busShape(bus)]} />
+				</g>
+			))}
 			{plan.lines
 				.filter(({own}) => own.length > 0)
 				.flatMap(line =>
