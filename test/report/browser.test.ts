@@ -2,9 +2,11 @@
 import test from 'ava';
 import type {Browser, Page} from 'playwright-core';
 import {check} from '../../src/app/check.ts';
+import {prove} from '../../src/app/prove.ts';
 import type {HistoryEvent} from '../../src/engine/history.types.ts';
 import {html} from '../../src/report/html.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
+import {findScenario} from '../../src/scenario/suite.ts';
 import {COLOUR_RULES, openPage, startBrowser, violations} from '../_support/browser.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {hostileInput} from '../_support/hostile.ts';
@@ -138,6 +140,23 @@ test.serial('the picture zooms, and a filter fades the other networks', async t 
 	);
 	t.deepEqual(incidents, []);
 });
+
+test.serial(
+	'one click on a failure shows its replay, picture and slider on one screen',
+	async t => {
+		const proof = await prove(companyDesign(3, 3), {scenarios: [findScenario('switch-down')]});
+		const viewport = {width: 1366, height: 768};
+		const {page} = await openPage(t, browser, {html: await html.render(proof), viewport});
+		await page.locator('#costs').getByRole('link', {name: 'Replay'}).first().click();
+		await page.waitForFunction(
+			"document.querySelector('#player').getBoundingClientRect().top < 20",
+		);
+		t.regex((await page.locator('.now').textContent()) ?? '', /switch/);
+		t.true((await page.locator('#player .link.dark').count()) > 0);
+		const slider = await page.getByLabel('Time in the scenario').boundingBox();
+		t.true(slider !== null && slider.y + slider.height < viewport.height);
+	},
+);
 
 test.serial('evidence is folded until a link or a click opens it', async t => {
 	const {page} = await openPage(t, browser, {html: await drawn.sample});

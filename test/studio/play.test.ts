@@ -177,11 +177,15 @@ for (const [title, switchWord, cableWord] of [
 		const events = play.eventsFrom(0);
 		const now = {scene: sceneAt(pair, events, Infinity), resetsDueMs: new Map(), nowMs: 0};
 		t.deepEqual(
-			pair.devices.filter(({id}) => id === 'pi' || id === 'switch1').map(device => deviceCard(pair, device, now).word),
+			pair.devices
+				.filter(({id}) => id === 'pi' || id === 'switch1')
+				.map(device => deviceCard(pair, device, now).word),
 			['QDevice cut off', switchWord],
 		);
 		t.true(pair.cables.every(cable => cableName(pair, cable, now.scene).endsWith(cableWord)));
 		const narrator = createNarrator(pair);
-		t.true(events.flatMap(narrator.see).some(({text}) => text.includes('no longer reach the QDevice')));
+		t.true(
+			events.flatMap(narrator.see).some(({text}) => text.includes('no longer reach the QDevice')),
+		);
 	});
 }

@@ -119,7 +119,9 @@ export function replayStage(network: Network, moment: Moment): Markup {
 	const part = (index: number, kind: string): Markup =>
 		markup`class="${kind} ${looks[index]?.classes ?? ''}" data-part="${index}" data-kind="${kind}"`;
 	// The bus of a switch follows that switch's state.
-	const buses = [...groupBy(picture.buses, ({from, overlay}) => (overlay === null ? from : null))].map(([from, own]) => {
+	const buses = [
+		...groupBy(picture.buses, ({from, overlay}) => (overlay === null ? from : null)),
+	].map(([from, own]) => {
 		const index = network.devices.findIndex(({id}) => id === from);
 		const body = shapes(own.map(busShape));
 		return index === -1 ? body : markup`<g ${part(index, 'bus')}>${body}</g>`;

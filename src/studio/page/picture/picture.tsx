@@ -92,7 +92,8 @@ function Drawing({drawn}: {readonly drawn: Stage}) {
 /** Sites, buses and tunnels, which nobody clicks. */
 function Ground({network, plan}: Stage) {
 	const {tunnels = [], devices = []} = (mode.value === 'break' ? scene.value?.moment : null) ?? {};
-	const isOff = (device: string): boolean => devices[network.devices.findIndex(({id}) => id === device)] === 'down';
+	const isOff = (device: string): boolean =>
+		devices[network.devices.findIndex(({id}) => id === device)] === 'down';
 	return (
 		<g aria-hidden="true">
 			<Shapes of={groundShapes(plan)} />
