@@ -130,6 +130,12 @@ test('maintenance mode moves nothing while HA is disarmed', async t => {
 	t.regex((await proved(three, order)).why, /HA was disarmed, so nothing moved or started vm1/);
 });
 
+test('a request for maintenance stays dropped once HA is armed again', async t => {
+	const disarm = '{fault: ha-disarm, target: members, id: off}';
+	const order = onBattery(disarm, '{fault: node-maintenance, target: node:node1}', '{heal: off}', stop('node1'));
+	t.regex((await proved(three, order)).why, /vm1 stopped for/);
+});
+
 test('noout keeps Ceph from marking a host out', async t => {
 	const marks = async (first: string): Promise<boolean> => {
 		const {events} = await proved(

@@ -125,6 +125,14 @@ test('where a bond is slow to fail over, the simulator takes the forecast’s ye
 	t.is(planned.answer, 'no');
 });
 
+test('a migration that delays corosync on every link that is left is in the first line', async t => {
+	const design = three.replaceAll('1Gbit', '100Mbit');
+	t.notRegex((await plan(design, {stop: 'node1'})).reason, /bandwidth/);
+	const planned = await plan(design, {stop: 'node1', down: 'switch2'});
+	t.regex(planned.reason, /Limit the migration’s bandwidth/);
+	t.regex(sectionText(planned, 'cost'), /fills cable node\d-ring1/);
+});
+
 test('a wrong name gets the nearest right one', async t => {
 	await t.throwsAsync(plan(three, {stop: 'swich1'}), {message: /unknown-name.*switch1/});
 	await t.throwsAsync(plan(three, {stop: 'node1', down: 'node1'}), {message: /both name node1/});

@@ -49,7 +49,7 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 		);
 		const text = worstFirst(network, worst.losses) ?? '';
 		const isAlike = others.every(({losses}) => worstFirst(network, losses) === text);
-		const example = isAlike ? '' : ` (the worst is ${nameOf(worst.failure)})`;
+		const example = isAlike ? '' : ` (the worst is ${nameOf(worst.failure).replace(/\/.*/, '')})`;
 		return `If ${who} fails${example}: ${text}.`;
 	});
 	const leftOut = groups.slice(LINES_MAX).flat().length;

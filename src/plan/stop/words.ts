@@ -13,6 +13,7 @@ import {namesOf} from '../parts.ts';
 import type {StepCost} from '../plan.types.ts';
 import {forecast, type Start} from '../state/start.ts';
 import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
+import {migrationDelay} from './migration-load.ts';
 
 const guests = (network: Network, some: readonly Service[]): string =>
 	guestsText(
@@ -30,7 +31,7 @@ export const sentence = (text: string): string =>
 export const restarted = ({start, moves}: Assessment): readonly Service[] =>
 	[...moves.keys()].filter(guest => restartsToMove(start.design, guest));
 
-/** `quorum and storage stay, and no guest stops`, of one stop or of several in turn. */
+/** `quorum and storage stay, and no guest stops${load}`, of one stop or of several in turn. */
 export function keptText(assessments: readonly [Assessment, ...Assessment[]]): string {
 	const {design, off} = assessments[0].start;
 	const kept = [
@@ -43,6 +44,8 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 		...(pinned.length === 0 ? [] : [pinnedText(design, pinned)]),
 		...(moved.length === 0 ? [] : [restartText(design, moved)]),
 	];
+	const isLoaded = assessments.some(one => migrationDelay(one) !== null);
+	const load = isLoaded ? '. Limit the migration’s bandwidth, since it delays corosync on every link' : '';
 	const stays =
 		kept.length === 0
 			? 'the other servers carry on'
@@ -51,8 +54,8 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 		return stays;
 	}
 	return stops.length === 0
-		? `${stays}, and no ${off.size > 0 ? 'further ' : ''}guest stops`
-		: `${stays}, but ${stops.join(', and ')}`;
+		? `${stays}, and no ${off.size > 0 ? 'further ' : ''}guest stops${load}`
+		: `${stays}, but ${stops.join(', and ')}${load}`;
 }
 
 const pinnedText = (network: Network, some: readonly Service[]): string =>
@@ -66,6 +69,7 @@ export function costLines(assessment: Assessment): readonly string[] {
 	const moved = restarted(assessment);
 	const live = [...moves.keys()].filter(guest => !moved.includes(guest));
 	const targets = [...new Set(live.flatMap(guest => moves.get(guest) ?? []))];
+	const delay = migrationDelay(assessment);
 	const texts = [
 		worstFirst(network, losses),
 		disarmedText(assessment),
@@ -74,6 +78,7 @@ export function costLines(assessment: Assessment): readonly string[] {
 		moved.length > 0 && restartText(start.network, moved),
 		live.length > 0 &&
 			`${guests(start.network, live)} ${verb(live, 'migrates', 'migrate')} live to ${nodesText(network, targets)}`,
+		delay !== null && `${capital(delay)}. Set \`bwlimit: migration=…\` in datacenter.cfg below that cable’s rate`,
 		...redundancyTexts(assessment),
 	].filter(text => typeof text === 'string');
 	return texts.length === 0 ? ['Nothing stops and nothing moves.'] : texts.map(sentence);

@@ -186,6 +186,17 @@ function createGuard(world: World, watchdog: Watchdog, due: () => void): Guard {
 	};
 }
 
+/** Manager.pm, update_crm_commands: a request that comes while HA is disarmed is dropped, and not made up for later. */
+function isMaintained(world: World, {dropped}: Ha, node: DeviceId): boolean {
+	const active = activeEffects(world);
+	const disarmed = active.findIndex(({kind}) => kind === 'ha-disarmed');
+	const requests = active.filter(effect => effect.kind === 'maintenance' && effect.device === node);
+	for (const request of requests.filter(one => disarmed !== -1 && active.indexOf(one) > disarmed)) {
+		dropped.add(request);
+	}
+	return requests.some(request => !dropped.has(request));
+}
+
 type NodeParts = {
 	readonly context: HaContext;
 	readonly watchdog: Watchdog;
@@ -214,8 +225,7 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard}: NodeParts)
 		nowMs: () => world.nowMs,
 		quorate,
 		online,
-		isMaintained: () =>
-			activeEffects(world).some(effect => effect.kind === 'maintenance' && effect.device === on),
+		isMaintained: () => isMaintained(world, ha, on),
 		isDisarmAsked: () => activeEffects(world).some(({kind}) => kind === 'ha-disarmed'),
 		stoppedServices: () => stoppedServices(world),
 		files: () => viewFiles(ha.replicas, on, quorate() ? online() : null),

@@ -3,6 +3,7 @@ import type {HaService} from '../../cluster/ha/ha.types.ts';
 import type {Replicas} from '../../cluster/ha/replicas.ts';
 import type {Watchdog} from '../../cluster/ha/watchdog.ts';
 import type {DeviceId} from '../../core/ids.ts';
+import type {Effect} from '../../engine/effect.types.ts';
 import type {Service} from '../../network/workload.types.ts';
 
 export type Ha = {
@@ -16,6 +17,8 @@ export type Ha = {
 	readonly otherGuests: ReadonlyMap<string, number>;
 	/** Nodes on which the whole cluster is being ended, to begin anew. */
 	readonly dismissed: Set<DeviceId>;
+	/** Requests for maintenance that came while HA was disarmed. */
+	readonly dropped: WeakSet<Effect>;
 	/** Nodes whose Pacemaker has had a controller, the first of them first. */
 	readonly joined: Set<string>;
 	/** Virtual machines and containers live on when their manager dies. */

@@ -22,6 +22,7 @@ export function createHa(network: Network, beforePowerChanges: () => void): Ha |
 				filesSince: new Map(),
 				otherGuests: unmanagedLoad(network),
 				dismissed: new Set(),
+				dropped: new WeakSet(),
 				joined: new Set(),
 				running: new Map(),
 				watchdogs: new Map(),

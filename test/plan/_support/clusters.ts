@@ -36,8 +36,8 @@ switches:
   switch1: {mlag: core}
   switch2: {mlag: core}
 cables:
-  node1..${nodes}-ring1: {ends: [node$n.eth0, switch1], vlans: {untagged: 11}}
-  node1..${nodes}-ring2: {ends: [node$n.eth1, switch2], vlans: {untagged: 12}}
+  node1..${nodes}-ring1: {ends: [node$n.eth0, switch1], rate: 1Gbit, vlans: {untagged: 11}}
+  node1..${nodes}-ring2: {ends: [node$n.eth1, switch2], rate: 1Gbit, vlans: {untagged: 12}}
   node1..${nodes}-ceph1: {ends: [node$n.eth2, switch1], vlans: {untagged: 13}}
   node1..${nodes}-ceph2: {ends: [node$n.eth3, switch2], vlans: {untagged: 13}}
   peer1..2: {ends: [switch1, switch2], lag: peer}
