@@ -13,7 +13,7 @@ import type {TestResult} from '../scoring/tests/schema.ts';
 import {sharedStores} from '../workload/storage/index.ts';
 import {isServer} from './parts.ts';
 import type {Plan} from './plan.types.ts';
-import {sentence} from './stop/words.ts';
+import {sentence} from './render/words.ts';
 
 /**
  * The forecast knows the state after a failover, and not its length. A link that goes down ends a bond member or a corosync link at

@@ -36,11 +36,16 @@ test('a link that died silently forbids the other switch', async t => {
 			`until [ $(corosync-cfgtool -n | grep -c 'enabled connected') = ${count} ]; do sleep 0.5; done`,
 		);
 	const ask = async (stop: string) => {
-		const read = async (name: string) => ({name, text: await onDevice(lab, name, 'sh', '-c', STATE_SCRIPT)});
+		const read = async (name: string) => ({
+			name,
+			text: await onDevice(lab, name, 'sh', '-c', STATE_SCRIPT),
+		});
 		return plan(DESIGN, {stop, reports: await Promise.all(NODES.map(read))});
 	};
 	await awaitLinks(4);
-	await lab.engine.apply('cut', [{kind: 'cut', cable: cableId('b3'), direction: 'both', mode: 'silent'}]);
+	await lab.engine.apply('cut', [
+		{kind: 'cut', cable: cableId('b3'), direction: 'both', mode: 'silent'},
+	]);
 	await awaitLinks(2);
 	t.like(await ask('switch2'), {answer: 'yes'});
 	const {answer, reason} = await ask('switch1');

@@ -132,7 +132,12 @@ test('maintenance mode moves nothing while HA is disarmed', async t => {
 
 test('a request for maintenance stays dropped once HA is armed again', async t => {
 	const disarm = '{fault: ha-disarm, target: members, id: off}';
-	const order = onBattery(disarm, '{fault: node-maintenance, target: node:node1}', '{heal: off}', stop('node1'));
+	const order = onBattery(
+		disarm,
+		'{fault: node-maintenance, target: node:node1}',
+		'{heal: off}',
+		stop('node1'),
+	);
 	t.regex((await proved(three, order)).why, /vm1 stopped for/);
 });
 

@@ -119,6 +119,11 @@ test('what an import has not confirmed never gives a yes', async t => {
 	t.like(await plan(cluster({nodes: 3, more}), {stop: 'switch1'}), {answer: 'cannot-tell'});
 });
 
+test('without the places of the OSDs, a second server gets no yes', async t => {
+	const design = five.replace(', osds: {node1..5: 1}', '');
+	t.like(await plan(design, {stop: 'node1', down: 'node2'}), {answer: 'cannot-tell'});
+});
+
 test('where a bond is slow to fail over, the simulator takes the forecast’s yes away', async t => {
 	const design = three.replace('mode: 802.3ad, lacpRate: fast', 'mode: active-backup, miimon: 0');
 	const planned = await plan(design, {stop: 'node1-ceph1'});

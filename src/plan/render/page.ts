@@ -7,6 +7,7 @@ import {
 	ANSWER_WORDS,
 	durationText,
 	evidenceLine,
+	sentence,
 	shownSections,
 	stepsTitle,
 	whereText,
@@ -29,7 +30,7 @@ export function planPage(plan: Plan): Promise<string> {
 		main: markup`<p class="kicker">Plan</p>
 <h1>${title}</h1>
 <p class="meta">${evidenceLine(plan)}</p>
-<div id="answer" class="verdict ${TONES[answer]}"><p class="verdict-word">${ANSWER_WORDS[answer]}</p><p>${prose(reason)}.</p></div>
+<div id="answer" class="verdict ${TONES[answer]}"><p class="verdict-word">${ANSWER_WORDS[answer]}</p><p>${prose(sentence(reason))}</p></div>
 ${parts.map(part => markup`<section id="${part.id}"><h2>${part.title}</h2>\n${part.body}</section>\n`)}`,
 	});
 }

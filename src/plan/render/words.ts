@@ -1,4 +1,5 @@
 /** The sentences that every format of a plan shares. */
+import {capital} from '../../core/capital.ts';
 import {joined, nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Answer, Commands, Plan, PlanStep, Section} from '../plan.types.ts';
@@ -38,3 +39,7 @@ export function roundedDuration(durationMs: number): string {
 	const unitMs = durationMs < 60_000 ? 10_000 : 60_000;
 	return formatDurationMs(Math.ceil(durationMs / unitMs) * unitMs);
 }
+
+/** Names may begin with a small letter, and keep it. */
+export const sentence = (text: string): string =>
+	`${/^(the|all|quorum|storage|in|without|an?|this|it|guests|both|only|no|nobody|some|members|copies|two|even|sbd’s) /.test(text) ? capital(text) : text}.`;

@@ -165,12 +165,13 @@ function readHa(design: Network, facts: Facts): Live['ha'] {
 		new Set(names.flatMap(name => serverAt(design, name) ?? []));
 	const services = facts.haServices.map(({value}) => value);
 	const states = views.map(({armedState}) => armedState);
-	return views.length === 0
+	const standby = facts.cibs.flatMap(({value}) => value.standbyNodes);
+	return views.length + facts.cibs.length === 0
 		? null
 		: {
 				state:
 					(['disarming', 'disarmed'] as const).find(state => states.includes(state)) ?? 'armed',
-				maintenance: nodes(views.flatMap(({maintenance}) => maintenance)),
+				maintenance: nodes([...views.flatMap(({maintenance}) => maintenance), ...standby]),
 				silent: nodes(views.flatMap(({silent}) => silent)),
 				occupied: nodes(services.filter(({state}) => state === 'started').map(({node}) => node)),
 				busy: [

@@ -84,7 +84,7 @@ export function healthCheck(start: Start, {isNetwork}: {readonly isNetwork: bool
 }
 
 /** Commands for the same machines share a block. */
-function merged(blocks: Instruction['commands']): Instruction['commands'] {
+export function merged(blocks: Instruction['commands']): Instruction['commands'] {
 	const byMachines = new Map<string, Instruction['commands'][number]>();
 	for (const {on, lines} of blocks) {
 		const known = byMachines.get(on.join())?.lines ?? [];

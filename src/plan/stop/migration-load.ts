@@ -11,19 +11,27 @@ import type {Assessment} from './assess.ts';
 export function migrationDelay({start, moves}: Assessment): string | null {
 	const {design, down, standing} = start;
 	const limits = design.requirements.lines.filter(({metric}) => metric === 'rtt');
-	const nodes = new Set([...moves.keys()].filter(({kind}) => kind === 'vm').map(({server}) => server));
+	const nodes = new Set(
+		[...moves.keys()].filter(({kind}) => kind === 'vm').map(({server}) => server),
+	);
 	if (nodes.size === 0 || limits.length === 0) {
 		return null;
 	}
 	const limitMs = Math.min(...limits.map(({value}) => value));
 	const {removal} = damageOf([together(design, down).damage]);
 	const rings = (design.cluster?.rings ?? []).filter(({addresses}) => {
-		const [from, ...others] = addresses.filter(({device}) => standing.quorate?.has(device) === true);
+		const [from, ...others] = addresses.filter(
+			({device}) => standing.quorate?.has(device) === true,
+		);
 		return from !== undefined && others.every(to => ringPath(design, {from, to}, removal) !== null);
 	});
-	const loads = loadsOf(design).filter(({kind, node}) => kind === 'migration' && node !== null && nodes.has(node));
+	const loads = loadsOf(design).filter(
+		({kind, node}) => kind === 'migration' && node !== null && nodes.has(node),
+	);
 	const trips = rings.map(ring => worstRoundTrip(design, {ring, loads, failure: null}));
-	const slow = trips.filter(trip => trip !== null).filter(({rttMs, idleMs}) => (idleMs < limitMs ? rttMs : rttMs - idleMs) > limitMs);
+	const slow = trips
+		.filter(trip => trip !== null)
+		.filter(({rttMs, idleMs}) => (idleMs < limitMs ? rttMs : rttMs - idleMs) > limitMs);
 	const [best] = slow.toSorted((a, b) => a.rttMs - b.rttMs);
 	return best === undefined || slow.length < rings.length
 		? null

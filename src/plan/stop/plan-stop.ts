@@ -4,6 +4,7 @@ import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import {worstFirst} from '../../impact/loss-text.ts';
 import {isServer, nameOf, namesOf} from '../parts.ts';
 import type {Plan, Section} from '../plan.types.ts';
+import {sentence} from '../render/words.ts';
 import type {Start} from '../state/start.ts';
 import {frameOf, healthStep} from '../steps/health.ts';
 import {assess, type Assessment, isHarm} from './assess.ts';
@@ -12,7 +13,7 @@ import {liveObjection, staleVotes} from './objections.ts';
 import {furtherFailures, oneMoreLines} from './one-more.ts';
 import {stopSteps} from './stop-steps.ts';
 import {unreadThatMatters} from './unread.ts';
-import {assumptionsOf, costLines, keptText, lostLines, restarted, sentence} from './words.ts';
+import {assumptionsOf, costLines, keptText, lostLines, restarted} from './words.ts';
 
 export function planStop(start: Start, parts: readonly Failure[]): Plan {
 	const assessment = assess(start, parts);
@@ -69,13 +70,20 @@ export function verdictOn(assessment: Assessment): Verdict {
 }
 
 /** What an import guessed or dropped never passes, and neither does harm that rests on a guess of where the users are. */
-function guesses({network, losses}: Assessment): readonly string[] {
+function guesses({network, losses, halted, failure}: Assessment): readonly string[] {
 	const users = worstFirst(
 		network,
 		losses.filter(loss => isHarm(loss) && loss.assumed === true),
 	);
 	const open = network.unconfirmed.filter(({confirmed, worstCase}) => !confirmed && !worstCase);
+	const isCephOpen =
+		network.workload.ceph?.osdHosts.length === 0 && halted.length > 0 && failure.dead.size > 1;
 	return [
+		...(isCephOpen
+			? [
+					'the design does not say where Ceph’s OSDs are, so nobody knows how many copies would remain; add `stack.ceph.osds`',
+				]
+			: []),
 		...(users === null
 			? []
 			: [`the design does not say where users are, and by its likeliest reading ${users}`]),

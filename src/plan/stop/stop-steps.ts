@@ -15,6 +15,7 @@ import {
 	expectStep,
 	healthCheck,
 	keepsStorage,
+	merged,
 	okToStop,
 	quorumCommand,
 	runningMembers,
@@ -125,10 +126,10 @@ function duringGate(assessment: Assessment): Gate {
 	return {
 		check: {
 			text: `${design.cluster === null ? 'The other servers answer' : 'The cluster is quorate'}${monitor === undefined ? '' : ', all placement groups are `active`'}, and the guests answer. If not, go back at once.`,
-			commands: [
+			commands: merged([
 				...run(quorate.slice(0, 1), quorumCommand(design)),
 				...run(monitor === undefined ? [] : [monitor.device], 'ceph pg stat'),
-			],
+			]),
 		},
 		expect: expectStep(design, {quorate, hasStorage}),
 	};

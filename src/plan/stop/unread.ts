@@ -50,6 +50,10 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 			haManagerOf(design) === 'pve-ha-manager' &&
 			live.ha === null &&
 			'it was not read whether HA is armed (`ha-manager status`), and a disarmed manager moves no guest',
+		movesHaGuests &&
+			haManagerOf(design) === 'pacemaker' &&
+			live.ha === null &&
+			'it was not read which nodes are in standby; add the output of `cibadmin -Q` with `--report`',
 		others.length > 0 &&
 			`${nodesText(design, halted)} also runs ${named(others)}, which the design lacks; import the cluster again`,
 		doubtfulLink(assessment, live),

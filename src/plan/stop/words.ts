@@ -3,14 +3,16 @@ import {capital} from '../../core/capital.ts';
 import {joined} from '../../core/name-ranges.ts';
 import {type Consequence, worstOf} from '../../impact/consequence.types.ts';
 import {worstFirst} from '../../impact/loss-text.ts';
+import {basisOf} from '../../impact/users-summary.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Service} from '../../network/workload.types.ts';
 import {areOrIs, guestsText, nodesText} from '../../outcome/words.ts';
 import {serverMemory} from '../../workload/capacity.ts';
 import {sharedStores} from '../../workload/storage/index.ts';
 import {restartsToMove, whyStuck, withHaDisarmed} from '../guests.ts';
-import {namesOf} from '../parts.ts';
+import {isServer, namesOf} from '../parts.ts';
 import type {StepCost} from '../plan.types.ts';
+import {sentence} from '../render/words.ts';
 import {forecast, type Start} from '../state/start.ts';
 import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
 import {migrationDelay} from './migration-load.ts';
@@ -23,10 +25,6 @@ const guests = (network: Network, some: readonly Service[]): string =>
 
 const verb = (some: readonly unknown[], one: string, several: string): string =>
 	some.length === 1 ? one : several;
-
-/** Names may begin with a small letter, and keep it. */
-export const sentence = (text: string): string =>
-	`${/^(the|all|both|only|no|nobody|some|members|copies|two|even|sbd’s) /.test(text) ? capital(text) : text}.`;
 
 export const restarted = ({start, moves}: Assessment): readonly Service[] =>
 	[...moves.keys()].filter(guest => restartsToMove(start.design, guest));
@@ -45,7 +43,9 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 		...(moved.length === 0 ? [] : [restartText(design, moved)]),
 	];
 	const isLoaded = assessments.some(one => migrationDelay(one) !== null);
-	const load = isLoaded ? '. Limit the migration’s bandwidth, since it delays corosync on every link' : '';
+	const load = isLoaded
+		? '. Limit the migration’s bandwidth, since it delays corosync on every link'
+		: '';
 	const stays =
 		kept.length === 0
 			? 'the other servers carry on'
@@ -78,7 +78,8 @@ export function costLines(assessment: Assessment): readonly string[] {
 		moved.length > 0 && restartText(start.network, moved),
 		live.length > 0 &&
 			`${guests(start.network, live)} ${verb(live, 'migrates', 'migrate')} live to ${nodesText(network, targets)}`,
-		delay !== null && `${capital(delay)}. Set \`bwlimit: migration=…\` in datacenter.cfg below that cable’s rate`,
+		delay !== null &&
+			`${capital(delay)}. Set \`bwlimit: migration=…\` in datacenter.cfg below that cable’s rate`,
 		...redundancyTexts(assessment),
 	].filter(text => typeof text === 'string');
 	return texts.length === 0 ? ['Nothing stops and nothing moves.'] : texts.map(sentence);
@@ -170,6 +171,10 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
 	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
 	const unplaced = design.workload.services.filter(({name}) => live?.guests.has(name) !== true);
+	const isUsersWayOpen =
+		design.workload.services.length > 0 &&
+		basisOf(design).basis === 'unknown' &&
+		assessments.some(({parts}) => !parts.every(isServer));
 	const lostHosts = (network.workload.ceph?.osdHosts ?? [])
 		.map(({device}) => device)
 		.filter(host => down.some(({dead}) => dead.has(host)));
@@ -188,6 +193,13 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 			: [
 					`Ceph has not rebuilt the copies of ${nodesText(design, lostHosts)} elsewhere. A rebuild counts once the cluster shows those OSDs out and all placement groups clean.`,
 				]),
+		...(design.workload.ceph?.osdHosts.length === 0 &&
+		assessments.some(({halted}) => halted.length > 0)
+			? ['Ceph’s data survives the loss of one server. The design does not say where the OSDs are.']
+			: []),
+		...(isUsersWayOpen
+			? ['Users still reach the guests. The design has no guest network to tell by.']
+			: []),
 		...(unsized.length === 0
 			? []
 			: [
