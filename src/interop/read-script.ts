@@ -70,7 +70,7 @@ show plain ${PLAIN_FILES.join(' ')}
 ${FILTERED_FILES.map(files => `show redacted ${files}`).join('\n')}
 show guest /etc/pve/nodes/*/qemu-server/*.conf /etc/pve/nodes/*/lxc/*.conf
 show options /etc/pve/datacenter.cfg
-run cibadmin --query | cib
+xml=$(run cibadmin --query | cib); case $xml in *'<cib '*) printf '%s\n' "$xml";; esac
 show drbd /etc/drbd.d/*.res /etc/drbd.d/global_common.conf
 show watchdog /etc/sysconfig/sbd /etc/default/sbd
 true`;

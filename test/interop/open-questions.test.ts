@@ -81,3 +81,15 @@ test('audit finds a switch that has gone back to the slow rate', t => {
 		[],
 	);
 });
+
+test('FRR that is only installed is no finding, and one with a route is', t => {
+	const withFrr = (lines: string) =>
+		importFiles(
+			appended(
+				GROVE,
+				`\n# cat /etc/frr/frr.conf\nfrr defaults traditional\nlog syslog informational\n${lines}`,
+			),
+		).findings.filter(({text}) => text.includes('FRR'));
+	t.deepEqual(withFrr(''), []);
+	t.is(withFrr('ip route 10.9.0.0/24 10.30.0.254\n').length, 1);
+});

@@ -110,4 +110,7 @@ test('the script for SSH gives the same design as the whole CIB, without agentsâ
 		files.map(file => (file.name === 'cib.xml' ? {...file, text: output} : file)),
 	);
 	t.deepEqual(remote.spec, judged(files).spec);
+	// Pacemaker is installed, and does not run.
+	await writeFile(cib, '');
+	t.notRegex(execFileSync('sh', ['-s'], {input, encoding: 'utf8'}), /cibadmin/);
 });

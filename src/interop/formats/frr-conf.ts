@@ -7,6 +7,8 @@ import {canonical} from '../addresses.ts';
 
 type Block = {readonly title: string; readonly from: Line['from']; readonly lines: string[]};
 
+const ROUTES = /^(interface|router|vrf|ip(v6)? route)\b/;
+
 const TITLE = /^(interface|router|vrf|route-map|line|segment-routing|key chain|ip prefix-list)\b/;
 
 /** Of interfaces and routers: what the design takes, identities, authentication, and timers for flooding. */
@@ -24,6 +26,8 @@ export const frrConf: Format = {
 		),
 	read: excerpt => {
 		const blocks = blocksOf(excerpt);
+		// The file that the package installs routes nothing.
+		if (!writtenLines(excerpt).some(({text}) => ROUTES.test(text))) return {facts: {}};
 		const {what, file, firstLine} = excerpt;
 		return {
 			facts: {
