@@ -16,7 +16,7 @@ export type Load = {readonly network: string; readonly streams: readonly Pair[]}
 
 const PORT = '5299';
 /** The pings begin after the load, and end before it. */
-const LOAD_SECONDS = 25;
+const LOAD_SECONDS = 28;
 const PINGS_AFTER_SECONDS = 5;
 
 export function loadsOf({network, nodes}: Matched, pairs: readonly Pair[]): readonly Load[] {

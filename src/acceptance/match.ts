@@ -46,27 +46,31 @@ export function match(network: Network, machines: readonly Machine[]): Matched {
 			return {node, designed, found};
 		}),
 	);
-	const deviceNames = designedNames(
-		groups.map(({designed, found}) => ({
+	const deviceNames = designedNames([
+		// A device that has a name of the design is that device, whatever is plugged into it.
+		...groups
+			.flatMap(({found}) => found.flatMap(({farEnds}) => farEnds))
+			.filter(({peer}) => network.devices.some(({id}) => id === peer))
+			.map(end => ({proven: [end], found: [end]})),
+		...groups.map(({designed, found}) => ({
 			proven: designed
-				.filter(({peer}) => speaksLldp(peer, nodes))
+				.filter(nic => speaksLldp(nic, nodes))
 				.map(({peer}) => ({peer: peer.id, isToSwitch: peer.kind !== 'server'})),
 			found: found.flatMap(({farEnds}) => (farEnds.length === 1 ? farEnds : [])),
 		})),
-	);
+	]);
 	return {network, nodes, deviceNames, nics: groups.flatMap(group => paired(group, deviceNames))};
 }
 
-/** Unmanaged switches, a provider's routers and storage arrays are not expected to. */
-export const speaksLldp = (device: Device, nodes: readonly Node[]): boolean =>
-	device.kind === 'switch'
-		? device.managed && device.scope === 'private'
-		: nodes.some(({server}) => server.id === device.id);
+/** Unmanaged switches, a provider's networks and storage arrays are not expected to. */
+export const speaksLldp = ({peer, cable}: DesignedNic, nodes: readonly Node[]): boolean =>
+	peer.kind === 'switch'
+		? peer.managed && cable.kind === 'cable'
+		: nodes.some(({server}) => server.id === peer.id);
 
 export const nodeNamed = ({nodes}: Matched, id: DeviceId): Node | undefined =>
 	nodes.find(({server}) => server.id === id);
 
-/** The real NICs of those below a port of the design. */
 export function nicsBelow({nics}: Matched, {server}: Node, port: Port): readonly Nic[] {
 	const below = nicsOf(port, server.ports);
 	return nics.filter(nic => below.includes(nic.port));

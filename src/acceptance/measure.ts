@@ -162,7 +162,7 @@ async function sendPings(
 }
 
 const DISARM =
-	'Load can get nodes fenced. Name every node with `--ssh`, as root, and disarm HA first: `ha-manager crm-command disarm-ha freeze`.';
+	'Load can get nodes fenced. Name every node with `--ssh`, as root, and disarm HA meanwhile: `ha-manager crm-command disarm-ha freeze`, later `arm-ha`.';
 
 /** The watchdogs are read anew before each network. */
 async function sendLoad(

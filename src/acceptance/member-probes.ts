@@ -108,9 +108,7 @@ function commandOf(nic: Nic, pair: Pair, targetMac: string | undefined): Command
 	const bond = machine && bondStateOf(machine, [nic]);
 	const member = bond?.members.find(one => one.nic === nic.name);
 	if (!machine || !bond || !member) return 'it is in no bond of the kernel';
-	// The switch would learn the bond's MAC address on a port that delivers nothing.
-	if (!member.isUp || member.isAggregated === false) return 'the bond does not use it';
-	if (bond.mode === '802.3ad' && bond.hasPartner !== true) return 'no LACP partner is known';
+	if (!isInUse(bond, member)) return 'the bond is not known to use it';
 	const own = sourceOf(pair.port, pair.address);
 	if (own?.family !== 4) return 'the probe needs IPv4';
 	return probeCommand([
@@ -123,6 +121,10 @@ function commandOf(nic: Nic, pair: Pair, targetMac: string | undefined): Command
 		pair.designed.mtuBytes,
 	]);
 }
+
+/** On any other member, the switch would learn the bond's MAC address at a port that delivers nothing. */
+const isInUse = ({mode, hasPartner}: BondState, {isUp, isAggregated}: BondMember): boolean =>
+	isUp && (mode !== '802.3ad' || (hasPartner === true && isAggregated === true));
 
 const probeCommand = (words: readonly (string | number | null | undefined)[]): Command | string =>
 	words.some(word => word === undefined || word === null)

@@ -5,6 +5,7 @@ import {listed} from '../interop/notes.ts';
 import {type Markup, markup} from '../report/_markup.ts';
 import {LIGHT_COLOURS} from '../report/page/colours.ts';
 import type {Acceptance, Check, Finding} from './acceptance.types.ts';
+import {HOW_TO_READ} from './checks/networks.ts';
 import {MARKS, resultText, timeText} from './words.ts';
 
 const STYLE = `:root { ${LIGHT_COLOURS} }
@@ -14,7 +15,7 @@ h1 { font-size: 18px; line-height: 22px; margin: 0; }
 h2 { font-size: 11px; margin: 8px 0 2px; break-after: avoid; }
 p, ul { margin: 2px 0; } ul { padding: 0; list-style: none; }
 li { padding-left: 14px; text-indent: -14px; break-inside: avoid; } li b { display: inline-block; width: 14px; text-indent: 0; }
-code { font: 9.5px/1 ui-monospace, monospace; }
+code { font: 9.5px/1 ui-monospace, monospace; white-space: nowrap; }
 .soft { color: var(--soft); } .pass { color: var(--pass); } .fail { color: var(--fail); } .unmeasured { color: var(--risk); }
 .verdict { font-size: 13px; line-height: 17px; font-weight: 700; margin: 8px 0; padding: 5px 8px; border: 1.5px solid; }
 table { width: 100%; border-collapse: collapse; table-layout: fixed; }
@@ -52,7 +53,7 @@ export function acceptancePage(acceptance: Acceptance): string {
 <body>
 <main>
 <h1>Acceptance test: ${design.title}</h1>
-<p class="soft">Measured by Ringproof on ${nodes}, ${timeText(measuredAt)}. Design: ${design.file}, SHA-256 ${design.sha256.slice(0, 16)}. Each network shows its worst pair of nodes.</p>
+<p class="soft">Measured by Ringproof on ${nodes}, ${timeText(measuredAt)}. Design: ${design.file}, SHA-256 ${design.sha256.slice(0, 16)}. ${HOW_TO_READ}</p>
 <p class="verdict ${status}">${headline}</p>
 ${table(checks)}
 ${findings.length === 0 ? null : markup`<h2>Findings</h2>${list(shown)}`}

@@ -45,20 +45,21 @@ export function notesOf({deviceNames, nics}: Measured): readonly string[] {
 export function notCoveredOf(measured: Measured): readonly string[] {
 	const {network, nodes, nics, loaded} = measured;
 	const others = serversOf(network).filter(({id}) => nodeNamed(measured, id) === undefined);
-	const silent = nics.filter(({peer}) => !speaksLldp(peer, nodes));
+	const silent = nics.filter(nic => !speaksLldp(nic, nodes));
 	const idle = nics.filter(nic => isIdle(measured, nic));
 	const hasTrunks = network.cables.some(({a, b}) =>
 		[a, b].every(({device}) => deviceOf(network, device).kind !== 'server'),
 	);
 	return [
-		loaded === null && 'throughput, and round trips under load (`--load`)',
+		loaded === null && 'throughput and round trips under load (`--load`)',
 		others.length > 0 &&
 			`the hardware of ${listed(nameRanges(others.map(({id}) => id)))}, not named with \`--ssh\``,
 		silent.length > 0 &&
 			`the cabling of ${nicsText(silent)}, whose other ends are not designed to speak LLDP`,
-		idle.length > 0 && `loss and MTU of ${nicsText(idle)}, which carried no ping`,
+		idle.length > 0 && `loss and MTU of ${nicsText(idle)}, which no ping covers`,
 		hasTrunks && 'cables between switches',
-		'failover, power, disks, VLANs of guests',
+		'failover, power, disks and guests’ VLANs',
+		'whether the design is sound (`prove`)',
 		'the settings of corosync, storage and guests (`audit` without `--measure`)',
 	].filter(text => text !== false);
 }

@@ -7,8 +7,8 @@ export const MARKS: Readonly<Record<Status, string>> = {pass: '✓', fail: '✕'
 export function resultText({status, items}: Check): string {
 	const count = items.filter(item => item.status === status).length;
 	if (status === 'pass') return 'matches';
-	const word = status === 'unmeasured' ? 'unmeasured' : count === 1 ? 'differs' : 'differ';
-	return `${count} of ${items.length} ${word}`;
+	if (status === 'unmeasured') return `${count === items.length ? 'all' : count} unmeasured`;
+	return `${count} of ${items.length} ${count === 1 ? 'differs' : 'differ'}`;
 }
 
 /** `2026-12-26 06:05 UTC`. */

@@ -65,7 +65,10 @@ const nameOf = (host: string): string => host.slice(host.lastIndexOf('@') + 1);
 
 export const indented = (text: string): string => text.replace(/^/gm, '    ');
 
-/** Never asks for a password: a prompt among several machines would be answered for the wrong one. */
+/** A password prompt among several machines would be answered for the wrong one. A node without network must not hold up the rest. */
+const SSH_OPTIONS = ['BatchMode=yes', 'ConnectTimeout=30', 'ServerAliveInterval=20'];
+
+/** Runs a script with `sh` on a host, and gives its output. */
 export const sshAsker =
 	(config: string | null) =>
 	(host: string, script: string): Promise<string> =>
@@ -73,8 +76,7 @@ export const sshAsker =
 			program: 'ssh',
 			args: [
 				...(config === null ? [] : ['-F', config]),
-				'-o',
-				'BatchMode=yes',
+				...SSH_OPTIONS.flatMap(option => ['-o', option]),
 				'--',
 				host,
 				'sh -s',

@@ -17,7 +17,7 @@ import {
 
 export function cablingChecks(matched: Matched): readonly Check[] {
 	const items = matched.nics
-		.filter(({peer}) => speaksLldp(peer, matched.nodes))
+		.filter(nic => speaksLldp(nic, matched.nodes))
 		.map(nic => nicItem(nic, nic.peer.id, machine => judge(matched, nic, machine)));
 	const designed = `${counted(items.length, 'cable')} to ${listed([...new Set(items.map(item => item.designed))])}`;
 	const measured = `${passing(items)} as designed`;

@@ -68,7 +68,8 @@ const timeLimits = (network: Network, {link, isStorage}: Pair): readonly Require
 			: link !== null && (metric === 'rtt' || metric === 'jitter'),
 	);
 
-export const limitText = ({text}: Requirement): string => text.replace(/^rtt: /, '');
+export const limitText = ({metric, statistic, relation, value}: Requirement): string =>
+	`${metric === 'jitter' ? 'jitter ' : ''}${statistic} ${relation} ${formatDurationMs(value)}`;
 
 export function timeOf({metric, statistic}: Requirement, samplesMs: readonly number[]): number {
 	return (
@@ -79,6 +80,8 @@ export function timeOf({metric, statistic}: Requirement, samplesMs: readonly num
 /** A design has the cables' delay. Interrupt coalescing and sleeping processors add to it at both ends. */
 const HOSTS_MS = 1;
 const DELAY_TOLERANCE = 0.25;
+
+export const HOW_TO_READ = `Each network shows its worst pair of nodes. A median may exceed the design by ${HOSTS_MS} ms or ${percent(DELAY_TOLERANCE)}.`;
 
 /** A p99 of fewer says little. */
 const REPLIES_MIN = 500;

@@ -10,8 +10,8 @@ import {type Answers, answerTo, type Command, excerptOf} from './shell.ts';
 export const SAMPLES = 1000;
 const SAMPLES_MAX = 10_000;
 
-/** Up to 10 ms, ping spins between packets. Users other than root may go down to 2 ms, since iputils 20210722. */
-export const INTERVAL_SECONDS = 0.015;
+/** ping spins while its next packet is due within 10 ms, so a shorter interval and a late reply would keep a processor busy. */
+export const INTERVAL_SECONDS = 0.02;
 
 /** No loss in n packets shows a ratio below 3/n, with 95 % confidence. */
 export const samplesFor = (lossRatio: number): number =>
@@ -25,8 +25,8 @@ export function samplesOf({requirements}: Network): number {
 	return Math.min(SAMPLES_MAX, Math.max(SAMPLES, ...needed));
 }
 
-/** ping falls behind its interval on a busy machine, and while nobody answers. */
-export const limitSecondsFor = (samples: number): number => 3 * samples * INTERVAL_SECONDS + 15;
+/** ping falls behind its interval on a busy machine. */
+export const limitSecondsFor = (samples: number): number => 2 * samples * INTERVAL_SECONDS + 20;
 
 const pingCommand = (count: number, intervalSeconds: number, ...rest: Command): Command => [
 	...`ping -n -W 1 -c ${count} -i ${intervalSeconds}`.split(' '),

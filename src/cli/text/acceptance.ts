@@ -1,5 +1,6 @@
 /** An acceptance test in a terminal. */
 import type {Acceptance, Check} from '../../acceptance/acceptance.types.ts';
+import {HOW_TO_READ} from '../../acceptance/checks/networks.ts';
 import {MARKS, resultText, timeText} from '../../acceptance/words.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
@@ -16,9 +17,7 @@ export function acceptanceText(acceptance: Acceptance, columns: number): string 
 	return [
 		wrapped(headline, width),
 		wrapped(
-			visibleText(
-				`${design.title}, measured ${timeText(measuredAt)}. Each network shows its worst pair.`,
-			),
+			visibleText(`${design.title}, measured ${timeText(measuredAt)}. ${HOW_TO_READ}`),
 			width,
 		),
 		['', ...tableLines(checks, width), ''],

@@ -5,12 +5,12 @@
 import type {BondMember, BondState, Excerpt, Format, Said} from '../facts.types.ts';
 import {linesOf} from './_lines.ts';
 
-const HEAD = /^Ethernet Channel Bonding Driver:/;
+const HEAD = 'Ethernet Channel Bonding Driver:';
 
 export const bonding: Format = {
 	name: '/proc/net/bonding',
 	command: /^cat \/proc\/net\/bonding\/\S+$/,
-	isLike: lines => lines.some(line => HEAD.test(line)),
+	isLike: lines => lines.some(line => line.startsWith(HEAD)),
 	read: excerpt => {
 		const bonds = bondsIn(excerpt);
 		const lacp = bonds.flatMap(({value: {bond, hasPartner, members}, from}) => {
@@ -27,13 +27,13 @@ export const bonding: Format = {
 /** The file does not name its bond. Without a file name, as in `cat /proc/net/bonding/*`, its members stand for it. */
 function bondsIn(excerpt: Excerpt): readonly Said<BondState>[] {
 	const lines = linesOf(excerpt);
-	const heads = lines.filter(({text}) => HEAD.test(text.trim()));
+	const heads = lines.filter(({text}) => text.trim().startsWith(HEAD));
 	const name =
 		heads.length === 1 ? /(?:bonding\/([\w.-]+)|(bond\d+)[\w.-]*)$/.exec(excerpt.path) : null;
 	const texts = lines
 		.map(({text}) => text.trim())
 		.join('\n')
-		.split(/^Ethernet Channel Bonding Driver:/m)
+		.split(new RegExp(`^${HEAD}`, 'm'))
 		.slice(1);
 	return heads.map(({from}, index) => ({
 		value: bondOf(texts[index] ?? '', name?.[1] ?? name?.[2]),

@@ -17,15 +17,19 @@ export const ping: Format = {
 	read: excerpt => ({facts: {pings: pingsIn(excerpt)}}),
 };
 
+type Head = Pick<Ping, 'to' | 'packetBytes'> & {readonly samplesMs: number[]};
+
+function headIn(text: string): Head | null {
+	const [, to, bytes, payload] = HEAD.exec(text) ?? [];
+	const packetBytes = Number(bytes ?? Number(payload) + IPV6_HEADERS_BYTES);
+	return to === undefined ? null : {to, packetBytes, samplesMs: []};
+}
+
 function pingsIn(excerpt: Excerpt): readonly Said<Ping>[] {
 	const pings: Said<Ping>[] = [];
-	let head: (Pick<Ping, 'to' | 'packetBytes'> & {samplesMs: number[]}) | null = null;
+	let head: Head | null = null;
 	for (const {text, from} of linesOf(excerpt)) {
-		const [, to, bytes, payload] = HEAD.exec(text) ?? [];
-		if (to !== undefined) {
-			const packetBytes = Number(bytes ?? Number(payload) + IPV6_HEADERS_BYTES);
-			head = {to, packetBytes, samplesMs: []};
-		}
+		head = headIn(text) ?? head;
 		const reply = REPLY.exec(text);
 		if (reply !== null) head?.samplesMs.push(Number(reply[1]));
 		const [, sent, received] = COUNTS.exec(text) ?? [];

@@ -8,7 +8,7 @@ import {readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import {promisify} from 'node:util';
 import {connectDocker} from '../../../src/docker/client.ts';
-import {containerName} from '../../../src/docker/containers.ts';
+import {containerName, NODE_CAPABILITIES} from '../../../src/docker/containers.ts';
 import {createDockerEngine, type DockerEngine} from '../../../src/docker/engine.ts';
 import {imageDigest, nodeImageTag} from '../../../src/docker/image.ts';
 import type {Device, Network} from '../../../src/network/network.types.ts';
@@ -24,7 +24,7 @@ export type SshLab = AsyncDisposable & {
 };
 
 /** Built at the first use. With this label, set-up removes it when it is old. */
-async function sshImage(): Promise<string> {
+export async function sshImage(): Promise<string> {
 	const recipe = `FROM ${await nodeImageTag()}
 LABEL dev.ringproof.image=build
 RUN apt-get update -q && DEBIAN_FRONTEND=noninteractive apt-get install -qy --no-install-recommends lldpd chrony && rm -r /var/lib/apt/lists`;
@@ -47,17 +47,22 @@ const CHRONY = `chronyd -x -u root 'local stratum 5' 'allow 127.0.0.1' 'port 111
 chronyd -x -u root 'server 127.0.0.1 port 11123 iburst minpoll -2 maxpoll 0' 'port 0'`;
 
 /** A TAP device reports the speed that it is told. */
-function serverScript(network: Network, server: Device, key: string): string {
+function serverScript(network: Network, server: Device): string {
 	const speeds = server.ports.flatMap(({name, cable}) => {
 		const rateBps = cable === null ? null : cableOf(network, cable).impairment.aToB.rateBps;
 		return rateBps === null ? [] : `ethtool -s ${name} speed ${rateBps / 1e6} duplex full`;
 	});
-	const sshd = `mkdir -p /run/sshd /root/.ssh; echo '${key}' >/root/.ssh/authorized_keys; ssh-keygen -qt ed25519 -N '' -f /root/host`;
-	return [...speeds, sshd, CHRONY].join('\n');
+	return [...speeds, CHRONY].join('\n');
 }
 
-export async function openSshLab(network: Network, folder: string): Promise<SshLab> {
+/** `inNodes`: sshd runs among the node's own files and processes, where corosync is, and has no lldpd beside it. */
+export async function openSshLab(
+	network: Network,
+	folder: string,
+	{inNodes = false} = {},
+): Promise<SshLab> {
 	const image = await sshImage();
+	const root = inNodes ? '/proc/1/root' : '/';
 	const engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
 	const nameOf = (device: string): string => `${containerName(engine.run, device)}.ssh`;
 	const on: SshLab['on'] = async (device, script) =>
@@ -67,7 +72,7 @@ export async function openSshLab(network: Network, folder: string): Promise<SshL
 	const publicKey = (await readFile(`${key}.pub`, 'utf8')).trim();
 	// The lab has no network with this machine, so the connection goes through the container's standard streams.
 	const options = [
-		`ProxyCommand docker exec -i ${nameOf('%h')} /usr/sbin/sshd -i -h /root/host -o UsePAM=no`,
+		`ProxyCommand docker exec -i ${nameOf('%h')} chroot ${root} /usr/sbin/sshd -i -h /root/host -o UsePAM=no`,
 		'User root',
 		`IdentityFile ${key}`,
 		'StrictHostKeyChecking no',
@@ -79,16 +84,18 @@ export async function openSshLab(network: Network, folder: string): Promise<SshL
 	const equip = async (device: Device): Promise<void> => {
 		await engine.attach(device.id, async ({networkMode, labels}) => {
 			const {stdout} = await run('docker', [
-				...`run --detach --init --cap-add=NET_ADMIN --name=${nameOf(device.id)} --network=${networkMode}`.split(
-					' ',
-				),
+				...`run --detach --name=${nameOf(device.id)} --network=${networkMode}`.split(' '),
+				// A process may look into another only if it has all its capabilities.
+				...NODE_CAPABILITIES.map(name => `--cap-add=${name}`),
+				inNodes ? `--pid=${networkMode}` : '--init',
 				...Object.entries(labels).map(([name, value]) => `--label=${name}=${value}`),
 				...[image, 'sleep', 'infinity'],
 			]);
 			return {getId: () => stdout.trim()};
 		});
-		const own = device.kind === 'server' ? serverScript(network, device, publicKey) : '';
-		await on(device.id, `${lldpd(device)}\n${own}`);
+		const sshd = `cd ${root}; mkdir -p run/sshd root/.ssh; echo '${publicKey}' >root/.ssh/authorized_keys; ssh-keygen -qt ed25519 -N '' -f root/host`;
+		const own = device.kind === 'server' ? serverScript(network, device) : '';
+		await on(device.id, inNodes ? sshd : [sshd, lldpd(device), own].join('\n'));
 	};
 	const settled = ({id, ports}: Device): Promise<string> => {
 		const cables = ports.filter(({cable}) => cable !== null).length;
@@ -97,8 +104,9 @@ export async function openSshLab(network: Network, folder: string): Promise<SshL
 	};
 	try {
 		await engine.up();
-		await Promise.all(network.devices.map(equip));
-		await Promise.all(network.devices.filter(({kind}) => kind === 'server').map(settled));
+		const servers = network.devices.filter(({kind}) => kind === 'server');
+		await Promise.all((inNodes ? servers : network.devices).map(equip));
+		if (!inNodes) await Promise.all(servers.map(settled));
 	} catch (error) {
 		await engine.down();
 		throw error;
