@@ -27,6 +27,8 @@ export type Proposal = {
 	readonly monthlyEur: number | null;
 	/** What becomes worse; `null`: nothing. */
 	readonly weakens: string | null;
+	/** Its drawback is so grave that any purchase comes before it. */
+	readonly isLastResort?: boolean;
 	/** Edits the design in place, its ranges written out. */
 	readonly change: (draft: DesignSpec) => void;
 };

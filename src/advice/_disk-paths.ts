@@ -2,7 +2,7 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {writtenDisks} from '../design/storage.ts';
-import type {Network, PortRef} from '../network/network.types.ts';
+import type {PortRef} from '../network/network.types.ts';
 import {arraysServing} from '../network/queries/arrays.ts';
 import {pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
@@ -37,6 +37,16 @@ export function portsOf(
 	return groupBy([...ends.values()], ({device}): string => device);
 }
 
-/** Hosts that bond their NICs see all ports of the array in one subnet. Other hosts need a network for each path. */
-export const hasBondedHosts = (network: Network, {initiators}: SharedDisk): boolean =>
-	initiators.some(end => cardsBeneath(network, end).length > 1);
+/**
+ * Hosts that bond their NICs see all ports of the array in one subnet, and so will those whose one NIC carries corosync too.
+ * Other hosts need a network for each path.
+ */
+export function usesBonds({spec, network}: DesignAsWritten, disk: SharedDisk): boolean {
+	const ports = portsOf(spec, disk);
+	const corosync = (network.cluster?.rings ?? []).map(({addresses}) => addresses.map(portKey));
+	const isOnlyNetwork = (end: PortRef): boolean =>
+		ports.get(end.device)?.length === 1 &&
+		corosync.length === 1 &&
+		corosync.flat().includes(portKey(end));
+	return disk.initiators.some(end => cardsBeneath(network, end).length > 1 || isOnlyNetwork(end));
+}

@@ -13,6 +13,7 @@ const THINGS = {
 	networks: {one: 'provider network', many: 'provider networks', weight: 4},
 	lines: {one: 'line between sites', many: 'lines between sites', weight: 4},
 	feeds: {one: 'power feed or rack', many: 'power feeds or racks', weight: 2},
+	powerFeeds: {one: 'UPS or circuit', many: 'UPSs or circuits', weight: 2},
 	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3},
 	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2},
 	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5},
@@ -37,9 +38,14 @@ export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase 
 	);
 }
 
-/** 0: nothing to buy. 1: only cables, between ports that the design has. 2: anything else. */
-export function tierOf(purchase: Purchase = {}): number {
+type Ranked = {readonly purchase?: Purchase; readonly isLastResort?: boolean};
+
+/** 0: nothing to buy. 1: only cables, between ports that the design has. 2: anything else. 3: a last resort. */
+export function tierOf({purchase = {}, isLastResort = false}: Ranked): number {
 	const {cables = 0, ...others} = purchase;
+	if (isLastResort) {
+		return 3;
+	}
 	return Object.values(others).some(count => count > 0) ? 2 : Math.min(1, cables);
 }
 
@@ -47,11 +53,9 @@ export function weightOf(purchase: Purchase = {}): number {
 	return NAMES.reduce((sum, name) => sum + THINGS[name].weight * (purchase[name] ?? 0), 1);
 }
 
-/** Whether `whole` has everything of `part`, and more. */
-export function buysMore(whole: Purchase, part: Purchase): boolean {
-	return (
-		NAMES.every(name => (whole[name] ?? 0) >= (part[name] ?? 0)) && weightOf(whole) > weightOf(part)
-	);
+/** Whether `whole` has everything of `part`. */
+export function buysAll(whole: Purchase, part: Purchase): boolean {
+	return NAMES.every(name => (whole[name] ?? 0) >= (part[name] ?? 0));
 }
 
 /** `1 switch`, `3 cables`. */

@@ -9,18 +9,17 @@ type Repair = {
 	readonly title: string;
 	readonly purchase?: Purchase;
 	readonly weakens?: string;
+	readonly isLastResort?: boolean;
 	readonly change: (draft: DesignSpec) => void;
 };
 
-export function repair({id, title, purchase = {}, weakens, change}: Repair): Proposal {
+export function repair({purchase = {}, weakens, ...rest}: Repair): Proposal {
 	return {
-		id,
-		title,
+		...rest,
 		costs: costText(purchase),
 		purchase,
 		monthlyEur: shoppingList(purchase).length === 0 ? 0 : null,
 		weakens: weakens ?? null,
-		change,
 	};
 }
 

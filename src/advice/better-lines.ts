@@ -2,7 +2,7 @@ import {formatDurationMs} from '../core/units.ts';
 import type {Cable, Impairment, Network} from '../network/network.types.ts';
 import {pathFigures} from '../network/queries/figures.ts';
 import type {Path} from '../network/queries/path.types.ts';
-import {siteOf} from './_cabling.ts';
+import {isSwitch, siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
 import type {Purchase} from './_purchase.ts';
@@ -82,8 +82,10 @@ function replace(
 	const lines = cables.filter(
 		({kind, a, b}) => kind === 'uplink' || siteOf(spec, a.device) !== siteOf(spec, b.device),
 	).length;
+	const ports = cables.flatMap(({a, b}) => [a, b]).filter(({device}) => !isSwitch(spec, device));
+	const nics = id === 'rate' ? ports.length : 0;
 	const purchase: Purchase =
-		id === 'delay' ? {lines: cables.length} : {lines, cables: cables.length - lines};
+		id === 'delay' ? {lines: cables.length} : {lines, nics, cables: cables.length - lines};
 	return cables.length === 0
 		? []
 		: [

@@ -3,6 +3,7 @@ import type {Network} from '../network/network.types.ts';
 import {cableOf, deviceOf} from '../network/queries/lookup.ts';
 import {cablesOfLinks} from '../workload/traffic/round-trips.ts';
 import type {Change} from './_change.ts';
+import {withSiblings} from './_lines.ts';
 import {loadedTrip} from './_loaded-link.ts';
 import {named, repair, unique} from './_repair.ts';
 
@@ -18,8 +19,10 @@ export const priorityQueue: Change = {
 		if (full.length === 0 || !full.every(ends => ends.length > 0 && ends.every(isManaged))) {
 			return [];
 		}
+		// With the other legs of its bonds, so that the priority holds after a failover.
+		const used = [...cablesOfLinks(network)].map(({cable}) => cableOf(network, cable));
 		const switches = unique(
-			[...cablesOfLinks(network)].flatMap(({cable}) => forwardersOf(network, cable)),
+			withSiblings(network, used).flatMap(({id}) => forwardersOf(network, id)),
 		).filter(isManaged);
 		return [
 			repair({

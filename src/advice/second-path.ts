@@ -12,7 +12,7 @@ import type {SharedDisk} from '../network/workload.types.ts';
 import {addPortLike} from './_bond.ts';
 import {isSwitch, leadsBeneath, partsAdded, siteOf, switchesBeneath} from './_cabling.ts';
 import {type Change, commonPorts, type DesignAsWritten, type Proposal} from './_change.ts';
-import {hasBondedHosts, multipathDisks, portsOf} from './_disk-paths.ts';
+import {multipathDisks, portsOf, usesBonds} from './_disk-paths.ts';
 import {withControllers} from './_machines.ts';
 import {replug, switchesBeside} from './_other-switch.ts';
 import {named, repair} from './_repair.ts';
@@ -23,7 +23,7 @@ export const secondPath: Change = withControllers({
 	propose: (design, {hits}) =>
 		multipathDisks(design)
 			.filter(disk => hits.length === 0 || hits.some(({store}) => store === disk.store))
-			.filter(disk => !hasBondedHosts(design.network, disk) && !isOverTunnel(design.spec, disk))
+			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
 			.flatMap(disk => {
 				const ports = portsOf(design.spec, disk);
 				const hasOneNetwork = disk.initiators.every(({device}) => ports.get(device)?.length === 1);
@@ -73,7 +73,7 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly P
 		.map(port =>
 			repair({
 				id: `second-path:${disk.store}:${port}`,
-				title: `Log ${named(hosts)} in to the disk ${disk.name} over ${port} too, with multipath.`,
+				title: `Log ${named(hosts)} in to ${disk.store} over ${port} too, with multipath.`,
 				change: draft => addPath(draft, disk.store, port),
 			}),
 		);
@@ -107,7 +107,7 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Pro
 		};
 		return repair({
 			id: `second-path:${disk.store}:${name}`,
-			title: `Give the disk ${disk.name} a second path through ${words}: one more port in each of ${named([...ports.keys()])}, with multipath.`,
+			title: `Give ${disk.store} a second path through ${words}: one more port in each of ${named([...ports.keys()])}, with multipath.`,
 			purchase: partsAdded(spec, change),
 			change,
 		});
@@ -169,7 +169,7 @@ function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[
 		({name, words, add, purchase}) =>
 			repair({
 				id: `second-path:${disk.store}:${name}`,
-				title: `Move the second path to the disk ${disk.name} from ${old} to ${words}: port ${named(second.map(({port}) => port))} of ${named(second.map(({device}) => device))}.`,
+				title: `Move the second path to ${disk.store} from ${old} to ${words}: port ${named(second.map(({port}) => port))} of ${named(second.map(({device}) => device))}.`,
 				purchase,
 				change(draft) {
 					add(draft);

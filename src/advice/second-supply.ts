@@ -34,7 +34,9 @@ export const secondSupply: Change = {
 		const alike = (some: readonly string[]): readonly string[] =>
 			fed.filter(device => some.some(one => kindOf(spec, one) === kindOf(spec, device)));
 		const servers = alike(devices.filter(isServer));
-		const rest = alike(devices.filter(device => !isServer(device)));
+		const kindsOnOther = (single.get(other) ?? []).map(device => kindOf(spec, device));
+		const alone = devices.filter(device => !kindsOnOther.includes(kindOf(spec, device)));
+		const rest = alone.length > 0 ? alone : alike(devices);
 		return [
 			...(moved.length > 0 ? [rewire(spec, {...plan, dual: []})] : []),
 			...(servers.length > 0 ? [rewire(spec, {...plan, dual: servers})] : []),
@@ -73,7 +75,7 @@ function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Prop
 	return repair({
 		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
 		title: sentences.join(' '),
-		purchase: {feeds: Number(isNew), supplies: dual.length},
+		purchase: {powerFeeds: Number(isNew), supplies: dual.length},
 		change(draft) {
 			const feed = spec.power?.[lost];
 			if (feed !== undefined) {

@@ -1,33 +1,15 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
-import {
-	copyOf,
-	deviceOf,
-	devicesOf,
-	entryOf,
-	freeName,
-	lineNames,
-	nextName,
-	nodesOf,
-} from '../design/edit/spec.ts';
+import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {
-	cardsBeneath,
-	enableSpanningTree,
-	isSwitch,
-	leadsAt,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
-import {hasBondedHosts, multipathDisks} from './_disk-paths.ts';
+import {multipathDisks, usesBonds} from './_disk-paths.ts';
 import {withControllers} from './_machines.ts';
 import {named, repair, unique} from './_repair.ts';
 
@@ -66,17 +48,19 @@ export const secondSwitch: Change = withControllers({
 });
 
 const nicsOf = (legs: readonly SecondLeg[]): string =>
-	`${named(legs.map(({card}) => card))} of ${named(legs.map(({server}) => server))}`;
+	[...groupBy(legs, ({card}) => card)]
+		.map(([card, own]) => `${card} of ${named(own.map(({server}) => server))}`)
+		.join(', and ');
 
 const portalsText = (legs: readonly SecondLeg[]): string => named(legs.map(({server}) => server));
 
 function legsText(legs: readonly SecondLeg[]): string {
 	const bonds = legs.filter(({portals}) => portals === undefined);
 	const portals = legs.filter(leg => !bonds.includes(leg));
-	return named([
+	return [
 		...(bonds.length > 0 ? [`bond ${nicsOf(bonds)} across both`] : []),
 		...(portals.length > 0 ? [`give ${portalsText(portals)} a port on each`] : []),
-	]);
+	].join('; ');
 }
 
 function recablingTitle(spec: DesignSpec, legs: readonly SecondLeg[]): string {
@@ -114,7 +98,7 @@ function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
 	const {spec, network} = design;
 	const disks = multipathDisks(design);
 	const portsOnDisks = (isBonded: boolean) =>
-		disks.filter(disk => hasBondedHosts(network, disk) === isBonded).flatMap(diskEnds);
+		disks.filter(disk => usesBonds(design, disk) === isBonded).flatMap(diskEnds);
 	// Separate paths are repaired by another path, and not by a bond.
 	const paths = new Set(portsOnDisks(false).map(portKey));
 	const targets = network.workload.sharedDisks.flatMap(pathsOf).map(({target}) => target);

@@ -25,6 +25,8 @@ export const storageElsewhere: Change = {
 				networks.length === 1 &&
 				(problem.hits.length === 0 || problem.hits.some(({store}) => store === name)),
 		);
+		const carriesCorosync = (port: string): boolean =>
+			network.cluster?.rings.some(({over}) => over === port) === true;
 		return stores.flatMap(({name, networks: [ends = []]}) =>
 			commonPorts(design, unique(ends.map(({device}) => device)))
 				.filter(
@@ -40,7 +42,8 @@ export const storageElsewhere: Change = {
 					repair({
 						id: `storage-elsewhere:${name}`,
 						title: `Run ${name} over ${port}, which its servers have already.`,
-						weakens: `Storage shares ${port} with ${network.cluster?.rings.some(({over}) => over === port) === true ? 'corosync' : 'its other traffic'}.`,
+						weakens: `Storage shares ${port} with ${carriesCorosync(port) ? 'corosync' : 'its other traffic'}.`,
+						isLastResort: carriesCorosync(port),
 						change: draft => rewriteStorageOvers(draft, () => port, name),
 					}),
 				),

@@ -48,6 +48,7 @@ export const trafficLimit: Change = {
 						id: 'traffic-limit',
 						title: `Limit ${joined(words)} (\`limit\` under \`traffic\`).`,
 						weakens: 'That traffic is slower, even while the cables are free.',
+						isLastResort: limits.some(({kind}) => kind === 'guests'),
 						change: draft => {
 							for (const {kind, megabits} of limits) {
 								const limited = {...draft.traffic?.[kind], limit: `${megabits}Mbit`};

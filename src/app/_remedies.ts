@@ -82,7 +82,7 @@ function firstRepairs(
 	for (const [index, problem] of problems.entries()) {
 		const list = (lists[index] ?? []).toSorted(
 			(a, b) =>
-				tierOf(a.purchase) - tierOf(b.purchase) ||
+				tierOf(a) - tierOf(b) ||
 				served(b) - served(a) ||
 				weightOf(a.purchase) - weightOf(b.purchase),
 		);
@@ -98,7 +98,14 @@ function firstRepairs(
 			chosen.push(best);
 		}
 	}
-	return [...chosen.map(({title}) => title), ...general];
+	// A later repair may remove an earlier problem too.
+	const needed = problems.flatMap(problem => {
+		const ids = sampleOf(problem);
+		return ids.length === 0 || chosen.length < 2
+			? chosen
+			: (mostHelpful(trial, chosen.toReversed(), {problem, ids, isRequired}) ?? []);
+	});
+	return [...chosen.filter(one => needed.includes(one)).map(({title}) => title), ...general];
 }
 
 function repairsIn({design, repairs}: Trial, problem: Problem): readonly Proposal[] {

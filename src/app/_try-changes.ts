@@ -7,7 +7,6 @@
  */
 import type {DesignAsWritten, Proposal} from '../advice/_change.ts';
 import {blockingProblems, type Problem, problemsOf} from '../advice/_problems.ts';
-import {buysMore, type Purchase, tierOf, totalOf, weightOf} from '../advice/_purchase.ts';
 import {repairsFor} from '../advice/index.ts';
 import {quorumConfigOf} from '../cluster/votequorum/section.ts';
 import {specOf} from '../design/load-design.ts';
@@ -16,6 +15,7 @@ import {stopsMoreThanGuests} from '../impact/consequence.types.ts';
 import type {Network} from '../network/network.types.ts';
 import {judge, type Judgement} from '../scoring/judge.ts';
 import {withProposal, withProposals} from './_changed-design.ts';
+import {cheapestFirst, failedChecks, isWaste, tierOfSet, weightOfSet} from './_effort.ts';
 import type {Design} from './design.ts';
 
 export type TryRequest = {
@@ -41,53 +41,25 @@ export type Tried = {
 	readonly candidates: readonly Candidate[];
 };
 
-export const RESULTS_MAX = 3;
+const RESULTS_MAX = 3;
 const CHANGES_MAX = 10;
 
 /** What an open problem is expected to weigh once it is repaired. */
 const PROBLEM_WEIGHT = 4;
 
+/** Above this, a proof takes minutes: one suggestion is enough, and a design that the forecast refuses is not simulated. */
+const LARGE_MEMBERS = 24;
+
 /** Counts and not times, so that every machine gives the same advice. Both take much longer in large clusters. */
-const budgetFor = (members: number) =>
-	members <= 8 ? {forecasts: 80, proofs: 7} : {forecasts: 30, proofs: 4};
+function budgetFor(members: number) {
+	if (members > LARGE_MEMBERS) {
+		return {forecasts: 12, proofs: 2};
+	}
+	return members <= 8 ? {forecasts: 80, proofs: 7} : {forecasts: 30, proofs: 4};
+}
 
 export const isReady = ({judgement: {verdict}}: Pick<Candidate, 'judgement'>): boolean =>
 	verdict === 'ready' || verdict === 'ready-with-risks';
-
-export const weightOfSet = ({proposals}: Candidate): number =>
-	proposals.reduce((sum, {purchase}) => sum + weightOf(purchase), 0);
-
-const tierOfSet = ({proposals}: Candidate): number =>
-	Math.max(0, ...proposals.map(({purchase}) => tierOf(purchase)));
-
-/** Free repairs come first, then those that need only cables, then purchases; within each, those that add no finding. */
-export function byEffort(base: Candidate): (a: Candidate, b: Candidate) => number {
-	const before = failedChecks(base);
-	const addsFinding = (set: Candidate): number =>
-		Number(failedChecks(set).some(id => !before.includes(id)));
-	return (a, b) =>
-		tierOfSet(a) - tierOfSet(b) ||
-		addsFinding(a) - addsFinding(b) ||
-		weightOfSet(a) - weightOfSet(b);
-}
-
-const failedChecks = ({judgement}: Candidate): readonly string[] =>
-	judgement.checks.filter(({status}) => status === 'fail').map(({id}) => id);
-
-const purchaseOf = ({proposals}: Candidate): Purchase =>
-	totalOf(proposals.map(({purchase}) => purchase));
-
-/** Nobody would order it beside the other, which buys a part of the same and leaves no more findings or drawbacks. */
-function isWaste(set: Candidate, other: Candidate): boolean {
-	const findings = failedChecks(set);
-	const drawbacks = new Set(set.proposals.map(({weakens}) => weakens));
-	return (
-		buysMore(purchaseOf(set), purchaseOf(other)) &&
-		set.judgement.score <= other.judgement.score &&
-		failedChecks(other).every(id => findings.includes(id)) &&
-		other.proposals.every(({weakens}) => weakens === null || drawbacks.has(weakens))
-	);
-}
 
 type Search = TryRequest & {
 	/** By the ids of their changes. */
@@ -96,22 +68,29 @@ type Search = TryRequest & {
 	/** The forecasts of the sets that the simulator found ready. */
 	readonly results: Candidate[];
 	readonly left: {forecasts: number; proofs: number};
+	readonly resultsMax: number;
 };
 
 export async function tryChanges(request: TryRequest): Promise<Tried> {
 	const {text, network} = request.design;
-	const judgement = await proofOf(request.crew, network);
-	const design = {spec: specOf(text), network};
-	const base = {
-		design,
-		proposals: [],
-		judgement,
-		problems: blockingProblems(network, judgement),
-		text,
+	const members = network.cluster?.members.length ?? 0;
+	const isLarge = members > LARGE_MEMBERS;
+	const forecast = forecastOf({spec: specOf(text), network}, []);
+	let base = forecast;
+	if (!isLarge || forecast.problems.length === 0) {
+		const judgement = await proofOf(request.crew, network);
+		base = {...forecast, judgement, problems: blockingProblems(network, judgement), text};
+	}
+	const search: Search = {
+		...request,
+		tried: new Map(),
+		// What only runs show is often a consequence of what the forecast shows too.
+		open: [forecast.problems.length > 0 ? forecast : base],
+		results: [],
+		left: budgetFor(members),
+		resultsMax: isLarge ? 1 : RESULTS_MAX,
 	};
-	const left = budgetFor(network.cluster?.members.length ?? 0);
-	const search: Search = {...request, tried: new Map(), open: [], results: [], left};
-	await (isReady(base) ? tryAgainstRisks(search, base) : findRepairs(search, base));
+	await (isReady(base) ? tryAgainstRisks(search, base) : findRepairs(search));
 	return {base, candidates: [...search.tried.values()].filter(candidate => candidate !== null)};
 }
 
@@ -121,14 +100,11 @@ async function proofOf(crew: Crew, network: Network): Promise<Judgement> {
 	return starts ? crew.ask({kind: 'prove', network}) : judge({network, runs: []});
 }
 
-async function findRepairs(search: Search, base: Candidate): Promise<void> {
-	const {open, left, results} = search;
-	// What only runs show is often a consequence of what the forecast shows too.
-	const forecast = forecastOf(base.design, []);
-	open.push(forecast.problems.length > 0 ? forecast : base);
-	while (results.length < RESULTS_MAX && left.proofs > 0) {
+async function findRepairs(search: Search): Promise<void> {
+	const {open, left, results, resultsMax} = search;
+	while (results.length < resultsMax && left.proofs > 0) {
 		// One at first: what the simulator holds against it, it would hold against the others too.
-		const wanted = results.length === 0 ? 1 : Math.min(RESULTS_MAX - results.length, left.proofs);
+		const wanted = results.length === 0 ? 1 : Math.min(resultsMax - results.length, left.proofs);
 		const clean = nextClean(search, wanted);
 		if (clean.length === 0) {
 			return;
@@ -140,7 +116,7 @@ async function findRepairs(search: Search, base: Candidate): Promise<void> {
 				open.push(proven);
 			}
 		}
-		search.onProgress(results.length, RESULTS_MAX);
+		search.onProgress(results.length, resultsMax);
 	}
 }
 
@@ -192,12 +168,17 @@ export const includes = (whole: Pick<Candidate, 'proposals'>, part: Candidate): 
 /** By each repair that does something about the first problem that has any. */
 function extended(search: Search, parent: Candidate): readonly Candidate[] {
 	for (const problem of parent.problems) {
-		const children = repairsFor(parent.design, problem)
-			.flatMap(proposal => withRepair(search, parent, proposal) ?? [])
-			.filter(child => {
-				const items = new Set(child.problems.flatMap(one => one.items));
-				return problem.items.some(item => !items.has(item));
-			});
+		const children: Candidate[] = [];
+		for (const proposal of cheapestFirst(repairsFor(parent.design, problem))) {
+			const child = withRepair(search, parent, proposal);
+			const items = new Set(child?.problems.flatMap(one => one.items));
+			if (child !== null && problem.items.some(item => !items.has(item))) {
+				children.push(child);
+			}
+			if (search.resultsMax === 1 && child?.problems.length === 0) {
+				break;
+			}
+		}
 		if (children.length > 0) {
 			return children;
 		}
@@ -287,13 +268,8 @@ async function tryAgainstRisks(search: Search, base: Candidate): Promise<void> {
 			const isBetter = countIn(left) < countIn(problems) || outagesOf(set) < outagesOf(base);
 			return set.problems.length === 0 && isBetter;
 		};
-		const proposals = problems
-			.flatMap(problem => repairsFor(design, problem))
-			.toSorted(
-				(a, b) =>
-					tierOf(a.purchase) - tierOf(b.purchase) || weightOf(a.purchase) - weightOf(b.purchase),
-			);
-		for (const proposal of helpful.size < RESULTS_MAX ? proposals : []) {
+		const proposals = cheapestFirst(problems.flatMap(problem => repairsFor(design, problem)));
+		for (const proposal of helpful.size < search.resultsMax ? proposals : []) {
 			const set = search.tried.get(proposal.id) ?? withRepair(search, base, proposal);
 			if (set !== null && helps(set)) {
 				helpful.add(set);
@@ -303,5 +279,5 @@ async function tryAgainstRisks(search: Search, base: Candidate): Promise<void> {
 			}
 		}
 	}
-	await proveAll(search, [...helpful].slice(0, RESULTS_MAX));
+	await proveAll(search, [...helpful].slice(0, search.resultsMax));
 }

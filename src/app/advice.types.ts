@@ -49,6 +49,8 @@ export type Advice = {
 	readonly command: string;
 	readonly verdict: Result['verdict'];
 	readonly score: number;
+	/** Given where only the forecast has judged the design as it is: a large cluster that it finds not ready. */
+	readonly evidence?: 'static';
 	/** Up to three sets that turn the verdict in the simulator, the one that needs least first. */
 	readonly turning: readonly TriedSet[];
 	/** Where none does: the set that leaves least open, if any helps, and what it leaves. */

@@ -2,18 +2,11 @@
 import {workAlone} from '../explore/run/alone.ts';
 import type {HireCrew} from '../explore/run/crew.types.ts';
 import {rttGateMs} from '../network/rtt-gate.ts';
+import {byEffort} from './_effort.ts';
 import {lineDiff} from './_line-diff.ts';
 import {shellLine} from './_shell-line.ts';
 import {triedSetOf, unrepairedOf} from './_tried-set.ts';
-import {
-	byEffort,
-	type Candidate,
-	includes,
-	isReady,
-	RESULTS_MAX,
-	type Tried,
-	tryChanges,
-} from './_try-changes.ts';
+import {type Candidate, includes, isReady, type Tried, tryChanges} from './_try-changes.ts';
 import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
 import {type Design, openDesign} from './design.ts';
 import type {OnProgress} from './progress.types.ts';
@@ -71,6 +64,7 @@ export async function advise(
 		command: shellLine(['ringproof', 'advise', file, '--seed', String(seed), ...rttFlag]),
 		verdict: base.judgement.verdict,
 		score: base.judgement.score,
+		...(base.text === null && {evidence: 'static'}),
 		turning: turning.map(set => triedSetOf(set, base)),
 		...(isReady(base) || turning.length > 0 ? {nearest: null, unrepaired: []} : whatIsLeft(tried)),
 		tried: candidates.map(set => triedSetOf(set, base)),
@@ -88,8 +82,7 @@ function turningSets({base, candidates}: Tried): readonly Candidate[] {
 			set =>
 				!ready.some(other => other.proposals.length < set.proposals.length && includes(set, other)),
 		)
-		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score)
-		.slice(0, RESULTS_MAX);
+		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score);
 }
 
 /** By the set that leaves the fewest problems, or by the design itself. */

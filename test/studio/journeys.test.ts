@@ -154,3 +154,24 @@ test.serial('a company with an array, a firewall and two UPSs', async t => {
 	await page.getByText('Users reach their guests again.').waitFor();
 	t.deepEqual(incidents, []);
 });
+
+test.serial('a risk is accepted with a reason, and the acceptance is withdrawn', async t => {
+	t.timeout(300_000);
+	const {page, incidents} = await visit(t, browser, {...site, viewport});
+	await button(page, /Not ready/).waitFor();
+	await showTab(page, 'Findings');
+	const row = page.getByRole('row').filter({has: page.getByRole('button', {name: /^Switch/i})});
+	await row.getByRole('button', {name: 'Accept this risk'}).click();
+	t.true(await button(page, 'Accept').isDisabled());
+	const reason = 'A spare: <b>on the shelf</b> # 2';
+	await page.getByLabel('Why can you live with it?').fill(reason);
+	t.deepEqual([await flaws(page), await violations(page)], [[], []]);
+	await button(page, 'Accept').click();
+	await page.getByText(`Accepted: ${reason}`).waitFor();
+	t.deepEqual(specOf(await designOf(page)).requirements?.accept, {'switch:switch1': reason});
+
+	await button(page, 'Withdraw').click();
+	await row.getByRole('button', {name: 'Accept this risk'}).waitFor();
+	t.is(specOf(await designOf(page)).requirements?.accept, undefined);
+	t.deepEqual(incidents, []);
+});

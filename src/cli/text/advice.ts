@@ -21,7 +21,9 @@ export function adviceText(
 	const brush = {paint: new Chalk({level: colour ? 1 : 0}), width: Math.max(40, width)};
 	const {paint} = brush;
 	const {design, verdict, score, turning, patch, command, applied} = advice;
-	const head = `  ${paint.bold('Advice')}  ${visibleText(design.title)}\n  Currently: ${VERDICT_WORDS[verdict]}, ${scoreText(score)} of 100 in the simulator.`;
+	const how =
+		advice.evidence === 'static' ? ' by the forecast' : `, ${scoreText(score)} of 100 in the simulator`;
+	const head = `  ${paint.bold('Advice')}  ${visibleText(design.title)}\n  Currently: ${VERDICT_WORDS[verdict]}${how}.`;
 	const shown = patch.slice(0, PATCH_LINES_MAX).map(line => `  ${painted(line, paint)}`);
 	const hidden =
 		patch.length > shown.length ? [`  and ${patch.length - shown.length} more lines`] : [];
@@ -54,7 +56,7 @@ function withoutTurning(
 		const more = better.length === 0 ? '' : ' Each of these removes a risk:';
 		return [
 			`  The design is ready; no changes needed.${more}`,
-			...better.map(set => setText(set, '+', brush)),
+			...better.toSorted((a, b) => b.score - a.score).map(set => setText(set, '+', brush)),
 		];
 	}
 	const left = unrepaired.map(({check, reason, why, remedy}) =>
