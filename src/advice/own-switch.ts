@@ -47,8 +47,10 @@ function moveLastPath(
 		repair({
 			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
 			title: `Move ${what} (${cards}) from ${old} to ${words}.`,
-purchase,
-...(leadsAt(spec, name).length > 0 && {weakens: `It shares ${name} with other traffic, and should get a VLAN of its own there.`}),
+			purchase,
+			...(leadsAt(spec, name).length > 0 && {
+				weakens: `It shares ${name} with other traffic, and should get a VLAN of its own there.`,
+			}),
 			change(draft) {
 				add(draft);
 				leads.forEach(lead => replug(draft, lead, name));

@@ -1,12 +1,30 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
-import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
+import {
+	copyOf,
+	deviceOf,
+	devicesOf,
+	entryOf,
+	freeName,
+	lineNames,
+	nextName,
+	nodesOf,
+} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {cardsBeneath, enableSpanningTree, isSwitch, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	cardsBeneath,
+	enableSpanningTree,
+	isSwitch,
+	leadsAt,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
 import {multipathDisks, usesBonds} from './_disk-paths.ts';

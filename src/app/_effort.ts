@@ -13,8 +13,7 @@ export const cheapestFirst = (proposals: readonly Proposal[]): readonly Proposal
 export const weightOfSet = ({proposals}: RepairSet): number =>
 	proposals.reduce((sum, {purchase}) => sum + weightOf(purchase), 0);
 
-export const tierOfSet = ({proposals}: RepairSet): number =>
-	Math.max(0, ...proposals.map(tierOf));
+export const tierOfSet = ({proposals}: RepairSet): number => Math.max(0, ...proposals.map(tierOf));
 
 /** Free repairs come first, then those that need only cables, then purchases; within each, those that add no finding. */
 export function byEffort(base: RepairSet): (a: RepairSet, b: RepairSet) => number {
@@ -45,4 +44,3 @@ export function isWaste(set: RepairSet, other: RepairSet): boolean {
 		other.proposals.every(({weakens}) => weakens === null || drawbacks.has(weakens))
 	);
 }
-

@@ -28,7 +28,10 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		score: judgement.score,
 		evidence: text === null ? 'static' : 'simulated',
 		turns: isReady(candidate) && !isReady(base),
-		mends: turned((before, after) => after === 'pass' && (base.text === null ? before === 'fail' : isOpen(before))),
+		mends: turned(
+			(before, after) =>
+				after === 'pass' && (base.text === null ? before === 'fail' : isOpen(before)),
+		),
 		breaks: turned((before, after) =>
 			text === null ? after === 'fail' && before !== 'fail' : isOpen(after) && before === 'pass',
 		),

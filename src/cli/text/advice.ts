@@ -22,7 +22,9 @@ export function adviceText(
 	const {paint} = brush;
 	const {design, verdict, score, turning, patch, command, applied} = advice;
 	const how =
-		advice.evidence === 'static' ? ' by the forecast' : `, ${scoreText(score)} of 100 in the simulator`;
+		advice.evidence === 'static'
+			? ' by the forecast'
+			: `, ${scoreText(score)} of 100 in the simulator`;
 	const head = `  ${paint.bold('Advice')}  ${visibleText(design.title)}\n  Currently: ${VERDICT_WORDS[verdict]}${how}.`;
 	const shown = patch.slice(0, PATCH_LINES_MAX).map(line => `  ${painted(line, paint)}`);
 	const hidden =
