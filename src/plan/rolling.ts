@@ -42,6 +42,7 @@ export function planRolling(start: Start, kind: RollingKind): Plan {
 	const refused = verdicts.filter(({answer}) => answer === 'no');
 	const decisive = refused[0] ?? verdicts.find(({answer}) => answer === 'cannot-tell');
 	const worst = refused[0]?.turn ?? turns.reduce((a, b) => (isGraver(b, a) ? b : a));
+	const unforeseen = refused[0]?.unforeseen ?? null;
 	// One bracket around all switches; a node has to be emptied while HA is armed.
 	const isDisarmed = isNetwork && turns.some(needsDisarming);
 	const steps = [
@@ -80,9 +81,9 @@ export function planRolling(start: Start, kind: RollingKind): Plan {
 			{
 				id: 'worst-moment',
 				title: `Worst moment: while ${turnName(worst)} is down`,
-				lines: costLines(worst),
+				lines: costLines(worst, unforeseen),
 			},
-			oneMoreSection(worst, 'One more failure at that moment'),
+			...(unforeseen === null ? [oneMoreSection(worst, 'One more failure at that moment')] : []),
 		],
 		steps,
 		assumptions: assumptionsOf(start, turns),

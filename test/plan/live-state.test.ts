@@ -183,6 +183,21 @@ test(
 	/^yes/,
 );
 
+test('a no that only the links show is also the cost', async t => {
+	const planned = await ask({nodes: 3, deadLinks: ['2.1', '3.1']}, {stop: 'switch1'});
+	t.is(planned.answer, 'no');
+	t.regex(sectionText(planned, 'cost'), /^corosync’s link 1 .* takes their last one\.$/);
+});
+
+test('a node without guests that is cut off is named in the first line', async t => {
+	const {answer, reason} = await ask(
+		{nodes: 3, deadLinks: ['3.1'], guestsOn: [1, 2, 1]},
+		{stop: 'switch1'},
+	);
+	t.is(answer, 'yes');
+	t.regex(reason, /but node3 is cut off from the cluster/);
+});
+
 test('a cluster with a node that the design lacks gets no yes', async t => {
 	const {answer, reason} = await forecast(cluster({nodes: 3}), {
 		stop: 'node2',

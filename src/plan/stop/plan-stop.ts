@@ -17,7 +17,7 @@ import {assumptionsOf, costLines, keptText, lostLines, restarted} from './words.
 
 export function planStop(start: Start, parts: readonly Failure[]): Plan {
 	const assessment = assess(start, parts);
-	const {answer, reason, sections} = verdictOn(assessment);
+	const {answer, reason, sections, unforeseen = null} = verdictOn(assessment);
 	const isNetwork = !parts.every(isServer);
 	return {
 		schemaVersion: 1,
@@ -30,8 +30,8 @@ export function planStop(start: Start, parts: readonly Failure[]): Plan {
 		sections: [
 			...sections,
 			lostSection(start),
-			{id: 'cost', title: 'Cost of this stop alone', lines: costLines(assessment)},
-			oneMoreSection(assessment, 'One more failure meanwhile'),
+			{id: 'cost', title: 'Cost of this stop alone', lines: costLines(assessment, unforeseen)},
+			...(unforeseen === null ? [oneMoreSection(assessment, 'One more failure meanwhile')] : []),
 		],
 		steps: [healthStep(start, {isNetwork}), ...stopSteps(assessment, {isReboot: false})],
 		assumptions: assumptionsOf(start, [assessment]),
@@ -42,14 +42,18 @@ export function planStop(start: Start, parts: readonly Failure[]): Plan {
 export type Verdict = Pick<Plan, 'answer' | 'sections'> & {
 	/** `null` with a yes. */
 	readonly reason: string | null;
+	/** The reason for a no that only the cluster's state shows. The forecast of the stop is too mild then. */
+	readonly unforeseen?: string;
 };
 
 export function verdictOn(assessment: Assessment): Verdict {
-	const objection = staleVotes(assessment) ?? objectionTo(assessment) ?? liveObjection(assessment);
+	const foreseen = staleVotes(assessment) ?? objectionTo(assessment);
+	const objection = foreseen ?? liveObjection(assessment);
 	if (objection !== null) {
 		const {reason, first, advice = []} = objection;
 		return {
 			answer: 'no',
+			...(foreseen === null && {unforeseen: reason}),
 			reason: first === null ? reason : `${reason}. ${capital(first)}`,
 			sections: [
 				{

@@ -38,7 +38,9 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 	];
 	const pinned = assessments.flatMap(one => one.pinned);
 	const moved = assessments.flatMap(restarted);
+	const outvoted = [...new Set(assessments.flatMap(one => one.outvoted))];
 	const stops = [
+		...(outvoted.length === 0 ? [] : [outvotedText(design, outvoted)]),
 		...(pinned.length === 0 ? [] : [pinnedText(design, pinned)]),
 		...(moved.length === 0 ? [] : [restartText(design, moved)]),
 	];
@@ -50,7 +52,7 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 		kept.length === 0
 			? 'the other servers carry on'
 			: `${joined(kept)} ${verb(kept, 'is', 'are')} kept`;
-	if (design.workload.services.length === 0) {
+	if (design.workload.services.length + stops.length === 0) {
 		return stays;
 	}
 	return stops.length === 0
@@ -58,19 +60,24 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 		: `${stays}, but ${stops.join(', and ')}${load}`;
 }
 
+const outvotedText = (network: Network, nodes: readonly string[]): string =>
+	`${nodesText(network, nodes)} ${areOrIs(nodes)} cut off from the cluster meanwhile`;
+
 const pinnedText = (network: Network, some: readonly Service[]): string =>
 	`${guests(network, some)} cannot migrate and ${verb(some, 'is', 'are')} shut down meanwhile`;
 
 const restartText = (network: Network, some: readonly Service[]): string =>
 	`${guests(network, some)} ${verb(some, 'restarts', 'restart')} to move`;
 
-export function costLines(assessment: Assessment): readonly string[] {
+/** @param unforeseen harm that the cluster's state shows, and the forecast does not */
+export function costLines(assessment: Assessment, unforeseen: string | null): readonly string[] {
 	const {start, network, moves, pinned, stuck, losses} = assessment;
 	const moved = restarted(assessment);
 	const live = [...moves.keys()].filter(guest => !moved.includes(guest));
 	const targets = [...new Set(live.flatMap(guest => moves.get(guest) ?? []))];
 	const delay = migrationDelay(assessment);
 	const texts = [
+		unforeseen,
 		worstFirst(network, losses),
 		disarmedText(assessment),
 		...stuck.slice(0, 3).map(one => whyStuck(start.network, one)),
@@ -112,11 +119,7 @@ function redundancyTexts({
 		({isReplicated, dataHosts}) => isReplicated && dataHosts.some(host => halted.includes(host)),
 	);
 	return [
-		...(outvoted.length === 0
-			? []
-			: [
-					`${nodesText(network, outvoted)} ${areOrIs(outvoted)} cut off from the cluster meanwhile`,
-				]),
+		...(outvoted.length === 0 ? [] : [outvotedText(network, outvoted)]),
 		...weakened.map(
 			({name}) =>
 				`${name === 'ceph' ? 'Ceph' : name} has fewer copies meanwhile, and writes can stall until it has noticed the stop`,
