@@ -69,6 +69,13 @@ test('an address that Ceph uses too is not taken away', async t => {
 	t.notRegex(JSON.stringify(planned.steps.map(({commands}) => commands)), /address del/);
 });
 
+test('a QDevice that is reached only over an address that goes is a no', async t => {
+	const old = clusterDesign({nodes: [1, 2], arbiter: 'pi'});
+	const planned = await plan(old, {to: old.replaceAll(/10\.0\.0\.([12])\//g, '10.9.0.$1/')});
+	t.is(planned.answer, 'no');
+	tells(t, planned.reason, ['pve1 does not reach pi']);
+});
+
 test('guests leave a node before it does, and the others keep their nodeids', async t => {
 	const old = clusterDesign({
 		nodes: [1, 2, 3, 4],

@@ -164,6 +164,9 @@ function wayBackOf(edit: Edit): Instruction {
 			commands,
 		};
 	}
+	if (edit.kind === 'add-qdevice' || edit.kind === 'remove-qdevice') {
+		return {text: edit.kind === 'add-qdevice' ? 'Remove it.' : 'Set it up again.', commands};
+	}
 	if (edit.kind === 'remove-node') {
 		return {text: `Reinstall ${edit.node}, and add it as a new node.`, commands};
 	}

@@ -21,7 +21,7 @@ import {storageOn} from './stage.ts';
 
 const BY_HAND = {durationMs: null, cost: null, scenario: []} as const;
 
-/** `the servers pve4 and pve5; the cable pve4-sw1`. */
+/** `the servers pve4 and pve5, and the cable pve4-sw1`. */
 function hardwareWords(differences: readonly Difference[]): string {
 	const kinds = groupBy(differences, ({path}) =>
 		path.length > 2 ? 'interfaces' : (path[0] ?? ''),
@@ -30,7 +30,7 @@ function hardwareWords(differences: readonly Difference[]): string {
 		const names = own.map(({path: [, name, , port]}) => [name, port].filter(Boolean).join('.'));
 		return `the ${names.length === 1 ? section.replace(/(?<=ch)es$|s$/, '') : section} ${joined(nameRanges(names))}`;
 	});
-	return phrases.join('; ');
+	return phrases.join(', and ');
 }
 
 const hardwareOnlyIn = (

@@ -7,6 +7,7 @@ import type {Mapping} from '../../core/ranges.ts';
 import {shellLine} from '../../core/shell-line.ts';
 import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import type {Network} from '../../network/network.types.ts';
+import {pathTo} from '../../network/queries/path.ts';
 import {designedFile, flawOf, type ConfigFile} from '../../scenario/config/config-file.ts';
 import {findPart} from '../parts.ts';
 import type {
@@ -90,6 +91,10 @@ export function planChange(request: ChangeRequest): Plan {
 			reason: `corosync would not start with a configuration on the way, since ${flaw}`,
 		};
 	}
+	const gap = cleanUpSteps(scope, differences).length === 0 ? null : gapIn(scope.next);
+	if (gap !== null) {
+		return {...blank, answer: 'no', reason: `once the old parts are taken away, ${gap}`};
+	}
 	const configBefore = writtenEdit(stage, designedFile(stage.cluster), first);
 	const head = {...(keysOf(patch).length > 0 && {designPatch: patch}), configBefore};
 	const plan = withSteps(blank, change, edits);
@@ -137,6 +142,18 @@ function refusalOf(
 					'too few nodes stay to carry this change. Plan it in two parts, with a design in between',
 			}
 		: null;
+}
+
+/** The proof has the old cables and addresses until its end, so they could hide that the new design does not connect. */
+function gapIn({network, cluster: {members, rings, qdevice}}: Side): string | null {
+	const ends = [...rings.flatMap(({addresses}) => addresses), ...(qdevice === null ? [] : [qdevice])];
+	for (const {device: from} of members) {
+		const lost = ends.find(({device, address}) => device !== from && pathTo(network, {from, address}) === null);
+		if (lost !== undefined) {
+			return `${from} does not reach ${lost.device} at ${lost.address}`;
+		}
+	}
+	return null;
 }
 
 /** The network, or why there is none. */
