@@ -146,9 +146,14 @@ function refusalOf(
 
 /** The proof has the old cables and addresses until its end, so they could hide that the new design does not connect. */
 function gapIn({network, cluster: {members, rings, qdevice}}: Side): string | null {
-	const ends = [...rings.flatMap(({addresses}) => addresses), ...(qdevice === null ? [] : [qdevice])];
+	const ends = [
+		...rings.flatMap(({addresses}) => addresses),
+		...(qdevice === null ? [] : [qdevice]),
+	];
 	for (const {device: from} of members) {
-		const lost = ends.find(({device, address}) => device !== from && pathTo(network, {from, address}) === null);
+		const lost = ends.find(
+			({device, address}) => device !== from && pathTo(network, {from, address}) === null,
+		);
 		if (lost !== undefined) {
 			return `${from} does not reach ${lost.device} at ${lost.address}`;
 		}
