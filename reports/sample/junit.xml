@@ -69,7 +69,7 @@ tokenMsMin: 1000</system-out>
 			<skipped message="Nodes have time to agree on a membership: With fewer than three members a short consensus timeout does no harm."/>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="services-can-move" time="0.000">
-			<skipped message="HA services can fail over, with fencing: The design has no HA services."/>
+			<skipped message="HA guests can fail over, with fencing: The design has no HA guests."/>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="ha-rules-valid" time="0.000">
 			<skipped message="The HA manager accepts all affinity rules: No guests are kept together or apart."/>
@@ -90,7 +90,7 @@ portBytes: 1500
 tunnelOverheadBytes: 66</system-out>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="path-mtu" time="0.000">
-			<system-out>Tunnels and storage fit the path MTU: Full-size packets pass on 1 path; 1 tunnel fragment larger packets, at the cost of a second packet.
+			<system-out>Tunnels and storage fit the path MTU: Full-size packets pass on 1 path; larger packets are fragmented by 1 tunnel, at the cost of a second packet.
 Evidence: static
 Source: RFC 1191 and 4821: where nobody answers that a packet was too large, it vanishes while small ones pass. Overhead of tunnels: 24 to 80 bytes (their own documentation).
 split: 1
@@ -156,7 +156,7 @@ pair: from serveur1 to serveur2</system-out>
 			<skipped message="No layer-2 loops: The design has no bridges or switches."/>
 		</testcase>
 		<testcase classname="ringproof.Reachability" name="users-reach-services" time="0.000">
-			<skipped message="Users reach every guest wherever it may run: No service of the design says where its users are."/>
+			<skipped message="Users reach every guest wherever it may run: No guest of the design says where its users are."/>
 		</testcase>
 	</testsuite>
 	<testsuite name="Redundancy" tests="5" failures="1" errors="0" skipped="4" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
@@ -185,7 +185,7 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 			<skipped message="A risk that does not decide the verdict. Corosync has no second independent link: Corosync has 1 link, so any failure on that link partitions the cluster."/>
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="services-outlive-their-storage" time="0.000">
-			<skipped message="Shared disks survive the loss of a target: No service uses a shared disk."/>
+			<skipped message="Shared disks survive the loss of a target: No guest uses a shared disk."/>
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="disk-paths-independent" time="0.000">
 			<skipped message="The paths to shared disks share no component: No shared disk has several paths."/>
@@ -207,7 +207,7 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 			<skipped message="A risk that does not decide the verdict. Votes can split evenly: 2 votes can split evenly, leaving neither side with the 2 needed for quorum."/>
 		</testcase>
 		<testcase classname="ringproof.Quorum" name="arbiter-independence" time="0.000">
-			<skipped message="The quorum device has its own failure domain: The design has no quorum device."/>
+			<skipped message="The QDevice has its own failure domain: The design has no QDevice."/>
 		</testcase>
 	</testsuite>
 	<testsuite name="Split brain" tests="5" failures="0" errors="0" skipped="4" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
@@ -230,10 +230,10 @@ scenarios: 15</system-out>
 			<skipped message="Storage replicas never diverge: The design has no replicated storage."/>
 		</testcase>
 		<testcase classname="ringproof.Split brain" name="lease-held-once" time="0.000">
-			<skipped message="Leases keep each service on one server: No service runs under a lease."/>
+			<skipped message="Leases keep each guest on one server: No guest runs under a lease."/>
 		</testcase>
 		<testcase classname="ringproof.Split brain" name="services-run-once" time="0.000">
-			<skipped message="HA services run on one server at a time: The cluster moves no services of this design."/>
+			<skipped message="HA guests run on one server at a time: The cluster moves no guests of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Split brain" name="address-held-once" time="0.000">
 			<skipped message="Each moving address has one holder at a time: The design has no moving addresses."/>
@@ -286,7 +286,7 @@ samples: 2000</system-out>
 			<skipped message="Jitter is within the limit: The design limits no jitter."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="figures-after-failure" time="0.000">
-			<skipped message="Backup paths are as good as they need to be: No failure leaves another path that is slower or loses packets."/>
+			<skipped message="Backup paths stay within the limits for latency and loss: No failure leaves another path that is slower or loses packets."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="ring-under-load" time="0.000">
 			<skipped message="Round trips stay within the limit under load: The design has no guests or storage whose traffic crosses a cable."/>
@@ -310,7 +310,7 @@ samples: 2000</system-out>
 		<testcase classname="ringproof.Recovery" name="outage-after-fault" time="0.000">
 			<failure type="requirement-missed" message="Quorum returns too late after a fault: The longest time without a working quorum was 2 min, in vpn-daemon-restarts; required: outage: max &lt; 50s. 8 faults tested; for faults that remove quorum until repaired, only the time after the repair is counted.">Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5).
 Evidence: simulated
-Source: Proxmox VE, pve-ha-manager: a node with services that has no quorum for about 50 to 60 s resets itself.
+Source: Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.
 limitMs: 50000
 longestMs: 120400
 outageMs node-crash:serveur1: 116100
@@ -323,16 +323,16 @@ outageMs vpn-daemon-restarts: 120400
 outageMs vpn-server-dies: 116100</failure>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="service-away-after-fault" time="0.000">
-			<skipped message="HA services restart within the limit: The design limits no service downtime."/>
+			<skipped message="HA guests restart within the limit: The design limits no guest downtime."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="services-come-back" time="0.000">
-			<skipped message="HA services restart after any single failure: The cluster moves no services of this design."/>
+			<skipped message="HA guests restart after any single failure: The cluster moves no guests of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="shutdowns-proceed" time="0.000">
 			<skipped message="Nodes can be emptied for a reboot: No scenario shut a node down in maintenance mode or under the `migrate` policy."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="resets-leave-a-cluster" time="0.000">
-			<skipped message="Fenced services have a node to move to: Nothing resets nodes of this design."/>
+			<skipped message="Fenced guests have a node to move to: Nothing resets nodes of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="fencing-reaches-lost-nodes" time="0.000">
 			<skipped message="Lost nodes can be fenced after any single failure: No fence device has to be reached in this design."/>
@@ -355,7 +355,7 @@ slowestMs: 120400</system-out>
 			<skipped message="Corosync re-forms before the watchdog fires: No watchdog resets nodes of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="qdevice-vs-sbd" time="0.000">
-			<skipped message="The quorum device answers before sbd’s watchdog fires: The design does not combine a quorum device with diskless sbd."/>
+			<skipped message="The QDevice answers before sbd’s watchdog fires: The design does not combine a QDevice with diskless sbd."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="sbd-settings" time="0.000">
 			<skipped message="The timeouts of sbd and Pacemaker match: The design does not use sbd."/>
@@ -382,7 +382,7 @@ Source: IEEE 802.1AX, 6.4.15 (2 s before a cable is attached), 802.1D (twice 15 
 readyMs: 0</system-out>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="leases-move" time="0.000">
-			<skipped message="Leased services restart where the disk is reachable: No service runs under a lease."/>
+			<skipped message="Leased guests restart where the disk is reachable: No guest runs under a lease."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="hung-storage-vs-watchdog" time="0.000">
 			<skipped message="Hung I/O fails before the watchdog fires: No watchdog guards leases on a shared disk."/>
@@ -515,7 +515,7 @@ Loss of the uplink of uplink2</system-out>
 Outage of the provider hoster</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="arbiter-dies: Failure of the quorum device" time="0.000">
-			<skipped message="The scenario is about a quorum device; the design has none."/>
+			<skipped message="The scenario is about a QDevice; the design has none."/>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="node-crash:serveur1: Power loss of one node: serveur1" time="123.364">
 			<system-out>no quorum until the repair; all joined again 1 min 56 s after the repair

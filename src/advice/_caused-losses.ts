@@ -4,7 +4,7 @@ import {tableFailuresOf} from '../impact/catalogue/failures.ts';
 import {violatingPairs} from '../impact/combinations.ts';
 import {type Cause, type Loss, type Row, stopsMoreThanGuests} from '../impact/consequence.types.ts';
 import {type Forecast, forecastLosses, forecastOf} from '../impact/cost.ts';
-import {demandOn, leftToPeople, tooMuch} from '../impact/demands.ts';
+import {demandOn, leftToPeople, beyondDemand} from '../impact/demands.ts';
 import {damageOf} from '../impact/forecast/damage.ts';
 import type {After} from '../impact/guests.ts';
 import {rootLosses} from '../impact/causes.ts';
@@ -65,9 +65,9 @@ function harmfulOf(
 ): readonly Loss[] {
 	const {survival} = network.requirements;
 	return isRequired
-		? tooMuch(losses, demandOn(survival, failure), survival)
+		? beyondDemand(losses, demandOn(survival, failure), survival)
 		: [
-				...tooMuch(losses, 'restart', survival),
+				...beyondDemand(losses, 'restart', survival),
 				...leftToPeople(losses, 'restart'),
 				...losses.filter(stopsMoreThanGuests),
 			];

@@ -244,7 +244,7 @@ const NO_REPAIR: Readonly<Record<string, string>> = {
 	'resolved-names':
 		'The names are set in /etc/hosts on the nodes: correct them there, and under `hosts`.',
 	'service-away-after-fault':
-		'The timeouts of the HA manager are fixed; a faster failover needs a second instance of the service.',
+		'The timeouts of the HA manager are fixed; a faster failover needs a second instance of the guest.',
 	'storage-host':
 		'The store lives on machines that this failure takes; another kind of storage is a decision of its own.',
 	'ha-rules-valid':

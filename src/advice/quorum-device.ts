@@ -21,7 +21,7 @@ type Place = {
 };
 
 const WEAKENS =
-	'For 2.6 to 4 s after a partition (measured), both sides can hold its vote; fence nodes before services move.';
+	'For 2.6 to 4 s after a partition (measured), both sides can hold its vote; fence nodes before guests move.';
 
 /** An even number of votes gets one more, from a machine that runs neither corosync nor guests. */
 export const quorumDevice: Change = {

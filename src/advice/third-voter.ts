@@ -24,7 +24,7 @@ export const thirdVoter: Change = {
 			{
 				id: 'third-voter',
 				title: `Add a node, ${name}, wired like ${template}.`,
-				costs: 'One more server; it need not run services.',
+				costs: 'One more server; it need not run guests.',
 				monthlyEur: price ?? null,
 				weakens: null,
 				purchase: {servers: 1},

@@ -32,6 +32,7 @@ export const options = (own: Signature = {}): z.ZodType =>
 		file: z.string(),
 		seed: z.number(),
 		clock: callback,
+		workers: callback,
 		hireCrew: callback,
 		onProgress: callback,
 		signal: made('an AbortSignal', ['aborted']),
@@ -119,7 +120,9 @@ function readArguments(name: string, signature: Signature, given: readonly unkno
 				`\`${name}\` has no option \`${key}\`, and ignores it. ${suggest(key, Object.keys(shape), 'Options')}`,
 			);
 		}
-		return Object.fromEntries(entries);
+		const {hireCrew, ...read} = Object.fromEntries(entries);
+		// `hireCrew` is the released name of `workers`.
+		return hireCrew === undefined ? read : {workers: hireCrew, ...read};
 	};
 	const args = Object.entries(signature).map(([parameter, schema], index) => {
 		const value = given[index];

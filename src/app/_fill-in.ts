@@ -1,7 +1,7 @@
 /** What a live lab cannot run, such as Proxmox VE's HA manager, comes from simulated runs of the same faults. */
 import type {Engine} from '../engine/engine.types.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import {measuresRoundTrips} from '../scenario/measuring.ts';
 import {createSimulator} from '../simulator/simulator.ts';
 import type {PlannedWork} from './_run-planned.ts';
@@ -16,7 +16,7 @@ export const isFillIn = ({id}: {readonly id: string}): boolean => id.endsWith(SU
 export async function fillIn(
 	lab: Engine,
 	{network, plans, signal, onProgress}: PlannedWork,
-	{seed, hireCrew}: {readonly seed: number; readonly hireCrew: HireCrew | undefined},
+	{seed, workers}: {readonly seed: number; readonly workers: StartWorkers | undefined},
 ): Promise<readonly ScenarioRun[]> {
 	const engineWith = (chosen: number): Promise<Engine> =>
 		Promise.resolve(createSimulator({network, seed: chosen, onProgress: () => undefined}));
@@ -28,7 +28,7 @@ export async function fillIn(
 	// All plans, so that each run is the one that `--engine simulator` makes with this seed.
 	const {runs} = await simulate(
 		{network, plans, signal, onProgress: () => undefined},
-		{seed, engineWith, hireCrew, triesOtherSeeds: true},
+		{seed, engineWith, workers, triesOtherSeeds: true},
 	);
 	onProgress({kind: 'end', status: 'completed', reason: null});
 	const measured = new Set(plans.filter(measuresRoundTrips).map(({id}) => id));

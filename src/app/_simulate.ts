@@ -1,7 +1,7 @@
 /** Planned scenarios in the simulator, in this thread or in a worker pool: the runs are the same. */
 import type {Engine} from '../engine/engine.types.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import {createJobRunner, jobsOf, type RunJob, type ScenarioJob} from '../scenario/isolated.ts';
 import {tryOtherSeeds} from './_other-seeds.ts';
 import {messageOf, reportRun, type PlannedWork} from './_run-planned.ts';
@@ -9,18 +9,18 @@ import {messageOf, reportRun, type PlannedWork} from './_run-planned.ts';
 type Options = {
 	readonly seed: number;
 	readonly engineWith: (seed: number) => Promise<Engine>;
-	readonly hireCrew: HireCrew | undefined;
+	readonly workers: StartWorkers | undefined;
 	/** Whether runs that fail, or pass narrowly, are repeated with other seeds. */
 	readonly triesOtherSeeds: boolean;
 };
 
 export async function simulate(
 	work: PlannedWork,
-	{seed, engineWith, hireCrew, triesOtherSeeds}: Options,
+	{seed, engineWith, workers, triesOtherSeeds}: Options,
 ): Promise<{readonly runs: readonly ScenarioRun[]; readonly notes: readonly string[]}> {
 	const {network, plans} = work;
 	const jobs = jobsOf(plans, seed);
-	const pool = hireCrew?.({network, seed});
+	const pool = workers?.({network, seed});
 	const run: RunJob = pool?.ask ?? createJobRunner(network, engineWith);
 	try {
 		const runs = await inOrder(jobs, pool === undefined ? run : queueAll(jobs, run), work);

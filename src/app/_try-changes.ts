@@ -10,7 +10,7 @@ import {blockingProblems, type Problem, problemsOf} from '../advice/_problems.ts
 import {repairsFor} from '../advice/index.ts';
 import {quorumConfigOf} from '../cluster/votequorum/section.ts';
 import {specOf} from '../design/load-design.ts';
-import type {Crew} from '../explore/run/crew.types.ts';
+import type {WorkerPool} from '../explore/run/worker-pool.types.ts';
 import {stopsMoreThanGuests} from '../impact/consequence.types.ts';
 import type {Network} from '../network/network.types.ts';
 import {judge, type Judgement} from '../scoring/judge.ts';
@@ -20,7 +20,7 @@ import type {Design} from './design.ts';
 
 export type TryRequest = {
 	readonly design: Design;
-	readonly crew: Crew;
+	readonly pool: WorkerPool;
 	/** Single changes only. */
 	readonly alone: boolean;
 	readonly onProgress: (done: number, total: number) => void;
@@ -78,7 +78,7 @@ export async function tryChanges(request: TryRequest): Promise<Tried> {
 	const forecast = forecastOf({spec: specOf(text), network}, []);
 	let base = forecast;
 	if (!isLarge || forecast.problems.length === 0) {
-		const judgement = await proofOf(request.crew, network);
+		const judgement = await proofOf(request.pool, network);
 		base = {...forecast, judgement, problems: blockingProblems(network, judgement), text};
 	}
 	const search: Search = {
@@ -95,9 +95,9 @@ export async function tryChanges(request: TryRequest): Promise<Tried> {
 }
 
 /** No scenario can run where corosync refuses its configuration. */
-async function proofOf(crew: Crew, network: Network): Promise<Judgement> {
+async function proofOf(pool: WorkerPool, network: Network): Promise<Judgement> {
 	const starts = network.cluster === null || quorumConfigOf(network.cluster).ok;
-	return starts ? crew.ask({kind: 'prove', network}) : judge({network, runs: []});
+	return starts ? pool.ask({kind: 'prove', network}) : judge({network, runs: []});
 }
 
 async function findRepairs(search: Search): Promise<void> {
@@ -234,7 +234,7 @@ async function proveAll(
 				return [];
 			}
 			const {text, network} = changed;
-			const judgement = await proofOf(search.crew, network);
+			const judgement = await proofOf(search.pool, network);
 			const candidate = {
 				design: {spec, network},
 				proposals,

@@ -1,6 +1,6 @@
 /** Which changes turn a design's verdict, what they repair, cost and weaken. */
 import {workAlone} from '../explore/run/alone.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import {rttGateMs} from '../network/rtt-gate.ts';
 import {byEffort} from './_effort.ts';
 import {lineDiff} from './_line-diff.ts';
@@ -20,7 +20,9 @@ export type AdviseOptions = {
 	/** Which of the turning sets `changedText` and `patch` are of, from 1; default: the first. */
 	readonly choose?: number;
 	/** Who simulates; default: this thread alone. `ringproof/node` has threads for every core. */
-	readonly hireCrew?: HireCrew;
+	readonly workers?: StartWorkers;
+	/** An older name of `workers`. */
+	readonly hireCrew?: StartWorkers;
 	readonly onProgress?: OnProgress;
 };
 
@@ -37,13 +39,13 @@ export async function advise(
 	source: string | Design,
 	options: AdviseOptions = {},
 ): Promise<Advised> {
-	const {seed = 1, alone = false, hireCrew = workAlone, onProgress = () => undefined} = options;
+	const {seed = 1, alone = false, workers = workAlone, onProgress = () => undefined} = options;
 	const design = openDesign(source, options.file);
-	await using crew = hireCrew({network: design.network, seed});
+	await using pool = workers({network: design.network, seed});
 	onProgress({kind: 'begin', title: `changes to ${design.network.name}`});
 	const tried = await tryChanges({
 		design,
-		crew,
+		pool,
 		alone,
 		onProgress: (done, total) => onProgress({kind: 'share', done, total}),
 	});

@@ -8,7 +8,7 @@ import {
 import {findingsOf} from '../explore/conclude/findings.ts';
 import {PROPERTY_TITLES} from '../explore/random/properties.ts';
 import {scenarioText} from '../explore/random/scenario-text.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import type {SearchOptions} from '../explore/run/search-plan.ts';
 import {EXPLORATION_SCHEMA_VERSION, type Exploration} from '../scoring/exploration.schema.ts';
 import {type Design, identityOf} from './design.ts';
@@ -27,7 +27,7 @@ export type WholeSearch = Searched & {
 	readonly command: string;
 	/** Where the scenarios of what was found will stand: the commands that replay them name it. */
 	readonly folder: string;
-	readonly hireCrew: HireCrew;
+	readonly workers: StartWorkers;
 	readonly onProgress: OnProgress;
 };
 
@@ -84,13 +84,13 @@ export async function concludeSearch(search: WholeSearch): Promise<Explored> {
 }
 
 async function shrunkViolations(search: WholeSearch): Promise<readonly FoundViolation[]> {
-	const {design, options, answers, hireCrew, onProgress} = search;
+	const {design, options, answers, workers, onProgress} = search;
 	if (options.schedules === 0) {
 		return [];
 	}
-	await using crew = hireCrew({network: design.network, seed: options.seed});
+	await using pool = workers({network: design.network, seed: options.seed});
 	onProgress({kind: 'begin', title: 'shrinking what was violated'});
-	const found = await shrinkViolations({network: design.network, options, answers, crew});
+	const found = await shrinkViolations({network: design.network, options, answers, pool});
 	onProgress({kind: 'end', status: 'completed', reason: null});
 	return found;
 }

@@ -1,6 +1,6 @@
 /** Every failure of a design and every pair of them, the worst sequences, the smallest causes. */
 import {workAlone} from '../explore/run/alone.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import type {SearchOptions} from '../explore/run/search-plan.ts';
 import {type Clock, platformClock} from './_clock.ts';
 import {shellLine} from './_shell-line.ts';
@@ -13,7 +13,9 @@ export type ExploreOptions = Partial<SearchOptions> & {
 	/** Where the text stands, for messages and reports. */
 	readonly file?: string;
 	/** Who simulates; default: this thread alone. `ringproof/node` has threads for every core. */
-	readonly hireCrew?: HireCrew;
+	readonly workers?: StartWorkers;
+	/** An older name of `workers`. */
+	readonly hireCrew?: StartWorkers;
 	readonly clock?: Clock;
 	readonly signal?: AbortSignal;
 	readonly onProgress?: OnProgress;
@@ -25,13 +27,13 @@ export async function explore(
 	options: ExploreOptions = {},
 ): Promise<Explored> {
 	const {depth = 2, simulate = 'timed', schedules = 0, seed = 1} = options;
-	const {hireCrew = workAlone, clock = platformClock, signal} = options;
+	const {workers = workAlone, clock = platformClock, signal} = options;
 	const {onProgress = () => undefined} = options;
 	const startedAtMs = clock();
 	const design = openDesign(source, options.file);
 	const wanted = {depth, simulate, schedules, seed};
 	const possible = await affordable(design, wanted, onProgress);
-	const found = await search(design, {options: possible, hireCrew, signal, onProgress});
+	const found = await search(design, {options: possible, workers, signal, onProgress});
 	// Its algebra is a large part of the program, which nobody else has a use for.
 	const {concludeSearch} = await import('./conclude-search.ts');
 	return concludeSearch({
@@ -44,7 +46,7 @@ export async function explore(
 		versions: {},
 		command: exploreCommand(design.file, wanted),
 		folder: '.',
-		hireCrew,
+		workers,
 		onProgress,
 	});
 }

@@ -1,7 +1,7 @@
 /** What only Node has for the use cases: the live lab, and threads for every core. */
 import {createDockerEngine} from '../docker/engine.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
-import {hireCrew} from '../explore/run/crew.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
+import {startWorkers} from '../explore/run/worker-pool.ts';
 import {dockerHost} from '../files/docker-context.ts';
 import {checkedAsync, design, options} from './_arguments.ts';
 import type {Design} from './design.ts';
@@ -25,4 +25,4 @@ export const startLab = checkedAsync(
 );
 
 /** For `explore` and `advise`. */
-export const allCores: HireCrew = setting => hireCrew(setting, null);
+export const allCores: StartWorkers = setting => startWorkers(setting, null);

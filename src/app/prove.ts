@@ -3,7 +3,7 @@ import {quorumConfigOf} from '../cluster/votequorum/section.ts';
 import type {CableId} from '../core/ids.ts';
 import type {Capture, Engine, EngineOptions} from '../engine/engine.types.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import type {ReportInput} from '../report/report.types.ts';
 import {planNamed} from '../scenario/plan-tests.ts';
 import {planRuns} from '../scenario/plan.ts';
@@ -40,7 +40,9 @@ export type ProveOptions = {
 	/** Default: the simulator. `ringproof/node` has the live lab. */
 	readonly engine?: MakeEngine;
 	/** Worker threads for the simulator, such as `allCores` of `ringproof/node`; the result is the same. Default: none. */
-	readonly hireCrew?: HireCrew;
+	readonly workers?: StartWorkers;
+	/** An older name of `workers`. */
+	readonly hireCrew?: StartWorkers;
 	/** The same seed gives the same faults, and in the simulator the same result to the byte. */
 	readonly seed?: number;
 	/** Cables whose packets are wanted. */
@@ -89,7 +91,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 		...DEFAULTS,
 		...options,
 	};
-	const {signal, onBroken, hireCrew, seeds} = options;
+	const {signal, onBroken, workers, seeds} = options;
 	const scenarios = namedScenarios(options);
 	const startedAtMs = clock();
 	const design = designFor(openDesign(source, options.file), scenarios);
@@ -105,9 +107,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 	const work = {plans, network, onProgress, signal, onBroken};
 	const {kind, evidence} = engine;
 	const simulated =
-		kind === 'docker' && scenarios === undefined
-			? await fillIn(engine, work, {seed, hireCrew})
-			: [];
+		kind === 'docker' && scenarios === undefined ? await fillIn(engine, work, {seed, workers}) : [];
 	const ran =
 		kind === 'simulator'
 			? {
@@ -117,7 +117,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 					...(await simulate(work, {
 						seed,
 						engineWith,
-						hireCrew,
+						workers,
 						triesOtherSeeds: scenarios === undefined,
 					})),
 				}

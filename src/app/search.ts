@@ -1,6 +1,6 @@
 /** The answers of a search: every failure and every pair of them, and random schedules; all of it, or one part of many. */
 import {invalidInput} from '../core/errors.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import {planSearch, type SearchOptions, type SearchPlan} from '../explore/run/search-plan.ts';
 import {runSearch, type SearchWork} from '../explore/run/search.ts';
 import {type Shard, WHOLE_SEARCH} from '../explore/run/shard.ts';
@@ -16,7 +16,7 @@ export type Search = {
 	readonly options: SearchOptions;
 	/** Default: made from the options. */
 	readonly plan?: SearchPlan;
-	readonly hireCrew: HireCrew;
+	readonly workers: StartWorkers;
 	readonly shard?: Shard;
 	/** What an earlier run of the same search has found. */
 	readonly known?: Answers;
@@ -34,17 +34,17 @@ export type Searched = {
 };
 
 export async function search(design: Design, work: Search): Promise<Searched> {
-	const {options, hireCrew, signal, onProgress, shard = WHOLE_SEARCH} = work;
+	const {options, workers, signal, onProgress, shard = WHOLE_SEARCH} = work;
 	const {network} = design;
 	const plan = work.plan ?? requirePlan(design, options);
-	await using crew = hireCrew({network, seed: options.seed});
+	await using pool = workers({network, seed: options.seed});
 	const run = async (title: string, tasks: readonly Task[], known: Answers): Promise<Answers> => {
 		if (tasks.every(task => known.has(keyOf(task)))) {
 			return known;
 		}
 		onProgress({kind: 'begin', title});
 		const answers = await runSearch({
-			...{tasks, shard, known, crew, signal},
+			...{tasks, shard, known, pool, signal},
 			keep: work.keep ?? (() => Promise.resolve()),
 			onProgress: ({done, total}) => onProgress({kind: 'share', done, total}),
 		});
@@ -53,7 +53,7 @@ export async function search(design: Design, work: Search): Promise<Searched> {
 	};
 	// The longest job goes first, so that the other threads have work meanwhile.
 	const proving =
-		shard.count > 1 || options.simulate === 'none' ? null : crew.ask({kind: 'prove', network});
+		shard.count > 1 || options.simulate === 'none' ? null : pool.ask({kind: 'prove', network});
 	// Its failure is thrown below.
 	proving?.catch(() => undefined);
 	const known = work.known ?? new Map();
@@ -76,7 +76,7 @@ export function requirePlan(
 		throw invalidInput([
 			{
 				code: 'nothing-to-explore',
-				message: `The design \`${file}\` has neither a corosync cluster nor storage nor services, or a quorum section that corosync would refuse.`,
+				message: `The design \`${file}\` has neither a corosync cluster nor storage nor guests, or a quorum section that corosync would refuse.`,
 				remedy: 'Run `ringproof check` for the details.',
 			},
 		]);

@@ -6,7 +6,7 @@ import {decoderFor, encodeLike} from '../core/encoding.ts';
 import {EXIT, usage} from '../core/errors.ts';
 import {stableJson} from '../core/stable-json.ts';
 import {visibleLine} from '../core/visible.ts';
-import {hireCrew} from '../explore/run/crew.ts';
+import {startWorkers} from '../explore/run/worker-pool.ts';
 import {readBytes} from '../files/read.ts';
 import {writeWhole} from '../files/write.ts';
 import {withRttGate} from '../network/rtt-gate.ts';
@@ -48,7 +48,7 @@ export async function adviseDesign(
 		seed,
 		alone,
 		choose,
-		hireCrew: setting => hireCrew(setting, workers),
+		workers: setting => startWorkers(setting, workers),
 		onProgress: tellProgress(createProgress(terminal, {quiet})),
 	});
 	requireChoice(found, choose);

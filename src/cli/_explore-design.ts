@@ -2,8 +2,8 @@
 import {exploreCommand} from '../app/explore.ts';
 import {affordable, requirePlan, search, type Searched} from '../app/search.ts';
 import {EXIT, RingproofError} from '../core/errors.ts';
-import {hireCrew} from '../explore/run/crew.ts';
-import type {HireCrew} from '../explore/run/crew.types.ts';
+import {startWorkers} from '../explore/run/worker-pool.ts';
+import type {StartWorkers} from '../explore/run/worker-pool.types.ts';
 import type {SearchOptions} from '../explore/run/search-plan.ts';
 import {parseShard, type Shard, shardFromEnvironment, WHOLE_SEARCH} from '../explore/run/shard.ts';
 import {removeFile, requireWritable} from '../files/write.ts';
@@ -38,7 +38,7 @@ export async function exploreDesign(
 	await requireWritable(out);
 	progress.begin('forecasting the failures');
 	const options = await affordable(design, optionsOf(flags), onProgress);
-	const crew: HireCrew = setting => hireCrew(setting, workers);
+	const pool: StartWorkers = setting => startWorkers(setting, workers);
 	return interruptible(terminal, async guard => {
 		const version = await toolVersion();
 		const beganAtMs = performance.now();
@@ -51,7 +51,7 @@ export async function exploreDesign(
 				`Going on with ${String(journal.known.size)} answers of an interrupted search.`,
 			);
 		}
-		const work = {options, hireCrew: crew, onProgress};
+		const work = {options, workers: pool, onProgress};
 		const searched = await search(design, {...work, ...journal, plan, shard});
 		const durationMs = performance.now() - beganAtMs;
 		if (shard.count > 1) {

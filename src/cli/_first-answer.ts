@@ -16,7 +16,7 @@ const CHANGES_SHOWN = 8;
 /** `null`: the simulator lacks something for the design, so the live lab speaks alone. */
 export async function simulateFirst(
 	design: Design,
-	options: Pick<ProveOptions, 'scenarios' | 'seed' | 'seeds' | 'every' | 'hireCrew' | 'onProgress'>,
+	options: Pick<ProveOptions, 'scenarios' | 'seed' | 'seeds' | 'every' | 'workers' | 'onProgress'>,
 ): Promise<Result | null> {
 	try {
 		return (await prove(design, options)).result;

@@ -17,8 +17,8 @@ import {tellProgress} from './text/tell-progress.ts';
 import {shellLine} from '../app/_shell-line.ts';
 import {tellExploration} from './text/tell-exploration.ts';
 import type {Terminal} from './text/terminal.ts';
-import {hireCrew} from '../explore/run/crew.ts';
-import type {CrewSetting} from '../explore/run/crew.types.ts';
+import {startWorkers} from '../explore/run/worker-pool.ts';
+import type {PoolSetting} from '../explore/run/worker-pool.types.ts';
 
 export type MergeFlags = {
 	readonly confirm?: 'docker';
@@ -50,7 +50,7 @@ export async function mergeParts(
 	return interruptible(terminal, async guard => {
 		const work = {
 			options,
-			hireCrew: (setting: CrewSetting) => hireCrew(setting, null),
+			workers: (setting: PoolSetting) => startWorkers(setting, null),
 			onProgress: tellProgress(createProgress(terminal, {quiet})),
 		};
 		const searched = await search(design, {...work, plan, known: answers});

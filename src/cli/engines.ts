@@ -59,12 +59,12 @@ const SERVERS_FOR_THREADS = 7;
 const THREADS_MAX = 8;
 
 /** The simulator's worker pool, where one pays. */
-export async function workersFor({devices}: Network): Promise<Pick<ProveOptions, 'hireCrew'>> {
+export async function workersFor({devices}: Network): Promise<Pick<ProveOptions, 'workers'>> {
 	if (devices.filter(({kind}) => kind === 'server').length < SERVERS_FOR_THREADS) {
 		return {};
 	}
-	const {hireCrew} = await import('../explore/run/crew.ts');
-	return {hireCrew: setting => hireCrew(setting, Math.min(THREADS_MAX, availableParallelism()))};
+	const {startWorkers} = await import('../explore/run/worker-pool.ts');
+	return {workers: setting => startWorkers(setting, Math.min(THREADS_MAX, availableParallelism()))};
 }
 
 const LABS_MAX = 3;

@@ -185,7 +185,7 @@ function leaseLacks({workload}: Network): readonly Lack[] {
 		? [
 				{
 					what: 'the watchdog beneath sanlock’s leases',
-					why: 'a container has no watchdog device; a server whose services do not end is not reset.',
+					why: 'a container has no watchdog device; a server whose guests do not end is not reset.',
 					remedy: 'Take what the watchdog does from the simulator.',
 					isPartial: true,
 				},

@@ -91,13 +91,6 @@ export function inOrder(events: readonly HistoryEvent[]): readonly HistoryEvent[
 	return events.toSorted((a, b) => a.atMs - b.atMs || a.seq - b.seq);
 }
 
-/** How long a node was without quorum in all, from its point of view, while its corosync ran. */
-export function withoutQuorumMs(timeline: NodeTimeline): number {
-	return timeline.spans
-		.filter(span => span.state === 'running' && span.quorum !== 'yes')
-		.reduce((sum, span) => sum + span.toMs - span.fromMs, 0);
-}
-
 function phaseSpans(events: readonly HistoryEvent[], endMs: number): RunTimeline['phases'] {
 	const spans: (Span & {phase: string})[] = [];
 	for (const event of events) {

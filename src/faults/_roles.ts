@@ -85,7 +85,7 @@ export const ROLES: Readonly<Record<string, Role>> = {
 	},
 	arbiter: {
 		describes:
-			"the machine that runs the quorum device's server; without one the machine of a volume's arbiter brick",
+			"the machine that runs the QDevice's server; without one the machine of a volume's arbiter brick",
 		find: network => {
 			const volume = network.workload.gluster.find(({arbiter}) => arbiter);
 			const device = network.cluster?.qdevice?.device ?? volume?.bricks.at(-1)?.device;

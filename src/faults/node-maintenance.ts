@@ -7,7 +7,7 @@ export const nodeMaintenance = defineFault({
 	kind: 'node-maintenance',
 	title: 'Maintenance mode of',
 	description:
-		'`ha-manager crm-command node-maintenance enable`: highly available services move to other servers while they run, and return when the fault ends. What the HA manager does not run stays.',
+		'`ha-manager crm-command node-maintenance enable`: highly available guests move to other servers while they run, and return when the fault ends. What the HA manager does not run stays.',
 	accepts: ['node'],
 	params: z.strictObject({}),
 	start({network, targets}) {
@@ -16,7 +16,7 @@ export const nodeMaintenance = defineFault({
 		if (stranger !== undefined) {
 			throw notRealisable(
 				`No HA manager runs on "${stranger}", which could empty it.`,
-				'Make a service `highlyAvailable`, or shut the server down with `node-stop`.',
+				'Make a guest `highlyAvailable`, or shut the server down with `node-stop`.',
 			);
 		}
 		return devices.map(device => ({kind: 'maintenance', device}));

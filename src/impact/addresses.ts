@@ -9,7 +9,7 @@ import {portKey} from '../network/queries/lookup.ts';
 import {hearersOf} from '../network/queries/path.ts';
 import {NOTHING_REMOVED, type Removal} from '../network/queries/removal.ts';
 import type {FloatingAddress} from '../network/workload.types.ts';
-import type {Loss} from './consequence.types.ts';
+import {excusedIf, type Loss} from './consequence.types.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 
 export function addressLosses(network: Network, {damage}: Failure): readonly Loss[] {
@@ -22,7 +22,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 		const common = {
 			aspect: 'addresses',
 			subject: address.name,
-			expected: false,
+			excuse: 'none',
 			lastsMs: null,
 		} as const;
 		const groups = groupsOf(network, address, removal);
@@ -36,7 +36,7 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 		const isCore = groups.some(({holders}) => holders.length > 1);
 		if (reached.length === 0 && before.length > 0 && !isCore) {
 			const text = `${address.address} is unreachable`;
-			return [{...common, expected: isUsersNetwork(groups), consequence: 'down', text}];
+			return [{...common, excuse: excusedIf(isUsersNetwork(groups)), consequence: 'down', text}];
 		}
 		return [];
 	});

@@ -3,7 +3,7 @@ import {pushAll} from '../core/lists.ts';
 import {onceEach} from '../core/once-each.ts';
 import type {Network} from '../network/network.types.ts';
 import {type Forecast, forecastLosses, forecastOf} from './cost.ts';
-import {demandOn, tooMuch} from './demands.ts';
+import {demandOn, beyondDemand} from './demands.ts';
 import {combine} from './catalogue/combine.ts';
 import {isSmallPart} from './catalogue/failures.ts';
 
@@ -17,7 +17,7 @@ export const violatingPairs = onceEach((network: Network): readonly Forecast[] =
 		return [];
 	}
 	const violates = ({failure, losses}: Forecast): boolean =>
-		tooMuch(losses, demandOn(survival, failure), survival).length > 0;
+		beyondDemand(losses, demandOn(survival, failure), survival).length > 0;
 	const singles = (forecastLosses(network) ?? [])
 		.filter(one => !violates(one) && !isSmallPart(one.failure))
 		.map(({failure}) => failure);

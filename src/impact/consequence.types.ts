@@ -46,18 +46,26 @@ export const CAUSES = [
 
 export type Cause = (typeof CAUSES)[number];
 
+/**
+ * Why a loss may be within the requirements. `never-promised`: the guest ran on what failed and does not move by itself, or a frozen
+ * cluster has lost no server, so that nothing has to be started meanwhile. `manual-start`: the guest should have moved by itself and
+ * did not, but people can start it elsewhere.
+ */
+export type Excuse = 'none' | 'never-promised' | 'manual-start';
+
+export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
+
+/** For a guest that is down, and that people can start elsewhere. */
+export const startableExcuse = ({isManaged}: {readonly isManaged: boolean}): Excuse =>
+	isManaged ? 'manual-start' : 'never-promised';
+
 /** One thing that a failure costs. */
 export type Loss = {
 	readonly aspect: Aspect;
 	readonly consequence: Consequence;
 	/** A guest, a store, an address, or `cluster`. */
 	readonly subject: string;
-	/**
-	 * It ran on what failed, and nobody promised that it moves by itself: its owner expects this. `by-hand`: it should have moved
-	 * by itself and did not, but people can start it elsewhere. Of a frozen cluster: no machine was lost, so that nothing has to be
-	 * started meanwhile.
-	 */
-	readonly expected: boolean | 'by-hand';
+	readonly excuse: Excuse;
 	/** Why, in words that follow "pve1 fails:". */
 	readonly text: string;
 	/** The same of several subjects, in words that follow their names: `are cut off from ceph`. */

@@ -7,7 +7,7 @@ import {fenceAgentOf, isFencedFirst} from '../network/queries/fencing.ts';
 import {haManagerOf} from '../network/queries/moved-services.ts';
 import {NOTHING_REMOVED} from '../network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
-import type {Loss} from './consequence.types.ts';
+import {excusedIf, type Loss} from './consequence.types.ts';
 import {type After, guestLosses, resetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from './votes.ts';
@@ -126,7 +126,7 @@ function managementLosses(
 	const common = {
 		aspect: 'management',
 		subject: 'cluster',
-		expected: !losesMember(network, dead),
+		excuse: excusedIf(!losesMember(network, dead)),
 		lastsMs: null,
 	} as const;
 	const reset = resetNodes(network, {standing, removal});
@@ -169,12 +169,12 @@ function splitLoss(
 	if (isFencedFirst(network.cluster) && reset.size > 0) {
 		const isAnyLeft = [...quorate].some(member => !reset.has(member));
 		const text = `${[...reset].join(' and ')} ${network.cluster?.fencing?.agent === 'fence_ipmilan' ? 'fence each other' : 'are both reset by sbd'}`;
-		return isAnyLeft ? [] : [{expected: false, consequence: 'frozen', text}];
+		return isAnyLeft ? [] : [{excuse: 'none', consequence: 'frozen', text}];
 	}
 	if (!sharesAnything(network)) {
 		const text = 'two partitions have quorum at once: what is changed on one of them is lost later';
-		return [{expected: true, consequence: 'frozen', text}];
+		return [{excuse: 'never-promised', consequence: 'frozen', text}];
 	}
-	const text = 'two partitions have quorum at once, and each starts the other’s services';
+	const text = 'two partitions have quorum at once, and each starts the other’s guests';
 	return [{consequence: 'corrupts', text}];
 }

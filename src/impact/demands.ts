@@ -26,27 +26,27 @@ export function wholeOf(id: string): string {
  * reach of a server that runs it leaves alone, however the design is built. So it is no broken promise, but worth a word.
  */
 export function leftToPeople(losses: readonly Loss[], demand: Survival): readonly Loss[] {
-	return demand === 'restart' ? losses.filter(({expected}) => expected === 'by-hand') : [];
+	return demand === 'restart' ? losses.filter(({excuse}) => excuse === 'manual-start') : [];
 }
 
 /** What of these losses is more than the owner has to take. */
-export function tooMuch(
+export function beyondDemand(
 	losses: readonly Loss[],
 	demand: Survival,
 	{backWithinMs}: Pick<SurvivalDemands, 'backWithinMs'>,
 ): readonly Loss[] {
-	return losses.filter(({consequence, expected, lastsMs}) => {
+	return losses.filter(({consequence, excuse, lastsMs}) => {
 		switch (consequence) {
 			case 'unnoticed':
 				return false;
 			case 'corrupts':
 				return true;
 			case 'frozen':
-				return demand === 'restart' || (demand === 'run' && expected === false);
+				return demand === 'restart' || (demand === 'run' && excuse === 'none');
 			case 'interrupted':
 				return demand !== 'accept' && lastsMs !== null && lastsMs > backWithinMs;
 			case 'down':
-				return demand !== 'accept' && expected === false;
+				return demand !== 'accept' && excuse === 'none';
 		}
 	});
 }

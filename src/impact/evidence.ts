@@ -26,7 +26,7 @@ const bySubject = (losses: readonly Loss[]) => new Map(losses.map(loss => [keyOf
 
 export function costOf(network: Network, forecast: Forecast, seen: readonly Observation[]): Cost {
 	const told = evidenceBySubject(network, seen);
-	const expected = bySubject(forecast.losses);
+	const predicted = bySubject(forecast.losses);
 	const observed = seen.flatMap(observation => {
 		const {evidence} = observation.run;
 		return observedLosses(network, observation)
@@ -36,7 +36,7 @@ export function costOf(network: Network, forecast: Forecast, seen: readonly Obse
 					loss.consequence === 'corrupts' ||
 					told.get(keyOf(loss)) !== 'measured',
 			)
-			.map(loss => ({...explained(loss, expected.get(keyOf(loss))), evidence}));
+			.map(loss => ({...explained(loss, predicted.get(keyOf(loss))), evidence}));
 	});
 	const untested = forecast.losses.filter(
 		loss => loss.forecastOnly === true || !told.has(keyOf(loss)),
@@ -84,7 +84,7 @@ function explained(loss: Loss, forecast: Loss | undefined): Loss {
 				text: forecast.text,
 				plural: forecast.plural,
 				cause: forecast.cause,
-				expected: forecast.expected !== false && loss.expected,
+				excuse: forecast.excuse === 'none' ? 'none' : loss.excuse,
 			}
 		: loss;
 }
@@ -102,7 +102,7 @@ function worstBySubject(losses: readonly Loss[]): readonly Loss[] {
 
 function replaces(loss: Loss, known: Loss): boolean {
 	return loss.consequence === known.consequence && loss.lastsMs === known.lastsMs
-		? loss.expected === false && known.expected !== false
+		? loss.excuse === 'none' && known.excuse !== 'none'
 		: isWorse(loss, known);
 }
 
@@ -111,8 +111,8 @@ function replaces(loss: Loss, known: Loss): boolean {
  * durations and whatever differed from its forecast.
  */
 export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
-	const kindOf = ({aspect, consequence, expected}: Loss): string =>
-		`${aspect} ${consequence} ${String(expected)}`;
+	const kindOf = ({aspect, consequence, excuse}: Loss): string =>
+		`${aspect} ${consequence} ${excuse}`;
 	const predicted = bySubject(tested.forecast.losses);
 	const predictedKinds = new Set(tested.forecast.losses.map(kindOf));
 	const found = new Map(

@@ -23,7 +23,7 @@ export function withGuestMachines(
 		.filter(({aspect, subject}) => !known.has(`${aspect}:${subject}`))
 		.map((loss): Loss =>
 			loss.consequence === 'down'
-				? {...loss, consequence: 'interrupted', expected: false, lastsMs: HA_RESTART_MS}
+				? {...loss, consequence: 'interrupted', excuse: 'none', lastsMs: HA_RESTART_MS}
 				: loss,
 		);
 	return [...lasting, ...passing];

@@ -9,7 +9,7 @@ import {guestFates} from '../workload/placement.ts';
 import type {Fate, Refusal} from '../workload/placement.types.ts';
 import {refusalWords} from '../workload/refusal-text.ts';
 import {findStore} from '../workload/storage/index.ts';
-import type {Cause, Loss} from './consequence.types.ts';
+import {excusedIf, startableExcuse, type Cause, type Loss} from './consequence.types.ts';
 import {fencedNodes, isKnownOff, type Lost, recoveryMs} from './fenced.ts';
 
 /** pve-docs, ha-manager: a lost node's guests are started again after about two minutes. */
@@ -41,7 +41,7 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 			const isManaged = guest.highlyAvailable && network.cluster !== null;
 			return {
 				...withoutDisk(network, guest, ` on ${guest.server}`),
-				expected: isStartable && (isManaged ? 'by-hand' : true),
+				excuse: isStartable ? startableExcuse({isManaged}) : 'none',
 			};
 		}
 		if (fate === undefined) {
@@ -132,11 +132,11 @@ function restarted(network: Network, guest: Service, restart: Restart): Loss {
 	const {after, fate, reset} = restart;
 	const {kind, target} = fate;
 	const isDead = after.dead.has(server);
-	const expected = isDead || isCutOffAlone(after.standing, reset);
+	const excuse = excusedIf(isDead || isCutOffAlone(after.standing, reset));
 	if (kind === 'lost' && guest.storage === 'local' && guest.replication === null) {
 		const why = isDead ? `is down with ${server}` : `stops when ${resetText(network, server)}`;
 		const plural = `are down with the ${isDead ? 'server' : 'reset server'} that holds their disks`;
-		return {...loss(guest, 'down', `${name} ${why}, where its disk is`), plural, expected};
+		return {...loss(guest, 'down', `${name} ${why}, where its disk is`), plural, excuse};
 	}
 	if (target.kind !== 'node') {
 		return refused(network, guest, {...restart, refusal: target});
@@ -151,7 +151,7 @@ function restarted(network: Network, guest: Service, restart: Restart): Loss {
 			: {
 					...loss(guest, 'down', `${name} is down until somebody starts it elsewhere`),
 					plural: 'are down until somebody starts them elsewhere',
-					expected,
+					excuse,
 				};
 	return fromReplica(started, guest);
 }
@@ -248,5 +248,5 @@ export function fromReplica(started: Loss, {replication}: Service): Loss {
 }
 
 function loss({name}: Service, consequence: Loss['consequence'], text: string): Loss {
-	return {aspect: 'guests', consequence, subject: name, expected: false, text, lastsMs: null};
+	return {aspect: 'guests', consequence, subject: name, excuse: 'none', text, lastsMs: null};
 }

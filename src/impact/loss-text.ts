@@ -111,12 +111,12 @@ export function worstFirst(network: Network, losses: readonly Loss[]): string | 
 }
 
 /** A guest that is down for no cause of its own. */
-function followsFrom(root: readonly Loss[], {aspect, consequence, expected, cause}: Loss): boolean {
+function followsFrom(root: readonly Loss[], {aspect, consequence, excuse, cause}: Loss): boolean {
 	const isRootStorage = root.some(loss => loss.aspect === 'storage');
 	return (
 		aspect === 'guests' &&
 		consequence === 'down' &&
-		expected === false &&
+		excuse === 'none' &&
 		(cause === undefined || (cause === 'storage-path' && isRootStorage))
 	);
 }

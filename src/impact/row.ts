@@ -14,7 +14,7 @@ import {
 	stopsMoreThanGuests,
 	worstOf,
 } from './consequence.types.ts';
-import {demandOn, leftToPeople, tooMuch} from './demands.ts';
+import {demandOn, leftToPeople, beyondDemand} from './demands.ts';
 import type {Cost} from './evidence.ts';
 import {causeOf, lossesText, worstFirst} from './loss-text.ts';
 import {withGuestLosses} from './users.ts';
@@ -26,9 +26,9 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		forecast: {failure},
 	} = cost;
 	const demand = demandOn(demands, failure);
-	const wrong = tooMuch(found, demand, demands);
-	const denied = tooMuch(cost.denied, demand, demands);
-	const accepted = demand === 'accept' ? tooMuch(found, 'run', demands) : [];
+	const wrong = beyondDemand(found, demand, demands);
+	const denied = beyondDemand(cost.denied, demand, demands);
+	const accepted = demand === 'accept' ? beyondDemand(found, 'run', demands) : [];
 	const status: RowStatus =
 		wrong.length > 0
 			? 'violated'

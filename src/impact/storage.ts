@@ -21,7 +21,7 @@ export function storageLosses(
 			aspect: 'storage',
 			subject: name,
 			store: name,
-			expected: false,
+			excuse: 'none',
 			lastsMs: null,
 		} as const;
 		if (standing.apart.has(name) && !whole.apart.has(name)) {
@@ -46,7 +46,7 @@ export function storageLosses(
 		}
 		// The design names no guest that could be hurt while others still use the store.
 		const text = `${nodesText(network, without)} can no longer use ${name}`;
-		return [{...common, consequence: 'down', cause: why.cause, text, expected: true}];
+		return [{...common, consequence: 'down', cause: why.cause, text, excuse: 'never-promised'}];
 	});
 }
 

@@ -7,7 +7,7 @@ import {peakWords} from '../outcome/outages.ts';
 import {nodesText} from '../outcome/words.ts';
 import {backgroundOf} from './beyond-required.ts';
 import {type Cell, type Loss, type Row, severityOf, worse, worstOf} from './consequence.types.ts';
-import {leftToPeople, tooMuch} from './demands.ts';
+import {leftToPeople, beyondDemand} from './demands.ts';
 import {observedLosses, resetsIn} from './observed/cost.ts';
 import {type Observation, observationsOf} from './observed/fault.ts';
 import {firstClause, worstFirst} from './loss-text.ts';
@@ -126,7 +126,7 @@ function notable(
 	);
 	return [
 		...new Set([
-			...tooMuch(losses, 'restart', requirements.survival),
+			...beyondDemand(losses, 'restart', requirements.survival),
 			...leftToPeople(losses, 'restart'),
 			...stalls,
 		]),

@@ -124,7 +124,7 @@ function coldStartRows(
 		}
 		const text = forecast ?? 'the other nodes did not get quorum';
 		const evidence = seen?.run.evidence ?? 'static';
-		const common = {expected: false, text, lastsMs: null, evidence} as const;
+		const common = {excuse: 'none', text, lastsMs: null, evidence} as const;
 		return [
 			{
 				...coldStartName(missing),

@@ -15,7 +15,7 @@ import {
 	whyUnreached,
 } from '../network/queries/users.ts';
 import type {Service} from '../network/workload.types.ts';
-import {isWorse, type Loss} from './consequence.types.ts';
+import {startableExcuse, isWorse, type Loss} from './consequence.types.ts';
 
 /**
  * The guests that users reach while nothing is broken, whether the design names these users or not. A guest that is a machine
@@ -54,7 +54,7 @@ export function userLosses(network: Network, after: AfterFailure): readonly Loss
 		// Harm that rests on a guess is a risk to name. It fails no design, and no run looks at it.
 		return statesUsers(service)
 			? loss
-			: {...loss, expected: true, forecastOnly: true, assumed: true};
+			: {...loss, excuse: 'never-promised', forecastOnly: true, assumed: true};
 	});
 }
 
@@ -89,10 +89,10 @@ export function unreachedLoss(network: Network, service: Service, {why, removal}
 		consequence: 'down',
 		subject: name,
 		lastsMs: null,
-		expected:
-			why.extent !== 'all-users' ||
-			!statesUsers(service) ||
-			isLikeDeadServer(network, service, removal),
+		excuse:
+			why.extent === 'all-users' && statesUsers(service)
+				? excuseOfServer(network, service, removal)
+				: 'never-promised',
 		text: `${who} ${name}: ${why.text}`,
 		plural: why.plural,
 		cause: 'users',
@@ -101,14 +101,16 @@ export function unreachedLoss(network: Network, service: Service, {why, removal}
 }
 
 /** A server that its users do not reach is as good as dead, and nobody promised more than for a dead one. */
-function isLikeDeadServer(network: Network, service: Service, removal: Removal): Loss['expected'] {
+function excuseOfServer(network: Network, service: Service, removal: Removal): Loss['excuse'] {
 	const isServersOwn =
 		hasOnlyItsCables(network, service.server, removal) ||
 		hostsOf(network).some(
 			server =>
 				server !== service.server && whyUnreached(network, {service, server, removal}) === null,
 		);
-	return isServersOwn && (movedServices(network).includes(service) ? 'by-hand' : true);
+	return isServersOwn
+		? startableExcuse({isManaged: movedServices(network).includes(service)})
+		: 'none';
 }
 
 function hasOnlyItsCables(

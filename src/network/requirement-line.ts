@@ -49,7 +49,7 @@ export const METRICS: Readonly<
 		unit: DURATION,
 	},
 	'service-away': {
-		title: 'Time that a highly available service does not run after a single failure',
+		title: 'Time that a highly available guest does not run after a single failure',
 		statistics: ['max'],
 		unit: DURATION,
 	},

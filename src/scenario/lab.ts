@@ -67,7 +67,7 @@ export function createLab(engine: Engine, network: Network): Lab {
 		(!movesServices || areServicesHome(network, workload.read(history)));
 	const stoppedIn = followStopped(network);
 	const servicesRest = {
-		title: 'every service runs where there is quorum',
+		title: 'every guest runs where there is quorum',
 		holds: (history: readonly HistoryEvent[]): boolean =>
 			!movesServices ||
 			areServicesSettled(

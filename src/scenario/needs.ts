@@ -27,7 +27,7 @@ const LACKS: readonly ((needs: Needs, network: Network) => string | null)[] = [
 			: null,
 	({qdevice}, {cluster}) =>
 		qdevice && (cluster?.qdevice ?? null) === null
-			? 'The scenario is about a quorum device; the design has none.'
+			? 'The scenario is about a QDevice; the design has none.'
 			: null,
 	({guestMachines}, {workload}) =>
 		guestMachines === true && workload.services.every(({machine}) => machine === null)

@@ -188,7 +188,7 @@ const scenarioWords = {
 				.boolean()
 				.prefault(false)
 				.meta({description: 'The cluster’s transport sends to multicast groups.'}),
-			qdevice: z.boolean().prefault(false).meta({description: 'The cluster has a quorum device.'}),
+			qdevice: z.boolean().prefault(false).meta({description: 'The cluster has a QDevice.'}),
 			guestMachines: z
 				.boolean()
 				.prefault(false)

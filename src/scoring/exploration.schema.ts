@@ -76,7 +76,7 @@ const simulatedSchema = z.object({
 		)
 		.default([])
 		.describe(
-			'What the simulated HA manager made of the services that it moves; empty: not simulated, or there are none.',
+			'What the simulated HA manager made of the guests that it moves; empty: not simulated, or there are none.',
 		),
 	resets: idsSchema.default([]).describe('Servers that their watchdog reset meanwhile.'),
 });
@@ -96,7 +96,7 @@ const samplingSchema = z
 
 const cutSetSchema = z.object({
 	event: eventSchema,
-	subject: z.string().nullable().describe('The storage or service; null: the cluster.'),
+	subject: z.string().nullable().describe('The storage or guest; null: the cluster.'),
 	elements: idsSchema.describe('Failing together they bring it about; no part of them does.'),
 	evidence: evidenceSchema,
 });
@@ -173,7 +173,7 @@ const workloadSchema = z.object({
 		.nullable()
 		.default(null)
 		.describe(
-			'Of a service: while it is started elsewhere after a single failure; null: not simulated, or no rates.',
+			'Of a guest: while it is started elsewhere after a single failure; null: not simulated, or no rates.',
 		),
 	evidence: evidenceSchema
 		.default('static')
@@ -296,7 +296,7 @@ export const explorationSchema = z
 		workload: z
 			.array(workloadSchema)
 			.describe(
-				'Each store and service: what was looked for, and the minutes that are expected of it.',
+				'Each store and guest: what was looked for, and the minutes that are expected of it.',
 			),
 		random: randomSchema.nullable(),
 		notes: z.array(z.string()),

@@ -14,7 +14,7 @@ export const CATEGORY_WEIGHTS: readonly CategoryWeight[] = [
 		category: 'quorum',
 		title: 'Quorum',
 		weight: 25,
-		why: 'Without quorum every service stops; it is what the cluster is bought for.',
+		why: 'Without quorum every guest stops; it is what the cluster is bought for.',
 	},
 	{
 		category: 'split-brain',

@@ -49,7 +49,7 @@ function foreignManager(network: Network): readonly Lack[] {
 		: [
 				{
 					what: 'the HA manager of the design',
-					why: `The stack \`${preset}\` does not say who moves its services; the only model is Proxmox VE’s manager.`,
+					why: `The stack \`${preset}\` does not say who moves its guests; the only model is Proxmox VE’s manager.`,
 					remedy:
 						'Say how Pacemaker fences (`stack.fencing`), or take the times for those that Proxmox VE would need.',
 					isPartial: true,

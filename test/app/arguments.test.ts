@@ -4,7 +4,7 @@ import {join} from 'node:path';
 import {mock} from 'node:test';
 import test from 'ava';
 import * as library from '../../src/app/index.ts';
-import {startLab} from '../../src/app/node.ts';
+import {allCores, startLab} from '../../src/app/node.ts';
 import {ownFolder} from '../_support/folder.ts';
 
 const {RingproofError: errorClass, ...functions} = library;
@@ -50,6 +50,19 @@ const SHORT =
 
 const proved = async (options: object) =>
 	((await call('prove', DESIGN, options)) as library.Proof).result;
+
+test.serial('a worker pool is taken as `workers`, and under its released name', async t => {
+	const scenarios = [await call('loadScenario', SHORT)];
+	const used: string[] = [];
+	for (const name of ['workers', 'hireCrew']) {
+		const start: typeof allCores = setting => {
+			used.push(name);
+			return allCores(setting);
+		};
+		await proved({scenarios, [name]: start});
+	}
+	t.deepEqual(used, ['workers', 'hireCrew']);
+});
 
 test.serial('calls that worked in earlier releases work, without a warning', async t => {
 	const scenarios = [await call('loadScenario', SHORT, 0, [SHORT])];

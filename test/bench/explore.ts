@@ -12,7 +12,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import {availableParallelism} from 'node:os';
 import {basename} from 'node:path';
 import {exploreAll} from '../../src/explore/exhaustive.ts';
-import {hireCrew} from '../../src/explore/run/crew.ts';
+import {startWorkers} from '../../src/explore/run/worker-pool.ts';
 import {planSearch, type SearchOptions} from '../../src/explore/run/search-plan.ts';
 import {runSearch} from '../../src/explore/run/search.ts';
 import {WHOLE_SEARCH} from '../../src/explore/run/shard.ts';
@@ -103,9 +103,9 @@ async function search(design: string, options: Omit<SearchOptions, 'seed'>): Pro
 	}
 	const begin = process.cpuUsage();
 	const beganMs = performance.now();
-	await using crew = hireCrew({network: searched, seed: 1}, null);
+	await using pool = startWorkers({network: searched, seed: 1}, null);
 	const answers = await runSearch({
-		crew,
+		pool,
 		tasks: isOnce ? plan.tasks.filter(isFirstOrder) : plan.tasks,
 		shard: WHOLE_SEARCH,
 		known: new Map(),

@@ -46,12 +46,12 @@ test('two nodes need a delay, or both are gone', t => {
 	const race = outcome('fencing-race', one);
 	t.is(race.status, 'pass');
 	tells(t, race.reason, ['n1', '10 s']);
-	t.is(guests(one, 'switch:sw')?.consequence, 'unnoticed', 'its only service runs on n1');
+	t.is(guests(one, 'switch:sw')?.consequence, 'unnoticed', 'its only guest runs on n1');
 	t.is(outcome('fencing-race', fenced()).status, 'not-applicable');
 	t.is(outcome('services-can-move', one).status, 'pass');
 });
 
-test('services run once only where a lost node is powered off first', t => {
+test('guests run once only where a lost node is powered off first', t => {
 	const statusOf = (options: PacemakerOptions): string =>
 		outcome('services-run-once', fenced(options)).status;
 	t.is(statusOf({}), 'pass');

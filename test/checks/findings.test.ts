@@ -27,7 +27,7 @@ const DRBD = 'drbd: {r: {nodes: [pve1, pve2, pve3], over: eth0, quorum: majority
 for (const [name, causes, remedy] of [
 	['a01-one-switch', 'partition', /corosync link.*switch:core1/],
 	['a18-wait-for-all-trap', 'wait-for-all', /^Remove `wait_for_all`.*cold-start: accept/],
-	['a21-two-nodes-alone', 'votes', /^Add a quorum device/],
+	['a21-two-nodes-alone', 'votes', /^Add a QDevice/],
 	['a24-arbiter-at-a-site', 'votes', /^Move the QDevice.*site:east/],
 	['a30-two-monitors', 'monitors', /monitors on pve1 to pve3/],
 	['a31-monitors-in-one-rack', 'copies', /^Spread what shares rack A/],

@@ -55,7 +55,7 @@ test('a server that crashes loses its service to another, after a minute and nev
 	t.true(longestMs >= 66_000 && longestMs <= 75_000, String(longestMs));
 });
 
-test('a service that may run on one server only stays away when that one does', async t => {
+test('a guest that may run on one server only stays away when that one does', async t => {
 	const text = leasesDesign(IO_S).replace(
 		'highlyAvailable: true, group: [a, b, c]',
 		'highlyAvailable: false',

@@ -10,7 +10,7 @@ const REPORTED = readFileSync(
 
 const check = (text: string) => judged('qdevice-vs-sbd', networkOf(text), []);
 
-test('the cluster whose survivor sbd reset is not ready, until its watchdog outlasts the quorum device', t => {
+test('the cluster whose survivor sbd reset is not ready, until its watchdog outlasts the QDevice', t => {
 	t.like(check(REPORTED), {status: 'fail', gate: true, values: {watchdogMs: 5000}});
 	t.is(check(REPORTED.replace('5s', '29s')).status, 'fail');
 	t.is(check(REPORTED.replace('5s', '35s')).status, 'pass');

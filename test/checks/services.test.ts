@@ -22,7 +22,7 @@ async function tried(network: Network, names: readonly string[]): Promise<readon
 
 const IDS = ['services-run-once', 'services-come-back', 'resets-leave-a-cluster'];
 
-test('a design without highly available services is asked nothing about them', t => {
+test('a design without highly available guests is asked nothing about them', t => {
 	const network = networkOf(lanText({nodeCount: 3}));
 	for (const id of [...IDS, 'services-can-move', 'service-away-after-fault']) {
 		t.is(outcome(id, network).status, 'not-applicable', id);
@@ -42,7 +42,7 @@ test('Proxmox VE always fences what is highly available, other stacks have to sa
 	t.is(outcome('services-run-once', fenced).status, 'pass');
 });
 
-test('each way in which a service only seems highly available has its sentence', t => {
+test('each way in which a guest only seems highly available has its sentence', t => {
 	const service = (keys: string): string =>
 		servicesText({service: `${keys}, highlyAvailable: true`});
 	const cases: readonly (readonly [text: string, facts: readonly string[]])[] = [
@@ -80,13 +80,13 @@ test('a group may name one server that does not reach the disk, and no two of th
 	t.true(blind.gate);
 });
 
-test('runs that do not tell where services are leave what hangs on them unknown', t => {
+test('runs that do not tell where guests are leave what hangs on them unknown', t => {
 	const network = networkOf(servicesText());
 	t.is(outcome('services-come-back', network).status, 'unknown');
 	t.is(outcome('resets-leave-a-cluster', network).status, 'unknown');
 });
 
-test('a power loss and a pulled cable cost a service some minutes, and the watchdog resets who was cut off', async t => {
+test('a power loss and a pulled cable cost a guest some minutes, and the watchdog resets who was cut off', async t => {
 	const network = networkOf(servicesText());
 	const runs = await tried(network, ['node-crash', 'cable-cut']);
 	const {status, evidence, reason, values} = outcome('services-come-back', network, runs);
@@ -120,7 +120,7 @@ test('a power loss and a pulled cable cost a service some minutes, and the watch
 	t.is(outcome('service-away-after-fault', required(300)).status, 'unknown');
 });
 
-test('without fencing a cut makes a service run twice', async t => {
+test('without fencing a cut makes a guest run twice', async t => {
 	const network = networkOf(servicesText({stack: ['haFencing: false']}));
 	const runs = await tried(network, ['cable-cut']);
 	const {status, evidence, reason} = outcome('services-run-once', network, runs);
@@ -140,7 +140,7 @@ test('two nodes that lose each other are both reset, and nobody stands in for th
 	tells(t, reason, ['n1', 'cable-cut:c1']);
 });
 
-test('a service that no other server can run is missed as long as its own is away', async t => {
+test('a guest that no other server can run is missed as long as its own is away', async t => {
 	const network = networkOf(servicesText({service: 'storage: local, highlyAvailable: true'}));
 	const runs = await tried(network, ['node-crash']);
 	const {status, reason} = outcome('services-come-back', network, runs);

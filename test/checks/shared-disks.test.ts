@@ -39,7 +39,7 @@ test('a disk that one server uses needs no lock', t => {
 	t.is(check?.status, 'not-applicable');
 });
 
-test('the one SAN takes every service along', t => {
+test('the one SAN takes every guest along', t => {
 	const check = judged('services-outlive-their-storage', asBuilt);
 	t.is(check?.status, 'fail');
 	tells(t, check?.reason, ['6']);

@@ -60,7 +60,7 @@ test('without two_node no way to part the members leaves two quorate parts', t =
 	}
 });
 
-test('a quorum device’s moments hang on its timers, so the design alone proves nothing', t => {
+test('a QDevice’s moments hang on its timers, so the design alone proves nothing', t => {
 	const qdevice = shippedNetwork('reference-two-node-qdevice');
 	t.is(outcome('split-brain-never', qdevice).status, 'unknown');
 });

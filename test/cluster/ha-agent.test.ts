@@ -170,7 +170,7 @@ test('without quorum a shutdown ends nothing, and the watchdog is not fed', t =>
 	t.is(agent.state, 'lost');
 });
 
-test('a reboot waits until its services are frozen and then stops them, a restart of the agent leaves them running', t => {
+test('a reboot waits until its guests are frozen and then stops them, a restart of the agent leaves them running', t => {
 	for (const how of ['reboot', 'restart'] as const) {
 		const one = oneHaNode();
 		one.order('started');

@@ -48,7 +48,7 @@ test('Nothing starts without quorum', t => {
 	t.deepEqual(cluster.log, []);
 });
 
-test('A dead node’s services start elsewhere when its lock has run out, and not before', t => {
+test('A dead node’s guests start elsewhere when its lock has run out, and not before', t => {
 	const cluster = running();
 	const sinceMs = cluster.nowMs;
 	cluster.kill('b');
@@ -86,14 +86,14 @@ test('A node that loses quorum is reset by its watchdog before the others have i
 	t.deepEqual(cluster.at('mail'), ['c']);
 });
 
-test('A node without a service has no watchdog to fear', t => {
+test('A node without a guest has no watchdog to fear', t => {
 	const cluster = running();
 	cluster.parts(['a', 'b'], ['c']);
 	cluster.pass(300);
 	t.false(cluster.log.some(line => line.endsWith('reset')));
 });
 
-test('Without quorum anywhere every node with services is reset, and they start where they belong', t => {
+test('Without quorum anywhere every node with guests is reset, and they start where they belong', t => {
 	const cluster = running();
 	cluster.parts(['a'], ['b'], ['c']);
 	cluster.pass(100);
@@ -140,7 +140,7 @@ test('A service goes home when its node is back', t => {
 	t.deepEqual(cluster.at('mail'), ['b']);
 });
 
-test('Without a watchdog a service runs twice as soon as the lock has run out', t => {
+test('Without a watchdog a guest runs twice as soon as the lock has run out', t => {
 	const cluster = running({isFenced: false});
 	cluster.parts(['a', 'c'], ['b']);
 	cluster.pass(LOCK_LIFETIME_MS / 1000 - 20);
@@ -152,7 +152,7 @@ test('Without a watchdog a service runs twice as soon as the lock has run out', 
 	t.true(cluster.at('mail').length === 2, 'nobody ends what the cluster knows nothing of');
 });
 
-test('A service that cannot start elsewhere is tried on two nodes, twice each, and given up', t => {
+test('A guest that cannot start elsewhere is tried on two nodes, twice each, and given up', t => {
 	const tries: string[] = [];
 	const cluster = running({
 		services: [

@@ -42,7 +42,7 @@ function oneSync() {
 	};
 }
 
-test('each service is processed and activated in turn, when all have said so', t => {
+test('each guest is processed and activated in turn, when all have said so', t => {
 	const one = oneSync();
 	startSync(one.state, MEMBERS, RING);
 	t.deepEqual(one.take(), ['send sync-build 8', 'init first 1+2 8', 'init late 1+2 8']);

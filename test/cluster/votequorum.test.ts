@@ -186,7 +186,7 @@ const pairWithDevice = (): RingNode[] => {
 	return nodes;
 };
 
-test('a quorum device keeps the node that it votes for quorate', t => {
+test('a QDevice keeps the node that it votes for quorate', t => {
 	const nodes = pairWithDevice();
 	const [one, two] = nodes;
 	if (one === undefined || two === undefined) throw new Error('no pair');

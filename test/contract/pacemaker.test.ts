@@ -54,13 +54,13 @@ const CASES: readonly Case[] = [
 		expected: {reset: ['n2'], services: ['s1 n1', 's2 n3']},
 	},
 	{
-		title: 'a node in maintenance is left by its services',
+		title: 'a node in maintenance is left by its guests',
 		design: {},
 		effects: [{kind: 'maintenance', device: deviceId('n2')}],
 		expected: {reset: [], services: ['s1 n1', 's2 n3']},
 	},
 	{
-		title: 'three nodes without each other stop their services and fence nobody',
+		title: 'three nodes without each other stop their guests and fence nobody',
 		design: {},
 		effects: cut('c1', 'c2', 'c3'),
 		expected: {reset: [], services: ['s1 ', 's2 ']},
@@ -124,7 +124,7 @@ async function answerOf(
 		await engine.startCluster((network.cluster?.members ?? []).map(({device}) => device));
 		const home = network.workload.services.map(({name, server}) => `${name} ${server}`).join();
 		const isHome = (history: readonly HistoryEvent[]): boolean => holders(history).join() === home;
-		await engine.waitFor({title: 'every service is at home', holds: isHome}, FORM_MS_MAX);
+		await engine.waitFor({title: 'every guest is at home', holds: isHome}, FORM_MS_MAX);
 		const before = engine.history().length;
 		const sinceMs = engine.nowMs();
 		await engine.apply('failure', effects);

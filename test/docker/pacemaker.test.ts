@@ -31,7 +31,7 @@ test('the cluster’s options and delays are those of the design', t => {
 	t.is(valueOf(text, 'fence-n1-options-pcmk_delay_base'), undefined);
 });
 
-test('a service starts on its own server, and returns to one that it prefers only if it fails back', t => {
+test('a guest starts on its own server, and returns to one that it prefers only if it fails back', t => {
 	const scores = (service: string): readonly number[] => {
 		const text = configurationOf({
 			nodeCount: 2,

@@ -2,7 +2,7 @@ import test from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
 import type {Happening} from '../../src/engine/history.types.ts';
 import type {ScenarioRun} from '../../src/engine/run.types.ts';
-import {runTimeline, withoutQuorumMs} from '../../src/engine/timeline.ts';
+import {runTimeline} from '../../src/engine/timeline.ts';
 import {sampleNetwork} from '../_support/sample-network.ts';
 
 const NODE = deviceId('serveur1');
@@ -115,7 +115,13 @@ test('time without quorum counts only while corosync runs', t => {
 			[400, end],
 		]),
 	).nodes;
-	t.is(first === undefined ? -1 : withoutQuorumMs(first), 350 - 100);
+	const inquorate = first?.spans
+		.filter(span => span.state === 'running' && span.quorum !== 'yes')
+		.map(({fromMs, toMs}) => toMs - fromMs);
+	t.is(
+		inquorate?.reduce((sum, ms) => sum + ms, 0),
+		350 - 100,
+	);
 });
 
 test('a fault lasts from its start to its heal, or to the end when nothing healed it', t => {

@@ -58,7 +58,7 @@ async function explored(
 	};
 }
 
-test('a service whose server dies or is cut off is up by the forecast, and away for minutes by the simulator', async t => {
+test('a guest whose server dies or is cut off is up by the forecast, and away for minutes by the simulator', async t => {
 	const {simulated, cutSets, workload, asked} = await explored(['server:n2', 'cable:c2']);
 	t.deepEqual(asked, ['failures', 'failures', 'services', 'services']);
 	const down = cutSets.filter(({event}) => event === 'service-down');
@@ -86,7 +86,7 @@ test('a service whose server dies or is cut off is up by the forecast, and away 
 	t.true(ratio >= 1 && ratio < 1.01, `${ratio}`);
 });
 
-test('without fencing a service runs on two servers at once, which no forecast says', async t => {
+test('without fencing a guest runs on two servers at once, which no forecast says', async t => {
 	const {simulated} = await explored(['cable:c2'], servicesText({stack: ['haFencing: false']}));
 	t.deepEqual(
 		simulated.map(({resets}) => resets),

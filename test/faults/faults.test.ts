@@ -63,7 +63,7 @@ test('a daemon that the machine does not run cannot fail', t => {
 	t.regex(problem.message, /No corosync-qnetd daemon runs at "node:s"/);
 });
 
-test('the HA manager can fail where services are to be moved, and nowhere else', t => {
+test('the HA manager can fail where guests are to be moved, and nowhere else', t => {
 	const params = {target: 'node:node2', daemon: 'pve-ha-manager'};
 	t.deepEqual(aim(shippedNetwork('reference-three-node'), 'daemon-freeze', params), [
 		{kind: 'daemon', device: deviceId('node2'), daemon: 'pve-ha-manager', action: 'freeze'},

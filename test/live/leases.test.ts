@@ -14,7 +14,7 @@ const IO_S = 1;
 const WAIT_MS_MAX = 90_000;
 
 test.serial(
-	'a cut disk ends the service where it ran, in the time that the simulator says',
+	'a cut disk ends the guest where it ran, in the time that the simulator says',
 	async t => {
 		const network = loadNetwork(leasesDesign(IO_S, {disk: 'initiator: libiscsi'}), 'leases.yaml');
 		await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});

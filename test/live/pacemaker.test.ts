@@ -20,7 +20,7 @@ test.serial(
 		await using lab = await openLab(loadNetwork(pacemakerText(), 'pacemaker.yaml'));
 		const {engine} = lab;
 		const runs = (isRight: (history: readonly HistoryEvent[]) => boolean) =>
-			engine.waitFor({title: 'the services run where they should', holds: isRight}, WAIT_MS_MAX);
+			engine.waitFor({title: 'the guests run where they should', holds: isRight}, WAIT_MS_MAX);
 		t.is(await runs(history => holders(history, 's1')[0] === 'n1'), 'met');
 		t.is(await runs(history => holders(history, 's2')[0] === 'n2'), 'met');
 

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {prove} from '../../src/app/prove.ts';
-import {hireCrew} from '../../src/explore/run/crew.ts';
+import {startWorkers} from '../../src/explore/run/worker-pool.ts';
 import {planRuns} from '../../src/scenario/plan.ts';
 import {findScenario, loadDefaultSuite} from '../../src/scenario/suite.ts';
 import {companyDesign} from '../_support/company-design.ts';
@@ -14,7 +14,7 @@ test('one thread and three give the same proof', async t => {
 	const alone = await prove(companyDesign(3, 6), options);
 	const pooled = await prove(companyDesign(3, 6), {
 		...options,
-		hireCrew: setting => hireCrew(setting, 3),
+		workers: setting => startWorkers(setting, 3),
 	});
 	t.is(JSON.stringify([pooled.result, pooled.runs]), JSON.stringify([alone.result, alone.runs]));
 });

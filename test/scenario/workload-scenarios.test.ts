@@ -77,7 +77,7 @@ test('a node that dies after the arbiter takes the quorum with it, and either al
 	t.true(lost !== undefined && node !== undefined && lost.atMs > node.atMs);
 });
 
-test('the arbiter of a volume is found where there is no quorum device', async t => {
+test('the arbiter of a volume is found where there is no QDevice', async t => {
 	const run = await runOf(t, 'arbiter-then-node', networkOf(glusterDesign(true)));
 	const [arbiter, node] = faultsOf(run, 'start');
 	t.like(arbiter?.effects[0], {kind: 'device', device: 'c'});

@@ -45,7 +45,7 @@ async function cutOff(sim: Simulator, forMs: number): Promise<number> {
 	return cutMs;
 }
 
-test('a service runs at home, and every host sees the others renew', async t => {
+test('a guest runs at home, and every host sees the others renew', async t => {
 	const sim = await leased(leasesDesign(1));
 	t.deepEqual(holders(sim), ['a']);
 	const views = followWorkload().read(sim.history()).stores.get('sanlock');
@@ -55,7 +55,7 @@ test('a service runs at home, and every host sees the others renew', async t => 
 	}
 });
 
-test('a cut disk ends the service where it ran, and a minute later it runs elsewhere', async t => {
+test('a cut disk ends the guest where it ran, and a minute later it runs elsewhere', async t => {
 	for (const io of [1, 10]) {
 		const sim = await leased(leasesDesign(io, {disk: 'initiator: libiscsi'}));
 		await sim.pass(60_000);
@@ -71,7 +71,7 @@ test('a cut disk ends the service where it ran, and a minute later it runs elsew
 	}
 });
 
-test('a service that hangs in the kernel costs its server: the watchdog resets it before others take over', async t => {
+test('a guest that hangs in the kernel costs its server: the watchdog resets it before others take over', async t => {
 	const sim = await leased(leasesDesign(1));
 	const {movedS} = leaseWindows(1);
 	const cutMs = await cutOff(sim, 1000 * movedS[1]);
@@ -94,7 +94,7 @@ test('with a short replacement timeout the kernel lets go, and no reset is neede
 	t.true(off !== undefined && off[1] >= 14 && off[1] <= 17, String(off));
 });
 
-test('without a watchdog a hung service and its successor run at once', async t => {
+test('without a watchdog a hung guest and its successor run at once', async t => {
 	const sim = await leased(leasesDesign(1, {watchdog: false}));
 	const {movedS} = leaseWindows(1);
 	await cutOff(sim, 1000 * movedS[1]);
@@ -126,7 +126,7 @@ test('a sanlock that is killed leaves its service to the watchdog', async t => {
 	t.false(holders(sim).includes('a'));
 });
 
-test('an orderly end hands the service over at once', async t => {
+test('an orderly end hands the guest over at once', async t => {
 	const sim = await leased(leasesDesign(10));
 	await sim.apply('stop', [{kind: 'device', device: deviceId('a'), action: 'stop'}]);
 	const stoppedMs = sim.nowMs();

@@ -34,7 +34,7 @@ const resets = ({sim}: Running): readonly string[] =>
 		.history()
 		.flatMap(event => (event.kind === 'fence' && event.state === 'reset' ? [event.node] : []));
 
-test('a lost node is fenced through its BMC, and its services start elsewhere within seconds', async t => {
+test('a lost node is fenced through its BMC, and its guests start elsewhere within seconds', async t => {
 	for (const lose of ['cut', 'dead'] as const) {
 		const cluster = await running();
 		const {sim} = cluster;
@@ -53,7 +53,7 @@ test('a lost node is fenced through its BMC, and its services start elsewhere wi
 	}
 });
 
-test('what keeps the others from the BMC of a lost node keeps its services down', async t => {
+test('what keeps the others from the BMC of a lost node keeps its guests down', async t => {
 	const cluster = await running({fencing: 'agent: fence_ipmilan, at: mg'});
 	const {sim} = cluster;
 	await sim.apply('both', [...power('n2', 'kill'), ...power('mg', 'kill')]);
@@ -84,7 +84,7 @@ test('two nodes that lose each other shoot each other, unless one of them waits'
 	}
 });
 
-test('without fencing both nodes run the service, until they meet again', async t => {
+test('without fencing both nodes run the guest, until they meet again', async t => {
 	const cluster = await running({...PAIR, fencing: 'stonith-enabled: false'});
 	const {sim} = cluster;
 	await sim.apply('cut', cut(cluster, deviceId('n1')));
@@ -117,7 +117,7 @@ function everTwice({sim}: Running, service: string): boolean {
 		.some(event => (workload.see(event).holders.get(`service:${service}`)?.size ?? 0) > 1);
 }
 
-test('members without quorum stop their services, let them run, or reset themselves', async t => {
+test('members without quorum stop their guests, let them run, or reset themselves', async t => {
 	for (const [policy, at, reset] of [
 		['stop', [], []],
 		['freeze', ['n1'], []],

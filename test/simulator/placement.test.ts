@@ -41,7 +41,7 @@ test('with the policy `migrate` services leave before their node ends, and retur
 	}
 });
 
-test('`freeze` keeps a node’s services through its shutdown, and `failover` moves them for a reboot too', async t => {
+test('`freeze` keeps a node’s guests through its shutdown, and `failover` moves them for a reboot too', async t => {
 	for (const [policy, action, during] of [
 		['freeze', 'stop', []],
 		['failover', 'reboot', ['n3']],
@@ -55,7 +55,7 @@ test('`freeze` keeps a node’s services through its shutdown, and `failover` mo
 	}
 });
 
-test('services that are kept apart share no node: without a free one the second stays down', async t => {
+test('guests that are kept apart share no node: without a free one the second stays down', async t => {
 	const text = servicesText().replace(/( {2}s2: .*)\}/, '$1, apartFrom: [s1]}');
 	const cluster = await formed(text);
 	const {sim} = cluster;
@@ -73,7 +73,7 @@ test('services that are kept apart share no node: without a free one the second 
 	t.deepEqual(holders(pair, 's2'), []);
 });
 
-test('services that are kept together meet on one node, and move as one', async t => {
+test('guests that are kept together meet on one node, and move as one', async t => {
 	const text = servicesText().replace(/( {2}s2: .*)\}/, '$1, togetherWith: [s1]}');
 	const cluster = await formed(text);
 	const {sim} = cluster;
@@ -88,7 +88,7 @@ test('services that are kept together meet on one node, and move as one', async 
 	t.deepEqual(holders(cluster, 's2'), holders(cluster, 's1'));
 });
 
-test('a service runs where the highest priority is left, and returns to it', async t => {
+test('a guest runs where the highest priority is left, and returns to it', async t => {
 	const ranked = 'highlyAvailable: true, group: {n2: 3, n3: 2, n1: 1}';
 	const text = servicesText().replace(/( {2}s2: .*)highlyAvailable: true/, `$1${ranked}`);
 	const cluster = await formed(text);
@@ -102,7 +102,7 @@ test('a service runs where the highest priority is left, and returns to it', asy
 	t.deepEqual(holders(cluster, 's2'), ['n2']);
 });
 
-test('a service leaves its group only where the rule is not strict', async t => {
+test('a guest leaves its group only where the rule is not strict', async t => {
 	for (const [strict, place] of [
 		['', []],
 		[', strict: false', ['n3']],

@@ -79,7 +79,7 @@ test('Services start where they belong soon after the cluster has formed', async
 	t.deepEqual(holders(cluster, 's2'), ['n2']);
 });
 
-test('A dead node’s service is back on another one when the lock has run out, and stays there', async t => {
+test('A dead node’s guest is back on another one when the lock has run out, and stays there', async t => {
 	const cluster = await running();
 	const {sim} = cluster;
 	const sinceMs = sim.nowMs();
@@ -94,7 +94,7 @@ test('A dead node’s service is back on another one when the lock has run out, 
 	t.deepEqual(holders(cluster, 's2'), ['n3']);
 });
 
-test('A service that prefers its server goes home after the repair', async t => {
+test('A guest that prefers its server goes home after the repair', async t => {
 	const cluster = await running({service: 'storage: ceph, highlyAvailable: true, failback: true'});
 	const {sim} = cluster;
 	await sim.apply('dead', power('n2', 'kill'));
@@ -204,7 +204,7 @@ test('A container that goes home is away for a moment, and guests outside HA cou
 	t.true(awayMs > SECOND && awayMs < 3 * ROUND_MS, `${awayMs}`);
 });
 
-test('A cluster that is taken down leaves no service running', async t => {
+test('A cluster that is taken down leaves no guest running', async t => {
 	const cluster = await running();
 	const {sim, nodes} = cluster;
 	await sim.apply('dead', power('n2', 'kill'));
@@ -218,7 +218,7 @@ test('A cluster that is taken down leaves no service running', async t => {
 	t.deepEqual(holders(cluster, 's2'), ['n2']);
 });
 
-test('A rebooting node keeps its services, however long it takes', async t => {
+test('A rebooting node keeps its guests, however long it takes', async t => {
 	const cluster = await running();
 	const {sim} = cluster;
 	await sim.apply('update', power('n2', 'reboot'));
@@ -296,7 +296,7 @@ test('The last of several nodes that are shut down has no quorum: it is reset, a
 	t.deepEqual(holders(cluster, 's1'), ['n1']);
 });
 
-test('An orderly shutdown gives the lock back: the service waits for the fence delay only', async t => {
+test('An orderly shutdown gives the lock back: the guest waits for the fence delay only', async t => {
 	const cluster = await running();
 	const {sim} = cluster;
 	const sinceMs = sim.nowMs();
@@ -317,7 +317,7 @@ test('Two nodes without a third vote both reset when they lose each other', asyn
 	t.deepEqual(holders(cluster, 's1'), []);
 });
 
-test('Without fencing the service runs twice, and nobody ends it when the nodes meet again', async t => {
+test('Without fencing the guest runs twice, and nobody ends it when the nodes meet again', async t => {
 	const cluster = await running({stack: ['haFencing: false']});
 	const {sim} = cluster;
 	await sim.apply('cut', cut(cluster, deviceId('n2')));
@@ -328,7 +328,7 @@ test('Without fencing the service runs twice, and nobody ends it when the nodes 
 	t.deepEqual(holders(cluster, 's2'), ['n2', 'n3']);
 });
 
-test('A service on its server’s own disk does not come back before its server', async t => {
+test('A guest on its server’s own disk does not come back before its server', async t => {
 	const cluster = await running({service: 'storage: local, highlyAvailable: true'});
 	const {sim} = cluster;
 	await sim.apply('dead', power('n2', 'kill'));
@@ -336,7 +336,7 @@ test('A service on its server’s own disk does not come back before its server'
 	t.deepEqual(holders(cluster, 's2'), []);
 });
 
-test('A cluster without highly available services has no watchdog that resets anybody', async t => {
+test('A cluster without highly available guests has no watchdog that resets anybody', async t => {
 	const cluster = await running({service: 'storage: ceph'});
 	const {sim} = cluster;
 	t.false(cluster.network.cluster?.haFencing);

@@ -12,7 +12,7 @@ import {counted} from '../_words.ts';
 const TEXT = {
 	nothing: 'The design has neither tunnels nor network storage.',
 	fits: (ways: number, split: number) =>
-		`Full-size packets pass on ${counted(ways, 'path')}${split === 0 ? '' : `; ${counted(split, 'tunnel')} fragment larger packets, at the cost of a second packet`}.`,
+		`Full-size packets pass on ${counted(ways, 'path')}${split === 0 ? '' : `; larger packets are fragmented by ${counted(split, 'tunnel')}, at the cost of a second packet`}.`,
 	lost: ({title, sentBytes, passesBytes}: Way) =>
 		`${title} sends packets of up to ${sentBytes} bytes, but at most ${passesBytes} pass: large packets are lost, small ones get through.`,
 	remedy: (bytes: number) =>

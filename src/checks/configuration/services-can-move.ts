@@ -15,12 +15,12 @@ import {GENERAL_REPAIRS} from '../../impact/remedies.ts';
 export const servicesCanMove: Check = {
 	id: 'services-can-move',
 	titles: {
-		pass: 'HA services can fail over, with fencing',
-		fail: 'HA services cannot fail over safely',
+		pass: 'HA guests can fail over, with fencing',
+		fail: 'HA guests cannot fail over safely',
 	},
 	category: 'configuration',
 	source:
-		'pve-docs, ha-manager, Requirements: three cluster nodes, shared storage, a watchdog. pve-ha-manager arms the watchdog only where such a service runs.',
+		'pve-docs, ha-manager, Requirements: three cluster nodes, shared storage, a watchdog. pve-ha-manager arms the watchdog only where such a guest runs.',
 	gate: false,
 	finds: ['votes', 'pinned', 'disk-access'],
 	judge({network}) {
@@ -32,7 +32,7 @@ export const servicesCanMove: Check = {
 		);
 		const isFenced = fenceAgentOf(network.cluster) !== null;
 		if (named.length === 0 && network.cluster?.haFencing !== true) {
-			return notApplicable('The design has no HA services.');
+			return notApplicable('The design has no HA guests.');
 		}
 		const problems = PROBLEMS.flatMap(problem => problem(network, named) ?? []);
 		const values = {services: named.length, problems: problems.length};
@@ -40,7 +40,7 @@ export const servicesCanMove: Check = {
 		return first === undefined
 			? passed(
 					'static',
-					`${counted(named.length, 'HA service')} can fail over to another server, and ${isFenced ? 'the lost one is fenced first' : 'a watchdog fences the lost one'}.`,
+					`${counted(named.length, 'HA guest')} can fail over to another server, and ${isFenced ? 'the lost one is fenced first' : 'a watchdog fences the lost one'}.`,
 					values,
 				)
 			: {
@@ -71,7 +71,7 @@ const PROBLEMS: readonly Find[] = [
 			? {
 					isPromiseEmpty: true,
 					reason: `No cluster manages ${namesOf(network, named)}: the stack has no corosync.`,
-					remedy: 'Choose a stack with corosync, or remove `highlyAvailable` from these services.',
+					remedy: 'Choose a stack with corosync, or remove `highlyAvailable` from these guests.',
 				}
 			: null,
 	(network, named) =>
@@ -87,8 +87,8 @@ const PROBLEMS: readonly Find[] = [
 	({cluster}, named) =>
 		cluster !== null && named.length === 0
 			? {
-					reason: '`haFencing` is set, but there are no HA services, so no watchdog is armed.',
-					remedy: 'Set `highlyAvailable: true` on the services that need it.',
+					reason: '`haFencing` is set, but there are no HA guests, so no watchdog is armed.',
+					remedy: 'Set `highlyAvailable: true` on the guests that need it.',
 				}
 			: null,
 	(network, named) => {
@@ -132,7 +132,7 @@ const PROBLEMS: readonly Find[] = [
 		const votes = (cluster?.members.length ?? 0) + (cluster?.qdevice?.votes ?? 0);
 		return cluster !== null && named.length > 0 && votes < VOTES_MIN && !isPacemakerPair(cluster)
 			? {
-					reason: `With ${votes} votes, losing one node stops the cluster: services do not move, and the watchdog resets the remaining node.`,
+					reason: `With ${votes} votes, losing one node stops the cluster: guests do not move, and the watchdog resets the remaining node.`,
 					remedy: addVote(votes),
 				}
 			: null;

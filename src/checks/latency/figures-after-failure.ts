@@ -40,7 +40,7 @@ type Backup = Detour & {
 export const figuresAfterFailure: Check = {
 	id: 'figures-after-failure',
 	titles: {
-		pass: 'Backup paths are as good as they need to be',
+		pass: 'Backup paths stay within the limits for latency and loss',
 		fail: 'A backup path is too slow or loses packets',
 	},
 	category: 'latency',

@@ -5,7 +5,7 @@ import {foldedList} from '../_words.ts';
 import {guestMachines} from '../../workload/guest-machines.ts';
 
 const TEXT = {
-	noDevice: 'The design has no quorum device.',
+	noDevice: 'The design has no QDevice.',
 	independent: (device: string) =>
 		`${device} shares no failure domain with only some of the nodes.`,
 	shared: (device: string, domains: readonly string[]) =>
@@ -16,8 +16,8 @@ const TEXT = {
 export const arbiterIndependence: Check = {
 	id: 'arbiter-independence',
 	titles: {
-		pass: 'The quorum device has its own failure domain',
-		fail: 'The quorum device shares a failure domain with nodes',
+		pass: 'The QDevice has its own failure domain',
+		fail: 'The QDevice shares a failure domain with nodes',
 	},
 	category: 'quorum',
 	source:

@@ -14,7 +14,7 @@ export const usersReachServices: Check = {
 	},
 	category: 'reachability',
 	source:
-		'pve-docs, ha-manager: a service is started on another node only; its bridge, VLAN and gateway have to be there as well.',
+		'pve-docs, ha-manager: a guest is started on another node only; its bridge, VLAN and gateway have to be there as well.',
 	gate: false,
 	judge({network, runs}) {
 		const packets = packetsIn(runs);
@@ -32,7 +32,7 @@ export const usersReachServices: Check = {
 					});
 		});
 		if (visits.length === 0) {
-			return notApplicable('No service of the design says where its users are.');
+			return notApplicable('No guest of the design says where its users are.');
 		}
 		const cutOff = visits.filter(({why}) => why !== null);
 		const [first] = cutOff;
@@ -49,8 +49,8 @@ export const usersReachServices: Check = {
 			: failed(
 					evidence,
 					{
-						reason: `Nobody reaches ${first.name} on ${first.place}, though nothing is broken: ${first.why ?? ''}.${cutOff.length > 1 ? ` In all, users are cut off in ${cutOff.length} of the ${visits.length} places where services may run.` : ''}`,
-						remedy: `Connect the service’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
+						reason: `Nobody reaches ${first.name} on ${first.place}, though nothing is broken: ${first.why ?? ''}.${cutOff.length > 1 ? ` In all, users are cut off in ${cutOff.length} of the ${visits.length} places where guests may run.` : ''}`,
+						remedy: `Connect the guest’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
 					},
 					values,
 				);

@@ -8,7 +8,7 @@ const TEXT = {
 	both: (a: string, b: string) =>
 		`When ${a} and ${b} lose each other, both have quorum and fence the other at once: both go down.`,
 	remedy: (a: string) =>
-		`Set \`pcmk_delay_base: {${a}: 10s}\`, with the node whose services matter more.`,
+		`Set \`pcmk_delay_base: {${a}: 10s}\`, with the node whose guests matter more.`,
 	survivor: (name: string, lead: string) =>
 		`When the two nodes lose each other, ${name} survives: the other waits ${lead} before it fences.`,
 };

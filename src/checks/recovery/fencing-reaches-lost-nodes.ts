@@ -6,7 +6,7 @@ import {foldedList} from '../_words.ts';
 const TEXT = {
 	noDevice: 'No fence device has to be reached in this design.',
 	unreached: (failures: readonly string[]) =>
-		`The failure that takes a node also keeps the others from fencing it, so that its services stay down: ${foldedList(failures)}.`,
+		`The failure that takes a node also keeps the others from fencing it, so that its guests stay down: ${foldedList(failures)}.`,
 	remedy:
 		'Connect the fence devices to a switch that does not fail with their nodes, or add a second way to it.',
 	unpowered: ' A BMC loses power with its server and cannot confirm the fence.',

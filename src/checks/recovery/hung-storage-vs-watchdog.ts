@@ -12,7 +12,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
-	libiscsi: 'qemu accesses the disk itself, so a hung service can be killed at any time.',
+	libiscsi: 'qemu accesses the disk itself, so a hung guest can be killed at any time.',
 	figures: (disk: string, letsGoMs: number, resetMs: number) =>
 		`I/O to ${disk} fails ${formatDurationMs(letsGoMs)} after its path is lost; the watchdog can fire after ${formatDurationMs(resetMs)}`,
 	queues: (disk: string, setting: string) =>

@@ -9,20 +9,20 @@ import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts
 import {counted, foldedList, roundedMs} from '../_words.ts';
 
 const TEXT = {
-	noLeases: 'No service runs under a lease.',
-	untested: 'No scenario broke anything while services ran under leases.',
+	noLeases: 'No guest runs under a lease.',
+	untested: 'No scenario broke anything while guests ran under leases.',
 	moved: ({outageMs, run}: Outage, cases: number) =>
-		`Leased services restarted in all ${counted(cases, 'case')}; the longest outage was ${formatDurationMs(outageMs)}, in ${run.id}.`,
+		`Leased guests restarted in all ${counted(cases, 'case')}; the longest outage was ${formatDurationMs(outageMs)}, in ${run.id}.`,
 	left: (services: readonly string[], runs: readonly string[]) =>
 		`${foldedList(services)} did not restart in ${foldedList(runs)}, though a server of the group could reach the disk.`,
-	remedy: 'Set `highlyAvailable: true` on the service, and add a second server to its `group`.',
+	remedy: 'Set `highlyAvailable: true` on the guest, and add a second server to its `group`.',
 };
 
 export const leasesMove: Check = {
 	id: 'leases-move',
 	titles: {
-		pass: 'Leased services restart where the disk is reachable',
-		fail: 'Leased services do not restart',
+		pass: 'Leased guests restart where the disk is reachable',
+		fail: 'Leased guests do not restart',
 	},
 	category: 'recovery',
 	source:

@@ -30,7 +30,7 @@ export const outageAfterFault: Check = {
 	},
 	category: 'recovery',
 	source:
-		'Proxmox VE, pve-ha-manager: a node with services that has no quorum for about 50 to 60 s resets itself.',
+		'Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.',
 	gate: true,
 	judge({network, runs}) {
 		const [requirement] = requirementsFor(network, 'outage');

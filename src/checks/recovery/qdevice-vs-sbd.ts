@@ -4,9 +4,9 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
-	notBoth: 'The design does not combine a quorum device with diskless sbd.',
+	notBoth: 'The design does not combine a QDevice with diskless sbd.',
 	figures: (watchdogMs: number) =>
-		`sbd’s watchdog fires after ${formatDurationMs(watchdogMs)}; corosync may wait ${formatDurationMs(QDEVICE_SYNC_TIMEOUT_MS)} for the quorum device.`,
+		`sbd’s watchdog fires after ${formatDurationMs(watchdogMs)}; corosync may wait ${formatDurationMs(QDEVICE_SYNC_TIMEOUT_MS)} for the QDevice.`,
 	short:
 		'Current versions of sbd then distrust quorum and fail; older ones reset the surviving node.',
 	remedy:
@@ -16,8 +16,8 @@ const TEXT = {
 export const qdeviceVsSbd: Check = {
 	id: 'qdevice-vs-sbd',
 	titles: {
-		pass: 'The quorum device answers before sbd’s watchdog fires',
-		fail: 'The watchdog of sbd can fire before the quorum device answers',
+		pass: 'The QDevice answers before sbd’s watchdog fires',
+		fail: 'The watchdog of sbd can fire before the QDevice answers',
 	},
 	category: 'recovery',
 	source:

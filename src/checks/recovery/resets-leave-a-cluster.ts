@@ -15,21 +15,21 @@ const TEXT = {
 	useful: (resets: readonly string[]) =>
 		`Each time a node was reset, other nodes had quorum: ${foldedList(resets)}.`,
 	vain: (resets: string) =>
-		`Fencing reset ${resets}: services are killed with no node left to take them over.`,
+		`Fencing reset ${resets}: guests are killed with no node left to take them over.`,
 	keepQuorum: 'Fix the loss of quorum first.',
 	disarm: ' Before work on the network, run `ha-manager crm-command disarm-ha freeze`.',
-	meanwhile: 'Until then, services are safer without HA.',
+	meanwhile: 'Until then, guests are safer without HA.',
 };
 
 export const resetsLeaveACluster: Check = {
 	id: 'resets-leave-a-cluster',
 	titles: {
-		pass: 'Fenced services have a node to move to',
-		fail: 'Fencing kills services with no node left to run them',
+		pass: 'Fenced guests have a node to move to',
+		fail: 'Fencing kills guests with no node left to run them',
 	},
 	category: 'recovery',
 	source:
-		'pve-docs, pvecm and ha-manager: nodes with active services fence themselves when they lose quorum, all of them if nobody has it.',
+		'pve-docs, pvecm and ha-manager: nodes with active guests fence themselves when they lose quorum, all of them if nobody has it.',
 	gate: false,
 	finds: ['split-brain', 'votes', 'partition', 'qdevice-path', 'unstable', 'unfenced'],
 	judge({network, runs}) {

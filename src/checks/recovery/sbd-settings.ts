@@ -13,11 +13,11 @@ const TEXT = {
 		`When a path to sbd’s disk fails, requests wait ${formatDurationMs(failoverMs)} (fast_io_fail_tmo); sbd gives the disk up after ${formatDurationMs(watchdogMs)}. A node that has no peer meanwhile is reset.`,
 	watchdog: ({watchdogMs, assumedAfterMs}: Fencing) =>
 		`sbd’s watchdog resets a lost node after ${formatDurationMs(watchdogMs)}; the others take over after ${formatDurationMs(assumedAfterMs)} (stonith-watchdog-timeout).`,
-	tooEarly: ' Services would run twice, so Pacemaker refuses such a timeout and shuts down.',
+	tooEarly: ' Guests would run twice, so Pacemaker refuses such a timeout and shuts down.',
 	noMargin: ' That leaves little time for sbd to notice the loss of quorum.',
 	msgwait: (fencing: Fencing) =>
 		`sbd confirms a fence after ${formatDurationMs(msgwaitMs(fencing))} (msgwait); stonith-timeout is ${formatDurationMs(fencing.timeoutMs)}.`,
-	never: ' Every fence times out, so no service is recovered.',
+	never: ' Every fence times out, so no guest is recovered.',
 	delayed: ' With pcmk_delay_base on top, a fence can time out.',
 	set: (key: string, ms: number) =>
 		`Set \`${key}: ${Math.ceil(ms / 1000)}s\` in \`stack.fencing\`.`,

@@ -7,8 +7,8 @@ import {absences, type Absence, leftToSimulator} from '../_services.ts';
 import {roundedMs} from '../_words.ts';
 
 const TEXT = {
-	noLimit: 'The design limits no service downtime.',
-	untested: 'No scenario showed where services run.',
+	noLimit: 'The design limits no guest downtime.',
+	untested: 'No scenario showed where guests run.',
 	longest: ({service, longestMs, run, isBack}: Absence, required: string) =>
 		`${service} was down for ${formatDurationMs(longestMs)} in ${run.id}${isBack ? '' : ' and did not restart'}; required: ${required}. Guest boot time comes on top.`,
 	remedy:
@@ -18,12 +18,12 @@ const TEXT = {
 export const serviceAwayAfterFault: Check = {
 	id: 'service-away-after-fault',
 	titles: {
-		pass: 'HA services restart within the limit',
-		fail: 'HA services restart too late',
+		pass: 'HA guests restart within the limit',
+		fail: 'HA guests restart too late',
 	},
 	category: 'recovery',
 	source:
-		'The design’s own requirement `service-away`. Proxmox VE needs about 110 to 150 s, or 180 to 200 s for the services of the node that was the HA master (pve-ha-manager 5.2.0).',
+		'The design’s own requirement `service-away`. Proxmox VE needs about 110 to 150 s, or 180 to 200 s for the guests of the node that was the HA master (pve-ha-manager 5.2.0).',
 	gate: true,
 	judge({network, runs}) {
 		const [requirement] = requirementsFor(network, 'service-away');

@@ -18,8 +18,8 @@ import {findingsOf} from '../../impact/findings.ts';
 import {consequencesOf, isCombination, lossesOf} from '../../impact/table.ts';
 
 const TEXT = {
-	noServices: 'The cluster moves no services of this design.',
-	untested: 'No scenario showed where services run.',
+	noServices: 'The cluster moves no guests of this design.',
+	untested: 'No scenario showed where guests run.',
 	stranded: (guests: string, runs: readonly string[]) =>
 		`${opening(guests)} did not restart after ${foldedList(runs, 'or')}, though the cluster had quorum.`,
 	longest: ({service, longestMs, run}: Absence, faults: number) =>
@@ -34,12 +34,12 @@ const TEXT = {
 export const servicesComeBack: Check = {
 	id: 'services-come-back',
 	titles: {
-		pass: 'HA services restart after any single failure',
-		fail: 'HA services stay down after a single failure',
+		pass: 'HA guests restart after any single failure',
+		fail: 'HA guests stay down after a single failure',
 	},
 	category: 'recovery',
 	source:
-		'pve-ha-manager 5.2.0: a dead node’s lock runs out after 120 s, then its services start on another node; pve-docs, ha-manager: about 2 minutes.',
+		'pve-ha-manager 5.2.0: a dead node’s lock runs out after 120 s, then its guests start on another node; pve-docs, ha-manager: about 2 minutes.',
 	gate: false,
 	readsTable: true,
 	judge({network, runs}) {
@@ -93,8 +93,8 @@ function keepsHaGuestsDown({network, runs}: CheckInput, row: Row): boolean {
 	}
 	const moved = new Set(movedServices(network).map(({name}) => name));
 	return lossesOf(network, runs, row.id).some(
-		({aspect, subject, consequence, expected}) =>
-			aspect === 'guests' && consequence === 'down' && expected === false && moved.has(subject),
+		({aspect, subject, consequence, excuse}) =>
+			aspect === 'guests' && consequence === 'down' && excuse === 'none' && moved.has(subject),
 	);
 }
 

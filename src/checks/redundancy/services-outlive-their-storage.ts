@@ -8,8 +8,8 @@ import {foldedList} from '../_words.ts';
 import {lossesOf} from '../../impact/table.ts';
 
 const TEXT = {
-	noServices: 'No service uses a shared disk.',
-	local: 'Services use shared disks on their own server only.',
+	noServices: 'No guest uses a shared disk.',
+	local: 'Guests use shared disks on their own server only.',
 	several: (arrays: readonly string[]) =>
 		`Every shared disk has a second controller.${arrays.length === 0 ? '' : ` A failure of the chassis of ${foldedList(arrays, 'or')} still stops its guests.`}`,
 	alone: (targets: readonly string[], guests: string, count: number) =>

@@ -6,7 +6,7 @@ import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts
 import {counted, listed, roundedMs} from '../_words.ts';
 
 const TEXT = {
-	noLeases: 'No service runs under a lease.',
+	noLeases: 'No guest runs under a lease.',
 	twice: ({
 		service,
 		nodes,
@@ -19,17 +19,17 @@ const TEXT = {
 		run: string;
 	}) => `In ${run}, ${service} ran on ${nodes} at the same time for ${formatDurationMs(lengthMs)}.`,
 	noWatchdog:
-		'No watchdog stops a server whose services hang on the disk, so another server takes their leases while they still run.',
+		'No watchdog stops a server whose guests hang on the disk, so another server takes their leases while they still run.',
 	untested: 'By its timers a lease has one holder at a time, but no scenario tested it.',
-	held: (scenarios: number) => `No service ran twice in ${counted(scenarios, 'scenario')}.`,
+	held: (scenarios: number) => `No guest ran twice in ${counted(scenarios, 'scenario')}.`,
 	remedy: 'Run wdmd with a hardware watchdog on every server that takes leases.',
 };
 
 export const leaseHeldOnce: Check = {
 	id: 'lease-held-once',
 	titles: {
-		pass: 'Leases keep each service on one server',
-		fail: 'A leased service can run on two servers',
+		pass: 'Leases keep each guest on one server',
+		fail: 'A leased guest can run on two servers',
 	},
 	category: 'split-brain',
 	source:

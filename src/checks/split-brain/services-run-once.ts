@@ -11,7 +11,7 @@ import {runsWithServices} from '../_services.ts';
 import {counted, listed, roundedMs} from '../_words.ts';
 
 const TEXT = {
-	noServices: 'The cluster moves no services of this design.',
+	noServices: 'The cluster moves no guests of this design.',
 	twice: ({
 		service,
 		nodes,
@@ -25,25 +25,24 @@ const TEXT = {
 	}) =>
 		`In ${run}, ${service} ran on ${nodes} at the same time for ${formatDurationMs(lengthMs)}, both writing to the same disk.`,
 	noFencing:
-		'Nothing fences an isolated node: it keeps running its services while others start them.',
-	early: 'The others take over a lost node’s services before its watchdog has reset it.',
+		'Nothing fences an isolated node: it keeps running its guests while others start them.',
+	early: 'The others take over a lost node’s guests before its watchdog has reset it.',
 	waitLonger: 'Set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`.',
-	fencedFirst: 'A lost node is powered off before others start its services.',
-	byTimers: 'An isolated node is reset within 70 s; other nodes take its services after 120 s.',
-	once: (scenarios: number) =>
-		`No service ran on two servers in ${counted(scenarios, 'scenario')}.`,
+	fencedFirst: 'A lost node is powered off before others start its guests.',
+	byTimers: 'An isolated node is reset within 70 s; other nodes take its guests after 120 s.',
+	once: (scenarios: number) => `No guest ran on two servers in ${counted(scenarios, 'scenario')}.`,
 	remedy: 'Enable fencing: give every node a watchdog, or a device that reliably powers it off.',
 };
 
 export const servicesRunOnce: Check = {
 	id: 'services-run-once',
 	titles: {
-		pass: 'HA services run on one server at a time',
-		fail: 'An HA service can run on two servers at once',
+		pass: 'HA guests run on one server at a time',
+		fail: 'An HA guest can run on two servers at once',
 	},
 	category: 'split-brain',
 	source:
-		'pve-ha-manager 5.2.0: a watchdog resets a node 70 s after it last had its lock (watchdog-mux.c), and others may take the lock after 120 s (pve-cluster, memdb.c). Without the watchdog nothing ends the services of a node that was cut off.',
+		'pve-ha-manager 5.2.0: a watchdog resets a node 70 s after it last had its lock (watchdog-mux.c), and others may take the lock after 120 s (pve-cluster, memdb.c). Without the watchdog nothing ends the guests of a node that was cut off.',
 	gate: true,
 	finds: ['runs-twice'],
 	judge({network, runs}) {

@@ -19,7 +19,7 @@ const TEXT = {
 	bothQuorate: (left: string, right: string) =>
 		`Partitioned, ${left} on one side and ${right} on the other would both have quorum.`,
 	afterBoot: 'It takes a reboot of the smaller side, after which it expects too few votes.',
-	corrupts: 'Each side may start the other’s services and write to the same data.',
+	corrupts: 'Each side may start the other’s guests and write to the same data.',
 	losesChanges: 'What is changed on one side is lost when they meet again.',
 	fencedFirst:
 		'Two partitions can have quorum, but one node is powered off before the other starts anything.',
@@ -168,5 +168,5 @@ function againstSplitBrain(cluster: Cluster | null): string {
 	}
 	return cluster?.qdevice === null
 		? 'Remove the votequorum option that gives a minority quorum.'
-		: 'Place corosync-qnetd where no single node can lose it alone, shorten its heartbeats, and fence nodes before services move.';
+		: 'Place corosync-qnetd where no single node can lose it alone, shorten its heartbeats, and fence nodes before guests move.';
 }

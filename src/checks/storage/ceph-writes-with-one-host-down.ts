@@ -43,7 +43,7 @@ export const cephWritesWithOneHostDown: Check = {
 		const [outage] = osdHosts.flatMap(({device}) =>
 			lossesOf(network, runs, `server:${device}`)
 				.filter(({aspect, consequence}) => aspect === 'storage' && consequence === 'down')
-				.filter(({store, subject, expected}) => (store ?? subject) === 'ceph' && expected === false)
+				.filter(({store, subject, excuse}) => (store ?? subject) === 'ceph' && excuse === 'none')
 				.map(loss => ({device, loss})),
 		);
 		if (outage !== undefined && left >= minSize) {

@@ -139,7 +139,7 @@ const findConflict = (draft: Draft, features: Features): QuorumConfigError | und
 		]);
 	}
 	if (device !== undefined && section.twoNode === true) {
-		return conflict('two-node-with-qdevice', 'two_node and a quorum device exclude each other.', [
+		return conflict('two-node-with-qdevice', 'two_node and a QDevice exclude each other.', [
 			'Remove two_node.',
 		]);
 	}
@@ -169,12 +169,12 @@ const findDeviceConflict = (
 	const excluded = exclusions.find(([present]) => present);
 	if (excluded !== undefined) {
 		const [, code, key] = excluded;
-		return conflict(code, `A quorum device and ${key} exclude each other.`, [`Remove ${key}.`]);
+		return conflict(code, `A QDevice and ${key} exclude each other.`, [`Remove ${key}.`]);
 	}
 	if (device.votes === undefined && hasExpectedVotes(section)) {
 		return conflict(
 			'qdevice-votes-needed-with-expected-votes',
-			'With expected_votes the votes of the quorum device must be given.',
+			'With expected_votes the votes of the QDevice must be given.',
 			['Set device.votes,', 'or remove expected_votes.'],
 		);
 	}

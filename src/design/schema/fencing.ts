@@ -39,7 +39,7 @@ export const fencingSchema = z
 			'`fence_watchdog`: when the others take a lost node for reset. Default: twice `SBD_WATCHDOG_TIMEOUT`.',
 		).optional(),
 		'stonith-enabled': bool(
-			'Whether lost nodes are fenced before others take their services. Default: yes.',
+			'Whether lost nodes are fenced before others take their guests. Default: yes.',
 		).optional(),
 		'stonith-timeout': duration(
 			'How long an attempt to fence may take before it has failed and is made again. Default: 60s.',
@@ -48,7 +48,7 @@ export const fencingSchema = z
 			.enum(['stop', 'freeze', 'demote', 'suicide', 'ignore'])
 			.meta({
 				description:
-					'What members without quorum do with their services: end them, let them run, reset themselves, or go on as if they had quorum. Default: `stop`.',
+					'What members without quorum do with their guests: end them, let them run, reset themselves, or go on as if they had quorum. Default: `stop`.',
 			})
 			.optional(),
 	})

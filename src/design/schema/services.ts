@@ -67,7 +67,7 @@ const usersShape = {
 		'The server’s interface that its NIC is bridged to; a tunnel’s port in that bridge joins it to those of other servers (`vmbr1: {kind: bridge, ports: [vxlan0]}`). Default: the one with the default gateway, or else vmbr0; without `users`, a bridge without an address comes first',
 	).optional(),
 	gateway: reference(
-		'What routes between users and service: an address under `addresses`, or a server. Default: nothing, both are on one network; without `users`, the default gateway of its `network`.',
+		'What routes between users and guest: an address under `addresses`, or a server. Default: nothing, both are on one network; without `users`, the default gateway of its `network`.',
 	).optional(),
 	addressMovesIn: duration(
 		'How long the hoster takes to send its address to another server, such as `2min` by a script. Default: on a routed network somebody has to move it by hand.',
@@ -92,7 +92,7 @@ const replicationSchema = z
 
 export const serviceSchema = z
 	.strictObject({
-		title: text('The service in words.').optional(),
+		title: text('The guest in words.').optional(),
 		kind: z.enum(['vm', 'container']).meta({description: 'Default: `vm`.'}).optional(),
 		server: deviceName.meta({description: 'Where it normally runs.'}),
 		machine: deviceName
@@ -143,7 +143,7 @@ export const serviceSchema = z
 			.max(64)
 			.meta({
 				description:
-					'Services that the HA manager keeps on other servers than this one (a negative resource affinity), such as the second of two databases. Where no such server is left, it stays down.',
+					'Guests that the HA manager keeps on other servers than this one (a negative resource affinity), such as the second of two databases. Where no such server is left, it stays down.',
 			})
 			.optional(),
 		togetherWith: z
@@ -151,7 +151,7 @@ export const serviceSchema = z
 			.max(64)
 			.meta({
 				description:
-					'Services that the HA manager keeps on the same server as this one (a positive resource affinity).',
+					'Guests that the HA manager keeps on the same server as this one (a positive resource affinity).',
 			})
 			.optional(),
 		...usersShape,

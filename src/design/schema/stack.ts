@@ -172,14 +172,14 @@ export const stackSchema = z
 			.meta({description: 'corosync’s cluster_name. Default: the design’s name.'})
 			.optional(),
 		haFencing: bool(
-			'Whether a node with highly available services resets itself when it loses quorum. Default: yes with Proxmox VE, otherwise no.',
+			'Whether a node with highly available guests resets itself when it loses quorum. Default: yes with Proxmox VE, otherwise no.',
 		).optional(),
 		fencing: fencingSchema.optional(),
 		haShutdownPolicy: z
 			.enum(['conditional', 'freeze', 'failover', 'migrate'])
 			.meta({
 				description:
-					'What becomes of highly available services when their server is shut down in order (datacenter.cfg, `ha: shutdown_policy=…`). `migrate`: they move away first, and return. `failover`: they stop, and start elsewhere a minute later. `freeze`: they stop until it is back. `conditional`, the default: `freeze` for a reboot, `failover` for a shutdown.',
+					'What becomes of highly available guests when their server is shut down in order (datacenter.cfg, `ha: shutdown_policy=…`). `migrate`: they move away first, and return. `failover`: they stop, and start elsewhere a minute later. `freeze`: they stop until it is back. `conditional`, the default: `freeze` for a reboot, `failover` for a shutdown.',
 			})
 			.optional(),
 		corosync: corosyncSchema.optional(),

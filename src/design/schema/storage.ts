@@ -287,4 +287,4 @@ export const sanlockSchema = z
 			'Whether wdmd resets a host that cannot renew its lease. Default: yes.',
 		).optional(),
 	})
-	.meta({description: 'sanlock: leases on shared storage, so that a service runs once.'});
+	.meta({description: 'sanlock: leases on shared storage, so that a guest runs once.'});

@@ -41,10 +41,7 @@ const REMEDIES: ReadonlyMap<FirstCause['cause'], string> = new Map<FirstCause['c
 		'A NIC that hangs does so again. Switch its offloads off (`ethtool -K PORT tso off gso off`), and update its driver and firmware.',
 	],
 	['lockup', FIND_THE_LOAD],
-	[
-		'network-restarted',
-		'Apply network changes to one node at a time, with its services moved away.',
-	],
+	['network-restarted', 'Apply network changes to one node at a time, with its guests moved away.'],
 	['stall', FIND_THE_LOAD],
 	[
 		'key-differs',

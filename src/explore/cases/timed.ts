@@ -23,7 +23,7 @@ export function whyTimed(
 		return 'a cable that passes frames one way only makes members disagree';
 	}
 	if ((cluster?.qdevice ?? null) !== null) {
-		return 'the quorum device moves its vote by timers';
+		return 'the QDevice moves its vote by timers';
 	}
 	if (overlays.length > 0) {
 		return 'tunnels come and go by timers';

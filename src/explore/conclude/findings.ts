@@ -279,11 +279,11 @@ function notesOf({network, options, plan}: FindingsRequest, isSampled: boolean):
 	}
 	if (plan.workload.subjects.some(({event}) => event === 'service-down')) {
 		notes.push(
-			'Services and the copies of Ceph’s objects are forecast: a service runs where its machine, its disk, and for a highly available one the quorum and enough room, are left.',
+			'Guests and the copies of Ceph’s objects are forecast: a guest runs where its machine, its disk, and for a highly available one the quorum and enough room, are left.',
 		);
 		if (options.simulate !== 'none' && movedServices(network).length > 0) {
 			notes.push(
-				'What the HA manager does with its services is simulated as well, after every single failure and after the simulated pairs of whole machines, cables and places that leave some members without the others: how long a service is away, whether it comes back, and whose watchdog fires.',
+				'What the HA manager does with its guests is simulated as well, after every single failure and after the simulated pairs of whole machines, cables and places that leave some members without the others: how long a guest is away, whether it comes back, and whose watchdog fires.',
 			);
 		}
 	}

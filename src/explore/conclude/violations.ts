@@ -1,6 +1,6 @@
 /** The violations of a random search: which are worth shrinking, and what is told of each. */
 import type {Network} from '../../network/network.types.ts';
-import type {Crew} from '../run/crew.types.ts';
+import type {WorkerPool} from '../run/worker-pool.types.ts';
 import type {ShrunkSchedule} from '../random/shrink.ts';
 import {drawSchedule} from '../random/draw.ts';
 import {menuFor} from '../random/menu.ts';
@@ -23,20 +23,20 @@ export type ViolationsRequest = {
 	readonly network: Network;
 	readonly options: Pick<SearchOptions, 'schedules' | 'seed'>;
 	readonly answers: Answers;
-	readonly crew: Crew;
+	readonly pool: WorkerPool;
 };
 
 /** Depends on the answers alone, not on who found them, so that a search that was split finds the same. */
 export async function shrinkViolations(
 	request: ViolationsRequest,
 ): Promise<readonly FoundViolation[]> {
-	const {network, options, crew} = request;
+	const {network, options, pool} = request;
 	const chosen = PROPERTIES.flatMap(property => shortest(request, property));
 	const menu = chosen.length === 0 ? [] : menuFor(network);
 	const found = await Promise.all(
 		chosen.map(async ({property, number, eventsBefore}) => {
 			const schedule = drawSchedule({menu, network, seed: options.seed, number});
-			const shrunk = await crew.ask({kind: 'shrink', schedule, property});
+			const shrunk = await pool.ask({kind: 'shrink', schedule, property});
 			return {...shrunk, property, number, eventsBefore};
 		}),
 	);

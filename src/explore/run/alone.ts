@@ -1,8 +1,8 @@
-/** A crew of nobody else: this thread answers one job after the other. Runs wherever JavaScript does. */
-import type {Crew, CrewSetting} from './crew.types.ts';
+/** A pool of nobody else: this thread answers one job after the other. Runs wherever JavaScript does. */
+import type {WorkerPool, PoolSetting} from './worker-pool.types.ts';
 import {createPerformer} from './perform.ts';
 
-export function workAlone(setting: CrewSetting): Crew {
+export function workAlone(setting: PoolSetting): WorkerPool {
 	const perform = createPerformer(setting);
 	let last: Promise<unknown> = Promise.resolve();
 	let isDismissed = false;

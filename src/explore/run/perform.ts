@@ -7,13 +7,13 @@ import {drawSchedule} from '../random/draw.ts';
 import {shrinkSchedule} from '../random/shrink.ts';
 import {trySchedule} from '../random/try-schedule.ts';
 import {proveNetwork, simulatorFor} from './prove-network.ts';
-import type {CrewSetting, Job, JobAnswer} from './crew.types.ts';
+import type {PoolSetting, Job, JobAnswer} from './worker-pool.types.ts';
 import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import {failuresOf} from '../../impact/catalogue/failures.ts';
 
 export type Performer = <J extends Job>(job: J) => Promise<JobAnswer<J>>;
 
-export function createPerformer(setting: CrewSetting): Performer {
+export function createPerformer(setting: PoolSetting): Performer {
 	const {network, seed} = setting;
 	const elements = failuresOf(network);
 	const runScenario = simulatorFor(network);
@@ -40,7 +40,7 @@ export function createPerformer(setting: CrewSetting): Performer {
 }
 
 function requestOf(
-	{network, seed}: CrewSetting,
+	{network, seed}: PoolSetting,
 	elements: readonly Failure[],
 	numbers: readonly number[],
 ): CaseRequest {

@@ -1,5 +1,5 @@
 /** Answers the tasks of a search that are this shard's and not answered yet, on all cores. */
-import type {Crew} from './crew.types.ts';
+import type {WorkerPool} from './worker-pool.types.ts';
 import {isMine, type Shard} from './shard.ts';
 import {type Answer, keyOf, type Task} from './tasks.ts';
 
@@ -8,7 +8,7 @@ export type SearchWork = {
 	readonly shard: Shard;
 	/** By key: what an earlier run has found. */
 	readonly known: ReadonlyMap<string, Answer>;
-	readonly crew: Crew;
+	readonly pool: WorkerPool;
 	readonly signal?: AbortSignal | undefined;
 	/** Called with everything that was found since the last call, before the next answers are waited for. */
 	readonly keep: (fresh: readonly (readonly [key: string, answer: Answer])[]) => Promise<void>;
@@ -22,7 +22,7 @@ const KEEP_EVERY = 20;
 
 /** Gives all answers of this shard, the known ones included. */
 export async function runSearch(work: SearchWork): Promise<ReadonlyMap<string, Answer>> {
-	const {shard, known, crew, signal, keep, onProgress} = work;
+	const {shard, known, pool, signal, keep, onProgress} = work;
 	const mine = work.tasks.filter((_, index) => isMine(shard, index));
 	const open = mine.filter(task => !known.has(keyOf(task)));
 	const answers = new Map(known);
@@ -39,7 +39,7 @@ export async function runSearch(work: SearchWork): Promise<ReadonlyMap<string, A
 	};
 	await Promise.all(
 		open.map(async task => {
-			const answer = await crew.ask(task);
+			const answer = await pool.ask(task);
 			signal?.throwIfAborted();
 			answers.set(keyOf(task), answer);
 			fresh.push([keyOf(task), answer]);

@@ -1,9 +1,9 @@
-/** One thread of the crew: answers jobs until it is told to end. */
+/** One thread of the pool: answers jobs until it is told to end. */
 import {parentPort, workerData} from 'node:worker_threads';
-import type {AnswerMessage, CrewSetting, JobMessage} from './crew.types.ts';
+import type {AnswerMessage, PoolSetting, JobMessage} from './worker-pool.types.ts';
 import {createPerformer} from './perform.ts';
 
-const perform = createPerformer(workerData as CrewSetting);
+const perform = createPerformer(workerData as PoolSetting);
 
 parentPort?.on('message', ({id, job}: JobMessage) => {
 	perform(job)

@@ -16,7 +16,7 @@ import type {Network} from '../../network/network.types.ts';
 import {movedServices, resetterOf} from '../../network/queries/moved-services.ts';
 import {removalOf} from '../../network/queries/removal.ts';
 import {groupsOf, isUsersNetwork} from '../addresses.ts';
-import type {Loss} from '../consequence.types.ts';
+import {excusedIf, type Loss} from '../consequence.types.ts';
 import {fromReplica, isCutOffAlone} from '../guests.ts';
 import type {Observation} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
@@ -52,7 +52,7 @@ function movedGuests(network: Network, {run}: Observation, within: Span): readon
 			const spans = timelines.get(name);
 			const twiceMs = outageWithin(twice, within).longestMs;
 			const {longestMs, isOpen} = outageWithin(away, within);
-			const common = {aspect: 'guests', subject: name, expected: false} as const;
+			const common = {aspect: 'guests', subject: name, excuse: 'none'} as const;
 			if (twiceMs > 0) {
 				const text = `${name} ran twice for ${formatDurationMs(twiceMs)}`;
 				return [
@@ -132,7 +132,7 @@ function addresses(network: Network, {run, domain}: Observation, within: Span): 
 			}
 		}
 		look(count, within.toMs);
-		const common = {aspect: 'addresses', subject: address.name, expected: false} as const;
+		const common = {aspect: 'addresses', subject: address.name, excuse: 'none'} as const;
 		if (twiceMs > NOTICED_MS) {
 			const text = `two machines answered for ${address.address} for ${formatDurationMs(twiceMs)}`;
 			return [{...common, consequence: 'corrupts', text, lastsMs: twiceMs}];
@@ -144,7 +144,7 @@ function addresses(network: Network, {run, domain}: Observation, within: Span): 
 			? [
 					{
 						...common,
-						expected: isUsersNetwork(groups),
+						excuse: excusedIf(isUsersNetwork(groups)),
 						consequence: 'down',
 						text: `${address.address} is unreachable`,
 						lastsMs: null,
@@ -170,7 +170,7 @@ function management(network: Network, observation: Observation, within: Span): r
 	const common = {
 		aspect: 'management',
 		subject: 'cluster',
-		expected: !losesMember(network, dead),
+		excuse: excusedIf(!losesMember(network, dead)),
 	} as const;
 	const apartMs = longestMsOf(lastingSplits(network, observation.run, within));
 	if (apartMs > 0) {
@@ -180,7 +180,7 @@ function management(network: Network, observation: Observation, within: Span): r
 			: [
 					{
 						...common,
-						expected: true,
+						excuse: 'never-promised',
 						consequence: 'frozen',
 						cause: 'split-brain',
 						text,
@@ -228,14 +228,14 @@ export function resetsIn({events}: ScenarioRun): ReadonlySet<DeviceId> {
 function resetGuests(network: Network, observation: Observation): readonly Loss[] {
 	const moved = new Set(movedServices(network));
 	const reset = resetsIn(observation.run);
-	const expected = isCutOffAlone({quorate: new Set(observation.quorate)}, reset);
+	const excuse = excusedIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
 	return network.workload.services
 		.filter(service => reset.has(service.server) && !moved.has(service))
 		.map(({name, server}) => ({
 			aspect: 'guests',
 			consequence: 'down',
 			subject: name,
-			expected,
+			excuse,
 			text: `${name} stopped when ${server} was reset by ${resetterOf(network)}`,
 			plural: `stopped when their server was reset by ${resetterOf(network)}`,
 			lastsMs: null,

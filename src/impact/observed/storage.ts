@@ -5,7 +5,7 @@ import type {Span} from '../../engine/timeline.ts';
 import type {Network} from '../../network/network.types.ts';
 import {movedServices} from '../../network/queries/moved-services.ts';
 import {downtimeOf, outageWithin} from '../../outcome/downtime.ts';
-import type {Loss} from '../consequence.types.ts';
+import {startableExcuse, type Loss} from '../consequence.types.ts';
 import {withoutDisk} from '../guests.ts';
 import {NOTICED_MS} from '../noticed.ts';
 
@@ -18,7 +18,7 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 			.map(({store}) => store),
 	);
 	return downtimeOf(network, run).stores.flatMap(({name, away}): readonly Loss[] => {
-		const common = {aspect: 'storage', subject: name, expected: false} as const;
+		const common = {aspect: 'storage', subject: name, excuse: 'none'} as const;
 		if (split.has(name)) {
 			const text = `the copies of ${name} diverged, with no way to tell which is correct`;
 			return [{...common, consequence: 'corrupts', cause: 'diverged', text, lastsMs: null}];
@@ -62,7 +62,7 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 			const text = `${name} could not reach ${storage} for ${formatDurationMs(longestMs)}`;
 			return {
 				...common,
-				expected: false,
+				excuse: 'none',
 				consequence: 'interrupted',
 				text,
 				plural: `stood still without ${storage}`,
@@ -71,7 +71,8 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 			};
 		}
 		// Who starts guests by hand can start it where the disk is reached.
-		const expected = isOneServer && !lost.has(storage) && (moved.has(service) ? 'by-hand' : true);
-		return {...withoutDisk(network, service), expected};
+		const excuse =
+			isOneServer && !lost.has(storage) ? startableExcuse({isManaged: moved.has(service)}) : 'none';
+		return {...withoutDisk(network, service), excuse};
 	});
 }

@@ -87,7 +87,7 @@ function lossByMove(
 	{awayMs, provider}: {readonly awayMs: number; readonly provider: DeviceId | null},
 ): Loss | null {
 	const {name, users} = service;
-	const common = {aspect: 'users', subject: name, expected: false, lastsMs: null} as const;
+	const common = {aspect: 'users', subject: name, excuse: 'none', lastsMs: null} as const;
 	const movesMs = users?.addressMovesMs ?? null;
 	if (provider !== null && movesMs === null) {
 		return {...common, ...addressLeftBehind(service, provider)};

@@ -30,7 +30,7 @@ function namesOf(
 	);
 	const written = own(services, name)?.[key] ?? [];
 	written.forEach((other, index) => {
-		const what = 'another service that the HA manager moves';
+		const what = 'another guest that the HA manager moves';
 		isKnown(compilation, {name: other, path: [...path, key, index], what, candidates: managed});
 	});
 	if (written.length > 0 && own(services, name)?.highlyAvailable !== true) {

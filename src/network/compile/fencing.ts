@@ -33,7 +33,7 @@ export function compileFencing(
 		report(compilation, PATH, {
 			code: 'fencing-without-device',
 			message:
-				'Pacemaker starts no service while `stonith-enabled` is on and there is no fence device.',
+				'Pacemaker starts no guest while `stonith-enabled` is on and there is no fence device.',
 			remedy: 'Name an `agent`, or write `stonith-enabled: false`.',
 			part: 'key',
 		});

@@ -69,7 +69,7 @@ function portAt(
 		code: 'no-network-for-service',
 		message:
 			name === undefined
-				? `No interface of \`${host}\` is named for the service’s network.`
+				? `No interface of \`${host}\` is named for the guest’s network.`
 				: `\`${host}\` has no interface \`${name}\`.`,
 		remedy: `Write \`network\`: one of ${server.ports.map(({name: own}) => `\`${own}\``).join(', ')}, and for each server its own where they differ.`,
 	});

@@ -99,7 +99,7 @@ function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Loss[]
 		}
 		const common = {
 			subject: service.name,
-			expected: false,
+			excuse: 'none' as const,
 			...(!statesUsers(service) && {assumed: true as const}),
 		};
 		const why = whyUnreached(network, {service, server, removal});

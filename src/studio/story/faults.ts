@@ -60,8 +60,8 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 		}
 		case 'maintenance':
 			return {
-				broken: `${first.device} is put into maintenance mode: its services move away while they run`,
-				repaired: `${first.device} takes its services back`,
+				broken: `${first.device} is put into maintenance mode: its guests move away while they run`,
+				repaired: `${first.device} takes its guests back`,
 				source: null,
 			};
 		case 'supply':

@@ -52,7 +52,7 @@ function majority(network: Network, nodeids: readonly number[]): string {
 	}
 	const {qdevice, quorum} = network.cluster ?? {};
 	return (qdevice ?? null) !== null
-		? `${count}, and the quorum device gives its own to this side`
+		? `${count}, and the QDevice gives its own to this side`
 		: quorum?.twoNode === true
 			? `${count}, which is enough in a cluster of two with \`two_node\``
 			: `${count}, by a special rule of its configuration`;

@@ -22,7 +22,7 @@ import type {ClusterOutcome} from '../../../src/impact/forecast/model/cluster-ou
 import type {Cluster} from '../../../src/network/cluster.types.ts';
 import type {Network} from '../../../src/network/network.types.ts';
 import {arbiterReach} from '../../../src/network/queries/arbiter.ts';
-import {type Island, islandsOf} from '../../../src/network/queries/islands.ts';
+import {type Island, islandsOf} from '../../_support/islands.ts';
 import {strangersAmong} from '../../../src/network/queries/strangers.ts';
 import type {Failure} from '../../../src/impact/catalogue/failure.types.ts';
 

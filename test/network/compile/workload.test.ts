@@ -22,7 +22,7 @@ const MISTAKES: readonly Mistake[] = [
 		expected: [['unknown-name', 'bb]']],
 	},
 	{
-		what: 'a service that is kept from one that does not exist, and that nobody moves',
+		what: 'a guest that is kept from one that does not exist, and that nobody moves',
 		change: [running('', 'services: {web: {server: a, apartFrom: [mail]}}')],
 		expected: [
 			['rule-without-ha', 'apartFrom: [mail]'],
@@ -30,7 +30,7 @@ const MISTAKES: readonly Mistake[] = [
 		],
 	},
 	{
-		what: 'a service that would leave its server at once for one with a higher priority',
+		what: 'a guest that would leave its server at once for one with a higher priority',
 		change: [
 			running('', 'services: {web: {server: a, highlyAvailable: true, group: {a: 1, b: 2}}}'),
 		],
@@ -208,7 +208,7 @@ const MISTAKES: readonly Mistake[] = [
 		remedy: /Did you mean `hoster`/,
 	},
 	{
-		what: 'a service’s network that a server lacks',
+		what: 'a guest’s network that a server lacks',
 		change: [
 			running(
 				'',
@@ -218,12 +218,12 @@ const MISTAKES: readonly Mistake[] = [
 		expected: [['no-network-for-service', 'eth7']],
 	},
 	{
-		what: 'a service on a server and a storage that do not exist',
+		what: 'a guest on a server and a storage that do not exist',
 		change: [running('', 'services:\n  web: {server: c, storage: ceph}')],
 		expected: [['unknown-name', 'c, storage']],
 	},
 	{
-		what: 'a service on a storage that does not exist',
+		what: 'a guest on a storage that does not exist',
 		change: [running('', 'services:\n  web: {server: a, storage: ceph}')],
 		expected: [['unknown-name', 'ceph}']],
 	},
@@ -238,7 +238,7 @@ for (const mistake of MISTAKES) {
 const workloadOf = (stack: string, rest = '') =>
 	networkOf(WHOLE_DESIGN.replace(...running(stack, rest))).workload;
 
-test('a design that says nothing has no storage, no addresses and no services', t => {
+test('a design that says nothing has no storage, no addresses and no guests', t => {
 	t.deepEqual(networkOf(WHOLE_DESIGN).workload, {
 		arrays: [],
 		ceph: null,
@@ -296,7 +296,7 @@ test('two bricks have no quorum unless one is set, three have', t => {
 	);
 });
 
-test('a service may run on every member unless its group says otherwise', t => {
+test('a guest may run on every member unless its group says otherwise', t => {
 	const {services} = workloadOf(
 		'',
 		'services:\n  web: {server: a, memory: 4GiB}\n  db: {server: b, group: [b]}',

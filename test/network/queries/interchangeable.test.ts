@@ -1,7 +1,7 @@
 import test from 'ava';
 import type {Network} from '../../../src/network/network.types.ts';
 import {interchangeable} from '../../../src/network/queries/interchangeable.ts';
-import {islandsOf} from '../../../src/network/queries/islands.ts';
+import {islandsOf} from '../../_support/islands.ts';
 import {removalOf} from '../../../src/network/queries/removal.ts';
 import {strangersAmong} from '../../../src/network/queries/strangers.ts';
 import {lanDesign} from '../../_support/lan-design.ts';

@@ -1,5 +1,5 @@
 import test from 'ava';
-import {islandsOf} from '../../../src/network/queries/islands.ts';
+import {islandsOf} from '../../_support/islands.ts';
 import {memberReach, multicastHearers, type Reach} from '../../../src/network/queries/reach.ts';
 import {removal, removalOf, tunnelName} from '../../../src/network/queries/removal.ts';
 import {strangersAmong} from '../../../src/network/queries/strangers.ts';

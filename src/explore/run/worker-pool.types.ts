@@ -9,7 +9,7 @@ import type {Answer, Task} from './tasks.ts';
 import type {Proof} from './prove-network.ts';
 
 /** What every worker thread is given once. */
-export type CrewSetting = {readonly network: Network; readonly seed: number};
+export type PoolSetting = {readonly network: Network; readonly seed: number};
 
 export type Job =
 	| Task
@@ -21,7 +21,7 @@ export type Job =
 			readonly property: Property;
 	  }
 	| {
-			/** Proves another network than the crew's own, with the default suite. */
+			/** Proves another network than the pool's own, with the default suite. */
 			readonly kind: 'prove';
 			readonly network: Network;
 	  };
@@ -36,13 +36,13 @@ export type JobAnswer<J extends Job> = J extends {readonly kind: 'shrink'}
 			: Answer;
 
 /** Whoever answers the jobs of a search: threads, or this one. */
-export type Crew = AsyncDisposable & {
+export type WorkerPool = AsyncDisposable & {
 	readonly size: number;
 	/** Waits for a free thread first. */
 	readonly ask: <J extends Job>(job: J) => Promise<JobAnswer<J>>;
 };
 
-export type HireCrew = (setting: CrewSetting) => Crew;
+export type StartWorkers = (setting: PoolSetting) => WorkerPool;
 
 export type JobMessage = {readonly id: number; readonly job: Job};
 

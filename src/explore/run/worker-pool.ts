@@ -2,7 +2,7 @@
 import {availableParallelism} from 'node:os';
 import {Worker} from 'node:worker_threads';
 import {entryPoint} from '../../files/entry-points.ts';
-import type {AnswerMessage, Crew, CrewSetting, Job, JobMessage} from './crew.types.ts';
+import type {AnswerMessage, WorkerPool, PoolSetting, Job, JobMessage} from './worker-pool.types.ts';
 
 type Waiting = {
 	readonly resolve: (answer: never) => void;
@@ -22,7 +22,7 @@ type Member = {
 const RESOURCES = {maxYoungGenerationSizeMb: 96};
 
 /** `size`: threads, or `null` for one a core. None runs before the first job. */
-export function hireCrew(setting: CrewSetting, size: number | null): Crew {
+export function startWorkers(setting: PoolSetting, size: number | null): WorkerPool {
 	const count = Math.max(1, size ?? availableParallelism());
 	const members: Member[] = [];
 	const queue: {readonly job: Job; readonly waiting: Waiting}[] = [];
