@@ -53,6 +53,8 @@ const DESIGNS: Readonly<Record<string, string>> = {
 		/servers:\n.*\n.*\n/,
 		`servers: ${entries(DESIGN_LIMITS.servers + 1, index => `s${index}: {interfaces: {}}`)}\n`,
 	),
+	arrays: tooMany('arrays', '{controllers: {}}'),
+	'controllers': `${MINIMAL}arrays: {san: {controllers: ${entries(DESIGN_LIMITS.controllers + 1, index => `c${index}: {interfaces: {}}`)}}}\n`,
 	switches: tooMany('switches'),
 	cables: MINIMAL.replace(
 		/cables:\n.*\n/,
@@ -60,6 +62,7 @@ const DESIGNS: Readonly<Record<string, string>> = {
 	),
 	uplinks: tooMany('uplinks', '{from: a.eth0, to: b}'),
 	overlays: tooMany('overlays', '{kind: wireguard, members: [a, b]}'),
+	power: tooMany('power'),
 	sharedRisks: tooMany('sharedRisks'),
 	addresses: tooMany(
 		'addresses',
