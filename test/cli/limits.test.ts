@@ -54,7 +54,7 @@ const DESIGNS: Readonly<Record<string, string>> = {
 		`servers: ${entries(DESIGN_LIMITS.servers + 1, index => `s${index}: {interfaces: {}}`)}\n`,
 	),
 	arrays: tooMany('arrays', '{controllers: {}}'),
-	'controllers': `${MINIMAL}arrays: {san: {controllers: ${entries(DESIGN_LIMITS.controllers + 1, index => `c${index}: {interfaces: {}}`)}}}\n`,
+	controllers: `${MINIMAL}arrays: {san: {controllers: ${entries(DESIGN_LIMITS.controllers + 1, index => `c${index}: {interfaces: {}}`)}}}\n`,
 	switches: tooMany('switches'),
 	cables: MINIMAL.replace(
 		/cables:\n.*\n/,

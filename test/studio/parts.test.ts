@@ -17,9 +17,7 @@ const edited = (design: Design, ...edits: readonly Edit[]): Design =>
 
 /** The single failures that cost more than the design allows. */
 const violated = ({text}: Design): readonly string[] =>
-	(check(text).result.consequences ?? []).flatMap(({id, status}) =>
-		status === 'violated' ? id : [],
-	);
+	check(text).result.consequences.flatMap(({id, status}) => (status === 'violated' ? id : []));
 
 test('one firewall and its line are single points of failure, and a pair is none', t => {
 	const one = edited(drafted({...COMPANY, power: 'two'}), {kind: 'add-firewall'});

@@ -53,7 +53,12 @@ export function addFirewall(spec: DesignSpec, network: Network): string {
 			? (lan.address ?? routedAddress(spec).address)
 			: `${gateway}/${lan.address?.split('/')[1] ?? '24'}`;
 	const line = plugIntoInternet(spec, name);
-	// Users who were at the guests' own switches are now behind the firewall.
+	moveUsersOutside(spec);
+	return `Added ${name} on the network of ${like}’s ${port}, with the line ${line}. The guests’ users are now behind it.`;
+}
+
+/** Users who were at the guests' own switches are now behind the firewall. */
+function moveUsersOutside(spec: DesignSpec): void {
 	for (const service of Object.values(spec.services ?? {})) {
 		const users = [service.users ?? []].flat();
 		if (
@@ -63,7 +68,6 @@ export function addFirewall(spec: DesignSpec, network: Network): string {
 			drop(service, 'users');
 		}
 	}
-	return `Added ${name} on the network of ${like}’s ${port}, with the line ${line}. The guests’ users are now behind it.`;
 }
 
 function guestPort(network: Network) {

@@ -23,7 +23,7 @@ export function setSupplies(device: Powered, feeds: readonly string[]): void {
 }
 
 /** Returns its name. Nothing is plugged into it yet. */
-export function addPowerFeed(spec: DesignSpec): string {
+function addPowerFeed(spec: DesignSpec): string {
 	const name = nextName('ups1', Object.keys({...spec.power, ...spec.sharedRisks}));
 	set(spec, {path: ['power', name], value: {}});
 	return name;

@@ -22,8 +22,7 @@ export const sharesOneLine = ({firewall, uplinks}: Answers): boolean =>
 
 export function withUplinks(wiring: Wiring, answers: Answers, {questions}: Notes): Wiring {
 	const names = firewallsOf(answers).map(({name}) => name);
-	const [first] = names;
-	if (first === undefined) {
+	if (names.length === 0) {
 		return wiring;
 	}
 	questions.push({
@@ -42,19 +41,11 @@ export function withUplinks(wiring: Wiring, answers: Answers, {questions}: Notes
 		Object.assign(servers[name]?.interfaces ?? {}, {wan});
 	}
 	const ends = names.map(name => `${name}.wan`);
-	const {site} = servers[first] ?? {};
-	const toWanSwitch = names.map((name): [string, CableSpec] => [
-		`${name}-wan`,
-		{ends: [`${name}.wan`, WAN_SWITCH], rate: SLOW_RATE},
-	]);
 	return {
 		...wiring,
 		providers: {internet: {preset: 'internet'}},
 		servers,
-		...(sharesOneLine(answers) && {
-			switches: {...wiring.switches, [WAN_SWITCH]: {kind: 'unmanaged', ...(site && {site})}},
-			cables: {...wiring.cables, ...Object.fromEntries(toWanSwitch)},
-		}),
+		...(sharesOneLine(answers) && withWanSwitch(wiring, names)),
 		uplinks: Object.fromEntries(
 			(sharesOneLine(answers) ? [WAN_SWITCH] : ends).map((from, index) => [
 				`uplink${index + 1}`,
@@ -62,6 +53,22 @@ export function withUplinks(wiring: Wiring, answers: Answers, {questions}: Notes
 			]),
 		),
 		...(names.length > 1 && {addresses: SHARED_ADDRESS}),
+	};
+}
+
+/** It stands beside the first firewall. */
+function withWanSwitch(
+	{servers, switches, cables}: Wiring,
+	firewalls: readonly string[],
+): Pick<Wiring, 'switches' | 'cables'> {
+	const {site} = servers[firewalls[0] ?? ''] ?? {};
+	const toSwitch = firewalls.map((name): [string, CableSpec] => [
+		`${name}-wan`,
+		{ends: [`${name}.wan`, WAN_SWITCH], rate: SLOW_RATE},
+	]);
+	return {
+		switches: {...switches, [WAN_SWITCH]: {kind: 'unmanaged', ...(site !== undefined && {site})}},
+		cables: {...cables, ...Object.fromEntries(toSwitch)},
 	};
 }
 

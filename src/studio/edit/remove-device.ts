@@ -24,10 +24,7 @@ export function removeDevice(spec: DesignSpec, id: string): string {
 	}
 	const notes = [`Removed ${id}.`, ...evacuate(spec, id)];
 	dissolvePair(spec, id);
-	const providers = linesAt(spec, id).flatMap(({section, ends}) =>
-		section === 'uplinks' ? ends[1] : [],
-	);
-	const isFirewall = firewallsOf(spec).includes(id);
+	const providers = providersOfFirewall(spec, id);
 	linesAt(spec, id).forEach(({name}) => removeCable(spec, name));
 	if (Object.hasOwn(spec.switches ?? {}, id)) {
 		unpair(spec, id);
@@ -45,12 +42,15 @@ export function removeDevice(spec: DesignSpec, id: string): string {
 	replaceInFailures(spec, id, null);
 	dropEmptyRisks(spec);
 	// The internet came with the firewall, and goes with the last one.
-	for (const provider of isFirewall ? providers : []) {
-		if (linesAt(spec, provider).length === 0) {
-			dropAll(deviceReferences(spec, provider));
-		}
+	for (const provider of providers.filter(name => linesAt(spec, name).length === 0)) {
+		dropAll(deviceReferences(spec, provider));
 	}
 	return notes.join(' ');
+}
+
+function providersOfFirewall(spec: DesignSpec, id: string): readonly string[] {
+	const lines = firewallsOf(spec).includes(id) ? linesAt(spec, id) : [];
+	return lines.flatMap(({section, ends}) => (section === 'uplinks' ? ends[1] : []));
 }
 
 /** With its controllers, and with the disks and shares that it holds unless its mirror goes on serving them. */

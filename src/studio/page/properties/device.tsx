@@ -35,33 +35,40 @@ export function DeviceProperties({
 }) {
 	const server = spec.servers[id];
 	const array = arrayWithController(spec, id);
-	const isSwitch = Object.hasOwn(spec.switches ?? {}, id);
+	const priced = server ?? spec.switches?.[id];
+	const isSwitch = priced !== server;
 	return (
 		<>
 			{server !== undefined && <Server spec={spec} id={id} server={server} />}
-			{array !== undefined && <ArrayProperties spec={spec} name={array} />}
-			{array !== undefined && <Addresses spec={spec} id={id} />}
+			{array !== undefined && (
+				<>
+					<ArrayProperties spec={spec} name={array} />
+					<Addresses spec={spec} id={id} />
+				</>
+			)}
 			{isSwitch && <Switch spec={spec} id={id} />}
-			{(server !== undefined || isSwitch) && (
-				<PriceField
-					path={[isSwitch ? 'switches' : 'servers', id]}
-					value={(server ?? spec.switches?.[id])?.price}
-				/>
+			{priced !== undefined && (
+				<PriceField path={[isSwitch ? 'switches' : 'servers', id]} value={priced.price} />
 			)}
 			<Cables spec={spec} id={id} />
-			<div class="row">
-				{server?.role === 'firewall' &&
-					linesAt(spec, id).every(({section}) => section === 'cables') && (
-						<Action title="Add uplink" edit={{kind: 'add-uplink', firewall: id}} />
-					)}
-				{server !== undefined && isSized(server) && (
-					<Action title="Duplicate" edit={{kind: 'add-server', like: id}} />
-				)}
-				{(server !== undefined || isSwitch || array !== undefined) && (
-					<Action title={`Remove ${id}`} edit={{kind: 'remove-device', id}} isRemoval />
-				)}
-			</div>
+			{!Object.hasOwn(spec.providers ?? {}, id) && <Actions spec={spec} id={id} />}
 		</>
+	);
+}
+
+function Actions({spec, id}: Props) {
+	const server = spec.servers[id];
+	return (
+		<div class="row">
+			{server?.role === 'firewall' &&
+				linesAt(spec, id).every(({section}) => section === 'cables') && (
+					<Action title="Add uplink" edit={{kind: 'add-uplink', firewall: id}} />
+				)}
+			{server !== undefined && isSized(server) && (
+				<Action title="Duplicate" edit={{kind: 'add-server', like: id}} />
+			)}
+			<Action title={`Remove ${id}`} edit={{kind: 'remove-device', id}} isRemoval />
+		</div>
 	);
 }
 
