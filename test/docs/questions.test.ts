@@ -18,7 +18,7 @@ test.serial(
 	async t => {
 		t.timeout(900_000);
 		const cwd = await ownFolder(t);
-		for (const name of ['cluster', 'step1', 'step2']) {
+		for (const name of ['cluster', 'new']) {
 			await copyFile('topology/gallery/three-mini-pcs.yaml', join(cwd, `${name}.yaml`));
 		}
 		for (const [scenario, name = ''] of page.matchAll(/^schemaVersion: 1\nname: (\S+)\n[^`]+/gm)) {

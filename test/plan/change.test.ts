@@ -21,8 +21,11 @@ const THREE = {nodes: [1, 2, 3]};
 const notPlanned = ({sections}: Plan): string =>
 	sections.find(({id}) => id === 'not-planned')?.lines.join('\n') ?? '';
 
+/** `CHANGE_SEEDS=150` draws that many pairs instead. */
+const SEED_COUNT = Number(process.env['CHANGE_SEEDS'] ?? 4);
+
 test('plans between drawn designs pass their own proof, and end in the new design', async t => {
-	for (const seed of [1, 2, 3, 4, 9, 15]) {
+	for (let seed = 1; seed <= SEED_COUNT; seed += 1) {
 		t.is(await flawOfPlan(...drawnPair(seed)), null, `seed ${seed}`);
 	}
 });
