@@ -1,7 +1,7 @@
 import test from 'ava';
 import {arrayDesign} from '../_support/realistic/arrays.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
-import {disagreementsIn} from './_support/agreement.ts';
+import {disagreementsIn, disagreementsWithSimulation} from './_support/agreement.ts';
 
 /** The first two designs also have two power feeds. */
 const SUPPLIES = [{supplies: 'dual'}, {supplies: 'mixed'}] as const;
@@ -17,7 +17,7 @@ for (const [index, storage] of (
 	});
 }
 
-test('they agree on a mirrored pair whose hosts see only their own room’s array', async t => {
+test('forecast and simulation agree on a mirrored pair whose hosts see only their own room’s array', async t => {
 	const design = arrayDesign({nodes: 2, mirror: 'with-witness', syncCables: 1, isZoned: true});
-	t.deepEqual(await disagreementsIn(design), []);
+	t.deepEqual(await disagreementsWithSimulation(design), []);
 });

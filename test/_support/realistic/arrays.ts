@@ -22,7 +22,7 @@ export type ArrayShape = {
 };
 
 /** Three nodes, and the array `east` with the controllers `east1` and `east2`. Cables are called `MACHINE-PORT`. */
-export const PLAIN_ARRAY: ArrayShape = {
+const PLAIN_ARRAY: ArrayShape = {
 	protocol: 'iscsi',
 	nodes: 3,
 	controllers: 2,

@@ -26,6 +26,15 @@ export async function disagreementsIn(text: string): Promise<readonly string[]> 
 	];
 }
 
+/** The part of that which needs one proof only. */
+export async function disagreementsWithSimulation(text: string): Promise<readonly string[]> {
+	const {result, network} = await prove(text);
+	return [
+		...compareRows('simulation', check(text).result.consequences, result.consequences),
+		...cheaperThanTheirCables(network, result.consequences),
+	];
+}
+
 function compareRows(
 	property: string,
 	forecast: readonly Row[],
