@@ -64,7 +64,7 @@ const running = (settings: string): string =>
 	].join('\n');
 
 test('`ip -details` shows the monitoring that runs, and the file that after the next boot', t => {
-	const ip = (miimon: number, downdelay: number, arp: number, ...more: InputFile[]) =>
+	const ip = ([miimon, downdelay, arp]: readonly [number, number, number], ...more: InputFile[]) =>
 		delayMsOf(
 			'ash/ip.txt',
 			running(
@@ -73,11 +73,11 @@ test('`ip -details` shows the monitoring that runs, and the file that after the 
 			...more,
 		);
 	const configured = (lines: string) => ({name: 'ash/interfaces', text: interfaces(lines)});
-	t.is(ip(100, 0, 0), 0);
-	t.is(ip(0, 0, 0), Infinity);
-	t.is(ip(100, 3000, 0), 3000);
-	t.is(ip(0, 0, 250), 0);
-	t.is(ip(0, 0, 0, configured('')), Infinity);
-	t.is(ip(0, 0, 0, configured('\tbond-miimon 200')), Infinity);
-	t.is(ip(100, 0, 0, configured('\tbond-miimon 0')), Infinity);
+	t.is(ip([100, 0, 0]), 0);
+	t.is(ip([0, 0, 0]), Infinity);
+	t.is(ip([100, 3000, 0]), 3000);
+	t.is(ip([0, 0, 250]), 0);
+	t.is(ip([0, 0, 0], configured('')), Infinity);
+	t.is(ip([0, 0, 0], configured('\tbond-miimon 200')), Infinity);
+	t.is(ip([100, 0, 0], configured('\tbond-miimon 0')), Infinity);
 });

@@ -20,7 +20,7 @@ export function switchRateOf(
 }
 
 export function askAboutSwitchRates(servers: Record<string, ServerSpec>, notes: Notes): void {
-	const open = Object.entries(servers).flatMap(([server, {interfaces = {}}]) =>
+	const open = Object.entries(servers).flatMap(([server, {interfaces}]) =>
 		Object.entries(interfaces)
 			.filter(([, spec]) => isFastLacp(spec) && spec.switchLacpRate === undefined)
 			.map(([bond]) => ({server, bond})),

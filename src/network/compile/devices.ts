@@ -91,7 +91,7 @@ const nicMtu = (own: number | undefined, ofBond: number | undefined): number | u
 function bondMtu(spec: ServerSpec, card: string): number | undefined {
 	const bonds = Object.values(spec.interfaces).filter(({kind}) => kind === 'bond');
 	const bond = bonds.find(({ports}) => ports?.includes(card) === true);
-	const ofNics = (bond?.ports ?? []).map(nic => spec.interfaces?.[nic]?.mtu);
+	const ofNics = (bond?.ports ?? []).map(nic => spec.interfaces[nic]?.mtu);
 	return (
 		bond?.mtu ??
 		(ofNics.some(mtu => mtu !== undefined)

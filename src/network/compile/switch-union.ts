@@ -16,7 +16,7 @@ export function unionOf(
 	spec: SwitchSpec,
 	path: DocumentPath,
 ): SwitchUnion | null {
-	const {stack, mlag, keepalive = false, lacpIdFallback = false} = spec;
+	const {stack, mlag, keepalive = false} = spec;
 	if (stack !== undefined && mlag !== undefined) {
 		report(compilation, [...path, 'mlag'], {
 			code: 'stack-and-mlag',
@@ -38,16 +38,20 @@ export function unionOf(
 	if (name === undefined) {
 		return null;
 	}
-	const isPair = stack === undefined;
-	return {
-		kind: isPair ? 'mlag' : 'stack',
-		name,
-		keepalive,
-		initDelayMs: isPair ? (parseDurationMs(spec.initDelay ?? INIT_DELAY) ?? 0) : 0,
-		reloadTimerMs: isPair ? (parseDurationMs(spec.reloadTimer ?? RELOAD_TIMER) ?? 0) : 0,
-		lacpIdFallback,
-	};
+	return stack === undefined
+		? {kind: 'mlag', name, keepalive, ...pairSettings(spec)}
+		: {kind: 'stack', name, keepalive, initDelayMs: 0, reloadTimerMs: 0, lacpIdFallback: false};
 }
+
+const pairSettings = ({
+	initDelay = INIT_DELAY,
+	reloadTimer = RELOAD_TIMER,
+	lacpIdFallback = false,
+}: SwitchSpec) => ({
+	initDelayMs: parseDurationMs(initDelay) ?? 0,
+	reloadTimerMs: parseDurationMs(reloadTimer) ?? 0,
+	lacpIdFallback,
+});
 
 function checkMlagKeys(compilation: Compilation, spec: SwitchSpec, path: DocumentPath): void {
 	if (spec.mlag === undefined) {

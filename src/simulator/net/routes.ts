@@ -77,16 +77,7 @@ export function createRouter(net: LayerTwo): Router {
 				? knownUnicast(start.device, address)
 				: known(`${start.key} ${address}`, () => find(start.device, address, {port}));
 		},
-		multicast: start =>
-			known(`${start.key} multicast`, () => {
-				const flow = `${start.device.index}>group`;
-				const land = (end: PortEnd): RouteNode | null =>
-					start.port.overlay === null && isParted(fabric, start.device, end.device)
-						? null
-						: arrivalAtServer(end);
-				const {route} = explore(net, {start, kind: 'multicast', flow, around: BARE, land});
-				return behind(net.gates.stack(start, BARE), route);
-			}),
+		multicast: start => known(`${start.key} multicast`, () => toGroup(net, start)),
 		neighbour: (from, to) =>
 			acrossLayerTwo(net, from, {
 				...{target: to, around: BARE, last: arrival(to)},
@@ -116,6 +107,16 @@ export function createRouter(net: LayerTwo): Router {
 			return source;
 		},
 	};
+}
+
+function toGroup(net: LayerTwo, start: PortEnd): RouteNode | null {
+	const flow = `${start.device.index}>group`;
+	const land = (end: PortEnd): RouteNode | null =>
+		start.port.overlay === null && isParted(net.fabric, start.device, end.device)
+			? null
+			: arrivalAtServer(end);
+	const {route} = explore(net, {start, kind: 'multicast', flow, around: BARE, land});
+	return behind(net.gates.stack(start, BARE), route);
 }
 
 /** Looks from every card of a server; a network that has no loops of cables is not looked at again. */
