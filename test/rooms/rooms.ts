@@ -65,6 +65,8 @@ export const ROOMS = {
 		'studio/saved-test',
 	],
 	parts: [
+		'acceptance/acceptance',
+		'acceptance/load',
 		'checks',
 		'cluster',
 		'impact',
