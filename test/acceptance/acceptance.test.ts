@@ -13,11 +13,16 @@ test('sound bonds are accepted, although NICs and switches have other names than
 	t.is(itemsOf(result, 'pass').filter(item => item.startsWith('bond-members')).length, 3 * 4);
 	t.regex(result.notes.join(), /rack-a is switch1 and rack-b is switch2/);
 	const trips = result.checks.filter(({id}) => id === 'round-trip').flatMap(({items}) => items);
-	t.deepEqual(trips.map(({values}) => values?.['samples']), Array.from({length: 2 * 3}, () => 1000));
+	t.deepEqual(
+		trips.map(({values}) => values?.['samples']),
+		Array.from({length: 2 * 3}, () => 1000),
+	);
 });
 
 test('real LACP faults: no partner, two LAGs, and the slow rate at the switch', async t => {
-	const failed = itemsOf(await replay({of: 'lacp'}), 'fail').filter(item => /^bonds .* bond0/.test(item));
+	const failed = itemsOf(await replay({of: 'lacp'}), 'fail').filter(item =>
+		/^bonds .* bond0/.test(item),
+	);
 	t.is(failed.length, 3);
 	t.is(failed[0], 'bonds node1 bond0: no LACP partner');
 	t.regex(failed[1] ?? '', /node2 bond0: not aggregated: eno[12]$/);
@@ -29,7 +34,9 @@ test('import reports the same from /proc/net/bonding', t => {
 		name,
 		text: `# hostname\n${name}\n\n# cat /etc/network/interfaces\nauto eno9\niface eno9 inet static\n\taddress 10.9.0.${name.slice(-1)}/24\n${/\n# cat \/proc\/net\/bonding\/bond0[^#]*/.exec(first)?.[0] ?? ''}`,
 	}));
-	const text = importFiles(files).findings.map(finding => finding.text).join('\n');
+	const text = importFiles(files)
+		.findings.map(finding => finding.text)
+		.join('\n');
 	t.regex(text, /node1: `bond0` has no LACP partner/);
 	t.regex(text, /node2: LACP has not aggregated eno[12] into `bond0`/);
 	t.notRegex(text, /node3: .*LACP/);
@@ -59,30 +66,42 @@ test('case 8: after a new card has renamed a NIC, the node fails and the cause i
 	const renamed = `${section('uname -n', 'node2')}${section('ip -details address', addresses)}${section('grep /etc/network/interfaces', file)}`;
 	const result = await replay({edit: onNode2(() => renamed)});
 	t.is(result.verdict, 'not-accepted');
-	t.regex(result.findings[0]?.text ?? '', /vmbr0 on no NIC.*names enp2s0.*unused: enp3s0.*pve-network-interface-pinning/);
+	t.regex(
+		result.findings[0]?.text ?? '',
+		/vmbr0 on no NIC.*names enp2s0.*unused: enp3s0.*pve-network-interface-pinning/,
+	);
 });
 
 test('case 8: the node that has lost its network does not stop the test, and does not pass', async t => {
 	const result = await replay({
 		edit: (output, host) => {
 			if (host === 'node2') throw new Error('`node2` cannot be asked over SSH: No route to host.');
-			return output.replaceAll(/(--- 10\.\d\.0\.2 ping statistics ---\n\d+ packets transmitted,) \d+/g, '$1 0');
+			return output.replaceAll(
+				/(--- 10\.\d\.0\.2 ping statistics ---\n\d+ packets transmitted,) \d+/g,
+				'$1 0',
+			);
 		},
 	});
 	t.is(result.verdict, 'not-accepted');
 	t.true(itemsOf(result, 'fail').includes('loss node1 → node2 (10.1.0.2): no answer'));
-	t.regex(result.findings.map(({text}) => text).join('\n'), /No route to host.*a new card can rename/);
+	t.regex(
+		result.findings.map(({text}) => text).join('\n'),
+		/No route to host.*a new card can rename/,
+	);
 });
 
 test('case 8: names that a new card would change are pointed out beforehand, unless they are pinned', async t => {
 	const byBus = (output: string): string => output.replaceAll('eno1', 'enp2s0');
 	t.regex((await replay({edit: byBus})).notes.join(), /rename enp2s0 of node1 to node3/);
-	const pinned = (output: string): string => byBus(output).replace(/^# grep -hs \^Name=.*/m, '$&\nName=enp2s0');
+	const pinned = (output: string): string =>
+		byBus(output).replace(/^# grep -hs \^Name=.*/m, '$&\nName=enp2s0');
 	t.notRegex((await replay({edit: pinned})).notes.join(), /rename/);
 });
 
 const macOf = (host: string, name: string): string =>
-	new RegExp(`"ifname":"${name}".*?"address":"([^"]+)"`).exec(recording.sound[host]?.[0] ?? '')?.[1] ?? '';
+	new RegExp(`"ifname":"${name}".*?"address":"([^"]+)"`).exec(
+		recording.sound[host]?.[0] ?? '',
+	)?.[1] ?? '';
 
 test('case 9: a swap fails without LLDP, although every ping passes', async t => {
 	const [own, other] = [macOf('node1', 'bond0'), macOf('node1', 'bond1')];
@@ -92,28 +111,41 @@ test('case 9: a swap fails without LLDP, although every ping passes', async t =>
 		edit: (output, host, isFirst) =>
 			isFirst || host === 'node1'
 				? without('lldpctl', output)
-				: output.replace(`"lladdr":"${own}"`, `"lladdr":"${other}"`).replace('{"dst":"10.1.0.1"', overheard),
+				: output
+						.replace(`"lladdr":"${own}"`, `"lladdr":"${other}"`)
+						.replace('{"dst":"10.1.0.1"', overheard),
 	});
 	t.deepEqual(checksOf(result, 'fail'), ['swapped-cables']);
 	t.regex(result.findings[0]?.text ?? '', /all with node1.*swapped/);
 });
 
 test('a switch that has another name of the design is not taken for the designed one', async t => {
-	const result = await replay({edit: output => output.replaceAll('rack-a', 'Switch2.example.org').replaceAll('rack-b', 'switch1')});
+	const result = await replay({
+		edit: output =>
+			output.replaceAll('rack-a', 'Switch2.example.org').replaceAll('rack-b', 'switch1'),
+	});
 	// The other bond still has one NIC on each switch.
 	t.is(itemsOf(result, 'fail').filter(item => /^cabling node\d eno[12]/.test(item)).length, 3 * 2);
 });
 
 test('two switches with their maker’s default name are told apart', async t => {
-	t.is((await replay({edit: output => output.replaceAll(/rack-[ab]/g, 'MikroTik')})).verdict, 'accepted');
+	t.is(
+		(await replay({edit: output => output.replaceAll(/rack-[ab]/g, 'MikroTik')})).verdict,
+		'accepted',
+	);
 });
 
-const errors = (count: number) => (output: string): string =>
-	output.replace(/("ifname":"eno1".*?"errors":)0/, `$1${count}`);
+const errors =
+	(count: number) =>
+	(output: string): string =>
+		output.replace(/("ifname":"eno1".*?"errors":)0/, `$1${count}`);
 
 test('errors fail if they rise during the test, or are too many for a cable that was only plugged in', async t => {
-	const failedWith = async (change: Parameters<typeof onNode2>[0]) => itemsOf(await replay({edit: onNode2(change)}), 'fail');
-	t.deepEqual(await failedWith((output, isFirst) => errors(isFirst ? 2 : 3)(output)), ['error-counters node2 eno1: 1 error during the test']);
+	const failedWith = async (change: Parameters<typeof onNode2>[0]) =>
+		itemsOf(await replay({edit: onNode2(change)}), 'fail');
+	t.deepEqual(await failedWith((output, isFirst) => errors(isFirst ? 2 : 3)(output)), [
+		'error-counters node2 eno1: 1 error during the test',
+	]);
 	t.deepEqual(await failedWith(errors(2)), []);
 	t.regex((await failedWith(errors(900))).join(), /^error-counters node2 eno1: 900 errors in/);
 	const byDriver = (output: string, isFirst: boolean): string =>
@@ -123,21 +155,33 @@ test('errors fail if they rise during the test, or are too many for a cable that
 
 test('a clock that is 80 ms ahead is blamed, and the others are not', async t => {
 	const ahead = (output: string): string =>
-		output.replaceAll(/(from 10\.\d\.0\.3: .*\nTS:.*)\n\t-?\d+\n\t(-?\d+)\n\t-?\d+/g, '$1\n\t80\n\t$2\n\t-80');
-	t.deepEqual(itemsOf(await replay({edit: ahead}), 'fail'), ['clock-offset node3: 80 ms from another node']);
+		output.replaceAll(
+			/(from 10\.\d\.0\.3: .*\nTS:.*)\n\t-?\d+\n\t(-?\d+)\n\t-?\d+/g,
+			'$1\n\t80\n\t$2\n\t-80',
+		);
+	t.deepEqual(itemsOf(await replay({edit: ahead}), 'fail'), [
+		'clock-offset node3: 80 ms from another node',
+	]);
 });
 
 test('the p99 is held to the design’s limit, and ten slow replies in a thousand are within it', async t => {
-	const slow = (count: number) => (output: string): string =>
-		output.replaceAll(/(icmp_seq=(\d+) ttl=64 time=)[\d.]+/g, (reply, head: string, number: string) =>
-			Number(number) > 1000 - count ? `${head}7.5` : reply,
-		);
+	const slow =
+		(count: number) =>
+		(output: string): string =>
+			output.replaceAll(
+				/(icmp_seq=(\d+) ttl=64 time=)[\d.]+/g,
+				(reply, head: string, number: string) =>
+					Number(number) > 1000 - count ? `${head}7.5` : reply,
+			);
 	t.is((await replay({edit: slow(10)})).verdict, 'accepted');
 	t.deepEqual(checksOf(await replay({edit: slow(11)}), 'fail'), ['round-trip']);
 });
 
 test('less memory than designed fails', async t => {
-	const design = DESIGN.replace('    interfaces:', '    resources: {cpuCores: 1, memory: 64GB}\n$&');
+	const design = DESIGN.replace(
+		'    interfaces:',
+		'    resources: {cpuCores: 1, memory: 64GB}\n$&',
+	);
 	t.deepEqual(checksOf(await replay({design}), 'fail'), ['resources']);
 });
 
@@ -159,7 +203,9 @@ test('a node that is not named, or whose output breaks off, is never accepted', 
 	t.is((await replay({hosts: ['node1', 'node2']})).verdict, 'incomplete');
 	for (const share of [0.01, 0.3, 0.6]) {
 		for (const round of [true, false]) {
-			const cut = onNode2((output, isFirst) => (isFirst === round ? output.slice(0, share * output.length) : output));
+			const cut = onNode2((output, isFirst) =>
+				isFirst === round ? output.slice(0, share * output.length) : output,
+			);
 			t.not((await replay({edit: cut})).verdict, 'accepted');
 		}
 	}
@@ -168,15 +214,24 @@ test('a node that is not named, or whose output breaks off, is never accepted', 
 test('nothing is sent if a host is no server of the design, or is named twice', async t => {
 	const scripts: string[] = [];
 	const onScript = (script: string): void => void scripts.push(script);
-	const stranger = onNode2(output => output.replace(/^node2$/m, 'other').replaceAll('.0.2/', '.9.2/'));
-	await t.throwsAsync(replay({edit: stranger, onScript}), {instanceOf: RingproofError, message: /`node2` is no server/});
+	const stranger = onNode2(output =>
+		output.replace(/^node2$/m, 'other').replaceAll('.0.2/', '.9.2/'),
+	);
+	await t.throwsAsync(replay({edit: stranger, onScript}), {
+		instanceOf: RingproofError,
+		message: /`node2` is no server/,
+	});
 	await t.throwsAsync(replay({hosts: ['node1', 'node1'], onScript}), {message: /the same server/});
 	t.false(scripts.some(script => script.includes('ping ')));
 });
 
 test('flags that do not go together are refused before any node is asked', async t => {
 	for (const flags of [['--measure'], ['a.txt', '--load'], ['a.txt', '-o', 'page.html']]) {
-		const {exitCode, stderr} = await ringproofHere(['audit', 'topology/reference-three-node.yaml', ...flags]);
+		const {exitCode, stderr} = await ringproofHere([
+			'audit',
+			'topology/reference-three-node.yaml',
+			...flags,
+		]);
 		t.is(exitCode, 64);
 		t.regex(stderr, /--measure/);
 	}

@@ -12,17 +12,31 @@ type State = {
 
 const MANAGERS = '1201 pve-ha-crm\n1210 pve-ha-lrm';
 
-const outputOf = ({marker = false, isHidden = false, daemons = MANAGERS, status = 'quorum OK'}: State): string =>
+const outputOf = ({
+	marker = false,
+	isHidden = false,
+	daemons = MANAGERS,
+	status = 'quorum OK',
+}: State): string =>
 	[
 		section('iperf3 --version', 'iperf 3.12'),
 		section('test -e /run/watchdog-mux.active', '', marker ? 0 : 1),
 		section('test -r /proc/1/comm', '', isHidden ? 1 : 0),
-		section('pgrep -lx pve-ha-.rm|pacemakerd|sbd|wdmd', daemons ?? '', daemons === null ? 127 : daemons === '' ? 1 : 0),
-		typeof status === 'number' ? section('ha-manager status', '', status) : section('ha-manager status', status),
+		section(
+			'pgrep -lx pve-ha-.rm|pacemakerd|sbd|wdmd',
+			daemons ?? '',
+			daemons === null ? 127 : daemons === '' ? 1 : 0,
+		),
+		typeof status === 'number'
+			? section('ha-manager status', '', status)
+			: section('ha-manager status', status),
 	].join('');
 
 /** The state is that of node3 alone. */
-async function isLoaded(state: State, changes: Parameters<typeof replay>[0] = {}): Promise<boolean> {
+async function isLoaded(
+	state: State,
+	changes: Parameters<typeof replay>[0] = {},
+): Promise<boolean> {
 	const scripts: string[] = [];
 	const result = await replay({
 		load: true,
@@ -31,7 +45,8 @@ async function isLoaded(state: State, changes: Parameters<typeof replay>[0] = {}
 		...changes,
 	});
 	const isSent = scripts.some(script => /iperf3 -[sJ]/.test(script));
-	if (changes.load !== false && result.verdict === 'accepted') throw new Error('No load was measured.');
+	if (changes.load !== false && result.verdict === 'accepted')
+		throw new Error('No load was measured.');
 	return isSent;
 }
 
@@ -52,11 +67,16 @@ const ALLOWED: Readonly<Record<string, State>> = {
 const REFUSED: Readonly<Record<string, State>> = {
 	'an open watchdog': {marker: true},
 	armed: {status: 'quorum OK\nfencing armed (CRM watchdog active)'},
-	'still disarming': {status: 'quorum OK\nfencing disarming, resource mode: freeze (CRM watchdog active)'},
+	'still disarming': {
+		status: 'quorum OK\nfencing disarming, resource mode: freeze (CRM watchdog active)',
+	},
 	'a local manager that holds its watchdog': {
 		status: `quorum OK\nfencing standby (CRM watchdog standby)\nlrm node9 (active, watchdog active, ${WHEN})`,
 	},
-	'an older release with HA': {daemons: '', status: `quorum OK\nlrm node9 (maintenance mode, ${WHEN})`},
+	'an older release with HA': {
+		daemons: '',
+		status: `quorum OK\nlrm node9 (maintenance mode, ${WHEN})`,
+	},
 	'HA guests that are about to start': {status: 'quorum OK\nservice vm:100 (node3, queued)'},
 	'no quorum': {status: "quorum No quorum on node 'node3'!"},
 	'a failing ha-manager': {status: 255},
@@ -89,18 +109,26 @@ test('the watchdogs are read again before each network', async t => {
 		onScript: script => void (loads += Number(script.includes('iperf3 -s'))),
 	});
 	t.is(loads, 3);
-	t.regex(itemsOf(result, 'unmeasured').join('\n'), /load node1: not sent, as its HA watchdog is armed/);
+	t.regex(
+		itemsOf(result, 'unmeasured').join('\n'),
+		/load node1: not sent, as its HA watchdog is armed/,
+	);
 });
 
 test('half the designed rate fails, unless iperf3 had no processor left', async t => {
 	const withLoad = (percent: number) => {
-		const end = {sum_received: {bits_per_second: 5e9}, cpu_utilization_percent: {host_total: 5, remote_total: percent}};
+		const end = {
+			sum_received: {bits_per_second: 5e9},
+			cpu_utilization_percent: {host_total: 5, remote_total: percent},
+		};
 		let answers = '';
 		return replay({
 			load: true,
 			onScript: script => {
 				const senders = [...script.matchAll(/sh -c '(sleep 3.*)'/g)];
-				answers = senders.map(([, line = '']) => section(`sh -c ${line}`, JSON.stringify({end}))).join('');
+				answers = senders
+					.map(([, line = '']) => section(`sh -c ${line}`, JSON.stringify({end})))
+					.join('');
 			},
 			edit: output => output + outputOf({}) + answers,
 		});

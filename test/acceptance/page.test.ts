@@ -34,23 +34,31 @@ test.serial('the page is one sheet, and a switch’s words stay text', async t =
 	t.deepEqual([...incidents, ...(await violations(page))], []);
 	const terminal = acceptanceText(result, 80);
 	t.false(terminal.includes('\u001B'));
-	t.deepEqual(terminal.split('\n').filter(line => line.length > 80), []);
+	t.deepEqual(
+		terminal.split('\n').filter(line => line.length > 80),
+		[],
+	);
 });
 
-test.serial('with six networks and many findings, the signatures stay on the first sheet', async t => {
-	const result = await replay({of: 'standby'});
-	const ofNetworks = result.checks.filter(({network}) => network !== null);
-	const crowded: Acceptance = {
-		...result,
-		checks: [
-			...result.checks,
-			...[1, 2].flatMap(copy => ofNetworks.map(check => ({...check, network: `${check.network ?? ''} ${copy}`}))),
-		],
-		findings: Array.from({length: 8}, () => result.findings).flat(),
-	};
-	const {page} = await openPage(t, browser, {html: acceptancePage(crowded)});
-	t.is(await sheets(page), 2);
-	t.is(await page.locator('li').count(), crowded.findings.length);
-	await page.evaluate('document.querySelector(".more")?.remove()');
-	t.is(await sheets(page), 1);
-});
+test.serial(
+	'with six networks and many findings, the signatures stay on the first sheet',
+	async t => {
+		const result = await replay({of: 'standby'});
+		const ofNetworks = result.checks.filter(({network}) => network !== null);
+		const crowded: Acceptance = {
+			...result,
+			checks: [
+				...result.checks,
+				...[1, 2].flatMap(copy =>
+					ofNetworks.map(check => ({...check, network: `${check.network ?? ''} ${copy}`})),
+				),
+			],
+			findings: Array.from({length: 8}, () => result.findings).flat(),
+		};
+		const {page} = await openPage(t, browser, {html: acceptancePage(crowded)});
+		t.is(await sheets(page), 2);
+		t.is(await page.locator('li').count(), crowded.findings.length);
+		await page.evaluate('document.querySelector(".more")?.remove()');
+		t.is(await sheets(page), 1);
+	},
+);

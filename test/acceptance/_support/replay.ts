@@ -23,7 +23,13 @@ type Changes = {
 
 /** Answers are found by their commands, so each later round gets the output of all. */
 export function replay(changes: Changes = {}): Promise<Acceptance> {
-	const {of = 'sound', design = DESIGN, hosts = NODES, load = false, edit = output => output} = changes;
+	const {
+		of = 'sound',
+		design = DESIGN,
+		hosts = NODES,
+		load = false,
+		edit = output => output,
+	} = changes;
 	const ask = (host: string, script: string): Promise<string> =>
 		Promise.resolve().then(() => {
 			changes.onScript?.(script);
@@ -37,7 +43,9 @@ export function replay(changes: Changes = {}): Promise<Acceptance> {
 /** `check subject: measured` for each item of this status. */
 export const itemsOf = ({checks}: Acceptance, status: Status): readonly string[] =>
 	checks.flatMap(({id, items}) =>
-		items.filter(item => item.status === status).map(({subject, measured}) => `${id} ${subject}: ${measured}`),
+		items
+			.filter(item => item.status === status)
+			.map(({subject, measured}) => `${id} ${subject}: ${measured}`),
 	);
 
 export const checksOf = ({checks}: Acceptance, status: Status): readonly string[] => [
@@ -49,6 +57,8 @@ export const section = (command: string, output: string, exitCode = 0): string =
 
 /** The output as it would be without the tool. */
 export const without = (tool: string, output: string): string =>
-	output.replaceAll(new RegExp(`^# (${tool} .*)\\n[^]*?^# exit \\d+$`, 'gm'), (_, command: string) =>
-		section(command, `timeout: failed to run command '${tool}': No such file or directory`, 127),
+	output.replaceAll(
+		new RegExp(`^# (${tool} .*)\\n[^]*?^# exit \\d+$`, 'gm'),
+		(_, command: string) =>
+			section(command, `timeout: failed to run command '${tool}': No such file or directory`, 127),
 	);
