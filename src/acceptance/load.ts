@@ -39,7 +39,7 @@ export function loadsOf({network, nodes}: Matched, pairs: readonly Pair[]): read
 
 export const IPERF = ['iperf3', '--version'];
 
-export const sender = ({address}: Pair): Command => [
+const sender = ({address}: Pair): Command => [
 	'sh',
 	'-c',
 	`sleep 3; exec iperf3 -J -i 0 -P 4 -t ${LOAD_SECONDS} --connect-timeout 3000 -p ${PORT} -c ${address}`,

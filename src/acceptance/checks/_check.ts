@@ -58,8 +58,7 @@ export const passing = (items: readonly Item[]): number =>
 export const counted = (count: number, noun: string): string =>
 	`${count} ${noun}${count === 1 ? '' : 's'}`;
 
-export const nicTitle = ({node, name, port}: Nic): string =>
-	`${node.server.id} ${name ?? port.name}`;
+const nicTitle = ({node, name, port}: Nic): string => `${node.server.id} ${name ?? port.name}`;
 
 /** `judge` is asked only about a NIC that was found. */
 export function nicItem(

@@ -89,7 +89,7 @@ function judgeLacp({hasPartner, members}: BondState, designed: BondPort): Outcom
 }
 
 const PORT_REMEDY =
-	'Check the cable, and the VLANs and MTU of its switch port: traffic takes it after a failover.';
+	'Check the cable, and the VLANs of its switch port: traffic takes it after a failover.';
 
 function memberItem({probed, memberProbes}: Measured, {nic, pair, command}: MemberProbe): Item {
 	const answers = probed.get(nic.node) ?? new Map();
@@ -109,6 +109,8 @@ function memberItem({probed, memberProbes}: Measured, {nic, pair, command}: Memb
 		if (!isAnswered) return unmeasured('no member gets a reply, so a firewall may drop the probe');
 		const loss = judgeLoss(result, pair, []);
 		if (loss.status === 'fail') return {...loss, remedy: PORT_REMEDY};
-		return result.large > 0 ? loss : fail('only small packets arrive', PORT_REMEDY);
+		return result.large > 0
+			? loss
+			: fail('only small packets arrive', 'Raise the MTU of its switch port.');
 	});
 }
