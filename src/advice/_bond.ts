@@ -50,7 +50,7 @@ export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
 		}
 		const [spare] = to.includes('.') ? [] : spareNics(draft, server);
 		const second = spare ?? nameFor(card, card);
-		const {mtu} = machine.interfaces[card] ?? {};
+		const {mtu} = entryOf(machine.interfaces, card);
 		machine.interfaces[second] = mtu === undefined ? {} : {mtu};
 		const bond = bondOf(machine, card);
 		if (bond === undefined) {

@@ -22,7 +22,7 @@ export function portsAffectedBy(
 	if (cause === 'storage-path') {
 		return findStore(network, store ?? '')?.networks.flat() ?? [];
 	}
-	return cause === 'users' || cause === 'address' ? userPorts(network) : [];
+	return ['users', 'address'].includes(cause) ? userPorts(network) : [];
 }
 
 /** Its own, and those of the servers in its subnet. */

@@ -25,30 +25,35 @@ export const secondSupply: Change = {
 			feed => feed !== lost && isDeclared(feed) === isDeclared(lost),
 		);
 		const other = present ?? nextName(lost, Object.keys({...spec.power, ...spec.sharedRisks}));
-		const moved = secondsOfPairs(spec, {devices, onOther: single.get(other) ?? []});
+		const sides = {devices, onOther: single.get(other) ?? []};
+		const moved = secondsOfPairs(spec, sides);
 		const plan = {lost, other, isNew: present === undefined, moved};
-		const fed = [...devices, ...(single.get(other) ?? [])];
-		const isServer = (device: string): boolean =>
-			!['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device));
-		// Equal machines stay equal, whichever of the two feeds they are on.
-		const alike = (some: readonly string[]): readonly string[] =>
-			fed.filter(device => some.some(one => kindOf(spec, one) === kindOf(spec, device)));
-		const servers = alike(devices.filter(isServer));
-		const kindsOnOther = (single.get(other) ?? []).map(device => kindOf(spec, device));
-		const alone = devices.filter(device => !kindsOnOther.includes(kindOf(spec, device)));
-		const rest = alone.length > 0 ? alone : alike(devices);
-		return [
-			...(moved.length > 0 ? [rewire(spec, {...plan, dual: []})] : []),
-			...(servers.length > 0 ? [rewire(spec, {...plan, dual: servers})] : []),
-			...(servers.length === 0 && moved.length === 0 ? [rewire(spec, {...plan, dual: rest})] : []),
-		];
+		return dualChoices(spec, sides, moved.length > 0).map(dual => rewire(spec, {...plan, dual}));
 	},
 };
+
+/** What has its only supply on the lost feed, and on the other one. */
+type Sides = Readonly<Record<'devices' | 'onOther', readonly string[]>>;
+
+/** Who gets two supplies: nobody, where plugs can move; servers and arrays; or else what has no stand-in on the other feed. */
+function dualChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boolean) {
+	const isKindAmong = (some: readonly string[], device: string): boolean =>
+		some.some(one => kindOf(spec, one) === kindOf(spec, device));
+	// Equal machines stay equal, whichever of the two feeds they are on.
+	const alike = (some: readonly string[]): readonly string[] =>
+		[...devices, ...onOther].filter(device => isKindAmong(some, device));
+	const servers = alike(
+		devices.filter(device => !['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device))),
+	);
+	const choices = [...(canMove ? [[]] : []), ...(servers.length > 0 ? [servers] : [])];
+	const alone = devices.filter(device => !isKindAmong(onOther, device));
+	return choices.length > 0 ? choices : [alone.length > 0 ? alone : alike(devices)];
+}
 
 /** Every second switch and firewall, where the other feed has none of their kind. */
 function secondsOfPairs(
 	spec: DesignSpec,
-	{devices, onOther}: Readonly<Record<'devices' | 'onOther', readonly string[]>>,
+	{devices, onOther}: Sides,
 ): readonly string[] {
 	return [...groupBy(devices, device => kindOf(spec, device))]
 		.filter(([kind]) => kind === 'switch' || kind === 'firewall')

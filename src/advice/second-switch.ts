@@ -1,30 +1,12 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
-import {
-	copyOf,
-	deviceOf,
-	devicesOf,
-	entryOf,
-	freeName,
-	lineNames,
-	nextName,
-	nodesOf,
-} from '../design/edit/spec.ts';
+import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {
-	cardsBeneath,
-	enableSpanningTree,
-	isSwitch,
-	leadsAt,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {cardsBeneath, enableSpanningTree, isSwitch, type Lead, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
 import {multipathDisks, usesBonds} from './_disk-paths.ts';
@@ -174,17 +156,26 @@ function addEqualNodes(spec: DesignSpec, plan: Plan): void {
 	for (const [card, [{to}]] of groupBy(legs, leg => leg.card)) {
 		const isToTwin = [...plan.twins.values()].includes(to);
 		for (const server of nodes.filter(node => !plan.legs.has(`${node}.${card}`))) {
-			const cards = bondOf(entryOf(spec.servers, server), card)?.ports ?? [card];
-			const leads = cards.flatMap(one => leadsAt(spec, `${server}.${one}`));
-			const [far = '', ...others] = unique(leads.map(lead => lead.far));
-			const hasLeg = cards.some(one => plan.legs.has(`${server}.${one}`));
-			if (isSwitch(spec, far) && others.length === 0 && !hasLeg) {
-				const known = plan.partners.get(far) ?? existingPartner(spec, far, new Set());
-				const partner = known ?? (isToTwin ? newTwin(spec, plan, far) : far);
-				if (partner !== far || leads.length === 1) {
-					plan.legs.set(`${server}.${card}`, {server, card, to: partner});
-				}
-			}
+			addEqualLeg(spec, plan, {server, card, isToTwin});
+		}
+	}
+}
+
+/** Nothing where the NIC's bond spans two switches already. */
+function addEqualLeg(
+	spec: DesignSpec,
+	plan: Plan,
+	{server, card, isToTwin}: Pick<SecondLeg, 'server' | 'card'> & {readonly isToTwin: boolean},
+): void {
+	const cards = bondOf(entryOf(spec.servers, server), card)?.ports ?? [card];
+	const leads = cards.flatMap(one => leadsAt(spec, `${server}.${one}`));
+	const [far = '', ...others] = unique(leads.map(lead => lead.far));
+	const hasLeg = cards.some(one => plan.legs.has(`${server}.${one}`));
+	if (isSwitch(spec, far) && others.length === 0 && !hasLeg) {
+		const known = plan.partners.get(far) ?? existingPartner(spec, far, new Set());
+		const partner = known ?? (isToTwin ? newTwin(spec, plan, far) : far);
+		if (partner !== far || leads.length === 1) {
+			plan.legs.set(`${server}.${card}`, {server, card, to: partner});
 		}
 	}
 }
@@ -254,23 +245,28 @@ function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void 
 		}
 	}
 	for (const [name, twin] of twins) {
-		for (const {cable, far} of trunks.get(name) ?? []) {
-			const to = twins.get(far) ?? far;
-			if (!trunksAt(draft, twin).some(lead => lead.far === to)) {
-				const second = addCableLike(draft, [twin, to], cable);
-				const isPaired = (id: string): boolean => draft.switches?.[id]?.mlag !== undefined;
-				const isFarAble = to === far ? draft.switches?.[far]?.kind !== 'unmanaged' : isPaired(to);
-				if (isPaired(twin) && isFarAble) {
-					cable.lag ??= freeLag(draft, `${far}-lag`);
-					second.lag = cable.lag;
-				} else {
-					enableSpanningTree(draft, twin);
-				}
-			}
+		for (const trunk of trunks.get(name) ?? []) {
+			copyTrunk(draft, trunk, [twin, twins.get(trunk.far) ?? trunk.far]);
 		}
 	}
 	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
+}
+
+/** In one LAG with the original where each end acts as one switch; otherwise RSTP has to break the loop. */
+function copyTrunk(draft: DesignSpec, {cable, far}: Lead, [twin, to]: readonly [string, string]): void {
+	if (trunksAt(draft, twin).some(lead => lead.far === to)) {
+		return;
+	}
+	const second = addCableLike(draft, [twin, to], cable);
+	const isPaired = (id: string): boolean => draft.switches?.[id]?.mlag !== undefined;
+	const isFarAble = to === far ? draft.switches?.[far]?.kind !== 'unmanaged' : isPaired(to);
+	if (isPaired(twin) && isFarAble) {
+		cable.lag ??= freeLag(draft, `${far}-lag`);
+		second.lag = cable.lag;
+	} else {
+		enableSpanningTree(draft, twin);
+	}
 }
 
 function copyUplinks(draft: DesignSpec, name: string, partner: string): void {

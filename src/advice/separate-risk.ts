@@ -1,4 +1,5 @@
-import {freeName} from '../design/edit/spec.ts';
+import type {DesignSpec} from '../design/design.types.ts';
+import {entryOf, freeName} from '../design/edit/spec.ts';
 import {isSwitch} from './_cabling.ts';
 import type {Change} from './_change.ts';
 import {named, repair} from './_repair.ts';
@@ -14,7 +15,7 @@ export const separateRisk: Change = {
 		const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
 			hits.some(({id}) => id === `shared-risk:${risk}`),
 		);
-		const {devices = [], cables = [], title = name} = spec.sharedRisks?.[name ?? ''] ?? {};
+		const {devices = [], cables = []} = spec.sharedRisks?.[name ?? ''] ?? {};
 		if (name === undefined || devices.length + cables.length < 2) {
 			return [];
 		}
@@ -27,15 +28,9 @@ export const separateRisk: Change = {
 		const groups = Array.from({length: count}, (_, group) =>
 			parts.filter(part => parts.indexOf(part) % count === group),
 		);
-		const isPower = isPowerRisk(spec, name);
-		const [stays = [], second = [], third] = groups;
-		const moves = [
-			`${named(second)} to a second ${isPower ? 'power feed' : devices.length === 0 ? 'route' : 'rack or room'}`,
-			...(third === undefined ? [] : [`${named(third)} to a third`]),
-		];
 		const spread = repair({
 			id: `separate-risk:${name}`,
-			title: `Leave only ${named(stays)} ${isPower ? 'on' : 'in'} ${title ?? name}. Move ${moves.join(', and ')}.`,
+			title: titleOf(spec, name, groups),
 			purchase: {feeds: count - 1},
 			change(draft) {
 				const risks = (draft.sharedRisks ??= {});
@@ -53,3 +48,15 @@ export const separateRisk: Change = {
 		return [spread];
 	},
 };
+
+function titleOf(
+	spec: DesignSpec,
+	name: string,
+	[stays = [], second = [], third]: readonly (readonly string[])[],
+): string {
+	const {devices = [], title = name} = entryOf(spec.sharedRisks, name);
+	const isPower = isPowerRisk(spec, name);
+	const place = devices.length === 0 ? 'route' : 'rack or room';
+	const rest = third === undefined ? '' : `, and ${named(third)} to a third`;
+	return `Leave only ${named(stays)} ${isPower ? 'on' : 'in'} ${title}. Move ${named(second)} to a second ${isPower ? 'power feed' : place}${rest}.`;
+}

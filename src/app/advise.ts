@@ -57,13 +57,11 @@ export async function advise(
 
 	const {file, text, network} = design;
 	const {name, title} = network;
-	const maxRttMs = rttGateMs(network.requirements.lines);
-	const rttFlag = maxRttMs === undefined ? [] : ['--max-rtt', `${maxRttMs}ms`];
 	const advice: Advice = {
 		schemaVersion: ADVICE_SCHEMA_VERSION,
 		design: {name, title, file},
 		seed,
-		command: shellLine(['ringproof', 'advise', file, '--seed', String(seed), ...rttFlag]),
+		command: commandFor(design, seed),
 		verdict: base.judgement.verdict,
 		score: base.judgement.score,
 		...(base.text === null && {evidence: 'static'}),
@@ -74,6 +72,12 @@ export async function advise(
 		applied: null,
 	};
 	return {advice, changedText, changedTexts};
+}
+
+function commandFor({file, network}: Design, seed: number): string {
+	const maxRttMs = rttGateMs(network.requirements.lines);
+	const rttFlag = maxRttMs === undefined ? [] : ['--max-rtt', `${maxRttMs}ms`];
+	return shellLine(['ringproof', 'advise', file, '--seed', String(seed), ...rttFlag]);
 }
 
 /** The lightest first, and none of which a part is enough. */

@@ -60,10 +60,7 @@ export async function adviseDesign(
 	const {columns: width, outColour: colour} = terminal;
 	terminal.out(json ? stableJson(advice, 2) : adviceText(advice, {width, colour, chosen: choose}));
 	if (apply !== undefined && !isApplied) {
-		const why = isReady(advice)
-			? 'the design is ready as it is'
-			: 'no known change makes the design ready';
-		terminal.err(`${visibleLine(apply)} was not written, because ${why}.`);
+		terminal.err(`${visibleLine(apply)} was not written, because ${whyUnchanged(advice)}.`);
 	}
 	return exitCodeOf(advice);
 }
@@ -79,6 +76,9 @@ function requireChoice({turning: {length}}: Advice, choose: number): void {
 }
 
 const isReady = ({verdict}: Advice): boolean => ['ready', 'ready-with-risks'].includes(verdict);
+
+const whyUnchanged = (advice: Advice): string =>
+	isReady(advice) ? 'the design is ready as it is' : 'no known change makes the design ready';
 
 function exitCodeOf(advice: Advice): number {
 	return isReady(advice) || advice.turning.length > 0 ? EXIT.ready : EXIT.notReady;

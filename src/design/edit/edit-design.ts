@@ -1,6 +1,6 @@
 /** Changes a design's text so that all else stays as it was written: comments, layout and ranges. */
 import {
-	Document,
+	type Document,
 	isAlias,
 	isCollection,
 	isMap,

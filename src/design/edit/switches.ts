@@ -84,10 +84,7 @@ type NewNetwork = {
 /** A new subnet, on a NIC that all the servers have spare or on a new one. Returns the NIC's name. */
 export function addNetwork(spec: DesignSpec, wanted: NewNetwork): string {
 	const {servers, to, settings = {}, like = {}} = wanted;
-	const taken = servers.flatMap(name => Object.keys(entryOf(spec.servers, name).interfaces));
-	const nic =
-		(like.kind === 'hba' ? undefined : commonSpareNic(spec, servers)) ??
-		freeName(wanted.nic, [...taken, ...Object.keys(spec.overlays ?? {})]);
+	const nic = nicFor(spec, wanted);
 	const subnet = freshSubnet(spec);
 	for (const [index, name] of servers.entries()) {
 		const {interfaces} = entryOf(spec.servers, name);
@@ -102,6 +99,12 @@ export function addNetwork(spec: DesignSpec, wanted: NewNetwork): string {
 		}
 	}
 	return nic;
+}
+
+function nicFor(spec: DesignSpec, {servers, nic, like}: NewNetwork): string {
+	const taken = servers.flatMap(name => Object.keys(entryOf(spec.servers, name).interfaces));
+	const spare = like?.kind === 'hba' ? undefined : commonSpareNic(spec, servers);
+	return spare ?? freeName(nic, [...taken, ...Object.keys(spec.overlays ?? {})]);
 }
 
 export function commonSpareNic(spec: DesignSpec, servers: readonly string[]): string | undefined {
