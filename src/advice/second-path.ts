@@ -67,7 +67,9 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly P
 	return commonPorts(design, hosts)
 		.filter(port => first !== undefined && port !== first.port && !corosync.includes(port))
 		.filter(port =>
-			controllersOf(disk).every(id => first !== undefined && hasPortIn(id, subnetAt(network, {...first, port}))),
+			controllersOf(disk).every(
+				id => first !== undefined && hasPortIn(id, subnetAt(network, {...first, port})),
+			),
 		)
 		.slice(0, 1)
 		.map(port =>
@@ -189,7 +191,9 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Pr
 			.filter(end => !isHbaAt(design, end))
 			.filter(
 				end =>
-					!(ports.get(controller) ?? []).some(own => subnetAt(network, own) === subnetAt(network, end)),
+					!(ports.get(controller) ?? []).some(
+						own => subnetAt(network, own) === subnetAt(network, end),
+					),
 			)
 			.flatMap(end => leadsBeneath(design, end).map(lead => ({controller, end, lead})))
 			.filter(

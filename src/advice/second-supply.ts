@@ -51,10 +51,7 @@ function dualChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boole
 }
 
 /** Every second switch and firewall, where the other feed has none of their kind. */
-function secondsOfPairs(
-	spec: DesignSpec,
-	{devices, onOther}: Sides,
-): readonly string[] {
+function secondsOfPairs(spec: DesignSpec, {devices, onOther}: Sides): readonly string[] {
 	return [...groupBy(devices, device => kindOf(spec, device))]
 		.filter(([kind]) => kind === 'switch' || kind === 'firewall')
 		.filter(([kind]) => !onOther.some(device => kindOf(spec, device) === kind))

@@ -1,12 +1,31 @@
 import {groupBy} from '../core/group-by.ts';
 import type {DesignSpec, SwitchSpec} from '../design/design.types.ts';
 import {addCableLike, freeLag} from '../design/edit/cables.ts';
-import {copyOf, deviceOf, devicesOf, entryOf, freeName, lineNames, nextName, nodesOf} from '../design/edit/spec.ts';
+import {
+	copyOf,
+	deviceOf,
+	devicesOf,
+	entryOf,
+	freeName,
+	lineNames,
+	nextName,
+	nodesOf,
+} from '../design/edit/spec.ts';
 import {joinSwitches} from '../design/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../network/queries/disk-paths.ts';
 import {portKey} from '../network/queries/lookup.ts';
 import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
-import {cardsBeneath, enableSpanningTree, isSwitch, type Lead, leadsAt, partsAdded, siteOf, switchIslands, trunksAt} from './_cabling.ts';
+import {
+	cardsBeneath,
+	enableSpanningTree,
+	isSwitch,
+	type Lead,
+	leadsAt,
+	partsAdded,
+	siteOf,
+	switchIslands,
+	trunksAt,
+} from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from './_caused-losses.ts';
 import type {Change, DesignAsWritten} from './_change.ts';
 import {multipathDisks, usesBonds} from './_disk-paths.ts';
@@ -254,7 +273,11 @@ function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void 
 }
 
 /** In one LAG with the original where each end acts as one switch; otherwise RSTP has to break the loop. */
-function copyTrunk(draft: DesignSpec, {cable, far}: Lead, [twin, to]: readonly [string, string]): void {
+function copyTrunk(
+	draft: DesignSpec,
+	{cable, far}: Lead,
+	[twin, to]: readonly [string, string],
+): void {
 	if (trunksAt(draft, twin).some(lead => lead.far === to)) {
 		return;
 	}

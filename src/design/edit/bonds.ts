@@ -61,7 +61,7 @@ export function makeBond(
 }
 
 /** One that has no use on any of the servers, or a new one. */
-export function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): string {
+function secondNic(spec: DesignSpec, servers: readonly string[], nic: string): string {
 	const all = servers.map(name => entryOf(spec.servers, name).interfaces);
 	const isSpare = (name: string): boolean =>
 		name !== nic &&

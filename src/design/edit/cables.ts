@@ -128,7 +128,10 @@ export function spareNics(spec: DesignSpec, server: string): readonly string[] {
 		...Object.values(interfaces).flatMap(({of, ports = [of]}) => ports),
 	]);
 	return Object.entries(interfaces)
-		.filter(([nic, {kind = 'card', address}]) => kind === 'card' && address === undefined && !used.has(nic))
+		.filter(
+			([nic, {kind = 'card', address}]) =>
+				kind === 'card' && address === undefined && !used.has(nic),
+		)
 		.map(([nic]) => nic);
 }
 
