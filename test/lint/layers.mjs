@@ -114,7 +114,7 @@ const MAY_IMPORT = {
 /** Layers that decide: what they know comes in through arguments, so that a result can be repeated. */
 const PURE = [
 	'(core|design|network|cluster|overlays|engine|workload|impact|simulator|faults|outcome|scenario|checks|scoring|report|advice|interop|logs|diagnosis|plan|acceptance)/',
-	'explore/(?!run/(pool|worker|search-journal)\\.)',
+	'explore/(?!run/(worker-pool|worker|search-journal)\\.)',
 	'app/(?!node\\.)',
 	'studio/(edit|page|play|story)/',
 ].join('|');
