@@ -174,7 +174,7 @@ export function claimWords(claim: Claim): string {
 		case 'reset':
 			return `reset by a watchdog: ${named(claim.nodes)}`;
 		case 'memberships':
-			return `at most ${claim.countMax} new ${claim.countMax === 1 ? 'membership' : 'memberships'}`;
+			return membershipWords(claim.countMax);
 		case 'without-quorum':
 			return `at most ${formatDurationMs(claim.durationMsMax)} without quorum`;
 		case 'downtime':
@@ -182,7 +182,7 @@ export function claimWords(claim: Claim): string {
 		case 'stall':
 			return `no guest waits more than ${formatDurationMs(claim.durationMsMax)} for its disk`;
 		case 'config':
-			return `the new corosync.conf is ${claim.isApplied ? 'applied' : 'pending'}`;
+			return configWords(claim.isApplied);
 		case 'links':
 			return 'all corosync links are connected';
 		case 'mtu':
@@ -190,6 +190,14 @@ export function claimWords(claim: Claim): string {
 		case 'round-trip':
 			return `round trips of at most ${formatDurationMs(claim.rttMsMax)}`;
 	}
+}
+
+function membershipWords(countMax: number): string {
+	return `at most ${countMax} new ${countMax === 1 ? 'membership' : 'memberships'}`;
+}
+
+function configWords(isApplied: boolean): string {
+	return `the new corosync.conf is ${isApplied ? 'applied' : 'pending'}`;
 }
 
 function placeWords(

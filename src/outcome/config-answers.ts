@@ -62,7 +62,9 @@ export function linksAnswer({later}: Case): Answer {
 			};
 		}
 	}
-	const lacking = survey.nodes.filter(({running}) => running?.lacksQdevice).map(({node}) => node);
+	const lacking = survey.nodes
+		.filter(({running}) => running?.lacksQdevice === true)
+		.map(({node}) => node);
 	return lacking.length > 0
 		? {status: 'fail', found: `the QDevice did not vote for ${named(lacking)}`}
 		: {status: 'pass', found: 'every link connected every pair of nodes'};

@@ -30,7 +30,7 @@ export async function awaitExpected(
 	{sinceMs, patience}: Waiting,
 ): Promise<void> {
 	const {engine} = lab;
-	const {moment, withinMs, claims} = expectation;
+	const {moment, withinMs} = expectation;
 	if (withinMs === null) {
 		await awaitReturn(lab, expectation);
 	}
@@ -47,6 +47,16 @@ export async function awaitExpected(
 	const unended = lab.temporary().map(({fault}) => fault.id);
 	engine.record({kind: 'expectation', moment, sinceMs, ...(unended.length > 0 && {unended})});
 	const isLate = withinMs !== null && !expected.holds(engine.history());
+	await gatherEvidence(lab, expectation);
+	if (isLate) {
+		const outcome = await lab.waitFor(expected, lab.temporaryMs() + patience.settleLimitMs);
+		engine.record({kind: 'waited', condition: RAN_ON, outcome});
+	}
+}
+
+/** Round trips and the nodes' configurations are in the history only if somebody asks for them. */
+async function gatherEvidence(lab: Lab, {claims}: Expectation): Promise<void> {
+	const {engine} = lab;
 	if (claims.some(({kind}) => kind === 'round-trip')) {
 		for (const probe of plannedProbes(ROUND_TRIPS, lab.network)) {
 			await lab.probe(probe);
@@ -55,10 +65,6 @@ export async function awaitExpected(
 	if (lab.files !== null && claims.some(({kind}) => kind === 'config' || kind === 'links')) {
 		await catchUp(lab.files);
 		engine.record(await survey(lab.files));
-	}
-	if (isLate) {
-		const outcome = await lab.waitFor(expected, lab.temporaryMs() + patience.settleLimitMs);
-		engine.record({kind: 'waited', condition: RAN_ON, outcome});
 	}
 }
 

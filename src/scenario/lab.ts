@@ -116,20 +116,24 @@ export function createLab(engine: Engine, network: Network): Lab {
 			if ((network.cluster?.qdevice ?? null) === null) {
 				return 'met';
 			}
-			const deadlineMs = engine.nowMs() + limitMs;
-			while (!(await countsEveryVote(lab))) {
-				if (engine.nowMs() >= deadlineMs) {
-					return waited('every vote is counted', 'limit');
-				}
-				await agenda.pass(VOTES_RECHECK_MS);
-			}
-			return waited('every vote is counted', 'met');
+			return waited('every vote is counted', await untilEveryVoteCounts(lab, limitMs));
 		},
 		waitForQuiet: async (quietness, limitMs) =>
 			waited('settled', await untilSettled(quiet, quietness, limitMs)),
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
 	return lab;
+}
+
+async function untilEveryVoteCounts(lab: Lab, limitMs: number): Promise<'met' | 'limit'> {
+	const deadlineMs = lab.engine.nowMs() + limitMs;
+	while (!(await countsEveryVote(lab))) {
+		if (lab.engine.nowMs() >= deadlineMs) {
+			return 'limit';
+		}
+		await lab.pass(VOTES_RECHECK_MS);
+	}
+	return 'met';
 }
 
 /** The members that the node list has at present. */

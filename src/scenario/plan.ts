@@ -147,24 +147,10 @@ function planStep(step: Step, index: number, aim: Aim): PlannedStep {
 
 function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 	switch (step.kind) {
-		case 'fault': {
-			const id = step.id ?? `${step.fault.kind}-${index + 1}`;
-			const forMs = step.forMs ?? step.fault.healsAfterMs(step.params);
-			return {kind: 'fault', fault: planFault(step, {...step, id}, aim), forMs};
-		}
-		case 'ramp': {
-			const id = step.id ?? `${step.fault.kind}-${index + 1}`;
-			const faults = step.values.map(({text, params}) => {
-				const words = {params, id: `${id}-${text}`, suffix: `, ${step.parameter} ${text}`};
-				return planFault(step, words, aim);
-			});
-			return {
-				kind: 'ramp',
-				faults,
-				holdMs: step.holdMs,
-				probes: step.probe === null ? [] : probesOf(step.probe, step, aim),
-			};
-		}
+		case 'fault':
+			return planFaultStep(step, index, aim);
+		case 'ramp':
+			return planRampStep(step, index, aim);
 		case 'probe':
 			return {kind: 'probe', probes: probesOf(step.probe, step, aim)};
 		case 'expect':
@@ -181,6 +167,30 @@ function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 		case 'wait':
 			return step;
 	}
+}
+
+function planFaultStep(
+	step: Extract<Step, {kind: 'fault'}>,
+	index: number,
+	aim: Aim,
+): PlannedAction {
+	const id = step.id ?? `${step.fault.kind}-${index + 1}`;
+	const forMs = step.forMs ?? step.fault.healsAfterMs(step.params);
+	return {kind: 'fault', fault: planFault(step, {...step, id}, aim), forMs};
+}
+
+function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: Aim): PlannedAction {
+	const id = step.id ?? `${step.fault.kind}-${index + 1}`;
+	const faults = step.values.map(({text, params}) => {
+		const words = {params, id: `${id}-${text}`, suffix: `, ${step.parameter} ${text}`};
+		return planFault(step, words, aim);
+	});
+	return {
+		kind: 'ramp',
+		faults,
+		holdMs: step.holdMs,
+		probes: step.probe === null ? [] : probesOf(step.probe, step, aim),
+	};
 }
 
 function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {

@@ -63,7 +63,8 @@ export function readStep(written: unknown, index: number, placeOf: PlaceOf): Rea
 		placeOf,
 		problems: [],
 	};
-	const step = readAction(reading);
+	const word = actionOf(reading);
+	const step = word === null ? null : readAction(reading, word);
 	return {step, problems: reading.problems};
 }
 
@@ -90,11 +91,7 @@ function inFaultWords(written: Reading['written']): Reading['written'] {
 	};
 }
 
-function readAction(reading: Reading): Step | null {
-	const word = actionOf(reading);
-	if (word === null) {
-		return null;
-	}
+function readAction(reading: Reading, word: (typeof ACTIONS)[number]): Step | null {
 	switch (word) {
 		case 'fault':
 			return readFault(reading);

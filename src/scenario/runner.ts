@@ -206,16 +206,21 @@ export async function bringUp(plan: PlannedRun, session: Session): Promise<Set<D
 	await lab.engine.startCluster(plan.startNodes);
 	session.condition = 'unclear';
 	if (started.size === listedMembers(lab).length && lab.hasState) {
-		const outcome = await lab.waitForWhole(session.patience.formLimitMs);
-		session.condition = outcome === 'met' ? 'whole' : 'unclear';
-		session.failedStarts = outcome === 'met' ? 0 : session.failedStarts + 1;
-		if (outcome === 'met') {
-			await afterForming(session);
-		}
+		await awaitForming(session);
 	} else if (started.size > 0) {
 		await lab.waitForQuiet(session.patience, session.patience.settleLimitMs);
 	}
 	return started;
+}
+
+async function awaitForming(session: Session): Promise<void> {
+	const {lab} = session;
+	const outcome = await lab.waitForWhole(session.patience.formLimitMs);
+	session.condition = outcome === 'met' ? 'whole' : 'unclear';
+	session.failedStarts = outcome === 'met' ? 0 : session.failedStarts + 1;
+	if (outcome === 'met') {
+		await afterForming(session);
+	}
 }
 
 /** The configuration that the run starts from, which is the design's unless the scenario changes it. */

@@ -167,7 +167,7 @@ function tooLong(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
 function ownDurationMs(step: Step): number {
 	switch (step.kind) {
 		case 'wait':
-			return typeof step.until === 'string' ? (step.limitMs ?? 0) : step.until.durationMs;
+			return waitMs(step);
 		case 'probe':
 			return probeMs(step.probe);
 		case 'ramp':
@@ -181,6 +181,10 @@ function ownDurationMs(step: Step): number {
 		case 'expect':
 			return step.expected.within ?? 0;
 	}
+}
+
+function waitMs({until, limitMs}: Extract<Step, {kind: 'wait'}>): number {
+	return typeof until === 'string' ? (limitMs ?? 0) : until.durationMs;
 }
 
 function probeMs({kind, count, intervalMs}: ProbeSpec): number {

@@ -74,15 +74,7 @@ function wordsOf(edit: Edit): Pick<PlanStep, 'title' | 'text'> {
 		case 'remove-link':
 			return linkWords(edit);
 		case 'timers':
-			return {
-				title: 'Set corosync’s timers and link settings',
-				...(before.totem.tokenMs !== after.totem.tokenMs ||
-				before.totem.tokenCoefficientMs !== after.totem.tokenCoefficientMs
-					? {
-							text: 'Up to corosync 3.1.10, the links’ heartbeats follow a new token only at the next reload, so reload twice.',
-						}
-					: {}),
-			};
+			return timerWords(edit);
 		case 'knet-mtu':
 		case 'overrides': {
 			const keys = changedKeys(
@@ -104,6 +96,18 @@ function wordsOf(edit: Edit): Pick<PlanStep, 'title' | 'text'> {
 				text: 'Its votes and its algorithm depend on the number of nodes, so it goes before anything about them changes.',
 			};
 	}
+}
+
+function timerWords({before, after}: Edit): Pick<PlanStep, 'title' | 'text'> {
+	return {
+		title: 'Set corosync’s timers and link settings',
+		...(before.totem.tokenMs !== after.totem.tokenMs ||
+		before.totem.tokenCoefficientMs !== after.totem.tokenCoefficientMs
+			? {
+					text: 'Up to corosync 3.1.10, the links’ heartbeats follow a new token only at the next reload, so reload twice.',
+				}
+			: {}),
+	};
 }
 
 function linkWords({

@@ -77,10 +77,9 @@ type Found = Omit<Difference, 'kind'>;
 
 /** `null`: no step makes it as a whole. */
 function kindOf(scope: Scope, found: Found): Difference['kind'] | null {
-	const {path, before, after} = found;
+	const {path} = found;
 	const [section, name = '', ...rest] = path;
-	const hardware = before === undefined ? scope.coming : after === undefined ? scope.going : null;
-	if (hardware !== null && isPartOf(hardware, path)) {
+	if (isComingOrGoing(scope, found)) {
 		return 'hardware';
 	}
 	if (section === 'servers') {
@@ -92,10 +91,19 @@ function kindOf(scope: Scope, found: Found): Difference['kind'] | null {
 	if (section === 'services' && rest.length === 0 && hasLeft(scope, found)) {
 		return 'guest';
 	}
-	const isList =
-		['overlays', 'hosts', 'sharedRisks', 'power'].includes(section ?? '') ||
+	return isList(path) && differsInNamesOnly(scope, found) ? 'list' : null;
+}
+
+function isComingOrGoing(scope: Scope, {path, before, after}: Found): boolean {
+	const hardware = before === undefined ? scope.coming : after === undefined ? scope.going : null;
+	return hardware !== null && isPartOf(hardware, path);
+}
+
+function isList(path: readonly string[]): boolean {
+	const mayListHardware =
+		['overlays', 'hosts', 'sharedRisks', 'power'].includes(path[0] ?? '') ||
 		path.join('.') === 'stack.routing';
-	return isList && path.length === 2 && differsInNamesOnly(scope, found) ? 'list' : null;
+	return mayListHardware && path.length === 2;
 }
 
 function isPartOf(

@@ -45,14 +45,14 @@ function verbOf({before, after}: Pick<Difference, 'before' | 'after'>): string {
 }
 
 /** Keys that a reload does not apply, or that the engines do not reload. */
-const START_KEYS: Readonly<Record<string, (cluster: Cluster) => unknown>> = {
-	transport: ({transport}) => transport,
-	link_mode: ({linkMode}) => linkMode,
-	wait_for_all: ({quorum}) => quorum.waitForAll,
-	auto_tie_breaker: ({quorum}) => quorum.autoTieBreaker && quorum.autoTieBreakerNode,
-	last_man_standing: ({quorum}) => quorum.lastManStanding && quorum.lastManStandingWindowMs,
-	allow_downscale: ({quorum}) => quorum.allowDownscale,
-};
+const START_KEYS = new Map<string, (cluster: Cluster) => unknown>([
+	['transport', ({transport}) => transport],
+	['link_mode', ({linkMode}) => linkMode],
+	['wait_for_all', ({quorum}) => quorum.waitForAll],
+	['auto_tie_breaker', ({quorum}) => quorum.autoTieBreaker && quorum.autoTieBreakerNode],
+	['last_man_standing', ({quorum}) => quorum.lastManStanding && quorum.lastManStandingWindowMs],
+	['allow_downscale', ({quorum}) => quorum.allowDownscale],
+]);
 
 function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope): readonly string[] {
 	const isPortMoved = after.rings.some(
@@ -61,7 +61,7 @@ function corosyncLines({old: {cluster: before}, next: {cluster: after}}: Scope):
 	const isTlsChanged =
 		before.qdevice !== null && after.qdevice !== null && before.qdevice.tls !== after.qdevice.tls;
 	return [
-		...Object.entries(START_KEYS)
+		...[...START_KEYS]
 			.filter(([, read]) => !isSame(read(before), read(after)))
 			.map(
 				([key]) =>

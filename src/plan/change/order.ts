@@ -111,15 +111,18 @@ function reformationMs({totem}: ConfigFile): number {
 
 const isPcs = ({scope}: Journey): boolean => scope.old.cluster.preset === 'rhel-ha';
 
+/** What an edit replaces: the file's node list, its timers, or some of its other settings. */
+type Changes = Partial<Pick<ConfigFile, 'nodes' | 'totem'> & Omit<Cluster, 'totem'>>;
+
 /** Nothing is added if nothing changes. */
-function edit(
-	journey: Journey,
-	purpose: Purpose,
-	settings: Partial<Cluster>,
-	rest: Partial<ConfigFile> = {},
-): void {
+function edit(journey: Journey, purpose: Purpose, {nodes, totem, ...settings}: Changes): void {
 	const before = journey.file;
-	const changed = {...before, ...rest, settings: {...before.settings, ...settings}};
+	const changed = {
+		...before,
+		nodes: nodes ?? before.nodes,
+		totem: totem ?? before.totem,
+		settings: {...before.settings, ...settings},
+	};
 	if (isSame(changed, before)) {
 		return;
 	}
@@ -138,12 +141,9 @@ function edit(
 }
 
 function editNodes(journey: Journey, purpose: Purpose, nodes: readonly DeviceId[]): void {
-	edit(
-		journey,
-		purpose,
-		{},
-		{nodes: nodesOf(journey.file.settings).filter(node => nodes.includes(node))},
-	);
+	edit(journey, purpose, {
+		nodes: nodesOf(journey.file.settings).filter(node => nodes.includes(node)),
+	});
 }
 
 function removeNodes(journey: Journey, nodes: readonly DeviceId[]): void {
@@ -176,7 +176,7 @@ function setTimers(journey: Journey): void {
 			? {...ring, knetLinkPriority: wanted.knetLinkPriority, heartbeat: wanted.heartbeat}
 			: ring;
 	});
-	edit(journey, {kind: 'timers'}, {rings}, {totem: last.totem});
+	edit(journey, {kind: 'timers'}, {rings, totem: last.totem});
 }
 
 export const ringNumbered = ({settings}: ConfigFile, number: number): Ring | undefined =>

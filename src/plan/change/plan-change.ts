@@ -237,17 +237,22 @@ function stepsOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly Pl
 			: edit.kind === 'remove-node' && isAlive
 				? `Until ${edit.node} is removed`
 				: 'After this step';
-	const cost: StepCost | null = exposure.hasQuorum
-		? fatal === null
-			? null
-			: {consequence: 'unnoticed', text: `${until}, quorum is lost if ${fatal} fails.`}
-		: {consequence: 'frozen', text: `${until}, the cluster has no quorum.`};
+	const cost = quorumCost(exposure, fatal, until);
 	const step = editStep(stage, edit, dead);
 	if (edit.kind === 'remove-node' && isAlive) {
 		const retiring = retireSteps(scope, stage, edit);
 		return [...retiring.slice(0, -1), ...retiring.slice(-1).map(off => ({...off, cost})), step];
 	}
 	return [{...step, cost}];
+}
+
+function quorumCost({hasQuorum}: Exposure, fatal: string | null, until: string): StepCost | null {
+	if (!hasQuorum) {
+		return {consequence: 'frozen', text: `${until}, the cluster has no quorum.`};
+	}
+	return fatal === null
+		? null
+		: {consequence: 'unnoticed', text: `${until}, quorum is lost if ${fatal} fails.`};
 }
 
 function afterwards({scope, stage, last, down}: Change, atFirst: Exposure): readonly Section[] {

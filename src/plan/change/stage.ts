@@ -63,15 +63,16 @@ function settingsFor(scope: Scope, difference: Difference): readonly Setting[] {
 			return mtuBytesAt(scope.next, path) > mtuBytesAt(scope.old, path) ? [[path, after]] : [];
 		case 'guest':
 			return [];
-		case 'other': {
-			// The design does not load without the site or the fence device of a new node.
-			const isNeeded =
-				path[0] === 'sites'
-					? before === undefined
-					: path[1] === 'fencing' && (mentions(path, scope.added) || mentions(after, scope.added));
-			return isNeeded ? [[path, union(before, after)]] : [];
-		}
+		case 'other':
+			return isNeededToLoad(scope, difference) ? [[path, union(before, after)]] : [];
 	}
+}
+
+/** The design does not load without the site or the fence device of a new node. */
+function isNeededToLoad({added}: Scope, {path, before, after}: Difference): boolean {
+	return path[0] === 'sites'
+		? before === undefined
+		: path[1] === 'fencing' && (mentions(path, added) || mentions(after, added));
 }
 
 /** A machine that is ever a member is one, and so with an arbiter. */
@@ -146,14 +147,15 @@ function nodeidSettings(scope: Scope): readonly Setting[] {
 	});
 }
 
-function corosyncOf({old, next, added, removed}: Scope): Mapping | undefined {
+function corosyncOf(scope: Scope): Mapping | undefined {
+	const {old, next, added, removed} = scope;
 	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
-	const {quorum} = old.cluster;
-	const refusesQdevice = quorum.autoTieBreaker || quorum.lastManStanding || quorum.allowDownscale;
-	const device = refusesQdevice ? undefined : (after?.quorum?.device ?? before?.quorum?.device);
+	const device = qdeviceOnStage(scope);
 	const firstLinks = [...old.cluster.rings.slice(0, 1), ...next.cluster.rings.slice(0, 1)];
 	const over = Object.fromEntries(
-		firstLinks.flatMap(({addresses}) => addresses.map(end => [end.device, end.port])).reverse(),
+		firstLinks
+			.flatMap(({addresses}) => addresses.map(end => [end.device, end.port] as const))
+			.reverse(),
 	);
 	const links = removed.length === 0 ? after?.links : added.length === 0 ? before?.links : [{over}];
 	const section = mergePatch(before, {
@@ -163,4 +165,11 @@ function corosyncOf({old, next, added, removed}: Scope): Mapping | undefined {
 	const stage = mergePatch(section, device === undefined ? {} : {quorum: {device}});
 	const kept = mergePatch(stage, keysOf(stage['quorum']).length === 0 ? {quorum: null} : {});
 	return keysOf(kept).length === 0 ? undefined : kept;
+}
+
+function qdeviceOnStage({old, next}: Scope): unknown {
+	const [before, after] = [old.spec.stack.corosync, next.spec.stack.corosync];
+	const {quorum} = old.cluster;
+	const refusesQdevice = quorum.autoTieBreaker || quorum.lastManStanding || quorum.allowDownscale;
+	return refusesQdevice ? undefined : (after?.quorum?.device ?? before?.quorum?.device);
 }

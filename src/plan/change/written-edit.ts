@@ -94,7 +94,9 @@ function writtenLink(
 	if (after === undefined) {
 		return 'none';
 	}
-	const isKnown = after.addresses.every(end => before?.addresses.some(known => isSame(known, end)));
+	const isKnown = after.addresses.every(
+		end => before?.addresses.some(known => isSame(known, end)) === true,
+	);
 	return {
 		...(!isKnown && {over: overOf(stage, after)}),
 		...writtenKeys(linkKeys(before), linkKeys(after)),

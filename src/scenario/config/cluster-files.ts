@@ -85,17 +85,18 @@ export async function editShared(
 	const file = edited(before, edit);
 	const obstacle = obstacleAt(files, editor) ?? flawText(file);
 	if (obstacle !== null) {
-		record(files, editor, 'not-written', `could not write the shared corosync.conf: ${obstacle}`);
+		record(files, editor, {
+			state: 'not-written',
+			text: `could not write the shared corosync.conf: ${obstacle}`,
+		});
 		return;
 	}
 	const powered = file.nodes.filter(node => !files.now().idle.has(node));
 	const reached = hasPmxcfs(files) ? [...partitionOf(files, editor), ...edit.addNodes] : powered;
-	record(
-		files,
-		editor,
-		'edited',
-		`wrote config_version ${file.version} of the shared corosync.conf`,
-	);
+	record(files, editor, {
+		state: 'edited',
+		text: `wrote config_version ${file.version} of the shared corosync.conf`,
+	});
 	await engine.stopCluster(edit.removeNodes.filter(node => !files.now().idle.has(node)));
 	files.shared = file;
 	files.upToDate = new Set(powered.filter(node => reached.includes(node)));
@@ -139,10 +140,16 @@ export async function editLocal(
 			? flawText(file)
 			: 'it would not list the node itself';
 	if (obstacle === null) {
-		record(files, node, 'edited', `got config_version ${file.version} in the local corosync.conf`);
+		record(files, node, {
+			state: 'edited',
+			text: `got config_version ${file.version} in the local corosync.conf`,
+		});
 		await writeLocal(files, node, file);
 	} else {
-		record(files, node, 'not-written', `could not write the local corosync.conf: ${obstacle}`);
+		record(files, node, {
+			state: 'not-written',
+			text: `could not write the local corosync.conf: ${obstacle}`,
+		});
 	}
 }
 
@@ -190,7 +197,10 @@ export async function restartDaemons(
 
 export function noteUnlisted(files: ClusterFiles, started: readonly DeviceId[]): void {
 	for (const node of started.filter(one => !files.shared.nodes.includes(one))) {
-		record(files, node, 'unlisted', 'started corosync without being in the cluster’s node list');
+		record(files, node, {
+			state: 'unlisted',
+			text: 'started corosync without being in the cluster’s node list',
+		});
 	}
 }
 
@@ -244,8 +254,7 @@ const hasPmxcfs = ({design}: ClusterFiles): boolean => hasHaManager(design.prese
 function record(
 	{engine}: ClusterFiles,
 	node: DeviceId,
-	state: ConfigChange['state'],
-	text: string,
+	{state, text}: Pick<ConfigChange, 'state' | 'text'>,
 ): void {
 	engine.record({kind: 'config', node, state, text});
 }

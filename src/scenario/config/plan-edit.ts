@@ -3,7 +3,7 @@ import {invalidInput} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {suggest} from '../../core/nearest.ts';
 import type {Cluster, Qdevice, Ring} from '../../network/cluster.types.ts';
-import type {Network} from '../../network/network.types.ts';
+import type {Device, Network} from '../../network/network.types.ts';
 import {deviceOf} from '../../network/queries/lookup.ts';
 import type {ConfigEdit, LinkEdit} from './config-file.ts';
 import type {WrittenEdit} from './edit.schema.ts';
@@ -114,15 +114,7 @@ function qdeviceOf(
 		throw invalidInput([{code: 'unknown-name', message: 'The design has no QDevice.', remedy}]);
 	}
 	const {host = qdevice.device, algorithm = qdevice.algorithm, votes = qdevice.votes} = written;
-	const arbiters = network.devices.filter(one => one.kind === 'server' && one.role === 'arbiter');
-	const arbiter = arbiters.find(({id}) => id === host);
-	if (arbiter === undefined) {
-		throw wrongName(
-			`"${host}" is no arbiter.`,
-			host,
-			arbiters.map(({id}) => id),
-		);
-	}
+	const arbiter = arbiterNamed(network, host);
 	const own = arbiter.ports.flatMap(port => port.addresses.map(({address}) => address));
 	const isDesigned = arbiter.id === qdevice.device;
 	const address = written.address ?? (isDesigned ? qdevice.address : (own[0] ?? ''));
@@ -140,6 +132,19 @@ function qdeviceOf(
 		// A lab has certificates for the design's arbiter only.
 		tls: qdevice.tls && isDesigned,
 	};
+}
+
+function arbiterNamed(network: Network, host: string): Device {
+	const arbiters = network.devices.filter(one => one.kind === 'server' && one.role === 'arbiter');
+	const arbiter = arbiters.find(({id}) => id === host);
+	if (arbiter === undefined) {
+		throw wrongName(
+			`"${host}" is no arbiter.`,
+			host,
+			arbiters.map(({id}) => id),
+		);
+	}
+	return arbiter;
 }
 
 function wrongName(message: string, name: string, valid: readonly string[]): Error {
