@@ -57,11 +57,13 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 	if (next !== null && forecast.steps.length === 0) {
 		return forecast;
 	}
-	const isTimed = parts.length === 0 || dependsOnTimers(network, parts);
-	const planned =
-		(simulate ?? (isTimed && forecast.answer !== 'no'))
-			? await simulated(next ?? design, forecast, signal)
-			: withTimersAssumed(forecast, isTimed);
+	const planned = await simulatedOrAssumed(forecast, {
+		design: next ?? design,
+		network,
+		parts,
+		simulate,
+		signal,
+	});
 	return planned.answer === 'yes' && (live === null || next !== null)
 		? {...planned, reason: `${planned.reason}. This assumes that everything else is healthy`}
 		: planned;
@@ -97,6 +99,26 @@ function requireNotDown(parts: readonly Failure[], down: readonly Failure[]): vo
 			'`--down` is for other parts, which are lost already.',
 		);
 	}
+}
+
+type Simulation = {
+	/** What the simulator runs: the new design, where there is one. */
+	readonly design: Design;
+	/** The network that the stopped parts belong to. */
+	readonly network: Design['network'];
+	readonly parts: readonly Failure[];
+	readonly simulate: boolean | undefined;
+	readonly signal: AbortSignal | undefined;
+};
+
+async function simulatedOrAssumed(
+	forecast: Plan,
+	{design, network, parts, simulate, signal}: Simulation,
+): Promise<Plan> {
+	const isTimed = parts.length === 0 || dependsOnTimers(network, parts);
+	return (simulate ?? (isTimed && forecast.answer !== 'no'))
+		? simulated(design, forecast, signal)
+		: withTimersAssumed(forecast, isTimed);
 }
 
 function withTimersAssumed(forecast: Plan, isTimed: boolean): Plan {

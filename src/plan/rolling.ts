@@ -25,39 +25,19 @@ export type RollingKind = (typeof ROLLING_KINDS)[number];
 
 /** @throws RingproofError (64) where the design has nothing of that kind running */
 export function planRolling(start: Start, kind: RollingKind): Plan {
-	const {design, down, file} = start;
-	const isNetwork = kind === 'switches';
-	const [first, ...others] = (isNetwork ? switchesOf(design) : nodesOf(design))
-		.filter(({dead}) => ![...dead].every(device => down.some(part => part.dead.has(device))))
-		.map(part => assess(start, [part]));
-	if (first === undefined) {
-		throw usage(
-			'nothing-to-plan',
-			`The design "${design.name}" has no ${kind} that run.`,
-			'Name one part with `--stop`.',
-		);
-	}
-	const turns = [first, ...others] as const;
+	const turns = turnsOf(start, kind);
 	const verdicts = turns.map(turn => ({turn, ...verdictOn(turn)}));
 	const refused = verdicts.filter(({answer}) => answer === 'no');
 	const decisive = refused[0] ?? verdicts.find(({answer}) => answer === 'cannot-tell');
 	const worst = refused[0]?.turn ?? turns.reduce((a, b) => (isGraver(b, a) ? b : a));
 	const unforeseen = refused[0]?.unforeseen ?? null;
-	// One bracket around all switches; a node has to be emptied while HA is armed.
-	const isDisarmed = isNetwork && turns.some(needsDisarming);
-	const steps = [
-		healthStep(start, {isNetwork}),
-		...nested(
-			[isDisarmed ? disarmedHa(design, runningMembers(start)) : null],
-			turns.flatMap(turn => stopSteps(turn, {isReboot: true, isDisarmed})),
-		),
-	];
+	const steps = rollingSteps(start, turns, kind);
 	const alsoRefused = refused.slice(1).map(({turn}) => turnName(turn));
 	return {
 		schemaVersion: 1,
 		name: `rolling-${kind}`,
 		title: `Reboot all ${kind}, one after the other`,
-		design: file,
+		design: start.file,
 		answer: decisive?.answer ?? 'yes',
 		reason:
 			decisive === undefined
@@ -67,28 +47,72 @@ export function planRolling(start: Start, kind: RollingKind): Plan {
 		sections: [
 			...(decisive?.sections ?? []),
 			lostSection(start),
-			{
-				id: 'order',
-				title: 'Order',
-				lines: [
-					`${turns.map(turnName).join(', ')}. Finish each, with its checks, before the next.`,
-					...(alsoRefused.length === 0
-						? []
-						: [`The answer is also no for ${joined(alsoRefused)}.`]),
-				],
-			},
+			orderSection(turns, alsoRefused),
 			durationSection(steps),
-			{
-				id: 'worst-moment',
-				title: `Worst moment: while ${turnName(worst)} is down`,
-				lines: costLines(worst, unforeseen),
-			},
-			...(unforeseen === null ? [oneMoreSection(worst, 'One more failure at that moment')] : []),
+			...worstMomentSections(worst, unforeseen),
 		],
 		steps,
 		assumptions: assumptionsOf(start, turns),
 		scenario: frameOf(start, {hasRestarts: turns.some(turn => restarted(turn).length > 0)}),
 	};
+}
+
+function turnsOf(start: Start, kind: RollingKind): readonly [Assessment, ...Assessment[]] {
+	const {design, down} = start;
+	const [first, ...others] = (kind === 'switches' ? switchesOf(design) : nodesOf(design))
+		.filter(({dead}) => ![...dead].every(device => down.some(part => part.dead.has(device))))
+		.map(part => assess(start, [part]));
+	if (first === undefined) {
+		throw usage(
+			'nothing-to-plan',
+			`The design "${design.name}" has no ${kind} that run.`,
+			'Name one part with `--stop`.',
+		);
+	}
+	return [first, ...others];
+}
+
+function rollingSteps(
+	start: Start,
+	turns: readonly Assessment[],
+	kind: RollingKind,
+): Plan['steps'] {
+	const {design} = start;
+	const isNetwork = kind === 'switches';
+	// One bracket around all switches; a node has to be emptied while HA is armed.
+	const isDisarmed = isNetwork && turns.some(needsDisarming);
+	return [
+		healthStep(start, {isNetwork}),
+		...nested(
+			[isDisarmed ? disarmedHa(design, runningMembers(start)) : null],
+			turns.flatMap(turn => stopSteps(turn, {isReboot: true, isDisarmed})),
+		),
+	];
+}
+
+function orderSection(
+	turns: readonly Assessment[],
+	alsoRefused: readonly string[],
+): Plan['sections'][number] {
+	return {
+		id: 'order',
+		title: 'Order',
+		lines: [
+			`${turns.map(turnName).join(', ')}. Finish each, with its checks, before the next.`,
+			...(alsoRefused.length === 0 ? [] : [`The answer is also no for ${joined(alsoRefused)}.`]),
+		],
+	};
+}
+
+function worstMomentSections(worst: Assessment, unforeseen: string | null): Plan['sections'] {
+	return [
+		{
+			id: 'worst-moment',
+			title: `Worst moment: while ${turnName(worst)} is down`,
+			lines: costLines(worst, unforeseen),
+		},
+		...(unforeseen === null ? [oneMoreSection(worst, 'One more failure at that moment')] : []),
+	];
 }
 
 const turnName = ({parts}: Assessment): string => parts.map(nameOf).join(' and ');

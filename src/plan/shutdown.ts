@@ -138,10 +138,11 @@ function wavesOf({design, standing}: Start): readonly Wave[] {
 	].filter(isUp);
 	// Pacemaker fences or stops a minority, so its nodes go together.
 	const isSplit = monitors.length > 0 && haManagerOf(design) !== 'pacemaker';
+	const arbiter = cluster?.qdevice?.device;
 	const behind = [
 		...new Set([
 			...stores.flatMap(({ends, dataHosts}) => [...dataHosts, ...ends.map(({device}) => device)]),
-			...(cluster?.qdevice == null ? [] : [cluster.qdevice.device]),
+			...(arbiter === undefined ? [] : [arbiter]),
 		]),
 	].filter(server => isUp(server) && !nodes.includes(server));
 	return [

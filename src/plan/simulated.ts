@@ -51,22 +51,13 @@ export function withProof(plan: Plan, {network, test, run}: Proof): Plan {
 	}
 	const stall = outcome === 'passed' ? longestStall(network, run) : null;
 	const wrong = claims.filter(({status}) => status === (outcome === 'failed' ? 'fail' : 'unknown'));
-	const lines =
-		outcome === 'passed'
-			? [
-					`Every check of the steps holds.${stall === null ? '' : ` The longest stall of a disk is ${stall.length}, after “${stall.after}”.`}`,
-				]
-			: [
-					...wrong.map(({claim, found}) => `\`${claim}\`: ${found}.`),
-					...(cause === null ? [] : [cause]),
-				];
+	const lines = outcome === 'passed' ? [passedLine(stall)] : wrongLines(wrong, cause);
 	const simulated: Plan = {
 		...plan,
 		evidence: 'simulated',
 		sections: [...plan.sections, {id: 'simulation', title: 'In the simulator', lines}],
 	};
-	const found =
-		wrong[0]?.found ?? reason?.replace(/\.$/, '') ?? 'the steps did not run to their end';
+	const found = firstFinding(wrong, reason);
 	if (outcome === 'failed') {
 		return {...simulated, answer: 'no', reason: `in the simulator, ${found}`};
 	}
@@ -80,6 +71,19 @@ export function withProof(plan: Plan, {network, test, run}: Proof): Plan {
 			}
 		: {...simulated, answer: 'cannot-tell', reason: `in the simulator, ${found}`};
 }
+
+type Stall = {readonly length: string; readonly after: string};
+
+const passedLine = (stall: Stall | null): string =>
+	`Every check of the steps holds.${stall === null ? '' : ` The longest stall of a disk is ${stall.length}, after “${stall.after}”.`}`;
+
+const wrongLines = (wrong: TestResult['claims'], cause: string | null): readonly string[] => [
+	...wrong.map(({claim, found}) => `\`${claim}\`: ${found}.`),
+	...(cause === null ? [] : [cause]),
+];
+
+const firstFinding = (wrong: TestResult['claims'], reason: TestResult['reason']): string =>
+	wrong[0]?.found ?? reason?.replace(/\.$/, '') ?? 'the steps did not run to their end';
 
 /** The simulator had to run the steps, and could not. */
 export function withoutProof(plan: Plan, why: string): Plan {
@@ -95,7 +99,7 @@ export function withoutProof(plan: Plan, why: string): Plan {
 }
 
 /** Of those that began after the state before the plan had settled. */
-function longestStall(network: Network, run: ScenarioRun) {
+function longestStall(network: Network, run: ScenarioRun): Stall | null {
 	const {faults, phases} = runTimeline(network, run);
 	const isGiven = run.expectations?.some(({since}) => since !== undefined) === true;
 	const steps = phases.find(({phase}) => phase === 'faults');

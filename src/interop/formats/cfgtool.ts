@@ -13,6 +13,14 @@ const LINK_OF_PEER = /^LINK: (\d+)\b.*\)(.*)$/;
 const LINK = /^LINK ID (\d+)/;
 const PEER_OF_LINK = /^node(?:id)?:?\s+(\d+):\s+(.+)$/;
 
+function numberIn(text: string, pattern: RegExp): number | undefined {
+	const digits = pattern.exec(text)?.[1];
+	return digits === undefined ? undefined : Number(digits);
+}
+
+const saysConnected = (match: RegExpExecArray | null): boolean =>
+	/(^|\s)connected(:1|\s|$)/.test(match?.[2] ?? '');
+
 export const cfgtool: Format = {
 	name: 'corosync-cfgtool',
 	command: /^corosync-cfgtool -[ns]$/,
@@ -22,14 +30,14 @@ export const cfgtool: Format = {
 		const state: Said<LinkState>[] = [];
 		let [own, peer, link] = [NaN, NaN, NaN];
 		for (const {text, from} of writtenLines(excerpt)) {
-			own = Number(HEAD.exec(text)?.[1] ?? own);
-			peer = Number(PEER.exec(text)?.[1] ?? peer);
-			link = Number(LINK.exec(text)?.[1] ?? link);
+			own = numberIn(text, HEAD) ?? own;
+			peer = numberIn(text, PEER) ?? peer;
+			link = numberIn(text, LINK) ?? link;
 			const [ofPeer, ofLink] = [LINK_OF_PEER.exec(text), PEER_OF_LINK.exec(text)];
 			const [other, linkNumber] =
 				ofPeer === null ? [Number(ofLink?.[1]), link] : [peer, Number(ofPeer[1])];
 			if (![own, other, linkNumber].some(Number.isNaN) && other !== own) {
-				const isConnected = /(^|\s)connected(:1|\s|$)/.test(ofPeer?.[2] ?? ofLink?.[2] ?? '');
+				const isConnected = saysConnected(ofPeer ?? ofLink);
 				state.push({value: {kind: 'link', nodeids: [own, other], linkNumber, isConnected}, from});
 			}
 		}

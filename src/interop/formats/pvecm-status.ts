@@ -70,7 +70,8 @@ function votesIn(
 		host,
 		hasDeviceVote: flags === undefined ? null : flags.startsWith('A,V,'),
 	}));
-	const isQuorate = /^Yes/.test(field('Quorate') ?? '') || /\bQuorate\b/.test(field('Flags') ?? '');
+	const isQuorate =
+		(field('Quorate') ?? '').startsWith('Yes') || /\bQuorate\b/.test(field('Flags') ?? '');
 	return Number.isNaN(expected + total + needed)
 		? []
 		: [{kind: 'votes', expected, total, needed, isQuorate, members}];

@@ -72,23 +72,29 @@ export function readCorosync(design: Network, facts: Facts): Corosync {
 						hasDeviceVote === true ? [] : (node ?? []),
 					),
 				};
+	return {votes, links: readLinks(facts, nodeOf, votes), strangers};
+}
+
+/** The links between members. Of several reports of one link, one that has it down counts. */
+function readLinks(
+	facts: Facts,
+	nodeOf: (nodeid: number) => DeviceId | undefined,
+	votes: Votes | null,
+): readonly Link[] {
+	const isMember = (node: DeviceId | undefined): node is DeviceId =>
+		node !== undefined && votes?.members.has(node) !== false;
 	const links = new Map<string, Link>();
 	for (const {nodeids, linkNumber, isConnected} of statesOf(facts, 'link')) {
-		const [one, other] = nodeids.map(nodeOf).sort();
-		const key = `${one ?? ''} ${other ?? ''} ${linkNumber}`;
-		const areMembers = [one, other].every(
-			node => node !== undefined && votes?.members.has(node) !== false,
-		);
-		if (
-			one !== undefined &&
-			other !== undefined &&
-			areMembers &&
-			links.get(key)?.isConnected !== false
-		) {
-			links.set(key, {ends: [one, other], linkNumber, isConnected});
+		const [one, other] = nodeids.map(nodeOf);
+		if (isMember(one) && isMember(other)) {
+			const ends: Link['ends'] = one <= other ? [one, other] : [other, one];
+			const key = `${ends.join(' ')} ${linkNumber}`;
+			if (links.get(key)?.isConnected !== false) {
+				links.set(key, {ends, linkNumber, isConnected});
+			}
 		}
 	}
-	return {votes, links: [...links.values()], strangers};
+	return [...links.values()];
 }
 
 /** Nodes may disagree. Of the views with quorum the smallest counts, and without any the largest. */

@@ -96,14 +96,17 @@ function nicsOf(
 		const isInLacp = ports.some(
 			({over}) => over?.kind === 'bond' && over.mode === '802.3ad' && over.ports.includes(name),
 		);
-		const bond =
-			facts.bonds.find(({value}) => value.members.some(({nic}) => nic === own))?.value.bond ??
-			facts.running.find(it => it.ports.includes(own))?.name;
-		const isNegotiated = facts.lacp.some(({value}) => value.bond === bond && value.hasPartner);
-		return (running ?? member) === undefined || (isInLacp && !isNegotiated)
+		return (running ?? member) === undefined || (isInLacp && !hasLacpPartner(facts, own))
 			? []
 			: [[key, true] as const];
 	});
+}
+
+function hasLacpPartner(facts: Facts, nicOfBond: string): boolean {
+	const bond =
+		facts.bonds.find(({value}) => value.members.some(({nic}) => nic === nicOfBond))?.value.bond ??
+		facts.running.find(it => it.ports.includes(nicOfBond))?.name;
+	return facts.lacp.some(({value}) => value.bond === bond && value.hasPartner);
 }
 
 const inactiveGuestStorages = (own: Facts, {storages}: Facts): readonly string[] =>

@@ -9,7 +9,7 @@ export const osdHostsAmong = (
 	{workload}: Network,
 	servers: readonly DeviceId[],
 ): readonly DeviceId[] =>
-	servers.filter(server => workload.ceph?.osdHosts.some(({device}) => device === server));
+	servers.filter(server => workload.ceph?.osdHosts.some(({device}) => device === server) === true);
 
 /** For the OSD hosts among `servers`, or for all of Ceph if those are all; `null`: there is none. */
 export function noout(network: Network, servers: readonly DeviceId[]): Bracket | null {

@@ -108,8 +108,8 @@ export function healthStep(start: Start, options: {readonly isNetwork: boolean})
 /** Ceph's own answer, which fails with exit code 16 where it is no. The commands are joined, so that a no stops what follows. */
 export function okToStop(network: Network, servers: readonly DeviceId[]): readonly string[] {
 	const hosts = osdHostsAmong(network, servers);
-	const monitors = servers.filter(id =>
-		network.workload.ceph?.monitors.some(({device}) => device === id),
+	const monitors = servers.filter(
+		id => network.workload.ceph?.monitors.some(({device}) => device === id) === true,
 	);
 	const osds = hosts.map(host => `$(${shellLine(['ceph', 'osd', 'ls-tree', host])})`);
 	return [
@@ -181,18 +181,11 @@ function guestsAsRead({design, live}: Start): readonly ScenarioStep[] {
 	});
 }
 
-type Limits = {
-	/** Guests restart to move, and are away for a moment. */
-	readonly hasRestarts: boolean;
-	/** Quorum and storage end on purpose. */
-	readonly isShutdown?: boolean;
-};
-
-/** What is down already fails first, and its cost is left out of the limits. Linux gives a disk 30 s to answer. */
-export function frameOf(start: Start, {hasRestarts, isShutdown = false}: Limits): ScenarioFrame {
+/** What brings the simulated cluster into the state in which the plan starts. */
+function stepsToStart(start: Start): readonly ScenarioStep[] {
 	const {design, down, maintenance, isHaDisarmed} = start;
 	const hasHa = movedServices(design).length > 0;
-	const given = [
+	return [
 		...guestsAsRead(start),
 		...(hasHa && maintenance.size > 0
 			? [
@@ -203,6 +196,19 @@ export function frameOf(start: Start, {hasRestarts, isShutdown = false}: Limits)
 		...(hasHa && isHaDisarmed ? [{fault: 'ha-disarm', target: 'members'}, {wait: '1min'}] : []),
 		...down.flatMap(faultSteps),
 	];
+}
+
+type Limits = {
+	/** Guests restart to move, and are away for a moment. */
+	readonly hasRestarts: boolean;
+	/** Quorum and storage end on purpose. */
+	readonly isShutdown?: boolean;
+};
+
+/** What is down already fails first, and its cost is left out of the limits. Linux gives a disk 30 s to answer. */
+export function frameOf(start: Start, {hasRestarts, isShutdown = false}: Limits): ScenarioFrame {
+	const {design} = start;
+	const given = stepsToStart(start);
 	const quorate = runningMembers(start);
 	const settled =
 		design.cluster === null

@@ -1,10 +1,11 @@
 /** What a running cluster shows against a stop, beyond the parts that are down: the forecast knows none of these states. */
 import type {DeviceId} from '../../core/ids.ts';
 import {joined} from '../../core/name-ranges.ts';
+import type {Network} from '../../network/network.types.ts';
 import {copyLayout, shortageOf} from '../../network/queries/ceph-copies.ts';
 import {ringPath} from '../../network/queries/reach.ts';
 import {named, nodesText} from '../../outcome/words.ts';
-import type {Link, Live} from '../state/live.types.ts';
+import type {Link, Live, Votes} from '../state/live.types.ts';
 import {votesOf} from '../state/start.ts';
 import {osdHostsAmong} from '../steps/ceph.ts';
 import type {Assessment} from './assess.ts';
@@ -25,22 +26,12 @@ export function staleVotes(assessment: Assessment): Objection | null {
 }
 
 /** corosync may expect more votes than the design has, such as that of a node that was never removed from its list. */
-function tooFewVotes({start, standing}: Assessment, {votes}: Live): Objection | null {
-	const {cluster} = start.design;
+function tooFewVotes(assessment: Assessment, {votes}: Live): Objection | null {
+	const {cluster} = assessment.start.design;
 	if (votes === null || cluster === null) {
 		return null;
 	}
-	const {members, qdevice} = cluster;
-	const remaining =
-		standing.quorate?.size === 0 ? standing.powered : (standing.quorate ?? standing.powered);
-	const lostVotes = members
-		.filter(({device}) => votes.members.has(device) && !remaining.has(device))
-		.reduce((sum, member) => sum + member.votes, 0);
-	const losesArbiter =
-		qdevice !== null &&
-		!standing.powered.has(qdevice.device) &&
-		start.standing.powered.has(qdevice.device);
-	const left = votes.total - lostVotes - (losesArbiter ? qdevice.votes : 0);
+	const left = votesLeft(assessment, cluster, votes);
 	const designed = votesOf(cluster);
 	const isExplained = votes.expected <= designed;
 	if (votes.isQuorate && (left >= votes.needed || (isExplained && cluster.quorum.autoTieBreaker))) {
@@ -58,6 +49,25 @@ function tooFewVotes({start, standing}: Assessment, {votes}: Live): Objection | 
 			advice: ['`/etc/corosync/corosync.conf` lists it, and `pvecm delnode NAME` removes it.'],
 		}),
 	};
+}
+
+/** Of the votes that corosync has now, those that remain during the stop. */
+function votesLeft(
+	{start, standing}: Assessment,
+	cluster: NonNullable<Network['cluster']>,
+	votes: Votes,
+): number {
+	const {members, qdevice} = cluster;
+	const remaining =
+		standing.quorate?.size === 0 ? standing.powered : (standing.quorate ?? standing.powered);
+	const lostVotes = members
+		.filter(({device}) => votes.members.has(device) && !remaining.has(device))
+		.reduce((sum, member) => sum + member.votes, 0);
+	const losesArbiter =
+		qdevice !== null &&
+		!standing.powered.has(qdevice.device) &&
+		start.standing.powered.has(qdevice.device);
+	return votes.total - lostVotes - (losesArbiter ? qdevice.votes : 0);
 }
 
 /** Whether a pair would still have a path on some link that `mayWork`. */
@@ -121,17 +131,18 @@ function cephCopies(assessment: Assessment, {ceph, osds}: Live): Objection | nul
 			first: 'bring those OSDs back first, or wait until Ceph has rebuilt their copies',
 		};
 	}
-	// With OSDs down, Ceph's summary does not tell their missing copies from others that are still being recovered.
-	const isRecovering = ceph?.unclean.some(
-		state => hosts.flatMap(downOn).length === 0 || !/ active\+undersized(\+degraded)?$/.test(state),
-	);
-	return isRecovering === true
+	const unclean = ceph?.unclean ?? [];
+	return isRecovering(unclean, hosts.flatMap(downOn))
 		? {
-				reason: `Ceph is still recovering (${ceph?.unclean.slice(0, 2).join(', ') ?? ''}), and may need the copies on ${nodesText(start.design, leaving)}`,
+				reason: `Ceph is still recovering (${unclean.slice(0, 2).join(', ')}), and may need the copies on ${nodesText(start.design, leaving)}`,
 				first: 'wait until all placement groups are `active+clean`',
 			}
 		: null;
 }
+
+/** With OSDs down, Ceph's summary does not tell their missing copies from others that are still being recovered. */
+const isRecovering = (unclean: readonly string[], downOsds: readonly string[]): boolean =>
+	unclean.some(state => downOsds.length === 0 || !/ active\+undersized(\+degraded)?$/.test(state));
 
 function haNotReady({start, moves, halted}: Assessment, {ha}: Live): Objection | null {
 	if (ha === null) {

@@ -46,14 +46,7 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 		hosts.length > 0 &&
 			(live.ceph === null || hosts.some(host => live.osds?.has(host) !== true)) &&
 			CEPH,
-		movesHaGuests &&
-			haManagerOf(design) === 'pve-ha-manager' &&
-			live.ha === null &&
-			'it was not read whether HA is armed (`ha-manager status`), and a disarmed manager moves no guest',
-		movesHaGuests &&
-			haManagerOf(design) === 'pacemaker' &&
-			live.ha === null &&
-			'it was not read which nodes are in standby; add the output of `cibadmin -Q` with `--report`',
+		movesHaGuests && live.ha === null && unreadHa(design),
 		others.length > 0 &&
 			`${nodesText(design, halted)} also runs ${named(others)}, which the design lacks; import the cluster again`,
 		doubtfulLink(assessment, live),
@@ -66,6 +59,11 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 		}),
 	].filter(text => typeof text === 'string');
 }
+
+const unreadHa = (design: Network): string =>
+	haManagerOf(design) === 'pve-ha-manager'
+		? 'it was not read whether HA is armed (`ha-manager status`), and a disarmed manager moves no guest'
+		: 'it was not read which nodes are in standby; add the output of `cibadmin -Q` with `--report`';
 
 /** A link that is down between two nodes may be down between one of them and a third that gave no report. */
 function doubtfulLink(assessment: Assessment, {links}: Live): string | null {
@@ -149,9 +147,8 @@ function gapsOf({design, live, failure, hidden, losesVoter}: Doubt): readonly (s
 		),
 	];
 	const isMachine = ['server', 'arbiter', 'daemon'].includes(failure.kind);
-	const isOnlyCorosync =
-		losesVoter && stores.length === 0 && !hidden.some(({cause}) => cause === 'users');
-	const needsLinks = losesVoter && !isMachine && (design.cluster?.rings.length ?? 0) > 1;
+	const isOnlyCorosync = stores.length === 0 && !hidden.some(({cause}) => cause === 'users');
+	const needsLinks = losesVoter && !isMachine && hasSeveralLinks(design);
 	const others = stores.filter(store => store !== 'ceph' && hasHiddenState(design, store));
 	return [
 		...(needsLinks && live.links.length === 0 ? [LINKS] : []),
@@ -166,6 +163,8 @@ function gapsOf({design, live, failure, hidden, losesVoter}: Doubt): readonly (s
 			: [failure]),
 	];
 }
+
+const hasSeveralLinks = ({cluster}: Network): boolean => (cluster?.rings.length ?? 0) > 1;
 
 const hasHiddenState = (design: Network, store: string): boolean =>
 	findStore(design, store)?.isReplicated === true ||

@@ -13,6 +13,7 @@ import {restartsToMove, whyStuck, withHaDisarmed} from '../guests.ts';
 import {isServer, namesOf} from '../parts.ts';
 import type {StepCost} from '../plan.types.ts';
 import {sentence} from '../render/words.ts';
+import type {Live} from '../state/live.types.ts';
 import {forecast, type Start} from '../state/start.ts';
 import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
 import {migrationDelay} from './migration-load.ts';
@@ -146,11 +147,22 @@ export function lostLines({
 	const stated = down.filter(({id}) => !read.some(({part}) => part.id === id));
 	const names = [...maintenance];
 	const harm = worstFirst(network, losses);
-	const broken = live?.links.filter(({isConnected}) => !isConnected) ?? [];
-	const votes = live?.votes ?? null;
 	return [
 		stated.length > 0 && `${namesOf(stated)} ${verb(stated, 'is', 'are')} down, as you state`,
 		...read.map(({sign}) => sign),
+		...(live === null ? [] : corosyncTexts(live)),
+		live !== null && uncleanText(live),
+		names.length > 0 && `${nodesText(design, names)} ${areOrIs(names)} in maintenance mode`,
+		live !== null && unarmedText(live),
+		harm,
+	]
+		.filter(text => typeof text === 'string')
+		.map(sentence);
+}
+
+function corosyncTexts({links, votes}: Live): readonly string[] {
+	const broken = links.filter(({isConnected}) => !isConnected);
+	return [
 		votes !== null &&
 			votes.total < votes.expected &&
 			`corosync has ${votes.total} of ${votes.expected} expected votes, and needs ${votes.needed}`,
@@ -159,21 +171,21 @@ export function lostLines({
 			const more = pairs.length > 1 ? `, and for ${pairs.length - 1} more of the pairs` : '';
 			return `corosync’s link ${number} is down between ${joined(pairs[0]?.ends ?? [])}${more}`;
 		}),
-		(live?.ceph?.unclean.length ?? 0) > 0 &&
-			`Ceph has placement groups that are not clean: ${live?.ceph?.unclean.join(', ') ?? ''}`,
-		names.length > 0 && `${nodesText(design, names)} ${areOrIs(names)} in maintenance mode`,
-		(live?.ha?.state ?? 'armed') !== 'armed' && `HA is ${live?.ha?.state ?? ''}`,
-		harm,
-	]
-		.filter(text => typeof text === 'string')
-		.map(sentence);
+	].filter(text => typeof text === 'string');
 }
 
+const uncleanText = ({ceph}: Live): string | null =>
+	ceph === null || ceph.unclean.length === 0
+		? null
+		: `Ceph has placement groups that are not clean: ${ceph.unclean.join(', ')}`;
+
+const unarmedText = ({ha}: Live): string | null =>
+	ha === null || ha.state === 'armed' ? null : `HA is ${ha.state}`;
+
 export function assumptionsOf(start: Start, assessments: readonly Assessment[]): readonly string[] {
-	const {design, network, down, live} = start;
+	const {design, network, down} = start;
 	const targets = new Set(assessments.flatMap(({moves}) => [...moves.values()]));
 	const unsized = [...targets].filter(node => !serverMemory(design).has(node));
-	const unplaced = design.workload.services.filter(({name}) => live?.guests.has(name) !== true);
 	const isUsersWayOpen =
 		design.workload.services.length > 0 &&
 		basisOf(design).basis === 'unknown' &&
@@ -182,15 +194,7 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 		.map(({device}) => device)
 		.filter(host => down.some(({dead}) => dead.has(host)));
 	return [
-		live === null
-			? `${down.length === 0 ? 'Everything' : 'Everything else'} is healthy, and the cluster is as designed: none was read. \`--ssh\`, \`--api\` or \`--report\` reads what is lost already.`
-			: 'The cluster has not changed since it was read, and is cabled and configured as designed; `ringproof audit` compares the two.',
-		...(live?.problems ?? []),
-		...(live === null || unplaced.length === 0
-			? []
-			: [
-					`What was read does not name ${guests(design, unplaced)}, so the design says where each runs.`,
-				]),
+		...readingAssumptions(start),
 		...(lostHosts.length === 0
 			? []
 			: [
@@ -212,5 +216,21 @@ export function assumptionsOf(start: Start, assessments: readonly Assessment[]):
 			.filter(({confirmed}) => !confirmed)
 			.slice(0, 3)
 			.map(({text}) => `The design has not confirmed this: ${text}`),
+	];
+}
+
+/** What is assumed because the running cluster was not read, or only in part. */
+function readingAssumptions({design, down, live}: Start): readonly string[] {
+	const unplaced = design.workload.services.filter(({name}) => live?.guests.has(name) !== true);
+	return [
+		live === null
+			? `${down.length === 0 ? 'Everything' : 'Everything else'} is healthy, and the cluster is as designed: none was read. \`--ssh\`, \`--api\` or \`--report\` reads what is lost already.`
+			: 'The cluster has not changed since it was read, and is cabled and configured as designed; `ringproof audit` compares the two.',
+		...(live?.problems ?? []),
+		...(live === null || unplaced.length === 0
+			? []
+			: [
+					`What was read does not name ${guests(design, unplaced)}, so the design says where each runs.`,
+				]),
 	];
 }
