@@ -20,6 +20,18 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 	const faults = new Map<string, readonly Effect[]>();
 	const idle = new Set<DeviceId>();
 	let state: GuestsByHand = {stopped: new Set(), hosts: new Map()};
+	const hostsAfter = (effects: readonly Effect[], isStart: boolean): GuestsByHand['hosts'] => {
+		const hosts = new Map(state.hosts);
+		for (const {guests, to} of effects.filter(effect => effect.kind === 'guests-moved')) {
+			for (const {name, server} of guests.flatMap(guest => serviceNamed(network, guest) ?? [])) {
+				const target = isStart ? to : server;
+				if (!idle.has(hosts.get(name) ?? server) && !idle.has(target)) {
+					hosts.set(name, target);
+				}
+			}
+		}
+		return hosts;
+	};
 	return event => {
 		if (event.kind === 'device') {
 			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
@@ -33,15 +45,7 @@ export function followGuestsByHand(network: Network): (event: Happening) => Gues
 			return state;
 		}
 		faults.set(event.id, isStart ? effects : []);
-		const hosts = new Map(state.hosts);
-		for (const {guests, to} of effects.filter(effect => effect.kind === 'guests-moved')) {
-			for (const {name, server} of guests.flatMap(guest => serviceNamed(network, guest) ?? [])) {
-				const target = isStart ? to : server;
-				if (!idle.has(hosts.get(name) ?? server) && !idle.has(target)) {
-					hosts.set(name, target);
-				}
-			}
-		}
+		const hosts = hostsAfter(effects, isStart);
 		state = {stopped: stoppedGuests([...faults.values()].flat()), hosts};
 		return state;
 	};

@@ -10,8 +10,9 @@ import {compileAggregates} from './compile/aggregates.ts';
 import {withArrayParts} from './compile/array-parts.ts';
 import {compileArrays} from './compile/arrays.ts';
 import {compileCluster} from './compile/cluster.ts';
-import type {CompileProblem} from './compile/compilation.ts';
+import type {Compilation, CompileProblem} from './compile/compilation.ts';
 import {compileSites, draftDevices} from './compile/devices.ts';
+import type {DraftDevices} from './compile/draft.types.ts';
 import {compileFailureDomains} from './compile/failure-domains.ts';
 import {finishDevices} from './compile/finish-devices.ts';
 import {withUsersBehindFirewalls} from './compile/firewalls.ts';
@@ -75,16 +76,7 @@ export function compileDraft(
 		overlays,
 		power,
 	});
-	const unconfirmed = (spec.unconfirmed ?? []).map(
-		({kind, text, worstCase = false, confirmed = false, failures = [], checks = []}) => ({
-			kind,
-			text,
-			worstCase,
-			confirmed,
-			failures,
-			checks,
-		}),
-	);
+	const unconfirmed = unconfirmedOf(spec);
 	const network: Network = {
 		name: spec.name,
 		title: spec.title,
@@ -101,16 +93,7 @@ export function compileDraft(
 		segments,
 		cluster,
 		names: compileNames(compilation, drafts),
-		workload: {
-			ceph: compileCeph(compilation, drafts),
-			gluster: compileGluster(compilation, drafts),
-			arrays: compileArrays(compilation, drafts),
-			sharedDisks: compileSharedDisks(compilation, drafts),
-			drbd: compileDrbd(compilation, drafts, cluster),
-			sanlock: compileSanlock(compilation, drafts),
-			addresses: compileFloatingAddresses(compilation, drafts),
-			services: compileServices(compilation, drafts),
-		},
+		workload: compileWorkload(compilation, drafts, cluster),
 		traffic: compileTraffic(compilation, drafts, cluster),
 		...compilePrices(compilation),
 		power,
@@ -126,4 +109,34 @@ export function compileDraft(
 	}
 	const assumptions = [...network.assumptions, ...powerAssumptions(network)];
 	return {network: withUsersBehindFirewalls(withWorkingPaths({...network, assumptions})), problems};
+}
+
+function unconfirmedOf(spec: DesignSpec): Network['unconfirmed'] {
+	return (spec.unconfirmed ?? []).map(
+		({kind, text, worstCase = false, confirmed = false, failures = [], checks = []}) => ({
+			kind,
+			text,
+			worstCase,
+			confirmed,
+			failures,
+			checks,
+		}),
+	);
+}
+
+function compileWorkload(
+	compilation: Compilation,
+	drafts: DraftDevices,
+	cluster: Network['cluster'],
+): Network['workload'] {
+	return {
+		ceph: compileCeph(compilation, drafts),
+		gluster: compileGluster(compilation, drafts),
+		arrays: compileArrays(compilation, drafts),
+		sharedDisks: compileSharedDisks(compilation, drafts),
+		drbd: compileDrbd(compilation, drafts, cluster),
+		sanlock: compileSanlock(compilation, drafts),
+		addresses: compileFloatingAddresses(compilation, drafts),
+		services: compileServices(compilation, drafts),
+	};
 }

@@ -66,9 +66,7 @@ function lastingShare(network: Network, row: Row): number {
 			return FROZEN_SHARE;
 		}
 		if (cell.aspect === 'guests' && cell.consequence === 'interrupted') {
-			return failureKind(row) === 'cable' && cell.lastsMs !== null && cell.lastsMs >= HA_RESTART_MS
-				? NEEDLESS_RESET_SHARE
-				: 0;
+			return isNeedlessReset(row, cell.lastsMs) ? NEEDLESS_RESET_SHARE : 0;
 		}
 		// The cell of the users covers the guests, and the guests their storage.
 		const isCovered = cell.aspect === 'guests' || (cell.aspect === 'storage' && guests > 0);
@@ -78,6 +76,10 @@ function lastingShare(network: Network, row: Row): number {
 		return cell.aspect === 'users' ? guestsHit(network, row, cell) / guests : 1;
 	});
 	return Math.max(0, ...shares);
+}
+
+function isNeedlessReset(row: Row, interruptedMs: number | null): boolean {
+	return failureKind(row) === 'cable' && interruptedMs !== null && interruptedMs >= HA_RESTART_MS;
 }
 
 /** A check without an answer counts half. */

@@ -28,6 +28,10 @@ function declared(pattern) {
 	}
 }
 
+/** Whether the declaration is of a component that src/studio/page/lazy.tsx loads. */
+const isLazyComponent = ({id, init}) =>
+	id.type === 'Identifier' && init?.type === 'CallExpression' && init.callee.name === 'lazy';
+
 export const naming = {
 	create(context) {
 		// JSX takes a function for a component only if it begins with a capital.
@@ -57,6 +61,10 @@ export const naming = {
 			FunctionExpression: callable,
 			ArrowFunctionExpression: callable,
 			VariableDeclarator(node) {
+				if (isLazyComponent(node)) {
+					demand(node.id, ...ofFunction);
+					return;
+				}
 				for (const name of declared(node.id)) demand(name, /^_?[a-z][^_]*$/, UPPER, /^_$/);
 			},
 			ImportDefaultSpecifier: node => demand(node.local, CAMEL, PASCAL),

@@ -63,13 +63,13 @@ export const hungStorageVsWatchdog: Check = {
 					'static',
 					{
 						reason: `${figures}. ${TEXT.late}.`,
-						remedy: isNvme
-							? TEXT.nvme
-							: noPathWaitMs > 0
-								? TEXT.retry
-								: TEXT.remedy(resetMs - noticedMs),
+						remedy: isNvme ? TEXT.nvme : iscsiRemedy(noPathWaitMs, resetMs - noticedMs),
 					},
 					values,
 				);
 	},
 };
+
+function iscsiRemedy(noPathWaitMs: number, limitMs: number): string {
+	return noPathWaitMs > 0 ? TEXT.retry : TEXT.remedy(limitMs);
+}

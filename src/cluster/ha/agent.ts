@@ -64,14 +64,7 @@ export function createAgent(node: HaNode): Agent {
 export function agentRound(agent: Agent): number | null {
 	const {node, state} = agent;
 	const files = node.files();
-	const isMaintained = node.isMaintained();
-	const isTold = agent.isAnnounced && files.leaving.has(node.name) === isMaintained;
-	if (!isTold && agent.ending === null) {
-		agent.isAnnounced = writeFiles(node, ({restarting, leaving}) => {
-			restarting.delete(node.name);
-			leaving[isMaintained ? 'add' : 'delete'](node.name);
-		});
-	}
+	announce(agent, files);
 	stopAsAsked(agent);
 	if (hasNothingToEnd(agent)) {
 		return finish(agent);
@@ -98,6 +91,19 @@ export function agentRound(agent: Agent): number | null {
 	agent.state = 'active';
 	node.feedWatchdog('agent');
 	return work(agent);
+}
+
+/** Tells the others that it is back, and whether its node is in maintenance. */
+function announce(agent: Agent, files: HaFiles): void {
+	const {node} = agent;
+	const isMaintained = node.isMaintained();
+	const isTold = agent.isAnnounced && files.leaving.has(node.name) === isMaintained;
+	if (!isTold && agent.ending === null) {
+		agent.isAnnounced = writeFiles(node, ({restarting, leaving}) => {
+			restarting.delete(node.name);
+			leaving[isMaintained ? 'add' : 'delete'](node.name);
+		});
+	}
 }
 
 /** Without quorum nobody can change a service's requested state. */

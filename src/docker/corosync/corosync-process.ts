@@ -161,8 +161,7 @@ async function prepareClusterDaemon(
 	if (daemon === 'corosync-qdevice') {
 		await journal.pass(FIRST_MERGE_MS);
 	}
-	const tls = lab.network.cluster?.qdevice?.tls === true ? 'req' : 'off';
-	const command: Words = daemon === 'corosync-qnetd' ? [...START_QNETD, tls] : START_QDEVICE;
+	const command = daemon === 'corosync-qnetd' ? startQnetd(lab) : START_QDEVICE;
 	return prepareDaemon(lab, node, {daemon, command, onLine: () => undefined});
 }
 
@@ -196,6 +195,11 @@ async function prepareCorosync(lab: Lab, node: LabNode, afresh: boolean): Promis
 			}
 		},
 	});
+}
+
+function startQnetd({network}: Lab): Words {
+	const tls = network.cluster?.qdevice?.tls === true ? 'req' : 'off';
+	return [...START_QNETD, tls];
 }
 
 function startCorosync(usesGroup: boolean, afresh: boolean): Words {

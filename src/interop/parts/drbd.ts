@@ -22,7 +22,7 @@ export function drbdOf(cluster: ImportedCluster, notes: Notes): Pick<StackSpec, 
 
 function resourceOf(
 	{value, from}: Said<DrbdSection>,
-	{nodes, facts, configuration}: ImportedCluster,
+	cluster: ImportedCluster,
 	notes: Notes,
 ): readonly (readonly [string, DrbdSpec])[] {
 	const name = plainName(value.name ?? '');
@@ -30,7 +30,7 @@ function resourceOf(
 		dropped(notes, `DRBD resource ${name} ${text}`, {from, failures: EVERYTHING.failures});
 	const ends = [...value.addresses].map(([host, written]) => {
 		const address = canonical(written) ?? written;
-		const node = nodes.find(one => holderOf(one, address) !== undefined);
+		const node = cluster.nodes.find(one => holderOf(one, address) !== undefined);
 		return {host, address, node: node?.name ?? '', way: node && holderOf(node, address)?.name};
 	});
 	const unknown = ends.filter(({way}) => way === undefined).map(({address}) => address);
@@ -40,8 +40,23 @@ function resourceOf(
 		);
 		return [];
 	}
+	const options = optionsOf(value, cluster, drop);
+	const named = (isDiskless: boolean): string[] =>
+		ends.filter(({host}) => value.diskless.includes(host) === isDiskless).map(({node}) => node);
+	comment(notes, ['stack', 'drbd', name], placeText(from));
+	const over = overOf(Object.fromEntries(ends.map(({node, way = ''}) => [node, way])));
+	const diskless = named(true).length > 0 && {diskless: named(true)};
+	return [[name, {nodes: named(false), ...diskless, over, ...settingsOf(options)}]];
+}
+
+/** The resource's options over the common ones. `drop` is told what a design cannot express. */
+function optionsOf(
+	resource: DrbdSection,
+	{facts, configuration}: ImportedCluster,
+	drop: (text: string) => void,
+): ReadonlyMap<string, string> {
 	const common = facts.drbd.find(section => section.value.name === null)?.value.options ?? [];
-	const options = new Map([...common, ...value.options]);
+	const options = new Map([...common, ...resource.options]);
 	if (/^\d/.test(options.get('quorum') ?? '')) {
 		drop('has a numeric `quorum`, which a design cannot express.');
 	}
@@ -55,12 +70,7 @@ function resourceOf(
 		);
 		options.delete('fencing');
 	}
-	const named = (isDiskless: boolean): string[] =>
-		ends.filter(({host}) => value.diskless.includes(host) === isDiskless).map(({node}) => node);
-	comment(notes, ['stack', 'drbd', name], placeText(from));
-	const over = overOf(Object.fromEntries(ends.map(({node, way = ''}) => [node, way])));
-	const diskless = named(true).length > 0 && {diskless: named(true)};
-	return [[name, {nodes: named(false), ...diskless, over, ...settingsOf(options)}]];
+	return options;
 }
 
 const CHOICES = {

@@ -7,6 +7,8 @@ import {chassisName, controllersNamed, machinePath} from '../../design/arrays.ts
 import type {ArraySpec, DesignSpec, ServerSpec} from '../../design/design.types.ts';
 import {own, report, type Compilation} from './compilation.ts';
 
+type SharedRisks = NonNullable<DesignSpec['sharedRisks']>;
+
 export function withArrayParts(written: Compilation): Compilation {
 	const {spec} = written;
 	if (spec.arrays === undefined) {
@@ -70,7 +72,7 @@ function nameChecker(compilation: Compilation): (name: string, path: DocumentPat
 	};
 }
 
-function sharedRisksOf(compilation: Compilation): NonNullable<DesignSpec['sharedRisks']> {
+function sharedRisksOf(compilation: Compilation): SharedRisks {
 	const {spec} = compilation;
 	const risks = Object.entries(spec.sharedRisks ?? {}).map(([name, risk]) => {
 		const named = (risk.devices ?? []).map(device => controllersNamed(spec, device));
@@ -100,7 +102,7 @@ function sharedRisksOf(compilation: Compilation): NonNullable<DesignSpec['shared
 			return devices.length > 1 ? [[chassisName(name), risk] as const] : [];
 		},
 	);
-	return Object.fromEntries([...risks, ...chassis]);
+	return Object.fromEntries<SharedRisks[string]>([...risks, ...chassis]);
 }
 
 function writtenPath(spec: DesignSpec, path: DocumentPath): DocumentPath {

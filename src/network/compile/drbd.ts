@@ -1,10 +1,13 @@
 /** DRBD's resources, with the defaults of its version 9. */
+import type {StackSpec} from '../../design/design.types.ts';
 import type {Cluster} from '../cluster.types.ts';
 import {isFencedFirst} from '../queries/fencing.ts';
 import type {DrbdResource} from '../workload.types.ts';
 import {report, type Compilation} from './compilation.ts';
 import type {DraftDevices} from './draft.types.ts';
 import {endsOf} from './ends.ts';
+
+type DrbdSpec = NonNullable<StackSpec['drbd']>[string];
 
 /** drbd-headers, linux/drbd_limits.h: DRBD_PING_INT_DEF and DRBD_CONNECT_INT_DEF in s, DRBD_PING_TIMEO_DEF in tenths of a second. */
 const PING_INT_S = 10;
@@ -52,9 +55,17 @@ export function compileDrbd(
 			hasStonith: isFencedFirst(cluster),
 			allowsTwoPrimaries: spec['allow-two-primaries'] ?? false,
 			isAsynchronous: spec.protocol === 'A',
-			pingIntervalMs: 1000 * (spec['ping-int'] ?? PING_INT_S),
-			pingTimeoutMs: 100 * (spec['ping-timeout'] ?? PING_TIMEOUT_TENTHS),
-			connectIntervalMs: 1000 * (spec['connect-int'] ?? CONNECT_INT_S),
+			...timersOf(spec),
 		};
 	});
+}
+
+function timersOf(
+	spec: DrbdSpec,
+): Pick<DrbdResource, 'pingIntervalMs' | 'pingTimeoutMs' | 'connectIntervalMs'> {
+	return {
+		pingIntervalMs: 1000 * (spec['ping-int'] ?? PING_INT_S),
+		pingTimeoutMs: 100 * (spec['ping-timeout'] ?? PING_TIMEOUT_TENTHS),
+		connectIntervalMs: 1000 * (spec['connect-int'] ?? CONNECT_INT_S),
+	};
 }

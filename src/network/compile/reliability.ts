@@ -39,8 +39,7 @@ const PLACES: Readonly<Record<string, Place>> = {
 export function reliabilityOf(compilation: Compilation, domainId: string): Reliability | null {
 	const {spec} = compilation;
 	const [word = '', name = ''] = domainId.split(':');
-	const isFeed = word === 'shared-risk' && own(spec.power, name) !== undefined;
-	const place: Place | undefined = isFeed ? {part: 'power', kind: null} : own(PLACES, word);
+	const place = placeNamed(spec, word, name);
 	if (place === undefined) {
 		throw new Error(`No figures for the failure domain ${domainId}.`);
 	}
@@ -52,6 +51,11 @@ export function reliabilityOf(compilation: Compilation, domainId: string): Relia
 		(kind && read(compilation, spec.reliability?.[kind], ['reliability', kind])) ??
 		(kind && RELIABILITY_PRESETS[kind])
 	);
+}
+
+function placeNamed(spec: DesignSpec, word: string, name: string): Place | undefined {
+	const isFeed = word === 'shared-risk' && own(spec.power, name) !== undefined;
+	return isFeed ? {part: 'power', kind: null} : own(PLACES, word);
 }
 
 /** `null`: nothing is written there, or nothing that makes sense; the latter is reported. */

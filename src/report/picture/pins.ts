@@ -102,6 +102,16 @@ function straighten(nets: readonly Net[]): ReadonlySet<Pin> {
 	return settled;
 }
 
+/** Within a row, cables between switches pass on the side that is away from the servers, and those between servers below. */
+function leavesBelow(link: Link, slot: Slot, peer: Slot): boolean {
+	return (
+		link.overlay !== null ||
+		(slot.row === peer.row
+			? link.network !== null || slot.isBelowServers === true
+			: slot.row < peer.row)
+	);
+}
+
 function netOf(links: readonly Link[], {slots}: Rows): Net {
 	const pins = new Map<string, Pin>();
 	const pinOf = (link: Link, end: 'from' | 'to'): Pin => {
@@ -109,13 +119,7 @@ function netOf(links: readonly Link[], {slots}: Rows): Net {
 		if (slot === undefined || peer === undefined) {
 			throw new Error(`The link from ${link.from} to ${link.to} has no box.`);
 		}
-		// Within a row, cables between switches pass on the side that is away from the servers, and those between servers below.
-		const isBelow =
-			link.overlay !== null ||
-			(slot.row === peer.row
-				? link.network !== null || slot.isBelowServers === true
-				: slot.row < peer.row);
-		const channel = slot.row + Number(isBelow);
+		const channel = slot.row + Number(leavesBelow(link, slot, peer));
 		const isShared =
 			link.overlay === null ? end === 'from' : link.from !== link.to || end === 'from';
 		const key = isShared ? `${link[end]} ${channel}` : String(pins.size);

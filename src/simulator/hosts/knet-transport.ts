@@ -48,17 +48,7 @@ export function createKnetTransport(options: TransportOptions, cluster: Cluster)
 	);
 	let backlog: KnetPacket[] = [];
 
-	const wire = (config: Cluster): Wiring => {
-		const own = createKnetLinks(options, config);
-		return {
-			links: own,
-			whoNeeds: createJoinFilter(options, config, {peers: state.peers, links: own}),
-			turn: {
-				nowMs: world.nowMs,
-				sink: knetSink(options, {cluster: config, links: own}, () => turn),
-			},
-		};
-	};
+	const wire = (config: Cluster): Wiring => createWiring(options, {config, state}, () => turn);
 	let {links, whoNeeds, turn} = wire(cluster);
 	const at = (atMs: number): KnetTurn => {
 		turn.nowMs = atMs;
@@ -120,6 +110,22 @@ export function createKnetTransport(options: TransportOptions, cluster: Cluster)
 				({links, whoNeeds, turn} = wire(config));
 			},
 			connected: () => connectedLinks(state),
+		},
+	};
+}
+
+function createWiring(
+	options: TransportOptions,
+	{config, state}: {readonly config: Cluster; readonly state: KnetState},
+	currentTurn: () => KnetTurn,
+): Wiring {
+	const links = createKnetLinks(options, config);
+	return {
+		links,
+		whoNeeds: createJoinFilter(options, config, {peers: state.peers, links}),
+		turn: {
+			nowMs: options.world.nowMs,
+			sink: knetSink(options, {cluster: config, links}, currentTurn),
 		},
 	};
 }

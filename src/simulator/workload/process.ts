@@ -114,16 +114,6 @@ function sending(
 ): Pick<Process, 'unicast' | 'multicast'> {
 	const hosts = world.fabric.devices.map(({device}) => world.hosts.get(device.id));
 	const ownAddresses = new Set(host.server.ports.flatMap(ownAddressesOf));
-	const send = (
-		route: RouteNode | null,
-		packet: Pick<Packet, 'packetBytes' | 'multicast' | 'body' | 'arrive'>,
-	): void => {
-		if (route !== null) {
-			const {packetBytes, multicast, body, arrive} = packet;
-			const sent: Packet = {packetBytes, multicast, body, arrive};
-			launch(world.queue, sent, {route, startMs: world.nowMs + world.profile.echoMs});
-		}
-	};
 	/** The kernel of a host that runs answers for a daemon that does not. */
 	const refuse = (from: Host, body: unknown): void => {
 		const own = host.server.ports.flatMap(ownAddressesOf)[0] ?? '';
@@ -131,7 +121,7 @@ function sending(
 		const arrive = (): void => {
 			refused(body);
 		};
-		send(route, {packetBytes: RESET_BYTES, multicast: false, body, arrive});
+		send(world, route, {packetBytes: RESET_BYTES, multicast: false, body, arrive});
 	};
 	const arriveAt = (daemon: DaemonName): Packet['arrive'] => {
 		return (device, body, atMs) => {
@@ -171,15 +161,32 @@ function sending(
 				from === undefined
 					? world.router.unicast(host.device, address)
 					: world.router.unicastFrom(endAt(host.device, from.port), address);
-			send(route, {packetBytes: bytes, multicast: false, body, arrive: arrivalAt(daemon)});
+			send(world, route, {packetBytes: bytes, multicast: false, body, arrive: arrivalAt(daemon)});
 		},
 		multicast: (from, body, bytes) => {
 			const arrive: Packet['arrive'] = (device, sent, atMs) => {
 				hosts[device]?.listeners.get(name)?.(sent, atMs);
 			};
-			send(world.router.multicast(from), {packetBytes: bytes, multicast: true, body, arrive});
+			send(world, world.router.multicast(from), {
+				packetBytes: bytes,
+				multicast: true,
+				body,
+				arrive,
+			});
 		},
 	};
+}
+
+function send(
+	world: World,
+	route: RouteNode | null,
+	packet: Pick<Packet, 'packetBytes' | 'multicast' | 'body' | 'arrive'>,
+): void {
+	if (route !== null) {
+		const {packetBytes, multicast, body, arrive} = packet;
+		const sent: Packet = {packetBytes, multicast, body, arrive};
+		launch(world.queue, sent, {route, startMs: world.nowMs + world.profile.echoMs});
+	}
 }
 
 function ownAddressesOf({addresses}: Port): readonly string[] {

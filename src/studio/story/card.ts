@@ -26,7 +26,7 @@ export type Now = {
 
 export function deviceCard(network: Network, device: Device, now: Now): Card {
 	const {moment, resetting} = now.scene;
-	const kind = device.kind === 'router' ? 'provider network' : device.kind;
+	const kind = kindWord(device);
 	const card: MakeCard = (tone, word, spoken = word) => ({
 		...{tone, word, name: `${kind} ${device.id}: ${spoken}`, resetInMs: null},
 	});
@@ -43,19 +43,31 @@ export function deviceCard(network: Network, device: Device, now: Now): Card {
 	if (device.id === network.cluster?.qdevice?.device && withoutQdevice.length > 0) {
 		return card('bad', 'QDevice cut off', `QDevice cut off from ${listed(withoutQdevice)}`);
 	}
-	const place = network.cluster?.members.findIndex(member => member.device === device.id) ?? -1;
-	const view = moment.nodes[place];
+	const view = moment.nodes[placeAmongMembers(network, device)];
 	return view === undefined
-		? card('plain', device.kind === 'server' && device.role === 'arbiter' ? 'QDevice' : 'running')
+		? card('plain', runningWord(device))
 		: memberCard(view, card, {
 				company: `${String(view.members.length)} of ${String(moment.nodes.length)}`,
 				resetInMs: (now.resetsDueMs.get(device.id) ?? Infinity) - now.nowMs,
 			});
 }
 
+function kindWord({kind}: Device): string {
+	return kind === 'router' ? 'provider network' : kind;
+}
+
+function runningWord(device: Device): string {
+	return device.kind === 'server' && device.role === 'arbiter' ? 'QDevice' : 'running';
+}
+
+/** -1: it is no member. */
+function placeAmongMembers(network: Network, device: Device): number {
+	return network.cluster?.members.findIndex(member => member.device === device.id) ?? -1;
+}
+
 /** What it is, for a picture in which nothing runs. */
 export function designCard(device: Device): Card {
-	const kind = device.kind === 'router' ? 'provider network' : device.kind;
+	const kind = kindWord(device);
 	const word = designWord(device) ?? kind;
 	return {tone: 'plain', word, name: `${kind} ${device.id}: ${word}`, resetInMs: null};
 }

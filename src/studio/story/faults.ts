@@ -8,6 +8,19 @@ import {listed, verb} from './words.ts';
 
 type Told = {readonly broken: string; readonly repaired: string; readonly source: SourceId | null};
 
+/** Kinds of effects for which `effectsTold` has no words. */
+const KINDS_WITHOUT_WORDS = [
+	'supply',
+	'ha-disarmed',
+	'noout',
+	'guests-off',
+	'guests-moved',
+	'load',
+	'mtu',
+] as const;
+
+type WordedEffect = Exclude<Effect, {readonly kind: (typeof KINDS_WITHOUT_WORDS)[number]}>;
+
 export function faultSentence(
 	network: Network,
 	{fault, title, effects, action}: HistoryEvent & {readonly kind: 'fault'},
@@ -34,6 +47,15 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 	if (first === undefined || effects.some(({kind}) => kind !== first.kind)) {
 		return null;
 	}
+	return hasOwnWords(first) ? effectsTold(network, first, effects) : null;
+}
+
+function hasOwnWords(effect: Effect): effect is WordedEffect {
+	return !KINDS_WITHOUT_WORDS.some(kind => kind === effect.kind);
+}
+
+/** All of the effects are of the first one's kind. */
+function effectsTold(network: Network, first: WordedEffect, effects: readonly Effect[]): Told {
 	switch (first.kind) {
 		case 'cut':
 			return cutTold(network, first, effects);
@@ -64,14 +86,6 @@ function tellingOf(network: Network, effects: readonly Effect[]): Told | null {
 				repaired: `${first.device} takes its guests back`,
 				source: null,
 			};
-		case 'supply':
-		case 'ha-disarmed':
-		case 'noout':
-		case 'guests-off':
-		case 'guests-moved':
-		case 'load':
-		case 'mtu':
-			return null;
 		case 'swap':
 			return {
 				broken: `The plugs of ${first.cables.join(' and ')} are swapped`,

@@ -75,11 +75,7 @@ function hear(reply: ProverReply): void {
 			work.value = {...now, now: `${reply.done} of ${reply.total} done`};
 			break;
 		case 'proved':
-			proved.value = reply;
-			if (now.what === 'prove' && tab.value !== 'yaml') {
-				tab.value = 'findings';
-			}
-			work.value = now.what === 'report' ? {...now, now: 'Writing the report'} : null;
+			showProof(reply, now);
 			break;
 		case 'advised':
 			work.value = null;
@@ -94,4 +90,12 @@ function hear(reply: ProverReply): void {
 			complain(reply.message);
 			break;
 	}
+}
+
+function showProof(proof: Assessment, now: Work): void {
+	proved.value = proof;
+	if (now.what === 'prove' && tab.value !== 'yaml') {
+		tab.value = 'findings';
+	}
+	work.value = now.what === 'report' ? {...now, now: 'Writing the report'} : null;
 }
