@@ -39,11 +39,14 @@ export function loadsOf({network, nodes}: Matched, pairs: readonly Pair[]): read
 
 export const IPERF = ['iperf3', '--version'];
 
-const sender = ({address}: Pair): Command => [
-	'sh',
-	'-c',
-	`sleep 3; exec iperf3 -J -i 0 -P 4 -t ${LOAD_SECONDS} --connect-timeout 3000 -p ${PORT} -c ${address}`,
-];
+/** The receiver's SSH login may be slower. After these tries, a second apart, more than half of the pings still meet the load. */
+const CONNECT_TRIES = 10;
+
+function sender({address}: Pair): Command {
+	const iperf = `iperf3 -J -i 0 -P 4 -t ${LOAD_SECONDS} --connect-timeout 3000 -p ${PORT} -c ${address}`;
+	const once = `result=$(${iperf}); case $result in *"Connection refused"*) sleep 1;; *) break;; esac`;
+	return ['sh', '-c', `sleep 3; for _ in $(seq ${CONNECT_TRIES}); do ${once}; done; printf %s "$result"`];
+}
 
 const receiver = ({address}: Pair): Command => [
 	'iperf3',
