@@ -45,7 +45,11 @@ const CONNECT_TRIES = 10;
 function sender({address}: Pair): Command {
 	const iperf = `iperf3 -J -i 0 -P 4 -t ${LOAD_SECONDS} --connect-timeout 3000 -p ${PORT} -c ${address}`;
 	const once = `result=$(${iperf}); case $result in *"Connection refused"*) sleep 1;; *) break;; esac`;
-	return ['sh', '-c', `sleep 3; for _ in $(seq ${CONNECT_TRIES}); do ${once}; done; printf %s "$result"`];
+	return [
+		'sh',
+		'-c',
+		`sleep 3; for _ in $(seq ${CONNECT_TRIES}); do ${once}; done; printf %s "$result"`,
+	];
 }
 
 const receiver = ({address}: Pair): Command => [

@@ -1,5 +1,5 @@
 /** `plan` with what a running cluster says of itself. */
-import test from 'ava';
+import test, {type ExecutionContext} from 'ava';
 import type {PlanOptions} from '../../src/app/plan.ts';
 import {cluster, forecast, sectionText} from './_support/clusters.ts';
 import {reportsOf, type State} from './_support/reports.ts';
@@ -9,10 +9,10 @@ const ask = (state: State, options: PlanOptions) =>
 
 type Question = {readonly stop: string; readonly expected: RegExp};
 
-const answerIs = test.macro(async (t, state: State, {stop, expected}: Question) => {
+async function answerIs(t: ExecutionContext, state: State, {stop, expected}: Question) {
 	const {answer, reason} = await ask(state, {stop});
 	t.regex(`${answer}: ${reason}`, expected);
-});
+}
 
 const UNDERSIZED = ['60 active+clean', '68 active+undersized+degraded'];
 
