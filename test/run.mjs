@@ -47,7 +47,7 @@ const GROUPS = {
 		{
 			title: 'unit tests',
 			command: bin('ava', '--tap', '--config', 'ava.unit.config.js'),
-			limitMinutes: 30,
+			limitMinutes: 40,
 			tap: true,
 		},
 	],

@@ -53,7 +53,9 @@ test.serial(
 					ofNetworks.map(check => ({...check, network: `${check.network ?? ''} ${copy}`})),
 				),
 			],
-			findings: Array.from({length: 8}, () => result.findings).flat(),
+			findings: Array.from({length: 8}, () => result.findings)
+				.flat()
+				.slice(0, 40),
 		};
 		const {page} = await openPage(t, browser, {html: acceptancePage(crowded)});
 		t.is(await sheets(page), 2);

@@ -27,15 +27,15 @@ const DRBD = 'drbd: {r: {nodes: [pve1, pve2, pve3], over: eth0, quorum: majority
 for (const [name, causes, remedy] of [
 	['a01-one-switch', 'partition', /corosync link.*switch:core1/],
 	['a18-wait-for-all-trap', 'wait-for-all', /^Remove `wait_for_all`.*cold-start: accept/],
-	['a21-two-nodes-alone', 'votes', /^Add a QDevice/],
+	['a21-two-nodes-alone', 'votes', /^Run a QDevice .* on nas/],
 	['a24-arbiter-at-a-site', 'votes', /^Move the QDevice.*site:east/],
 	['a30-two-monitors', 'monitors', /monitors on pve1 to pve3/],
-	['a31-monitors-in-one-rack', 'copies', /^Spread what shares rack A/],
+	['a31-monitors-in-one-rack', 'copies', /^Leave only pve1 in rack A/],
 	['a36-one-storage-switch', 'storage-path', /second switch.*beside store1/],
 	['a42-guest-too-large', 'memory', /^Raise the memory of pve2 to pve5/],
 	['a43-ha-on-local-disks', 'pinned', /from local storage to ceph/],
 	['c15-apart-within-loose-pair', 'affinity', /remove the node affinity rule/],
-	['c21-bmc-dies-with-the-strip', 'unfenced', /switched PDUs.*pdu-a/],
+	['c21-bmc-dies-with-the-strip', 'unfenced', /two power supplies, one on pdu-a and one on pdu-b/],
 ] as const) {
 	test(`${name} has one cause, and the remedy for it`, t => {
 		const found = finding(flawed(name));
@@ -82,7 +82,7 @@ test('a room that reaches the QDevice only through the other is told so', t => {
 		'',
 	);
 	t.is(finding(text).values?.['causes'], 'qdevice-path');
-	t.regex(finding(text).remedy, /^Add a cable .*switch2–switch3/);
+	t.regex(finding(text).remedy, /^Add a line for switch2–switch3/);
 });
 
 test('no run is advised for a cluster that does not form', t => {
