@@ -33,8 +33,8 @@ const SAMPLES: Readonly<Record<string, readonly InputFile[]>> = {
 	mesh: caseFiles('mesh-loopback-lost'),
 };
 
-/** These tell how the network behaves at a moment, which is no setting. test/acceptance covers bonds and pings. */
-const MEASUREMENTS = ['/proc/net/bonding', 'ping', 'multicast test'];
+/** These tell how the network behaves at a moment, which is no setting. test/acceptance covers bonds and pings, and state.test.ts the links. */
+const MEASUREMENTS = ['corosync-cfgtool', '/proc/net/bonding', 'ping', 'multicast test'];
 
 test('the samples have every format that is read', t => {
 	const read = new Set(Object.values(SAMPLES).flatMap(files => importFiles(files).formats));

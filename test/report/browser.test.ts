@@ -148,9 +148,14 @@ test.serial(
 		const viewport = {width: 1366, height: 768};
 		const {page} = await openPage(t, browser, {html: await html.render(proof), viewport});
 		await page.locator('#costs').getByRole('link', {name: 'Replay'}).first().click();
-		await page.waitForFunction(
-			"document.querySelector('#player').getBoundingClientRect().top < 20",
-		);
+		// The page's policy forbids the `eval` that `waitForFunction` polls with.
+		await page.evaluate(`new Promise(done => {
+			const look = () =>
+				document.querySelector('#player').getBoundingClientRect().top < 20
+					? done()
+					: requestAnimationFrame(look);
+			look();
+		})`);
 		t.regex((await page.locator('.now').textContent()) ?? '', /switch/);
 		t.true((await page.locator('#player .link.dark').count()) > 0);
 		const slider = await page.getByLabel('Time in the scenario').boundingBox();
