@@ -6,5 +6,6 @@ export default {
 	files: ['test/machine/**/*.test.ts'],
 	concurrency: 1,
 	serial: true,
-	timeout: '10m',
+	// Building the packages is one test, which takes over ten minutes while all labs run beside it.
+	timeout: '30m',
 };
