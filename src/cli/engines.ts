@@ -68,9 +68,9 @@ export async function workersFor({devices}: Network): Promise<Pick<ProveOptions,
 }
 
 const LABS_MAX = 3;
-const CONTAINERS_PER_CORE = 12;
+const CONTAINERS_PER_CORE = 11;
 
-/** Labs idle for most of their time, but each takes the processor while a cluster forms. */
+/** Labs mostly idle, but each takes the processor while a cluster forms. On two cores, three labs of eight are slower than two. */
 export function labsFitting({devices}: Network): number {
 	const fitting = Math.floor((CONTAINERS_PER_CORE * availableParallelism()) / devices.length);
 	return Math.max(1, Math.min(LABS_MAX, fitting));
