@@ -24,3 +24,16 @@ export function sum(values: Iterable<number>): number {
 	for (const value of values) total += value;
 	return total;
 }
+
+export function indexesWhere<Item>(
+	items: readonly Item[],
+	holds: (item: Item) => boolean,
+): readonly number[] {
+	const indexes: number[] = [];
+	items.forEach((item, index) => {
+		if (holds(item)) {
+			indexes.push(index);
+		}
+	});
+	return indexes;
+}

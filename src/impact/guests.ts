@@ -1,5 +1,6 @@
 /** What a failure costs the guests: the result of placement, as losses. */
 import type {DeviceId} from '../core/ids.ts';
+import {onceEach} from '../core/once-each.ts';
 import {formatDurationMs} from '../core/units.ts';
 import type {Standing} from './forecast/standing.types.ts';
 import type {Network} from '../network/network.types.ts';
@@ -105,13 +106,16 @@ function resetByWatchdog(
 	if (network.cluster?.haFencing !== true || quorate === null) {
 		return new Set();
 	}
-	const armed = movedServices(network).map(({server}) => server);
 	return new Set(
-		armed.filter(
+		armedNodes(network).filter(
 			server => powered.has(server) && (outcome === 'unsettled' || !quorate.has(server)),
 		),
 	);
 }
+
+const armedNodes = onceEach((network: Network) => [
+	...new Set(movedServices(network).map(({server}) => server)),
+]);
 
 /**
  * Whether the watchdog fired at one server alone while others have quorum: it was cut off, and is as good as dead. Its owner

@@ -32,6 +32,9 @@ export function storageLosses(
 		const without = [...(whole.users.get(name) ?? [])].filter(
 			server => standing.powered.has(server) && !users.has(server),
 		);
+		if (without.length === 0) {
+			return [];
+		}
 		const guests = network.workload.services.filter(({storage}) => storage === name);
 		const isWanted = (server: DeviceId): boolean =>
 			guests.length === 0 ||

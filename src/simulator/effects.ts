@@ -28,6 +28,7 @@ export function healEffects(world: World, id: string): void {
 function change(world: World, edit: () => void): void {
 	const before = activeEffects(world);
 	edit();
+	world.active = [...world.effects.values()].flat();
 	const after = activeEffects(world);
 	const touched = [
 		...before.filter(effect => !after.includes(effect)),

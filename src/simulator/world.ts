@@ -30,6 +30,8 @@ export type World = {
 	readonly switching: Switching;
 	/** Active effects by the id under which they were applied, oldest first. */
 	readonly effects: Map<string, readonly Effect[]>;
+	/** The same as one list. */
+	active: readonly Effect[];
 	nowMs: number;
 	/** TCP connections opened so far. */
 	connections: number;
@@ -67,6 +69,7 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 		hosts: new Map(),
 		overlays: new Map(),
 		effects: new Map(),
+		active: [],
 		nowMs: 0,
 		connections: 0,
 		endings: 0,
@@ -126,5 +129,5 @@ export function mtuOf(world: World, device: DeviceId, port: Port): number {
 }
 
 export function activeEffects(world: World): readonly Effect[] {
-	return [...world.effects.values()].flat();
+	return world.active;
 }

@@ -81,7 +81,7 @@ function scoreOf({config, connections}: Monitor, rank: number): number {
 }
 
 export function tellAll(monitor: Monitor, message: MonitorMessage): void {
-	for (const rank of ranks(monitor)) {
+	for (let rank = 0; rank < monitor.config.count; rank += 1) {
 		if (rank !== monitor.config.rank) {
 			monitor.sink.send(rank, message);
 		}

@@ -278,11 +278,9 @@ function leave(monitor: Monitor, state: 'probing' | 'electing'): void {
 }
 
 function answer(monitor: Monitor, to: number, kind: 'probe-reply' | 'ack' | 'lease-ack'): void {
-	const base = {from: monitor.config.rank, epoch: monitor.epoch};
-	monitor.sink.send(
-		to,
-		kind === 'probe-reply' ? {...base, kind, quorum: monitor.quorum} : {...base, kind},
-	);
+	const {config, epoch, quorum, sink} = monitor;
+	const from = config.rank;
+	sink.send(to, kind === 'probe-reply' ? {kind, from, epoch, quorum} : {kind, from, epoch});
 }
 
 function isMajority({config}: Monitor, count: number): boolean {

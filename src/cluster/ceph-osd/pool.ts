@@ -6,6 +6,8 @@
  *
  * Hosts are named by numbers. Those with an OSD come first, and all have a client.
  */
+import {indexesWhere} from '../../core/lists.ts';
+import {onceEach} from '../../core/once-each.ts';
 import {
 	BEACON_TIMEOUT_MS,
 	GRACE_MS,
@@ -109,7 +111,7 @@ export function advancePool(pool: Pool, around: Surroundings, nowMs: number): vo
 
 /** The hosts whose OSDs exit now for flapping. They exit without an error, so systemd does not restart them. */
 export const flappingHosts = ({osds}: Pool): readonly number[] =>
-	osds.flatMap(({markedDownAtMs}, host) => (markedDownAtMs.length > MARK_DOWNS_MAX ? host : []));
+	indexesWhere(osds, ({markedDownAtMs}) => markedDownAtMs.length > MARK_DOWNS_MAX);
 
 /** The clients whose writes wait for an OSD; `all` also while placement groups peer. Too few copies are the caller's to see. */
 export function blockedClients(
@@ -127,8 +129,8 @@ export function blockedClients(
 }
 
 /** Pings go over both networks, and both have to be answered. */
-function unheardPeers({osds, apart}: Surroundings): readonly ReadonlySet<number>[] {
-	const gone = osds.flatMap((state, host) => (state === 'runs' ? [] : host));
+const unheardPeers = onceEach(({osds, apart}: Surroundings): readonly ReadonlySet<number>[] => {
+	const gone = indexesWhere(osds, state => state !== 'runs');
 	const unheard = osds.map(() => new Set(gone));
 	for (const [from, to] of [...apart.front, ...apart.back].filter(
 		([, host]) => host < osds.length,
@@ -136,7 +138,7 @@ function unheardPeers({osds, apart}: Surroundings): readonly ReadonlySet<number>
 		unheard[from]?.add(to);
 	}
 	return unheard;
-}
+});
 
 type Session = {readonly monitors: Surroundings['monitors'][number]; readonly nowMs: number};
 
@@ -147,7 +149,7 @@ function keepMonitor({random}: Pool, osd: Osd, {monitors, nowMs}: Session): void
 			? (osd.huntsAtMs ?? nowMs + MONITOR_TIMEOUT_MS + (random() - random()) * MONITOR_PING_MS)
 			: null;
 	if (state === 'refuses' || nowMs >= (osd.huntsAtMs ?? Infinity)) {
-		const serving = monitors.flatMap((one, rank) => (one === 'serves' ? rank : []));
+		const serving = indexesWhere(monitors, one => one === 'serves');
 		osd.monitor = serving[Math.floor(random() * serving.length)] ?? null;
 		osd.huntsAtMs = null;
 	}
@@ -156,6 +158,9 @@ function keepMonitor({random}: Pool, osd: Osd, {monitors, nowMs}: Session): void
 type Pings = {readonly unheard: ReadonlySet<number>; readonly nowMs: number};
 
 function notePeers({osds, random}: Pool, osd: Osd, {unheard, nowMs}: Pings): void {
+	if (unheard.size === 0 && osd.reportsAtMs.size === 0) {
+		return;
+	}
 	const reportAtMs = (peer: number): number =>
 		osd.reportsAtMs.get(peer) ??
 		// What is left of an interval that is itself random.
@@ -186,6 +191,6 @@ function isMarkedDown(
 }
 
 function isHealthy({osds}: Pool, own: number, unheard: ReadonlySet<number>): boolean {
-	const peers = osds.flatMap(({isUp}, host) => (isUp && host !== own ? host : []));
+	const peers = indexesWhere(osds, ({isUp}) => isUp).filter(host => host !== own);
 	return peers.filter(peer => !unheard.has(peer)).length >= HEALTHY_RATIO_MIN * peers.length;
 }

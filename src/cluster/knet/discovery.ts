@@ -191,7 +191,7 @@ function finishProbe(state: KnetState, probe: Probe, turn: KnetTurn): void {
 	if (isValid) {
 		link.probedMs = turn.nowMs;
 	}
-	judgeLink(state, {...probe, isValid});
+	judgeLink(state, probe, isValid);
 	probeNext(state, turn);
 }
 
@@ -201,13 +201,11 @@ function finishProbe(state: KnetState, probe: Probe, turn: KnetTurn): void {
  * first.
  */
 function giveUpProbe(state: KnetState, probe: Probe, turn: KnetTurn): void {
-	judgeLink(state, {...probe, isValid: false});
+	judgeLink(state, probe, false);
 	probeNext(state, turn);
 }
 
-type Verdict = PeerLink & {readonly isValid: boolean};
-
-function judgeLink(state: KnetState, {peer, link, isValid}: Verdict): void {
+function judgeLink(state: KnetState, {peer, link}: PeerLink, isValid: boolean): void {
 	if (isValid !== link.hasValidMtu) {
 		link.hasValidMtu = isValid;
 		chooseLinks(state, peer);

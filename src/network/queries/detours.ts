@@ -8,7 +8,7 @@ import type {Path} from './path.types.ts';
 import {ringPath} from './reach.ts';
 import {removalOf} from './removal.ts';
 import type {StoragePath} from './storage-paths.ts';
-import {hitBy, needsOfPath} from './ways.ts';
+import {hitBy, type Need, needsOfPath} from './ways.ts';
 
 export type Detour = StoragePath & {
 	readonly failure: FailureDomain;
@@ -42,12 +42,12 @@ export function detoursOf(
 	storage: readonly StoragePath[],
 	tried: Tried,
 ): readonly Detour[] {
-	const needing = new Map<string, number[]>();
+	const needing = new Map<Need, number[]>();
 	for (const [index, way] of storage.entries()) {
 		for (const need of needsOfPath(network, way.path)) {
-			const known = needing.get(need) ?? [];
-			needing.set(need, known);
-			known.push(index);
+			if (needing.get(need)?.push(index) === undefined) {
+				needing.set(need, [index]);
+			}
 		}
 	}
 	const failures =
@@ -56,7 +56,7 @@ export function detoursOf(
 			: [...distinctFailures(network)];
 	return failures.flatMap(([failure, alike]) => {
 		const removal = removalOf([failure]);
-		const touched = new Set(hitBy(removal).flatMap(name => needing.get(name) ?? []));
+		const touched = new Set([...hitBy(network, removal)].flatMap(need => needing.get(need) ?? []));
 		const hit = [...touched].sort((a, b) => a - b).flatMap(index => storage[index] ?? []);
 		const hitCounts = new Map<DeviceId, number>();
 		for (const {device} of hit.flatMap(({from, to}) => [from, to])) {

@@ -127,6 +127,7 @@ function stepMtuBytes(network: Network, step: PathStep): number {
 }
 
 function sum(numbers: readonly number[]): number {
+	const total = numbers.reduce((before, number) => before + number, 0);
 	// Twelve significant digits hide the binary rounding of 0.1 + 0.2.
-	return Number(numbers.reduce((total, number) => total + number, 0).toPrecision(12));
+	return total === 0 ? 0 : Number(total.toPrecision(12));
 }

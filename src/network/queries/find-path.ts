@@ -2,12 +2,13 @@
  * How a packet gets from a server to an address: out of the port that its routing table names, over layer 2 to the
  * neighbour or the gateway, through a provider's router, and from each server that forwards to the next.
  */
+import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {devicesOf, stepsOf} from './arrival.ts';
 import {floodFrom} from './flood.ts';
-import {courseOf, type Leg} from './legs.ts';
+import {type Course, courseOf, type Leg} from './legs.ts';
 import {deviceOf, portKey} from './lookup.ts';
 import {answeringPort} from './neighbours.ts';
 import type {Arrival, Path, Question} from './path.types.ts';
@@ -17,15 +18,25 @@ import type {View} from './view.types.ts';
 
 /** `null`: no packet gets there. Asking for an own address is a mistake of the caller. */
 export function findPath(view: View, question: Question): Path | null {
-	const key = `${question.from} ${question.address} ${question.port ?? ''}`;
-	const known = view.paths.get(key);
+	const {network, lookup, removal, paths} = view;
+	const {from, address} = question;
+	const target = lookup.serverPorts.get(address);
+	if (target === undefined || removal.devices.has(from) || removal.devices.has(target.device)) {
+		return null;
+	}
+	if (target.device === from) {
+		throw new Error(`${address} is ${from}’s own address.`);
+	}
+	const course = courseOf(network, question);
+	const known = paths.get(course);
 	if (known !== undefined) {
 		return known;
 	}
 	// While a tunnel's own path is looked for, that tunnel counts as dead: it cannot carry itself.
-	view.paths.set(key, null);
-	const path = find(view, question);
-	view.paths.set(key, path);
+	paths.set(course, null);
+	const routed = routedEnds(network, question);
+	const path = routed === null ? byRoutes(view, from, course) : acrossServers(view, routed);
+	paths.set(course, path);
 	return path;
 }
 
@@ -38,7 +49,7 @@ export function findHearers(
 	start: PortRef,
 	options: {readonly multicast: boolean},
 ): ReadonlyMap<string, Arrival> {
-	const key = `${portKey(start)} ${options.multicast ? 'multicast' : 'unicast'}`;
+	const key = options.multicast ? `${portKey(start)} multicast` : portKey(start);
 	const known = view.floods.get(key);
 	if (known !== undefined) {
 		return known;
@@ -48,33 +59,22 @@ export function findHearers(
 	return heard;
 }
 
-function find(view: View, question: Question): Path | null {
-	const {network, lookup, removal} = view;
-	const {from, address} = question;
-	const target = lookup.serverPorts.get(address);
-	if (target === undefined || removal.devices.has(from) || removal.devices.has(target.device)) {
+function byRoutes(view: View, from: DeviceId, course: Course): Path | null {
+	const [only] = course.legs;
+	if (only === undefined || course.drop !== null) {
 		return null;
 	}
-	if (target.device === from) {
-		throw new Error(`${address} is ${from}’s own address.`);
+	if (course.legs.length === 1) {
+		return pathOfLeg(view, only);
 	}
-	const routed = routedEnds(network, question);
-	return routed === null ? byRoutes(view, question) : acrossServers(view, routed);
-}
-
-function byRoutes(view: View, question: Question): Path | null {
-	const course = courseOf(view.network, question);
 	const legs = course.legs.flatMap(leg => pathOfLeg(view, leg) ?? []);
 	const [first] = legs;
-	if (first === undefined || course.drop !== null || legs.length < course.legs.length) {
-		return null;
-	}
-	return legs.length === 1
-		? first
+	return first === undefined || legs.length < course.legs.length
+		? null
 		: {
 				fromPort: first.fromPort,
 				steps: legs.flatMap(({steps}) => steps),
-				devices: [question.from, ...legs.flatMap(({devices}) => devices.slice(1))],
+				devices: [from, ...legs.flatMap(({devices}) => devices.slice(1))],
 				legs,
 			};
 }
@@ -95,8 +95,9 @@ function pathOfLeg(view: View, {from, address, route, target}: Leg): Path | null
  * only the ways to its target, and a second one floods for all targets at once.
  */
 function arrivalAt(view: View, start: PortRef, target: PortRef): Arrival | undefined {
-	const isFirst = !view.searchedFrom.has(portKey(start));
-	view.searchedFrom.add(portKey(start));
+	const startKey = portKey(start);
+	const isFirst = !view.searchedFrom.has(startKey);
+	view.searchedFrom.add(startKey);
 	const hearers = isFirst
 		? floodFrom(view, start, {multicast: false, towards: target.device})
 		: findHearers(view, start, {multicast: false});

@@ -1,5 +1,6 @@
 /** Where a frame gets to while parts of the network are out of order. It crosses a tunnel as a packet of its own on the underlay. */
 import type {DeviceId, OverlayId} from '../../core/ids.ts';
+import {keyJoiner} from '../../core/key-joiner.ts';
 import type {PortRef} from '../network.types.ts';
 import {memberOf} from '../../overlays/_common.ts';
 import {isMemberUp, membersInUse} from './bond-members.ts';
@@ -70,6 +71,8 @@ function spread(
 	return {arrivals, loops: walkFrom(ground, {end, spot: {port: start, from: null, step: null}})};
 }
 
+const inVlan = keyJoiner(' ');
+
 function groundOf(
 	view: View,
 	{multicast, member, towards, onFlood = () => undefined}: Flood,
@@ -110,10 +113,10 @@ function groundOf(
 			if (!membersInUse(view, bond).includes(card)) {
 				return false;
 			}
-			const {key} = bond;
+			const key = inVlan(bond.key, tag);
 			// Of the copies that a switch floods to the cards of one bond, the bond takes one.
-			const isFirst = !taken.has(`${key} ${tag}`);
-			taken.add(`${key} ${tag}`);
+			const isFirst = !taken.has(key);
+			taken.add(key);
 			return isFirst;
 		},
 		// A blocked port hears the frame, which is how bridges learn of each other.

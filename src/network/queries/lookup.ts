@@ -10,6 +10,7 @@ import type {
 	PortRef,
 } from '../network.types.ts';
 import type {CableDirection} from './removal.ts';
+import {keyJoiner} from '../../core/key-joiner.ts';
 import {onceEach} from '../../core/once-each.ts';
 
 export type Lookup = {
@@ -63,8 +64,10 @@ export function portOf(network: Network, ref: PortRef): Port {
 	return found(lookupOf(network).ports.get(portKey(ref)), portKey(ref));
 }
 
+const dotted = keyJoiner('.');
+
 export function portKey({device, port}: PortRef): string {
-	return `${device}.${port}`;
+	return dotted(device, port);
 }
 
 function buildLookup(network: Network): Lookup {

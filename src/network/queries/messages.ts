@@ -6,7 +6,7 @@ import {portKey} from './lookup.ts';
 import {hearersOf, pathTo} from './path.ts';
 import type {Arrival, Path} from './path.types.ts';
 import type {Removal} from './removal.ts';
-import {needsOfPath, needsOfSteps} from './ways.ts';
+import {type Need, needsOfPath} from './ways.ts';
 
 /** One member of a ring, with its address on it. */
 export type RingEnd = Ring['addresses'][number];
@@ -32,8 +32,9 @@ export function messageWay(
 	return group === undefined || isMuted ? null : {path, group};
 }
 
-export function needsOfMessages(network: Network, {path, group}: MessageWay): readonly string[] {
-	const passed = group === null ? [] : devicesOf(group).map(id => `device ${id}`);
-	const steps = group === null ? [] : needsOfSteps(network, stepsOf(group));
-	return [...needsOfPath(network, path), ...passed, ...steps];
+export function needsOfMessages(network: Network, {path, group}: MessageWay): readonly Need[] {
+	const needs = needsOfPath(network, path);
+	return group === null
+		? needs
+		: [...needs, ...needsOfPath(network, {devices: devicesOf(group), steps: stepsOf(group)})];
 }

@@ -12,28 +12,47 @@ export type Route = {
 	readonly gateway: string | null;
 };
 
-type Known = {
-	readonly routes: Map<string, Route | null>;
-	/** Whether an address lies in a subnet, which every server asks about the same few: `10.1.0.1 10.1.0.0/24`. */
-	readonly neighbours: Map<string, boolean>;
-};
+type TableEntry = {readonly subnet: string; readonly route: Route};
 
-/** Routes do not depend on what is out of order, so one answer a question serves every removal. */
-const KNOWN = new WeakMap<Network, Known>();
-
-/** `null`: no route leads there. */
+/** `null`: no route leads there. As the kernel chooses: the longest prefix, else the default gateway of the family. */
 export function routeOf(network: Network, from: DeviceId, address: string): Route | null {
-	const known: Known = KNOWN.get(network) ?? {routes: new Map(), neighbours: new Map()};
-	KNOWN.set(network, known);
-	const key = `${from} ${address}`;
-	const route = known.routes.get(key);
-	if (route !== undefined) {
-		return route;
+	const device = deviceOf(network, from);
+	const fits = subnetTests(network);
+	const entry = tableOf(device).find(({subnet}) => fits(subnet, address));
+	if (entry !== undefined) {
+		return entry.route;
 	}
-	const found = findRoute(known, deviceOf(network, from), address);
-	known.routes.set(key, found);
-	return found;
+	const isIpv6 = address.includes(':');
+	const port = device.ports.find(({gateway}) => gateway?.includes(':') === isIpv6);
+	return port === undefined ? null : {port, gateway: port.gateway};
 }
+
+/** The longest prefixes first. */
+const tableOf = onceEach((device: Device): readonly TableEntry[] => {
+	const written = device.kind === 'server' ? device.routes : [];
+	return device.ports
+		.flatMap((port): readonly TableEntry[] => [
+			...pathAddresses(port).map(own => ({subnet: subnetOf(own), route: {port, gateway: null}})),
+			...written
+				.filter(route => route.port === port.name)
+				.map(({subnet, gateway}) => ({subnet, route: {port, gateway}})),
+		])
+		.sort((a, b) => prefixLengthOf(b.subnet) - prefixLengthOf(a.subnet));
+});
+
+/** Whether an address lies in a subnet, which every server asks about the same few. */
+const subnetTests = onceEach<Network, (subnet: string, address: string) => boolean>(() => {
+	const known = new Map<string, Map<string, boolean>>();
+	return (subnet, address) => {
+		const answers = known.get(subnet) ?? new Map<string, boolean>();
+		let answer = answers.get(address);
+		if (answer === undefined) {
+			answer = isInSubnet(address, subnet);
+			known.set(subnet, answers.set(address, answer));
+		}
+		return answer;
+	};
+});
 
 /** For packets from this port's address. An array with several ports in one subnet answers on the port that was asked. */
 export function questionFrom(network: Network, from: PortRef, address: string): Question {
@@ -72,31 +91,6 @@ export function routeFor(network: Network, {from, address, port: name}: Question
 	return port !== undefined && subnetsOf(port).some(subnet => isInSubnet(address, subnet))
 		? {port, gateway: null}
 		: routeOf(network, from, address);
-}
-
-/** As the kernel chooses: the longest prefix, else the default gateway of the family. */
-function findRoute({neighbours}: Known, device: Device, address: string): Route | null {
-	const {ports} = device;
-	const fits = ({subnet}: {readonly subnet: string}): boolean => {
-		const key = `${address} ${subnet}`;
-		const answer = neighbours.get(key) ?? isInSubnet(address, subnet);
-		neighbours.set(key, answer);
-		return answer;
-	};
-	const written = device.kind === 'server' ? device.routes : [];
-	const [first] = ports
-		.flatMap(port => [
-			...pathAddresses(port).map(own => ({port, subnet: subnetOf(own), gateway: null})),
-			...written.filter(route => route.port === port.name).map(route => ({...route, port})),
-		])
-		.filter(fits)
-		.sort((a, b) => prefixLengthOf(b.subnet) - prefixLengthOf(a.subnet));
-	if (first !== undefined) {
-		return {port: first.port, gateway: first.gateway};
-	}
-	const isIpv6 = address.includes(':');
-	const port = ports.find(({gateway}) => gateway?.includes(':') === isIpv6);
-	return port === undefined ? null : {port, gateway: port.gateway};
 }
 
 const prefixLengthOf = (subnet: string): number => Number(subnet.split('/')[1]);

@@ -6,16 +6,16 @@ import {pathTo} from './path.ts';
 import type {Question} from './path.types.ts';
 import type {Removal} from './removal.ts';
 import {onlyTakesAway} from './steady.ts';
-import {hitBy, needsOfPath} from './ways.ts';
+import {hitBy, type Need, needsOfPath} from './ways.ts';
 
 export function stillReaches(network: Network, removal: Removal): (question: Question) => boolean {
-	const hits = hitBy(removal);
+	const hits = hitBy(network, removal);
 	const keepsPaths = onlyTakesAway(network, removal, {reachesAll: true});
 	const needsOf = intactNeeds(network);
 	return question => {
 		const needs = keepsPaths ? needsOf(question) : null;
 		return (
-			(needs !== null && !hits.some(hit => needs.has(hit))) ||
+			(needs !== null && !needs.some(need => hits.has(need))) ||
 			pathTo(network, question, removal) !== null
 		);
 	};
@@ -23,13 +23,13 @@ export function stillReaches(network: Network, removal: Removal): (question: Que
 
 /** What a path needs while nothing is broken; `null`: there is none. */
 const intactNeeds = onceEach((network: Network) => {
-	const known = new Map<Course, ReadonlySet<string> | null>();
-	return (question: Question): ReadonlySet<string> | null => {
+	const known = new Map<Course, readonly Need[] | null>();
+	return (question: Question): readonly Need[] | null => {
 		const course = courseOf(network, question);
 		let needs = known.get(course);
 		if (needs === undefined) {
 			const path = pathTo(network, question);
-			needs = path && new Set(needsOfPath(network, path));
+			needs = path && needsOfPath(network, path);
 			known.set(course, needs);
 		}
 		return needs;

@@ -11,7 +11,7 @@ import type {Network} from '../network.types.ts';
 import {messageWay, needsOfMessages, type RingEnd} from './messages.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {onlyTakesAway} from './steady.ts';
-import {hitBy} from './ways.ts';
+import {hitBy, type Need} from './ways.ts';
 import {onceEach} from '../../core/once-each.ts';
 
 /** For every running member the others that it does not exchange messages with; itself is not among them. */
@@ -21,7 +21,7 @@ type Pair = {
 	readonly a: DeviceId;
 	readonly b: DeviceId;
 	/** By ring: what the messages there and back need; `null`: they do not get through. */
-	readonly needs: readonly (readonly string[] | null)[];
+	readonly needs: readonly (readonly Need[] | null)[];
 };
 
 type Whole = {
@@ -31,7 +31,7 @@ type Whole = {
 	readonly pairs: readonly Pair[];
 	readonly strangers: readonly Pair[];
 	/** Pairs by what one of their ways needs. */
-	readonly needing: ReadonlyMap<string, readonly Pair[]>;
+	readonly needing: ReadonlyMap<Need, readonly Pair[]>;
 };
 
 /** Empty without a cluster. */
@@ -58,7 +58,7 @@ function strangePairs(network: Network, whole: Whole, removal: Removal): readonl
 	if (!onlyTakesAway(network, removal, {reachesAll})) {
 		return parted(network, whole, {pairs: whole.pairs, removal, hits: null});
 	}
-	const hits = new Set(hitBy(removal));
+	const hits = hitBy(network, removal);
 	const pairs = [...new Set([...hits].flatMap(hit => whole.needing.get(hit) ?? []))];
 	return [...whole.strangers, ...parted(network, whole, {pairs, removal, hits})];
 }
@@ -67,7 +67,7 @@ type Doubt = {
 	readonly pairs: readonly Pair[];
 	readonly removal: Removal;
 	/** What is gone, where ways that do not need it are sure to be left; `null`: nothing is sure. */
-	readonly hits: ReadonlySet<string> | null;
+	readonly hits: ReadonlySet<Need> | null;
 };
 
 /** Of some pairs those that no ring joins any more. */
@@ -110,21 +110,26 @@ function askWhole(network: Network, cluster: Cluster): Whole {
 	const needsOn = (from: RingEnd | undefined, to: RingEnd | undefined) => {
 		const there = from && to ? messageWay(network, {from, to}, options) : null;
 		const back = from && to && there ? messageWay(network, {from: to, to: from}, options) : null;
-		return there && back
-			? [...new Set([there, back].flatMap(way => needsOfMessages(network, way)))]
-			: null;
+		return (
+			there && back && [...needsOfMessages(network, there), ...needsOfMessages(network, back)]
+		);
 	};
 	const pairs = members.flatMap(({device: a}, index) =>
 		members.slice(index + 1).map(({device: b}): Pair => {
 			return {a, b, needs: ends.map(ring => needsOn(ring.get(a), ring.get(b)))};
 		}),
 	);
-	const needing = new Map<string, Pair[]>();
+	const needing = new Map<Need, Pair[]>();
 	for (const pair of pairs) {
-		for (const need of new Set(pair.needs.flatMap(needs => needs ?? []))) {
-			const known = needing.get(need) ?? [];
-			needing.set(need, known);
-			known.push(pair);
+		for (const needs of pair.needs) {
+			for (const need of needs ?? []) {
+				const known = needing.get(need);
+				if (known === undefined) {
+					needing.set(need, [pair]);
+				} else if (known.at(-1) !== pair) {
+					known.push(pair);
+				}
+			}
 		}
 	}
 	const strangers = pairs.filter(({needs}) => needs.every(way => way === null));

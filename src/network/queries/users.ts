@@ -71,21 +71,24 @@ export function whyUnreached(network: Network, visit: Visit): Unreached | null {
 	if (holders !== undefined) {
 		return findReason(network, visit);
 	}
-	const known = answers(network)(removal);
-	const key = `${server} ${service.users === null ? '' : usersKey(service.users)}`;
-	const answer = known.get(key);
+	const byUsers = answers(network)(removal);
+	const key = service.users === null ? '' : usersKey(service.users);
+	const known = byUsers.get(key) ?? new Map<DeviceId, Unreached | null>();
+	const answer = known.get(server);
 	if (answer !== undefined) {
 		return answer;
 	}
 	const found = findReason(network, visit);
-	known.set(key, found);
+	byUsers.set(key, known.set(server, found));
 	return found;
 }
 
 /** Guests that are attached alike share one answer for each server. */
-const answers = onceEach<Network, (removal: Removal) => Map<string, Unreached | null>>(() =>
+const answers = onceEach<Network, (removal: Removal) => Map<string, ByServer>>(() =>
 	onceEach(() => new Map()),
 );
+
+type ByServer = Map<DeviceId, Unreached | null>;
 
 const usersKey = onceEach(({at, gateway, ports}: NonNullable<Service['users']>) => {
 	const names = new Set(ports.map(({port}) => port));

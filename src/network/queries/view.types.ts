@@ -1,5 +1,6 @@
 /** A network with something out of order, and what has been found out about it so far. */
 import type {Network} from '../network.types.ts';
+import type {Course} from './legs.ts';
 import type {Lookup, NetworkEnd} from './lookup.ts';
 import type {MlagState} from './mlag.ts';
 import type {Arrival, Path, Question} from './path.types.ts';
@@ -14,7 +15,7 @@ export type View = {
 	readonly blockedPorts: ReadonlySet<string>;
 	/** By a bond's `device.port`: the NICs that it uses. */
 	readonly bonds: Map<string, readonly NetworkEnd[]>;
-	readonly paths: Map<string, Path | null>;
+	readonly paths: Map<Course, Path | null>;
 	readonly floods: Map<string, ReadonlyMap<string, Arrival>>;
 	/** The ports, as `device.port`, from which a frame to one server has been followed. */
 	readonly searchedFrom: Set<string>;

@@ -11,6 +11,7 @@
  * What the frame meets is the ground's: the design with something taken away, or the simulator's network at this moment.
  */
 import type {DeviceId, OverlayId} from '../../core/ids.ts';
+import {keyJoiner} from '../../core/key-joiner.ts';
 import type {Device, Port} from '../network.types.ts';
 import {tagOutside, vlanInside} from '../vlan.ts';
 import type {Lookup} from './lookup.ts';
@@ -77,14 +78,19 @@ type Walk<End, Spot> = {
 	readonly loops: Set<DeviceId>;
 };
 
+const spaced = keyJoiner(' ');
+const bondKey = keyJoiner(' bond ');
+const groupKey = keyJoiner(' group ');
+
 /** Gives the devices that get the frame by two ways, to pass it on: there it goes round for ever. */
 export function walkFrom<End extends Standing<End>, Spot>(
 	ground: Ground<End, Spot>,
 	start: Reached<End, Spot>,
-	{tag, passed}: SoFar = {tag: 0, passed: new Set()},
+	soFar?: SoFar,
 ): ReadonlySet<DeviceId> {
-	const walk: Walk<End, Spot> = {ground, passed: new Set(passed), pending: [], loops: new Set()};
-	leave(walk, tagged(start, tag));
+	const passed = new Set(soFar?.passed);
+	const walk: Walk<End, Spot> = {ground, passed, pending: [], loops: new Set()};
+	leave(walk, tagged(start, soFar?.tag ?? 0));
 	for (const next of walk.pending) {
 		arrive(walk, next);
 	}
@@ -111,7 +117,7 @@ function leave<End extends Standing<End>, Spot>(
 		leave(walk, {end: beside(end, over.port), tag: over.tag, spot});
 	} else if (over?.kind === 'bond') {
 		// The other end takes the bond for one port, and sends nothing back where it came from.
-		passed.add(bondKey(end, tag));
+		passed.add(bondKey(end.key, tag));
 		const card = ground.cardOf(end, spot, {tag, passed});
 		if (card !== null) {
 			leave(walk, {end: beside(end, card), tag, spot});
@@ -179,8 +185,8 @@ function ontoBond<End extends Standing<End>, Spot>(
 		return frame;
 	}
 	const bond = beside(end, master.name);
-	const isTaken = !passed.has(bondKey(bond, tag)) && ground.takes(bond, end, tag);
-	return isTaken ? {...frame, end: bond} : null;
+	const isTaken = !passed.has(bondKey(bond.key, tag)) && ground.takes(bond, end, tag);
+	return isTaken ? {end: bond, tag, spot: frame.spot} : null;
 }
 
 /** Up the server's own stack of ports, until one is there that has no other above it. */
@@ -191,7 +197,7 @@ function rise<End extends Standing<End>, Spot>(
 	const {ground} = walk;
 	const {masters, vlanPorts} = ground.lookup;
 	const {end, tag, spot} = frame;
-	const vlan = tag === 0 ? undefined : vlanPorts.get(`${end.key} ${tag}`);
+	const vlan = tag === 0 ? undefined : vlanPorts.get(spaced(end.key, tag));
 	const master = masters.get(end.key);
 	if (vlan !== undefined) {
 		rise(walk, {end: beside(end, vlan.name), tag: 0, spot});
@@ -250,9 +256,9 @@ function flood<End extends Standing<End>, Spot>(
 		return false;
 	}
 	const leader = ground.mlag.leaders.get(device.id);
-	const group = leader === undefined ? null : `${leader} group ${vlan}`;
+	const group = leader === undefined ? null : groupKey(leader, vlan);
 	const isFromPeer = ground.mlag.peerPorts.has(entry.key);
-	const passedKey = `${key} ${vlan}`;
+	const passedKey = spaced(key, vlan);
 	if (passed.has(isFromPeer ? passedKey : (group ?? passedKey))) {
 		// Members of a group never loop among themselves, however they are cabled.
 		if (!isFromPeer) {
@@ -281,13 +287,22 @@ function oncePerAggregate<End extends Standing<End>, Spot>(
 	{group, entry}: {readonly group: string; readonly entry: End},
 ): readonly End[] {
 	const {aggregates} = ground.mlag;
-	const keyOf = ({key}: End): string => `${group} ${aggregates.get(key) ?? ''}`;
-	passed.add(keyOf(entry));
-	const served = ports.filter(
-		end => !aggregates.has(end.key) || (!passed.has(keyOf(end)) && ground.isMemberUp(end)),
-	);
-	for (const end of served.filter(({key}) => aggregates.has(key))) {
-		passed.add(keyOf(end));
+	passed.add(spaced(group, aggregates.get(entry.key) ?? ''));
+	const servedKeys: string[] = [];
+	const served = ports.filter(end => {
+		const aggregate = aggregates.get(end.key);
+		if (aggregate === undefined) {
+			return true;
+		}
+		const key = spaced(group, aggregate);
+		const isServed = !passed.has(key) && ground.isMemberUp(end);
+		if (isServed) {
+			servedKeys.push(key);
+		}
+		return isServed;
+	});
+	for (const key of servedKeys) {
+		passed.add(key);
 	}
 	return served;
 }
@@ -295,10 +310,6 @@ function oncePerAggregate<End extends Standing<End>, Spot>(
 /** Without a spread: V8 gives each object that grows out of one a shape of its own, which slows down all who read it. */
 function tagged<End, Spot>({end, spot}: Reached<End, Spot>, tag: number): Frame<End, Spot> {
 	return {end, tag, spot};
-}
-
-function bondKey({key}: {readonly key: string}, tag: number): string {
-	return `${key} bond ${tag}`;
 }
 
 function beside<End extends Standing<End>>({device}: End, name: string): End {

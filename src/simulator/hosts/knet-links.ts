@@ -28,7 +28,11 @@ type Link = {
 	readonly address: string;
 	readonly ownAddress: string;
 	version: number;
+	/** The fabric's `settings` that `timing` and `rttMs` were worked out for. */
+	settings: number;
 	route: RouteNode | null;
+	/** `null` also where the way there is flawed. */
+	back: RouteNode | null;
 	/** `null`: the path is slow or flawed, so packets travel hop by hop. */
 	timing: Timing | null;
 	rttMs: number;
@@ -105,14 +109,24 @@ function followLinks(
 		timings.set(key, timing);
 		return timing;
 	};
+	const isUnchanged = (link: Link, route: RouteNode | null): boolean =>
+		link.settings === fabric.settings &&
+		link.route === route &&
+		link.back !== null &&
+		link.back === router.unicast(link.peer.device, link.ownAddress);
 	const renew = (link: Link, version: number): void => {
 		const theirs = processes.get(link.peer.server.id)?.cluster ?? cluster;
 		const isTaken = theirs === cluster || hasLink(theirs, link, server.id);
 		const route = isTaken ? router.unicast(device, link.address) : null;
+		link.version = version;
+		if (isUnchanged(link, route)) {
+			return;
+		}
 		const thereMs = certainTransitMs(route, pingBytes);
 		const back = Number.isNaN(thereMs) ? null : router.unicast(link.peer.device, link.ownAddress);
-		link.version = version;
+		link.settings = fabric.settings;
 		link.route = route;
+		link.back = back;
 		link.rttMs = thereMs + certainTransitMs(back, pingBytes) + 2 * profile.echoMs;
 		link.timing =
 			route !== null && link.rttMs <= profile.shortcutRttMsMax ? timingOf(route, version) : null;
@@ -155,7 +169,9 @@ function linksOf(
 					address,
 					ownAddress,
 					version: -1,
+					settings: -1,
 					route: null,
+					back: null,
 					timing: null,
 					place: peer.device.index,
 					rttMs: NaN,

@@ -108,7 +108,10 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 		},
 		onPass: (spot, entry) => {
 			const storm = kind === 'multicast' ? gates.storm(entry) : null;
-			spot.gates.push(...(storm === null ? [] : [storm]), gates.device(entry.device));
+			if (storm !== null) {
+				spot.gates.push(storm);
+			}
+			spot.gates.push(gates.device(entry.device));
 		},
 		land: (spot, end) => {
 			if (!landed.has(end.key)) {
@@ -139,10 +142,18 @@ function cardChooser(net: LayerTwo, quest: Quest): Ground<PortEnd, Spot>['cardOf
 
 /** The way through a spot to all that lands behind it; `null`: nobody does. */
 function build(exploration: Exploration, spot: Spot): RouteNode | null {
-	const next = [
-		...spot.landings.map(end => landing(exploration, end)),
-		...spot.branches.map(branch => ('kind' in branch ? branch : build(exploration, branch))),
-	].filter(node => node !== null);
+	const next: RouteNode[] = [];
+	const add = (node: RouteNode | null): void => {
+		if (node !== null) {
+			next.push(node);
+		}
+	};
+	for (const end of spot.landings) {
+		add(landing(exploration, end));
+	}
+	for (const branch of spot.branches) {
+		add('kind' in branch ? branch : build(exploration, branch));
+	}
 	const [only] = next;
 	if (only === undefined) {
 		return null;

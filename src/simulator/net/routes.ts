@@ -268,9 +268,9 @@ function flowOf({index}: FabricDevice, address: string): string {
 
 function toNeighbour(net: LayerTwo, start: PortEnd, journey: Journey): RouteNode | null {
 	const {plugged, endOf} = net.fabric;
-	const {address, target} = journey;
+	const {address, target, around, last, flow} = journey;
 	const answering = answeringPort(plugged, refOf(start), {owner: refOf(target), address});
-	return acrossLayerTwo(net, start, {...journey, target: endOf(answering)});
+	return acrossLayerTwo(net, start, {target: endOf(answering), around, last, flow});
 }
 
 function refOf({device, port}: PortEnd): PortRef {

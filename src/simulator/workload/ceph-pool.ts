@@ -150,15 +150,18 @@ function forgetFlapping({world, flapped}: Cluster, pool: Pool): void {
 
 /** Records what each client would find, where that is news. One without power writes nothing, as a dead monitor has no quorum. */
 function reporter({world, fronts}: Cluster) {
-	const said = new Map<Host, string>();
+	const said = new Map<Host, {readonly powerCycles: number; readonly names: string}>();
 	return (blocked: ReturnType<typeof blockedClients>, up: readonly DeviceId[]): void => {
+		const upNames = up.join(' ');
 		for (const [index, {host}] of fronts.entries()) {
 			const isBlocked = blocked === 'all' || blocked.has(index) || !host.device.powered;
 			const state = isBlocked ? 'blocked' : 'available';
 			const members = isBlocked ? [] : up;
-			const word = `${host.powerCycles} ${members.join(' ')}`;
-			if (!host.frozen && said.get(host) !== word) {
-				said.set(host, word);
+			const {powerCycles} = host;
+			const names = isBlocked ? '' : upNames;
+			const before = said.get(host);
+			if (!host.frozen && (before?.powerCycles !== powerCycles || before.names !== names)) {
+				said.set(host, {powerCycles, names});
 				world.journal.record({
 					kind: 'storage',
 					node: host.server.id,
@@ -181,6 +184,10 @@ function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 		paths = null;
 	});
 	return () => {
+		const isUnchanged = world.journal.history().length === seen && version === world.fabric.version;
+		if (isUnchanged && paths !== null && around !== null) {
+			return around;
+		}
 		const news = world.journal.history().slice(seen);
 		seen += news.length;
 		for (const event of news) {
@@ -250,10 +257,10 @@ function pathsOf({world, config, fronts, backs, monitors}: Cluster): Paths {
 		config.ceph.clusterNetwork.length === 0
 			? front.filter(pair => pair.every(host => host < backs.length))
 			: pairsApart(world, backs);
-	const keys = new Set(front.map(String));
+	const keys = new Set(front.map(([from, to]) => from * all.length + to));
 	return {
 		apart: {front, back},
-		reachesMonitor: (host, rank) => !keys.has(String([host, places[rank]])),
+		reachesMonitor: (host, rank) => !keys.has(host * all.length + (places[rank] ?? 0)),
 	};
 }
 

@@ -35,6 +35,9 @@ export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
 	const advance: Rebuilds['advance'] = (up, isWritable) => {
 		const elapsedMs = world.nowMs - lastMs;
 		lastMs = world.nowMs;
+		if (lost.size === 0 && up.length === ceph.osdHosts.length) {
+			return false;
+		}
 		for (const {device} of ceph.osdHosts) {
 			if (up.includes(device)) {
 				lost.delete(device);

@@ -91,6 +91,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 		const down = markedDown(replicating.filter(isServed), state);
 		const isUp = (host: DeviceId): boolean => isServed(host) && down?.includes(host) === false;
 		const up = osdHosts.filter(isUp);
+		const upHosts = new Set(up);
 		const quorum = devicesOf(config.monitors).filter(
 			monitor => state.runs(monitor, 'ceph-mon') && state.connected(leader, monitor),
 		);
@@ -105,7 +106,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 		const isClient = (server: DeviceId): boolean =>
 			isServed(server) &&
 			(!addressed.has(server) ||
-				up.includes(server) ||
+				upHosts.has(server) ||
 				up.every(host => state.connected(server, host)));
 		return hasCopies ? {users: servers.filter(isClient), isSplit: false} : UNAVAILABLE;
 	};
@@ -166,6 +167,9 @@ function isPartlyConnected(
 	up: readonly DeviceId[],
 	state: StorageState,
 ): boolean {
+	if (state.connectsAll?.([...hosts, ...up]) === true) {
+		return false;
+	}
 	return hosts.some(
 		host =>
 			up.some(other => other !== host && state.connected(host, other)) &&

@@ -136,6 +136,8 @@ export type StorageState = {
 	readonly hasLink: (port: StackEnd) => boolean;
 	/** Both have power, and packets get there and back on that one of the store's `networks`. */
 	readonly connected: (one: DeviceId, other: DeviceId, network?: number) => boolean;
+	/** A shortcut for large clusters: whether every two of these are `connected` on the first network. */
+	readonly connectsAll?: (servers: readonly DeviceId[]) => boolean;
 };
 
 export type Availability = {

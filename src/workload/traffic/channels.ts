@@ -82,9 +82,9 @@ function laneIn(view: View, lane: number): Lane {
 	const known = new Map<FlowEnds, Route | null>();
 	const unchanged = unchangedRoutes(view, lane);
 	return ends => {
-		let route = known.get(ends);
+		let route = unchanged(ends) ?? known.get(ends);
 		if (route === undefined) {
-			route = unchanged(ends) ?? findRoute(view, ends);
+			route = findRoute(view, ends);
 			known.set(ends, route);
 		}
 		return route;

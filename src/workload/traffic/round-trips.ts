@@ -59,7 +59,10 @@ function changedLoads(
 	{ring, loads}: Question,
 	{before, after}: {readonly before: Lane; readonly after: Lane},
 ): readonly Load[] {
-	const hasMoved = (ends: FlowEnds): boolean => ![null, before(ends)].includes(after(ends));
+	const hasMoved = (ends: FlowEnds): boolean => {
+		const route = after(ends);
+		return route !== null && route !== before(ends);
+	};
 	if (pairsOf(ring).some(({there, back}) => hasMoved(there) || hasMoved(back))) {
 		return loads;
 	}
@@ -154,27 +157,25 @@ export function linksByPriority(rings: readonly Ring[]): readonly Ring[] {
 	return rings.toSorted((a, b) => b.knetLinkPriority - a.knetLinkPriority);
 }
 
+type RoutedPair = Pick<LoadedRoundTrip, 'pair' | 'idleMs'> & {
+	/** Among the ring's pairs. */
+	readonly place: number;
+	/** The channels, there and back, in whose queues corosync waits. */
+	readonly channels: readonly CableChannel[];
+};
+
 function roundTripsIn(lane: Lane, {ring, loads, failure}: Question): readonly LoadedRoundTrip[] {
-	const pairs = pairsOf(ring).flatMap(({pair, there, back}) => {
-		const [out, home] = [lane(there), lane(back)];
-		if (out === null || home === null) {
-			return [];
-		}
-		const channels = [...out.channels, ...home.channels];
-		const cablesMs = channels.reduce((sum, channel) => sum + channel.oneWayDelayMsMax, 0);
-		const idleMs = cablesMs + out.relayDelayMs + home.relayDelayMs;
-		return [{pair, idleMs, channels: channels.filter(({isPrioritised}) => !isPrioritised)}];
-	});
-	const crossed = new Set(pairs.flatMap(({channels}) => channels));
+	const crossing = pairsByChannel(lane, ring);
 	return loads.flatMap(load => {
-		const full = waitsUnder(load, lane, crossed);
+		const full = waitsUnder(load, lane, crossing);
 		const waitIn = (channel: CableChannel): number => full.get(channel) ?? 0;
+		const delayed = new Set<RoutedPair>();
+		for (const channel of full.keys()) {
+			crossing.get(channel)?.forEach(pair => delayed.add(pair));
+		}
 		let worst: LoadedRoundTrip | null = null;
-		for (const {pair, idleMs, channels} of full.size === 0 ? [] : pairs) {
-			let waitMs = 0;
-			for (const channel of channels) {
-				waitMs += waitIn(channel);
-			}
+		for (const {pair, idleMs, channels} of [...delayed].sort((a, b) => a.place - b.place)) {
+			const waitMs = channels.reduce((sum, channel) => sum + waitIn(channel), 0);
 			if (waitMs > 0 && idleMs + waitMs > (worst?.rttMs ?? 0) + TIE_MS) {
 				const queues = channels.filter(one => full.has(one)).sort((a, b) => waitIn(b) - waitIn(a));
 				worst = {load, failure, pair, idleMs, rttMs: idleMs + waitMs, queues};
@@ -184,11 +185,31 @@ function roundTripsIn(lane: Lane, {ring, loads, failure}: Question): readonly Lo
 	});
 }
 
+function pairsByChannel(lane: Lane, ring: Ring): ReadonlyMap<CableChannel, readonly RoutedPair[]> {
+	const byChannel = new Map<CableChannel, RoutedPair[]>();
+	for (const [place, {pair, there, back}] of pairsOf(ring).entries()) {
+		const [out, home] = [lane(there), lane(back)];
+		if (out === null || home === null) {
+			continue;
+		}
+		const all = [...out.channels, ...home.channels];
+		const cablesMs = all.reduce((sum, channel) => sum + channel.oneWayDelayMsMax, 0);
+		const idleMs = cablesMs + out.relayDelayMs + home.relayDelayMs;
+		const routed = {place, pair, idleMs, channels: all.filter(({isPrioritised}) => !isPrioritised)};
+		for (const channel of routed.channels) {
+			if (byChannel.get(channel)?.push(routed) === undefined) {
+				byChannel.set(channel, [routed]);
+			}
+		}
+	}
+	return byChannel;
+}
+
 /** The longest wait in each of the wanted channels whose queue the load fills. */
 function waitsUnder(
 	{flows}: Load,
 	lane: Lane,
-	wanted: ReadonlySet<CableChannel>,
+	wanted: ReadonlyMap<CableChannel, unknown>,
 ): ReadonlyMap<CableChannel, number> {
 	if (!flows.some(flow => lane(flow)?.channels.some(channel => wanted.has(channel)) === true)) {
 		return new Map();

@@ -3,7 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {hasLink} from '../../../network/queries/guest-network.ts';
 import type {Removal} from '../../../network/queries/removal.ts';
 import type {StorageDaemon, StorageState} from '../../../workload/storage/kind.ts';
-import {type Bits, hasBit} from '../bits.ts';
+import {type Bits, bitsOf, clearBit, hasBit, includesAll, setBit} from '../bits.ts';
 import type {StoreModel, WorkloadModel} from './model.ts';
 
 /** Servers by their numbers. */
@@ -40,6 +40,20 @@ export function storageState(
 		connected(one, other, network = 0) {
 			const row = reach[nets[network] ?? -1]?.[model.servers.get(one) ?? -1];
 			return isPowered(one) && isPowered(other) && (one === other || hasServer(model, row, other));
+		},
+		connectsAll(servers) {
+			const numbers = servers.map(server => model.servers.get(server) ?? -1);
+			const others = bitsOf(powered.length, numbers);
+			return (
+				servers.every(isPowered) &&
+				numbers.every(number => {
+					const row = reach[nets[0] ?? -1]?.[number];
+					clearBit(others, number);
+					const reachesOthers = row !== undefined && includesAll(row, others);
+					setBit(others, number);
+					return reachesOthers;
+				})
+			);
 		},
 	};
 }
