@@ -3,7 +3,7 @@
  *
  *   lab 1        every scenario that measures round trips,      then whatever is open
  *   lab 2        a scenario that only waits, if there is one,   then whatever is open
- *   labs 3 … n                                                       whatever is open
+ *   labs 3 … n   one after the other, where the machine has room:    whatever is open
  */
 import type {Engine} from '../engine/engine.types.ts';
 import type {ScenarioRun} from '../engine/run.types.ts';
@@ -18,6 +18,8 @@ export type LabsRequest = {
 	/** How many may run side by side. */
 	readonly labs: number;
 	readonly freshEngine: () => Promise<Engine>;
+	/** Whether one more lab fits beside so many; it may take seconds to find out. Default: it does. */
+	readonly hasRoom?: ((runningLabs: number) => Promise<boolean>) | undefined;
 };
 
 export type RanInLabs = Ran & {
@@ -25,17 +27,31 @@ export type RanInLabs = Ran & {
 	readonly isWorthAgain: boolean;
 };
 
+/** With fewer scenarios open, the running labs are done before one more stands. */
+const WORTH_A_LAB = 4;
+
 /** For minutes nothing happens in it but a keepalive that runs out. */
 const isIdle = ({tags, refusal}: PlannedRun): boolean => refusal === null && tags.includes('idle');
+
+const runnableCount = (plans: readonly PlannedRun[]): number =>
+	plans.filter(({refusal}) => refusal === null).length;
+
+/** Most cut cables change nothing that would have to be waited for. */
+const cutsOneCable = ({scenario}: PlannedRun): boolean => scenario === 'cable-cut';
+
+/** So that the labs end together. The suite ends with what takes longest. */
+function longestFirst(plans: readonly PlannedRun[]): PlannedRun[] {
+	return plans.toReversed().sort((a, b) => Number(cutsOneCable(a)) - Number(cutsOneCable(b)));
+}
 
 /** The runs come in the order of the plans. A lab that fails ends the others. */
 export async function runInLabs(
 	first: Engine,
-	{work: planned, labs, freshEngine}: LabsRequest,
+	{work: planned, labs, freshEngine, hasRoom}: LabsRequest,
 ): Promise<RanInLabs> {
 	const {plans, network, signal, onBroken} = planned;
-	const open = plans.filter(plan => !measuresRoundTrips(plan)).reverse();
-	const count = Math.min(labs, Math.floor(open.filter(({refusal}) => refusal === null).length / 2));
+	const open = longestFirst(plans.filter(plan => !measuresRoundTrips(plan)));
+	const count = Math.min(labs, Math.floor(runnableCount(open) / 2));
 	const work = withShareDone(planned, Math.max(1, count));
 	if (count < 2) {
 		return {...(await runPlanned(first, work)), isWorthAgain: false};
@@ -72,8 +88,21 @@ export async function runInLabs(
 	const startLab = (queue: AsyncIterable<PlannedRun>): void => {
 		others.push(freshEngine().then(engine => runLab(engine, queue)));
 	};
+	let adding = Promise.resolve();
+	const addIfRoom = async (asked: number): Promise<void> => {
+		const isWanted = (): boolean =>
+			others.length === asked && runnableCount(open) >= WORTH_A_LAB && !failure.signal.aborted;
+		if (isWanted() && (await hasRoom?.(asked + 1)) === true && isWanted()) {
+			startLab(queueOf(asked + 1));
+		}
+	};
+	/** For the other lab of this number, from 1. Whenever the newest takes a scenario, one more lab may join. */
+	const queueOf = (number: number): AsyncIterable<PlannedRun> =>
+		takenFrom(open, () => {
+			adding = number < count - 1 ? adding.then(() => addIfRoom(number)) : adding;
+		});
 	const measured = turn();
-	const queues = queuesOf(plans, open, measured);
+	const queues = queuesOf(plans, {open, measured, second: queueOf(1)});
 	if (queues.idle !== null) {
 		startLab(queues.idle.queue);
 		// A lab that never stands keeps nobody waiting.
@@ -81,11 +110,12 @@ export async function runInLabs(
 	}
 	const own = queues.first(() => {
 		isMeasuring = false;
-		while (others.length < count - 1) {
-			startLab(takenFrom(open));
+		while (others.length < (hasRoom === undefined ? count - 1 : 1)) {
+			startLab(queueOf(others.length + 1));
 		}
 	});
 	const [ran] = await Promise.allSettled([runLab(first, own).finally(measured.come)]);
+	await adding;
 	const ended = [ran, ...(await Promise.allSettled(others))];
 	if (ran.status === 'rejected' || ended.some(({status}) => status === 'rejected')) {
 		throw failure.signal.reason;
@@ -104,8 +134,15 @@ type Queues = {
 	readonly idle: {readonly queue: AsyncGenerator<PlannedRun>; readonly begun: Turn} | null;
 };
 
+type Sharing = {
+	readonly open: PlannedRun[];
+	readonly measured: Turn;
+	/** What the second lab takes of the open ones. */
+	readonly second: AsyncIterable<PlannedRun>;
+};
+
 /** Figures are measured while nothing else is built up or run, but for a lab that waits. */
-function queuesOf(plans: readonly PlannedRun[], open: PlannedRun[], measured: Turn): Queues {
+function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: Sharing): Queues {
 	const index = open.findIndex(isIdle);
 	const [idle] = index === -1 ? [] : open.splice(index, 1);
 	const begun = turn();
@@ -128,15 +165,18 @@ function queuesOf(plans: readonly PlannedRun[], open: PlannedRun[], measured: Tu
 							begun.come();
 							yield idle;
 							await measured.came;
-							yield* takenFrom(open);
+							yield* second;
 						})(),
 					},
 	};
 }
 
-/** What is in the list, of which others take as well. The suite ends with what takes longest: that is begun first. */
-async function* takenFrom(open: PlannedRun[]): AsyncGenerator<PlannedRun> {
+/** What is in the list, of which others take as well. */
+async function* takenFrom(open: PlannedRun[], onTaken?: () => void): AsyncGenerator<PlannedRun> {
 	for (let plan = open.shift(); plan !== undefined; plan = open.shift()) {
+		if (plan.refusal === null) {
+			onTaken?.();
+		}
 		yield await Promise.resolve(plan);
 	}
 }

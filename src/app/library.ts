@@ -64,6 +64,7 @@ const proveOptions = options({
 	versions: z.record(z.string(), z.string()),
 	command: z.string(),
 	onBroken: callback,
+	hasRoom: callback,
 });
 
 const exploreOptions = options({

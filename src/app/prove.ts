@@ -49,6 +49,8 @@ export type ProveOptions = {
 	readonly captures?: readonly CableId[];
 	/** How many live labs may run side by side; default: one. */
 	readonly labs?: number;
+	/** Asked before a third lab and each further one, with the number that run. Default: there is room. */
+	readonly hasRoom?: LabsRequest['hasRoom'];
 	/** Whether what a busy machine has spoilt is measured once more. */
 	readonly retryBusy?: boolean;
 	/** Versions and notes that the result names besides the engine's own. */
@@ -91,7 +93,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 		...DEFAULTS,
 		...options,
 	};
-	const {signal, onBroken, workers, seeds} = options;
+	const {signal, onBroken, workers, seeds, hasRoom} = options;
 	const scenarios = namedScenarios(options);
 	const startedAtMs = clock();
 	const design = designFor(openDesign(source, options.file), scenarios);
@@ -124,7 +126,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 			: // A capture is of one lab.
 				await measure(
 					engine,
-					{work, labs: captures.length > 0 ? 1 : labs, freshEngine: () => engineWith(seed)},
+					{work, labs: captures.length > 0 ? 1 : labs, freshEngine: () => engineWith(seed), hasRoom},
 					retryBusy,
 				);
 	const concluded = conclude({

@@ -17,7 +17,8 @@ export async function scenarioTextOf(file: string): Promise<string | null> {
 		}
 		throw error;
 	});
-	return documentKind(text) === 'scenario' ? text : null;
+	// A large design is not parsed twice.
+	return text.includes('steps') && documentKind(text) === 'scenario' ? text : null;
 }
 
 /** One line for each design, or one about the file alone. @throws RingproofError (65) with every mistake */

@@ -10,7 +10,8 @@ import {isTestScenario} from '../scenario/plan-tests.ts';
 import {type PipelineOptions, withPipeline} from '../scoring/pipeline.ts';
 import type {Result} from '../scoring/result.types.ts';
 import {simulateFirst} from './_first-answer.ts';
-import {chooseEngines, type EngineChoice, engineOf, labsFitting, workersFor} from './engines.ts';
+import {chooseEngines, type EngineChoice, engineOf, workersFor} from './engines.ts';
+import {hasRoomForLab, labsFitting} from './room-for-labs.ts';
 import type {Guard} from './interruption.ts';
 import {toolVersion} from './version.ts';
 import {readScenarios} from './runs/read-scenario.ts';
@@ -83,6 +84,7 @@ export async function proveDesign(
 		onProgress: tellProgress(progress, {listsScenarios, span: spans[kind]}),
 		engine: engineOf(kind, guard),
 		labs: kind === 'docker' ? (wanted.labs ?? labsFitting(design.network)) : 1,
+		hasRoom: wanted.labs === undefined ? hasRoomForLab : undefined,
 		command: proveCommand(design.file, {kind, seed, seeds, every, scenarios: names}),
 		// Of two engines the one that can do a thing does it.
 		captures: kind === capturer(kinds) ? pcap : [],

@@ -67,15 +67,6 @@ export async function workersFor({devices}: Network): Promise<Pick<ProveOptions,
 	return {workers: setting => startWorkers(setting, Math.min(THREADS_MAX, availableParallelism()))};
 }
 
-const LABS_MAX = 3;
-const CONTAINERS_PER_CORE = 11;
-
-/** Labs mostly idle, but each takes the processor while a cluster forms. On two cores, three labs of eight are slower than two. */
-export function labsFitting({devices}: Network): number {
-	const fitting = Math.floor((CONTAINERS_PER_CORE * availableParallelism()) / devices.length);
-	return Math.max(1, Math.min(LABS_MAX, fitting));
-}
-
 /** Each engine is a large part of the program: only the one that is used is loaded. An interruption removes its lab. */
 export function engineOf(kind: EngineKind, guard: Guard): MakeEngine {
 	return async options => {

@@ -10,6 +10,7 @@ import {movedServices} from '../network/queries/moved-services.ts';
 import {NOTHING_REMOVED, type Removal} from '../network/queries/removal.ts';
 import {
 	addressBoundAt,
+	differentlyAttached,
 	statesUsers,
 	type Unreached,
 	whyUnreached,
@@ -39,15 +40,14 @@ type AfterFailure = {
 
 /** What users lose beyond what happens to their guests; `withGuestLosses` adds the rest. */
 export function userLosses(network: Network, after: AfterFailure): readonly Loss[] {
-	const guests = new Map(after.guests.map(loss => [loss.subject, loss]));
-	return usedServices(network).flatMap(service => {
-		const guest = guests.get(service.name);
+	const {removal} = after;
+	const {running, samples, moved} = exposedGuests(network)(after.guests);
+	const isAnyCutOff = samples.some(service => cutOff(network, service, removal) !== null);
+	return (isAnyCutOff ? running : moved).flatMap(({service, guest}) => {
 		const loss =
 			guest === undefined
-				? cutOff(network, service, after.removal)
-				: guest.consequence === 'interrupted'
-					? movedAway(network, service, {...after, guest})
-					: null;
+				? cutOff(network, service, removal)
+				: movedAway(network, service, {...after, guest});
 		if (loss === null) {
 			return [];
 		}
@@ -57,6 +57,22 @@ export function userLosses(network: Network, after: AfterFailure): readonly Loss
 			: {...loss, excuse: 'never-promised', forecastOnly: true, assumed: true};
 	});
 }
+
+/** Thousands of failures share one list of the guests' own losses. */
+const exposedGuests = onceEach((network: Network) =>
+	onceEach((losses: readonly Loss[]) => {
+		const guests = new Map(losses.map(loss => [loss.subject, loss]));
+		const running = usedServices(network)
+			.map(service => ({service, guest: guests.get(service.name)}))
+			.filter(({guest}) => guest === undefined || guest.consequence === 'interrupted');
+		const unmoved = running.filter(({guest}) => guest === undefined).map(({service}) => service);
+		return {
+			running,
+			moved: running.filter(({guest}) => guest !== undefined),
+			samples: differentlyAttached(unmoved),
+		};
+	}),
+);
 
 /** Users are down when their guests are: one loss for each guest, its own or that of its users, whichever is worse. */
 export function withGuestLosses(losses: readonly Loss[]): readonly Loss[] {

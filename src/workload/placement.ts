@@ -18,7 +18,7 @@ import type {ClusterState, Fate, Refusal, Target} from './placement.types.ts';
 export function guestFates(network: Network, state: ClusterState): ReadonlyMap<Service, Fate> {
 	const {managed, leased, bySize} = indexOf(network);
 	const fates = new Map<Service, Fate>();
-	const context: Context = {network, state, addedBytes: new Map()};
+	const context: Context = {network, state, addedBytes: new Map(), lostStores: new Map()};
 	const lost = haServices(network).filter(({home}) => !state.isUp(home));
 	for (const [{guest}, node] of recover(context, lost)) {
 		const target = typeof node === 'string' ? takeMemory(context, guest, node) : node;
@@ -54,6 +54,7 @@ type Context = {
 	readonly state: ClusterState;
 	/** By server: memory of the guests that have been moved there. */
 	readonly addedBytes: Map<DeviceId, number>;
+	readonly lostStores: Map<Service['storage'], boolean>;
 };
 
 const indexOf = onceEach((network: Network) => {
@@ -201,12 +202,14 @@ function startByHand(
 		managed.has(guest.name) || guest.storage === 'local'
 			? reachableHosts(guest)
 			: [...guest.group, ...hypervisors];
-	const others = hosts.filter(host => host !== guest.server);
-	const able = others.filter(host => state.isUp(host) && mayStart(host));
-	if (able.length === 0) {
-		return {kind: others.length === 0 ? 'pinned' : whyNoneLeft(context)};
+	const isOther = (host: DeviceId): boolean => host !== guest.server;
+	const isAble = (host: DeviceId): boolean => isOther(host) && state.isUp(host) && mayStart(host);
+	if (!hosts.some(isAble)) {
+		return {kind: hosts.some(isOther) ? whyNoneLeft(context) : 'pinned'};
 	}
-	const near = able.filter(host => reachesDisk(state, guest, host));
+	const near = isStoreLost(context, guest)
+		? []
+		: hosts.filter(host => isAble(host) && reachesDisk(state, guest, host));
 	if (near.length === 0) {
 		return {kind: 'no-disk', node: null};
 	}
@@ -217,6 +220,14 @@ function startByHand(
 		return Number.isFinite(free) && free >= guest.memoryBytes;
 	});
 	return takeMemory(context, guest, roomiest(knownToFit.length > 0 ? knownToFit : near));
+}
+
+/** Whether no server at all reaches the guest's disk, which is the same for all guests of a store. */
+function isStoreLost({network, state, lostStores}: Context, guest: Service): boolean {
+	const isLost =
+		lostStores.get(guest.storage) ?? !network.devices.some(({id}) => reachesDisk(state, guest, id));
+	lostStores.set(guest.storage, isLost);
+	return isLost;
 }
 
 function takeMemory(context: Context, {memoryBytes}: Service, node: DeviceId): Target {

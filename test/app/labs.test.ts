@@ -102,3 +102,32 @@ test('a lab that fails ends the others; all are taken down, and what was found i
 		[0, 1, 2],
 	);
 });
+
+const many = plans
+	.filter(({tags}) => !tags.includes('idle'))
+	.flatMap(plan => [1, 2, 3].map(copy => ({...plan, id: `${plan.id} ${copy}`})));
+
+for (const [answers, expected] of [
+	[[true], 3],
+	[[false, true], 3],
+	[[], 2],
+] as const) {
+	test(`with the answers [${answers.join(', ')}] and then no room, ${expected} labs run everything`, async t => {
+		const {ran, down, make} = labs();
+		const left = [...answers];
+		const asked = new Set<number>();
+		const {runs} = await runInLabs(make(), {
+			work: {...work, plans: many},
+			labs: 3,
+			freshEngine: () => Promise.resolve(make()),
+			hasRoom: running => {
+				asked.add(running);
+				return Promise.resolve(left.shift() ?? false);
+			},
+		});
+		t.is(ran.length, expected);
+		t.is(down.length, expected);
+		t.deepEqual([...asked], [2]);
+		t.is(runs.length, many.length);
+	});
+}

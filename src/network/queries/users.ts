@@ -72,7 +72,7 @@ export function whyUnreached(network: Network, visit: Visit): Unreached | null {
 		return findReason(network, visit);
 	}
 	const byUsers = answers(network)(removal);
-	const key = service.users === null ? '' : usersKey(service.users);
+	const key = attachmentKey(service);
 	const known = byUsers.get(key) ?? new Map<DeviceId, Unreached | null>();
 	const answer = known.get(server);
 	if (answer !== undefined) {
@@ -89,6 +89,15 @@ const answers = onceEach<Network, (removal: Removal) => Map<string, ByServer>>((
 );
 
 type ByServer = Map<DeviceId, Unreached | null>;
+
+/** Of guests that `whyUnreached` answers alike on their own server, one each. */
+export function differentlyAttached(services: readonly Service[]): readonly Service[] {
+	return [...groupBy(services, attachmentKey).values()].flatMap(alike => [
+		...new Map(alike.map(service => [service.server, service])).values(),
+	]);
+}
+
+const attachmentKey = ({users}: Service): string => (users === null ? '' : usersKey(users));
 
 const usersKey = onceEach(({at, gateway, ports}: NonNullable<Service['users']>) => {
 	const names = new Set(ports.map(({port}) => port));
