@@ -3,6 +3,7 @@ import {execFileSync} from 'node:child_process';
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {dirname} from 'node:path';
 import {GENERATED} from '../build/src/docs/generated.js';
+import {REPORT_SCRIPT} from './report-script.mjs';
 
 const isSource = ({path}) => path.endsWith('.ts');
 
@@ -20,7 +21,7 @@ async function write(files) {
 }
 
 // Pages are made by the compiled code, which knows a new scenario only once its text is compiled in.
-if (await write(GENERATED.filter(isSource))) {
+if (await write([REPORT_SCRIPT, ...GENERATED.filter(isSource)])) {
 	execFileSync('node_modules/.bin/tsc', {stdio: 'inherit'});
 	execFileSync(process.execPath, process.argv.slice(1), {stdio: 'inherit'});
 } else {

@@ -41,6 +41,7 @@ const GROUPS = {
 		whole('the linter has nothing to say', 'oxlint'),
 		whole('no file, export or dependency is unused', 'knip'),
 		whole('the studio’s page is typed for a browser', 'tsc', '-p', 'src/studio/page'),
+		whole('the report’s script is typed for a browser', 'tsc', '-p', 'src/report/browser'),
 		whole('every file is formatted', 'oxfmt', '--check'),
 	],
 	unit: [

@@ -114,8 +114,12 @@ function devices(
 		'sbd',
 		'Fence with diskless sbd: every node resets itself by its hardware watchdog when it loses quorum.',
 		{
-			...{agent: 'fence_watchdog', 'stonith-enabled': undefined},
-			...{at: undefined, independentPower: undefined, disk: undefined, pcmk_delay_base: undefined},
+			agent: 'fence_watchdog',
+			'stonith-enabled': undefined,
+			at: undefined,
+			independentPower: undefined,
+			disk: undefined,
+			pcmk_delay_base: undefined,
 		},
 	);
 	const bySbd =

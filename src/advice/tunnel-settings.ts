@@ -10,7 +10,11 @@ export const tunnelSettings: Change = {
 			(kindOf(overlay).betterSettings ?? [])
 				.filter(({id, isMissing}) => isMissing(overlay) && helps(id, cause))
 				.map(({id, title, costs, weakens, keys}) => ({
-					...{id: `${id}:${name}`, title: title(name), costs, monthlyEur: 0, weakens},
+					id: `${id}:${name}`,
+					title: title(name),
+					costs,
+					monthlyEur: 0,
+					weakens,
 					change: draft => {
 						for (const [key, value] of Object.entries(keys)) {
 							set(draft, {path: ['overlays', name, key], value: copyOf(value)});

@@ -99,7 +99,13 @@ function cutShort(engine: Engine, {plans, done, why}: Cut): readonly ScenarioRun
 	const events = since.slice(begin);
 	return [
 		{
-			...{id, scenario, title, tags, evidence: engine.evidence, status: 'failed', events},
+			id,
+			scenario,
+			title,
+			tags,
+			evidence: engine.evidence,
+			status: 'failed',
+			events,
 			reason: why,
 			durationMs: (events.at(-1)?.atMs ?? first.atMs) - first.atMs,
 		},

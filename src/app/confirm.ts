@@ -60,7 +60,9 @@ export async function confirm(
 					id: `${plan.id}-${run + 1}`,
 				})),
 			).flat(),
-			...{network, onProgress, signal},
+			network,
+			onProgress,
+			signal,
 		});
 		violations.push({...violation, live: answerOf({network, violation, runs})});
 	}

@@ -126,7 +126,12 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 			: // A capture is of one lab.
 				await measure(
 					engine,
-					{work, labs: captures.length > 0 ? 1 : labs, freshEngine: () => engineWith(seed), hasRoom},
+					{
+						work,
+						labs: captures.length > 0 ? 1 : labs,
+						freshEngine: () => engineWith(seed),
+						hasRoom,
+					},
 					retryBusy,
 				);
 	const concluded = conclude({

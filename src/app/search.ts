@@ -44,7 +44,11 @@ export async function search(design: Design, work: Search): Promise<Searched> {
 		}
 		onProgress({kind: 'begin', title});
 		const answers = await runSearch({
-			...{tasks, shard, known, pool, signal},
+			tasks,
+			shard,
+			known,
+			pool,
+			signal,
 			keep: work.keep ?? (() => Promise.resolve()),
 			onProgress: ({done, total}) => onProgress({kind: 'share', done, total}),
 		});

@@ -61,7 +61,11 @@ export async function exploreDesign(
 		// Its algebra takes two seconds to load, which one part of many has no use for.
 		const {keepSearch} = await import('./_keep-search.ts');
 		const kept = await keepSearch({
-			...{design, startedAtMs, durationMs, out, guard},
+			design,
+			startedAtMs,
+			durationMs,
+			out,
+			guard,
 			...work,
 			...searched,
 			schedulesPerMinute:

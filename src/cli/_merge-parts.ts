@@ -56,7 +56,10 @@ export async function mergeParts(
 		const searched = await search(design, {...work, plan, known: answers});
 		const {keepSearch} = await import('./_keep-search.ts');
 		const kept = await keepSearch({
-			...{design, startedAtMs, out, guard},
+			design,
+			startedAtMs,
+			out,
+			guard,
 			...work,
 			...searched,
 			durationMs: Date.now() - startedAtMs,

@@ -76,7 +76,11 @@ export async function proveDesign(
 	const common = {
 		...workers,
 		...named,
-		...{seed, every, notes, retryBusy, signal: guard.signal},
+		seed,
+		every,
+		notes,
+		retryBusy,
+		signal: guard.signal,
 		versions: {ringproof: await toolVersion(), node: process.versions.node},
 	};
 	const [first, ...others] = kinds.map(kind => ({

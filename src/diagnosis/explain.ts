@@ -40,7 +40,9 @@ export function explain(
 	const stops = absences.filter(({isPlanned}) => isPlanned);
 	const open = openQuestions(log, {
 		about: story === null ? null : {...story, isOfCeph},
-		...{ends, localTime: localTimeOf(merged), unplaced: merged.unplaced},
+		ends,
+		localTime: localTimeOf(merged),
+		unplaced: merged.unplaced,
 		uncovered: worst === undefined ? stops.filter(stop => !isCovered(stop, log)) : [],
 	});
 	const told = story === null ? null : {...story, open};
@@ -54,7 +56,9 @@ export function explain(
 			programs: merged.programs,
 			zoneMinutes,
 			members: nodelist.members.map(({name, nodeid, hasLog}) => ({
-				...{name, nodeid, hasLog},
+				name,
+				nodeid,
+				hasLog,
 				clockAheadMs: clocks.aheadMs.get(name) ?? 0,
 			})),
 		},
@@ -102,7 +106,9 @@ function inShort({losses, nobodyMs, fromMs, toMs, ends}: Outage, log: ClusterLog
 function planned(stop: Absence, log: ClusterLog): PlannedPeriod {
 	const {node, fromMs, toMs, isBack} = stop;
 	return {
-		...{fromMs, toMs, certainty: isCovered(stop, log) ? 'sure' : 'likely'},
+		fromMs,
+		toMs,
+		certainty: isCovered(stop, log) ? 'sure' : 'likely',
 		text: `${node} was stopped on purpose${isBack ? `, and away${lasting(toMs - fromMs, log)}` : '; the logs do not show it return'}`,
 	};
 }

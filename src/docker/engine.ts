@@ -115,8 +115,15 @@ async function up(session: Session): Promise<void> {
 	const active = (): readonly Effect[] => activeEffects(session);
 	try {
 		session.live = await bringUp({
-			...{client, network, seed, journal, onProgress},
-			...{active, run, owner, captures},
+			client,
+			network,
+			seed,
+			journal,
+			onProgress,
+			active,
+			run,
+			owner,
+			captures,
 			reset: device => resetDevice({...session, change: edit => changeIfUp(session, edit)}, device),
 		});
 	} catch (error) {

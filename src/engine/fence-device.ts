@@ -1,7 +1,7 @@
 /** A BMC and its server, as both engines have them: neither simulates the firmware. */
 import type {DeviceId} from '../core/ids.ts';
 import type {Network} from '../network/network.types.ts';
-import {fencersOf} from '../network/queries/fencing.ts';
+import {fenceDeviceOf, fencersOf} from '../network/queries/fencing.ts';
 import {removal} from '../network/queries/removal.ts';
 import type {Effect} from './effect.types.ts';
 
@@ -25,8 +25,19 @@ export function fencersNow(
 	target: DeviceId,
 	{off, active}: Trouble,
 ): readonly DeviceId[] {
+	if (fenceDeviceOf(network.cluster, target)?.sharesPower === true && hasNoFeed(target, active)) {
+		return [];
+	}
 	const cables = active.flatMap(effect =>
 		effect.kind === 'cut' && effect.direction === 'both' ? [effect.cable] : [],
 	);
 	return fencersOf(network, target, removal({devices: off, cables}));
+}
+
+/** Of a server with two power supplies. */
+function hasNoFeed(server: DeviceId, active: readonly Effect[]): boolean {
+	const lost = active.flatMap(effect =>
+		effect.kind === 'supply' && effect.device === server ? effect.feed : [],
+	);
+	return new Set(lost).size > 1;
 }

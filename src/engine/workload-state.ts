@@ -40,7 +40,9 @@ export function followWorkload(): {
 	readonly read: (history: readonly HistoryEvent[]) => WorkloadState;
 } {
 	const state: Draft = {
-		...{stores: new Map(), holders: new Map(), reached: new Map()},
+		stores: new Map(),
+		holders: new Map(),
+		reached: new Map(),
 		withoutMonitor: new Set(),
 	};
 	let next = 0;

@@ -4,11 +4,14 @@
  */
 import type {Network} from '../network/network.types.ts';
 import {type Look, looksOf} from './drawing/replay.ts';
+import {TIME_AXIS} from './drawing/timeline.ts';
 import type {Moment, Replay} from './_replay.ts';
 
 export type ReplayData = {
 	/** The scenario to begin with: the first in which the cluster falls apart, else the first with a fault. */
 	readonly first: number;
+	/** Where a timeline has its time axis, in its own pixels. */
+	readonly axis: {readonly x: number; readonly width: number};
 	/** Distinct looks: classes, word in the drawing, sentence in the table. */
 	readonly looks: readonly (readonly [classes: string, word: string, sentence: string])[];
 	readonly scenarios: readonly ScenarioData[];
@@ -51,6 +54,7 @@ export function replayData(
 	const parted = replays.findIndex(({moments}) => moments.some(isParted));
 	return {
 		first: Math.max(0, parted >= 0 ? parted : scenarios.findIndex(({at}) => at > 0)),
+		axis: TIME_AXIS,
 		looks: [...looks.values()].map(({look}) => [look.classes, look.word, look.sentence]),
 		scenarios,
 	};

@@ -27,7 +27,7 @@ import {changesOf} from './summary/changes.ts';
 import {assumptionsOf, untestedOf} from './summary/coverage.ts';
 import {failureTable} from './summary/failure-table.ts';
 import {hardwareOf} from './summary/hardware.ts';
-import {harmsOf} from './summary/harm.ts';
+import {harmsByScenario} from './summary/harm.ts';
 import {openingOf} from './summary/opening.ts';
 import {orderOf} from './summary/order.ts';
 import {rankedIds} from './summary/scenarios.ts';
@@ -59,7 +59,7 @@ async function render(input: ReportInput): Promise<string> {
 		workload: workloadText(input),
 		pictureHeight: picture.height,
 		failures: table.lines,
-		harms: harmsOf(result),
+		harms: harmsByScenario(result),
 		changes: changesOf(result),
 		hardware: order,
 		assumed: assumptionsOf(input),

@@ -35,7 +35,7 @@ import {
 } from './summary/failure-table.ts';
 import {hardwareOf} from './summary/hardware.ts';
 import {orderOf} from './summary/order.ts';
-import {HARM_WORDS, harmsOf} from './summary/harm.ts';
+import {HARM_WORDS, harmsByScenario} from './summary/harm.ts';
 import {openingOf} from './summary/opening.ts';
 import {markedScenarios} from './summary/scenarios.ts';
 import {purposeText, readyForText, triedText, verdictMeaning} from './summary/standing.ts';
@@ -119,7 +119,7 @@ function failures({consequences}: Result): string {
 
 function harms(result: Result): string {
 	return list(
-		harmsOf(result).map(({kind, title, text, evidence, background}) =>
+		harmsByScenario(result).map(({kind, title, text, evidence, background}) =>
 			`**${HARM_WORDS[kind]}.** ${escaped(title)}: ${prose(text)} (${evidence}). ${prose(background)}`.trimEnd(),
 		),
 	);

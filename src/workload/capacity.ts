@@ -1,4 +1,5 @@
 /** Whether guests fit. Memory is a limit, processors may be overcommitted, and a figure that the design leaves out is unknown. */
+import {sum} from '../core/lists.ts';
 import type {DeviceId} from '../core/ids.ts';
 import {onceEach} from '../core/once-each.ts';
 import type {Network} from '../network/network.types.ts';
@@ -75,5 +76,3 @@ export function formatGiB(bytes: number): string {
 		bytes < 10 * 2 ** 40 ? (['GiB', 2 ** 30] as const) : (['TiB', 2 ** 40] as const);
 	return `${Number((bytes / size).toFixed(1))} ${unit}`;
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);

@@ -1,8 +1,13 @@
 import {readFileSync} from 'node:fs';
+import {pathToFileURL} from 'node:url';
 import test from 'ava';
-import {GENERATED} from '../../src/docs/generated.ts';
+import {GENERATED, type GeneratedFile} from '../../src/docs/generated.ts';
 
-for (const {path, render} of GENERATED) {
+const {REPORT_SCRIPT} = (await import(pathToFileURL('lab/report-script.mjs').href)) as {
+	REPORT_SCRIPT: GeneratedFile;
+};
+
+for (const {path, render} of [REPORT_SCRIPT, ...GENERATED]) {
 	test(`${path} is what \`npm run generate\` writes`, async t => {
 		t.is(readFileSync(path, 'utf8'), await render());
 	});

@@ -3,11 +3,7 @@ import fc from 'fast-check';
 import {createPrng} from '../../src/core/prng.ts';
 import {effectsOfSteps} from '../../src/scenario/step-effects.ts';
 import {simulateCase} from '../../src/explore/cases/simulate.ts';
-import {
-	membersWithoutQuorum,
-	type ClusterOutcome,
-	outcomeOf,
-} from '../../src/impact/forecast/model/cluster-outcome.ts';
+import {type ClusterOutcome, outcomeOf} from '../../src/impact/forecast/model/cluster-outcome.ts';
 import {compileStatic, type StaticModel} from '../../src/impact/forecast/model/model.ts';
 import {createWalker} from '../../src/impact/forecast/model/walker.ts';
 import type {Network} from '../../src/network/network.types.ts';
@@ -66,7 +62,7 @@ test('bits and packets agree about random failures of random networks', t => {
 					throw new Error(`${title}: stores ${troubles.join()}, not ${expectedTroubles.join()}`);
 				}
 				troublesSeen.add(troubles.join());
-				const found = {outcome: outcomeOf(verdict), withoutQuorum: membersWithoutQuorum(verdict)};
+				const found = {outcome: outcomeOf(verdict), withoutQuorum: verdict >>> 3};
 				if (found.outcome !== expected.outcome || found.withoutQuorum !== expected.withoutQuorum) {
 					throw new Error(`${title}: ${JSON.stringify(found)}, not ${JSON.stringify(expected)}`);
 				}

@@ -133,3 +133,39 @@ test('guests behind a firewall have their users on the internet, so its failure 
 test('a firewall that no guest uses is named', t => {
 	t.regex(networkOf(behindFirewall('10.0.0.254')).assumptions.join(), /No guest .* through fw1/);
 });
+
+for (const [independentPower, fences] of [
+	[false, 0],
+	[true, 1],
+] as const) {
+	test(`a node without both of its feeds is fenced ${fences} times with independentPower: ${String(independentPower)}`, async t => {
+		const text = `schemaVersion: 1
+name: fed
+title: One node on two feeds
+power: {ups1..2: {}}
+servers:
+  node1: {power: [ups1, ups2], interfaces: {eth0: {address: 10.1.0.1/24}}}
+  node2..3: {interfaces: {eth0: {address: 10.1.0.$n/24}}}
+switches: {lan: {}}
+cables: {node1..3-lan: {ends: [node$n.eth0, lan]}}
+stack:
+  preset: rhel-ha
+  corosync: {links: [{over: eth0}]}
+  fencing: {agent: fence_ipmilan, at: lan, independentPower: ${String(independentPower)}}
+services: {web: {server: node1, highlyAvailable: true}}
+`;
+		const {runs} = await chaos(
+			`steps:
+  - {fault: shared-risk, target: 'shared-risk:ups1'}
+  - {fault: shared-risk, target: 'shared-risk:ups2'}
+  - {wait: 60s}`,
+			{design: text},
+		);
+		const events = runs.at(-1)?.events ?? [];
+		const repair = events.findIndex(event => event.kind === 'phase' && event.phase === 'heal');
+		const acknowledged = events
+			.slice(0, repair)
+			.filter(event => event.kind === 'fence' && event.state === 'acknowledged');
+		t.is(acknowledged.length, fences);
+	});
+}

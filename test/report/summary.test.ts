@@ -207,3 +207,18 @@ test('the hardware list counts servers, ports by speed, switches and cables, and
 	);
 	t.is(total, 'Incomplete total: 499.50 EUR a month. It leaves out 24 parts without a price.');
 });
+
+test('a scenario that a live proof measured and also simulated is one harm, with what each run showed', async t => {
+	const {result} = await company;
+	const [harm] = result.otherHarm ?? [];
+	if (harm === undefined) {
+		throw new Error('Two nodes that lose each other harm the company design.');
+	}
+	const otherHarm = [
+		{...harm, scenario: `${harm.scenario}~simulated`, title: `${harm.title} (simulated)`},
+		{...harm, evidence: 'measured' as const, text: 'members keep re-forming', resets: []},
+	];
+	const text = terminalSummary({...result, otherHarm}, SCREEN).replace(/\s+/g, ' ');
+	t.is(text.split(harm.title).length, 2);
+	t.true(text.includes('(simulated) Measured: members keep re-forming.'));
+});

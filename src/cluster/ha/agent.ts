@@ -55,8 +55,16 @@ export type Agent = {
 
 export function createAgent(node: HaNode): Agent {
 	return {
-		...{node, held: new Map(), state: 'waiting', tries: 0, idleRounds: 0},
-		...{results: new Map(), obeyed: null, restarts: new Map(), ending: null, isAnnounced: false},
+		node,
+		held: new Map(),
+		state: 'waiting',
+		tries: 0,
+		idleRounds: 0,
+		results: new Map(),
+		obeyed: null,
+		restarts: new Map(),
+		ending: null,
+		isAnnounced: false,
 	};
 }
 

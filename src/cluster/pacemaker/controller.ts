@@ -167,7 +167,12 @@ function start(node: PacemakerNode, files: HaFiles, service: HaService): void {
 function keep(files: HaFiles, name: string, changes: Partial<ServiceEntry>): ServiceEntry {
 	const {node = '', failedNodes = []} = {...files.services.get(name), ...changes};
 	const entry: ServiceEntry = {
-		...{node, failedNodes, state: 'started', target: null, uid: 0, leftNode: null},
+		node,
+		failedNodes,
+		state: 'started',
+		target: null,
+		uid: 0,
+		leftNode: null,
 	};
 	setService(files, name, entry);
 	return entry;

@@ -43,7 +43,11 @@ export function clusterLogOf(merged: MergedLog, nodelist: Nodelist, {correct}: C
 	const isTimed = merged.since !== 'first-line';
 	const detectionMs = isTimed ? detectionMsOf(ofKind, nodelist) : UNTIMED_DETECTION_LINES * 1000;
 	return {
-		...{nodelist, observations, isTimed, ofKind, detectionMs},
+		nodelist,
+		observations,
+		isTimed,
+		ofKind,
+		detectionMs,
 		stack: stackOf(merged.programs),
 		tokenMs: detectionMs / (1 + CONSENSUS_FACTOR),
 		between: (fromMs, toMs) => within(observations, fromMs, toMs),

@@ -46,7 +46,9 @@ const asMembership = (
 	{members, left, joined}: Change,
 ): Observation => ({
 	...line,
-	...{kind: 'membership', left, joined},
+	kind: 'membership',
+	left,
+	joined,
 	...(members !== null && {nodes: members}),
 });
 

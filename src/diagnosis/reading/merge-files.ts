@@ -130,7 +130,12 @@ function mergeTracks({
 	const machines = [...groupBy(tracks, nodeOf)].map(([node, own]) => machineOf(node, own));
 	const others = all.filter(track => track.since !== since);
 	return {
-		...{nodeids, peerNames, lineCount, zoneMinutes, clockChanges, since: since ?? null},
+		nodeids,
+		peerNames,
+		lineCount,
+		zoneMinutes,
+		clockChanges,
+		since: since ?? null,
 		programs: programs.finish(),
 		observations: machines.flatMap(({observations}) => observations),
 		bootSpans: machines.flatMap(({bootSpans}) => bootSpans),

@@ -156,7 +156,12 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 		const {since, zoneMinutes} = first.logged;
 		const pulses = [...kept.add(earliest).add(last).add(previous)];
 		return {
-			...{file, host, since, sources, isBackwards, isLocal: zoneMinutes === null},
+			file,
+			host,
+			since,
+			sources,
+			isBackwards,
+			isLocal: zoneMinutes === null,
 			observations: observations.sort((a, b) => order(a) - order(b)),
 			pulses: pulses.map(line => ({atMs: timeOf(line), quote: quoteOf(file, line)})),
 		};

@@ -46,7 +46,9 @@ export function outagesOf(absences: readonly Absence[], context: Context): reado
 			.filter(isOwn)
 			.toSorted((a, b) => overlap(b, group) - overlap(a, group));
 		return {
-			...{fromMs, toMs, losses},
+			fromMs,
+			toMs,
+			losses,
 			ends: within(context.ends, fromMs - PAUSE_MS, toMs).filter(({node}) =>
 				losses.some(loss => loss.node === node && !loss.isFailedReturn),
 			),

@@ -29,7 +29,11 @@ const GONE: CauseRule = {
 };
 
 const gone = ({node, atMs, last}: MachineStop): Suspicion => ({
-	...{cause: 'machine-gone', rule: GONE, node, what: '', quote: last},
+	cause: 'machine-gone',
+	rule: GONE,
+	node,
+	what: '',
+	quote: last,
 	fromMs: atMs,
 	toMs: atMs,
 	text: () =>
@@ -62,7 +66,10 @@ function bootedSoon({node, atMs, quote}: Observation, loss: Absence, log: Cluste
 		atMs - loss.fromMs >= WATCHDOG_MS.min ||
 		within(log.ofKind('fencing'), loss.fromMs - WATCHDOG_MS.max, atMs).length > 0;
 	return {
-		...{cause: 'machine-gone', node, what: '', quote},
+		cause: 'machine-gone',
+		node,
+		what: '',
+		quote,
 		rule: {
 			...GONE,
 			weight: mayBeReset ? INFERRED_WEIGHTS.bootedMaybeReset : INFERRED_WEIGHTS.bootedSoon,

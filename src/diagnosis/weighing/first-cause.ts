@@ -110,7 +110,10 @@ function runnersUp(weighed: readonly Weighed[]): readonly RunnerUp[] {
 		)
 		.slice(0, RUNNERS_UP_MAX)
 		.map(({suspicion: {cause, node, fromMs, quote, text}, doubt}) => ({
-			...{cause, quote, atMs: fromMs, nodes: [node]},
+			cause,
+			quote,
+			atMs: fromMs,
+			nodes: [node],
 			text: `${capital(text())}${doubt === null ? '' : `; but ${doubt}`}.`,
 		}));
 }

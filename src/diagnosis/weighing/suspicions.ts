@@ -28,7 +28,12 @@ function logged(kind: SignKind, rule: CauseRule, state: ClusterState): readonly 
 			return [];
 		}
 		const suspicion = {
-			...{cause: kind, rule, node: subjectOf(line, log), what, toMs, quote},
+			cause: kind,
+			rule,
+			node: subjectOf(line, log),
+			what,
+			toMs,
+			quote,
 			fromMs: rule.isDatedBack === true && log.isTimed ? atMs - ms : atMs,
 			text: () => describe(line, log.nodelist),
 		};

@@ -149,7 +149,8 @@ export function troubleIn(
 		([kind, list]) => SAID.get(kind)?.(often(kind, list), list) ?? [],
 	);
 	return {
-		...{weighed, sign},
+		weighed,
+		sign,
 		said: said.length > 0 || best === undefined ? said : [`${capital(best.text())}.`],
 		onset: {
 			atMs,

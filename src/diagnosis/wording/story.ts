@@ -30,8 +30,13 @@ export function outageStory(
 	const {losses, fromMs, toMs, nobodySinceMs} = outage;
 	// Nobody is lost in a split brain, but all that run are cut off from somebody.
 	const sides: readonly Absence[] = state.log.nodelist.members.map(({name}) => ({
-		...{node: name, fromMs, toMs, status: 'no-quorum'},
-		...{isBack: false, isPlanned: false, isFailedReturn: false},
+		node: name,
+		fromMs,
+		toMs,
+		status: 'no-quorum',
+		isBack: false,
+		isPlanned: false,
+		isFailedReturn: false,
 	}));
 	const of = (loss: Absence): Diagnosis =>
 		diagnose(loss, suspicions, sides.includes(loss) ? {...state, absences: sides} : state);
@@ -123,7 +128,9 @@ function factsOf(
 	const beginMs = Math.max(Math.min(first?.atMs ?? fromMs, fromMs), fromMs - BESIDES_MS);
 	return {
 		...log,
-		...{outage, ends, reach: onset.reach},
+		outage,
+		ends,
+		reach: onset.reach,
 		isRestQuorate: [...timelines.values()].some(states => {
 			const since = states.slice(
 				Math.max(0, indexAt(states, fromMs) - 1),
@@ -150,7 +157,11 @@ function storyOf(
 	const firstMs = Math.min(first?.atMs ?? fromMs, fromMs);
 	const quoted = new Set([first, ...runnersUp, fenceAgentError(facts)].map(one => one?.quote));
 	return {
-		...{fromMs, toMs, lost, first, runnersUp},
+		fromMs,
+		toMs,
+		lost,
+		first,
+		runnersUp,
 		chain: chainOf(facts).filter(
 			({quote, text}) => text !== first?.text && (quote === null || quote !== first?.quote),
 		),

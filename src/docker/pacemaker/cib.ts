@@ -38,8 +38,11 @@ export function clusterConfiguration(network: Network, {members}: Cluster, fenci
 	return `${format({
 		name: 'cib',
 		attributes: {
-			...{crm_feature_set: '3.0.14', 'validate-with': 'pacemaker-3.0'},
-			...{admin_epoch: 1, epoch: 1, num_updates: 0},
+			crm_feature_set: '3.0.14',
+			'validate-with': 'pacemaker-3.0',
+			admin_epoch: 1,
+			epoch: 1,
+			num_updates: 0,
 		},
 		children: [
 			{

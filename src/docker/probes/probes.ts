@@ -76,7 +76,8 @@ async function probeNames(lab: Lab): Promise<ProbeResult> {
 				: {stdout: ''};
 			const lines = stdout.split('\n').map(line => line.trim().split(/\s+/));
 			return own.map(name => ({
-				...{at, name},
+				at,
+				name,
 				address: lines.find(([, ...found]) => found.includes(name))?.[0] ?? null,
 			}));
 		}),

@@ -121,13 +121,17 @@ function shapeOf(kind: Entry['kind'], options: Tree): Partial<Interface> {
 			return {kind: 'card'};
 		case 'bonds':
 			return {
-				...{kind: 'bond', ports, mode: bondMode(textOf(parameters['mode']) ?? 'balance-rr')},
+				kind: 'bond',
+				ports,
+				mode: bondMode(textOf(parameters['mode']) ?? 'balance-rr'),
 				lacpRate: textOf(parameters['lacp-rate']) === 'fast' ? 'fast' : null,
 				extraLines: monitoringOf(parameters),
 			};
 		case 'bridges':
 			return {
-				...{kind: 'bridge', ports, priority: Number.isInteger(priority) ? priority : null},
+				kind: 'bridge',
+				ports,
+				priority: Number.isInteger(priority) ? priority : null,
 				// netplan turns the spanning tree on unless it is told not to.
 				spanningTree: textOf(parameters['stp']) === 'false' ? null : 'stp',
 			};

@@ -74,7 +74,9 @@ function deviceOf(netdev: readonly Option[], optionsOf: OptionsOf): Partial<Inte
 	switch (firstOf(netdev, 'kind')) {
 		case 'bond':
 			return {
-				...{kind: 'bond', mtu, mode: bondMode(firstOf(bond, 'mode') ?? 'balance-rr')},
+				kind: 'bond',
+				mtu,
+				mode: bondMode(firstOf(bond, 'mode') ?? 'balance-rr'),
 				lacpRate: firstOf(bond, 'lacptransmitrate') === 'fast' ? 'fast' : null,
 				extraLines: monitoringOf(bond),
 			};

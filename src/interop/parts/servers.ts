@@ -181,7 +181,8 @@ function bridgeOf(
 		own === null || !ports.includes(name) ? [] : [[name, vlansOf(own)] as const],
 	);
 	return {
-		...{kind: 'bridge', ports: [...ports]},
+		kind: 'bridge',
+		ports: [...ports],
 		...(implementation !== null && {implementation}),
 		...(spanningTree !== null && {spanningTree}),
 		...(priority !== null && spanningTree !== null && {priority}),

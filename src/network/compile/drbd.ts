@@ -25,11 +25,13 @@ export function compileDrbd(
 		const ends = {form: 'list', over: spec.over, overPath: [...path, 'over']} as const;
 		const withCopy = endsOf(compilation, devices, {
 			...ends,
-			...{names: spec.nodes, path: [...path, 'nodes']},
+			names: spec.nodes,
+			path: [...path, 'nodes'],
 		});
 		const without = endsOf(compilation, devices, {
 			...ends,
-			...{names: diskless, path: [...path, 'diskless']},
+			names: diskless,
+			path: [...path, 'diskless'],
 		});
 		const copies = spec.nodes.length;
 		for (const twice of diskless.filter(node => spec.nodes.includes(node))) {
@@ -48,7 +50,10 @@ export function compileDrbd(
 			});
 		}
 		return {
-			...{name, store: `drbd:${name}` as const, nodes: [...withCopy, ...without], copies},
+			name,
+			store: `drbd:${name}` as const,
+			nodes: [...withCopy, ...without],
+			copies,
 			quorum: {off: 0, majority: Math.floor(copies / 2) + 1, all: copies}[quorum],
 			onNoQuorum: spec['on-no-quorum'] ?? 'suspend-io',
 			fencing,

@@ -29,7 +29,10 @@ export function serversOf(
 		const at = {list: [...path, index], keys: [...path, name], single: path}[form];
 		const part = form === 'keys' ? 'key' : 'value';
 		const known = isKnown(compilation, {
-			...{name, path: at, what: 'a server', part},
+			name,
+			path: at,
+			what: 'a server',
+			part,
 			candidates: candidates.map(({id}) => String(id)),
 		});
 		const server = devices.get(name);

@@ -139,8 +139,10 @@ function switchOf(
 		return undefined;
 	}
 	isKnown(compilation, {
-		...{name, path: typeof at === 'string' ? path : [...path, member]},
-		...{what: 'a switch, router or provider', candidates: [...devices.keys()]},
+		name,
+		path: typeof at === 'string' ? path : [...path, member],
+		what: 'a switch, router or provider',
+		candidates: [...devices.keys()],
 	});
 	return name;
 }
@@ -152,7 +154,10 @@ function checkMembers(
 ): void {
 	for (const name of typeof mapping === 'object' ? Object.keys(mapping) : []) {
 		isKnown(compilation, {
-			...{name, path: [...PATH, key, name], what: 'a member', part: 'key'},
+			name,
+			path: [...PATH, key, name],
+			what: 'a member',
+			part: 'key',
 			candidates: members.map(({device}) => device),
 		});
 	}

@@ -64,7 +64,8 @@ function namedIn(
 	const isList = Array.isArray(group);
 	return serversOf(compilation, devices, {
 		names: isList ? group : Object.keys(group),
-		...{path: [...path, 'group'], form: isList ? 'list' : 'keys'},
+		path: [...path, 'group'],
+		form: isList ? 'list' : 'keys',
 	}).map(({id}) => id);
 }
 

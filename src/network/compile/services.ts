@@ -45,9 +45,14 @@ export function compileFloatingAddresses(
 			? []
 			: [
 					{
-						...{name, kind: spec.kind, routerId, intervalMs, holders},
+						name,
+						kind: spec.kind,
+						routerId,
+						intervalMs,
+						holders,
 						unicast: spec.unicast ?? false,
-						...{address: address.address, prefixLength: address.prefixLength},
+						address: address.address,
+						prefixLength: address.prefixLength,
 					},
 				];
 	});
@@ -85,8 +90,11 @@ function holdersOf(
 	}
 	checkHolderKeys(compilation, spec, path);
 	return endsOf(compilation, devices, {
-		...{names, path: [...path, 'holders'], form: 'keys'},
-		...{over: spec.over, overPath: [...path, 'over']},
+		names,
+		path: [...path, 'holders'],
+		form: 'keys',
+		over: spec.over,
+		overPath: [...path, 'over'],
 	}).map(end => {
 		const {priority = PRIORITY, advskew = ADVSKEW} = own(spec.holders, end.device) ?? {};
 		return {
@@ -115,7 +123,10 @@ function trackedPorts(
 	const isThere =
 		name !== undefined &&
 		isKnown(compilation, {
-			...{name, path: [...path, 'track'], what: `an interface of \`${end.device}\``, candidates},
+			name,
+			path: [...path, 'track'],
+			what: `an interface of \`${end.device}\``,
+			candidates,
 		});
 	return isThere ? [end.port, name] : [end.port];
 }
@@ -180,7 +191,9 @@ export function compileServices(
 	return Object.entries(compilation.spec.services ?? {}).flatMap(([name, spec]) => {
 		const path = ['services', name];
 		const [server] = serversOf(compilation, devices, {
-			...{names: [spec.server], path: [...path, 'server'], form: 'single'},
+			names: [spec.server],
+			path: [...path, 'server'],
+			form: 'single',
 		});
 		if (server === undefined) {
 			return [];
@@ -193,7 +206,9 @@ export function compileServices(
 		});
 		return [
 			{
-				...{name, server: server.id, ...figures(spec)},
+				name,
+				server: server.id,
+				...figures(spec),
 				title: spec.title ?? name,
 				machine: machineOf(compilation, devices, name),
 				storage: storageName(compilation, spec.storage ?? 'local', [...path, 'storage']),

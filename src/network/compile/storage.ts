@@ -29,12 +29,16 @@ export function compileGluster(
 		return {
 			name,
 			bricks: endsOf(compilation, devices, {
-				...{names: bricks, path: [...path, 'bricks'], form: 'list'},
+				names: bricks,
+				path: [...path, 'bricks'],
+				form: 'list',
 				...ends,
 			}),
 			arbiter,
 			clients: endsOf(compilation, devices, {
-				...{names: volume.clients ?? withData, path: [...path, 'clients'], form: 'list'},
+				names: volume.clients ?? withData,
+				path: [...path, 'clients'],
+				form: 'list',
 				...ends,
 			}),
 			pingTimeoutMs: 1000 * (options['network.ping-timeout'] ?? PING_TIMEOUT_S),
@@ -91,7 +95,9 @@ export function compileSanlock(compilation: Compilation, devices: DraftDevices):
 	checkHostsSeeDisk(compilation, spec);
 	return {
 		hosts: serversOf(compilation, devices, {
-			...{names: Object.keys(spec.hosts), path: [...path, 'hosts'], form: 'keys'},
+			names: Object.keys(spec.hosts),
+			path: [...path, 'hosts'],
+			form: 'keys',
 		}).map(({id}) => ({device: id, hostId: spec.hosts[id] ?? 0})),
 		storage: sharedStorage(compilation, spec.storage),
 		ioTimeoutMs: 1000 * (spec.io_timeout ?? IO_TIMEOUT_S),

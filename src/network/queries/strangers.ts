@@ -110,9 +110,7 @@ function askWhole(network: Network, cluster: Cluster): Whole {
 	const needsOn = (from: RingEnd | undefined, to: RingEnd | undefined) => {
 		const there = from && to ? messageWay(network, {from, to}, options) : null;
 		const back = from && to && there ? messageWay(network, {from: to, to: from}, options) : null;
-		return (
-			there && back && [...needsOfMessages(network, there), ...needsOfMessages(network, back)]
-		);
+		return there && back && [...needsOfMessages(network, there), ...needsOfMessages(network, back)];
 	};
 	const pairs = members.flatMap(({device: a}, index) =>
 		members.slice(index + 1).map(({device: b}): Pair => {

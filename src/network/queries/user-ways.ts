@@ -52,7 +52,9 @@ function wayOf(network: Network, {name, users}: Service, guest: PortRef): UserWa
 	return gateway === null || routers === undefined || routers.length === 0
 		? null
 		: {
-				...{service: name, guest, users: routers.map(router => router.users)},
+				service: name,
+				guest,
+				users: routers.map(router => router.users),
 				gateway: {address: gateway.address, routers},
 			};
 }

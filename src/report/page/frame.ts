@@ -4,25 +4,8 @@
  * the escaping could load or run nothing.
  */
 import {type Markup, markup} from '../_markup.ts';
-import {PICTURE_SCRIPT} from './picture.ts';
-import {REPLAY_SCRIPT} from './script.ts';
+import {SCRIPT} from './script.ts';
 import {STYLE} from './style.ts';
-
-/** A link to folded evidence unfolds it. */
-const LINK_SCRIPT = `
-(() => {
-	'use strict';
-	const unfold = hash => {
-		for (let part = document.getElementById(hash.slice(1)); part !== null; part = part.parentElement) {
-			if (part instanceof HTMLDetailsElement) part.open = true;
-		}
-	};
-	addEventListener('click', ({target}) => unfold(target.closest('a')?.hash ?? ''));
-	unfold(location.hash);
-})();
-`;
-
-const SCRIPT = LINK_SCRIPT + PICTURE_SCRIPT + REPLAY_SCRIPT;
 
 type Link = readonly [id: string, title: string];
 

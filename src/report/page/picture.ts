@@ -25,26 +25,3 @@ ${weak.size === 0 ? null : markup`<li><svg width="18" height="16" aria-hidden="t
 </section>`;
 	return {section, height: picture.view.height};
 }
-
-export const PICTURE_SCRIPT = `
-(() => {
-	'use strict';
-	const section = document.getElementById('plan');
-	if (section === null) return;
-	const picture = section.querySelector('svg.topology');
-	const natural = picture.viewBox.baseVal.width;
-	for (const button of section.querySelectorAll('[data-zoom]')) {
-		button.addEventListener('click', () => {
-			const wanted = picture.getBoundingClientRect().width * Number(button.dataset.zoom);
-			const width = wanted === 0 ? Math.min(natural, section.clientWidth) : Math.max(natural / 3, Math.min(natural * 4, wanted));
-			picture.style.setProperty('--zoomed', width + 'px');
-		});
-	}
-	section.querySelector('select').addEventListener('change', ({target: {value}}) => {
-		for (const part of picture.querySelectorAll('[data-network]')) {
-			part.classList.toggle('filtered-out', value !== '' && part.dataset.network !== value);
-		}
-	});
-	section.querySelector('.zoom').hidden = false;
-})();
-`;

@@ -2,6 +2,7 @@
  * How much of each list the two pages to decide on have room for; the appendix takes the rest. Heights are estimates in
  * CSS pixels of the printed page, for the widest font that the page may fall back to.
  */
+import {sum} from '../../core/lists.ts';
 import type {Answer, Fact} from '../summary/answer.types.ts';
 import type {Change} from '../summary/changes.ts';
 import type {FailureLine} from '../summary/failure-table.ts';
@@ -40,9 +41,6 @@ const CHARACTERS = 112;
 
 const heightOf = (text: string, share = 1): number =>
 	LINE * Math.ceil(text.length / (CHARACTERS * share));
-const sum = (values: readonly number[]): number =>
-	values.reduce((total, value) => total + value, 0);
-
 /** How many of each list are shown. The first of each always is; then the lists grow in turns, in the order of `TURNS`. */
 export function roomFor(
 	content: Content,

@@ -1,7 +1,7 @@
 /** Findings with their remedies, and the harm that runs saw, at a terminal. */
 import type {Result} from '../../scoring/result.types.ts';
 import {type Change, changesOf} from '../summary/changes.ts';
-import {HARM_WORDS, harmsOf} from '../summary/harm.ts';
+import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
 import {dimmed, hanging, marked, type Screen} from './lines.ts';
 
 /** Of each, without `--verbose`. */
@@ -57,7 +57,7 @@ export function harmLines(
 	screen: Screen,
 ): readonly string[] {
 	const hasGuests = (result.users?.guests ?? 0) > 0;
-	const all = harmsOf(result).filter(
+	const all = harmsByScenario(result).filter(
 		({kind, tone}) => kind !== 'outage' || (tone === null && !hasGuests),
 	);
 	return Object.entries(HARM_WORDS).flatMap(([kind, heading]) => {

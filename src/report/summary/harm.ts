@@ -1,5 +1,6 @@
 /** The harm that a verdict does not show: the worst outage, what depends on timing, and what other scenarios did. */
 import {capital} from '../../core/capital.ts';
+import {groupBy} from '../../core/group-by.ts';
 import type {Result} from '../../scoring/result.types.ts';
 import {EVIDENCE_TAGS, scenarioTitle} from '../_words.ts';
 import type {Tone} from './answer.types.ts';
@@ -52,6 +53,19 @@ export function harmsOf(result: Result): readonly Harm[] {
 				scenario,
 			})),
 	];
+}
+
+/** The same with each scenario once: a live proof also simulates it, for what the lab cannot run. */
+export function harmsByScenario(result: Result): readonly Harm[] {
+	const groups = groupBy(harmsOf(result), ({kind, title}) => `${kind} ${title}`);
+	return [...groups.values()].flatMap(harms => {
+		const [worst, twin] = harms;
+		if (harms.length !== 2 || worst === undefined || worst.evidence === twin?.evidence) {
+			return harms;
+		}
+		const also = `${capital(twin?.evidence ?? '')}: ${twin?.text ?? ''}.`;
+		return {...worst, background: `${also} ${worst.background}`.trim()};
+	});
 }
 
 function outageOf({worstOutage, consequences}: Result): readonly Harm[] {

@@ -4,7 +4,7 @@ import {joined} from '../../core/name-ranges.ts';
 import {PURPOSES} from '../../design/presets/purposes.ts';
 import type {Result} from '../../scoring/result.types.ts';
 import {foundNoFlaw} from '../../scoring/verdict.ts';
-import {EVIDENCE_WORDS, VERDICT_MEANINGS} from '../_words.ts';
+import {EVIDENCE_WORDS, scenarioTitle, VERDICT_MEANINGS} from '../_words.ts';
 
 /** The result's first reason, where that says that `check` found nothing fatal; otherwise `null`. */
 export function noFlawText(result: Result): string | null {
@@ -18,8 +18,9 @@ export function noFlawText(result: Result): string | null {
 
 export function verdictMeaning(result: Result): string {
 	const {verdict, otherHarm = []} = result;
-	return verdict.startsWith('ready') && otherHarm.length > 0
-		? `${VERDICT_MEANINGS[verdict]} Beyond the required failures, ${counted(otherHarm.length, 'scenario')} caused harm.`
+	const count = new Set(otherHarm.map(({title}) => scenarioTitle(title))).size;
+	return verdict.startsWith('ready') && count > 0
+		? `${VERDICT_MEANINGS[verdict]} Beyond the required failures, ${counted(count, 'scenario')} caused harm.`
 		: (noFlawText(result) ?? VERDICT_MEANINGS[verdict]);
 }
 

@@ -1,6 +1,6 @@
 /** What the hardware is bought for, and how much room it leaves. */
 import {counted} from '../../checks/_words.ts';
-import {maxOf} from '../../core/lists.ts';
+import {maxOf, sum} from '../../core/lists.ts';
 import {joined} from '../../core/name-ranges.ts';
 import type {Network} from '../../network/network.types.ts';
 import {arraysOf, arraysServing} from '../../network/queries/arrays.ts';
@@ -11,9 +11,6 @@ import {formatGiB, serverMemory} from '../../workload/capacity.ts';
 import type {ReportInput} from '../report.types.ts';
 
 const GIB = 2 ** 30;
-
-const sum = (values: readonly number[]): number =>
-	values.reduce((total, value) => total + value, 0);
 
 /** `null`: the design has no guests. */
 export function workloadText({

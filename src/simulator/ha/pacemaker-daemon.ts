@@ -28,8 +28,13 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 	const timers = createTimers<'round'>(world, () => isFrozen);
 	const node = nodeOf(world, host, context);
 	const controller: Controller = {
-		...{node, fences: fencing.agent !== null, withoutQuorum: fencing.withoutQuorum},
-		...{fencing: new Set(), startedMs: world.nowMs, seen: '', seenSinceMs: world.nowMs},
+		node,
+		fences: fencing.agent !== null,
+		withoutQuorum: fencing.withoutQuorum,
+		fencing: new Set(),
+		startedMs: world.nowMs,
+		seen: '',
+		seenSinceMs: world.nowMs,
 	};
 	const reset = (): void => {
 		if (host.powerCycles === cycle && host.device.powered) {
@@ -160,7 +165,9 @@ function nodeOf(
 		fence: (target, done) => {
 			const cycle = host.powerCycles;
 			orderFencing(world, {
-				...{fencing, target: deviceId(target), done},
+				fencing,
+				target: deviceId(target),
+				done,
 				by: () => (host.powerCycles === cycle && host.device.powered ? online() : []),
 				beforePowerChanges: ha.beforePowerChanges,
 			});

@@ -68,7 +68,10 @@ export function startQdevice(world: World, host: Host, start: QdeviceStart): voi
 			after(world, ASK_AGAIN_MS, attach);
 		} else {
 			process = createProcess({
-				...{world, host, start, corosync},
+				world,
+				host,
+				start,
+				corosync,
 				isFrozen: () => frozen,
 				// It cannot live without the corosync that it has registered with (qdevice-votequorum.c, its dispatch).
 				corosyncGone: () => {

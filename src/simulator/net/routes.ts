@@ -80,7 +80,9 @@ export function createRouter(net: LayerTwo): Router {
 		multicast: start => known(`${start.key} multicast`, () => toGroup(net, start)),
 		neighbour: (from, to) =>
 			acrossLayerTwo(net, from, {
-				...{target: to, around: BARE, last: arrival(to)},
+				target: to,
+				around: BARE,
+				last: arrival(to),
 				flow: flowOf(from.device, to.key),
 			}),
 		groupDomain: start =>

@@ -102,7 +102,8 @@ function probeNames({world: {network, hosts}}: ProbeContext): ProbeResult {
 	return {
 		kind: 'names',
 		answers: network.names.map(({at, name, address}) => ({
-			...{at, name},
+			at,
+			name,
 			address: hosts.get(at)?.device.powered === true ? address : null,
 		})),
 	};

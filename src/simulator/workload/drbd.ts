@@ -96,7 +96,9 @@ function run(process: Process, part: DrbdPart, alone: Metadata): Machine {
 			sees: [],
 			triedMs: -Infinity,
 		},
-		...{askedMs: null, waitingSinceMs: null, alone: alone.get(end.device) ?? new Set()},
+		askedMs: null,
+		waitingSinceMs: null,
+		alone: alone.get(end.device) ?? new Set(),
 	}));
 	const isOwn = ({end}: Peer): boolean => end.device === part.own.device;
 	const node: Node = {
@@ -104,7 +106,10 @@ function run(process: Process, part: DrbdPart, alone: Metadata): Machine {
 		process,
 		peers: peers.filter(peer => !isOwn(peer)),
 		hasCopy: peers.some(peer => isOwn(peer) && peer.hasCopy),
-		...{hasQuorum: false, isSuspended: false, splitSinceMs: null, said: ''},
+		hasQuorum: false,
+		isSuspended: false,
+		splitSinceMs: null,
+		said: '',
 	};
 	const beat = (): void => {
 		process.timers.arm('beat', WRITE_INTERVAL_MS, beat);
@@ -143,7 +148,9 @@ function send(node: Node, peer: Peer, kind: Message['kind']): void {
 	const {process, own} = node;
 	const isHello = kind === 'connect' || kind === 'welcome';
 	const message: Message = {
-		...{kind, from: own.device, to: peer.end.device},
+		kind,
+		from: own.device,
+		to: peer.end.device,
 		sees: connected(node).map(({end}) => end.device),
 		...(isHello && {alone: [...peer.alone]}),
 	};

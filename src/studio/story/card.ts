@@ -28,7 +28,10 @@ export function deviceCard(network: Network, device: Device, now: Now): Card {
 	const {moment, resetting} = now.scene;
 	const kind = kindWord(device);
 	const card: MakeCard = (tone, word, spoken = word) => ({
-		...{tone, word, name: `${kind} ${device.id}: ${spoken}`, resetInMs: null},
+		tone,
+		word,
+		name: `${kind} ${device.id}: ${spoken}`,
+		resetInMs: null,
 	});
 	const power = moment.devices[network.devices.indexOf(device)] ?? 'running';
 	if (power === 'down') {

@@ -1,4 +1,5 @@
 /** How much Ceph can store when copies have to lie apart: space on a large host is useless without space on enough others. */
+import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {Network} from '../../network/network.types.ts';
@@ -62,5 +63,3 @@ function storable(
 		sum(hosts.map(({host, copiesMax}) => Math.min(sizeOf(host), copiesMax * dataBytes)));
 	return sum(places.map(place => Math.min(place.copiesMax * dataBytes, onHosts(place))));
 }
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);

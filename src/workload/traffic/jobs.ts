@@ -4,7 +4,7 @@
  */
 import {groupBy} from '../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../core/ids.ts';
-import {maxOf} from '../../core/lists.ts';
+import {maxOf, sum} from '../../core/lists.ts';
 import type {Network} from '../../network/network.types.ts';
 import {distinctServers} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
@@ -211,5 +211,3 @@ function evenly(flows: readonly Flow[], bytes: number): readonly Transfer[] {
 
 const diskBytesOf = (guests: readonly Service[]): number =>
 	sum(guests.map(({diskBytes}) => diskBytes));
-
-const sum = (numbers: readonly number[]): number => numbers.reduce((all, one) => all + one, 0);

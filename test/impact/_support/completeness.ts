@@ -22,8 +22,10 @@ import {
 
 /** Where a design is really better off without the part. */
 const TRUE_GAINS: Readonly<Record<string, (shape: Infrastructure) => boolean>> = {
-	// The only cable between two switches can split the LAN, and then both firewalls hold the gateway's address.
-	'the second switch': ({trunks, firewalls}) => trunks === 1 && firewalls === 2,
+	// The only cable between two switches can split the LAN. Then both firewalls hold the gateway's address. And a home lab has to
+	// survive the loss of any cable, but not that of a switch.
+	'the second switch': ({trunks, firewalls, purpose}) =>
+		trunks === 1 && (firewalls === 2 || purpose === 'home'),
 	// With a second link, a node that loses the LAN keeps quorum. It is not fenced, so its guests stay where nobody reaches them.
 	'the switch of the second link': ({hasHa}) => hasHa,
 };

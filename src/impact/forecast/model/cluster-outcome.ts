@@ -37,10 +37,6 @@ export function outcomeOf(verdict: Verdict): ClusterOutcome {
 	return CLUSTER_OUTCOMES[verdict & 7] ?? 'lost';
 }
 
-export function membersWithoutQuorum(verdict: Verdict): number {
-	return verdict >>> 3;
-}
-
 export type Judge = {
 	readonly ballot: Ballot;
 	/** Memory of its own, so that judging makes no garbage. */

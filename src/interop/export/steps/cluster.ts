@@ -18,7 +18,9 @@ export function clusterStep({network, lab}: ExportContext): Step | null {
 	return {
 		title: 'Cluster',
 		files: members.map(device => ({
-			...{device, path: '/etc/corosync/corosync.conf', text},
+			device,
+			path: '/etc/corosync/corosync.conf',
+			text,
 			...(!isProxmox && {set: 'corosync'}),
 		})),
 		packages: when(!isProxmox, {

@@ -1,0 +1,27 @@
+/** The report's one script. The page can be read without it. `npm run generate` bundles it into ../page/script.ts. */
+import {addPictureControls} from './picture.ts';
+import {addPlayer} from './player.ts';
+
+/** A link to folded evidence unfolds it. */
+function unfold(hash: string): void {
+	let part = document.getElementById(hash.slice(1));
+	for (; part !== null; part = part.parentElement) {
+		if (part instanceof HTMLDetailsElement) {
+			part.open = true;
+		}
+	}
+}
+
+addEventListener('click', ({target}) => {
+	unfold((target instanceof Element ? target.closest('a')?.hash : undefined) ?? '');
+});
+unfold(location.hash);
+
+const picture = document.getElementById('plan');
+if (picture !== null) {
+	addPictureControls(picture);
+}
+const replay = document.getElementById('replay');
+if (replay !== null) {
+	addPlayer(replay);
+}
