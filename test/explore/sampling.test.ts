@@ -13,8 +13,9 @@ import {networkOf} from '../_support/networks.ts';
 
 const OPTIONS: SearchOptions = {depth: 2, simulate: 'timed', schedules: 0, seed: 1};
 
-function searchOf(nodes: number, options = OPTIONS) {
-	const network = networkOf(companyDesign(nodes, nodes));
+/** Of a design, or of the company's with so many nodes. */
+function searchOf(design: number | string, options = OPTIONS) {
+	const network = networkOf(typeof design === 'string' ? design : companyDesign(design, design));
 	const plan = planSearch(network, options);
 	if (plan === null) {
 		throw new Error('The design has a cluster.');
@@ -110,13 +111,28 @@ test('samples that match their forecast leave the others forecast, and the resul
 
 test('a sample that is worse than its forecast in any way has its whole group simulated', t => {
 	const {sample = [], others = []} = ten.groupOf(...HARMLESS) ?? {};
-	const expected = others.flatMap(pair => [pair, pair.toReversed()]);
+	const expected = [sample, ...others].flatMap(pair => [pair, pair.toReversed()]);
 	for (const change of [{outcome: 'reduced'}, {overlapMs: 5}, {storesLost: ['ceph']}]) {
 		t.deepEqual(
 			followUpTasks(answered(ten, sample, change)),
 			expected.map(elements => ({kind: 'failures', elements})),
 		);
 	}
+});
+
+test('only a harmless sample of a design without memory runs in one order', t => {
+	const ordersOf = ({plan, groupOf}: typeof six, ids: readonly string[]): number => {
+		const {sample = []} = groupOf(...ids) ?? {};
+		const keys = [sample, sample.toReversed()].map(elements => keyOf({kind: 'failures', elements}));
+		return plan.tasks.filter(task => keys.includes(keyOf(task))).length;
+	};
+	t.is(ordersOf(six, HARMLESS), 1);
+	t.is(ordersOf(six, CROSSED), 2);
+	const remembering = companyDesign(6, 6).replace(
+		'  corosync:\n',
+		'  corosync:\n    quorum: {wait_for_all: true}\n',
+	);
+	t.is(ordersOf(searchOf(remembering), HARMLESS), 2);
 });
 
 test('a sample that is better than its forecast never passes for the others of its group', t => {

@@ -31,20 +31,21 @@ export function meanTimeToEnd({rates, endingRates}: Chain): number {
 	if (endingRates.every(rate => rate === 0)) {
 		return Infinity;
 	}
-	const zero = math.bignumber(0);
-	const rows = rates.map((row, state) => {
-		const out = row.reduce(
-			(sum, rate, to) => (to === state ? sum : sum.plus(rate)),
-			math.bignumber(endingRates[state] ?? 0),
-		);
-		return row.map((rate, to) =>
-			to === state ? out : rate === 0 ? zero : math.bignumber(rate).negated(),
-		);
-	});
-	const factors = math.slu(math.sparse(rows), ORDER_BY_SUM, PIVOT_THRESHOLD);
+	const matrix = math.sparse([[math.bignumber(0)]]).resize([rates.length, rates.length], 0);
+	for (const [state, row] of rates.entries()) {
+		let out = math.bignumber(endingRates[state] ?? 0);
+		for (const [to, rate] of row.entries()) {
+			if (to !== state && rate !== 0) {
+				out = out.plus(rate);
+				matrix.set([state, to], math.bignumber(rate).negated());
+			}
+		}
+		matrix.set([state, state], out);
+	}
+	const factors = math.slu(matrix, ORDER_BY_SUM, PIVOT_THRESHOLD);
 	const times = math.lusolve(
 		factors,
-		rows.map(() => math.bignumber(1)),
+		rates.map(() => math.bignumber(1)),
 	);
 	return math.number(times.get([0, 0]) as BigNumber);
 }

@@ -77,6 +77,7 @@ export function planSearch(
 				];
 	const groups = simulate === 'timed' ? groupCases({...asking, workload}, cases) : [];
 	const deferred = new Set(groups.flatMap(({others}) => others));
+	const inOneOrder = new Set(groups.filter(group => group.isOneOrder).map(({sample}) => sample));
 	return {
 		elements,
 		forecast,
@@ -89,6 +90,7 @@ export function planSearch(
 			...tasksOf(
 				asking,
 				cases.filter(failing => !deferred.has(failing)),
+				inOneOrder,
 			),
 			...Array.from({length: schedules}, (_, number) => ({kind: 'schedule' as const, number})),
 		],
@@ -105,8 +107,11 @@ function setCount(count: number, depth: Depth): number {
 export function tasksOf(
 	asking: Pick<Asking, 'network' | 'elements' | 'forecast'>,
 	cases: readonly (readonly number[])[],
+	inOneOrder: ReadonlySet<readonly number[]> = new Set(),
 ): readonly Task[] {
-	const failures = cases.flatMap(set => (set.length < 2 ? [set] : [set, set.toReversed()]));
+	const failures = cases.flatMap(set =>
+		set.length < 2 || inOneOrder.has(set) ? [set] : [set, set.toReversed()],
+	);
 	return [
 		...failures.map(elements => ({kind: 'failures' as const, elements})),
 		...servicesAsked(asking, failures).map(elements => ({kind: 'services' as const, elements})),

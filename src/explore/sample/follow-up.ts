@@ -18,7 +18,9 @@ export function followUpTasks(request: VerdictRequest): readonly Task[] {
 	const tasksFor = (wanted: SampleResult): readonly Task[] =>
 		tasksOf(
 			{...plan, network},
-			compared.flatMap(({group, result}) => (result === wanted ? group.others : [])),
+			compared
+				.filter(({result}) => result === wanted)
+				.flatMap(({group}) => (group.isOneOrder ? [group.sample, ...group.others] : group.others)),
 		);
 	const improving = tasksFor('better');
 	return [...tasksFor('worse'), ...(improving.length <= IMPROVING_RUNS_MAX ? improving : [])];

@@ -6,6 +6,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {type Bits, hasBit, isSame} from '../../impact/forecast/bits.ts';
 import {outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
 import type {Network} from '../../network/network.types.ts';
+import {whyTimed} from '../cases/timed.ts';
 import type {Exploration} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {similarityOf} from './similarity.ts';
@@ -14,7 +15,12 @@ import type {Failure} from '../../impact/catalogue/failure.types.ts';
 /** Numbers of elements, ascending. */
 type Case = readonly number[];
 
-export type CaseGroup = {readonly sample: Case; readonly others: readonly Case[]};
+export type CaseGroup = {
+	readonly sample: Case;
+	readonly others: readonly Case[];
+	/** The sample is a pair that is simulated in one order at first: the forecast sees no harm, and nothing in the design remembers. */
+	readonly isOneOrder: boolean;
+};
 
 export type GroupRequest = {
 	readonly network: Network;
@@ -46,6 +52,7 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 	}
 	const {keyOf, areNeighbours, rolesAt} = similarityOf(network, elements);
 	const lossesOf = lossWords(request.workload);
+	const hasMemory = whyTimed(network, [], 'whole') !== null;
 	const groups = groupBy(sampled, failing => {
 		const {verdict, troubles} = forecastOfCase(request, failing);
 		// Two nodes that lose only each other stop the token only if it passes between them.
@@ -56,7 +63,13 @@ export function groupCases(request: GroupRequest, cases: readonly Case[]): reado
 		.filter(({length}) => length > 1)
 		.map(group => {
 			const sample = group.reduce((most, next) => (rolesAt(next) > rolesAt(most) ? next : most));
-			return {sample, others: group.filter(failing => failing !== sample)};
+			const {verdict, troubles} = forecastOfCase(request, sample);
+			const isHarmless = outcomeOf(verdict) === 'whole' && lossesOf(troubles) === '';
+			return {
+				sample,
+				others: group.filter(failing => failing !== sample),
+				isOneOrder: sample.length === 2 && isHarmless && !hasMemory,
+			};
 		});
 }
 
