@@ -49,7 +49,7 @@ export async function runInLabs(
 	first: Engine,
 	{work: planned, labs, freshEngine, hasRoom}: LabsRequest,
 ): Promise<RanInLabs> {
-	const {plans, network, signal, onBroken} = planned;
+	const {plans, network} = planned;
 	const open = longestFirst(plans.filter(plan => !measuresRoundTrips(plan)));
 	const count = Math.min(labs, Math.floor(runnableCount(open) / 2));
 	const work = withShareDone(planned, Math.max(1, count));
@@ -58,18 +58,7 @@ export async function runInLabs(
 	}
 	const runs: ScenarioRun[] = [];
 	const failure = new AbortController();
-	const shared: PlannedWork = {
-		...work,
-		signal: AbortSignal.any([failure.signal, ...(signal ? [signal] : [])]),
-		onRun: run => {
-			runs.push(run);
-			work.onRun?.(run);
-		},
-		onBroken: async ({runs: here, why}) => {
-			const known = new Set(runs.map(({id}) => id));
-			await onBroken?.({runs: [...runs, ...here.filter(({id}) => !known.has(id))], why});
-		},
-	};
+	const shared = collectingIn(runs, work, failure.signal);
 	const others: Promise<Ran>[] = [];
 	let isMeasuring = true;
 	const runLab = async (engine: Engine, queue: AsyncIterable<PlannedRun>): Promise<Ran> => {
@@ -126,6 +115,23 @@ export async function runInLabs(
 		isWorthAgain: runs
 			.filter(({tags}) => tags.includes('steady'))
 			.every(run => distrustOf(network, run) === null),
+	};
+}
+
+/** The work as each lab gets it: its runs join those of all labs, and it ends when another lab fails. */
+function collectingIn(runs: ScenarioRun[], work: PlannedWork, failed: AbortSignal): PlannedWork {
+	const {signal, onRun, onBroken} = work;
+	return {
+		...work,
+		signal: AbortSignal.any([failed, ...(signal ? [signal] : [])]),
+		onRun: run => {
+			runs.push(run);
+			onRun?.(run);
+		},
+		onBroken: async ({runs: here, why}) => {
+			const known = new Set(runs.map(({id}) => id));
+			await onBroken?.({runs: [...runs, ...here.filter(({id}) => !known.has(id))], why});
+		},
 	};
 }
 

@@ -59,11 +59,11 @@ export function harmsOf(result: Result): readonly Harm[] {
 export function harmsByScenario(result: Result): readonly Harm[] {
 	const groups = groupBy(harmsOf(result), ({kind, title}) => `${kind} ${title}`);
 	return [...groups.values()].flatMap(harms => {
-		const [worst, twin] = harms;
-		if (harms.length !== 2 || worst === undefined || worst.evidence === twin?.evidence) {
+		const [worst, twin, third] = harms;
+		if (!worst || !twin || third || worst.evidence === twin.evidence) {
 			return harms;
 		}
-		const also = `${capital(twin?.evidence ?? '')}: ${twin?.text ?? ''}.`;
+		const also = `${capital(twin.evidence)}: ${twin.text}.`;
 		return {...worst, background: `${also} ${worst.background}`.trim()};
 	});
 }

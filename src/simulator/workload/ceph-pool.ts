@@ -184,10 +184,6 @@ function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 		paths = null;
 	});
 	return () => {
-		const isUnchanged = world.journal.history().length === seen && version === world.fabric.version;
-		if (isUnchanged && paths !== null && around !== null) {
-			return around;
-		}
 		const news = world.journal.history().slice(seen);
 		seen += news.length;
 		for (const event of news) {
