@@ -88,7 +88,11 @@ export async function runInLabs(
 	/** For the other lab of this number, from 1. Whenever the newest takes a scenario, one more lab may join. */
 	const queueOf = (number: number): AsyncIterable<PlannedRun> =>
 		takenFrom(open, () => {
-			adding = number < count - 1 ? adding.then(() => addIfRoom(number)) : adding;
+			if (number < count - 1) {
+				adding = adding
+					.then(() => addIfRoom(number))
+					.catch((error: unknown) => failure.abort(error));
+			}
 		});
 	const measured = turn();
 	const queues = queuesOf(plans, {open, measured, second: queueOf(1)});

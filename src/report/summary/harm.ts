@@ -60,7 +60,7 @@ export function harmsByScenario(result: Result): readonly Harm[] {
 	const groups = groupBy(harmsOf(result), ({kind, title}) => `${kind} ${title}`);
 	return [...groups.values()].flatMap(harms => {
 		const [worst, twin, third] = harms;
-		if (!worst || !twin || third || worst.evidence === twin.evidence) {
+		if (twin === undefined || third !== undefined || worst.evidence === twin.evidence) {
 			return harms;
 		}
 		const also = `${capital(twin.evidence)}: ${twin.text}.`;
