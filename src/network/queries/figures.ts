@@ -1,5 +1,6 @@
 /** What a path does to packets: delay, jitter, loss, rate and MTU, from the settings of every cable that it crosses. */
 import type {CableId} from '../../core/ids.ts';
+import {minOf} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {Impairment, Network, PortRef} from '../network.types.ts';
 import {paddingOf, wholeBytesMax} from '../padding.ts';
@@ -29,12 +30,12 @@ const knownFigures = onceEach((network: Network) =>
 
 function figuresOf(network: Network, path: Path): PathFigures {
 	const lines = cablesOf(network, path);
-	const rates = lines.flatMap(({rateBps}) => rateBps ?? []);
+	const rateBps = minOf(lines.map(line => line.rateBps ?? Infinity));
 	return {
 		oneWayDelayMs: sum([...lines.map(line => line.oneWayDelayMs), ...relayDelays(network, path)]),
 		jitterMs: sum(lines.map(line => line.jitterMs)),
 		lossRatio: 1 - lines.reduce((arriving, line) => arriving * (1 - longRunLoss(line)), 1),
-		rateBps: rates.length === 0 ? null : Math.min(...rates),
+		rateBps: rateBps === Infinity ? null : rateBps,
 		mtuBytes: pathMtuBytes(network, path),
 	};
 }
@@ -51,19 +52,24 @@ function longRunLoss({lossRatio, burstLoss}: Impairment): number {
 
 /** The settings of every cable in the direction of travel, those beneath tunnels included. */
 function cablesOf(network: Network, path: Path): readonly Impairment[] {
-	return path.steps.flatMap(step =>
-		step.kind === 'cable'
-			? [cableOf(network, step.cable).impairment[step.direction]]
-			: cablesOf(network, step.path),
-	);
+	const lines: Impairment[] = [];
+	for (const step of path.steps) {
+		if (step.kind === 'cable') {
+			lines.push(cableOf(network, step.cable).impairment[step.direction]);
+		} else {
+			lines.push(...cablesOf(network, step.path));
+		}
+	}
+	return lines;
 }
 
 function relayDelays(network: Network, {steps}: Path): readonly number[] {
-	return steps.flatMap(step =>
-		step.kind === 'cable'
-			? []
-			: [overlayOf(network, step.overlay).relayDelayMs, ...relayDelays(network, step.path)],
-	);
+	return steps
+		.filter(step => step.kind === 'tunnel')
+		.flatMap(({overlay, path}) => [
+			overlayOf(network, overlay).relayDelayMs,
+			...relayDelays(network, path),
+		]);
 }
 
 function pathMtuBytes(network: Network, path: Path): number {

@@ -1,4 +1,5 @@
-/** Views are made once for the whole network and once for the removal that is asked about at present. */
+/** Views are kept for the whole network, for the removal that is asked about at present, and for a few that concern all servers. */
+import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../network.types.ts';
 import {findPath} from './find-path.ts';
 import {lookupOf} from './lookup.ts';
@@ -11,22 +12,58 @@ import type {View} from './view.types.ts';
  * Whoever tries thousands of removals asks everything about one before the next, and a memory for each would cost more
  * to collect than it saves.
  */
-const VIEWS = new WeakMap<Network, {readonly whole: View; last: View}>();
+const VIEWS = new WeakMap<Network, Views>();
+
+type Views = {
+	readonly whole: View;
+	last: {readonly removal: Removal; readonly view: View};
+	/** By `coreKey`. Several checks ask about each, and search the paths of all pairs in it. */
+	readonly core: Map<string, View>;
+};
+
+/** Two switches and two cables between them; with 128 servers, a view holds some 30 MB. */
+const CORE_VIEWS_MAX = 4;
 
 export function viewOf(network: Network, removal: Removal): View {
 	let views = VIEWS.get(network);
 	if (views === undefined) {
 		const whole = settledView(network, NOTHING_REMOVED);
-		views = {whole, last: whole};
+		views = {whole, last: {removal: NOTHING_REMOVED, view: whole}, core: new Map()};
 		VIEWS.set(network, views);
 	}
 	if (removal === NOTHING_REMOVED) {
 		return views.whole;
 	}
 	if (views.last.removal !== removal) {
-		views.last = settledView(network, removal);
+		views.last = {removal, view: keptView(network, removal, views.core)};
 	}
-	return views.last;
+	return views.last.view;
+}
+
+function keptView(network: Network, removal: Removal, kept: Views['core']): View {
+	const key = coreKey(network, removal);
+	const view = (key === null ? undefined : kept.get(key)) ?? settledView(network, removal);
+	if (key !== null && kept.size < CORE_VIEWS_MAX) {
+		kept.set(key, view);
+	}
+	return view;
+}
+
+/** Names the loss of one switch, or of one cable between switches; `null` for any other removal. */
+function coreKey(network: Network, removal: Removal): string | null {
+	const {devices, cables, ...others} = removal;
+	if (devices.size + cables.size !== 1 || Object.values(others).some(({size}) => size > 0)) {
+		return null;
+	}
+	const lookup = lookupOf(network);
+	const isSwitch = (id: DeviceId): boolean => lookup.devices.get(id)?.kind === 'switch';
+	const [device] = devices;
+	if (device !== undefined) {
+		return isSwitch(device) ? `device ${device}` : null;
+	}
+	const [cable] = [...cables].map(id => lookup.cables.get(id));
+	const isTrunk = cable !== undefined && isSwitch(cable.a.device) && isSwitch(cable.b.device);
+	return isTrunk ? `cable ${cable.id}` : null;
 }
 
 /**

@@ -72,6 +72,7 @@ const lanesIn = onceEach((view: View): readonly Lane[] => {
 			bonds: new Map(rotated),
 			paths: new Map(),
 			floods: new Map(),
+			searchedFrom: new Set(),
 			pathOf: question => findPath(own, question),
 		};
 		return laneIn(own, lane);

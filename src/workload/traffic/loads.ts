@@ -34,13 +34,14 @@ export const loadsOf = onceEach((network: Network): readonly Load[] => {
 function variantsOf(kind: Load['kind'], flows: readonly Flow[]): readonly Load[] {
 	const emptied = flows.find(flow => flow.kind === 'migration')?.from.device;
 	const all = flows.filter(flow => flow.kind !== 'migration' || flow.from.device === emptied);
-	const single = [...new Set(flows.map(({from}) => from.device))].map(node => ({
-		kind,
-		node,
-		flows: flows.filter(
-			flow => flow.from.device === node || (flow.to.device === node && flow.kind !== 'migration'),
-		),
-	}));
+	const byNode = new Map(flows.map(({from}): [DeviceId, Flow[]] => [from.device, []]));
+	for (const flow of flows) {
+		byNode.get(flow.from.device)?.push(flow);
+		if (flow.kind !== 'migration' && flow.to.device !== flow.from.device) {
+			byNode.get(flow.to.device)?.push(flow);
+		}
+	}
+	const single = [...byNode].map(([node, own]) => ({kind, node, flows: own}));
 	return kind === 'migration' || all.length === 0
 		? single
 		: [{kind, node: null, flows: all}, ...single];

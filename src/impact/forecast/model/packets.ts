@@ -80,16 +80,18 @@ export function trafficAmong(network: Network, ends: readonly StackEnd[]): Traff
 
 /** Routing tables and ARP decide which ports packets leave and arrive by, whatever has failed. */
 function portsUsed(network: Network, ends: readonly StackEnd[]): readonly PortRef[] {
-	const legs = ends.flatMap(from =>
-		ends.flatMap(({device, address}) =>
-			device === from.device ? [] : courseOf(network, questionFrom(network, from, address)).legs,
-		),
-	);
-	const ports = legs.flatMap(({from, route, target, address}) => {
-		const out = {device: from, port: route.port.name};
-		return [out, target, answeringPort(network, out, {owner: target, address})];
-	});
-	return [...new Map([...ends, ...ports].map(port => [portKey(port), port])).values()];
+	const used = new Map<string, PortRef>(ends.map(end => [portKey(end), end]));
+	for (const start of ends) {
+		for (const end of ends.filter(({device}) => device !== start.device)) {
+			const {legs} = courseOf(network, questionFrom(network, start, end.address));
+			for (const {from, route, target, address} of legs) {
+				const out = {device: from, port: route.port.name};
+				const answering = answeringPort(network, out, {owner: target, address});
+				[out, target, answering].forEach(port => used.set(portKey(port), port));
+			}
+		}
+	}
+	return [...used.values()];
 }
 
 function cablesBeneath(network: Network, ref: PortRef): readonly CableId[] {
