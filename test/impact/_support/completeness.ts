@@ -21,11 +21,16 @@ import {
 } from '../../_support/realistic/infrastructure.ts';
 
 /** Where a design is really better off without the part. */
-const TRUE_GAINS: Readonly<Record<string, (shape: Infrastructure) => boolean>> = {
-	// The only cable between two switches can split the LAN. Then both firewalls hold the gateway's address. And a home lab has to
-	// survive the loss of any cable, but not that of a switch.
-	'the second switch': ({trunks, firewalls, purpose}) =>
-		trunks === 1 && (firewalls === 2 || purpose === 'home'),
+const TRUE_GAINS: Readonly<
+	Record<string, (shape: Infrastructure, rows: readonly Row[]) => boolean>
+> = {
+	// The only cable between two switches can split the LAN. Then both firewalls hold the gateway's address. Or it stops guests of
+	// a home lab, which has to survive the loss of any cable, but not that of a switch.
+	'the second switch': ({trunks, firewalls, purpose}, rows) =>
+		trunks === 1 &&
+		(firewalls === 2 ||
+			(purpose === 'home' &&
+				rows.some(({id, status}) => id === 'cable:trunk1' && status === 'violated'))),
 	// With a second link, a node that loses the LAN keeps quorum. It is not fenced, so its guests stay where nobody reaches them.
 	'the switch of the second link': ({hasHa}) => hasHa,
 };
@@ -36,7 +41,7 @@ export async function gapsIn(shape: Infrastructure, seed: number): Promise<reado
 	const network = networkOf(text);
 	const proof = await proveNetwork(network, 1);
 	const lesser = [...withOnePartLess(shape)]
-		.filter(([part]) => TRUE_GAINS[part]?.(shape) !== true)
+		.filter(([part]) => TRUE_GAINS[part]?.(shape, proof.consequences) !== true)
 		.map(([part, less]) => ({
 			part,
 			text: infrastructureDesign(less),
