@@ -110,6 +110,9 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 	const {kind, evidence} = engine;
 	const simulated =
 		kind === 'docker' && scenarios === undefined ? await fillIn(engine, work, {seed, workers}) : [];
+	// A capture is of one lab.
+	const labsMax = captures.length > 0 ? 1 : labs;
+	const freshEngine = (): Promise<Engine> => engineWith(seed);
 	const ran =
 		kind === 'simulator'
 			? {
@@ -123,17 +126,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 						triesOtherSeeds: scenarios === undefined,
 					})),
 				}
-			: // A capture is of one lab.
-				await measure(
-					engine,
-					{
-						work,
-						labs: captures.length > 0 ? 1 : labs,
-						freshEngine: () => engineWith(seed),
-						hasRoom,
-					},
-					retryBusy,
-				);
+			: await measure(engine, {work, labs: labsMax, freshEngine, hasRoom}, retryBusy);
 	const concluded = conclude({
 		design,
 		runs: [...ran.runs.map(run => withReplay(run, design.file, kind)), ...simulated],

@@ -27,15 +27,7 @@ export function startPacemaker(world: World, host: Host, context: Context): void
 	let isFrozen = false;
 	const timers = createTimers<'round'>(world, () => isFrozen);
 	const node = nodeOf(world, host, context);
-	const controller: Controller = {
-		node,
-		fences: fencing.agent !== null,
-		withoutQuorum: fencing.withoutQuorum,
-		fencing: new Set(),
-		startedMs: world.nowMs,
-		seen: '',
-		seenSinceMs: world.nowMs,
-	};
+	const controller = controllerOf(node, fencing, world.nowMs);
 	const reset = (): void => {
 		if (host.powerCycles === cycle && host.device.powered) {
 			resetHost(world, host, ha.beforePowerChanges);
@@ -123,6 +115,18 @@ function createGuard(
 			}
 			return isSuicide(isQuorate) || world.nowMs - fedMs >= SBD_SILENCE_MS + watchdogMs;
 		},
+	};
+}
+
+function controllerOf(node: PacemakerNode, fencing: Fencing, nowMs: number): Controller {
+	return {
+		node,
+		fences: fencing.agent !== null,
+		withoutQuorum: fencing.withoutQuorum,
+		fencing: new Set(),
+		startedMs: nowMs,
+		seen: '',
+		seenSinceMs: nowMs,
 	};
 }
 
