@@ -27,8 +27,8 @@ export type RanInLabs = Ran & {
 	readonly isWorthAgain: boolean;
 };
 
-/** With fewer scenarios open, the running labs are done before one more stands. */
-const WORTH_A_LAB = 4;
+/** For one more lab. It takes about as long to stand as a short scenario, so with fewer open the running labs end first. */
+const OPEN_SCENARIOS_MIN = 4;
 
 /** For minutes nothing happens in it but a keepalive that runs out. */
 const isIdle = ({tags, refusal}: PlannedRun): boolean => refusal === null && tags.includes('idle');
@@ -78,11 +78,13 @@ export async function runInLabs(
 		others.push(freshEngine().then(engine => runLab(engine, queue)));
 	};
 	let adding = Promise.resolve();
-	const addIfRoom = async (asked: number): Promise<void> => {
+	const addIfRoom = async (otherCount: number): Promise<void> => {
 		const isWanted = (): boolean =>
-			others.length === asked && runnableCount(open) >= WORTH_A_LAB && !failure.signal.aborted;
-		if (isWanted() && (await hasRoom?.(asked + 1)) === true && isWanted()) {
-			startLab(queueOf(asked + 1));
+			others.length === otherCount &&
+			runnableCount(open) >= OPEN_SCENARIOS_MIN &&
+			!failure.signal.aborted;
+		if (isWanted() && (await hasRoom?.(otherCount + 1)) === true && isWanted()) {
+			startLab(queueOf(otherCount + 1));
 		}
 	};
 	/** For the other lab of this number, from 1. Whenever the newest takes a scenario, one more lab may join. */
@@ -144,7 +146,7 @@ type Queues = {
 	readonly idle: {readonly queue: AsyncGenerator<PlannedRun>; readonly begun: Turn} | null;
 };
 
-type Sharing = {
+type SharedPlans = {
 	readonly open: PlannedRun[];
 	readonly measured: Turn;
 	/** What the second lab takes of the open ones. */
@@ -152,7 +154,7 @@ type Sharing = {
 };
 
 /** Figures are measured while nothing else is built up or run, but for a lab that waits. */
-function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: Sharing): Queues {
+function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: SharedPlans): Queues {
 	const index = open.findIndex(isIdle);
 	const [idle] = index === -1 ? [] : open.splice(index, 1);
 	const begun = turn();

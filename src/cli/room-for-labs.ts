@@ -9,7 +9,7 @@ const CONTAINERS_PER_CORE = 12;
 
 const SAMPLE_MS = 3000;
 
-/** The labs' daemons run at real-time priority: on full processors they starve everything else, and more labs are slower than fewer. */
+/** Chosen, not measured. The labs' daemons run at real-time priority, so on full processors more labs are slower than fewer. */
 const BUSY_RATIO_MAX = 0.85;
 
 /** At most; labs mostly idle, but each takes the processor while a cluster forms. */

@@ -12,6 +12,9 @@ import {expectedAfter} from './_support/reference.ts';
 import {randomNetwork} from './_support/random-design.ts';
 import {failuresOf} from '../../src/impact/catalogue/failures.ts';
 
+/** A verdict has its outcome in the lowest three bits. */
+const membersWithoutQuorum = (verdict: number): number => verdict >>> 3;
+
 function modelOf(network: Network): StaticModel {
 	const model = compileStatic(network, failuresOf(network));
 	if (model === null) {
@@ -62,7 +65,7 @@ test('bits and packets agree about random failures of random networks', t => {
 					throw new Error(`${title}: stores ${troubles.join()}, not ${expectedTroubles.join()}`);
 				}
 				troublesSeen.add(troubles.join());
-				const found = {outcome: outcomeOf(verdict), withoutQuorum: verdict >>> 3};
+				const found = {outcome: outcomeOf(verdict), withoutQuorum: membersWithoutQuorum(verdict)};
 				if (found.outcome !== expected.outcome || found.withoutQuorum !== expected.withoutQuorum) {
 					throw new Error(`${title}: ${JSON.stringify(found)}, not ${JSON.stringify(expected)}`);
 				}

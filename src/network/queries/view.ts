@@ -21,7 +21,7 @@ type Views = {
 	readonly core: Map<string, View>;
 };
 
-/** Two switches and two cables between them; with 128 servers, a view holds some 30 MB. */
+/** Two switches and two cables between them. A view grows with the square of the servers. */
 const CORE_VIEWS_MAX = 4;
 
 export function viewOf(network: Network, removal: Removal): View {
