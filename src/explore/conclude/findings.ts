@@ -290,7 +290,7 @@ function notesOf({network, options, plan}: FindingsRequest, isSampled: boolean):
 	if (options.simulate === 'timed') {
 		notes.push(
 			isSampled
-				? 'Pairs whose outcome votes and cables decide alone are forecast. Of the others, and of the cables of a large design, one of each group of similar cases is simulated, and the whole group if that one is worse than its forecast.'
+				? 'Pairs whose outcome votes and cables decide alone are forecast. Of the others, and of the cables of a large design, one of each group of similar cases is simulated, and the whole group if that one is worse than its forecast. A sampled pair may have run in one order only.'
 				: 'Pairs whose outcome votes and cables decide alone are forecast; all others are simulated, in both orders.',
 		);
 	}
