@@ -77,25 +77,9 @@ export async function runInLabs(
 	const startLab = (queue: AsyncIterable<PlannedRun>): void => {
 		others.push(freshEngine().then(engine => runLab(engine, queue)));
 	};
-	let adding = Promise.resolve();
-	const addIfRoom = async (otherCount: number): Promise<void> => {
-		const isWanted = (): boolean =>
-			others.length === otherCount &&
-			runnableCount(open) >= OPEN_SCENARIOS_MIN &&
-			!failure.signal.aborted;
-		if (isWanted() && (await hasRoom?.(otherCount + 1)) === true && isWanted()) {
-			startLab(queueOf(otherCount + 1));
-		}
-	};
-	/** For the other lab of this number, from 1. Whenever the newest takes a scenario, one more lab may join. */
-	const queueOf = (number: number): AsyncIterable<PlannedRun> =>
-		takenFrom(open, () => {
-			if (number < count - 1) {
-				adding = adding
-					.then(() => addIfRoom(number))
-					.catch((error: unknown) => failure.abort(error));
-			}
-		});
+	const fits = async (otherCount: number): Promise<boolean> =>
+		runnableCount(open) >= OPEN_SCENARIOS_MIN && (await hasRoom?.(otherCount + 1)) === true;
+	const {queueOf, added} = growing({open, others, count, failure, fits, startLab});
 	const measured = turn();
 	const queues = queuesOf(plans, {open, measured, second: queueOf(1)});
 	if (queues.idle !== null) {
@@ -110,7 +94,7 @@ export async function runInLabs(
 		}
 	});
 	const [ran] = await Promise.allSettled([runLab(first, own).finally(measured.come)]);
-	await adding;
+	await added();
 	const ended = [ran, ...(await Promise.allSettled(others))];
 	if (ran.status === 'rejected' || ended.some(({status}) => status === 'rejected')) {
 		throw failure.signal.reason;
@@ -122,6 +106,37 @@ export async function runInLabs(
 			.filter(({tags}) => tags.includes('steady'))
 			.every(run => distrustOf(network, run) === null),
 	};
+}
+
+type Growth = {
+	readonly open: PlannedRun[];
+	/** The labs beside the first. */
+	readonly others: readonly unknown[];
+	/** Of all labs, at most. */
+	readonly count: number;
+	readonly failure: AbortController;
+	readonly fits: (otherCount: number) => Promise<boolean>;
+	readonly startLab: (queue: AsyncIterable<PlannedRun>) => void;
+};
+
+/** Gives the queues of the other labs by their number, from 1. Whenever the newest takes a scenario, one more lab may join. */
+function growing({open, others, count, failure, fits, startLab}: Growth) {
+	let adding = Promise.resolve();
+	const addAfter = async (number: number): Promise<void> => {
+		const isNewest = (): boolean => others.length === number && !failure.signal.aborted;
+		if (isNewest() && (await fits(number)) && isNewest()) {
+			startLab(queueOf(number + 1));
+		}
+	};
+	const queueOf = (number: number): AsyncIterable<PlannedRun> =>
+		takenFrom(open, () => {
+			if (number < count - 1) {
+				adding = adding
+					.then(() => addAfter(number))
+					.catch((error: unknown) => failure.abort(error));
+			}
+		});
+	return {queueOf, added: (): Promise<void> => adding};
 }
 
 /** The work as each lab gets it: its runs join those of all labs, and it ends when another lab fails. */
