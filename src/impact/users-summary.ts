@@ -115,6 +115,9 @@ type Basis = {
 	readonly assumption: string | null;
 };
 
+export const NO_GUEST_NETWORK =
+	'The design has no guest network, so whether users reach the guests is not known.';
+
 export const basisOf = onceEach(findBasis);
 
 function findBasis(network: Network): Basis {
@@ -130,8 +133,7 @@ function findBasis(network: Network): Basis {
 	if (accesses.some(({basis}) => basis === 'unknown')) {
 		return {
 			basis: 'unknown',
-			assumption:
-				'The design has no guest network, so whether users reach the guests is not known.',
+			assumption: NO_GUEST_NETWORK,
 		};
 	}
 	if (unnamed.length === 0) {

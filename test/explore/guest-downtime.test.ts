@@ -1,6 +1,8 @@
 import test from 'ava';
 import {explore} from '../../src/app/index.ts';
 import {explorationText} from '../../src/cli/text/exploration.ts';
+import {companyDesign} from '../_support/company-design.ts';
+import {shippedText} from '../_support/networks.ts';
 import {drawInfrastructure, infrastructureDesign} from '../_support/realistic/infrastructure.ts';
 
 const MINUTES_A_YEAR = 365.25 * 24 * 60;
@@ -79,4 +81,15 @@ test('two unreliable lines cost the time in which both are down', async t => {
 	const {lower = 0, upper = 0} = guestDowntime?.minutesPerYear ?? {};
 	t.true(lower > MINUTES_A_YEAR * 0.01 * 0.01, String(lower));
 	t.true(upper < 2 * MINUTES_A_YEAR * 0.01 * 0.01, String(upper));
+});
+
+test('without a guest network, the verdict says so and nothing is ticked off as free of single points of failure', async t => {
+	const textOf = async (design: string): Promise<string> =>
+		explorationText(await forecast(design), {width: 200, colour: false, verbose: false});
+	const unknown = await textOf(companyDesign(5, 10));
+	t.regex(unknown.trim().split('\n\n')[0] ?? '', /has no guest network/);
+	t.regex(unknown, /\? No single point of failure found, but users’ paths were not checked/);
+	const known = await textOf(shippedText('gallery/company'));
+	t.notRegex(known, /has no guest network/);
+	t.regex(known, /✓ No single points of failure/);
 });

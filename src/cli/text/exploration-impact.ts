@@ -13,13 +13,20 @@ type WeakPoint = Exploration['weakPoints'][number];
 type Cut = Exploration['cutSets'][number];
 
 export function weakPointLines(
-	{weakPoints, baseline}: Exploration,
+	{weakPoints, baseline, guestDowntime}: Exploration,
 	brush: Brush,
 ): readonly string[] {
 	if (weakPoints.length === 0) {
-		return baseline.outcome === 'whole'
-			? marked('pass', 'No single points of failure.', brush)
-			: [];
+		if (baseline.outcome !== 'whole') {
+			return [];
+		}
+		return guestDowntime?.users === 'unknown'
+			? marked(
+					'unknown',
+					'No single point of failure found, but users’ paths were not checked.',
+					brush,
+				)
+			: marked('pass', 'No single points of failure.', brush);
 	}
 	const items = [...groupBy(weakPoints, point => costWords(point, false)).values()];
 	return listing(

@@ -2,6 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
+import {NO_GUEST_NETWORK} from '../../impact/users-summary.ts';
 import {named} from '../../outcome/words.ts';
 import {EVIDENCE_TAGS, VERDICT_TONES, VERDICT_WORDS} from '../../report/_words.ts';
 import {
@@ -87,6 +88,7 @@ function answerLines(exploration: Exploration, brush: Brush): readonly string[] 
 					`${VERDICT_WORDS[verdict]}${unsafe === null ? '' : ' for the required failures'} (the verdict of \`ringproof ${by}\`)`,
 				)),
 		...reasons.slice(0, verdict === 'ready' ? 0 : 1).flatMap(reason => hanging('', reason, brush)),
+		...(exploration.guestDowntime?.users === 'unknown' ? hanging('', NO_GUEST_NETWORK, brush) : []),
 		...(baseline.outcome === 'whole'
 			? []
 			: hanging('', `${baseline.reason} (${EVIDENCE_TAGS[baseline.evidence]})`, brush)),
