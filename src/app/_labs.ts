@@ -1,7 +1,7 @@
 /**
  * Live scenarios wait for timers most of their time, so that several labs fit on one machine:
  *
- *   lab 1        every scenario that measures round trips,      then whatever is open
+ *   lab 1        every scenario that runs alone,                then whatever is open
  *   lab 2        a scenario that only waits, if there is one,   then whatever is open
  *   labs 3 … n   one after the other, where the machine has room:    whatever is open
  */
@@ -33,6 +33,13 @@ const OPEN_SCENARIOS_MIN = 4;
 /** For minutes nothing happens in it but a keepalive that runs out. */
 const isIdle = ({tags, refusal}: PlannedRun): boolean => refusal === null && tags.includes('idle');
 
+/**
+ * While two nodes lose only each other, corosync can take every processor at real-time priority for many seconds. Ceph in a lab
+ * beside it then stops writing, which looks like a failure of that lab's scenario.
+ */
+const runsAlone = (plan: PlannedRun): boolean =>
+	measuresRoundTrips(plan) || plan.scenario === 'one-pair-apart';
+
 const runnableCount = (plans: readonly PlannedRun[]): number =>
 	plans.filter(({refusal}) => refusal === null).length;
 
@@ -50,7 +57,7 @@ export async function runInLabs(
 	{work: planned, labs, freshEngine, hasRoom}: LabsRequest,
 ): Promise<RanInLabs> {
 	const {plans, network} = planned;
-	const open = longestFirst(plans.filter(plan => !measuresRoundTrips(plan)));
+	const open = longestFirst(plans.filter(plan => !runsAlone(plan)));
 	const count = Math.min(labs, Math.floor(runnableCount(open) / 2));
 	const work = withShareDone(planned, Math.max(1, count));
 	if (count < 2) {
@@ -178,7 +185,7 @@ function queuesOf(plans: readonly PlannedRun[], {open, measured, second}: Shared
 			if (idle !== undefined) {
 				await begun.came;
 			}
-			yield* plans.filter(measuresRoundTrips);
+			yield* plans.filter(runsAlone);
 			measured.come();
 			startOthers();
 			yield* takenFrom(open);

@@ -131,3 +131,25 @@ for (const [answers, expected] of [
 		t.is(runs.length, many.length);
 	});
 }
+
+test('two nodes lose each other before a second lab starts', async t => {
+	const three = shippedNetwork('reference-three-node');
+	const events: string[] = [];
+	const make = (): Engine =>
+		createSimulator({network: three, seed: 1, onProgress: () => undefined});
+	await runInLabs(make(), {
+		work: {
+			network: three,
+			plans: planRuns(loadDefaultSuite(), {network: three, seed: 1}),
+			onProgress: () => undefined,
+			onRun: ({id, status}) => events.push(`${id} ${status}`),
+		},
+		labs: 2,
+		freshEngine: () => {
+			events.push('second lab');
+			return Promise.resolve(make());
+		},
+	});
+	t.true(events.slice(0, events.indexOf('second lab')).includes('one-pair-apart completed'));
+	t.true(events.includes('second lab'));
+});
