@@ -48,6 +48,7 @@ export function busySigns(
 		? [
 				...panelSigns(network, events),
 				...probeSigns(events),
+				...switchSigns(events),
 				...loadSigns(events),
 				...stallSigns(events),
 				...starvationSigns(events),
@@ -108,6 +109,13 @@ function loadSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 		: [];
 }
 
+/** The panel and the probes stay punctual while a switch waits for a processor. */
+function switchSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
+	return events.some(event => event.kind === 'note' && event.topic === 'real-time-lost')
+		? [sign('times', 'Open vSwitch had to give up its real-time scheduling')]
+		: [];
+}
+
 function probeSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 	const ratio = worst(events, 'probe-lateness', 'lateRatio');
 	return ratio > LATE_PROBES_RATIO_MAX
@@ -138,7 +146,7 @@ function stallSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 			];
 }
 
-/** Storage daemons, Pacemaker and Open vSwitch have no real time, so a host can starve them while corosync and the panel are punctual. */
+/** Storage daemons and Pacemaker have no real time, so a host can starve them while corosync and the panel are punctual. */
 function starvationSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 	const figure = (name: string): number => worst(events, 'machine-load', name);
 	const text = starvationOf({

@@ -64,3 +64,9 @@ test('The kernel’s monitor repeats itself, and only a new state is an event', 
 	t.is(read(line('listening'))?.happening.kind, 'bridge-port');
 	t.is(read('[2026-11-21T11:59:50.258704] 2: eth0: <UP> mtu 1500'), null);
 });
+
+test('It is noted when Open vSwitch gives up its real time', t => {
+	t.like(openVswitchReader(lan(2), deviceId('sw'))('rp-share: gave up real time'), {
+		happening: {kind: 'note', topic: 'real-time-lost', values: {node: 'sw'}},
+	});
+});

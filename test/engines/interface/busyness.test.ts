@@ -88,3 +88,11 @@ test('whatever happened while the host starved ordinary processes may be the hos
 	t.true(spoils({load: 3, stallMs: 2500}));
 	t.false(spoils({load: 6, stallMs: 200}), 'a host that is merely busy');
 });
+
+test('a switch that lost its real time spoils the round trips, although panel and probes are punctual', t => {
+	const signs = signsOf({...QUIET, 'real-time-lost': {node: 'sw1'}});
+	t.deepEqual(
+		signs.map(({spoils}) => spoils),
+		['times'],
+	);
+});

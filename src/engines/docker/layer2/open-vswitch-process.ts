@@ -22,6 +22,8 @@ const START_DATABASE: Words = [
 
 /** Debugging of `ofproto_dpif` is where the states of spanning tree ports are told. */
 const VSWITCHD: Words = [
+	// On a slow host, bulk traffic through the switches would starve the process that has to end it (lab/tools/share.c).
+	...(['env', 'RP_REAL_TIME_YIELDS=1', 'LD_PRELOAD=/usr/local/bin/rp-share.so'] as const),
 	'ovs-vswitchd',
 	'unix:/run/openvswitch/db.sock',
 	...['--pidfile', '-vsyslog:off', '-vconsole:info', '-vofproto_dpif:console:dbg'],

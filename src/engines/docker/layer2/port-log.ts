@@ -35,6 +35,11 @@ const STATES: Readonly<Record<string, PortState>> = {
 
 export function openVswitchReader(network: Network, device: DeviceId): PortLogReader {
 	return line => {
+		if (line === 'rp-share: gave up real time') {
+			const text = `Open vSwitch on ${device} gave up its real-time scheduling, because other processes starved.`;
+			const values = {node: device};
+			return {unixMs: Date.now(), happening: {kind: 'note', topic: 'real-time-lost', text, values}};
+		}
 		const match = /^(\d{4}-\d\d-\d\dT[\d:.]+Z)\|(\w+)\|\w+\|(.*)$/.exec(line);
 		const [, stamp = '', module = '', text = ''] = match ?? [];
 		const happening = RULES.get(module)?.(text, {network, device}) ?? null;
