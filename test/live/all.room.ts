@@ -10,8 +10,8 @@ const FILES_AT_ONCE = 4;
 
 /** What takes minutes begins first, so that nothing long is left to run alone at the end. */
 const LONGEST_FIRST = [
-	...['rehearsal-pcs', 'rehearsal-ceph', 'rehearsal-links', 'lan-faults', 'openvpn-star'],
-	...['findings', 'snooping', 'pacemaker', 'import'],
+	...['rehearsal-pcs', 'rehearsal-pcs-changes', 'rehearsal-ceph', 'rehearsal-links'],
+	...['lan-faults', 'openvpn-star', 'findings', 'snooping', 'pacemaker', 'import'],
 ];
 
 /** Part of `npm test`: together they start every kind of daemon. */

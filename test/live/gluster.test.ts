@@ -2,11 +2,13 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../src/app/load-network.ts';
+import {plan} from '../../src/app/plan.ts';
 import {cableId, deviceId} from '../../src/core/ids.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
 import {glusterDesign} from '../_support/workload-designs.ts';
+import {onDevice} from './_support/on-device.ts';
 
 /** Far beyond the ping-timeout of 2 s and the 3 s between two tries to connect. */
 const WAIT_MS_MAX = 90_000;
@@ -49,3 +51,44 @@ test.serial('several volumes with an arbiter all come up', async t => {
 	await engine.up();
 	t.is(await engine.waitFor({title: 'whole', holds}, WAIT_MS_MAX), 'met');
 });
+
+test.serial(
+	'a plan ends the bricks of a node, so that no writer waits for the ping-timeout',
+	async t => {
+		// With the default of 42 s, a writer that had to wait would be blocked.
+		const design = glusterDesign(true).replace('network.ping-timeout: 2', '');
+		const network = loadNetwork(design, 'gluster.yaml');
+		const {steps} = await plan(design, {stop: 'a', simulate: false});
+		const [line = ''] = steps.find(({title}) => title === 'Shut down a')?.commands[0]?.lines ?? [];
+		await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+		const workload = followWorkload();
+		await engine.up();
+		const isWhole = (history: readonly HistoryEvent[]): boolean =>
+			isWorkloadWhole(network, workload.read(history));
+		t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
+		const before = engine.history().length;
+
+		// A container has no systemd. Its network goes silent, as it does before systemd ends what is left.
+		const poweredOff = await onDevice(
+			{engine},
+			'a',
+			'sh',
+			'-c',
+			`systemctl() { echo $1; }; ${line}`,
+		);
+		t.is(poweredOff.trim(), 'poweroff');
+		await engine.apply('off', [
+			{kind: 'cut', cable: cableId('c-a'), direction: 'both', mode: 'silent'},
+		]);
+		await engine.waitFor({title: 'some writes', holds: () => false}, 5000);
+		const seen = engine
+			.history()
+			.slice(before)
+			.flatMap(event =>
+				event.kind === 'storage' && event.node === 'b'
+					? `${event.state} ${event.members.join('')}`
+					: [],
+			);
+		t.deepEqual(seen, ['available bc']);
+	},
+);

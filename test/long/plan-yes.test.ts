@@ -16,7 +16,6 @@ for (const kind of KINDS) {
 		t.log(
 			`${having('confirmed').length} of ${DRAWS} confirmed, ${having('not-yes').length} not yes`,
 		);
-		for (const {question, reason} of having('timed')) t.log(`${question}: ${reason}`);
 		t.deepEqual(having('contradicted'), []);
 		t.true(having('confirmed').length > DRAWS / 5);
 	});

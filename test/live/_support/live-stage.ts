@@ -95,10 +95,10 @@ export async function openMachines(rack: Network): Promise<Machines> {
 	return {names: servers.map(({id}) => id), on, must, [Symbol.asyncDispose]: down};
 }
 
-const UNITS = 'pacemaker corosync-qdevice corosync ceph-mgr ceph-osd ceph-mon';
+const UNITS = 'pacemaker corosync-qdevice corosync pcsd ceph-mgr ceph-osd ceph-mon';
 const HALT = `systemctl stop ${UNITS}`;
 const BOOT = `for unit in $(printf '%s\\n' ${UNITS} | tac); do ! systemctl is-enabled $unit || systemctl start $unit; done`;
-const REINSTALL = `systemctl disable --now ${UNITS}; rm -f /etc/{pve,corosync}/corosync.conf /var/lib/corosync/*; true`;
+const REINSTALL = `systemctl disable --now ${UNITS}; rm -f /etc/{pve,corosync}/corosync.conf /var/lib/{corosync/*,pacemaker/cib/*,pcsd/known-hosts}; true`;
 
 /** What an admin writes into the permanent network configuration. */
 const PERSIST = String.raw`for nic in eth0 eth1; do

@@ -49,7 +49,7 @@ export async function createCluster({must}: Machines, shape: ClusterShape): Prom
 	await Promise.all(nodesIn(conf).map(node => must(node, script)));
 }
 
-type Question = PlanOptions & {readonly from: ClusterShape; readonly ways?: 'once'};
+type Question = PlanOptions & {readonly from: ClusterShape};
 
 export const change = (from: ClusterShape, to: ClusterShape): Question => ({
 	from,
@@ -60,7 +60,7 @@ export const change = (from: ClusterShape, to: ClusterShape): Question => ({
 export async function follow(
 	t: ExecutionContext,
 	machines: Machines,
-	{from, ways, ...question}: Question,
+	{from, ...question}: Question,
 ): Promise<string> {
 	const planned = await plan(clusterDesign(from), {...question, simulate: false});
 	t.is(planned.answer, 'yes', planned.reason);
@@ -70,7 +70,7 @@ export async function follow(
 		networkOf(from.preset === 'rhel-ha' ? {...from, services: {}} : from),
 	);
 	await stage.wait();
-	const {faults, taken} = await rehearse(planned, stage, ways ?? 'four-ways');
+	const {faults, taken} = await rehearse(planned, stage, 'four-ways');
 	for (const title of new Set(taken.map(one => one.title))) {
 		t.log(
 			`${title}: ${[...new Set(taken.filter(one => one.title === title).map(({way}) => way))].join(', ')}`,

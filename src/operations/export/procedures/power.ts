@@ -15,18 +15,20 @@ export const BOOT_MS = 240_000;
 
 export type Gate = {readonly check: Instruction; readonly expect: ScenarioStep};
 
-export type Outage = {
+export type PlannedOutage = {
 	/** While it is off, and once it is back. */
 	readonly during: Gate;
 	readonly after: Gate;
 	readonly cost: StepCost | null;
 };
 
-type Halt = Outage & {
+type Halt = PlannedOutage & {
 	readonly servers: readonly DeviceId[];
 	readonly isReboot?: boolean;
 	/** Commands that have to succeed before a single server stops. */
 	readonly guards?: readonly string[];
+	/** Whether other servers go on using the storage that these serve. */
+	readonly isInUse?: boolean;
 	readonly text?: string;
 };
 
@@ -37,23 +39,28 @@ const BEGIN_AGAIN =
 	'Take the way back. A boot starts guests and HA services, so undo all earlier steps too, and begin any new try at step 1.';
 
 export function serversOff(network: Network, halt: Halt): Bracket {
-	const {servers, isReboot = false, guards = [], text, during, after, cost} = halt;
+	const {servers, isReboot = false, guards = [], during, after, cost} = halt;
 	const who = joined(nameRanges(servers));
 	const id = faultId(network, 'off', servers[0] ?? '');
 	const appliances = new Set(appliancesOf(network).map(server => server.id));
 	const hosts = servers.filter(server => !appliances.has(server));
 	const halting = `systemctl ${isReboot ? 'reboot' : 'poweroff'}`;
+	const bricks = bricksEnded(network, halt.isInUse === true ? hosts : []);
+	const text = halt.text ?? bricks.text;
+	const before = [...(servers.length === 1 ? guards : []), ...bricks.commands];
 	const {open, close} = bracket(
 		{
 			title: `${isReboot ? 'Reboot' : 'Shut down'} ${who}`,
 			...(text !== undefined && {text}),
-			commands: run(hosts, [...(servers.length === 1 ? guards : []), halting].join(' && ')),
+			commands: run(hosts, [...before, halting].join(' && ')),
 			check: during.check,
 			ifFails: isReboot ? `Wait until ${who} is back, and stop there.` : BEGIN_AGAIN,
 			durationMs: SHUTDOWN_MS,
 			cost,
 			scenario: [
+				...bricks.before,
 				{fault: 'node-stop', target: nodeSelector(network, servers), id},
+				...bricks.after,
 				AWAY,
 				during.expect,
 			],
@@ -70,6 +77,27 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 	);
 	// Nobody can call a reboot back.
 	return {open: isReboot ? {...open, wayBack: null} : open, close};
+}
+
+/**
+ * glusterd.service leaves its bricks running (`KillMode=process`), so at a shutdown they outlive the network. Their clients then
+ * wait for `network.ping-timeout`, 42 s by default, which is longer than a guest's disk waits.
+ */
+function bricksEnded(network: Network, servers: readonly DeviceId[]) {
+	const hosts = servers.filter(server =>
+		network.workload.gluster.some(({bricks}) => bricks.some(({device}) => device === server)),
+	);
+	if (hosts.length === 0) {
+		return {commands: [], before: [], after: []};
+	}
+	const id = faultId(network, 'bricks', hosts[0] ?? '');
+	const target = nodeSelector(network, hosts);
+	return {
+		text: 'Gluster’s bricks are ended first, so that their clients go on without waiting for a timeout.',
+		commands: ['(pkill -x glusterfsd; sleep 5)'],
+		before: [{fault: 'daemon-kill', target, daemon: 'glusterd', id}, {wait: '5s'}],
+		after: [{heal: id}],
+	};
 }
 
 const afterBoot = (network: Network, servers: readonly DeviceId[]): {readonly text?: string} =>

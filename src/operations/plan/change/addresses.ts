@@ -2,7 +2,7 @@
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
-import type {Difference} from './differences.ts';
+import type {DesignDifference} from './differences.ts';
 import type {Scope} from './scope.ts';
 
 export type AddressChange = {
@@ -17,7 +17,7 @@ export type AddressChange = {
 
 export function addressChanges(
 	{old}: Scope,
-	differences: readonly Difference[],
+	differences: readonly DesignDifference[],
 ): readonly AddressChange[] {
 	const whyKept = (node: string, address: string): string | null => {
 		if (hasOtherUsers(old.network, address.split('/')[0] ?? '')) {
@@ -53,7 +53,7 @@ const hasOtherUsers = (network: Network, address: string): boolean =>
 /** Interfaces that corosync leaves, and that something else still needs: `pve1.eth0`. */
 export function stillNeeded(
 	{old, going}: Scope,
-	differences: readonly Difference[],
+	differences: readonly DesignDifference[],
 ): readonly string[] {
 	// A tunnel that goes with the link needs its underlay no longer.
 	const network = {

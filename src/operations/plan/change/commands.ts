@@ -130,7 +130,11 @@ function removeNode(versions: Versions, node: DeviceId): readonly Commands[] {
 		case 'pvecm':
 			return run(editor, shellLine(['pvecm', 'delnode', node]));
 		case 'pcs':
-			return run(editor, shellLine(['pcs', 'cluster', 'node', 'remove', node, '--skip-offline']));
+			// pcs asks the node itself whether quorum would be lost, and refuses without an answer.
+			return run(
+				editor,
+				shellLine(['pcs', 'cluster', 'node', 'remove', node, '--skip-offline', '--force']),
+			);
 		case null:
 			return editEverywhere(versions);
 	}

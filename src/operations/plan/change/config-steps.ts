@@ -69,7 +69,12 @@ const NOTES = {
 			' The setup logs in there as root over SSH, and asks for that password unless a key is installed.',
 		removal: ' `Could not kill node` is harmless here, since the node is off.',
 	},
-	pcs: {join: PCS_PASSWORD, qdevice: PCS_PASSWORD, removal: ''},
+	pcs: {
+		join: PCS_PASSWORD,
+		qdevice: PCS_PASSWORD,
+		removal:
+			' pcs needs `--force`, and warns about quorum, because the node is off and cannot be asked.',
+	},
 	none: {join: ' The copies need an SSH login as root.', qdevice: '', removal: ''},
 };
 

@@ -4,7 +4,7 @@ import {isMapping} from '../../../core/ranges.ts';
 import {designDifferences, type KeyDifference} from '../../../model/design/differences.ts';
 import type {Hardware, Scope} from './scope.ts';
 
-export type Difference = KeyDifference & {
+export type DesignDifference = KeyDifference & {
 	/**
 	 * `hardware` comes or goes with a node, a link or the QDevice. `address`: of a link. `list`: such hardware enters or leaves a
 	 * list. `guest`: it leaves a node that is removed. `other`: the plan does not make it.
@@ -22,7 +22,7 @@ const NEED_NO_WORK = new Set([
 ]);
 
 /** corosync's own section and the nodeids are compared as they are compiled, and are left out here. */
-export function differencesOf(scope: Scope): readonly Difference[] {
+export function differencesOf(scope: Scope): readonly DesignDifference[] {
 	const isWhole = (found: KeyDifference): boolean =>
 		[found.before, found.after].some(Array.isArray) ||
 		(found.path.length > 1 && kindOf(scope, found) !== null);
@@ -42,7 +42,7 @@ function isLeftOut(path: readonly string[]): boolean {
 }
 
 /** `null`: no step makes it as a whole. */
-function kindOf(scope: Scope, found: KeyDifference): Difference['kind'] | null {
+function kindOf(scope: Scope, found: KeyDifference): DesignDifference['kind'] | null {
 	const {path} = found;
 	const [section, name = '', ...rest] = path;
 	if (isComingOrGoing(scope, found)) {
@@ -96,7 +96,7 @@ function kindAtServer(
 	{coming, going}: Scope,
 	server: string,
 	[key, port, setting]: readonly string[],
-): Difference['kind'] | null {
+): DesignDifference['kind'] | null {
 	if (key === 'role') {
 		return coming.machines.has(server) || going.machines.has(server) ? 'role' : null;
 	}

@@ -6,7 +6,7 @@ import {haManagerOf} from '../../../model/network/queries/moved-services.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 
-export type Phase = {
+export type ChangePhase = {
 	readonly steps: readonly PlanStep[];
 	readonly isDelicate: boolean;
 	/** The members that run all through it. */
@@ -16,9 +16,9 @@ export type Phase = {
 /** Delicate phases that follow each other share one disarming. The others have HA armed, since only then it moves guests. */
 export function withHaDisarmedWhereDelicate(
 	{old, stage}: {readonly old: Network; readonly stage: Network},
-	phases: readonly Phase[],
+	phases: readonly ChangePhase[],
 ): readonly PlanStep[] {
-	const runs: Phase[] = [];
+	const runs: ChangePhase[] = [];
 	for (const phase of phases.filter(({steps}) => steps.length > 0)) {
 		const last = runs.at(-1);
 		if (last?.isDelicate === phase.isDelicate) {

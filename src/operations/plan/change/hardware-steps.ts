@@ -9,13 +9,13 @@ import {permanentLines, permanentText} from '../../export/procedures/health.ts';
 import {runEach} from '../../export/blocks.ts';
 import {run} from '../../export/procedures/shell.ts';
 import {type AddressChange, addressChanges, stillNeeded} from './addresses.ts';
-import type {Difference} from './differences.ts';
+import type {DesignDifference} from './differences.ts';
 import type {Scope, Side} from './scope.ts';
 
 export const BY_HAND = {durationMs: null, cost: null, scenario: []} as const;
 
 /** `the servers pve4 and pve5, and the cable pve4-sw1`. */
-function hardwareWords(differences: readonly Difference[]): string {
+function hardwareWords(differences: readonly DesignDifference[]): string {
 	const kinds = groupBy(differences, ({path}) =>
 		path.length > 2 ? 'interfaces' : (path[0] ?? ''),
 	);
@@ -28,15 +28,15 @@ function hardwareWords(differences: readonly Difference[]): string {
 
 const hardwareOnlyIn = (
 	side: 'before' | 'after',
-	differences: readonly Difference[],
-): readonly Difference[] =>
+	differences: readonly DesignDifference[],
+): readonly DesignDifference[] =>
 	differences.filter(
 		one => one.kind === 'hardware' && one.path[0] !== 'hosts' && one[side] !== undefined,
 	);
 
 export function prepareSteps(
 	scope: Scope,
-	differences: readonly Difference[],
+	differences: readonly DesignDifference[],
 ): readonly PlanStep[] {
 	const hardware = hardwareOnlyIn('after', differences);
 	const lists = differences
@@ -109,7 +109,7 @@ function pingsOnNewLinks({old, next, kept}: Scope): readonly Commands[] {
 
 export function cleanUpSteps(
 	scope: Scope,
-	differences: readonly Difference[],
+	differences: readonly DesignDifference[],
 ): readonly PlanStep[] {
 	const hardware =
 		stillNeeded(scope, differences).length > 0 ? [] : hardwareOnlyIn('before', differences);

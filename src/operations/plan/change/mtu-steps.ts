@@ -13,7 +13,7 @@ import type {Commands, PlanStep, ScenarioStep} from '../../export/procedures/ste
 import {asRanges, run} from '../../export/procedures/shell.ts';
 import {permanentLines, permanentText} from '../../export/procedures/health.ts';
 import {runEach} from '../../export/blocks.ts';
-import type {Difference} from './differences.ts';
+import type {DesignDifference} from './differences.ts';
 import {type Scope, withPortsBeneath} from './scope.ts';
 
 type Sizes = {readonly fromBytes: number; readonly toBytes: number};
@@ -25,7 +25,7 @@ type Fault = ScenarioStep & {readonly id: string};
 /** The stage has the larger MTU everywhere. So a fault lowers one, and one that is raised begins with such a fault. */
 export function mtuSteps(
 	scope: Scope,
-	differences: readonly Difference[],
+	differences: readonly DesignDifference[],
 ): {readonly before: readonly ScenarioStep[]; readonly steps: readonly PlanStep[]} {
 	const written = differences.filter(({kind}) => kind === 'mtu');
 	const ports = written.length === 0 ? [] : portChanges(scope);
@@ -59,7 +59,10 @@ function portChanges({old, next}: Scope): readonly PortChange[] {
 }
 
 /** The cables that have an MTU of their own, or a switch with one, that changes. */
-function cableChanges({old, next}: Scope, written: readonly Difference[]): readonly CableChange[] {
+function cableChanges(
+	{old, next}: Scope,
+	written: readonly DesignDifference[],
+): readonly CableChange[] {
 	const named = (section: string) =>
 		written.filter(({path}) => path[0] === section).map(({path}) => path[1] ?? '');
 	return next.network.cables.flatMap(({id, a, b, impairment}) => {

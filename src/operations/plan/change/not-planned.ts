@@ -6,10 +6,13 @@ import {nameRanges} from '../../../core/name-ranges.ts';
 import {shortened} from '../../../core/visible.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {addressChanges, stillNeeded} from './addresses.ts';
-import type {Difference} from './differences.ts';
+import type {DesignDifference} from './differences.ts';
 import type {Scope} from './scope.ts';
 
-export function notPlanned(scope: Scope, differences: readonly Difference[]): readonly string[] {
+export function notPlanned(
+	scope: Scope,
+	differences: readonly DesignDifference[],
+): readonly string[] {
 	const others = differences.filter(({kind}) => kind === 'other');
 	const alike = groupBy(others, ({path: [section, , ...rest], ...values}) =>
 		JSON.stringify([section, rest, verbOf(values)]),
@@ -33,13 +36,16 @@ export function notPlanned(scope: Scope, differences: readonly Difference[]): re
 const UPGRADE =
 	'An upgrade leaves corosync.conf as it is. Follow the vendor’s guide, with its checker such as `pve8to9`, in the order of `--rolling nodes`.';
 
-function differenceLine([first, ...others]: readonly [Difference, ...Difference[]]): string {
+function differenceLine([first, ...others]: readonly [
+	DesignDifference,
+	...DesignDifference[],
+]): string {
 	const more = joined(nameRanges(others.map(({path}) => path[1] ?? '')));
 	const upgrade = first.path.join('.') === 'stack.preset' ? ` ${UPGRADE}` : '';
 	return `\`${first.path.join('.')}\` ${verbOf(first)}.${upgrade}${others.length === 0 ? '' : ` The same holds for ${more}.`}`;
 }
 
-function verbOf({before, after}: Pick<Difference, 'before' | 'after'>): string {
+function verbOf({before, after}: Pick<DesignDifference, 'before' | 'after'>): string {
 	const text = (value: unknown): string | null => {
 		const items: readonly unknown[] = [value].flat();
 		return items.some(item => typeof item === 'object')

@@ -19,7 +19,7 @@ import {givenOf, startOf} from '../state/start.ts';
 import {faultSteps, healthStep} from '../expected.ts';
 import {nodeSelector} from '../../export/procedures/shell.ts';
 import {editStep, rescueSteps} from './config-steps.ts';
-import {type Difference, differencesOf} from './differences.ts';
+import {type DesignDifference, differencesOf} from './differences.ts';
 import {type Exposure, exposureOf, newlyFatal} from './exposure.ts';
 import {cleanUpSteps, prepareSteps} from './hardware-steps.ts';
 import {retireSteps} from './retire-steps.ts';
@@ -30,7 +30,7 @@ import {type Scope, scopeOf, type Side} from './scope.ts';
 import {stageOf} from './stage.ts';
 import {writtenEdit} from './written-edit.ts';
 import {brokenLink, gapIn, narrowCable, refusalOf} from './refusals.ts';
-import {type Phase, withHaDisarmedWhereDelicate} from './disarmed.ts';
+import {type ChangePhase, withHaDisarmedWhereDelicate} from './disarmed.ts';
 import {addressChanges} from './addresses.ts';
 
 export type ChangeRequest = {
@@ -44,7 +44,7 @@ export type ChangeRequest = {
 
 type Change = {
 	readonly scope: Scope;
-	readonly differences: readonly Difference[];
+	readonly differences: readonly DesignDifference[];
 	readonly stage: Network;
 	readonly first: ConfigFile;
 	readonly last: ConfigFile;
@@ -195,7 +195,7 @@ function withSteps(blank: Plan, change: Change, edits: readonly Edit[]): Plan {
 	return {...plan, sections: [...afterwards(change, exposure), ...plan.sections]};
 }
 
-function phasesOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly Phase[] {
+function phasesOfEdit(change: Change, edit: Edit, atFirst: Exposure): readonly ChangePhase[] {
 	const {scope, stage, dead, down, last} = change;
 	const isAlive = 'node' in edit && !dead.includes(edit.node);
 	// A node is listed before it votes, and stops voting before it is removed.

@@ -4,6 +4,7 @@ import {clusterIn} from '../../../engines/scenario/config/config-file.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import {damageOf} from '../../../judge/impact/forecast/damage.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {arbiterReach} from '../../../model/network/queries/arbiter.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import {namesOf, together} from '../parts.ts';
 import {mtuGap} from '../../../engines/outcome/mtu-answer.ts';
@@ -67,7 +68,7 @@ export function narrowCable({network}: Side): string | null {
 	);
 }
 
-/** The check after each edit wants every link between all nodes. */
+/** The check after each edit wants every link between all nodes, and the QDevice’s vote. */
 export function brokenLink(
 	stage: Network,
 	edits: readonly Edit[],
@@ -82,7 +83,17 @@ export function brokenLink(
 			return `link ${linkNumber} would not connect ${from.device} to ${to.device}. Bring ${namesOf(down)} back first`;
 		}
 	}
-	return null;
+	const withoutVote = edits.some(({after}) => {
+		const cluster = clusterIn(after);
+		const inTouch = arbiterReach({...stage, cluster}, removal);
+		return (
+			cluster.qdevice !== null &&
+			cluster.members.some(({device}) => !lost.dead.has(device) && !inTouch.has(device))
+		);
+	});
+	return withoutVote
+		? `the QDevice would not vote for every node. Bring ${namesOf(down)} back first`
+		: null;
 }
 
 /** The proof has the old cables and addresses until its end, so they could hide that the new design does not connect. */

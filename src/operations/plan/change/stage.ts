@@ -6,7 +6,7 @@ import {isSame, keysOf, mergePatch, valueOf} from '../../../core/merge-patch.ts'
 import {isMapping, type Mapping} from '../../../core/ranges.ts';
 import {NAMED_KINDS} from '../../../model/design/storage.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
-import {type Difference, mentions} from './differences.ts';
+import {type DesignDifference, mentions} from './differences.ts';
 import {nodeidsOf} from './not-planned.ts';
 import type {Scope, Side} from './scope.ts';
 
@@ -14,7 +14,7 @@ type Setting = readonly [path: readonly string[], value: unknown];
 
 const STORAGE = ['ceph', ...NAMED_KINDS, 'sanlock'];
 
-export function stageOf(scope: Scope, differences: readonly Difference[]): Mapping {
+export function stageOf(scope: Scope, differences: readonly DesignDifference[]): Mapping {
 	const {old, next} = scope;
 	const settings: readonly Setting[] = [
 		...(['name', 'title', 'builtBy', 'assumptions'] as const).map((key): Setting => [
@@ -49,7 +49,7 @@ function withValue(
 	return Object.fromEntries(entries.filter(([, kept]) => kept !== undefined));
 }
 
-function settingsFor(scope: Scope, difference: Difference): readonly Setting[] {
+function settingsFor(scope: Scope, difference: DesignDifference): readonly Setting[] {
 	const {path, before, after, kind} = difference;
 	switch (kind) {
 		case 'hardware':
@@ -69,7 +69,7 @@ function settingsFor(scope: Scope, difference: Difference): readonly Setting[] {
 }
 
 /** The design does not load without the site or the fence device of a new node. */
-function isNeededToLoad({added}: Scope, {path, before, after}: Difference): boolean {
+function isNeededToLoad({added}: Scope, {path, before, after}: DesignDifference): boolean {
 	return path[0] === 'sites'
 		? before === undefined
 		: path[1] === 'fencing' && (mentions(path, added) || mentions(after, added));
@@ -95,7 +95,7 @@ function union(before: unknown, after: unknown): unknown {
 
 const valueAt = (holder: unknown, path: readonly string[]): unknown => path.reduce(valueOf, holder);
 
-function bothAddresses({old}: Scope, {path, before, after}: Difference): readonly Setting[] {
+function bothAddresses({old}: Scope, {path, before, after}: DesignDifference): readonly Setting[] {
 	const hostOf = (address: unknown): string | undefined => String(address).split('/')[0];
 	if (before === undefined || after === undefined || hostOf(before) === hostOf(after)) {
 		return [[path, before ?? after]];

@@ -18,6 +18,5 @@ export function withStateRead(plan: Plan, start: Start): Plan {
 		...plan,
 		...(reason !== null && {answer: general.answer === 'no' ? 'no' : 'cannot-tell', reason}),
 		sections: [lostSection(start), ...plan.sections.filter(({id}) => id !== 'lost')],
-		assumptions: plan.assumptions.filter(text => !text.includes('none was read')),
 	};
 }

@@ -1,6 +1,6 @@
 /** The steps that switch off a part other than a server, and switch it on again. */
 import {bracket, type Bracket, faultId} from '../../export/procedures/shell.ts';
-import {AWAY, BOOT_MS, type Outage, SHUTDOWN_MS} from '../../export/procedures/power.ts';
+import {AWAY, BOOT_MS, type PlannedOutage, SHUTDOWN_MS} from '../../export/procedures/power.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatDurationMs} from '../../../core/units.ts';
@@ -17,7 +17,7 @@ export function partOff(
 		during,
 		after,
 		cost,
-	}: Outage & {readonly part: Failure; readonly isReboot?: boolean},
+	}: PlannedOutage & {readonly part: Failure; readonly isReboot?: boolean},
 ): Bracket {
 	const name = nameOf(part);
 	const isCable = part.kind === 'cable' || part.kind === 'uplink';

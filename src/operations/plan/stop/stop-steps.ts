@@ -70,6 +70,7 @@ export function stopSteps(
 					...gates,
 					...(others.length > 0 && {during: interim, cost: null}),
 					servers: halted,
+					isInUse: true,
 					guards: losesStorage ? [] : questions,
 				}),
 		...others.map((part, index) =>

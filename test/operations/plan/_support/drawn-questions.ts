@@ -8,8 +8,7 @@ import {realisticDesign} from '../../../_support/realistic/design.ts';
 
 export type Trial = {
 	readonly question: string;
-	/** `timed`: the forecast alone says yes, and the simulator runs unasked and takes that away. */
-	readonly outcome: 'not-yes' | 'confirmed' | 'timed' | 'contradicted';
+	readonly outcome: 'not-yes' | 'confirmed' | 'contradicted';
 	readonly reason: string;
 };
 
@@ -28,11 +27,7 @@ export async function trialOf(seed: number, kind: Kind = 'stop'): Promise<Trial>
 		return {question, outcome: 'not-yes', reason: forecast.reason};
 	}
 	const {answer, reason} = await plan(design, {...options, simulate: true});
-	if (answer === 'yes') {
-		return {question, outcome: 'confirmed', reason};
-	}
-	const asked = await plan(design, options);
-	return {question, outcome: asked.answer === 'yes' ? 'contradicted' : 'timed', reason};
+	return {question, outcome: answer === 'yes' ? 'confirmed' : 'contradicted', reason};
 }
 
 /** A stop is of a server two times in three. One time in three another part is down. */

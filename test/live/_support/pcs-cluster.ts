@@ -1,0 +1,28 @@
+/** Three nodes on the real pcs, pcsd and Pacemaker, for the live rehearsal. */
+import type {ClusterShape} from '../../_support/changing-cluster.ts';
+import type {Machines} from './live-stage.ts';
+import {THREE} from './rehearsed-cluster.ts';
+
+export const PCS_THREE: ClusterShape = {
+	...THREE,
+	preset: 'rhel-ha',
+	fencing: {'stonith-enabled': false},
+	services: {},
+};
+
+/** pcs reads the password from its input where that is no terminal. */
+const INSTALL = String.raw`for n in 1 2 3 4; do echo 10.0.0.$n pve$n; done >/etc/hosts; echo 127.0.0.1 localhost >>/etc/hosts
+printf '#!/bin/sh\necho secret | /usr/sbin/pcs "$@"\n' >/usr/local/sbin/pcs; chmod +x /usr/local/sbin/pcs`;
+
+const PCSD = 'echo hacluster:secret | chpasswd; systemctl enable --now pcsd';
+
+const CREATE = `pcs host auth pve1 pve2 pve3 -u hacluster
+pcs cluster setup changing pve1 addr=10.0.0.1 pve2 addr=10.0.0.2 pve3 addr=10.0.0.3 --start --enable --wait=300
+pcs property set stonith-enabled=false
+pcs resource create web ocf:pacemaker:Dummy`;
+
+/** A fourth machine gets pcs, and is left to the plan. */
+export async function createPcsCluster({names, must}: Machines): Promise<void> {
+	await Promise.all(names.map(node => must(node, `${INSTALL}\n${node === 'pve4' ? '' : PCSD}`)));
+	await must('pve1', CREATE);
+}
