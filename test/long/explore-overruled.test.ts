@@ -3,7 +3,7 @@ import test from 'ava';
 import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 
-test('explore: says when the simulator overruled the forecast', async t => {
+test('explore: sees an address held twice after a one-way cut, and says when the simulator overruled the forecast', async t => {
 	const out = await ownFolder(t);
 	const file = join(out, 'pair.yaml');
 	const size = ['--nodes', '3', '--guests', '3', '--firewall', 'pair', '--uplinks', 'two'];
@@ -27,8 +27,11 @@ test('explore: says when the simulator overruled the forecast', async t => {
 	t.regex(forecast.stdout, /^Unsafe/);
 	t.notRegex(forecast.stdout, /overruled/);
 	const words = (await run()).stdout.replace(/\s+/g, ' ');
-	t.true(
-		words.includes(`overruled the forecast - ${cable}: no harm; forecast: data at risk`),
+	// The firewall that no longer hears its peer takes the address in the simulator too.
+	t.regex(words, /^Unsafe/);
+	t.true(words.includes(`${cable}: two machines answered for`), words);
+	t.regex(
 		words,
+		/overruled the forecast - cable peer\d from \w+ to \w+ only: data at risk; forecast: no harm/,
 	);
 });

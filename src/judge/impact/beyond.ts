@@ -7,6 +7,7 @@ import type {Loss, Row} from './consequence.types.ts';
 import {type Forecast, forecastOf} from './cost.ts';
 import {demandOn} from './demands.ts';
 import {costOf} from './evidence.ts';
+import {damageOf} from './forecast/damage.ts';
 import {observationsOf} from './observed/fault.ts';
 import {rowOf} from './row.ts';
 import type {Failure} from './catalogue/failure.types.ts';
@@ -19,7 +20,13 @@ export function rowOfElement(
 	runs: readonly ScenarioRun[],
 ): Row | undefined {
 	const forecast = forecastsById(network).get(id);
-	return forecast && rowOf(network, costOf(network, forecast, observationsOf(network, runs)));
+	if (forecast === undefined) {
+		return undefined;
+	}
+	// A history alone does not tell which small part failed, such as one direction of a cable. Its harm to users and addresses would go unseen.
+	const {removal} = damageOf([forecast.failure.damage]);
+	const seen = observationsOf(network, runs).map(one => ({...one, removal, failures: [id]}));
+	return rowOf(network, costOf(network, forecast, seen));
 }
 
 const isJudged = ({judgedBy}: Failure): boolean => judgedBy !== 'never';

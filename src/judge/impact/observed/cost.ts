@@ -11,7 +11,6 @@ import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, toldUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedServices, resetterOf} from '../../../model/network/queries/moved-services.ts';
-import {removalOf} from '../../../model/network/queries/removal.ts';
 import {groupsOf, isUsersNetwork} from '../addresses.ts';
 import {excusedIf, type Loss} from '../consequence.types.ts';
 import {fromReplica, isCutOffAlone} from '../guests.ts';
@@ -89,8 +88,7 @@ function movedGuests(network: Network, {run}: ObservedFault, within: Span): read
 }
 
 /** Held twice hurts where somebody hears both holders; the network says whether anybody can. */
-function addresses(network: Network, {run, domain}: ObservedFault, within: Span): readonly Loss[] {
-	const removal = removalOf(domain === null ? [] : [domain]);
+function addresses(network: Network, {run, removal}: ObservedFault, within: Span): readonly Loss[] {
 	return network.workload.addresses.flatMap((address): readonly Loss[] => {
 		const groups = groupsOf(network, address, removal);
 		const reached = groups.filter(({isReached}) => isReached);

@@ -14,6 +14,7 @@ import {
 } from '../../../engines/interface/timeline.ts';
 import type {FailureDomain, Network} from '../../../model/network/network.types.ts';
 import {signatureOfDomain, signatureOfEffects} from '../single-failures.ts';
+import {type Removal, removalOf} from '../../../model/network/queries/removal.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
 /** A scenario of exactly one fault, which met a whole cluster and left it the time to react. */
@@ -23,6 +24,8 @@ export type ObservedFault = {
 	readonly fault: FaultSpan;
 	/** What failed as a whole; `null`: the fault took away something else, or only made it worse. */
 	readonly domain: FailureDomain | null;
+	/** What it took out of the network, as far as `failures` say. */
+	readonly removal: Removal;
 	/** The ids of the rows that it is evidence for. */
 	readonly failures: readonly string[];
 	readonly endOfStepsMs: number;
@@ -65,14 +68,18 @@ const domainsBySignature = onceEach((network: Network) => {
 function whatFailed(
 	network: Network,
 	{effects}: FaultSpan,
-): Pick<ObservedFault, 'domain' | 'failures'> {
+): Pick<ObservedFault, 'domain' | 'removal' | 'failures'> {
 	const domains = domainsBySignature(network).get(signatureOfEffects(network, effects) ?? '') ?? [];
 	const daemons = effects.flatMap(effect =>
 		effects.length === 1 && effect.kind === 'daemon' && effect.action === 'kill'
 			? `daemon:${effect.device}/${effect.daemon}`
 			: [],
 	);
-	return {domain: domains.at(-1) ?? null, failures: [...domains.map(({id}) => id), ...daemons]};
+	return {
+		domain: domains.at(-1) ?? null,
+		removal: removalOf(domains.slice(-1)),
+		failures: [...domains.map(({id}) => id), ...daemons],
+	};
 }
 
 function observe(network: Network, run: ScenarioRun): ObservedFault | null {

@@ -11,7 +11,7 @@ import {tellsServices} from '../../../engines/interface/service-spans.ts';
 import {inOrder, type Span} from '../../../engines/interface/timeline.ts';
 import {followWorkload, type WorkloadState} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {NOTHING_REMOVED, type Removal, removalOf} from '../../../model/network/queries/removal.ts';
+import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/removal.ts';
 import {
 	addressBoundAt,
 	statesUsers,
@@ -66,7 +66,7 @@ type Look = {
 
 function lossOf(network: Network, look: Look): Loss | null {
 	const {service, observation} = look;
-	const removal = removalOf(observation.domain === null ? [] : [observation.domain]);
+	const {removal} = observation;
 	const {awayMs, why, at} = followed(network, look, removal);
 	// A guest that does not run has a loss of its own.
 	if (at === null || removal.devices.has(at)) {
