@@ -8,7 +8,7 @@
 import {readFile} from 'node:fs/promises';
 import {parseArgs} from 'node:util';
 import {
-	type Candidate,
+	type SuspectFailure,
 	candidatesOf,
 	runFailure,
 	tryFailures,
@@ -107,7 +107,7 @@ function spoilt(logs: Logs, condition: Condition, prng: Prng): Logs {
 type Place = {readonly index: number; readonly namedCount: number};
 
 async function placeOf(
-	truth: Candidate,
+	truth: SuspectFailure,
 	{design, logs}: {readonly design: Design; readonly logs: Logs},
 ): Promise<Place | null> {
 	const files = [...logs].map(([name, lines]) => ({name: `${name}.log`, text: [lines.join('\n')]}));

@@ -4,7 +4,8 @@
  *   npm run bench:growth                            four sizes; builds the old revision first
  *   npm run bench:growth -- --old ../released       another revision, the folder of a built checkout, or `none`
  *   npm run bench:growth -- --sizes 8x150,16x300    nodes x guests
- *   npm run bench:growth -- --command explore       check, prove (in the simulator), explore or advise; default prove
+ *   npm run bench:growth -- --command explore       check, prove (in the simulator), explore, advise or plan (rolling); default prove
+ *   npm run bench:growth -- --plain                 servers without bonds, on two independent switches
  *   npm run bench:growth -- --limit 600             seconds that one command may take; default 300
  */
 import {spawn} from 'node:child_process';
@@ -22,6 +23,7 @@ const {values: options} = parseArgs({
 		sizes: {type: 'string', default: '5x80,5x800,16x300,32x1000'},
 		old: {type: 'string', default: '1dfc3c7e'},
 		command: {type: 'string', default: 'prove'},
+		plain: {type: 'boolean', default: false},
 		limit: {type: 'string', default: '300'},
 	},
 });
@@ -94,14 +96,27 @@ function printExponents([first, ...others]: readonly Row[]): void {
 	}
 }
 
+/** The same cluster with Ceph on one NIC, and without the MLAG pair. */
+function plainDesign(nodes: number, guests: number): string {
+	return companyDesign(nodes, guests, 0)
+		.replaceAll(/eth2: \{\}\n.*\n.*bond0: .*(address: .*)/g, 'eth2: {$1')
+		.replaceAll(/^.*-ceph2: .*\n/gm, '')
+		.replaceAll('mlag: core', '')
+		.replace('over: bond0', 'over: eth2');
+}
+
 /** `null`: not done within the limit. */
 async function measure(folder: string, {nodes, guests}: Size): Promise<Figures | null> {
-	writeFileSync(join(scratch, 'company.yaml'), companyDesign(nodes, guests));
+	writeFileSync(
+		join(scratch, 'company.yaml'),
+		(options.plain ? plainDesign : companyDesign)(nodes, guests),
+	);
 	const command = [
 		resolve(folder, 'build/src/cli/main.js'),
 		options.command,
 		'company.yaml',
 		...(options.command === 'prove' ? ['--engine', 'simulator'] : []),
+		...(options.command === 'plan' ? ['--rolling', 'nodes'] : []),
 	];
 	const times = [performance.now()];
 	const child = spawn(process.execPath, ['--import', REPORT_USAGE, ...command], {

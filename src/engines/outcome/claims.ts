@@ -1,4 +1,5 @@
 /** Claims about a moment: their words, and what speaks against each in a situation. */
+import {onceEach} from '../../core/once-each.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Claim} from '../interface/expectation.types.ts';
@@ -72,9 +73,9 @@ function quorumInstead(
 		: 'corosync has not noticed yet who is gone';
 }
 
-function idsOf(members: readonly number[]): string {
-	return [...members].sort((a, b) => a - b).join(' ');
-}
+const idsOf = onceEach((members: readonly number[]): string =>
+	members.toSorted((a, b) => a - b).join(' '),
+);
 
 /** About something that is at a place. */
 export type Placed = Exclude<MomentaryClaim, {kind: 'quorate'}>;

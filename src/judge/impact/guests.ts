@@ -42,10 +42,8 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 		if (fate?.kind === 'no-disk') {
 			const isStartable = stranded.size === 1 && fate.target.kind === 'node';
 			const isManaged = guest.highlyAvailable && network.cluster !== null;
-			return {
-				...withoutDisk(network, guest, ` on ${guest.server}`),
-				excuse: isStartable ? startableExcuse({isManaged}) : 'none',
-			};
+			const found = withoutDisk(network, guest, ` on ${guest.server}`);
+			return isStartable ? {...found, excuse: startableExcuse({isManaged})} : found;
 		}
 		if (fate === undefined) {
 			return [];
@@ -236,12 +234,12 @@ export function withoutDisk(network: Network, guest: Service, where = ''): Loss 
 					`stand still until they reach ${disk} again`,
 				]
 			: [`cannot reach ${disk}`, `are cut off from ${disk}`];
-	return {
-		...loss(guest, 'down', `${name}${where} ${one}`),
+	const text = `${name}${where} ${one}`;
+	return Object.assign(loss(guest, 'down', text), {
 		plural,
 		cause: 'storage-path',
 		store: storage,
-	};
+	} as const);
 }
 
 /** What was written since the last replication is gone with the server. */

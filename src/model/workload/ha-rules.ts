@@ -19,14 +19,18 @@ export const haServices = onceEach((network: Network): readonly HaGuest[] => {
 	const namesWith = (name: string): readonly string[] =>
 		sets.get(name)?.map(guest => guest.name) ?? [];
 	const triesLowerTiers = haManagerOf(network) === 'pacemaker';
-	const byFreeMemory = (a: DeviceId, b: DeviceId): number =>
-		compare(freeMemoryBytes(network, a), freeMemoryBytes(network, b)) || compare(a, b);
+	const byFreeMemory = network.devices
+		.map(({id}) => id)
+		.sort(
+			(a, b) => compare(freeMemoryBytes(network, a), freeMemoryBytes(network, b)) || compare(a, b),
+		);
 	return movedServices(network)
 		.map((guest): HaGuest => {
 			const {name, server: home} = guest;
 			const set = sets.get(name) ?? [guest];
 			const tiers = sharedTiers(guest, set).map(tier => {
-				const nodes = tier.toSorted(byFreeMemory);
+				const allowed = new Set(tier);
+				const nodes = byFreeMemory.filter(node => allowed.has(node));
 				const unfit = nodes.filter(node => startObstacle(network, guest, node) !== null);
 				return [...new Set([...unfit, ...nodes])];
 			});

@@ -31,6 +31,14 @@ export type Pmxcfs = {
 export function createPmxcfs(world: World, corosync: () => Corosync | undefined): Pmxcfs {
 	let rejoinedMs = -Infinity;
 	let count = 0;
+	/** A round's writes follow each other within one event, and asking every member is what a write costs. */
+	let seen = {eventCount: -1, isLossy: false, carries: false};
+	const ringNow = (ring: Corosync): typeof seen => {
+		if (seen.eventCount !== world.eventCount) {
+			seen = {eventCount: world.eventCount, isLossy: isRingLossy(ring), carries: ringCarries(ring)};
+		}
+		return seen;
+	};
 	const startWrite = (): Write => {
 		const ring = corosync();
 		if (ring?.quorum.quorate !== true || world.nowMs < rejoinedMs) {
@@ -45,9 +53,9 @@ export function createPmxcfs(world: World, corosync: () => Corosync | undefined)
 			if (hasReturned === null && ring.sync.stage !== 'done') {
 				return world.nowMs < givenUpMs ? 'waits' : 'failed';
 			}
-			hasReturned ??= isRingLossy(ring)
+			hasReturned ??= ringNow(ring).isLossy
 				? send(ring, String((count += 1)).padEnd(MESSAGE_BYTES))
-				: () => ring.sync.stage === 'done' && ringCarries(ring);
+				: () => ring.sync.stage === 'done' && ringNow(ring).carries;
 			if (!ring.quorum.quorate) {
 				rejoinedMs = world.nowMs + REJOIN_MS;
 				return 'failed';

@@ -92,6 +92,17 @@ export function isSame(one: Bits, other: Bits): boolean {
 	return true;
 }
 
+/** A map's key, which is equal for equal sets in the same order. */
+export function keyOfBits(sets: readonly Bits[]): string {
+	const halves: number[] = [];
+	for (const bits of sets) {
+		for (const word of bits) {
+			halves.push(word & 0xffff, word >>> 16);
+		}
+	}
+	return String.fromCharCode(...halves);
+}
+
 export function countBits(bits: Bits): number {
 	let count = 0;
 	for (const word of bits) {

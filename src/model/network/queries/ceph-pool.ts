@@ -27,13 +27,12 @@ export const cephPool = onceEach((network: Network): CephPool | null => {
 		return null;
 	}
 	const hosts = new Set(ceph.osdHosts.map(({device}) => device));
-	const users = new Set(
-		services
-			.filter(({storage}) => storage === 'ceph')
-			.flatMap(({server, group, highlyAvailable}) =>
-				highlyAvailable ? [server, ...group] : server,
-			),
-	);
+	const guests = services.filter(({storage}) => storage === 'ceph');
+	const mayRunGuest = (device: DeviceId): boolean =>
+		guests.some(
+			({server, group, highlyAvailable}) =>
+				server === device || (highlyAvailable && group.includes(device)),
+		);
 	return {
 		ceph,
 		layout,
@@ -44,7 +43,7 @@ export const cephPool = onceEach((network: Network): CephPool | null => {
 				front: address,
 				back: ceph.clusterNetwork.find(end => end.device === device)?.address ?? address,
 			})),
-		clients: ceph.publicNetwork.filter(({device}) => hosts.has(device) || users.has(device)),
+		clients: ceph.publicNetwork.filter(({device}) => hosts.has(device) || mayRunGuest(device)),
 	};
 });
 

@@ -8,7 +8,7 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import {onceEach} from '../../../../core/once-each.ts';
 import {type Bits, clearBit, hasBit, setBit} from '../bits.ts';
 import type {StaticModel} from './model.ts';
-import {arbiterTraffic, corosyncTraffic, type Traffic, trafficAmong} from './packets.ts';
+import {arbiterTraffic, corosyncTraffic, type PairTraffic, trafficAmong} from './packets.ts';
 import {keyOf, type Piece, type Pieces, piecesOf} from './pieces.ts';
 
 /** From failed elements to rows by server number: whom each is connected to. The rows hold until the next question. */
@@ -25,7 +25,7 @@ export const connectionsOf = onceEach((model: StaticModel) => {
 	const {network, workload} = model;
 	const pieces = piecesOf(model);
 	const arbiter = network.cluster?.qdevice?.device;
-	const cached = (traffic: Traffic): Connections => connections(model, pieces, traffic);
+	const cached = (traffic: PairTraffic): Connections => connections(model, pieces, traffic);
 	return {
 		corosync: cached(corosyncTraffic(network)),
 		arbiter: arbiter === undefined ? null : cached(arbiterTraffic(network, arbiter)),
@@ -33,9 +33,13 @@ export const connectionsOf = onceEach((model: StaticModel) => {
 	};
 });
 
-function connections(model: StaticModel, {of, removalOf}: Pieces, traffic: Traffic): Connections {
+function connections(
+	model: StaticModel,
+	{of, removalOf}: Pieces,
+	traffic: PairTraffic,
+): Connections {
 	const {servers} = model;
-	const {empty, rowsOf, has, put} = tablesOf(model);
+	const {empty, rowsOf, copyRow, put} = tablesOf(model);
 	const tables = boundedCache<Bits>();
 	const pairs = boundedCache<boolean>();
 	const searched = (pieces: readonly Piece[]): Bits =>
@@ -67,10 +71,7 @@ function connections(model: StaticModel, {of, removalOf}: Pieces, traffic: Traff
 		}
 		answer.set(searched(shared));
 		leaves.forEach(({leaf, own}, index) => {
-			const alone = withLeaf(shared, leaf, own);
-			for (const other of servers.keys()) {
-				put(answer, [leaf, other], has(alone, [leaf, other]));
-			}
+			copyRow(answer, withLeaf(shared, leaf, own), leaf);
 			for (const earlier of leaves.slice(0, index)) {
 				const both = [...shared, ...earlier.own, ...own];
 				const pair = [earlier.leaf, leaf] as const;
@@ -82,7 +83,7 @@ function connections(model: StaticModel, {of, removalOf}: Pieces, traffic: Traff
 	};
 }
 
-function mayAffect({mayUse}: Traffic, {atLeaf}: Piece): boolean {
+function mayAffect({mayUse}: PairTraffic, {atLeaf}: Piece): boolean {
 	return (
 		atLeaf === null ||
 		atLeaf.devices.length + atLeaf.multicastBlockedAt.length > 0 ||
@@ -94,13 +95,22 @@ function mayAffect({mayUse}: Traffic, {atLeaf}: Piece): boolean {
 /** A table is the rows of all servers in one array, and symmetric. */
 function tablesOf({servers, words}: StaticModel) {
 	type Pair = readonly [DeviceId, DeviceId];
+	const rowBits = words * 32;
 	const place = (one: DeviceId, other: DeviceId): number =>
-		(servers.get(one) ?? 0) * words * 32 + (servers.get(other) ?? 0);
+		(servers.get(one) ?? 0) * rowBits + (servers.get(other) ?? 0);
 	return {
 		empty: (): Bits => new Uint32Array(servers.size * words),
 		rowsOf: (table: Bits): readonly Bits[] =>
 			[...servers.values()].map(row => table.subarray(row * words, (row + 1) * words)),
-		has: (table: Bits, [one, other]: Pair): boolean => hasBit(table, place(one, other)),
+		/** And with it the server's column. */
+		copyRow: (table: Bits, from: Bits, server: DeviceId): void => {
+			const own = servers.get(server) ?? 0;
+			for (let other = 0; other < servers.size; other += 1) {
+				const write = hasBit(from, own * rowBits + other) ? setBit : clearBit;
+				write(table, own * rowBits + other);
+				write(table, other * rowBits + own);
+			}
+		},
 		put: (table: Bits, [one, other]: Pair, isConnected: boolean): void => {
 			const write = isConnected ? setBit : clearBit;
 			write(table, place(one, other));

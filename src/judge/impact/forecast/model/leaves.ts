@@ -1,5 +1,6 @@
 /** The part of a failure that concerns one leaf: a server whose failures change only its own connections. */
 import type {CableId, DeviceId} from '../../../../core/ids.ts';
+import {minOf} from '../../../../core/lists.ts';
 import type {Network} from '../../../../model/network/network.types.ts';
 import {leavesOf} from '../../../../model/network/queries/leaves.ts';
 import {deviceOf} from '../../../../model/network/queries/lookup.ts';
@@ -54,4 +55,12 @@ export function isolatesSwitch(network: Network, {devices, cables, oneWayCuts}: 
 				),
 		),
 	);
+}
+
+/** With fewer cuts than this, `isolatesSwitch` need not be asked. */
+export function cutsToIsolateSwitch(network: Network): number {
+	const cableCounts = switchGroups(network)
+		.flatMap(({members}) => members)
+		.map(id => deviceOf(network, id).ports.filter(({cable}) => cable !== null).length);
+	return minOf(cableCounts, Infinity);
 }

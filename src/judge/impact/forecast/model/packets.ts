@@ -15,7 +15,7 @@ import type {StackEnd} from '../../../../model/network/workload.types.ts';
 type ServerPair = readonly [DeviceId, DeviceId];
 
 /** One kind of traffic between servers. A pair is connected if packets get through in both directions. */
-export type Traffic = {
+export type PairTraffic = {
 	/** Every connected pair, in one order at least. */
 	readonly connected: (removal: Removal) => readonly ServerPair[];
 	readonly connects: (removal: Removal) => (pair: ServerPair) => boolean;
@@ -23,7 +23,7 @@ export type Traffic = {
 	readonly mayUse: (cable: CableId) => boolean;
 };
 
-export function corosyncTraffic(network: Network): Traffic {
+export function corosyncTraffic(network: Network): PairTraffic {
 	const {transport, rings = []} = network.cluster ?? {};
 	const unicast = rings.map(({addresses}) => trafficAmong(network, addresses));
 	return {
@@ -43,7 +43,7 @@ export function corosyncTraffic(network: Network): Traffic {
 }
 
 /** Between the quorum device's server and the members. */
-export function arbiterTraffic(network: Network, arbiter: DeviceId): Traffic {
+export function arbiterTraffic(network: Network, arbiter: DeviceId): PairTraffic {
 	return {
 		connected: removal => [...arbiterReach(network, removal)].map(member => [arbiter, member]),
 		connects:
@@ -55,13 +55,13 @@ export function arbiterTraffic(network: Network, arbiter: DeviceId): Traffic {
 	};
 }
 
-export function trafficAmong(network: Network, ends: readonly StackEnd[]): Traffic {
+export function trafficAmong(network: Network, ends: readonly StackEnd[]): PairTraffic {
 	const endsOf = groupBy(ends, ({device}) => device);
 	const servers = [...endsOf.keys()];
 	const pairs = servers.flatMap((one, index) =>
 		servers.slice(index + 1).map(other => [one, other] as const),
 	);
-	const connects: Traffic['connects'] = removal => {
+	const connects: PairTraffic['connects'] = removal => {
 		const getsThrough = stillReaches(network, removal);
 		const reaches = (from: StackEnd, to: StackEnd): boolean =>
 			getsThrough(questionFrom(network, from, to.address));

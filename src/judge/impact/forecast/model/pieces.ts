@@ -1,8 +1,8 @@
 /** A model's failures cut into numbered pieces: what fails at one leaf, or a whole failure that may affect anybody. */
-import {switchGroups} from '../../../../model/network/queries/mlag.ts';
+import {sum} from '../../../../core/lists.ts';
 import type {Removal} from '../../../../model/network/queries/removal.ts';
 import {damageOf, type DamageParts} from '../damage.ts';
-import {damageByLeaf, isolatesSwitch, type LeafDamage} from './leaves.ts';
+import {cutsToIsolateSwitch, damageByLeaf, isolatesSwitch, type LeafDamage} from './leaves.ts';
 import type {StaticModel} from './model.ts';
 
 export type Piece = {
@@ -36,13 +36,17 @@ export function piecesOf({network, damages}: StaticModel): Pieces {
 	);
 	const merged = (pieces: readonly Piece[]): Removal =>
 		damageOf(pieces.map(({damage}) => damage)).removal;
-	const hasSwitchGroups = switchGroups(network).length > 0;
+	const isolatingCuts = cutsToIsolateSwitch(network);
+	const cutCounts = damages.map(
+		({cables = [], oneWayCuts = []}) => [...cables, ...oneWayCuts].length,
+	);
 	return {
 		of: keepingLast(String, (failed: readonly number[]) => {
 			const pieces = failed.flatMap(element => byElement[element] ?? []);
+			const cuts = sum(failed.map(element => cutCounts[element] ?? 0));
 			return {
 				pieces,
-				areIndependent: !(hasSwitchGroups && isolatesSwitch(network, merged(pieces))),
+				areIndependent: cuts < isolatingCuts || !isolatesSwitch(network, merged(pieces)),
 			};
 		}),
 		// The network's queries remember their answers by the removal's identity.

@@ -1,11 +1,12 @@
 /** From who reaches whom to which stores and services are lost. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {isRunningAfter} from '../../../../model/workload/placement.ts';
-import {add, bitsOf, type Bits, clearAll, hasBit, setBit, wordsFor} from '../bits.ts';
+import {add, bitsOf, type Bits, clearAll, hasBit, keyOfBits, setBit, wordsFor} from '../bits.ts';
 import {type ClusterOutcome, outcomeOf, type OutcomeCode} from '../model/cluster-outcome.ts';
 import {type GuestMachine, guestMachines} from '../../../../model/workload/guest-machines.ts';
 import type {Fate} from '../../../../model/workload/placement.types.ts';
-import type {WorkloadModel} from './model.ts';
+import type {Availability} from '../../../../model/workload/storage/kind.ts';
+import type {StoreModel, WorkloadModel} from './model.ts';
 import {storageState, type WorkloadMoment} from './stores.ts';
 import {fatesAfter, resetNodes, unfencedNodes} from '../../guests.ts';
 import type {Lost} from '../../fenced.ts';
@@ -27,6 +28,8 @@ export type WorkloadJudge = {
 	readonly troubles: Bits;
 	/** Guests that are down, by the state of the servers. Most sets of failures leave one of a few states. */
 	readonly cache: Map<string, Guests>;
+	/** By store and by what runs and is connected: failures that leave the same state are judged once. */
+	readonly availabilities: Map<string, Availability>;
 };
 
 type Guests = {
@@ -48,6 +51,7 @@ export function createWorkloadJudge(model: WorkloadModel, words: number): Worklo
 		users: model.stores.map(() => bitsOf(words, [])),
 		troubles: bitsOf(wordsFor(model.subjects.length), []),
 		cache: new Map(),
+		availabilities: new Map(),
 	};
 }
 
@@ -56,7 +60,7 @@ export function judgeWorkload(judge: WorkloadJudge, it: WorkloadCase): Bits {
 	const {model, users, troubles} = judge;
 	clearAll(troubles);
 	model.stores.forEach((store, index) => {
-		const found = store.availability(storageState(model, store, it));
+		const found = availabilityOf(judge, store, it);
 		const bits = users[index] ?? bitsOf(0, []);
 		clearAll(bits);
 		found.users.forEach(server => setBit(bits, model.servers.get(server) ?? 0));
@@ -72,6 +76,32 @@ export function judgeWorkload(judge: WorkloadJudge, it: WorkloadCase): Bits {
 	});
 	add(troubles, judgeGuests(judge, it).down);
 	return troubles;
+}
+
+function availabilityOf(
+	{model, availabilities}: WorkloadJudge,
+	store: StoreModel,
+	{moment, failed}: WorkloadCase,
+): Availability {
+	const {powered, withMonitor, withGlusterd, quorate, reach} = moment;
+	const rows = store.nets.flatMap(net => reach[net] ?? []);
+	const key =
+		store.name + keyOfBits([powered, withMonitor, withGlusterd, quorate ?? powered, ...rows]);
+	const known = availabilities.get(key);
+	if (known !== undefined) {
+		return known;
+	}
+	// A store that looks at the links of its NICs depends on more than the key says.
+	const asked = {forLinks: false};
+	const failedParts: WorkloadCase['failed'] = () => {
+		asked.forLinks = true;
+		return failed();
+	};
+	const found = store.availability(storageState(model, store, {moment, failed: failedParts}));
+	if (!asked.forLinks && availabilities.size < CACHE_ENTRIES_MAX) {
+		availabilities.set(key, found);
+	}
+	return found;
 }
 
 /** For the case that `judgeWorkload` was last asked about. The impact table decides by the same `fatesAfter`. */
@@ -90,7 +120,8 @@ export function judgeGuests(judge: WorkloadJudge, it: WorkloadCase): Guests {
 	const dependsOnFencing =
 		fenceAgentOf(network.cluster) !== null && movedServices(network).length > 0;
 	const fencing = dependsOnFencing ? fencingKey(network, lost()) : '';
-	const key = [outcome, moment.powered, moment.quorate, ...users, fencing].join(' ');
+	const key =
+		outcome + keyOfBits([moment.powered, moment.quorate ?? moment.powered, ...users]) + fencing;
 	const guests = cache.get(key) ?? guestsOf(model, fatesAfter(network, lost()));
 	cache.set(key, guests);
 	return guests;
