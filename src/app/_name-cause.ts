@@ -11,7 +11,7 @@ import {
 import {settingsIn} from '../operations/explain/design/settings.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {
-	type Candidate,
+	type SuspectFailure,
 	candidatesOf,
 	marksSeen,
 	pairOf,
@@ -30,7 +30,7 @@ const PAIR_GAIN_MIN = 0.1;
 const SHOWN_MAX = 5;
 
 /** Several outages of one cluster are explained by the same tries. */
-const SINGLES = new WeakMap<Network, readonly Tried<Candidate>[]>();
+const SINGLES = new WeakMap<Network, readonly Tried<SuspectFailure>[]>();
 
 export async function nameCause(
 	design: Design,
@@ -61,7 +61,7 @@ async function suspectsFor(
 	network: Network,
 	log: ClusterLog,
 	{firstMs, options}: {readonly firstMs: number | null; readonly options: TryOptions},
-): Promise<{readonly suspects: readonly Suspect<Candidate>[]; readonly triedCount: number}> {
+): Promise<{readonly suspects: readonly Suspect<SuspectFailure>[]; readonly triedCount: number}> {
 	const seen = knownTo(network, marksSeen(log, firstMs));
 	const speaking = new Set(
 		log.nodelist.members.filter(({hasLog}) => hasLog).map(({nodeid}) => nodeid),
@@ -98,9 +98,9 @@ function knownTo({devices}: Network, marks: Marks): Marks {
 
 function likelyPairs(
 	seen: Marks,
-	singles: readonly Tried<Candidate>[],
+	singles: readonly Tried<SuspectFailure>[],
 	speaking: ReadonlySet<number>,
-): readonly Candidate[] {
+): readonly SuspectFailure[] {
 	const visible = (marks: Marks): Marks =>
 		new Set([...marks].filter(mark => speaking.has(Number(mark.split(' ', 1)[0]))));
 	const shown = new Set<string>();

@@ -21,7 +21,7 @@ import {loadScenario} from '../engines/scenario/load-scenario.ts';
 import {planRuns} from '../engines/scenario/plan.ts';
 
 /** What may have caused an outage: one fault, or several that strike at once. */
-export type Candidate = {readonly title: string; readonly steps: readonly SingleStep[]};
+export type SuspectFailure = {readonly title: string; readonly steps: readonly SingleStep[]};
 
 export type TryOptions = {
 	/** What ends by chance is tried with each of them, all else with the first two. */
@@ -30,7 +30,7 @@ export type TryOptions = {
 	readonly signal?: AbortSignal | undefined;
 };
 
-export function candidatesOf(network: Network): readonly Candidate[] {
+export function candidatesOf(network: Network): readonly SuspectFailure[] {
 	const menu = menuFor(network).flatMap(({steps}) => steps);
 	return [...menu, ...outsideMenu(network)].map(step => candidateOf(network, [step]));
 }
@@ -44,17 +44,17 @@ function outsideMenu(network: Network): readonly SingleStep[] {
 	].filter(step => isRealisable(network, step));
 }
 
-export const pairOf = (one: Candidate, two: Candidate): Candidate => ({
+export const pairOf = (one: SuspectFailure, two: SuspectFailure): SuspectFailure => ({
 	title: `${one.title} and ${two.title}`,
 	steps: [...one.steps, ...two.steps],
 });
 
 export async function tryFailures(
 	network: Network,
-	failures: readonly Candidate[],
+	failures: readonly SuspectFailure[],
 	{seeds, onTried, signal}: TryOptions,
-): Promise<readonly Tried<Candidate>[]> {
-	const tried: Tried<Candidate>[] = [];
+): Promise<readonly Tried<SuspectFailure>[]> {
+	const tried: Tried<SuspectFailure>[] = [];
 	let count = 0;
 	for (const failure of failures) {
 		signal?.throwIfAborted();
@@ -76,21 +76,21 @@ export async function tryFailures(
 /** Links that have just come up are given more time by kronosnet: the failure strikes when that is over. */
 const STRIKES_AT_MS = 20_000;
 
-const wordsFor = ({title}: Candidate): ScenarioWords => ({
+const wordsFor = ({title}: SuspectFailure): ScenarioWords => ({
 	name: 'as-in-the-logs',
 	title,
 	purpose: 'Repeats in the simulator or in a live lab what the logs of an outage show.',
 	comment: [],
 });
 
-export function textOf(failure: Candidate): string {
+export function textOf(failure: SuspectFailure): string {
 	const events = failure.steps.map(step => ({...step, atMs: STRIKES_AT_MS, forMs: null}));
 	return scenarioText({events}, wordsFor(failure));
 }
 
 export async function runFailure(
 	network: Network,
-	failure: Candidate,
+	failure: SuspectFailure,
 	seed: number,
 ): Promise<ScenarioRun> {
 	const scenario = loadScenario(textOf(failure), 'as-in-the-logs.yaml');
@@ -138,7 +138,7 @@ const BAD: ReadonlySet<string> = new Set([
 	'retransmit',
 ]);
 
-function candidateOf(network: Network, steps: readonly SingleStep[]): Candidate {
+function candidateOf(network: Network, steps: readonly SingleStep[]): SuspectFailure {
 	return {title: steps.map(step => titleOf(network, step)).join(' and '), steps};
 }
 

@@ -4,7 +4,7 @@ import type {PreventingChange} from '../operations/explain/explanation.types.ts'
 import {runTimeline} from '../engines/interface/timeline.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {changeDesign, proposalsFor} from './_changed-design.ts';
-import {type Candidate, runFailure} from './_try-failures.ts';
+import {type SuspectFailure, runFailure} from './_try-failures.ts';
 import type {Design} from './design.ts';
 
 /** Of what was lost before, in node-seconds: a change that leaves more of it prevents nothing. */
@@ -16,7 +16,7 @@ const KNOWN = new WeakMap<Network, Map<string, readonly PreventingChange[]>>();
 
 export async function whatPrevents(
 	design: Design,
-	failure: Candidate,
+	failure: SuspectFailure,
 	signal: AbortSignal | undefined,
 ): Promise<readonly PreventingChange[]> {
 	const known = KNOWN.get(design.network) ?? new Map<string, readonly PreventingChange[]>();
@@ -28,7 +28,7 @@ export async function whatPrevents(
 
 async function tryAgain(
 	design: Design,
-	failure: Candidate,
+	failure: SuspectFailure,
 	signal: AbortSignal | undefined,
 ): Promise<readonly PreventingChange[]> {
 	const lostMs = await lossBy(design.network, failure);
@@ -44,7 +44,7 @@ async function tryAgain(
 }
 
 /** How long nodes were without quorum, together; a machine that fails itself is no loss that a change could prevent. */
-async function lossBy(network: Network, failure: Candidate): Promise<number> {
+async function lossBy(network: Network, failure: SuspectFailure): Promise<number> {
 	const run = await runFailure(network, failure, 1);
 	const begin = run.events.find(({kind}) => kind === 'fault')?.atMs ?? 0;
 	return runTimeline(network, run)

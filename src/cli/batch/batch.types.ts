@@ -16,12 +16,12 @@ export type BatchJob = {
 	/** What the user calls it with the system's own commands. */
 	readonly name: string;
 	/** Resolves when every part's answers are in the folder. */
-	readonly follow: (watch: Watch) => Promise<void>;
+	readonly follow: (watch: BatchWatch) => Promise<void>;
 	/** Takes it out of the system again, with everything that was made for it. */
 	readonly cancel: () => Promise<void>;
 };
 
-export type Watch = {
+export type BatchWatch = {
 	readonly signal: AbortSignal;
 	readonly onLeft: (left: number) => void;
 };

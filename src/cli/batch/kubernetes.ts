@@ -12,7 +12,7 @@ import {unavailable} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {readInput} from '../../core/files/read.ts';
 import {writeWhole} from '../../core/files/write.ts';
-import type {BatchJob, BatchSearch, Watch} from './batch.types.ts';
+import type {BatchJob, BatchSearch, BatchWatch} from './batch.types.ts';
 import {FETCHED, searchManifest} from './kubernetes-manifest.ts';
 import {requireActive, requireHealthy, type SeenPod, whyPending} from './kubernetes-status.ts';
 import {runProgram} from './run-program.ts';
@@ -63,7 +63,7 @@ export async function submitToKubernetes(
 
 async function fetchAll(
 	{name, parts, folder}: {readonly name: string; readonly parts: number; readonly folder: string},
-	{signal, onLeft}: Watch,
+	{signal, onLeft}: BatchWatch,
 	{createMs, scheduleMs}: StartTimeouts,
 ): Promise<void> {
 	const fetched = new Set<string>();

@@ -1,6 +1,6 @@
 /** An acceptance test in a terminal. */
 import {groupBy} from '../../core/group-by.ts';
-import type {Acceptance, Check} from '../../operations/acceptance/acceptance.types.ts';
+import type {Acceptance, AcceptanceCheck} from '../../operations/acceptance/acceptance.types.ts';
 import {HOW_TO_READ} from '../../operations/acceptance/checks/networks.ts';
 import {resultText, timeText} from '../../operations/acceptance/words.ts';
 import {list, table, text} from '../../report/document/blocks.ts';
@@ -27,7 +27,7 @@ export function acceptanceText(acceptance: Acceptance, width: number): string {
 	return documentText({title: headline, meta, blocks}, {width, colour: false});
 }
 
-function rowOf(check: Check): TableRow {
+function rowOf(check: AcceptanceCheck): TableRow {
 	const {status, title, designed, measured} = check;
 	const isPlain = status === 'pass' || measured === 'not measured';
 	return {

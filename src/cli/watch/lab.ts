@@ -10,7 +10,7 @@ import {type Thing, thingsOf} from './things.ts';
 
 export type Key = 'up' | 'down' | 'toggle' | 'heal' | 'quit';
 
-export type WatchOptions = {
+export type WatchLabOptions = {
 	readonly network: Network;
 	/** Broken as soon as the cluster stands. */
 	readonly broken: readonly Thing[];
@@ -30,7 +30,7 @@ export type WatchOptions = {
 const STEP_MS = 250;
 
 /** The engine is up; its cluster is started here. */
-export async function watchLab(engine: Engine, options: WatchOptions): Promise<void> {
+export async function watchLab(engine: Engine, options: WatchLabOptions): Promise<void> {
 	const {network, forMs, keys, show, onEvent, pace, signal} = options;
 	const lab = createLab(engine, network);
 	const things = thingsOf(network);

@@ -8,7 +8,7 @@ import {interruptible} from '../interruption.ts';
 import {createProgress} from '../text/progress.ts';
 import {readDesign} from '../runs/read-design.ts';
 import type {Terminal} from '../text/terminal.ts';
-import {type Key, watchLab, type WatchOptions} from './lab.ts';
+import {type Key, watchLab, type WatchLabOptions} from './lab.ts';
 import {openWatchScreen, type WatchScreen} from './screen.ts';
 import {chosenThing, thingsOf} from './things.ts';
 import {watchLines} from './view.ts';
@@ -78,7 +78,7 @@ export async function watchDesign(
 function outlets(
 	screen: WatchScreen | null,
 	{terminal, json}: {readonly terminal: Terminal; readonly json: boolean},
-): Pick<WatchOptions, 'keys' | 'show' | 'onEvent'> {
+): Pick<WatchLabOptions, 'keys' | 'show' | 'onEvent'> {
 	if (screen !== null) {
 		return {
 			keys: screen.keys,

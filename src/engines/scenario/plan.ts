@@ -31,7 +31,7 @@ type Aim = {
 	readonly each: Target | null;
 };
 
-export type PlanOptions = {
+export type RunPlanOptions = {
 	readonly network: Network;
 	readonly seed: number;
 	/** Of things that could change places `each:…` breaks only the first, if so asked. */
@@ -44,7 +44,7 @@ export type PlanOptions = {
  */
 export function planRuns(
 	scenarios: readonly Scenario[],
-	{network, seed, each = 'every'}: PlanOptions,
+	{network, seed, each = 'every'}: RunPlanOptions,
 ): readonly PlannedRun[] {
 	return collecting(scenarios, scenario =>
 		planScenario({network, scenario, prng: createPrng(seed, scenario.name), each: null}, each),
@@ -76,7 +76,7 @@ export function collecting<T, R>(
 
 function planScenario(
 	aim: Aim & {readonly each: null},
-	which: NonNullable<PlanOptions['each']>,
+	which: NonNullable<RunPlanOptions['each']>,
 ): readonly PlannedRun[] {
 	const {scenario, network} = aim;
 	const refusal = unmetNeed(scenario.needs, network);

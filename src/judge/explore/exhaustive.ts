@@ -22,7 +22,7 @@ export type CutSet = {
 	readonly verdict: OutcomeCode;
 };
 
-export type Exploration = {
+export type QuorumForecast = {
 	readonly depth: Depth;
 	/** Before anything fails. */
 	readonly baseline: OutcomeCode;
@@ -40,13 +40,13 @@ export const DEPTHS = [1, 2, 3] as const;
 
 export type Depth = (typeof DEPTHS)[number];
 
-export type ExploreOptions = {
+export type WalkOptions = {
 	readonly depth: Depth;
 	/** Called now and then with the number of sets judged so far. */
 	readonly onProgress?: (judged: number) => void;
 };
 
-export function exploreAll(model: StaticModel, {depth, onProgress}: ExploreOptions): Exploration {
+export function exploreAll(model: StaticModel, {depth, onProgress}: WalkOptions): QuorumForecast {
 	const count = model.elements.length;
 	const walker = createWalker(model);
 	const search: Search = {
@@ -82,7 +82,7 @@ type Search = {
 	readonly tick: (judged: number) => void;
 };
 
-export function progressTick(onProgress: ExploreOptions['onProgress']): (judged: number) => void {
+export function progressTick(onProgress: WalkOptions['onProgress']): (judged: number) => void {
 	let judged = 0;
 	return more => {
 		judged += more;

@@ -103,6 +103,8 @@ export type Cell = {
 	readonly aspect: Aspect;
 	readonly consequence: Consequence;
 	readonly text: string;
+	/** The gravest harm alone, where `text` tells of more than one. */
+	readonly gravest?: string | undefined;
 	readonly lastsMs: number | null;
 	readonly dataLostMs?: number | undefined;
 	readonly dataLostUnbounded?: true | undefined;

@@ -3,7 +3,7 @@ import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import type {Row} from './consequence.types.ts';
-import {wholeOf, failureKind} from './catalogue/ids.ts';
+import {failureKind, nameInId, wholeOf} from './catalogue/ids.ts';
 
 type Named = Pick<Row, 'id' | 'title' | 'part'>;
 
@@ -28,7 +28,7 @@ export function kindName(kind: string, count: number): string {
 export function failuresText(rows: readonly [Named, ...Named[]], all: readonly Named[]): string {
 	const [first] = rows;
 	if (rows.length === 1) {
-		return withoutRepeatedKind(first.title);
+		return withoutRepeatedKind(first);
 	}
 	const kindOf = commonName(rows);
 	const kind = kindOf(first);
@@ -50,11 +50,15 @@ export function failuresText(rows: readonly [Named, ...Named[]], all: readonly N
 	return `${any} of ${rows.length} ${things} (${ranges.length === 1 ? ranges.join('') : `such as ${names[0] ?? ''}`})`;
 }
 
-/** Failures of any kinds: `switch1 or any of the 3 nodes`. A daemon only shows again what the loss of its server costs. */
-export function partsText(rows: readonly Named[], all: readonly Named[]): string {
+/** A daemon that stops only shows again what the loss of its server costs. */
+export function withoutEchoingDaemons<One extends Named>(rows: readonly One[]): readonly One[] {
 	const ids = new Set(rows.map(({id}) => id));
-	const parts = rows.filter(row => failureKind(row) !== 'daemon' || !ids.has(wholeOf(row.id)));
-	const kinds = [...groupBy(parts, partName).values()];
+	return rows.filter(row => failureKind(row) !== 'daemon' || !ids.has(wholeOf(row.id)));
+}
+
+/** Failures of any kinds: `switch1 or any of the 3 nodes`. */
+export function partsText(rows: readonly Named[], all: readonly Named[]): string {
+	const kinds = [...groupBy(withoutEchoingDaemons(rows), partName).values()];
 	const texts = kinds.map(alike => inSentence(failuresText(alike, all)));
 	return texts.some(text => text.includes(' or ')) ? texts.join(', or ') : joined(texts, 'or');
 }
@@ -68,17 +72,14 @@ function withKind(prefix: string, names: readonly string[]): string {
 }
 
 /** `switch1` for `switch switch1`. */
-function withoutRepeatedKind(title: string): string {
-	const [kind = '', name, ...rest] = title.split(' ');
-	return name?.includes(kind) === true && rest.length === 0 ? name : title;
+function withoutRepeatedKind(row: Named): string {
+	const [kind, name] = [partName(row), nameInId(row)];
+	return row.title === `${kind} ${name}` && name.includes(kind) ? name : row.title;
 }
 
-/** As the subject of `fails`: users' titles often begin like a sentence, and a stack's names the event. */
+/** The titles that users give their shared risks often begin like a sentence. */
 export const inSentence = (title: string): string =>
-	title
-		.replace(/^restart of /, '')
-		.replace(/^(chassis|network) of /, 'the $&')
-		.replace(/^(The|An?|One|Both|All) /, word => word.toLowerCase());
+	title.replace(/^(The|An?|One|Both|All) /, word => word.toLowerCase());
 
 /** The words that all titles begin with, and the space after them. */
 function commonWords([first = '', ...others]: readonly string[]): string {

@@ -3,7 +3,7 @@ import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {type Cause, type Row, severityOf, stopsMoreThanGuests} from './consequence.types.ts';
-import {failuresText, inSentence, partName} from './failure-names.ts';
+import {failuresText, inSentence, partName, withoutEchoingDaemons} from './failure-names.ts';
 import {wholeOf, failureKind} from './catalogue/ids.ts';
 
 export type RowFinding = {
@@ -41,9 +41,7 @@ function worseFirst(a: Row, b: Row): number {
 }
 
 function findingText([first, ...others]: RowFinding['rows'], all: readonly Row[]): string {
-	const ids = new Set([first, ...others].map(({id}) => id));
-	// A daemon that stops only shows again what the loss of its server costs.
-	const rest = others.filter(row => failureKind(row) !== 'daemon' || !ids.has(wholeOf(row.id)));
+	const rest = withoutEchoingDaemons([first, ...others]).filter(row => row !== first);
 	const cost = costText(first);
 	const isSame = (row: Row): boolean =>
 		!isPair(row) && familyOf(row) === familyOf(first) && costText(row) === cost;
@@ -86,13 +84,13 @@ function alsoText(
 }
 
 /** In words that follow "If pve1 fails,". */
-function costText({reason, cells, class: kind}: Row): string {
+function costText({reason, cells, class: kind, cause}: Row): string {
 	const stopped = cells.filter(stopsMoreThanGuests).toReversed();
 	const own = cells.filter(cell => cell.origin === 'users' || cell.aspect === 'guests');
 	const told = stopped.length > 0 ? stopped : own.filter(cell => cell.text !== '').slice(0, 1);
 	const text = reason ?? told.map(cell => cell.text).join('; ');
 	const cluster = cells.find(({aspect}) => aspect === 'management');
-	return cluster?.consequence === 'frozen' && cluster.text === text && !text.includes(':')
+	return cluster?.consequence === 'frozen' && cluster.text === text && cause !== 'split-brain'
 		? `${text}, so no guest can be started${kind === 'cold-start' ? '' : ', moved or changed'}`
 		: text;
 }

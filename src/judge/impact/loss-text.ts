@@ -18,8 +18,11 @@ import {DEFAULT_CAUSES} from './causes.ts';
 /** Kinds of harm beyond these are left out; the cell has their count. */
 const CLAUSES_MAX = 2;
 
+const lossesText = (network: Network, losses: readonly Loss[]): string =>
+	lossClauses(network, losses).join('; ');
+
 /** `losses` are of one aspect. The gravest and longest comes first. */
-export function lossesText(network: Network, losses: readonly Loss[]): string {
+export function lossClauses(network: Network, losses: readonly Loss[]): readonly string[] {
 	const lengthOf = ({lastsMs}: Loss): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 	const sorted = losses.toSorted(
 		(a, b) => severityOf(b) - severityOf(a) || lengthOf(b) - lengthOf(a),
@@ -30,14 +33,8 @@ export function lossesText(network: Network, losses: readonly Loss[]): string {
 		({subject, consequence}) => !explained.has(subject) || consequence === 'corrupts',
 	);
 	const groups = groupBy(told, ({plural, cause, text}) => plural ?? cause ?? text);
-	return [...groups.values()]
-		.slice(0, CLAUSES_MAX)
-		.map(alike => clause(network, alike))
-		.join('; ');
+	return [...groups.values()].slice(0, CLAUSES_MAX).map(alike => clause(network, alike));
 }
-
-/** Of a text by `lossesText`: its gravest harm alone. Lesser harm may be worse in another failure. */
-export const firstClause = (text: string): string => text.split('; ')[0] ?? text;
 
 function clause(network: Network, losses: readonly [Loss, ...Loss[]]): string {
 	const [first, ...others] = losses;

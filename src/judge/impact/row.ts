@@ -15,7 +15,7 @@ import {
 } from './consequence.types.ts';
 import {demandOn, leftToPeople, beyondDemand} from './demands.ts';
 import type {Cost} from './evidence.ts';
-import {causeOf, dataLostOf, lossesText, worstFirst} from './loss-text.ts';
+import {causeOf, dataLostOf, lossClauses, worstFirst} from './loss-text.ts';
 import {withGuestLosses} from './users.ts';
 import {basisOf} from './users-summary.ts';
 import {partOf} from './catalogue/classes.ts';
@@ -71,12 +71,14 @@ export function cellsOf(
 			.filter(loss => loss.consequence === consequence)
 			.sort((a, b) => lengthOf(b) - lengthOf(a));
 		const [longest] = worst;
+		const clauses = lossClauses(network, worst);
 		const isUnknown = lacksModel(network, aspect, consequence);
 		const evidence = longest === undefined ? covered.get(aspect) : longest.evidence;
 		return {
 			aspect,
 			consequence,
-			text: lossesText(network, worst),
+			text: clauses.join('; '),
+			...(clauses.length > 1 && {gravest: clauses[0]}),
 			lastsMs: longest?.lastsMs ?? null,
 			evidence: (isUnknown && longest === undefined ? undefined : evidence) ?? 'static',
 			...(consequence !== 'unnoticed' && {count: worst.length}),

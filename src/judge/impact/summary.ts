@@ -11,7 +11,7 @@ import {type Cell, type Loss, type Row, severityOf, worse, worstOf} from './cons
 import {leftToPeople, beyondDemand} from './demands.ts';
 import {observedLosses} from './observed/cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
-import {firstClause, worstFirst} from './loss-text.ts';
+import {worstFirst} from './loss-text.ts';
 
 /** Of failures that are not accepted: a violation before anything else, then the gravest, the longest, the widest. */
 export function worstOutageOf(rows: readonly Row[]) {
@@ -37,13 +37,14 @@ export function worstOutageOf(rows: readonly Row[]) {
 	if (worst === undefined) {
 		return undefined;
 	}
-	const {aspect, lastsMs, text, evidence = worst.row.evidence} = worst.cell;
+	const {aspect, lastsMs, text, gravest = text, evidence = worst.row.evidence} = worst.cell;
 	return {
 		failure: worst.row.id,
 		title: worst.row.title,
 		aspect,
 		lastsMs,
-		text: firstClause(text),
+		// Its lesser harm may be worse in another failure.
+		text: gravest,
 		evidence,
 	};
 }

@@ -8,7 +8,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/users.ts';
 import {named} from '../../engines/outcome/words.ts';
 import type {Cell, Row} from './consequence.types.ts';
-import {failuresText} from './failure-names.ts';
+import {failuresText, withoutEchoingDaemons} from './failure-names.ts';
 import {wholeOf, failureKind} from './catalogue/ids.ts';
 
 /** `stated`: the design names the users of every guest. `assumed`: some are guessed. `unknown`: some guests have no known network. */
@@ -42,10 +42,9 @@ export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 			? {row, cell, ...standingOf(network, row, cell)}
 			: [];
 	});
-	const ids = new Set(stopping.map(({row}) => row.id));
+	const told = new Set(withoutEchoingDaemons(stopping.map(({row}) => row)));
 	const alike = groupBy(
-		// A daemon that stops only shows again what the loss of its server costs.
-		stopping.filter(({row}) => failureKind(row) !== 'daemon' || !ids.has(wholeOf(row.id))),
+		stopping.filter(({row}) => told.has(row)),
 		({row, cell, standing, acceptedBecause}) =>
 			[
 				failureKind(row),

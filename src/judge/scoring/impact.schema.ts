@@ -14,6 +14,7 @@ const cellSchema = z.object({
 	aspect: z.enum(ASPECTS),
 	consequence: costSchema,
 	text: z.string(),
+	gravest: z.string().describe('The gravest harm alone, where `text` tells of more.').optional(),
 	lastsMs: z.number().nonnegative().nullable(),
 	dataLostMs: z
 		.number()

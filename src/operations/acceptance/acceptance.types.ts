@@ -16,7 +16,7 @@ export type Item = {
 };
 
 /** One line of the page. It passes only if all its items do. */
-export type Check = {
+export type AcceptanceCheck = {
 	readonly id: string;
 	readonly title: string;
 	/** `null`: it is about machines, not about one network. */
@@ -39,7 +39,7 @@ export type AcceptanceVerdict = {
 	readonly headline: string;
 	/** `host`: as it was given to `ssh`; `null`: the node was not read. */
 	readonly nodes: readonly {readonly name: string; readonly host: string | null}[];
-	readonly checks: readonly Check[];
+	readonly checks: readonly AcceptanceCheck[];
 	/** Differences first. */
 	readonly findings: readonly AcceptanceFinding[];
 	/** Worth knowing, and without effect on the verdict. */

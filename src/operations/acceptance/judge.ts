@@ -1,7 +1,12 @@
 /** The checks of an acceptance test together, and what they come to. */
 import {counted, listed, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import type {Check, AcceptanceFinding, Item, AcceptanceVerdict} from './acceptance.types.ts';
+import type {
+	AcceptanceCheck,
+	AcceptanceFinding,
+	Item,
+	AcceptanceVerdict,
+} from './acceptance.types.ts';
 import {worstOf} from './checks/_check.ts';
 import {addressChecks} from './checks/addresses.ts';
 import {bondChecks} from './checks/bonds.ts';
@@ -51,7 +56,7 @@ export function judge(measured: Measured): AcceptanceVerdict {
 	};
 }
 
-function headlineOf(checks: readonly Check[], {nodes}: Measured): string {
+function headlineOf(checks: readonly AcceptanceCheck[], {nodes}: Measured): string {
 	const failed = checks.filter(({status}) => status === 'fail').length;
 	const open = checks.filter(({status}) => status === 'unmeasured').length;
 	const gaps = `${oneOrMany(open, 'was', 'were')} not measured in full`;
@@ -66,7 +71,7 @@ function headlineOf(checks: readonly Check[], {nodes}: Measured): string {
 
 /** One for each cause. A node that was not read, or does not answer, is reported by one check for all. */
 function findingsOf(
-	checks: readonly Check[],
+	checks: readonly AcceptanceCheck[],
 	status: AcceptanceFinding['status'],
 ): readonly AcceptanceFinding[] {
 	const isSilent = checks.some(({items}) =>

@@ -6,7 +6,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
 import {flowsOf} from '../../model/workload/traffic/flows.ts';
-import type {Matched, Node} from './match.ts';
+import type {Matched, MatchedNode} from './match.ts';
 import type {Pair} from './pairs.ts';
 import {processorsOf} from './read/machine.ts';
 import {limitSecondsFor, roundTripPing, SAMPLES} from './read/pings.ts';
@@ -84,7 +84,7 @@ export const loadedPing = (pair: Pair): Command => [
 export const corosyncPairs = (pairs: readonly Pair[]): readonly Pair[] =>
 	pairs.filter(({link, isSampled, obstacle}) => link !== null && isSampled && obstacle === null);
 
-export function loadScript({streams}: LoadTest, pairs: readonly Pair[], node: Node): Script {
+export function loadScript({streams}: LoadTest, pairs: readonly Pair[], node: MatchedNode): Script {
 	const commands = [
 		...streams.filter(({to}) => to === node.server.id).map(receiver),
 		...streams.filter(({from}) => from === node).map(sender),
@@ -111,7 +111,7 @@ export type Throughput = {
 };
 
 /** How many processors iperf3 can keep busy. Since 3.16 it has a thread for each stream. */
-export function iperfThreads({machine}: Node, tools: CommandResults): number {
+export function iperfThreads({machine}: MatchedNode, tools: CommandResults): number {
 	const minor = Number(/^iperf 3\.(\d+)/m.exec(answerTo(tools, IPERF)?.output ?? '')?.[1]);
 	const processors = (machine && processorsOf(machine))?.threads ?? STREAMS;
 	return minor < 16 ? 1 : Math.min(STREAMS, processors);

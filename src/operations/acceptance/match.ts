@@ -16,12 +16,12 @@ import {hasAddress, holdersOf, interfaceNamed, namesBelow, stackFrom} from './re
 import type {Machine} from './read/machine.ts';
 
 /** A server that is to be accepted: every member of the cluster, and any other that was named. */
-export type Node = {readonly server: Server; readonly machine: Machine | null};
+export type MatchedNode = {readonly server: Server; readonly machine: Machine | null};
 
 type DesignedNic = {readonly port: Port; readonly cable: Cable; readonly peer: Device};
 
 export type Nic = DesignedNic & {
-	readonly node: Node;
+	readonly node: MatchedNode;
 	/** On the machine; `null`: it was not found. */
 	readonly name: string | null;
 	/** By LLDP. */
@@ -30,7 +30,7 @@ export type Nic = DesignedNic & {
 
 export type Matched = {
 	readonly network: Network;
-	readonly nodes: readonly Node[];
+	readonly nodes: readonly MatchedNode[];
 	readonly nics: readonly Nic[];
 	/** The design's name for each device that LLDP shows. */
 	readonly deviceNames: ReadonlyMap<string, string>;
@@ -63,20 +63,20 @@ export function match(network: Network, machines: readonly Machine[]): Matched {
 }
 
 /** Unmanaged switches, a provider's networks and storage arrays are not expected to. */
-export const speaksLldp = ({peer, cable}: DesignedNic, nodes: readonly Node[]): boolean =>
+export const speaksLldp = ({peer, cable}: DesignedNic, nodes: readonly MatchedNode[]): boolean =>
 	peer.kind === 'switch'
 		? peer.managed && cable.kind === 'cable'
 		: nodes.some(({server}) => server.id === peer.id);
 
-export const nodeNamed = ({nodes}: Matched, id: DeviceId): Node | undefined =>
+export const nodeNamed = ({nodes}: Matched, id: DeviceId): MatchedNode | undefined =>
 	nodes.find(({server}) => server.id === id);
 
-export function nicsBelow({nics}: Matched, {server}: Node, port: Port): readonly Nic[] {
+export function nicsBelow({nics}: Matched, {server}: MatchedNode, port: Port): readonly Nic[] {
 	const below = nicsOf(port, server.ports);
 	return nics.filter(nic => below.includes(nic.port));
 }
 
-function nodesOf(network: Network, machines: readonly Machine[]): readonly Node[] {
+function nodesOf(network: Network, machines: readonly Machine[]): readonly MatchedNode[] {
 	const byServer = groupBy(machines, machine => serverOf(network, machine));
 	for (const [{id}, same] of byServer) {
 		if (same.length > 1) {
@@ -112,7 +112,7 @@ function serverOf(network: Network, machine: Machine): Server {
 /** The NICs below one address, or below one interface that has none. */
 type Group = {readonly designed: readonly DesignedNic[]; readonly names: readonly string[]};
 
-function groupsOf(network: Network, {server, machine}: Node): readonly Group[] {
+function groupsOf(network: Network, {server, machine}: MatchedNode): readonly Group[] {
 	const [donePorts, doneNames] = [new Set<Port>(), new Set<string>()];
 	// The last resort for a NIC is its own name, so bonds and bridges come before.
 	const rank = ({addresses, over}: Port): number =>
@@ -169,7 +169,7 @@ function designedNic(network: Network, {id}: Server, port: Port): readonly Desig
 type Found = {readonly name: string; readonly farEnds: readonly FarEnd[]};
 
 type Candidates = {
-	readonly node: Node;
+	readonly node: MatchedNode;
 	readonly designed: readonly DesignedNic[];
 	readonly found: readonly Found[];
 };

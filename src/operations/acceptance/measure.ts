@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {corosyncPairs, IPERF, iperfThreads, type LoadTest, loadScript, loadsOf} from './load.ts';
-import {match, type Matched, type Node} from './match.ts';
+import {match, type Matched, type MatchedNode} from './match.ts';
 import {type MemberProbe, memberProbesOf, memberScript} from './member-probes.ts';
 import {type Pair, pairsOf} from './pairs.ts';
 import {COUNTER_LINES, NEIGHBOURS} from './read/links.ts';
@@ -41,7 +41,7 @@ export type MeasureOptions = {
 	readonly onRound?: (round: Round) => void;
 };
 
-export type ByNode = ReadonlyMap<Node, CommandResults>;
+export type ByNode = ReadonlyMap<MatchedNode, CommandResults>;
 
 export type Measured = Matched & {
 	/** Why a host could not be asked, in any round. */
@@ -60,11 +60,11 @@ export type Loaded = {
 	/** By the node's name: how many processors its iperf3 can use. */
 	readonly threads: ReadonlyMap<string, number>;
 	/** Why load was not sent, or no more of it. */
-	readonly refusals: readonly (Gap & {readonly node: Node})[];
+	readonly refusals: readonly (Gap & {readonly node: MatchedNode})[];
 };
 
 /** `null`: this node has nothing to do. */
-type RunRound = (title: string, scriptOf: (node: Node) => Script | null) => Promise<ByNode>;
+type RunRound = (title: string, scriptOf: (node: MatchedNode) => Script | null) => Promise<ByNode>;
 
 export async function measure(network: Network, options: MeasureOptions): Promise<Measured> {
 	const failures = new Map<string, string>();
@@ -139,7 +139,7 @@ async function sendPings(
 	pairs: readonly Pair[],
 	round: RunRound,
 ): Promise<ByNode> {
-	const from = (node: Node, all: readonly Pair[]): readonly Pair[] =>
+	const from = (node: MatchedNode, all: readonly Pair[]): readonly Pair[] =>
 		all.filter(pair => pair.from === node && pair.obstacle === null);
 	const clocks = clockPairs(matched, pairs);
 	const short = await round('Pings for MTU, ARP and clocks', node => {

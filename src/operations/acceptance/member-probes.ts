@@ -5,7 +5,7 @@
 import type {BondMember, BondState} from '../import/facts.types.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Port} from '../../model/network/network.types.ts';
-import {type Matched, type Nic, nicsBelow, type Node} from './match.ts';
+import {type Matched, type Nic, nicsBelow, type MatchedNode} from './match.ts';
 import {answeringMac, type Pair, sourceOf} from './pairs.ts';
 import type {Machine} from './read/machine.ts';
 import {fullSizePing, INTERVAL_SECONDS, limitSecondsFor, pingIn, SAMPLES} from './read/pings.ts';
@@ -75,7 +75,7 @@ export function memberResultIn(
 		: {received: Number(found[1]), sent: Number(found[2]), large: Number(found[3])};
 }
 
-export const bondsOf = ({server}: Node): readonly Port[] =>
+export const bondsOf = ({server}: MatchedNode): readonly Port[] =>
 	server.ports.filter(({over}) => over?.kind === 'bond');
 
 export const bondStateOf = (machine: Machine, nics: readonly Nic[]): BondState | undefined =>
@@ -87,7 +87,7 @@ export const bondStateOf = (machine: Machine, nics: readonly Nic[]): BondState |
 export function memberProbesOf(
 	matched: Matched,
 	pairs: readonly Pair[],
-	pinged: ReadonlyMap<Node, CommandResults>,
+	pinged: ReadonlyMap<MatchedNode, CommandResults>,
 ): readonly MemberProbe[] {
 	const direct = pairs.filter(({isDirect}) => isDirect);
 	return [...groupBy(direct, ({port}) => port)].flatMap(([port, own]) => {

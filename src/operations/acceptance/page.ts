@@ -5,7 +5,7 @@ import {nameRanges} from '../../core/name-ranges.ts';
 import {type Markup, markup} from '../../report/_markup.ts';
 import {LIGHT_COLOURS} from '../../report/page/colours.ts';
 import {prose} from '../../report/document/html.ts';
-import type {Acceptance, Check, AcceptanceFinding} from './acceptance.types.ts';
+import type {Acceptance, AcceptanceCheck, AcceptanceFinding} from './acceptance.types.ts';
 import {HOW_TO_READ} from './checks/networks.ts';
 import {MARKS, resultText, timeText} from './words.ts';
 
@@ -71,8 +71,8 @@ ${more.length === 0 ? null : markup`<section class="more"><h2>More findings: ${d
 `.markup;
 }
 
-const table = (checks: readonly Check[]): Markup =>
-	markup`<table><thead><tr><th>Check</th><th>Designed</th><th>Measured</th><th>Result</th></tr></thead>
+const table = (checks: readonly AcceptanceCheck[]): Markup =>
+	markup`<table><thead><tr><th>AcceptanceCheck</th><th>Designed</th><th>Measured</th><th>Result</th></tr></thead>
 ${[...groupBy(checks, ({network}) => network)].map(
 	([network, own]) =>
 		markup`<tbody>${network === null ? null : markup`<tr><th colspan="4">${network}</th></tr>`}${own.map(
@@ -84,7 +84,7 @@ ${[...groupBy(checks, ({network}) => network)].map(
 const list = (findings: readonly AcceptanceFinding[]): Markup =>
 	markup`<ul>${findings.map(({status, text}) => markup`<li><b class="${status}">${MARKS[status]}</b>${prose(text)}</li>\n`)}</ul>`;
 
-const details = ({title, network, items}: Check): Markup =>
+const details = ({title, network, items}: AcceptanceCheck): Markup =>
 	markup`<details><summary>${title}${network === null ? '' : `, ${network}`}</summary><table>${items.map(
 		({subject, designed, measured, status}) =>
 			markup`<tr><td class="${status}">${MARKS[status]} ${subject}</td><td>${designed}</td><td>${prose(measured)}</td></tr>`,

@@ -9,13 +9,13 @@ import {pathTo} from '../../model/network/queries/path.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
 import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
-import {type Matched, type Node, nodeNamed} from './match.ts';
+import {type Matched, type MatchedNode, nodeNamed} from './match.ts';
 import {neighboursIn} from './read/links.ts';
 import {hasAddress, holdersOf} from './read/machine.ts';
 import type {CommandResults} from '../collect/script.ts';
 
 export type Pair = {
-	readonly from: Node;
+	readonly from: MatchedNode;
 	readonly to: DeviceId;
 	readonly address: string;
 	/** The design's port that the packets leave by. */
@@ -68,7 +68,7 @@ export function pairsOf(matched: Matched): readonly Pair[] {
 	});
 }
 
-function pairsFrom(matched: Matched, from: Node): readonly Pair[] {
+function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
 	const {network} = matched;
 	const {id} = from.server;
 	const storage = storagePaths(network).filter(

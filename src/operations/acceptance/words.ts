@@ -1,11 +1,11 @@
 /** What the terminal and the page say alike. */
 import {oneOrMany} from '../../core/text.ts';
-import type {Check, ItemStatus} from './acceptance.types.ts';
+import type {AcceptanceCheck, ItemStatus} from './acceptance.types.ts';
 
 export const MARKS: Readonly<Record<ItemStatus, string>> = {pass: '✓', fail: '✕', unmeasured: '?'};
 
 /** `2 of 64 differ`. */
-export function resultText({status, items}: Check): string {
+export function resultText({status, items}: AcceptanceCheck): string {
 	const count = items.filter(item => item.status === status).length;
 	if (status === 'pass') return 'matches';
 	if (status === 'unmeasured') return `${count === items.length ? 'all' : count} unmeasured`;

@@ -61,7 +61,7 @@ export function latencyAnswer(judged: Judged): QuestionAnswer {
 		...questionOf(limitMs),
 		tone,
 		headline: tone === 'unknown' ? 'Not established' : headline(figures, limitMs),
-		brief: brief(figures, limitMs, tone),
+		brief: brief(figures, {limitMs, tone, guessedMs: worstGuessMs(figures, judged.assumed ?? [])}),
 		...(tone !== 'unknown' && withClause(figures, limitMs, loaded.clause)),
 		facts: [
 			{
@@ -229,8 +229,7 @@ function withClause(
 
 function brief(
 	{idleMs, degradedMs, loadedMs, fallbackMs}: Figures,
-	limitMs: number,
-	tone: Tone,
+	{limitMs, tone, guessedMs}: {limitMs: number; tone: Tone; guessedMs: number},
 ): string {
 	const text = (ms: number): string => latencyText(ms < 0.95 ? Number(ms.toPrecision(2)) : ms);
 	const worstMs = Math.max(idleMs, degradedMs ?? 0, loadedMs ?? 0);
@@ -241,7 +240,12 @@ function brief(
 	if (worstMs < limitMs && reaches(limitMs)(fallbackMs)) {
 		return `${start}, but ${text(fallbackMs)} under load on the fallback link`;
 	}
-	if (worstMs < Math.min(limitMs, TARGET_RTT_MS) || text(worstMs) === text(idleMs)) {
+	const isFast = worstMs < Math.min(limitMs, TARGET_RTT_MS);
+	// The figures take guessed queues and lines at their typical size, so they are no bound.
+	if (isFast && guessedMs >= TARGET_RTT_MS) {
+		return `${start}: typically ${text(worstMs)} ${loadedMs === null ? 'without load' : 'under load'}`;
+	}
+	if (isFast || text(worstMs) === text(idleMs)) {
 		return `${start}: ${text(worstMs)} ${loadedMs === null ? 'without load' : 'at worst, also under load'}`;
 	}
 	const when = worstMs === degradedMs ? 'after a failure' : 'under load';

@@ -6,7 +6,7 @@ import {aside, commands, drawing, facts, list, section} from '../document/blocks
 import type {Blocks, Facts, Section} from '../document/document.types.ts';
 import {
 	closingFacts,
-	type Fact,
+	type TestFact,
 	leadingFacts,
 	rankedTests,
 	replayOf,
@@ -54,4 +54,5 @@ export function testSection(test: TestResult, chart?: Markup): Section {
 	};
 }
 
-const factsOf = (all: readonly Fact[]): Facts => facts(all.map(([label, text]) => ({label, text})));
+const factsOf = (all: readonly TestFact[]): Facts =>
+	facts(all.map(([label, text]) => ({label, text})));

@@ -80,14 +80,20 @@ export const rankedTests = (result: Result): readonly TestResult[] =>
 		(a, b) => ORDER.indexOf(standingOf(a).tone) - ORDER.indexOf(standingOf(b).tone),
 	);
 
-export type Fact = readonly [label: string, text: string];
+export type TestFact = readonly [label: string, text: string];
 
 /** What a reader needs before the expectations: why it was skipped or failed, and the harm that it did. */
-export function leadingFacts({outcome, reason, cause, harm, seeds}: TestResult): readonly Fact[] {
+export function leadingFacts({
+	outcome,
+	reason,
+	cause,
+	harm,
+	seeds,
+}: TestResult): readonly TestFact[] {
 	const texts = harm.map(({text}) => text).join('; ');
-	const harms: readonly Fact[] =
+	const harms: readonly TestFact[] =
 		texts === '' ? [] : [['Harm', `No expectation mentions that ${texts}.`]];
-	const causes: readonly Fact[] = cause === null ? [] : [['Cause', cause]];
+	const causes: readonly TestFact[] = cause === null ? [] : [['Cause', cause]];
 	return [
 		...(reason === null ? [] : [[outcome === 'skipped' ? 'Skipped' : 'Not run', reason] as const]),
 		...(outcome === 'failed' ? [...causes, ...harms] : [...harms, ...causes]),
@@ -113,7 +119,7 @@ export function closingFacts({
 	unwatched,
 	runs,
 	worstRun,
-}: TestResult): readonly Fact[] {
+}: TestResult): readonly TestFact[] {
 	const which = runs.length === 1 ? '' : ` (${worstRun})`;
 	return [
 		...(happened === null || timeline.length > 0 ? [] : [['Observed', happened + which] as const]),
@@ -124,7 +130,7 @@ export function closingFacts({
 export const timelineTitle = ({runs, worstRun}: TestResult): string =>
 	runs.length === 1 ? 'Timeline' : `Timeline of ${worstRun}`;
 
-export const timelineRows = ({timeline}: TestResult): readonly Fact[] =>
+export const timelineRows = ({timeline}: TestResult): readonly TestFact[] =>
 	timeline.map(({atMs, text}) => [stopwatchText(Math.round(atMs / 1000) * 1000), text]);
 
 /** `null` where there is nothing to look into. */

@@ -7,10 +7,10 @@ import type {Scene} from '../play/scene.ts';
 import {counted} from '../../core/text.ts';
 import {namedOrCounted} from './words.ts';
 
-export type Tone = 'good' | 'bad' | 'wait' | 'off' | 'plain';
+export type CardTone = 'good' | 'bad' | 'wait' | 'off' | 'plain';
 
 export type NodeCard = {
-	readonly tone: Tone;
+	readonly tone: CardTone;
 	/** Short enough for a narrow box, and the beginning of what is spoken, for those who click by voice. */
 	readonly word: string;
 	/** `server node1: quorate, 3 of 3 members`. */
@@ -88,7 +88,7 @@ function designWord(device: Device): string | undefined {
 	return device.role === 'arbiter' ? 'QDevice' : main?.addresses[0]?.address;
 }
 
-type MakeCard = (tone: Tone, word: string, spoken?: string) => NodeCard;
+type MakeCard = (tone: CardTone, word: string, spoken?: string) => NodeCard;
 
 function memberCard(
 	{state, quorum, members}: NodeView,

@@ -3,11 +3,11 @@ import {capital, oneOrMany} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, statesUsers} from '../../model/network/queries/users.ts';
 import type {Guest} from '../play/scene.ts';
-import {type NodeCard, deviceCard, type Now, type Tone} from './card.ts';
+import {type NodeCard, deviceCard, type Now, type CardTone} from './card.ts';
 import {unreachedText} from './users.ts';
 import {namedOrCounted, spanText} from './words.ts';
 
-export type Headline = {readonly tone: Tone; readonly text: string};
+export type Headline = {readonly tone: CardTone; readonly text: string};
 
 export function headlineOf(network: Network, now: Now): Headline {
 	const {moment, guests} = now.scene;

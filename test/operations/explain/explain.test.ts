@@ -1,6 +1,6 @@
 import {readFile} from 'node:fs/promises';
 import test from 'ava';
-import {type Candidate, candidatesOf, runFailure} from '../../../src/app/_try-failures.ts';
+import {type SuspectFailure, candidatesOf, runFailure} from '../../../src/app/_try-failures.ts';
 import {openDesign} from '../../../src/app/design.ts';
 import {explain, type Explained} from '../../../src/app/explain.ts';
 import {logsOf} from '../../../src/operations/explain/design/simulated-logs.ts';
@@ -179,7 +179,7 @@ test('a design names the failure, whatever its servers are called, and the scena
 test('a line that a backup fills is among the causes of what looks like a bad cable', async t => {
 	const slow = LAN.replace('ends: [b.eth0, sw]', 'ends: [b.eth0, sw], rate: 20Mbit, queue: 2MB');
 	const design = openDesign(slow);
-	const isFull = ({title}: Candidate): boolean => title.startsWith('b-sw full');
+	const isFull = ({title}: SuspectFailure): boolean => title.startsWith('b-sw full');
 	const truth = candidatesOf(design.network).find(isFull);
 	t.truthy(truth);
 	const run = truth && (await runFailure(design.network, truth, 7));

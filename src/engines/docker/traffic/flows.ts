@@ -9,7 +9,7 @@ import {setAllCables} from '../panel/wiring.ts';
 import {chosenFlows} from './chosen-flows.ts';
 import {connect} from './iperf.ts';
 import {isUnlimited, scaleFor, UNLIMITED_FLOW_BPS, type Scale} from './scale.ts';
-import type {Connection} from './traffic.types.ts';
+import type {FlowConnection} from './traffic.types.ts';
 
 /** For all connections to carry data. Another fault may keep some from ever doing so. */
 const CONNECT_MS_MAX = 20_000;
@@ -46,7 +46,7 @@ export async function updateTraffic(lab: Lab, active: readonly Effect[]): Promis
 	}
 }
 
-const isSilent = ({received}: Connection): boolean => received().bits === 0;
+const isSilent = ({received}: FlowConnection): boolean => received().bits === 0;
 
 async function awaitConnections({traffic, journal}: Lab): Promise<void> {
 	const limitMs = journal.nowMs() + CONNECT_MS_MAX;

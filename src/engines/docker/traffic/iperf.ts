@@ -4,7 +4,7 @@ import type {Flow} from '../../../model/network/traffic.types.ts';
 import {canRun, nodeOf, type Lab} from '../lab.ts';
 import {startDaemon, type DaemonRun} from '../processes/daemons.ts';
 import {execute, type Words} from '../processes/exec.ts';
-import type {Connection, Received} from './traffic.types.ts';
+import type {FlowConnection, Received} from './traffic.types.ts';
 
 type Options = {
 	/** Among the lab's flows; it picks the port, and the addresses of a flow without any. */
@@ -20,7 +20,7 @@ const FIRST_PORT = 20_000;
 const INTERVAL = /^\[ *\d+\] +([\d.]+)-([\d.]+) +sec .* ([\d.]+) Kbits\/sec *$/;
 
 /** Both ends start again whenever they end, so that the flow returns after a cut or a reboot. */
-export function connect(lab: Lab, flow: Flow, options: Options): Connection {
+export function connect(lab: Lab, flow: Flow, options: Options): FlowConnection {
 	let received: Received = {bits: 0, seconds: 0};
 	const onLine = (line: string): void => {
 		const [, from, to, kbps] = INTERVAL.exec(line) ?? [];

@@ -4,12 +4,12 @@ import type {Scale} from './scale.ts';
 
 export type LabTraffic = {
 	scale: Scale;
-	connections: readonly Connection[];
+	connections: readonly FlowConnection[];
 	/** `false` once the lab has ended. */
 	isOpen: boolean;
 };
 
-export type Connection = {
+export type FlowConnection = {
 	readonly flow: Flow;
 	/** What the receiver has counted since the start. */
 	readonly received: () => Received;

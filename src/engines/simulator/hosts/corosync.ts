@@ -43,7 +43,7 @@ const BACKLOG_MAX = 1000;
 export function createCorosync(
 	world: World,
 	host: Host,
-	{cluster, processes}: {readonly cluster: Cluster; readonly processes: Processes},
+	{cluster, processes}: {readonly cluster: Cluster; readonly processes: CorosyncProcesses},
 ): Corosync {
 	const nodeid = nodeidOf(cluster, host);
 	host.disk.corosyncStarts += 1;
@@ -105,7 +105,7 @@ function createTransport(options: TransportOptions, cluster: Cluster): Transport
 }
 
 /** All running corosyncs; a process that has ended stays until its host starts another. */
-export type Processes = ReadonlyMap<DeviceId, Corosync>;
+export type CorosyncProcesses = ReadonlyMap<DeviceId, Corosync>;
 
 /** How a transport reaches the process that it belongs to. */
 function hooks(self: Self): Pick<TransportOptions, 'receive' | 'isFrozen' | 'reschedule'> {

@@ -10,7 +10,7 @@ import {
 	expireMultipath,
 	giveUp,
 	lookForNewPaths,
-	type Multipath,
+	type MultipathState,
 	type MultipathSink,
 	submitToPaths,
 } from '../../../model/cluster/iscsi/multipath.ts';
@@ -131,7 +131,7 @@ function aboveSessions(
 	{timers, world}: Process,
 	{disk, rank}: Part,
 	sessions: readonly OpenSession[],
-): Multipath | null {
+): MultipathState | null {
 	const {multipath: config} = disk;
 	if (config === null) {
 		return null;

@@ -5,7 +5,7 @@ import type {LeaseImage} from '../../../model/cluster/sanlock/lease-disk.ts';
 import {
 	startWatchdog,
 	testWatchdog,
-	type Watchdog,
+	type LeaseWatchdog,
 } from '../../../model/cluster/sanlock/watchdog.ts';
 import type {LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Host} from '../hosts/host.ts';
@@ -46,7 +46,7 @@ export function addSanlock(world: World, host: Host, part: Part): void {
 			}
 		},
 	};
-	let guarded: {readonly watchdog: Watchdog; readonly cycle: number} | null = null;
+	let guarded: {readonly watchdog: LeaseWatchdog; readonly cycle: number} | null = null;
 	addProcess(world, host, {
 		name: 'sanlock',
 		startMs: START_MS,
@@ -64,10 +64,10 @@ export function addSanlock(world: World, host: Host, part: Part): void {
 }
 
 /** One for each time that the host has power; it goes on when sanlock does not. */
-function keepAlive(world: World, host: Host, {beforePowerChanges}: Part): Watchdog {
+function keepAlive(world: World, host: Host, {beforePowerChanges}: Part): LeaseWatchdog {
 	const cycle = host.powerCycles;
 	const timers = createTimers<'test' | 'fire'>(world, () => false);
-	const watchdog: Watchdog = startWatchdog({
+	const watchdog: LeaseWatchdog = startWatchdog({
 		nowMs: () => world.nowMs,
 		setTimer: (timer, delayMs) => {
 			timers.arm(timer, delayMs, () => {
@@ -85,7 +85,7 @@ function keepAlive(world: World, host: Host, {beforePowerChanges}: Part): Watchd
 	return watchdog;
 }
 
-type Company = {readonly services: Services; readonly watchdog: Watchdog | null};
+type Company = {readonly services: Services; readonly watchdog: LeaseWatchdog | null};
 
 function run(process: Process, part: Part, {services, watchdog}: Company): DaemonLogic {
 	const {timers, world, host} = process;

@@ -4,7 +4,7 @@ import {movedServices} from '../../../model/network/queries/moved-services.ts';
 import {dualSuppliedBy} from '../../../model/network/queries/power.ts';
 import {closureOf} from '../cases/closure.ts';
 import {whyTimed} from '../cases/timed.ts';
-import {type Depth, exploreAll, type Exploration} from '../exhaustive.ts';
+import {type Depth, exploreAll, type QuorumForecast} from '../exhaustive.ts';
 import {outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
 import {compileStatic} from '../../impact/forecast/model/model.ts';
 import {forecastWorkload, type WorkloadForecast} from '../workload/exhaustive.ts';
@@ -33,7 +33,7 @@ const TRIPLES_SIMULATED_MAX = 1000;
 
 export type SearchPlan = {
 	readonly elements: readonly Failure[];
-	readonly forecast: Exploration;
+	readonly forecast: QuorumForecast;
 	readonly workload: WorkloadForecast;
 	/** The sets of three that are simulated, and how many the forecast names that would be worth it. */
 	readonly triples: readonly TripleForecast[];

@@ -2,7 +2,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Bits} from '../../impact/forecast/bits.ts';
 import {whyTimed} from '../cases/timed.ts';
-import type {Exploration} from '../exhaustive.ts';
+import type {QuorumForecast} from '../exhaustive.ts';
 import {type ClusterOutcome, outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
 import type {StaticModel} from '../../impact/forecast/model/model.ts';
 import {createWalker} from '../../impact/forecast/model/walker.ts';
@@ -20,7 +20,7 @@ export type TripleForecast = {
 export function timedTriples(
 	network: Network,
 	model: StaticModel,
-	{forecast, workload}: {readonly forecast: Exploration; readonly workload: WorkloadForecast},
+	{forecast, workload}: {readonly forecast: QuorumForecast; readonly workload: WorkloadForecast},
 ): readonly TripleForecast[] {
 	const named = [
 		...forecast.cutSets.map(({elements}) => elements),

@@ -7,7 +7,7 @@ import {type Bits, hasBit, isSame} from '../../impact/forecast/bits.ts';
 import {outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {whyTimed} from '../cases/timed.ts';
-import type {Exploration} from '../exhaustive.ts';
+import type {QuorumForecast} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {similarityOf} from './similarity.ts';
 import type {Failure} from '../../impact/catalogue/failure.types.ts';
@@ -25,7 +25,7 @@ export type CaseGroup = {
 export type GroupRequest = {
 	readonly network: Network;
 	readonly elements: readonly Failure[];
-	readonly forecast: Exploration;
+	readonly forecast: QuorumForecast;
 	readonly workload: WorkloadForecast;
 };
 

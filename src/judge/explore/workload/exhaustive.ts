@@ -9,7 +9,7 @@ import {
 	remove,
 	wordsFor,
 } from '../../impact/forecast/bits.ts';
-import {type Depth, type ExploreOptions, progressTick} from '../exhaustive.ts';
+import {type Depth, type WalkOptions, progressTick} from '../exhaustive.ts';
 import type {StaticModel} from '../../impact/forecast/model/model.ts';
 import {createWalker, type Walker} from '../../impact/forecast/model/walker.ts';
 import type {Subject} from '../../impact/forecast/workload/subjects.ts';
@@ -28,7 +28,7 @@ export type WorkloadForecast = {
 export function forecastWorkload(
 	model: StaticModel,
 	depth: Depth,
-	onProgress?: ExploreOptions['onProgress'],
+	onProgress?: WalkOptions['onProgress'],
 ): WorkloadForecast {
 	const {subjects} = model.workload;
 	const count = model.elements.length;

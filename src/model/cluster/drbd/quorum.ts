@@ -8,7 +8,7 @@ export type QuorumRule = {
 	readonly diskless: number;
 };
 
-export type Reached = {
+export type ReachedPeers = {
 	readonly copies: number;
 	readonly diskless: number;
 	/** Copies on nodes that have said goodbye: nobody can write there, so they no longer count. */
@@ -21,7 +21,7 @@ export type Reached = {
  */
 export function hasQuorum(
 	{copies, quorum, diskless}: QuorumRule,
-	reached: Reached,
+	reached: ReachedPeers,
 	hadQuorum: boolean,
 ): boolean {
 	if (reached.copies === 0) {

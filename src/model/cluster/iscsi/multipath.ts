@@ -23,19 +23,19 @@ export type MultipathSink = {
 	readonly cancelTimer: (timer: MultipathTimer) => void;
 };
 
-export type Path = {
+export type DiskPathState = {
 	readonly session: Initiator;
 	/** Paths of a higher group rest for as long as one of a lower group works. */
 	readonly group: number;
 };
 
-export type Multipath = {
+export type MultipathState = {
 	readonly config: MultipathConfig;
 	readonly sink: MultipathSink;
-	readonly paths: readonly Path[];
+	readonly paths: readonly DiskPathState[];
 	/** A session's disk is there from its first login on. */
-	readonly known: Set<Path>;
-	readonly failed: Set<Path>;
+	readonly known: Set<DiskPathState>;
+	readonly failed: Set<DiskPathState>;
 	/** Requests that wait for a path. */
 	readonly waiting: Request[];
 	/** There has been no path for so long that requests are errors. */
@@ -46,15 +46,15 @@ export type Multipath = {
 export function createMultipath(
 	config: MultipathConfig,
 	sink: MultipathSink,
-	paths: readonly Path[],
-): Multipath {
+	paths: readonly DiskPathState[],
+): MultipathState {
 	return {
 		...{config, sink, paths, known: new Set(), failed: new Set(), waiting: []},
 		...{hasGivenUp: false, turn: 0},
 	};
 }
 
-export function submitToPaths(multipath: Multipath, request: Request): void {
+export function submitToPaths(multipath: MultipathState, request: Request): void {
 	const path = nextPath(multipath);
 	if (path === undefined) {
 		if (multipath.hasGivenUp) {
@@ -76,7 +76,7 @@ export function submitToPaths(multipath: Multipath, request: Request): void {
 }
 
 /** Called when a session may have logged in. */
-export function lookForNewPaths(multipath: Multipath): void {
+export function lookForNewPaths(multipath: MultipathState): void {
 	const {paths, known} = multipath;
 	const fresh = paths.filter(path => path.session.phase === 'logged-in' && !known.has(path));
 	if (fresh.length > 0) {
@@ -87,7 +87,7 @@ export function lookForNewPaths(multipath: Multipath): void {
 	}
 }
 
-export function expireMultipath(multipath: Multipath, timer: MultipathTimer): void {
+export function expireMultipath(multipath: MultipathState, timer: MultipathTimer): void {
 	if (timer === 'no-path') {
 		giveUp(multipath);
 		return;
@@ -107,18 +107,18 @@ export function expireMultipath(multipath: Multipath, timer: MultipathTimer): vo
 }
 
 /** Requests that wait are errors, and so is every further one until there is a path. */
-export function giveUp(multipath: Multipath): void {
+export function giveUp(multipath: MultipathState): void {
 	multipath.hasGivenUp = true;
 	for (const {done} of multipath.waiting.splice(0)) {
 		done({ok: false});
 	}
 }
 
-function working({known, failed}: Multipath): readonly Path[] {
+function working({known, failed}: MultipathState): readonly DiskPathState[] {
 	return [...known].filter(path => !failed.has(path));
 }
 
-function nextPath(multipath: Multipath): Path | undefined {
+function nextPath(multipath: MultipathState): DiskPathState | undefined {
 	const paths = working(multipath);
 	const preferred = Math.min(...paths.map(({group}) => group));
 	const group = paths.filter(path => path.group === preferred);
@@ -126,7 +126,7 @@ function nextPath(multipath: Multipath): Path | undefined {
 	return group[multipath.turn % group.length];
 }
 
-function fail(multipath: Multipath, path: Path): void {
+function fail(multipath: MultipathState, path: DiskPathState): void {
 	const {config, sink, failed} = multipath;
 	if (failed.has(path)) {
 		return;
@@ -145,7 +145,7 @@ function fail(multipath: Multipath, path: Path): void {
 	}
 }
 
-function sendWaiting(multipath: Multipath): void {
+function sendWaiting(multipath: MultipathState): void {
 	multipath.sink.cancelTimer('no-path');
 	multipath.hasGivenUp = false;
 	for (const request of multipath.waiting.splice(0)) {

@@ -36,7 +36,7 @@ export type BridgeSink = {
 	readonly forwards: (port: number, forwards: boolean) => void;
 };
 
-export type BridgePort = {
+export type BridgePortState = {
 	/** Its place among the bridge's ports, which is also its priority. */
 	readonly number: number;
 	readonly cost: number;
@@ -64,11 +64,11 @@ export type Bridge = {
 	readonly id: number;
 	readonly rapid: boolean;
 	readonly timers: BridgeTimers;
-	readonly ports: readonly BridgePort[];
+	readonly ports: readonly BridgePortState[];
 	readonly sink: BridgeSink;
 	root: number;
 	rootCost: number;
-	rootPort: BridgePort | null;
+	rootPort: BridgePortState | null;
 	helloDueMs: number;
 };
 

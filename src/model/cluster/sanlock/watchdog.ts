@@ -9,20 +9,20 @@ export type WatchdogSink = {
 	readonly setTimer: (timer: 'test' | 'fire', delayMs: number) => void;
 };
 
-export type Watchdog = {
+export type LeaseWatchdog = {
 	readonly sink: WatchdogSink;
 	/** Until when the host may go on without a further word; `null`: it has nothing that could harm. */
 	guardedUntilMs: number | null;
 };
 
-export function startWatchdog(sink: WatchdogSink): Watchdog {
-	const watchdog: Watchdog = {sink, guardedUntilMs: null};
+export function startWatchdog(sink: WatchdogSink): LeaseWatchdog {
+	const watchdog: LeaseWatchdog = {sink, guardedUntilMs: null};
 	testWatchdog(watchdog);
 	return watchdog;
 }
 
 /** What the timer `test` calls; `fire` resets the host. */
-export function testWatchdog({sink, guardedUntilMs}: Watchdog): void {
+export function testWatchdog({sink, guardedUntilMs}: LeaseWatchdog): void {
 	sink.setTimer('test', WATCHDOG_TEST_MS);
 	if (guardedUntilMs === null || sink.nowMs() < guardedUntilMs) {
 		sink.setTimer('fire', WATCHDOG_MS);

@@ -73,7 +73,7 @@ function providerDomain(device: Device, cables: readonly Cable[]): Draft {
 	return {
 		id: `provider:${device.id}`,
 		kind: 'provider',
-		title: `network of the provider ${device.id}`,
+		title: `the network of the provider ${device.id}`,
 		devices: [device.id],
 		cables: cablesAt(new Set([device.id]), cables),
 		overlays: [],
@@ -117,7 +117,7 @@ function stacks(devices: readonly Device[]): readonly Draft[] {
 	return [...new Set(names)].map(name => ({
 		id: `shared-risk:stack-${name}`,
 		kind: 'shared-risk',
-		title: `restart of the stack ${name}`,
+		title: `the whole stack ${name}`,
 		devices: members
 			.filter(({union}) => union?.kind === 'stack' && union.name === name)
 			.map(({id}) => id),

@@ -55,7 +55,7 @@ export function copyLayout({devices, workload}: Pick<Network, 'devices' | 'workl
 }
 
 /** Why writes wait, `null`: every object has the copies that a write needs. */
-export type Shortage = {
+export type CopyShortage = {
 	/** The site that lacks them; `null`: it is their number in the whole cluster. */
 	readonly site: string | null;
 	readonly left: number;
@@ -66,7 +66,7 @@ export function shortageOf<Machine>(
 	{copies, minSize, isStretched, places}: CopyLayout<Machine>,
 	isThere: (machine: Machine) => boolean,
 	hasOsdsUp = isThere,
-): Shortage | null {
+): CopyShortage | null {
 	const isLost = (machine: Machine): boolean => !hasOsdsUp(machine);
 	if (!isStretched) {
 		const left = Math.max(0, copies - sum(places.map(place => copiesIn(place, isLost))));

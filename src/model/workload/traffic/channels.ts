@@ -29,7 +29,7 @@ export type CableChannel = {
 	readonly isPrioritised: boolean;
 };
 
-export type Route = {
+export type ChannelRoute = {
 	readonly channels: readonly CableChannel[];
 	readonly tunnelBytes: number;
 	/** What tunnels' daemons add. */
@@ -39,7 +39,7 @@ export type Route = {
 export type FlowEnds = Pick<Flow, 'from' | 'to' | 'address'>;
 
 /** `null`: there is no route. */
-export type Lane = (ends: FlowEnds) => Route | null;
+export type Lane = (ends: FlowEnds) => ChannelRoute | null;
 
 export function lanesOf(network: Network, removal: Removal): readonly Lane[] {
 	return lanesIn(viewOf(network, removal));
@@ -91,7 +91,7 @@ const lanesIn = onceEach((view: View): readonly Lane[] => {
 });
 
 function laneIn(view: View, lane: number): Lane {
-	const known = new Map<FlowEnds, Route | null>();
+	const known = new Map<FlowEnds, ChannelRoute | null>();
 	const unchanged = unchangedRoutes(view, lane);
 	return ends => {
 		let route = unchanged(ends) ?? known.get(ends);
@@ -127,7 +127,7 @@ function unchangedRoutes({network, removal, mlag, blockedPorts}: View, lane: num
 	};
 }
 
-function findRoute(view: View, ends: FlowEnds): Route | null {
+function findRoute(view: View, ends: FlowEnds): ChannelRoute | null {
 	const steps = stepsBetween(view, ends);
 	return steps === undefined ? null : routeAlong(view, steps);
 }
@@ -140,7 +140,7 @@ function stepsBetween(view: View, {from, to, address}: FlowEnds): readonly PathS
 	return arrival && stepsOf(arrival);
 }
 
-function routeAlong(view: View, steps: readonly PathStep[]): Route {
+function routeAlong(view: View, steps: readonly PathStep[]): ChannelRoute {
 	const channels: CableChannel[] = [];
 	let tunnelBytes = 0;
 	let relayDelayMs = 0;

@@ -1,7 +1,7 @@
 /** A line of the page, made of its items. */
 import {listed} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import type {Check, Item, ItemStatus} from '../acceptance.types.ts';
+import type {AcceptanceCheck, Item, ItemStatus} from '../acceptance.types.ts';
 import type {Nic} from '../match.ts';
 import {NOT_READ, type Pair} from '../pairs.ts';
 import type {Machine} from '../read/machine.ts';
@@ -22,10 +22,11 @@ export const unmeasured = (gap: Gap | string): Measurement => ({
 	...(typeof gap === 'string' ? {measured: gap} : gap),
 });
 
-type Head = Pick<Check, 'id' | 'title'> & Partial<Pick<Check, 'network' | 'designed' | 'measured'>>;
+type Head = Pick<AcceptanceCheck, 'id' | 'title'> &
+	Partial<Pick<AcceptanceCheck, 'network' | 'designed' | 'measured'>>;
 
 /** No check where there are no items. Its two texts are counts of the items' own, unless the head has them. */
-export function checkOf(head: Head, items: readonly Item[]): readonly Check[] {
+export function checkOf(head: Head, items: readonly Item[]): readonly AcceptanceCheck[] {
 	const measured = items.filter(({status}) => status !== 'unmeasured');
 	const check = {
 		network: null,

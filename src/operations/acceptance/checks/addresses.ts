@@ -1,8 +1,8 @@
 /** Whether each address is configured, with its MTU, on as many NICs of its own as the design has. */
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import type {InterfaceAddress, Port} from '../../../model/network/network.types.ts';
-import type {Check, Item} from '../acceptance.types.ts';
-import {designedBelow, foundBelow, type Matched, type Node} from '../match.ts';
+import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import {designedBelow, foundBelow, type Matched, type MatchedNode} from '../match.ts';
 import {NOT_READ} from '../pairs.ts';
 import {
 	configuredAs,
@@ -15,9 +15,9 @@ import {
 import {gapOf, outputOf} from '../../collect/script.ts';
 import {checkOf, fail, type Measurement, pass, passing, unmeasured} from './_check.ts';
 
-type Place = {readonly matched: Matched; readonly node: Node; readonly port: Port};
+type Place = {readonly matched: Matched; readonly node: MatchedNode; readonly port: Port};
 
-export function addressChecks(matched: Matched): readonly Check[] {
+export function addressChecks(matched: Matched): readonly AcceptanceCheck[] {
 	const items = matched.nodes.flatMap(node =>
 		node.server.ports.flatMap(port =>
 			port.addresses.map(own => itemOf({matched, node, port}, own)),

@@ -2,7 +2,7 @@
 import {counted, listed} from '../../../core/text.ts';
 import type {BondState} from '../../import/facts.types.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
-import type {Check, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
 import {type Nic, nicsBelow} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {bondsOf, bondStateOf, type MemberProbe, memberResultIn} from '../member-probes.ts';
@@ -12,7 +12,7 @@ import {gapOf} from '../../collect/script.ts';
 import {checkOf, fail, nicItem, type Measurement, pass, passing, unmeasured} from './_check.ts';
 import {judgeLoss} from './networks.ts';
 
-export function bondChecks(measured: Measured): readonly Check[] {
+export function bondChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const bonds = measured.nodes.flatMap(node =>
 		bondsOf(node).flatMap((port): readonly Item[] => {
 			const {over, name} = port;

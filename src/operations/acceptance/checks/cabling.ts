@@ -1,12 +1,12 @@
 /** What each NIC is plugged into, by LLDP. */
 import {counted, listed} from '../../../core/text.ts';
-import type {Check} from '../acceptance.types.ts';
+import type {AcceptanceCheck} from '../acceptance.types.ts';
 import {type Matched, type Nic, speaksLldp} from '../match.ts';
 import {type Machine, READ} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
 import {checkOf, fail, nicItem, type Measurement, pass, passing, unmeasured} from './_check.ts';
 
-export function cablingChecks(matched: Matched): readonly Check[] {
+export function cablingChecks(matched: Matched): readonly AcceptanceCheck[] {
 	const items = matched.nics
 		.filter(nic => speaksLldp(nic, matched.nodes))
 		.map(nic => nicItem(nic, nic.peer.id, machine => judge(matched, nic, machine)));

@@ -1,8 +1,8 @@
 /** Whether the nodes' clocks agree, and are kept that way. */
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Check, Item} from '../acceptance.types.ts';
-import type {Node} from '../match.ts';
+import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import type {MatchedNode} from '../match.ts';
 import {clockPairs, type Measured} from '../measure.ts';
 import {NOT_READ} from '../pairs.ts';
 import {type Machine, READ} from '../read/machine.ts';
@@ -14,9 +14,9 @@ import {worstTexts} from './networks.ts';
 /** Ceph's mon_clock_drift_allowed. */
 const APART_MS_MAX = 50;
 
-export function clockChecks(measured: Measured): readonly Check[] {
+export function clockChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const item = (
-		{server: {id}, machine}: Node,
+		{server: {id}, machine}: MatchedNode,
 		designed: string,
 		judge: (machine: Machine) => Measurement,
 	): Item => ({
@@ -42,10 +42,10 @@ export function clockChecks(measured: Measured): readonly Check[] {
 }
 
 /** From the first node's clock. Where timestamps do not pass, each chrony's distance from its server stands in. */
-function offsetsOf(measured: Measured): ReadonlyMap<Node, number> {
+function offsetsOf(measured: Measured): ReadonlyMap<MatchedNode, number> {
 	const read = measured.nodes.filter(({machine}) => machine !== null);
 	const pairs = clockPairs(measured, measured.pairs);
-	const offsetMsOf = (node: Node): number => {
+	const offsetMsOf = (node: MatchedNode): number => {
 		const [stamped] = pairs
 			.filter(({to}) => to === node.server.id)
 			.flatMap(
@@ -62,7 +62,7 @@ const trackingOf = (machine: Machine | null | undefined): string =>
 	(machine && outputOf(machine.answers, READ.chrony)) ?? '';
 
 /** `NaN`: not known. */
-function chronyOffsetMs(node: Node | undefined): number {
+function chronyOffsetMs(node: MatchedNode | undefined): number {
 	const tracking = trackingOf(node?.machine);
 	const [, seconds, direction] =
 		/^System time\s*: ([\d.]+) seconds (fast|slow)/m.exec(tracking) ?? [];

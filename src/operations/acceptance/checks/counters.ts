@@ -1,12 +1,12 @@
 /** Each NIC's errors and link changes, before and after everything was sent. */
 import {counted} from '../../../core/text.ts';
-import type {Check} from '../acceptance.types.ts';
+import type {AcceptanceCheck} from '../acceptance.types.ts';
 import type {Measured} from '../measure.ts';
 import {type IpLink, LINKS, linksIn} from '../read/links.ts';
 import {gapOf} from '../../collect/script.ts';
 import {checkOf, fail, nicItem, type Measurement, pass, passing, unmeasured} from './_check.ts';
 
-export function counterChecks({nics, counted: answers}: Measured): readonly Check[] {
+export function counterChecks({nics, counted: answers}: Measured): readonly AcceptanceCheck[] {
 	const items = nics.map(nic =>
 		nicItem(nic, 'no errors', (machine, name) => {
 			const own = answers.get(nic.node) ?? new Map();

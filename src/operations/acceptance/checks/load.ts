@@ -4,7 +4,7 @@ import {isMet, requirementsFor} from '../../../judge/checks/_requirements.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Check, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
 import {
 	corosyncPairs,
 	designedRateBps,
@@ -20,7 +20,7 @@ import {limitText, timeOf, worstTexts} from './networks.ts';
 
 type Sent = Loaded['sent'][number];
 
-export function loadChecks({network, pairs, loaded}: Measured): readonly Check[] {
+export function loadChecks({network, pairs, loaded}: Measured): readonly AcceptanceCheck[] {
 	if (loaded === null) return [];
 	const designed = 'sent on request';
 	const refusals = loaded.refusals.map(({node: {server}, ...gap}) => ({

@@ -1,14 +1,14 @@
 /** Whether every node was read, and has the processors and memory of the design. */
 import {counted} from '../../../core/text.ts';
-import type {Check, Item} from '../acceptance.types.ts';
-import type {Node} from '../match.ts';
+import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
+import type {MatchedNode} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {NOT_READ} from '../pairs.ts';
 import {type Machine, processorsOf, READ} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
 import {checkOf, fail, type Measurement, pass, passing, unmeasured, worstOf} from './_check.ts';
 
-export function machineChecks(measured: Measured): readonly Check[] {
+export function machineChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const read = readItems(measured);
 	const designed = counted(measured.nodes.length, 'node');
 	return [
@@ -48,7 +48,7 @@ function readItems({nodes, failures}: Measured): readonly Item[] {
 const SILENT =
 	'If its hardware has changed, compare `ip link` with /etc/network/interfaces at its console: a new card can rename the NICs.';
 
-function resourceItems({server: {id, resources}, machine}: Node): readonly Item[] {
+function resourceItems({server: {id, resources}, machine}: MatchedNode): readonly Item[] {
 	const {cpuCores = null, memoryBytes = null} = resources ?? {};
 	const orderedBytes = memoryBytes === null ? null : asModules(memoryBytes);
 	const designed = [

@@ -5,7 +5,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Ping} from '../../import/facts.types.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
-import type {Check, Item} from '../acceptance.types.ts';
+import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
 import type {Measured} from '../measure.ts';
 import {NO_ANSWER, type Pair} from '../pairs.ts';
 import {
@@ -20,7 +20,7 @@ import {
 import {type Command, gapOf} from '../../collect/script.ts';
 import {checkOf, fail, type Measurement, pairItem, pass, unmeasured, worstItem} from './_check.ts';
 
-export const networkChecks = (measured: Measured): readonly Check[] =>
+export const networkChecks = (measured: Measured): readonly AcceptanceCheck[] =>
 	[...groupBy(measured.pairs, ({network}) => network)].flatMap(([network, pairs]) => {
 		const timed = pairs.filter(({isSampled}) => isSampled);
 		const roundTrips = timed.map(pair => roundTripItem(measured, pair));

@@ -1,12 +1,12 @@
 /** Each NIC's link, speed and duplex, by ethtool. */
 import {formatRateBps} from '../../../core/quantity-text.ts';
-import type {Check} from '../acceptance.types.ts';
+import type {AcceptanceCheck} from '../acceptance.types.ts';
 import type {Matched, Nic} from '../match.ts';
 import {interfaceNamed, type Machine} from '../read/machine.ts';
 import {gapOf, outputOf} from '../../collect/script.ts';
 import {checkOf, fail, nicItem, type Measurement, pass, unmeasured} from './_check.ts';
 
-export const speedChecks = ({nics}: Matched): readonly Check[] =>
+export const speedChecks = ({nics}: Matched): readonly AcceptanceCheck[] =>
 	checkOf(
 		{id: 'link-speed', title: 'Link speed, full duplex'},
 		nics.map(nic => {

@@ -4,7 +4,7 @@
  */
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {serversWithStrictArp} from '../../../model/network/queries/shared-segments.ts';
-import type {Check} from '../acceptance.types.ts';
+import type {AcceptanceCheck} from '../acceptance.types.ts';
 import {nodeNamed} from '../match.ts';
 import type {Measured} from '../measure.ts';
 import {answeringMac, NO_ANSWER, NOT_READ, type Pair} from '../pairs.ts';
@@ -15,7 +15,7 @@ import {checkOf, fail, type Measurement, pairItem, pass, passing, unmeasured} fr
 
 const DESIGNED = 'the address’s own NIC answers';
 
-export function swapChecks(measured: Measured): readonly Check[] {
+export function swapChecks(measured: Measured): readonly AcceptanceCheck[] {
 	const items = measured.pairs
 		.filter(({to, isDirect}) => isDirect && nodeNamed(measured, to) !== undefined)
 		.filter(({path}) => path.devices.every(id => deviceOf(measured.network, id).kind !== 'router'))

@@ -11,7 +11,7 @@ import {subnetOf} from '../../../model/network/subnet.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {serversOf} from '../machines.ts';
 
-export type Ping = {
+export type PingCheck = {
 	readonly address: string;
 	readonly name: string;
 	/** Of the IP packet. */
@@ -23,10 +23,10 @@ export type Ping = {
 /** What every path carries: IPv6's least MTU. */
 const SMALL_BYTES = 1280;
 
-export const pingsOf = (network: Network, {id}: Server): readonly Ping[] =>
+export const pingsOf = (network: Network, {id}: Server): readonly PingCheck[] =>
 	pingsByServer(network).get(id) ?? [];
 
-const pingsByServer = onceEach((network: Network): ReadonlyMap<DeviceId, readonly Ping[]> => {
+const pingsByServer = onceEach((network: Network): ReadonlyMap<DeviceId, readonly PingCheck[]> => {
 	const groups = peerGroups(network);
 	return new Map(
 		serversOf(network).map(server => {
@@ -62,7 +62,7 @@ function peerGroups(network: Network): readonly (readonly string[])[] {
 	];
 }
 
-function peerPing(network: Network, from: DeviceId, address: string): readonly Ping[] {
+function peerPing(network: Network, from: DeviceId, address: string): readonly PingCheck[] {
 	const to = lookupOf(network).serverPorts.get(address);
 	const path = pathTo(network, {from, address});
 	if (to === undefined || path === null) {
@@ -76,7 +76,7 @@ const isPlain = ({legs = [], steps}: Path): boolean =>
 	legs.length < 2 && steps.every(({kind}) => kind === 'cable');
 
 /** Listed so that they wait for their step. Any other gateway is found on the machine. */
-function virtualGateways({workload}: Network, {ports}: Server): readonly Ping[] {
+function virtualGateways({workload}: Network, {ports}: Server): readonly PingCheck[] {
 	return workload.addresses
 		.filter(({address}) => ports.some(({gateway}) => gateway === address))
 		.map(({address}) => ({address, name: 'gateway', bytes: SMALL_BYTES, isDirect: false}));

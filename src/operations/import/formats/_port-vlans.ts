@@ -2,11 +2,11 @@
 import type {PortVlans} from '../../../model/network/layer2.types.ts';
 import type {Interface, Said} from '../facts.types.ts';
 
-import {takeFrom, type Stanza, type Take} from './_stanzas.ts';
+import {takeFrom, type Stanza, type TakeOption} from './_stanzas.ts';
 import {tagOutside} from '../../../model/network/vlan.ts';
 
 /** Of the port's own stanza. */
-export function portVlans(take: Take): PortVlans | null {
+export function portVlans(take: TakeOption): PortVlans | null {
 	const access = take('bridge-access');
 	const [pvid, vids] = [take('bridge-pvid'), take('bridge-vids')];
 	const untagged = take('bridge-allow-untagged') !== 'no';

@@ -3,7 +3,7 @@ import type {Interface, Said, Unread} from '../facts.types.ts';
 import {isPublic} from '../secrets.ts';
 import {onlyAddsAddresses} from './_hooks.ts';
 import {TUNNEL_OPTIONS} from './_stanza-tunnel.ts';
-import {HOOK, type Option, type Stanza} from './_stanzas.ts';
+import {HOOK, type StanzaOption, type Stanza} from './_stanzas.ts';
 
 /** The export writes these from the design. */
 const MODELLED =
@@ -19,7 +19,7 @@ const CARRIED = [
 	/^(offload-\S+|\S+-offload|rx-vlan-filter|ethernet-wol|hardware-\S+|wpa-\S+|wireless-\S+)$/,
 ];
 
-const isKnown = ({key, value}: Option): boolean =>
+const isKnown = ({key, value}: StanzaOption): boolean =>
 	MODELLED.test(key) ||
 	TUNNEL_OPTIONS.includes(key) ||
 	CARRIED.some(pattern => pattern.test(key)) ||
@@ -29,12 +29,12 @@ export const unknownOptions = ({options}: Stanza): readonly Unread[] =>
 	options.filter(option => !isKnown(option)).map(({key, from}) => ({word: key, from}));
 
 /** Unknown options are carried too where they are of a family of ifupdown2. Anything else may be prose. */
-const isOption = (option: Option): boolean =>
+const isOption = (option: StanzaOption): boolean =>
 	option.text !== '' &&
 	(isKnown(option) ||
 		/^(bridge|bond|vlan|vxlan|vrf|ovs|mstpctl|link|address|tunnel)\b/.test(option.key));
 
-const isCopied = (option: Option): boolean =>
+const isCopied = (option: StanzaOption): boolean =>
 	isOption(option) && isPublic(option.text) && /^[ -~]*[^\\]$/.test(option.text);
 
 export const withheldLines = ({name, options}: Stanza): readonly Said<string>[] =>
@@ -51,7 +51,7 @@ export function carriedLines(
 	start: string | undefined,
 ): Pick<Interface, 'extraLines' | 'stanza'> {
 	const copied = options.filter(isCopied);
-	const isExtra = ({key, value}: Option): boolean =>
+	const isExtra = ({key, value}: StanzaOption): boolean =>
 		!MODELLED.test(key) &&
 		!(HOOK.test(key) && onlyAddsAddresses(value)) &&
 		!/^(bridge-fd 0|bond-miimon 100)$/.test(`${key} ${value}`);

@@ -2,7 +2,7 @@
 import type {Excerpt, Origin, Said, Unread} from '../facts.types.ts';
 import {unread, wordsOf, writtenLines, type Line} from './_lines.ts';
 
-export type Option = Said<string> & {
+export type StanzaOption = Said<string> & {
 	/** `bridge_ports` and `bridge-ports` are one. */
 	readonly key: string;
 	/** The line as written; empty for a setting that a hook makes. */
@@ -14,7 +14,7 @@ export type Stanza = {
 	readonly name: string;
 	readonly from: Origin;
 	/** Its `iface` lines are among them, with the key `iface`. */
-	readonly options: Option[];
+	readonly options: StanzaOption[];
 };
 
 export type Stanzas = {
@@ -61,7 +61,7 @@ export function stanzaNamed(stanzas: Map<string, Stanza>, label: string, from: O
 	return stanza;
 }
 
-function optionOf({text, from}: Line): Option {
+function optionOf({text, from}: Line): StanzaOption {
 	const [word = '', ...rest] = wordsOf(text);
 	const key = word.replaceAll('_', '-');
 	const value = rest.join(' ').replace(HOOK.test(key) ? /\s#.*/ : REMARK, '');
@@ -83,10 +83,10 @@ function joined(lines: readonly Line[]): readonly Line[] {
 }
 
 /** The values of these options, one a line; `null`: the stanza has none of them. */
-export type Take = (...keys: string[]) => string | null;
+export type TakeOption = (...keys: string[]) => string | null;
 
 export const takeFrom =
-	({options}: Stanza): Take =>
+	({options}: Stanza): TakeOption =>
 	(...keys) => {
 		const values = options.filter(({key}) => keys.includes(key)).map(({value}) => value);
 		return values.length === 0 ? null : values.join('\n');

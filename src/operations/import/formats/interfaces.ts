@@ -7,7 +7,7 @@ import {countOf} from './_options.ts';
 import {filteredVlans, portVlans, withBridgeVlans} from './_port-vlans.ts';
 import {carriedLines, unknownOptions, withheldLines} from './_stanza-options.ts';
 import {stanzaTunnel} from './_stanza-tunnel.ts';
-import {headOf, readStanzas, restarts, takeFrom, type Stanza, type Take} from './_stanzas.ts';
+import {headOf, readStanzas, restarts, takeFrom, type Stanza, type TakeOption} from './_stanzas.ts';
 import {hostRoute, subnetRoutesIn} from './routes.ts';
 import {maskBits} from './tunnel-script.ts';
 
@@ -131,12 +131,12 @@ function interfaceOf(stanza: Stanza): Interface {
 /** Hooks come last, and override options. */
 const lastOf = (values: string | null): string | null => values?.split('\n').at(-1) ?? null;
 
-type Shape = {readonly name: string; readonly take: Take; readonly ovs: Ovs};
+type Shape = {readonly name: string; readonly take: TakeOption; readonly ovs: Ovs};
 
 /** What Open vSwitch calls it, with its options and what is set with `ovs-vsctl` behind it. */
 type Ovs = {readonly type: string | null; readonly options: string};
 
-function shapeOf(name: string, take: Take): Partial<Interface> {
+function shapeOf(name: string, take: TakeOption): Partial<Interface> {
 	const ovs = {type: take('ovs-type'), options: take('ovs-options', 'ovs-extra') ?? ''};
 	const shape = {name, take, ovs};
 	const bridged = take('bridge-ports', 'ovs-ports');

@@ -7,7 +7,7 @@ import {isWayOpen} from '../../net/way.ts';
 import {after, type World} from '../../world.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName} from '../tunnels.ts';
-import type {Control, Node, Openvpn, Session} from './openvpn.types.ts';
+import type {Control, Node, Openvpn, OpenvpnSession} from './openvpn.types.ts';
 import {
 	connect,
 	CONTROL_BYTES,
@@ -32,7 +32,7 @@ export function createOpenvpn(
 	for (const member of overlay.members) {
 		const host = world.hosts.get(member.device);
 		if (host !== undefined) {
-			const sessions = new Map<DeviceId, Session>();
+			const sessions = new Map<DeviceId, OpenvpnSession>();
 			nodes.set(member.device, {
 				host,
 				member,

@@ -17,7 +17,7 @@ export type Openvpn = {
 export type Node = {
 	readonly host: Host;
 	readonly member: OverlayMember;
-	readonly sessions: Map<DeviceId, Session>;
+	readonly sessions: Map<DeviceId, OpenvpnSession>;
 	running: boolean;
 	frozen: boolean;
 	/** Counts starts, so that what one start planned does not happen in the next. */
@@ -27,7 +27,7 @@ export type Node = {
 };
 
 /** One end's idea of a session. The ends belong together while both name the same attempt. */
-export type Session = {
+export type OpenvpnSession = {
 	readonly peer: DeviceId;
 	readonly attempt: number;
 	up: boolean;

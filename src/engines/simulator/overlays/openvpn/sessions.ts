@@ -11,7 +11,7 @@ import {quantised} from '../../clock.ts';
 import {launch, type Packet} from '../../net/frames.ts';
 import {after} from '../../world.ts';
 import {daemonName} from '../tunnels.ts';
-import type {Control, Node, Openvpn, Session} from './openvpn.types.ts';
+import type {Control, Node, Openvpn, OpenvpnSession} from './openvpn.types.ts';
 
 /** A client resends its first packet after 2 s, 4 s, 8 s …, and starts over when a minute has passed. */
 const RESEND_MS = 2000;
@@ -40,7 +40,7 @@ export function connect(openvpn: Openvpn, node: Node): void {
 	openvpn.attempts += 1;
 	const {attempts: attempt, world} = openvpn;
 	const {starts} = node;
-	const session: Session = {peer: server.device, attempt, up: false, heardMs: world.nowMs};
+	const session: OpenvpnSession = {peer: server.device, attempt, up: false, heardMs: world.nowMs};
 	node.sessions.set(server.device, session);
 	const isCurrent = (): boolean =>
 		node.starts === starts && node.sessions.get(server.device) === session && !session.up;
@@ -94,7 +94,7 @@ export function receive(openvpn: Openvpn, node: Node, control: Control): void {
 	}
 }
 
-function raise(openvpn: Openvpn, node: Node, session: Session): void {
+function raise(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 	session.up = true;
 	session.heardMs = openvpn.world.nowMs;
 	tell(openvpn, node, {peer: session.peer, state: 'up'});
@@ -102,7 +102,7 @@ function raise(openvpn: Openvpn, node: Node, session: Session): void {
 }
 
 /** Gives a session up when its peer has been silent for too long. */
-function watch(openvpn: Openvpn, node: Node, session: Session): void {
+function watch(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 	const {world, options} = openvpn;
 	const isServer = node.member.role === 'server';
 	const limitMs = options.keepaliveTimeoutMs * (isServer ? 2 : 1);

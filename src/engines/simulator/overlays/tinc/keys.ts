@@ -7,7 +7,7 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import {after} from '../../world.ts';
 import {startProbing} from './probes.ts';
 import {changed, passOn} from './talk.ts';
-import type {MetaMessage, Peer, Tinc, TincNode} from './tinc.types.ts';
+import type {MetaMessage, TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
 /** A key that does not come is asked for again after 10 s (net_packet.c, send_udppacket). */
 const ASK_AGAIN_MS = 10_000;
@@ -16,13 +16,13 @@ const ASK_AGAIN_MS = 10_000;
 const FIRST_FRAME_MS = 5;
 
 /** As long as it has no key of the other one. */
-export function askForKeySoon(tinc: Tinc, node: TincNode, peer: Peer): void {
+export function askForKeySoon(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	after(tinc.world, FIRST_FRAME_MS, () => {
 		askForKey(tinc, node, peer);
 	});
 }
 
-function askForKey(tinc: Tinc, node: TincNode, peer: Peer): void {
+function askForKey(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	if (peer.gone || peer.key !== null) {
 		return;
 	}

@@ -20,7 +20,7 @@ import {
 	underlayMtuBytes,
 } from './sizes.ts';
 import {changed} from './talk.ts';
-import type {Peer, UdpProbe, Tinc, TincNode} from './tinc.types.ts';
+import type {TincPeer, UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
 const GIVE_UP_AFTER = 10;
 const FOUND = 30;
@@ -33,14 +33,14 @@ const BATCH_EVERY_MS = 1000;
 const WIDER_BYTES = 8;
 const PROBE_BYTES_MIN = 64;
 
-export function startProbing(tinc: Tinc, node: TincNode, peer: Peer): void {
+export function startProbing(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	if (!peer.isProbing) {
 		peer.isProbing = true;
 		probe(tinc, node, peer);
 	}
 }
 
-function probe(tinc: Tinc, node: TincNode, peer: Peer): void {
+function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	const {world, options} = tinc;
 	if (peer.gone) {
 		return;
@@ -60,7 +60,7 @@ function probe(tinc: Tinc, node: TincNode, peer: Peer): void {
 	});
 }
 
-function advance(tinc: Tinc, node: TincNode, peer: Peer): void {
+function advance(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	peer.probes += 1;
 	if (peer.probes > ASKING) {
 		if (isAnswered(peer)) {
@@ -82,7 +82,7 @@ function advance(tinc: Tinc, node: TincNode, peer: Peer): void {
 	}
 }
 
-function sendBatch(tinc: Tinc, node: TincNode, to: Peer): void {
+function sendBatch(tinc: Tinc, node: TincNode, to: TincPeer): void {
 	const widerBytes = to.mostBytes + WIDER_BYTES;
 	if (to.probes >= FOUND && widerBytes < FRAME_BYTES_MAX) {
 		send(tinc, node, {to, kind: 'probe', bytes: widerBytes});
@@ -116,7 +116,7 @@ export function takeProbe(tinc: Tinc, node: TincNode, {kind, from, bytes}: UdpPr
 }
 
 /** Whether anything was answered decides on the way that frames take. */
-function setLeast(tinc: Tinc, peer: Peer, bytes: number): void {
+function setLeast(tinc: Tinc, peer: TincPeer, bytes: number): void {
 	const before = isAnswered(peer);
 	peer.leastBytes = bytes;
 	if (isAnswered(peer) !== before) {
@@ -124,7 +124,7 @@ function setLeast(tinc: Tinc, peer: Peer, bytes: number): void {
 	}
 }
 
-type Message = {readonly to: Peer; readonly kind: UdpProbe['kind']; readonly bytes: number};
+type Message = {readonly to: TincPeer; readonly kind: UdpProbe['kind']; readonly bytes: number};
 
 function send(tinc: Tinc, node: TincNode, {to, kind, bytes}: Message): void {
 	const {world, overlay, nodes} = tinc;

@@ -7,14 +7,14 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import {paddedBytes, paddingOf} from '../../../../model/network/padding.ts';
 import {changed} from './talk.ts';
-import type {Peer, Tinc, TincNode} from './tinc.types.ts';
+import type {TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
 /** 1500 bytes, an Ethernet header and a VLAN tag. */
 export const FRAME_BYTES_MAX = 1518;
 const ETHERNET_BYTES = 14;
 
 /** Whether frames can go straight to it: a probe of some size came back. */
-export function isAnswered({leastBytes}: Peer): boolean {
+export function isAnswered({leastBytes}: TincPeer): boolean {
 	return leastBytes > 0;
 }
 

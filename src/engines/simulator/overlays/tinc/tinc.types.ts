@@ -30,7 +30,7 @@ export type TincNode = {
 	readonly connections: Set<Meta>;
 	/** By the node that it connects to: how much the next attempt waits longer than 5 s. */
 	readonly backoffMs: Map<DeviceId, number>;
-	readonly peers: Map<DeviceId, Peer>;
+	readonly peers: Map<DeviceId, TincPeer>;
 	/** Counts the keys that it has made. */
 	keysMade: number;
 	/** The newest key that it has made for each other node: what is sealed with another one it throws away. */
@@ -53,7 +53,7 @@ export type Meta = {
 };
 
 /** What a node knows of another one that it reaches, for sending frames straight to it over UDP. */
-export type Peer = {
+export type TincPeer = {
 	readonly id: DeviceId;
 	/** The last key that came from it; `null` as long as none has. */
 	key: number | null;
