@@ -96,7 +96,11 @@ function headline(result: Result, screen: Screen): Block {
 	const score = shownScore(result);
 	const points = score === null ? '' : `  ${score} of 100`;
 	const isSkewed = scenarios.some(({untrusted}) => untrusted !== null);
-	const evidence = EVIDENCE_TAGS[engine.evidence] + (isSkewed ? ' on a busy host' : '');
+	const isQuick =
+		engine.evidence === 'simulated' && scenarios.some(one => one.evidence === 'measured');
+	const evidence =
+		(isQuick ? 'partly measured' : EVIDENCE_TAGS[engine.evidence]) +
+		(isSkewed ? ' on a busy host' : '');
 	const room = {...screen, width: width - word.length - points.length - evidence.length - 4};
 	const start = tinted(isClean ? 'pass' : VERDICT_TONES[verdict], screen).bold(word) + points;
 	const titled = (on: Screen): string => clipped(hanging('', design.title, on), 1, on).join('');

@@ -56,12 +56,14 @@ export function latencyAnswer(judged: Judged): QuestionAnswer {
 	};
 	const limitMs = limitOf(judged, figures);
 	const tone = toneOf(judged, figures, limitMs);
+	// The figures take guessed queues and lines at their typical size, so they may be no bound.
+	const isTypical = worstGuessMs(figures, judged.assumed ?? []) >= TARGET_RTT_MS;
 	const figure = healthy.evidence === 'static' ? 'round trip, cables only' : 'p99 round trip';
 	return {
 		...questionOf(limitMs),
 		tone,
-		headline: tone === 'unknown' ? 'Not established' : headline(figures, limitMs),
-		brief: brief(figures, {limitMs, tone, guessedMs: worstGuessMs(figures, judged.assumed ?? [])}),
+		headline: tone === 'unknown' ? 'Not established' : headline(figures, limitMs, isTypical),
+		brief: brief(figures, {limitMs, tone, isTypical}),
 		...(tone !== 'unknown' && withClause(figures, limitMs, loaded.clause)),
 		facts: [
 			{
@@ -229,7 +231,7 @@ function withClause(
 
 function brief(
 	{idleMs, degradedMs, loadedMs, fallbackMs}: Figures,
-	{limitMs, tone, guessedMs}: {limitMs: number; tone: Tone; guessedMs: number},
+	{limitMs, tone, isTypical}: {limitMs: number; tone: Tone; isTypical: boolean},
 ): string {
 	const text = (ms: number): string => latencyText(ms < 0.95 ? Number(ms.toPrecision(2)) : ms);
 	const worstMs = Math.max(idleMs, degradedMs ?? 0, loadedMs ?? 0);
@@ -241,8 +243,7 @@ function brief(
 		return `${start}, but ${text(fallbackMs)} under load on the fallback link`;
 	}
 	const isFast = worstMs < Math.min(limitMs, TARGET_RTT_MS);
-	// The figures take guessed queues and lines at their typical size, so they are no bound.
-	if (isFast && guessedMs >= TARGET_RTT_MS) {
+	if (isFast && isTypical) {
 		return `${start}: typically ${text(worstMs)} ${loadedMs === null ? 'without load' : 'under load'}`;
 	}
 	if (isFast || text(worstMs) === text(idleMs)) {
@@ -252,7 +253,11 @@ function brief(
 	return `${start}: ${text(idleMs)} at rest, up to ${text(worstMs)} ${when}`;
 }
 
-function headline({idleMs, degradedMs, loadedMs, fallbackMs}: Figures, limitMs: number): string {
+function headline(
+	{idleMs, degradedMs, loadedMs, fallbackMs}: Figures,
+	limitMs: number,
+	isTypical: boolean,
+): string {
 	const isSlow = reaches(limitMs);
 	const worstMs = Math.max(idleMs, degradedMs ?? 0, loadedMs ?? 0);
 	const worst = latencyText(worstMs);
@@ -270,7 +275,12 @@ function headline({idleMs, degradedMs, loadedMs, fallbackMs}: Figures, limitMs: 
 	if (degradedMs === null) {
 		return `Yes: ${worst} while healthy`;
 	}
-	return loadedMs === null ? `Yes: ${worst} without load` : `Yes: ${worst} at worst`;
+	if (loadedMs === null) {
+		return `Yes: ${worst} without load`;
+	}
+	return isTypical && worstMs < TARGET_RTT_MS
+		? `Yes: typically ${worst}`
+		: `Yes: ${worst} at worst`;
 }
 
 function limits({requirements}: Judged, ring: Check, figures: Figures): string {

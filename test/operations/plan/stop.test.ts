@@ -157,8 +157,8 @@ test('under a no, the step expects the loss of quorum, and names no reset that i
 });
 
 // 78: another node's guests hang already. 192: its own do. 212: it has a brick of Gluster. 107: it has two paths to a store.
-// 20001: its brick would stall the others for the ping-timeout.
-for (const seed of [78, 107, 192, 212, 20_001]) {
+// 20001: its brick would stall the others for the ping-timeout. 30009: the same, while the first network is down.
+for (const seed of [78, 107, 192, 212, 20_001, 30_009]) {
 	test(`the simulator does not contradict the answer to drawn stop ${seed}`, async t => {
 		t.not((await trialOf(seed)).outcome, 'contradicted');
 	});

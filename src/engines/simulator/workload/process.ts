@@ -1,6 +1,7 @@
 /** A daemon of the storage or of a moving address: its time to start, its timers, its packets, its standing still. */
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Port, PortRef} from '../../../model/network/network.types.ts';
+import {sourceAddress} from '../../../model/network/queries/routes.ts';
 import {endAt} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {launch, type Packet, type RouteNode} from '../net/frames.ts';
@@ -114,38 +115,21 @@ function sending(
 ): Pick<Process, 'unicast' | 'multicast'> {
 	const hosts = world.fabric.devices.map(({device}) => world.hosts.get(device.id));
 	const ownAddresses = new Set(host.server.ports.flatMap(ownAddressesOf));
-	/** The kernel of a host that runs answers for a daemon that does not. */
-	const refuse = (from: Host, body: unknown): void => {
-		const own = host.server.ports.flatMap(ownAddressesOf)[0] ?? '';
-		const route = from.device.powered ? world.router.unicast(from.device, own) : null;
+	/** The kernel of a host that runs answers for a daemon that does not, to the address that asked. */
+	const refuse = (from: Host, source: string, body: unknown): void => {
+		const route = from.device.powered ? world.router.unicast(from.device, source) : null;
 		const arrive = (): void => {
 			refused(body);
 		};
 		send(world, route, {packetBytes: RESET_BYTES, multicast: false, body, arrive});
 	};
-	const arriveAt = (daemon: DaemonName): Packet['arrive'] => {
-		return (device, body, atMs) => {
-			const to = hosts[device];
-			const listener = to?.listeners.get(daemon);
-			if (listener !== undefined) {
-				listener(body, atMs);
-			} else if (to !== undefined) {
-				refuse(to, body);
-			}
-		};
-	};
-	const arrivals = new Map<DaemonName, Packet['arrive']>();
-	const arrivalAt = (daemon: DaemonName): Packet['arrive'] => {
-		const known = arrivals.get(daemon);
-		if (known !== undefined) {
-			return known;
-		}
-		const arrive = arriveAt(daemon);
-		arrivals.set(daemon, arrive);
-		return arrive;
-	};
+	const sourceOf = ({address, from}: Parameters<Process['unicast']>[0]): string =>
+		(from === undefined
+			? world.router.sourceAddress(host.device, address)
+			: sourceAddress(endAt(host.device, from.port).port, address)) ?? '';
 	return {
-		unicast: ({address, daemon = name, from}, body, bytes) => {
+		unicast: (to, body, bytes) => {
+			const {address, daemon = name, from} = to;
 			if (ownAddresses.has(address)) {
 				after(world, world.profile.loopbackMs, atMs => {
 					const listener = host.listeners.get(daemon);
@@ -161,7 +145,16 @@ function sending(
 				from === undefined
 					? world.router.unicast(host.device, address)
 					: world.router.unicastFrom(endAt(host.device, from.port), address);
-			send(world, route, {packetBytes: bytes, multicast: false, body, arrive: arrivalAt(daemon)});
+			const arrive: Packet['arrive'] = (device, _, atMs) => {
+				const peer = hosts[device];
+				const listener = peer?.listeners.get(daemon);
+				if (listener !== undefined) {
+					listener(body, atMs);
+				} else if (peer !== undefined) {
+					refuse(peer, sourceOf(to), body);
+				}
+			};
+			send(world, route, {packetBytes: bytes, multicast: false, body, arrive});
 		},
 		multicast: (from, body, bytes) => {
 			const arrive: Packet['arrive'] = (device, sent, atMs) => {

@@ -83,6 +83,8 @@ export function serversOff(network: Network, halt: Halt): Bracket {
  * glusterd.service leaves its bricks running (`KillMode=process`), so at a shutdown they outlive the network. Their clients then
  * wait for `network.ping-timeout`, 42 s by default, which is longer than a guest's disk waits.
  */
+export const END_BRICKS = '(pkill -x glusterfsd; sleep 5)';
+
 function bricksEnded(network: Network, servers: readonly DeviceId[]) {
 	const hosts = servers.filter(server =>
 		network.workload.gluster.some(({bricks}) => bricks.some(({device}) => device === server)),
@@ -94,7 +96,7 @@ function bricksEnded(network: Network, servers: readonly DeviceId[]) {
 	const target = nodeSelector(network, hosts);
 	return {
 		text: 'Gluster’s bricks are ended first, so that their clients go on without waiting for a timeout.',
-		commands: ['(pkill -x glusterfsd; sleep 5)'],
+		commands: [END_BRICKS],
 		before: [{fault: 'daemon-kill', target, daemon: 'glusterd', id}, {wait: '5s'}],
 		after: [{heal: id}],
 	};

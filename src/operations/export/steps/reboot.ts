@@ -11,6 +11,7 @@ import {findFailure} from '../../../judge/impact/catalogue/failures.ts';
 import {forecastOf} from '../../../judge/impact/cost.ts';
 import {redundancyCheck} from '../procedures/health.ts';
 import {nooutCommand} from '../procedures/ceph.ts';
+import {END_BRICKS} from '../procedures/power.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
 const TITLE = 'Reboot each node';
@@ -34,6 +35,11 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 		when(hasHa && version > 7, maintenanceCommand(network, NODE, isOn));
 	const noout = (verb: 'set' | 'unset'): readonly string[] =>
 		when(workload.ceph !== null, nooutCommand(verb));
+	const reboot = [
+		'sh apply.sh drained',
+		...when(workload.gluster.length > 0, END_BRICKS),
+		'reboot',
+	];
 	const health = redundancyCheck(network, {
 		members: memberIds(network),
 		off: new Set(),
@@ -52,7 +58,7 @@ export function rebootStep({network}: ExportContext): SetupStep | null {
 		commands: [
 			...run(
 				memberIds(network),
-				[...maintenance(true), ...noout('set'), 'sh apply.sh drained && reboot'],
+				[...maintenance(true), ...noout('set'), reboot.join(' && ')],
 				'one at a time',
 			),
 			...run(
