@@ -1,4 +1,5 @@
 /** Drawn designs give one answer, and their remedies work: by the forecast, and for every fifth also in the simulator. */
+import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {designOf, tryRemedies} from '../judge/advice/_support/remedies-work.ts';
 import {contradictionsIn} from '../judge/scoring/_support/one-answer.ts';
@@ -13,6 +14,8 @@ for (let seed = FIRST; seed < FIRST + DRAWS; seed += 1) {
 		: (['forecast'] as const)) {
 		test.serial(`design ${seed} has one answer and working remedies (${engine})`, async t => {
 			t.timeout(600_000);
+			// AVA hears of the tests before this one only when the event loop turns.
+			await setImmediate();
 			const {results, faults} = await tryRemedies(designOf(seed), engine);
 			t.deepEqual([...results.flatMap(contradictionsIn), ...faults], []);
 		});

@@ -243,14 +243,22 @@ function brief(
 		return `${start}, but ${text(fallbackMs)} under load on the fallback link`;
 	}
 	const isFast = worstMs < Math.min(limitMs, TARGET_RTT_MS);
-	if (isFast && isTypical) {
-		return `${start}: typically ${text(worstMs)} ${loadedMs === null ? 'without load' : 'under load'}`;
-	}
 	if (isFast || text(worstMs) === text(idleMs)) {
-		return `${start}: ${text(worstMs)} ${loadedMs === null ? 'without load' : 'at worst, also under load'}`;
+		const hasLoad = loadedMs !== null;
+		return `${start}: ${oneFigure(text(worstMs), {hasLoad, isTypical: isFast && isTypical})}`;
 	}
 	const when = worstMs === degradedMs ? 'after a failure' : 'under load';
 	return `${start}: ${text(idleMs)} at rest, up to ${text(worstMs)} ${when}`;
+}
+
+function oneFigure(
+	figure: string,
+	{hasLoad, isTypical}: {hasLoad: boolean; isTypical: boolean},
+): string {
+	if (isTypical) {
+		return `typically ${figure} ${hasLoad ? 'under' : 'without'} load`;
+	}
+	return `${figure} ${hasLoad ? 'at worst, also under load' : 'without load'}`;
 }
 
 function headline(

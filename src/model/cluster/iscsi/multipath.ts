@@ -23,7 +23,7 @@ export type MultipathSink = {
 	readonly cancelTimer: (timer: MultipathTimer) => void;
 };
 
-export type DiskPathState = {
+export type MultipathMember = {
 	readonly session: Initiator;
 	/** Paths of a higher group rest for as long as one of a lower group works. */
 	readonly group: number;
@@ -32,10 +32,10 @@ export type DiskPathState = {
 export type MultipathState = {
 	readonly config: MultipathConfig;
 	readonly sink: MultipathSink;
-	readonly paths: readonly DiskPathState[];
+	readonly paths: readonly MultipathMember[];
 	/** A session's disk is there from its first login on. */
-	readonly known: Set<DiskPathState>;
-	readonly failed: Set<DiskPathState>;
+	readonly known: Set<MultipathMember>;
+	readonly failed: Set<MultipathMember>;
 	/** Requests that wait for a path. */
 	readonly waiting: Request[];
 	/** There has been no path for so long that requests are errors. */
@@ -46,7 +46,7 @@ export type MultipathState = {
 export function createMultipath(
 	config: MultipathConfig,
 	sink: MultipathSink,
-	paths: readonly DiskPathState[],
+	paths: readonly MultipathMember[],
 ): MultipathState {
 	return {
 		...{config, sink, paths, known: new Set(), failed: new Set(), waiting: []},
@@ -114,11 +114,11 @@ export function giveUp(multipath: MultipathState): void {
 	}
 }
 
-function working({known, failed}: MultipathState): readonly DiskPathState[] {
+function working({known, failed}: MultipathState): readonly MultipathMember[] {
 	return [...known].filter(path => !failed.has(path));
 }
 
-function nextPath(multipath: MultipathState): DiskPathState | undefined {
+function nextPath(multipath: MultipathState): MultipathMember | undefined {
 	const paths = working(multipath);
 	const preferred = Math.min(...paths.map(({group}) => group));
 	const group = paths.filter(path => path.group === preferred);
@@ -126,7 +126,7 @@ function nextPath(multipath: MultipathState): DiskPathState | undefined {
 	return group[multipath.turn % group.length];
 }
 
-function fail(multipath: MultipathState, path: DiskPathState): void {
+function fail(multipath: MultipathState, path: MultipathMember): void {
 	const {config, sink, failed} = multipath;
 	if (failed.has(path)) {
 		return;

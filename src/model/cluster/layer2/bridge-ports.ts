@@ -1,6 +1,6 @@
 /** What a port of a bridge does: speak, and get from discarding to forwarding and back. */
 import {ownVector} from './bridge-roles.ts';
-import type {Bridge, BridgePortState} from './bridge-state.ts';
+import type {Bridge, SpanningTreePort} from './bridge-state.ts';
 
 /**
  * A message grows older by so much at every bridge: with RSTP by a whole second (IEEE 802.1D-2004, 17.21.20), with STP
@@ -11,8 +11,8 @@ const AGE_INCREMENT_MS = {rapid: 1000, plain: 1000 / 256};
 /** Lets a port forward, at once or in due time, if its role is to. */
 export function openPort(
 	bridge: Bridge,
-	port: BridgePortState,
-	{before, nowMs}: {readonly before: BridgePortState['role']; readonly nowMs: number},
+	port: SpanningTreePort,
+	{before, nowMs}: {readonly before: SpanningTreePort['role']; readonly nowMs: number},
 ): void {
 	const {role, state} = port;
 	if (state === 'forwarding' || (role !== 'root' && role !== 'designated')) {
@@ -27,7 +27,7 @@ export function openPort(
 }
 
 /** One stage on the way to forwarding is over. */
-export function advancePort(bridge: Bridge, port: BridgePortState, nowMs: number): void {
+export function advancePort(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	if (port.state === 'discarding') {
 		port.state = 'learning';
 		port.stateDueMs = nowMs + forwardDelayMs(bridge, port);
@@ -37,7 +37,7 @@ export function advancePort(bridge: Bridge, port: BridgePortState, nowMs: number
 }
 
 /** Nobody has spoken behind the port for the edge delay. */
-export function becomeEdge(bridge: Bridge, port: BridgePortState): void {
+export function becomeEdge(bridge: Bridge, port: SpanningTreePort): void {
 	port.edgeDueMs = Infinity;
 	port.edge = port.role === 'designated' && port.state !== 'forwarding' && !port.oldNeighbour;
 	if (port.edge) {
@@ -45,7 +45,7 @@ export function becomeEdge(bridge: Bridge, port: BridgePortState): void {
 	}
 }
 
-export function forward({sink}: Bridge, port: BridgePortState): void {
+export function forward({sink}: Bridge, port: SpanningTreePort): void {
 	port.stateDueMs = Infinity;
 	if (port.state !== 'forwarding') {
 		port.state = 'forwarding';
@@ -53,7 +53,7 @@ export function forward({sink}: Bridge, port: BridgePortState): void {
 	}
 }
 
-export function stopForwarding({sink}: Bridge, port: BridgePortState): void {
+export function stopForwarding({sink}: Bridge, port: SpanningTreePort): void {
 	const didForward = port.state === 'forwarding';
 	port.state = 'discarding';
 	port.stateDueMs = Infinity;
@@ -63,7 +63,7 @@ export function stopForwarding({sink}: Bridge, port: BridgePortState): void {
 }
 
 /** A designated port that has to ask again: it discards, and waits for an answer, silence, or its timers. */
-export function startOver(bridge: Bridge, port: BridgePortState, nowMs: number): void {
+export function startOver(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	stopForwarding(bridge, port);
 	port.stateDueMs = nowMs + forwardDelayMs(bridge, port);
 	awaitSilence(bridge, port, nowMs);
@@ -76,7 +76,7 @@ export function speakEverywhere(bridge: Bridge, nowMs: number): void {
 }
 
 /** Says what the bridge knows, at a port that is to speak for its wire. */
-export function speak(bridge: Bridge, port: BridgePortState, nowMs: number): void {
+export function speak(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	const {rapid, rootPort, timers, sink} = bridge;
 	if (port.role !== 'designated') {
 		return;
@@ -101,8 +101,8 @@ export function speak(bridge: Bridge, port: BridgePortState, nowMs: number): voi
 /** How long a port listens that was something else until now: Open vSwitch's `fd_while` on leaving each role. */
 function firstWaitMs(
 	bridge: Bridge,
-	port: BridgePortState,
-	before: BridgePortState['role'],
+	port: SpanningTreePort,
+	before: SpanningTreePort['role'],
 ): number {
 	const {rapid, timers} = bridge;
 	if (!rapid || before === 'alternate') {
@@ -112,11 +112,11 @@ function firstWaitMs(
 }
 
 /** A hello where the neighbour could have answered, the full delay where it cannot (IEEE 802.1D-2004, 17.20.5). */
-function forwardDelayMs({rapid, timers}: Bridge, {oldNeighbour}: BridgePortState): number {
+function forwardDelayMs({rapid, timers}: Bridge, {oldNeighbour}: SpanningTreePort): number {
 	return rapid && !oldNeighbour ? timers.helloMs : timers.forwardDelayMs;
 }
 
-function awaitSilence({rapid, timers}: Bridge, port: BridgePortState, nowMs: number): void {
+function awaitSilence({rapid, timers}: Bridge, port: SpanningTreePort, nowMs: number): void {
 	if (rapid && port.role === 'designated') {
 		port.edgeDueMs = nowMs + timers.edgeDelayMs;
 	}

@@ -1,9 +1,9 @@
 /** Who is the root, which port leads there, and what every other port is for. */
-import type {Bridge, BridgePortState, Vector} from './bridge-state.ts';
+import type {Bridge, SpanningTreePort, Vector} from './bridge-state.ts';
 
 export function findRoot(bridge: Bridge): Pick<Bridge, 'root' | 'rootCost' | 'rootPort'> {
 	let bestNews: readonly number[] = [bridge.id, 0, bridge.id, 0, 0];
-	let rootPort: BridgePortState | null = null;
+	let rootPort: SpanningTreePort | null = null;
 	for (const port of bridge.ports) {
 		if (port.heard === null) {
 			continue;
@@ -20,7 +20,7 @@ export function findRoot(bridge: Bridge): Pick<Bridge, 'root' | 'rootCost' | 'ro
 	return {root, rootCost, rootPort};
 }
 
-export function roleOf(bridge: Bridge, port: BridgePortState): BridgePortState['role'] {
+export function roleOf(bridge: Bridge, port: SpanningTreePort): SpanningTreePort['role'] {
 	if (!port.linked) {
 		return 'disabled';
 	}
@@ -32,7 +32,7 @@ export function roleOf(bridge: Bridge, port: BridgePortState): BridgePortState['
 }
 
 /** What the bridge says at this port. */
-export function ownVector({id, root, rootCost}: Bridge, {number}: BridgePortState): Vector {
+export function ownVector({id, root, rootCost}: Bridge, {number}: SpanningTreePort): Vector {
 	return [root, rootCost, id, number];
 }
 

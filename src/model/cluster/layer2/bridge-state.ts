@@ -36,7 +36,7 @@ export type BridgeSink = {
 	readonly forwards: (port: number, forwards: boolean) => void;
 };
 
-export type BridgePortState = {
+export type SpanningTreePort = {
 	/** Its place among the bridge's ports, which is also its priority. */
 	readonly number: number;
 	readonly cost: number;
@@ -64,11 +64,11 @@ export type Bridge = {
 	readonly id: number;
 	readonly rapid: boolean;
 	readonly timers: BridgeTimers;
-	readonly ports: readonly BridgePortState[];
+	readonly ports: readonly SpanningTreePort[];
 	readonly sink: BridgeSink;
 	root: number;
 	rootCost: number;
-	rootPort: BridgePortState | null;
+	rootPort: SpanningTreePort | null;
 	helloDueMs: number;
 };
 

@@ -15,14 +15,14 @@ import {
 	NOTHING_HEARD,
 	type Bpdu,
 	type Bridge,
-	type BridgePortState,
+	type SpanningTreePort,
 } from './bridge-state.ts';
 import {HELLOS_MISSED} from './times.ts';
 
 /** The port has a link from now on, or has lost it, as its card tells. */
 export function setLink(
 	bridge: Bridge,
-	{port, linked}: {readonly port: BridgePortState; readonly linked: boolean},
+	{port, linked}: {readonly port: SpanningTreePort; readonly linked: boolean},
 	nowMs: number,
 ): void {
 	if (port.linked === linked) {
@@ -40,7 +40,7 @@ export function setLink(
 
 export function receiveBpdu(
 	bridge: Bridge,
-	port: BridgePortState,
+	port: SpanningTreePort,
 	{bpdu, nowMs}: {readonly bpdu: Bpdu; readonly nowMs: number},
 ): void {
 	if (!port.linked || (bpdu.rapid && !bridge.rapid) || bpdu.ageMs >= bridge.timers.maxAgeMs) {
@@ -95,13 +95,13 @@ export function expireBridge(bridge: Bridge, nowMs: number): void {
 }
 
 /** Somebody worse takes the wire for its own, and so does not hear this bridge: one of the two has to shut its port. */
-function dispute(bridge: Bridge, port: BridgePortState, nowMs: number): void {
+function dispute(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	port.agreed = false;
 	startOver(bridge, port, nowMs);
 }
 
 /** Better news, or the same neighbour's own: its last, or with RSTP also worse than that (IEEE 802.1D-2004, 17.6). */
-function supersedes(bridge: Bridge, port: BridgePortState, {vector}: Bpdu): boolean {
+function supersedes(bridge: Bridge, port: SpanningTreePort, {vector}: Bpdu): boolean {
 	const known = port.heard ?? ownVector(bridge, port);
 	const order = compareNews(vector, known);
 	if (order < 0) {
@@ -113,7 +113,7 @@ function supersedes(bridge: Bridge, port: BridgePortState, {vector}: Bpdu): bool
 
 function hearNews(
 	bridge: Bridge,
-	port: BridgePortState,
+	port: SpanningTreePort,
 	{bpdu, nowMs}: {readonly bpdu: Bpdu; readonly nowMs: number},
 ): void {
 	const {rapid, timers} = bridge;
@@ -134,7 +134,7 @@ function hearNews(
 }
 
 /** Before a bridge agrees, whatever is behind it and has not agreed itself is shut. */
-function agree(bridge: Bridge, port: BridgePortState, nowMs: number): void {
+function agree(bridge: Bridge, port: SpanningTreePort, nowMs: number): void {
 	for (const other of bridge.ports) {
 		const isOpen = other.state !== 'discarding' && !other.edge && !other.agreed;
 		if (other.role === 'designated' && isOpen) {
@@ -152,7 +152,7 @@ function agree(bridge: Bridge, port: BridgePortState, nowMs: number): void {
 	});
 }
 
-function hearAgreement(bridge: Bridge, port: BridgePortState, {vector}: Bpdu): void {
+function hearAgreement(bridge: Bridge, port: SpanningTreePort, {vector}: Bpdu): void {
 	if (port.role === 'designated' && compareNews(vector, ownVector(bridge, port)) === 0) {
 		port.agreed = true;
 		forward(bridge, port);
@@ -182,7 +182,7 @@ function elect(bridge: Bridge, nowMs: number): void {
 	}
 }
 
-function giveRole(bridge: Bridge, port: BridgePortState): void {
+function giveRole(bridge: Bridge, port: SpanningTreePort): void {
 	port.role = roleOf(bridge, port);
 	if (port.role === 'designated') {
 		Object.assign(port, NOTHING_HEARD);

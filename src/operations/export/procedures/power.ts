@@ -45,7 +45,7 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 	const appliances = new Set(appliancesOf(network).map(server => server.id));
 	const hosts = servers.filter(server => !appliances.has(server));
 	const halting = `systemctl ${isReboot ? 'reboot' : 'poweroff'}`;
-	const bricks = bricksEnded(network, halt.isInUse === true ? hosts : []);
+	const bricks = bricksEnded(network, halt);
 	const text = halt.text ?? bricks.text;
 	const before = [...(servers.length === 1 ? guards : []), ...bricks.commands];
 	const {open, close} = bracket(
@@ -85,11 +85,11 @@ export function serversOff(network: Network, halt: Halt): Bracket {
  */
 export const END_BRICKS = '(pkill -x glusterfsd; sleep 5)';
 
-function bricksEnded(network: Network, servers: readonly DeviceId[]) {
+function bricksEnded(network: Network, {servers, isInUse = false}: Halt) {
 	const hosts = servers.filter(server =>
 		network.workload.gluster.some(({bricks}) => bricks.some(({device}) => device === server)),
 	);
-	if (hosts.length === 0) {
+	if (!isInUse || hosts.length === 0) {
 		return {commands: [], before: [], after: []};
 	}
 	const id = faultId(network, 'bricks', hosts[0] ?? '');

@@ -8,7 +8,7 @@ import {
 import {
 	createBridge,
 	type Bpdu,
-	type BridgePortState,
+	type SpanningTreePort,
 	type Vector,
 } from '../../../../src/model/cluster/layer2/bridge-state.ts';
 import {SPANNING_TREE_TIMES} from '../../../../src/model/cluster/layer2/times.ts';
@@ -34,7 +34,7 @@ export function oneBridge(rapid: boolean, ports = 2) {
 			forwards: (port, forwards) => words.push(['forwards', port, forwards]),
 		},
 	});
-	const port = (number: number): BridgePortState => {
+	const port = (number: number): SpanningTreePort => {
 		const found = bridge.ports[number];
 		if (found === undefined) {
 			throw new Error(`There is no port ${number}.`);
