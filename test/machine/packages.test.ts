@@ -81,5 +81,7 @@ test('each package works on a machine without Node.js or network, and leaves not
 	const env = {PATH: `${dist}:${process.env['PATH'] ?? ''}`};
 	const onCluster = await ringproof([...search, ...cluster], {env});
 	t.regex(onCluster.stderr, /Kubernetes runs the search as job ringproof-\w+/);
-	t.deepEqual(findings(onCluster.stdout), findings((await ringproof(search)).stdout));
+	const here = await ringproof(search);
+	t.is(onCluster.exitCode, here.exitCode, `${onCluster.stderr}${here.stderr}`);
+	t.deepEqual(findings(onCluster.stdout), findings(here.stdout));
 });

@@ -118,7 +118,8 @@ const isReady = ({status: {conditions = []}}: SeenPod): boolean =>
 async function fetchPart({metadata}: SeenPod, file: string): Promise<void> {
 	const inPod = ['exec', metadata.name, '--', 'sh', '-c'];
 	await writeWhole(file, await kubectl([...inPod, 'cat /parts/*.ndjson']));
-	await kubectl([...inPod, `touch ${FETCHED}`]);
+	// This ends the pod, and its end can kill the command. The answers are here by then.
+	await kubectl([...inPod, `touch ${FETCHED}`]).catch(() => undefined);
 }
 
 const kubectl = (args: readonly string[], input = ''): Promise<string> =>

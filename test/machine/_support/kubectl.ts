@@ -116,7 +116,10 @@ if (verb === 'create') {
 	pods(args[1] ?? '');
 } else if (verb === 'exec') {
 	const [pod = '', , ...command] = args;
-	process.exitCode = spawnSync('docker', ['exec', pod, ...command], {stdio: 'inherit'}).status ?? 1;
+	// On a busy node a pod can end before the command that released it does. Here it always does.
+	const script = `${command.pop() ?? ''} && { [ ! -e /parts/fetched ] || sleep 60; }`;
+	const {status} = spawnSync('docker', ['exec', pod, ...command, script], {stdio: 'inherit'});
+	process.exitCode = status ?? 1;
 } else if (verb === 'delete') {
 	remove(args.find(arg => arg.startsWith('job/')) ?? '');
 } else {
