@@ -126,6 +126,7 @@ const UNSETTLED = String.raw`if [ -e /run/units/corosync ]; then
 	corosync-quorumtool -s | grep -E '^Quorate: +No|NA,|NV,'
 	[ ! -e /run/units/corosync-qdevice ] || corosync-quorumtool -s | grep -E ' NR .*local'
 	[ "$(corosync-quorumtool -s | awk '/^Nodes:/ {print $2}')" = "$MEMBERS" ] || echo members
+	[ "$(corosync-cfgtool -n | grep -c ' reachable')" = $((MEMBERS - 1)) ] || echo links
 fi
 if [ -e /run/units/pacemaker ]; then
 	crm_mon -1 2>&1 | grep -E 'DC: NONE|pending|UNCLEAN|rror|not available' || crm_resource --wait --timeout 30s 2>&1
