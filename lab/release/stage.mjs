@@ -5,7 +5,7 @@
 import {cp, mkdir, readFile, rm, writeFile} from 'node:fs/promises';
 import {dirname, join, relative, resolve} from 'node:path';
 import {build} from 'esbuild';
-import {buildDigest, DIGEST_FILE} from '../../build/src/core/files/own.js';
+import {buildDigest} from '../../build/src/core/files/own.js';
 
 /** What is started, imported by name, or run in a thread of its own. */
 const ENTRIES = ['cli/main', 'cli/program', 'app/index', 'app/node', 'judge/explore/run/worker'];
@@ -36,6 +36,7 @@ export const FOR_NODE = {
 	platform: 'node',
 	target: 'node20.19',
 	banner: {js: COMMONJS},
+	define: {BUNDLED_DIGEST: JSON.stringify(buildDigest())},
 	external: ['cpu-features', 'web-worker'],
 	loader: {'.node': 'empty'},
 	logLevel: 'warning',
@@ -55,7 +56,6 @@ export async function stage(root, folder) {
 		minifySyntax: true,
 		minifyWhitespace: true,
 	});
-	await writeFile(join(folder, DIGEST_FILE), buildDigest());
 	await copyDeclarations(root, folder);
 	for (const path of [...FOLDERS, ...FILES]) {
 		await cp(join(root, path), join(folder, path), {

@@ -11,16 +11,14 @@ export const ownBytes = (path: string): Promise<Uint8Array> => readFile(ownPlace
 
 export const ownText = (path: string): Promise<string> => readFile(ownPlace(path), 'utf8');
 
-/** Where a package, which is bundled, has the digest of the compiled code that it was made with. */
-export const DIGEST_FILE = 'build/src/digest.txt';
+/** The bundler defines it: the digest of the compiled code that a bundle was made with. */
+declare const BUNDLED_DIGEST: string | undefined;
 
 let codeDigest: string | undefined;
 
 /** Identifies the code. Builds of one version can judge differently, and this tells them apart; packages of one build are equal. */
 export function buildDigest(): string {
-	codeDigest ??= existsSync(ownPlace(DIGEST_FILE))
-		? readFileSync(ownPlace(DIGEST_FILE), 'utf8')
-		: compiledDigest();
+	codeDigest ??= typeof BUNDLED_DIGEST === 'string' ? BUNDLED_DIGEST : compiledDigest();
 	return codeDigest;
 }
 
