@@ -28,7 +28,7 @@ export function withRemedies(
 			? new Map<string, RepairOutcome>()
 			: repairsOf(judgement, {design: {spec, network}, proposals: [], judgement: forecast});
 	const findings = findingsIn(judgement).map(finding =>
-		withRepair(finding, outcomes.get(finding.id)),
+		withRepair(finding, isOtherHarm(finding, forecast) ? 'unknown' : outcomes.get(finding.id)),
 	);
 	return {
 		...judgement,
@@ -46,11 +46,20 @@ export function repairsOf(
 	forecast: Variant,
 ): ReadonlyMap<string, RepairOutcome> {
 	const pairs = toActOn(judgement).flatMap(finding => {
-		const [twin] = leftOf({...finding, failures: finding.failures.slice(0, 1)}, forecast.judgement);
+		const twin = twinOf(finding, forecast.judgement);
 		return twin === undefined || !wantsRepair(finding, judgement) ? [] : [{id: finding.id, twin}];
 	});
 	const outcomes = findRepairs(forecast, [...new Set(pairs.map(({twin}) => twin))]);
 	return new Map(pairs.map(({id, twin}) => [id, outcomes.get(twin.id) ?? 'unknown']));
+}
+
+const twinOf = (finding: Finding, forecast: Judgement): Finding | undefined =>
+	leftOf({...finding, failures: finding.failures.slice(0, 1)}, forecast)[0];
+
+/** A run has shown harm of another cause than the forecast sees in that failure, so the forecast's repair says nothing about it. */
+function isOtherHarm(finding: Finding, forecast: Judgement): boolean {
+	const twin = finding.cause === undefined ? undefined : twinOf(finding, forecast);
+	return twin !== undefined && twin.cause !== finding.cause && finding.unanswered !== true;
 }
 
 /** Some checks have no answer until the design changes. What depends on a guess asks for the fact instead. */

@@ -1,6 +1,7 @@
 /** What a repair has done to a design, by two judgements of the same kind: both forecasts, or both proofs. */
 import {isFatal} from '../judge/scoring/findings/draft.ts';
-import {type Finding, toActOn} from '../judge/scoring/findings/read.ts';
+import {isGap} from '../judge/scoring/findings/of-gaps.ts';
+import {type Finding, findingsIn, toActOn} from '../judge/scoring/findings/read.ts';
 import type {Judgement} from '../judge/scoring/judge.ts';
 
 /** The findings that still report the same check, or one of the same failures for whatever cause. */
@@ -35,6 +36,7 @@ export function newlyFatal(before: Judgement, after: Judgement): readonly Findin
 export const isRepaired = (finding: Finding, before: Judgement, after: Judgement): boolean =>
 	leftOf(finding, after).length === 0 &&
 	!hasMoved(finding, before, after) &&
+	!isOutOfSight(finding, before, after) &&
 	isNoWorse(before, after);
 
 export const isNoWorse = (before: Judgement, after: Judgement): boolean =>
@@ -50,5 +52,13 @@ function hasMoved({state, cause, failures}: Finding, before: Judgement, after: J
 			other =>
 				other.state === state && other.cause === cause && other.failures.some(id => !known.has(id)),
 		)
+	);
+}
+
+/** The harm is gone only because the changed design no longer tells enough to judge it. */
+function isOutOfSight({questions}: Finding, before: Judgement, after: Judgement): boolean {
+	const known = new Set(findingsIn(before).map(({id}) => id));
+	return findingsIn(after).some(
+		gap => isGap(gap) && !known.has(gap.id) && gap.questions.some(one => questions.includes(one)),
 	);
 }

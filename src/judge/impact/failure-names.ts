@@ -59,9 +59,16 @@ export function withoutEchoingDaemons<One extends Named>(rows: readonly One[]): 
 /** Failures of any kinds: `switch1 or any of the 3 nodes`. */
 export function partsText(rows: readonly Named[], all: readonly Named[]): string {
 	const kinds = [...groupBy(withoutEchoingDaemons(rows), partName).values()];
-	const texts = kinds.map(alike => inSentence(failuresText(alike, all)));
+	const texts = kinds.map(alike =>
+		failureKind(alike[0]) === 'cold-start'
+			? `${missingText(alike.map(nameInId))} in a cold start`
+			: inSentence(failuresText(alike, all)),
+	);
 	return texts.some(text => text.includes(' or ')) ? texts.join(', or ') : joined(texts, 'or');
 }
+
+const missingText = (nodes: readonly string[]): string =>
+	nodes.length <= NAMES_MAX ? joined(nodes, 'or') : `any one of ${nodes.length} nodes`;
 
 /** Nodes and firewalls together are servers. */
 const commonName = (rows: readonly Named[]) =>

@@ -1,7 +1,7 @@
 /** A remedy removes its finding, adds none that blocks, keeps the guests and does not lower the score. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {advise, check, init} from '../../../src/app/index.ts';
+import {advise, check, init, prove} from '../../../src/app/index.ts';
 import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
 import {drawn} from './_support/cases.ts';
 import {withFlaw} from './_support/flaws.ts';
@@ -111,4 +111,23 @@ test('where no repair is known, nothing is suggested', t => {
 		t.is(remedy !== null, repair !== undefined);
 		t.notRegex(remedy ?? '', /third vote/);
 	}
+});
+
+const RENTED = readFileSync('topology/tinc-ovs-failover-address.yaml', 'utf8');
+
+test('a change after which users cannot be judged is no remedy for losing them', t => {
+	const findings = findingsOf(RENTED);
+	t.deepEqual(findings.find(({id}) => id === 'ring-under-load')?.repair, ['storage-network']);
+	t.like(
+		findings.find(({cause}) => cause === 'users'),
+		{remedy: null},
+	);
+});
+
+test('harm that only a run shows does not get the repair of other harm in its failure', async t => {
+	const {result} = await prove(RENTED);
+	t.like(
+		toActOn(result).find(({cause}) => cause === 'address'),
+		{failures: ['uplink:uplink3'], remedy: null},
+	);
 });

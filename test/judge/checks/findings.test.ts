@@ -171,3 +171,20 @@ test('guests that stall until slow LACP gives a link up are reported', async t =
 	const {otherHarm = []} = (await prove(companyDesign(5, 20), {scenarios})).result;
 	t.regex(otherHarm[0]?.text ?? '', /guests.* stood still without Ceph/);
 });
+
+test('members that all join and fall apart again are not said to be too few', async t => {
+	const text = readFileSync('test/fixtures/reality/flawed/a11-token-too-short.yaml', 'utf8');
+	const {checks} = (await prove(text)).result;
+	t.regex(
+		checks.find(({id}) => id === 'cluster-forms')?.reason ?? '',
+		/^All 3 members joined, but never stayed together/,
+	);
+});
+
+test('a finding about cold starts is named after the missing nodes', t => {
+	const text = readFileSync('topology/openvpn-two-node.yaml', 'utf8');
+	t.is(
+		check(text).result.findings?.[0]?.title,
+		'node serveur1 or serveur2, or serveur1 or serveur2 in a cold start',
+	);
+});

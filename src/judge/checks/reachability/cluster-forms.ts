@@ -16,7 +16,9 @@ const TEXT = {
 	formed: (members: number, starts: number, slowestMs: number) =>
 		`All ${members} members joined in ${counted(starts, 'start')}${slowestMs === 0 ? '' : `, within ${formatDurationMs(slowestMs)}`}.`,
 	largest: (largest: number, members: number) =>
-		`The cluster never formed: at most ${largest} of ${members} members joined`,
+		largest === members
+			? `All ${members} members joined, but never stayed together`
+			: `The cluster never formed: at most ${largest} of ${members} members joined`,
 	sometimes: (formed: number, starts: number) =>
 		`The cluster formed in only ${formed} of ${starts} starts`,
 	unexplained: 'the design lets all members reach each other, so the cause lies elsewhere',

@@ -4,6 +4,8 @@ import type {Row} from '../../impact/consequence.types.ts';
 import {basisOf, NO_GUEST_NETWORK} from '../../impact/users-summary.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 
+export const isGap = ({id}: Pick<FindingDraft, 'id'>): boolean => id.startsWith('gap:');
+
 export function gapDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
 	const gap = {...PLAIN, state: 'note', unanswered: true} as const;
 	const drafts: FindingDraft[] = [];
