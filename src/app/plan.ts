@@ -1,5 +1,6 @@
 /** Work on a running cluster: whether it is safe, and its steps in order. It reads what it is given, and changes nothing. */
 import {EXIT, RingproofError, usage} from '../core/errors.ts';
+import type {DeviceId} from '../core/ids.ts';
 import type {Failure} from '../judge/impact/catalogue/failure.types.ts';
 import type {InputFile} from '../operations/import/import.ts';
 import {findPart, namesOf, uniqueParts} from '../operations/plan/parts.ts';
@@ -13,6 +14,7 @@ import {givenOf, type Start, startOf} from '../operations/plan/state/start.ts';
 import {planStop} from '../operations/plan/stop/plan-stop.ts';
 import {type Design, openDesign} from './design.ts';
 import {withAgeOfState} from '../operations/plan/state/taken.ts';
+import {withUnreadGuests} from '../operations/plan/state/unread-guests.ts';
 import {linked} from '../operations/export/procedures/shell.ts';
 import {withEveryTurn, withoutRepeats} from '../operations/plan/alike-turns.ts';
 
@@ -70,7 +72,13 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 		simulate,
 		signal,
 	});
-	return withConditions(planned, {live, isChange: next !== null, now});
+	const isEmptied = (node: DeviceId): boolean =>
+		rolling === 'nodes' || parts.some(({dead}) => dead.has(node));
+	return withUnreadGuests(
+		withConditions(planned, {live, isChange: next !== null, now}),
+		start,
+		isEmptied,
+	);
 }
 
 function withConditions(

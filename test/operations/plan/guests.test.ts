@@ -155,3 +155,13 @@ test('two guests cannot share a VMID', async t => {
 	const design = cluster({nodes: 3, services: '{vm1..2: {server: node1, vmid: 100}}'});
 	await t.throwsAsync(forecast(design, {stop: 'node1'}), {message: /both have the VMID 100/});
 });
+
+test('a yes without the configuration of a guest that has to move names it', async t => {
+	const reports = reportsOf({nodes: 3, without: /101\.conf/});
+	const asked = (options: PlanOptions) => forecast(three, {...options, reports});
+	const planned = await asked({stop: 'node1'});
+	t.regex(planned.onlyIf ?? '', /the guests of node1 are as designed$/);
+	t.regex(sectionText(planned, 'not-known'), /No report has the configuration of vm1\./);
+	t.regex((await asked({rolling: 'nodes'})).onlyIf ?? '', /the guests of node1 /);
+	t.notRegex((await asked({stop: 'node2'})).onlyIf ?? '', /guests/);
+});

@@ -1,6 +1,7 @@
 /** When the reports were taken, and whether they still speak of now. */
 import type {InputFile} from '../../import/input/collect.ts';
 import type {Plan} from '../plan.types.ts';
+import {withCondition} from './condition.ts';
 import type {Live, Taken} from './live.types.ts';
 
 const HOUR_MS = 3_600_000;
@@ -55,10 +56,9 @@ export function withAgeOfState(plan: Plan, {taken, isDated}: Live, nowMs: number
 		taken !== null && isDated
 			? `The reports are dated ${taken.text}, which is in the future: check the clocks.`
 			: 'A report lacks its date, or the time zone. `--ssh`, `--api` and `pvereport` give both.';
-	return {
-		...dated,
+	return withCondition(dated, {
 		onlyIf: 'the reports are current',
-		reason: `${plan.reason}; the age of the reports is not known`,
-		sections: [{id: 'age', title: 'Not known', lines: [why]}, ...plan.sections],
-	};
+		reason: 'the age of the reports is not known',
+		why,
+	});
 }

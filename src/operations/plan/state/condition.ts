@@ -1,0 +1,26 @@
+/** A yes that depends on something that could not be read. */
+import type {Plan} from '../plan.types.ts';
+
+type Condition = {
+	/** Follows "Yes, but only if ". */
+	readonly onlyIf: string;
+	/** Follows the plan's reason. */
+	readonly reason: string;
+	/** Whole sentences, with how to find out. */
+	readonly why: string;
+};
+
+const SECTION_ID = 'not-known';
+
+export function withCondition(plan: Plan, {onlyIf, reason, why}: Condition): Plan {
+	const earlier = plan.sections.find(({id}) => id === SECTION_ID);
+	return {
+		...plan,
+		onlyIf: plan.onlyIf === undefined ? onlyIf : `${plan.onlyIf} and ${onlyIf}`,
+		reason: `${plan.reason}; ${reason}`,
+		sections: [
+			{id: SECTION_ID, title: 'Not known', lines: [...(earlier?.lines ?? []), why]},
+			...plan.sections.filter(section => section !== earlier),
+		],
+	};
+}
