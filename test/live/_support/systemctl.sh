@@ -27,7 +27,8 @@ is_ready() {
 start() {
 	is_active "$1" && return
 	setsid sh -c "echo \$\$ >/run/units/$1; $(command_of "$1")" </dev/null >>"/var/log/$1.log" 2>&1 7>&- 8>&- 9>&- &
-	for _ in $(seq 300); do
+	# On a busy host, pcsd's Python and Ruby take over a minute to load.
+	for _ in $(seq "$([ "$1" = pcsd ] && echo 1500 || echo 300)"); do
 		sleep 0.2
 		is_active "$1" && is_ready "$1" >/dev/null 2>&1 && return
 	done
