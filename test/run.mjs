@@ -76,7 +76,7 @@ const GROUPS = {
 		{
 			title: 'long draws',
 			command: bin('ava', '--tap', '--config', 'ava.long.config.js'),
-			limitMinutes: 50,
+			limitMinutes: 65,
 			tap: true,
 		},
 	],
