@@ -76,7 +76,7 @@ const GROUPS = {
 		{
 			title: 'long draws',
 			command: bin('ava', '--tap', '--config', 'ava.long.config.js'),
-			limitMinutes: 65,
+			limitMinutes: 50,
 			tap: true,
 		},
 	],
