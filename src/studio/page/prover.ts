@@ -4,7 +4,7 @@ import {type Proof, prove} from '../../app/prove/prove.ts';
 import {report} from '../../app/report/report.ts';
 import type {Progress} from '../../app/progress.types.ts';
 import {assess} from '../play/assessment.ts';
-import {messageOf} from '../play/live.ts';
+import {messageOf} from '../play/error-text.ts';
 import type {ProverReply, ProverRequest} from '../play/messages.types.ts';
 
 const say = (reply: ProverReply): void => {

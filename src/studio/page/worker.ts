@@ -3,9 +3,9 @@ import {type Design, openDesign} from '../../app/design/design.ts';
 import {type Problem, RingproofError} from '../../core/errors.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import type {Click} from '../play/clicks.ts';
-import {messageOf} from '../play/live.ts';
+import {messageOf} from '../play/error-text.ts';
 import type {TextSource, Reply, Request} from '../play/messages.types.ts';
-import {openRun, type Run} from '../play/run.ts';
+import type {Opening, Run} from '../play/run.ts';
 
 /** As often as the page can draw. */
 const FRAME_MS = 1000 / 30;
@@ -25,6 +25,11 @@ let pace = {factor: 0, isWatched: false};
 const say = (reply: Reply): void => {
 	postMessage(reply);
 };
+
+/** The picture is drawn from the design alone, so the simulator is loaded after it. */
+async function openRun(opening: Opening): Promise<Run> {
+	return (await import('../play/run.ts')).openRun(opening);
+}
 
 // What most visitors never ask for is imported when they do.
 async function obey(request: Request): Promise<void> {

@@ -1,8 +1,8 @@
 /** The design in the live lab: the same clicks, on real daemons, in real time. */
-import {RingproofError} from '../../core/errors.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Click} from './clicks.ts';
+import {messageOf} from './error-text.ts';
 import type {Reply} from './messages.types.ts';
 import {playOn} from './play.ts';
 
@@ -35,13 +35,4 @@ export async function liveOn({engine, network, steps, say, signal}: LiveOptions)
 		say(news);
 		await play.pass(STEP_MS);
 	}
-}
-
-/** The sentences alone, for a page that shows no codes. */
-export function messageOf(error: unknown): string {
-	return error instanceof RingproofError
-		? error.problems.map(({message, remedy = ''}) => `${message} ${remedy}`.trim()).join(' ')
-		: error instanceof Error
-			? error.message
-			: String(error);
 }

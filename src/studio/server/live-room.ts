@@ -1,7 +1,7 @@
 /** One live lab at a time, for the page that asked for it: what happens goes out as a stream, clicks come in one by one. */
 import type {IncomingMessage, ServerResponse} from 'node:http';
 import type {Click} from '../play/clicks.ts';
-import {messageOf} from '../play/live.ts';
+import {messageOf} from '../play/error-text.ts';
 import type {Reply} from '../play/messages.types.ts';
 
 export type LabOptions = {
