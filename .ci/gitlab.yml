@@ -1,4 +1,4 @@
-# A job for GitLab CI that proves a design; docs/ci.md shows its use. In a merge request it also says what changes against the
+# A job for GitLab CI that proves a design; docs/reference/ci.md shows its use. In a merge request it also says what changes against the
 # target branch, in its log and in `runs/changes.txt`.
 ringproof:
   image: node:20-bookworm

@@ -1,4 +1,4 @@
-# A composite action for GitHub Actions: proves designs and puts the verdict where people look. `docs/ci.md` shows its use.
+# A composite action for GitHub Actions: proves designs and puts the verdict where people look. `docs/reference/ci.md` shows its use.
 name: Ringproof
 description: Prove a cluster's network design and say why it holds or not
 inputs:

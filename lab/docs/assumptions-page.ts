@@ -1,4 +1,4 @@
-/** docs/assumptions.md: every default that stands for a fact of the world. */
+/** docs/reference/assumptions.md: every default that stands for a fact of the world. */
 import {formatBytes, formatRateBps} from '../../src/core/quantity-text.ts';
 import {formatDurationMs} from '../../src/core/units.ts';
 import {USES} from '../../src/judge/assumptions/index.ts';

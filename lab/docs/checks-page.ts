@@ -1,4 +1,4 @@
-/** docs/checks.md: every check with its id, as reports, JUnit and `advise` name it. */
+/** docs/reference/checks.md: every check with its id, as reports, JUnit and `advise` name it. */
 import {CHECKS} from '../../src/judge/checks/index.ts';
 import {groupBy} from '../../src/core/group-by.ts';
 import {CATEGORY_WORDS} from '../../src/report/words.ts';

@@ -1,4 +1,4 @@
-/** The table of rights in docs/security.md, read from the settings that the lab's containers are really started with. */
+/** The table of rights in docs/reference/security.md, read from the settings that the lab's containers are really started with. */
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {
 	deviceSpec,
@@ -10,7 +10,7 @@ import {readInput} from '../../src/core/files/read.ts';
 import {galleryPlace} from '../../src/model/draft/gallery.ts';
 import {table} from './reference-page.ts';
 
-export const SECURITY_PAGE = 'docs/security.md';
+export const SECURITY_PAGE = 'docs/reference/security.md';
 
 const TABLE_BLOCK = /(<!-- rights: .* -->\n)[^]*?(<!-- end of rights -->)/;
 

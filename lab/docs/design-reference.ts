@@ -1,4 +1,4 @@
-/** docs/design-reference.md: every key of the design document, made of the schema that reads it, and the preset tables. */
+/** docs/reference/design-reference.md: every key of the design document, made of the schema that reads it, and the preset tables. */
 import * as z from 'zod';
 import {PROFILES} from '../../src/model/design/presets/profiles.ts';
 import {PROVIDER_PRESETS} from '../../src/model/design/presets/providers.ts';
@@ -59,7 +59,7 @@ const galleryText = (name: GalleryName): Promise<string> => readInput(galleryPla
 
 async function galleryLink(name: GalleryName): Promise<string> {
 	const {title} = await galleryEntry(name);
-	return `[${title.charAt(0).toLowerCase()}${title.slice(1)}](../${galleryPlace(name)})`;
+	return `[${title.charAt(0).toLowerCase()}${title.slice(1)}](../../${galleryPlace(name)})`;
 }
 
 /** What the designs of the gallery say is what most designs need. */

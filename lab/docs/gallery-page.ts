@@ -1,4 +1,4 @@
-/** docs/gallery.md: the small designs to start from. Each says its own verdict, and a test proves that it is true. */
+/** docs/reference/gallery.md: the small designs to start from. Each says its own verdict, and a test proves that it is true. */
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {readInput} from '../../src/core/files/read.ts';
 import {GALLERY, galleryPlace, type GalleryName} from '../../src/model/draft/gallery.ts';
@@ -32,7 +32,7 @@ export async function galleryPage(): Promise<string> {
 		GALLERY.map(async name => ({name, entry: await galleryEntry(name)})),
 	);
 	const items = entries.map(({name, entry: {title, about, verdict, why}}) => {
-		const link = `[${title}](../${galleryPlace(name)})`;
+		const link = `[${title}](../../${galleryPlace(name)})`;
 		return `- **${link}** (\`${name}\`)\n  ${about}\n  _${VERDICT_WORDS[verdict]}_: ${why}\n`;
 	});
 	return `${INTRODUCTION}\n${items.join('')}`;

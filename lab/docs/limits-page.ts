@@ -1,4 +1,4 @@
-/** docs/input-limits.md: how large what is read may be, and what is said beyond it, from the limits that the code keeps. */
+/** docs/reference/input-limits.md: how large what is read may be, and what is said beyond it, from the limits that the code keeps. */
 import {TEXT_CHARACTERS_MAX} from '../../src/core/fields.ts';
 import {LINE_PHRASES} from '../../src/core/line-limits.ts';
 import {formatDurationMs} from '../../src/core/units.ts';
@@ -30,7 +30,7 @@ const CLOSING = `## The patch panel
 
 A request to the panel may have 65,535 bytes, 6 levels and 128 values. There may be 4096 cables, 64 captures, 32
 connections, and 256 MiB of frames in transit. Beyond that the panel answers with an error and keeps running
-([protocol](../lab/panel/PROTOCOL.md)).
+([protocol](../../lab/panel/PROTOCOL.md)).
 `;
 
 const count = (value: number): string => value.toLocaleString('en-US');

@@ -126,5 +126,5 @@ function scalarForm({title, type, minimum, maximum}: Schema): string {
 			? 'whole number'
 			: `${String(minimum)} to ${String(maximum)}`;
 	}
-	return type === 'string' ? 'text' : String(type);
+	return type === 'string' ? 'text' : String(type ?? 'any value');
 }

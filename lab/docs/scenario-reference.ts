@@ -1,4 +1,4 @@
-/** docs/scenario-reference.md: every key of a scenario, every fault, every selector, made of the code that reads them. */
+/** docs/reference/scenario-reference.md: every key of a scenario, every fault, every selector, made of the code that reads them. */
 import * as z from 'zod';
 import {NAMED_KINDS} from '../../src/engines/faults/_named-targets.ts';
 import {ROLES} from '../../src/engines/faults/_roles.ts';

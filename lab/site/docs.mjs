@@ -1,10 +1,13 @@
-/** The pages of docs/ as part of the site, in the order and the parts of docs/README.md. */
+/**
+ * Writes the pages of docs/ into the site. The sidebar has the groups and the order of docs/README.md.
+ * On the site all pages lie in one folder, so a page keeps its address when it moves between the guide and the reference.
+ */
 import {copyFile, mkdir, readdir, readFile, writeFile} from 'node:fs/promises';
-import {join} from 'node:path';
+import {basename, dirname, join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {deflateRawSync} from 'node:zlib';
 import {build} from 'esbuild';
-import {Marked} from 'marked';
+import {Marked, Renderer} from 'marked';
 
 /** `<!-- play: NAME -->`: a running cluster in that place, from topology/gallery. */
 const PLAY = /^<!-- play: ([\w-]+) -->$/gm;
@@ -37,7 +40,7 @@ const STYLE_FILE = fileURLToPath(new URL(STYLE, import.meta.url));
 /** `colours`: the style sheet that every page of the site begins with. */
 export async function writeDocs(root, folder, colours) {
 	const docs = join(root, 'docs');
-	const names = (await readdir(docs)).filter(name => name.endsWith('.md'));
+	const names = (await readdir(docs, {recursive: true})).filter(name => name.endsWith('.md'));
 	const texts = new Map();
 	for (const name of names) {
 		texts.set(name, await readFile(join(docs, name), 'utf8'));
@@ -47,22 +50,45 @@ export async function writeDocs(root, folder, colours) {
 	if (missing.length > 0) {
 		throw new Error(`docs/README.md does not lead to ${missing.join(', ')}.`);
 	}
+	refuseSharedAddresses(names);
 	const out = join(folder, 'docs');
 	await mkdir(out, {recursive: true});
 	await writeFile(join(out, STYLE), `${colours}\n${await readFile(STYLE_FILE, 'utf8')}`);
 	for (const name of (await readdir(docs)).filter(file => file.endsWith('.png'))) {
 		await copyFile(join(docs, name), join(out, name));
 	}
-	const navigation = pageOf(index.replace(/^# .*$/m, ''));
 	for (const [name, text] of texts) {
-		const html = pageOf(await withClusters(root, text));
+		const html = pageOf(name, await withClusters(root, text));
+		const navigation = sidebarOf(index, name);
 		const title = /^# (.+)$/m.exec(text)?.[1] ?? name;
 		await writeFile(join(out, addressOf(name)), framed({title, navigation, html}));
 	}
-	await writeSearch({root, out, texts, navigation});
+	await writeSearch({root, out, texts, navigation: sidebarOf(index)});
 	for (const [name, address] of Object.entries(MOVED)) {
 		await writeFile(join(out, `${name}.html`), redirectTo(address));
 	}
+}
+
+function refuseSharedAddresses(names) {
+	const addresses = [...names.map(addressOf), ...Object.keys(MOVED).map(name => `${name}.html`)];
+	const shared = addresses.find((address, place) => addresses.indexOf(address) !== place);
+	if (shared !== undefined) {
+		throw new Error(`Two pages of the manual would have the address ${shared}. Rename one.`);
+	}
+}
+
+/** Lists the index's headings, and under each of them the first link of every list item. */
+function sidebarOf(index, current) {
+	const groups = index.split(/^## /m).slice(1);
+	return groups
+		.map(group => {
+			const items = [...group.matchAll(/^(?:-|\d+\.) +\[([^\]]+)\]\(([^)#]+)\)/gm)].map(
+				([, title, name]) =>
+					`<li><a href="${addressOf(name)}"${name === current ? ' aria-current="page"' : ''}>${title}</a></li>`,
+			);
+			return `<h2>${group.split('\n', 1)[0]}</h2><ul>${items.join('')}</ul>`;
+		})
+		.join('\n');
 }
 
 const redirectTo = address => `<!doctype html>
@@ -74,7 +100,8 @@ const redirectTo = address => `<!doctype html>
 </html>
 `;
 
-const addressOf = name => (name === 'README.md' ? 'index.html' : name.replace(/\.md$/, '.html'));
+const addressOf = name =>
+	name === 'README.md' ? 'index.html' : basename(name).replace(/\.md$/, '.html');
 
 const fragmentOf = heading =>
 	heading
@@ -128,25 +155,38 @@ const plainText = markdown =>
 		.trim();
 
 /** Markdown as GitHub shows it: headings have their ids, links lead to the site's pages. */
-function pageOf(text) {
+function pageOf(name, text) {
 	const marked = new Marked({
 		renderer: {
 			heading({tokens, depth, text: words}) {
 				return `<h${depth} id="${fragmentOf(words)}">${this.parser.parseInline(tokens)}</h${depth}>\n`;
 			},
 			link({href, tokens}) {
-				const to = href.replace(/^(?!\w+:|\.\.)([\w-]+)\.md/, (_, name) => addressOf(`${name}.md`));
+				const to = siteAddress(name, href);
 				const words = this.parser.parseInline(tokens);
-				// What lies beside docs/ in the repository has no page here.
-				return href.startsWith('..') ? `<span>${words}</span>` : `<a href="${to}">${words}</a>`;
+				return to === undefined ? `<span>${words}</span>` : `<a href="${to}">${words}</a>`;
+			},
+			image(token) {
+				return Renderer.prototype.image.call(this, {...token, href: basename(token.href)});
 			},
 			table(token) {
-				const table = new Marked().parser([token]);
-				return `<div class="wide">${table}</div>`;
+				return `<div class="wide">${Renderer.prototype.table.call(this, token)}</div>`;
 			},
 		},
 	});
 	return marked.parse(text);
+}
+
+/** Returns where a link on the page `name` leads on the site. Files outside docs/ are not on the site, and have no address. */
+function siteAddress(name, href) {
+	if (/^(\w+:|#)/.test(href)) {
+		return href;
+	}
+	const [file, fragment] = href.split('#');
+	const target = join(dirname(name), file);
+	return target.startsWith('..')
+		? undefined
+		: addressOf(target) + (fragment === undefined ? '' : `#${fragment}`);
 }
 
 /** The studio's own links: see src/studio/page/design/link.ts. */

@@ -1,4 +1,4 @@
-/** Scenarios that say what they expect, as a pipeline runs them: the examples of docs/ci.md, and one that fails. */
+/** Scenarios that say what they expect, as a pipeline runs them: the examples of docs/reference/ci.md, and one that fails. */
 import {readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
@@ -10,7 +10,7 @@ const EXAMPLE =
 
 test('every chaos test in the documentation passes', async t => {
 	const folder = await ownFolder(t);
-	const examples = [...(await readFile('docs/ci.md', 'utf8')).matchAll(EXAMPLE)];
+	const examples = [...(await readFile('docs/reference/ci.md', 'utf8')).matchAll(EXAMPLE)];
 	t.true(examples.length >= 4);
 	for (const [, design = '', name = '', text = ''] of examples) {
 		const file = join(folder, name);

@@ -12,7 +12,7 @@ test('the test that the page shows passes from the packed tool, and its types ar
 	t.timeout(900_000);
 	const folder = await ownFolder(t);
 	await userFolder(folder, ['ava', '@types/node']);
-	const page = await readFile('docs/library.md', 'utf8');
+	const page = await readFile('docs/reference/library.md', 'utf8');
 	const [, example = ''] = /^```js\n([^]*?)^```/m.exec(page) ?? [];
 	t.regex(example, /from 'ringproof'/);
 	await writeFile(join(folder, 'cluster.test.js'), example);
@@ -26,8 +26,9 @@ test('the test that the page shows passes from the packed tool, and its types ar
 
 	const [, script = ''] = /^```js\n(import assert[^]*?)^```/m.exec(page) ?? [];
 	const [scenario = ''] =
-		/^schemaVersion: 1\nname: any-node-dies\n[^`]+/m.exec(await readFile('docs/ci.md', 'utf8')) ??
-		[];
+		/^schemaVersion: 1\nname: any-node-dies\n[^`]+/m.exec(
+			await readFile('docs/reference/ci.md', 'utf8'),
+		) ?? [];
 	await writeFile(join(folder, 'chaos.js'), script);
 	await writeFile(join(folder, 'any-node-dies.yaml'), scenario);
 	t.is((await run(process.execPath, ['chaos.js'], {cwd: folder})).stderr, '');

@@ -1,4 +1,4 @@
-/** The answers in docs/questions.md: their commands run, with the scenarios they show, and say what is quoted. */
+/** The answers in docs/guide/questions.md: their commands run, with the scenarios they show, and say what is quoted. */
 import {copyFile, readFile, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
@@ -11,7 +11,7 @@ const NEEDS_NODES = /--ssh|^explain /;
 /** Not ready and inconclusive are answers; everything above is an error. */
 const EXIT_CODE_MAX = 2;
 
-const page = await readFile('docs/questions.md', 'utf8');
+const page = await readFile('docs/guide/questions.md', 'utf8');
 
 test.serial(
 	'every command that answers a question works, with the scenarios of the page',

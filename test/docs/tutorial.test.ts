@@ -8,7 +8,7 @@ const EXIT_CODES = new Map([['init', 1]]);
 
 test('the commands of the tutorial work one after the other, and say what it quotes', async t => {
 	t.timeout(900_000);
-	const page = await readFile('docs/tutorial.md', 'utf8');
+	const page = await readFile('docs/guide/tutorial.md', 'utf8');
 	const cwd = await ownFolder(t);
 	let said = '';
 	for (const [, line = ''] of page.matchAll(/^ {4}ringproof (.+)$/gm)) {

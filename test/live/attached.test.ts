@@ -1,4 +1,4 @@
-/** Containers of Testcontainers on a lab's nodes, as docs/service-tests.md describes them. */
+/** Containers of Testcontainers on a lab's nodes, as docs/reference/service-tests.md describes them. */
 import {randomBytes} from 'node:crypto';
 import {once} from 'node:events';
 import {readFile} from 'node:fs/promises';

@@ -1,4 +1,4 @@
-/** A lab of `up`, broken from the shell as docs/engines.md describes it. */
+/** A lab of `up`, broken from the shell as docs/reference/engines.md describes it. */
 import {setTimeout as sleep} from 'node:timers/promises';
 import test from 'ava';
 import {connectDocker} from '../../src/engines/docker/client.ts';

@@ -1,4 +1,4 @@
-/** `startLab` of ringproof/node, as docs/service-tests.md describes it. */
+/** `startLab` of ringproof/node, as docs/reference/service-tests.md describes it. */
 import {readFile} from 'node:fs/promises';
 import {setTimeout as sleep} from 'node:timers/promises';
 import test from 'ava';

@@ -15,8 +15,8 @@ const STEP =
 const collapsed = (text: string): string => text.replace(/\s+/g, ' ').trim();
 
 const EXAMPLES = [
-	...readFileSync('docs/examples.md', 'utf8').split(/^## /m).slice(1),
-	readFileSync('docs/first-design.md', 'utf8').replace(/^# /, ''),
+	...readFileSync('docs/guide/examples.md', 'utf8').split(/^## /m).slice(1),
+	readFileSync('docs/guide/first-design.md', 'utf8').replace(/^# /, ''),
 ];
 
 for (const example of EXAMPLES) {

@@ -6,7 +6,7 @@ import type {CliCommand} from '../command.types.ts';
 type Options = {readonly run?: string; readonly json?: true};
 
 const EXAMPLES = `
-The faults, their targets and their parameters are those of a scenario (docs/scenario-reference.md).
+The faults, their targets and their parameters are those of a scenario (docs/reference/scenario-reference.md).
 Every fault also takes for=DURATION, after which it ends by itself, and id=NAME for \`ringproof heal\`.
 
 Examples with a live lab:

@@ -6,7 +6,7 @@ import type {CheckOutcome} from '../checks/check.types.ts';
 export const assumedSchema = z
 	.array(
 		z.object({
-			id: z.string().describe('As in docs/assumptions.md.'),
+			id: z.string().describe('As in docs/reference/assumptions.md.'),
 			text: z.string(),
 			matters: z
 				.object({

@@ -1,4 +1,4 @@
-/** Every default that stands for a fact of the world. docs/assumptions.md is generated from this table. */
+/** Every default that stands for a fact of the world. docs/reference/assumptions.md is generated from this table. */
 
 import type {Assumption} from './assumption.types.ts';
 import {TIME_ASSUMPTIONS} from './times.ts';

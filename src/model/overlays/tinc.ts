@@ -145,7 +145,7 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 				innerBytes: SEQUENCE_NUMBER_BYTES + ETHERNET_HEADER_BYTES + PADDING_BYTES_MIN,
 			},
 			// Once, as a key is overtaken by its successor: until the probes of their way have found its size, slept and got no
-			// answer (protocol_key.c, ans_key_h, and net_packet.c, send_mtu_probe; docs/tunnels.md).
+			// answer (protocol_key.c, ans_key_h, and net_packet.c, send_mtu_probe; docs/reference/tunnels.md).
 			lateStartMsMax: PROBING_MS_MAX + pingIntervalMs + pingTimeoutMs,
 			options: {
 				kind: 'tinc',

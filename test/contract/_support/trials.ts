@@ -66,7 +66,7 @@ export const TRIALS: Readonly<Record<string, readonly string[]>> = {
 	'topology/openvpn-two-node.yaml': SUITE,
 	'topology/openvpn-three-node.yaml': SUITE,
 	// When its tinc or its line dies and comes back, its packets' size makes it a matter of chance how long the ring takes
-	// (docs/tunnels.md): failures are compared where the packets fit.
+	// (docs/reference/tunnels.md): failures are compared where the packets fit.
 	'topology/tinc-ovs-hyperconverged.yaml': ['steady-state'],
 	// A machine that comes back without its sessions, a line that is silent, and one whose card notices.
 	'test/fixtures/designs/wireguard-three-node.yaml': [

@@ -6,7 +6,7 @@ import {shippedText} from '../../_support/networks.ts';
 import {allSee, isQuorate, membersOf, simulate, type Running} from './_support/lan.ts';
 
 const PING_MS = 2000;
-/** Until the pings and the probes of both ends have noticed, as docs/tunnels.md has it. */
+/** Until the pings and the probes of both ends have noticed, as docs/reference/tunnels.md has it. */
 const NOTICED_MS_MAX = PING_MS + 2 * PING_MS;
 /** Token (1 s + 0.65 s) and consensus (1.2 times as long), with room for gathering and for knet's three pongs. */
 const REFORMED_MS_MAX = 8000;
