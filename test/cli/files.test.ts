@@ -1,6 +1,19 @@
 /** No command loses a user's file, changes more of it than was asked, or prints a secret. */
-import {chmod, chown, link, mkdir, readdir, readFile, rm, stat, writeFile} from 'node:fs/promises';
+import {execFile} from 'node:child_process';
+import {
+	chmod,
+	chown,
+	link,
+	mkdir,
+	readdir,
+	readFile,
+	rm,
+	stat,
+	utimes,
+	writeFile,
+} from 'node:fs/promises';
 import {dirname, join} from 'node:path';
+import {promisify} from 'node:util';
 import test from 'ava';
 import {COMMANDS} from '../../src/cli/commands.ts';
 import type {Cli} from '../../src/cli/command.types.ts';
@@ -217,6 +230,26 @@ test('a folder of results appears whole or not at all', async t => {
 	});
 	await t.throwsAsync(blocked, {message: /\/run` cannot be written: a part of the path is a file/});
 	t.deepEqual(await readdir(parent), []);
+});
+
+test('the next run removes the hidden folder of a killed one, but not that of a run that still writes', async t => {
+	const parent = await ownFolder(t);
+	const script = `import {writeNewFolder} from '${import.meta.resolve('../../src/core/files/folder.js')}';
+		await writeNewFolder(process.argv[1], 'run', async () => process.kill(process.pid, 'SIGKILL'));`;
+	const killed = promisify(execFile)(process.execPath, [
+		'--input-type=module',
+		'-e',
+		script,
+		parent,
+	]);
+	t.like(await t.throwsAsync(killed), {signal: 'SIGKILL'});
+	const [left = ''] = await readdir(parent);
+	const write = () => writeNewFolder(parent, 'run', () => Promise.resolve());
+	await write();
+	t.deepEqual((await readdir(parent)).toSorted(), [left, 'run']);
+	await utimes(join(parent, left), 0, 0);
+	await write();
+	t.deepEqual((await readdir(parent)).toSorted(), ['run', 'run-2']);
 });
 
 test('a place that cannot be written is not called full', async t => {

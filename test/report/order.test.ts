@@ -180,3 +180,8 @@ test('compare names what was changed, once for equal parts', t => {
 		'servers.{n1 to n3}.resources.memory: 64GB → 128GB',
 	]);
 });
+
+test('a shared risk is no UPS, whatever its title says', t => {
+	const risk = 'sharedRisks: {strip: {title: Power strip without UPS, devices: [n1, n2]}}\n';
+	t.deepEqual(orderFor(SMALL + risk).lines, orderFor(SMALL).lines);
+});

@@ -1,6 +1,7 @@
 /** What is compared of each kind of storage. */
+import {ASSUMPTIONS} from '../../model/network/assumptions.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {namesOf} from './machines.ts';
+import {namesOf, sizeOf} from './machines.ts';
 import type {Add} from './traits.types.ts';
 
 export function addCeph({workload: {ceph}}: Network, add: Add): void {
@@ -30,6 +31,11 @@ export function addCeph({workload: {ceph}}: Network, add: Add): void {
 	add('serious', 'Ceph’s failure domain', ceph.failureDomain === 'osd' ? 'osd' : 'host or larger');
 	add('serious', 'Ceph’s election strategy', ceph.elections);
 	add('serious', 'mon_osd_min_down_reporters', ceph.downReporters);
+	add(
+		'serious',
+		'osd_memory_target',
+		sizeOf(ceph.osdMemoryBytes ?? ASSUMPTIONS['osd-memory'].typical, 'more'),
+	);
 }
 
 export function addOsds({workload: {ceph}}: Network, add: Add): void {

@@ -2,7 +2,7 @@
  * Stand-ins for `qm`, `pct` and `pvenode`, after qemu-server 9.2 (CLI/qm.pm, API2/Qemu.pm, QemuMigrate.pm), pve-container
  * (CLI/pct.pm, API2/LXC/Status.pm, LXC/Migrate.pm) and pve-manager (API2/Nodes.pm).
  */
-import {earlyRefusal, move, ruleRefusal} from './migration.ts';
+import {earlyRefusal, move, partnersOf, ruleRefusal} from './migration.ts';
 import {type Answer, optionsIn, printed, refused, unknown} from './paste.ts';
 import {type Guest, hasStorage, isQuorate, noteHarm, type Site} from './site.ts';
 
@@ -142,9 +142,10 @@ function migrate(site: Site, guest: Guest, {target, options}: Migration): Answer
 
 function startMigration(site: Site, guest: Guest, {target, options}: Migration): Answer {
 	if (guest.wanted !== null) {
-		return request(site, `migration for ${titleOf(guest)} to node ${target}`, () =>
-			move(site, guest, target),
-		);
+		return request(site, `migration for ${titleOf(guest)} to node ${target}`, () => {
+			const elsewhere = partnersOf(site, guest).filter(({node}) => node !== target);
+			for (const member of [guest, ...elsewhere]) move(site, member, target);
+		});
 	}
 	if (
 		isVm(guest) &&

@@ -4,7 +4,7 @@
  */
 import {proxmoxVersion} from '../../../src/operations/procedures/machines.ts';
 import {memberIds} from '../../../src/model/network/queries/lookup.ts';
-import {move, ruleRefusal, tiersOf} from './migration.ts';
+import {giveTo, move, partnersOf, ruleRefusal, tiersOf} from './migration.ts';
 import {type Answer, printed, refused, unknown} from './paste.ts';
 import {
 	type Guest,
@@ -61,6 +61,9 @@ export function letManagerAct(site: Site): void {
 	for (const act of ha.queue.splice(0)) act();
 	ha.isDisarming = false;
 	if (ha.isDisarmed) return;
+	for (const guest of guests.filter(({wanted, node}) => wanted !== null && site.dead.has(node))) {
+		giveTo(site, guest, choice(site, guest).target);
+	}
 	for (const guest of guests.filter(
 		({wanted, node}) => wanted !== null && runs(site, node, 'lrm'),
 	)) {
@@ -70,12 +73,9 @@ export function letManagerAct(site: Site): void {
 	}
 }
 
-/**
- * The basic scheduler: the highest priority, then the fewest HA guests, then the name. A guest fails back to a higher priority.
- * A failed migration is not tried elsewhere.
- */
-function place(site: Site, guest: Guest): void {
-	const {node, home, design} = guest;
+/** The basic scheduler: the highest priority, then the node of most partners, then the fewest HA guests, then the name. */
+function choice(site: Site, guest: Guest) {
+	const {node} = guest;
 	const usable = onlineNodes(site).filter(
 		one =>
 			!site.ha.maintenance.has(one) &&
@@ -85,15 +85,31 @@ function place(site: Site, guest: Guest): void {
 	const best = tiersOf(site, guest).find(tier => tier.some(one => usable.includes(one))) ?? [node];
 	const load = (one: string): number =>
 		runningOn(site, one).filter(({wanted}) => wanted !== null).length;
+	const partners = (one: string): number =>
+		partnersOf(site, guest).filter(partner => partner.node === one).length;
 	const [target = node] = best
 		.filter(one => usable.includes(one))
-		.sort((a, b) => load(a) - load(b) || a.localeCompare(b));
+		.sort((a, b) => partners(b) - partners(a) || load(a) - load(b) || a.localeCompare(b));
+	return {usable, best, target, isApart: partners(node) === 0 && partners(target) > 0};
+}
+
+/** A guest fails back to a higher priority, and follows its partners. A failed migration is not tried elsewhere. */
+function place(site: Site, guest: Guest): void {
+	const {node, home, design} = guest;
+	const {usable, best, target, isApart} = choice(site, guest);
 	if (site.ha.maintenance.has(node)) {
 		if (target !== node && move(site, guest, target) === null) guest.home ??= node;
 	} else if (home !== null && usable.includes(home) && move(site, guest, home) === null) {
-		guest.home = null;
-	} else if (design.failback && !best.includes(node)) {
+		bringPartnersHome(site, guest);
+	} else if (isApart || (design.failback && !best.includes(node))) {
 		move(site, guest, target);
+	}
+}
+
+function bringPartnersHome(site: Site, guest: Guest): void {
+	for (const member of [guest, ...partnersOf(site, guest)]) {
+		if (member.node !== guest.node) move(site, member, guest.node);
+		member.home = null;
 	}
 }
 

@@ -4,7 +4,7 @@
  */
 import {sharedStores} from '../../../src/model/workload/storage/index.ts';
 import {type Answer, optionsIn, printed, refused, unknown} from './paste.ts';
-import {type Guest, onlineNodes, type Site} from './site.ts';
+import {type Guest, isQuorate, onlineNodes, type Site} from './site.ts';
 
 const isLive = ({isRunning, design}: Guest): boolean => isRunning && design.kind === 'vm';
 
@@ -38,7 +38,26 @@ export const tiersOf = (site: Site, {design}: Guest): readonly (readonly string[
 		? [onlineNodes(site).filter(node => !site.ha.takenOutOfRules.has(node))]
 		: design.tiers;
 
-export function ruleRefusal(site: Site, guest: Guest, target: string): string | null {
+/** The other guests under HA that positive affinity ties to this one, directly or through others. */
+export function partnersOf({guests}: Site, guest: Guest): readonly Guest[] {
+	const group = new Set([guest]);
+	for (const {design: member} of group) {
+		for (const other of guests.filter(({wanted}) => wanted !== null)) {
+			const {name, togetherWith} = other.design;
+			if (togetherWith.includes(member.name) || member.togetherWith.includes(name))
+				group.add(other);
+		}
+	}
+	return [...group].slice(1);
+}
+
+/** A guest inherits the node rules and the negative affinities of its partners (Rules.pm, ResourceAffinity.pm). */
+export const ruleRefusal = (site: Site, guest: Guest, target: string): string | null =>
+	[guest, ...partnersOf(site, guest)]
+		.map(member => ownRuleRefusal(site, member, target))
+		.find(refusal => refusal !== null) ?? null;
+
+function ownRuleRefusal(site: Site, guest: Guest, target: string): string | null {
 	const {name, apartFrom} = guest.design;
 	const other = site.guests.find(
 		({node, design}) =>
@@ -79,6 +98,30 @@ export function move(site: Site, guest: Guest, target: string): string | null {
 	guest.node = target;
 	return null;
 }
+
+/** Moving a guest's file in /etc/pve gives it to another node. */
+export function moveConfiguration(site: Site, _node: string, words: readonly string[]): Answer {
+	const [, file = '', folder = ''] = words;
+	const guest = site.guests.find(one => file.endsWith(configurationOf(one)));
+	if (guest === undefined) return refused(`cannot stat '${file}': No such file or directory`, 1);
+	const [, target = '', kind] = /\/etc\/pve\/nodes\/([^/]+)\/([\w-]+)\/$/.exec(folder) ?? [];
+	if (!file.includes(`/${kind}/`)) return unknown(words);
+	if (site.isStuck || !isQuorate(site)) return refused('Permission denied', 1);
+	giveTo(site, guest, target);
+	return printed();
+}
+
+/** It copies no disk. The replication job turns round at its next run. */
+export function giveTo(site: Site, guest: Guest, target: string): void {
+	if (guest.isRunning) site.harm.push(`${guest.name} can now run twice`);
+	const job = jobTo(site, guest, target);
+	if (job !== undefined) job.target = guest.node;
+	if (guest.design.storage === 'local' && job === undefined) guest.traits.add('disk left behind');
+	guest.node = target;
+}
+
+export const configurationOf = ({node, id, design}: Guest): string =>
+	`/etc/pve/nodes/${node}/${design.kind === 'vm' ? 'qemu-server' : 'lxc'}/${id}.conf`;
 
 /** `pvesh get /nodes/NODE/qemu/VMID/migrate`. */
 export function preconditions(site: Site, node: string, words: readonly string[]): Answer {

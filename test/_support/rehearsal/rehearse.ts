@@ -13,6 +13,8 @@ type Boxes = Step['commands'];
 export type Stage = {
 	/** `null`: the machine is off. */
 	readonly paste: (machine: string, text: string) => Promise<Answer | null>;
+	/** What the step's text asks for before its commands. */
+	readonly prepare?: (step: Step) => void;
 	/** What has no command, such as a power button. */
 	readonly byHand: (step: Step, direction: 'forwards' | 'back') => Promise<void>;
 	/** Until the daemons have reacted. */
@@ -72,6 +74,7 @@ type Seen = {readonly state: readonly string[]; readonly shown: string};
 
 async function once(run: Run): Promise<Seen> {
 	const {stage, step, fault} = run;
+	stage.prepare?.(step);
 	await pasteAll(run, step.commands, {mustSucceed: true});
 	await stage.byHand(step, 'forwards');
 	await stage.wait();
@@ -85,6 +88,7 @@ async function once(run: Run): Promise<Seen> {
 async function fourWays({run, before}: Taken, earlier: readonly Taken[]): Promise<void> {
 	const {stage, step, fault, took} = run;
 	const failures: Seen[] = [await look(run, {mayBeOff: true})];
+	const linesBefore = stage.degradesEverything === true ? await eachLine(run) : null;
 	await stage.during('stuck', async () => {
 		await pasteAll(run, step.commands);
 		await stage.wait();
@@ -92,6 +96,7 @@ async function fourWays({run, before}: Taken, earlier: readonly Taken[]): Promis
 	});
 	const done = await once(run);
 	await judgeCheck(run, done, failures);
+	if (linesBefore !== null) await judgeEachLine(run, linesBefore);
 
 	if (step.commands.length > 0) {
 		await pasteAll(run, step.commands);
@@ -131,25 +136,34 @@ async function judgeCheck(run: Run, done: Seen, failures: readonly Seen[]): Prom
 	const failed = failures.filter(({state}) => !isDeepStrictEqual(state, done.state));
 	if (failed.length === 0 && step.commands.length === 0) {
 		await stage.during('degraded', async () => void failed.push(await look(run)));
-		if (stage.degradesEverything === true) await judgeEachLine(run);
 	}
 	if (failed.some(({shown}) => shown === done.shown))
 		fault(`its check shows the same after a failure:\n${done.shown}`);
 	if (failed.length > 0) took('failed');
 }
 
-/** One line that can fail would hide another that cannot. A line counts if it shows the trouble on any of its machines. */
-async function judgeEachLine(run: Run): Promise<void> {
-	const {stage, step, fault} = run;
-	const {commands} = step.check;
+type ShownByLine = ReadonlyMap<string, readonly (Answer | null)[]>;
+
+/** One line that can fail would hide another that cannot. Each must show, on any of its machines, that its step was left out or that redundancy is missing. */
+async function judgeEachLine(run: Run, before: ShownByLine): Promise<void> {
+	const done = await eachLine(run);
+	await run.stage.during('degraded', async () => {
+		const degraded = await eachLine(run);
+		for (const [line, shown] of done) {
+			if ([before, degraded].every(other => isDeepStrictEqual(other.get(line), shown)))
+				run.fault(`\`${line}\` cannot fail`);
+		}
+	});
+}
+
+async function eachLine(run: Run): Promise<ShownByLine> {
+	const {commands} = run.step.check;
+	const shown = new Map<string, readonly (Answer | null)[]>();
 	for (const line of new Set(commands.flatMap(({lines}) => lines))) {
 		const on = commands.flatMap(box => (box.lines.includes(line) ? box.on : []));
-		const healthy = await pasteAll(run, [{on, lines: [line]}]);
-		await stage.during('degraded', async () => {
-			if (isDeepStrictEqual(await pasteAll(run, [{on, lines: [line]}]), healthy))
-				fault(`\`${line}\` cannot fail`);
-		});
+		shown.set(line, await pasteAll(run, [{on, lines: [line]}]));
 	}
+	return shown;
 }
 
 async function look(run: Run, {mayBeOff = false} = {}): Promise<Seen> {

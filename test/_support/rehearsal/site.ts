@@ -12,7 +12,8 @@ export type Trait =
 	| 'local snapshot'
 	| 'unused disk on one node'
 	| 'linked clone'
-	| 'host processor';
+	| 'host processor'
+	| 'disk left behind';
 
 export type Job = {
 	readonly id: string;
@@ -44,6 +45,8 @@ export type Site = {
 	/** Those that are a server of the design, by its name. */
 	readonly asServers: ReadonlyMap<string | null, Guest>;
 	readonly off: Set<string>;
+	/** Nodes that went off without a shutdown. The HA manager recovers their guests. */
+	readonly dead: Set<string>;
 	/** Nodes that have booted, and start their `onboot` guests once they have quorum. */
 	readonly booted: Set<string>;
 	/** `NODE UNIT` of each stopped service. */
@@ -70,7 +73,7 @@ export type Site = {
 	readonly harm: string[];
 	/** While set, tasks fail, the HA manager does not act and machines do not change their state. */
 	isStuck: boolean;
-	/** While set, a link and a vote are missing, Ceph lacks copies, jobs and the HA master fail, and every node runs a guest that no design has. */
+	/** While set, a link and a vote are missing, Ceph lacks copies, jobs and the HA master fail, and a guest and an HA rule that no design has are on every node. */
 	isDegraded: boolean;
 };
 
@@ -96,6 +99,7 @@ export function siteOf(network: Network): Site {
 		guests,
 		asServers: new Map(guests.map(guest => [guest.design.machine, guest])),
 		off: new Set(),
+		dead: new Set(),
 		booted: new Set(),
 		stoppedUnits: new Set(),
 		ha: {
@@ -124,6 +128,12 @@ export function siteOf(network: Network): Site {
 	};
 }
 
+export function killNode(site: Site, node: string): void {
+	site.off.add(node);
+	site.dead.add(node);
+	for (const guest of runningOn(site, node)) guest.isRunning = false;
+}
+
 /** A server of the design that is a guest is on while that guest runs. */
 export const isOn = ({off, asServers}: Site, machine: string): boolean =>
 	asServers.get(machine)?.isRunning ?? !off.has(machine);
@@ -146,7 +156,8 @@ export function isQuorate(site: Site): boolean {
 	return onlineNodes(site).length > 0 && 2 * total > expected;
 }
 
-export function hasStorage(site: Site, {design: {storage}}: Guest): boolean {
+export function hasStorage(site: Site, {design: {storage}, traits}: Guest): boolean {
+	if (traits.has('disk left behind')) return false;
 	const {ceph} = site.network.workload;
 	const count = (ends: readonly {readonly device: string}[]): number =>
 		ends.filter(({device}) => isOn(site, device)).length;

@@ -3,17 +3,17 @@
  * /root/list is the one thing of a box that is changed: it leads into the machine's folder.
  */
 import {execFileSync} from 'node:child_process';
-import {mkdirSync, readdirSync, readFileSync, symlinkSync, writeFileSync} from 'node:fs';
-import {join} from 'node:path';
+import {mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync} from 'node:fs';
+import {dirname, join} from 'node:path';
 import {hostsOf} from '../../../src/operations/procedures/machines.ts';
 import {memberIds} from '../../../src/model/network/queries/lookup.ts';
-import {tiersOf} from './migration.ts';
+import {configurationOf, tiersOf} from './migration.ts';
 import {openTerminal, RELAY} from './paste.ts';
 import type {Stage, Step} from './rehearse.ts';
 import {isOn, noteHarm, type Site, stateOf} from './site.ts';
 import {boot, call, letTimePass, PROGRAMS} from './system.ts';
 
-const TOOLS = 'awk cat cut flock grep head paste rm sed sort tee touch tr wc xargs';
+const TOOLS = 'awk basename cat cut flock grep head paste rm sed sort tee touch tr wc xargs';
 
 const RULES_STEP = /^Take (\S+) out of the HA rules$/;
 
@@ -28,13 +28,25 @@ export function standInStage(site: Site, folder: string): Stage & Disposable {
 	for (const machine of machines) mkdirSync(join(folder, machine, 'root'), {recursive: true});
 	const writeRules = (): void => {
 		const ruled = site.guests.filter(({design}) => design.nodeRule !== 'none');
-		const text = ruled.map(guest => `\tnodes ${tiersOf(site, guest).flat().join()}\n`).join('');
+		const lists = [
+			...ruled.map(guest => tiersOf(site, guest).flat()),
+			...(site.isDegraded ? [machines] : []),
+		];
+		const text = lists.map(nodes => `\tnodes ${nodes.join()}\n`).join('');
 		for (const machine of machines) {
 			mkdirSync(join(folder, machine, 'etc/pve/ha'), {recursive: true});
 			writeFileSync(join(folder, machine, 'etc/pve/ha/rules.cfg'), text);
 		}
 	};
 	writeRules();
+	const writeGuests = (machine: string): void => {
+		rmSync(join(folder, machine, 'etc/pve/nodes'), {recursive: true, force: true});
+		for (const guest of site.guests) {
+			const file = join(folder, machine, configurationOf(guest));
+			mkdirSync(dirname(file), {recursive: true});
+			writeFileSync(file, `${guest.design.kind === 'vm' ? 'name' : 'hostname'}: ${guest.name}\n`);
+		}
+	};
 	const common = commonParts(site);
 	/** As a set of lines, since a list of guests may name one twice. */
 	const filesOf = (machine: string): readonly string[] =>
@@ -51,13 +63,15 @@ export function standInStage(site: Site, folder: string): Stage & Disposable {
 			await common.byHand(step, direction);
 			if (RULES_STEP.test(step.title)) writeRules();
 		},
-		paste: (machine, text) =>
-			isOn(site, machine)
+		paste: (machine, text) => {
+			if (text.includes('/etc/pve/nodes/')) writeGuests(machine);
+			return isOn(site, machine)
 				? terminal.paste(
 						`cd ${folder}/${machine}/root\n${text.replaceAll(/(?<![\w/])\/(root|etc|proc|var|run|tmp)\//g, `${folder}/${machine}$&`)}`,
 						words => call(site, machine, words),
 					)
-				: Promise.resolve(null),
+				: Promise.resolve(null);
+		},
 		wait: () => {
 			letTimePass(site);
 			return Promise.resolve();
@@ -66,8 +80,10 @@ export function standInStage(site: Site, folder: string): Stage & Disposable {
 		during: async (trouble, work) => {
 			const flag = trouble === 'stuck' ? 'isStuck' : 'isDegraded';
 			site[flag] = true;
+			writeRules();
 			await work();
 			site[flag] = false;
+			writeRules();
 			return true;
 		},
 	};
@@ -139,6 +155,8 @@ const PROMISES: readonly (readonly [said: RegExp, isShown: (output: string) => b
 		/`local_resources` is empty/,
 		output => !/local_resources: \[\w|unavailable_|refused/.test(output),
 	],
+	[/Each of them is `running`/, output => !/\bstopped\b/.test(output)],
+	[/started on a node that stays/, output => !/^service .* (?!started\))\w+\)$/m.test(output)],
 	[/No guest is left on/, output => !/\b(running|stopped)\b/.test(output)],
 	[/warns of the flag/, output => /noout/i.test(output)],
 	[/`reload_status` is 1/, output => !/reload_status .* = (?!1$)/m.test(output)],

@@ -2,7 +2,7 @@
 import {memberIds} from '../../../src/model/network/queries/lookup.ts';
 import {guestTool, pvenode} from './guests.ts';
 import {haManager, letManagerAct} from './ha-manager.ts';
-import {preconditions} from './migration.ts';
+import {moveConfiguration, preconditions} from './migration.ts';
 import {pvesr, runJobs} from './replication.ts';
 import {type Answer, printed, refused, unknown} from './paste.ts';
 import {hasStorage, isOn, isQuorate, noteHarm, onlineNodes, type Site, votesOf} from './site.ts';
@@ -18,6 +18,7 @@ export const PROGRAMS: Readonly<Record<string, Program>> = {
 	pvenode,
 	'ha-manager': haManager,
 	pvesr,
+	mv: moveConfiguration,
 	pvesh: preconditions,
 	pvesm: (site, _node, words) =>
 		words[1] === 'status'

@@ -35,6 +35,8 @@ export type Machines = AsyncDisposable & {
 	readonly names: readonly string[];
 	/** What plans have installed. The image has it all along. */
 	readonly packages: Set<{readonly machine: string; readonly name: string}>;
+	/** The machines on which a plan has had a node's SSH key installed for root. */
+	readonly withRootKey: Set<string>;
 	/** For setting up: throws where the script fails. */
 	readonly must: (machine: string, script: string) => Promise<string>;
 	readonly on: (machine: string, script: string, standIn?: StandIn) => Promise<Answer>;
@@ -98,6 +100,7 @@ export async function openMachines(rack: Network): Promise<Machines> {
 	return {
 		names: servers.map(({id}) => id),
 		packages: new Set(),
+		withRootKey: new Set(),
 		on,
 		must,
 		[Symbol.asyncDispose]: down,
@@ -172,6 +175,7 @@ export async function liveStage(
 			[...machines.packages].some(
 				one => one.name === name && (node ?? one.machine) === one.machine,
 			),
+		hasRootLogin: () => machines.withRootKey.size > 0,
 		hasGuests: node => site.guests.some(guest => guest.node === node),
 		on,
 	};
@@ -252,6 +256,11 @@ export async function liveStage(
 		site,
 		wait,
 		unmet: common.unmet,
+		prepare: ({title, text}) => {
+			const [, machine] = /^Set up the QDevice on (\S+)$/.exec(title) ?? [];
+			if (machine !== undefined && text?.includes('authorized_keys') === true)
+				machines.withRootKey.add(machine);
+		},
 		// The real programs cannot be made to refuse. A check fails there because its step was not taken, a node lacks a daemon and a link,
 		// or a new machine is not plugged in.
 		during: async (trouble, work) => {

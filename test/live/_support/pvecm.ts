@@ -12,6 +12,8 @@ export type Pmxcfs = {
 	readonly hasGuests: (node: string) => boolean;
 	/** `null`: on any machine. */
 	readonly hasPackage: (node: string | null, name: string) => boolean;
+	/** Debian's sshd refuses root's password, so the QDevice's host needs a node's key. */
+	readonly hasRootLogin: () => boolean;
 	readonly isOn: (machine: string) => boolean;
 	readonly on: Shell;
 };
@@ -156,7 +158,7 @@ const CERTIFICATES = '/etc/corosync/qdevice/net/nssdb';
 
 /** The setup makes certificates over SSH with the tools of both packages, and stops at a store of an earlier one. */
 async function whyNoCertificates(
-	{shared, on, hasPackage}: Pmxcfs,
+	{shared, on, hasPackage, hasRootLogin}: Pmxcfs,
 	node: string,
 	host: string,
 ): Promise<string | null> {
@@ -166,6 +168,7 @@ async function whyNoCertificates(
 	if (!hasPackage(null, 'corosync-qnetd')) return 'corosync-qnetd-certutil: command not found';
 	if ((await on(node, `ping -c 1 -w 10 ${host}`)).exitCode !== 0)
 		return `ssh: connect to host ${host} port 22: No route to host`;
+	if (!hasRootLogin()) return `root@${host}: Permission denied (publickey,password).`;
 	if ((await on(node, `test -d ${CERTIFICATES}`)).exitCode === 0)
 		return 'QDevice certificate store already initialised, set force to delete!';
 	await Promise.all(nodes.map(one => on(one, `mkdir -p ${CERTIFICATES}`)));

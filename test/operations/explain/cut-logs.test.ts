@@ -161,3 +161,12 @@ test('corosync died where its clients lose it and its peers get no goodbye', asy
 	]);
 	t.like(outage?.first, {cause: 'daemon-died', nodes: ['gamma']});
 });
+
+test('two clean cuts in a row are no packet loss', async t => {
+	const {outage} = await explainLines(
+		cutOff(0, 'gamma'),
+		rejoins(15, 'gamma'),
+		cutOff(20, 'gamma'),
+	);
+	t.is(outage?.first?.pattern, 'node-network');
+});

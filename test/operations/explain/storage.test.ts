@@ -151,3 +151,11 @@ test('the log of a task names its error', async t => {
 		isAllClear: false,
 	});
 });
+
+test('a medium error is not blamed on a local disk, because a LUN reports it in the same words', async t => {
+	const {unrest} = await explainLines([
+		kernel(0, 'beta', 'critical medium error, dev sdg, sector 8'),
+	]);
+	t.regex(unrest?.first?.text ?? '', /disk or LUN sdg/);
+	t.regex(unrest?.nextTime.join() ?? '', /lsblk -S.*storage server/);
+});

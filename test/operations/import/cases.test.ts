@@ -13,7 +13,12 @@ const EXPECTED: Readonly<Record<string, Record<string, unknown>>> = {
 		servers: {birch: {interfaces: {vmbr0: {address: '10.20.0.12/24', moreAddresses: undefined}}}},
 	},
 	'bridge-vids-list': THREE,
-	'broadcast-mesh': {stack: {routing: {protocol: 'static'}}, switches: {switch2: undefined}},
+	'broadcast-mesh': {
+		ash: {bond1: {mode: 'broadcast'}},
+		cables: {'ash-eno2': {ends: ['ash.eno2', 'birch.eno2']}},
+		stack: {routing: undefined},
+		switches: {switch2: undefined},
+	},
 	'ceph-cluster-network': {stack: {ceph: {over: 'vmbr0', cluster_network: 'eno2'}}},
 	'comment-taken-for-command': {stack: {corosync: {links: [{over: 'vmbr0'}, {over: 'eno2'}]}}},
 	'dead-link-unreported': {cables: {'ash-eno2': undefined}, findings: [{kind: 'broken'}]},
@@ -97,4 +102,22 @@ test('the audit sees a replication job that was disabled, and a setting that it 
 		differences: [{what: 'replicas of guest shop', found: 'ash, birch, every 5 min'}],
 	});
 	t.regex(audited?.unconfirmed.find(({isNew}) => isNew)?.text ?? '', /totem\.netmtu/);
+});
+
+test('a broadcast bond is audited as one, and is named where it cannot be a mesh', t => {
+	const name = 'broadcast-mesh';
+	const files = caseFiles(name);
+	t.deepEqual(audit(designOf(name), files)?.differences, []);
+	t.like(audit(designOf(name), changed(files, ['broadcast', 'balance-rr'], /ash/))?.differences, [
+		{weight: 'serious', what: 'what carries 10.21.0.11 on ash'},
+	]);
+	const withNas = judged([
+		...files,
+		{
+			name: 'storage.cfg',
+			text: 'nfs: nas\n\tserver 10.21.0.50\n\texport /a\n\tpath /mnt/a\n\tcontent images\n',
+		},
+	]);
+	t.regex(withNas.record, /^dropped: bond1 has the mode `broadcast`/m);
+	t.like(withNas.ash, {bond1: {mode: 'active-backup'}});
 });

@@ -1,7 +1,9 @@
 /** Whatever the files say that could change a verdict is in the design, or is named. */
 import test from 'ava';
+import {audit} from '../../../src/app/audit/audit.ts';
 import {isPrivate} from '../../../src/operations/import/addresses.ts';
 import {importFiles} from '../../../src/operations/import/import.ts';
+import {scoreWords} from '../../../src/report/words.ts';
 import {changed, judged} from '../_support/cases.ts';
 import {imported, reportsOf} from '../_support/reports.ts';
 
@@ -165,4 +167,32 @@ test('of 100.0.0.0/8 only the carriers’ range is private', t => {
 		true,
 		false,
 	]);
+});
+
+test('the audit compares the memory of OSDs, and more of it is serious', t => {
+	const taking = (size: string) =>
+		withOutput(
+			'ceph config dump',
+			'WHO  MASK  LEVEL  OPTION  VALUE  RO',
+			`osd  basic  osd_memory_target  ${size}`,
+		);
+	const differences = (proven: typeof GROVE, found: typeof GROVE) =>
+		audit(imported(proven).text ?? '', found)?.differences;
+	const what = 'osd_memory_target';
+	t.deepEqual(differences(GROVE, taking('8G')), [
+		{weight: 'serious', what, proven: '4 GiB', found: '8 GiB'},
+	]);
+	t.like(differences(taking('8G'), taking('6G')), [{weight: 'minor', what}]);
+	t.deepEqual(differences(GROVE, taking('4G')), []);
+});
+
+test('a design whose open questions leave nothing to judge has no score after a run either', t => {
+	const {result} = judged(GROVE);
+	const run = {
+		...result,
+		verdict: 'inconclusive',
+		engine: {...result.engine, kind: 'simulator'},
+	} as const;
+	t.is(scoreWords({...run, score: 0}), 'not scored');
+	t.is(scoreWords({...run, score: 55}), '55 of 100');
 });

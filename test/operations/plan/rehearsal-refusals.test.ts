@@ -2,8 +2,9 @@
 import test from 'ava';
 import type {Plan} from '../../../src/operations/plan/plan.types.ts';
 import {rehearse} from '../../_support/rehearsal/rehearse.ts';
-import type {Site, Trait} from '../../_support/rehearsal/site.ts';
-import {onStandIns} from '../../_support/rehearsal/with-stand-ins.ts';
+import {killNode, type Site, type Trait} from '../../_support/rehearsal/site.ts';
+import {onStandIns, rehearsed} from '../../_support/rehearsal/with-stand-ins.ts';
+import {createdConf, pvecm} from '../../live/_support/pvecm.ts';
 import {cluster, forecast} from './_support/clusters.ts';
 import {reportsOf, withGuest} from './_support/reports.ts';
 
@@ -110,4 +111,67 @@ test('a node is emptied after its guests have their jobs and rules, and its own 
 		troubleOf({steps: steps.toSpliced(index, 1)}, () => null, {on});
 	t.regex(await without(0), /not a replication target/);
 	t.regex(await without(1), /No guest is left on/);
+});
+
+const placesOf = ({guests}: Site): string =>
+	guests.map(({name, node, isRunning}) => `${name} ${isRunning ? node : 'down'}`).join(', ');
+
+test('guests with a positive affinity move together, and share their negative affinities', async t => {
+	t.timeout(300_000);
+	const ha = 'storage: ceph, highlyAvailable: true';
+	const on = cluster({
+		nodes: 4,
+		services: `{app: {server: node1, vmid: 101, ${ha}}, db: {server: node1, vmid: 102, ${ha}, togetherWith: [app]},
+  spare: {server: node2, vmid: 103, ${ha}, apartFrom: [db]}}`,
+	});
+	await onStandIns(on, async (stage, site) => {
+		const migrate = (to: string) => stage.paste('node1', `qm migrate 101 ${to} --online; sleep 60`);
+		t.regex((await migrate('node2'))?.output ?? '', /negative affinity/);
+		await migrate('node3');
+		t.is(placesOf(site), 'app node3, db node3, spare node2');
+		await stage.paste('node3', 'ha-manager crm-command node-maintenance enable node3; sleep 60');
+		t.is(placesOf(site), 'app node1, db node1, spare node2');
+	});
+	t.deepEqual((await rehearsed(on, {stop: 'node1'}, 'once'))?.faults, []);
+});
+
+test('the guests of a dead node run again, by their ids, by their names, from a replica and under HA', async t => {
+	t.timeout(300_000);
+	const designWith = (nodes: number, home: string, copy: string) =>
+		cluster({
+			nodes,
+			services: `{shop: {server: ${home}, vmid: 201, storage: ceph}, dns_1: {server: ${home}, kind: container, storage: ceph},
+  mail: {server: ${home}, replication: {to: [${copy}]}}, web: {server: ${home}, storage: ceph, highlyAvailable: true}}`,
+		});
+	const on = designWith(4, 'node4', 'node2');
+	const planned = await forecast(on, {to: designWith(3, 'node2', 'node1'), down: 'node4'});
+	const steps = planned.steps.filter(({title}) => /recover/i.test(title));
+	await onStandIns(on, async (stage, site) => {
+		killNode(site, 'node4');
+		await stage.wait();
+		t.deepEqual([...(await rehearse({steps}, stage, 'four-ways')).faults, ...site.harm], []);
+		t.is(placesOf(site), 'shop node2, dns-1 node2, mail node2, web node1');
+	});
+	const withoutReplica = (site: Site) => {
+		killNode(site, 'node4');
+		site.jobs = [];
+	};
+	t.regex(await troubleOf({steps}, withoutReplica, {on}), /storage is not online/);
+});
+
+test('a QDevice is not set up without a login as root', async t => {
+	const nodes = ['a', 'b'].map((name, id) => ({name, nodeid: id + 1, links: new Map([[0, name]])}));
+	const {output} = await pvecm(
+		{
+			shared: createdConf(nodes),
+			hasGuests: () => false,
+			hasPackage: () => true,
+			hasRootLogin: () => false,
+			isOn: () => true,
+			on: () => Promise.resolve({exitCode: 0, output: 'Quorate: Yes'}),
+		},
+		'a',
+		['pvecm', 'qdevice', 'setup', '192.0.2.9'],
+	);
+	t.regex(output, /Permission denied/);
 });

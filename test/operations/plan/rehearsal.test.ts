@@ -92,6 +92,7 @@ const MISTAKES: readonly (readonly [from: RegExp, to: string, found: RegExp])[] 
 	[/>> \/root/g, '> /root', /second paste|stopped/],
 	[/pvenode startall --force 1/g, 'pvenode startall', /way back does not restore/],
 	[/qm list; pct list/g, 'true', /shows the same after a failure/],
+	[/qm list; pct list/g, '$&","echo fine', /`echo fine` cannot fail/],
 ];
 
 test('the rehearsal notices mistakes', async t => {

@@ -1,4 +1,6 @@
 /** What the losses show of a network’s fault where no line names a cause. */
+import {groupBy} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
 import type {Pattern} from '../explanation.types.ts';
 import {SLACK_MS} from './fit.ts';
 import type {Observation} from '../reading/observation.types.ts';
@@ -7,26 +9,29 @@ import type {ClusterLog} from '../reading/cluster-log.ts';
 import {RETRANSMITS_MIN, retransmitsIn} from '../timeline/retransmits.ts';
 import {within} from '../reading/time-search.ts';
 
-/** Whether a link went down, came up and went down again. */
-function hasFlapped(observations: readonly Observation[]): boolean {
-	const [down, up] = [new Set<string>(), new Set<string>()];
-	return observations.some(({kind, node, nodes, link}) => {
-		const key = [node, nodes, link].join();
-		if (kind === 'link-down') {
-			down.add(key);
-		} else if (kind === 'link-up' && down.has(key)) {
-			up.add(key);
-		}
-		return kind === 'link-down' && up.has(key);
-	});
+/** Returns how often one link went down again after it had come back. */
+function relapsesIn(observations: readonly Observation[]): number {
+	const changes = observations.filter(({kind}) => kind === 'link-down' || kind === 'link-up');
+	const links = groupBy(changes, ({node, nodes, link}) => [node, nodes, link].join());
+	const downs = [...links.values()].map(
+		own =>
+			own.filter(({kind}, index) => kind === 'link-down' && own[index - 1]?.kind !== kind).length,
+	);
+	return maxOf(downs, 1) - 1;
 }
 
 function isLossy({symptoms, atMs, breakMs}: Onset, {between}: ClusterLog): boolean {
 	const span = {fromMs: breakMs - 30_000, toMs: atMs + 30_000};
 	const around = between(Math.min(span.fromMs, symptoms[0]?.atMs ?? atMs), span.toMs);
+	const retransmits = retransmitsIn(around, span);
+	// Two clean cuts in a row also take a link down twice. Between them the node rejoins, and no message has to be sent again.
+	const lastDownMs = around.findLast(({kind}) => kind === 'link-down')?.atMs ?? atMs;
+	const wasClean =
+		retransmits === 0 &&
+		around.some(({joined = [], atMs: joinMs}) => joined.length > 0 && joinMs <= lastDownMs);
 	return (
-		retransmitsIn(around, span) >= RETRANSMITS_MIN ||
-		hasFlapped(around) ||
+		retransmits >= RETRANSMITS_MIN ||
+		relapsesIn(around) >= (wasClean ? 2 : 1) ||
 		symptoms.some(({kind}) => kind === 'messages-lost')
 	);
 }

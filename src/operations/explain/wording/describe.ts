@@ -252,7 +252,7 @@ const WORDS: ReadonlyMap<SignKind, Describe> = new Map<SignKind, Describe>([
 		'task-hangs',
 		o => `${o.what ?? 'a process'} on ${o.node} waited for its disk${took(o)} and longer`,
 	],
-	['disk-error', o => `the disk ${o.what ?? ''} of ${o.node} reported errors${times(o)}`],
+	['disk-error', o => `the disk or LUN ${o.what ?? ''} of ${o.node} reported errors${times(o)}`],
 	['hardware-error', o => `${o.node} reported a hardware error${times(o)}`],
 	[
 		'clock-stepped',

@@ -101,7 +101,10 @@ const REMEDIES: ReadonlyMap<FirstCause['cause'], string> = new Map<FirstCause['c
 		'out-of-memory',
 		'Find what took the memory in the kernel’s list of processes above that line, and leave some for the host.',
 	],
-	['disk-error', CHECK_STORAGE],
+	[
+		'disk-error',
+		'The kernel reports a local disk and a LUN in the same words, and `lsblk -S` shows which this is. Check a local disk with `smartctl -a`. For a LUN, read the storage server’s log of that time.',
+	],
 	['task-hangs', CHECK_STORAGE],
 	[
 		'loop-slow',

@@ -1,16 +1,27 @@
 /**
  * A `broadcast` bond with a NIC for each other node is the switchless mesh of Proxmox's page "Full Mesh Network for Ceph Server".
- * No node forwards, so it fails exactly like a mesh with static routes, which a design has.
+ * A design has that mode only for such a mesh.
  */
-import {LOOPBACK} from '../../../model/network/routing.types.ts';
-import {bare, bitsOf} from '../addresses.ts';
-import type {Interface} from '../facts.types.ts';
-import {emptyInterface} from '../formats/_interface.ts';
+import {groupBy} from '../../../core/group-by.ts';
 import {dropped, ALL_BUT_SETTINGS, type Notes} from '../../../model/draft/import-notes.ts';
+import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.ts';
+import type {Interface} from '../facts.types.ts';
 import type {Node} from './cluster.types.ts';
+import {shortName} from './names.ts';
 import {partsBelow} from './stack.ts';
 
-export function withBroadcastMesh(nodes: readonly Node[], notes: Notes): readonly Node[] {
+export type BroadcastBond = {
+	readonly node: Node;
+	readonly bond: Interface;
+	/** The bond itself, and the bridges and VLANs on it. */
+	readonly above: readonly Interface[];
+};
+
+const subnetsOf = ({above}: BroadcastBond): readonly string[] =>
+	above.flatMap(({addresses}) => addresses.flatMap(text => parseAddress(text) ?? [])).map(subnetOf);
+
+/** Returns the broadcast bonds of each subnet. */
+export function broadcastGroups(nodes: readonly Node[]): readonly (readonly BroadcastBond[])[] {
 	const bonds = nodes.flatMap(node =>
 		node.interfaces
 			.filter(({mode}) => mode === 'broadcast')
@@ -22,43 +33,66 @@ export function withBroadcastMesh(nodes: readonly Node[], notes: Notes): readonl
 				),
 			})),
 	);
-	const first = bonds[0]?.bond;
-	if (first === undefined) return nodes;
-	const isMesh = bonds.every(
-		({node, bond, above}) =>
-			bond.ports.length === bonds.length - 1 &&
-			node.spoken === undefined &&
-			above.every(({gateway}) => gateway === null) &&
-			above.some(({addresses}) => addresses.length > 0),
-	);
-	if (!isMesh) {
+	return [...groupBy(bonds, bond => subnetsOf(bond).toSorted()[0] ?? '').values()];
+}
+
+/** Turns the broadcast bonds that cannot be a mesh into `active-backup` bonds, and says so. Other machines must be among the nodes. */
+export function withBroadcastMeshes(nodes: readonly Node[], notes: Notes): readonly Node[] {
+	const switched = broadcastGroups(nodes).flatMap(group => {
+		const bonds = group.map(({bond}) => bond);
+		const [first] = bonds;
+		if (first === undefined) return [];
+		if (isMesh(group, nodes)) {
+			askAboutCables(group, notes);
+			return [];
+		}
 		dropped(
 			notes,
 			`${first.name} has the mode \`broadcast\`, which a design has only for a mesh. \`active-backup\` on a switch stands for it.`,
 			{from: first.from, ...ALL_BUT_SETTINGS},
 		);
-		return nodes;
+		return bonds;
+	});
+	return nodes.map(node => ({
+		...node,
+		interfaces: node.interfaces.map(it =>
+			switched.includes(it) ? {...it, mode: 'active-backup'} : it,
+		),
+	}));
+}
+
+/** A gateway, another machine in the subnet, or a switch that LLDP shows speaks against a mesh. */
+function isMesh(group: readonly BroadcastBond[], nodes: readonly Node[]): boolean {
+	const subnets = group.flatMap(subnetsOf);
+	const inSubnet = nodes.filter(({interfaces}) =>
+		interfaces
+			.flatMap(({addresses}) => addresses.flatMap(text => parseAddress(text) ?? []))
+			.some(({address}) => subnets.some(subnet => isInSubnet(address, subnet))),
+	);
+	return (
+		inSubnet.length === group.length &&
+		group.every(
+			member =>
+				member.bond.ports.length === group.length - 1 &&
+				member.above.every(({gateway}) => gateway === null) &&
+				neighboursOf(member).every(name => group.some(({node}) => node.name === name)),
+		)
+	);
+}
+
+/** A NIC's firmware may send LLDP too, without a name. */
+const neighboursOf = ({node, bond}: BroadcastBond): readonly string[] =>
+	(node.facts?.neighbours ?? [])
+		.filter(({value}) => bond.ports.includes(value.card) && value.device !== value.chassis)
+		.map(({value}) => shortName(value.device));
+
+function askAboutCables(group: readonly BroadcastBond[], notes: Notes): void {
+	const unheard = group.find(member => neighboursOf(member).length < member.bond.ports.length);
+	if (unheard !== undefined) {
+		notes.questions.push({
+			weight: 72,
+			text: `Is the broadcast bond ${unheard.bond.name} cabled directly to each other node? That is assumed.`,
+			path: ['cables'],
+		});
 	}
-	notes.questions.push({
-		weight: 72,
-		text: `Is the broadcast bond ${first.name} cabled directly to each other node? That is assumed. The design has it as a mesh with static routes, which fails in the same way; an export writes those routes.`,
-		path: ['stack', 'routing'],
-	});
-	return nodes.map(node => {
-		const own = bonds.find(found => found.node === node);
-		if (own === undefined) return node;
-		const loopback: Interface = {
-			...emptyInterface(LOOPBACK, own.bond.from),
-			kind: 'loopback',
-			ports: own.bond.ports,
-			addresses: own.above.flatMap(({addresses}) =>
-				addresses.map(text => `${bare(text)}/${bitsOf(text)}`),
-			),
-		};
-		return {
-			...node,
-			spoken: {protocol: 'static', timers: null},
-			interfaces: [...node.interfaces.filter(it => !own.above.includes(it)), loopback],
-		};
-	});
 }

@@ -4,6 +4,7 @@ import {within} from '../formats/_sections.ts';
 import {joinFacts, type MachineFiles} from '../input/collect.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import {backupTarget, type BackupTarget} from './backup.ts';
+import {withBroadcastMeshes} from './broadcast.ts';
 import type {RingLink, Node} from './cluster.types.ts';
 import {configuredNodes, newestConfiguration} from './corosync.ts';
 import {withGatewaysInside, withRouters, type Need} from './gateways.ts';
@@ -57,7 +58,7 @@ export function clusterOf(
 			: [{name: 'backup', role: 'bystander', hosts: [backup.address], from: backup.job.from}];
 	const outsiders = [...device, ...servers, ...backupServer];
 	const {nodes: all, addresses} = withOutsiders(inside, outsiders, notes);
-	const whole = all.map((node, index) =>
+	const whole = withBroadcastMeshes(all, notes).map((node, index) =>
 		withOuterNetwork(grounded(node, links, notes), index, notes),
 	);
 	const {nodes: joined, tunnels} = joinTunnels(withGatewaysInside(whole, notes));

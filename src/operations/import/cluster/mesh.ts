@@ -1,5 +1,6 @@
-/** Which cards of machines that route for each other are cabled together: as routes, subnets and LLDP tell, else in their order. */
+/** Finds which NICs of a routed mesh or of broadcast bonds are cabled together: as routes, subnets and LLDP tell, else in their order. */
 import {isInSubnet, parseAddress, subnetOf} from '../../../model/network/subnet.ts';
+import {broadcastGroups} from './broadcast.ts';
 import type {Node} from './cluster.types.ts';
 import {bare} from '../addresses.ts';
 import {shortName} from './names.ts';
@@ -17,8 +18,22 @@ type End = Card & {readonly to: string | null};
 
 export function meshOf(nodes: readonly Node[]): Mesh {
 	const routers = routersOf(nodes);
-	const free = routers.flatMap(router => endsOf(router, routers));
-	const names = routers.map(({node}) => node.name);
+	const routed = cabled(
+		routers.flatMap(router => endsOf(router, routers)),
+		routers.map(({node}) => node.name),
+	);
+	const bonded = broadcastGroups(nodes).flatMap(group => {
+		const ends = group.flatMap(({node, bond}) =>
+			bond.ports.map(name => ({node: node.name, name, to: neighbourOf(node, name)})),
+		);
+		return cabled(ends, [...new Set(ends.map(({node}) => node))]).cables;
+	});
+	// A broadcast bond sends through all its NICs, so their order changes nothing but names.
+	return {cables: [...bonded, ...routed.cables], assumed: routed.assumed};
+}
+
+function cabled(ends: readonly End[], names: readonly string[]): Mesh {
+	const free = [...ends];
 	const cables: (readonly [Card, Card])[] = [];
 	const take = (from: string, to: string, fits: (end: End, at: string) => boolean): void => {
 		const a = free.find(end => end.node === from && fits(end, to));
@@ -32,7 +47,7 @@ export function meshOf(nodes: readonly Node[]): Mesh {
 	for (const [a, b] of pairs) take(a, b, (end, at) => end.to === at);
 	const told = cables.length;
 	const isJoined = (a: string, b: string): boolean =>
-		cables.some(ends => [a, b].every(name => ends.some(({node}) => node === name)));
+		cables.some(pair => [a, b].every(name => pair.some(({node}) => node === name)));
 	for (const [a, b] of pairs) {
 		if (!isJoined(a, b)) take(a, b, (end, at) => end.to === null || end.to === at);
 	}

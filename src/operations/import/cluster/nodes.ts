@@ -12,7 +12,6 @@ import {
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {withAssumedNodes} from './assumed.ts';
-import {withBroadcastMesh} from './broadcast.ts';
 import type {RingLink, Node} from './cluster.types.ts';
 import type {ConfiguredNode} from './corosync.ts';
 import {identify} from './identify.ts';
@@ -54,7 +53,7 @@ export function nodesOf(
 		{links: [...links, ...monitorLink(facts)], targets},
 		notes,
 	);
-	const nodes = withBroadcastMesh(all, notes).map(node => ({
+	const nodes = all.map(node => ({
 		...node,
 		interfaces: node.interfaces.map(it => withFirst(it, asked)),
 	}));

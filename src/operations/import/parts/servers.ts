@@ -93,9 +93,7 @@ function interfacesOf(
 			it.from,
 		);
 	}
-	for (const it of [...kept].filter(
-		({kind, mode}) => kind === 'bond' && mode !== 'broadcast' && modeOf(mode) !== mode,
-	)) {
+	for (const it of [...kept].filter(({kind, mode}) => kind === 'bond' && modeOf(mode) !== mode)) {
 		dropped(notes, `The mode of ${it.name} is unknown; \`active-backup\` stands for it.`, {
 			from: it.from,
 		});
@@ -200,7 +198,7 @@ const vlansOf = ({untagged, tagged}: PortVlans) => ({
 
 const MODES = [
 	...(['active-backup', 'balance-rr', 'balance-xor', '802.3ad', 'balance-tlb'] as const),
-	...(['balance-alb', 'balance-slb', 'balance-tcp'] as const),
+	...(['balance-alb', 'balance-slb', 'balance-tcp', 'broadcast'] as const),
 ];
 
 const modeOf = (mode: string | null): (typeof MODES)[number] =>

@@ -66,7 +66,7 @@ const NOTES = {
 	pvecm: {
 		join: ' The command asks for the root password of the node that it names, and to accept its fingerprint.',
 		qdevice:
-			' The setup logs in there as root over SSH, and asks for that password unless a key is installed.',
+			' The setup logs in there as root over SSH, and Debian refuses root’s password. So first add the first node’s `/root/.ssh/id_rsa.pub` to `/root/.ssh/authorized_keys` there.',
 		removal: ' `Could not kill node` is harmless here, since the node is off.',
 	},
 	pcs: {
