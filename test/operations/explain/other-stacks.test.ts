@@ -212,3 +212,56 @@ test('fencing without a device names that, and is not offered as a cause of the 
 	t.regex(text, /failed to fence beta: No fence device/);
 	t.notRegex(text, /does not lead to/);
 });
+
+const controld = (second: number, text: string): Line => [
+	second,
+	'alpha',
+	`pacemaker-controld[7]: ${text}`,
+];
+
+test('a resource that did not start is not why its node was fenced', async t => {
+	const {outage} = await explainLines([
+		controld(0, 'warning: Processing failed start of db on beta: not installed'),
+		controld(
+			1,
+			"warning: Preventing db from re-starting on beta: operation start failed 'not installed' (5)",
+		),
+		controld(30, 'warning: Cluster node beta will be fenced: termination was requested'),
+		controld(60, 'notice: Peer beta was terminated (reboot) by alpha on behalf of admin: OK'),
+	]);
+	t.is(outage?.first?.cause, 'fence-reason');
+});
+
+test('a peer whose shutdown attribute was set has left on purpose', async t => {
+	const {outage, planned} = await explainLines([
+		controld(0, 'info: Setting shutdown[beta]: (null) -> 1781013600 from beta'),
+		controld(2, 'notice: Node beta state is now lost'),
+		controld(40, 'notice: Node beta state is now member'),
+	]);
+	t.is(outage, null);
+	t.regex(planned[0]?.text ?? '', /beta was stopped on purpose/);
+});
+
+test('a start in a log without memberships says nothing about quorum', async t => {
+	const {outage} = await explainLines([
+		[
+			0,
+			'alpha',
+			"corosync[9]: [MAIN  ] Corosync Cluster Engine ('2.4.4'): started and ready to provide service.",
+		],
+		controld(600, 'warning: Cluster node beta will be fenced: termination was requested'),
+		controld(900, 'notice: Initiating start operation db_start_0 locally on alpha'),
+	]);
+	t.notRegex(String(outage?.lost), /whole cluster was without quorum|did not get back/);
+});
+
+test('a port that has had no link since the boot has not lost one', async t => {
+	const {unrest} = await explainFiles(
+		filesOf([
+			[0, 'alpha', 'kernel: Linux version 6.8.12-1-pve'],
+			[10, 'alpha', 'kernel: r8169 0000:02:00.0 enp2s0: Link is Down'],
+			[600, 'alpha', 'login[677]: ROOT LOGIN ON tty3'],
+		]),
+	);
+	t.regex(unrest?.first?.text ?? '', /enp2s0 of alpha had no link after the boot/);
+});

@@ -26,7 +26,7 @@ function fencing([node = '', text = '']: readonly string[]): readonly Sign[] {
 /** Which operation on a resource failed, and whether by its timeout: `stop`, `stop timeout`. */
 function operationIn(message: string): {readonly detail?: string} {
 	const name =
-		/(?:_|for |Result of |failed (?:op )?)(stop|start|monitor|promote|demote|probe)(?:_\d| of | operation | for )/.exec(
+		/(?:_|for |Result of |operation |failed (?:op )?)(stop|start|monitor|promote|demote|probe)(?:_\d| of | operation | for | failed )/.exec(
 			message,
 		)?.[1];
 	return name === undefined ? {} : {detail: /timed out/i.test(message) ? `${name} timeout` : name};
@@ -137,6 +137,7 @@ export const PACEMAKER: readonly Rule[] = [
 	{
 		pattern: anyOf(
 			/Creating shutdown request for ([\w.-]+)/,
+			/Setting shutdown\[([\w.-]+)\][^:]*: \S+ -> [1-9]/,
 			/Scheduling [Nn]ode ([\w.-]+) for shutdown/,
 			/Scheduling shutdown of node ([\w.-]+)/,
 			/do_shutdown of (?:peer )?([\w.-]+) (?:\(op \d+\) )?is (?:complete|in progress)/,

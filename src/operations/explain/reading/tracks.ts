@@ -237,7 +237,7 @@ function subjectOf(sign: Sign): string {
 
 /** Lines that differ in this are not counted together. */
 const variantOf = ({kind, daemon = '', detail = ''}: Sign): string =>
-	kind === 'fence-failed' || kind === 'monitor-without-quorum' ? detail : daemon;
+	['fence-failed', 'monitor-without-quorum', 'resource-failed'].includes(kind) ? detail : daemon;
 
 const isNear = (run: Growing, atMs: number): boolean =>
 	atMs >= run.atMs - REPEATS_WITHIN_MS && atMs <= run.lastMs + REPEATS_WITHIN_MS;

@@ -234,9 +234,32 @@ const followQuorum: Follow = (node, {kind, atMs}, {nodes}) => {
 	}
 };
 
-const followStart: Follow = (node, {atMs}) => {
-	set(node, atMs, {status: 'starting', members: []});
+/** corosync forms a ring of its own as it starts, or logs why it cannot. A log that goes on without either was filtered. */
+const followStart: Follow = (node, {atMs}, {log}) => {
+	const isFiltered =
+		node.untilMs > atMs + START_MS &&
+		!log.between(atMs, atMs + START_MS).some(one => one.node === node.name && showsStart(one));
+	set(node, atMs, isFiltered ? UNKNOWN : {status: 'starting', members: []});
 };
+
+const START_MS = 60_000;
+
+const AFTER_A_START: ReadonlySet<SignKind> = new Set([
+	'membership',
+	'members',
+	'quorum',
+	'quorum-lost',
+	'not-quorate',
+	'waiting-for-all',
+	'link-chosen',
+	'cannot-send',
+	'key-differs',
+	'start-failed',
+	'settings-refused',
+]);
+
+const showsStart = ({kind, what = ''}: Observation): boolean =>
+	AFTER_A_START.has(kind) || (kind !== 'daemon-started' && what.startsWith('corosync'));
 
 /** Only a log with corosync’s lines would show the node join again. */
 const followBoot: Follow = (node, {atMs}, {nodes}) => {

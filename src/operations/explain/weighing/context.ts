@@ -51,6 +51,23 @@ const withLastError: Refine = (suspicion, {atMs, what = '', quote}, {log}) => {
 
 const AGENT_ERRORS_MAX = 3;
 
+/** Pacemaker moves a resource that does not start, and fences nobody for it. With `on-fail=fence`, its scheduler says so in another line. */
+const asReasonToFence: Refine = (suspicion, line, state) => {
+	const told = withLastError(suspicion, line, state);
+	return /^(?:start|probe)/.test(line.detail ?? '')
+		? {...told, rule: {...told.rule, explains: []}}
+		: told;
+};
+
+/** A driver also logs a link as down when it sets up a port that has no cable. */
+const sinceBoot: Refine = (suspicion, {node, what = '', atMs}, {log}) => {
+	const before = (kind: SignKind) =>
+		within(log.ofKind(kind), atMs - EARLY_BOOT_MS, atMs).filter(one => one.node === node);
+	return before('boot').length > 0 && before('port-up').every(one => one.what !== what)
+		? {...suspicion, text: () => `the network port ${what} of ${node} had no link after the boot`}
+		: suspicion;
+};
+
 /** A bond either goes on over another port, or is left without any. */
 const withBondOutcome: Refine = (suspicion, {node, what = '', atMs}, {log}) => {
 	const near = (kind: SignKind) =>
@@ -165,11 +182,14 @@ const REFINE: ReadonlyMap<SignKind, Refine> = new Map<SignKind, Refine>([
 	['daemon-died', withLastError],
 	['start-failed', withLastError],
 	['daemon-missing', withLastError],
-	['resource-failed', withLastError],
+	['resource-failed', asReasonToFence],
 	['daemon-away', asDeath],
 	['disk-error', unlessStorageWasLost],
 	['task-hangs', unlessStorageWasLost],
-	['port-down', withBondOutcome],
+	[
+		'port-down',
+		(suspicion, line, state) => withBondOutcome(sinceBoot(suspicion, line, state), line, state),
+	],
 	['hardware-error', ofTheBootBefore],
 	['loop-slow', unlessClockJumped],
 	[
