@@ -26,6 +26,7 @@ const RELEASES = [
 	'd00a1ce6',
 	'eb541c97',
 	'8bab2050',
+	'd023355d',
 ];
 
 /** The releases that have `plan` and the acceptance test. */
@@ -73,6 +74,7 @@ const SAVED_RUNS = {
 	'run-d00a1ce6': 4,
 	'run-eb541c97': 4,
 	'run-8bab2050': 4,
+	'run-d023355d': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {
