@@ -4,6 +4,7 @@
  *   node test/run.mjs                 static checks, unit tests, and a live lab for each kind of daemon
  *   node test/run.mjs --all           and then the long suites
  *   node test/run.mjs --only GROUP    one group, or `long` for all the long suites
+ *   node test/run.mjs --only core     the half of the long suites that CI runs; `side` is the other (test/rooms/halves.ts)
  *   node test/run.mjs --only changed [FILE…]   what is near the changed files, or near these
  *
  * The last line is "N passed, N failed", followed by ", N skipped" if this host could not run some tests. The exit code is 0
@@ -22,9 +23,7 @@ import {bin, runStep, stopAll, whole} from './runner/step.mjs';
 const EXIT_USAGE = 64;
 const EXIT_INTERRUPTED = 130;
 
-const MACHINE = readdirSync('test/machine')
-	.filter(name => name.endsWith('.test.ts'))
-	.map(name => `test/machine/${name}`);
+const MACHINE = testsIn('test/machine');
 
 /**
  * These count the machine's containers and interfaces, and leave dead labs that any other lab would remove. They also create a
@@ -93,7 +92,12 @@ const GROUPS = {
 	daemons: [{...labs('a lab for each daemon', 'live'), env: {RINGPROOF_LABS: 'daemons'}}],
 	live: [
 		{...labs('the other labs', 'live'), env: {RINGPROOF_LABS: 'others'}, lane: 'small labs'},
-		{...labs('rehearsals', 'live'), env: {RINGPROOF_LABS: 'rehearsals'}, lane: 'large labs'},
+		{
+			...labs('rehearsals', 'live'),
+			env: {RINGPROOF_LABS: 'rehearsals'},
+			prefix: 'rehearsal-',
+			lane: 'large labs',
+		},
 	],
 	draws: [
 		{
@@ -112,6 +116,8 @@ const QUICK = ['static', 'unit', 'daemons'];
 /** The steps of a lane run in this order of their groups. */
 const LONG = ['draws', 'contract', 'live', 'machine'];
 
+const HALVES = ['core', 'side'];
+
 /** The groups that need no lab. */
 const COMPUTING = ['unit', 'draws'];
 
@@ -119,6 +125,22 @@ const COMPUTING = ['unit', 'draws'];
 function labs(title, name) {
 	const command = bin('ava', '--tap', '--config', `test/ava/${name}.config.js`);
 	return {title, command, limitMinutes: 55, tap: true, folder: `test/${name}`};
+}
+
+function testsIn(folder, prefix = '') {
+	return readdirSync(folder)
+		.filter(name => name.startsWith(prefix) && name.endsWith('.test.ts'))
+		.map(name => `${folder}/${name}`);
+}
+
+/** Leaves out the files of the other half, and the steps that then have none. A room leaves out its own. */
+async function inThisHalf(labSteps) {
+	const {isInHalf} = await import('../build/test/rooms/halves.js');
+	return labSteps.flatMap(step => {
+		const all = step.files ?? testsIn(step.folder, step.prefix);
+		const files = all.filter(file => isInHalf(file.replace('test/', '')));
+		return files.length === 0 ? [] : {...step, ...(step.files && {files})};
+	});
 }
 
 /** Builds once for all groups: see test/ava/fresh-build.js. */
@@ -229,13 +251,15 @@ function parse(args) {
 	if (args.length === 1 && option === '--all') return [QUICK, LONG];
 	if (option === '--only' && group === 'changed') return [[group]];
 	if (args.length !== 2 || option !== '--only') return undefined;
-	if (group === 'long') return [LONG];
+	if (group === 'long' || HALVES.includes(group)) return [LONG];
 	return group in GROUPS ? [[group]] : undefined;
 }
 
 async function runRound(groups, totals) {
 	const computing = groups.filter(name => COMPUTING.includes(name)).flatMap(name => GROUPS[name]);
-	const live = groups.filter(name => !COMPUTING.includes(name)).flatMap(name => GROUPS[name]);
+	const live = await inThisHalf(
+		groups.filter(name => !COMPUTING.includes(name)).flatMap(name => GROUPS[name]),
+	);
 	const missing = live.length > 0 ? await missingForLabs() : undefined;
 	if (missing === undefined) return runTogether({computing, labSteps: live}, totals);
 	const skippable = live.filter(({folder}) => folder === 'test/live');
@@ -283,10 +307,11 @@ async function runRounds(rounds, files, totals) {
 async function main(args) {
 	const rounds = parse(args);
 	if (rounds === undefined) {
-		const groups = [...Object.keys(GROUPS), 'long', 'changed'].join('|');
+		const groups = [...Object.keys(GROUPS), 'long', ...HALVES, 'changed'].join('|');
 		console.error(`usage: node test/run.mjs [--all | --only ${groups}]`);
 		return EXIT_USAGE;
 	}
+	if (HALVES.includes(args[1])) process.env.RINGPROOF_HALF = args[1];
 	const totals = {passed: 0, failures: [], unsteady: [], skipped: [], again: []};
 	await buildTool(totals);
 	if (totals.failures.length === 0) await runRounds(rounds, args.slice(2), totals);

@@ -1,9 +1,16 @@
+import {readdirSync} from 'node:fs';
 import base from './unit.config.js';
+
+const {isInHalf} = await import('../../build/test/rooms/halves.js');
+
+const files = readdirSync('test/long', {recursive: true})
+	.filter(name => name.endsWith('.test.ts') && isInHalf(`long/${name}`))
+	.map(name => `test/long/${name}`);
 
 // Properties on many drawn designs, and the sweeps that the unit tests leave out. Labs run beside them.
 export default {
 	...base,
-	files: ['test/long/**/*.test.ts', 'test/rooms/{long,sweeps}.room.ts'],
+	files: [...files, 'test/rooms/{long,sweeps}.room.ts'],
 	concurrency: 2,
 	timeout: '20m',
 	// The rooms take longest.

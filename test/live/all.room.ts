@@ -4,6 +4,7 @@ import {setImmediate} from 'node:timers/promises';
 import test, {type ExecutionContext} from 'ava';
 import {roomFor} from '../_support/room-for.ts';
 import {skip} from '../_support/skip.ts';
+import {isInHalf} from '../rooms/halves.ts';
 import {type NotedFile, runHooks} from '../rooms/noted.ts';
 import {readFiles} from '../rooms/room.ts';
 import {DAEMON_TESTS} from './_support/daemon-tests.ts';
@@ -30,7 +31,7 @@ const inRoom = roomFor(FILES_AT_ONCE);
 const all = readdirSync('test/live').flatMap(name => /^(.+)\.test\.ts$/.exec(name)?.[1] ?? []);
 const wanted = [...LONGEST_FIRST, ...all].filter(isWanted).map(name => `live/${name}`);
 const missing = process.env['RINGPROOF_NO_LAB'];
-(await readFiles(wanted)).forEach(missing === undefined ? declare : skippedFor(missing));
+(await readFiles(wanted, isInHalf)).forEach(missing === undefined ? declare : skippedFor(missing));
 
 /** `test/run.mjs` asks for one kind at a time. */
 function isWanted(name: string): boolean {

@@ -5,8 +5,9 @@ import {register} from 'node:module';
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {LONG_MARK} from '../_support/long.ts';
+import {isInHalf} from './halves.ts';
 import {noted, type NotedFile, runHooks} from './noted.ts';
-import {ROOMS} from './rooms.ts';
+import {isIn, ROOMS} from './rooms.ts';
 
 /** The compiled tests. */
 const TESTS = new URL('../', import.meta.url);
@@ -14,7 +15,8 @@ const TESTS = new URL('../', import.meta.url);
 /** Declares the tests of all files in the room, each with its file's name in its title. */
 export async function openRoom(name: keyof typeof ROOMS): Promise<void> {
 	const isLongRoom = name === 'long';
-	for (const file of await readFiles(ROOMS[name], path => isLongRoom || !isInLongRoom(path))) {
+	const isWanted = (path: string): boolean => (isLongRoom ? isInHalf(path) : !isInLongRoom(path));
+	for (const file of await readFiles(ROOMS[name], isWanted)) {
 		declare({...file, tests: file.tests.filter(one => isLongRoom || !isLong(one))});
 	}
 }
@@ -22,6 +24,7 @@ export async function openRoom(name: keyof typeof ROOMS): Promise<void> {
 /** Declares the tests that the other rooms leave to the long suites. */
 export async function openSweeps(): Promise<void> {
 	const marksTests = (path: string): boolean =>
+		isInHalf(path) &&
 		!isInLongRoom(path) &&
 		/ \(long\)|\/_support\/long\.js/.test(readFileSync(new URL(path, TESTS), 'utf8'));
 	for (const file of await readFiles(Object.values(ROOMS).flat(), marksTests)) {
@@ -44,9 +47,6 @@ function declare({tests, before, after}: NotedFile): void {
 		});
 	}
 }
-
-const isIn = (part: string, path: string): boolean =>
-	path === `${part}.test.js` || path.startsWith(`${part}/`);
 
 const isInLongRoom = (path: string): boolean => ROOMS.long.some(part => isIn(part, path));
 

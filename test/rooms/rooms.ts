@@ -70,7 +70,6 @@ export const ROOMS = {
 		'report/markup',
 		'report/measured-latency',
 		'report/order',
-		'report/peer-lines',
 		'report/picture',
 		'report/published-schemas',
 		'report/replay',
@@ -135,7 +134,7 @@ export const ROOMS = {
 		'studio/logs',
 		'studio/server',
 	],
-	/** Left to `npm run test:all`, also where another room has their folder: draws, sweeps over many inputs, and packaging. */
+	/** Left to the long suites, also where another room has their folder: draws, sweeps over many inputs, and packaging. */
 	long: [
 		'model/draft',
 		'reality',
@@ -151,3 +150,7 @@ export const ROOMS = {
 		'runner/build',
 	],
 } as const satisfies Record<string, readonly string[]>;
+
+/** Whether a part names this test file, compiled or not. The path is below `test`. */
+export const isIn = (part: string, path: string): boolean =>
+	path.startsWith(`${part}.test.`) || path.startsWith(`${part}/`);

@@ -27,6 +27,7 @@ const SKIPPED = 'skipped on this host: ';
  * @property {boolean} [tap] the command prints TAP; without it the command as a whole is one test
  * @property {Record<string, string>} [env]
  * @property {string} [folder] of tests that run live labs
+ * @property {string} [prefix] it runs only the folder's files whose names begin so
  * @property {string} [lane] steps with labs that name the same one take turns
  * @property {'quiet'} [needs] nothing runs beside it
  * @property {AbortSignal} [signal] ends it early, which is no failure

@@ -1,0 +1,60 @@
+/** The long suites have two halves. CI runs `core`, and `npm run test:all` also runs `side`. */
+import {isIn} from './rooms.ts';
+
+/** The long tests of these folders and files are the side half. All others are the core's. */
+export const SIDE = [
+	// import, export, audit, plan and explain
+	'operations',
+	'live/acceptance',
+	'live/change',
+	'live/export',
+	'live/exported-corosync',
+	'live/import',
+	'live/rehearsal-addresses',
+	'live/rehearsal-ceph',
+	'live/rehearsal-links',
+	'live/rehearsal-nodes',
+	'live/rehearsal-pcs',
+	'live/rehearsal-pcs-changes',
+	'live/ssh-state',
+	'long/plan-yes',
+	'long/rehearsal',
+
+	// explore and the studio
+	'judge/explore',
+	'long/explore-overruled',
+	'studio',
+	'live/studio',
+
+	// The packages, and what they need of a host
+	'machine',
+	'live/capabilities',
+	'long/library-bundle',
+	'long/package',
+	'long/portable',
+
+	// The manual's examples and pipelines
+	'docs',
+	'live/pipelines',
+	'live/service-example',
+	'long/guide',
+	'long/help-examples',
+	'long/pasted-pipelines',
+
+	// Sweeps over all commands, formats and releases, of which `npm test` has samples
+	'cli',
+	'fuzz',
+	'hostile',
+	'long/against',
+	'released',
+	'report',
+
+	// The project's own tools
+	'differences',
+	'runner',
+];
+
+/** Whether a file's long tests are in the half that `test/run.mjs` asks for, if it asks for one. The path is below `test`. */
+export function isInHalf(path: string, half = process.env['RINGPROOF_HALF']): boolean {
+	return half === undefined || SIDE.some(part => isIn(part, path)) === (half === 'side');
+}

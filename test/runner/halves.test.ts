@@ -1,0 +1,41 @@
+import {readdirSync} from 'node:fs';
+import test from 'ava';
+import {DAEMON_TESTS} from '../live/_support/daemon-tests.ts';
+import {isInHalf, SIDE} from '../rooms/halves.ts';
+import {isIn, ROOMS} from '../rooms/rooms.ts';
+
+const FILES = readdirSync('test', {recursive: true, encoding: 'utf8'}).filter(path =>
+	path.endsWith('.test.ts'),
+);
+
+const halvesOf = (path: string) => ['core', 'side'].filter(half => isInHalf(path, half));
+
+test('every test file is in exactly one half of the long suites', t => {
+	t.deepEqual(
+		FILES.filter(path => halvesOf(path).length !== 1),
+		[],
+	);
+	t.deepEqual(halvesOf('long/package.test.ts'), ['side']);
+	t.deepEqual(halvesOf('operations/plan/orders.test.js'), ['side']);
+});
+
+test('new files, the laws, the contract and a lab for each daemon are the core’s', t => {
+	const core = [
+		'long/package-new.test.ts',
+		'live/new.test.ts',
+		...FILES.filter(path => /^contract\/|^long\/.*-laws\./.test(path)),
+		...DAEMON_TESTS.map(name => `live/${name}.test.ts`),
+	];
+	t.deepEqual(
+		core.filter(path => !isInHalf(path, 'core')),
+		[],
+	);
+});
+
+test('the side half and the rooms name only tests that exist', t => {
+	const parts = [...SIDE, ...Object.values(ROOMS).flat()];
+	t.deepEqual(
+		parts.filter(part => !FILES.some(path => isIn(part, path))),
+		[],
+	);
+});
