@@ -31,23 +31,27 @@ const BUNDLED_STAMP = 'build/.bundled';
 const LOCK = 'build/.lock';
 const LOCK_POLL_MS = 200;
 
-/** Builds if a source has changed since the last build. Of several calls at once, one builds and the others wait for it. */
-export async function build(root = ROOT) {
-	if (isBuilt(root, sourcesOf(root))) return;
+/**
+ * Builds if a source has changed since the last build. Of several calls at once, one builds and the others wait for it.
+ * With `bundles: false` it only compiles, and removes bundles that are out of date.
+ */
+export async function build(root = ROOT, {bundles = true} = {}) {
+	const isBuilt = sources => isCompiled(root, sources) && (!bundles || isBundled(root, sources));
+	if (isBuilt(sourcesOf(root))) return;
 	await lock(join(root, LOCK));
 	try {
 		// The sources are listed before they are compiled, so an edit during the build leads to another one.
 		const sources = sourcesOf(root);
-		if (!isBuilt(root, sources)) await rebuild(root, sources);
+		if (!isBuilt(sources)) await rebuild(root, sources, {bundles});
 	} finally {
 		rmSync(join(root, LOCK), {force: true});
 	}
 }
 
 /** Builds, or ends the process with the compiler's errors. */
-export async function buildOrExit() {
+export async function buildOrExit(options) {
 	try {
-		await build();
+		await build(ROOT, options);
 	} catch (error) {
 		if (!(error instanceof SetupError)) throw error;
 		console.error(`${error.log}\n${error.message}`);
@@ -55,7 +59,7 @@ export async function buildOrExit() {
 	}
 }
 
-async function rebuild(root, {all, product}) {
+async function rebuild(root, {all, product}, {bundles}) {
 	const startMs = performance.now();
 	const node = async (what, script) => {
 		const {code, output} = await run(process.execPath, [script], {cwd: root});
@@ -67,12 +71,15 @@ async function rebuild(root, {all, product}) {
 	await node('compiling', 'node_modules/typescript/bin/tsc');
 	removeOrphans(root);
 	await node('the table of towns', 'build/scripts/town-table.js');
-	if (textOf(join(root, BUNDLED_STAMP)) === product && hasBundles(root)) {
+	if (isBundled(root, {product})) {
 		markBundleCurrent(root);
 	} else {
-		rmSync(join(root, BUNDLED_STAMP), {force: true});
-		await node('bundling', 'scripts/bundle.mjs');
-		writeFileSync(join(root, BUNDLED_STAMP), product);
+		for (const path of [BUNDLED_STAMP, ...BUNDLES])
+			rmSync(join(root, path), {recursive: true, force: true});
+		if (bundles) {
+			await node('bundling', 'scripts/bundle.mjs');
+			writeFileSync(join(root, BUNDLED_STAMP), product);
+		}
 	}
 	writeFileSync(join(root, BUILT_STAMP), all);
 	say(`compiled in ${seconds(startMs)}`);
@@ -88,13 +95,14 @@ function sourcesOf(root) {
 	return {all: hash(sources), product: hash(sources.filter(line => !isTest(line)))};
 }
 
-function isBuilt(root, {all}) {
+function isCompiled(root, {all}) {
 	const hasTowns = existsSync(join(root, 'build/site/towns.txt'));
-	return textOf(join(root, BUILT_STAMP)) === all && hasTowns && hasBundles(root);
+	return textOf(join(root, BUILT_STAMP)) === all && hasTowns;
 }
 
-function hasBundles(root) {
-	return BUNDLES.every(folder => existsSync(join(root, folder)));
+function isBundled(root, {product}) {
+	const hasBundles = BUNDLES.every(folder => existsSync(join(root, folder)));
+	return textOf(join(root, BUNDLED_STAMP)) === product && hasBundles;
 }
 
 /** The command line passes over a bundle that is older than the last compilation, also one of tests alone. */
@@ -150,4 +158,6 @@ function textOf(file) {
 	}
 }
 
-if (resolve(process.argv[1] ?? '') === fileURLToPath(import.meta.url)) await buildOrExit();
+if (resolve(process.argv[1] ?? '') === fileURLToPath(import.meta.url)) {
+	await buildOrExit({bundles: !process.argv.includes('--no-bundles')});
+}

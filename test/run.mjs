@@ -144,8 +144,8 @@ async function inThisHalf(labSteps) {
 }
 
 /** Builds once for all groups: see test/ava/fresh-build.js. */
-async function buildTool(totals) {
-	const command = [process.execPath, 'scripts/build.mjs'];
+async function buildTool(totals, {bundles}) {
+	const command = [process.execPath, 'scripts/build.mjs', ...(bundles ? [] : ['--no-bundles'])];
 	await runAll([{title: 'everything compiles', command, limitMinutes: 20}], totals);
 	process.env.RINGPROOF_BUILT = process.cwd();
 }
@@ -313,7 +313,7 @@ async function main(args) {
 	}
 	if (HALVES.includes(args[1])) process.env.RINGPROOF_HALF = args[1];
 	const totals = {passed: 0, failures: [], unsteady: [], skipped: [], again: []};
-	await buildTool(totals);
+	await buildTool(totals, {bundles: rounds[0][0] !== 'changed'});
 	if (totals.failures.length === 0) await runRounds(rounds, args.slice(2), totals);
 	if (interruption.signal.aborted && rounds[0][0] === 'changed') return EXIT_INTERRUPTED;
 	printTests('passed at the second try only', totals.unsteady);

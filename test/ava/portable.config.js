@@ -5,5 +5,4 @@ export default {
 	...base,
 	files: ['test/long/portable.test.ts'],
 	workerThreads: true,
-	timeout: '10m',
 };

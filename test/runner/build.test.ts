@@ -7,7 +7,7 @@ import test from 'ava';
 import {ownFolder} from '../_support/folder.ts';
 
 const {build, GENERATED} = (await import(pathToFileURL('scripts/build.mjs').href)) as {
-	build: (root: string) => Promise<void>;
+	build: (root: string, options?: {bundles: boolean}) => Promise<void>;
 	GENERATED: Readonly<Record<string, string>>;
 };
 
@@ -60,6 +60,13 @@ test('a build follows edits and deletions, stays failed until it is repaired, an
 	await build(root);
 	t.regex(await read('build/src/votes.js'), /votes = 5/);
 	t.is(await read('bundled.log'), 'xx');
+
+	await write('src/votes.ts', 'export const votes: number = 7;');
+	await build(root, {bundles: false});
+	t.regex(await read('build/src/votes.js'), /votes = 7/);
+	t.false(existsSync(join(root, 'build/src/library')));
+	await build(root);
+	t.is(await read('bundled.log'), 'xxx');
 
 	await rm(join(root, 'node_modules'));
 	await t.notThrowsAsync(build(root));

@@ -3,6 +3,7 @@ import {existsSync, readFileSync} from 'node:fs';
 import {posix} from 'node:path';
 import {run} from '../../lab/setup/shell.mjs';
 import {filesIn} from '../../scripts/source-files.mjs';
+import {needsBundles} from './needs-bundles.mjs';
 
 /** An import of types alone changes nothing at run time. */
 const IMPORT =
@@ -18,18 +19,26 @@ const SLOW = /^test\/(fuzz|hostile|studio)\//;
 /** These try the whole product, so unit tests are nearly always nearer. They get turns of their own. */
 const WHOLE_PRODUCT = /^test\/(cli|docs|reality)\//;
 const UNIT_TESTS_PER_TURN = 2;
+/** A file with these runs the simulator or searches for repairs, which takes seconds each time. */
+const TAKES_SECONDS = /\b(?:advise|chaos|check|explore|prove)\(| \(long\)|_support\/long\.ts/;
+/** A file's own tests come after the changed tests, and before all others that import it. */
+const OWN_TEST_DISTANCE = 0.5;
 
 /** Returns the tests to run in order, and the nearest ones of the long suites. */
 export function relatedTests(changed, usersOf = readUsers()) {
 	const tests = [...distances(usersOf, changed)]
 		.filter(([file]) => file.endsWith('.test.ts') && existsSync(file))
-		.map(([file, distance]) => ({file, distance, likeness: likeness(file, changed)}))
-		.sort((a, b) => a.distance - b.distance || b.likeness - a.likeness);
+		.map(([file, distance]) => ({
+			file,
+			distance: isOwnTest(file, changed) ? Math.min(distance, OWN_TEST_DISTANCE) : distance,
+			isSlow: TAKES_SECONDS.test(readFileSync(file, 'utf8')),
+			isLong: LONG_SUITE.test(file) || needsBundles(file),
+			likeness: likeness(file, changed),
+		}))
+		.sort((a, b) => a.distance - b.distance || a.isSlow - b.isSlow || b.likeness - a.likeness);
 	const isDirect = ({distance}) => distance <= 1;
-	const quick = tests.filter(
-		test => !LONG_SUITE.test(test.file) && (isDirect(test) || !SLOW.test(test.file)),
-	);
-	const long = tests.filter(test => LONG_SUITE.test(test.file) && isDirect(test));
+	const quick = tests.filter(test => !test.isLong && (isDirect(test) || !SLOW.test(test.file)));
+	const long = tests.filter(test => test.isLong && isDirect(test));
 	return {files: inTurns(quick), long: long.map(({file}) => file)};
 }
 
@@ -45,6 +54,12 @@ export function distances(usersOf, changed) {
 	return found;
 }
 
+/** Whether a test is named after a changed file or its folder, or guards the registry that the file is in. */
+function isOwnTest(test, changed) {
+	const subject = test.replace(/^test/, 'src').replace(/(\/registry)?\.test\.ts$/, '');
+	return changed.some(file => file.startsWith(`${subject}.`) || file.startsWith(`${subject}/`));
+}
+
 /** Tests mirror the source, so of two at the same distance the one whose path shares more words with a change is nearer. */
 function likeness(test, changed) {
 	const wordsOf = path => path.split('.')[0].split(/[/-]/).slice(1);
@@ -52,11 +67,11 @@ function likeness(test, changed) {
 	return wordsOf(test).filter(word => words.has(word)).length;
 }
 
-/** Changed tests come first. Then each turn has the next unit tests, and the next test of each folder that tries the whole product. */
+/** Changed tests and a file's own come first. Then each turn has the next unit tests, and the next test of each folder that tries the whole product. */
 function inTurns(nearestFirst) {
 	const taken = new Map();
 	const turnOf = ({file, distance}) => {
-		if (distance === 0) return -1;
+		if (distance < 1) return -1;
 		const folder = WHOLE_PRODUCT.exec(file)?.[1];
 		const place = taken.get(folder) ?? 0;
 		taken.set(folder, place + 1);

@@ -38,6 +38,28 @@ test('a command’s tests are near it, although they only start the program', t 
 	t.true(firstFor('src/cli/compare/compare.command.ts').includes('test/cli/compare.test.ts'));
 });
 
+test('a check’s own tests come first: those of its category and of the registry', t => {
+	const changed = ['src/judge/checks/quorum/even-votes.ts', 'src/judge/checks/index.ts'];
+	t.deepEqual(
+		firstFor(...changed)
+			.slice(0, 2)
+			.sort(),
+		['test/judge/checks/quorum.test.ts', 'test/judge/checks/registry.test.ts'],
+	);
+});
+
+test('of equally near tests the quick one comes first, and one that needs the bundles is not run', t => {
+	const [slow, quick, packed] = [
+		'test/judge/checks/findings.test.ts',
+		'test/judge/checks/registry.test.ts',
+		'test/docs/library.test.ts',
+	] as const;
+	t.deepEqual(relatedTests(['findings'], new Map([['findings', [slow, quick, packed]]])), {
+		files: [quick, slow],
+		long: [packed],
+	});
+});
+
 test('a change of the verdict reaches the command line, the manual and the known cases at once', t => {
 	const folders = firstFor('src/judge/scoring/judge.ts').map(file => file.split('/')[1]);
 	t.deepEqual(
