@@ -4,13 +4,13 @@
  */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {check} from '../../src/app/check/check.ts';
 import {type AddedPing, addPing, type PingOptions} from '../../src/app/ping/ping.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {PINGS_MAX, REPLIES_FOR_P99} from '../../src/model/design/schema/pings.ts';
 import {FILE_LIMITS, PING_LINES_MAX} from '../../src/core/files/limits.ts';
 import {shippedText} from '../_support/networks.ts';
+import {withoutAdvice} from '../_support/without-advice.ts';
 
 const DESIGN = `schemaVersion: 1
 name: pinged
@@ -171,12 +171,12 @@ test('a p99 is written only from enough single replies, and otherwise the comman
 test('whole milliseconds just below 2 ms give neither a yes nor a no', t => {
 	const rangeAfter = (time: string): readonly unknown[] => {
 		const text = `Reply from 10.0.0.2: bytes=32 time${time} TTL=64\n`.repeat(REPLIES_FOR_P99);
-		const {latency} = check(
+		const {latency} = withoutAdvice(
 			addPing(shippedText('openvpn-two-node'), text, {
 				between: ['serveur1', 'serveur2'],
 				over: 'vpn',
 			}).design,
-		).result;
+		);
 		return [latency?.lowMs, latency?.highMs];
 	};
 	t.deepEqual(['<1ms', '=1ms', '=2ms'].map(rangeAfter), [

@@ -25,10 +25,8 @@ export default {
 		'!test/rooms/{long,sweeps}.room.ts',
 		...shared.map(part => `!test/${part}{/**,.test.ts}`),
 	],
-	require: [...base.require, './build/test/ava/lazy-remedies/register.js'],
 	nodeArguments: ['--max-semi-space-size=64'],
 	// Mostly one of them waits for something.
 	concurrency: availableParallelism() + 1,
-	timeout: '10m',
 	sortTestFiles: (first, second) => order(first) - order(second),
 };

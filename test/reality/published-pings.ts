@@ -2,8 +2,8 @@
  * Published round trips, each with a design that states only what its source states about the set-up. The figures belong to
  * their authors; the designs are model-written. An entry without an address is from a public repository whose address was not recorded.
  */
-import {check} from '../../src/app/index.ts';
 import {latencyAnswer} from '../_support/answers.ts';
+import {withoutAdvice} from '../_support/without-advice.ts';
 
 export type PublishedPing = {
 	readonly id: string;
@@ -75,7 +75,7 @@ export function hosted(preset: string, extras: Extras & {uplinks?: [string, stri
 
 /** What Ringproof answers for an entry at rest. */
 export function answerTo({id, meanMs, design: text}: PublishedPing) {
-	const {result} = check(text);
+	const result = withoutAdvice(text);
 	const {lowMs = 0, highMs = null} = result.latency ?? {};
 	const hasTick = latencyAnswer(result).tone === 'pass';
 	const isWithin = meanMs >= lowMs && meanMs <= (highMs ?? Infinity);

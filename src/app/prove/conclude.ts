@@ -22,11 +22,21 @@ export type Found = {
 	readonly command: string;
 };
 
-export function conclude({design, runs, startedAtMs, engine, ...rest}: Found): ReportInput {
+export function conclude(found: Found): ReportInput {
+	const {design, runs} = found;
 	const {text, network} = design;
-	const judgement = withRemedies(design, judge({network, runs}));
+	const result = resultOf(found, withRemedies(design, judge({network, runs})));
+	return {result, network, runs, designText: text, exploration: null};
+}
+
+/** Adds to a judgement what was judged, and how. */
+export function resultOf(
+	{design, runs, startedAtMs, engine, ...rest}: Found,
+	judgement: ReturnType<typeof withRemedies>,
+): Result {
+	const {network} = design;
 	const gateMs = rttGateMs(network);
-	const result: Result = {
+	return {
 		schemaVersion: RESULT_SCHEMA_VERSION,
 		design: identityOf(design),
 		requirements: {
@@ -48,7 +58,6 @@ export function conclude({design, runs, startedAtMs, engine, ...rest}: Found): R
 		...judgement,
 		hardware: hardwareOf(network),
 	};
-	return {result, network, runs, designText: text, exploration: null};
 }
 
 /** The image of each of the user's containers, with the beginning of its id. */

@@ -1,12 +1,12 @@
 /** An OSD that is marked down more than five times in ten minutes exits (Ceph's qa/standalone/osd/osd-markdown.sh). */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {cableId, deviceId} from '../../../src/core/ids.ts';
 import {followWorkload} from '../../../src/engines/interface/workload-state.ts';
 import {CEPH_POOL} from '../../../src/model/network/queries/ceph-pool.ts';
 import {CEPH_DESIGN} from '../../_support/ceph-stalls.ts';
 import {simulate} from './_support/lan.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const MINUTE = 60_000;
 const FIVE_HOSTS = readFileSync(CEPH_DESIGN, 'utf8')
@@ -76,7 +76,7 @@ for (const cable of ['n1-n2', 'n2-n3']) {
 		await sim.pass(5 * MINUTE);
 		const clients = followWorkload().read(sim.history()).stores.get(CEPH_POOL);
 		t.is(clients?.get(deviceId('n1'))?.state, 'blocked');
-		const row = check(STATIC_MESH).result.consequences.find(({id}) => id === `cable:${cable}`);
+		const row = withoutAdvice(STATIC_MESH).consequences.find(({id}) => id === `cable:${cable}`);
 		t.is(row?.status, 'violated');
 	});
 }

@@ -1,9 +1,9 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {CEPH_DESIGN, stallsMs} from '../../_support/ceph-stalls.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const TEXT = readFileSync(CEPH_DESIGN, 'utf8');
 
@@ -39,7 +39,7 @@ test('one of two hosts cannot have the other marked down, unless the design lets
 		[', mon_osd_min_down_reporters: 1', false],
 	] as const) {
 		const text = TEXT.replace('osds: {n1..3: 1}', `osds: {n1..2: 1}, size: 2, min_size: 1${keys}`);
-		const row = check(text).result.consequences.find(({id}) => id === 'server:n2');
+		const row = withoutAdvice(text).consequences.find(({id}) => id === 'server:n2');
 		t.is(row?.consequence === 'down', isLost);
 		t.is(
 			row?.cells.some(cell => cell.text.includes('mon_osd_min_down_reporters')),

@@ -1,10 +1,10 @@
 /** DRBD's `fencing` policy on the textbook pair: Pacemaker, IPMI, two rings, and no quorum of DRBD's own. */
 import test from 'ava';
-import {check} from '../../../src/app/index.ts';
 import {cableId, deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import type {Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {storageUp} from './_support/storage.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 /** The Primary `db1` loses a fencing race. */
 const pair = (
@@ -79,7 +79,7 @@ test('the Primary continues without its replication link, and the outdated copy 
 
 test('the forecast counts on the policy only with a fence device', t => {
 	const statusOf = (text: string) =>
-		check(text).result.checks.find(({id}) => id === 'storage-split-brain-never')?.status;
+		withoutAdvice(text).checks.find(({id}) => id === 'storage-split-brain-never')?.status;
 	t.not(statusOf(pair('resource-and-stonith')), 'fail');
 	t.is(statusOf(pair('resource-only')), 'fail');
 	t.is(statusOf(pair('resource-and-stonith', 'stonith-enabled: false')), 'fail');

@@ -12,6 +12,7 @@ import {latencyDesign} from '../../_support/latency-design.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';
 import {arrayDesign} from '../../_support/realistic/arrays.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 function judged(text: string, id: string) {
 	const {result} = check(text);
@@ -41,7 +42,7 @@ test('a demanded limit that holds only on a guessed buffer is unanswered', t => 
 	tells(t, named('ring-under-load')?.reason, ['2 ms', '1.1 MB']);
 	// The only switch blocks a company's cluster at any buffer size.
 	t.is(dependenceText(result), null);
-	const atHome = check(shared('home, maxRtt: 2ms')).result;
+	const atHome = withoutAdvice(shared('home, maxRtt: 2ms'));
 	t.is(dependenceText(atHome), 'This depends on guessed buffers.');
 });
 
@@ -65,7 +66,7 @@ test('the platform’s limit is a risk to decide, and one that the typical value
 
 test('a guessed buffer is a note, unless a limit is demanded', t => {
 	const findingOf = (text: string) =>
-		check(text).result.findings.find(({id}) => id === 'ring-under-load');
+		withoutAdvice(text).findings.find(({id}) => id === 'ring-under-load');
 	for (const text of [shared('home'), shared('company')]) {
 		t.like(findingOf(text), {state: 'note', scoreCost: 0});
 		tells(t, findingOf(text)?.text, ['250 kB']);
@@ -172,7 +173,7 @@ test('guests on a file server with two controllers depend on its takeover', t =>
 });
 
 test('the answer has a tick only where 2 ms holds on any guess', t => {
-	const answerOf = (text: string) => latencyAnswer(check(text).result);
+	const answerOf = (text: string) => latencyAnswer(withoutAdvice(text));
 	const text = loadedDesign();
 	t.is(answerOf(text).tone, 'accepted');
 	tells(t, answerOf(text).text, ['when idle', 'shares the link']);
@@ -207,7 +208,7 @@ test('forecast and simulator add the same for a tunnel, and twice through a hub'
 		Number(checks.find(({id}) => id === 'latency-effects')?.values['rttMs']);
 	const text = latencyDesign({kind: 'openvpn', oneWayDelayMs: 0.1});
 	const designs = [text, text.replace('kind: openvpn', '$&\n    addedRtt: 0.7ms')];
-	const forecast = designs.map(design => rttMs(check(design).result));
+	const forecast = designs.map(design => rttMs(withoutAdvice(design)));
 	t.deepEqual(
 		forecast,
 		[0.8 + 2 * 0.2, 0.8 + 2 * 0.7].map(ms => Number(ms.toFixed(3))),

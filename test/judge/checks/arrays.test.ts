@@ -1,13 +1,13 @@
 /** What the forecast says of clusters with an array. */
 import test from 'ava';
-import {check} from '../../../src/app/index.ts';
 import {arrayDesign} from '../../_support/realistic/arrays.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
-const checkOf = (text: string, id: string) => check(text).result.checks.find(one => one.id === id);
+const checkOf = (text: string, id: string) => withoutAdvice(text).checks.find(one => one.id === id);
 
 function statusesOf(text: string, ids: readonly string[]) {
-	const {consequences} = check(text).result;
+	const {consequences} = withoutAdvice(text);
 	return ids.map(id => consequences.find(row => row.id === id)?.status);
 }
 

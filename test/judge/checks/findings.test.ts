@@ -6,6 +6,7 @@ import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {CEPH, lanCluster, virtualFirewall} from '../../model/workload/_support/guest-designs.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const flawed = (name: string): string =>
 	readFileSync(`test/fixtures/reality/flawed/${name}.yaml`, 'utf8');
@@ -70,7 +71,7 @@ test('a guest whose whole group is lost is not blamed on quorum', t => {
 		storage: CEPH,
 		services: ['db: {server: pve4, storage: ceph, highlyAvailable: true, group: [pve4, pve5]}'],
 	}).replace('cold-start: run', 'shared: restart');
-	const {consequences} = check(`${text}sharedRisks: {feed: {devices: [pve4, pve5]}}\n`).result;
+	const {consequences} = withoutAdvice(`${text}sharedRisks: {feed: {devices: [pve4, pve5]}}\n`);
 	t.like(
 		consequences.find(({id}) => id === 'shared-risk:feed'),
 		{status: 'violated', cause: 'group-lost'},
@@ -120,7 +121,7 @@ test('checks that fail for one cause give one reason', t => {
 		'a43-ha-on-local-disks',
 		'c35-long-sbd-default-patience',
 	]) {
-		const {reasons, checks} = check(flawed(name)).result;
+		const {reasons, checks} = withoutAdvice(flawed(name));
 		t.true(checks.filter(({status}) => status === 'fail').length > 1, name);
 		// Two have a second cause: corosync links in one broadcast domain, and a cold start with two_node.
 		t.is(reasons.length, /^(a01|c35)/.test(name) ? 2 : 1, name);
@@ -183,7 +184,7 @@ test('members that all join and fall apart again are not said to be too few (lon
 test('a finding about cold starts is named after the missing nodes', t => {
 	const text = readFileSync('topology/openvpn-two-node.yaml', 'utf8');
 	t.is(
-		check(text).result.findings[0]?.title,
+		withoutAdvice(text).findings[0]?.title,
 		'node serveur1 or serveur2, or serveur1 or serveur2 in a cold start',
 	);
 });

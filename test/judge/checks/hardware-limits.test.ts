@@ -8,6 +8,7 @@ import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const design = (body: string): string => `schemaVersion: 1\nname: limits\ntitle: Limits\n${body}`;
 const outcome = (text: string, id: string) => check(text).result.checks.find(one => one.id === id);
@@ -202,7 +203,7 @@ services: {a: {server: n1, storage: ceph}}`);
 test('a mesh of broadcast bonds forms a cluster, and nobody forwards around a cut cable', async t => {
 	const run = await simulated(MESH, 'cable-cut');
 	t.is(run.checks.find(({id}) => id === 'cluster-forms')?.status, 'pass');
-	for (const {consequences} of [check(MESH).result, run]) {
+	for (const {consequences} of [withoutAdvice(MESH), run]) {
 		t.is(consequences.find(({id}) => id === 'cable:c12')?.consequence, 'down');
 	}
 	const switched = MESH.replace('[n1.a, n2.b]', '[n1.a, sw]').replace(
@@ -238,11 +239,11 @@ test('a reboot takes the registry’s time, or the design’s, and a stated boot
 
 test('stated times replace their assumptions', t => {
 	const restartMs = (times: string) =>
-		check(timed(times))
-			.result.consequences.find(({id}) => id === 'server:n1')
+		withoutAdvice(timed(times))
+			.consequences.find(({id}) => id === 'server:n1')
 			?.cells.find(({aspect}) => aspect === 'guests')?.lastsMs;
 	t.deepEqual(['', 'guestBoot: 1min'].map(restartMs), [120_000, 180_000]);
-	const assumed = (times: string) => check(timed(times)).result.assumed?.map(({id}) => id) ?? [];
+	const assumed = (times: string) => withoutAdvice(timed(times)).assumed?.map(({id}) => id) ?? [];
 	t.true(assumed('').includes('reset-time'));
 	t.false(assumed('serverBoot: 5min').includes('reset-time'));
 	t.throws(() => check(timed('serverBoot: 5h')), {message: /at most 1h/});

@@ -1,10 +1,10 @@
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {compareResults} from '../../../src/app/compare/compare.ts';
 import {outcome} from '../../_support/judged.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const judged = (options: Parameters<typeof loadedDesign>[0]) =>
 	outcome('jobs-finish-in-time', networkOf(loadedDesign(options)));
@@ -62,8 +62,8 @@ test('a replication fails when guests change more than its limit lets through', 
 test('compare shows what faster cables buy', t => {
 	const text = loadedDesign({stack: CEPH_ON_ETH0.replace('eth0', 'eth1'), guest: 'storage: ceph'});
 	const {figures} = compareResults(
-		check(text).result,
-		check(text.replace('10Gbit', '25Gbit')).result,
+		withoutAdvice(text),
+		withoutAdvice(text.replace('10Gbit', '25Gbit')),
 	);
 	t.deepEqual(figures.find(({title}) => title.includes('Ceph'))?.ms, [
 		sendingMs(600, 10),

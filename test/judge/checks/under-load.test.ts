@@ -1,5 +1,4 @@
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
 import {latencyAnswer} from '../../_support/answers.ts';
@@ -8,6 +7,7 @@ import {outcome} from '../../_support/judged.ts';
 import {CEPH_ON_ETH0, loadedDesign, TWO_TRUNKS} from '../../_support/loaded-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const HA_ON_CEPH = {
 	stack: CEPH_ON_ETH0,
@@ -68,7 +68,7 @@ test('a home is not judged by a migration that nobody declared, unless it demand
 	t.is(judged(slow('home')).values['undeclaredRttMsMax'], 10.64);
 	t.like(judged(slow('home')).values, {rttMsMax: 10.64, onlyUndeclared: true});
 	t.true(['idleMs', 'bufferBytes', 'cause'].every(key => key in judged(slow('home')).values));
-	const {tone, text} = latencyAnswer(check(slow('home')).result);
+	const {tone, text} = latencyAnswer(withoutAdvice(slow('home')));
 	t.is(tone, 'accepted');
 	tells(t, text, ['when idle', 'shares the link']);
 	t.is(standing(slow('home'), 2), 'not ready');
@@ -101,9 +101,11 @@ test('a loaded spare link is a risk only against a demanded limit', t => {
 		links: '{over: eth0}, {over: eth1, knet_link_priority: 9}',
 	});
 	t.is(standing(text, 2), 'risk');
-	t.is(latencyAnswer(check(text).result).tone, 'pass');
+	t.is(latencyAnswer(withoutAdvice(text)).tone, 'pass');
 	t.false(
-		check(text).result.findings.some(({id, state}) => id === 'ring-under-load' && state !== 'note'),
+		withoutAdvice(text).findings.some(
+			({id, state}) => id === 'ring-under-load' && state !== 'note',
+		),
 	);
 });
 

@@ -17,6 +17,7 @@ import {sceneAt} from '../../../src/studio/play/scene.ts';
 import {headlineOf} from '../../../src/studio/story/headline.ts';
 import {createNarrator} from '../../../src/studio/story/narrator.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 type Parts = Partial<
 	Record<'interfaces' | 'servers' | 'cables' | 'guest' | 'ceph' | 'accept', string>
@@ -214,7 +215,7 @@ test('the loss of a pair of firewalls is judged like the loss of a single one', 
 	const shared =
 		'addresses: {vip: {kind: keepalived, address: 10.0.0.254/24, over: eth0, holders: {gate1: {priority: 150}, gate2: {priority: 100}}}}';
 	const stateOf = (text: string, devices: string) =>
-		check(`${text}\nsharedRisks: {rack: {devices: [${devices}]}}`).result.findings.find(
+		withoutAdvice(`${text}\nsharedRisks: {rack: {devices: [${devices}]}}`).findings.find(
 			({failures}) => failures.includes('shared-risk:rack'),
 		)?.state;
 	t.is(stateOf(design(FIREWALL), 'gate'), 'to-decide');

@@ -1,12 +1,12 @@
 /** What a home accepts together with its switch, and that nobody else does. */
 import test from 'ava';
-import {check} from '../../../src/app/index.ts';
 import {consequencesOf} from '../../../src/judge/impact/table.ts';
 import {type Home, homeDesign, PLAIN_HOME} from '../../_support/home-design.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 function statesOf(changes: Partial<Home>, ids: readonly string[]) {
-	const {findings} = check(homeDesign({...PLAIN_HOME, ...changes})).result;
+	const {findings} = withoutAdvice(homeDesign({...PLAIN_HOME, ...changes}));
 	return ids.map(id => findings.find(({failures}) => failures.includes(id))?.state);
 }
 

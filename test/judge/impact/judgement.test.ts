@@ -1,6 +1,6 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {check, explore, prove} from '../../../src/app/index.ts';
+import {explore, prove} from '../../../src/app/index.ts';
 import {explorationExit} from '../../../src/cli/explore/exploration-exit.ts';
 import {consequencesOf} from '../../../src/judge/impact/table.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
@@ -8,6 +8,7 @@ import {checkBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const fixture = (name: string): string => readFileSync(`test/fixtures/impact/${name}.yaml`, 'utf8');
 const statusOf = ({checks}: Result, id: string) => checks.find(one => one.id === id)?.status;
@@ -44,7 +45,7 @@ test('pairs are named as beyond the requirements, until two failures have to be 
 		{status: 'violated', demand: 'restart'},
 	);
 	t.is(explorationExit(exploration), 0);
-	const {result} = check(`${text}requirements: {lines: ['failures-survived: count >= 2']}\n`);
+	const result = withoutAdvice(`${text}requirements: {lines: ['failures-survived: count >= 2']}\n`);
 	t.is(result.verdict, 'not-ready');
 	t.true(result.consequences.some(({id}) => id === pair));
 });
@@ -103,7 +104,7 @@ test('the wait after a repair covers LACP and tunnels', async t => {
 });
 
 test('a baseline sees new fatal failures under a check that failed before', t => {
-	const [before, after] = [check(fixture('before')).result, check(fixture('after')).result];
+	const [before, after] = [withoutAdvice(fixture('before')), withoutAdvice(fixture('after'))];
 	const reasons = checkBlockers(before, after).map(({reason}) => reason);
 	t.regex(reasons.join(), /switch3 \(new.*cable “trunk” \(new/);
 	t.deepEqual(checkBlockers(after, after), []);
@@ -114,7 +115,7 @@ test('a baseline sees more data lost in a failure that is survived', t => {
 	const text = realisticDesign(1, {...PLAIN, storage: 'replicated'});
 	const slower = text.replace('replication:\n', 'replication:\n      every: 2h\n');
 	t.regex(
-		checkBlockers(check(text).result, check(slower).result)[0]?.reason ?? '',
+		checkBlockers(withoutAdvice(text), withoutAdvice(slower))[0]?.reason ?? '',
 		/2 h of data lost/,
 	);
 });
@@ -123,7 +124,7 @@ test('a guessed purpose comes with those that the design is ready for', async t 
 	const {result} = await prove(realisticDesign(1, {...PLAIN, fabric: 'one-switch'}));
 	t.like(result, {verdict: 'not-ready'});
 	t.deepEqual(result.readyFor, ['home', 'home-ha']);
-	t.is(check(COMPANY).result.readyFor, undefined);
+	t.is(withoutAdvice(COMPANY).readyFor, undefined);
 });
 
 test('a lone server is inconclusive, and only a sound cluster has no flaw', async t => {
@@ -132,21 +133,21 @@ test('a lone server is inconclusive, and only a sound cluster has no flaw', asyn
 	const {result} = await prove(lone);
 	t.like(result, {verdict: 'inconclusive', score: 0});
 	t.regex(
-		check(readFileSync('topology/gallery/company-san.yaml', 'utf8')).result.reasons[0] ?? '',
+		withoutAdvice(readFileSync('topology/gallery/company-san.yaml', 'utf8')).reasons[0] ?? '',
 		/^No fatal flaw/,
 	);
-	t.regex(check(lone).result.reasons[0] ?? '', /^Nothing to judge/);
+	t.regex(withoutAdvice(lone).reasons[0] ?? '', /^Nothing to judge/);
 	t.regex(
-		check(readFileSync('topology/reference-three-node.yaml', 'utf8')).result.reasons[0] ?? '',
+		withoutAdvice(readFileSync('topology/reference-three-node.yaml', 'utf8')).reasons[0] ?? '',
 		/^No flaw found/,
 	);
 });
 
 test('at home a cable does not block where a switch that stops everything is accepted', t => {
 	const stateOf = (requirements: string) =>
-		check(fixture('static-mesh').replace('purpose: company-ha', requirements)).result.findings.find(
-			({failures}) => failures.includes('cable:mesh12'),
-		)?.state;
+		withoutAdvice(
+			fixture('static-mesh').replace('purpose: company-ha', requirements),
+		).findings.find(({failures}) => failures.includes('cable:mesh12'))?.state;
 	t.is(stateOf('purpose: company-ha'), 'blocks');
 	t.is(stateOf('purpose: home-ha'), 'to-decide');
 	t.is(stateOf('purpose: home-ha, survive: {component: restart}'), 'blocks');
@@ -154,7 +155,7 @@ test('at home a cable does not block where a switch that stops everything is acc
 
 test('a baseline sees replicas that are gone, and does not mind new ones', t => {
 	const pair = (files: string, mail: string) =>
-		check(`schemaVersion: 1
+		withoutAdvice(`schemaVersion: 1
 name: pair
 title: A pair
 servers:
@@ -171,7 +172,7 @@ services:
   files: {server: pve1${files}}
   mail: {server: pve1${mail}}
 requirements: {purpose: home}
-`).result;
+`);
 	const copied = ', replication: {to: [pve2], every: 15min}';
 	const [both, one, none] = [pair(copied, copied), pair(copied, ''), pair('', '')];
 	const reasons = (before: typeof both, after: typeof both) =>
@@ -186,7 +187,7 @@ requirements: {purpose: home}
 test('a baseline sees a figure grow under a check that failed before', t => {
 	const text = readFileSync('topology/openvpn-two-node-distant.yaml', 'utf8');
 	const delayed = (ms: number) =>
-		check(text.replaceAll(/(oneWayDelay: )[\d.]+ms/g, `$1${ms}ms`)).result;
+		withoutAdvice(text.replaceAll(/(oneWayDelay: )[\d.]+ms/g, `$1${ms}ms`));
 	const grown = (before: number, after: number) =>
 		checkBlockers(delayed(before), delayed(after)).map(({id}) => id);
 	t.true(grown(10, 50).includes('ring-latency'));

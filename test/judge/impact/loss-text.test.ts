@@ -1,9 +1,9 @@
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {companyDesign} from '../../_support/company-design.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const guestTexts = ({consequences}: Result): readonly string[] =>
 	consequences
@@ -13,7 +13,7 @@ const guestTexts = ({consequences}: Result): readonly string[] =>
 
 test('a forecast gives the shortest time for a restart, and only a run gives the longest', async t => {
 	const design = companyDesign(3, 9);
-	const forecast = guestTexts(check(design).result);
+	const forecast = guestTexts(withoutAdvice(design));
 	const run = guestTexts((await prove(design, {scenarios: [findScenario('node-crash')]})).result);
 	t.deepEqual(
 		[forecast, run].map(texts => texts.map(text => /or more|up to/.exec(text)?.[0])),

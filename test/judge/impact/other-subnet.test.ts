@@ -1,10 +1,10 @@
 /** A guest keeps its address when HA restarts it, so it is back only where its subnet is. */
 import test from 'ava';
-import {check} from '../../../src/app/index.ts';
 import {consequencesOf} from '../../../src/judge/impact/table.ts';
 import {chaos} from '../../_support/chaos.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 type Changes = Partial<Record<'ports' | 'guest' | 'cables' | 'more' | 'purpose', string>>;
 
@@ -43,7 +43,7 @@ const usersAfterCrash = (text: string) =>
 		?.cells.find(({aspect}) => aspect === 'users');
 
 const findingOf = (text: string) =>
-	check(text).result.findings.find(({failures}) => failures.includes('server:pve1'));
+	withoutAdvice(text).findings.find(({failures}) => failures.includes('server:pve1'));
 
 const STATED = ', users: vote, gateway: router';
 

@@ -1,6 +1,7 @@
 /** What the table says of a node that hangs before it is reset, and of a node without power. */
 import test from 'ava';
-import {check, prove} from '../../../src/app/index.ts';
+import {prove} from '../../../src/app/index.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const cluster = (stack: string, storage: string): string => `
 schemaVersion: 1
@@ -34,7 +35,7 @@ test('a hang and the restart after it are one outage (long)', async t => {
 
 test('a BMC as the only fence device leaves the loss of power open', t => {
 	const isOpen = (fencing: string): boolean =>
-		check(cluster(`preset: rhel-ha\n  fencing: ${fencing}`, 'nfs:guests')).result.findings.some(
+		withoutAdvice(cluster(`preset: rhel-ha\n  fencing: ${fencing}`, 'nfs:guests')).findings.some(
 			({id}) => id === 'gap:bmc-power',
 		);
 	t.true(isOpen('{agent: fence_ipmilan, at: lan}'));

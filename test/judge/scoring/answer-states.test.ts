@@ -1,6 +1,5 @@
 /** Which figures give which answer. Most have no finding behind them, so that the figures alone have to prevent a yes. */
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import type {Judged, RoundTrips} from '../../../src/judge/scoring/answers/answers.types.ts';
 import {guestsAnswer} from '../../../src/judge/scoring/answers/guests.ts';
 import {latencyAnswer} from '../../../src/judge/scoring/answers/latency.ts';
@@ -11,10 +10,11 @@ import {isWithoutHa, stopCell} from '../../../src/judge/scoring/answers/stopped-
 import type {Finding} from '../../../src/judge/scoring/findings/read.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';
 import {TARGET_RTT_MS} from '../../../src/model/network/two-ms.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const DESIGN = loadedDesign({stack: CEPH_ON_ETH0, guest: 'storage: ceph', purpose: 'company'});
 
-const withoutFindings = () => ({...check(DESIGN).result, findings: []});
+const withoutFindings = () => ({...withoutAdvice(DESIGN), findings: []});
 
 /** A range in multiples of the target. */
 const range = (low: number, typical: number, high: number): Range => ({
@@ -62,7 +62,11 @@ test('a yes also has to hold after a failure, and a slow spare link does not tak
 });
 
 test('guessed buffers widen the loaded range to both sides of its typical value', t => {
-	const {lowMs = NaN, typicalMs = NaN, highMs} = check(DESIGN).result.answers.latency?.loaded ?? {};
+	const {
+		lowMs = NaN,
+		typicalMs = NaN,
+		highMs,
+	} = withoutAdvice(DESIGN).answers.latency?.loaded ?? {};
 	t.true(lowMs < typicalMs && typicalMs < (highMs ?? NaN));
 });
 

@@ -9,6 +9,7 @@ import {shippedText} from '../../_support/networks.ts';
 import {contradictionsIn} from './_support/one-answer.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 test('the answer promises the longest restart, and not the shortest', async t => {
 	const {result} = await prove(shippedText('tap-overlay'));
@@ -55,7 +56,7 @@ test('a round trip that the lab saw widens the range, even if its host may have 
 });
 
 test('a cluster that cannot start gets a no, and not a doubt with a cross', t => {
-	const {result} = check(
+	const result = withoutAdvice(
 		readFileSync('test/fixtures/reality/flawed/c07-two-node-and-qdevice.yaml', 'utf8'),
 	);
 	t.like(result.answers.quorum, {state: 'no', mark: 'fail'});

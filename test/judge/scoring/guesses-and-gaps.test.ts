@@ -10,6 +10,7 @@ import {foundNoFlaw} from '../../../src/judge/scoring/findings/read.ts';
 import {scoreOf} from '../../../src/judge/scoring/score.ts';
 import {tells} from '../../_support/tells.ts';
 import {contradictionsIn} from './_support/one-answer.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 /** Three nodes on one switch, with further entries in each section. */
 const design = ({
@@ -75,7 +76,7 @@ for (const [purpose, lan, blocks] of [
 ] as const) {
 	test(`Ceph on corosync’s only link ${blocks ? 'blocks' : 'is a risk'} for ${purpose} with ${lan}`, t => {
 		const stack = 'ceph: {monitors: [n1..3], over: eth0, osds: {n1..3: 1}}';
-		const {result} = check(
+		const result = withoutAdvice(
 			design({stack, lan, guest: 'storage: ceph', requirements: `purpose: ${purpose}`}),
 		);
 		const blocking = result.findings.filter(({state}) => state === 'blocks');
@@ -89,14 +90,14 @@ for (const [purpose, lan, blocks] of [
 }
 
 test('nothing blocks in the forecast of a sound design, and its verdict stays open', t => {
-	const {result} = check(design(array(2, '20s')));
+	const result = withoutAdvice(design(array(2, '20s')));
 	t.deepEqual(
 		result.findings.filter(({state}) => state === 'blocks'),
 		[],
 	);
 	t.is(result.verdict, 'inconclusive');
 	t.true(foundNoFlaw(result));
-	t.false(foundNoFlaw(check(design(ONE_NAS)).result));
+	t.false(foundNoFlaw(withoutAdvice(design(ONE_NAS))));
 });
 
 test('an open question costs at least one point', t => {

@@ -4,6 +4,7 @@ import {check} from '../../../src/app/check/check.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {tells} from '../../_support/tells.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 type Parts = {links?: string; third?: string; all?: string; totem?: string; rest?: string};
 
@@ -118,7 +119,7 @@ for (const [kind, lower, cables] of [
 	],
 ] as const) {
 	test(`a home is told that two links on one ${kind} are not independent`, t => {
-		const {result} = check(`
+		const result = withoutAdvice(`
 schemaVersion: 1
 name: vlans
 servers:

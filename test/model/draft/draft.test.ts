@@ -10,6 +10,7 @@ import {
 	QUESTIONS,
 } from '../../../src/model/draft/answers.types.ts';
 import {draftDesign} from '../../../src/model/draft/draft.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 /** Every way to answer, for a few sizes; the purpose is only taken down. */
 function* everyAnswer(): Generator<Answers> {
@@ -78,7 +79,7 @@ test('one controller is named as the obstacle only where it blocks', t => {
 			network: 'redundant',
 			...answers,
 		});
-		t.deepEqual([check(text).result.verdict === 'not-ready', obstacle !== null], [blocks, blocks]);
+		t.deepEqual([withoutAdvice(text).verdict === 'not-ready', obstacle !== null], [blocks, blocks]);
 	}
 });
 
@@ -201,7 +202,7 @@ test('the speed and the nodes’ size are taken as given, and a guessed speed is
 test('a draft names its users, and keeps each of its guesses for the report', t => {
 	for (const answers of [{}, {where: 'rented'}, {network: 'redundant', storage: 'san'}] as const) {
 		const {text, questions} = init(answers);
-		const {result} = check(text);
+		const result = withoutAdvice(text);
 		t.is(result.users?.basis, 'stated');
 		t.deepEqual(result.design.assumptions.toSorted(), questions.map(one => one.text).toSorted());
 	}

@@ -16,6 +16,7 @@ import {linesOnNic} from '../../../src/model/network/queries/lines-on-nic.ts';
 import {portOf} from '../../../src/model/network/queries/lookup.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const DELIVERED = {
 	ovh: {isLostWithPublic: false, tag: null, mtuBytes: 1500, publicPrefix: 24},
@@ -52,7 +53,7 @@ for (const hoster of HOSTERS) {
 		t.deepEqual(layoutsOf(init({where: 'rented', hoster}).text), thrice(DELIVERED[hoster]));
 		for (const storage of ['gluster', 'san'] as const) {
 			const pair = {nodes: 2, network: 'redundant', storage, backupEvery: '1d'} as const;
-			const {result} = check(init({where: 'rented', hoster, ...pair}).text);
+			const result = withoutAdvice(init({where: 'rented', hoster, ...pair}).text);
 			t.not(result.verdict, 'not-ready', storage);
 		}
 	});
@@ -90,7 +91,7 @@ test('with HA, a guest’s address moves: in a public subnet where the hoster se
 
 test('a rented pair gets by with a QDevice on the public network', t => {
 	for (const hoster of ['ovh', 'hetzner'] as const) {
-		t.not(check(init({...WITH_HA, hoster, nodes: 2}).text).result.verdict, 'not-ready', hoster);
+		t.not(withoutAdvice(init({...WITH_HA, hoster, nodes: 2}).text).verdict, 'not-ready', hoster);
 	}
 });
 

@@ -1,6 +1,6 @@
 /** Where a round trip's parts come from: media, distances and pings. */
 import test from 'ava';
-import {check, openDesign} from '../../../src/app/index.ts';
+import {openDesign} from '../../../src/app/index.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import {MEDIUM_DELAYS, TUNNEL_DELAYS, WIRED} from '../../../src/model/network/delays/table.ts';
 import {pathFigures} from '../../../src/model/network/queries/figures.ts';
@@ -8,6 +8,7 @@ import {pathTo} from '../../../src/model/network/queries/path.ts';
 import {latencyAnswer} from '../../_support/answers.ts';
 import {applyEdit} from '../../../src/studio/edit/apply-edit.ts';
 import {networkOf, problemsOf} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const PLACES = {fsn: '50.48, 12.34', nbg: '49.45, 11.08', hel: '60.34, 25.03'};
 
@@ -45,7 +46,7 @@ ${rest}`;
 }
 
 function answer(text: string) {
-	const {result} = check(text);
+	const result = withoutAdvice(text);
 	const {lowMs = 0, highMs = null, parts = [], isMeasuredOnHardware} = result.latency ?? {};
 	const {status, gate} = result.checks.find(({id}) => id === 'ring-latency') ?? {};
 	const {tone} = latencyAnswer(result);
@@ -205,7 +206,7 @@ test('a ping that cannot be true is refused', t => {
 
 test('a round trip that probably misses the limit has its own finding, also where something else blocks', t => {
 	const twoNodes = rented(['fsn', 'nbg'], {rest: 'requirements: {purpose: company, maxRtt: 3ms}'});
-	const {verdict, findings} = check(twoNodes).result;
+	const {verdict, findings} = withoutAdvice(twoNodes);
 	t.is(verdict, 'not-ready');
 	t.like(
 		findings.find(({id}) => id === 'ring-latency'),

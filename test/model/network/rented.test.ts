@@ -17,6 +17,7 @@ import {
 } from '../../_support/rented-design.ts';
 import {tells} from '../../_support/tells.ts';
 import {formed} from '../../engines/simulator/_support/lan.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const IN_A_SUBNET = 'address: 198.51.10$n.2/24, gateway: 198.51.10$n.1';
 
@@ -146,7 +147,7 @@ test('a route through a provider’s router carries corosync, and a cut private 
 	await cut('private3');
 	await sim.pass(30_000);
 	t.deepEqual(['r1', 'r2', 'r3'].map(isQuorate), [true, true, false]);
-	t.not(check(CLOUD_DESIGN).result.verdict, 'not-ready');
+	t.not(withoutAdvice(CLOUD_DESIGN).verdict, 'not-ready');
 });
 
 test('that route is exported with `onlink`, and servers that have it match the design', t => {

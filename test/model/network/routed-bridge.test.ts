@@ -4,6 +4,7 @@ import {check} from '../../../src/app/check/check.ts';
 import {exportNetwork} from '../../../src/app/export/export.ts';
 import {userRoutes} from '../../../src/model/network/queries/user-routes.ts';
 import {networkOf, problemsOf} from '../../_support/networks.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const HA = ', highlyAvailable: true, replication: {to: [r1..3]}';
 
@@ -36,7 +37,7 @@ const usersAfter = (design: string, failure: string) =>
 test('users reach the guests, and lose those of a node with its uplink', t => {
 	const sameAddress = behindNat({bridge: ', address: 10.10.0.1/24'});
 	for (const design of [behindNat(), sameAddress, behindNat().replace(', users: hoster', '')]) {
-		t.not(check(design).result.verdict, 'not-ready');
+		t.not(withoutAdvice(design).verdict, 'not-ready');
 		t.like(usersAfter(design, 'uplink:public1'), {consequence: 'down', count: 2});
 		t.like(usersAfter(design, 'uplink:private1'), {consequence: 'unnoticed'});
 	}
@@ -49,7 +50,7 @@ test('a bridge whose port was forgotten is not routed', t => {
 	);
 	for (const design of [behindNat({bridge: ''}), onlyOneForgot]) {
 		t.like(
-			check(design).result.checks.find(({id}) => id === 'users-reach-services'),
+			withoutAdvice(design).checks.find(({id}) => id === 'users-reach-services'),
 			{status: 'fail'},
 		);
 	}

@@ -10,6 +10,7 @@ import {shareCables} from '../../../src/model/workload/traffic/share.ts';
 import {networkOf, problemsOf} from '../../_support/networks.ts';
 import {tells} from '../../_support/tells.ts';
 import {tunnelledDesign} from '../../_support/tunnelled-design.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 function rebuildMegabits(text: string): readonly number[] {
 	const network = networkOf(text);
@@ -71,7 +72,7 @@ test('beside a stream in each direction on 1 Gbit/s, the forecast is near the sl
 
 test('a stated rate leaves the size of the queue open', t => {
 	const text = tunnelledDesign({kind: 'zerotier', overlay: ', rate: 1.5Gbit'});
-	const {matters} = check(text).result.assumed?.find(({id}) => id === 'tunnel-rate') ?? {};
+	const {matters} = withoutAdvice(text).assumed?.find(({id}) => id === 'tunnel-rate') ?? {};
 	t.like(matters, {check: 'ring-under-load', changesAt: 1.5e9});
 });
 
@@ -96,7 +97,7 @@ test('an answer that needs the guessed throughput says from which rate it holds'
 	const stating = (overlay: string) =>
 		tunnelledDesign({kind: 'tailscale', ringOver: 'vmbr0', overlay});
 	const assumed = (text: string) =>
-		check(text).result.assumed?.find(({id}) => id === 'tunnel-rate');
+		withoutAdvice(text).assumed?.find(({id}) => id === 'tunnel-rate');
 	t.like(assumed(stating(''))?.matters, {check: 'storage-rate', changesAt: 1e9});
 	tells(t, assumed(stating(''))?.matters?.text, ['vpn', '1 Gbit/s']);
 	t.is(assumed(stating(', rate: 1Gbit')), undefined);

@@ -1,9 +1,9 @@
 /** The folders of test/fixtures/imports, and what an import and a check make of them. */
 import {readdirSync, readFileSync} from 'node:fs';
 import {join, relative} from 'node:path';
-import {check} from '../../../src/app/check/check.ts';
 import type {InputFile} from '../../../src/operations/import/import.ts';
 import {imported} from './reports.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 export const CASES = 'test/fixtures/imports';
 
@@ -28,7 +28,7 @@ export const changed = (
 
 export function judged(files: readonly InputFile[]) {
 	const made = imported(files);
-	const {result} = check(made.text ?? '');
+	const result = withoutAdvice(made.text ?? '');
 	return {
 		...made,
 		...made.spec,

@@ -1,10 +1,10 @@
 /** What the export does so that a host's paths to a SAN come back, and leave by their own NIC. */
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {outcome} from '../../_support/judged.ts';
 import {designText} from '../../kernel/_support/storage/cases.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {exported} from '../_support/runbook.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const oneSubnet = (kind: 'iscsi' | 'nvme'): string =>
 	designText({kind, layout: 'one subnet', settings: '', faults: []});
@@ -26,7 +26,7 @@ test('a result names its dependence on the runbook, and Linux’s defaults are a
 	const nvme = (settings: string): string =>
 		designText({kind: 'nvme', layout: 'two subnets', settings, faults: []});
 	const stateOf = (text: string) =>
-		check(text).result.findings.find(({id}) => id.startsWith('disk-paths-return'))?.state;
+		withoutAdvice(text).findings.find(({id}) => id.startsWith('disk-paths-return'))?.state;
 	t.is(stateOf(nvme('')), 'note');
 	t.is(stateOf(nvme('keepsTrying: false')), 'to-decide');
 	t.is(stateOf(nvme('keepsTrying: true')), undefined);

@@ -1,10 +1,10 @@
 /** The same kinds of fault as in cases.test.ts, in other forms. */
 import test from 'ava';
-import {check} from '../../../src/app/check/check.ts';
 import {importFiles, type InputFile} from '../../../src/operations/import/import.ts';
 import {caseFiles, changed, judged} from '../_support/cases.ts';
 import {corosyncConf} from '../_support/pvereport.ts';
 import {imported} from '../_support/reports.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const NAMES = ['ash', 'birch', 'cedar'];
 
@@ -307,7 +307,7 @@ test('a guessed switch is asked about, and is blamed once it is confirmed', t =>
 	t.is(result.verdict, 'inconclusive');
 	t.regex(result.reasons[0] ?? '', /^Do all NICs lead to one switch\?/);
 	t.is(
-		check((text ?? '').replaceAll('kind: guessed', '$&\n    confirmed: true')).result.verdict,
+		withoutAdvice((text ?? '').replaceAll('kind: guessed', '$&\n    confirmed: true')).verdict,
 		'not-ready',
 	);
 });

@@ -1,5 +1,4 @@
 /** Properties against a false green: no harm without a row, no gain from less redundancy, no downtime left out. */
-import {check} from '../../../../src/app/index.ts';
 import {sum} from '../../../../src/core/lists.ts';
 import {MINUTES_A_YEAR} from '../../../../src/judge/impact/yearly-downtime.ts';
 import {guestDowntimeOf} from '../../../../src/judge/explore/availability/guest-downtime.ts';
@@ -22,6 +21,7 @@ import {
 	infrastructureDesign,
 	withOnePartLess,
 } from '../../../_support/realistic/infrastructure.ts';
+import {withoutAdvice} from '../../../_support/without-advice.ts';
 
 /** Where a design is really better off without the part. */
 const TRUE_GAINS: Readonly<
@@ -49,11 +49,11 @@ export async function gapsIn(shape: Infrastructure, seed: number): Promise<reado
 			part,
 			text: infrastructureDesign(less),
 		}));
-	const forecast = check(text).result;
+	const forecast = withoutAdvice(text);
 	const proven = seed % 3 === 0 ? lesser[(seed / 3) % lesser.length] : undefined;
 	return [
 		...(await harmWithoutRow(network, proof.consequences)),
-		...lesser.flatMap(less => gains(`${less.part}, forecast`, forecast, check(less.text).result)),
+		...lesser.flatMap(less => gains(`${less.part}, forecast`, forecast, withoutAdvice(less.text))),
 		...(proven === undefined
 			? []
 			: gains(proven.part, proof, await proveNetwork(networkOf(proven.text), 1))),
