@@ -9,10 +9,9 @@ import {WIRED} from '../../model/network/delays/table.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
 import {judgedRingDetours} from '../checks/latency/_fallback.ts';
 import {isOwnersLimit, isRttGate} from '../../model/network/rtt-gate.ts';
-import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {roundTripInUse} from '../../model/workload/traffic/round-trips.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
-import {STORAGE_RTT_MS_MAX} from '../checks/_storage-limit.ts';
+import {awaitedBudgets, storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
 import {designedRttMsMax} from '../checks/latency/_latency.ts';
 import {misses} from '../checks/latency/_loaded.ts';
 import {
@@ -25,6 +24,7 @@ import {
 	ringBudgets,
 	settlingText,
 } from '../checks/latency/_ranges.ts';
+import {distinctStorageDetours} from '../../model/workload/storage-paths.ts';
 import {distanceAdvice} from '../checks/latency/_distance-advice.ts';
 import type {Tipping} from './assumed.schema.ts';
 
@@ -91,7 +91,7 @@ const openClaim = onceEach((network: Network): OpenClaim | null => {
 	const claims = [
 		...limits.flatMap(limit => atRest(network, limit) ?? []),
 		...limits.flatMap(limit => underLoad(network, limit) ?? afterFailure(network, limit) ?? []),
-		...ofStorage(network),
+		...storageLimits(network).flatMap(limit => ofStorage(network, limit) ?? []),
 	];
 	return claims.find(({isDemanded}) => isDemanded) ?? claims[0] ?? null;
 });
@@ -157,25 +157,21 @@ function afterFailure(network: Network, limit: Requirement): OpenClaim | null {
 			};
 }
 
-function ofStorage(network: Network): readonly OpenClaim[] {
-	const [own] = requirementsFor(network, 'storage-rtt');
-	const awaited = storagePaths(network).filter(({isAsynchronous}) => isAsynchronous !== true);
-	const budget = straddling(
-		awaited.map(way => ({...way, ...budgetOf(network, way.path)})),
-		ms => (own === undefined ? ms <= STORAGE_RTT_MS_MAX : isMet(own, ms)),
+function ofStorage(network: Network, limit: Requirement): OpenClaim | null {
+	const meets = (ms: number): boolean => isMet(limit, ms);
+	const idle = straddling(storageBudgets(network), meets);
+	const detours = isRttGate(limit) ? distinctStorageDetours(network) : [];
+	const budget = idle ?? straddling(awaitedBudgets(network, detours), meets);
+	return (
+		budget && {
+			check: idle === null ? 'figures-after-failure' : 'storage-latency',
+			isDemanded: isOwnersLimit(limit),
+			subject: `${idle === null ? 'after a failure, ' : ''}the storage’s round trips`,
+			budget,
+			limitMs: limit.value,
+			typicalMs: budget.typicalMs,
+		}
 	);
-	return budget === null
-		? []
-		: [
-				{
-					check: 'storage-latency',
-					isDemanded: own !== undefined,
-					subject: 'the storage’s round trips',
-					budget,
-					limitMs: own?.value ?? STORAGE_RTT_MS_MAX,
-					typicalMs: budget.typicalMs,
-				},
-			];
 }
 
 /**

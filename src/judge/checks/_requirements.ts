@@ -10,6 +10,13 @@ export function requirementsFor(
 	return network.requirements.lines.filter(line => line.metric === metric);
 }
 
+/** Of several limits on a metric with one statistic, the lowest decides. */
+export const lowestLimit = (
+	network: Network,
+	metric: Requirement['metric'],
+): Requirement | undefined =>
+	requirementsFor(network, metric).toSorted((a, b) => a.value - b.value)[0];
+
 export function isMet({relation, value}: Requirement, figure: number): boolean {
 	switch (relation) {
 		case '<':

@@ -1,7 +1,7 @@
 /** The pairs of failures that a design has to survive and does not. */
 import {pushAll} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
-import type {Network} from '../../model/network/network.types.ts';
+import type {Network, Requirement} from '../../model/network/network.types.ts';
 import {type Forecast, forecastLosses, forecastOf} from './cost.ts';
 import {demandOn, beyondDemand} from './demands.ts';
 import {combine} from './catalogue/combine.ts';
@@ -10,10 +10,17 @@ import {isSmallPart} from './catalogue/failures.ts';
 /** This many pairs are enough to show that the requirement is missed. `explore` lists the rest. */
 const PAIRS_LISTED_MAX = 20;
 
+/** The table has single failures and pairs. */
+export const FAILURES_JUDGED_MAX = 2;
+
+/** How many failures at once a line for `failures-survived` asks for. */
+export const failuresDemanded = ({relation, value}: Requirement): number =>
+	relation === '>' ? value + 1 : value;
+
 /** Where `failures-survived` asks for two: pairs that cost too much, of failures that are survived alone. */
 export const violatingPairs = onceEach((network: Network): readonly Forecast[] => {
 	const {lines, survival} = network.requirements;
-	if (!lines.some(({metric, value}) => metric === 'failures-survived' && value >= 2)) {
+	if (!lines.some(line => line.metric === 'failures-survived' && failuresDemanded(line) >= 2)) {
 		return [];
 	}
 	const violates = ({failure, losses}: Forecast): boolean =>

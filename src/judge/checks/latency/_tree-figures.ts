@@ -12,8 +12,8 @@ import {lanesOf} from '../../../model/workload/traffic/channels.ts';
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import {LOSS_RATIO_MAX} from '../_loss.ts';
-import {requirementsFor} from '../_requirements.ts';
-import {STORAGE_RTT_MS_MAX} from '../_storage-limit.ts';
+import {isMet, requirementsFor} from '../_requirements.ts';
+import {storageLimits} from '../_storage-limit.ts';
 import {percent} from '../_words.ts';
 import {highOf, linkBudgets} from './_ranges.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
@@ -98,7 +98,8 @@ function bulkFigures(network: Network): readonly TreeFigure[] {
 		{
 			subject: 'storage',
 			text: `round trips of ${formatRoundTrips(storageMs)}`,
-			rank: Number(storageMs > STORAGE_RTT_MS_MAX),
+			rank: storageLimits(network).filter(limit => !isMet(limit, storageMs)).length,
+			...(network.cluster === null && {rttMs: storageMs}),
 		},
 		{
 			subject: 'bulk traffic',

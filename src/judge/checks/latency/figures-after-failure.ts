@@ -9,7 +9,7 @@ import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {isMet, limitText, requirementsFor} from '../_requirements.ts';
 import {percent, roundedMs} from '../_words.ts';
-import {STORAGE_RTT_MS_MAX} from '../_storage-limit.ts';
+import {storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {latencyMeaning} from './_latency.ts';
 import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {judgedRingDetours} from './_fallback.ts';
@@ -120,13 +120,14 @@ function backupsAmong(network: Network, detours: readonly Detour[]): readonly Ba
 	});
 }
 
+const misses = ({rttMs, rttMsMax}: Backup, limit: Requirement): boolean =>
+	!isMet(limit, isRttGate(limit) ? rttMsMax : rttMs);
+
 function ringProblems(network: Network, backups: readonly Backup[]): readonly Problem[] {
 	const limits = requirementsFor(network, 'rtt');
 	const breaksAtMs = latencyMeaning(network, 0)?.breaksAtRttMs ?? Infinity;
 	const slowest = worstBy(backups, ({rttMs}) => rttMs);
-	const missed = limits.find(
-		limit => slowest !== null && !isMet(limit, isRttGate(limit) ? slowest.rttMsMax : slowest.rttMs),
-	);
+	const missed = limits.find(limit => slowest !== null && misses(slowest, limit));
 	return [
 		...(slowest === null || (missed === undefined && slowest.rttMs < breaksAtMs)
 			? []
@@ -147,16 +148,21 @@ function ringProblems(network: Network, backups: readonly Backup[]): readonly Pr
 }
 
 function storageProblems(network: Network, backups: readonly Backup[]): readonly Problem[] {
-	const [own] = requirementsFor(network, 'storage-rtt');
 	const awaited = backups.filter(({isAsynchronous}) => isAsynchronous !== true);
 	const slowest = worstBy(awaited, ({rttMs}) => rttMs);
 	if (slowest === null) {
 		return [];
 	}
-	const isNear =
-		own === undefined ? slowest.rttMs <= STORAGE_RTT_MS_MAX : isMet(own, slowest.rttMs);
-	const limit = own === undefined ? TEXT.storage : TEXT.required(own);
-	return isNear ? [] : [{backup: slowest, reason: TEXT.slow(slowest, limit), breaks: false}];
+	return storageLimits(network)
+		.filter(limit => misses(slowest, limit))
+		.map(limit => ({
+			backup: slowest,
+			reason: TEXT.slow(
+				slowest,
+				limit === USUAL_STORAGE_LIMIT ? TEXT.storage : TEXT.required(limit),
+			),
+			breaks: isRttGate(limit),
+		}));
 }
 
 function lossProblems(backups: readonly Backup[]): readonly Problem[] {

@@ -7,7 +7,7 @@ import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
 import {answersInPeace} from '../_probes.ts';
 import {rampSteps} from './_ramps.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {figures} from '../_figures.ts';
 
@@ -50,7 +50,7 @@ function judged(
 	worst: Loss,
 	evidence: CheckOutcome['evidence'],
 ): CheckOutcome {
-	const [requirement] = requirementsFor(network, 'loss');
+	const requirement = lowestLimit(network, 'loss');
 	const isGood =
 		requirement === undefined ? worst.ratio < LOSS_RATIO_MAX : isMet(requirement, worst.ratio);
 	const limit = requirement ? limitText(requirement) : `below ${percent(LOSS_RATIO_MAX)}`;

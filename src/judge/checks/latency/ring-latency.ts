@@ -64,10 +64,19 @@ const SAMPLES_MIN = 100;
  */
 const TOLERATED = {rttMs: 10, members: 3};
 
-/** Whether missing a limit blocks the design. It does, unless the limit is that of Proxmox VE, which tolerates the miss in a small cluster. */
-function isBinding({cluster}: Network, {origin}: Requirement, rttMs: number): boolean {
+/** The manual has said so since it raised its limit to 5 ms, during version 7. The limit of 2 ms had no exception. */
+const BEFORE_TOLERANCE = new Set<string | undefined>(['proxmox-ve-5', 'proxmox-ve-6']);
+
+/** Whether missing a limit blocks the design. It does, unless the limit is today's of Proxmox VE, which tolerates the miss in a small cluster. */
+function isBinding(
+	{cluster, requirements}: Network,
+	{origin}: Requirement,
+	rttMs: number,
+): boolean {
 	return (
 		origin !== 'proxmox' ||
+		requirements.profile !== 'pve-current' ||
+		BEFORE_TOLERANCE.has(cluster?.preset) ||
 		Math.round(rttMs) > TOLERATED.rttMs ||
 		(cluster?.members.length ?? 0) > TOLERATED.members
 	);

@@ -6,7 +6,7 @@ import type {Network, Requirement} from '../../../model/network/network.types.ts
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {observationsOf, type ObservedFault} from '../../impact/observed/fault.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, testsText} from '../_words.ts';
 import {switches} from '../_switches.ts';
@@ -42,7 +42,7 @@ export const outageAfterFault: Check = {
 		'Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.',
 	gate: true,
 	judge({network, runs}) {
-		const [requirement] = requirementsFor(network, 'outage');
+		const requirement = lowestLimit(network, 'outage');
 		if (network.cluster === null || requirement === undefined) {
 			return notApplicable(TEXT.noLimit);
 		}

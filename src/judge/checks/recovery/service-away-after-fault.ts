@@ -5,7 +5,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {absences, type GuestAbsence, leftToSimulator} from '../_guests.ts';
 import {roundedMs, testsText} from '../_words.ts';
 import {timeMs} from '../../../model/network/times.ts';
@@ -36,7 +36,7 @@ export const serviceAwayAfterFault: Check = {
 		'or 180 to 200 s for the guests of the node that was the HA master (pve-ha-manager 5.2.0).',
 	gate: true,
 	judge({network, runs}) {
-		const [requirement] = requirementsFor(network, 'service-away');
+		const requirement = lowestLimit(network, 'service-away');
 		if (requirement === undefined || movedGuests(network).length === 0) {
 			return notApplicable(TEXT.noLimit);
 		}

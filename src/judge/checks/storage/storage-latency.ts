@@ -5,12 +5,14 @@ import type {Network, Requirement} from '../../../model/network/network.types.ts
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
+import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
-import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
-import {STORAGE_RTT_MS_MAX} from '../_storage-limit.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
+import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {isMet, limitText} from '../_requirements.ts';
+import {storageBudgets, storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
 import {opening, roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
+import {decidingPart, highOf, settlingText} from '../latency/_ranges.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
@@ -19,6 +21,11 @@ const TEXT = {
 	slow: (rttMs: number) =>
 		` Every guest write waits that long, so one thread manages at most ${Math.floor(1000 / rttMs)} writes per second.`,
 	remedy: 'Keep all copies on servers in one data centre, and send only backups to distant sites.',
+	typical: (rttMs: number) =>
+		`At typical delays, the storage has a round trip of ${formatDurationMs(rttMs)}.`,
+	idle: 'Its round trips under load are not modelled.',
+	raise: ({source}: Requirement, rttMs: number) =>
+		`To accept this latency, raise \`${source}\` to ${roundLimitMs(rttMs)}ms.`,
 	acceptance: (rttMs: number) =>
 		`To accept this latency, set your own limit in \`requirements.lines\`, such as "storage-rtt: max < ${roundLimitMs(rttMs)}ms".`,
 };
@@ -30,39 +37,51 @@ export const storageLatency: Check = {
 		fail: 'Storage replicas are too far apart',
 	},
 	category: 'storage',
-	source:
-		'Ceph and Gluster answer a write when every copy has it. ' +
-		'Red Hat OpenShift Data Foundation, stretch clusters: at most 10 ms of round trip between zones with data.',
+	source: `Ceph and Gluster answer a write when every copy has it. ${USUAL_STORAGE_LIMIT.source}`,
 	gate: true,
 	judge({network}) {
-		const [own] = requirementsFor(network, 'storage-rtt');
-		const slowest = slowestPair(network, own?.statistic ?? 'p99');
-		if (slowest === null) {
-			return notApplicable(TEXT.noStorage);
-		}
-		const {from, to, rttMs, slowReplies} = slowest;
-		const isNear = own === undefined ? rttMs <= STORAGE_RTT_MS_MAX : isMet(own, rttMs);
-		const limit = own ? limitText(own) : `at most ${formatDurationMs(STORAGE_RTT_MS_MAX)}`;
-		const reason = TEXT.rtt(slowest, limit);
-		const values = {rttMs, from: from.device, to: to.device};
-		return isNear
-			? passed('static', reason, values)
-			: failed(
-					'static',
-					{
-						reason: slowReplies === null ? reason + TEXT.slow(rttMs) : `${reason} ${slowReplies}`,
-						remedy: slowReplies === null ? TEXT.remedy : SLOW_REPLIES_ADVICE,
-						acceptance: TEXT.acceptance(rttMs),
-					},
-					values,
-				);
+		const outcomes = storageLimits(network).flatMap(limit => {
+			const slowest = slowestPair(network, limit);
+			return slowest === null ? [] : against(network, limit, slowest);
+		});
+		return (
+			outcomes.find(({status}) => status === 'fail') ?? outcomes[0] ?? notApplicable(TEXT.noStorage)
+		);
 	},
 };
+
+function against(network: Network, limit: Requirement, slowest: Far): CheckOutcome {
+	const {from, to, rttMs, slowReplies} = slowest;
+	const reason = TEXT.rtt(slowest, limitText(limit));
+	const values = {rttMs, from: from.device, to: to.device};
+	if (isMet(limit, rttMs)) {
+		return passed('static', isRttGate(limit) ? `${reason} ${TEXT.idle}` : reason, values);
+	}
+	if (isRttGate(limit) && slowReplies === null && isMissOnlyEstimated(network, limit)) {
+		const budget = {...slowest, ...budgetOf(network, slowest.path)};
+		return {...unknown(TEXT.typical(rttMs), settlingText(network, budget)), values};
+	}
+	return failed(
+		'static',
+		{
+			reason: slowReplies === null ? reason + TEXT.slow(rttMs) : `${reason} ${slowReplies}`,
+			remedy: slowReplies === null ? TEXT.remedy : SLOW_REPLIES_ADVICE,
+			acceptance: isRttGate(limit) ? TEXT.raise(limit, rttMs) : TEXT.acceptance(rttMs),
+		},
+		values,
+	);
+}
+
+/** Whether every path keeps the limit, or may keep it at the low end of a range that the design does not state. */
+const isMissOnlyEstimated = (network: Network, limit: Requirement): boolean =>
+	storageBudgets(network).every(budget =>
+		isMet(limit, decidingPart(budget)?.basis === 'stated' ? highOf(budget) : budget.lowMs),
+	);
 
 /** `slowReplies` is set where a ping's slow replies make the figure. */
 type Far = StoragePath & {readonly rttMs: number; readonly slowReplies: string | null};
 
-function slowestPair(network: Network, statistic: Requirement['statistic']): Far | null {
+function slowestPair(network: Network, limit: Requirement): Far | null {
 	const pairs = storagePaths(network)
 		.filter(({isAsynchronous}) => isAsynchronous !== true)
 		.flatMap((way): readonly Far[] => {
@@ -70,12 +89,13 @@ function slowestPair(network: Network, statistic: Requirement['statistic']): Far
 			if (back === null) {
 				return [];
 			}
-			const delays = [way.path, back].map(path => pathFigures(network, path).oneWayDelayMs);
-			const usualMs = sum(delays);
+			const delays = [way.path, back].map(path => pathFigures(network, path));
+			const usualMs = sum(delays.map(({oneWayDelayMs}) => oneWayDelayMs));
+			const spreadMs = isRttGate(limit) ? sum(delays.map(({jitterMs}) => jitterMs)) : 0;
 			const budget = network.delays.pings.length === 0 ? null : budgetOf(network, way.path, back);
-			const pingedMs = budget === null ? 0 : certainMs(budget, statistic);
+			const pingedMs = budget === null ? 0 : certainMs(budget, limit.statistic);
 			const slowReplies = budget !== null && pingedMs > 2 * usualMs ? budget.slowReplies : null;
-			return [{...way, rttMs: roundedMs(Math.max(usualMs, pingedMs)), slowReplies}];
+			return [{...way, rttMs: roundedMs(Math.max(usualMs + spreadMs, pingedMs)), slowReplies}];
 		});
 	return pairs.sort((a, b) => b.rttMs - a.rttMs)[0] ?? null;
 }

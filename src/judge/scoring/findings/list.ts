@@ -19,6 +19,7 @@ import {timeDrafts} from './of-times.ts';
 import {withCostOfOpenQuestions} from './open-questions.ts';
 import {isTooFar} from './too-far.ts';
 import {withTwoMs} from './of-two-ms.ts';
+import {unjudgedLimitDrafts} from './of-unjudged-limits.ts';
 import {type ForecastDelays, withShortPingsUnproven} from './short-pings.ts';
 
 /**
@@ -52,6 +53,7 @@ export function listFindings(
 	const all = [
 		...withAcceptedChecks(found, results, network.requirements.survival.accepted),
 		...strayAssumptionNotes(network),
+		...unjudgedLimitDrafts(network, results),
 		...gapDrafts(network, rows),
 		...diskPathDrafts(network),
 		...delayDrafts(network),

@@ -1,0 +1,101 @@
+/** Names each limit of the owner's that no check has used. Like one whose answer is unknown, it keeps the verdict open. */
+import {groupBy} from '../../../core/group-by.ts';
+import {joined} from '../../../core/text.ts';
+import type {Network, Requirement} from '../../../model/network/network.types.ts';
+import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
+import type {CheckId} from '../../checks/_check-ids.ts';
+import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
+import type {CheckResult} from '../result.types.ts';
+import {type FindingDraft, PLAIN} from './draft.ts';
+
+/** Why a limit was not used, and what to do instead of removing it. */
+type Lack = {readonly why: string; readonly instead: string};
+
+const NO_COROSYNC: Lack = {why: 'the design has no corosync', instead: 'Add `stack.corosync`'};
+
+const DESCRIBE_STORAGE = 'Describe the shared storage under `stack`';
+
+/** The check that judges each metric, and what a design lacks if that check does not apply. */
+const JUDGES: Readonly<
+	Record<Exclude<Requirement['metric'], 'failures-survived'>, Lack & {readonly check: CheckId}>
+> = {
+	rtt: {check: 'ring-latency', ...NO_COROSYNC},
+	jitter: {check: 'ring-jitter', ...NO_COROSYNC},
+	loss: {check: 'packet-loss', ...NO_COROSYNC},
+	'multicast-loss': {check: 'multicast-loss', ...NO_COROSYNC},
+	outage: {check: 'outage-after-fault', ...NO_COROSYNC},
+	'service-away': {
+		check: 'service-away-after-fault',
+		why: 'no guest is restarted on another node',
+		instead: 'Mark the guests `highlyAvailable`',
+	},
+	'storage-rtt': {
+		check: 'storage-latency',
+		why: 'no write waits for the network',
+		instead: DESCRIBE_STORAGE,
+	},
+};
+
+const GATE_WITHOUT_COROSYNC = {
+	check: 'storage-latency',
+	why: 'the design has no corosync, and no write waits for the network',
+	instead: DESCRIBE_STORAGE,
+} as const;
+
+export function unjudgedLimitDrafts(
+	network: Network,
+	results: readonly CheckResult[],
+): readonly FindingDraft[] {
+	const unjudged = network.requirements.lines.filter(isOwnersLimit).flatMap(limit => {
+		const lack = lackOf(limit, network, results);
+		return lack === null ? [] : {limit, ...lack};
+	});
+	return [...groupBy(unjudged, ({why}) => why).values()].map(group => {
+		const [{limit, why, instead}] = group;
+		const names = group.map(one => `\`${asWritten(one.limit)}\``);
+		return {
+			...PLAIN,
+			id: `unjudged:${isRttGate(limit) ? 'max-rtt' : limit.metric}`,
+			state: 'blocks',
+			unanswered: true,
+			title: 'A limit of yours was not judged',
+			text: `No check could use ${joined(names)}: ${why}.`,
+			remedy: `${instead}, or remove ${names.length === 1 ? 'the limit' : 'the limits'}.`,
+		};
+	});
+}
+
+function lackOf(
+	limit: Requirement,
+	network: Network,
+	results: readonly CheckResult[],
+): Lack | null {
+	if (limit.metric === 'failures-survived') {
+		return lackForFailures(failuresDemanded(limit), network);
+	}
+	const judge =
+		isRttGate(limit) && network.cluster === null ? GATE_WITHOUT_COROSYNC : JUDGES[limit.metric];
+	return results.some(({id, status}) => id === judge.check && status === 'not-applicable')
+		? judge
+		: null;
+}
+
+function lackForFailures(count: number, {requirements}: Network): Lack | null {
+	const {purpose, written} = requirements.survival;
+	if (count > 0 && purpose === 'none' && written === undefined) {
+		return {why: 'the purpose `none` accepts every failure', instead: 'State another `purpose`'};
+	}
+	return count > FAILURES_JUDGED_MAX
+		? {
+				why: 'a verdict covers at most two failures at once',
+				instead: 'Ask for two, and try three with `ringproof explore --depth 3`',
+			}
+		: null;
+}
+
+function asWritten({origin, value, text}: Requirement): string {
+	if (origin === 'max-rtt-flag') {
+		return `--max-rtt ${value}ms`;
+	}
+	return origin === 'max-rtt-key' ? `maxRtt: ${value}ms` : text;
+}
