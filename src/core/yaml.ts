@@ -77,7 +77,10 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 	if (problems.length > 0) {
 		throw invalidInput(problems);
 	}
-	const [document = bug('The YAML composer gave no document.')] = documents;
+	const [document] = documents;
+	if (document === undefined) {
+		bug('The YAML composer gave no document.');
+	}
 	const result = plainValue(document, {limits, isText, placeAt});
 	if (result.problems.length > 0) {
 		throw invalidInput(result.problems);

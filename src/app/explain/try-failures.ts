@@ -101,10 +101,13 @@ export async function runFailure(
 	seed: number,
 ): Promise<ScenarioRun> {
 	const scenario = loadScenario(textOf(failure), 'as-in-the-logs.yaml');
-	const [plan = bug('A scenario whose targets have names has one run.')] = planRuns([scenario], {
+	const [plan] = planRuns([scenario], {
 		network,
 		seed,
 	});
+	if (plan === undefined) {
+		bug('A scenario whose targets have names has one run.');
+	}
 	return runOnce(network, plan, seed);
 }
 

@@ -110,7 +110,7 @@ async function proveOn(
 		signal: guard.signal,
 		versions: {ringproof: await toolVersion(), node: process.versions.node},
 	};
-	const [first = bug('No engine was chosen'), ...others] = kinds.map(kind => ({
+	const [first, ...others] = kinds.map(kind => ({
 		...common,
 		onProgress: tellProgress(progress, {
 			// A log shows no progress line, so each live scenario leaves a line of its own.
@@ -136,6 +136,9 @@ async function proveOn(
 		// With two engines, only the one that can capture packets does so.
 		captures: kind === capturer(kinds) ? pcap : [],
 	}));
+	if (first === undefined) {
+		bug('No engine was chosen');
+	}
 	if (simulatesFirst) {
 		await answerFirst(
 			design,

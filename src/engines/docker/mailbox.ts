@@ -45,9 +45,12 @@ export async function openMailbox(
 	run: string,
 	answer: (request: unknown) => Promise<unknown>,
 ): Promise<Mailbox> {
-	const [device = bug(`The lab ${run} has no device`)] = await client.listContainers({
+	const [device] = await client.listContainers({
 		filters: {label: [`${LABEL.run}=${run}`, LABEL.device]},
 	});
+	if (device === undefined) {
+		bug(`The lab ${run} has no device`);
+	}
 	const container = await createContainer(client, {
 		name: helperName(run, 'mailbox'),
 		Image: device.ImageID,

@@ -108,7 +108,10 @@ function restartMs({pingRestart}: SpecOf<typeof shape>, device: DeviceId): numbe
 function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): TunnelDaemon {
 	const {port, pingIntervalMs, pingRestartMs} = overlay.options;
 	const me = memberOf(overlay, device);
-	const [peer = bug(`${device} has no peer in ${overlay.id}.`)] = peersOf(overlay, device);
+	const [peer] = peersOf(overlay, device);
+	if (peer === undefined) {
+		bug(`${device} has no peer in ${overlay.id}.`);
+	}
 	const folder = `/etc/openvpn/${overlay.id}`;
 	const config = `${folder}/openvpn.conf`;
 	const bridge = bridgeOf(network, me);

@@ -114,7 +114,10 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 	// openvpn(8): --tun-mtu is 1500 unless it is set.
 	innerMtuBytesDefault: 1500,
 	throughput: OPENVPN_THROUGHPUT,
-	resolve: (spec, [server = bug('An OpenVPN overlay always has its server.'), ...clients]) => {
+	resolve: (spec, [server, ...clients]) => {
+		if (server === undefined) {
+			bug('An OpenVPN overlay always has its server.');
+		}
 		const options = resolveOptions(spec);
 		return {
 			tunnels: clients.map(client => ({a: server, b: client})),

@@ -37,9 +37,10 @@ export async function attachTo<Started extends Identified>(
 	const created: string[] = [];
 	const adopt = async (id: string, request: AttachRequest): Promise<Adopted> => {
 		created.push(id);
-		const [adopted = bug('The container was not adopted')] = await adoptAll(lab, [
-			{node, id, request, isHeldByTest: true},
-		]);
+		const [adopted] = await adoptAll(lab, [{node, id, request, isHeldByTest: true}]);
+		if (adopted === undefined) {
+			bug('The container was not adopted');
+		}
 		return adopted;
 	};
 	try {

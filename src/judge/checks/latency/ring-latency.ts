@@ -261,7 +261,10 @@ function realSpeedSentence(pair: RttPair): string {
 
 function worstFor(requirement: Requirement, pairs: readonly IdlePair[]): Figure {
 	const timed = pairs.map(idle => ({...idle, ms: statisticOf(idle.pair, requirement.statistic)}));
-	const [worst = bug('A probe without pairs.')] = timed.sort((a, b) => b.ms - a.ms);
+	const [worst] = timed.sort((a, b) => b.ms - a.ms);
+	if (worst === undefined) {
+		bug('A probe without pairs.');
+	}
 	return {requirement, ...worst, met: isMet(requirement, worst.ms)};
 }
 

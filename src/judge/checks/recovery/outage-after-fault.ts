@@ -59,7 +59,10 @@ function judged(
 	observations: readonly ObservedFault[],
 ): CheckOutcome {
 	const outages = observations.map(observation => ({observation, ms: ownOutageMs(observation)}));
-	const [longest = bug('No outage was observed.')] = [...outages].sort((a, b) => b.ms - a.ms);
+	const [longest] = [...outages].sort((a, b) => b.ms - a.ms);
+	if (longest === undefined) {
+		bug('No outage was observed.');
+	}
 	const evidence = evidenceOf(observations.map(({run}) => run));
 	const values = {
 		...figures({longestMs: roundedMs(longest.ms)}),

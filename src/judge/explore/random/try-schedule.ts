@@ -19,7 +19,10 @@ export async function trySchedule(
 	schedule: Schedule,
 	seed: number,
 ): Promise<ScheduleFinding> {
-	const [plan = bug('A schedule has one run.')] = plansOf(network, schedule);
+	const [plan] = plansOf(network, schedule);
+	if (plan === undefined) {
+		bug('A schedule has one run.');
+	}
 	const run = await runOnce(network, plan, seed);
 	return {eventCount: schedule.events.length, violations: violationsOf(network, run)};
 }

@@ -82,9 +82,10 @@ export const underHa = (network: Network, isDisarmed: boolean): Network =>
 	isDisarmed ? withHaDisarmed(network) : network;
 
 export function forecast(network: Network, failure: Failure): Forecast {
-	const [found = bug('The forecast has one answer for each failure.')] = forecastAll(network, [
-		failure,
-	]);
+	const [found] = forecastAll(network, [failure]);
+	if (found === undefined) {
+		bug('The forecast has one answer for each failure.');
+	}
 	return found;
 }
 
