@@ -1,4 +1,5 @@
 import {readdirSync} from 'node:fs';
+import {basename} from 'node:path';
 import test from 'ava';
 import {parse, stringify} from 'yaml';
 import {changeDesign, proposalsFor} from '../../../src/app/design/changed-design.ts';
@@ -21,7 +22,9 @@ const commentsIn = (text: string): readonly string[] =>
 	text.split('\n').filter(line => line.trimStart().startsWith('#'));
 
 test('the catalogue lists every file of the folder, each under its own name', t => {
-	const files = readdirSync('src/judge/advice')
+	const files = readdirSync('src/judge/advice', {recursive: true, encoding: 'utf8'})
+		.filter(path => path.endsWith('.ts'))
+		.map(path => basename(path))
 		.filter(name => !name.startsWith('_') && name !== 'index.ts')
 		.map(name => name.replace('.ts', ''));
 	t.deepEqual(CHANGES.map(({id}) => id).sort(), files.sort());
