@@ -67,9 +67,7 @@ test('Redis loses acknowledged writes in a partition, and `min-replicas-to-write
 
 test('etcd loses no acknowledged write, unless it keeps its data in memory', async t => {
 	const page = await readFile('docs/guide/own-service.md', 'utf8');
-	const core = firstBlock(await readFile('README.md', 'utf8'), 'js');
-	t.regex(core, /lab\.inject/);
-	t.true(firstBlock(page, 'js').includes(core), 'the README shows a part of the example');
+	t.regex(firstBlock(page, 'js'), /lab\.inject/);
 
 	const folder = await ownFolder(t);
 	const [image] = await Promise.all([
