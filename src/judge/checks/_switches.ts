@@ -13,6 +13,8 @@ type Switches = {
 	readonly followsFrom?: CheckId;
 	/** A link stays full for so long that watchdogs reset nodes. */
 	readonly resetsNodes?: boolean;
+	/** A job fills every link, but is not known to outlast a watchdog. */
+	readonly isShortJob?: boolean;
 	/** The flaw lies beneath every corosync link. */
 	readonly isEveryLink?: boolean;
 	/** The limit is open, but the typical figure misses it. */

@@ -72,17 +72,15 @@ export function resetsNodes(network: Network): boolean {
 	return movedGuests(network).length > 0 && (haFencing || hasWatchdog);
 }
 
-/**
- * Whether load on corosync's link is more than a note. Without HA, a moment without quorum stops no guest. A design that lists
- * no guests has HA if its purpose says so.
- */
-export function loadMatters(network: Network): boolean {
+/** Whether load on corosync's link is more than a note. Without HA, a moment without quorum stops no guest. */
+export const loadMatters = (network: Network): boolean => hasHa(network) || hasRttGate(network);
+
+/** A design that lists no guests has HA if its purpose says so. */
+export function hasHa(network: Network): boolean {
 	const {workload, requirements} = network;
-	const hasHa =
-		workload.services.length === 0
-			? requirements.survival.survive.component === 'restart'
-			: movedGuests(network).length > 0;
-	return hasHa || hasRttGate(network);
+	return workload.services.length === 0
+		? requirements.survival.survive.component === 'restart'
+		: movedGuests(network).length > 0;
 }
 
 /** Says which traffic fills which queue, as a clause. */

@@ -144,9 +144,11 @@ const warningCheck = onceEach((network: Network): string | null => {
 	if (!resetsNodes(network)) {
 		return null;
 	}
-	const check = [ringAndStorage, ringUnderLoad].find(
-		({judge}) => switchesOf(judge({network, runs: []})).resetsNodes === true,
-	);
+	const check = [ringAndStorage, ringUnderLoad].find(({judge}) => {
+		const found = switchesOf(judge({network, runs: []}));
+		// A test may run a short job for as long as it likes.
+		return found.resetsNodes === true || found.isShortJob === true;
+	});
 	return (check ?? (unlimitedOnEveryLink(network) && ringUnderLoad))?.id ?? null;
 });
 

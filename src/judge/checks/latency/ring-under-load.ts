@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
-import {hasRttGate, isRttGate} from '../../../model/network/rtt-gate.ts';
+import {hasRttGate, isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import {isTunnel} from '../../../model/workload/traffic/channels.ts';
 import {judgedLoadsOf, loadsOf, loadTitle} from '../../../model/workload/traffic/loads.ts';
 import {
@@ -17,6 +17,7 @@ import {
 	worstRoundTrip,
 	type LoadedRoundTrip,
 } from '../../../model/workload/traffic/round-trips.ts';
+import {lastingLoadsOf} from '../../../model/workload/traffic/short-jobs.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed, unknown} from '../_outcome.ts';
@@ -200,20 +201,33 @@ function tooSlow(
 	const asked = missed.find(isRttGate);
 	const everywhere = missed.find(limit => freeLink(network, limit) === undefined);
 	const limit = asked ?? everywhere ?? missed[0] ?? bug('A round trip is too slow for no limit.');
-	const resets =
+	const isFull =
 		asked === undefined &&
 		everywhere !== undefined &&
 		resetsNodes(network) &&
 		misses(keptFull(network, trip), everywhere);
+	const resets = isFull && staysFull(network, trip, everywhere);
 	const reason = `${sharedText(network, trip)}${TEXT.forecast(trip)}${TEXT.required(limit)}${resets ? TEXT.watchdog : ''}`;
 	return {
 		...failed(
 			'static',
 			{reason, remedy: remedyFor(network, trip, limit)},
-			switches({resetsNodes: resets}),
+			switches({resetsNodes: resets, ...(isFull && !resets && {isShortJob: true})}),
 		),
 		gate: asked !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
 	};
+}
+
+/** Whether more than short jobs keep the link too slow. An owner who sets a limit is not spared those either. */
+function staysFull(network: Network, trip: LoadedRoundTrip, limit: Requirement): boolean {
+	if (requirementsFor(network, 'rtt').some(isOwnersLimit)) {
+		return true;
+	}
+	const loads = lastingLoadsOf(network);
+	return (
+		(loads.includes(trip.load) && !isBurst(trip)) ||
+		misses(worstInUse(network, {loads, withoutBursts: true}), limit)
+	);
 }
 
 /** Says that storage shares the only corosync link. That is the real flaw, while the latency figure may rest on a guessed buffer size. */
