@@ -68,6 +68,8 @@ export type Loss = {
 	readonly bySharedPart?: true | undefined;
 	/** Marks a loss of quorum after which running nodes are reset. */
 	readonly resetsNodes?: true | undefined;
+	/** Enough copies are left, but too few hosts to get the lost OSDs marked down. */
+	readonly lacksReporters?: true;
 	/** Marks a loss of the users in a failure that stops their router, which is a guest. */
 	readonly byRouter?: true | undefined;
 	/** Whether no engine models the cause, such as a lack of memory, so that no run can disprove the loss. */

@@ -116,6 +116,10 @@ export const rowSchema = z.object({
 		.literal(true)
 		.describe('Running nodes are reset because all have lost quorum.')
 		.optional(),
+	lacksReporters: z
+		.literal(true)
+		.describe('Ceph has enough copies left, but too few hosts to get the lost OSDs marked down.')
+		.optional(),
 	resumesByHand: z
 		.literal(true)
 		.describe('The other site takes over once somebody has lowered the expected votes there.')

@@ -48,6 +48,7 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
 		reason: reasonOf(network, status, judged),
 		...(forecast.losses.some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
+		...(forecast.losses.some(({lacksReporters}) => lacksReporters) && {lacksReporters: true}),
 		...(isManual && {resumesByHand: true}),
 		...(cause && {cause}),
 	};

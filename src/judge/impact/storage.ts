@@ -86,7 +86,8 @@ function whyLost(
 	network: Network,
 	store: Store,
 	{without, failure, state}: Lost,
-): Pick<Loss, 'text' | 'plural' | 'cause' | 'secondCause'> & Partial<Pick<Loss, 'subject'>> {
+): Pick<Loss, 'text' | 'plural' | 'cause' | 'secondCause' | 'lacksReporters'> &
+	Partial<Pick<Loss, 'subject'>> {
 	const [shortage, second] = store.shortages?.(network, state) ?? [];
 	if (shortage !== undefined) {
 		return {...shortage, secondCause: second?.cause};

@@ -18,14 +18,16 @@ type Words = {
 };
 
 export function refusalWords(network: Network, guest: Guest, {refusal, isManual}: Refused): Words {
-	const {name, server, replication} = guest;
+	const {name, server, storage, replication} = guest;
 	const stayDown = (why: string, plural = why): Words => ({
 		text: `${name} stays down, as ${why}`,
 		plural: `stay down, as ${plural}`,
 	});
 	switch (refusal.kind) {
 		case 'pinned':
-			return stayDown(`it can run on ${server} only`, 'each can run on one node only');
+			return storage === 'local' && replication === null
+				? stayDown('its disk is local', 'their disks are local')
+				: stayDown(`it can run on ${server} only`, 'each can run on one node only');
 		case 'no-quorum':
 			return stayDown('no other node has quorum');
 		case 'unfenced':

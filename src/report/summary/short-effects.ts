@@ -70,29 +70,42 @@ const cellsOf = (rows: readonly Row[], aspect: Aspect): readonly Cell[] =>
 	rows.flatMap(({cells}) => cells.filter(cell => cell.aspect === aspect));
 
 export function workloadEffect(rows: readonly Row[], subject: Subject): string {
-	const {consequence, status, cause, resumesByHand} =
-		rows.toSorted((a, b) => severityOf(b) - severityOf(a))[0] ?? {};
+	const [worst] = rows.toSorted((a, b) => severityOf(b) - severityOf(a));
+	const {consequence, status, cause, resumesByHand} = worst ?? {};
 	if (consequence === 'corrupts') {
-		return `data at risk${because(cause)}`;
+		return `data at risk${because(worst)}`;
 	}
 	if (status === 'unclear') {
 		return 'unknown: forecast and run differ';
 	}
 	const stopped = stoppedText(rows, subject);
 	if (stopped !== null) {
-		return resumesByHand === true ? `${stopped} until started by hand` : stopped + because(cause);
+		return resumesByHand === true ? `${stopped} until started by hand` : stopped + because(worst);
 	}
 	if (subject.aspect === 'guests' && cellsOf(rows, 'storage').some(isDown)) {
 		return 'keep running, but storage stops';
 	}
 	return (
-		passingEffect(rows, subject) + (cause === 'address' || cause === 'slow' ? because(cause) : '')
+		passingEffect(rows, subject) + (cause === 'address' || cause === 'slow' ? because(worst) : '')
 	);
 }
 
-function because(cause: Cause | undefined): string {
-	const words = cause && CAUSE_WORDS[cause];
+function because(row: Row | undefined): string {
+	const words = row && causeWords(row);
 	return words === undefined ? '' : `: ${words}`;
+}
+
+function causeWords(row: Row): string | undefined {
+	const {cause, lacksReporters} = row;
+	if (cause === 'copies' && lacksReporters === true) {
+		return 'OSDs not marked down';
+	}
+	const [guests] = cellsOf([row], 'guests');
+	const {count = 0, disks} = guests ?? {};
+	if (cause === 'pinned' && disks !== undefined && disks.withoutCopy > 0) {
+		return disks.withoutCopy < count ? 'local disk, or no other node allowed' : 'local disk';
+	}
+	return cause && CAUSE_WORDS[cause];
 }
 
 function stoppedText(rows: readonly Row[], {aspect, guests}: Subject): string | null {

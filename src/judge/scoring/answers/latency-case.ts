@@ -1,6 +1,7 @@
 /** What the sentences of the latency answer are written from, and the words that they share. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
+import {switchesOf} from '../../checks/_switches.ts';
 import type {Finding} from '../findings/read.ts';
 import type {Judged, RoundTrips} from './answers.types.ts';
 import type {Range} from './schema.ts';
@@ -57,3 +58,12 @@ export function basisText({latency}: Judged, also?: 'under load' | 'after a fail
 		...(latency?.assumesOneSite === true ? ['if the servers share a data centre'] : []),
 	].join(', ');
 }
+
+/** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
+export const sharesWithStorage = ({checks}: Judged): boolean =>
+	checks.some(
+		check =>
+			check.id === 'ring-and-storage' &&
+			check.status === 'fail' &&
+			switchesOf(check).isOneSegment !== true,
+	);

@@ -12,6 +12,7 @@ import {
 	isUndecided,
 	type LatencyCase,
 	rangeText,
+	sharesWithStorage,
 	type Situation,
 	TARGET,
 } from './latency-case.ts';
@@ -82,11 +83,16 @@ function loadSentences(found: LatencyCase): readonly string[] {
 	];
 }
 
+const MAY_DELAY = ', and can delay corosync under load';
+
 function sharingSentence(found: LatencyCase): string {
 	const {sender, when} = sharerOf(found);
 	const always = found.trips.loaded?.healthySender;
 	if (found.finding !== undefined) {
 		return `${sender.name} can fill the link${when}.`;
+	}
+	if (sharesWithStorage(found.judged)) {
+		return `${found.trips.storage} shares the link${MAY_DELAY}.`;
 	}
 	if (always !== undefined && when !== '') {
 		const later = titleAsClause({title: sender.name});
@@ -100,9 +106,7 @@ function storageEffect({judged, trips}: LatencyCase): string {
 	const isNoted = judged.checks.some(
 		({id, status}) => status === 'fail' && (id === 'ring-under-load' || id === 'ring-and-storage'),
 	);
-	return isNoted && trips.loaded?.sender.name === trips.storage
-		? ', and can delay corosync under load'
-		: '';
+	return isNoted && trips.loaded?.sender.name === trips.storage ? MAY_DELAY : '';
 }
 
 /** Who shares corosync's link, and whether only after a failure. */

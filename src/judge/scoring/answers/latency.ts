@@ -6,7 +6,7 @@ import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen, UNTESTED} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {Judged, RoundTrips} from './answers.types.ts';
-import type {LatencyCase, Situation} from './latency-case.ts';
+import {type LatencyCase, sharesWithStorage, type Situation} from './latency-case.ts';
 import {latencySentences} from './latency-words.ts';
 import type {LatencyAnswer, Range} from './schema.ts';
 import {isUnformed, standingOf, type State, worded} from './standing.ts';
@@ -123,16 +123,16 @@ function subjectOf(
 		return gravest;
 	}
 	const isUntested = behind.some(({id}) => id === UNTESTED);
-	const situation = isUntested && !mayMiss(trips.idle) ? 'idle' : situationOfFigures(trips);
+	const situation = isUntested && !mayMiss(trips.idle) ? 'idle' : situationOfFigures(judged, trips);
 	return subjects.find(one => one.situation === situation) ?? {situation, finding: undefined};
 }
 
-function situationOfFigures(trips: RoundTrips): Situation {
+function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
 	if (mayMiss(trips.idle)) {
 		return 'idle';
 	}
 	const ranges = otherRanges(trips);
-	const [situation = 'none'] =
+	const [situation = sharesWithStorage(judged) ? 'load' : 'none'] =
 		ranges.find(([, range]) => misses(range)) ?? ranges.find(([, range]) => mayMiss(range)) ?? [];
 	return situation;
 }

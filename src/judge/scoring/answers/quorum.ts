@@ -161,7 +161,11 @@ function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
 		return `Both sides keep quorum if ${names} fails.`;
 	}
 	const nodes = all.filter(({part}) => part === 'node');
-	return nodes.length === 2 && nodes.every(row => parts.includes(row) && row.cause === 'votes')
-		? 'Lost if either node fails: the other has no majority alone.'
-		: `Lost if ${names} fails.`;
+	const needed = nodes.filter(row => parts.includes(row) && row.cause === 'votes');
+	if (nodes.length !== 2 || needed.length === 0) {
+		return `Lost if ${names} fails.`;
+	}
+	return needed.length === 2
+		? 'Lost if either node fails: the other has no majority alone, and can start no guest.'
+		: `Lost if ${names} fails: no guest can then be started.`;
 }

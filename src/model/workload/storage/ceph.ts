@@ -119,6 +119,9 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 	};
 }
 
+const TOO_FEW_REPORTERS =
+	'too few nodes are left to report its OSDs down (`mon_osd_min_down_reporters`)';
+
 function shortages(
 	{monitors}: Ceph,
 	network: Network,
@@ -126,10 +129,16 @@ function shortages(
 ): readonly Shortage[] {
 	const found: Shortage[] = [];
 	const copies = copiesLeft(network, isPowered);
-	if (copies !== null) {
+	const pool = cephPool(network);
+	if (copies !== null || (pool !== null && lacksReporters(pool, isPowered))) {
 		// The monitors do not report missing copies, so a run does not show them either.
-		const text = `${copies}, so every write to Ceph waits`;
-		found.push({cause: 'copies', subject: 'copies of ceph', text});
+		const text = `${copies ?? TOO_FEW_REPORTERS}, so every write to Ceph waits`;
+		found.push({
+			cause: 'copies',
+			subject: 'copies of ceph',
+			text,
+			...(copies === null && {lacksReporters: true}),
+		});
 	}
 	const left = monitors.filter(({device}) => runs(device, 'ceph-mon')).length;
 	if (2 * left <= monitors.length) {
@@ -144,10 +153,7 @@ function copiesLeft(network: Network, isUp: (server: DeviceId) => boolean): stri
 	const layout = copyLayout(network);
 	const shortage = layout && shortageOf(layout, isUp);
 	if (shortage === null) {
-		const pool = cephPool(network);
-		return pool !== null && lacksReporters(pool, isUp)
-			? 'too few nodes are left to report its OSDs down (`mon_osd_min_down_reporters`)'
-			: null;
+		return null;
 	}
 	const {site, left, needed} = shortage;
 	return site === null

@@ -123,6 +123,8 @@ export type SplitBrainWords = {
 
 export type Shortage = {
 	readonly cause: 'copies' | 'monitors' | 'storage-host';
+	/** Enough copies are left, but too few hosts to get the lost OSDs marked down. */
+	readonly lacksReporters?: true;
 	/** The name of what is missing if a run would not show it, and otherwise the store's name. */
 	readonly subject: string;
 	readonly text: string;
