@@ -32,6 +32,8 @@ export type TriedSet = {
 	readonly toBuy: readonly string[];
 	/** The difference in hardware, price and downtime to the design as it is. */
 	readonly tradeOff?: TradeOff;
+	/** The failover that these changes give up. */
+	readonly lostFailover?: string;
 	/** Why the yearly downtime is higher with these changes. It is missing unless the downtime rises. */
 	readonly downtimeReason?: string;
 };

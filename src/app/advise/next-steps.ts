@@ -1,14 +1,14 @@
 /** Writes a plan of repairs as `nextSteps`, together with the open questions and the advice that no forecast can try. */
 import type {Proposal} from '../../judge/advice/_change.ts';
 import {manualTakeover} from '../../judge/advice/_general-advice.ts';
+import {pairTakeover} from '../../judge/advice/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
 import {correctSlip} from '../../judge/advice/correct-slip.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {partsText} from '../../judge/impact/failure-names.ts';
 import {
 	type Finding,
 	gistOf,
 	mainText,
+	missesTwoMs,
 	rowsOf,
 	toActOn,
 	UNTESTED,
@@ -22,11 +22,11 @@ import {isFree} from './effort.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {isMadeFor, lifts} from './planned-repair.ts';
 import type {Stage} from './stages.ts';
-import {isOpenLatency, leftOf, needsManualStep, sideEffectsOf} from './repair-outcome.ts';
+import {isGone, isOpenLatency, leftOf, needsManualStep, sideEffectsOf} from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
 import {switchesOf} from '../../judge/checks/_switches.ts';
-import {failureKind} from '../../judge/impact/catalogue/ids.ts';
+import {lostFailover} from './lost-failover.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
 type Need = NextStep['need'];
@@ -53,8 +53,9 @@ export function nextStepsOf(
 	const advised = untried('recommended', one =>
 		split === undefined ? isWorthAStep(one, judgement) : isSplitStep(one, 'recommended'),
 	);
+	const steps = withoutRepeats([...needed, ...asked, ...fewRecommended(advised, recommended)]);
 	return {
-		nextSteps: withoutRepeats([...needed, ...asked, ...fewRecommended(advised, recommended)]),
+		nextSteps: withWorkaround(steps, {network, judgement}),
 		...(plan !== null &&
 			needed.length > 0 &&
 			asked.length === 0 &&
@@ -109,7 +110,11 @@ function afterNeeded(
 			? mainText(later, unblocked.judgement)
 			: null;
 	return {
-		afterNeededSteps: {blocker, risks: left.filter(({state}) => state === 'to-decide').length},
+		afterNeededSteps: {
+			blocker,
+			risks: left.filter(({state}) => state === 'to-decide').length,
+			...(missesTwoMs(unblocked.judgement) && {missesTwoMs: true}),
+		},
 	};
 }
 
@@ -121,14 +126,18 @@ function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextS
 		shown === undefined
 			? {why: whyOf(finding, before.judgement), reasonOf: null}
 			: {why: whyOf(shown, judgement), reasonOf: shown.id};
+	const isRemovedBy = (index: number, one: Finding): boolean =>
+		[...stage.between, stage.after].findIndex(next => next && isGone(one, next.judgement)) ===
+		index;
 	return proposals.map((proposal, index) => ({
 		need,
 		text: proposal.title,
 		...(sideEffectReason(stage, index) ?? reason),
 		toBuy: shoppingList(proposal.purchase ?? {}),
 		isFree: isFree({proposals: [proposal]}),
-		drawback: drawbackOf(proposal, index === proposals.length - 1 ? stage : null),
+		...drawbacksOf(proposal, index === proposals.length - 1 ? stage : null),
 		findings: own.map(({id}) => id),
+		removes: own.filter(one => isRemovedBy(index, one)).map(({id}) => id),
 		kind: 'repair',
 		change: proposal.id,
 	}));
@@ -151,20 +160,32 @@ function sideEffectReason(
 }
 
 /** The change's own drawback, and the failover that the stage gives up. */
-function drawbackOf({weakens}: Proposal, stage: Stage | null): string | null {
-	const harmOf = ({cells}: Row) => cells.find(({aspect}) => aspect === 'users')?.consequence;
-	const restarted = new Set(
-		stage?.before.judgement.consequences.flatMap(row =>
-			harmOf(row) === 'interrupted' ? row.id : [],
-		),
-	);
-	const all = stage?.after.judgement.consequences ?? [];
-	const stuck = all.filter(row => restarted.has(row.id) && harmOf(row) === 'down');
-	const isOfCables = stuck.every(row => ['cable', 'uplink'].includes(failureKind(row)));
-	const failover = isOfCables
-		? 'A node whose main cable breaks then keeps quorum, so HA does not move its guests.'
-		: `If ${partsText(stuck, all)} fails, guests then no longer restart by themselves.`;
-	return [weakens, stuck.length > 0 && failover].filter(Boolean).join(' ') || null;
+function drawbacksOf(
+	{weakens}: Proposal,
+	stage: Stage | null,
+): Pick<NextStep, 'drawback' | 'briefDrawback'> {
+	const lost = stage && lostFailover(stage.before.judgement, stage.after.judgement);
+	return {
+		drawback: [weakens, lost?.text].filter(Boolean).join(' ') || null,
+		...(lost?.isOfCables === true && {briefDrawback: weakens}),
+	};
+}
+
+/** Adds the takeover by hand to the step that gives a pair its third vote, unless it is a step already. */
+function withWorkaround(
+	steps: readonly NextStep[],
+	{network, judgement}: Judged,
+): readonly NextStep[] {
+	const workaround = judgement.findings.some(one => needsManualStep(one, judgement))
+		? null
+		: pairTakeover(network);
+	const lacksVotes = (one: Finding): boolean =>
+		rowsOf(one, judgement).some(({part, cause}) => part === 'node' && cause === 'votes');
+	const finding = workaround === null ? undefined : toActOn(judgement).find(lacksVotes);
+	const third =
+		finding &&
+		steps.find(({kind, findings}) => kind !== 'question' && findings.includes(finding.id));
+	return steps.map(step => (step === third && workaround !== null ? {...step, workaround} : step));
 }
 
 type Judged = {readonly network: Network; readonly judgement: Judgement};

@@ -5,9 +5,8 @@
 
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
 import {RUNGS} from '../../judge/advice/_purchase.ts';
-import {loadMatters, resetsNodes} from '../../judge/checks/latency/_loaded.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, rowsOf, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import {isFree, weightOfSet} from './effort.ts';
@@ -25,6 +24,7 @@ import {
 import {addedTo, type Search, searchFrom, type Variant} from './search.ts';
 import {slipStages} from './slip-stages.ts';
 import {type Blockers, type Stage, stageOf, withFreeSubstitute, withoutNeedless} from './stages.ts';
+import {isGrave, isWorthMoney, smallRungFor} from './worth-buying.ts';
 
 export type RepairPlan = {
 	readonly needed: readonly Stage[];
@@ -90,7 +90,7 @@ function recommendedStages(
 		for (const finding of risksOf(before.judgement).filter(one => !isPurchase || isGrave(one))) {
 			const key = `${finding.id} ${isPurchase}`;
 			const wanted = isPurchase ? RUNGS.feature : smallRungFor(finding, before);
-			const rungMax = mayBuy && !costsOnlyQuorum(finding, before) ? wanted : RUNGS.free;
+			const rungMax = mayBuy && isWorthMoney(finding, before) ? wanted : RUNGS.free;
 			const after = tried.has(key)
 				? undefined
 				: findRepair({...search, base: before}, {finding, rungMax, isUrgent: isGrave(finding)});
@@ -116,39 +116,13 @@ function recommendedStages(
 /** A purchase has to remove the risk, and a free step may also make it smaller. Nobody is sent after a feature that the present hardware may lack. */
 function isWorthIt(stage: Stage, room: number): boolean {
 	const {finding, proposals, before, after} = stage;
-	const isGone =
+	const removesRisk =
 		isRepaired(finding, before.judgement, after.judgement) ||
 		leftOf(finding, after.judgement).every(({cause}) => cause !== finding.cause);
 	const isWish = proposals.some(
 		({rungMin, purchase}) => rungMin === RUNGS.feature && (purchase?.switches ?? 0) === 0,
 	);
-	return proposals.length <= room && !isWish && (isFree(stage) || isGone);
-}
-
-/** Whether a switch may fail, and is a risk only because quorum goes with it. Without HA that stops no guest, so nothing is bought. */
-const costsOnlyQuorum = (finding: Finding, {design, judgement}: Variant): boolean =>
-	finding.cause === 'partition' &&
-	!loadMatters(design.network) &&
-	rowsOf(finding, judgement).every(row => row.class === 'shared' && row.demand === 'accept');
-
-const isGrave = ({state, harm}: Finding): boolean =>
-	state === 'to-decide' && (harm === 'data' || harm === 'every-guest');
-
-/**
- * Parts are bought for a second corosync link only where HA rests on the first. Nothing else is bought for an accepted risk, or for
- * a failure that takes only some guests.
- */
-function smallRungFor(finding: Finding, {design: {network}}: Variant): number {
-	const {id, state, checks, failures} = finding;
-	const isLinkWanted =
-		resetsNodes(network) && (state === 'to-decide' || network.cluster?.rings.length === 1);
-	const isWide =
-		state === 'to-decide' &&
-		(failures.length === 0 || isGrave(finding) || finding.cause === 'votes');
-	const isWorthParts =
-		(checks.includes('redundant-ring-links') && isLinkWanted) ||
-		(isWide && id !== 'redundant-ring-links');
-	return isWorthParts ? RUNGS.smallParts : RUNGS.free;
+	return proposals.length <= room && !isWish && (isFree(stage) || removesRisk);
 }
 
 /** The findings that may get a recommended step, the gravest first. */

@@ -14,7 +14,7 @@ import {withProposals} from '../design/changed-design.ts';
 import type {Design} from '../design/design.ts';
 import {type Budget, budgetFor} from './budget.ts';
 import {includes, isOutOfProportion, isWaste} from './effort.ts';
-import {findRepairs} from './find-repair.ts';
+import {findRepair, findRepairs} from './find-repair.ts';
 import {repairsOf} from './remedies.ts';
 import {
 	isRepaired,
@@ -27,6 +27,7 @@ import {
 import {type Search, searchFrom, tryRepairs, type Variant} from './search.ts';
 import {RUNGS} from '../../judge/advice/_purchase.ts';
 import {planAroundSplit} from './after-split.ts';
+import {isAllowedAtHome, smallRungFor} from './worth-buying.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 
 type Request = {
@@ -205,7 +206,9 @@ async function againstRisks(
 			rungMax: () => RUNGS.lastResort,
 			mayUseReserve: () => false,
 		};
-		const [set] = repairs.has(finding) ? [repairs.get(finding)] : tryRepairs(ofRuns, goal);
+		const [set] = repairs.has(finding)
+			? [repairs.get(finding) ?? optionalPurchase(search, finding)]
+			: tryRepairs(ofRuns, goal);
 		return set === undefined ? [] : {finding, set};
 	});
 	const planned = isAllowed(work, plan.whole)
@@ -229,6 +232,19 @@ async function againstRisks(
 						makesSmaller(finding, judgement, proof.judgement)),
 			),
 	);
+}
+
+/** Returns the small parts against an allowed failure, which a home's next steps leave out. */
+function optionalPurchase(search: Search, shown: Finding): Variant | undefined {
+	const {base} = search;
+	const finding = twinOf(shown, base.judgement);
+	return finding !== undefined && isAllowedAtHome(finding, base)
+		? findRepair(searchFrom(base, search), {
+				finding,
+				rungMax: smallRungFor(finding, base),
+				isUrgent: false,
+			})
+		: undefined;
 }
 
 /** Proves the sets in the simulator, using exactly the design text that will be offered. */

@@ -4,7 +4,7 @@ import {checkItem} from '../../judge/advice/_problems.ts';
 import {failureKind} from '../../judge/impact/catalogue/ids.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
-import {type Finding, rowsOf, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isNoted, rowsOf, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {improvesAnswer, newlyFatal, worsenedAnswers} from './answer-changes.ts';
@@ -52,6 +52,13 @@ export function leftOf(
 			? other.id === id || other.checks.includes(id)
 			: other.failures.some(one => failures.includes(one)),
 	);
+}
+
+/** Whether nothing but a note is left of a finding. One that is merely allowed now, or has joined another finding, is not gone. */
+export function isGone(finding: Finding, after: Judgement): boolean {
+	const check = after.checks.find(({id}) => id === finding.id);
+	const isFound = (check?.status === 'fail' || check?.status === 'unknown') && !isNoted(check);
+	return !isFound && leftOf({...finding, state: 'accepted'}, after).length === 0;
 }
 
 /** What keeps a repair from being offered: the findings that newly block, or else those that have spoiled an answer or the score. */

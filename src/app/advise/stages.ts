@@ -118,18 +118,18 @@ export function withFreeSubstitute(
 const isAvoidable = (stage: Stage): boolean =>
 	!correctsSlip(stage) && (!isFree(stage) || stage.proposals.some(({weakens}) => weakens !== null));
 
-/** Leaves out a recommended purchase, or a setting with a drawback, whose risk the stages after it remove too. */
+/**
+ * Leaves out a recommended purchase, or a setting with a drawback, whose risk the stages after it remove too. A setting gives way
+ * only to what is free, since the owner may not make the purchase.
+ */
 export function withoutNeedless(search: Search, stages: readonly Stage[]): readonly Stage[] {
 	const start = stages[0]?.before ?? search.base;
 	for (const [index, stage] of stages.entries()) {
-		const mayBeNeedless = isAvoidable(stage) && index < stages.length - 1;
-		const others = mayBeNeedless ? restaged(search, start, stages.toSpliced(index, 1)) : undefined;
-		const end = others?.at(-1)?.after;
-		if (
-			others !== undefined &&
-			end !== undefined &&
-			leftOf(stage.finding, end.judgement).length === 0
-		) {
+		const rivals = stages.slice(index + 1).filter(later => isFree(later) || !isFree(stage));
+		const end = isAvoidable(stage) ? restaged(search, stage.before, rivals)?.at(-1) : undefined;
+		const isNeedless = end !== undefined && leftOf(stage.finding, end.after.judgement).length === 0;
+		const others = isNeedless ? restaged(search, start, stages.toSpliced(index, 1)) : undefined;
+		if (others !== undefined) {
 			return others;
 		}
 	}

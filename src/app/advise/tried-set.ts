@@ -7,6 +7,7 @@ import {hardwareOf} from '../../report/summary/hardware.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {whyDowntimeRises} from './longer-outage.ts';
+import {lostFailover} from './lost-failover.ts';
 import {type Candidate, isReady} from './prove-repairs.ts';
 import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
@@ -23,6 +24,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 			.filter(({id, status}) => isMeant(statusIn(base.judgement, id), status))
 			.map(({id}) => id);
 	const downtimeReason = text === null ? undefined : whyDowntimeRises(base, candidate);
+	const lost = text === null ? null : lostFailover(base.judgement, judgement);
 	return {
 		changes: proposals.map(({id, title, costs, monthlyEur, weakens}) => ({
 			id,
@@ -49,6 +51,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		),
 		tradeOff: repairTradeOff(candidate, base),
 		...(downtimeReason !== undefined && {downtimeReason}),
+		...(lost !== null && {lostFailover: lost.text}),
 		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
 	};
 }

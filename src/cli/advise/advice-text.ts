@@ -68,7 +68,9 @@ function purchasesOf({changes, toBuy, monthlyEur}: TriedSet): string {
 	const bought =
 		toBuy.length > 0 || monthlyEur !== null
 			? toBuy
-			: changes.filter(change => change.monthlyEur === null).map(({costs}) => costs);
+			: changes
+					.filter(change => change.monthlyEur === null)
+					.map(({costs}) => costs.replace(/\.$/, ''));
 	return bought.join(', ') || 'nothing';
 }
 
@@ -98,7 +100,7 @@ function risksSection({risksLeft = []}: Advice, chosen: number | null): Section 
 }
 
 function setSection(name: string, set: TriedSet): Section {
-	const {changes, mends, breaks, tradeOff, downtimeReason = null} = set;
+	const {changes, mends, breaks, tradeOff, downtimeReason, lostFailover} = set;
 	return section(
 		`${name}: ${standingOf(set)}`,
 		list(
@@ -110,7 +112,8 @@ function setSection(name: string, set: TriedSet): Section {
 		...[
 			`To buy: ${purchasesOf(set)}`,
 			...repairTradeOffTexts(tradeOff),
-			downtimeReason,
+			lostFailover === undefined ? null : `Drawback: ${lostFailover}`,
+			downtimeReason ?? null,
 			mends.length === 0 ? null : `Fixes: ${mends.join(', ')}`,
 			breaks.length === 0 ? null : `New findings: ${breaks.join(', ')}`,
 		].map(text),

@@ -80,7 +80,7 @@ export function rewriteStorageOvers(
 	}
 }
 
-const portOn = (over: Over, server: string): string | undefined =>
+export const portOn = (over: Over, server: string): string | undefined =>
 	typeof over === 'string' ? over : over[server];
 
 /** Returns `over` with other interfaces for some servers. It is a single name if all servers use the same one. */

@@ -43,6 +43,7 @@ export function blockingProblems(
 export const REPAIRED_NOTES: Readonly<Partial<Record<string, CheckId>>> = {
 	'needs-multicast': 'multicast-where-needed',
 	'corosync-lacp-rate': 'corosync-lacp-rate',
+	'storage-rate': 'storage-rate',
 };
 
 /** Returns the problems of a finding, from its check and from its failures. */

@@ -24,6 +24,13 @@ const THINGS = {
 	servers: {one: 'server', many: 'servers', weight: 12, rung: RUNGS.redesign},
 	smallMachines: {one: 'small server', many: 'small servers', weight: 2, rung: RUNGS.smallParts},
 	switches: {one: 'switch', many: 'switches', weight: 3, rung: RUNGS.purchase},
+	// The repair sets the rung, since it knows whether the present switches are likely to do.
+	mlagSwitches: {
+		one: 'MLAG switch (if yours lacks MLAG)',
+		many: 'MLAG switches (if yours lack MLAG)',
+		weight: 3,
+		rung: RUNGS.cables,
+	},
 	smallSwitches: {one: 'small switch', many: 'small switches', weight: 0.5, rung: RUNGS.smallParts},
 	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, rung: RUNGS.purchase},
 	arrays: {

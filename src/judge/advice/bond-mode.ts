@@ -1,5 +1,4 @@
-import type {DesignSpec} from '../../model/design/design.types.ts';
-import {deviceOf} from '../../model/edit/spec.ts';
+import {fittingMode} from './_bond-modes.ts';
 import type {Change} from './_change.ts';
 import {portsText} from './_names.ts';
 import {repair, unique} from './_repair.ts';
@@ -30,29 +29,3 @@ export const bondMode: Change = {
 		});
 	},
 };
-
-/** `null`: it has that mode. */
-function fittingMode(
-	spec: DesignSpec,
-	{server, mode, fars}: ReturnType<typeof bondsOf>[number],
-): '802.3ad' | 'active-backup' | null {
-	const isInOvs = hasOpenVswitch(spec, server);
-	if (mode === 'active-backup' || (isInOvs && mode === 'balance-slb')) {
-		return null;
-	}
-	const far = fars.map(deviceOf);
-	const units = far.map(
-		name => spec.switches?.[name]?.mlag ?? spec.switches?.[name]?.stack ?? name,
-	);
-	const isOne =
-		unique(units).length <= 1 && far.every(name => spec.switches?.[name]?.kind !== 'unmanaged');
-	if (!isOne) {
-		return 'active-backup';
-	}
-	return mode === '802.3ad' || (isInOvs && mode === 'balance-tcp') ? null : '802.3ad';
-}
-
-const hasOpenVswitch = ({servers}: DesignSpec, server: string): boolean =>
-	Object.values(servers[server]?.interfaces ?? {}).some(
-		({implementation}) => implementation === 'openvswitch',
-	);

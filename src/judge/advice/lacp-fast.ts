@@ -3,6 +3,8 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import {set} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {switchGroups} from '../../model/network/queries/mlag.ts';
+import {bondsOf} from './_bond.ts';
+import {fittingMode} from './_bond-modes.ts';
 import type {Change} from './_change.ts';
 import {serversText} from './_names.ts';
 import {named} from './_repair.ts';
@@ -48,17 +50,18 @@ export const lacpFast: Change = {
 	},
 };
 
-/** Lists the bonds with slow LACP. Linux's 802.3ad is slow by default, and Open vSwitch's modes use LACP only if a rate is given. */
-function slowBonds({servers}: DesignSpec): readonly {server: string; port: string}[] {
-	return Object.entries(servers).flatMap(([server, {interfaces}]) =>
-		Object.entries(interfaces)
-			.filter(
-				([, {mode, lacpRate, switchLacpRate}]) =>
-					switchLacpRate === 'slow' ||
-					(mode === '802.3ad' ? lacpRate !== 'fast' : lacpRate === 'slow'),
-			)
-			.map(([port]) => ({server, port})),
-	);
+/**
+ * Lists the bonds with slow LACP, except those that have to give LACP up. Linux's 802.3ad is slow by default, and Open vSwitch's
+ * modes use LACP only if a rate is given.
+ */
+function slowBonds(spec: DesignSpec): readonly {server: string; port: string}[] {
+	return bondsOf(spec).flatMap(bond => {
+		const {server, nic, mode} = bond;
+		const {lacpRate, switchLacpRate} = spec.servers[server]?.interfaces[nic] ?? {};
+		const isSlow =
+			switchLacpRate === 'slow' || (mode === '802.3ad' ? lacpRate !== 'fast' : lacpRate === 'slow');
+		return isSlow && fittingMode(spec, bond) !== 'active-backup' ? {server, port: nic} : [];
+	});
 }
 
 /** The slow LAGs between switches. A peer link is left alone, because its vendor sets its timers. */

@@ -30,13 +30,16 @@ export const mlagPair: Change = {
 				delete settings.stack;
 			}
 		};
-		const title = `Run ${named(names)} as an MLAG pair instead of a stack, so that they restart one at a time.`;
 		return [
-			{
-				...repair({id: 'mlag-pair', title, change, ...mlagCondition(spec)}),
-				costs: 'Switches that support MLAG, if these do not.',
-				monthlyEur: null,
-			},
+			repair({
+				id: 'mlag-pair',
+				title: `Run ${named(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
+				purchase: {mlagSwitches: names.length},
+				change,
+				...mlagCondition(spec),
+				// The shopping list names the condition.
+				weakens: null,
+			}),
 		];
 	},
 };
@@ -67,7 +70,10 @@ function pairUp(spec: DesignSpec): readonly Proposal[] {
 		repair({
 			id: `mlag-pair:${one}`,
 			title,
-			purchase: partsAdded(spec, change),
+			purchase: {
+				...partsAdded(spec, change),
+				...('rungMin' in mlagCondition(spec) && {mlagSwitches: 2}),
+			},
 			change,
 			...mlagCondition(spec),
 		}),

@@ -10,6 +10,7 @@ import {networkText} from '../../model/workload/roles.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import {nicsBeneath} from './_cabling.ts';
 import {type Change, commonPorts} from './_change.ts';
+import {cephOnFastNetwork} from './_fast-network.ts';
 import {rewriteStorageOvers} from './_over.ts';
 import type {Flaw} from './_problems.ts';
 import {repair, unique} from './_repair.ts';
@@ -24,6 +25,11 @@ export const storageElsewhere: Change = {
 	id: 'storage-elsewhere',
 	propose(design, problem) {
 		const {network} = design;
+		const isOfLoad = problem.cause === 'ring-under-load' || problem.cause === 'ring-and-storage';
+		const faster = isOfLoad || problem.cause === 'storage-rate' ? cephOnFastNetwork(design) : [];
+		if (isOfLoad || faster.length > 0) {
+			return faster;
+		}
 		const stores = sharedStores(network).filter(
 			({name, networks}) =>
 				networks.length === 1 &&

@@ -25,9 +25,19 @@ const nextStepSchema = z.object({
 	toBuy: z.array(z.string()).describe('What it buys on top of the steps before it.'),
 	isFree: z.boolean().describe('Whether it is known to cost nothing.'),
 	drawback: z.string().nullable().describe('What it costs in data, failover, quorum or speed.'),
+	briefDrawback: z
+		.string()
+		.nullable()
+		.describe('The part of `drawback` that the first screen shows, if not all.')
+		.optional(),
+	workaround: z.string().describe('What can be done by hand without this step.').optional(),
 	findings: z
 		.array(z.string())
 		.describe('The ids of the findings that it removes, makes smaller or answers.'),
+	removes: z
+		.array(z.string())
+		.describe('Those of `findings` that are gone after this very step, by the forecast.')
+		.optional(),
 	kind: z
 		.enum(['repair', 'advice', 'question'])
 		.describe(
@@ -50,6 +60,7 @@ export const nextStepFields = {
 				.nullable()
 				.describe('What still blocks or is open. null: the design is ready.'),
 			risks: z.int().nonnegative(),
+			missesTwoMs: z.literal(true).describe('Round trips are still not below 2 ms.').optional(),
 		})
 		.describe(
 			'The forecast for the design after its needed steps. It is missing unless all of them were tried.',

@@ -1,8 +1,9 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
-import {counted, joined} from '../../core/text.ts';
+import {joined} from '../../core/text.ts';
 import {type Finding, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
 import {isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
@@ -16,13 +17,15 @@ export type ShownStep = {
 	/** What happens without the step, unless an answer, the table or an earlier step says it, and the other risks that it removes. */
 	readonly why: string | null;
 	readonly drawback: string | null;
+	/** The part of the drawback that the terminal shows. */
+	readonly briefDrawback: string | null;
 };
 
 export type ShownSteps = {
 	/** The risks that neither the table, an answer nor a step tells. */
 	readonly otherRisks: readonly {readonly tone: Tone; readonly text: string}[];
 	readonly needed: readonly ShownStep[];
-	/** The blockers that have no step, and what the design is after the needed steps. */
+	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
 	/** Says that nothing has to be bought, or is `null`. After needed steps, `outcome` says where to stop. */
@@ -37,46 +40,55 @@ export function shownSteps(result: Result): ShownSteps {
 	);
 	const stuck = left.filter(({state}) => state === 'blocks');
 	const untold = untoldRisks(result);
-	// A risk stands beneath the first step that removes it.
-	const shown = steps.map((step, index) => {
-		const alsoRemoved = untold.filter(
-			({id}) => steps.findIndex(({findings}) => findings.includes(id)) === index,
-		);
-		return shownStep(result, step, alsoRemoved);
-	});
+	const removerOf = ({id}: Finding) => steps.find(({removes = []}) => removes.includes(id));
+	const shown = steps.map(step =>
+		shownStep(
+			result,
+			step,
+			untold.filter(one => removerOf(one) === step),
+		),
+	);
 	const isSettled = toActOn(result).every(({state}) => state !== 'blocks');
 	return {
 		otherRisks: untold
-			.filter(({id}) => !covered.has(id))
-			.map(one => ({tone: findingTone(one), text: riskText(one, result)})),
+			.filter(one => removerOf(one) === undefined)
+			.map(one => ({tone: findingTone(one), text: withoutAsked(riskText(one, result), steps)})),
 		needed: shown.filter((_, index) => steps[index]?.need === 'needed'),
-		outcome:
-			stuck.length > 0
+		outcome: [
+			...(stuck.length > 0
 				? stuck.map(one => `No repair is known for this: ${mainText(one, result)}`)
-				: outcomeOf(result),
+				: outcomeOf(result)),
+			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
+		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
 		closing:
 			isSettled && result.named !== true && steps.every(({isFree}) => isFree)
-				? closingText(left)
+				? 'Nothing more to buy.'
 				: null,
 	};
 }
 
-/** The list leaves most purchases against risks to `advise`. */
-const closingText = (left: readonly Finding[]): string =>
-	left.some(({toBuy = []}) => toBuy.length > 0)
-		? 'Nothing more to buy, unless you want to remove a risk.'
-		: 'Nothing more to buy.';
+/** Several risks can open with the same question, which a step asks already. A risk always keeps its last sentence. */
+function withoutAsked(text: string, steps: readonly NextStep[]): string {
+	const questions = steps.flatMap(step =>
+		step.kind === 'question' && !asksForRoundTrip(step) ? step.why : [],
+	);
+	const openings = [...text.matchAll(/[.?] /g)].map(({index}) => text.slice(0, index + 2));
+	const asked = openings.findLast(opening => questions.some(one => `${one} `.startsWith(opening)));
+	return text.slice(asked?.length ?? 0);
+}
 
 function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding[]): ShownStep {
-	const {text, why, toBuy, isFree, drawback, kind} = step;
+	const {text, why, toBuy, isFree, drawback, briefDrawback = drawback, workaround, kind} = step;
 	const index = result.nextSteps.indexOf(step);
+	const earlier = result.nextSteps.slice(0, index);
 	const label = kind === 'advice' ? NOT_SIMULATED : null;
 	const reasons = [
-		isReasonKnown(result, step, result.nextSteps.slice(0, index)) ? label : why,
+		isReasonKnown(result, step, earlier) ? label : withoutAsked(why, earlier),
+		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
 			`Also fixes${alsoRemoved.length > 1 ? ` ${alsoRemoved.length} risks` : ''}:`,
-		...alsoRemoved.map(one => riskText(one, result)),
+		...alsoRemoved.map(one => withoutAsked(riskText(one, result), earlier)),
 	];
 	return {
 		number: index + 1,
@@ -84,6 +96,7 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		purchase: toBuy.length === 0 ? null : `To buy: ${joined(toBuy)}.`,
 		why: reasons.filter(Boolean).join(' ') || benefitText(result, step),
 		drawback,
+		briefDrawback,
 	};
 }
 
@@ -123,8 +136,16 @@ function outcomeOf({afterNeededSteps}: Result): readonly string[] {
 	if (afterNeededSteps === undefined) {
 		return [];
 	}
-	const {blocker, risks} = afterNeededSteps;
-	return blocker === null
-		? [`Then it is ready${risks === 0 ? '' : `, with ${counted(risks, 'risk')}`}.`]
-		: [`That is not enough: ${blocker}`];
+	const {blocker, risks, missesTwoMs} = afterNeededSteps;
+	if (blocker !== null) {
+		return [`That is not enough: ${blocker}`];
+	}
+	if (missesTwoMs === true) {
+		return [`Then it is ready, but misses ${TARGET_RTT_MS} ms.`];
+	}
+	return [
+		risks === 0
+			? 'Then it is ready.'
+			: 'Then it is ready, and the other risks are yours to decide.',
+	];
 }

@@ -167,8 +167,9 @@ test('without HA, nothing is bought for a second corosync link', t => {
 
 test('the screen says where to stop', t => {
 	tells(t, screenOf(owner('h06')), ['Nothing more to buy.']);
-	tells(t, screenOf(owner('r09')), ['Then it is ready, with 1 risk.']);
-	tells(t, screenOf(shippedText('gallery/two-rooms')), ['unless you want to remove a risk']);
+	tells(t, screenOf(owner('r09')), ['Then it is ready, and the other risks are yours to decide.']);
+	tells(t, screenOf(owner('n12')), ['Then it is ready, but misses 2 ms.']);
+	tells(t, screenOf(shippedText('gallery/two-rooms')), ['Nothing more to buy.']);
 	t.notRegex(screenOf(owner('h09')), /Nothing more to buy/);
 	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|Then it is ready/);
 });

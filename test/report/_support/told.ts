@@ -29,7 +29,12 @@ export function untoldIn(shown: string, result: Result): readonly string[] {
 		(result.answers.latency?.about === finding.id && says(latency?.text ?? '')) ||
 		(finding.missesTwoMs === true && says('Not below 2 ms')) ||
 		(finding.id === 'ring-under-load' && says('Round trips may exceed the limit when')) ||
-		says(gistOf(finding, result));
+		says(gistOf(finding, result)) ||
+		// A question that several findings share is asked once.
+		(finding.unanswered === true &&
+			gistOf(finding, result)
+				.split(/(?<=[.?]) /)
+				.every(says));
 	return toActOn(result)
 		.filter(one => one.waitsFor === undefined && !isTold(one))
 		.map(({id}) => id);

@@ -10,8 +10,8 @@ const TEXT = {
 	noLacp: 'No corosync link runs over LACP.',
 	fast: 'Every LACP bond under corosync has the fast rate at both ends.',
 	slow: (bonds: readonly string[]) =>
-		`LACP is slow on ${listed(bonds)}, and keeps a silent NIC in use for 90 s. Proxmox VE asks for the fast rate under every corosync link.`,
-	gist: 'Slow LACP under corosync keeps a silent NIC in use for 90 s.',
+		`LACP is slow on ${listed(bonds)}, so a dead link can go unnoticed for 90 s. Proxmox VE asks for the fast rate under every corosync link.`,
+	gist: 'With slow LACP, a dead link can go unnoticed for 90 s.',
 	remedy: 'Set `bond-lacp-rate fast` on the nodes, and the fast rate on their switch ports.',
 };
 

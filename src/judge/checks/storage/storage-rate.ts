@@ -37,7 +37,7 @@ type Slowest = {
 /** The lowest accepted rate, at which 1 TB takes three hours. */
 const RATE_BPS_MIN = 1e9;
 
-const CEPH_RATE_BPS_MIN = 10e9;
+export const CEPH_RATE_BPS_MIN = 10e9;
 
 const TERABYTE_BITS = 8e12;
 

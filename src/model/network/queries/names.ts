@@ -25,7 +25,7 @@ function managementAddress(network: Network, {id, ports}: Server): string | unde
 	const preferred = [
 		...ports.filter(({gateway}) => gateway !== null),
 		...ports.filter(({name}) => name === 'vmbr0'),
-		...ports.filter(({name}) => name !== LOOPBACK),
+		...inNicOrder(ports).filter(({name}) => name !== LOOPBACK),
 	].flatMap(({addresses}) => addresses.slice(0, 1).map(({address}) => address));
 	const isReached = (address: string): boolean =>
 		(cluster?.members ?? []).every(
@@ -37,6 +37,15 @@ function managementAddress(network: Network, {id, ports}: Server): string | unde
 		onRing ??
 		ports.flatMap(({addresses}) => addresses)[0]?.address
 	);
+}
+
+/** A bond takes the place of its first NIC, so that bonding a NIC does not move the name to another network. */
+function inNicOrder(ports: Server['ports']): Server['ports'] {
+	const placeOf = ({name, over}: Server['ports'][number]): number =>
+		ports.findIndex(
+			one => one.name === name || (over?.kind === 'bond' && over.ports.includes(one.name)),
+		);
+	return ports.toSorted((a, b) => placeOf(a) - placeOf(b));
 }
 
 export function addressOfName(

@@ -15,6 +15,7 @@ import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
+import {fairLaws} from './fair-laws.ts';
 import {untoldIn} from '../../../report/_support/told.ts';
 
 const forecastOf = (text: string): Judgement =>
@@ -81,6 +82,7 @@ export function brokenLaws(text: string): readonly string[] {
 		),
 		'the screen tells every blocker and risk': untoldIn(screen, result).length === 0,
 		'traffic that nobody declared decides nothing': !restsOnGuests(text, base.judgement),
+		...fairLaws({base, plan, result}),
 	};
 	return Object.entries(laws).flatMap(([law, holds]) => (holds ? [] : law));
 }

@@ -1,0 +1,45 @@
+/** What a recommended step may buy against a risk. */
+import {RUNGS} from '../../judge/advice/_purchase.ts';
+import {loadMatters, resetsNodes} from '../../judge/checks/latency/_loaded.ts';
+import {type Finding, isOfCheck, rowsOf} from '../../judge/scoring/findings/read.ts';
+import type {Variant} from './search.ts';
+
+export const isWorthMoney = (finding: Finding, variant: Variant): boolean =>
+	!costsOnlyQuorum(finding, variant) && !isAllowedAtHome(finding, variant);
+
+/** Whether a finding is about failures that a home's purpose allows. No purpose allows damage to data. */
+export function isAllowedAtHome(finding: Finding, {design, judgement}: Variant): boolean {
+	const rows = isOfCheck(finding) ? [] : rowsOf(finding, judgement);
+	const isAllowed = rows.length > 0 && rows.every(({demand}) => demand === 'accept');
+	return (
+		design.network.requirements.survival.purpose.startsWith('home') &&
+		finding.harm !== 'data' &&
+		(isAllowed || finding.state === 'accepted')
+	);
+}
+
+/** Whether a switch may fail, and is a risk only because quorum goes with it. Without HA that stops no guest, so nothing is bought. */
+const costsOnlyQuorum = (finding: Finding, {design, judgement}: Variant): boolean =>
+	finding.cause === 'partition' &&
+	!loadMatters(design.network) &&
+	rowsOf(finding, judgement).every(row => row.class === 'shared' && row.demand === 'accept');
+
+export const isGrave = ({state, harm}: Finding): boolean =>
+	state === 'to-decide' && (harm === 'data' || harm === 'every-guest');
+
+/**
+ * Parts are bought for a second corosync link only where HA rests on the first. Nothing else is bought for an accepted risk, or for
+ * a failure that takes only some guests.
+ */
+export function smallRungFor(finding: Finding, {design: {network}}: Variant): number {
+	const {id, state, checks, failures} = finding;
+	const isLinkWanted =
+		resetsNodes(network) && (state === 'to-decide' || network.cluster?.rings.length === 1);
+	const isWide =
+		state === 'to-decide' &&
+		(failures.length === 0 || isGrave(finding) || finding.cause === 'votes');
+	const isWorthParts =
+		(checks.includes('redundant-ring-links') && isLinkWanted) ||
+		(isWide && id !== 'redundant-ring-links');
+	return isWorthParts ? RUNGS.smallParts : RUNGS.free;
+}

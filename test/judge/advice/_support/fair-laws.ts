@@ -1,0 +1,89 @@
+/** The laws that keep steps from buying, undoing or claiming too much. */
+import {isDeepStrictEqual} from 'node:util';
+import {isFree} from '../../../../src/app/advise/effort.ts';
+import type {RepairPlan} from '../../../../src/app/advise/plan-repairs.ts';
+import {isRepaired, leftOf} from '../../../../src/app/advise/repair-outcome.ts';
+import {searchFrom, type Variant, withChanges} from '../../../../src/app/advise/search.ts';
+import type {Stage} from '../../../../src/app/advise/stages.ts';
+import {problemsOf} from '../../../../src/judge/advice/_problems.ts';
+import {repairsFor} from '../../../../src/judge/advice/index.ts';
+import {missesTwoMs, rowsOf, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import type {Result} from '../../../../src/judge/scoring/result.types.ts';
+import {riskText} from '../../../../src/report/summary/risks.ts';
+import {shownSteps} from '../../../../src/report/summary/steps.ts';
+
+type Planned = {readonly base: Variant; readonly plan: RepairPlan; readonly result: Result};
+
+export function fairLaws({base, plan, result}: Planned): Record<string, boolean> {
+	const search = searchFrom(base);
+	const {proposals} = plan.whole;
+	const upTo = (count: number) => withChanges(search, proposals.slice(0, count));
+	const purchases = plan.recommended.filter(stage => !isFree(stage));
+	const {needed, recommended, outcome} = shownSteps(result);
+	const repairs = [...needed, ...recommended].filter(
+		({number}) => result.nextSteps[number - 1]?.kind === 'repair',
+	);
+	const promise = outcome.find(text => text.startsWith('Then it is ready'));
+	return {
+		'no purchase displaces a free step': !purchases.some(displacesFreeStep),
+		'a home buys nothing for an allowed failure':
+			!base.design.network.requirements.survival.purpose.startsWith('home') ||
+			!purchases.some(isForAllowedFailure),
+		'switches that replace a stack are on the shopping list': repairs.every(
+			({purchase}, index) =>
+				stackedIn(upTo(index + 1)) >= stackedIn(upTo(index)) || /switches/.test(purchase ?? ''),
+		),
+		'no step is cancelled by a later one': proposals
+			.slice(0, -1)
+			.every(
+				(_, index) =>
+					!isDeepStrictEqual(
+						withChanges(search, proposals.toSpliced(index, 1))?.design.spec,
+						plan.whole.design.spec,
+					),
+			),
+		'“Also fixes” names only what the step removes': [...needed, ...recommended].every(step => {
+			const claim = step.why?.split('Also fixes')[1] ?? '';
+			const index = repairs.indexOf(step);
+			return toActOn(result)
+				.filter(one => claim.includes(riskText(one, result)))
+				.every(
+					({id}) => index >= 0 && hasFinding(upTo(index), id) && !hasFinding(upTo(index + 1), id),
+				);
+		}),
+		'“Then it is ready” says if 2 ms are missed':
+			promise === undefined || promise.includes('2 ms') === missesTwoMs(plan.unblocked.judgement),
+	};
+}
+
+/** Whether the stage removes a risk that a single free change removes too. */
+function displacesFreeStep({before, after}: Stage): boolean {
+	const {design, judgement} = before;
+	return toActOn(judgement)
+		.filter(risk => leftOf(risk, after.judgement).length === 0)
+		.some(risk =>
+			problemsOf(design.network, judgement, risk)
+				.flatMap(problem => repairsFor(design, problem))
+				.filter(proposal => isFree({proposals: [proposal]}))
+				.some(proposal => {
+					const changed = withChanges(searchFrom(before), [...before.proposals, proposal]);
+					return changed !== undefined && isRepaired(risk, judgement, changed.judgement);
+				}),
+		);
+}
+
+function isForAllowedFailure({finding, before}: Stage): boolean {
+	const rows = rowsOf(finding, before.judgement);
+	return (
+		finding.harm !== 'data' && rows.length > 0 && rows.every(({demand}) => demand === 'accept')
+	);
+}
+
+const stackedIn = (variant: Variant | undefined): number =>
+	Object.values(variant?.design.spec.switches ?? {}).filter(({stack}) => stack !== undefined)
+		.length;
+
+const hasFinding = (variant: Variant | undefined, id: string): boolean =>
+	variant?.judgement.findings.some(
+		one => one.state !== 'note' && (one.id === id || one.checks.includes(id)),
+	) === true;
