@@ -4,7 +4,7 @@ import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {SCREENS} from '../../scripts/docs/screens.ts';
 import {check} from '../../src/app/index.ts';
-import {minis, oneBond, twoSpeeds} from '../judge/advice/_support/common-clusters.ts';
+import {FENCING_PAIR, minis, oneBond, twoSpeeds} from '../judge/advice/_support/common-clusters.ts';
 import {designOf} from '../judge/advice/_support/remedies-work.ts';
 import {brokenLaws} from '../judge/advice/_support/step-laws.ts';
 import {DRAWS} from './_draws.ts';
@@ -27,6 +27,7 @@ const common = [
 		name: 'Ceph on one switch that may fail',
 		text: twoSpeeds({links: ['fast0'], purpose: 'home-ha'}),
 	},
+	{name: 'a pair that fences', text: FENCING_PAIR},
 	{name: 'a bond to two plain switches', text: oneBond('')},
 	{name: 'a bond to a stack', text: oneBond('stack: top')},
 ];

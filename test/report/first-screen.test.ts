@@ -74,7 +74,9 @@ test('a risk that a step removes on the way is told beneath that step', t => {
 		failures: [],
 	} as const;
 	const result = {...blocked, findings: [...blocked.findings, risk]};
-	const lifting = {...result, nextSteps: [{...step, findings: [...step.findings, risk.id]}]};
+	const easing = {...step, findings: [...step.findings, risk.id]};
+	const lifting = {...result, nextSteps: [{...easing, removes: [risk.id]}]};
+	t.deepEqual(shownSteps({...result, nextSteps: [easing]}).otherRisks.at(-1)?.text, 'Fans hum.');
 	t.true(shownSteps(result).otherRisks.some(({text}) => text === gistOf(risk, result)));
 	t.regex(shownSteps(lifting).needed[0]?.why ?? '', /Fans hum\./);
 });

@@ -127,8 +127,9 @@ function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextS
 			? {why: whyOf(finding, before.judgement), reasonOf: null}
 			: {why: whyOf(shown, judgement), reasonOf: shown.id};
 	const isRemovedBy = (index: number, one: Finding): boolean =>
-		[...stage.between, stage.after].findIndex(next => next && isGone(one, next.judgement)) ===
-		index;
+		[...stage.between, stage.after].findIndex(
+			next => next !== undefined && isGone(one, next.judgement),
+		) === index;
 	return proposals.map((proposal, index) => ({
 		need,
 		text: proposal.title,

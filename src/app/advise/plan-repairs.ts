@@ -97,7 +97,11 @@ function recommendedStages(
 			tried.add(key);
 			const stage = after && stageOf(search, finding, [before, after]);
 			if (stage !== undefined && isWorthIt(stage, countMax - count())) {
-				stages.push(stage);
+				const free = displacedStage(search, stage, countMax - count());
+				stages.push(free ?? stage);
+				if (free !== undefined) {
+					tried.delete(key);
+				}
 				return true;
 			}
 		}
@@ -111,6 +115,25 @@ function recommendedStages(
 		addOne(false);
 	}
 	return stages;
+}
+
+/** Returns the free repair of another risk that this purchase would remove on the way. It goes first, since the owner may not buy. */
+function displacedStage(search: Search, purchase: Stage, room: number): Stage | undefined {
+	const {before} = purchase;
+	const risks = (isFree(purchase) ? [] : toActOn(before.judgement)).filter(
+		one => one !== purchase.finding && leftOf(one, purchase.after.judgement).length === 0,
+	);
+	for (const finding of risks) {
+		const after = findRepair(
+			{...search, base: before},
+			{finding, rungMax: RUNGS.free, isUrgent: true},
+		);
+		const fits = after !== undefined && addedTo(before, after).proposals.length <= room;
+		if (fits && isRepaired(finding, before.judgement, after.judgement)) {
+			return stageOf(search, finding, [before, after]);
+		}
+	}
+	return undefined;
 }
 
 /** A purchase has to remove the risk, and a free step may also make it smaller. Nobody is sent after a feature that the present hardware may lack. */

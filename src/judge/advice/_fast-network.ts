@@ -43,7 +43,9 @@ export function cephOnFastNetwork(design: DesignAsWritten): readonly Proposal[] 
 	return [
 		repair({
 			id: 'storage-elsewhere:ceph',
-			title: `Move Ceph’s public network, which carries all disk traffic, to the faster ${named(portsOf(over))}. If Ceph runs already, re-create its monitors one by one.`,
+			title:
+				`Move Ceph’s public network, which carries all disk traffic, to the faster ${named(portsOf(over))}. ` +
+				'If Ceph runs already, re-create its monitors one by one.',
 			change(draft) {
 				set(draft, {path: ['stack', 'ceph', 'over'], value: over});
 				if (over === ofCluster) {

@@ -18,16 +18,14 @@ type Words = {
 };
 
 export function refusalWords(network: Network, guest: Guest, {refusal, isManual}: Refused): Words {
-	const {name, server, storage, replication} = guest;
+	const {name, server, replication} = guest;
 	const stayDown = (why: string, plural = why): Words => ({
 		text: `${name} stays down, as ${why}`,
 		plural: `stay down, as ${plural}`,
 	});
 	switch (refusal.kind) {
 		case 'pinned':
-			return storage === 'local' && replication === null
-				? stayDown('its disk is local', 'their disks are local')
-				: stayDown(`it can run on ${server} only`, 'each can run on one node only');
+			return stayDown(...pinnedTexts(guest));
 		case 'no-quorum':
 			return stayDown('no other node has quorum');
 		case 'unfenced':
@@ -54,6 +52,11 @@ export function refusalWords(network: Network, guest: Guest, {refusal, isManual}
 			return {text: memoryText(network, guest, {...refusal, isManual})};
 	}
 }
+
+const pinnedTexts = ({server, storage, replication}: Guest): [one: string, many: string] =>
+	storage === 'local' && replication === null
+		? ['its disk is local', 'their disks are local']
+		: [`it can run on ${server} only`, 'each can run on one node only'];
 
 function apartText({others, untried: [next]}: Extract<Refusal, {kind: 'kept-apart'}>): string {
 	const taken = `runs ${others.join(' or ')}, which it is kept from`;

@@ -39,7 +39,7 @@ test('the design is called ready after the needed steps only if they leave no bl
 });
 
 test('nothing is bought against a risk while a blocker has no repair', t => {
-	const {text} = init({nodes: 2, ports: 1, storage: 'zfs', purpose: 'home-ha'});
+	const {text} = init({nodes: 3, ports: '1x10G', storage: 'ceph', purpose: 'home-ha'});
 	const {judgement, search, plan} = planOf(text);
 	t.false(plan.recommended.every(isFree));
 	const ofRun = {...PLAIN, id: 'failed-run', state: 'blocks', title: 'A', text: 'B.'} as const;

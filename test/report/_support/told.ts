@@ -16,6 +16,9 @@ export function untoldIn(shown: string, result: Result): readonly string[] {
 	const hasWords = (cell: string): boolean => cell.split(' ').every(says);
 	const {lines} = shortTable(result);
 	const latency = answersOf(result).find(({id}) => id === 'latency');
+	// A question that several findings share is asked once.
+	const partsOf = (one: Finding) =>
+		one.unanswered === true ? gistOf(one, result).split(/(?<=[.?]) /) : [gistOf(one, result)];
 	const isTold = (finding: Finding): boolean =>
 		result.nextSteps.some(
 			({findings, reasonOf, text, why}) =>
@@ -29,12 +32,7 @@ export function untoldIn(shown: string, result: Result): readonly string[] {
 		(result.answers.latency?.about === finding.id && says(latency?.text ?? '')) ||
 		(finding.missesTwoMs === true && says('Not below 2 ms')) ||
 		(finding.id === 'ring-under-load' && says('Round trips may exceed the limit when')) ||
-		says(gistOf(finding, result)) ||
-		// A question that several findings share is asked once.
-		(finding.unanswered === true &&
-			gistOf(finding, result)
-				.split(/(?<=[.?]) /)
-				.every(says));
+		partsOf(finding).every(says);
 	return toActOn(result)
 		.filter(one => one.waitsFor === undefined && !isTold(one))
 		.map(({id}) => id);

@@ -5,20 +5,28 @@ import type {TrafficKind} from '../../network/traffic.types.ts';
 import {jobsOf} from './jobs.ts';
 import {judgedLoadsOf, type Load} from './loads.ts';
 
-/** Returns the judged loads without the short jobs. A job is long if it is a full backup of unknown size, or if the design's sizes say so. */
+/** Returns the judged loads without the short jobs. */
 export function lastingLoadsOf(network: Network): readonly Load[] {
-	const {cluster, traffic} = network;
-	const jobs = new Map(jobsOf(network).map(job => [job.kind, job]));
-	const usualRunMs: Partial<Record<TrafficKind, number>> = {
-		migration: jobs.get('migration')?.durationMs ?? 0,
-		replication: jobs.get('replication')?.repeat?.durationMs ?? 0,
-		backup:
-			jobs.get('backup')?.repeat?.durationMs ??
-			(traffic.backup?.isIncremental === true ? 0 : Infinity),
-	};
-	const watchdogMs =
-		cluster?.haFencing === true ? WATCHDOG_CLIENT_MS : (cluster?.fencing?.watchdogMs ?? 0);
+	const {haFencing = false, fencing} = network.cluster ?? {};
+	const watchdogMs = haFencing ? WATCHDOG_CLIENT_MS : (fencing?.watchdogMs ?? 0);
+	const runsMs = usualRunsMs(network);
 	return judgedLoadsOf(network).filter(({flows}) =>
-		flows.some(({kind}) => (usualRunMs[kind] ?? Infinity) >= watchdogMs),
+		flows.some(({kind}) => (runsMs[kind] ?? Infinity) >= watchdogMs),
 	);
+}
+
+/** How long each job is known to run. Without sizes, only a full backup is sure to be long. */
+function usualRunsMs(network: Network): Partial<Record<TrafficKind, number>> {
+	const knownMs = new Map(
+		jobsOf(network).map(({kind, durationMs, repeat}) => [
+			kind,
+			kind === 'migration' ? durationMs : repeat?.durationMs,
+		]),
+	);
+	return {
+		migration: knownMs.get('migration') ?? 0,
+		replication: knownMs.get('replication') ?? 0,
+		backup:
+			knownMs.get('backup') ?? (network.traffic.backup?.isIncremental === true ? 0 : Infinity),
+	};
 }

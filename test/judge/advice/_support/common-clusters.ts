@@ -67,3 +67,21 @@ services:
   g1..6: {server: b1..3, storage: ceph, highlyAvailable: true}
 requirements: {purpose: company-ha}
 `;
+
+/** Two Pacemaker nodes that fence each other without a delay. A QDevice ends that race, and so does a free setting. */
+export const FENCING_PAIR = `schemaVersion: 1
+name: fencing-pair
+servers:
+  p1..2: {interfaces: {eth0: {address: 10.6.0.$n/24}, eth1: {address: 10.7.0.$n/24}}}
+switches: {front: {}, back: {}}
+cables:
+  p1..2-front: {ends: [p$n.eth0, front]}
+  p1..2-back: {ends: [p$n.eth1, back]}
+stack:
+  preset: rhel-ha
+  corosync: {links: [{over: eth1}], quorum: {two_node: true}}
+  fencing: {agent: fence_ipmilan, at: front}
+services:
+  shop: {server: p1, highlyAvailable: true, replication: {to: [p2]}, network: eth0}
+requirements: {purpose: company-ha}
+`;

@@ -31,7 +31,8 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 			!purchases.some(isForAllowedFailure),
 		'switches that replace a stack are on the shopping list': repairs.every(
 			({purchase}, index) =>
-				stackedIn(upTo(index + 1)) >= stackedIn(upTo(index)) || /switches/.test(purchase ?? ''),
+				stackedIn(upTo(index + 1)) >= stackedIn(upTo(index)) ||
+				(purchase ?? '').includes('switches'),
 		),
 		'no step is cancelled by a later one': proposals
 			.slice(0, -1)
