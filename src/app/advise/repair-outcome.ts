@@ -1,5 +1,6 @@
 /** Works out a repair's effect by comparing two judgements of the same kind: two forecasts, or two proofs. */
 
+import {maxOf} from '../../core/lists.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
 import {failureKind} from '../../judge/impact/catalogue/ids.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
@@ -9,7 +10,7 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {improvesAnswer, newlyFatal, worsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
-import {losesQuorum} from '../../judge/impact/consequence.types.ts';
+import {losesQuorum, type Row} from '../../judge/impact/consequence.types.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */
 export const twinOf = (finding: Finding, other: Judgement): Finding | undefined =>
@@ -92,11 +93,8 @@ export function makesSmaller(finding: Finding, before: Judgement, after: Judgeme
 	const isSmaller =
 		isReduced(finding, rest) &&
 		(scoreGain(before, after) > 0 || keepsQuorum(finding, before, after));
-	return (
-		(isEased(finding, rest) || isSmaller) &&
-		improvesAnswer(finding, before, after) &&
-		isNoWorse(before, after)
-	);
+	const isBetter = (isEased(finding, rest) || isSmaller) && improvesAnswer(finding, before, after);
+	return (isBetter || isNarrowed(finding, before, after)) && isNoWorse(before, after);
 }
 
 /**
@@ -141,6 +139,28 @@ const isReduced = (finding: Finding, rest: readonly Finding[]): boolean =>
 	finding.cause !== undefined &&
 	rest.length > 0 &&
 	rest.every(({cause}) => cause !== finding.cause);
+
+/** Whether the worst of the nodes' cables now cuts off fewer guests than all, as it does once a router VM has a standby. */
+function isNarrowed(finding: Finding, before: Judgement, after: Judgement): boolean {
+	const cutOff = (rows: readonly Row[]): number =>
+		maxOf(
+			rows
+				.flatMap(({cells}) => cells)
+				.flatMap(({aspect, consequence, count = 0}) =>
+					aspect === 'users' && consequence === 'down' ? count : [],
+				),
+			0,
+		);
+	const byCable = (judgement: Judgement): number =>
+		cutOff(rowsOf(finding, judgement).filter(({role}) => role !== undefined));
+	return (
+		!isFatal(finding) &&
+		finding.harm === 'every-guest' &&
+		byCable(before) === cutOff(rowsOf(finding, before)) &&
+		byCable(after) > 0 &&
+		byCable(after) < byCable(before)
+	);
+}
 
 /** Whether the finding's failures cost quorum before, and no longer do. That is worth a step even if guests are out of reach either way. */
 const keepsQuorum = (finding: Finding, before: Judgement, after: Judgement): boolean =>

@@ -246,7 +246,7 @@ function stepsFrom(parent: Variant, findings: readonly Finding[]): Step[] {
 				proposals: [...parent.proposals, proposal],
 				problem,
 				isRequired: finding.state === 'blocks',
-				isPartial: false,
+				isPartial: proposal.sparesGuests === true,
 			})),
 		),
 	);

@@ -1,7 +1,7 @@
 /** Lists the parts of a network that a fault can target by name. */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import type {Cable, Device, Network, Overlay} from '../../model/network/network.types.ts';
-import {linesOnNic} from '../../model/network/queries/lines-on-nic.ts';
+import {cablesLostWith} from '../../model/network/queries/lines-on-nic.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import type {Target, TargetKind} from './_target.types.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
@@ -88,13 +88,13 @@ export function cablesTarget(
 		: [{kind: 'cable', selector: name, name, devices: [], cables: found}];
 }
 
-function cableTarget({devices}: Network, kind: 'cable' | 'uplink', cable: Cable): Target {
+function cableTarget(network: Network, kind: 'cable' | 'uplink', cable: Cable): Target {
 	return {
 		kind: 'cable',
 		selector: `${kind}:${cable.id}`,
 		name: cable.id,
 		devices: [],
-		cables: [cable.id, ...linesOnNic(devices, cable)],
+		cables: cablesLostWith(network, cable),
 	};
 }
 

@@ -21,6 +21,7 @@ import {
 	textOf,
 } from './_endpoint.ts';
 import {directSwap, rate, swap, switches} from './_cable-aspects.ts';
+import {deadEnd} from './_dead-end-aspect.ts';
 
 /** The VLAN that the endpoint's frames are in behind this cable, or `null` if the switch drops them. */
 function vlanBehind({design, end}: Endpoint, {cable: {vlans}}: Plug): number | null {
@@ -216,6 +217,7 @@ function settingAspect({id, kind, keys, words, usual}: Setting): Aspect {
 export const ASPECTS: readonly Aspect[] = [
 	swap,
 	directSwap,
+	deadEnd,
 	switches,
 	vlan,
 	address,

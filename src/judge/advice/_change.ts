@@ -32,6 +32,8 @@ export type Proposal = {
 	readonly rungMin?: Rung;
 	/** Whether it makes one node like the others. Such a step is never replaced by one that builds around the slip. */
 	readonly correctsSlip?: true;
+	/** It is worth a forecast even if every failure still harms some guests. */
+	readonly sparesGuests?: true;
 	/** Edits the design in place, its ranges written out. */
 	readonly change: (draft: DesignSpec) => void;
 };

@@ -22,6 +22,7 @@ export type Aspect = {
 	readonly id:
 		| 'swap'
 		| 'switch'
+		| 'dead-end'
 		| 'vlan'
 		| 'address'
 		| 'mtu'

@@ -176,6 +176,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 		storageElsewhere,
 		...SPREAD,
 		witness,
+		secondFirewall,
 	],
 	unfenced: [fencing, ...SPREAD],
 	'runs-twice': [fencing],

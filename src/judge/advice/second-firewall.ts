@@ -76,15 +76,29 @@ function secondGuest(
 	}
 	const second = nextName(machine, devicesOf(spec));
 	const uplinks = linesAt(spec, machine).filter(({section}) => section === 'uplinks');
+	const needsUnicast = network.devices.some(
+		device =>
+			device.kind === 'switch' &&
+			!device.carriesMulticast &&
+			uplinks.some(({ends}) => ends.includes(device.id)),
+	);
 	return [
 		repair({
 			id: `second-firewall:${machine}`,
-			title: `Run a second firewall guest on ${asName(host)}, which takes the gateway address over from ${asName(name)} by CARP or VRRP.${vpnNote(spec, machine)}`,
+			sparesGuests: true,
+			title:
+				`Run a second firewall guest on ${asName(host)}, which takes the gateway address over from ${asName(name)} ` +
+				`by ${needsUnicast ? 'unicast ' : ''}CARP or VRRP.${vpnNote(spec, machine)}`,
 			...(uplinks.length > 0 && {
 				weakens: `The line to the provider has to reach ${asName(host)} too, and give both firewalls an address.`,
 			}),
 			change(draft) {
 				addSecondFirewall(draft, machine);
+				for (const address of Object.values(draft.addresses ?? {})) {
+					if (needsUnicast && Object.hasOwn(address.holders, second)) {
+						address.unicast = true;
+					}
+				}
 				const {memory, disk} = entryOf(draft.services, name);
 				const standby = nextName(name, Object.keys(draft.services ?? {}));
 				set(draft, {

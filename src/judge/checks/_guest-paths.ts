@@ -25,6 +25,7 @@ import {
 	tagOf,
 } from './_lost-frames.ts';
 import type {MissingPath} from './_missing-path.types.ts';
+import {oddInterface} from './_odd-interface.ts';
 
 /** Guests that are attached alike and may run on the same nodes, with their interfaces there. */
 type Attached = {
@@ -100,9 +101,9 @@ function faultAt(network: Network, place: Place): Fault | undefined {
 	const {attached, port, ends} = place;
 	const [guest] = attached.guests;
 	const unreached = whyUnreached(network, {guest, server: port.device, removal: NOTHING_REMOVED});
-	const inBond = lostInBond(network, port, ends);
-	if (inBond !== undefined) {
-		return {...inBond, isCertain: isShownPort(network, guest, port)};
+	const slip = oddInterface(network, port, ends) ?? lostInBond(network, port, ends);
+	if (slip !== undefined) {
+		return {...slip, isCertain: isShownPort(network, guest, port)};
 	}
 	if (statesUsers(guest) && unreached === null) {
 		// The users of a switch are in one VLAN, which a path from that switch does not show.
@@ -129,7 +130,10 @@ function apartFromOthers(network: Network, {attached, port, ends}: Place): Fault
 	const [guest] = attached.guests;
 	const isNamed = (guest.users?.ports.length ?? 0) > 0;
 	const others = ends.filter(
-		other => other.device !== port.device && hasLink(network, other, NOTHING_REMOVED),
+		other =>
+			other.device !== port.device &&
+			hasLink(network, other, NOTHING_REMOVED) &&
+			oddInterface(network, other, ends) === undefined,
 	);
 	const isJoined = (other: PortRef): boolean => areJoined(network, [port, other], {isNamed});
 	const apart = [...groupBy(others, ({device}) => device).values()].filter(

@@ -14,6 +14,7 @@ import {portsBeneath, plugsBeneath} from '../../model/network/queries/ports-bene
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {subnetOf} from '../../model/network/subnet.ts';
 import {DEFAULT_VLAN, vlanInside} from '../../model/network/vlan.ts';
+import {oddInterface} from './_odd-interface.ts';
 
 export type LostFrames = {
 	/** A clause to follow "because". */
@@ -61,6 +62,10 @@ export function lostAt(
 	}
 	if (isInTunnel(network, end)) {
 		return undefined;
+	}
+	const odd = oddInterface(network, end, peers);
+	if (odd !== undefined) {
+		return odd;
 	}
 	if (hasNoCable(network, end)) {
 		const alike = peers.filter(peer => peer.port === port && hasNoCable(network, peer));
@@ -181,5 +186,6 @@ const isInTunnel = (network: Network, end: PortRef): boolean =>
 export const tagOf = (network: Network, end: PortRef): number =>
 	portsBeneath(network, end).flatMap(({over}) => (over?.kind === 'vlan' ? over.tag : []))[0] ?? 0;
 
-const vlanAt = (network: Network, {to}: Plug, tag: number): number | null =>
-	vlanInside(portOf(network, to).vlans, tag);
+/** An uplink from a VLAN interface is that VLAN itself. */
+const vlanAt = (network: Network, {cable, to}: Plug, tag: number): number | null =>
+	portOf(network, cable.a).over?.kind === 'vlan' ? tag : vlanInside(portOf(network, to).vlans, tag);

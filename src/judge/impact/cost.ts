@@ -19,6 +19,7 @@ import type {Failure} from './catalogue/failure.types.ts';
 import {tableFailuresOf} from './catalogue/failures.ts';
 import {storageLosses} from './storage.ts';
 import {beyondDemand} from './demands.ts';
+import {cutsOnlyRoutersNode} from '../../model/network/queries/stand-in-cables.ts';
 
 export type Forecast = {
 	readonly failure: Failure;
@@ -162,12 +163,17 @@ function asBlamed(network: Network, failure: Failure, loss: Loss): Loss {
 		: loss;
 }
 
-/** Whether the failed part is shared, such as a controller, a switch or a cable between them, rather than a cable of the guest's node. */
-function isSharedPart({workload, cables}: Network, failure: Failure, guest: string): boolean {
+/** Whether the failed part is shared, such as a controller, a switch or a cable between them, rather than a cable of the guest's node or its router's. */
+function isSharedPart(network: Network, failure: Failure, guest: string): boolean {
+	const {workload, cables} = network;
 	const server = workload.services.find(({name}) => name === guest)?.server;
 	const cut = cables.filter(({id}) => [...(failure.damage.cables ?? [])].includes(id));
 	const isOwn = cut.some(({a, b}) => a.device === server || b.device === server);
-	return failure.parts.length === 0 && (failure.dead.size > 0 || (cut.length > 0 && !isOwn));
+	return (
+		failure.parts.length === 0 &&
+		(failure.dead.size > 0 || (cut.length > 0 && !isOwn)) &&
+		!cutsOnlyRoutersNode(network, removalBy([failure.damage]))
+	);
 }
 
 function managementLosses(

@@ -12,6 +12,7 @@ import type {ObservedFault} from './observed/fault.ts';
 import {withRouterGuest} from './home.ts';
 import {withMtuCause} from './mtu.ts';
 import {ASPECTS} from './row.schema.ts';
+import {withoutStandbys} from './standby.ts';
 
 /** What a failure costs, before any requirement is applied. */
 export type Cost = {
@@ -65,7 +66,7 @@ export function costOf(network: Network, forecast: Forecast, seen: readonly Obse
 	const harmed = bySubject(losses.filter(({consequence}) => consequence !== 'unnoticed'));
 	return {
 		forecast,
-		losses,
+		losses: withoutStandbys(network, losses),
 		denied: forecast.losses.filter(loss => !harmed.has(keyOf(loss))),
 		evidence: best(seen.map(({run}) => run.evidence)),
 		covered: new Map(

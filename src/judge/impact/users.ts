@@ -10,6 +10,8 @@ import {
 import {hostsOf} from '../../model/network/queries/guest-network.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
+import {isRented} from '../../model/network/queries/rented.ts';
+import {cutsOnlyRoutersNode} from '../../model/network/queries/stand-in-cables.ts';
 import {
 	differentlyAttached,
 	needsNoGuess,
@@ -59,8 +61,10 @@ export function userLosses(network: Network, after: AfterFailure): readonly Loss
 			return loss;
 		}
 		// No run tests users that the design does not name. Harm that rests on a guess of them is only a risk.
-		const {hasNoLink, ...forecast} = {...loss, forecastOnly: true as const};
-		return hasNoLink === true ? forecast : {...forecast, excuse: 'never-promised', assumed: true};
+		const {holdsForAnyUsers, ...forecast} = {...loss, forecastOnly: true as const};
+		return holdsForAnyUsers === true
+			? forecast
+			: {...forecast, excuse: 'never-promised', assumed: true};
 	});
 }
 
@@ -97,16 +101,20 @@ export function withGuestLosses(losses: readonly Loss[]): readonly Loss[] {
 	return [...worst.values()];
 }
 
-type UserLoss = Loss & Pick<Unreached, 'hasNoLink'>;
+type Certainty = {readonly holdsForAnyUsers?: true};
+
+type UserLoss = Loss & Certainty;
 
 /** Passes on that a loss needs no guess of the users, where the design does not name them. */
-const certaintyOf = (guest: Guest, {hasNoLink}: Unreached): Pick<Unreached, 'hasNoLink'> =>
-	hasNoLink === true && !statesUsers(guest) ? {hasNoLink} : {};
+const certaintyOf = (guest: Guest, isCertain = false): Certainty =>
+	isCertain && !statesUsers(guest) ? {holdsForAnyUsers: true} : {};
 
 /** Returns the loss if users cannot reach a guest that stays on its node, or else `null`. */
 function cutOff(network: Network, guest: Guest, removal: Removal): UserLoss | null {
 	const why = whyUnreached(network, {guest, server: guest.server, removal});
-	return why && {...unreachedLoss(network, guest, {why, removal}), ...certaintyOf(guest, why)};
+	return (
+		why && {...unreachedLoss(network, guest, {why, removal}), ...certaintyOf(guest, why.hasNoLink)}
+	);
 }
 
 type Cut = {readonly why: Unreached; readonly removal: Removal};
@@ -130,10 +138,11 @@ export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cu
 	};
 }
 
-/** Excuses the loss if only the guest's node is cut off from the users. No more is required than if that node had died. */
+/** Excuses the loss if only the guest's node, or that of its router VM, is cut off from the users. No more is required than if that node had died. */
 function excuseOfServer(network: Network, guest: Guest, removal: Removal): Loss['excuse'] {
 	const isServersOwn =
 		hasOnlyItsCables(network, guest.server, removal) ||
+		cutsOnlyRoutersNode(network, removal) ||
 		hostsOf(network).some(
 			server => server !== guest.server && whyUnreached(network, {guest, server, removal}) === null,
 		);
@@ -165,9 +174,16 @@ function movedAway(
 	const places = tiers.map(tier => tier.filter(canStart)).find(tier => tier.length > 0) ?? [];
 	const lasting = places.flatMap(host => lastingTieAt(network, guest, host) ?? []);
 	const [tie] = lasting;
+	// A rented node has no router of the owner's before it, which the design might leave out.
+	const atHoster = certaintyOf(guest, tie !== undefined && isRented(network, [server]));
 	if (tie?.kind === 'subnet') {
 		const isCertain = lasting.length === places.length;
-		return {...guestLoss, ...addressLeftBehind(guest, tie, {isCertain}), forecastOnly: true};
+		return {
+			...guestLoss,
+			...addressLeftBehind(guest, tie, {isCertain}),
+			...atHoster,
+			forecastOnly: true,
+		};
 	}
 	const why = places
 		.map(host => whyUnreached(network, {guest, server: host, removal}))
@@ -179,12 +195,12 @@ function movedAway(
 		const text = `${name} may be started where nobody reaches it: ${why.text}`;
 		const plural = `may be started where they ${why.plural}`;
 		// A run shows only one choice of the HA manager, which may choose another node when other guests are present.
-		const certainty = certaintyOf(guest, why);
+		const certainty = certaintyOf(guest, why.hasNoLink);
 		return {...guestLoss, ...UNREACHED, text, plural, forecastOnly: true, ...certainty};
 	}
 	return tie === undefined
 		? waitForAddress(network, guest, {places, guestLoss})
-		: {...guestLoss, ...addressLeftBehind(guest, tie)};
+		: {...guestLoss, ...addressLeftBehind(guest, tie), ...atHoster};
 }
 
 type Restart = {readonly places: readonly DeviceId[]; readonly guestLoss: Loss};

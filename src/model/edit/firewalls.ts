@@ -3,6 +3,7 @@ import type {Network} from '../network/network.types.ts';
 import {accessOf} from '../network/queries/users.ts';
 import {guestPortsOf} from '../network/queries/guest-network.ts';
 import type {DesignSpec, InterfaceSpec, ServerSpec} from '../design/design.types.ts';
+import {PROVIDER_PRESETS} from '../design/presets/providers.ts';
 import {nextAddress, routedAddress} from './addresses.ts';
 import {removeCable, writeLine} from './cables.ts';
 import {setSupplies, suppliesOf} from './power.ts';
@@ -192,7 +193,7 @@ function keepVpnOnFirst(spec: DesignSpec, {first, second, shared, own}: Pair): v
 /** Returns the firewall's LAN interface. If it has several, this is the one that other servers use as their gateway, or else the first. */
 function lanOf(spec: DesignSpec, name: string): readonly [string, InterfaceSpec] {
 	const outside = linesAt(spec, name)
-		.filter(({section}) => section === 'uplinks')
+		.filter(line => line.section === 'uplinks' && !isPrivate(spec, endsFrom(line, name)[1]))
 		.map(line => nicOf(endsFrom(line, name)[0]));
 	const inside = Object.entries(entryOf(spec.servers, name).interfaces).filter(
 		([nic, own]) =>
@@ -206,6 +207,12 @@ function lanOf(spec: DesignSpec, name: string): readonly [string, InterfaceSpec]
 		inside[0] ??
 		refuse(`\`${name}\` has no address on the guests’ side.`)
 	);
+}
+
+/** At a hoster, the guests' side is an uplink too. */
+function isPrivate({providers}: DesignSpec, provider: string): boolean {
+	const {preset, scope} = entryOf(providers, provider);
+	return (scope ?? PROVIDER_PRESETS[preset].scope) === 'private';
 }
 
 /** Moves a standby with one cable to the other switch and its site, and one with one power supply to the other feed, if those exist. */

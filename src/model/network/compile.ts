@@ -28,6 +28,7 @@ import {compileGuesses} from './compile/guesses.ts';
 import {numberHbas} from './compile/hbas.ts';
 import {compileLines} from './compile/lines.ts';
 import {compileNames} from './compile/names.ts';
+import {separateOddTags} from './compile/odd-tags.ts';
 import {compileOverlays} from './compile/overlays.ts';
 import {compilePower, powerAssumptions} from './compile/power.ts';
 import {compilePrices} from './compile/prices.ts';
@@ -37,6 +38,7 @@ import {compileSegments} from './compile/segments.ts';
 import {compileFloatingAddresses, compileGuests} from './compile/guests.ts';
 import {compileSurvival} from './compile/survival.ts';
 import {chooseStandIns} from './compile/stand-ins.ts';
+import {withRouterCables} from './compile/router-cables.ts';
 import {compileRouting} from './compile/routing.ts';
 import {compileStacks} from './compile/stacks.ts';
 import {compileSharedDisks} from './compile/shared-disks.ts';
@@ -70,6 +72,7 @@ export function compileDraft(
 	const routing = compileRouting(compilation, drafts);
 	const overlays = compileOverlays(compilation, drafts);
 	compileStacks(compilation, drafts);
+	separateOddTags(compilation, drafts, cables);
 	checkBroadcastBonds(compilation, drafts, cables);
 	chooseStandIns(compilation, drafts);
 	const wired = compileSegments({devices: drafts, cables, overlays});
@@ -116,7 +119,7 @@ export function compileDraft(
 		failureDomains,
 		requirements: {
 			...compileRequirements(compilation),
-			survival: compileSurvival(compilation, {devices, cluster, failureDomains}),
+			survival: compileSurvival(compilation, {devices, cables, cluster, failureDomains}),
 		},
 	};
 	const {problems, refused} = compilation;
@@ -137,7 +140,7 @@ function withDerivedParts(compilation: Compilation, network: Network): Network {
 	const connected = withSideConnections(
 		withWorkingPaths(withoutAnsweredQuestions(compilation, delayed)),
 	);
-	return withUsersBehindFirewalls(connected);
+	return withRouterCables(withUsersBehindFirewalls(connected));
 }
 
 function unconfirmedOf(spec: DesignSpec): Network['unconfirmed'] {

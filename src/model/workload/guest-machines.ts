@@ -1,11 +1,16 @@
 /** Guests that the cluster itself depends on: a firewall, QDevice, monitor or NAS that runs on one of its servers. */
 import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
-import type {Cable, Network} from '../network/network.types.ts';
+import type {Network} from '../network/network.types.ts';
 import {hasHaManager} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
-import {memberReach} from '../network/queries/reach.ts';
-import {removal} from '../network/queries/removal.ts';
+import {
+	farEnd,
+	restartsWithout,
+	routerStandIns,
+	type StandIn,
+	standInCables,
+} from '../network/queries/stand-in-cables.ts';
 
 export type GuestMachine = Guest & {readonly machine: DeviceId};
 
@@ -28,32 +33,29 @@ export function needsQuorumToStart({cluster}: Network, {server, highlyAvailable}
  * Returns the ids of the failure domains that cannot fail by themselves: a guest that the HA manager restarts at once,
  * and virtual cables.
  */
-export const virtualParts = onceEach(
-	(network: Network): ReadonlySet<string> =>
-		new Set(
-			guestMachines(network).flatMap(guest => [
-				...(guest.highlyAvailable ? [`server:${guest.machine}`] : []),
-				...network.cables
-					.filter(cable => isVirtualCable(network, guest, cable))
-					.map(({kind, id}) => `${kind}:${id}`),
-			]),
+export const virtualParts = onceEach((network: Network): ReadonlySet<string> => {
+	const guests = guestMachines(network);
+	const cables = [
+		...guests.flatMap(({machine, server}) =>
+			network.cables.filter(cable => farEnd(cable, machine) === server),
 		),
-);
+		...standInCables(network).flatMap(one => (failsByItself(network, one) ? [] : one.cable)),
+	];
+	return new Set([
+		...guests.flatMap(({machine, highlyAvailable}) => (highlyAvailable ? `server:${machine}` : [])),
+		...cables.map(({kind, id}) => `${kind}:${id}`),
+	]);
+});
 
 /**
- * Whether a guest's cable cannot fail by itself. A cable to a switch normally fails like the host's own. It does not
- * if the host has several to that switch, or if losing the only one gets the host fenced and the guest restarted.
+ * The stand-in of a guest that is no router fails like the host's own cable. It does not if the host has several to that switch,
+ * or if losing the only one gets the guest restarted.
  */
-function isVirtualCable(network: Network, guest: GuestMachine, cable: Cable): boolean {
-	const {machine, server, highlyAvailable} = guest;
-	const far = farEnd(cable, machine);
-	if (far === null || far === server) {
-		return far === server;
-	}
-	const cables = network.cables.filter(own => farEnd(own, server) === far).map(({id}) => id);
-	const peers = memberReach(network, removal({cables})).get(server) ?? [];
-	return cables.length > 1 || (highlyAvailable && [...peers].every(peer => peer === server));
+function failsByItself(network: Network, standIn: StandIn): boolean {
+	const real = standIn.real.map(({id}) => id);
+	return (
+		!routerStandIns(network).includes(standIn) &&
+		real.length < 2 &&
+		!restartsWithout(network, standIn.guest, real)
+	);
 }
-
-const farEnd = ({a, b}: Cable, device: DeviceId): DeviceId | null =>
-	a.device === device ? b.device : b.device === device ? a.device : null;

@@ -21,6 +21,10 @@ export type ProviderPreset = {
 	readonly macsPerPortMax?: number;
 	/** Set if the hoster is known to sell public subnets for this network. */
 	readonly carriesPublicSubnets?: true;
+	/** Set for a private network that only the servers of one hoster can join. */
+	readonly isOfOneHoster?: true;
+	/** Set if the hoster gives each server a VLAN tag of its own for this network. */
+	readonly hasTagPerServer?: true;
 	readonly source: string;
 	/** The names of the values above that nobody could check; a report says so. */
 	readonly unverified: readonly string[];
@@ -74,6 +78,7 @@ export const PROVIDER_PRESETS = {
 	},
 	'hetzner-vswitch': {
 		title: 'Hetzner vSwitch',
+		isOfOneHoster: true,
 		kind: 'switched',
 		scope: 'private',
 		carriesMulticast: false,
@@ -88,6 +93,7 @@ export const PROVIDER_PRESETS = {
 	},
 	'hetzner-cloud': {
 		title: 'Hetzner Cloud network',
+		isOfOneHoster: true,
 		kind: 'routed',
 		scope: 'private',
 		carriesMulticast: false,
@@ -100,6 +106,7 @@ export const PROVIDER_PRESETS = {
 	},
 	'online-rpn': {
 		title: 'Online RPN v2',
+		isOfOneHoster: true,
 		kind: 'switched',
 		scope: 'private',
 		carriesMulticast: true,
@@ -111,6 +118,8 @@ export const PROVIDER_PRESETS = {
 	},
 	'scaleway-elastic-metal': {
 		title: 'Scaleway Private Network',
+		isOfOneHoster: true,
+		hasTagPerServer: true,
 		kind: 'switched',
 		scope: 'private',
 		carriesMulticast: false,
@@ -123,6 +132,7 @@ export const PROVIDER_PRESETS = {
 	},
 	'ovh-vrack': {
 		title: 'OVH vRack',
+		isOfOneHoster: true,
 		kind: 'switched',
 		scope: 'private',
 		carriesMulticast: true,

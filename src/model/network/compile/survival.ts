@@ -1,15 +1,18 @@
 /** Which failures the design has to survive: its purpose, or the one that its guests speak for, with the design's changes. */
 import {suggest} from '../../../core/nearest.ts';
 import {parseDurationMs} from '../../../core/units.ts';
+import {PROVIDER_PRESETS, type ProviderPreset} from '../../design/presets/providers.ts';
 import {FAILURE_CLASSES, PURPOSES, type PurposeName} from '../../design/presets/purposes.ts';
 import type {Cluster} from '../cluster.types.ts';
-import type {Device, FailureDomain, SurvivalDemands} from '../network.types.ts';
+import type {Cable, Device, FailureDomain, SurvivalDemands} from '../network.types.ts';
 import {fenceAgentOf} from '../queries/fencing.ts';
+import {memberIds} from '../queries/lookup.ts';
 import {parseRequirement} from '../requirement-line.ts';
-import {report, type Compilation} from './compilation.ts';
+import {own, report, type Compilation} from './compilation.ts';
 
 type Parts = {
 	readonly devices: readonly Device[];
+	readonly cables: readonly Cable[];
 	readonly cluster: Cluster | null;
 	readonly failureDomains: readonly FailureDomain[];
 };
@@ -21,7 +24,7 @@ export function compileSurvival(compilation: Compilation, parts: Parts): Surviva
 			? purposeOf(compilation, parts)
 			: {purpose: named, why: '`requirements.purpose` names it'};
 	// Who rents everything from one company has no second network to go on with.
-	const isOnlyProvider = Object.keys(compilation.spec.providers ?? {}).length < 2;
+	const isOnlyProvider = hasOneProvider(compilation, parts);
 	checkAccepted(compilation, parts.failureDomains);
 	const written = FAILURE_CLASSES.filter(kind => survive[kind] !== undefined);
 	const ownLimits = awayLimitsMs(compilation);
@@ -40,6 +43,26 @@ export function compileSurvival(compilation: Compilation, parts: Parts): Surviva
 	});
 	const candidates = named === undefined ? CANDIDATES[purpose] : undefined;
 	return {...demandsOf(purpose), ...(candidates && {candidates: candidates.map(demandsOf)})};
+}
+
+/**
+ * A hoster's public and private networks are one provider. The nodes are at one hoster if all are in its private network, or in the
+ * only public network that any of them has.
+ */
+function hasOneProvider({spec}: Compilation, {devices, cables, cluster}: Parts): boolean {
+	const nodes = memberIds({cluster});
+	const uplinks = cables.filter(({kind, a}) => kind === 'uplink' && nodes.includes(a.device));
+	const used = devices
+		.filter(device => device.kind !== 'server')
+		.filter(({id}) => uplinks.some(({b}) => b.device === id));
+	const outward = used.filter(({scope}) => scope !== 'private');
+	const hosted = used.filter(({id, scope}) => {
+		const preset: ProviderPreset = PROVIDER_PRESETS[own(spec.providers, id)?.preset ?? 'routed'];
+		return preset.isOfOneHoster === true || (scope === 'public' && outward.length === 1);
+	});
+	const hasEveryNode = ({id}: Device): boolean =>
+		nodes.every(node => uplinks.some(({a, b}) => a.device === node && b.device === id));
+	return Object.keys(spec.providers ?? {}).length < 2 || hosted.some(hasEveryNode);
 }
 
 /** The design's upper limits on `service-away`. A wrong line is reported with the other requirements. */

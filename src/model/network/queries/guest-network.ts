@@ -6,10 +6,12 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import type {GuestGateway} from '../workload.types.ts';
+import {deadEndAt} from './dead-ends.ts';
 import {deviceOf, lookupOf, type Plug, portKey, portOf, namesBelow} from './lookup.ts';
 import {isNic} from './nics.ts';
 import {hearersOf} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
+import {isRoutedBridge} from './routed-bridge.ts';
 
 /** One way from a guest to its users. */
 export type Attachment = {
@@ -92,6 +94,7 @@ const cabledGuestPorts = onceEach((network: Network) =>
 				port => hasGateway(port) && leadsTo(port).every(({kind}) => kind !== 'router'),
 			),
 			addressed.length === 1 ? addressed : [],
+			bridges.length === 0 ? ports.filter(isRoutedBridge).slice(0, 1) : [],
 		].filter(found => found.length > 0);
 		return {ports: (chosen ?? addressed).map(refOf), isKnown: chosen !== undefined};
 	}),
@@ -190,8 +193,11 @@ function providersAt(network: Network, ref: PortRef): readonly DeviceId[] {
 	return [...devices].filter(id => deviceOf(network, id).kind === 'router');
 }
 
-/** Whether any cable beneath the port shows a link. A tunnel has no cable to lose, and neither has a bridge without ports. */
+/** Whether any cable beneath the port shows a link. A tunnel has no cable to lose, and neither has a bridge that has no port on any node. */
 export function hasLink(network: Network, port: PortRef, removal: Removal): boolean {
+	if (deadEndAt(network, port) !== undefined) {
+		return false;
+	}
 	return (
 		plugsBelow(network, port).some(
 			({cable, to}) => !removal.cables.has(cable.id) && !removal.devices.has(to.device),

@@ -1,6 +1,7 @@
 /** A hoster's private network is a VLAN on a NIC that has another line too: one plug, two uplinks. */
 import type {CableId} from '../../../core/ids.ts';
-import type {Cable, Device} from '../network.types.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Cable, Device, Network} from '../network.types.ts';
 
 /** The uplinks that run as VLANs over the NICs at this cable's ends, and are lost with it. */
 export function linesOnNic(devices: readonly Device[], {a, b}: Cable): readonly CableId[] {
@@ -10,3 +11,11 @@ export function linesOnNic(devices: readonly Device[], {a, b}: Cable): readonly 
 			.flatMap(({cable}) => cable ?? []),
 	);
 }
+
+/** The cable itself, and all lines that run over it. */
+export const cablesLostWith = (network: Network, {kind, id}: Cable): readonly CableId[] =>
+	cablesByDomain(network).get(`${kind}:${id}`) ?? [id];
+
+const cablesByDomain = onceEach(
+	({failureDomains}: Network) => new Map(failureDomains.map(({id, cables}) => [id, cables])),
+);

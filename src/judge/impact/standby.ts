@@ -1,0 +1,32 @@
+/** The standby of a router VM serves nobody, so it needs no restart. */
+import {onceEach} from '../../core/once-each.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {rankedHolders} from '../../model/network/queries/users.ts';
+import {guestMachines} from '../../model/workload/guest-machines.ts';
+import {isGateway} from './addresses.ts';
+import type {Loss} from './consequence.types.ts';
+
+/** Leaves out the standbys that stop with their node, unless other guests stay down too. */
+export function withoutStandbys(network: Network, losses: readonly Loss[]): readonly Loss[] {
+	const standbys = standbysOf(network);
+	if (standbys.size === 0) {
+		return losses;
+	}
+	const down = losses.filter(
+		({aspect, consequence}) =>
+			(aspect === 'guests' || aspect === 'users') && consequence === 'down',
+	);
+	return down.every(({subject, excuse}) => standbys.has(subject) && excuse === 'never-promised')
+		? losses.filter(loss => !down.includes(loss))
+		: losses;
+}
+
+const standbysOf = onceEach((network: Network): ReadonlySet<string> => {
+	const machines = network.workload.addresses
+		.filter(address => isGateway(network, address))
+		.flatMap(address => rankedHolders(address).slice(1))
+		.map(({device}) => device);
+	return new Set(
+		guestMachines(network).flatMap(({name, machine}) => (machines.includes(machine) ? name : [])),
+	);
+});

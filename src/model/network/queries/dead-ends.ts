@@ -1,0 +1,60 @@
+/** Finds interfaces that lead nowhere on one node, while the same interface of another node does. On all nodes, that may be meant. */
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network, PortRef} from '../network.types.ts';
+import {cableOf, deviceOf, memberIds, namesBelow, portKey, portOf, portRefsOf} from './lookup.ts';
+
+type DeadEnd = {
+	/** Where the frames end: at a bridge without ports, or at a VLAN that is in none of the hoster's networks. */
+	readonly last: PortRef;
+	/** The interface of another node that leads on. */
+	readonly model: PortRef;
+};
+
+export function deadEndAt(network: Network, port: PortRef): DeadEnd | undefined {
+	const all = deadEnds(network);
+	return all.size === 0 ? undefined : all.get(portKey(port));
+}
+
+const deadEnds = onceEach((network: Network): ReadonlyMap<string, DeadEnd> => {
+	const ends = memberIds(network)
+		.flatMap(node => portRefsOf(network, node))
+		.map(port => ({port, last: lastOf(network, port)}));
+	const open = ends.filter(({last}) => last === undefined).map(({port}) => port);
+	return new Map(
+		ends.flatMap(({port, last}) => {
+			const model = last && counterpartAmong(network, port, open);
+			return last && model ? [[portKey(port), {last, model}] as const] : [];
+		}),
+	);
+});
+
+/** A counterpart has the same name, or is the network of the same guest. */
+function counterpartAmong(
+	{workload}: Network,
+	port: PortRef,
+	candidates: readonly PortRef[],
+): PortRef | undefined {
+	const isAmong = (ports: readonly PortRef[], one: PortRef): boolean =>
+		ports.some(other => other.device === one.device && other.port === one.port);
+	const guest = workload.services.find(({users}) => isAmong(users?.ports ?? [], port));
+	return candidates.find(one => one.port === port.port || isAmong(guest?.users?.ports ?? [], one));
+}
+
+/** Returns `undefined` if the port's frames get to a NIC, a tunnel or an uplink. A routed network takes no tagged frames. */
+function lastOf(network: Network, port: PortRef): PortRef | undefined {
+	const {cable, over} = portOf(network, port);
+	if (cable !== null || over === null) {
+		return undefined;
+	}
+	const below = namesBelow(over).map(name => ({...port, port: name}));
+	if (below.length === 0 || (over.kind === 'vlan' && below.every(nic => isRouted(network, nic)))) {
+		return port;
+	}
+	const lasts = below.map(lower => lastOf(network, lower));
+	return lasts.includes(undefined) ? undefined : lasts[0];
+}
+
+function isRouted(network: Network, nic: PortRef): boolean {
+	const {cable} = portOf(network, nic);
+	return cable !== null && deviceOf(network, cableOf(network, cable).b.device).kind === 'router';
+}
