@@ -186,6 +186,37 @@ test('the runbook takes installed nodes to a cluster, and they keep their bridge
 	);
 });
 
+const RENTED = `schemaVersion: 1
+name: rented
+providers: {public: {preset: routed}}
+servers:
+  pve1..2: {interfaces: {eth0: {address: 198.18.$n.2/24, gateway: 198.18.$n.1}}}
+  pve3: {role: arbiter, interfaces: {eth0: {address: 198.18.3.2/24, gateway: 198.18.3.1}}}
+uplinks:
+  pve1..3-public: {from: pve$n.eth0, to: public}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}], quorum: {device: {net: {host: pve3}}}}}
+`;
+
+test('a made-up address replaces a real one only with --force, and a VPS keeps its own', async t => {
+	t.timeout(300_000);
+	const {files, blocks} = exported(RENTED);
+	await using lab = await openLab(loadNetwork(RACK, 'rack.yaml'));
+	const {here, on} = await workstation(t, lab, files);
+	await Promise.all(['pve1', 'pve3'].map(node => on(node, INSTALL)));
+	await here(blocks[0]?.script ?? '');
+	const apply = (node: string, words: string) =>
+		on(node, `sh ringproof/apply.sh ${words}; ip -o address`);
+	for (const command of ['check', 'network']) {
+		await t.throwsAsync(apply('pve1', command), {
+			message: /made up 198\.18\.1\.2, and pve1 would lose:\s+10\.1\.0\.1 /,
+		});
+		t.regex(await apply('pve3', command), /keeps the network[^]*inet 10\.1\.0\.3\//);
+	}
+	t.regex(await apply('pve1', 'network --force'), /inet 198\.18\.1\.2\//);
+	await apply('pve1', 'keep');
+	await t.notThrowsAsync(apply('pve1', 'check'));
+});
+
 /**
  * Each prints nothing for a file that it accepts. Two modules of ifupdown2 declare `ovs-type`, and each rejects the other's values.
  * corosync has to find this machine among the nodes.

@@ -6,6 +6,8 @@ import {caseTwins, ignoresCase} from '../../core/files/letter-case.ts';
 import {filesAt, kindOf} from '../../core/files/read.ts';
 import {replaceListedFiles} from '../../core/files/replace.ts';
 import {withSlashes} from '../../core/files/windows.ts';
+import {madeUpAddressesText} from '../../operations/export/made-up-addresses.ts';
+import {wrappedLines} from '../../report/wrap.ts';
 import {requireNoDesign} from '../runs/protect-files.ts';
 import {readDesign} from '../runs/read-design.ts';
 import type {Terminal} from '../text/terminal.ts';
@@ -17,7 +19,8 @@ export async function exportTo(
 	{out, force = false}: ExportFlags,
 	terminal: Terminal,
 ): Promise<void> {
-	const files = exportDesign(await readDesign(file));
+	const design = await readDesign(file);
+	const files = exportDesign(design);
 	if (!force) {
 		for (const {path} of files) await requireNoDesign(join(out, path));
 	}
@@ -26,6 +29,8 @@ export async function exportTo(
 	const copyFolder = join(out, '.replaced.bak');
 	const copies = await replaceListedFiles(out, files, {force, copyFolder});
 	terminal.out(`${files.length} files. Begin with ${join(out, 'RUNBOOK.md')}`);
+	const madeUp = madeUpAddressesText(design.network);
+	if (madeUp !== null) terminal.err(wrappedLines(madeUp, terminal.columns));
 	if (copies.length > 0) terminal.err(`The earlier files are kept as ${listed(copies, 8)}.`);
 	for (const note of notes) terminal.err(note);
 }

@@ -113,8 +113,16 @@ export const init: CliCommand = (program, terminal) => {
 			`cores of a guest (default: ${GUEST_SIZE.guestCores})`,
 			upTo(256),
 		)
-		.option('--guest-memory <size>', `memory of a guest (default: ${GUEST_SIZE.guestMemory})`, size)
-		.option('--guest-disk <size>', `disk of a guest (default: ${GUEST_SIZE.guestDisk})`, size)
+		.option(
+			'--guest-memory <size>',
+			`memory of a guest (default: ${GUEST_SIZE.guestMemory}, or what fits)`,
+			size,
+		)
+		.option(
+			'--guest-disk <size>',
+			`disk of a guest (default: ${GUEST_SIZE.guestDisk}, or what fits)`,
+			size,
+		)
 		.option('--backup-every <duration>', 'add a backup server, with a job this often', interval)
 		.option('--migration-limit <rate>', 'bandwidth limit of a live migration', limit)
 		.option('--title <text>', 'heading of the design’s reports', title)

@@ -2,7 +2,7 @@
 import {formatBytes} from '../../core/quantity-text.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
-import {ASSUMPTIONS, MONITOR_MEMORY_BYTES} from '../../model/network/assumptions.ts';
+import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../../model/network/assumptions.ts';
 import type {Network, Server} from '../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
 import {
@@ -20,9 +20,6 @@ import type {Tipping} from './assumed.schema.ts';
 import {lastHolding} from './tipping.ts';
 
 const {typical, range} = ASSUMPTIONS['host-memory'];
-
-/** The installer's limit for ZFS's cache since Proxmox VE 8.1. */
-const ZFS_CACHE = {ratio: 0.1, bytesMax: 16 * 2 ** 30};
 
 /** Ceph's hardware recommendations ask for this much memory above `osd_memory_target`. */
 const OSD_OVERSHOOT_RATIO = 0.2;
@@ -138,7 +135,7 @@ function highestBytes(network: Network, {id, resources}: Server): number {
 		({server, replication}) =>
 			replication !== null && [server, ...replication.devices].includes(id),
 	);
-	const cacheBytes = Math.min(ZFS_CACHE.ratio * (resources?.memoryBytes ?? 0), ZFS_CACHE.bytesMax);
+	const cacheBytes = zfsCacheBytes(resources?.memoryBytes ?? 0);
 	const monitorBytes = hasCephMonitor(network, id) ? MONITOR_MEMORY_BYTES.highest : 0;
 	const osds = workload.ceph?.osdHosts.find(({device}) => device === id)?.osds ?? 0;
 	const overshootBytes = OSD_OVERSHOOT_RATIO * osds * (workload.ceph?.osdMemoryBytes ?? 0);

@@ -16,6 +16,7 @@ export function withArrays(wiring: Wiring, answers: Answers, {questions}: Notes)
 		return wiring;
 	}
 	const {nodes, guests = nodes, guestDisk} = {...GUEST_SIZE, ...answers};
+	const capacity = diskFor(guests, guestDisk);
 	const machines = controllersOf(answers);
 	const entries = Object.entries(wiring.servers);
 	const placeOf = (name: string) => machines.find(machine => machine.name === name)?.place;
@@ -26,7 +27,7 @@ export function withArrays(wiring: Wiring, answers: Answers, {questions}: Notes)
 		const array = {
 			...(site !== undefined && {site}),
 			...(power !== undefined && {power}),
-			capacity: diskFor(guests, guestDisk),
+			capacity,
 			...(place === 0 && partner !== undefined && {mirror: mirrorTo(partner, answers)}),
 			controllers: Object.fromEntries(controllers.map(([id, {interfaces}]) => [id, {interfaces}])),
 		};
@@ -35,8 +36,8 @@ export function withArrays(wiring: Wiring, answers: Answers, {questions}: Notes)
 	// A single controller has no partner that could take over.
 	const text =
 		machines.length > 1
-			? 'How large is the array, and how long does a takeover pause I/O? It is sized for the guests with a quarter free; the vendor knows the `takeover`.'
-			: 'How large is the array? It is sized for the guests with a quarter free.';
+			? `How large is the array, and how long does a takeover pause I/O? ${capacity} is assumed, a quarter of it free; the vendor knows the \`takeover\`.`
+			: `How large is the array? ${capacity} is assumed, a quarter of it free.`;
 	questions.push({
 		weight: 2,
 		text,

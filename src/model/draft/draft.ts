@@ -4,6 +4,7 @@ import {shortenDesign} from '../edit/edit-design.ts';
 import {createNotes, type Question} from './import-notes.ts';
 import {byWeight, writeDesign} from './write.ts';
 import {type Answers, flagOf} from './answers.types.ts';
+import {withGuestSize} from './guest-size.ts';
 import {guestsOf, nodeResources} from './guests.ts';
 import {isUnmanaged, qdeviceHost} from './machines.ts';
 import {obstacleOf} from './obstacle.ts';
@@ -13,7 +14,7 @@ import {rentedPortsText, rentedWiring} from './rented.ts';
 import {requirementsOf} from './requirements.ts';
 import {storageOf} from './storage.ts';
 import {type JobLimits, trafficOf} from './traffic.ts';
-import {type Unanswered, unansweredIn} from './unanswered.ts';
+import {nodeSizeQuestions, type Unanswered, unansweredIn} from './unanswered.ts';
 import {ownWiring} from './wiring.ts';
 
 export type Draft = {
@@ -47,7 +48,8 @@ export function draftDesign(
 	{awaitsPlaces = false, jobLimits = {}}: DraftOptions = {},
 ): Draft {
 	const rate = given.rate ?? fastestPort(given);
-	const answers = {...given, ...(rate !== undefined && {rate})};
+	const stated = {...given, ...(rate !== undefined && {rate})};
+	const answers = withGuestSize(stated);
 	const notes = createNotes();
 	const isRented = answers.where === 'rented';
 	const wiringOf = isRented ? rentedWiring : ownWiring;
@@ -60,7 +62,8 @@ export function draftDesign(
 		([name, server]) =>
 			[name, server.role === undefined ? nodeOf(server, answers) : server] as const,
 	);
-	const unanswered = byWeight(unansweredIn(answers, awaitsPlaces));
+	notes.questions.push(...nodeSizeQuestions(answers));
+	const unanswered = byWeight(unansweredIn(stated, awaitsPlaces));
 	const questions = byWeight([...unanswered, ...notes.questions]);
 	const spec: DesignSpec = {
 		schemaVersion: 1,

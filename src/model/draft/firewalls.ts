@@ -1,5 +1,6 @@
 /** The firewalls' lines to the internet, and the addresses that a pair shares. */
 import type {CableSpec, InterfaceSpec} from '../design/design.types.ts';
+import {EXAMPLES} from '../network/placeholders.ts';
 import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
 import {firewallsOf} from './machines.ts';
@@ -27,7 +28,7 @@ export function withUplinks(wiring: Wiring, answers: Answers, {questions}: Notes
 	}
 	questions.push({
 		weight: 1,
-		text: 'Which addresses and speed does the line to the internet have? Those here are placeholders.',
+		text: `Which addresses and speed does the line to the internet have? ${EXAMPLES.mark}`,
 		path: ['uplinks'],
 	});
 	if (names.length > 1 && !sharesOneLine(answers)) {

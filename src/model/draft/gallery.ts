@@ -1,4 +1,5 @@
 /** The example designs that users can copy as their first file. */
+import {EXAMPLES} from '../network/placeholders.ts';
 
 /** The names of the gallery's designs, with the most common kinds of cluster first. */
 export const GALLERY = [
@@ -31,7 +32,12 @@ export const galleryPlace = (name: GalleryName): string => `topology/gallery/${n
  * origin replaces it.
  */
 export const ownCopy = (text: string, command: string): string =>
-	text.replace(
+	withAddressQuestion(text).replace(
 		/^# yaml-language-server:.*$/m,
 		`# Made by \`${command}\`. Change what is different; \`ringproof check\` says at once what it means.`,
 	);
+
+const withAddressQuestion = (text: string): string =>
+	EXAMPLES.nets.some(net => text.includes(net))
+		? `${text}assumptions:\n  - Which public addresses do the servers have? ${EXAMPLES.mark}\n`
+		: text;

@@ -53,9 +53,11 @@ export function guestsOf(
  * Spreads the replicas of each node's guests, so that no single node has to take them all. Guests are numbered by their node and then
  * by their replica's, so that they fold into ranges.
  */
-function replicaPlacements(answers: Answers): readonly Placement[] {
+function replicaPlacements(
+	answers: Answers,
+	width = replicaNodeCount(answers),
+): readonly Placement[] {
 	const {nodes, guests = nodes} = answers;
-	const width = replicaNodeCount(answers);
 	return Array.from({length: nodes}, (_, node) => {
 		const count = Math.ceil(((node + 1) * guests) / nodes) - Math.ceil((node * guests) / nodes);
 		const targets = replicaTargets(answers, node).slice(0, width);
@@ -111,15 +113,41 @@ function memoryGibFor(answers: Answers, hosted: number): number {
 const copiesPerNode = (copies: number, nodes: number): number =>
 	nodes > copies ? copies / (nodes - 1) : OSDS_PER_NODE / (OSDS_PER_NODE - 1);
 
-export function nodeResources(answers: Answers): Resources {
-	const {nodes, guests = nodes, storage, guestCores, guestDisk} = {...GUEST_SIZE, ...answers};
-	const left = survivesSite(answers) ? Math.floor(nodes / 2) : nodes - 1;
+const nodesLeft = (answers: Answers): number =>
+	survivesSite(answers) ? Math.floor(answers.nodes / 2) : answers.nodes - 1;
+
+/** How many guests a node is sized to run, and how many of their disks to hold. */
+export function nodeLoad(answers: Answers): {readonly hosted: number; readonly disks: number} {
+	const {nodes, guests = nodes, storage} = answers;
+	const left = nodesLeft(answers);
 	const hosted = storage === 'zfs' ? mostReplicatedDisks(answers) : Math.ceil(guests / left);
+	const ceph = (isStretched(answers) ? copiesPerNode(2, left) : copiesPerNode(3, nodes)) * guests;
+	return {hosted, disks: {local: hosted, zfs: hosted, ceph, gluster: guests, san: 0}[storage]};
+}
+
+/** The most guests that a node has to run after a failure, if their replicas are spread as widely as they can be. */
+export function mostRunning(answers: Answers): number {
+	const {nodes, guests = nodes, storage} = answers;
+	if (storage !== 'zfs') {
+		return Math.ceil(guests / (storage === 'local' && !isHa(answers) ? nodes : nodesLeft(answers)));
+	}
+	const placements = replicaPlacements(answers, nodes);
+	const lossOf = (node: number): number =>
+		survivesSite(answers) ? Number(node < nodes / 2) : node;
+	const counts = [...new Set(placements.map(({node}) => lossOf(node)))].flatMap(lost =>
+		[
+			...groupBy(placements, ({node, replica}) =>
+				lossOf(node) === lost ? replica : node,
+			).values(),
+		].map(({length}) => length),
+	);
+	return Math.max(...counts);
+}
+
+export function nodeResources(answers: Answers): Resources {
+	const {storage, guestCores, guestDisk} = {...GUEST_SIZE, ...answers};
+	const {hosted, disks} = nodeLoad(answers);
 	const osds = storage === 'ceph' ? OSDS_PER_NODE : 0;
-	const cephCopies = isStretched(answers)
-		? copiesPerNode(2, left) * guests
-		: copiesPerNode(3, nodes) * guests;
-	const disks = {local: hosted, zfs: hosted, ceph: cephCopies, gluster: guests, san: 0}[storage];
 	const disk = answers.nodeDisk ?? (disks > 0 ? diskFor(disks, guestDisk) : undefined);
 	return {
 		cpuCores:

@@ -2,7 +2,7 @@
 import {parseSizeBytes} from '../../core/units.ts';
 
 /** How full disks may get, chosen. */
-const DISK_FILL_RATIO = 0.75;
+export const DISK_FILL_RATIO = 0.75;
 
 export const gib = (size: string): number => (parseSizeBytes(size) ?? 0) / 2 ** 30;
 

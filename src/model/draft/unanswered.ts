@@ -1,7 +1,8 @@
 /** What a draft assumes for each answer of `init` that was not given. */
 import {counted, oneOrMany} from '../../core/text.ts';
-import {type Answers, GUEST_SIZE, isAsked} from './answers.types.ts';
+import {type Answers, isAsked} from './answers.types.ts';
 import {sitePlaces} from './distance.ts';
+import {guestMemoryMax, withGuestSize} from './guest-size.ts';
 import {nodeResources} from './guests.ts';
 import type {Question} from './import-notes.ts';
 import {hasArbiter, qdeviceHost} from './machines.ts';
@@ -190,11 +191,15 @@ const guestCountOf = ({nodes}: Answers): Topic => ({
 });
 
 function guestSizeOf(answers: Answers): Topic {
-	const {guestCores, guestMemory, guestDisk} = {...GUEST_SIZE, ...answers};
+	const {guestCores, guestMemory, guestDisk} = withGuestSize(answers);
+	const most = guestMemoryMax(answers);
+	const room = most === guestMemory ? ', the most that fits' : `; up to ${most} fit`;
 	return {
 		weight: 1,
-		brief: `guests with ${guestMemory} of memory`,
-		text: `How large is a guest? ${guestMemory} of memory is assumed, beside ${guestCores} vCPU and ${guestDisk} of disk.`,
+		brief: `guests with ${guestMemory} of memory${most === null ? '' : room}`,
+		text:
+			`How large is a guest? ${guestMemory} of memory is assumed, beside ${guestCores} vCPU and ${guestDisk} of disk.` +
+			(most === null ? '' : ` Guests of up to ${most} fit the nodes’ memory.`),
 		path: ['services'],
 	};
 }
@@ -207,4 +212,16 @@ function nodeSizeOf(answers: Answers): Topic {
 		text: `How much memory does a node have? ${memory} is assumed, which is sized for the guests after a failure.`,
 		path: ['servers'],
 	};
+}
+
+/** Records the cores and disks that nobody gave, so that no list of parts prints them. */
+export function nodeSizeQuestions(answers: Answers): readonly Question[] {
+	const {cpuCores = 0, disk} = nodeResources(answers);
+	const texts = [
+		answers.nodeCores === undefined && `How many cores does a node have? ${cpuCores} are assumed.`,
+		answers.nodeDisk === undefined &&
+			disk !== undefined &&
+			`How much disk space does a node have? ${disk} is assumed.`,
+	];
+	return texts.filter(text => text !== false).map(text => ({weight: 1, text, path: ['servers']}));
 }

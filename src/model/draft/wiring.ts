@@ -1,5 +1,6 @@
 /** Servers, switches and cables on the owner's premises. */
 import type {DesignSpec} from '../design/design.types.ts';
+import {LAN_QUESTION} from '../network/placeholders.ts';
 import type {Notes, Question} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
 import {withArrays} from './arrays.ts';
@@ -158,6 +159,6 @@ const MANAGED: Question = {
 
 const ADDRESSES: Question = {
 	weight: 1,
-	text: 'Which network do management and guests use? 10.0.0.0/24 with the gateway 10.0.0.1 is assumed.',
+	text: LAN_QUESTION,
 	path: ['servers'],
 };

@@ -1,6 +1,7 @@
 /** Addresses for new interfaces. */
 import {usualPrefix} from '../../core/address-family.ts';
 import type {DesignSpec} from '../design/design.types.ts';
+import {FRESH_SUBNETS, routedPlaceholder} from '../network/placeholders.ts';
 import {freeHostFrom, overlaps, parseAddress, subnetOf} from '../network/subnet.ts';
 import {refuse} from './spec.ts';
 
@@ -45,15 +46,6 @@ export function nextAddress(spec: DesignSpec, like: string): string {
 	return like.includes('/') ? `${host}/${start.prefixLength}` : host;
 }
 
-const range = (first: number, last: number): readonly number[] =>
-	Array.from({length: last - first + 1}, (_, index) => first + index);
-
-/** Private ranges (RFC 1918), for designs that have taken all of 10.0.0.0/8 too. */
-const FRESH_SUBNETS = [
-	...range(99, 254).map(second => `10.${second}.0`),
-	...range(99, 254).map(third => `172.30.${third}`),
-];
-
 /** The first three bytes of a /24 that overlaps nothing in the design. */
 export function freshSubnet(spec: DesignSpec): string {
 	// A default route overlaps everything.
@@ -69,5 +61,5 @@ export function freshSubnet(spec: DesignSpec): string {
 /** Hosters route every server by itself. */
 export function routedAddress(spec: DesignSpec): {address: string; gateway: string} {
 	const subnet = freshSubnet(spec);
-	return {address: `${subnet}.11/24`, gateway: `${subnet}.1`};
+	return {address: `${routedPlaceholder(subnet)}/24`, gateway: `${subnet}.1`};
 }

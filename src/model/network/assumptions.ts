@@ -123,6 +123,10 @@ export type AssumptionId = keyof typeof ASSUMPTIONS;
 /** What a Ceph monitor and its manager add to `host-memory`. */
 export const MONITOR_MEMORY_BYTES = {typical: 1e9, highest: 5e9} as const;
 
+/** The installer's limit for ZFS's cache since Proxmox VE 8.1. */
+export const zfsCacheBytes = (memoryBytes: number): number =>
+	Math.min(0.1 * memoryBytes, 16 * 2 ** 30);
+
 /** Returns the high end of `switch-buffer`, which depends on the port's speed. */
 export function bufferBytesMax(rateBps: number | null): number {
 	return rateBps !== null && rateBps < 10e9 ? 1_300_000 : ASSUMPTIONS['switch-buffer'].range[1];

@@ -4,6 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {listed, when} from '../procedures/blocks.ts';
 import type {Commands} from '../procedures/step.types.ts';
 import type {SetupStep, Table} from './export.types.ts';
+import {madeUpAddresses, madeUpAddressesText} from './made-up-addresses.ts';
 import {type Takeover, takeoversOf} from './takeover.ts';
 
 export function runbook(network: Network, all: readonly SetupStep[]): string {
@@ -15,6 +16,7 @@ export function runbook(network: Network, all: readonly SetupStep[]): string {
 	});
 	const paragraphs = [
 		`# ${escapeMarkdown(network.title)}`,
+		...madeUpParagraphs(network),
 		'These steps set up freshly installed servers. Run them in order, as root in bash, ' +
 			'and go on only when a step’s check passes. Replace what is written as `<NAME>`.',
 		'## Left to you',
@@ -24,6 +26,17 @@ export function runbook(network: Network, all: readonly SetupStep[]): string {
 		...takeoversOf(network).flatMap(takeoverParagraphs),
 	];
 	return `${paragraphs.filter(Boolean).join('\n\n')}\n`;
+}
+
+function madeUpParagraphs(network: Network): readonly string[] {
+	const text = madeUpAddressesText(network);
+	const rows = madeUpAddresses(network).map(({address, key}) => [address, key]);
+	return text === null
+		? []
+		: [
+				`**Do not paste these commands yet.** ${text}`,
+				table({head: ['Made up', 'Enter the real one at'], rows}),
+			];
 }
 
 function premises({assumptions, unconfirmed, failureDomains}: Network): readonly string[] {

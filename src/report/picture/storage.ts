@@ -8,6 +8,7 @@ import {sizeText} from '../sizes.ts';
 import {HBA_KINDS} from '../../model/design/storage.ts';
 import {joined} from '../../core/text.ts';
 import type {Group} from './picture.types.ts';
+import {givenCapacityBytes} from '../../model/network/compile/answered.ts';
 
 export const isStorage = (network: Network, {id}: Device): boolean =>
 	arrayOf(network, id) !== undefined;
@@ -30,7 +31,7 @@ export function arrayGroups(network: Network): readonly Group[] {
 			kind: 'array',
 			title: [
 				array.isDeclared ? array.name : 'array',
-				...(array.capacityBytes === null ? [] : [sizeText(array.capacityBytes)]),
+				...[givenCapacityBytes(network, array)].filter(bytes => bytes !== null).map(sizeText),
 			].join(', '),
 			members: array.controllers,
 		}));

@@ -92,10 +92,12 @@ const SIZES = [
 /** Marks the sizes that `init` made up, since the page prints them like any others. */
 function madeUpText({network}: ReportInput): Block {
 	const madeUp = SIZES.flatMap(([size, words]) => (isMadeUp(network, size) ? words : []));
+	// The drafts of earlier releases do not record which cores and disks were given.
+	const areLeftOut = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
 	return text(
 		madeUp.length === 0
 			? null
-			: `Assumed, so check before you order: ${joined(madeUp)}. Cores and disks that nobody stated are sized to fit.`,
+			: `Assumed, so check before you order: ${joined(madeUp)}. Cores and disks that nobody stated are ${areLeftOut ? 'left out' : 'sized to fit'}.`,
 	);
 }
 

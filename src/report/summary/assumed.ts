@@ -12,8 +12,8 @@ const TRIED: Readonly<Record<string, string>> = {
 	'tunnel-delay': 'delays',
 	'cable-rate': 'speeds',
 	takeover: 'takeover time',
-	'host-memory': 'memory use',
-	'osd-memory': 'memory use',
+	'host-memory': 'memory overhead',
+	'osd-memory': 'memory overhead',
 };
 
 type Assumed = NonNullable<Result['assumed']>;

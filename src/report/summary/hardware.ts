@@ -12,6 +12,8 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {sizeText} from '../sizes.ts';
 import {rateOf, speedText} from '../picture/links.ts';
 import {chassisOf, fabricOf} from '../picture/storage.ts';
+import {givenCapacityBytes, givenResources} from '../../model/network/compile/answered.ts';
+import {failoverIpsOf, needsPublicSubnet} from '../../model/workload/public-addresses.ts';
 
 /** Equal pieces at one price. */
 export type HardwareItem = NonNullable<Result['hardware']>[number];
@@ -30,6 +32,7 @@ const ITEMS = {
 		'Stacked switch',
 		'Switch with MLAG',
 		'Provider’s switched network',
+		'Provider’s switched network with a public subnet',
 	],
 	cable: ['Cable', 'Cable between sites'],
 	supply: ['Uplink to a provider', 'UPS', 'Power feed'],
@@ -128,6 +131,7 @@ function piecesOf(network: Network): readonly Piece[] {
 			ports: portsOf(array.controllers),
 		})),
 		...devicesOf('switch'),
+		...failoverIpPieces(network),
 		...powerPieces(network),
 		...cables.toSorted(slowestFirst).map(cable => cablePiece(network, cable)),
 	];
@@ -150,13 +154,14 @@ function devicePiece(network: Network, device: Server | Switch): Piece {
 		name,
 		title,
 		item: serverName(network, device),
-		specification: [...resourceTexts(device), ...suppliesText(network, name)].join(', '),
+		specification: [...resourceTexts(network, device), ...suppliesText(network, name)].join(', '),
 		monthlyEur: device.monthlyPriceEur,
 	};
 }
 
 function arrayPiece(network: Network, array: StorageArray): Piece {
-	const {name, title, controllers, capacityBytes, isDeclared} = array;
+	const {name, title, controllers, isDeclared} = array;
+	const capacityBytes = givenCapacityBytes(network, array);
 	const isBox = isDeclared || controllers.length > 1;
 	const chassis = chassisOf(network, array);
 	const places = [
@@ -206,6 +211,15 @@ function cablePiece(network: Network, cable: Cable): Piece {
 	};
 }
 
+/** The provider's price stands for its failover IPs. */
+const failoverIpPieces = (network: Network): readonly Piece[] =>
+	[...groupBy(failoverIpsOf(network), ({provider}) => provider)].map(([name, {length}]) => ({
+		places: [`providers.${name}`],
+		name,
+		item: 'Provider’s network',
+		specification: counted(length, 'failover IP'),
+	}));
+
 /** Lists the UPSs. Mains power is not a purchase, unless the design gives it a price. */
 function powerPieces({power}: Network): readonly Piece[] {
 	return power
@@ -243,9 +257,16 @@ function serverName({cluster}: Network, {id, forwards, isFirewall}: Server): Ite
 	return forwards ? 'Gateway' : 'Server';
 }
 
-function switchName({cables}: Network, {id, scope, union, managed}: Switch): ItemName {
+function switchName(network: Network, device: Switch): ItemName {
+	const {id, scope, union, managed} = device;
+	if (needsPublicSubnet(network, device)) {
+		return 'Provider’s switched network with a public subnet';
+	}
 	// A private network at a hoster is rented too, and uplinks lead into it.
-	if (scope !== 'private' || cables.some(({kind, b}) => kind === 'uplink' && b.device === id)) {
+	if (
+		scope !== 'private' ||
+		network.cables.some(({kind, b}) => kind === 'uplink' && b.device === id)
+	) {
 		return 'Provider’s switched network';
 	}
 	if (union !== null) {
@@ -257,11 +278,15 @@ function switchName({cables}: Network, {id, scope, union, managed}: Switch): Ite
 const suppliesText = (network: Network, id: Device['id']): readonly string[] =>
 	feedsOf(network, id).length > 1 ? [`${feedsOf(network, id).length} power supplies`] : [];
 
-function resourceTexts({resources}: Server): readonly string[] {
-	const {cpuCores = null, memoryBytes = null, diskBytes = null} = resources ?? {};
+/** Leaves out the cores and disks that `init` made up. Its memory is marked instead, because the failover depends on it. */
+function resourceTexts(network: Network, server: Server): readonly string[] {
+	const {cpuCores, memoryBytes: givenBytes, diskBytes} = givenResources(network, server);
+	const memoryBytes = server.resources?.memoryBytes ?? null;
 	return [
 		...(cpuCores === null ? [] : [counted(cpuCores, 'core')]),
-		...(memoryBytes === null ? [] : [`${sizeText(memoryBytes)} RAM`]),
+		...(memoryBytes === null
+			? []
+			: [`${sizeText(memoryBytes)} RAM${givenBytes === null ? ' assumed' : ''}`]),
 		...(diskBytes === null ? [] : [`${sizeText(diskBytes)} disk`]),
 	];
 }

@@ -84,7 +84,10 @@ test('one sender that fills 1 Gbit/s leaves 2 ms unanswered, by the queue in its
 
 test('a design that follows the vendor’s advice depends on no guess', t => {
 	const {result} = check(readFileSync('topology/gallery/company.yaml', 'utf8'));
-	t.is(dependenceText(result), 'This does not depend on guessed delays, speeds or memory use.');
+	t.is(
+		dependenceText(result),
+		'This does not depend on guessed delays, speeds or memory overhead.',
+	);
 });
 
 test('a provider’s guessed delay matters under a tight limit only', t => {

@@ -66,14 +66,13 @@ const BY_ITSELF: Demands = {
 
 export const PURPOSES = {
 	home: {
-		title: 'Home lab: survive the loss of one node; a switch or power failure may stop everything',
+		title: 'Survive the loss of one node; a switch or power failure may stop everything',
 		survive: {...NOTHING, component: 'run'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',
 	},
 	'home-ha': {
-		title:
-			'Home lab with HA: guests restart automatically; a switch or power failure may stop everything',
+		title: 'Guests restart automatically; a switch or power failure may stop everything',
 		survive: {...NOTHING, component: 'restart'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',

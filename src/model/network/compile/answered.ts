@@ -12,6 +12,9 @@ import type {Network, Server} from '../network.types.ts';
 import {cableOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {ringPath} from '../queries/reach.ts';
+import {PLACEHOLDER_RANGE} from '../placeholders.ts';
+import {overlaps} from '../subnet.ts';
+import type {StorageArray} from '../workload.types.ts';
 import type {Compilation} from './compilation.ts';
 import {compileGuesses} from './guesses.ts';
 
@@ -22,6 +25,9 @@ const SIZE_QUESTIONS = {
 	guestCount: /^How many guests are there\? One on each node/,
 	guestSize: /^How large is a guest\? (\S+) of memory/,
 	nodeMemory: /^How much memory does a node have\? (\S+) is assumed/,
+	nodeCores: /^How many cores does a node have\? (\d+) are assumed/,
+	nodeDisk: /^How much disk space does a node have\? (\S+) is assumed/,
+	arrayCapacity: /^How large is the array[^?]*\? (\S+) is assumed/,
 };
 
 const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked) => boolean])[] = [
@@ -71,6 +77,11 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 		/^Do several devices share a UPS or a power feed\? None/,
 		({network}) => network.power.length > 0,
 	],
+	[
+		/^Which public addresses and gateways do the servers have\?/,
+		({network}) =>
+			!network.segments.some(({subnets}) => subnets.some(one => overlaps(one, PLACEHOLDER_RANGE))),
+	],
 	[/^Do backups cross the network\? None/, ({network}) => network.traffic.backup !== null],
 	[
 		SIZE_QUESTIONS.guestCount,
@@ -85,6 +96,16 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 		SIZE_QUESTIONS.nodeMemory,
 		({network, assumed}) =>
 			nodesOf(network).every(({resources}) => resources?.memoryBytes !== parseSizeBytes(assumed)),
+	],
+	[
+		SIZE_QUESTIONS.nodeCores,
+		({network, assumed}) =>
+			nodesOf(network).every(({resources}) => resources?.cpuCores !== Number(assumed)),
+	],
+	[
+		SIZE_QUESTIONS.nodeDisk,
+		({network, assumed}) =>
+			nodesOf(network).every(({resources}) => resources?.diskBytes !== parseSizeBytes(assumed)),
 	],
 ];
 
@@ -117,6 +138,33 @@ export function withoutAnsweredQuestions(compilation: Compilation, network: Netw
 /** Whether `init` made this size up, and nobody has changed or confirmed it since. */
 export const isMadeUp = ({assumptions}: Network, size: keyof typeof SIZE_QUESTIONS): boolean =>
 	assumptions.some(text => SIZE_QUESTIONS[size].test(text));
+
+/** Returns the figure, or `null` if it is the one that `init` made up. */
+function unlessMadeUp(
+	{assumptions}: Network,
+	size: keyof typeof SIZE_QUESTIONS,
+	figure: number | null,
+): number | null {
+	const read = size === 'nodeCores' ? Number : parseSizeBytes;
+	const assumed = assumptions.flatMap(text => SIZE_QUESTIONS[size].exec(text)?.[1] ?? []);
+	return assumed.some(text => read(text) === figure) ? null : figure;
+}
+
+/** The sizes of a server that somebody has given. */
+export function givenResources(network: Network, {role, resources}: Server) {
+	const given = (size: keyof typeof SIZE_QUESTIONS, figure: number | null = null) =>
+		role === 'member' ? unlessMadeUp(network, size, figure) : figure;
+	return {
+		cpuCores: given('nodeCores', resources?.cpuCores),
+		memoryBytes: given('nodeMemory', resources?.memoryBytes),
+		diskBytes: given('nodeDisk', resources?.diskBytes),
+	};
+}
+
+export const givenCapacityBytes = (
+	network: Network,
+	{capacityBytes}: StorageArray,
+): number | null => unlessMadeUp(network, 'arrayCapacity', capacityBytes);
 
 /** Lists the entries about the delays of lines that pings have crossed since. */
 function pingedGuesses({unconfirmed = []}: DesignSpec, {delays, guesses}: Network): string[] {

@@ -3,6 +3,8 @@ import type {Network, Server} from '../../../model/network/network.types.ts';
 import {LOOPBACK} from '../../../model/network/routing.types.ts';
 import {kindOf} from '../../../model/overlays/index.ts';
 import type {ServerFile} from '../export.types.ts';
+import {madeUpAddresses} from '../made-up-addresses.ts';
+import {isVps} from '../vps.ts';
 import {FILES} from './files.ts';
 import {NETWORK, ROLLBACK_SECONDS} from './network.ts';
 import {NIC_NAMES} from './nics.ts';
@@ -24,6 +26,10 @@ export function applyScript(
 	const facts = {
 		NODE: id,
 		NICS: nics.map(({name}) => name).join(' '),
+		MADE_UP: madeUpAddresses(network)
+			.flatMap(one => (one.server === id ? one.address : []))
+			.join(' '),
+		VPS: isVps(network, server) ? 'yes' : '',
 		BRIDGEABLE: bridgeable(network, server).join(' '),
 		KEYS: tunnels.map(overlay => `${kindOf(overlay).identity} ${overlay.id}`).join('\n'),
 		FILES: files
@@ -66,7 +72,7 @@ const HEAD = `#!/bin/sh
 #   machine            check the host name and the NICs
 #   nics DESIGN=REAL...  map the design's NIC names to this server's
 #   repository         without a subscription, use the no-subscription repositories
-#   check              show how the network would change; fail if something would be lost
+#   check              show how the network would change; fail if something would be lost, or replaced by a made-up address
 #   network [--force]  back up, install and reload; rolls back unless "keep" follows
 #   keep               cancel the rollback
 #   ping direct|all    ping peers and gateway at the full MTU

@@ -88,14 +88,33 @@ lost_gateway() {
 		echo "  the gateway: $route"
 }
 
+# The server's addresses that the new file lacks, if that file brings a made-up address or gateway.
+replaced_addresses() {
+	for made_up in $MADE_UP; do
+		{ ip -o address show; ip route show default; } | grep -Fqw "$made_up" && continue
+		{ ip -4 -o address show scope global | awk '{ print $4 }'; ip -4 route show default | awk '$2 == "via" { print $3 }'; } |
+			cut -d / -f 1 | while read -r own; do grep -Fqw "$own" "$MERGED" || printf '%s ' "$own"; done
+		return
+	done
+}
+
 check_losses() {
 	lost=$(lost_lines; lost_gateway 4 '[0-9]+\.' inet; lost_gateway 6 '[0-9a-fA-F]*:' inet6)
+	replaced=$(replaced_addresses)
+	[ -z "$replaced" ] || fail "Nothing was changed. Ringproof made up $MADE_UP, and $NODE would lose:" \
+		"$(printf '  %s\n%s' "$replaced" "$lost")" \
+		"Enter the real address and gateway at servers.$NODE.interfaces in the design, and export again." \
+		"To install made-up addresses on purpose, put --force after 'network'."
 	[ -z "$lost" ] || fail "Nothing was changed. $NODE would lose:" "$lost" \
 		"Add these to the design (a bridge, gateway, extraLines, extraStanzas) and export again." \
 		"To drop them on purpose, put --force after 'network'."
 }
 
 prepare_network() {
+	if [ -n "$VPS" ] && [ "$*" != --force ]; then
+		echo "Nothing to change: $NODE keeps the network that its hoster gave it."
+		exit 0
+	fi
 	check_machine
 	command -v ifreload >/dev/null || fail "ifreload is missing: apt install ifupdown2."
 	[ ! -e "/$FILE.new" ] ||
@@ -138,6 +157,7 @@ login() { printenv SSH_CONNECTION || true; }
 # The session that made the change may outlive it, so it proves nothing.
 keep() {
 	pending=$BACKUPS/network/pending
+	[ -e "$pending" ] || [ -z "$VPS" ] || return 0
 	[ -e "$pending" ] || fail "Nothing to keep: it was rolled back, or kept before."
 	[ -z "$(login)" ] || [ "$(login)" != "$(cat "$pending")" ] ||
 		fail "Not kept yet: run 'sh apply.sh keep' from a new SSH connection."
@@ -147,7 +167,7 @@ keep() {
 network() {
 	[ ! -e "$BACKUPS/network/pending" ] ||
 		fail "The last change is unconfirmed: run 'sh apply.sh keep' or 'sh apply.sh restore network'."
-	prepare_network
+	prepare_network "$@"
 	[ "$*" = --force ] || check_losses
 	hosts=$(merged_hosts)
 	# shellcheck disable=SC2046 # The paths are the design's, and have no spaces.

@@ -9,6 +9,8 @@ import {sizeText, listed, when} from '../../procedures/blocks.ts';
 import {proxmoxVersion} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 import {storageId} from '../storage/_proxmox.ts';
+import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts';
+import {failoverIpsOf} from '../../../model/workload/public-addresses.ts';
 
 export function guestsStep({network}: ExportContext): SetupStep | null {
 	const {services} = network.workload;
@@ -35,6 +37,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 				([ms, guests]) =>
 					`After a failover, something has to move the address of ${listed(namesOf(guests))} at the hoster within ${formatDurationMs(ms)}.`,
 			),
+			...sharedIpTexts(network),
 		],
 		...(proxmoxVersion(network) > 0 && {
 			text: 'Later steps find a guest’s VMID by its name (with `-` for `_`), so give the guests these names.',
@@ -50,6 +53,29 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 			},
 		],
 	};
+}
+
+/** Says which guests behind NAT may share a failover IP. HA picks a node for each guest by itself (pve-docs, ha-manager, Basic Scheduler). */
+function sharedIpTexts(network: Network): readonly string[] {
+	const ips = failoverIpsOf(network).filter(({guests}) => sharesNodeAddress(network, guests[0]));
+	const shared = ips
+		.filter(({guests}) => guests.length > 1)
+		.map(({guests}) => listed(namesOf(guests)));
+	const alone = [...groupBy(ips, ({guests}) => guests[0].server).values()]
+		.filter(({length}) => length > 1)
+		.flat()
+		.flatMap(({guests}) => (guests.length === 1 ? guests : []));
+	return [
+		...when(
+			shared.length > 0,
+			`These guests restart together, and can share a failover IP: ${shared.join('; ')}. Move them only together.`,
+		),
+		...when(
+			alone.length > 0,
+			`Order a failover IP for each of ${listed(namesOf(alone).toSorted())}: HA may restart a node’s guests on different nodes, and an address goes to one. ` +
+				'Guests that share one have to restart together. For that, rank the nodes in their `group`, and prove and export the design again.',
+		),
+	];
 }
 
 /** What a hoster demands of guests on its networks, once for each interface that they are on. */

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, Port, Server} from '../../../model/network/network.types.ts';
 import {isHba} from '../../../model/network/queries/hbas.ts';
-import {portOf} from '../../../model/network/queries/lookup.ts';
+import {overlayOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {portsSharingSubnets} from '../../../model/network/queries/routes.ts';
 import {serversWithStrictArp} from '../../../model/network/queries/shared-segments.ts';
 import {ROLLBACK_SECONDS} from '../apply/network.ts';
@@ -21,6 +21,8 @@ import {
 	serversOf,
 } from '../../procedures/servers.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
+import {kindOf} from '../../../model/overlays/index.ts';
+import {isVps} from '../vps.ts';
 
 const ARP_FILE = '/etc/sysctl.d/90-arp.conf';
 
@@ -41,8 +43,10 @@ const arpSettings = (network: Network, machine: DeviceId): string =>
 export function networkStep(context: ExportContext): SetupStep {
 	const {network} = context;
 	const servers = serversOf(network);
-	const hosts = isRhel(network) ? [] : hostsOf(network);
-	const byHand = isRhel(network) ? servers : appliancesOf(network);
+	const rented = servers.filter(server => isVps(network, server));
+	const isOwn = (server: Server): boolean => !rented.includes(server);
+	const hosts = (isRhel(network) ? [] : hostsOf(network)).filter(isOwn);
+	const byHand = (isRhel(network) ? servers : appliancesOf(network)).filter(isOwn);
 	const others = hosts.filter(({id}) => !isProxmoxNode(network, id));
 	const tabled = servers.filter(server => byHand.includes(server) || others.includes(server));
 	const shared = serversWithStrictArp(network);
@@ -60,6 +64,7 @@ export function networkStep(context: ExportContext): SetupStep {
 				`The commands for ${listed(idsOf(others))} need Debian with ifupdown2 (\`apt install ifupdown2\`). ` +
 					'With NetworkManager, netplan or an appliance, set what the table lists instead.',
 			),
+			...rented.map(server => vpsText(network, server)),
 			...unmatched(network),
 		],
 		packages: [
@@ -93,6 +98,19 @@ export function networkStep(context: ExportContext): SetupStep {
 			run(idsOf(hostsOf(network)), 'sh apply.sh ping direct'),
 		),
 	};
+}
+
+function vpsText(network: Network, {id, ports}: Server): string {
+	const hasStanza = ports.some(
+		({overlay}) => overlay !== null && kindOf(overlayOf(network, overlay)).stanza !== undefined,
+	);
+	return [
+		`${id} keeps the network that its hoster gave it, and the design has to have that address. Add the names in its \`etc/hosts\` to /etc/hosts.`,
+		...when(
+			hasStanza,
+			'Its tunnel needs `ifup`, and `source /etc/network/interfaces.d/*` in /etc/network/interfaces.',
+		),
+	].join(' ');
 }
 
 function precautions(version: number): string {

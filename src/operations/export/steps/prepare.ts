@@ -14,6 +14,7 @@ import {
 } from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep, Table} from '../export.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {givenResources} from '../../../model/network/compile/answered.ts';
 
 export function prepareStep({network}: ExportContext, later: readonly SetupStep[]): SetupStep {
 	const hosts = idsOf(hostsOf(network));
@@ -71,13 +72,16 @@ function systemOf(network: Network): string {
 }
 
 function serverTable(network: Network): Table {
-	const cells = ({site, resources, ports}: Server): readonly string[] => [
-		site ?? '',
-		String(resources?.cpuCores ?? ''),
-		sizeText(resources?.memoryBytes ?? null),
-		sizeText(resources?.diskBytes ?? null),
-		cabledNics(ports).join(', '),
-	];
+	const cells = (server: Server): readonly string[] => {
+		const {cpuCores, memoryBytes, diskBytes} = givenResources(network, server);
+		return [
+			server.site ?? '',
+			String(cpuCores ?? ''),
+			sizeText(memoryBytes),
+			sizeText(diskBytes),
+			cabledNics(server.ports).join(', '),
+		];
+	};
 	const alike = groupBy(serversOf(network), server => cells(server).join('\n'));
 	return {
 		head: ['Server', 'Site', 'Cores', 'Memory', 'Disk', 'NICs'],

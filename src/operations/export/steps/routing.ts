@@ -110,7 +110,7 @@ function masqueradeText(network: Network, {bridge, wayOut}: Routed): readonly st
 		.map(
 			address =>
 				`On ${bridge.device}, add \`post-up iptables -t nat -A POSTROUTING -s ${subnetOf(address)} -o ${wayOut.port} -j MASQUERADE\` ` +
-				`to ${bridge.port}, and forward the guests’ ports to them.`,
+				`to ${bridge.port}, and forward the guests’ ports to them. Write the server’s real name for ${wayOut.port}: iptables accepts a wrong one.`,
 		);
 }
 

@@ -56,7 +56,7 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
  * Whether an overlay is set up in the network step. It then needs no key or daemon, and a bridge that lists its port
  * depends on it.
  */
-const comesWithNetwork = (overlay: Overlay): boolean =>
+export const comesWithNetwork = (overlay: Overlay): boolean =>
 	kindOf(overlay).stanza !== undefined && kindOf(overlay).identity === 'none';
 
 const devicesIn = (overlays: readonly Overlay[]): readonly DeviceId[] => [
