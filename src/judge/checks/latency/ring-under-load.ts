@@ -212,7 +212,7 @@ function tooSlow(
 		...failed(
 			'static',
 			{reason, remedy: remedyFor(network, trip, limit)},
-			switches({resetsNodes: resets, ...(isFull && !resets && {isShortJob: true})}),
+			switches({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
 		),
 		gate: asked !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
 	};
