@@ -17,7 +17,7 @@
   Required: rtt: p99 &lt; 2ms (pve-docs, pvecm, until 2022-02: latency below 2 ms)"/>
 		</testcase>
 		<testcase classname="ringproof.Questions" name="Does quorum hold?" time="0.000">
-			<skipped message="Does quorum hold? Lost if either node fails: the other has no majority alone. No split brain.
+			<skipped message="Does quorum hold? Lost if either node fails: the other has no majority alone, and can start no guest. No split brain.
   Lost with: any one node, uplink, provider, tunnel server, tunnel, daemon or cold start
   Split brain: ruled out by the design and the runs (simulated)
   Evidence: 6 failures simulated, 5 forecast"/>
