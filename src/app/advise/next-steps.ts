@@ -44,8 +44,12 @@ export function nextStepsOf(
 	const others = judgement.findings.filter(
 		({id, waitsFor}) => id !== UNTESTED && waitsFor === undefined && !covered.has(id),
 	);
+	// The commands of a takeover depend on the votes, which the other steps may change.
+	const built = plan?.whole.design.network ?? network;
 	const untried = (need: Need, isWanted: (finding: Finding) => boolean) =>
-		others.filter(isWanted).flatMap(finding => untriedStep({network, judgement}, finding, need));
+		others
+			.filter(isWanted)
+			.flatMap(finding => untriedStep({network: built, judgement}, finding, need));
 	const split = pendingSplit(judgement.findings, network);
 	const isSplitStep = (finding: Finding, need: Need) =>
 		finding === split?.finding && need === split.need;

@@ -4,6 +4,7 @@
  * other words.
  */
 import {maxOf} from '../../core/lists.ts';
+import {joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../model/design/presets/providers.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -16,7 +17,7 @@ import type {Cause, Row} from '../impact/consequence.types.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
 import {type Harm, harmOf} from './_harm.ts';
 import {isProxmox} from '../checks/_breach.ts';
-import {memberVotes} from '../../model/network/queries/votes.ts';
+import {takeoverVotes} from '../impact/takeover-votes.ts';
 import {named} from './_repair.ts';
 import {strandedGuests} from './_stranded.ts';
 import {STORAGE_ADVICE, witnessAdvice} from './_storage-advice.ts';
@@ -71,17 +72,17 @@ export function generalAdvice(
 /** The step with which a site that has no majority takes over, and its danger. */
 export function manualTakeover(network: Network, rows: readonly Row[]) {
 	const {part, isLost} = harmOf(network, rows);
-	const left = (network.cluster?.members ?? []).filter(({device}) => !isLost(device));
-	const command = isProxmox(network) ? 'pvecm expected' : 'corosync-quorumtool -e';
+	const left = memberIds(network).filter(node => !isLost(node));
+	const commands = network.cluster === null ? [] : takeoverVotes(network.cluster, left).gainQuorum;
 	const start = isProxmox(network)
 		? 'move the guests’ configuration files there, and start them'
 		: 'and start the guests there';
 	const which = rows.length > 1 ? 'one site' : part;
-	const where = rows.length > 1 ? 'a node of the other' : (left[0]?.device ?? '');
+	const where = rows.length > 1 ? 'a node of the other' : (left[0] ?? '');
 	return {
 		text:
 			`Rehearse a takeover by hand: once ${which} is certainly off, ` +
-			`run \`${command} ${memberVotes(left)}\` on ${where}, ${start}. ` +
+			`run ${joined(commands.map(command => `\`${command}\``))} on ${where}, ${start}. ` +
 			'The exported runbook has the whole procedure.',
 		danger:
 			'If the lost site is only cut off, or boots again before it reaches the other, both run the same guests, and their data diverges.',

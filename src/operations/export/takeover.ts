@@ -3,9 +3,10 @@ import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {escapeMarkdown} from '../../core/markdown.ts';
 import {forecastLosses} from '../../judge/impact/cost.ts';
+import {type TakeoverVotes, takeoverVotes} from '../../judge/impact/takeover-votes.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
-import {memberVotes} from '../../model/network/queries/votes.ts';
+import {allVotes} from '../../model/network/queries/votes.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {listed, when} from '../procedures/blocks.ts';
@@ -21,20 +22,29 @@ type Sides = {readonly lost: readonly DeviceId[]; readonly left: readonly Device
 export function takeoversOf(network: Network): readonly Takeover[] {
 	const nodes = memberIds(network);
 	const hasSites = new Set(nodes.map(node => deviceOf(network, node).site)).size > 1;
-	const forecasts = hasSites ? (forecastLosses(network) ?? []) : [];
-	return forecasts
+	const {cluster} = network;
+	if (cluster === null || !hasSites) {
+		return [];
+	}
+	return (forecastLosses(network) ?? [])
 		.filter(({resumesByHand}) => resumesByHand === true)
 		.map(({failure: {title, dead}}) => {
 			const sides = {
 				lost: nodes.filter(node => dead.has(node)),
 				left: nodes.filter(node => !dead.has(node)),
 			};
+			const votes = takeoverVotes(cluster, sides.left);
 			return {
 				title: `If ${escapeMarkdown(title)} is lost`,
 				steps: [
-					...quorumSteps(network, sides),
+					...quorumSteps(network, sides, votes),
 					...guestSteps(network, sides),
 					returnStep(network, sides),
+					...restoreSteps(sides, votes),
+					check(
+						`**Check the votes.** This has to show \`Expected votes: ${allVotes(cluster)}\`, as many total votes, and \`Quorate: Yes\`.`,
+						run(nodes, statusCommand(network)),
+					),
 				],
 			};
 		});
@@ -42,18 +52,30 @@ export function takeoversOf(network: Network): readonly Takeover[] {
 
 const isProxmox = (network: Network): boolean => proxmoxVersion(network) > 0;
 
-function quorumSteps(network: Network, {lost, left}: Sides): readonly Instruction[] {
-	const members = (network.cluster?.members ?? []).filter(({device}) => left.includes(device));
-	const command = isProxmox(network) ? 'pvecm expected' : 'corosync-quorumtool -e';
+const statusCommand = (network: Network): string =>
+	isProxmox(network) ? 'pvecm status' : 'corosync-quorumtool -s';
+
+function quorumSteps(
+	network: Network,
+	{lost, left}: Sides,
+	{gainQuorum, restore}: TakeoverVotes,
+): readonly Instruction[] {
+	const first = left.slice(0, 1);
+	const sentences = [
+		'**Restore quorum.**',
+		...when(
+			restore.length > 0,
+			`corosync counts the QDevice even while it does not vote, so ${listed(first)} needs more votes of its own.`,
+		),
+		'A restart or reload of corosync undoes this. Until the site is back, do not add or remove nodes, storages or guests.',
+	];
 	return [
 		check(
 			`**Make sure that the site is off, and stays off.** Unplug ${listed(lost)}, or the return of the power starts the guests there again. ` +
 				'If the site is only cut off, stop here: its guests still run, and a second copy of them would diverge.',
 		),
-		check(
-			'**Lower the expected votes.** A restart of corosync undoes this. Until the site is back, do not add or remove nodes, storages or guests.',
-			run(left.slice(0, 1), `${command} ${memberVotes(members)}`),
-		),
+		check(sentences.join(' '), run(first, gainQuorum)),
+		check('Go on only if this shows `Quorate: Yes`.', run(first, statusCommand(network))),
 	];
 }
 
@@ -103,11 +125,16 @@ function targetOf(
 
 function returnStep(network: Network, {lost, left}: Sides): Instruction {
 	const {services} = network.workload;
-	const status = isProxmox(network) ? 'pvecm status' : 'corosync-quorumtool -s';
+	const arbiter = network.cluster?.qdevice?.device;
 	const sentences = [
 		'**When the lost site returns,** repair the line between the sites before you switch any node on.',
 		'Nodes that find a majority among themselves start the same guests from their old disks.',
 		`So start one node at a time, and go on only when the members that it lists include ${listed(left)}.`,
+		...(arbiter === undefined
+			? []
+			: [
+					`Keep ${listed([arbiter])} off until all have joined, since its vote could give them that majority.`,
+				]),
 		...when(
 			isProxmox(network) && services.some(({highlyAvailable}) => highlyAvailable),
 			'The expected votes rise as soon as one joins, and a node that is without quorum for a minute resets itself. ' +
@@ -118,5 +145,14 @@ function returnStep(network: Network, {lost, left}: Sides): Instruction {
 			'Replication then overwrites the old disks. Migrate the guests back once it has run.',
 		),
 	];
-	return check(sentences.join(' '), run(lost, status, 'each after its boot'));
+	return check(sentences.join(' '), run(lost, statusCommand(network), 'each after its boot'));
 }
+
+const restoreSteps = ({left}: Sides, {restore}: TakeoverVotes): readonly Instruction[] =>
+	when(
+		restore.length > 0,
+		check(
+			'**Take the extra votes back** once all nodes have joined and the QDevice votes again. Until then, one failure can cost quorum.',
+			run(left.slice(0, 1), restore),
+		),
+	);
