@@ -6,6 +6,8 @@ export const ADVICE_SCHEMA_VERSION = 1;
 
 export type AdvisedChange = {
 	readonly id: string;
+	/** The ids that it had up to 0.4, if those were others. */
+	readonly formerIds?: readonly string[];
 	readonly title: string;
 	readonly costs: string;
 	readonly monthlyEur: number | null;

@@ -1,5 +1,5 @@
 /** Writes a plan of repairs as `nextSteps`, together with the open questions and the advice that no forecast can try. */
-import type {Proposal} from '../../judge/advice/_change.ts';
+import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {manualTakeover} from '../../judge/advice/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
@@ -145,6 +145,7 @@ function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextS
 		removes: own.filter(one => isRemovedBy(index, one)).map(({id}) => id),
 		kind: 'repair',
 		change: proposal.id,
+		...formerIdsOf([proposal]),
 	}));
 }
 

@@ -3,7 +3,7 @@
  * or advice that was not tried.
  */
 import {counted} from '../../core/text.ts';
-import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
+import {type DesignAsWritten, formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {generalAdvice, manualTakeover} from '../../judge/advice/_general-advice.ts';
 import {CAUSES} from '../../judge/impact/row.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -178,6 +178,7 @@ function withRepair(
 		...finding,
 		remedy: [...proposals.map(({title}) => title), ...needs, ...caveats].join(' '),
 		repair: proposals.map(({id}) => id),
+		...formerIdsOf(proposals),
 		...purchaseOf(proposals),
 		steps: proposals.map(({title, purchase = {}}) => withPurchase(title, shoppingList(purchase))),
 		...(rest !== undefined && {leavesRisk: true, riskLeft: rest.text}),

@@ -26,8 +26,9 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 	const downtimeReason = text === null ? undefined : whyDowntimeRises(base, candidate);
 	const lost = text === null ? null : lostFailover(base.judgement, judgement);
 	return {
-		changes: proposals.map(({id, title, costs, monthlyEur, weakens}) => ({
+		changes: proposals.map(({id, formerIds = [], title, costs, monthlyEur, weakens}) => ({
 			id,
+			...(formerIds.length > 0 && {formerIds}),
 			title,
 			costs,
 			monthlyEur,

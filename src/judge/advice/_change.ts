@@ -18,6 +18,8 @@ export type DesignAsWritten = {readonly spec: DesignSpec; readonly network: Netw
 export type Proposal = {
 	/** The change's id, and after a colon what it is about where it can be made in several places. */
 	readonly id: string;
+	/** The ids that it had up to 0.4, if those were others. Programs may still look for them. */
+	readonly formerIds?: readonly string[];
 	/** An instruction to the reader, such as `Add a QDevice …`. */
 	readonly title: string;
 	/** What has to be bought or done, in words. */
@@ -53,4 +55,10 @@ export function commonPorts(
 	return Object.keys(all[0] ?? {}).filter(port =>
 		all.every(interfaces => interfaces[port]?.address !== undefined),
 	);
+}
+
+/** The field `formerIds` of a step, a finding or an advised change. It is left out if no id has changed. */
+export function formerIdsOf(proposals: readonly Proposal[]): Pick<Proposal, 'formerIds'> {
+	const formerIds = [...new Set(proposals.flatMap(proposal => proposal.formerIds ?? []))];
+	return formerIds.length === 0 ? {} : {formerIds};
 }

@@ -34,10 +34,22 @@ export const nodeCorrections = onceEach((design: DesignAsWritten): readonly Corr
 const distinct = (corrections: readonly Correction[]): readonly Correction[] =>
 	firstOfEach(corrections, ({proposal}) => proposal.id);
 
-export const idWith = (change: string, {proposal}: Correction): Proposal => ({
-	...proposal,
-	id: `${change}:${proposal.id}`,
+export const idWith = (change: string, correction: Correction): Proposal => ({
+	...correction.proposal,
+	id: `${change}:${correction.proposal.id}`,
+	formerIds: formerIdsFor(correction),
 });
+
+function formerIdsFor({aspect, odd}: Correction): readonly string[] {
+	const moved = `move-cables:${unique(odd.map(({server}) => server)).join('+')}`;
+	const byAspect: Readonly<Record<string, readonly string[]>> = {
+		address: ['rejoin-network'],
+		vlan: ['rejoin-network'],
+		switch: ['rejoin-network', moved],
+		swap: ['rejoin-network', moved],
+	};
+	return byAspect[aspect] ?? [];
+}
 
 /** A node with a switch to itself that leads on to the others', such as a blade in its chassis, is there on purpose. */
 export function isPlacedApart(

@@ -56,7 +56,7 @@ const THINGS = {
 	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, rung: RUNGS.purchase},
 	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, rung: RUNGS.purchase},
 	lines: {one: 'line between sites', many: 'lines between sites', weight: 4, rung: RUNGS.redesign},
-	slowLines: {one: 'VPN or slow line', many: 'VPNs or slow lines', weight: 2, rung: RUNGS.redesign},
+	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, rung: RUNGS.redesign},
 	feeds: {one: 'power feed or rack', many: 'power feeds or racks', weight: 2, rung: RUNGS.purchase},
 	powerFeeds: {one: 'UPS or circuit', many: 'UPSs or circuits', weight: 2, rung: RUNGS.purchase},
 	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, rung: RUNGS.smallParts},

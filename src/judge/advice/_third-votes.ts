@@ -1,5 +1,5 @@
 /** The third votes that a design has or lacks: corosync's QDevice, and the tie-breaker of each store that has two copies. */
-import {asName} from '../../core/text.ts';
+import {asName, joined} from '../../core/text.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {End} from '../../model/edit/plugs.ts';
 import {useQdevice} from '../../model/edit/servers.ts';
@@ -21,6 +21,8 @@ export type ThirdVote = {
 	/** The server that holds it today, or that is meant for it. */
 	readonly holder: string | undefined;
 	readonly isMissing: boolean;
+	/** The id that its repair had up to 0.4. `own` is the design's server that gets the vote, if none is added or moved. */
+	readonly formerId: (own?: string) => string;
 	/** The networks over which the other voters may reach it, the best first. */
 	readonly networks: readonly (readonly PortRef[])[];
 	/** Whether it has to be on one of these networks. Otherwise any route will do. */
@@ -75,18 +77,19 @@ function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 	return [
 		{
 			name: QDEVICE,
+			formerId: own =>
+				own === undefined
+					? holder === undefined
+						? 'quorum-device'
+						: 'arbiter-elsewhere'
+					: `quorum-device:${own}`,
 			holder,
 			isMissing: holder === undefined,
 			networks: networksOf(design, memberIds({cluster}), {first: rings, hits: problem.hits}),
 			isBound: false,
 			mayBeOn: 'file-server',
 			further: () =>
-				[
-					weighted.length > 0 && `Give ${named(weighted)} one vote, like every other node.`,
-					cluster.quorum.twoNode && 'Remove `two_node`.',
-				]
-					.filter(Boolean)
-					.join(' '),
+				weighted.length > 0 ? `Give ${named(weighted)} one vote, like every other node.` : '',
 			assign(draft, host, {address}) {
 				weighted.forEach(name => drop(draft.servers[name], 'votes'));
 				useQdevice(draft, host, address);
@@ -143,8 +146,12 @@ const connect = (draft: DesignSpec, store: string, {host, port}: Record<'host' |
 		store,
 	);
 
-const STRETCH_MODE =
-	'Run Ceph in stretch mode, with two copies and two monitors at each site. It wants flash disks.';
+function stretchModeText({spec}: DesignAsWritten): string {
+	const replaced = SET_BY_STRETCH_MODE.filter(key => Object.hasOwn(spec.stack.ceph ?? {}, key));
+	const instead =
+		replaced.length === 0 ? '' : ` in place of your ${joined(replaced.map(key => `\`${key}\``))}`;
+	return `Run Ceph in stretch mode${instead}, with two copies and two monitors at each site. It wants flash disks.`;
+}
 
 /** The tie-breaker of stretch mode, or the third monitor where only two nodes can fail apart. */
 function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
@@ -158,6 +165,7 @@ function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 	const others = monitors.filter(monitor => monitor !== holder);
 	const beside = (kept: readonly string[], isStretched: boolean, further = ''): ThirdVote => ({
 		name: isStretched ? 'tie-breaker monitor for Ceph' : 'third Ceph monitor',
+		formerId: () => (isStretched ? 'ceph-rule:stretch-mode' : 'ceph-monitors:own-machine'),
 		holder,
 		isMissing: further !== '',
 		networks: [ceph.publicNetwork.filter(({device}) => kept.includes(device))],
@@ -169,7 +177,9 @@ function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 		assign(draft, host, {port}) {
 			const written = draft.stack.ceph ?? {};
 			Object.assign(written, {monitors: [...kept, host]}, isStretched && {tiebreaker_mon: host});
-			(isStretched ? SET_BY_STRETCH_MODE : []).forEach(key => drop(written, key));
+			(isStretched && ceph.tiebreaker === null ? SET_BY_STRETCH_MODE : []).forEach(key =>
+				drop(written, key),
+			);
 			connect(draft, 'ceph', {host, port});
 		},
 	});
@@ -178,7 +188,7 @@ function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 	}
 	const stretched = stretchMonitors(design, problem);
 	if (stretched !== null) {
-		return [beside(stretched, true, STRETCH_MODE)];
+		return [beside(stretched, true, stretchModeText(design))];
 	}
 	if (holder !== undefined && others.length > 0 && others.length % 2 === 0) {
 		return [beside(others, false)];
@@ -206,6 +216,7 @@ function drbdTieBreaker(design: DesignAsWritten, {cause, hits}: Flaw): readonly 
 		const machines = ends.map(({device}) => device);
 		return {
 			name: 'diskless DRBD tie-breaker',
+			formerId: () => `storage-quorum:${store}`,
 			holder,
 			isMissing: holder === undefined,
 			networks: networksOf(design, machines, {first: [ends], hits}),
@@ -226,6 +237,7 @@ function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
 		.filter(({bricks, arbiter}) => bricks.length === 2 || arbiter)
 		.map(({name, bricks}) => ({
 			name: 'Gluster arbiter brick',
+			formerId: () => 'arbiter-brick',
 			holder: bricks[2]?.device,
 			isMissing: bricks.length === 2,
 			networks: [bricks.slice(0, 2)],
@@ -257,6 +269,10 @@ function mirrorWitnesses(design: DesignAsWritten, {hits}: Flaw): readonly ThirdV
 		const present = mirror.witnessNetwork.slice(1);
 		return {
 			name: `witness for the mirror of ${asName(name)}`,
+			formerId: own =>
+				own === undefined && mirror.witness !== null
+					? 'arbiter-elsewhere:witness'
+					: `storage-quorum:${name}`,
 			holder: mirror.witness ?? undefined,
 			isMissing: mirror.witness === null,
 			networks: present.length > 0 ? [present] : networksOf(design, controllers, {first: [], hits}),

@@ -4,6 +4,7 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import {devicesOf, drop, freeName, linesAt} from '../../model/edit/spec.ts';
 import {
 	addWitness,
+	LINKS_MUST_DROP,
 	moveToSite,
 	placeWitness,
 	siteWithoutNodes,
@@ -97,7 +98,14 @@ function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step):
 	const missing = votes.filter(({isMissing}) => isMissing);
 	const weakens = unique(missing.flatMap(vote => vote.weakens ?? [])).join(' ');
 	const title = unique([...sentences, ...missing.map(({further}) => further?.(host))]);
-	return repair({...step, title: title.filter(Boolean).join(' '), weakens: weakens || null});
+	const own = step.purchase === undefined ? host : undefined;
+	const formerIds = unique(votes.map(({formerId}) => formerId(own)));
+	return repair({
+		...step,
+		formerIds,
+		title: title.filter(Boolean).join(' '),
+		weakens: weakens || null,
+	});
 }
 
 /** Returns `null` if the voters cannot reach this server. */
@@ -268,7 +276,8 @@ function machineText(
 	return `${isSeveral ? 'one' : 'a'} small server${isElsewhere ? ` at ${siteText(design, site)}` : ''}`;
 }
 
-function pathText({kind, via}: WitnessPlace, isInWritePath: boolean): string {
+function pathText(place: WitnessPlace, isInWritePath: boolean): string {
+	const {kind, via} = place;
 	switch (kind) {
 		case 'vps':
 			return 'The nodes reach it over their public addresses.';
@@ -280,8 +289,13 @@ function pathText({kind, via}: WitnessPlace, isInWritePath: boolean): string {
 		case 'switch':
 			return `Connect it to ${named(via)}.`;
 		case 'lines':
-			return isInWritePath
-				? `Every write waits for it, so give each site its own fibre to it, from ${named(via)}.`
-				: `Give each site its own VPN or line to it, from ${named(via)}: 100 Mbit/s is enough, and a rented VM will do.`;
+			return linesText(place, isInWritePath);
 	}
+}
+
+function linesText({via, isBonded}: WitnessPlace, isInWritePath: boolean): string {
+	const lines = isInWritePath
+		? `Every write waits for it, so give each site its own fibre to it, from ${named(via)}`
+		: `Give each site its own line to it, from ${named(via)} (100 Mbit/s is enough)`;
+	return isBonded === true ? `${lines}, and bond the two. ${LINKS_MUST_DROP}` : `${lines}.`;
 }

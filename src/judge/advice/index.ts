@@ -4,6 +4,7 @@ import {type CheckId, isCheckId} from '../checks/_check-ids.ts';
 import type {Cause} from '../impact/consequence.types.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type Flaw} from './_problems.ts';
+import {withRemovedOptions} from './_removed-options.ts';
 import {withSupplies} from './_supplies.ts';
 import {anotherNode} from './another-node.ts';
 import {balanceVotes} from './balance-votes.ts';
@@ -360,7 +361,11 @@ export function generalProposals(design: DesignAsWritten): readonly Proposal[] {
 
 /** Returns a change's proposals, or none if the edit is refused, for example because a subnet is full. */
 const proposalsOf = (change: Change, design: DesignAsWritten, problem: Flaw) =>
-	unlessRefused(() => change.propose(design, problem).map(one => withSupplies(design, one))) ?? [];
+	unlessRefused(() =>
+		change
+			.propose(design, problem)
+			.map(one => withRemovedOptions(design, withSupplies(design, one))),
+	) ?? [];
 
 /** Explains why a problem has no repair. Returns `undefined` if repairs exist, even if none fits this design. */
 export const whyNoRepair = (cause: Cause | CheckId): string | undefined => NO_REPAIR[cause];

@@ -84,6 +84,7 @@ function forStorage(
 		stores.includes('ceph') && isProxmox(network) ? ' Or give up Ceph for ZFS replication.' : '';
 	return repair({
 		id: 'private-network:storage',
+		formerIds: ['storage-network'],
 		title:
 			`Rent ${hasPrivate ? 'another' : 'a'} private network of ${STORAGE_RATE.text} for ${joined(users)}, ` +
 			`with a NIC of its own in each server${condition}.${alternative}`,

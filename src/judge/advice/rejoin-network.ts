@@ -76,5 +76,12 @@ function overTrunks(design: DesignAsWritten, ends: readonly PortRef[]): readonly
 	const title = `Allow VLAN ${vlan} between ${named(trunks.map(({far}) => far).toSorted())}.`;
 	return names.length === 0
 		? []
-		: [repair({id: 'rejoin-network:trunk', title, change: draft => allowTag(draft, names, vlan)})];
+		: [
+				repair({
+					id: 'rejoin-network:trunk',
+					formerIds: ['rejoin-network'],
+					title,
+					change: draft => allowTag(draft, names, vlan),
+				}),
+			];
 }

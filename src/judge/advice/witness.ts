@@ -1,5 +1,6 @@
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {drop, entryOf, nodesOf} from '../../model/edit/spec.ts';
+import {LINKS_MUST_DROP} from '../../model/edit/witness.ts';
 import {addLegs} from './_bond.ts';
 import {isSwitch, partsAdded, plugsOf, siteOf, switchIslands} from './_cabling.ts';
 import {isDead} from './_caused-losses.ts';
@@ -23,6 +24,7 @@ export const witness: Change = {
 const withoutQdevice = (host: string): Proposal =>
 	repair({
 		id: 'witness:no-qdevice',
+		formerIds: ['quorum-device:remove'],
 		title: `Remove the QDevice on ${host} (\`pvecm qdevice remove\`), which an odd number of nodes does not need.`,
 		change(draft) {
 			drop(draft.stack.corosync?.quorum, 'device');
@@ -55,7 +57,8 @@ function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Pr
 	return [
 		repair({
 			id: `witness:line-to-${to}`,
-			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do.`,
+			formerIds: [`qdevice-line:${to}`],
+			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,
 			purchase: {...parts, slowLines: lines},
 			change,
 		}),

@@ -1,6 +1,6 @@
 /** Connects the arbiter of a draft, where advice would put it. */
 import type {DesignSpec} from '../design/design.types.ts';
-import {addWitness, placeWitness} from '../edit/witness.ts';
+import {addWitness, LINKS_MUST_DROP, placeWitness} from '../edit/witness.ts';
 import type {Answers} from './answers.types.ts';
 import type {Notes} from './import-notes.ts';
 import {machinesOf, nodeNames} from './machines.ts';
@@ -31,8 +31,8 @@ export function withWitness(wiring: Wiring, answers: Answers, {questions}: Notes
 	if (answers.where === 'sites' && place.kind === 'lines') {
 		const lines = isInWritePath
 			? 'A fibre from each is assumed, because every write waits for its brick.'
-			: 'A slow line from each is assumed; a VPN will do.';
-		const text = `Does each site reach the witness without the other? ${lines}`;
+			: 'A slow line from each is assumed.';
+		const text = `Does each site reach the witness without the other? ${lines} ${LINKS_MUST_DROP}`;
 		questions.push({weight: 2, text, path: ['servers', name]});
 	}
 	return {...wiring, ...connected, forArbitersStorage: place.port};

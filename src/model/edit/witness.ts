@@ -50,9 +50,14 @@ export type WitnessPlace = {
 	readonly ends: readonly End[];
 	/** Its interface or overlay there. */
 	readonly port: string;
+	/** Whether its lines are in an active-backup bond. */
+	readonly isBonded?: boolean;
 	/** Gives a server, which has no interfaces and lines, those of this place. Returns its address if it has several. */
 	readonly connect: (draft: DesignSpec, name: string) => string | undefined;
 };
+
+/** A bond sees only the nearest link (Linux, Documentation/networking/bonding.rst, Link Monitoring). */
+export const LINKS_MUST_DROP = 'Each line has to drop its link when its site is lost.';
 
 /** A vote takes a few kilobits a second. Ceph's monitor also copies its store of some hundred megabytes when it joins. */
 const WITNESS_LINE_RATE = '100Mbit';
@@ -267,10 +272,11 @@ function onNetwork(
 		: {kind: 'switch' as const, site: siteBeside(spec, ends), legs: inOneRoom(plugs, needs)};
 	const via = legs.map(({far}) => far);
 	const isAtProvider = via.some(far => Object.hasOwn(spec.providers ?? {}, far));
-	const [port = ''] = Object.keys(portsOf(legs).addressed);
+	const {addressed, isBonded} = portsOf(legs);
+	const [port = ''] = Object.keys(addressed);
 	const connect: WitnessPlace['connect'] = (draft, name) =>
 		connectLegs(draft, name, {legs, ends, hostNumber: needs.hostNumber});
-	return {kind: isAtProvider ? 'provider' : kind, via, site, ends, port, connect};
+	return {kind: isAtProvider ? 'provider' : kind, via, site, ends, port, isBonded, connect};
 }
 
 /** One line of the witness. It is like a voter's plug, and has the settings of its own cable. */
@@ -351,7 +357,7 @@ function portsOf(legs: readonly Leg[]) {
 		interfaces[port] ??= {kind: 'vlan', of: lower, tag: leg.tag};
 		addressed[port] = leg;
 	}
-	return {interfaces: copyOf(interfaces), addressed};
+	return {interfaces: copyOf(interfaces), addressed, isBonded};
 }
 
 type Wired = Pick<WitnessPlace, 'ends'> & {

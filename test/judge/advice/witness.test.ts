@@ -75,9 +75,9 @@ const lostSites = (text: string): readonly string[] =>
 		.map(({id}) => id);
 
 for (const [name, store, votes, lines] of [
-	['no storage', '', 1, '2 VPNs or slow lines'],
-	['Ceph', CEPH, 2, '2 VPNs or slow lines'],
-	['DRBD', DRBD, 2, '2 VPNs or slow lines'],
+	['no storage', '', 1, '2 slow lines'],
+	['Ceph', CEPH, 2, '2 slow lines'],
+	['DRBD', DRBD, 2, '2 slow lines'],
 	['Gluster, whose arbiter is in the path of writes,', GLUSTER, 2, '2 lines between sites'],
 ] as const) {
 	test(`two sites with ${name} get one witness with one path to each (long)`, t => {
@@ -180,7 +180,7 @@ test('a witness at one of the two sites is moved, and only its paths are bought 
 		Object.assign(stack.corosync ?? {}, {quorum: {device: {net: {host: 'box'}}}});
 	});
 	const {toBuy, network, after} = firstStep(text);
-	t.deepEqual(toBuy, ['1 additional site', '2 VPNs or slow lines']);
+	t.deepEqual(toBuy, ['1 additional site', '2 slow lines']);
 	t.deepEqual(holdersIn(network), ['box', 'box']);
 	t.deepEqual(lostSites(after), []);
 });
