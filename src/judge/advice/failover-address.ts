@@ -104,7 +104,6 @@ function sharedIps(guests: readonly Guest[], sharers: readonly (readonly Guest[]
 		together.length > 0 ? ' Rank the nodes in HA, so that they restart on the same one.' : '';
 	return moving(guests, {
 		id: 'failover-address:shared',
-		formerIds: ['failover-address'],
 		title:
 			`Order one failover IP for ${whose}, and let a script move it with them by the provider’s API. ` +
 			`Set up their subnet and port forwards on every node.${rule}`,

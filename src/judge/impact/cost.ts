@@ -116,8 +116,8 @@ function newGuestLosses(
 	}
 	const known = new Map<string, readonly Loss[]>();
 	return after => {
-		const {powered, quorate, users, outcome} = after.standing;
-		const sets = [after.dead, powered, quorate ?? [], ...users.values()];
+		const {powered, quorate, users, outdated = [], outcome} = after.standing;
+		const sets = [after.dead, powered, quorate ?? [], outdated, ...users.values()];
 		const key = [outcome, ...sets.map(set => [...set].join())].join(' ');
 		const losses = known.get(key) ?? workOut(after);
 		known.set(key, losses);

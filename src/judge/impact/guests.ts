@@ -70,7 +70,7 @@ export function fatesAfter(
 	lost: Lost,
 	reset = resetNodes(network, lost),
 ): ReadonlyMap<Guest, Fate> {
-	const {powered, quorate, users} = lost.standing;
+	const {powered, quorate, users, outdated} = lost.standing;
 	const isUp = (server: DeviceId): boolean => powered.has(server) && !reset.has(server);
 	const unfenced = unfencedNodes(network, lost, reset);
 	return guestFates(network, {
@@ -78,6 +78,7 @@ export function fatesAfter(
 		isQuorate: server => quorate?.has(server) !== false,
 		isFenced: server => !unfenced.includes(server),
 		canUse: (store, server) => users.get(store)?.has(server) === true,
+		outdated,
 	});
 }
 
@@ -204,6 +205,8 @@ function refusalCause(refusal: Refusal): Cause | undefined {
 			return undefined;
 		case 'no-disk':
 			return refusal.node === null ? undefined : 'disk-access';
+		case 'outdated':
+			return 'partition';
 		case 'kept-apart':
 			return 'affinity';
 		case 'no-memory':

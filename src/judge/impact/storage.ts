@@ -40,6 +40,11 @@ export function storageLosses(
 		if (without.length === 0) {
 			return [];
 		}
+		if (name === 'ceph' && hasOtherSiteThanQuorum(network, standing)) {
+			// A run shows only one of the monitors' choices.
+			const text = 'Ceph and the QDevice may choose different sites';
+			return [{...common, consequence: 'down', cause: 'storage-path', text, forecastOnly: true}];
+		}
 		const guests = network.workload.services.filter(({storage}) => storage === name);
 		const isWanted = (server: DeviceId): boolean =>
 			guests.length === 0 ||
@@ -59,6 +64,18 @@ export function storageLosses(
 			{...common, consequence: 'down', cause: why.cause, text, plural, excuse: 'never-promised'},
 		];
 	});
+}
+
+/** Whether some nodes have quorum, and only others have a stretched Ceph. */
+function hasOtherSiteThanQuorum(
+	{cluster, workload}: Network,
+	{quorate, users}: SurvivingState,
+): boolean {
+	if (!cluster?.qdevice || !workload.ceph?.tiebreaker || quorate === null || quorate.size === 0) {
+		return false;
+	}
+	const served = cluster.members.filter(({device}) => users.get('ceph')?.has(device) === true);
+	return served.length > 0 && served.every(({device}) => !quorate.has(device));
 }
 
 /** The machines and daemons that are left, if every path between them worked. */

@@ -16,6 +16,7 @@ import {freeMemoryBytes} from './capacity.ts';
 import {cpuFit} from './cpus.ts';
 import {type HaGuest, haGuests, largestFirst, startObstacle, unmanagedLoad} from './ha-rules.ts';
 import type {ClusterState, Fate, Refusal, Target} from './placement.types.ts';
+import {copyKey} from './storage/kind.ts';
 
 /** Returns what happens to each guest that does not simply keep running. */
 export function guestFates(network: Network, state: ClusterState): ReadonlyMap<Guest, Fate> {
@@ -196,6 +197,9 @@ function startFailure(context: Context, guest: Guest, node: DeviceId): Refusal |
 			? {kind: 'pinned'}
 			: {kind: 'no-disk', node: isElsewhere ? node : null};
 	}
+	if (isOutdated(state, guest, node)) {
+		return {kind: 'outdated', node};
+	}
 	if (obstacle === 'CPUs') {
 		return {kind: 'too-wide', node};
 	}
@@ -225,7 +229,11 @@ function startByHand(
 	if (nearest === undefined) {
 		return {kind: 'no-disk', node: null};
 	}
-	const wideEnough = near.filter(node => cpuFit(network, guest, node) !== 'too-wide');
+	const upToDate = near.filter(node => !isOutdated(state, guest, node));
+	if (upToDate.length === 0) {
+		return {kind: 'outdated', node: nearest};
+	}
+	const wideEnough = upToDate.filter(node => cpuFit(network, guest, node) !== 'too-wide');
 	if (wideEnough.length === 0) {
 		return {kind: 'too-wide', node: nearest};
 	}
@@ -260,3 +268,6 @@ const freeBytes = ({network, addedBytes}: Context, node: DeviceId): number =>
 
 const reachesDisk = (state: ClusterState, {storage}: Guest, server: DeviceId): boolean =>
 	storage === 'local' || state.canUse(storage, server);
+
+const isOutdated = ({outdated}: ClusterState, guest: Guest, server: DeviceId): boolean =>
+	outdated?.has(copyKey(guest, server)) === true;

@@ -10,6 +10,8 @@ export type ClusterState = {
 	/** Whether a lost server is fenced, so that its guests may start elsewhere. */
 	readonly isFenced: (server: DeviceId) => boolean;
 	readonly canUse: (store: string, server: DeviceId) => boolean;
+	/** The copies of guests' disks that cannot be promoted, by `copyKey`. */
+	readonly outdated?: ReadonlySet<string> | undefined;
 	/**
 	 * Set if the guests leave by migration. Proxmox VE repeats one that fails, and tries no other node (Manager.pm,
 	 * next_state_migrate_relocate).
@@ -44,6 +46,8 @@ export type Refusal =
 	  }
 	/** The chosen node does not reach the guest's disk. `node` is `null` if none does. */
 	| {readonly kind: 'no-disk'; readonly node: DeviceId | null}
+	/** The chosen node's copy of the disk has missed writes, and the store knows it. */
+	| {readonly kind: 'outdated'; readonly node: DeviceId}
 	/** The guest has more virtual CPUs than the chosen node has threads. */
 	| {readonly kind: 'too-wide'; readonly node: DeviceId}
 	/** With `too-large`, the start fails. With `no-memory`, the guest starts and the node runs out of memory. */

@@ -42,6 +42,11 @@ export function refusalWords(network: Network, guest: Guest, {refusal, isManual}
 			return {text: stayDown(apartText(refusal)).text};
 		case 'no-disk':
 			return stayDown(diskText(guest, refusal.node));
+		case 'outdated':
+			return stayDown(
+				`its copy on ${refusal.node} is outdated`,
+				`their copies on ${refusal.node} are outdated`,
+			);
 		case 'too-wide':
 			return stayDown(
 				`it has more virtual CPUs than ${refusal.node} has threads`,

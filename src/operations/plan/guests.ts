@@ -125,6 +125,7 @@ export function whyStuck(network: Network, {guest, refusal}: Evacuation['stuck']
 			return refusalWords(network, guest, {refusal, isManual: !guest.highlyAvailable}).text;
 		case 'kept-apart':
 			return `${cannot}, as it is kept apart from ${joined(refusal.others)}`;
+		case 'outdated':
 		case 'no-disk':
 			return refusal.node === null
 				? `${cannot}, as no other node reaches its disk`

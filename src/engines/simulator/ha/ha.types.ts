@@ -11,6 +11,8 @@ export type Ha = {
 	readonly services: readonly HaService[];
 	readonly designed: ReadonlyMap<string, Guest>;
 	readonly replicas: Replicas;
+	/** The stores' tests of whether a node may not open a guest's disk at present. */
+	readonly refusesDisk: ((guest: string, on: DeviceId) => boolean)[];
 	/** When each node's cluster file system was started: with the machine, not with the manager. */
 	readonly filesSince: Map<DeviceId, {readonly powerCycle: number; readonly atMs: number}>;
 	/** Guests that no cluster moves, by the server that they run on. */

@@ -19,6 +19,7 @@ export function createHa(network: Network, beforePowerChanges: () => void): Ha |
 				services: haGuests(network),
 				designed: new Map(guests.map(guest => [guest.name, guest])),
 				replicas,
+				refusesDisk: [],
 				filesSince: new Map(),
 				otherGuests: unmanagedLoad(network),
 				dismissed: new Set(),
@@ -39,10 +40,17 @@ export function isRunning({ha, guest, on}: Place): boolean {
 export const stoppedServices = (world: World): ReadonlySet<string> =>
 	stoppedGuests(activeEffects(world));
 
-export function startService(world: World, place: Place): boolean {
-	const {ha, guest, on} = place;
+function canStart({network}: World, {ha, guest, on}: Place): boolean {
 	const designed = ha.designed.get(guest);
-	if (designed === undefined || startObstacle(world.network, designed, on) !== null) {
+	return (
+		designed !== undefined &&
+		startObstacle(network, designed, on) === null &&
+		!ha.refusesDisk.some(refuses => refuses(guest, on))
+	);
+}
+
+export function startService(world: World, place: Place): boolean {
+	if (!canStart(world, place)) {
 		return false;
 	}
 	say(world, place, true);
@@ -67,7 +75,7 @@ export function migrateService(world: World, place: Place, to: Host): boolean {
 	const isDiskLeftBehind = designed.storage === 'local' && !hosts.includes(place.on);
 	// A live migration starts the virtual machine on its target.
 	const isLive = designed.kind === 'vm' && isRunning(place);
-	const cannotStart = isLive && startObstacle(world.network, designed, there.on) !== null;
+	const cannotStart = isLive && !canStart(world, there);
 	if (!hosts.includes(there.on) || isDiskLeftBehind || cannotStart) {
 		return false;
 	}

@@ -1,7 +1,10 @@
 /** ceph-mon: which monitors are in quorum. */
+import type {DeviceId} from '../../../core/ids.ts';
 import {createMonitor, handleMonitor} from '../../../model/cluster/ceph-mon/monitor.ts';
 import type {MonitorMessage, MonitorSink} from '../../../model/cluster/ceph-mon/monitor.types.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {harmOfLeader} from '../../../model/workload/storage/_ceph-election.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
@@ -14,7 +17,13 @@ const MESSAGE_BYTES = 400;
 
 const QUORUM_TIMERS = ['probe', 'election', 'lease-renewal', 'lease-loss', 'lease-ack'] as const;
 
-export function addMonitor(world: World, host: Host, part: {ceph: Ceph; rank: number}): void {
+type Part = {
+	readonly ceph: Ceph;
+	readonly rank: number;
+	readonly sharesMembership: (node: DeviceId, peer: DeviceId) => boolean;
+};
+
+export function addMonitor(world: World, host: Host, part: Part): void {
 	addProcess(world, host, {
 		name: 'ceph-mon',
 		startMs: START_MS,
@@ -22,7 +31,8 @@ export function addMonitor(world: World, host: Host, part: {ceph: Ceph; rank: nu
 	});
 }
 
-function run(process: Process, {ceph, rank}: {ceph: Ceph; rank: number}): DaemonLogic {
+function run(process: Process, part: Part): DaemonLogic {
+	const {ceph, rank} = part;
 	const {timers, unicast, world, host} = process;
 	const say = (quorum: readonly number[]): void => {
 		world.journal.record({
@@ -56,6 +66,7 @@ function run(process: Process, {ceph, rank}: {ceph: Ceph; rank: number}): Daemon
 		elections: ceph.elections,
 		tiebreaker:
 			ceph.tiebreaker && ceph.monitors.findIndex(({device}) => device === ceph.tiebreaker),
+		pastScore: (of: number) => worstPastScore(world.network, part, of),
 	};
 	const monitor = createMonitor(config, sink);
 	say([]);
@@ -72,4 +83,18 @@ function run(process: Process, {ceph, rank}: {ceph: Ceph; rank: number}): Daemon
 		stop: end,
 		killed: end,
 	};
+}
+
+/** The monitors may elect before the QDevice has voted, so its choice is foreseen: the half with the node that breaks ties. */
+function worstPastScore(network: Network, {ceph, sharesMembership}: Part, rank: number): number {
+	const {members = [], qdevice} = network.cluster ?? {};
+	const rule = qdevice?.tieBreaker;
+	const favourite =
+		members.find(({nodeid}) => nodeid === rule) ?? members.at(rule === 'highest' ? -1 : 0);
+	const keepsQuorum = (node: DeviceId): boolean =>
+		favourite === undefined ||
+		node === favourite.device ||
+		sharesMembership(node, favourite.device);
+	const monitor = ceph.monitors[rank];
+	return monitor === undefined ? 0 : harmOfLeader(network, monitor.device, keepsQuorum);
 }

@@ -25,6 +25,9 @@ export function afterWrite(
 const isAhead = (one: Counts, other: Counts | undefined): boolean =>
 	[...one].some(([writer, count]) => count > (other?.get(writer) ?? 0));
 
+export const lacksWrites = (own: Generations, newer: Generations, disk: string): boolean =>
+	isAhead(newer.get(disk) ?? new Map(), own.get(disk));
+
 /** Whether each of two copies has writes to some disk that the other lacks. */
 export const haveDiverged = (one: Generations, other: Generations): boolean =>
 	[...one].some(([disk, counts]) => {

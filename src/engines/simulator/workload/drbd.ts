@@ -3,7 +3,7 @@
  * Each node knows the generations of its data. If two copies each have writes that the other lacks, they find out as they connect
  * again: split brain.
  */
-import {hasQuorum} from '../../../model/cluster/drbd/quorum.ts';
+import {hasQuorum, outdatesCopies} from '../../../model/cluster/drbd/quorum.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {StoreState} from '../../interface/history.types.ts';
 import {connectionOf} from '../../../model/network/queries/drbd-connections.ts';
@@ -11,7 +11,13 @@ import type {DrbdResource, StackEnd} from '../../../model/network/workload.types
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
 import type {LostPeer, PeerFencing} from './drbd-fencing.ts';
-import {afterResync, afterWrite, type Generations, haveDiverged} from './drbd-generations.ts';
+import {
+	afterResync,
+	afterWrite,
+	type Generations,
+	haveDiverged,
+	lacksWrites,
+} from './drbd-generations.ts';
 import {
 	addProcess,
 	type DaemonLogic,
@@ -49,12 +55,13 @@ type Message = {
 		| 'write'
 		| 'written'
 		| 'resync'
+		| 'outdate'
 		| 'goodbye';
 	readonly from: DeviceId;
 	readonly to: DeviceId;
 	/** The nodes that the sender is connected to. */
 	readonly sees: readonly DeviceId[];
-	/** What the sender's copy has, or for a `write` what it will have. */
+	/** What the sender's copy has, for a `write` what it will have, and for `outdate` what a Primary has. */
 	readonly generations: Generations;
 };
 
@@ -89,23 +96,32 @@ type Node = DrbdPart & {
 	/** The generations of the write that is under way. They become this copy's when a peer confirms it. */
 	writing: Generations;
 	hasQuorum: boolean;
-	/** Whether the `fencing` policy suspends this node's writes or has fenced its copy. */
+	/** Whether the `fencing` policy suspends this node's writes, or its copy is fenced or outdated. */
 	isSuspended: boolean;
 	splitSinceMs: number | null;
 	readonly voice: StoreVoice;
 };
 
-export function addDrbd(world: World, host: Host, part: DrbdPart): void {
+export function addDrbd(world: World, host: Host, part: DrbdPart) {
 	// The metadata on the disk, which outlives every restart.
-	const metadata: Metadata = {generations: new Map()};
+	const metadata: Metadata = {generations: new Map(), elsewhere: new Map()};
 	addProcess(world, host, {
 		name: part.resource.store,
 		startMs: START_MS,
 		begin: process => run(process, part, metadata),
 	});
+	return {isOutdated: (disk: string) => isOutdated(metadata, disk)};
 }
 
-type Metadata = {generations: Generations};
+type Metadata = {
+	generations: Generations;
+	/** What Primaries have written that this copy reaches only through a tie-breaker. */
+	elsewhere: Generations;
+};
+
+/** An outdated copy cannot be promoted until it has caught up. */
+const isOutdated = ({generations, elsewhere}: Metadata, disk: string): boolean =>
+	lacksWrites(generations, elsewhere, disk);
 
 function run(process: Process, part: DrbdPart, metadata: Metadata): DaemonLogic {
 	const {nodes, copies} = part.resource;
@@ -217,6 +233,9 @@ function hear(node: Node, message: Message): void {
 		case 'resync':
 			catchUp(node, peer, message);
 			break;
+		case 'outdate':
+			hearOfPrimary(node, message);
+			break;
 		case 'goodbye':
 			lose(node, peer);
 			peer.state = 'outdated';
@@ -224,6 +243,19 @@ function hear(node: Node, message: Message): void {
 		case 'pong':
 			break;
 	}
+}
+
+/** A copy that learns of a Primary behind the tie-breaker outdates itself (drbd_receiver.c, far_away_change). */
+function hearOfPrimary(node: Node, {from, generations}: Message): void {
+	const {metadata} = node;
+	if (node.hasCopy) {
+		metadata.elsewhere = afterResync(metadata.elsewhere, generations);
+		return;
+	}
+	metadata.generations = afterResync(metadata.generations, generations);
+	connected(node)
+		.filter(({hasCopy, end}) => hasCopy && end.device !== from)
+		.forEach(copy => send(node, copy, 'outdate'));
 }
 
 function meet(node: Node, peer: Peer, message: Message): void {
@@ -291,8 +323,9 @@ function look(node: Node): void {
 	}
 	node.hasQuorum = mayWrite(node);
 	const disks = node.hasQuorum ? disksToWrite(node) : [];
+	const isBarred = disks.some(disk => isOutdated(node.metadata, disk));
 	node.isSuspended =
-		disks.length > 0 && !node.fencing.allows(node.own.device, disks, lostPeers(node));
+		isBarred || (disks.length > 0 && !node.fencing.allows(node.own.device, disks, lostPeers(node)));
 	if (disks.length > 0 && !node.isSuspended && peers.every(({askedMs}) => askedMs === null)) {
 		write(node, disks);
 	}
@@ -374,7 +407,7 @@ function write(node: Node, disks: readonly string[]): void {
 	if (copies.some(({waitingSinceMs}) => waitingSinceMs !== null)) {
 		return;
 	}
-	const {metadata, own} = node;
+	const {metadata, own, resource} = node;
 	const reached = connected({peers: copies});
 	node.writing =
 		reached.length < copies.length
@@ -382,6 +415,9 @@ function write(node: Node, disks: readonly string[]): void {
 			: metadata.generations;
 	if (reached.length === 0) {
 		metadata.generations = node.writing;
+		if (outdatesCopies(resource)) {
+			connected(node).forEach(tieBreaker => send(node, tieBreaker, 'outdate'));
+		}
 	}
 	for (const peer of reached) {
 		peer.waitingSinceMs = node.process.world.nowMs;

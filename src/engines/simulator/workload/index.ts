@@ -67,10 +67,14 @@ const STORAGE: StorageAdapters<Context, void> = {
 	replicated: () => undefined,
 };
 
-function addCeph(clusters: readonly Ceph[], {world}: Context): void {
+function addCeph(clusters: readonly Ceph[], {corosyncOf, world}: Context): void {
 	for (const ceph of clusters) {
 		ceph.monitors.forEach(({device}, rank) => {
-			addMonitor(world, hostOf(world, device), {ceph, rank});
+			addMonitor(world, hostOf(world, device), {
+				ceph,
+				rank,
+				sharesMembership: membershipTest(corosyncOf),
+			});
 		});
 	}
 	const pool = cephPool(world.network);
@@ -99,17 +103,20 @@ function addGluster(gluster: readonly GlusterVolume[], {world, beforePowerChange
 	}
 }
 
-function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}: Context): void {
-	const sharesMembership = (node: DeviceId, peer: DeviceId): boolean => {
+const membershipTest =
+	(corosyncOf: Context['corosyncOf']) =>
+	(node: DeviceId, peer: DeviceId): boolean => {
 		const [own, other] = [corosyncOf(node), corosyncOf(peer)];
 		return own !== undefined && own.totem.members.includes(other?.nodeid ?? 0) && ringCarries(own);
 	};
+
+function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}: Context): void {
 	for (const resource of drbd) {
 		const guests = guestsOn(world.network.workload, resource.store);
 		const fencing = createPeerFencing(world, {
 			resource,
 			runsPacemaker: ha !== null,
-			sharesMembership,
+			sharesMembership: membershipTest(corosyncOf),
 		});
 		for (const own of resource.nodes) {
 			const isHere = ({name, server}: Guest): boolean =>
@@ -118,7 +125,13 @@ function addDrbdResources(drbd: readonly DrbdResource[], {world, ha, corosyncOf}
 					: server === own.device;
 			const written = (): readonly string[] | null =>
 				guests.length === 0 ? null : guests.filter(isHere).map(({name}) => name);
-			addDrbd(world, hostOf(world, own.device), {resource, own, written, fencing});
+			const {isOutdated} = addDrbd(world, hostOf(world, own.device), {
+				resource,
+				own,
+				written,
+				fencing,
+			});
+			ha?.refusesDisk.push((guest, on) => on === own.device && isOutdated(guest));
 		}
 	}
 }

@@ -10,6 +10,8 @@ export type SurvivingState = {
 	readonly outcome: ClusterOutcome;
 	/** For each store, such as `ceph`, the servers that can use it. */
 	readonly users: ReadonlyMap<string, ReadonlySet<DeviceId>>;
+	/** The copies of guests' disks that cannot be promoted, by `copyKey`. It is absent if there are none. */
+	readonly outdated?: ReadonlySet<string>;
 	/** The stores whose copies diverge in a split brain. */
 	readonly apart: ReadonlySet<string>;
 	/** The state until the HA manager has restarted the machines that are guests. It is absent if none is restarted. */

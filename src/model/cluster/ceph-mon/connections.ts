@@ -1,7 +1,7 @@
 /**
  * Whom each monitor reaches, as all of them tell each other with their pings (src/mon/Elector.cc, ConnectionTracker.cc of 16.2).
  * The `connectivity` strategy elects whoever most of the others reach. Ceph also remembers, with a half-life of 12 hours, who was
- * away before; that decides between equals only, and is left out here.
+ * away before; that decides between equals only, and is left to the caller's `pastScore`.
  */
 import type {Connections, Monitor, MonitorMessage} from './monitor.types.ts';
 import {PING_MS} from './timing.ts';
@@ -50,8 +50,16 @@ export function hearPing(
 
 /** Whether one should lead rather than the other. */
 export function isBetter(monitor: Monitor, one: number, other: number): boolean {
-	const ahead = scoreOf(monitor, one) - scoreOf(monitor, other);
+	const ahead = scoreOf(monitor, one) - scoreOf(monitor, other) || pastLead(monitor, one, other);
 	return ahead === 0 ? one < other : ahead > 0;
+}
+
+function pastLead({config: {pastScore}, connections}: Monitor, one: number, other: number): number {
+	const misses = (from: number, to: number): boolean =>
+		connections.reports.get(from)?.alive.includes(to) === false;
+	return pastScore !== undefined && misses(one, other) && misses(other, one)
+		? pastScore(one) - pastScore(other)
+		: 0;
 }
 
 /**

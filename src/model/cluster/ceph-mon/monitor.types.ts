@@ -57,6 +57,8 @@ export type MonitorConfig = {
 	readonly elections: 'classic' | 'connectivity';
 	/** The rank that votes and never leads, as stretch mode has one; `null`: any may lead. */
 	readonly tiebreaker: number | null;
+	/** Stands for the remembered scores. Of two equals that do not reach each other, the higher one leads. */
+	readonly pastScore?: (rank: number) => number;
 };
 
 export type Monitor = {

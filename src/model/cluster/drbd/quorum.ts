@@ -34,3 +34,12 @@ export function hasQuorum(
 	const isTie = copies % 2 === 0 && reached.copies === quorum - 1;
 	return isTie && hadQuorum && 2 * reached.diskless > diskless;
 }
+
+/**
+ * Whether a copy that loses the Primary, while both keep quorum by a tie-breaker, becomes outdated (DRBD 9 User's Guide, "Using a
+ * diskless node as a tiebreaker"). A second Primary does not.
+ */
+export const outdatesCopies = (resource: {
+	readonly quorum: number;
+	readonly allowsTwoPrimaries: boolean;
+}): boolean => resource.quorum > 0 && !resource.allowsTwoPrimaries;

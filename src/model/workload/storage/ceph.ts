@@ -8,6 +8,7 @@ import {cephPool, lacksReporters} from '../../network/queries/ceph-pool.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Ceph} from '../../network/workload.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
+import {harmOfLeader} from './_ceph-election.ts';
 import {
 	type Availability,
 	daemonsOn,
@@ -86,7 +87,7 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 		),
 	);
 	return state => {
-		const leader = leaderOf(config, state);
+		const leader = leaderOf(network, config, state);
 		if (leader === undefined) {
 			return UNAVAILABLE;
 		}
@@ -161,14 +162,24 @@ function copiesLeft(network: Network, isUp: (server: DeviceId) => boolean): stri
 		: `some objects have no copy left at ${site}`;
 }
 
-/** Returns the first monitor that reaches a majority. The tiebreaker of a stretch cluster never leads. */
-function leaderOf({monitors, tiebreaker}: Ceph, state: StorageState): DeviceId | undefined {
+/** Returns the first monitor that reaches a majority, or an equal rival at a worse site. The tiebreaker of a stretch cluster never leads. */
+function leaderOf(
+	network: Network,
+	{monitors, tiebreaker, elections}: Ceph,
+	state: StorageState,
+): DeviceId | undefined {
 	const running = devicesOf(monitors).filter(server => state.runs(server, 'ceph-mon'));
-	return running.find(
-		one =>
-			one !== tiebreaker &&
-			2 * running.filter(other => state.connected(one, other)).length > monitors.length,
+	const reach = (one: DeviceId): number =>
+		running.filter(other => state.connected(one, other)).length;
+	const first = running.find(one => one !== tiebreaker && 2 * reach(one) > monitors.length);
+	if (first === undefined || elections === 'classic') {
+		return first;
+	}
+	const harm = (monitor: DeviceId): number => harmOfLeader(network, monitor, state.isQuorate);
+	const rivals = running.filter(
+		one => one !== tiebreaker && !state.connected(first, one) && reach(one) === reach(first),
 	);
+	return rivals.find(rival => harm(rival) > harm(first)) ?? first;
 }
 
 /**

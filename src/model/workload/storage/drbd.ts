@@ -1,10 +1,11 @@
 /** A DRBD resource: a node may write while it has DRBD's own quorum. */
-import {hasQuorum} from '../../cluster/drbd/quorum.ts';
+import {hasQuorum, outdatesCopies} from '../../cluster/drbd/quorum.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {meshOf} from '../../network/queries/drbd-connections.ts';
 import type {DrbdResource, Guest} from '../../network/workload.types.ts';
 import {
 	type Availability,
+	copyKey,
 	daemonsOn,
 	devicesOf,
 	guestsOn,
@@ -65,7 +66,9 @@ export const drbd: StorageKind<DrbdResource> = {
 			mayDiverge: mayDiverge(resource, guests),
 			splitBrain: splitBrainWords(resource),
 			whyOrderMatters:
-				resource.fencing === 'dont-care' ? undefined : 'an outdated copy is barred from promotion',
+				resource.fencing === 'dont-care' && !(outdatesCopies(resource) && nodes.length > copies)
+					? undefined
+					: 'an outdated copy is barred from promotion',
 			blocksForever: false,
 			reactionMs,
 			silenceMs: reactionMs,
@@ -131,6 +134,16 @@ function availability(
 	});
 	const arePartitioned = (writers: readonly DeviceId[]): boolean =>
 		writers.some(one => writers.some(other => !connected(one, other)));
+	if (outdatesCopies(resource) && !isFenced(resource)) {
+		const shareCopy = (one: DeviceId, other: DeviceId): boolean =>
+			nodes.slice(0, copies).some(copy => connected(one, copy) && connected(other, copy));
+		const outdated = guests
+			.filter(({server}) => users.includes(server))
+			.flatMap(guest =>
+				users.filter(node => !shareCopy(guest.server, node)).map(node => copyKey(guest, node)),
+			);
+		return {users, isSplit: false, outdated};
+	}
 	if (isFenced(resource) && arePartitioned(users)) {
 		// Only one of two Primaries can fence the other.
 		const [first] = users;

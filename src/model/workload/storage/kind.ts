@@ -162,7 +162,11 @@ export type Availability = {
 	readonly users: readonly DeviceId[];
 	/** Whether two users write to disjoint sets of copies. */
 	readonly isSplit: boolean;
+	/** The users that cannot take a guest over, because their copy of its disk is outdated, by `copyKey`. */
+	readonly outdated?: readonly string[];
 };
+
+export const copyKey = ({name}: Guest, server: DeviceId): string => `${name} ${server}`;
 
 export const devicesOf = (ends: readonly {readonly device: DeviceId}[]): readonly DeviceId[] =>
 	ends.map(({device}) => device);

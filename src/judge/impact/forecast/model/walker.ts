@@ -30,6 +30,7 @@ export type Walker = {
 	readonly look: (stage?: Stage) => WorkloadCase & {
 		/** The servers that can use each store. */
 		readonly users: readonly Bits[];
+		readonly outdated: WorkloadJudge['outdated'];
 		readonly troubles: Bits;
 	};
 };
@@ -124,7 +125,12 @@ function createPlainWalker(model: StaticModel, workload: WorkloadJudge): Walker 
 		troubles,
 		look: () => {
 			const it = workloadCase();
-			return {...it, users: workload.users, troubles: judgeWorkload(workload, it)};
+			return {
+				...it,
+				users: workload.users,
+				outdated: workload.outdated,
+				troubles: judgeWorkload(workload, it),
+			};
 		},
 	};
 }

@@ -24,6 +24,8 @@ export type WorkloadJudge = {
 	readonly model: WorkloadModel;
 	/** For each store, the servers that can use it. */
 	readonly users: readonly Bits[];
+	/** The outdated copies of guests' disks. */
+	readonly outdated: string[];
 	/** One bit for each subject in trouble. The next call of `judgeWorkload` overwrites it. */
 	readonly troubles: Bits;
 	/** Guests that are down, by the state of the servers. Most sets of failures leave one of a few states. */
@@ -49,6 +51,7 @@ export function createWorkloadJudge(model: WorkloadModel, words: number): Worklo
 	return {
 		model,
 		users: model.stores.map(() => bitsOf(words, [])),
+		outdated: [],
 		troubles: bitsOf(wordsFor(model.subjects.length), []),
 		cache: new Map(),
 		availabilities: new Map(),
@@ -57,13 +60,15 @@ export function createWorkloadJudge(model: WorkloadModel, words: number): Worklo
 
 /** The subjects that are in trouble, by their numbers in the model. */
 export function judgeWorkload(judge: WorkloadJudge, it: WorkloadCase): Bits {
-	const {model, users, troubles} = judge;
+	const {model, users, outdated, troubles} = judge;
+	outdated.length = 0;
 	clearAll(troubles);
 	model.stores.forEach((store, index) => {
 		const found = availabilityOf(judge, store, it);
 		const bits = users[index] ?? bitsOf(0, []);
 		clearAll(bits);
 		found.users.forEach(server => setBit(bits, model.servers.get(server) ?? 0));
+		found.outdated?.forEach(copy => outdated.push(copy));
 		if (found.users.length === 0 || found.isSplit) {
 			const wanted = found.isSplit ? 'storage-split' : 'storage-lost';
 			const subject = model.subjects.findIndex(
@@ -106,7 +111,7 @@ function availabilityOf(
 
 /** Judges the guests in the case that `judgeWorkload` last saw. It uses `fatesAfter`, as the impact table does. */
 export function judgeGuests(judge: WorkloadJudge, it: WorkloadCase): Guests {
-	const {model, users, troubles, cache} = judge;
+	const {model, users, outdated, troubles, cache} = judge;
 	const {network} = model;
 	const {verdict, moment} = it;
 	if (cache.size >= CACHE_ENTRIES_MAX) {
@@ -114,14 +119,17 @@ export function judgeGuests(judge: WorkloadJudge, it: WorkloadCase): Guests {
 	}
 	const lost = (): Lost => ({
 		...it.failed(),
-		standing: standingOf(model, {verdict, moment, users, troubles}),
+		standing: standingOf(model, {verdict, moment, users, outdated, troubles}),
 	});
 	const outcome = outcomeOf(verdict);
 	const dependsOnFencing =
 		fenceAgentOf(network.cluster) !== null && movedGuests(network).length > 0;
 	const fencing = dependsOnFencing ? fencingKey(network, lost()) : '';
 	const key =
-		outcome + keyOfBits([moment.powered, moment.quorate ?? moment.powered, ...users]) + fencing;
+		outcome +
+		keyOfBits([moment.powered, moment.quorate ?? moment.powered, ...users]) +
+		fencing +
+		outdated.join();
 	const guests = cache.get(key) ?? guestsOf(model, fatesAfter(network, lost()));
 	cache.set(key, guests);
 	return guests;
@@ -146,12 +154,13 @@ function guestsOf({network, subjects}: WorkloadModel, fates: ReadonlyMap<Guest, 
 	return {down, machines: new Map(machines)};
 }
 
-type Judged = Pick<WorkloadCase, 'verdict' | 'moment'> & Pick<WorkloadJudge, 'users' | 'troubles'>;
+type Judged = Pick<WorkloadCase, 'verdict' | 'moment'> &
+	Pick<WorkloadJudge, 'users' | 'outdated' | 'troubles'>;
 
 /** Converts a judged case from bits to names. */
 export function standingOf(
 	{servers, stores, subjects}: WorkloadModel,
-	{verdict, moment, users, troubles}: Judged,
+	{verdict, moment, users, outdated, troubles}: Judged,
 ): SurvivingState {
 	const named = (bits: Bits): ReadonlySet<DeviceId> =>
 		new Set([...servers.keys()].filter((_, number) => hasBit(bits, number)));
@@ -160,6 +169,7 @@ export function standingOf(
 		quorate: moment.quorate && named(moment.quorate),
 		outcome: outcomeOf(verdict),
 		users: new Map(stores.map(({name}, index) => [name, named(users[index] ?? moment.powered)])),
+		...(outdated.length > 0 && {outdated: new Set(outdated)}),
 		apart: new Set(
 			subjects
 				.filter(({event}, number) => event === 'storage-split' && hasBit(troubles, number))
