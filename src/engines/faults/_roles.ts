@@ -1,5 +1,5 @@
 /** Selectors that find their targets by votes, nodeids or roles. */
-import {rankedHolders} from '../../model/network/queries/users.ts';
+import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {memberVotes} from '../../model/network/queries/votes.ts';
 import type {CableId} from '../../core/ids.ts';
 import type {ClusterMember} from '../../model/network/cluster.types.ts';

@@ -2,7 +2,8 @@
  * Forecasts what happens to a floating address of keepalived or ucarp. Each group of holders that hear each other elects its
  * own master. Two masters do harm only if another server reaches both.
  */
-import {accessOf, rankedHolders} from '../../model/network/queries/users.ts';
+import {rankedHolders} from '../../model/network/queries/address-holders.ts';
+import {accessOf} from '../../model/network/queries/users.ts';
 import {removalBy} from './forecast/damage.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';

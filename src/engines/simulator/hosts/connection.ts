@@ -175,7 +175,7 @@ function take(socket: Socket, segment: TcpSegment): void {
 		return;
 	}
 	const end = socket.ends.get(segment.connection);
-	if (end === undefined) {
+	if (end === undefined || end.peer.natAddress !== segment.from.natAddress) {
 		refuse(socket, segment);
 		return;
 	}
@@ -273,6 +273,10 @@ function post(
 	content: Pick<TcpSegment, 'kind' | 'seq' | 'message'>,
 ): void {
 	const address = world.router.sourceAddress(host.device, end.peer.address) ?? '';
-	const segment = {...content, connection: end.id, from: {host, service, address}};
+	const natAddress =
+		service === 'corosync-qdevice'
+			? world.router.natAddress({from: end.peer.host.server.id, address})
+			: undefined;
+	const segment = {...content, connection: end.id, from: {host, service, address, natAddress}};
 	transmit(world, segment, end.peer);
 }

@@ -5,7 +5,13 @@ import type {World} from '../world.ts';
 import type {Host, PortOwner} from './host.ts';
 
 /** The other end of a connection: its machine, the daemon there, and the address that it is called by. */
-export type Peer = {readonly host: Host; readonly service: PortOwner; readonly address: string};
+export type Peer = {
+	readonly host: Host;
+	readonly service: PortOwner;
+	readonly address: string;
+	/** The public address of the firewall that it called through. The connection does not outlive a change of that. */
+	readonly natAddress?: string | undefined;
+};
 
 export type Numbered = {readonly seq: number; readonly message: unknown};
 
@@ -45,7 +51,10 @@ export function transmit(world: World, segment: TcpSegment, peer: Peer): void {
 					answerQuestion(world.network, device.device.id, peer.address),
 				)
 			: world.router.unicast(device, peer.address);
-	if (route === null) {
+	const hasMoved =
+		peer.natAddress !== undefined &&
+		peer.natAddress !== world.router.natAddress({from: device.device.id, address: peer.address});
+	if (route === null || hasMoved) {
 		return;
 	}
 	const packet: Packet<TcpSegment> = {

@@ -12,6 +12,7 @@ import {isNic} from '../../../model/network/queries/nics.ts';
 import type {Hop} from '../../../model/network/queries/routed-hops.ts';
 import {createBonds, type Bond} from './bond.ts';
 import type {FabricDevice, LiveCable, Plug, PortEnd} from './fabric.types.ts';
+import type {AddressHolder} from '../../../model/network/workload.types.ts';
 import {noteChangeAt} from './route-versions.ts';
 import {createWire, setWire, type Wire} from './wire.ts';
 
@@ -34,6 +35,8 @@ export type Fabric = {
 	readonly neighbours: Set<string>;
 	/** Who has an address, on which port. Routers are left out: several of their ports may hold one address. */
 	readonly owners: ReadonlyMap<string, PortEnd>;
+	/** The routers that hold a virtual IP now. The one that announced it last comes first. */
+	gatewayHolders: readonly AddressHolder[];
 	readonly endOf: (ref: PortRef) => PortEnd;
 	/** Pairs of servers that have lost the route to each other, as `pairKey`, both ways round. */
 	readonly parted: Set<string>;
@@ -90,6 +93,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 		neighbours: new Set(),
 		parted: new Set(),
 		owners,
+		gatewayHolders: [],
 		endOf,
 		version: 0,
 		changesAtLeaves: 0,

@@ -3,7 +3,9 @@
  * a packet that is lost on a shared cable is lost for everybody behind it.
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {courseOf, type Leg} from '../../../model/network/queries/legs.ts';
+import {type HolderOf, virtualGateways} from '../../../model/network/queries/address-holders.ts';
+import type {Leg} from '../../../model/network/queries/legs.ts';
+import {outerAddresses, presentCourse} from '../../../model/network/queries/nat.ts';
 import {answeringPort} from '../../../model/network/queries/neighbours.ts';
 import type {PathQuestion} from '../../../model/network/queries/path.types.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
@@ -55,6 +57,8 @@ export type RouteFinder = {
 	readonly spanningTree: (from: PortEnd) => RouteNode | null;
 	/** Returns the devices in a loop that no spanning tree blocks at present. */
 	readonly loops: () => readonly DeviceId[];
+	/** The public address under which `from` sees an address behind a virtual gateway. It changes with the gateway's holder. */
+	readonly natAddress: (question: PathQuestion) => string | undefined;
 	/** The address that a server's own packets to the given one bear. */
 	readonly sourceAddress: (from: FabricDevice, address: string) => string | null;
 };
@@ -62,6 +66,8 @@ export type RouteFinder = {
 export function createRouter(net: LayerTwo): RouteFinder {
 	const {fabric} = net;
 	const {network} = fabric;
+	const known = createRouteCache(fabric);
+	const holderOf = createHolderFinder(net, known);
 	const find = (from: FabricDevice, address: string, travel: Travel): RouteNode | null => {
 		const target = fabric.owners.get(address);
 		const routed = routedEnds(network, {from: from.device.id, address});
@@ -70,7 +76,11 @@ export function createRouter(net: LayerTwo): RouteFinder {
 			return acrossServers(net, routed, {from, target, around, last, flow: flowOf(from, address)});
 		}
 		const {port, via} = travel;
-		const {legs, drop} = courseOf(network, {from: from.device.id, address, port, via});
+		const {legs, drop} = presentCourse(
+			network,
+			{from: from.device.id, address, port, via},
+			holderOf,
+		);
 		if (target === undefined || drop !== null) {
 			return null;
 		}
@@ -80,7 +90,6 @@ export function createRouter(net: LayerTwo): RouteFinder {
 		const {around = BARE, last = arrival(target)} = travel;
 		return alongLegs(net, legs, {around, last, flow: flowOf(from, address)});
 	};
-	const known = createRouteCache(fabric);
 	const knownUnicast = createUnicastCache(
 		fabric,
 		withSharedRoutes(net, (from, address) => find(from, address, {})),
@@ -99,13 +108,7 @@ export function createRouter(net: LayerTwo): RouteFinder {
 				: known(`${start.key} ${address}`, () => find(start.device, address, {port}));
 		},
 		multicast: start => known(`${start.key} multicast`, () => toGroup(net, start)),
-		neighbour: (from, to) =>
-			acrossLayerTwo(net, from, {
-				target: to,
-				around: BARE,
-				last: arrival(to),
-				flow: flowOf(from.device, to.key),
-			}),
+		neighbour: (from, to) => betweenPorts(net, from, to),
 		groupDomain: start =>
 			explore(net, {start, kind: 'multicast', flow: '', around: BARE, land: () => null}).domain,
 		spanningTree: start =>
@@ -117,7 +120,32 @@ export function createRouter(net: LayerTwo): RouteFinder {
 				return explore(net, {start, kind: 'spanning-tree', flow: '', around: BARE, land}).route;
 			}),
 		loops: createLoopFinder(net),
+		natAddress: question =>
+			virtualGateways(network).size === 0
+				? undefined
+				: outerAddresses(network, question, holderOf)[0],
 		sourceAddress: createSourceFinder(fabric),
+	};
+}
+
+const betweenPorts = (net: LayerTwo, from: PortEnd, to: PortEnd): RouteNode | null =>
+	acrossLayerTwo(net, from, {
+		target: to,
+		around: BARE,
+		last: arrival(to),
+		flow: flowOf(from.device, to.key),
+	});
+
+/** A server sends to the last holder whose announcement it can hear. */
+function createHolderFinder(net: LayerTwo, known: ReturnType<typeof createRouteCache>): HolderOf {
+	const {fabric} = net;
+	const hears = (to: PortEnd, from: PortEnd): boolean =>
+		known(`${from.key} to ${to.key}`, () => betweenPorts(net, from, to)) !== null;
+	return ({holders}, asking) => {
+		const present = fabric.gatewayHolders.filter(holder => holders.includes(holder));
+		return present.length === 1
+			? present[0]
+			: present.find(holder => hears(fabric.endOf(asking), fabric.endOf(holder)));
 	};
 }
 

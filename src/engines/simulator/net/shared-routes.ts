@@ -75,6 +75,7 @@ function followStates(
 			...bonds.filter(({device}) => isInCore(device)).map(bondState),
 			mlagText(fabric.mlag),
 			...fabric.blockedPorts,
+			...fabric.gatewayHolders.map(({address}) => address),
 		].join();
 	const serverState = (server: FabricDevice): string =>
 		[

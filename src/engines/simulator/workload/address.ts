@@ -6,6 +6,7 @@ import type {
 	Advertisement,
 } from '../../../model/cluster/vrrp/vrrp.types.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
+import {virtualGateways} from '../../../model/network/queries/address-holders.ts';
 import {probedPorts} from '../../../model/network/queries/probed-port.ts';
 import type {Host} from '../hosts/host.ts';
 import {endAt, isLinked} from '../net/fabric.ts';
@@ -34,6 +35,7 @@ export function addAddressDaemon(world: World, host: Host, part: Part): void {
 	const say = (held: boolean): void => {
 		if (held !== isHeld) {
 			isHeld = held;
+			moveGateway(world, part, held);
 			world.journal.record({
 				kind: 'holder',
 				node: holder.device,
@@ -51,6 +53,14 @@ export function addAddressDaemon(world: World, host: Host, part: Part): void {
 			return run(process, {...part, say});
 		},
 	});
+}
+
+function moveGateway({network, fabric}: World, {address, holder}: Part, isHeld: boolean): void {
+	if (virtualGateways(network).has(address.address)) {
+		const others = fabric.gatewayHolders.filter(other => other !== holder);
+		fabric.gatewayHolders = isHeld ? [holder, ...others] : others;
+		fabric.version += 1;
+	}
 }
 
 function run(

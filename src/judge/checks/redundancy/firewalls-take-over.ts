@@ -1,7 +1,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {type FirewallPair, firewallPairs} from '../../../model/network/queries/firewall-pairs.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
-import {rankedHolders} from '../../../model/network/queries/users.ts';
+import {rankedHolders} from '../../../model/network/queries/address-holders.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';

@@ -5,10 +5,13 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network, PortRef} from '../network.types.ts';
+import type {AddressHolder, FloatingAddress} from '../workload.types.ts';
+import {activeHolders, type HolderOf} from './address-holders.ts';
 import {devicesOf, stepsOf} from './arrival.ts';
 import {floodFrom} from './flood.ts';
 import {type Course, courseOf, type Leg} from './legs.ts';
 import {deviceOf, portKey, portOf} from './lookup.ts';
+import {presentCourse} from './nat.ts';
 import {answeringPort} from './neighbours.ts';
 import type {Arrival, Path, PathQuestion} from './path.types.ts';
 import {isRoutedBridge} from './routed-bridge.ts';
@@ -39,7 +42,10 @@ export function findPath(view: View, question: PathQuestion): Path | null {
 	// While a tunnel's own path is looked for, that tunnel counts as dead: it cannot carry itself.
 	paths.set(course, null);
 	const routed = routedEnds(network, question);
-	const path = routed === null ? byRoutes(view, from, course) : acrossServers(view, routed);
+	const path =
+		routed === null
+			? byRoutes(view, from, presentCourse(network, question, heardHolder(view)))
+			: acrossServers(view, routed);
 	paths.set(course, path);
 	return path;
 }
@@ -62,6 +68,20 @@ export function findHearers(
 	view.floods.set(key, heard);
 	return heard;
 }
+
+/** The machines that hold a virtual IP once its daemons have reacted. */
+export const holdersIn = (view: View, address: FloatingAddress): readonly AddressHolder[] =>
+	activeHolders(view.network, address, {
+		removal: view.removal,
+		isHeard: (from, to, multicast) => findHearers(view, from, {multicast}).has(portKey(to)),
+	});
+
+const heardHolder =
+	(view: View): HolderOf =>
+	(address, asking) =>
+		holdersIn(view, address).find(holder =>
+			findHearers(view, holder, {multicast: false}).has(portKey(asking)),
+		);
 
 function byRoutes(view: View, from: DeviceId, course: Course): Path | null {
 	const [only] = course.legs;

@@ -1,5 +1,6 @@
 /**
- * Which servers pass a packet on, by their routing tables alone: static routes stay whatever fails.
+ * Which servers pass a packet on, by their routing tables alone: static routes stay whatever fails. Only a gateway that is a virtual IP
+ * moves, to another of its holders.
  *
  *   node ──leg──▶ firewall ──leg, through a tunnel──▶ firewall ──leg──▶ node
  */
@@ -7,6 +8,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
+import {type HolderOf, preferredHolder, virtualGateways} from './address-holders.ts';
 import {deviceOf, lookupOf, overlayOf} from './lookup.ts';
 import type {PathQuestion} from './path.types.ts';
 import {routeFor, sourceAddress, type Route} from './routes.ts';
@@ -23,7 +25,7 @@ export type Course = {
 	} | null;
 };
 
-/** The same object for the same question. */
+/** The course while each virtual IP is with its preferred holder. It is the same object for the same question. */
 export function courseOf(network: Network, question: PathQuestion): Course {
 	const known = coursesOf(network).get(question.from);
 	const {address, port, via} = question;
@@ -31,7 +33,7 @@ export function courseOf(network: Network, question: PathQuestion): Course {
 	const key = via === undefined ? direct : `${direct} via ${via.join()}`;
 	let course = known?.get(key);
 	if (course === undefined) {
-		course = via === undefined ? findCourse(network, question) : throughNat(network, question);
+		course = courseBy(network, question, preferredHolder);
 		known?.set(key, course);
 	}
 	return course;
@@ -42,10 +44,18 @@ const coursesOf = onceEach(
 );
 
 /** Each router that does NAT takes the packet at its outer address, and sends it on to the next address. */
-function throughNat(network: Network, {from, address, via = []}: PathQuestion): Course {
+export function courseBy(network: Network, question: PathQuestion, holderOf: HolderOf): Course {
+	const {from, address, via} = question;
+	if (via === undefined) {
+		return findCourse(network, question, holderOf);
+	}
 	const legs: Leg[] = [];
 	for (const next of [...via, address]) {
-		const part = courseOf(network, {from: legs.at(-1)?.target.device ?? from, address: next});
+		const part = findCourse(
+			network,
+			{from: legs.at(-1)?.target.device ?? from, address: next},
+			holderOf,
+		);
 		legs.push(...part.legs);
 		if (part.drop !== null) {
 			return {legs, drop: part.drop};
@@ -54,12 +64,20 @@ function throughNat(network: Network, {from, address, via = []}: PathQuestion): 
 	return {legs, drop: null};
 }
 
-function findCourse(network: Network, {from, address, port}: PathQuestion): Course {
+function findCourse(
+	network: Network,
+	{from, address, port}: PathQuestion,
+	holderOf: HolderOf,
+): Course {
 	const goal = lookupOf(network).serverPorts.get(address)?.device;
 	const legs: Leg[] = [];
 	let at = from;
 	for (;;) {
-		const leg = legFrom(network, {from: at, address, port: at === from ? port : undefined});
+		const leg = legFrom(
+			network,
+			{from: at, address, port: at === from ? port : undefined},
+			holderOf,
+		);
 		if (leg === null) {
 			return {legs, drop: {at, why: 'no-route'}};
 		}
@@ -78,7 +96,7 @@ function findCourse(network: Network, {from, address, port}: PathQuestion): Cour
 	}
 }
 
-function legFrom(network: Network, question: PathQuestion): Leg | null {
+function legFrom(network: Network, question: PathQuestion, holderOf: HolderOf): Leg | null {
 	const {from, address} = question;
 	const {serverPorts} = lookupOf(network);
 	const route = routeFor(network, question);
@@ -86,11 +104,23 @@ function legFrom(network: Network, question: PathQuestion): Leg | null {
 	if (route === null || target === undefined) {
 		return null;
 	}
-	const {port, gateway} = route;
+	const {port} = route;
+	const gateway = nextHop(network, {from, route}, holderOf);
 	const next = serverPorts.get(gateway ?? '');
 	return gateway === null || next === undefined
 		? {from, address, route, target}
 		: {from, address: gateway, route: {port, gateway: null}, target: next};
+}
+
+/** Returns a route's gateway. For a virtual IP that another machine holds, that is the holder's own address. */
+export function nextHop(
+	network: Network,
+	{from, route: {port, gateway}}: Pick<Leg, 'from' | 'route'>,
+	holderOf: HolderOf,
+): string | null {
+	const virtual = gateway === null ? undefined : virtualGateways(network).get(gateway);
+	const holder = virtual && holderOf(virtual, {device: from, port: port.name});
+	return holder === undefined || holder.device === from ? gateway : holder.address;
 }
 
 /** WireGuard drops a packet whose sender is not among the subnets behind the peer that it came from (its paper, section 2). */

@@ -14,7 +14,8 @@ import {onceEach} from '../../../core/once-each.ts';
 import {memberOf} from '../../overlays/_common.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
-import {courseOf} from './legs.ts';
+import {type HolderOf, preferredHolder, virtualGateways} from './address-holders.ts';
+import {type Course, courseBy, courseOf, nextHop} from './legs.ts';
 import {deviceOf, lookupOf, memberIds, portOf, segmentAt} from './lookup.ts';
 import type {PathQuestion} from './path.types.ts';
 import {routedEnds} from './routed-hops.ts';
@@ -31,8 +32,31 @@ type NatRouter = {
 
 /** The question for an answer, which NAT lets in. */
 export function answerQuestion(network: Network, from: DeviceId, address: string): PathQuestion {
-	const via = natBetween(network, from, address).map(({outerAddress}) => outerAddress);
+	const via = outerAddresses(network, {from, address}, preferredHolder);
 	return via.length === 0 ? {from, address} : {from, address, via};
+}
+
+/** Returns the addresses behind which `from` sees an address, the outermost first. */
+export const outerAddresses = (
+	network: Network,
+	question: PathQuestion,
+	holderOf: HolderOf,
+): readonly string[] =>
+	natBetween(network, question, holderOf).map(({outerAddress}) => outerAddress);
+
+/** The course while these machines hold the virtual IPs. An answer comes in through the router that is the gateway now. */
+export function presentCourse(
+	network: Network,
+	question: PathQuestion,
+	holderOf: HolderOf,
+): Course {
+	const usual = courseOf(network, question);
+	const mayMove = question.via !== undefined || usual.legs.length > 1 || usual.drop !== null;
+	if (!mayMove || virtualGateways(network).size === 0) {
+		return usual;
+	}
+	const via = question.via && outerAddresses(network, question, holderOf);
+	return courseBy(network, {...question, via}, holderOf);
 }
 
 type Ends = {readonly from: DeviceId; readonly to: DeviceId};
@@ -86,32 +110,51 @@ function calls(network: Network, overlay: Overlay, {end, router}: HiddenEnd): bo
 	const device = deviceOf(network, end);
 	const {underlayAddress} = memberOf(overlay, end);
 	const isBehindRouter = (node: DeviceId): boolean =>
-		natAbove(network, node, underlayAddress).some(above => above.device === router);
+		natAbove(network, {from: node, address: underlayAddress}).some(
+			above => above.device === router,
+		);
 	return device.kind === 'server' && device.forwards && nodes.some(isBehindRouter);
 }
 
 /** A connection that is opened from behind NAT. `routers` translate it, the outermost first. */
 type NatConnection = {readonly toAddress: string; readonly routers: readonly NatRouter[]};
 
-/** Returns the tunnels and the connections to the QDevice that pass NAT. */
-export const natConnections = onceEach((network: Network): readonly NatConnection[] =>
-	[
-		...network.overlays.flatMap(overlay => tunnelConnections(network, overlay)),
-		...qdeviceConnections(network),
-	].filter(({routers}) => routers.length > 0),
-);
+/** Returns the tunnels and the connections to the QDevice that pass NAT, with each holder of a virtual gateway. */
+export const natConnections = onceEach((network: Network): readonly NatConnection[] => {
+	const standbys = [...virtualGateways(network).values()]
+		.flatMap(({holders}) => holders)
+		.map(
+			(holder): HolderOf =>
+				(address, asking) =>
+					address.holders.includes(holder) ? holder : preferredHolder(address, asking),
+		);
+	return [preferredHolder, ...standbys]
+		.flatMap(holderOf => [
+			...network.overlays.flatMap(overlay => tunnelConnections(network, overlay, holderOf)),
+			...qdeviceConnections(network, holderOf),
+		])
+		.filter(({routers}) => routers.length > 0);
+});
 
-function tunnelConnections(network: Network, overlay: Overlay): readonly NatConnection[] {
+function tunnelConnections(
+	network: Network,
+	overlay: Overlay,
+	holderOf: HolderOf,
+): readonly NatConnection[] {
 	const opened = (caller: DeviceId, called: DeviceId): NatConnection => ({
 		toAddress: memberOf(overlay, called).underlayAddress,
-		routers: natBetween(network, called, memberOf(overlay, caller).underlayAddress),
+		routers: natBetween(
+			network,
+			{from: called, address: memberOf(overlay, caller).underlayAddress},
+			holderOf,
+		),
 	});
 	return overlay.tunnels
 		.filter(({a, b}) => natInTheWay(network, overlay, {from: a, to: b}).length === 0)
 		.flatMap(({a, b}) => [opened(a, b), opened(b, a)]);
 }
 
-function qdeviceConnections(network: Network): readonly NatConnection[] {
+function qdeviceConnections(network: Network, holderOf: HolderOf): readonly NatConnection[] {
 	const qdevice = network.cluster?.qdevice ?? null;
 	if (qdevice === null) {
 		return [];
@@ -121,7 +164,10 @@ function qdeviceConnections(network: Network): readonly NatConnection[] {
 		const source = route && sourceAddress(route.port, qdevice.address);
 		return source === null || natRouterBefore(network, node, qdevice.address) !== null
 			? []
-			: {toAddress: qdevice.address, routers: natBetween(network, qdevice.device, source)};
+			: {
+					toAddress: qdevice.address,
+					routers: natBetween(network, {from: qdevice.device, address: source}, holderOf),
+				};
 	});
 }
 
@@ -140,27 +186,45 @@ export function natRouterBefore(
 	from: DeviceId,
 	address: string,
 ): DeviceId | null {
-	return natBetween(network, from, address)[0]?.device ?? null;
+	return natBetween(network, {from, address})[0]?.device ?? null;
 }
 
 /** Returns the routers that hide an address from a sender, the outermost first. There are none if routes lead there. */
-function natBetween(network: Network, from: DeviceId, address: string): readonly NatRouter[] {
+function natBetween(
+	network: Network,
+	{from, address}: PathQuestion,
+	holderOf = preferredHolder,
+): readonly NatRouter[] {
 	const owner = lookupOf(network).serverPorts.get(address)?.device;
 	const isLocalIpv6 = isIpv6(address) && !isInSubnet(address, GLOBAL_IPV6);
-	const routers = owner === undefined || isLocalIpv6 ? [] : natAbove(network, owner, address);
+	const routers =
+		owner === undefined || isLocalIpv6 ? [] : natAbove(network, {from: owner, address}, holderOf);
 	if (routers.length === 0 || from === owner || isRouted(network, {from, address})) {
 		return [];
 	}
-	const shared = new Set([from, ...natAbove(network, from, address).map(({device}) => device)]);
+	const shared = new Set([
+		from,
+		...natAbove(network, {from, address}, holderOf).map(({device}) => device),
+	]);
 	return routers.filter(({device}) => !shared.has(device));
 }
 
 /** Follows the default gateways from a server to a public network, in the IP version of `address`. The outermost router comes first. */
-function natAbove(network: Network, server: DeviceId, address: string): readonly NatRouter[] {
+function natAbove(
+	network: Network,
+	{from, address}: PathQuestion,
+	holderOf = preferredHolder,
+): readonly NatRouter[] {
 	const routers: NatRouter[] = [];
-	let exit = defaultPortOf(network, server, address);
+	let exit = defaultPortOf(network, from, address);
 	while (exit !== null && !isOnPublicNetwork(network, exit)) {
-		const device = lookupOf(network).serverPorts.get(portOf(network, exit).gateway ?? '')?.device;
+		const port = portOf(network, exit);
+		const gateway = nextHop(
+			network,
+			{from: exit.device, route: {port, gateway: port.gateway}},
+			holderOf,
+		);
+		const device = lookupOf(network).serverPorts.get(gateway ?? '')?.device;
 		if (device === undefined || routers.some(router => router.device === device)) {
 			return [];
 		}

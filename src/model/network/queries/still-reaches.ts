@@ -1,6 +1,7 @@
 /** Whether packets get through, for many pairs under one removal. Only paths that need what is removed are looked for again. */
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../network.types.ts';
+import {virtualGateways} from './address-holders.ts';
 import {courseOf, type Course} from './legs.ts';
 import {pathTo} from './path.ts';
 import type {PathQuestion} from './path.types.ts';
@@ -16,13 +17,18 @@ export function stillReaches(
 	const keepsPaths = onlyTakesAway(network, removal, {reachesAll: true});
 	const needsOf = intactNeeds(network);
 	return question => {
-		const needs = keepsPaths ? needsOf(question) : null;
+		const needs = keepsPaths && !mayChangeGateway(network, question) ? needsOf(question) : null;
 		return (
 			(needs !== null && !needs.some(need => hits.has(need))) ||
 			pathTo(network, question, removal) !== null
 		);
 	};
 }
+
+/** A virtual IP may leave a router whose part of the path still works. */
+const mayChangeGateway = (network: Network, question: PathQuestion): boolean =>
+	virtualGateways(network).size > 0 &&
+	(network.overlays.length > 0 || courseOf(network, question).legs.length > 1);
 
 /** What a path needs while nothing is broken; `null`: there is none. */
 const intactNeeds = onceEach((network: Network) => {

@@ -4,7 +4,8 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network, PortRef} from '../network.types.ts';
-import type {AddressHolder, FloatingAddress, Guest, GuestGateway} from '../workload.types.ts';
+import type {Guest, GuestGateway} from '../workload.types.ts';
+import {holdersIn} from './find-path.ts';
 import {switchesReachedFrom} from './flood.ts';
 import {
 	type Attachment,
@@ -17,9 +18,8 @@ import {
 	providersBehind,
 	sidesOf,
 } from './guest-network.ts';
-import {deviceOf, portKey, portOf, portRefsOf} from './lookup.ts';
+import {deviceOf, portKey, portRefsOf} from './lookup.ts';
 import {hearersOf} from './path.ts';
-import {probedPorts} from './probed-port.ts';
 import type {Removal} from './removal.ts';
 import {wayOutOf} from './routed-bridge.ts';
 import {viewOf} from './view.ts';
@@ -334,41 +334,7 @@ function routersOf(network: Network, name: string, visit: Visit): readonly Devic
 	if (visit.holders !== undefined) {
 		return [...visit.holders];
 	}
-	const {removal} = visit;
-	const running = address.holders.filter(
-		holder =>
-			!removal.devices.has(holder.device) &&
-			holder.tracked.every(port => isTrackedUp(network, {device: holder.device, port}, removal)) &&
-			isProbeAnswered(network, holder, removal),
-	);
-	const ranked = rankedHolders(address);
-	return running
-		.filter(holder =>
-			running.every(
-				other =>
-					ranked.indexOf(holder) <= ranked.indexOf(other) ||
-					!hearersOf(network, other, {removal, multicast: !address.unicast}).has(portKey(holder)),
-			),
-		)
-		.map(({device}) => device);
-}
-
-/** The preferred one first. keepalived: the highest priority; ucarp: the lowest skew; between equals the order of the design. */
-export const rankedHolders = ({kind, holders}: FloatingAddress): readonly AddressHolder[] =>
-	holders.toSorted((a, b) =>
-		kind === 'keepalived' ? b.priority - a.priority : a.advskew - b.advskew,
-	);
-
-/** A bridge stays up without its cables, as long as a guest is in it. */
-function isTrackedUp(network: Network, port: PortRef, removal: Removal): boolean {
-	return portOf(network, port).over?.kind === 'bridge' || hasLink(network, port, removal);
-}
-
-function isProbeAnswered(network: Network, holder: AddressHolder, removal: Removal): boolean {
-	const ends = probedPorts(network, holder);
-	const isHeard = (from: PortRef, to: PortRef): boolean =>
-		hearersOf(network, from, {removal, multicast: false}).has(portKey(to));
-	return ends === null || (isHeard(ends[0], ends[1]) && isHeard(ends[1], ends[0]));
+	return holdersIn(viewOf(network, visit.removal), address).map(({device}) => device);
 }
 
 type Call = {readonly from: DeviceId; readonly port: PortRef; readonly removal: Removal};

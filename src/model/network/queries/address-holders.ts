@@ -1,0 +1,69 @@
+/** Which machine holds a virtual IP, and so forwards the packets of those that have it as their gateway. */
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network, PortRef} from '../network.types.ts';
+import type {AddressHolder, FloatingAddress} from '../workload.types.ts';
+import {deviceOf, portOf} from './lookup.ts';
+import {plugsBeneath} from './ports-beneath.ts';
+import {probedPorts} from './probed-port.ts';
+import type {Removal} from './removal.ts';
+
+/** Returns the holder that answers a port's ARP requests for the address, if any does. */
+export type HolderOf = (address: FloatingAddress, asking: PortRef) => AddressHolder | undefined;
+
+/** The preferred one first. keepalived: the highest priority; ucarp: the lowest skew; between equals the order of the design. */
+export const rankedHolders = ({kind, holders}: FloatingAddress): readonly AddressHolder[] =>
+	holders.toSorted((a, b) =>
+		kind === 'keepalived' ? b.priority - a.priority : a.advskew - b.advskew,
+	);
+
+export const preferredHolder: HolderOf = address => rankedHolders(address)[0];
+
+/** The virtual IPs whose holders all forward packets, by their addresses. */
+export const virtualGateways = onceEach(
+	(network: Network): ReadonlyMap<string, FloatingAddress> => {
+		const forwards = (holder: AddressHolder): boolean => {
+			const device = deviceOf(network, holder.device);
+			return device.kind === 'server' && device.forwards;
+		};
+		const gateways = network.workload.addresses.filter(({holders}) => holders.every(forwards));
+		return new Map(gateways.map(gateway => [gateway.address, gateway]));
+	},
+);
+
+type Surroundings = {
+	readonly removal: Removal;
+	readonly isHeard: (from: PortRef, to: PortRef, multicast: boolean) => boolean;
+};
+
+/** Returns the best holder of each group of healthy ones that hear each other. */
+export function activeHolders(
+	network: Network,
+	address: FloatingAddress,
+	{removal, isHeard}: Surroundings,
+): readonly AddressHolder[] {
+	const isProbeAnswered = (holder: AddressHolder): boolean => {
+		const ends = probedPorts(network, holder);
+		return ends === null || (isHeard(ends[0], ends[1], false) && isHeard(ends[1], ends[0], false));
+	};
+	const healthy = rankedHolders(address).filter(
+		holder =>
+			!removal.devices.has(holder.device) &&
+			holder.tracked.every(port => isTrackedUp(network, {device: holder.device, port}, removal)) &&
+			isProbeAnswered(holder),
+	);
+	return healthy.filter((holder, rank) =>
+		healthy.slice(0, rank).every(better => !isHeard(better, holder, !address.unicast)),
+	);
+}
+
+/** A tunnel stays up without its cables, and so does a bridge as long as a guest is in it. */
+function isTrackedUp(network: Network, port: PortRef, {cables, devices}: Removal): boolean {
+	const {over, overlay} = portOf(network, port);
+	return (
+		over?.kind === 'bridge' ||
+		overlay !== null ||
+		plugsBeneath(network, port).some(
+			({cable, to}) => !cables.has(cable.id) && !devices.has(to.device),
+		)
+	);
+}
