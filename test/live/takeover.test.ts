@@ -14,6 +14,10 @@ const PATIENCE_MS = 180_000;
 const PVECM =
 	'pvecm() { case $1 in expected) corosync-quorumtool -e $2 ;; status) corosync-quorumtool -siH ;; *) false ;; esac; }';
 
+/** The node image has no systemd. */
+const SYSTEMCTL =
+	'systemctl() { [ $1 = restart ]; while kill $(pidof $2) 2>/dev/null; do sleep 0.2; done; $2 >/dev/null 2>&1; }';
+
 const designWith = (quorum: string): string => `schemaVersion: 1
 name: takeover
 title: One node in each building
@@ -60,7 +64,7 @@ const takeover = test.macro(async (t, quorum: string) => {
 			for (const {on, lines} of commands) {
 				for (const node of on) {
 					await statusShows(lab, node, text.match(/(?<=`)[A-Z][a-z ]+: \w+(?=`)/g) ?? []);
-					await onDevice(lab, node, 'sh', '-ec', [PVECM, ...lines].join('\n'));
+					await onDevice(lab, node, 'sh', '-ec', [PVECM, SYSTEMCTL, ...lines].join('\n'));
 				}
 			}
 		}
@@ -77,9 +81,6 @@ const takeover = test.macro(async (t, quorum: string) => {
 	t.true(await lab.isWhole());
 	await follow(back, back + 1);
 	await lab.engine.heal('box');
-	for (const node of quorum === '' ? [] : ['pve1', 'pve2']) {
-		await statusShows(lab, node, [`Total votes: ${votes + 1}`]);
-	}
 	await follow(back + 1);
 	await statusShows(lab, 'pve1', asBuilt);
 	await statusShows(lab, 'pve2', asBuilt);
@@ -92,4 +93,10 @@ test.serial(
 	'a lone node takes over although the QDevice is lost too, and gives its extra vote back',
 	takeover,
 	'device: {net: {host: box}}',
+);
+
+test.serial(
+	'a lone node takes over in spite of wait_for_all and a lost QDevice',
+	takeover,
+	'wait_for_all: 1, device: {net: {host: box}}',
 );

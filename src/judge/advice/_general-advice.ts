@@ -31,6 +31,7 @@ const ADVICE: Readonly<Record<Cause, (harm: Harm) => string | null>> = {
 	'split-brain': splitBrainAdvice,
 	partition: () => null,
 	'qdevice-path': () => null,
+	'storage-side': () => 'Join the sites by a second line, on a route of its own.',
 	unstable: () => null,
 	mtu: ({part}) =>
 		`Give the path that takes over from ${part} the same MTU as the rest of its network.`,
@@ -73,12 +74,13 @@ export function generalAdvice(
 export function manualTakeover(network: Network, rows: readonly Row[]) {
 	const {part, isLost} = harmOf(network, rows);
 	const left = memberIds(network).filter(node => !isLost(node));
-	const commands = network.cluster === null ? [] : takeoverVotes(network.cluster, left).gainQuorum;
+	const {on = [], commands = []} =
+		network.cluster === null ? {} : takeoverVotes(network.cluster, left);
 	const start = isProxmox(network)
 		? 'move the guests’ configuration files there, and start them'
 		: 'and start the guests there';
 	const which = rows.length > 1 ? 'one site' : part;
-	const where = rows.length > 1 ? 'a node of the other' : (left[0] ?? '');
+	const where = rows.length > 1 ? `${on.length > 1 ? 'each' : 'a'} node of the other` : named(on);
 	return {
 		text:
 			`Rehearse a takeover by hand: once ${which} is certainly off, ` +

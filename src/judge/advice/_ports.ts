@@ -26,7 +26,7 @@ export function portsAffectedBy(
 	if (cause === 'qdevice-path') {
 		return qdevicePorts(network);
 	}
-	if (cause === 'storage-path') {
+	if (cause === 'storage-path' || cause === 'storage-side') {
 		const found = findStore(network, store ?? '');
 		return found ? allNetworksOf(found).flat() : [];
 	}

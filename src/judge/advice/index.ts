@@ -167,6 +167,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 	diverged: STORAGE_VOTE,
 	// The check path-mtu has the repair.
 	mtu: [],
+	'storage-side': [...ANOTHER_PATH, secondSwitch, ...SPREAD],
 	'storage-path': [
 		spreadVoters,
 		cephMonitors,

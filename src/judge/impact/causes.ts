@@ -40,7 +40,13 @@ export function rootLosses(
 	return [...roots, ...unreached.flatMap(causesOf)];
 }
 
-const PATH_CAUSES: readonly Cause[] = ['partition', 'split-brain', 'qdevice-path', 'storage-path'];
+const PATH_CAUSES: readonly Cause[] = [
+	'partition',
+	'split-brain',
+	'qdevice-path',
+	'storage-side',
+	'storage-path',
+];
 
 function causesOf(loss: Loss): readonly RootLoss[] {
 	const {aspect, consequence, cause, secondCause} = loss;

@@ -20,6 +20,7 @@ export const CAUSES = [
 	'storage-host',
 	'diverged',
 	'mtu',
+	'storage-side',
 	'storage-path',
 	'runs-twice',
 	'unfenced',

@@ -43,7 +43,7 @@ export function storageLosses(
 		if (name === 'ceph' && hasOtherSiteThanQuorum(network, standing)) {
 			// A run shows only one of the monitors' choices.
 			const text = 'Ceph and the QDevice may choose different sites';
-			return [{...common, consequence: 'down', cause: 'storage-path', text, forecastOnly: true}];
+			return [{...common, consequence: 'down', cause: 'storage-side', text, forecastOnly: true}];
 		}
 		const guests = network.workload.services.filter(({storage}) => storage === name);
 		const isWanted = (server: DeviceId): boolean =>

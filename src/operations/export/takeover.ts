@@ -40,7 +40,7 @@ export function takeoversOf(network: Network): readonly Takeover[] {
 					...quorumSteps(network, sides, votes),
 					...guestSteps(network, sides),
 					returnStep(network, sides),
-					...restoreSteps(sides, votes),
+					...when(votes.changesVotes, restoreStep(sides)),
 					check(
 						`**Check the votes.** This has to show \`Expected votes: ${allVotes(cluster)}\`, as many total votes, and \`Quorate: Yes\`.`,
 						run(nodes, statusCommand(network)),
@@ -58,14 +58,13 @@ const statusCommand = (network: Network): string =>
 function quorumSteps(
 	network: Network,
 	{lost, left}: Sides,
-	{gainQuorum, restore}: TakeoverVotes,
+	{on, commands, changesVotes}: TakeoverVotes,
 ): readonly Instruction[] {
-	const first = left.slice(0, 1);
 	const sentences = [
 		'**Restore quorum.**',
 		...when(
-			restore.length > 0,
-			`corosync counts the QDevice even while it does not vote, so ${listed(first)} needs more votes of its own.`,
+			changesVotes,
+			`corosync counts the QDevice even while it does not vote, so lowering the expected votes is not enough.`,
 		),
 		'A restart or reload of corosync undoes this. Until the site is back, do not add or remove nodes, storages or guests.',
 	];
@@ -74,8 +73,8 @@ function quorumSteps(
 			`**Make sure that the site is off, and stays off.** Unplug ${listed(lost)}, or the return of the power starts the guests there again. ` +
 				'If the site is only cut off, stop here: its guests still run, and a second copy of them would diverge.',
 		),
-		check(sentences.join(' '), run(first, gainQuorum)),
-		check('Go on only if this shows `Quorate: Yes`.', run(first, statusCommand(network))),
+		check(sentences.join(' '), run(on, commands)),
+		check('Go on only if this shows `Quorate: Yes`.', run(left, statusCommand(network))),
 	];
 }
 
@@ -148,11 +147,12 @@ function returnStep(network: Network, {lost, left}: Sides): Instruction {
 	return check(sentences.join(' '), run(lost, statusCommand(network), 'each after its boot'));
 }
 
-const restoreSteps = ({left}: Sides, {restore}: TakeoverVotes): readonly Instruction[] =>
-	when(
-		restore.length > 0,
-		check(
-			'**Take the extra votes back** once all nodes have joined and the QDevice votes again. Until then, one failure can cost quorum.',
-			run(left.slice(0, 1), restore),
-		),
+/** corosync-qdevice exits unless every voter has one vote (qdevice-net-algo-ffsplit.c, check_vqinfo_validity). */
+const restoreStep = ({lost, left}: Sides): Instruction =>
+	check(
+		'**Restore the votes** once all nodes have joined and the QDevice is on again. Until then it does not vote, and one failure can cost quorum.',
+		[
+			...run(left.slice(0, 1), 'corosync-cfgtool -R'),
+			...run([...lost, ...left], 'systemctl restart corosync-qdevice'),
+		],
 	);

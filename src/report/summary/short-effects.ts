@@ -49,6 +49,7 @@ const CAUSE_WORDS: Readonly<Partial<Record<Cause, string>>> = {
 	monitors: 'too few Ceph monitors',
 	copies: 'too few copies',
 	'storage-host': 'no storage',
+	'storage-side': 'Ceph may choose the site without quorum',
 	'storage-path': 'no path to storage',
 	mtu: 'MTU too small',
 	diverged: 'copies diverge',

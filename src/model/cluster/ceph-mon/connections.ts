@@ -77,6 +77,12 @@ export function keepsVote(monitor: Monitor, from: number): boolean {
 	);
 }
 
+/** The tiebreaker hears both sites, and backs only the one with the better past. Otherwise both would win one election. */
+export function backsRivalOf(monitor: Monitor, from: number): boolean {
+	const {alive = []} = monitor.connections.reports.get(monitor.config.rank) ?? {};
+	return alive.some(rival => pastLead(monitor, rival, from) > 0 && isBetter(monitor, rival, from));
+}
+
 /** How many of the others reach it; one that may not lead is below everybody. */
 function scoreOf({config, connections}: Monitor, rank: number): number {
 	if (config.elections === 'classic') {

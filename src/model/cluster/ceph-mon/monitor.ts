@@ -8,7 +8,15 @@
  * With the classic strategy the lowest rank that is heard leads, with `connectivity` the one that most others reach. It renews the
  * lease of the others every 3 s.
  */
-import {createConnections, hearPing, isBetter, keepsVote, ping, tellAll} from './connections.ts';
+import {
+	backsRivalOf,
+	createConnections,
+	hearPing,
+	isBetter,
+	keepsVote,
+	ping,
+	tellAll,
+} from './connections.ts';
 import {ELECTION_MS, LEASE_ACK_MS, LEASE_RENEWAL_MS, PROBE_MS, DEFERRED_MS} from './timing.ts';
 import type {
 	Monitor,
@@ -139,7 +147,7 @@ function elect(monitor: Monitor): void {
 }
 
 function hearProposal(monitor: Monitor, from: number, epoch: number): void {
-	if (keepsVote(monitor, from)) {
+	if (keepsVote(monitor, from) || backsRivalOf(monitor, from)) {
 		return;
 	}
 	if (epoch < monitor.epoch) {
