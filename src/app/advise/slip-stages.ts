@@ -1,6 +1,7 @@
 /** A slip is corrected, and not built around: where one node differs from the others, the plan first makes it like them. */
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
 import {correctSlip} from '../../judge/advice/correct-slip.ts';
+import {brokenRoutes} from '../../judge/checks/_broken-routes.ts';
 import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
@@ -53,4 +54,5 @@ const isCorrected = (finding: Finding, before: Variant, after: Variant): boolean
 		!leftOf(finding, after.judgement).some(isFatal) &&
 		missingIn(after) < missingIn(before));
 
-const missingIn = ({design}: Variant): number => missingPathCount(design.network);
+const missingIn = ({design}: Variant): number =>
+	missingPathCount(design.network) + brokenRoutes(design.network).length;

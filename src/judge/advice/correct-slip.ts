@@ -8,19 +8,27 @@ import {isNic} from '../../model/network/queries/nics.ts';
 import {isSwitch, leadsAt, partsAdded} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {idWith, isPlacedApart, nodeCorrections} from './_corrections.ts';
+import {forgottenLines} from './_forgotten-lines.ts';
+import {forgottenRoutes} from './_forgotten-routes.ts';
 import {repair} from './_repair.ts';
 
 /** Nodes that differ in more ways than this were not meant to be alike. */
 const SLIPS_MAX = 8;
 
-/** Makes a node like the others where it alone differs in a port. The forecast shows which of these differences matter. */
+/** Restores a forgotten line or route, and makes a node like the others where it alone differs. The forecast shows which of these matter. */
 export const correctSlip: Change = {
 	id: 'correct-slip',
 	propose(design) {
 		const corrections = nodeCorrections(design)
 			.filter(correction => correction.odd.length === 1 && !isPlacedApart(design, correction))
 			.map(correction => idWith('correct-slip', correction));
-		return [...corrections, ...meshCable(design), ...narrowCables(design)]
+		return [
+			...forgottenLines(design),
+			...forgottenRoutes(design),
+			...corrections,
+			...meshCable(design),
+			...narrowCables(design),
+		]
 			.slice(0, SLIPS_MAX)
 			.map(proposal => ({...proposal, correctsSlip: true}));
 	},

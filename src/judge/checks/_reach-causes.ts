@@ -9,6 +9,7 @@ import {loopsBeyond} from '../../model/network/queries/path.ts';
 import {multicastHearers, ringPath, type RingEnd} from '../../model/network/queries/reach.ts';
 import {subnetOf} from '../../model/network/subnet.ts';
 import {listed} from '../../core/text.ts';
+import {lostOnRoute} from './_broken-routes.ts';
 import {lostFrames} from './_lost-frames.ts';
 import {natCause} from './_nat-cause.ts';
 import {OPEN_LOOP} from './_words.ts';
@@ -54,15 +55,16 @@ export function causeOf(network: Network, ring: Ring, [a, b]: Pair): ReachCause 
 	return deaf === undefined ? null : blockedMulticast(network, path, [a, b]);
 }
 
-/** Reports NAT that blocks a tunnel, or else a wrong route in either direction. */
+/** Reports a dead leg, NAT that blocks a tunnel, or else a wrong route in either direction. */
 function wrongRouting(network: Network, from: RingEnd, to: RingEnd): ReachCause | null {
-	const nat = natCause(network, {from: from.device, address: to.address});
-	return nat === null
+	const question = {from: from.device, address: to.address};
+	const obstacle = lostOnRoute(network, question) ?? natCause(network, question);
+	return obstacle === null
 		? (wrongRoute(network, from, to) ?? wrongRoute(network, to, from))
 		: {
 				kind: 'no-path',
-				sentence: `${from.device} cannot reach ${to.device}, because ${nat.why}`,
-				remedy: nat.remedy,
+				sentence: `${from.device} cannot reach ${to.device}, because ${obstacle.why}`,
+				remedy: obstacle.remedy,
 			};
 }
 

@@ -8,6 +8,7 @@ import {deviceOf, lookupOf, memberIds, overlayOf} from '../../../model/network/q
 import {natRouterBefore} from '../../../model/network/queries/nat.ts';
 import {subnetOf} from '../../../model/network/subnet.ts';
 import type {Check} from '../check.types.ts';
+import {lostOnRoute} from '../_broken-routes.ts';
 import {lostFrames} from '../_lost-frames.ts';
 import {behindIpv6Firewall, natCause} from '../_nat-cause.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
@@ -47,6 +48,7 @@ export const qdeviceReachable: Check = {
 		}
 		const what = inTouch.size === 0 ? TEXT.byNone(qdevice) : TEXT.notBy(cutOff, qdevice);
 		const {why, remedy} =
+			lostOnRoute(network, {from: first, address: qdevice.address}) ??
 			natCause(network, {from: first, address: qdevice.address}) ??
 			obstacleOf(network, first, qdevice);
 		return failed('static', {reason: `${what}: ${why}.`, remedy}, values);

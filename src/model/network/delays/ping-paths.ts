@@ -22,8 +22,14 @@ export function pingedPath(network: Network, {between, over}: Named): BothWays |
 	);
 	const peculiarityCount = ({there}: BothWays): number =>
 		peculiaritiesOf(network, hopsOf(network, there)).length;
-	return pathsBetween(network, sides, one => isOver(one, over)).toSorted(
-		(a, b) => peculiarityCount(a) - peculiarityCount(b),
+	const named = pathsBetween(network, sides, one => isOver(one, over));
+	// Servers behind the routers of a VPN have no path beneath it.
+	const paths =
+		named.length === 0 && over === undefined ? pathsBetween(network, sides, () => true) : named;
+	const isLopsided = ({there, back}: BothWays): number =>
+		Number(isOver(there, undefined) !== isOver(back, undefined));
+	return paths.toSorted(
+		(a, b) => isLopsided(a) - isLopsided(b) || peculiarityCount(a) - peculiarityCount(b),
 	)[0];
 }
 

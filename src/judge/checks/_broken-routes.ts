@@ -1,0 +1,96 @@
+/** The connections that a design needs and lacks before anything fails, followed from router to router and beneath tunnels. */
+import {onceEach} from '../../core/once-each.ts';
+import type {Network, PortRef} from '../../model/network/network.types.ts';
+import {arbiterReach} from '../../model/network/queries/arbiter.ts';
+import {courseOf, type Leg} from '../../model/network/queries/legs.ts';
+import {lookupOf, memberIds, overlayOf} from '../../model/network/queries/lookup.ts';
+import {answerQuestion, underlayQuestion} from '../../model/network/queries/nat.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import type {PathQuestion} from '../../model/network/queries/path.types.ts';
+import {routeOf, sourceAddress} from '../../model/network/queries/routes.ts';
+import {unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
+import {storageGaps} from '../../model/workload/storage-gaps.ts';
+import {hasNoCable, type LostFrames, lostFrames} from './_lost-frames.ts';
+
+/** Each direction of corosync, storage and the QDevice in which no packet arrives. */
+export const brokenRoutes = onceEach((network: Network): readonly PathQuestion[] => {
+	const ofRings = (network.cluster?.rings ?? []).flatMap(ring =>
+		unjoinedPairs(network)(ring).map(pair =>
+			ring.addresses.filter(({device}) => pair.includes(device)),
+		),
+	);
+	const between = [...ofRings, ...storageGaps(network).flatMap(({pairs}) => pairs)].flatMap(
+		([one, other]) =>
+			one && other
+				? [
+						{from: one.device, address: other.address},
+						{from: other.device, address: one.address},
+					]
+				: [],
+	);
+	const {serverPorts} = lookupOf(network);
+	return [...between, ...ofQdevice(network)].filter(
+		question =>
+			serverPorts.get(question.address)?.device !== question.from &&
+			pathTo(network, question) === null,
+	);
+});
+
+function ofQdevice(network: Network): readonly PathQuestion[] {
+	const qdevice = network.cluster?.qdevice;
+	if (!qdevice) {
+		return [];
+	}
+	const inTouch = arbiterReach(network);
+	return memberIds(network)
+		.filter(node => !inTouch.has(node))
+		.flatMap(from => {
+			const there = {from, address: qdevice.address};
+			const source = senderAddress(network, there);
+			return source === null ? [there] : [there, answerQuestion(network, qdevice.device, source)];
+		});
+}
+
+export function senderAddress(network: Network, {from, address}: PathQuestion): string | null {
+	const route = routeOf(network, from, address);
+	return route && sourceAddress(route.port, address);
+}
+
+export const portsOfLeg = ({from, route, target}: Leg): readonly [PortRef, PortRef] => [
+	{device: from, port: route.port.name},
+	target,
+];
+
+/** The legs of a route that pass nothing. A tunnel stands for the legs beneath it. */
+export function deadLegs(network: Network, question: PathQuestion): readonly Leg[] {
+	const beneath = (leg: Leg): readonly Leg[] => {
+		const overlay = leg.route.port.overlay && overlayOf(network, leg.route.port.overlay);
+		const ends = {from: leg.from, to: leg.target.device};
+		return overlay?.members.some(({device}) => device === ends.to) === true
+			? courseOf(network, underlayQuestion(network, overlay, ends)).legs
+			: [leg];
+	};
+	return courseOf(network, question)
+		.legs.flatMap(beneath)
+		.filter(
+			({from, address, target}) =>
+				from !== target.device && pathTo(network, {from, address}) === null,
+		);
+}
+
+/** Names a missing uplink or cable, or a wrong VLAN, anywhere on a route that leaves the sender's subnet. */
+export function lostOnRoute(network: Network, question: PathQuestion): LostFrames | undefined {
+	const route = routeOf(network, question.from, question.address);
+	const isLocal = route?.gateway === null && route.port.overlay === null;
+	return (isLocal ? [] : deadLegs(network, question)).flatMap(leg => {
+		if (leg.route.gateway === null) {
+			return lostFrames(network, portsOfLeg(leg)) ?? [];
+		}
+		return portsOfLeg(leg)
+			.filter(end => hasNoCable(network, end))
+			.map(({device, port}) => ({
+				why: `${port} of ${device} has no uplink or cable`,
+				remedy: `Connect ${port} of ${device}.`,
+			}));
+	})[0];
+}
