@@ -13,6 +13,7 @@ import {targetOf} from '../../operations/pings/runs.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {type PlacedRuns, type Placing, placeRuns} from './place-runs.ts';
 import {requireReplies, runsIn} from './read-text.ts';
+import {unusedNotes} from './unused.ts';
 
 export type PingOptions = Placing & {
 	/** The design's file name, for messages. */
@@ -82,7 +83,12 @@ export function addPing(
 		};
 	});
 	const design = reopened(changed, file);
-	const said = [...notes, ...measurements.flatMap(notesOf), ...contradictions(design, placed)];
+	const said = [
+		...notes,
+		...measurements.flatMap(notesOf),
+		...contradictions(design, placed),
+		...new Set(placed.flatMap(one => unusedNotes(design.network, one))),
+	];
 	return {design, pings, notes: said};
 }
 

@@ -1,6 +1,6 @@
 /** Puts back the uplink or cable that a needed route lacks. A witness or a router has no twin to be compared with, so the addresses say where it goes. */
 import {firstOfEach} from '../../core/group-by.ts';
-import {asName} from '../../core/text.ts';
+import {asName, joined, oneOrMany} from '../../core/text.ts';
 import type {CableSpec, DesignSpec} from '../../model/design/design.types.ts';
 import {writeLine} from '../../model/edit/cables.ts';
 import {plugsBeneath} from '../../model/edit/plugs.ts';
@@ -12,7 +12,6 @@ import {isNic} from '../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
 import {brokenRoutes, deadLegs, portsOfLeg} from '../checks/_broken-routes.ts';
-import {hasNoCable} from '../checks/_lost-frames.ts';
 import {partsAdded, siteOf} from './_cabling.ts';
 import type {DesignAsWritten, Proposal} from './_change.ts';
 import {correctionsAmong, idWith} from './_corrections.ts';
@@ -22,19 +21,23 @@ import {repair} from './_repair.ts';
 const CHOICES_MAX = 2;
 
 export function forgottenLines(design: DesignAsWritten): readonly Proposal[] {
-	const {network} = design;
+	const {spec, network} = design;
 	const nodes = memberIds(network);
 	const legs = brokenRoutes(network).flatMap(question => deadLegs(network, question));
-	return firstOfEach(legs.flatMap(portsOfLeg), portKey).flatMap(end => {
+	const qdevice = lookupOf(network).serverPorts.get(network.cluster?.qdevice?.address ?? '');
+	const halfBonded = qdevice && unpluggedNics(network, qdevice).length > 0 ? [qdevice] : [];
+	return firstOfEach([...legs.flatMap(portsOfLeg), ...halfBonded], portKey).flatMap(end => {
 		const isNode = nodes.includes(end.device);
-		if (!hasNoCable(network, end)) {
+		const nics = unpluggedNics(network, end);
+		if (nics.length === 0) {
 			return isNode ? [] : likeNeighbours(design, end);
 		}
+		const present = plugsBeneath(spec, end).map(({far}) => far);
 		// A node's cables are compared with those of the other nodes.
-		return farEnds(design, end)
-			.filter(({far}) => !isNode || isProvider(design.spec, far))
-			.slice(0, CHOICES_MAX)
-			.flatMap(far => connection(design, end, far));
+		const fars = farEnds(design, end).filter(
+			({far}) => !present.includes(far) && (!isNode || isProvider(spec, far)),
+		);
+		return fars.slice(0, CHOICES_MAX).map((_, first) => connection(spec, nics, fars.slice(first)));
 	});
 }
 
@@ -60,10 +63,9 @@ function neighboursOf(network: Network, end: PortRef): readonly PortRef[] {
 		.map(([, port]) => port);
 }
 
-const nicAt = (network: Network, end: PortRef): readonly string[] =>
-	portsBeneath(network, end)
-		.filter(isNic)
-		.slice(0, 1)
+const unpluggedNics = (network: Network, end: PortRef): readonly string[] =>
+	(portOf(network, end).overlay === null ? portsBeneath(network, end) : [])
+		.filter(port => isNic(port) && port.cable === null)
 		.map(({name}) => `${end.device}.${name}`);
 
 type FarEnd = {readonly far: string; readonly like?: Partial<CableSpec>};
@@ -81,9 +83,7 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 		return firstOfEach(shared, ({far}) => far).toSorted((a, b) => isElsewhere(a) - isElsewhere(b));
 	}
 	const direct =
-		neighbours.length === 1
-			? neighbours.filter(one => hasNoCable(network, one)).flatMap(one => nicAt(network, one))
-			: [];
+		neighbours.length === 1 ? neighbours.flatMap(one => unpluggedNics(network, one)) : [];
 	const routers =
 		portOf(network, end).gateway === null
 			? []
@@ -91,24 +91,26 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 	return [...direct, ...routers.map(({id}) => id)].map(far => ({far}));
 }
 
-function connection(
-	{spec, network}: DesignAsWritten,
-	end: PortRef,
-	{far, like}: FarEnd,
-): readonly Proposal[] {
-	return nicAt(network, end).map(nic => {
-		const isUplink = isProvider(spec, far);
-		const settings = isUplink
+/** Each NIC of a bond gets another far end. */
+function connection(spec: DesignSpec, nics: readonly string[], fars: readonly FarEnd[]): Proposal {
+	const lines = fars.slice(0, nics.length).map(({far, like}, index) => {
+		const ends = [nics[index] ?? '', far] as const;
+		const settings = isProvider(spec, far)
 			? {}
-			: {...routeBetween(spec, [end.device, deviceOf(far)]), mtu: like?.mtu, vlans: like?.vlans};
-		const change = (draft: DesignSpec): void =>
-			void writeLine(draft, {ends: [nic, far], settings: copyOf(settings)});
-		return repair({
-			id: `correct-slip:line:${nic}+${far}`,
-			title: `Connect ${endText(nic)} to ${endText(far)}: its ${isUplink ? 'uplink' : 'cable'} is missing.`,
-			purchase: partsAdded(spec, change),
-			change,
-		});
+			: {
+					...routeBetween(spec, [deviceOf(ends[0]), deviceOf(far)]),
+					mtu: like?.mtu,
+					vlans: like?.vlans,
+				};
+		return {ends, settings};
+	});
+	const change = (draft: DesignSpec): void => lines.forEach(line => writeLine(draft, copyOf(line)));
+	const kind = lines.some(({ends}) => isProvider(spec, ends[1])) ? 'uplink' : 'cable';
+	return repair({
+		id: `correct-slip:line:${lines.flatMap(({ends}) => ends).join('+')}`,
+		title: `Connect ${joined(lines.map(({ends}) => ends.map(endText).join(' to ')))}: its ${oneOrMany(lines, `${kind} is`, `${kind}s are`)} missing.`,
+		purchase: partsAdded(spec, change),
+		change,
 	});
 }
 

@@ -1,11 +1,12 @@
-/** Adds the static routes without which a needed connection ends at a router. */
+/** Adds the static route, or the gateway's address, without which a needed connection ends at a router. */
 import {firstOfEach} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {asName, joined, oneOrMany} from '../../core/text.ts';
 import {set} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {forwards, virtualGateways} from '../../model/network/queries/address-holders.ts';
 import {courseOf} from '../../model/network/queries/legs.ts';
-import {deviceOf, lookupOf, portOf} from '../../model/network/queries/lookup.ts';
+import {deviceOf, lookupOf, portOf, segmentAt} from '../../model/network/queries/lookup.ts';
 import type {PathQuestion} from '../../model/network/queries/path.types.ts';
 import {routeOf} from '../../model/network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
@@ -33,6 +34,32 @@ export function forgottenRoutes({network}: DesignAsWritten): readonly Proposal[]
 				),
 		}),
 	];
+}
+
+/** Nobody has a sender's gateway address, so a router on its network may have the wrong one. */
+export function forgottenGateways({network}: DesignAsWritten): readonly Proposal[] {
+	const all = brokenRoutes(network).flatMap(({from, address}) => {
+		const {port, gateway = null} = routeOf(network, from, address) ?? {};
+		const own = port?.addresses.find(one => gateway !== null && isInSubnet(gateway, subnetOf(one)));
+		const isTaken =
+			lookupOf(network).serverPorts.has(gateway ?? '') ||
+			virtualGateways(network).has(gateway ?? '');
+		if (port === undefined || own === undefined || isTaken) {
+			return [];
+		}
+		const value = `${gateway}/${own.prefixLength}`;
+		return (segmentAt(network, {device: from, port: port.name})?.ports ?? [])
+			.filter(({device}) => device !== from && forwards(network, device))
+			.map(end =>
+				repair({
+					id: `correct-slip:gateway:${end.device}.${end.port}`,
+					title: `Give ${asName(end.port)} of ${asName(end.device)} the address ${value}, which ${asName(from)} has as its gateway.`,
+					change: draft =>
+						set(draft, {path: ['servers', end.device, 'interfaces', end.port, 'address'], value}),
+				}),
+			);
+	});
+	return firstOfEach(all, ({id}) => id);
 }
 
 /** Returns the server on the way that lacks a route, and the address that it lacks it for. */
@@ -77,8 +104,7 @@ function routeFor(network: Network, {from, address}: PathQuestion) {
 
 /** Whether a server passes packets on to an address, without handing them back to `sender` or to a provider. */
 function leadsOn(network: Network, question: PathQuestion, sender: DeviceId): boolean {
-	const server = deviceOf(network, question.from);
-	if (server.kind !== 'server' || !server.forwards) {
+	if (!forwards(network, question.from)) {
 		return false;
 	}
 	const {legs, drop} = courseOf(network, question);

@@ -30,7 +30,7 @@ const ADVICE: Readonly<Record<Cause, (harm: Harm) => string | null>> = {
 	votes: votesAdvice,
 	'split-brain': splitBrainAdvice,
 	partition: () => null,
-	'qdevice-path': () => null,
+	'qdevice-path': qdevicePathAdvice,
 	'storage-side': () => 'Join the sites by a second line, on a route of its own.',
 	unstable: () => null,
 	mtu: ({part}) =>
@@ -114,6 +114,12 @@ function votesAdvice({network: {cluster}, rows, part, isLost}: Harm): string {
 	return isLost(qdevice.device)
 		? `Move the QDevice ${qdevice.device} to a third place that survives the loss of ${part}.`
 		: `Add a node that survives the loss of ${part}, so that the vote of ${qdevice.device} makes a majority.`;
+}
+
+function qdevicePathAdvice({network: {cluster}, rows, part}: Harm): string | null {
+	return cluster?.qdevice && rows[0]?.id.startsWith('site:') === true
+		? `Give the other site its own firewall and internet line, or a line to ${named([cluster.qdevice.device])} that does not pass through ${part}.`
+		: null;
 }
 
 function splitBrainAdvice({network: {cluster}}: Harm): string {

@@ -284,7 +284,7 @@ function pathText(place: WitnessPlace, isInWritePath: boolean): string {
 		case 'internet':
 			return 'Each site reaches it over its own internet line.';
 		case 'vpn':
-			return `Make it another peer of ${named(via)}; a rented VM will do.`;
+			return `Make it another peer of ${named(via)}; a rented VM will do.${place.needsRoutes === true ? ' Give each node a route to it through its own site’s firewall.' : ''}`;
 		case 'provider':
 		case 'switch':
 			return `Connect it to ${named(via)}.`;

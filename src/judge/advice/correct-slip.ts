@@ -9,7 +9,7 @@ import {isSwitch, leadsAt, partsAdded} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {idWith, isPlacedApart, nodeCorrections} from './_corrections.ts';
 import {forgottenLines} from './_forgotten-lines.ts';
-import {forgottenRoutes} from './_forgotten-routes.ts';
+import {forgottenGateways, forgottenRoutes} from './_forgotten-routes.ts';
 import {repair} from './_repair.ts';
 
 /** Nodes that differ in more ways than this were not meant to be alike. */
@@ -24,6 +24,7 @@ export const correctSlip: Change = {
 			.map(correction => idWith('correct-slip', correction));
 		return [
 			...forgottenLines(design),
+			...forgottenGateways(design),
 			...forgottenRoutes(design),
 			...corrections,
 			...meshCable(design),

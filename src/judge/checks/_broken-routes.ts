@@ -1,6 +1,7 @@
 /** The connections that a design needs and lacks before anything fails, followed from router to router and beneath tunnels. */
 import {onceEach} from '../../core/once-each.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
+import {virtualGateways} from '../../model/network/queries/address-holders.ts';
 import {arbiterReach} from '../../model/network/queries/arbiter.ts';
 import {courseOf, type Leg} from '../../model/network/queries/legs.ts';
 import {lookupOf, memberIds, overlayOf} from '../../model/network/queries/lookup.ts';
@@ -12,24 +13,28 @@ import {unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
 import {storageGaps} from '../../model/workload/storage-gaps.ts';
 import {hasNoCable, type LostFrames, lostFrames} from './_lost-frames.ts';
 
-/** Each direction of corosync, storage and the QDevice in which no packet arrives. */
+/** Each direction of corosync, storage, a pair of routers and the QDevice in which no packet arrives. */
 export const brokenRoutes = onceEach((network: Network): readonly PathQuestion[] => {
 	const ofRings = (network.cluster?.rings ?? []).flatMap(ring =>
 		unjoinedPairs(network)(ring).map(pair =>
 			ring.addresses.filter(({device}) => pair.includes(device)),
 		),
 	);
-	const between = [...ofRings, ...storageGaps(network).flatMap(({pairs}) => pairs)].flatMap(
-		([one, other]) =>
-			one && other
-				? [
-						{from: one.device, address: other.address},
-						{from: other.device, address: one.address},
-					]
-				: [],
+	const ofRouters = [...virtualGateways(network).values()].map(({holders}) => holders);
+	const between = [
+		...ofRings,
+		...ofRouters,
+		...storageGaps(network).flatMap(({pairs}) => pairs),
+	].flatMap(([one, other]) =>
+		one && other
+			? [
+					{from: one.device, address: other.address},
+					{from: other.device, address: one.address},
+				]
+			: [],
 	);
 	const {serverPorts} = lookupOf(network);
-	return [...between, ...ofQdevice(network)].filter(
+	return [...between, ...ofQdevice(network), ...ofStandbys(network)].filter(
 		question =>
 			serverPorts.get(question.address)?.device !== question.from &&
 			pathTo(network, question) === null,
@@ -49,6 +54,20 @@ function ofQdevice(network: Network): readonly PathQuestion[] {
 			const source = senderAddress(network, there);
 			return source === null ? [there] : [there, answerQuestion(network, qdevice.device, source)];
 		});
+}
+
+/** Each router that may become the nodes' gateway has to reach the QDevice. */
+function ofStandbys(network: Network): readonly PathQuestion[] {
+	const address = network.cluster?.qdevice?.address;
+	if (address === undefined) {
+		return [];
+	}
+	const gateways = new Set(
+		memberIds(network).map(node => routeOf(network, node, address)?.gateway),
+	);
+	return [...virtualGateways(network).values()]
+		.filter(gateway => gateways.has(gateway.address))
+		.flatMap(({holders}) => holders.map(({device}) => ({from: device, address})));
 }
 
 export function senderAddress(network: Network, {from, address}: PathQuestion): string | null {

@@ -52,6 +52,8 @@ export type WitnessPlace = {
 	readonly port: string;
 	/** Whether its lines are in an active-backup bond. */
 	readonly isBonded?: boolean;
+	/** Whether the voters need a route to it, because their gateway address moves between the sites. */
+	readonly needsRoutes?: boolean;
 	/** Gives a server, which has no interfaces and lines, those of this place. Returns its address if it has several. */
 	readonly connect: (draft: DesignSpec, name: string) => string | undefined;
 };
@@ -183,6 +185,7 @@ function overInternet(
 			end.device,
 			...reachedFrom(spec, plugsBeneath(spec, end)),
 			...Object.keys(spec.servers).filter(isRouter),
+			...holdersOf(spec, gateway),
 		].filter(device => siteOf(spec, device) === siteOf(spec, end.device));
 		return gateway === undefined ? undefined : routedProvider(spec, ways);
 	});
@@ -191,6 +194,25 @@ function overInternet(
 		? {...publicPlace(spec, ends, provider), kind: 'internet'}
 		: null;
 }
+
+/** The routers that share this gateway address. */
+const holdersOf = ({addresses = {}}: DesignSpec, gateway: string | undefined): readonly string[] =>
+	Object.values(addresses)
+		.filter(({address}) => address.split('/')[0] === gateway)
+		.flatMap(({holders}) => (Array.isArray(holders) ? holders : Object.keys(holders)));
+
+/** Returns the address of the router at a voter's own site, if its gateway address may be with another. */
+function ownRouter(spec: DesignSpec, end: End): string | undefined {
+	const {address = '', gateway} = interfaceAt(spec, end) ?? {};
+	return holdersOf(spec, gateway)
+		.filter(router => siteOf(spec, router) === siteOf(spec, end.device))
+		.flatMap(router => Object.values(entryOf(spec.servers, router).interfaces))
+		.find(port => overlaps(port.address ?? '', address))
+		?.address?.split('/')[0];
+}
+
+const hostRoute = (address: string): string =>
+	`${address.split('/')[0] ?? ''}/${address.includes('.') ? 32 : 128}`;
 
 /** One more peer of a VPN that joins the voters themselves, or the routers of their sites. */
 function inVpn(
@@ -209,10 +231,18 @@ function inVpn(
 		if (!('members' in overlay) || provider === undefined || (!isOwn && routes === null)) {
 			continue;
 		}
+		// The witness takes a voter's packets only from the router that it answers through.
+		const pinned = isOwn ? [] : ends.filter(end => ownRouter(spec, end) !== undefined);
 		const connect: WitnessPlace['connect'] = (draft, name) => {
 			const address = addresses[name] ?? nextAddress(draft, Object.values(addresses).at(-1) ?? '');
 			addPublicPort(draft, name, provider);
 			set(draft, {path: ['servers', name, 'routes'], value: routes ?? undefined});
+			pinned.forEach(end =>
+				set(draft, {
+					path: ['servers', end.device, 'routes', hostRoute(address)],
+					value: ownRouter(spec, end),
+				}),
+			);
 			Object.assign(entryOf(draft.overlays, vpn), {
 				members: [...new Set([...overlay.members, name])],
 				addresses: {...addresses, [name]: address},
@@ -222,7 +252,15 @@ function inVpn(
 			});
 			return address;
 		};
-		return {kind: 'vpn', via: [vpn], site: siteBeside(spec, ends), ends, port: vpn, connect};
+		return {
+			kind: 'vpn',
+			via: [vpn],
+			site: siteBeside(spec, ends),
+			ends,
+			port: vpn,
+			needsRoutes: pinned.length > 0,
+			connect,
+		};
 	}
 	return null;
 }
@@ -249,7 +287,7 @@ function routesTo(
 		const [, hop] = routers.find(([peer]) => siteOf(spec, peer) === siteOf(spec, end.device)) ?? [];
 		return address === undefined || gateway === undefined || hop === undefined
 			? []
-			: [[address.replace(/\/\d+$/, address.includes('.') ? '/32' : '/128'), hop] as const];
+			: [[hostRoute(address), hop] as const];
 	});
 	return routes.length === ends.length ? Object.fromEntries(routes) : null;
 }
@@ -397,8 +435,7 @@ function connectLegs(
 	for (const {device} of ends.filter(end =>
 		overlaps(interfaceAt(draft, end)?.address ?? '', other),
 	)) {
-		const target = `${address}/${address.includes('.') ? 32 : 128}`;
-		set(draft, {path: ['servers', device, 'routes', target], value: hop});
+		set(draft, {path: ['servers', device, 'routes', hostRoute(address)], value: hop});
 	}
 	return address;
 }

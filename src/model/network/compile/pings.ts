@@ -8,7 +8,7 @@ import type {Ping, PingSetAside} from '../delays/delays.types.ts';
 import {crossedBy, pathsBetween, pingedPath, serversIn} from '../delays/ping-paths.ts';
 import {makeUpOf, pingOn} from '../delays/pinged.ts';
 import type {Network, PortRef} from '../network.types.ts';
-import {portOf} from '../queries/lookup.ts';
+import {memberIds, portOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {isKnown, report, type Compilation} from './compilation.ts';
@@ -94,8 +94,12 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 		namesSites(network, entry.spec) || (!sites.includes(null) && sites[0] !== sites[1]);
 	const ends = isOfSites ? sites.filter(site => site !== null) : [own.from.id, own.to.id];
 	const makeUps = [own.there, own.back].map(path => makeUpOf(network, path));
+	// A router stands for the servers behind it, whose ports have other names and subnets.
+	const isFromRouter =
+		own.from.kind === 'server' && own.from.forwards && !memberIds(network).includes(own.from.id);
 	const isAlike = (path: Path): boolean =>
-		areOnOneNetwork(network, path.fromPort, own.there.fromPort) &&
+		(areOnOneNetwork(network, path.fromPort, own.there.fromPort) ||
+			(isFromRouter && path.devices.includes(own.from.id))) &&
 		makeUps.includes(makeUpOf(network, path));
 	const inSites = sites.map(site => serversIn(network, site));
 	const others = isOfSites ? pathsBetween(network, inSites, isAlike) : [];

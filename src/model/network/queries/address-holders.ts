@@ -1,4 +1,5 @@
 /** Which machine holds a virtual IP, and so forwards the packets of those that have it as their gateway. */
+import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {AddressHolder, FloatingAddress} from '../workload.types.ts';
@@ -18,14 +19,17 @@ export const rankedHolders = ({kind, holders}: FloatingAddress): readonly Addres
 
 export const preferredHolder: HolderOf = address => rankedHolders(address)[0];
 
+export function forwards(network: Network, id: DeviceId): boolean {
+	const device = deviceOf(network, id);
+	return device.kind === 'server' && device.forwards;
+}
+
 /** The virtual IPs whose holders all forward packets, by their addresses. */
 export const virtualGateways = onceEach(
 	(network: Network): ReadonlyMap<string, FloatingAddress> => {
-		const forwards = (holder: AddressHolder): boolean => {
-			const device = deviceOf(network, holder.device);
-			return device.kind === 'server' && device.forwards;
-		};
-		const gateways = network.workload.addresses.filter(({holders}) => holders.every(forwards));
+		const gateways = network.workload.addresses.filter(({holders}) =>
+			holders.every(({device}) => forwards(network, device)),
+		);
 		return new Map(gateways.map(gateway => [gateway.address, gateway]));
 	},
 );

@@ -20,6 +20,7 @@ import {routingStep} from './routing.ts';
 import {switchesStep} from './switches.ts';
 import {tunnelsStep} from './tunnels.ts';
 import {virtualIpsStep} from './virtual-ips.ts';
+import {witnessStep} from './witness.ts';
 
 export function stepsOf(context: ExportContext): readonly SetupStep[] {
 	const storage = storageSteps(context);
@@ -33,6 +34,7 @@ export function stepsOf(context: ExportContext): readonly SetupStep[] {
 		pathsStep(context),
 		firewallStep(context),
 		clusterStep(context),
+		witnessStep(context),
 		qdeviceStep(context),
 		corosyncSettingsStep(context),
 		migrationStep(context),

@@ -18,6 +18,7 @@ export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 	const daemons = [...devicesOf(monitors), ...devicesOf(osdHosts)];
 	const byHand = daemons.filter(device => !isProxmoxNode(network, device));
 	const hasPveceph = monitors.some(({device}) => isProxmoxNode(network, device));
+	const outside = devicesOf(monitors).filter(device => byHand.includes(device));
 	const networks = networkLines(network, ceph).map(line => `\`${line}\``);
 	const health = `\`ceph -s\` shows \`HEALTH_OK\`, ${monitors.length} monitors in quorum and ${osdHosts.reduce((sum, {osds}) => sum + osds, 0)} OSDs up.`;
 	const daemonTable = {
@@ -35,6 +36,7 @@ export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 				byHand.length > 0,
 				`Deploy Ceph on ${listed(byHand)} with its own tools, as in the step’s table, with ${networks.join(' and ')}.`,
 			),
+			...when(hasPveceph && outside.length > 0, outsideMonitorText(outside)),
 			...when(
 				!hasPveceph,
 				`Create the pools with size ${size}, min_size ${minSize} and the CRUSH rule \`${crushRule(ceph) ?? 'replicated_rule'}\`.`,
@@ -47,6 +49,13 @@ export function cephStep(ceph: Ceph, {network}: ExportContext): SetupStep {
 		check: check(health),
 	};
 }
+
+/** A quorum refuses a monitor of an older release (src/mon/Monitor.cc, handle_probe_probe). */
+const outsideMonitorText = (servers: readonly string[]): string =>
+	`The monitor on ${listed(servers)} needs the same Ceph release as the nodes (\`ceph versions\`); Debian’s own may be too old to join. ` +
+	'It also needs their `ceph.conf`, the monitors’ keyring (`ceph auth get mon.`), a clock within 50 ms of theirs (NTP), ' +
+	'and TCP 3300 and 6789 open in both directions, without NAT. ' +
+	'Follow “Adding a Monitor (Manual)” at https://docs.ceph.com/en/latest/rados/operations/add-or-rm-mons/.';
 
 function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 	const {size, minSize} = ceph;

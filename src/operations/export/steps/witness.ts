@@ -1,0 +1,29 @@
+/** What a witness needs that no command sets up. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {deviceOf} from '../../../model/network/queries/lookup.ts';
+import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
+import {listed} from '../../procedures/blocks.ts';
+import {serversOf} from '../../procedures/servers.ts';
+import type {ExportContext, SetupStep} from '../export.types.ts';
+
+export function witnessStep({network}: ExportContext): SetupStep | null {
+	const left = bondedToSites(network).map(
+		witness =>
+			`Each line of ${listed([witness])} has to drop its link when its site is lost, or the bond stays on the dead site. ` +
+			'A VPN does not do that, and a carrier’s line only with link-loss forwarding. Test it by switching off the switch at each far end.',
+	);
+	return left.length === 0 ? null : {title: 'Witness', left, commands: []};
+}
+
+/** The servers with a bond whose lines end at two other sites. */
+const bondedToSites = (network: Network): readonly string[] =>
+	serversOf(network)
+		.filter(({id, site, ports}) =>
+			ports.some(({name, over}) => {
+				const isBond = over?.kind === 'bond' && over.mode === 'active-backup';
+				const plugs = isBond ? plugsBeneath(network, {device: id, port: name}) : [];
+				const sites = plugs.flatMap(({to}) => deviceOf(network, to.device).site ?? []);
+				return new Set(sites.filter(other => other !== site)).size > 1;
+			}),
+		)
+		.map(({id}) => id);
