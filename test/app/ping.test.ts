@@ -5,11 +5,13 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {type AddedPing, addPing, type PingOptions} from '../../src/app/ping/ping.ts';
+import {check} from '../../src/app/index.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
 import {PINGS_MAX, REPLIES_FOR_P99} from '../../src/model/design/schema/pings.ts';
 import {FILE_LIMITS, PING_LINES_MAX} from '../../src/core/files/limits.ts';
 import {shippedText} from '../_support/networks.ts';
+import {siteToSite} from '../_support/site-to-site.ts';
 import {withoutAdvice} from '../_support/without-advice.ts';
 
 const DESIGN = `schemaVersion: 1
@@ -386,4 +388,25 @@ test('a ping replaces the older one of its pair and path, from either end, and n
 		DESIGN.split('\n').filter(line => !lines.includes(line)),
 		[],
 	);
+});
+
+test('a ping between two sites is used, or a note has the options that use it', t => {
+	const pinged = (address: string, options: PingOptions) => {
+		const summary = `--- ${address} ping statistics ---
+400 packets transmitted, 400 received, 0% packet loss, time 4000ms
+rtt min/avg/max/mdev = 20.0/20.5/21.0/0.2 ms`;
+		const {design, notes} = addPing(siteToSite(), summary, options);
+		return {isUsed: (check(design).result.answers.latency?.idle?.lowMs ?? 0) >= 20, notes};
+	};
+	const used = {isUsed: true, notes: []};
+	const sites = specOf(siteToSite()).sites ?? {};
+	for (const between of [Object.keys(sites), ['node1', 'node3'], ['firewall1', 'firewall2']]) {
+		t.deepEqual(pinged('10.2.0.50', {between}), used, between.join());
+	}
+	t.deepEqual(pinged('10.99.0.2', {between: ['firewall1', 'firewall2']}), used);
+	const {isUsed, notes} = pinged('10.2.0.50', {between: ['node1', 'firewall2']});
+	const [, one = '', other = '', over] =
+		/--between (\S+) (\S+) --over (\w+)/.exec(notes.join()) ?? [];
+	t.false(isUsed);
+	t.deepEqual(pinged('10.2.0.50', {between: [one, other], over}), used);
 });

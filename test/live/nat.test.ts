@@ -3,8 +3,9 @@ import test from 'ava';
 import {deviceId} from '../../src/core/ids.ts';
 import {behindNat, mesh} from '../_support/behind-nat.ts';
 import {networkOf} from '../_support/networks.ts';
+import {SHARED_GATEWAY} from '../_support/shared-gateway.ts';
 import {openLab} from './_support/lab.ts';
-import {pings} from './_support/on-device.ts';
+import {onDevice, pings} from './_support/on-device.ts';
 
 const KEPT_OPEN = `${mesh('wireguard')}, persistentKeepalive: 25s`;
 
@@ -42,3 +43,25 @@ test.serial('WireGuard without a keepalive opens only when the end behind NAT se
 	t.true(await pings(lab, 'vote', '100.64.0.1'));
 	t.true(await pings(lab, 'pve1', '100.64.0.3'));
 });
+
+test.serial(
+	'the QDevice votes through the second firewall once the first site is lost',
+	async t => {
+		await using lab = await openLab(networkOf(SHARED_GATEWAY));
+		await lab.isWhole();
+		await onDevice(
+			lab,
+			'n2',
+			'timeout',
+			'120',
+			'sh',
+			'-c',
+			'until corosync-quorumtool -s | grep -q "Total votes: *3"; do sleep 1; done',
+		);
+		await lab.engine.apply(
+			'site',
+			['fw1', 'n1'].map(name => ({kind: 'device', device: deviceId(name), action: 'kill'})),
+		);
+		t.true(await lab.isOneMembership(['n2'], true));
+	},
+);

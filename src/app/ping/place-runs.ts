@@ -11,6 +11,7 @@ import {
 	overFromOtherEnd,
 	overOf,
 	type PingPlace,
+	unavoidableOverlay,
 } from '../../operations/pings/paths.ts';
 import {targetOf, withoutCopies, withSmallestPackets} from '../../operations/pings/runs.ts';
 import {
@@ -174,8 +175,8 @@ function stated(
 		};
 	});
 	if (fitting.length > 0) return fitting;
-	if (new Set(runs.map(targetOf)).size === 1)
-		return runs.map(run => ({run, between, over: undefined}));
+	const over = unavoidableOverlay(network, between);
+	if (new Set(runs.map(targetOf)).size === 1) return runs.map(run => ({run, between, over}));
 	throw invalid(
 		'several-targets',
 		`The text has pings to ${targetsText(runs)}.`,

@@ -1,4 +1,5 @@
 /** The path of a ping, as the design's `over` names it. */
+import {pingedPath} from '../../model/network/delays/ping-paths.ts';
 import type {Network, Server} from '../../model/network/network.types.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
@@ -53,6 +54,15 @@ export function addressOfPlace(network: Network, place: PingPlace): string | und
 				pathTo(network, {from: from.id, address}) !== null &&
 				keyOf(address) === keyOfPlace(network, place),
 		);
+}
+
+/** Returns the overlay between two ends that have no path beneath it. */
+export function unavoidableOverlay(
+	network: Network,
+	between: PingPlace['between'],
+): string | undefined {
+	const path = pingedPath(network, {between});
+	return path && overlayOf(path.there);
 }
 
 /** Any server stands for its site. */

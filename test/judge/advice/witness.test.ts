@@ -1,12 +1,14 @@
 /** One witness holds every third vote, wherever the cluster is. */
 import test from 'ava';
-import {changeDesign} from '../../../src/app/design/changed-design.ts';
+import {changeDesign, proposalsFor, withProposals} from '../../../src/app/design/changed-design.ts';
 import {check, init, openDesign} from '../../../src/app/index.ts';
 import {specOf} from '../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
 import {placeWitness} from '../../../src/model/edit/witness.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 import {purchaseText} from '../../../src/report/sheet/purchase.ts';
+import {WITHOUT_WITNESS} from '../../_support/shared-gateway.ts';
+import {exported} from '../../operations/_support/runbook.ts';
 
 const CEPH = 'ceph: {monitors: [n1..3], over: eth0, osds: {n1..4: 2}}';
 const DRBD = 'drbd: {r: {nodes: [n1, n3], over: eth0}}';
@@ -246,3 +248,45 @@ for (const where of ['rooms', 'sites'] as const) {
 		});
 	}
 }
+
+test('a step offers a rented VM for one routed NIC, and says of a bond that its links have to drop', t => {
+	for (const [design, isRouted] of [
+		[WITHOUT_WITNESS, true],
+		[twoSites(''), false],
+	] as const) {
+		const {text, toBuy, network, after} = firstStep(design);
+		t.is(linesOf(network, 'arbiter').length, isRouted ? 1 : 2);
+		t.is(/VPS|VPN|rented VM/.test(text + toBuy.join()), isRouted);
+		t.is(text.includes('drop its link'), !isRouted);
+		t.is(exported(after).left.includes('drop its link'), !isRouted);
+	}
+});
+
+test('every repair names the quorum options that it deletes', t => {
+	for (const quorum of [
+		{expected_votes: 2},
+		{auto_tie_breaker: 1, auto_tie_breaker_node: 'highest'},
+		{last_man_standing: 1, last_man_standing_window: 20_000},
+	]) {
+		const design = openDesign(
+			editDesignData(twoSites(''), ({stack}) => Object.assign(stack.corosync ?? {}, {quorum})),
+		);
+		for (const proposal of proposalsFor(design.text, design.network)) {
+			const kept =
+				specOf(withProposals(design, [proposal])?.text ?? design.text).stack.corosync?.quorum ?? {};
+			for (const option of Object.keys(quorum)) {
+				t.is(
+					proposal.title.includes(`\`${option}\``),
+					!Object.hasOwn(kept, option),
+					proposal.title,
+				);
+			}
+		}
+	}
+});
+
+test('the takeover in a step fits the QDevice that an earlier step adds', t => {
+	const text = `${WITHOUT_WITNESS.replace('two-sites-ha', 'two-sites')}services: {erp: {server: n1, replication: {to: [n2]}}}`;
+	const steps = check(text).result.nextSteps.map(step => step.text);
+	t.regex(steps.join(), /QDevice.*corosync-quorumtool -v 2/);
+});

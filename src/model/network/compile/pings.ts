@@ -3,12 +3,12 @@ import type {DocumentPath} from '../../../core/places.ts';
 import {listed} from '../../../core/text.ts';
 import {addedUp} from '../delays/add-up-pings.ts';
 import {contradictionOf} from '../delays/contradiction.ts';
-import {hopsOf} from '../delays/crossings.ts';
+import {crossingsOn, hopsOf} from '../delays/crossings.ts';
 import type {Ping, PingSetAside} from '../delays/delays.types.ts';
 import {crossedBy, pathsBetween, pingedPath, serversIn} from '../delays/ping-paths.ts';
-import {makeUpOf, pingOn} from '../delays/pinged.ts';
+import {makeUpOf, peculiaritiesOf, pingOn} from '../delays/pinged.ts';
 import type {Network, PortRef} from '../network.types.ts';
-import {memberIds, portOf} from '../queries/lookup.ts';
+import {portOf} from '../queries/lookup.ts';
 import type {Path} from '../queries/path.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {isKnown, report, type Compilation} from './compilation.ts';
@@ -94,13 +94,10 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 		namesSites(network, entry.spec) || (!sites.includes(null) && sites[0] !== sites[1]);
 	const ends = isOfSites ? sites.filter(site => site !== null) : [own.from.id, own.to.id];
 	const makeUps = [own.there, own.back].map(path => makeUpOf(network, path));
-	// A router stands for the servers behind it, whose ports have other names and subnets.
-	const isFromRouter =
-		own.from.kind === 'server' && own.from.forwards && !memberIds(network).includes(own.from.id);
 	const isAlike = (path: Path): boolean =>
-		(areOnOneNetwork(network, path.fromPort, own.there.fromPort) ||
-			(isFromRouter && path.devices.includes(own.from.id))) &&
-		makeUps.includes(makeUpOf(network, path));
+		(areOnOneNetwork(network, path.fromPort, own.there.fromPort) &&
+			makeUps.includes(makeUpOf(network, path))) ||
+		extendsTunnel(network, own.there, path);
 	const inSites = sites.map(site => serversIn(network, site));
 	const others = isOfSites ? pathsBetween(network, inSites, isAlike) : [];
 	const stoodFor = [own, ...others.filter(({from, to}) => from !== own.from || to !== own.to)];
@@ -108,7 +105,17 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 		[there, back].flatMap(one => hopsOf(network, one)),
 	);
 	const cables = [...new Set(hops.map(({cable}) => cable.id))];
-	const ping: Ping = {between: namesOf(entry.spec), ends, isOfSites, makeUps, cables, ...figures};
+	const extended = others
+		.filter(({there}) => extendsTunnel(network, own.there, there))
+		.flatMap(({there, back}) => [there, back].map(path => makeUpOf(network, path)));
+	const ping: Ping = {
+		between: namesOf(entry.spec),
+		ends,
+		isOfSites,
+		makeUps: [...new Set([...makeUps, ...extended])],
+		cables,
+		...figures,
+	};
 	return {
 		ping,
 		paths: stoodFor.map(({there}) => there),
@@ -118,6 +125,25 @@ function compilePing(compilation: Compilation, network: Network, entry: Entry) {
 			moveOf(entry.spec, crossedBy(network, own)) ??
 			contradictionOf(network, own, ping.usualMs),
 	};
+}
+
+/** Whether a path is a pinged tunnel between two routers, with nothing but plain cables to the servers behind them. */
+function extendsTunnel(network: Network, pinged: Path, path: Path): boolean {
+	const tunnelsOf = ({steps}: Path): string =>
+		steps
+			.flatMap(step => (step.kind === 'tunnel' ? [step.overlay, step.from, step.to] : []))
+			.join();
+	const partsOf = (one: Path): string => {
+		const hops = hopsOf(network, one);
+		const lines = crossingsOn(network, one).flatMap(({cables}) => cables.map(({id}) => id));
+		return JSON.stringify([lines, peculiaritiesOf(network, hops)]);
+	};
+	return (
+		tunnelsOf(pinged) !== '' &&
+		path.steps.length > pinged.steps.length &&
+		tunnelsOf(path) === tunnelsOf(pinged) &&
+		partsOf(path) === partsOf(pinged)
+	);
 }
 
 function doubtOf(spec: PingSpec): Pick<PingSetAside, 'reason' | 'remedy'> | null {
