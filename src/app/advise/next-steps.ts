@@ -45,11 +45,12 @@ export function nextStepsOf(
 		({id, waitsFor}) => id !== UNTESTED && waitsFor === undefined && !covered.has(id),
 	);
 	// The commands of a takeover depend on the votes, which the other steps may change.
-	const built = plan?.whole.design.network ?? network;
+	const built =
+		plan === null
+			? {network, judgement}
+			: {network: plan.whole.design.network, judgement: plan.whole.judgement};
 	const untried = (need: Need, isWanted: (finding: Finding) => boolean) =>
-		others
-			.filter(isWanted)
-			.flatMap(finding => untriedStep({network: built, judgement}, finding, need));
+		others.filter(isWanted).flatMap(finding => untriedStep({judgement, built}, finding, need));
 	const split = pendingSplit(judgement.findings, network);
 	const isSplitStep = (finding: Finding, need: Need) =>
 		finding === split?.finding && need === split.need;
@@ -197,7 +198,7 @@ function withWorkaround(
 type Judged = {readonly network: Network; readonly judgement: Judgement};
 
 function untriedStep(
-	{network, judgement}: Judged,
+	{judgement, built}: {readonly judgement: Judgement; readonly built: Judged},
 	finding: Finding,
 	need: Need,
 ): readonly NextStep[] {
@@ -218,7 +219,13 @@ function untriedStep(
 	};
 	const advice = {...step, kind: 'advice', why: `${why} ${NOT_SIMULATED}`} as const;
 	if (needsManualStep(finding, judgement)) {
-		const {text, danger} = manualTakeover(network, rowsOf(finding, judgement));
+		const rows = rowsOf(finding, built.judgement).filter(
+			({resumesByHand}) => resumesByHand === true,
+		);
+		const {text, danger} = manualTakeover(
+			built.network,
+			rows.length > 0 ? rows : rowsOf(finding, judgement),
+		);
 		return [{...advice, text, isFree: true, drawback: danger}];
 	}
 	return unanswered === true && repair === undefined && !isUntried(remedy)

@@ -1,7 +1,7 @@
 /** Puts all third votes that are missing or badly placed on one server: one that the design has, or a small new one. */
 import {asName, joined} from '../../core/text.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
-import {devicesOf, drop, freeName, linesAt} from '../../model/edit/spec.ts';
+import {devicesOf, drop, freeName, linesAt, refuse} from '../../model/edit/spec.ts';
 import {
 	addWitness,
 	LINKS_MUST_DROP,
@@ -185,6 +185,9 @@ function onPlacedServer(
 			cables,
 		},
 		change(draft) {
+			if (isMoved && !Object.hasOwn(draft.servers, host)) {
+				refuse(`The design has no witness \`${host}\` to move.`);
+			}
 			// The guest stays, since it may do other work too.
 			drop(draft.services?.[guest?.name ?? ''], 'machine');
 			const address = addWitness(draft, host, place);

@@ -1,7 +1,7 @@
 /** The standby of a router VM serves nobody, so it needs no restart. */
 import {onceEach} from '../../core/once-each.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {rankedHolders} from '../../model/network/queries/users.ts';
+import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {isGateway} from './addresses.ts';
 import type {Loss} from './consequence.types.ts';

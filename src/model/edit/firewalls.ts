@@ -233,9 +233,11 @@ function useOtherSide(spec: DesignSpec, second: string): void {
 		return;
 	}
 	const [own, far] = endsFrom(only, second);
-	const neighbour = linesAt(spec, far)
+	const neighbours = linesAt(spec, far)
 		.map(line => endsFrom(line, far)[1])
-		.find(end => Object.hasOwn(spec.switches ?? {}, end));
+		.filter(end => Object.hasOwn(spec.switches ?? {}, end));
+	const siteOf = (name: string) => spec.switches?.[name]?.site;
+	const neighbour = neighbours.find(name => siteOf(name) !== siteOf(far)) ?? neighbours[0];
 	if (neighbour !== undefined && Object.hasOwn(spec.switches ?? {}, far)) {
 		entryOf(spec.cables, only.name).ends = [own, neighbour];
 		set(spec, {

@@ -286,7 +286,22 @@ test('every repair names the quorum options that it deletes', t => {
 });
 
 test('the takeover in a step fits the QDevice that an earlier step adds', t => {
+	const pair = twoSites('')
+		.replaceAll('n1..2', 'n1..1')
+		.replaceAll('n3..4', 'n3..3')
+		.replace('two-sites-ha', 'two-sites');
+	const {nextSteps} = check(`${pair}services: {erp: {server: n1, replication: {to: [n3]}}}`).result;
+	t.regex(
+		nextSteps.map(({text}) => text).join(),
+		/QDevice.*east.*`corosync-quorumtool -v 2` on n3/,
+	);
+});
+
+test('no step moves a witness that none has added', t => {
 	const text = `${WITHOUT_WITNESS.replace('two-sites-ha', 'two-sites')}services: {erp: {server: n1, replication: {to: [n2]}}}`;
-	const steps = check(text).result.nextSteps.map(step => step.text);
-	t.regex(steps.join(), /QDevice.*corosync-quorumtool -v 2/);
+	t.true(
+		check(text)
+			.result.nextSteps.find(({change}) => change === 'witness')
+			?.toBuy.includes('1 small server'),
+	);
 });
