@@ -1,6 +1,6 @@
 /** The runbook's takeover by hand on the real corosync and qnetd, from the loss of a site to its return. */
 import {setTimeout} from 'node:timers/promises';
-import test from 'ava';
+import test, {type ExecutionContext} from 'ava';
 import {allVotes} from '../../src/model/network/queries/votes.ts';
 import {takeoversOf} from '../../src/operations/export/takeover.ts';
 import {networkOf} from '../_support/networks.ts';
@@ -50,7 +50,7 @@ async function statusShows(lab: Lab, node: string, lines: readonly string[]): Pr
 	}
 }
 
-const takeover = test.macro(async (t, quorum: string) => {
+async function takeOver(t: ExecutionContext, quorum: string): Promise<void> {
 	const network = networkOf(designWith(quorum));
 	const votes = network.cluster === null ? 0 : allVotes(network.cluster);
 	const {steps = []} = takeoversOf(network).find(({title}) => title.includes('office')) ?? {};
@@ -85,18 +85,15 @@ const takeover = test.macro(async (t, quorum: string) => {
 	await statusShows(lab, 'pve1', asBuilt);
 	await statusShows(lab, 'pve2', asBuilt);
 	t.true(steps.at(-1)?.text.includes('Quorate: Yes'));
-});
+}
 
-test.serial('a lone node takes over, and the lost site returns', takeover, '');
+test.serial('a lone node takes over, and the lost site returns', t => takeOver(t, ''));
 
 test.serial(
 	'a lone node takes over although the QDevice is lost too, and gives its extra vote back',
-	takeover,
-	'device: {net: {host: box}}',
+	t => takeOver(t, 'device: {net: {host: box}}'),
 );
 
-test.serial(
-	'a lone node takes over in spite of wait_for_all and a lost QDevice',
-	takeover,
-	'wait_for_all: 1, device: {net: {host: box}}',
+test.serial('a lone node takes over in spite of wait_for_all and a lost QDevice', t =>
+	takeOver(t, 'wait_for_all: 1, device: {net: {host: box}}'),
 );

@@ -279,6 +279,8 @@ function machineText(
 	return `${isSeveral ? 'one' : 'a'} small server${isElsewhere ? ` at ${siteText(design, site)}` : ''}`;
 }
 
+const OWN_ROUTES = ' Give each node a route to it through its own site’s firewall.';
+
 function pathText(place: WitnessPlace, isInWritePath: boolean): string {
 	const {kind, via} = place;
 	switch (kind) {
@@ -287,7 +289,7 @@ function pathText(place: WitnessPlace, isInWritePath: boolean): string {
 		case 'internet':
 			return 'Each site reaches it over its own internet line.';
 		case 'vpn':
-			return `Make it another peer of ${named(via)}; a rented VM will do.${place.needsRoutes === true ? ' Give each node a route to it through its own site’s firewall.' : ''}`;
+			return `Make it another peer of ${named(via)}; a rented VM will do.${place.needsRoutes === true ? OWN_ROUTES : ''}`;
 		case 'provider':
 		case 'switch':
 			return `Connect it to ${named(via)}.`;

@@ -25,14 +25,7 @@ export const brokenRoutes = onceEach((network: Network): readonly PathQuestion[]
 		...ofRings,
 		...ofRouters,
 		...storageGaps(network).flatMap(({pairs}) => pairs),
-	].flatMap(([one, other]) =>
-		one && other
-			? [
-					{from: one.device, address: other.address},
-					{from: other.device, address: one.address},
-				]
-			: [],
-	);
+	].flatMap(ends => ends.flatMap(({device}) => ends.map(({address}) => ({from: device, address}))));
 	const {serverPorts} = lookupOf(network);
 	return [...between, ...ofQdevice(network), ...ofStandbys(network)].filter(
 		question =>

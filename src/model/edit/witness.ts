@@ -199,7 +199,7 @@ function overInternet(
 const holdersOf = ({addresses = {}}: DesignSpec, gateway: string | undefined): readonly string[] =>
 	Object.values(addresses)
 		.filter(({address}) => address.split('/')[0] === gateway)
-		.flatMap(({holders}) => (Array.isArray(holders) ? holders : Object.keys(holders)));
+		.flatMap(({holders}) => Object.keys(holders));
 
 /** Returns the address of the router at a voter's own site, if its gateway address may be with another. */
 function ownRouter(spec: DesignSpec, end: End): string | undefined {
@@ -232,7 +232,7 @@ function inVpn(
 			continue;
 		}
 		// The witness takes a voter's packets only from the router that it answers through.
-		const pinned = isOwn ? [] : ends.filter(end => ownRouter(spec, end) !== undefined);
+		const pinned = ends.filter(end => ownRouter(spec, end) !== undefined);
 		const connect: WitnessPlace['connect'] = (draft, name) => {
 			const address = addresses[name] ?? nextAddress(draft, Object.values(addresses).at(-1) ?? '');
 			addPublicPort(draft, name, provider);

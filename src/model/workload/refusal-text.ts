@@ -34,10 +34,9 @@ export function refusalWords(network: Network, guest: Guest, {refusal, isManual}
 				'nobody can confirm the fence',
 			);
 		case 'group-lost':
-			return stayDown(
-				`no other node ${replication === null ? 'of its group' : 'with a replica'} is left`,
-				`no other node ${replication === null ? 'of their group' : 'with a replica'} is left`,
-			);
+			return replication === null
+				? stayDown('no other node of its group is left', 'no other node of their group is left')
+				: stayDown('no other node with a replica is left');
 		case 'kept-apart':
 			return {text: stayDown(apartText(refusal)).text};
 		case 'no-disk':

@@ -122,14 +122,14 @@ export function whyStuck(network: Network, {guest, refusal}: Evacuation['stuck']
 		case 'no-memory':
 		case 'too-large':
 		case 'too-wide':
+		case 'outdated':
 			return refusalWords(network, guest, {refusal, isManual: !guest.highlyAvailable}).text;
 		case 'kept-apart':
 			return `${cannot}, as it is kept apart from ${joined(refusal.others)}`;
-		case 'outdated':
 		case 'no-disk':
 			return refusal.node === null
 				? `${cannot}, as no other node reaches its disk`
-				: `the HA manager can pick ${refusal.node} for ${guest.name}, which ${guest.storage === 'local' ? 'has no replica' : 'does not reach its disk'} there`;
+				: pickedWithoutDisk(guest, refusal.node);
 		case 'group-lost':
 		case 'no-quorum':
 		case 'pinned':
@@ -143,3 +143,6 @@ const whyNoNode = ({name, server, replication}: Guest): string =>
 	replication === null
 		? `${name} cannot leave ${server}, as no other node that may run it is in service`
 		: `no other node that has a replica of ${name} and may run it is in service`;
+
+const pickedWithoutDisk = ({name, storage}: Guest, node: DeviceId): string =>
+	`the HA manager can pick ${node} for ${name}, which ${storage === 'local' ? 'has no replica' : 'does not reach its disk'} there`;

@@ -218,13 +218,7 @@ function natAbove(
 	const routers: NatRouter[] = [];
 	let exit = defaultPortOf(network, from, address);
 	while (exit !== null && !isOnPublicNetwork(network, exit)) {
-		const port = portOf(network, exit);
-		const gateway = nextHop(
-			network,
-			{from: exit.device, route: {port, gateway: port.gateway}},
-			holderOf,
-		);
-		const device = lookupOf(network).serverPorts.get(gateway ?? '')?.device;
+		const device = gatewayOf(network, exit, holderOf);
 		if (device === undefined || routers.some(router => router.device === device)) {
 			return [];
 		}
@@ -233,6 +227,16 @@ function natAbove(
 		routers.unshift({device, outerPort: exit?.port ?? '', outerAddress: outerAddress ?? ''});
 	}
 	return exit === null ? [] : routers;
+}
+
+function gatewayOf(network: Network, exit: PortRef, holderOf: HolderOf): DeviceId | undefined {
+	const port = portOf(network, exit);
+	const address = nextHop(
+		network,
+		{from: exit.device, route: {port, gateway: port.gateway}},
+		holderOf,
+	);
+	return lookupOf(network).serverPorts.get(address ?? '')?.device;
 }
 
 function defaultPortOf(network: Network, device: DeviceId, address: string): PortRef | null {
