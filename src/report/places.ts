@@ -1,4 +1,5 @@
 /** The lines of the design that a finding is about. Read from the design as it was saved, so that they are those of the run. */
+import type {CheckId} from '../judge/checks/_check-ids.ts';
 import type {Category} from '../judge/checks/check.types.ts';
 import type {Place} from '../core/errors.ts';
 import type {DocumentPath} from '../core/places.ts';
@@ -95,7 +96,7 @@ function thingsIn(
 }
 
 /** The metric that each check compares with a limit. */
-const METRICS_OF: Readonly<Record<string, Requirement['metric']>> = {
+const METRICS_OF: Readonly<Partial<Record<CheckId, Requirement['metric']>>> = {
 	'ring-latency': 'rtt',
 	'ring-under-load': 'rtt',
 	'figures-after-failure': 'rtt',

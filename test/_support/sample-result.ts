@@ -5,8 +5,9 @@ import {upToDate} from '../../src/judge/scoring/older/up-to-date.ts';
 
 const LOST = 'Quorum is lost when serveur2 is down: 1 of 2 votes is left and 2 are needed.';
 
+/** The ids are made up, as those of another release may be. */
 function check(
-	own: Partial<CheckResult> & Pick<CheckResult, 'id' | 'title' | 'category'>,
+	own: Partial<Omit<CheckResult, 'id'>> & Pick<CheckResult, 'title' | 'category'> & {id: string},
 ): CheckResult {
 	return {
 		gate: false,
@@ -17,6 +18,7 @@ function check(
 		remedy: null,
 		values: {},
 		...own,
+		id: own.id as CheckResult['id'],
 	};
 }
 

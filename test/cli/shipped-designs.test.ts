@@ -79,7 +79,10 @@ for (const [name, [expectedVerdict, expectedFailure, mended]] of Object.entries(
 			const {verdict, checks} = await shippedProof(t, `${FOLDER}/${name}.yaml`);
 			const failing = checks.filter(({status}) => status === 'fail').map(({id}) => id);
 			t.is(verdict, expectedVerdict, failing.join(', '));
-			t.true(expectedFailure === null || failing.includes(expectedFailure), failing.join(', '));
+			t.true(
+				expectedFailure === null || failing.some(id => id === expectedFailure),
+				failing.join(', '),
+			);
 			t.true(
 				mended === undefined || checks.some(({id, status}) => id === mended && status === 'pass'),
 			);

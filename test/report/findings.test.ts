@@ -83,12 +83,12 @@ test('sarif: without a named thing it stands at the nearest part that is written
 test('sarif: the design’s own limit for a check is pointed at', async t => {
 	const input = sampleInput();
 	const checks = input.result.checks.map(check =>
-		check.id === 'rtt-limit'
+		(check.id as string) === 'rtt-limit'
 			? {
 					...check,
 					status: 'fail' as const,
 					values: {},
-					id: 'ring-latency',
+					id: 'ring-latency' as const,
 				}
 			: check,
 	);

@@ -67,7 +67,7 @@ test('a risk that a step removes on the way is told beneath that step', t => {
 	if (!t.truthy(step) || !t.truthy(model)) return;
 	const risk = {
 		...model,
-		id: 'aside',
+		id: 'risk:aside',
 		state: 'to-decide',
 		text: 'Fans hum.',
 		checks: [],

@@ -50,7 +50,7 @@ test('every finding that blocks is shown, and a long screen repeats the verdict'
 test('no risk is left out, however many there are', t => {
 	const findings = Array.from({length: 30}, (_, index) => ({
 		...PLAIN,
-		id: `risk-${index}`,
+		id: `risk:${index}` as const,
 		state: 'to-decide' as const,
 		title: 'A risk',
 		text: `Risk ${index}.`,

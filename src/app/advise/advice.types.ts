@@ -1,4 +1,5 @@
 /** The document that `advise` ends with. */
+import type {CheckId} from '../../judge/checks/_check-ids.ts';
 import type {TradeOff} from '../../report/summary/trade-off.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
@@ -42,7 +43,7 @@ export type TriedSet = {
 
 /** A gate that no set of changes makes pass. */
 export type Unrepaired = {
-	readonly check: string;
+	readonly check: CheckId;
 	readonly reason: string;
 	/** Why there is no repair. */
 	readonly why: string;

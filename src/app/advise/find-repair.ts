@@ -3,12 +3,13 @@ import {RUNGS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import type {FindingId} from '../../judge/scoring/findings/schema.ts';
 import {cheaperSetFirst, isFree} from './effort.ts';
 import {isGoodEnough, isRepaired, makesSmaller} from './repair-outcome.ts';
 import {addedTo, FORECASTS_PER_FINDING, type Search, tryRepairs, type Variant} from './search.ts';
 
 /** The checks whose finding another repair can only hide: a second link beside a dead one or a slow bond, or storage of another kind. */
-const HIDDEN_BY_OTHERS: ReadonlySet<string> = new Set([
+const HIDDEN_BY_OTHERS: ReadonlySet<string> = new Set<FindingId>([
 	'cluster-forms',
 	'corosync-lacp-rate',
 	'storage-reachable',

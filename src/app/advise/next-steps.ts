@@ -4,6 +4,7 @@ import {manualTakeover} from '../../judge/advice/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
 import {correctSlip} from '../../judge/advice/correct-slip.ts';
+import {hasCheck} from '../../judge/checks/_check-ids.ts';
 import {
 	type Finding,
 	gistOf,
@@ -247,7 +248,7 @@ function whyOf(finding: Finding, judgement: Judgement): string {
 	) {
 		return gistOf(finding, judgement);
 	}
-	const sender = checks.includes('ring-and-storage') ? 'Storage' : 'Bulk traffic';
+	const sender = hasCheck(checks, 'ring-and-storage') ? 'Storage' : 'Bulk traffic';
 	return `${sender} can fill corosync’s link, and nodes that lose quorum are reset.`;
 }
 

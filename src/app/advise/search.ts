@@ -9,6 +9,7 @@ import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {checkItem, type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
+import {failureKind, isOfKind} from '../../judge/impact/catalogue/ids.ts';
 import {outcomeOf} from '../../judge/scoring/ask.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
@@ -206,9 +207,9 @@ function firstLook(
 		return isRequired && !(outcome.gate ?? check.gate) ? 'solved' : 'partial';
 	}
 	const ids = problem.hits.flatMap(({id, after}) =>
-		after === null || id.startsWith('together:') ? [] : id,
+		after === null || isOfKind(id, 'together') ? [] : id,
 	);
-	const sample = [...groupBy([...new Set(ids)], id => id.split(':')[0]).values()].flatMap(alike =>
+	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(alike =>
 		alike.slice(0, FAILURES_OF_A_KIND_MAX),
 	);
 	const causes = sample.length === 0 ? [] : causesByFailure(network, sample, isRequired).values();

@@ -1,5 +1,6 @@
 /** What a recommended step may buy against a risk. */
 import {RUNGS} from '../../judge/advice/_purchase.ts';
+import {hasCheck} from '../../judge/checks/_check-ids.ts';
 import {loadMatters, resetsNodes} from '../../judge/checks/latency/_loaded.ts';
 import {type Finding, isOfCheck, rowsOf} from '../../judge/scoring/findings/read.ts';
 import type {Variant} from './search.ts';
@@ -39,7 +40,7 @@ export function smallRungFor(finding: Finding, {design: {network}}: Variant): nu
 		state === 'to-decide' &&
 		(failures.length === 0 || isGrave(finding) || finding.cause === 'votes');
 	const isWorthParts =
-		(checks.includes('redundant-ring-links') && isLinkWanted) ||
+		(hasCheck(checks, 'redundant-ring-links') && isLinkWanted) ||
 		(isWide && id !== 'redundant-ring-links');
 	return isWorthParts ? RUNGS.smallParts : RUNGS.free;
 }

@@ -1,5 +1,6 @@
 /** The verdict with which an import ends: the forecast's, or the simulator's once every question is answered. */
 import {joined} from '../../core/text.ts';
+import type {CheckId} from '../../judge/checks/_check-ids.ts';
 import {CONFIRM} from '../../judge/checks/_words.ts';
 import {scoreWords} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -48,7 +49,7 @@ function guessedPurpose({requirements, readyFor}: Result): Pick<Verdicts, 'guess
 
 /** Why the verdict is inconclusive: open questions, or only that nothing has been simulated yet. */
 function nextStepOf({checks}: Result): string | null {
-	const statusOf = (id: string) => checks.find(one => one.id === id)?.status;
+	const statusOf = (id: CheckId) => checks.find(one => one.id === id)?.status;
 	if (statusOf('import-confirmed') === 'unknown')
 		return 'The verdict waits for the open questions. Add the files that they name, or answer them: at a terminal, import asks when `--purpose` is left out.';
 	return statusOf('required-failures-survived') === 'pass'

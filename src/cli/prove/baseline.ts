@@ -97,7 +97,9 @@ export function tellRegressions(
 	terminal: Pick<Terminal, 'err'>,
 ): void {
 	const {blockers} = pipelineOf(result);
-	const before = new Map(baseline.checks.map(({id, status}) => [id, STATUS_WORDS[status]]));
+	const before = new Map<string, string>(
+		baseline.checks.map(({id, status}) => [id, STATUS_WORDS[status]]),
+	);
 	for (const {id, status, reason} of regressionsOf(result, blockers)) {
 		const was = before.get(id) ?? STATUS_WORDS[status];
 		const change = was === STATUS_WORDS[status] ? '' : ` was ${was}, is ${STATUS_WORDS[status]}`;

@@ -1,6 +1,7 @@
 /** What a person can break while watching: every failure domain of the design, as effects on the running lab. */
 import {usage} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
+import {nameInId} from '../../judge/impact/catalogue/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PlannedFault} from '../../engines/scenario/plan.types.ts';
 import {stepsOfDomain} from '../../judge/impact/catalogue/steps.ts';
@@ -19,7 +20,7 @@ export function thingsOf(network: Network): readonly BreakablePart[] {
 			fault: 'by-hand',
 			title: domain.title,
 			effects: effectsOfSteps(network, stepsOfDomain(network, domain)),
-			name: domain.id.slice(domain.id.indexOf(':') + 1),
+			name: nameInId(domain),
 		}))
 		.filter(({effects}) => effects.length > 0);
 }

@@ -1,6 +1,7 @@
 /** The losses of the impact table, sorted by their causes, with what a repair has to know of each. */
 import {groupBy} from '../../core/group-by.ts';
 import {tableFailuresOf} from '../impact/catalogue/failures.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import {violatingPairs} from '../impact/combinations.ts';
 import {type Cause, type Loss, type Row, stopsMoreThanGuests} from '../impact/consequence.types.ts';
 import {type Forecast, forecastLosses, forecastOf} from '../impact/cost.ts';
@@ -51,7 +52,7 @@ export function causedLossesOf(
 			causesOfFailure(network, forecast, harmfulOf(network, forecast, isRequired)),
 		);
 	// The vote that lets the cluster survive the loss of a server also lets it start without one.
-	const lacksVotes = found.some(({cause, id}) => cause === 'votes' && id.startsWith('server:'));
+	const lacksVotes = found.some(({cause, id}) => cause === 'votes' && isOfKind(id, 'server'));
 	const coldStarts = rows
 		.filter(row => row.class === 'cold-start' && !lacksVotes)
 		.map(({id, cause = 'votes'}) => ({...NOTHING_KNOWN, id, cause}));

@@ -13,6 +13,7 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import type {Cause, Row} from '../impact/consequence.types.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
 import {type Harm, harmOf} from './_harm.ts';
@@ -103,7 +104,7 @@ function votesAdvice({network: {cluster}, rows, part, isLost}: Harm): string {
 		return `Give ${named(weighted)} one vote${needsQdevice ? ', and break ties with a QDevice' : ', like every other node'}.`;
 	}
 	if (2 * lost.length > members.length) {
-		return rows[0]?.id.startsWith('site:') === true
+		return rows[0] && isOfKind(rows[0].id, 'site')
 			? 'Put equally many nodes at both sites and a QDevice at a third, or one node at each of three sites. ' +
 					`Now ${part} has ${lost.length} of the ${members.length} nodes.`
 			: `Move or add nodes, so that the loss of ${part} leaves a majority. It now takes ${named(lost)}.`;
@@ -163,7 +164,7 @@ const hasPublicSubnets = ({devices}: Network): boolean =>
 	devices.some(device => device.kind === 'switch' && device.carriesPublicSubnets === true);
 
 function usersAdvice({network, rows, isLost}: Harm): string | null {
-	const isProvider = rows.some(({id}) => id.startsWith('provider:'));
+	const isProvider = rows.some(({id}) => isOfKind(id, 'provider'));
 	if (strandedGuests(network).some(({server}) => isLost(server))) {
 		return hasPublicSubnets(network)
 			? `${PUBLIC_SUBNET}, so that the guests’ addresses work on every node.`
@@ -193,7 +194,7 @@ function usersAdvice({network, rows, isLost}: Harm): string | null {
 	if (isRented(network)) {
 		return null;
 	}
-	const providers = network.failureDomains.filter(({id}) => id.startsWith('provider:'));
+	const providers = network.failureDomains.filter(({id}) => isOfKind(id, 'provider'));
 	if (isProvider && providers.length === 1) {
 		return 'Order a line from a second provider, and let the firewall fail over to it.';
 	}

@@ -3,6 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {oneOrMany} from '../../core/text.ts';
 import {PER_SITE} from '../checks/storage/stretch-sites-redundant.ts';
 import {tableFailuresOf} from '../impact/catalogue/failures.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import {demandOn} from '../impact/demands.ts';
 import {removalBy} from '../impact/forecast/damage.ts';
 import {siteOf, switchesBeneath} from './_cabling.ts';
@@ -21,7 +22,7 @@ export function stretchMonitors(
 	const sites = [...groupBy(hosts, host => siteOf(spec, host)).values()];
 	const isWanted =
 		network.requirements.survival.survive.site !== 'accept' ||
-		hits.some(({id}) => id.startsWith('site:'));
+		hits.some(({id}) => isOfKind(id, 'site'));
 	return isWanted && sites.length === 2 && sites.every(({length}) => length >= PER_SITE)
 		? sites.flatMap(own => own.slice(0, PER_SITE))
 		: null;

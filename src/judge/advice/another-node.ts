@@ -5,6 +5,7 @@ import {addServer} from '../../model/edit/servers.ts';
 import {devicesOf, entryOf, nextName, nodesOf} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {togetherSets} from '../../model/workload/ha-rules.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import {type CausedLoss, isDead} from './_caused-losses.ts';
 import type {Change} from './_change.ts';
 import {templateAmong} from './_new-node.ts';
@@ -48,7 +49,7 @@ export const anotherNode: Change = {
 
 function templatesFor(spec: DesignSpec, hits: readonly CausedLoss[]): readonly string[] {
 	const nodes = nodesOf(spec);
-	const lostSites = hits.filter(({id}) => id.startsWith('site:'));
+	const lostSites = hits.filter(({id}) => isOfKind(id, 'site'));
 	if (lostSites.length > 0) {
 		const survivors = lostSites.map(hit => nodes.filter(node => !isDead(hit, node)));
 		const templates = survivors.map(some => templateAmong(spec, some));

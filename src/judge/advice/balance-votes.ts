@@ -5,7 +5,7 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import {addServer} from '../../model/edit/servers.ts';
 import {copyOf, nodesOf} from '../../model/edit/spec.ts';
 import {compileDraft} from '../../model/network/compile.ts';
-import {nameInId} from '../impact/catalogue/ids.ts';
+import {isOfKind, nameInId} from '../impact/catalogue/ids.ts';
 import {sum} from '../../core/lists.ts';
 import {siteOf} from './_cabling.ts';
 import {type CausedLoss, isDead} from './_caused-losses.ts';
@@ -23,7 +23,7 @@ export const balanceVotes: Change = {
 		problem.cause === 'even-votes'
 			? evenOutSites(design)
 			: problem.hits
-					.filter(hit => votesAhead(design, hit) > 0 && !/^(server|daemon):/.test(hit.id))
+					.filter(hit => votesAhead(design, hit) > 0 && !isOfKind(hit.id, 'server', 'daemon'))
 					.slice(0, 1)
 					.flatMap(hit => outweigh(design, problem, hit)),
 };
@@ -59,7 +59,7 @@ function evenOutSites({spec, network}: DesignAsWritten): readonly Proposal[] {
 }
 
 const placeText = (hit: CausedLoss, site: string | undefined): string =>
-	site !== undefined && hit.id.startsWith('site:')
+	site !== undefined && isOfKind(hit.id, 'site')
 		? `at ${asName(site)}`
 		: `outside ${nameInId(hit)}`;
 

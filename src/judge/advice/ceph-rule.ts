@@ -1,6 +1,7 @@
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {addServer} from '../../model/edit/servers.ts';
 import type {Ceph} from '../../model/network/workload.types.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {templateAmong} from './_new-node.ts';
@@ -18,7 +19,7 @@ export const cephRule: Change = {
 			return [];
 		}
 		const sites = unique(ceph.osdHosts.map(({device}) => siteOf(design.spec, device)));
-		const losesSite = hits.some(({id}) => id.startsWith('site:'));
+		const losesSite = hits.some(({id}) => isOfKind(id, 'site'));
 		if (losesSite && sites.length === 2) {
 			return [];
 		}

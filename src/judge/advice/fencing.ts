@@ -93,7 +93,7 @@ function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): read
 		...(now.withoutQuorum === 'ignore' && !quorum.twoNode
 			? [setting('no-quorum-policy', 'Set `no-quorum-policy: stop`.', {'no-quorum-policy': 'stop'})]
 			: []),
-		...(isRace && ['split-brain', 'fencing-race'].includes(cause)
+		...(isRace && (cause === 'split-brain' || cause === 'fencing-race')
 			? [
 					setting(
 						'delay',

@@ -11,6 +11,7 @@ import {
 import {oneOrMany} from '../../core/text.ts';
 import {sum} from '../../core/lists.ts';
 import type {Change} from './_change.ts';
+import type {Flaw} from './_problems.ts';
 import {named, repair} from './_repair.ts';
 
 const GIB = 2 ** 30;
@@ -62,7 +63,7 @@ type Need = {readonly servers: readonly DeviceId[]; readonly sizeGiB: number};
 const roundedUp = (bytes: number): number =>
 	Math.ceil(bytes / FILL_RATIO / GIB / STEP_GIB) * STEP_GIB;
 
-const NEEDS: Readonly<Record<string, typeof forCeph>> = {
+const NEEDS: Readonly<Partial<Record<Flaw['cause'], typeof forCeph>>> = {
 	'disks-fit': forWholeDisks,
 	'stretch-sites-equal': forEqualSites,
 };

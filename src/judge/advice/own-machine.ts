@@ -16,7 +16,9 @@ export const ownMachine: Change = {
 			.filter(({machine}) => !witnesses.includes(machine) || !isOnlyWitness(design, machine))
 			.filter(
 				({server}) =>
-					['circular', 'cold-start-order'].includes(cause) || hits.some(hit => isDead(hit, server)),
+					cause === 'circular' ||
+					cause === 'cold-start-order' ||
+					hits.some(hit => isDead(hit, server)),
 			);
 		const names = guests.map(({name}) => name);
 		return names.length === 0

@@ -3,6 +3,7 @@ import type {PortRef} from '../../model/network/network.types.ts';
 import {portOf} from '../../model/network/queries/lookup.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {storeText} from '../../model/workload/store-text.ts';
+import {isOfKind, isOfStack} from '../impact/catalogue/ids.ts';
 import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {multipathDisks} from './_disk-paths.ts';
@@ -17,7 +18,7 @@ export const ownSwitch: Change = {
 	id: 'own-switch',
 	propose: (design, {hits}) =>
 		hits
-			.filter(({id, store}) => /^(switch:|shared-risk:stack-)/.test(id) && store !== 'ceph')
+			.filter(({id, store}) => (isOfKind(id, 'switch') || isOfStack(id)) && store !== 'ceph')
 			.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
 			.slice(0, 1)
 			.flatMap(hit => moveOnePath(design, hit)),

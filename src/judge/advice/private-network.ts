@@ -7,6 +7,7 @@ import {memberIds} from '../../model/network/queries/lookup.ts';
 import {isRented, rentsFurtherNics} from '../../model/network/queries/rented.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import {isProxmox} from '../checks/_breach.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {hasKnet, speakKnet} from './_knet.ts';
@@ -70,7 +71,7 @@ function canRentPrivateNetwork(design: DesignAsWritten, servers: readonly string
 const isWantedByCorosync = ({cause, hits}: Flaw, hasPrivate: boolean): boolean =>
 	cause !== 'storage-rate' &&
 	cause !== 'ring-on-public-network' &&
-	(!hasPrivate || hits.some(({id}) => id.startsWith('provider:')));
+	(!hasPrivate || hits.some(({id}) => isOfKind(id, 'provider')));
 
 function forStorage(
 	{spec, network}: DesignAsWritten,

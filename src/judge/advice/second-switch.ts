@@ -15,6 +15,7 @@ import {joinSwitches} from '../../model/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../../model/network/queries/disk-paths.ts';
 import {entriesOf} from '../../model/network/queries/entry-switches.ts';
 import {portKey} from '../../model/network/queries/lookup.ts';
+import {isOfKind, isOfStack} from '../impact/catalogue/ids.ts';
 import {addLegs, bondOf, type SecondLeg} from './_bond.ts';
 import {
 	nicsBeneath,
@@ -67,7 +68,7 @@ function planOf(
 	const isOfSwitch = (hit: CausedLoss): number =>
 		Number(deadOf(hit).some(id => isSwitch(spec, id)));
 	// A stack has its second switch already.
-	const single = hits.filter(({id}) => !id.startsWith('shared-risk:stack-'));
+	const single = hits.filter(({id}) => !isOfStack(id));
 	for (const hit of single.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
 		addHit(design, plan, hit);
 	}
@@ -185,7 +186,7 @@ function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
 	// A core switch, or the one with the only uplink, may have no server on it that the failure cuts off.
 	const isCore = (name: string): boolean =>
 		trunksAt(spec, name).length + uplinksAt(spec, name).length > 0;
-	if (hit.id.startsWith('switch:') && hit.cutPorts.length > 0) {
+	if (isOfKind(hit.id, 'switch') && hit.cutPorts.length > 0) {
 		deadOf(hit)
 			.filter(isCore)
 			.forEach(name => partnerOf(spec, plan, {name, hit}));
@@ -247,7 +248,7 @@ function partnerOf(
 	}
 	const partner = found ?? newTwin(spec, plan, name);
 	plan.partners.set(name, partner);
-	if (hit.id.startsWith('site:')) {
+	if (isOfKind(hit.id, 'site')) {
 		plan.lost.add(name);
 	}
 	return partner;

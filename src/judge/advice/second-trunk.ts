@@ -3,6 +3,7 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import {addCableLike, freeLag} from '../../model/edit/cables.ts';
 import {copyOf, freeName, lineNames} from '../../model/edit/spec.ts';
 import {joinSwitches} from '../../model/edit/switches.ts';
+import {isOfKind, nameInId} from '../impact/catalogue/ids.ts';
 import {
 	enableSpanningTree,
 	isSwitch,
@@ -46,7 +47,7 @@ export const secondTrunk: Change = {
 			];
 		};
 		const purchase = partsAdded(spec, change);
-		const route = hits.some(({id}) => id.startsWith('shared-risk:'))
+		const route = hits.some(({id}) => isOfKind(id, 'shared-risk'))
 			? 'outside the shared risk'
 			: 'on a route of its own';
 		const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, own]) =>
@@ -93,8 +94,8 @@ function doubleCables(draft: DesignSpec, hit: CausedLoss): readonly Added[] {
 }
 
 function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly Added[] {
-	const name = id.replace(/^uplink:/, '');
-	const uplink = draft.uplinks?.[name];
+	const name = nameInId({id});
+	const uplink = isOfKind(id, 'uplink') ? draft.uplinks?.[name] : undefined;
 	if (uplink === undefined || !isSwitch(draft, uplink.from)) {
 		return [];
 	}
@@ -114,7 +115,7 @@ function bypass(draft: DesignSpec, {id, after}: CausedLoss): readonly Added[] {
 	const edges = [...dead].flatMap(name => trunksAt(draft, name)).filter(({far}) => !dead.has(far));
 	const sites = new Set(edges.map(({far}) => siteOf(draft, far)));
 	const isSpine = (name: string): boolean =>
-		sites.size < 2 || (!id.startsWith('site:') && sites.has(siteOf(draft, name)));
+		sites.size < 2 || (!isOfKind(id, 'site') && sites.has(siteOf(draft, name)));
 	if ([...dead].filter(name => isSwitch(draft, name)).every(isSpine)) {
 		return [];
 	}

@@ -2,6 +2,7 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import {cutOffVoters} from '../impact/cut-off-voters.ts';
 import {type Lead, leadsBeneath, switchIslands} from './_cabling.ts';
 import type {CausedLoss} from './_caused-losses.ts';
@@ -13,7 +14,7 @@ import {named, repair} from './_repair.ts';
 export const spreadVoters: Change = {
 	id: 'spread-voters',
 	propose: (design, {hits}) =>
-		hits.flatMap(hit => (hit.id.startsWith('switch:') ? spread(design, hit) : [])).slice(0, 1),
+		hits.flatMap(hit => (isOfKind(hit.id, 'switch') ? spread(design, hit) : [])).slice(0, 1),
 };
 
 type Voter = PortRef & {readonly leads: readonly Lead[]};

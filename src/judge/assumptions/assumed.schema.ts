@@ -1,4 +1,5 @@
 import * as z from 'zod';
+import {checkIdSchema} from '../checks/_check-ids.ts';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 
 export const assumedSchema = z
@@ -14,7 +15,7 @@ export const assumedSchema = z
 				.optional(),
 			matters: z
 				.object({
-					check: z.string().describe('The check whose answer changes.'),
+					check: checkIdSchema.describe('The check whose answer changes.'),
 					changesAt: z.number().describe('In the unit of the assumption.'),
 					isDemanded: z
 						.boolean()

@@ -149,7 +149,7 @@ function searched(
 	return {
 		limit,
 		queues: worst?.queues ?? [],
-		tipping: {check: 'ring-under-load', changesAt, isDemanded: isRttGate(limit)},
+		tipping: {check: 'ring-under-load', changesAt, isDemanded: isRttGate(limit)} as const,
 	};
 }
 

@@ -1,3 +1,5 @@
+import * as z from 'zod';
+
 /** The ids of all checks in alphabetical order, so that the compiler refuses a reference to one that does not exist. */
 export const CHECK_IDS = [
 	'address-held-once',
@@ -95,3 +97,9 @@ export const CHECK_IDS = [
 export type CheckId = (typeof CHECK_IDS)[number];
 
 export const isCheckId = (id: string): id is CheckId => CHECK_IDS.some(known => known === id);
+
+/** A check's id in a stored result. It is read as any text, because another release may have other checks. */
+export const checkIdSchema = z.string() as z.ZodType as z.ZodType<CheckId>;
+
+/** Whether a list of ids, such as a finding's `checks`, has this check. */
+export const hasCheck = (ids: readonly string[], id: CheckId): boolean => ids.includes(id);

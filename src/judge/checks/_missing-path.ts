@@ -4,6 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {portKey} from '../../model/network/queries/lookup.ts';
 import {isNic} from '../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
+import type {Cause} from '../impact/consequence.types.ts';
 import type {CheckId} from './_check-ids.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
 import {missingPaths} from './_needed-paths.ts';
@@ -26,7 +27,7 @@ const CONSEQUENCES: Readonly<Partial<Record<PathUse, string>>> = {
 };
 
 /** The missing paths that a check reports. Those that guests need come first. */
-export const missingPathsOf = (network: Network, check: string): readonly MissingPath[] =>
+export const missingPathsOf = (network: Network, check: Cause | CheckId): readonly MissingPath[] =>
 	REPORTED_BY.filter(([, id]) => id === check)
 		.flatMap(([use]) => missingPaths(network, use))
 		.toSorted((a, b) => Number(isNeeded(b)) - Number(isNeeded(a)));

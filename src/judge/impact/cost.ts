@@ -1,5 +1,6 @@
 /** What each single failure will cost, from the design alone. */
 import type {DeviceId} from '../../core/ids.ts';
+import {isOfStack} from './catalogue/ids.ts';
 import {removalBy} from './forecast/damage.ts';
 import {type SurvivingState, type SurvivingStates, standings} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -151,11 +152,7 @@ function lossesAfter(
 /** Weighs a guest's loss by the part that failed. */
 function asBlamed(network: Network, failure: Failure, loss: Loss): Loss {
 	// A stack fails as a whole when it restarts, and then comes back. Unless the design names its users, their wait is only a risk.
-	if (
-		failure.id.startsWith('shared-risk:stack-') &&
-		loss.aspect === 'users' &&
-		loss.forecastOnly === true
-	) {
+	if (isOfStack(failure.id) && loss.aspect === 'users' && loss.forecastOnly === true) {
 		return {...loss, excuse: 'never-promised', assumed: true};
 	}
 	return loss.excuse === 'manual-start' && isSharedPart(network, failure, loss.subject)

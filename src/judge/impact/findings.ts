@@ -4,7 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {type Cause, type Row, severityOf, stopsMoreThanGuests} from './consequence.types.ts';
 import {failuresText, inSentence, partName, withoutEchoingDaemons} from './failure-names.ts';
-import {wholeOf, failureKind} from './catalogue/ids.ts';
+import {failureKind, partInId, wholeOf} from './catalogue/ids.ts';
 
 export type RowFinding = {
 	readonly cause: Cause;
@@ -64,7 +64,7 @@ const isPair = (row: Row): boolean => failureKind(row) === 'together';
 
 /** Returns a key for the failures that one phrase can name: parts of one kind, or daemons of one program. */
 const familyOf = (row: Row): string =>
-	failureKind(row) === 'daemon' ? row.id.replace(/:[^/]+/, '') : partName(row);
+	failureKind(row) === 'daemon' ? `daemon/${partInId(row).detail ?? ''}` : partName(row);
 
 function alsoText(
 	[first, ...others]: RowFinding['rows'],

@@ -7,7 +7,7 @@ import type {Network, SurvivalDemands} from '../../model/network/network.types.t
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {losesQuorum, type Loss, type Row, stopsMoreThanGuests} from './consequence.types.ts';
 import {findFailure} from './catalogue/failures.ts';
-import {wholeOf} from './catalogue/ids.ts';
+import {isOfKind, wholeOf} from './catalogue/ids.ts';
 import {leftToPeople} from './demands.ts';
 import {isLenientHome} from './home.ts';
 
@@ -99,7 +99,7 @@ export function isOnlySite({cluster, devices}: Network, {id, status}: Row): bool
 	const siteOf = (name: string) => devices.find(device => device.id === name)?.site;
 	return (
 		status === 'accepted' &&
-		id.startsWith('site:') &&
+		isOfKind(id, 'site') &&
 		cluster?.members.every(({device}) => id === `site:${siteOf(device) ?? ''}`) === true
 	);
 }

@@ -5,6 +5,7 @@
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
+import {isOfKind} from './catalogue/ids.ts';
 import {type Loss, type Row, stopsMoreThanGuests} from './consequence.types.ts';
 import {violatingPairs} from './combinations.ts';
 import {type Cost, costByAnalogy, costOf} from './evidence.ts';
@@ -52,7 +53,7 @@ export function isSinglePoint({id, class: kind, cells, status, reason}: Row): bo
 	);
 }
 
-export const isCombination = ({id}: Pick<Row, 'id'>): boolean => id.startsWith('together:');
+export const isCombination = ({id}: Pick<Row, 'id'>): boolean => isOfKind(id, 'together');
 
 /** The losses behind the rows, cold starts aside. */
 export function costsOf(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {

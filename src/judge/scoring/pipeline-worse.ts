@@ -13,7 +13,7 @@ type Judged = Compared & Partial<Pick<Result, 'named' | 'scenarios' | 'hasRebuil
 export const isOfJudgement = ({id}: Pick<Blocker, 'id'>): boolean =>
 	/^(?:verdict$|finding:|answer:)/.test(id);
 
-export const blockerIdOf = ({id}: Pick<Finding, 'id'>): string => `finding:${id}`;
+export const blockerIdOf = ({id}: {readonly id: string}): string => `finding:${id}`;
 
 /** Returns the checks that got worse, gates first. The failures that cost more are one of them. */
 export function checkBlockers(baseline: Judged, result: Judged): readonly Blocker[] {

@@ -1,5 +1,6 @@
 /** Decides whether a run fails its pipeline, and why. Exit code, JUnit, SARIF, annotations and badge all read this. */
 import {EXIT} from '../../core/errors.ts';
+import type {CheckId} from '../checks/_check-ids.ts';
 import {hasGrown} from './changes/of-checks.ts';
 import {lostTests, nothingRan, runsWithAnswers, unfinishedTests} from './pipeline-untried.ts';
 import {checkBlockers, judgementBlockers} from './pipeline-worse.ts';
@@ -121,7 +122,7 @@ function expectationIds(result: Result, tests: readonly TestResult[]): ReadonlyS
 }
 
 /** Checks that became stricter after the last release whose results lack their design. */
-const REVISED_CHECKS: ReadonlySet<string> = new Set([
+const REVISED_CHECKS: ReadonlySet<string> = new Set<CheckId>([
 	'single-points-of-failure',
 	'guests-fit-in-memory',
 	'capacity-with-one-node-down',
@@ -186,7 +187,9 @@ function regressions(baseline: Result, result: Result): readonly Blocker[] {
 const unmetExpectations = (result: Result): readonly Blocker[] =>
 	expectationsOf(result).flatMap(({id, status, found}) => blockerOf({id, status, reason: found}));
 
-function blockerOf(one: Pick<CheckResult, 'id' | 'status' | 'reason'>): readonly Blocker[] {
+function blockerOf(
+	one: Pick<Blocker, 'id'> & Pick<CheckResult, 'status' | 'reason'>,
+): readonly Blocker[] {
 	const {id, status, reason} = one;
 	return status === 'fail' || status === 'unknown' ? [{id, status, reason}] : [];
 }

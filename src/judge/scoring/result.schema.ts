@@ -3,6 +3,7 @@ import {assumedSchema} from '../assumptions/assumed.schema.ts';
 import {evidenceSchema, rowSchema} from '../impact/row.schema.ts';
 import {impactFields} from './impact.schema.ts';
 import * as z from 'zod';
+import {checkIdSchema} from '../checks/_check-ids.ts';
 import {findingSchema} from './findings/schema.ts';
 import {answersSchema} from './answers/schema.ts';
 import {inLabSchema} from './in-lab/schema.ts';
@@ -35,7 +36,7 @@ const nodeSummarySchema = z.object({
 });
 
 const checkSchema = z.object({
-	id: z.string().describe('Stays the same in every release; the texts may change.'),
+	id: checkIdSchema.describe('Stays the same in every release; the texts may change.'),
 	title: z.string().describe('What its status says of the design.'),
 	category: categorySchema,
 	gate: z.boolean().describe('A failed gate makes the design not ready, whatever the score is.'),

@@ -2,6 +2,7 @@
  * Calculates how much risk a design carries, in points. One point is one server or switch whose failure stops every
  * guest until somebody acts. Points only add up, so that harm is never offset by something that passes.
  */
+import type {CheckId} from '../checks/_check-ids.ts';
 import type {Row} from '../impact/consequence.types.ts';
 import {HA_RESTART_MS} from '../impact/guests.ts';
 import {guestsHit, stopsUsers} from '../impact/users-summary.ts';
@@ -35,12 +36,12 @@ const CORRUPTS_SHARE = 3;
 const WEIGHT_PER_POINT = 50;
 const MANDATORY_CHECK_POINTS = 2;
 /** These checks are about a cable that fails silently. Together they count less than a cable whose every failure resets a node. */
-const SILENT_CABLE_POINTS: Readonly<Record<string, number>> = {
+const SILENT_CABLE_POINTS: Readonly<Partial<Record<CheckId, number>>> = {
 	'switching-vs-token': 0.05,
 	'switching-vs-watchdog': 0.05,
 };
 /** The points for a design that fails without any fault. They are high, because no failure can add to them. */
-const BROKEN_FROM_THE_START: Readonly<Record<string, number>> = {
+const BROKEN_FROM_THE_START: Readonly<Partial<Record<CheckId, number>>> = {
 	'cluster-forms': 100,
 	'users-reach-services': 10,
 };

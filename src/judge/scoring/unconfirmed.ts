@@ -1,12 +1,14 @@
 /** A check that fails only because of what an import guessed has no answer yet: it asks the question instead of blaming the cluster. */
 import {matchesAny} from '../../core/patterns.ts';
+import type {CheckId} from '../checks/_check-ids.ts';
 import {CONFIRM} from '../checks/_words.ts';
+import {isOfKind} from '../impact/catalogue/ids.ts';
 import type {Row} from '../impact/consequence.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckResult, Result} from './result.types.ts';
 
 /** Checks that judge what failures cost, and so fail with the rows of the impact table. */
-const BY_FAILURES = new Set([
+const BY_FAILURES = new Set<CheckId>([
 	'required-failures-survived',
 	'storage-through-every-single-failure',
 	'quorum-through-every-single-failure',
@@ -70,12 +72,12 @@ export function awaitedEntries<Own extends Entry>(
 }
 
 /** A leading `!` excepts a check from the other patterns. */
-const namesCheck = (patterns: readonly string[], id: string): boolean =>
+const namesCheck = (patterns: readonly string[], id: CheckId): boolean =>
 	matchesAny(patterns, id) && !patterns.includes(`!${id}`);
 
 /** Whether a guess may explain a failed row. A guess about cables or guests cannot explain a lack of votes. */
 function mayExplain({failures, checks}: Network['unconfirmed'][number], {id, cause}: Row): boolean {
-	const lacksVotes = cause === 'votes' && /^(server|cold-start):/.test(id);
+	const lacksVotes = cause === 'votes' && isOfKind(id, 'server', 'cold-start');
 	return (
 		matchesAny(failures, id) &&
 		(!lacksVotes || namesCheck(checks, 'quorum-through-every-single-failure'))

@@ -4,6 +4,7 @@ import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {suggest} from '../../core/nearest.ts';
 import {shortened} from '../../core/visible.ts';
+import {nameInId} from '../../judge/impact/catalogue/ids.ts';
 import {chassisName} from '../../model/design/arrays.ts';
 import {combine} from '../../judge/impact/catalogue/combine.ts';
 import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
@@ -12,10 +13,7 @@ import {failureFrom} from '../../judge/impact/catalogue/small-parts.ts';
 import {stepsOfDomain} from '../../judge/impact/catalogue/steps.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 
-/** `node2` of `server:node2`. */
-export const nameOf = ({id}: {readonly id: string}): string => id.slice(id.indexOf(':') + 1);
-
-export const namesOf = (parts: readonly Failure[]): string => joined(parts.map(nameOf));
+export const namesOf = (parts: readonly Failure[]): string => joined(parts.map(nameInId));
 
 export const isServer = ({kind}: Failure): boolean => kind === 'server' || kind === 'arbiter';
 
@@ -29,14 +27,14 @@ export function findPart(network: Network, name: string): Failure {
 	const domains = network.failureDomains.filter(({kind}) => kind !== 'overlay');
 	const chassis = `shared-risk:${chassisName(name.replace(/^array:/, ''))}`;
 	const found = domains.filter(
-		domain => [id, chassis].includes(domain.id) || nameOf(domain) === id,
+		domain => [id, chassis].includes(domain.id) || nameInId(domain) === id,
 	);
 	const [domain, ...others] = found.length > 0 ? found : cableAt(network, name);
 	if (domain === undefined) {
 		throw usage(
 			'unknown-name',
 			`The design "${network.name}" has no server, switch, cable, power feed or site "${shortened(name)}".`,
-			suggest(name, domains.map(nameOf), 'Valid'),
+			suggest(name, domains.map(nameInId), 'Valid'),
 		);
 	}
 	if (others.length > 0) {

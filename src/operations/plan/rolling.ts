@@ -4,11 +4,12 @@ import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
 import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
+import {nameInId} from '../../judge/impact/catalogue/ids.ts';
 import {severityOf} from '../../judge/impact/consequence.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {durationSection} from './duration.ts';
-import {findPart, nameOf, serverPart, uniqueParts} from './parts.ts';
+import {findPart, serverPart, uniqueParts} from './parts.ts';
 import type {Plan} from './plan.types.ts';
 import type {Start} from './state/start.ts';
 import {disarming, frameOf, healthStep} from './expected.ts';
@@ -126,7 +127,7 @@ function worstMomentSections(worst: Assessment, unforeseen: string | null): Plan
 	];
 }
 
-const turnName = ({parts}: Assessment): string => parts.map(nameOf).join(' and ');
+const turnName = ({parts}: Assessment): string => parts.map(nameInId).join(' and ');
 
 /** Returns the nodes and storage servers in the order of their turns. Ceph's monitors must be upgraded before its OSDs. */
 function nodesOf(design: Network): readonly Failure[] {

@@ -1,6 +1,7 @@
 /** What steps are written with: commands for people, and selectors for the scenario. */
 import type {DeviceId} from '../../core/ids.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
+import {nameInId} from '../../judge/impact/catalogue/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Commands, Instruction, PlanStep} from './step.types.ts';
@@ -106,7 +107,7 @@ export function faultId({failureDomains}: Network, word: string, name: string): 
 	const id = `${word}-${name}`;
 	return id.length <= 41
 		? id
-		: `${word}-${failureDomains.findIndex(domain => domain.id.endsWith(`:${name}`))}`;
+		: `${word}-${failureDomains.findIndex(domain => nameInId(domain) === name)}`;
 }
 
 export const BY_HAND = {durationMs: null, cost: null, scenario: []} as const;

@@ -1,4 +1,5 @@
 /** Which findings set two designs apart. Every form of a comparison asks here, so that none calls a renamed flaw a gain. */
+import type {CheckId} from '../../judge/checks/_check-ids.ts';
 import {partName} from '../../judge/impact/failure-names.ts';
 import {changesBetween} from '../../judge/scoring/changes/changes.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
@@ -64,7 +65,7 @@ function isOutOfSight(finding: Finding, comparison: Comparison, side: 0 | 1): bo
 	const other = otherSide(side);
 	const isOtherBlind = knowsUsers[side] && !knowsUsers[other];
 	const isOtherBroken = checks.some(
-		({id, status}) => id === 'cluster-forms' && status[other] === 'fail',
+		({id, status}) => id === ('cluster-forms' satisfies CheckId) && status[other] === 'fail',
 	);
 	return (
 		(finding.questions.includes('latency') && !haveOneLimit(comparison)) ||

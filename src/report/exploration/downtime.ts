@@ -3,6 +3,7 @@ import {joined, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {named} from '../../engines/outcome/words.ts';
+import {isOfKind} from '../../judge/impact/catalogue/ids.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
@@ -36,7 +37,7 @@ export function downtimeSections(exploration: Exploration, detailsMax: number): 
 }
 
 function basisText({elements}: Exploration, hasDetails: boolean): string {
-	const hasSite = elements.some(({id}) => id.startsWith('site:'));
+	const hasSite = elements.some(({id}) => isOfKind(id, 'site'));
 	if (!hasDetails) {
 		return `${hasSite ? 'Updates' : 'The room, updates'}, software faults and mistakes are not counted.`;
 	}

@@ -17,7 +17,8 @@ import {checkTitle} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
 import {failureText} from '../test/words.ts';
 
-export type Alert = Pick<CheckResult, 'id' | 'title' | 'reason' | 'remedy' | 'evidence'> & {
+export type Alert = Pick<CheckResult, 'title' | 'reason' | 'remedy' | 'evidence'> & {
+	readonly id: string;
 	/** A check's id, `finding`, `expectation` or `verdict`. */
 	readonly rule: string;
 	/** `open`: a question without an answer that the pipeline does not depend on. */

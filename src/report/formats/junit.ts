@@ -39,7 +39,7 @@ ${suites.map(suite => suiteElement(suite, result))}</testsuites>
 
 /** Against a baseline, a test also fails on checks that got worse. */
 function regressionSuite(result: Result): Suite {
-	const checks = new Set(result.checks.map(({id}) => id));
+	const checks = new Set<string>(result.checks.map(({id}) => id));
 	const worse = pipelineOf(result).blockers.filter(one => checks.has(one.id) || isOfJudgement(one));
 	return {name: 'Worse than the baseline', cases: worse.map(blockerCase)};
 }

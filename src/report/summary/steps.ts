@@ -1,5 +1,6 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
 import {joined} from '../../core/text.ts';
+import {hasCheck} from '../../judge/checks/_check-ids.ts';
 import {type Finding, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -119,7 +120,7 @@ function isReasonKnown(result: Result, step: NextStep, earlier: readonly NextSte
 
 /** Whether a step asks for the figure that the answer on latency lacks. */
 export const asksForRoundTrip = ({kind, findings}: NextStep): boolean =>
-	kind === 'question' && findings.some(id => id === 'ring-latency' || id === 'gap:latency');
+	kind === 'question' && (hasCheck(findings, 'ring-latency') || findings.includes('gap:latency'));
 
 /** A drawback does not stand alone beneath a step that the owner may also leave out. */
 function benefitText(result: Result, {need, drawback, findings}: NextStep): string | null {

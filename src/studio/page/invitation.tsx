@@ -1,4 +1,5 @@
 /** The introduction that is shown until there is a story. It says what the picture shows and what to try first. */
+import {failureKind, nameInId} from '../../judge/impact/catalogue/ids.ts';
 import {harmsOfFailure} from '../play/harms.ts';
 import {harm} from './hands.ts';
 import {forecast, stage} from './store.ts';
@@ -56,10 +57,8 @@ const VERBS: Readonly<Record<string, string>> = {
 function triesFor(): readonly Try[] {
 	const rows = forecast.value?.result.consequences ?? [];
 	const tries = Object.entries(VERBS).flatMap(([kind, verb]): readonly Try[] => {
-		const row = rows.find(({id}) => id.startsWith(`${kind}:`));
-		return row === undefined
-			? []
-			: [{id: row.id, title: `${verb} ${row.id.slice(kind.length + 1)}`}];
+		const row = rows.find(one => failureKind(one) === kind);
+		return row === undefined ? [] : [{id: row.id, title: `${verb} ${nameInId(row)}`}];
 	});
 	return tries.slice(0, TRIES_MAX);
 }

@@ -1,6 +1,7 @@
 /** Every way in which something on the page can be broken, as the steps that a scenario would take. */
 import {clusterDaemons, isHaManaged} from '../../engines/interface/cluster-daemons.ts';
 import {workloadDaemons} from '../../engines/interface/workload-daemons.ts';
+import {isOfKind} from '../../judge/impact/catalogue/ids.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {hasDaemon} from '../../model/overlays/index.ts';
@@ -133,7 +134,7 @@ export function harmsOfFailure(network: Network, id: string): readonly HarmfulSt
 
 /** A power cut for all nodes, after which the one that the row names stays away. */
 function coldStartHarms({cluster}: Network, id: string): readonly HarmfulStep[] {
-	if (!id.startsWith('cold-start:')) {
+	if (!isOfKind(id, 'cold-start')) {
 		return [];
 	}
 	const members = memberIds({cluster});

@@ -42,7 +42,7 @@ test('nothing is bought against a risk while a blocker has no repair', t => {
 	const {text} = init({nodes: 3, ports: '1x10G', storage: 'ceph', purpose: 'home-ha'});
 	const {judgement, search, plan} = planOf(text);
 	t.false(plan.recommended.every(isFree));
-	const ofRun = {...PLAIN, id: 'failed-run', state: 'blocks', title: 'A', text: 'B.'} as const;
+	const ofRun = {...PLAIN, id: 'run:failed', state: 'blocks', title: 'A', text: 'B.'} as const;
 	const proof = {...judgement, findings: [ofRun, ...judgement.findings]};
 	t.true(planRepairs(proof, search).recommended.every(isFree));
 });

@@ -1,12 +1,13 @@
-import {readdirSync} from 'node:fs';
+import {readdirSync, readFileSync} from 'node:fs';
 
 import test from 'ava';
 
 import type {Check} from '../../../src/judge/checks/check.types.ts';
-import {CHECK_IDS} from '../../../src/judge/checks/_check-ids.ts';
+import {CHECK_IDS, isCheckId} from '../../../src/judge/checks/_check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';
+import {ABOUT_THE_PATH} from '../../../src/model/network/delays/open-path.ts';
 import {draw} from '../../_support/drawn-network.ts';
 
 test('every file in a room of checks is in the registry, under its own name and category', t => {
@@ -17,6 +18,21 @@ test('every file in a room of checks is in the registry, under its own name and 
 	);
 	t.deepEqual(CHECKS.map(({id, category}) => `${category}/${id}.ts`).sort(), files.sort());
 	t.deepEqual(CHECKS.map(({id}) => id).sort(), CHECK_IDS.toSorted());
+});
+
+test('the parts that may not import the ids write only existing ones into a design', t => {
+	const sources = ['src/model/draft', 'src/operations/import'].flatMap(folder =>
+		readdirSync(folder, {recursive: true, encoding: 'utf8'})
+			.filter(name => name.endsWith('.ts'))
+			.map(name => readFileSync(`${folder}/${name}`, 'utf8')),
+	);
+	const lists = sources.flatMap(text => text.match(/\bchecks(?::| =) \[[^\]]*\]/g) ?? []);
+	const ids = lists.flatMap(list => list.match(/(?<='!?)[\w-]+(?=')/g) ?? []);
+	t.true(ids.includes('even-votes'));
+	t.deepEqual(
+		[...ids, ABOUT_THE_PATH].filter(id => !isCheckId(id)),
+		[],
+	);
 });
 
 test('every check belongs to a category that has a weight, and names its source', t => {

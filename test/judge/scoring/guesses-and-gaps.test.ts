@@ -102,7 +102,7 @@ test('nothing blocks in the forecast of a sound design, and its verdict stays op
 
 test('an open question costs at least one point', t => {
 	const {network} = check(design({}));
-	const note = {...PLAIN, id: 'note', title: 'Note', text: 'Note.', state: 'note'} as const;
+	const note = {...PLAIN, id: 'some:note', title: 'Note', text: 'Note.', state: 'note'} as const;
 	const score = (...asked: Parameters<typeof withCostOfOpenQuestions>) =>
 		scoreOf(withCostOfOpenQuestions(...asked), []).score;
 	t.is(score(network, [note]), 100);

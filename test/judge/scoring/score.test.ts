@@ -29,7 +29,7 @@ const draft = (
 	more: Partial<FindingDraft> = {},
 ): FindingDraft => ({
 	...PLAIN,
-	id: state,
+	id: `some:${state}`,
 	title: state,
 	text: state,
 	state,
@@ -123,7 +123,7 @@ function check(
 	{gate, reason = status}: {gate: boolean; reason?: string},
 ): CheckResult {
 	return {
-		id: `${category}-${status}`,
+		id: `${category}-${status}` as CheckResult['id'],
 		title: category,
 		category,
 		gate,

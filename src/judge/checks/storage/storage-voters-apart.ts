@@ -1,4 +1,5 @@
 import type {DeviceId} from '../../../core/ids.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
@@ -34,7 +35,7 @@ export const storageVotersApart: Check = {
 			return notApplicable(TEXT.none);
 		}
 		const cutsOffHalf = (id: string, devices: readonly DeviceId[]): boolean =>
-			id.startsWith('switch:') &&
+			isOfKind(id, 'switch') &&
 			groups.some(vote => cutOffVoters(network, vote, removal({devices})).length > 0);
 		const shared = network.failureDomains
 			.filter(

@@ -6,8 +6,7 @@ import {demandOn} from '../demands.ts';
 import type {DamageParts} from '../forecast/damage.ts';
 import type {Failure} from './failure.types.ts';
 import {findFailure} from './failures.ts';
-
-const ID_PREFIX = 'together:';
+import {idsCombinedIn, isOfKind} from './ids.ts';
 
 /** Combines simultaneous failures into one, which is judged by the most lenient of their requirements. */
 export function combine(network: Network, first: Failure, others: readonly Failure[]): Failure {
@@ -20,7 +19,7 @@ export function combine(network: Network, first: Failure, others: readonly Failu
 		all.map(({id}) => id),
 	);
 	return {
-		id: ID_PREFIX + all.map(({id}) => id).join('+'),
+		id: `together:${all.map(({id}) => id).join('+')}`,
 		kind: 'combination',
 		title: all.map(({title}) => title).join(' together with '),
 		class: lenient.class,
@@ -39,7 +38,7 @@ export function combine(network: Network, first: Failure, others: readonly Failu
 
 /** The combination that `combine` gives this id. */
 export function findCombination(network: Network, id: string): Failure | undefined {
-	const ids = id.startsWith(ID_PREFIX) ? id.slice(ID_PREFIX.length).split('+') : [];
+	const ids = isOfKind(id, 'together') ? idsCombinedIn({id}) : [];
 	const [first, ...others] = ids.flatMap(part => findFailure(network, part) ?? []);
 	return first !== undefined && others.length === ids.length - 1
 		? combine(network, first, others)

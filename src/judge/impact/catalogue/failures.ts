@@ -10,6 +10,7 @@ import {virtualParts} from '../../../model/workload/guest-machines.ts';
 import {networkPartOf} from '../home.ts';
 import {classOf, hasWorkload, holdsEveryServer, isSingleController} from './classes.ts';
 import {type Failure, FAILURE_KINDS, type FailureKind} from './failure.types.ts';
+import {isOfKind} from './ids.ts';
 import {smallPartFailures} from './small-parts.ts';
 import {stepsOfDomain} from './steps.ts';
 
@@ -91,7 +92,7 @@ function kindOf({cluster}: Network, {id}: FailureDomain): FailureKind {
 		return 'arbiter';
 	}
 	return (
-		FAILURE_KINDS.find(candidate => id.startsWith(`${candidate}:`)) ??
+		FAILURE_KINDS.find(candidate => isOfKind(id, candidate)) ??
 		bug(`The failure domain ${id} is of no known kind.`)
 	);
 }

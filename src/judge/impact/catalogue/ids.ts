@@ -1,7 +1,19 @@
 /** The only module that parses failure ids. Their format is public, and a stored row has no other data on its failure. */
+import type {FailureKind} from './failure.types.ts';
+
+/** The first word of an id. A cold start and a combination are rows of the table, but no entries of the catalogue. */
+export type IdKind = FailureKind | 'cold-start' | 'together';
+
+/** Whether a failure's id is of one of these kinds. */
+export const isOfKind = (id: string, ...kinds: readonly IdKind[]): boolean =>
+	kinds.some(kind => id.startsWith(`${kind}:`));
+
+/** Whether the id is that of a whole stack of switches. */
+export const isOfStack = (id: string): boolean => id.startsWith('shared-risk:stack-');
 
 /** Returns the first word of a failure's id, such as `server` or `cable`. */
-export const failureKind = ({id}: {readonly id: string}): string => id.slice(0, id.indexOf(':'));
+export const failureKind = ({id}: {readonly id: string}): IdKind =>
+	id.slice(0, id.indexOf(':')) as IdKind;
 
 /** Returns the id without its kind, such as `pve1` for `server:pve1`. */
 export const nameInId = ({id}: {readonly id: string}): string => id.slice(id.indexOf(':') + 1);

@@ -1,5 +1,6 @@
 /** Do the guests stay available to their users, and which failures stop them? */
 import {capital, oneOrMany} from '../../../core/text.ts';
+import {hasCheck} from '../../checks/_check-ids.ts';
 import {failureKind} from '../../impact/catalogue/ids.ts';
 import type {Cell, Row} from '../../impact/consequence.types.ts';
 import {gravestFirst, interruptionText} from '../../impact/interruption-text.ts';
@@ -187,7 +188,7 @@ function denialSentence(judged: Judged, {stopping, behind}: Found): string | nul
 		return null;
 	}
 	const {dataLostUnbounded} = dataLostOf(judged.consequences.flatMap(({cells}) => cells));
-	return dataLostUnbounded === true && denial.checks.includes('jobs-finish-in-time')
+	return dataLostUnbounded === true && hasCheck(denial.checks, 'jobs-finish-in-time')
 		? 'Not assured: replication falls behind, so a restart can lose any amount of data.'
 		: notAssured(denial);
 }

@@ -2,6 +2,7 @@
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
+import {hasCheck} from '../../checks/_check-ids.ts';
 import {highOf, largest} from '../../checks/latency/_ranges.ts';
 import type {LoadedRange, RoundTrips} from './answers.types.ts';
 import {idleSentences} from './idle-words.ts';
@@ -111,7 +112,7 @@ function storageEffect({judged, trips}: LatencyCase): string {
 
 /** Who shares corosync's link, and whether only after a failure. */
 function sharerOf({trips: {loaded, storage}, finding}: LatencyCase) {
-	return loaded === null || finding?.checks.includes('ring-and-storage') === true
+	return loaded === null || hasCheck(finding?.checks ?? [], 'ring-and-storage')
 		? {sender: {name: storage}, when: ''}
 		: {sender: loaded.sender, when: isOnlyAfterFailure(loaded) ? ' after a failure' : ''};
 }

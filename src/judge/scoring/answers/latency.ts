@@ -2,6 +2,7 @@
  * Is the round trip on the link that corosync uses below 2 ms: idle, under load, and idle on the path that each single failure
  * leaves? A yes holds up to the high end of every range.
  */
+import {type CheckId, hasCheck} from '../../checks/_check-ids.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen, UNTESTED} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -56,7 +57,7 @@ export const storedLoad = (loaded: RoundTrips['loaded']): LatencyAnswer['loaded'
 	loaded && {...rangeOf(loaded), cause: loaded.cause};
 
 /** The checks about round trips, with the situation that each judges. */
-const SITUATIONS: readonly (readonly [string, Situation])[] = [
+const SITUATIONS: readonly (readonly [CheckId, Situation])[] = [
 	['ring-latency', 'idle'],
 	['ring-under-load', 'load'],
 	['ring-and-storage', 'load'],
@@ -71,8 +72,8 @@ function findingsBehind(judged: Judged): readonly Finding[] {
 	return judged.findings.filter(
 		({id, questions, checks}) =>
 			questions.includes('latency') ||
-			(id === UNTESTED && checks.includes('ring-latency')) ||
-			(id !== UNTESTED && isAboutRing && checks.includes('figures-after-failure')),
+			(id === UNTESTED && hasCheck(checks, 'ring-latency')) ||
+			(id !== UNTESTED && isAboutRing && hasCheck(checks, 'figures-after-failure')),
 	);
 }
 
@@ -142,7 +143,7 @@ function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
 	const check = judged.checks.find(one => one.id === id);
 	const isOfFallback =
 		situation === 'load' && check?.status === 'fail' && missesOnlyOnFallback(judged, check);
-	return isOfFallback && !checks.includes('ring-and-storage') ? 'loaded-fallback' : situation;
+	return isOfFallback && !hasCheck(checks, 'ring-and-storage') ? 'loaded-fallback' : situation;
 }
 
 function missesOnlyOnFallback(judged: Judged, underLoad: CheckResult): boolean {

@@ -1,4 +1,5 @@
 /** Does quorum hold in every single failure, and is split brain possible? */
+import {hasCheck} from '../../checks/_check-ids.ts';
 import {losesQuorum, type Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';
 import {isFatal} from '../findings/draft.ts';
@@ -41,7 +42,7 @@ export function quorumAnswer(judged: Judged): QuorumAnswer {
 	const isBehind = ({questions, checks, failures}: Finding): boolean =>
 		questions.includes('quorum') ||
 		failures.some(id => unclear.includes(id)) ||
-		(splitBrain === 'not-tested' && checks.includes('split-brain-never'));
+		(splitBrain === 'not-tested' && hasCheck(checks, 'split-brain-never'));
 	const behind = judged.findings.filter(isBehind);
 	const found = {lost, splitBrain, behind};
 	const standing = standingOf(ownState(judged, found), behind);

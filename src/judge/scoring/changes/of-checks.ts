@@ -1,4 +1,5 @@
 /** Finds the checks that got worse between two judgements. */
+import type {CheckId} from '../../checks/_check-ids.ts';
 import type {Status} from '../../checks/check.types.ts';
 import {isNoted} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -46,7 +47,7 @@ const distanceOf = (check: CheckResult): number =>
 	check.status === 'fail' && isNoted(check) ? 0 : DISTANCES[check.status];
 
 /** The figures by which a check fails. The larger, the worse. */
-const FIGURES: Readonly<Record<string, readonly (keyof Figures)[]>> = {
+const FIGURES: Readonly<Partial<Record<CheckId, readonly (keyof Figures)[]>>> = {
 	'ring-latency': ['p50Ms', 'rttMsMax'],
 	'ring-under-load': ['rttMsMax', 'fallbackRttMsMax'],
 	'packet-loss': ['lossRatio'],

@@ -9,6 +9,7 @@ import {
 	toActOn,
 	type WithFindings,
 } from '../findings/read.ts';
+import type {FindingId} from '../findings/schema.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 
@@ -40,7 +41,7 @@ const gravest = (standings: readonly FindingState[]): FindingState | null =>
 	standings.toSorted(graverFirst)[0] ?? null;
 
 /** These two checks both report that bulk traffic shares corosync's link. */
-const SHARED_LINK = ['ring-and-storage', 'ring-under-load'];
+const SHARED_LINK: readonly FindingId[] = ['ring-and-storage', 'ring-under-load'];
 
 /** A check also counts where it was a part of another finding, and a cause where only its symptoms were reported. */
 function ofCheck(finding: Finding, before: WithFindings): readonly GraverFinding[] {

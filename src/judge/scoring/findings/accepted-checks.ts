@@ -1,11 +1,12 @@
 /** A risk that a check finds is accepted as `check:ID`. What blocks cannot be accepted, and neither can a risk to data. */
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
+import type {FindingId} from './schema.ts';
 
 const PREFIX = 'check:';
 
 /** Returns a check's key under `requirements.accept`. */
-export const entryOfCheck = (id: string): string => PREFIX + id;
+export const entryOfCheck = (id: FindingId): string => PREFIX + id;
 
 export function withAcceptedChecks(
 	drafts: readonly FindingDraft[],

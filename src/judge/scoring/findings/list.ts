@@ -1,5 +1,6 @@
 /** Builds the list of findings, on which the verdict, the score and every report are based. */
 import type {Check, CheckInput} from '../../checks/check.types.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import {expectationDrafts} from '../expectations.ts';
 import type {Result} from '../result.types.ts';
@@ -47,7 +48,7 @@ export function listFindings(
 	const endangersData = ({harm}: FindingDraft): number => Number(harm === 'data');
 	// The repair for the loss of a site moves votes or copies, which changes what its switches need.
 	const losesSite = ({failures: [worst = '']}: FindingDraft): number =>
-		Number(worst.startsWith('site:'));
+		Number(isOfKind(worst, 'site'));
 	const tooFar = found.find(draft => isTooFar(draft, network));
 	const rulesOut = ({id}: FindingDraft): number => Number(id === tooFar?.id);
 	const all = [

@@ -1,6 +1,8 @@
 /** What a cluster depends on although no check fails. */
 import type {Network} from '../../../model/network/network.types.ts';
+import {hasCheck} from '../../checks/_check-ids.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 import {untried} from './untried.ts';
 
@@ -23,8 +25,8 @@ export function multicastDrafts(
 ): readonly FindingDraft[] {
 	const isTold = others.some(
 		({checks, failures}) =>
-			checks.includes('multicast-where-needed') ||
-			failures.slice(0, 1).some(id => id.startsWith('multicast:')),
+			hasCheck(checks, 'multicast-where-needed') ||
+			failures.slice(0, 1).some(id => isOfKind(id, 'multicast')),
 	);
 	const isAtRisk = network.cluster?.transport === 'udp' && !isTold && !isInTunnels(network);
 	return isAtRisk ? [NEEDS_MULTICAST] : [];

@@ -16,7 +16,7 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 		if (harm === null || returns) {
 			return [];
 		}
-		const common = {...PLAIN, id: `disk-paths-return:${disk.store}`};
+		const common = {...PLAIN, id: `disk-paths-return:${disk.store}`} as const;
 		return [
 			disk.keepsTrying !== undefined
 				? {

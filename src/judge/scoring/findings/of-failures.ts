@@ -2,6 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {sum} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import type {CheckId} from '../../checks/_check-ids.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {failureKind} from '../../impact/catalogue/ids.ts';
 import {losesQuorum, type Row} from '../../impact/consequence.types.ts';
@@ -16,8 +17,8 @@ import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
 
 /** The id of the gate that reports the violations in the impact table. */
-export const REQUIRED = 'required-failures-survived';
-const SINGLE_POINTS = 'single-points-of-failure';
+export const REQUIRED = 'required-failures-survived' satisfies CheckId;
+const SINGLE_POINTS = 'single-points-of-failure' satisfies CheckId;
 
 export function failureDrafts(
 	{network, runs}: CheckInput,

@@ -1,6 +1,6 @@
 /** Names each limit of the owner's that no check has used. Like one whose answer is unknown, it keeps the verdict open. */
 import {groupBy} from '../../../core/group-by.ts';
-import {joined} from '../../../core/text.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import type {CheckId} from '../../checks/_check-ids.ts';
@@ -60,7 +60,7 @@ export function unjudgedLimitDrafts(
 			unanswered: true,
 			title: 'A limit of yours was not judged',
 			text: `No check could use ${joined(names)}: ${why}.`,
-			remedy: `${instead}, or remove ${names.length === 1 ? 'the limit' : 'the limits'}.`,
+			remedy: `${instead}, or remove ${oneOrMany(names.length, 'the limit', 'the limits')}.`,
 		};
 	});
 }

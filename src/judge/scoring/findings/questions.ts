@@ -5,7 +5,7 @@ import type {Finding} from './schema.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 
 type Questions = Finding['questions'];
-type ByCheck = Readonly<Record<string, Questions | undefined>>;
+type ByCheck = Readonly<Partial<Record<CheckId, Questions>>>;
 
 /** The checks that bear on an answer even as a risk. */
 const ALWAYS: ByCheck = {

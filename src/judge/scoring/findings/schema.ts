@@ -1,13 +1,29 @@
 /** The schema of a finding in a stored result. */
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
+import type {CheckId} from '../../checks/_check-ids.ts';
 import {CAUSES, evidenceSchema} from '../../impact/row.schema.ts';
 
 /** The states of a finding, the most serious first. */
 export const STATES = ['blocks', 'to-decide', 'accepted', 'note'] as const;
 
+/** A finding has the id of its check, or a kind and a name such as `gap:storage`, or one of a few ids of its own. */
+export type FindingId =
+	| CheckId
+	| `${string}:${string}`
+	| 'misses-2ms'
+	| 'needs-multicast'
+	| 'not-up'
+	| 'nothing-shown'
+	| 'ping-set-aside'
+	| 'short-ping'
+	| 'untested';
+
+/** It is read as any text, like a check's id. */
+const findingIdSchema = z.string() as z.ZodType as z.ZodType<FindingId>;
+
 export const findingSchema = z.object({
-	id: z.string().describe('Unique in a result: the id of a check, or `failures:STATE:CAUSE`.'),
+	id: findingIdSchema.describe('Unique in a result: the id of a check, or `failures:STATE:CAUSE`.'),
 	state: z
 		.enum(STATES)
 		.describe('`blocks` makes a design not ready, and `to-decide` ready with risks.'),

@@ -1,6 +1,7 @@
 /** Recovers the figures of the answers from a result of 0.2.0, which has them only in its checks' `values`. */
 import {sum} from '../../../core/lists.ts';
 import {type AssumptionId, ASSUMPTIONS} from '../../../model/network/assumptions.ts';
+import type {CheckId} from '../../checks/_check-ids.ts';
 import type {AnswerFacts, Judged, LoadedRange, RoundTrips} from '../answers/answers.types.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
 import {isWithoutHa, stopCell} from '../answers/stopped-guests.ts';
@@ -11,9 +12,9 @@ export function factsOfOlderResult(result: Judged): AnswerFacts {
 	return {trips: roundTripsOf(result), restarts: {besideStopped: [], withoutHa: sum(stopped)}};
 }
 
-const valuesOf = ({checks}: Judged, id: string) => checks.find(one => one.id === id)?.values ?? {};
+const valuesOf = ({checks}: Judged, id: CheckId) => checks.find(one => one.id === id)?.values ?? {};
 
-function figureOf(result: Judged, check: string, name: string): number | null {
+function figureOf(result: Judged, check: CheckId, name: string): number | null {
 	const value = valuesOf(result, check)[name];
 	return typeof value === 'number' ? value : null;
 }

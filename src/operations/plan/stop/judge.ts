@@ -1,12 +1,13 @@
 /** Whether a stop is allowed by the forecast, and if not, what has to happen first. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
 import {guestWords} from '../../procedures/guests.ts';
 import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';
-import {nameOf, namesOf, serverPart} from '../parts.ts';
+import {namesOf, serverPart} from '../parts.ts';
 import {hangingGuests, type Start, startOf} from '../state/start.ts';
 import {assess, type Assessment, isHarm} from './assess.ts';
 import {placesByHand} from './by-hand.ts';
@@ -99,7 +100,7 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 	// With every user of a store shut down, its loss would go unnoticed.
 	const isLocal = !harmOf(assessment).some(({aspect}) => aspect === 'storage');
 	if (isLocal && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
-		const flags = shellLine(nodes.flatMap(node => ['--stop', nameOf(node)]));
+		const flags = shellLine(nodes.flatMap(node => ['--stop', nameInId(node)]));
 		return {
 			first: `evacuate and shut down ${namesOf(nodes)} first`,
 			advice: [`With \`${flags}\` added, this command has the steps for all of it.`],

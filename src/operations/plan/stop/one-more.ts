@@ -10,9 +10,9 @@ import {
 } from '../../../judge/impact/consequence.types.ts';
 import {failuresText} from '../../../judge/impact/failure-names.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
-import {nameOf, together} from '../parts.ts';
+import {together} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
-import {failureKind} from '../../../judge/impact/catalogue/ids.ts';
+import {failureKind, nameInId} from '../../../judge/impact/catalogue/ids.ts';
 import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
 
 export type Further = {readonly failure: Failure; readonly losses: readonly Loss[]};
@@ -54,7 +54,7 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 		);
 		const text = worstFirst(network, worst.losses) ?? '';
 		const isAlike = others.every(({losses}) => worstFirst(network, losses) === text);
-		const example = isAlike ? '' : ` (the worst is ${nameOf(worst.failure).replace(/\/.*/, '')})`;
+		const example = isAlike ? '' : ` (the worst is ${nameInId(worst.failure).replace(/\/.*/, '')})`;
 		return `If ${who} fails${example}: ${text}.`;
 	});
 	const leftOut = groups.slice(LINES_MAX).flat().length;

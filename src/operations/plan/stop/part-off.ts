@@ -1,10 +1,10 @@
 /** The steps that switch off a part other than a server, and switch it on again. */
+import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
 import {bracket, type Bracket, faultId} from '../../procedures/shell.ts';
 import {AWAY, type PlannedOutage} from '../../procedures/power.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {nameOf} from '../parts.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {faultSteps} from '../expected.ts';
 import {allowedMs} from '../../../model/network/times.ts';
@@ -23,7 +23,7 @@ export function partOff(
 		cost,
 	}: PlannedOutage & {readonly part: Failure; readonly isReboot?: boolean},
 ): Bracket {
-	const name = nameOf(part);
+	const name = nameInId(part);
 	const isCable = part.kind === 'cable' || part.kind === 'uplink';
 	const [off, on] = isCable
 		? ['Unplug', 'Plug in']

@@ -1,8 +1,9 @@
 /** Plans a stop, and answers whether it is safe now. */
 import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
 import {worstFirst} from '../../../judge/impact/loss-text.ts';
-import {isServer, nameOf, namesOf} from '../parts.ts';
+import {isServer, namesOf} from '../parts.ts';
 import type {Plan, Section} from '../plan.types.ts';
 import {sentence} from '../render/words.ts';
 import type {Start} from '../state/start.ts';
@@ -23,7 +24,7 @@ export function planStop(start: Start, parts: readonly Failure[]): Plan {
 	const isNetwork = !parts.every(isServer);
 	const plan: Plan = {
 		schemaVersion: 1,
-		name: scenarioName(['stop', ...parts.map(nameOf)]),
+		name: scenarioName(['stop', ...parts.map(nameInId)]),
 		title: `Stop ${namesOf(parts)}`,
 		design: start.file,
 		answer,

@@ -1,5 +1,6 @@
 /** The steps of one stop, each undone in the opposite order. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestsText, named} from '../../../engines/outcome/words.ts';
 import {migrationJob} from '../../../model/workload/traffic/jobs.ts';
@@ -58,7 +59,7 @@ export function stopSteps(
 	const losesStorage = assessment.losses.some(({aspect}) => aspect === 'storage');
 	const questions = okToStop(start.network, halted);
 	const disarms = isDisarmed !== true && needsDisarming(assessment);
-	const disarmId = faultId(design, 'disarm', first?.id.replace(/^.*?:/, '') ?? '');
+	const disarmId = faultId(design, 'disarm', first === undefined ? '' : nameInId(first));
 	// While only the servers are off, less is lost than during the whole stop.
 	const interim: Gate = {check: gates.during.check, expect: {wait: 'settled'}};
 	const byHand = [...placesByHand(assessment)].map(([guest, node]): Migration => ({

@@ -6,6 +6,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
+import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {removalBy} from '../../../judge/impact/forecast/damage.ts';
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
@@ -15,7 +16,7 @@ import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {haManagerOf, guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {nameOf, together} from '../parts.ts';
+import {together} from '../parts.ts';
 import type {Live} from '../state/live.types.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {osdHostsAmong} from '../../procedures/ceph.ts';
@@ -150,7 +151,7 @@ function unreadParts(assessment: Assessment, live: Live): readonly string[] {
 	return [
 		...states,
 		...[...unseen.values()].map(
-			some => `this stop relies on ${named(some.map(nameOf))}, whose state was not read`,
+			some => `this stop relies on ${named(some.map(nameInId))}, whose state was not read`,
 		),
 	];
 }
