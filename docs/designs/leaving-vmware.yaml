@@ -8,8 +8,8 @@ assumptions:
   - How do the nodes reach the array? iSCSI is assumed.
   - Does every device whose `power` names two feeds have two supplies, or a
     transfer switch? That is assumed.
-  - How large is the array, and how long does a takeover pause I/O? It is sized
-    for the guests with a quarter free; the vendor knows the `takeover`.
+  - How large is the array, and how long does a takeover pause I/O? 6000GiB is
+    assumed, a quarter of it free; the vendor knows the `takeover`.
   - Do backups cross the network? None are assumed, so their traffic is not
     tested.
   - How large is a guest? 8GiB of memory is assumed, beside 2 vCPU and 100GiB of
@@ -20,6 +20,7 @@ assumptions:
     10.0.0.1 is assumed.
   - Which addresses and speed does the line to the internet have? Those here are
     placeholders.
+  - How many cores does a node have? 16 are assumed.
 providers:
   internet:
     preset: internet

@@ -19,6 +19,8 @@ assumptions:
     have one.
   - Which public addresses and gateways do the servers have? Those in
     198.18.0.0/15 are placeholders; a /32 may have its gateway outside.
+  - How many cores does a node have? 8 are assumed.
+  - How much disk space does a node have? 1000GiB is assumed.
 unconfirmed:
   - kind: guessed
     assumption: cable-rate
