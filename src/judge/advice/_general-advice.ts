@@ -118,7 +118,7 @@ function votesAdvice({network: {cluster}, rows, part, isLost}: Harm): string {
 }
 
 function qdevicePathAdvice({network: {cluster}, rows, part}: Harm): string | null {
-	return cluster?.qdevice && rows[0]?.id.startsWith('site:') === true
+	return cluster?.qdevice && rows[0] && isOfKind(rows[0].id, 'site')
 		? `Let the other site reach ${named([cluster.qdevice.device])} without passing through ${part}: over a line or an internet connection of its own.`
 		: null;
 }

@@ -5,6 +5,7 @@ import {type CheckId, isCheckId} from '../checks/_check-ids.ts';
 import {type Cause, type Row} from '../impact/consequence.types.ts';
 import {CAUSES} from '../impact/row.schema.ts';
 import type {Finding} from '../scoring/findings/read.ts';
+import type {FindingId} from '../scoring/findings/schema.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';
 import {REQUIRED} from '../scoring/findings/of-failures.ts';
 import {type CausedLoss, causedLossesOf} from './_caused-losses.ts';
@@ -44,7 +45,7 @@ export const REPAIRED_NOTES: Readonly<Partial<Record<string, CheckId>>> = {
 	'needs-multicast': 'multicast-where-needed',
 	'corosync-lacp-rate': 'corosync-lacp-rate',
 	'storage-rate': 'storage-rate',
-};
+} satisfies Partial<Record<FindingId, CheckId>>;
 
 /** Returns the problems of a finding, from its check and from its failures. */
 export function problemsOf(
