@@ -1,7 +1,8 @@
 /** Advice for a cluster in which a few HA guests cost all the others a reset. */
 import {oneOrMany} from '../../core/text.ts';
 import {named} from '../../judge/advice/_repair.ts';
-import {losesQuorum, type Row} from '../../judge/impact/consequence.types.ts';
+import {losesQuorum} from '../../judge/impact/consequence.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 

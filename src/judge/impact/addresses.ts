@@ -11,7 +11,8 @@ import {deviceOf, portKey} from '../../model/network/queries/lookup.ts';
 import {hearersOf} from '../../model/network/queries/path.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
 import type {FloatingAddress, GuestGateway} from '../../model/network/workload.types.ts';
-import {type Excuse, excusedIf, type Loss} from './consequence.types.ts';
+import {excusedIf} from './consequence.ts';
+import type {Excuse, Loss} from './consequence.types.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {usedGuests} from './users.ts';
 

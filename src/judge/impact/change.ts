@@ -1,7 +1,8 @@
 /** Whether a failure costs more than it did. */
 import {oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {type Cell, type Row, type RowStatus, severityOf} from './consequence.types.ts';
+import {severityOf} from './consequence.ts';
+import type {Cell, Row, RowStatus} from './consequence.types.ts';
 import {dataLostText} from './loss-text.ts';
 
 const RANKS: Readonly<Record<RowStatus, number>> = {

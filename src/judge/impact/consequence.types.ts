@@ -2,14 +2,7 @@
 import type * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
-import {
-	type ASPECTS,
-	type CAUSES,
-	type cellSchema,
-	CONSEQUENCES,
-	type ORIGINS,
-	type rowSchema,
-} from './row.schema.ts';
+import type {ASPECTS, CAUSES, cellSchema, CONSEQUENCES, ORIGINS, rowSchema} from './row.schema.ts';
 
 /**
  * How grave a loss is. `unnoticed`: nobody notices. `frozen`: everything keeps running, but nothing can be started, moved or
@@ -28,12 +21,6 @@ export type Cause = (typeof CAUSES)[number];
  * did not, but people can start it elsewhere.
  */
 export type Excuse = 'none' | 'never-promised' | 'manual-start';
-
-export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
-
-/** The excuse for a guest that is down, and that people can start elsewhere. */
-export const startableExcuse = ({isManaged}: {readonly isManaged: boolean}): Excuse =>
-	isManaged ? 'manual-start' : 'never-promised';
 
 /** One thing that a failure costs. */
 export type Loss = {
@@ -93,34 +80,3 @@ export type RowStatus = Row['status'];
 
 /** A row of the impact table: one failure and its effect on each aspect. */
 export type Row = DeepReadonly<z.infer<typeof rowSchema>>;
-
-export function worse(one: Consequence, other: Consequence): Consequence {
-	return CONSEQUENCES.indexOf(one) >= CONSEQUENCES.indexOf(other) ? one : other;
-}
-
-type Costing = {readonly consequence: Consequence};
-
-export const severityOf = ({consequence}: Costing): number => CONSEQUENCES.indexOf(consequence);
-
-export function worstOf(costs: readonly Costing[]): Consequence {
-	return costs.reduce<Consequence>(
-		(worst, {consequence}) => worse(worst, consequence),
-		'unnoticed',
-	);
-}
-
-export const stopsMoreThanGuests = ({aspect, consequence, origin}: Loss | Cell): boolean =>
-	aspect !== 'guests' &&
-	origin === undefined &&
-	(consequence === 'frozen' || consequence === 'down');
-
-/** Whether `loss` is graver than `other`, or equally grave and longer. */
-export function isWorse(loss: Loss, other: Loss): boolean {
-	return loss.consequence === other.consequence
-		? (loss.lastsMs ?? Infinity) > (other.lastsMs ?? Infinity)
-		: severityOf(loss) > severityOf(other);
-}
-
-/** Whether the failure costs quorum. The pause while corosync forms a new membership does not count. */
-export const losesQuorum = ({cells}: Row): boolean =>
-	cells.some(({aspect, consequence}) => aspect === 'management' && consequence !== 'unnoticed');

@@ -8,7 +8,8 @@ import {fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.t
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
-import {excusedIf, type Loss} from './consequence.types.ts';
+import {excusedIf} from './consequence.ts';
+import type {Loss} from './consequence.types.ts';
 import {type After, guestLosses, resetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts';

@@ -2,7 +2,8 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
-import {type Cause, type Row, severityOf, stopsMoreThanGuests} from './consequence.types.ts';
+import {severityOf, stopsMoreThanGuests} from './consequence.ts';
+import type {Cause, Row} from './consequence.types.ts';
 import {failuresText, inSentence, partName, withoutEchoingDaemons} from './failure-names.ts';
 import {failureKind, partInId, wholeOf} from './catalogue/ids.ts';
 

@@ -6,13 +6,8 @@ import {formatDurationMs} from '../../core/units.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestsText} from '../../engines/outcome/words.ts';
-import {
-	type Aspect,
-	type Cause,
-	type Loss,
-	severityOf,
-	stopsMoreThanGuests,
-} from './consequence.types.ts';
+import {severityOf, stopsMoreThanGuests} from './consequence.ts';
+import type {Aspect, Cause, Loss} from './consequence.types.ts';
 import {DEFAULT_CAUSES} from './causes.ts';
 
 /** Kinds of harm beyond these are left out; the cell has their count. */

@@ -2,16 +2,8 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {whyNoOsds} from '../../model/network/queries/ceph-pool.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {
-	type Aspect,
-	type Cell,
-	type Consequence,
-	type Loss,
-	type Row,
-	type RowStatus,
-	stopsMoreThanGuests,
-	worstOf,
-} from './consequence.types.ts';
+import {stopsMoreThanGuests, worstOf} from './consequence.ts';
+import type {Aspect, Cell, Consequence, Loss, Row, RowStatus} from './consequence.types.ts';
 import {allowedMs, allowsManualTakeover, demandFor, leftToPeople, beyondDemand} from './demands.ts';
 import type {Cost} from './evidence.ts';
 import {causeOf, dataLostOf, lossClauses, worstFirst} from './loss-text.ts';

@@ -5,7 +5,8 @@
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
-import {losesQuorum, type Loss, type Row, stopsMoreThanGuests} from './consequence.types.ts';
+import {losesQuorum, stopsMoreThanGuests} from './consequence.ts';
+import type {Loss, Row} from './consequence.types.ts';
 import {findFailure} from './catalogue/failures.ts';
 import {isOfKind, wholeOf} from './catalogue/ids.ts';
 import {leftToPeople} from './demands.ts';

@@ -21,7 +21,8 @@ import {
 } from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
-import {startableExcuse, isWorse, type Loss} from './consequence.types.ts';
+import {isWorse, startableExcuse} from './consequence.ts';
+import type {Loss} from './consequence.types.ts';
 
 /**
  * The guests that users reach while nothing is broken, whether the design names these users or not. A guest that is a machine

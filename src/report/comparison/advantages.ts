@@ -1,7 +1,7 @@
 /** What speaks for one design against the other. Both sides are asked alike, so the order of the two never changes the outcome. */
 import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {losesQuorum} from '../../judge/impact/consequence.types.ts';
+import {losesQuorum} from '../../judge/impact/consequence.ts';
 import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
 import {entriesOf, findingText} from '../sheet/decisions.ts';

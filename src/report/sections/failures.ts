@@ -1,6 +1,7 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
 import {nameRanges} from '../../core/name-ranges.ts';
-import {type Cell, severityOf} from '../../judge/impact/consequence.types.ts';
+import {severityOf} from '../../judge/impact/consequence.ts';
+import type {Cell} from '../../judge/impact/consequence.types.ts';
 import {withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';

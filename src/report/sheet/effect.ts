@@ -1,12 +1,8 @@
 /** What a failure means to the people who use the cluster, without the names of guests, stores or addresses. */
 import {maxOf} from '../../core/lists.ts';
 import {capital, oneOrMany} from '../../core/text.ts';
-import {
-	type Aspect,
-	type Cell,
-	type Row,
-	severityOf,
-} from '../../judge/impact/consequence.types.ts';
+import {severityOf} from '../../judge/impact/consequence.ts';
+import type {Aspect, Cell, Row} from '../../judge/impact/consequence.types.ts';
 import {dataLostOf, dataLostText} from '../../judge/impact/loss-text.ts';
 import {
 	gravestFirst,

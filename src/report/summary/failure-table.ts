@@ -1,12 +1,7 @@
 /** The table of what fails and what that costs, in the words that every format uses. */
 import {dataLostOf, dataLostText} from '../../judge/impact/loss-text.ts';
-import {
-	type Aspect,
-	type Cell,
-	type Consequence,
-	type Row,
-	severityOf,
-} from '../../judge/impact/consequence.types.ts';
+import {severityOf} from '../../judge/impact/consequence.ts';
+import type {Aspect, Cell, Consequence, Row} from '../../judge/impact/consequence.types.ts';
 import {failuresText, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
 import {foldRows} from '../../judge/impact/fold.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../words.ts';

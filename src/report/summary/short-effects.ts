@@ -1,14 +1,8 @@
 /** What failures do to quorum and to the workload, in the few words of a table's cell. */
 import {maxOf} from '../../core/lists.ts';
 import {oneOrMany} from '../../core/text.ts';
-import {
-	type Aspect,
-	type Cause,
-	type Cell,
-	losesQuorum,
-	type Row,
-	severityOf,
-} from '../../judge/impact/consequence.types.ts';
+import {losesQuorum, severityOf} from '../../judge/impact/consequence.ts';
+import type {Aspect, Cause, Cell, Row} from '../../judge/impact/consequence.types.ts';
 import {
 	gravestFirst,
 	interruptionText,

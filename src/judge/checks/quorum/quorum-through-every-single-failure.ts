@@ -1,5 +1,5 @@
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
-import {losesQuorum} from '../../impact/consequence.types.ts';
+import {losesQuorum} from '../../impact/consequence.ts';
 import {withoutRepeatedKind} from '../../impact/failure-names.ts';
 import {consequencesOf, isCombination} from '../../impact/table.ts';
 import type {Check} from '../check.types.ts';

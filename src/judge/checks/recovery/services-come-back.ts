@@ -14,7 +14,8 @@ import {
 import {guestsText} from '../../../engines/outcome/words.ts';
 import {findingsText} from '../_remedies.ts';
 import {roundedMs, opening, testsText} from '../_words.ts';
-import {type Row, stopsMoreThanGuests} from '../../impact/consequence.types.ts';
+import {stopsMoreThanGuests} from '../../impact/consequence.ts';
+import type {Row} from '../../impact/consequence.types.ts';
 import {findingsOf} from '../../impact/findings.ts';
 import {consequencesOf, isCombination, lossesOf} from '../../impact/table.ts';
 

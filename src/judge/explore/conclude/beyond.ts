@@ -1,6 +1,7 @@
 /** What a search tried beyond `prove`, where it costs more than the same requirements allow. */
 import {rowOfElement, rowsOfCombinations} from '../../impact/beyond.ts';
-import {type Row, severityOf} from '../../impact/consequence.types.ts';
+import {severityOf} from '../../impact/consequence.ts';
+import type {Row} from '../../impact/consequence.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type TaskResults, caseAnswer, guestsAnswer} from '../run/tasks.ts';
 import type {EventCuts} from './cut-sets.ts';

@@ -11,7 +11,8 @@ import {
 	outagesWithHangs,
 	outageWithin,
 } from '../../../engines/outcome/downtime.ts';
-import {startableExcuse, type Loss} from '../consequence.types.ts';
+import {startableExcuse} from '../consequence.ts';
+import type {Loss} from '../consequence.types.ts';
 import {withoutDisk} from '../guests.ts';
 import {divergedStores} from '../../../engines/outcome/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';

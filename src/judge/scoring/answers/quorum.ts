@@ -1,6 +1,7 @@
 /** Does quorum hold in every single failure, and is split brain possible? */
 import {hasCheck} from '../../checks/_check-ids.ts';
-import {losesQuorum, type Row} from '../../impact/consequence.types.ts';
+import {losesQuorum} from '../../impact/consequence.ts';
+import type {Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';

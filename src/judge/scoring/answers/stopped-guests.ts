@@ -1,7 +1,8 @@
 /** Which failures take guests from their users. The gravest ones are named, since a count tells nobody what to do. */
 import {maxOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
-import {type Cell, losesQuorum, type Row} from '../../impact/consequence.types.ts';
+import {losesQuorum} from '../../impact/consequence.ts';
+import type {Cell, Row} from '../../impact/consequence.types.ts';
 import {partName, withoutEchoingDaemons} from '../../impact/failure-names.ts';
 import {stopsUsers} from '../../impact/users-summary.ts';
 import type {Judged} from './answers.types.ts';

@@ -3,11 +3,8 @@ import {capital} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
-import {
-	type Loss,
-	severityOf,
-	stopsMoreThanGuests,
-} from '../../../judge/impact/consequence.types.ts';
+import {severityOf, stopsMoreThanGuests} from '../../../judge/impact/consequence.ts';
+import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {failuresText} from '../../../judge/impact/failure-names.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
 import {together} from '../parts.ts';

@@ -1,7 +1,8 @@
 /** The sentences about a stop: what it keeps, what it costs, what was lost before, and what is assumed. */
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
-import {type Consequence, type Loss, worstOf} from '../../../judge/impact/consequence.types.ts';
+import {worstOf} from '../../../judge/impact/consequence.ts';
+import type {Consequence, Loss} from '../../../judge/impact/consequence.types.ts';
 import {worstFirst} from '../../../judge/impact/loss-text.ts';
 import {basisOf} from '../../../judge/impact/users-summary.ts';
 import type {Network} from '../../../model/network/network.types.ts';

@@ -9,7 +9,8 @@ import {
 } from '../../../../src/judge/explore/run/prove-network.ts';
 import {failuresOf, findFailure} from '../../../../src/judge/impact/catalogue/failures.ts';
 import {powerOffStep, unplugStep} from '../../../../src/judge/impact/catalogue/steps.ts';
-import {type Loss, type Row, severityOf} from '../../../../src/judge/impact/consequence.types.ts';
+import {severityOf} from '../../../../src/judge/impact/consequence.ts';
+import type {Loss, Row} from '../../../../src/judge/impact/consequence.types.ts';
 import {observedLosses} from '../../../../src/judge/impact/observed/cost.ts';
 import {observationsOf} from '../../../../src/judge/impact/observed/fault.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';

@@ -1,0 +1,40 @@
+/** Compares what failures cost, and says which losses have an excuse. */
+import type {Cell, Consequence, Excuse, Loss, Row} from './consequence.types.ts';
+import {CONSEQUENCES} from './row.schema.ts';
+
+export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
+
+/** The excuse for a guest that is down, and that people can start elsewhere. */
+export const startableExcuse = ({isManaged}: {readonly isManaged: boolean}): Excuse =>
+	isManaged ? 'manual-start' : 'never-promised';
+
+export function worse(one: Consequence, other: Consequence): Consequence {
+	return CONSEQUENCES.indexOf(one) >= CONSEQUENCES.indexOf(other) ? one : other;
+}
+
+type Costing = {readonly consequence: Consequence};
+
+export const severityOf = ({consequence}: Costing): number => CONSEQUENCES.indexOf(consequence);
+
+export function worstOf(costs: readonly Costing[]): Consequence {
+	return costs.reduce<Consequence>(
+		(worst, {consequence}) => worse(worst, consequence),
+		'unnoticed',
+	);
+}
+
+export const stopsMoreThanGuests = ({aspect, consequence, origin}: Loss | Cell): boolean =>
+	aspect !== 'guests' &&
+	origin === undefined &&
+	(consequence === 'frozen' || consequence === 'down');
+
+/** Whether `loss` is graver than `other`, or equally grave and longer. */
+export function isWorse(loss: Loss, other: Loss): boolean {
+	return loss.consequence === other.consequence
+		? (loss.lastsMs ?? Infinity) > (other.lastsMs ?? Infinity)
+		: severityOf(loss) > severityOf(other);
+}
+
+/** Whether the failure costs quorum. The pause while corosync forms a new membership does not count. */
+export const losesQuorum = ({cells}: Row): boolean =>
+	cells.some(({aspect, consequence}) => aspect === 'management' && consequence !== 'unnoticed');
