@@ -1,6 +1,5 @@
 /** What the repairs for a loaded corosync link start from. */
 import type {Network, PortRef} from '../../model/network/network.types.ts';
-import {ringPaths} from '../../model/network/queries/reach.ts';
 import type {TrafficKind} from '../../model/network/traffic.types.ts';
 import {
 	healthyRoundTrips,
@@ -9,8 +8,6 @@ import {
 	roundTripInUse,
 	type LoadedRoundTrip,
 } from '../../model/workload/traffic/round-trips.ts';
-import {makeshiftOf} from '../checks/latency/_distance-advice.ts';
-import {cablesOn} from './_lines.ts';
 import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 
@@ -42,9 +39,3 @@ export function carriesStorage(network: Network, ends: readonly PortRef[]): bool
 export function kindsIn(trip: LoadedRoundTrip | null): readonly TrafficKind[] {
 	return [...new Set(trip?.load.flows.map(({kind}) => kind))];
 }
-
-/** Whether the link in use crosses a radio or a power line. That medium is then the cause, and no limit or priority makes it fast. */
-export const crossesSlowMedium = (network: Network): boolean =>
-	cablesOn(network, ringPaths(network, linksInUse(network))).some(
-		cable => makeshiftOf(network, cable) !== undefined,
-	);

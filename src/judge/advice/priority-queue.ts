@@ -5,7 +5,8 @@ import {cablesOfLinks} from '../../model/workload/traffic/round-trips.ts';
 import {set} from '../../model/edit/spec.ts';
 import type {Change} from './_change.ts';
 import {withSiblings} from './_lines.ts';
-import {crossesSlowMedium, loadedTrip} from './_loaded-link.ts';
+import {crossesSlowMedium} from '../checks/latency/_slow-medium.ts';
+import {loadedTrip} from './_loaded-link.ts';
 import {named, repair, unique} from './_repair.ts';
 import {RUNGS} from './_purchase.ts';
 

@@ -5,7 +5,8 @@ import {fittingLimits, type Limit, LIMITABLE} from '../../model/workload/traffic
 import {LIMIT_FIELDS, limitText} from '../../model/workload/traffic/limit-text.ts';
 import {set} from '../../model/edit/spec.ts';
 import type {Change} from './_change.ts';
-import {crossesSlowMedium, kindsIn, loadedTrip} from './_loaded-link.ts';
+import {crossesSlowMedium} from '../checks/latency/_slow-medium.ts';
+import {kindsIn, loadedTrip} from './_loaded-link.ts';
 import {repair, unique} from './_repair.ts';
 import {RUNGS} from './_purchase.ts';
 

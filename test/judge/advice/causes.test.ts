@@ -73,6 +73,8 @@ type Case = {
 	readonly id: string;
 	/** What the finding has to name. */
 	readonly names: readonly string[];
+	/** The repair of the lesser risk that is left afterwards. */
+	readonly next?: string;
 	readonly repair: string;
 	readonly toBuy?: readonly string[];
 };
@@ -194,6 +196,7 @@ requirements: {purpose: home-ha}`,
 	},
 	'a node behind Wi-Fi': {
 		sections: behindMedium('wifi'),
+		next: 'traffic-limit',
 		id: 'ring-under-load',
 		names: ['far'],
 		repair: 'better-lines:cable',
@@ -201,6 +204,7 @@ requirements: {purpose: home-ha}`,
 	},
 	'a node behind powerline': {
 		sections: behindMedium('powerline'),
+		next: 'traffic-limit',
 		id: 'ring-under-load',
 		names: ['far'],
 		repair: 'better-lines:cable',
@@ -214,7 +218,7 @@ requirements: {purpose: home-ha}`,
 	},
 };
 
-for (const [what, {sections, id, names, repair, toBuy = []}] of Object.entries(CASES)) {
+for (const [what, {sections, id, names, repair, toBuy = [], next}] of Object.entries(CASES)) {
 	test(`${what} is named, and gets ${repair}`, t => {
 		const text = design(sections);
 		const finding = findingOf(text, id);
@@ -226,7 +230,11 @@ for (const [what, {sections, id, names, repair, toBuy = []}] of Object.entries(C
 		t.is(finding?.repair?.[0], repair);
 		t.deepEqual(finding?.toBuy, toBuy);
 		const repaired = applyEdit(openDesign(text), {kind: 'repair', ids: finding?.repair ?? []});
-		t.is(findingOf(repaired.text, id)?.state ?? 'note', 'note');
+		const last =
+			next === undefined
+				? repaired
+				: applyEdit(openDesign(repaired.text), {kind: 'repair', ids: [next]});
+		t.is(findingOf(last.text, id)?.state ?? 'note', 'note');
 	});
 }
 

@@ -35,6 +35,7 @@ import {
 	type LoadedAnswer,
 } from './_loaded.ts';
 import {linkBudgets, ringBudgets} from './_ranges.ts';
+import {crossesSlowMedium} from './_slow-medium.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {capital} from '../../../core/text.ts';
 import {asNote} from '../_breach.ts';
@@ -218,9 +219,9 @@ function tooSlow(
 	};
 }
 
-/** Whether more than short jobs keep the link too slow. An owner who sets a limit is not spared those either. */
+/** Whether more than short jobs keep the link too slow. Those count too against an owner's limit, and where no bandwidth limit would help. */
 function staysFull(network: Network, trip: LoadedRoundTrip, limit: Requirement): boolean {
-	if (requirementsFor(network, 'rtt').some(isOwnersLimit)) {
+	if (requirementsFor(network, 'rtt').some(isOwnersLimit) || crossesSlowMedium(network)) {
 		return true;
 	}
 	const loads = lastingLoadsOf(network);
