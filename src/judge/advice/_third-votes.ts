@@ -89,7 +89,13 @@ function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 			isBound: false,
 			mayBeOn: 'file-server',
 			further: () =>
-				weighted.length > 0 ? `Give ${named(weighted)} one vote, like every other node.` : '',
+				[
+					weighted.length > 0 && `Give ${named(weighted)} one vote, like every other node.`,
+					// A preset may set it although the design does not.
+					cluster.quorum.twoNode && 'Remove `two_node`.',
+				]
+					.filter(Boolean)
+					.join(' '),
 			assign(draft, host, {address}) {
 				weighted.forEach(name => drop(draft.servers[name], 'votes'));
 				useQdevice(draft, host, address);
