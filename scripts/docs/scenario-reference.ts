@@ -100,6 +100,7 @@ function selectorTable(): string {
 			[
 				'`KIND:NAME`',
 				`One thing by its name, or several by a range (\`node:pve1..3\`); kinds: ${kinds}. ` +
+					`Where only a node can be meant, its bare name works. A hoster's private network is a \`provider\`, and also a \`switch\`. ` +
 					`The names in reports work too: \`server:pve1\`, \`daemon:pve1/corosync\`. ` +
 					`\`uplink:SERVER\` is a server's only uplink. ` +
 					`\`container:SERVICE@NODE\` is one container of a service, and \`container:SERVICE\` all of them.`,

@@ -36,9 +36,9 @@ const name = z.string();
 
 export function runningLab(test: LabTest): RunningLab {
 	const {engine, scenario} = test;
-	let ending: {readonly run: Promise<ScenarioRun>; readonly removed: Promise<void>} | undefined;
+	let ending: Ending | undefined;
 	const stop = async (): Promise<void> => {
-		ending ??= {run: runOf(test), removed: engine.down()};
+		ending ??= endingOf(test);
 		await ending.removed;
 		if (test.watched.length > 0) {
 			requireKept(test, await ending.run);
@@ -82,6 +82,18 @@ export function runningLab(test: LabTest): RunningLab {
 	};
 }
 
+type Ending = {readonly run: Promise<ScenarioRun>; readonly removed: Promise<void>};
+
+/** An expectation that passed before the cluster had reacted is watched to its end before the lab is removed. */
+function endingOf(test: LabTest): Ending {
+	const {engine, scenario, watched} = test;
+	if (watched.length === 0 || !scenario.isWatching()) {
+		return {run: runOf(test), removed: engine.down()};
+	}
+	const run = scenario.finish().then(() => runOf(test));
+	return {run, removed: Promise.allSettled([run]).then(() => engine.down())};
+}
+
 /** Reports an earlier expectation that has not kept holding, once the step that ends its watch is done. */
 async function judgeWatched(test: LabTest): Promise<void> {
 	if (test.watched.length > 0 && !test.scenario.isWatching()) {
@@ -89,7 +101,7 @@ async function judgeWatched(test: LabTest): Promise<void> {
 	}
 }
 
-const FAULT_STEP = z.looseObject({fault: name, target: name.or(z.array(name))});
+const FAULT_STEP = z.looseObject({fault: name, target: name.or(z.array(name.or(z.array(name))))});
 
 function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' | 'heal'> {
 	const {scenario} = test;
@@ -142,7 +154,7 @@ function stepMembers(
 			return {results, claims: []};
 		}
 		const claims = await requireMet(test, expectation);
-		if (expectation.withinMs !== null && scenario.isWatching()) {
+		if (scenario.isWatching()) {
 			test.watched.push(expectation);
 		}
 		return {results, claims};

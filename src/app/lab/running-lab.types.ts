@@ -10,7 +10,7 @@ import type {ClaimResult} from '../../judge/scoring/tests/schema.ts';
 /** A fault as a scenario's step has it, such as `{fault: 'cable-cut', target: 'cable:uplink1', mode: 'silent'}`. */
 export type FaultStep = {
 	readonly fault: string;
-	readonly target: string | readonly string[];
+	readonly target: string | readonly (string | readonly string[])[];
 	readonly [parameter: string]: unknown;
 };
 
@@ -84,7 +84,7 @@ export type RunningLab = AsyncDisposable & {
 	readonly heal: (fault?: string | InjectedFault) => Promise<boolean>;
 	/**
 	 * Waits for a scenario's expectation, such as `{quorate: 'others', within: '15s'}`. Throws what was seen instead. If `within`
-	 * ends before the cluster has settled, it has to keep holding, or else the next change or `stop` throws.
+	 * ends before the cluster has settled, it has to keep holding, or else the next change or `stop` throws. `stop` waits for that.
 	 * It also throws for a split brain, whatever is expected.
 	 */
 	readonly expect: (expectation: WrittenExpectation) => Promise<readonly ClaimResult[]>;

@@ -6,6 +6,7 @@ import type {EngineOptions, LabEngine} from '../../engines/interface/engine.type
 import type {ScenarioLab} from '../../engines/scenario/lab.ts';
 import type {Patience} from '../../engines/scenario/patience.ts';
 import {openScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
+import {warmUp} from '../../engines/scenario/warm-up.ts';
 import {callback, checkedAsync, design as designArgument, warn} from '../arguments.ts';
 import {platformClock} from '../clock.ts';
 import {type Design, openDesign} from '../design/design.ts';
@@ -92,4 +93,5 @@ async function form(lab: ScenarioLab, {formLimitMs, everyVoteLimitMs}: Patience)
 		throw unavailable('cluster-not-formed', message, {remedy});
 	}
 	await lab.waitForEveryVote(everyVoteLimitMs);
+	await warmUp(lab);
 }

@@ -68,7 +68,13 @@ async function build(engine: DockerEngine, network: Network, order: KeeperOrder)
 	await inStep(`lab of ${network.name}`, engine.up);
 	try {
 		const {seed} = order;
-		const scenario = await openScenario(engine, {network, seed, bringUp, onNoEffect: refuse});
+		const scenario = await openScenario(engine, {
+			network,
+			seed,
+			bringUp,
+			onNoEffect: refuse,
+			bootsAtOnce: true,
+		});
 		const service = serviceOf(scenario, of => Promise.resolve(readLog(engine, network, of)));
 		const mailbox = await openMailbox(connectDocker(), engine.run, request =>
 			outcomeOf<unknown>(() => {

@@ -11,6 +11,8 @@ export type Fault = {
 	readonly kind: string;
 	/** The start of the fault's title, which the targets follow: `Power loss of`. */
 	readonly title: string;
+	/** Set if the targets are sides. It replaces `title` if there are several. */
+	readonly titleOfSides?: string;
 	readonly description: string;
 	/** The kinds of target that the fault accepts. Any other is an error in the scenario. */
 	readonly accepts: readonly TargetKind[];
@@ -39,6 +41,8 @@ export type FaultRequest<P> = {
 	/** There is at least one target, and each is of a kind that the fault accepts. */
 	readonly targets: readonly Target[];
 	readonly params: P;
+	/** Whether a user wrote the step, so that it is no part of a proof or a search. */
+	readonly isOwnTest?: boolean | undefined;
 };
 
 type Definition<S extends z.ZodObject> = Omit<

@@ -1,4 +1,5 @@
 /** Lists the parts of a network that a fault can target by name. */
+import {groupBy} from '../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import type {Cable, Device, Network, Overlay} from '../../model/network/network.types.ts';
 import {cablesLostWith} from '../../model/network/queries/lines-on-nic.ts';
@@ -128,11 +129,16 @@ function controllerTargets(network: Network): readonly Target[] {
 	return [...new Set(controllers)].map(id => nodeTarget(network, id));
 }
 
+/** A hoster's private network is a provider too, although it is built as a switch. */
 function providerTargets(network: Network): readonly Target[] {
-	const routers = network.devices.filter(device => device.kind === 'router');
-	const providers = [...new Set(routers.map(router => router.provider))];
-	return providers.map(provider => {
-		const devices = routers.filter(router => router.provider === provider).map(router => router.id);
+	const owned = network.failureDomains
+		.filter(({kind}) => kind === 'provider')
+		.flatMap(({devices}) => devices.map(id => deviceOf(network, id)));
+	const byProvider = groupBy(new Set(owned), one =>
+		one.kind === 'router' ? one.provider : one.id,
+	);
+	return [...byProvider].map(([provider, own]) => {
+		const devices = own.map(({id}) => id);
 		return {
 			kind: 'provider',
 			selector: `provider:${provider}`,

@@ -11,3 +11,10 @@ export const linkLossSchema = z
 	.describe(
 		'silent: frames are lost while the interfaces stay up. no-carrier: both ends see the link go down, as with a pulled plug.',
 	);
+
+export const networksSchema = z
+	.enum(['corosync', 'all'])
+	.default('corosync')
+	.describe(
+		'corosync, the default: only the networks of corosync’s links are parted, so a separate storage network stays connected. all: every network is.',
+	);

@@ -2,6 +2,7 @@
  * Selectors: how a scenario says what to break without knowing the design.
  *
  *   node:serveur1   one thing by its name
+ *   serveur1        a node by its name alone, where nothing else can be meant
  *   node:pve1..3    several by a range, together; `each:node:pve1..3` gives each a run of its own
  *   each:cable      every cable, one run of the scenario for each
  *   all:uplink      every uplink, together in one run
@@ -31,15 +32,22 @@ const REPORTED_KINDS: Readonly<Record<string, NamedTargetKind>> = {
 
 const KINDS = [...NAMED_KINDS, ...Object.keys(REPORTED_KINDS)].join('|');
 
+const BARE_NAME = /^(?!any-one-)[A-Za-z0-9][A-Za-z0-9._-]*$/;
+
 /** The pattern of all selectors, for the editors' schema. */
 export const SELECTOR_PATTERN = new RegExp(
 	`^((each:)?(${KINDS}):.+|(each|all):(${KINDS})|${ANY_ONE}(${KINDS})|ring:[0-7]|${Object.keys(ROLES).join('|')})$`,
 );
 
+/** The same where only nodes can be meant, so that a name or a range needs no `node:`. */
+export const NODE_SELECTOR_PATTERN = new RegExp(`${SELECTOR_PATTERN.source}|${BARE_NAME.source}`);
+
 export type SelectorContext = {
 	readonly network: Network;
 	readonly prng: Prng;
 	readonly containers?: readonly ContainerOnNode[];
+	/** The other words that the caller takes in this place, for a suggestion. */
+	readonly words?: readonly string[] | undefined;
 };
 
 /** A parsed selector that is not yet resolved for a network. */
@@ -71,16 +79,7 @@ export function selectorForms(): readonly string[] {
 
 /** Returns a selector's targets on this network, which may be none. Throws `unknown-name` or `invalid-selector`. */
 export function resolveSelector(text: string, context: SelectorContext): readonly Target[] {
-	const parsed = parseSelector(text);
-	if (parsed === undefined) {
-		throw invalidInput([
-			{
-				code: 'invalid-selector',
-				message: `"${text}" does not select anything.`,
-				remedy: suggest(text, selectorForms(), 'Valid'),
-			},
-		]);
-	}
+	const parsed = parseOrThrow(text, context);
 	const {network, prng} = context;
 	switch (parsed.form) {
 		case 'named':
@@ -102,9 +101,29 @@ export function resolveSelector(text: string, context: SelectorContext): readonl
 	}
 }
 
+function parseOrThrow(text: string, context: SelectorContext): Parsed {
+	const parsed = parseSelector(text);
+	const nodes = context.network.devices.flatMap(({kind, id}) => (kind === 'server' ? id : []));
+	if (parsed === undefined || isUnknownWord(text, nodes)) {
+		throw invalidInput([
+			{
+				code: 'invalid-selector',
+				message: `"${text}" does not select anything.`,
+				remedy: suggest(text, [...(context.words ?? []), ...nodes, ...selectorForms()], 'Valid'),
+			},
+		]);
+	}
+	return parsed;
+}
+
+/** A word that names no node may as well be a misspelt role. */
+const isUnknownWord = (text: string, nodes: readonly string[]): boolean =>
+	!SELECTOR_PATTERN.test(text) && !namesIn(text).some(name => nodes.includes(name));
+
 function parseSelector(text: string): Parsed | undefined {
 	const [, word = '', name] = /^([a-z-]+)(?::(.+))?$/.exec(text) ?? [];
-	return name === undefined ? parseWord(word) : parsePair(word, name);
+	const parsed = name === undefined ? parseWord(word) : parsePair(word, name);
+	return parsed ?? (BARE_NAME.test(text) ? {form: 'named', kind: 'node', name: text} : undefined);
 }
 
 function parseWord(word: string): Parsed | undefined {

@@ -2,8 +2,8 @@
  * Finds the cables to cut so that groups of servers are partitioned while each group stays connected.
  *
  * Every switch, router and gateway is assigned to one group, and the cables between different groups are cut. The
- * valid assignment with the fewest cuts wins. Needless cuts are then undone. Nodes count as partitioned when no
- * corosync link joins them, so each keeps its path to a QDevice.
+ * valid assignment with the lowest `costOf` wins. Needless cuts are then undone. Unless every network is to be parted, nodes count
+ * as partitioned when no corosync link joins them, so each keeps its path to a QDevice.
  *
  * A server in no group keeps all its cables, and may see both sides. There is no answer if the groups would have to
  * share a switch.
@@ -24,6 +24,9 @@ export type Separation = {
 	readonly groups: readonly (readonly DeviceId[])[];
 	/** Servers that must still reach every server of every group. */
 	readonly bystanders: readonly DeviceId[];
+	/** If only the first group was named, the devices of its target, such as a site's switches. The second group is then the rest. */
+	readonly named?: readonly DeviceId[] | undefined;
+	readonly networks: 'corosync' | 'all';
 };
 
 type Side = number;
@@ -35,17 +38,20 @@ export function findSeparation(wanted: Separation): readonly CableId[] | undefin
 	groups.forEach((group, side) => group.forEach(device => sides.set(device, side)));
 	const forwarders = outwardFrom(network, [...sides.keys()]);
 	let best: readonly CableId[] | undefined;
+	let bestCost = Infinity;
 	let tries = 0;
 	const place = (index: number): void => {
 		tries += 1;
 		const cuts = cablesBetweenSides(network.cables, sides);
-		if (tries > TRIES_MAX || (best !== undefined && cuts.length >= best.length)) {
+		const cost = costOf(wanted, cuts, sides);
+		if (tries > TRIES_MAX || cost >= bestCost) {
 			return;
 		}
 		const forwarder = forwarders[index];
 		if (forwarder === undefined) {
 			if (holdsTogether(wanted, new Set(cuts))) {
 				best = cuts;
+				bestCost = cost;
 			}
 			return;
 		}
@@ -59,6 +65,32 @@ export function findSeparation(wanted: Separation): readonly CableId[] | undefin
 	return best === undefined ? undefined : withoutNeedless(wanted, best);
 }
 
+/**
+ * Fewer cuts are better. If one group is cut off from the rest, it counts first that the rest stays plugged in, and last that
+ * each switch stays with the rest unless it was named too. The cost never falls when a further device gets its side.
+ */
+function costOf(
+	{network, groups: [, rest = []], named}: Separation,
+	cuts: readonly CableId[],
+	sides: ReadonlyMap<DeviceId, Side>,
+): number {
+	if (named === undefined) {
+		return cuts.length;
+	}
+	const unplugged = cuts.filter(cable => unplugs(network, cable, rest)).length;
+	const misplaced = [...sides].filter(([id, side]) => named.includes(id) !== (side === 0)).length;
+	return unplugged * network.cables.length + cuts.length + misplaced / network.devices.length;
+}
+
+/** Whether the cable joins one of these servers to a switch or a router. */
+export function unplugs(network: Network, cable: CableId, servers: readonly DeviceId[]): boolean {
+	const {a, b} = cableOf(network, cable);
+	return (
+		[a, b].some(({device}) => servers.includes(device)) &&
+		[a, b].some(({device}) => deviceOf(network, device).kind !== 'server')
+	);
+}
+
 /** Undoes each cut without which the groups stay partitioned. */
 function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly CableId[] {
 	const {network, groups} = wanted;
@@ -70,7 +102,7 @@ function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly
 		// Nodes that corosync connected count as partitioned once it cannot. Other pairs count only if no frame gets
 		// through.
 		const isJoined = (pair: readonly [DeviceId, DeviceId]): boolean =>
-			before.get(pair[0])?.has(pair[1]) === true
+			wanted.networks === 'corosync' && before.get(pair[0])?.has(pair[1]) === true
 				? exchangeMessages(network, pair, cut)
 				: isConnected(network, pair, cut.cables);
 		const {a, b} = cableOf(network, cable);
@@ -116,7 +148,9 @@ function holdsTogether(
 	);
 }
 
-function acrossGroups(groups: Separation['groups']): readonly (readonly [DeviceId, DeviceId])[] {
+export function acrossGroups(
+	groups: Separation['groups'],
+): readonly (readonly [DeviceId, DeviceId])[] {
 	return unorderedPairs(groups).flatMap(([left, right]) =>
 		left.flatMap(a => right.map(b => [a, b] as const)),
 	);

@@ -6,7 +6,8 @@ import {directionSchema, linkLossSchema} from './_params.ts';
 export const cableCut = defineFault({
 	kind: 'cable-cut',
 	title: 'Cut of',
-	description: 'A cable stops passing frames, in one or both directions.',
+	description:
+		'A cable stops passing frames, in one or both directions. By default its link stays up; `mode: no-carrier` is a pulled plug.',
 	accepts: ['cable'],
 	params: z.strictObject({mode: linkLossSchema.default('silent'), direction: directionSchema}),
 	start({targets, params: {mode, direction}}) {

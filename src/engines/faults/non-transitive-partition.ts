@@ -1,10 +1,9 @@
 import * as z from 'zod';
 
 import {nodesOf} from '../../model/workload/participants.ts';
-import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
-import {linkLossSchema} from './_params.ts';
-import {findSeparation} from './_separation.ts';
+import {linkLossSchema, networksSchema} from './_params.ts';
+import {parting} from './_sides.ts';
 
 export const nonTransitivePartition = defineFault({
 	kind: 'non-transitive-partition',
@@ -12,23 +11,23 @@ export const nonTransitivePartition = defineFault({
 	description:
 		'Two servers lose contact while both still reach every other node, which makes memberships flap.',
 	accepts: ['node'],
-	params: z.strictObject({mode: linkLossSchema.default('silent')}),
-	start({network, targets, params: {mode}}) {
+	params: z.strictObject({mode: linkLossSchema.default('silent'), networks: networksSchema}),
+	start({network, targets, params: {mode, networks}, isOwnTest}) {
 		const [first, second, ...more] = targets.flatMap(({devices}) => devices);
 		if (first === undefined || second === undefined || first === second || more.length > 0) {
 			throw notRealisable('A non-transitive partition is between exactly two different nodes.');
 		}
 		const bystanders = nodesOf(network).filter(device => device !== first && device !== second);
-		const cables =
+		const effects =
 			bystanders.length === 0
 				? undefined
-				: findSeparation({network, groups: [[first], [second]], bystanders});
-		if (cables === undefined) {
+				: parting({network, groups: [[first], [second]], bystanders, networks}, {mode, isOwnTest});
+		if (effects === undefined) {
 			throw notRealisable(
 				`No set of cables separates only ${first} from ${second}: they share their path to the other nodes.`,
 				'It takes a third node, and a cable or a switch that only these two use.',
 			);
 		}
-		return cuts(cables, mode);
+		return effects;
 	},
 });

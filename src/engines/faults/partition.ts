@@ -2,29 +2,31 @@ import * as z from 'zod';
 
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {cuts} from './_effects.ts';
 import {defineFault, notRealisable} from './_fault.ts';
-import {linkLossSchema} from './_params.ts';
-import {findSeparation} from './_separation.ts';
+import {linkLossSchema, networksSchema} from './_params.ts';
+import {parting} from './_sides.ts';
 import type {Target} from './_target.types.ts';
 
 export const partition = defineFault({
 	kind: 'partition',
 	title: 'Partition around',
+	titleOfSides: 'Partition between',
 	description:
-		'Splits the servers into groups that cannot reach each other. A single target is isolated from all other nodes; several targets are the groups.',
+		'Splits the servers into sides. A node, a site, a range of nodes or a nested list is one side, and a single side is cut off from all other nodes. ' +
+		'Where no cables separate the sides, your own test drops the packets between them.',
 	accepts: ['node', 'group', 'site'],
-	params: z.strictObject({mode: linkLossSchema.default('silent')}),
-	start({network, targets, params: {mode}}) {
+	params: z.strictObject({mode: linkLossSchema.default('silent'), networks: networksSchema}),
+	start({network, targets, params: {mode, networks}, isOwnTest}) {
 		const groups = groupsOf(network, targets);
-		const cables = findSeparation({network, groups, bystanders: []});
-		if (cables === undefined) {
+		const named = targets.length === 1 ? targets[0]?.devices : undefined;
+		const effects = parting({network, groups, bystanders: [], named, networks}, {mode, isOwnTest});
+		if (effects === undefined) {
 			throw notRealisable(
 				`No set of cables separates ${groups.map(group => group.join(' and ')).join(' from ')} and keeps each group connected.`,
 				'Servers on the same single switch cannot be separated: isolate single nodes, or give each group its own switch.',
 			);
 		}
-		return cuts(cables, mode);
+		return effects;
 	},
 });
 

@@ -130,6 +130,12 @@ export const effectSchema = z.discriminatedUnion('kind', [
 	z.object({kind: z.literal('guests-moved'), guests: z.array(z.string()), to: deviceSchema}),
 	/** Two servers cannot reach each other but still reach all others, as when a provider loses a route. */
 	z.object({kind: z.literal('part'), servers: z.tuple([deviceSchema, deviceSchema])}),
+	/** A firewall rule on each of two servers drops what they exchange over these addresses of theirs. What they forward for others passes. */
+	z.object({
+		kind: z.literal('drop'),
+		servers: z.tuple([deviceSchema, deviceSchema]),
+		addresses: z.array(z.string()),
+	}),
 	/** A server drops or rejects what other machines send to this port. */
 	z.object({
 		kind: z.literal('block-port'),

@@ -109,6 +109,23 @@ export function partedPeers(device: DeviceId, active: readonly Effect[]): readon
 	return [...new Set(peers)];
 }
 
+/** The addresses with which a server exchanges no packets. Its own are left out. */
+export function droppedAddresses(
+	network: Network,
+	device: DeviceId,
+	active: readonly Effect[],
+): readonly string[] {
+	const own = new Set(addressesOf(network, device));
+	return active
+		.flatMap(effect =>
+			effect.kind === 'drop' && effect.servers.includes(device) ? effect.addresses : [],
+		)
+		.filter(address => !own.has(address));
+}
+
+export const addressesOf = (network: Network, device: DeviceId): readonly string[] =>
+	deviceOf(network, device).ports.flatMap(({addresses}) => addresses.map(({address}) => address));
+
 /** The ports that a server's firewall blocks, oldest first. */
 export const blockedPorts = (device: DeviceId, active: readonly Effect[]) =>
 	active.filter(effect => effect.kind === 'block-port').filter(effect => effect.device === device);

@@ -46,6 +46,14 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		effects: z.array(effectSchema),
 		/** The fault lasts for this time of the design, because its step gives no length. */
 		bootTime: z.enum(['reset-time', 'switch-boot']).optional(),
+		/** These devices stay down for their stated boot time after the fault has ended. */
+		boots: z
+			.array(z.object({device: deviceSchema, durationMs: z.number().nonnegative()}))
+			.optional(),
+		/** The id of the ramp of which this is one value. */
+		ramp: z.string().optional(),
+		/** The step ends the fault in the moment in which it begins. */
+		hasNoTime: z.literal(true).optional(),
 	}),
 	z.object({
 		...when,
@@ -212,6 +220,8 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		kind: z.literal('waited'),
 		condition: z.string(),
 		outcome: z.enum(['met', 'limit']),
+		/** The moments of the final expectations, whose limits count up to this event. */
+		covers: z.array(z.string().max(300)).optional(),
 	}),
 	/** The moment at which a scenario's expectation is judged. */
 	z.object({

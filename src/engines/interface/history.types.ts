@@ -11,3 +11,5 @@ type Untimed<Event> = Event extends unknown ? Omit<Event, 'seq' | 'atMs'> : neve
 
 export type StoreState = Extract<Happening, {kind: 'storage'}>['state'];
 export type Phase = Extract<Happening, {kind: 'phase'}>['phase'];
+
+export type FaultEvent = Extract<HistoryEvent, {kind: 'fault'}>;

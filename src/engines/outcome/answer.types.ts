@@ -22,6 +22,8 @@ export type ClaimAnswer = {
 	readonly needsSimulator?: true;
 	/** Whether the claim's guest is down. */
 	readonly isDown?: boolean;
+	/** The users who do not reach the claim's guest, if others do. */
+	readonly someUsers?: string | null | undefined;
 	/** How long after the last change the claim was still false. */
 	readonly watchedMs?: number;
 	/** Whether it is a wrong answer and not a late one, so that a busy host is no excuse. */

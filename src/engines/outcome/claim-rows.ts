@@ -9,12 +9,12 @@ import type {Network} from '../../model/network/network.types.ts';
 import {oneOrMany} from '../../core/text.ts';
 import type {JudgedClaim} from './answer.types.ts';
 import {isMomentary, type Placed} from './claims.ts';
-import {judgedWhileWords} from './fault-words.ts';
+import {afterRampWords, judgedWhileWords} from './fault-words.ts';
 import {withinWords} from './judge-expectations.ts';
-import {cutShortWords} from './keeps-holding.ts';
+import {cutShortWords, isCounted} from './keeps-holding.ts';
 import {missingDanger, missingPart} from './missing-parts.ts';
 import {lengthText} from './outages.ts';
-import {assumedWords} from './reach.ts';
+import {assumedWords, whoseUsers} from './reach.ts';
 import {guestsText, named, nodesText} from './words.ts';
 
 export type ClaimRow = {
@@ -121,7 +121,9 @@ function findingWords(
 		? limit !== null
 		: worst.status === 'fail' || worst.asked.kind === 'command';
 	const when = isClear || worst.mark === null ? '' : judgedWhileWords(network, run, worst.mark);
-	return foundWords(network, worst, deciding) + limitText + when + assumedWords(network, visited);
+	const ramp = isCounted(worst.asked) || worst.mark === null ? '' : afterRampWords(run, worst.mark);
+	const remarks = when + ramp + assumedWords(network, visited);
+	return foundWords(network, worst, deciding) + limitText + remarks;
 }
 
 function limitOf(claim: Claim, {withinMs}: Expectation): number | null {
@@ -202,10 +204,15 @@ function placedWords(
 		return were(never, 'down') + watchedWords(worst);
 	}
 	if (asked.kind === 'users') {
-		return were(never, asked.at === 'none' ? well : gone) + watchedWords(worst);
+		return were(never, asked.at === 'none' ? well : gone) + forWhom(never) + watchedWords(worst);
 	}
 	const others = new Set(never.map(({found}) => found)).size - 1;
 	return worst.found + (others === 0 ? '' : ` (and ${others} more like it)`) + watchedWords(worst);
+}
+
+function forWhom(answers: readonly JudgedClaim[]): string {
+	const who = whoseUsers(answers.map(({someUsers = null}) => someUsers));
+	return who === null ? '' : ` for ${who}`;
 }
 
 const alwaysWords = (answers: readonly JudgedClaim[]): string =>

@@ -9,7 +9,7 @@ import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import {type Held, heldSpans, guestTimelines, tellsHolders} from '../interface/guest-spans.ts';
 import {clip, lengthOf, longestMsOf, union} from '../interface/spans.ts';
-import {inOrder, type Span} from '../interface/timeline.ts';
+import {inOrder, runTimeline, type Span} from '../interface/timeline.ts';
 import {concernsWorkload, storesOf} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
@@ -59,6 +59,22 @@ export function stopsOf({away, hung}: GuestInRun): readonly Span[] {
 /** Returns a guest's outages with the hangs next to them. A hang that ends in a reset and the downtime after it are one outage. */
 export const outagesWithHangs = ({away, hung}: GuestInRun): readonly Span[] =>
 	union([...away, ...hung]).filter(span => clip(away, span).length > 0);
+
+/**
+ * The one meaning of "down" for a guest: it is stopped, with the hangs next to that, or it hangs until a fault ends. A hang that ends
+ * by itself is a stall, and so is one that the guest sits out because its fault was short.
+ */
+export function downSpans(network: Network, run: ScenarioRun, guest: GuestInRun): readonly Span[] {
+	const {faults, repairMs} = runTimeline(network, run);
+	const needsRepair = ({fromMs, toMs}: Span): boolean =>
+		(run.endedEarly !== true && fromMs < repairMs && repairMs <= toMs) ||
+		faults.some(fault => fromMs + HARM_MS.diskTimeout < fault.toMs && fault.toMs <= toMs);
+	const away = guest.away.filter(span => lengthOf(span) >= HARM_MS.outage);
+	return union([...outagesWithHangs({...guest, away}), ...guest.hung.filter(needsRepair)]);
+}
+
+export const hasStoppedIn = ({away}: GuestInRun, span: Span): boolean =>
+	clip(away, span).length > 0;
 
 /** Returns the longest of these outages within a window, and whether one lasts to its end. */
 export function outageWithin(spans: readonly Span[], within: Span) {

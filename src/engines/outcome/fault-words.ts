@@ -6,6 +6,7 @@ import {type FaultSpan, runTimeline} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Mark} from './answer.types.ts';
 import {named} from './words.ts';
+import type {FaultEvent} from '../interface/history.types.ts';
 
 /** Returns the time of the first step. Reports count a test's times from there. */
 export function firstStepMs(network: Network, run: ScenarioRun): number {
@@ -42,4 +43,24 @@ export function judgedWhileWords(network: Network, run: ScenarioRun, mark: Mark)
 	);
 	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
 	return faults.length === 0 ? '' : ` (judged at ${at}, while ${brokenWords(faults, 'still ')})`;
+}
+
+/** The id that all appearances of a fault with a rhythm share. */
+export const stepIdOf = ({id}: Pick<FaultEvent, 'id'>): string => id.replace(/#\d+$/, '');
+
+/** Returns a remark if the last change before the mark was the end of a ramp, and otherwise an empty string. */
+export function afterRampWords({events}: ScenarioRun, mark: Mark): string {
+	const before = events.filter(
+		({kind, seq}) => seq < mark.seq && ['fault', 'phase'].includes(kind),
+	);
+	const last = before.at(-1);
+	const begun = before
+		.filter(event => event.kind === 'fault')
+		.findLast(one => one.action === 'start');
+	return last?.kind === 'fault' &&
+		last !== begun &&
+		last.id === begun?.id &&
+		last.ramp !== undefined
+		? ' (judged after the ramp had ended)'
+		: '';
 }

@@ -26,7 +26,10 @@ export function unlessStorageIsImpaired(answer: ClaimAnswer, claim: Claim, one: 
 		return answer;
 	}
 	const needed = storesBehind(one.network, claim, answer);
-	const doubts = needed.length === 0 ? [] : doubtsOf(one)(claim.kind === 'stall' ? EVER : NOW);
+	const doubts =
+		needed.length === 0
+			? []
+			: doubtsOf(one)(['stall', 'downtime'].includes(claim.kind) ? EVER : NOW);
 	const found = doubts.find(({store}) => needed.includes(store))?.found;
 	return found === undefined ? answer : {status: 'unknown', found};
 }

@@ -13,6 +13,7 @@ import {unlessStorageIsImpaired} from './impaired-storage.ts';
 import {laterAnswers} from './keeps-holding.ts';
 import {momentaryAnswers} from './momentary-answers.ts';
 import {unlessStoreIsLeftOut} from './left-out-stores.ts';
+import {withUnpartedStores} from './partition-sides.ts';
 import {unlessRetransmitting} from './retransmits.ts';
 import {runningAnswer} from './running-answers.ts';
 
@@ -23,6 +24,9 @@ const NO_HA_MANAGER: ClaimAnswer = {
 	found: 'this engine has no HA manager; use `--engine simulator`',
 	needsSimulator: true,
 };
+
+/** Each may take a pass back, or add what it does not show. */
+const RESERVATIONS = [unlessStorageIsImpaired, unlessRetransmitting, withUnpartedStores];
 
 export function judgeExpectations(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 	return memoized(network)(run);
@@ -61,7 +65,7 @@ function judgeOne(
 		const answer = later?.get(claim) ?? answers.get(claim) ?? NOT_REACHED;
 		return found === null
 			? answer
-			: unlessRetransmitting(unlessStorageIsImpaired(answer, claim, found), claim, found);
+			: RESERVATIONS.reduce((soFar, reserve) => reserve(soFar, claim, found), answer);
 	};
 	return claims.map(asked => ({
 		moment,

@@ -1,6 +1,7 @@
 /**
  * A short `within` can end before the cluster has noticed a fault, when everything still looks well. So what passed by
  * then has to keep holding until the scenario changes something else, or expects something else of the same subject.
+ * The limits of the final expectations also cover the faults with a duration to their end.
  */
 import {formatDurationMs} from '../../core/units.ts';
 import type {Claim} from '../interface/expectation.types.ts';
@@ -8,6 +9,7 @@ import type {HistoryEvent} from '../interface/history.types.ts';
 import {inOrder} from '../interface/timeline.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import {contradiction, isMomentary, type MomentaryClaim} from './claims.ts';
+import {stepIdOf} from './fault-words.ts';
 import {mayChange} from './momentary-answers.ts';
 import {runningAnswer} from './running-answers.ts';
 import {followSituation} from './situation.ts';
@@ -30,7 +32,23 @@ type LaterAnswer = ClaimAnswer & Pick<Case, 'mark'>;
 
 /** Judges the claims that have passed again, with the time after their limit. Those that this cannot change are left out. */
 export function laterAnswers(one: Case, answers: Answers): ReadonlyMap<Claim, LaterAnswer> {
-	const aftermath = aftermathOf(one);
+	const {run, mark, expectation} = one;
+	const after = inOrder(run.events.filter(({seq}) => seq > mark.seq));
+	const end = after.findIndex(
+		event => event.kind === 'waited' && event.covers?.includes(mark.moment) === true,
+	);
+	const limits = new Map([...answers].filter(([claim]) => isCounted(claim)));
+	return new Map([
+		...answersAfter(expectation.withinMs === null ? [] : untilNextChange(after), one, answers),
+		...answersAfter(after.slice(0, end + 1), {...one, mark: {...mark, unended: []}}, limits),
+	]);
+}
+
+function answersAfter(
+	aftermath: readonly HistoryEvent[],
+	one: Case,
+	answers: Answers,
+): ReadonlyMap<Claim, LaterAnswer> {
 	const last = aftermath.at(-1);
 	if (last === undefined) {
 		return new Map();
@@ -65,13 +83,11 @@ export function laterAnswers(one: Case, answers: Answers): ReadonlyMap<Claim, La
 				.find(({state}) => state === 'down');
 			return down && brokenAt(down.atMs, `link ${down.link} of ${down.node} went down`);
 		}
-		return COUNTED.has(claim.kind) ? runningAnswer(claim, atEnd) : undefined;
+		return isCounted(claim) ? runningAnswer(claim, atEnd) : undefined;
 	};
 	const isCutShort = isWatchEnd(last) && last.condition === EARLY_CHANGE;
 	const isOpen = (claim: Claim): boolean =>
-		isMomentary(claim)
-			? unshaken.includes(claim)
-			: claim.kind === 'links' || COUNTED.has(claim.kind);
+		isMomentary(claim) ? unshaken.includes(claim) : claim.kind === 'links' || isCounted(claim);
 	return new Map(
 		passed.flatMap(([claim, first]) => {
 			const later = answerOf(claim);
@@ -124,6 +140,8 @@ const COUNTED: ReadonlySet<Claim['kind']> = new Set([
 	'split-brain',
 ]);
 
+export const isCounted = ({kind}: Claim): boolean => COUNTED.has(kind);
+
 /** A claim that something is down is about a passing state, which a failover may end. */
 const expectsHealth = (claim: MomentaryClaim): boolean =>
 	claim.kind === 'quorate' ? claim.nodes.length > 0 : claim.at !== 'none';
@@ -132,14 +150,14 @@ const subjectOf = (claim: Claim): string =>
 	'name' in claim ? `${claim.kind} ${claim.name}` : claim.kind;
 
 /** Returns the events from the expectation to the next change. Runs of older releases do not record that change. */
-function aftermathOf({run, mark, expectation}: Case): readonly HistoryEvent[] {
-	const after =
-		expectation.withinMs === null ? [] : inOrder(run.events).filter(({seq}) => seq > mark.seq);
+function untilNextChange(after: readonly HistoryEvent[]): readonly HistoryEvent[] {
 	const end = after.findIndex(isWatchEnd);
 	const steps = after.slice(0, end + 1);
-	// A fault with a duration ends without a step.
-	const fault = steps.findIndex(({kind}) => kind === 'fault');
-	return fault === -1 ? steps : steps.slice(0, fault);
+	// A fault with a duration ends without a step. One that comes and goes ends with the last of its events.
+	const ends = new Map(
+		steps.flatMap((event, index) => (event.kind === 'fault' ? [[stepIdOf(event), index]] : [])),
+	);
+	return steps.slice(0, Math.min(...ends.values()));
 }
 
 function subjectsExpectedIn(events: readonly HistoryEvent[], {run}: Case): ReadonlySet<string> {

@@ -1,12 +1,14 @@
 /** A run's short timeline: its faults, and what they did to quorum, storage and guests. */
 import {groupBy} from '../../core/group-by.ts';
+import {counted} from '../../core/text.ts';
+import type {FaultEvent} from '../interface/history.types.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import {lengthOf, union} from '../interface/spans.ts';
 import {runTimeline, type Span} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';
 import {downtimeOf, stopsOf} from './downtime.ts';
-import {firstStepMs} from './fault-words.ts';
+import {firstStepMs, stepIdOf} from './fault-words.ts';
 import {guestsText, named, nodesText} from './words.ts';
 import {HARM_MS} from './thresholds.ts';
 
@@ -21,13 +23,12 @@ type Change = {
 	readonly what: string;
 };
 
-const LINES_MAX = 12;
-const FAULT_LINES_MAX = 4;
+const EFFECT_LINES_MAX = 11;
 
 /** The time within which equal changes share a line. The HA manager starts a node's guests over a few rounds. */
 const ONE_LINE_MS = 20_000;
 
-/** Returns the last key events before `untilMs`. */
+/** Returns every fault before `untilMs`, and the last of their effects. */
 export function keyEvents(
 	network: Network,
 	run: ScenarioRun,
@@ -35,20 +36,46 @@ export function keyEvents(
 ): readonly KeyEvent[] {
 	const beginMs = firstStepMs(network, run);
 	const isShown = ({atMs}: {readonly atMs: number}): boolean => beginMs <= atMs && atMs < untilMs;
-	const faults = run.events.flatMap(event =>
-		event.kind === 'fault'
-			? {atMs: event.atMs, text: event.title + (event.action === 'heal' ? ' ends' : '')}
-			: [],
-	);
-	const changes = [...nodeChanges(network, run), ...workloadChanges(network, run)];
+	const faults = run.events
+		.filter(event => event.kind === 'fault')
+		.filter(event => isShown(event) || (event.action === 'start' && event.atMs === untilMs));
+	const changes = [...nodeChanges(network, run), ...workloadChanges(network, run)].filter(isShown);
 	const inTime = (a: KeyEvent, b: KeyEvent): number => a.atMs - b.atMs;
-	const causes = faults.filter(isShown).slice(-FAULT_LINES_MAX);
-	const effects = linesOf(network, changes.filter(isShown))
-		.filter(({atMs}) => atMs >= (causes[0]?.atMs ?? 0))
+	const effects = linesOf(
+		network,
+		changes.length > 0 ? changes : lostTokens(run).filter(isShown),
+	).toSorted(inTime);
+	const earlier = effects.slice(0, -EFFECT_LINES_MAX);
+	const gap = earlier
+		.slice(0, 1)
+		.map(({atMs}) => ({atMs, text: `(${counted(earlier.length, 'event')} not shown)`}));
+	return [...faultLines(faults), ...gap, ...effects.slice(earlier.length)]
 		.sort(inTime)
-		.slice(causes.length - LINES_MAX);
-	return [...causes, ...effects].sort(inTime).map(({atMs, text}) => ({atMs: atMs - beginMs, text}));
+		.map(({atMs, text}) => ({atMs: atMs - beginMs, text}));
 }
+
+/** A fault that comes and goes has one line for its first start, and one for its last end. A ramp's values replace each other. */
+function faultLines(events: readonly FaultEvent[]): readonly KeyEvent[] {
+	const bySteps = groupBy(events, stepIdOf);
+	return events.flatMap(event => {
+		const {atMs, title, action} = event;
+		const own = bySteps.get(stepIdOf(event)) ?? [];
+		const times = own.filter(one => one.action === 'start').length;
+		if (action === 'heal') {
+			const isReplaced =
+				event.ramp !== undefined &&
+				events.findLast(one => one.ramp === event.ramp && one.action === 'start')?.id !== event.id;
+			return event === own.at(-1) && !isReplaced ? {atMs, text: `${title} ends`} : [];
+		}
+		return event === own[0] ? {atMs, text: times > 1 ? `${title}, ${times} times` : title} : [];
+	});
+}
+
+/** A ring that forms anew with the same members shows in nothing else. */
+const lostTokens = ({events}: ScenarioRun): readonly Change[] =>
+	events
+		.filter(event => event.kind === 'token-lost')
+		.map(({atMs, node}) => ({atMs, kind: 'nodes', name: node, what: 'lost the token'}));
 
 function nodeChanges(network: Network, run: ScenarioRun): readonly Change[] {
 	const quorum = runTimeline(network, run).nodes.flatMap(({node, spans}) => {

@@ -45,7 +45,7 @@ export function storesBehind(
 	if (claim.kind === 'split-brain' && answer.status === 'pass') {
 		return sharedStores(network).flatMap(({name, mayDiverge}) => (mayDiverge ? name : []));
 	}
-	return claim.kind === 'stall' && answer.status === 'pass'
+	return ['stall', 'downtime'].includes(claim.kind) && answer.status === 'pass'
 		? network.workload.services.map(({storage}) => storage)
 		: [];
 }

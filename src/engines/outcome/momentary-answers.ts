@@ -5,7 +5,7 @@ import type {Span} from '../interface/timeline.ts';
 import {concernsWorkload} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {timeMs} from '../../model/network/times.ts';
-import {lengthOf} from '../interface/spans.ts';
+import {clip, lengthOf} from '../interface/spans.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import {unlessTimeIsAssumed} from './assumed-times.ts';
 import {contradiction, type MomentaryClaim, runningGuest} from './claims.ts';
@@ -18,7 +18,7 @@ import {
 } from './faster-times.ts';
 import {unlessBootIsLeftOut} from './guest-boot.ts';
 import {type MemoryShortage, memoryShortages} from './memory.ts';
-import {addressMoveMs, doubtAbout, whyCutOff} from './reach.ts';
+import {addressMoveMs, doubtAbout, someUsers, whyCutOff} from './reach.ts';
 import {followSituation, type Situation} from './situation.ts';
 import {HARM_MS} from './thresholds.ts';
 
@@ -34,6 +34,8 @@ type ClaimStatus = {
 	readonly sinceMs: number;
 	/** When the claim last stopped being true. It is absent if the claim never was. */
 	readonly heldUntilMs?: number | undefined;
+	/** The times in which the claim was false before it came true again. */
+	readonly gaps?: readonly Span[];
 };
 
 export function momentaryAnswers(
@@ -49,8 +51,7 @@ export function momentaryAnswers(
 				const against = contradiction(network, claim, now);
 				const before = standings.get(claim);
 				if (against !== before?.against) {
-					const heldUntilMs = before?.against === null ? event.atMs : before?.heldUntilMs;
-					standings.set(claim, {against, sinceMs: event.atMs, heldUntilMs});
+					standings.set(claim, changed(before, against, event.atMs));
 				}
 			}
 		}
@@ -77,12 +78,12 @@ export function momentaryAnswers(
 			against: 'nothing was seen',
 			sinceMs: mark.atMs,
 		};
-		const {doubt, shortage, moveMs, isDown} = caveats.get(claim) ?? NO_CAVEATS;
+		const {doubt, shortage, moveMs, ...state} = caveats.get(claim) ?? NO_CAVEATS;
 		if (doubt !== null) {
 			return {status: 'unknown', found: doubt};
 		}
 		if (then.against !== null) {
-			const answer = {...missed(claim, then.against, standings.get(claim) ?? then), isDown};
+			const answer = {...missed(claim, then.against, standings.get(claim) ?? then), ...state};
 			const falseSince = {heldUntilMs: then.heldUntilMs ?? -Infinity, atMs: mark.atMs};
 			// With a limit the run goes on, and measures how long the claim stays false.
 			return withinMs === null
@@ -99,13 +100,23 @@ export function momentaryAnswers(
 	};
 	return new Map(
 		claims.map(claim => {
-			const {heldUntilMs} = standings.get(claim) ?? {};
+			const {heldUntilMs, gaps = []} = standings.get(claim) ?? {};
 			return [
 				claim,
-				confirmed(claim, answerOf(claim), {network, run, mark, withinMs, heldUntilMs}),
+				confirmed(claim, answerOf(claim), {network, run, mark, withinMs, heldUntilMs, gaps}),
 			];
 		}),
 	);
+}
+
+function changed(
+	before: ClaimStatus | undefined,
+	against: string | null,
+	atMs: number,
+): ClaimStatus {
+	const heldUntilMs = before?.against === null ? atMs : before?.heldUntilMs;
+	const ended = against === null ? [{fromMs: heldUntilMs ?? -Infinity, toMs: atMs}] : [];
+	return {against, sinceMs: atMs, heldUntilMs, gaps: [...(before?.gaps ?? []), ...ended]};
 }
 
 const sinceChangeMs = ({sinceMs}: Case['mark'], atMs: number): number =>
@@ -141,13 +152,16 @@ function met(measured: number, {withinMs, mark}: Pick<Timing, 'withinMs' | 'mark
 }
 
 type Timing = Pick<Case, 'network' | 'run' | 'mark'> &
-	Pick<ClaimStatus, 'heldUntilMs'> & {readonly withinMs: number | null};
+	Pick<ClaimStatus, 'heldUntilMs'> & {
+		readonly gaps: readonly Span[];
+		readonly withinMs: number | null;
+	};
 
 /** The limit `within` counts from the last change, so only a boot or a fence that ends after that change bears on it. */
 function confirmed(
 	claim: MomentaryClaim,
 	answer: ClaimAnswer,
-	{mark, withinMs, heldUntilMs = -Infinity, ...judged}: Timing,
+	{mark, withinMs, heldUntilMs = -Infinity, gaps, ...judged}: Timing,
 ): ClaimAnswer {
 	const {measured = 0} = answer;
 	if (withinMs === null || measured === 0) {
@@ -164,7 +178,9 @@ function confirmed(
 		const open = unlessFasterWouldHold(took, [wait]);
 		return open === took ? answer : open;
 	}
-	const timed = unlessTimeIsAssumed(answer, judged, [outage]);
+	// A claim that held while a machine was still booting has not waited for it.
+	const waiting = clip(gaps, outage.span).map(span => ({...outage, span}));
+	const timed = unlessTimeIsAssumed(answer, judged, waiting);
 	// A guest runs from its start on, so only a limit that is itself shorter than a boot is in doubt.
 	return 'at' in claim && claim.at !== 'none'
 		? unlessBootIsLeftOut(timed, judged, [{...outage, spareMs: withinMs}])
@@ -172,7 +188,7 @@ function confirmed(
 }
 
 /** Facts about a guest that can qualify the answer to a claim. */
-type Caveats = {
+type Caveats = Pick<ClaimAnswer, 'someUsers'> & {
 	readonly isDown: boolean;
 	/** The reason why it is unknown whether users reach the guest. */
 	readonly doubt: string | null;
@@ -195,8 +211,11 @@ function caveatsOf(
 	const lacking = shortages.find(({guests}) => claim.at !== 'none' && guests.includes(claim.name));
 	const shortage = lacking?.text ?? null;
 	const guest = runningGuest(network, claim.name, now);
-	return guest === null || claim.kind !== 'users' || whyCutOff(network, guest, now) !== null
-		? {...NO_CAVEATS, shortage, isDown: guest === null}
+	if (guest === null || claim.kind !== 'users') {
+		return {...NO_CAVEATS, shortage, isDown: guest === null};
+	}
+	return whyCutOff(network, guest, now) !== null
+		? {...NO_CAVEATS, shortage, someUsers: someUsers(network, guest, now)}
 		: {
 				isDown: false,
 				shortage,

@@ -5,8 +5,8 @@ import {formatDurationMs} from '../../core/units.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import type {Span} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {clip, union} from '../interface/spans.ts';
-import {downtimeOf, outageWithin} from './downtime.ts';
+import {clip} from '../interface/spans.ts';
+import {downSpans, downtimeOf, outageWithin} from './downtime.ts';
 import {guestsText} from './words.ts';
 import {HARM_MS} from './thresholds.ts';
 
@@ -23,9 +23,7 @@ export function outagesOf(network: Network, run: ScenarioRun, steps: Span): read
 		return outage.longestMs < HARM_MS.outage ? [] : [{name, ...outage}];
 	};
 	const stopped = [
-		...guests.flatMap(({name, away, hung}) =>
-			noticed(name, away).length === 0 ? [] : noticed(name, union([...away, ...hung])),
-		),
+		...guests.flatMap(guest => noticed(guest.name, downSpans(network, run, guest))),
 		...addresses.flatMap(({name, away}) => noticed(name, away)),
 	];
 	const stoppedNames = new Set(stopped.map(({name}) => name));

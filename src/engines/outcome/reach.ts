@@ -8,13 +8,14 @@ import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {addressTieAt, lastingTieAt, tieText} from '../../model/network/queries/guest-address.ts';
 import {hostsOf, plugsBelow} from '../../model/network/queries/guest-network.ts';
-import {cableOf} from '../../model/network/queries/lookup.ts';
+import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {removal} from '../../model/network/queries/removal.ts';
 import {accessOf, type Visit, whyUnreached} from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {crippledBy} from './crippled.ts';
 import type {Situation} from './situation.ts';
+import {named} from './words.ts';
 
 /** A guest, and the server that runs it. */
 export type RunningGuest = {readonly guest: Guest; readonly server: DeviceId};
@@ -36,6 +37,29 @@ export function whyCutOff(
 	}
 	const why = whyUnreached(network, visitOf(running, situation))?.text ?? null;
 	return why ?? (gotThrough === false ? 'their packets get no answer' : null);
+}
+
+/** Names the users who are cut off while others get through, as in `users at room2`. It is `null` if that is all of them, or none. */
+export function someUsers(
+	network: Network,
+	running: RunningGuest,
+	situation: Situation,
+): string | null {
+	const {missed} = whyUnreached(network, visitOf(running, situation)) ?? {};
+	if (missed === undefined) {
+		return null;
+	}
+	const siteOf = (id: DeviceId) => deviceOf(network, id).site;
+	const places = missed.map(id =>
+		siteOf(id) === siteOf(running.server) ? id : (siteOf(id) ?? id),
+	);
+	return `users at ${named([...new Set(places)])}`;
+}
+
+/** Sums up `someUsers` for several guests. */
+export function whoseUsers(each: readonly (string | null)[]): string | null {
+	const [first = null, ...others] = new Set(each);
+	return each.includes(null) ? null : others.length === 0 ? first : 'some users';
 }
 
 function visitOf(running: RunningGuest, {workload, broken}: Situation): Visit {
@@ -98,7 +122,7 @@ function keepsLinksUp(effect: Effect): boolean {
 	}
 	return effect.kind === 'daemon'
 		? effect.daemon.startsWith('overlay:')
-		: effect.kind === 'swap' || effect.kind === 'part';
+		: effect.kind === 'swap' || 'servers' in effect;
 }
 
 const removalIn = onceEach(({effects, devices}: Situation['broken']) =>

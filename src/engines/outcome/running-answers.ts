@@ -1,12 +1,9 @@
 /** Judges claims about the whole time since the first step, and claims that need a measurement. */
 import type {DeviceId} from '../../core/ids.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {MISSED_TUNNEL_QUEUE} from '../interface/busyness.ts';
 import type {Claim} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
-import type {RttPair} from '../interface/probe.types.ts';
-import {atLeast, isDoubtful} from '../interface/round-trip-bounds.ts';
-import {longestWithoutQuorum, quorateSpans} from '../interface/quorum-time.ts';
+import {quorateSpans} from '../interface/quorum-time.ts';
 import {clip, complement, lengthOf} from '../interface/spans.ts';
 import {runTimeline, type Span, aroundPhase} from '../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
@@ -14,7 +11,7 @@ import {type LimitedOutage, unlessTimeIsAssumed} from './assumed-times.ts';
 import type {MomentaryClaim} from './claims.ts';
 import {commandAnswer} from './command-answer.ts';
 import {configAnswer, linksAnswer} from './config-answers.ts';
-import {downtimeOf, stopsOf} from './downtime.ts';
+import {downSpans, downtimeOf, hasStoppedIn} from './downtime.ts';
 import {
 	unlessFasterWouldHold,
 	waitBehindHarm,
@@ -24,8 +21,8 @@ import {
 import {unlessBootIsLeftOut} from './guest-boot.ts';
 import {mtuAnswer} from './mtu-answer.ts';
 import {lengthText} from './outages.ts';
-import {realSpeedText} from './real-speed-text.ts';
-import {situationAfter} from './situation.ts';
+import {longestLossOfQuorum} from './quorum-loss.ts';
+import {roundTripAnswer} from './round-trip-answer.ts';
 import {splitBrainAnswer} from './split-brains.ts';
 import {guestsText, named} from './words.ts';
 import {isReset, resetNodes} from './incidents.ts';
@@ -133,7 +130,7 @@ function quorumAnswer(durationMsMax: number, one: Case): ClaimAnswer {
 			failedAtMs: mark.atMs,
 		};
 	}
-	const longest = longestWithoutQuorum(timeline, {...watched, toMs: last?.toMs ?? mark.atMs});
+	const longest = longestLossOfQuorum(timeline.nodes, {...watched, toMs: last?.toMs ?? mark.atMs});
 	const measured = lengthOf(longest);
 	const answer = {
 		status: statusOf(measured <= durationMsMax),
@@ -144,13 +141,44 @@ function quorumAnswer(durationMsMax: number, one: Case): ClaimAnswer {
 		measured,
 		failedAtMs: middleOf(longest),
 	};
-	return withAnyTime(answer, one, [{span: longest, spareMs: durationMsMax - measured}]);
+	return withAnyTime(
+		answer,
+		one,
+		measured === 0 ? [] : [{span: longest, spareMs: durationMsMax - measured}],
+	);
 }
 
 const GUEST_WORDS = {
-	downtime: {none: 'no guest stopped', some: 'stopped for'},
+	downtime: {none: 'no guest stopped', some: 'had no disk for'},
 	stall: {none: 'no disk stalled', some: 'stalled for'},
 };
+
+/** The outages that began before the expectation, the longest first. */
+function guestOutages(kind: 'downtime' | 'stall', one: Case) {
+	const {network, run, mark} = one;
+	const watched = watchedSpan(one);
+	const isCounted = ({fromMs}: Span): boolean =>
+		one.expectation.since === undefined || fromMs >= watched.fromMs;
+	const bootMs = timeMs(network, 'guest-boot');
+	return downtimeOf(network, run)
+		.guests.flatMap(guest =>
+			clip(
+				(kind === 'downtime' ? downSpans(network, run, guest) : guest.hung).filter(isCounted),
+				watched,
+			)
+				.filter(span => span.fromMs <= mark.atMs && lengthOf(span) >= HARM_MS.outage)
+				.map(span => {
+					const hasStopped = kind === 'downtime' && hasStoppedIn(guest, span);
+					return {
+						name: guest.name,
+						span,
+						hasStopped,
+						longestMs: lengthOf(span) + (hasStopped ? bootMs : 0),
+					};
+				}),
+		)
+		.sort((a, b) => b.longestMs - a.longestMs);
+}
 
 /**
  * Judges a limit on guests' downtime or stalls. An outage counts in full, even if it goes on after the expectation. If
@@ -162,43 +190,34 @@ function guestsAnswer(
 ): ClaimAnswer {
 	const {network, run, mark} = one;
 	const watched = watchedSpan(one);
-	const isCounted = ({fromMs}: Span): boolean =>
-		one.expectation.since === undefined || fromMs >= watched.fromMs;
-	const bootMs = kind === 'downtime' ? timeMs(network, 'guest-boot') : 0;
-	const outages = downtimeOf(network, run)
-		.guests.flatMap(guest =>
-			clip((kind === 'downtime' ? stopsOf(guest) : guest.hung).filter(isCounted), watched)
-				.filter(span => span.fromMs <= mark.atMs && lengthOf(span) >= HARM_MS.outage)
-				.map(span => ({name: guest.name, span, longestMs: lengthOf(span) + bootMs})),
-		)
-		.sort((a, b) => b.longestMs - a.longestMs);
+	const outages = guestOutages(kind, one);
 	const [longest] = outages;
 	if (longest === undefined) {
 		return {status: 'pass', found: GUEST_WORDS[kind].none, measured: 0};
 	}
-	const who = (some: typeof outages): string =>
-		guestsText(
-			network,
-			some.map(({name}) => name),
-		);
+	const told = (some: typeof outages): string => {
+		const names = some.map(({name}) => name);
+		const what = some.some(({hasStopped}) => hasStopped) ? 'stopped for' : GUEST_WORDS[kind].some;
+		return `${guestsText(network, names)} ${what} ${lengthText(some)}`;
+	};
 	const open = outages.filter(({span}) => span.toMs === watched.toMs);
 	if (open[0] !== undefined) {
 		const isCutShort = run.endedEarly === true && longest.longestMs <= durationMsMax;
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
-			found: `${who(open)} ${GUEST_WORDS[kind].some} ${lengthText(open)} and had not come back`,
+			found: `${told(open)} and had not come back`,
 			failedAtMs: mark.atMs,
 		};
 	}
 	const tooLong = outages.filter(({longestMs}) => longestMs > durationMsMax);
 	const shown = tooLong.length > 0 ? tooLong : outages;
 	const isBootLeftOut =
-		kind === 'downtime' &&
+		longest.hasStopped &&
 		tooLong.length === 0 &&
 		lengthOf(longest.span) + slowestMs(network, 'guest-boot') > durationMsMax;
 	const answer = {
 		status: statusOf(tooLong.length === 0),
-		found: `${who(shown)} ${GUEST_WORDS[kind].some} ${lengthText(shown)}${isBootLeftOut ? ' plus the guest’s own boot' : ''}`,
+		found: `${told(shown)}${isBootLeftOut ? ' plus the guest’s own boot' : ''}`,
 		measured: longest.longestMs,
 		failedAtMs: middleOf(longest.span),
 	};
@@ -209,84 +228,6 @@ function guestsAnswer(
 	}));
 	const timed = withAnyTime(answer, one, limited);
 	return kind === 'downtime' ? unlessBootIsLeftOut(timed, one, limited) : timed;
-}
-
-function roundTripAnswer(rttMsMax: number, {network, events, later}: Case): ClaimAnswer {
-	const {idle} = situationAfter(network, events);
-	const probes = later.flatMap(event =>
-		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
-	);
-	// The first probe of each path is this expectation's; later ones belong to other steps.
-	const pairs = probes
-		.filter((probe, index) => probes.findIndex(({path}) => path === probe.path) === index)
-		.flatMap(({path, pairs: own}) => own.map(pair => ({...pair, path})))
-		.filter(({from, to}) => !idle.has(from) && !idle.has(to));
-	const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
-	const answered = pairs.flatMap(({p99Ms, ...pair}) => (p99Ms === null ? [] : {...pair, p99Ms}));
-	const connected = new Set(answered.map(between));
-	const silent = pairs.find(pair => !connected.has(between(pair)));
-	if (silent !== undefined) {
-		return {status: 'fail', found: `${between(silent)} got no answer from each other`};
-	}
-	const [slowest] = answered.sort((a, b) => b.p99Ms - a.p99Ms);
-	if (slowest === undefined) {
-		return {status: 'unknown', found: 'no two nodes were running'};
-	}
-	const loss = slowest.p99Ms <= rttMsMax ? worstLoss(answered) : undefined;
-	if (loss !== undefined) {
-		const found = `${loss.lost} of ${loss.sent} round trips between ${between(loss)}${linkText(loss)} got no answer`;
-		return {status: 'fail', found};
-	}
-	if (slowest.p99Ms <= rttMsMax && answered.some(({missesTunnelQueue}) => missesTunnelQueue)) {
-		return {
-			status: 'unknown',
-			found: `${MISSED_TUNNEL_QUEUE}; the simulator can`,
-			needsSimulator: true,
-		};
-	}
-	const dead = pairs.find(({p99Ms}) => p99Ms === null);
-	const deadText = dead === undefined ? '' : `; ${between(dead)} got no answer${linkText(dead)}`;
-	const remarks = tunnelText(slowest) + realSpeedClause(slowest) + deadText;
-	return {
-		status: statusOf(slowest.p99Ms <= rttMsMax),
-		found: `the p99 round trip was ${p99Text(slowest)}, between ${between(slowest)}${linkText(slowest)}${remarks}`,
-		measured: slowest.p99Ms,
-	};
-}
-
-/** The most lost round trips that leave a p99 of 200. A smaller sample may lose as many by chance. */
-const LOST_MAX = {count: 2, ratio: 0.01};
-
-/** A lost round trip is slower than any limit. Returns the pair that lost most, if that reaches into its p99. */
-function worstLoss<Pair extends RttPair>(pairs: readonly Pair[]) {
-	return pairs
-		.flatMap(pair =>
-			[pair, pair.slowMotion?.realSpeed ?? pair].map(({sent, received}) => ({
-				...pair,
-				sent,
-				lost: sent - received,
-			})),
-		)
-		.filter(({sent, lost}) => lost > Math.max(LOST_MAX.count, LOST_MAX.ratio * sent))
-		.sort((a, b) => b.lost / b.sent - a.lost / a.sent)[0];
-}
-
-const linkText = ({path}: {readonly path: string}): string =>
-	path.startsWith('ring:') ? ` on link ${path.slice(5)}` : '';
-
-const msText = (ms: number | null): string => `${Number((ms ?? 0).toPrecision(3))} ms`;
-
-const p99Text = (pair: RttPair): string =>
-	isDoubtful(pair) ? `${msText(atLeast(pair).p99Ms)} to ${msText(pair.p99Ms)}` : msText(pair.p99Ms);
-
-function tunnelText({slowMotion}: RttPair): string {
-	const tunnelMs = slowMotion?.tunnelMs ?? 0;
-	return tunnelMs === 0 ? '' : `, with ${msText(tunnelMs)} assumed for the tunnel’s software`;
-}
-
-function realSpeedClause(pair: RttPair): string {
-	const text = realSpeedText(pair);
-	return text === null ? '' : `; at real speed ${text}`;
 }
 
 /** The time in which outages count. It ends with the repair, unless the expectation comes after that. */

@@ -5,12 +5,12 @@ import {isFencedFirst} from '../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {recordsGuests} from '../interface/guest-spans.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
-import {clip, lengthOf} from '../interface/spans.ts';
+import {clip, lengthOf, longestMsOf} from '../interface/spans.ts';
 import type {Span} from '../interface/timeline.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import {downtimeOf} from './downtime.ts';
 import {divergedStores} from './incidents.ts';
-import {lastingSplits} from './splits.ts';
+import {lastingSplits, twoSidedQuorums} from './splits.ts';
 import {guestsText, named} from './words.ts';
 
 /** The key of the expectation, and of the row that a test without it gets. */
@@ -37,8 +37,9 @@ export function splitBrainsIn(
 
 function twoQuorums(network: Network, run: ScenarioRun, within: Span): SplitBrain | null {
 	const {cluster} = network;
-	const splits = lastingSplits(network, run, within).filter(span => lengthOf(span) > 0);
-	const [longest] = splits.sort((a, b) => lengthOf(b) - lengthOf(a));
+	// Corosync tells its clients at once that they have quorum. Only Pacemaker, with fencing, waits before it acts on that.
+	const splits = (isFencedFirst(cluster) ? lastingSplits : twoSidedQuorums)(network, run, within);
+	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
 	return longest === undefined
 		? null
 		: {
@@ -87,9 +88,14 @@ export const splitBrainFailure = (found: readonly SplitBrain[]) =>
 /** Judges `splitBrain: none`. A split brain may show late, so the faults so far are watched until the next one begins. */
 export function splitBrainAnswer(fromMs: number, {network, run, mark}: Case): ClaimAnswer {
 	const next = run.events.find(
-		event => event.kind === 'fault' && event.action === 'start' && event.seq > mark.seq,
+		event =>
+			event.kind === 'fault' &&
+			event.action === 'start' &&
+			event.seq > mark.seq &&
+			event.atMs >= mark.atMs,
 	);
-	const found = splitBrainsIn(network, run, {fromMs, toMs: next?.atMs ?? Infinity});
+	const within = {fromMs, toMs: next?.atMs ?? Infinity};
+	const found = splitBrainsIn(network, run, within);
 	if (found.length > 0) {
 		return splitBrainFailure(found);
 	}
@@ -103,5 +109,10 @@ export function splitBrainAnswer(fromMs: number, {network, run, mark}: Case): Cl
 					'a guest may run twice without fencing, and this engine has no HA manager; use `--engine simulator`',
 				needsSimulator: true,
 			}
-		: {status: 'pass', found: 'there was no split brain'};
+		: {status: 'pass', found: noSplitWords(longestMsOf(twoSidedQuorums(network, run, within)))};
 }
+
+const noSplitWords = (overlapMs: number): string =>
+	overlapMs === 0
+		? 'there was no split brain'
+		: `both sides had quorum for ${formatDurationMs(overlapMs)}, but Pacemaker starts nothing until it has fenced one`;

@@ -1,6 +1,7 @@
 /** Separates harmful split brains from brief overlaps of quorum. */
 import {splitBrainSpans, type Overlap} from '../interface/quorum-time.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
+import {lengthOf} from '../interface/spans.ts';
 import {runTimeline, type Span} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {isFencedFirst} from '../../model/network/queries/fencing.ts';
@@ -21,16 +22,25 @@ export function lastingSplits(
 	);
 	const isSettledIn = ({fromMs, toMs}: Span): boolean =>
 		!isFencedFirst(network.cluster) && settled.some(({atMs}) => fromMs < atMs && atMs <= toMs);
-	return splitBrainSpans(runTimeline(network, run))
-		.map(({groups, fromMs, toMs}) => ({
-			groups,
-			fromMs: Math.max(fromMs, within.fromMs),
-			toMs: Math.min(toMs, within.toMs),
-		}))
-		.filter(
-			span => span.toMs - span.fromMs > HARM_MS.noticed + fenceMs(network) || isSettledIn(span),
-		);
+	return overlapsWithin(network, run, within).filter(
+		span => span.toMs - span.fromMs > HARM_MS.noticed + fenceMs(network) || isSettledIn(span),
+	);
 }
+
+/** The times in which two sides had quorum at once, as a test counts them and its story tells them. */
+export const twoSidedQuorums = (
+	network: Network,
+	run: ScenarioRun,
+	within: Span,
+): readonly Overlap[] =>
+	overlapsWithin(network, run, within).filter(span => lengthOf(span) >= HARM_MS.outage);
+
+const overlapsWithin = (network: Network, run: ScenarioRun, within: Span): readonly Overlap[] =>
+	splitBrainSpans(runTimeline(network, run)).map(({groups, fromMs, toMs}) => ({
+		groups,
+		fromMs: Math.max(fromMs, within.fromMs),
+		toMs: Math.min(toMs, within.toMs),
+	}));
 
 /** Returns how long fencing takes. Pacemaker starts nothing meanwhile, so both sides may safely keep quorum for that long. */
 function fenceMs(network: Network): number {

@@ -3,14 +3,16 @@ import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {followBeliefs, isQuorate} from '../interface/beliefs.ts';
-import {longestWithoutQuorum, splitBrainSpans} from '../interface/quorum-time.ts';
+import {longestWithoutQuorum} from '../interface/quorum-time.ts';
 import type {ScenarioRun} from '../interface/run.types.ts';
 import {runTimeline, type RunTimeline, type Span, aroundPhase} from '../interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {clip, lengthOf, longestMsOf, union} from '../interface/spans.ts';
+import {lengthOf, longestMsOf} from '../interface/spans.ts';
 import {longestStall} from '../interface/stalls.ts';
 import {isRecoveryCutShort} from './recovery.ts';
 import {outagesOf} from './outages.ts';
+import {longestLossOfQuorum} from './quorum-loss.ts';
+import {twoSidedQuorums} from './splits.ts';
 import {nodesText, resetText} from './words.ts';
 import {resetNodes} from './incidents.ts';
 import {HARM_MS} from './thresholds.ts';
@@ -31,7 +33,7 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 		return null;
 	}
 	const parts = [
-		...splitWords(timeline, steps),
+		...splitWords(network, run, steps),
 		...quorumWords(network, run, steps),
 		...stallWords(network, run, steps),
 		...resetWords(network, run),
@@ -52,12 +54,9 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 }
 
 /** Describes a split brain. It counts from the first step, because memberships overlap briefly while a cluster forms. */
-function splitWords(timeline: RunTimeline, steps: Span): readonly string[] {
-	const longestMs = Math.max(
-		0,
-		...splitBrainSpans(timeline).map(({fromMs, toMs}) => toMs - Math.max(fromMs, steps.fromMs)),
-	);
-	return longestMs < HARM_MS.outage
+function splitWords(network: Network, run: ScenarioRun, {fromMs}: Span): readonly string[] {
+	const longestMs = longestMsOf(twoSidedQuorums(network, run, {fromMs, toMs: Infinity}));
+	return longestMs === 0
 		? []
 		: [`two partitions had quorum at once for ${formatDurationMs(longestMs)}`];
 }
@@ -68,7 +67,7 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 		return [];
 	}
 	const left = quorateAt(timeline, steps.toMs);
-	const {fromMs, toMs} = longestWithoutQuorum(timeline, steps);
+	const {fromMs, toMs} = longestLossOfQuorum(timeline.nodes, steps);
 	const without = formatDurationMs(toMs - fromMs);
 	if (left.length === 0) {
 		return [
@@ -77,7 +76,7 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 				: 'there was no quorum from the start',
 		];
 	}
-	if (toMs - fromMs >= HARM_MS.outage) {
+	if (toMs > fromMs) {
 		return [`${nodesText(network, left)} quorate again after ${without} without quorum`];
 	}
 	// A node that was reset or cut off, and is back by the end, did not keep quorum.
@@ -90,9 +89,8 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 }
 
 function keptQuorum({nodes}: RunTimeline, node: DeviceId, steps: Span): boolean {
-	const spans = nodes.find(one => one.node === node)?.spans ?? [];
-	const without = spans.filter(span => !isQuorate(span));
-	return longestMsOf(clip(union(without), steps)) < HARM_MS.outage;
+	const own = nodes.filter(one => one.node === node);
+	return lengthOf(longestLossOfQuorum(own, steps)) === 0;
 }
 
 /** Describes a stall that clearly outlasted the loss of quorum. Nodes still report quorum while they wait for a lost token. */

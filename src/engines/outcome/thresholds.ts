@@ -4,6 +4,8 @@ export const HARM_MS = {
 	guestTwice: 0,
 	/** A change that is over sooner, such as a live migration or a count of votes, is no outage. */
 	outage: 100,
+	/** Counting votes takes some rotations of the token, which add up on a slow ring. The wait for a QDevice takes longer. It is a guess. */
+	recount: 1000,
 	/** An address that moves is announced by both holders for a moment. */
 	addressTwice: 1000,
 	/**

@@ -1,5 +1,6 @@
 /** Tracks the active faults and when each ends. All waiting goes through this module, so that temporary faults end on time. */
 import type {DeviceId} from '../../core/ids.ts';
+import {effectiveDevice} from '../interface/effective.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import type {PlannedFault} from './plan.types.ts';
 
@@ -11,9 +12,13 @@ export type Agenda = {
 	/** Ends all faults, the newest first, so that overlapping faults are undone in order. */
 	readonly healAll: () => Promise<void>;
 	readonly pass: (durationMs: number) => Promise<void>;
-	/** The time until the last temporary fault ends. */
+	/** The time until the last temporary fault has ended, and its devices have booted. */
 	readonly temporaryMs: () => number;
-	/** Returns the active faults that end by themselves, with the time that each has left. */
+	/** The time until the last temporary fault ends, without the boots after it. */
+	readonly untilLastEndMs: () => number;
+	/** Waits for the devices whose power has returned, and that are still booting. */
+	readonly awaitBoots: () => Promise<void>;
+	/** Returns the active faults that end by themselves, with the time until each has ended and its devices have booted. */
 	readonly temporary: () => readonly {readonly fault: PlannedFault; readonly leftMs: number}[];
 	/** Whether any fault is in force. */
 	readonly isBroken: () => boolean;
@@ -41,6 +46,8 @@ type Active = {
 	turnAtMs: number;
 	/** How often the effects have been applied. The history has each time as a fault of its own. */
 	count: number;
+	/** Set for the boot after a fault. It keeps a device down, but the history does not have it as a fault. */
+	readonly isBoot?: true;
 };
 
 export function createAgenda(engine: Engine): Agenda {
@@ -52,7 +59,12 @@ export function createAgenda(engine: Engine): Agenda {
 	const heal = async (id: string): Promise<void> => {
 		const found = active.get(id);
 		if (found !== undefined) {
+			const boots = bootsAfter(found, active, engine.nowMs());
 			active.delete(id);
+			for (const boot of boots) {
+				active.set(boot.fault.id, boot);
+				await engine.apply(boot.fault.id, boot.fault.effects);
+			}
 			await lift(found);
 		}
 	};
@@ -65,6 +77,44 @@ export function createAgenda(engine: Engine): Agenda {
 		}
 	};
 
+	const {inPieces, passUntil} = waiting(engine, active, advance);
+
+	return {
+		...timesLeft(active, engine),
+		isBroken: () => [...active.values()].some(isFault),
+		isActive: id => active.has(id),
+		isHit: device => [...active.values()].some(entry => hits(entry, device)),
+		start: async (fault, forMs) => {
+			const entry = {fault, healAtMs: Infinity, appliedAs: null, turnAtMs: Infinity, count: 0};
+			await apply(entry);
+			active.set(fault.id, {...entry, healAtMs: engine.nowMs() + (forMs ?? Infinity)});
+		},
+		heal,
+		enactedAtMs: () => enactedMs.at(-1) ?? 0,
+		enactedAfter: beganAtMs => enactedMs.find(atMs => atMs >= beganAtMs) ?? beganAtMs,
+		noteEnacted,
+		healAll: async () => {
+			for (const {fault} of [...active.values()].filter(isFault).reverse()) {
+				await heal(fault.id);
+			}
+		},
+		pass: durationMs => passUntil(engine.nowMs() + durationMs),
+		awaitBoots: async () => {
+			for (const {healAtMs} of [...active.values()].filter(entry => !isFault(entry))) {
+				await passUntil(healAtMs);
+			}
+		},
+		waitFor: (condition, limitMs) =>
+			inPieces(engine.nowMs() + limitMs, lengthMs => engine.waitFor(condition, lengthMs)),
+	};
+}
+
+/** The waits, which call `advance` for each fault when it is due. */
+function waiting(
+	engine: Engine,
+	active: ReadonlyMap<string, Active>,
+	advance: (due: Active) => Promise<void>,
+) {
 	/** Runs `work` until it returns `met` or the time is up. It interrupts the work whenever a fault is due to end. */
 	const inPieces = async (
 		untilMs: number,
@@ -86,37 +136,13 @@ export function createAgenda(engine: Engine): Agenda {
 		}
 	};
 
-	const temporary = () => temporaryAmong(active, engine.nowMs());
-
-	return {
-		temporary,
-		isBroken: () => active.size > 0,
-		isActive: id => active.has(id),
-		isHit: device => [...active.values()].some(entry => hits(entry, device)),
-		start: async (fault, forMs) => {
-			const entry = {fault, healAtMs: Infinity, appliedAs: null, turnAtMs: Infinity, count: 0};
-			await apply(entry);
-			active.set(fault.id, {...entry, healAtMs: engine.nowMs() + (forMs ?? Infinity)});
-		},
-		heal,
-		enactedAtMs: () => enactedMs.at(-1) ?? 0,
-		enactedAfter: beganAtMs => enactedMs.find(atMs => atMs >= beganAtMs) ?? beganAtMs,
-		noteEnacted,
-		healAll: async () => {
-			for (const id of [...active.keys()].reverse()) {
-				await heal(id);
-			}
-		},
-		pass: async durationMs => {
-			await inPieces(engine.nowMs() + durationMs, async lengthMs => {
-				await engine.pass(lengthMs);
-				return 'limit';
-			});
-		},
-		temporaryMs: () => Math.max(0, ...temporary().map(({leftMs}) => leftMs)),
-		waitFor: (condition, limitMs) =>
-			inPieces(engine.nowMs() + limitMs, lengthMs => engine.waitFor(condition, lengthMs)),
+	const passUntil = async (untilMs: number): Promise<void> => {
+		await inPieces(untilMs, async lengthMs => {
+			await engine.pass(lengthMs);
+			return 'limit';
+		});
 	};
+	return {inPieces, passUntil};
 }
 
 /** Puts a fault's effects in force and takes them back, with the events for both. */
@@ -140,7 +166,9 @@ function enacting(engine: Engine, onEnacted: () => void) {
 				entry.appliedAs = null;
 				entry.turnAtMs = engine.nowMs() + (rhythm?.offMs ?? Infinity);
 				// The event is recorded before the repair, so that a machine's boot counts as part of the recovery.
-				engine.record({kind: 'fault', ...fault, id, action: 'heal'});
+				if (isFault(entry)) {
+					engine.record({kind: 'fault', ...fault, id, action: 'heal'});
+				}
 				await engine.heal(id);
 				onEnacted();
 			}
@@ -148,10 +176,55 @@ function enacting(engine: Engine, onEnacted: () => void) {
 	};
 }
 
-const temporaryAmong = (active: ReadonlyMap<string, Active>, nowMs: number) =>
-	[...active.values()]
-		.filter(({healAtMs}) => Number.isFinite(healAtMs))
-		.map(({fault, healAtMs}) => ({fault, leftMs: healAtMs - nowMs}));
+const isFault = ({isBoot}: Active): boolean => isBoot !== true;
+
+/** A device that has kept running on its other power supply needs no boot. */
+function bootsAfter(
+	{fault}: Active,
+	active: ReadonlyMap<string, Active>,
+	nowMs: number,
+): readonly Active[] {
+	const inForce = [...active.values()].flatMap(entry => entry.fault.effects);
+	return (fault.boots ?? []).flatMap(({device, durationMs}) => {
+		const state = effectiveDevice(device, inForce);
+		if (state !== 'killed' && state !== 'stopped') {
+			return [];
+		}
+		const id = `${fault.id}~boot-${device}`;
+		const effect = {kind: 'device', device, action: state === 'killed' ? 'kill' : 'stop'} as const;
+		return {
+			fault: {...fault, id, devices: [device], effects: [effect], boots: []},
+			healAtMs: nowMs + durationMs,
+			appliedAs: id,
+			turnAtMs: Infinity,
+			count: 1,
+			isBoot: true,
+		};
+	});
+}
+
+function timesLeft(
+	active: ReadonlyMap<string, Active>,
+	{nowMs}: Engine,
+): Pick<Agenda, 'temporary' | 'temporaryMs' | 'untilLastEndMs'> {
+	const ending = () => [...active.values()].filter(({healAtMs}) => Number.isFinite(healAtMs));
+	const temporary = () =>
+		ending().map(({fault, healAtMs}) => {
+			const bootMs = Math.max(0, ...(fault.boots ?? []).map(({durationMs}) => durationMs));
+			return {fault, leftMs: healAtMs - nowMs() + bootMs};
+		});
+	return {
+		temporary,
+		temporaryMs: () => Math.max(0, ...temporary().map(({leftMs}) => leftMs)),
+		untilLastEndMs: () =>
+			Math.max(
+				0,
+				...ending()
+					.filter(isFault)
+					.map(({healAtMs}) => healAtMs - nowMs()),
+			),
+	};
+}
 
 const hits = ({fault}: Active, device: DeviceId): boolean =>
 	fault.devices?.includes(device) === true;

@@ -74,6 +74,7 @@ async function awaitCluster(
 	const {engine} = lab;
 	const {moment, withinMs} = expectation;
 	if (withinMs === null) {
+		await lab.awaitBoots();
 		await awaitReturn(lab, expectation);
 	}
 	const untilMs = withinMs === null ? engine.nowMs() + patience.settleLimitMs : sinceMs + withinMs;

@@ -2,10 +2,10 @@
 import * as z from 'zod';
 import {text as textField, whole} from '../../core/fields.ts';
 import {durationMs} from '../../core/quantity-schemas.ts';
-import {SELECTOR_PATTERN} from '../faults/_selectors.ts';
+import {NODE_SELECTOR_PATTERN} from '../faults/_selectors.ts';
 import {commandKeys} from './commands/command.schema.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
-import {selectors} from './selector.schema.ts';
+import {nodeSelectors} from './selector.schema.ts';
 
 /** The selector for the nodes that no active fault hits. In `reset` and after the repair, it leaves out the targets of all faults. */
 export const OTHERS = 'others';
@@ -14,7 +14,7 @@ const NODES_PHRASE = '`none`, `others`, or a selector such as `node:NAME`, `majo
 
 const nodes = (description: string) =>
 	z
-		.union([z.literal(['none', OTHERS]), selectors], {error: NODES_PHRASE})
+		.union([z.literal(['none', OTHERS]), nodeSelectors], {error: NODES_PHRASE})
 		.transform(value => [value].flat())
 		.meta({description});
 
@@ -27,8 +27,7 @@ const PLACE_PHRASE = (yes: string, no: string): string =>
  */
 const places = (words: readonly [yes: string, no: string], description: string) => {
 	const error = PLACE_PHRASE(...words);
-	const isPlace = (text: string): boolean =>
-		[...words, OTHERS].includes(text) || SELECTOR_PATTERN.test(text);
+	const isPlace = (text: string): boolean => NODE_SELECTOR_PATTERN.test(text);
 	// A refinement reports a wrong value at its own position, and not as an error of the whole mapping.
 	const place = z
 		.union([z.string(), z.array(z.string()).min(1).max(SCENARIO_LIMITS.targets)], {error})
@@ -77,7 +76,7 @@ export const expectSchema = z.strictObject({
 		.literal('none', {error: '`none`'})
 		.meta({
 			description:
-				'Since the first step, no two partitions had quorum for long enough to act, no guest ran twice, and no copies of storage diverged.',
+				'Since the first step, no two partitions had quorum for 100 ms unless Pacemaker fences first, no guest ran twice, and no copies of storage diverged.',
 		})
 		.optional(),
 	membershipsMax: whole('The most membership changes that any node may see since the first step.', {
@@ -85,10 +84,10 @@ export const expectSchema = z.strictObject({
 		max: 10_000,
 	}).optional(),
 	withoutQuorumMax: durationMs(
-		'The longest time without any quorum since the first step.',
+		'The longest time without any quorum since the first step. The milliseconds of a change of membership do not count.',
 	).optional(),
 	downtimeMax: durationMs(
-		'The longest time for which any guest was stopped since the first step. `0s`: none stops.',
+		'The longest time for which any guest was down since the first step: stopped, or without its disk until a fault ended. `0s`: none is.',
 	).optional(),
 	stallMax: durationMs(
 		'The longest time for which any running guest waited for its disk since the first step.',

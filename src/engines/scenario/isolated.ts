@@ -15,6 +15,7 @@ import {
 	openSession,
 	runOne,
 } from './runner.ts';
+import {WARM_UP_MS} from './warm-up.ts';
 
 export type ScenarioJob = {
 	readonly kind: 'scenario';
@@ -25,12 +26,6 @@ export type ScenarioJob = {
 };
 
 export type RunJob = (job: ScenarioJob) => Promise<ScenarioRun>;
-
-/**
- * The time that a new cluster runs before the first fault. kronosnet tolerates longer silence during a link's first
- * ten seconds (libknet/links.h).
- */
-const WARM_UP_MS = 10_000;
 
 /** The length of the HA manager's round. The seed decides where in it the first fault happens. */
 const ROUND_MS = 10_000;

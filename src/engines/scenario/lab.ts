@@ -19,6 +19,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {participants} from '../../model/workload/participants.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
+import {ALL_JOINED, WORKLOAD_WHOLE} from '../outcome/recovery.ts';
 import {type Agenda, createAgenda} from './agenda.ts';
 import {watchWrites} from './ceph-writes.ts';
 import type {ClusterFiles} from './config/cluster-files.ts';
@@ -189,8 +190,8 @@ function followStopped(
 
 const wholeTitle = (lab: ScenarioLab): string =>
 	lab.network.cluster === null
-		? 'storage and addresses whole'
-		: `one quorate membership of all ${listedMembers(lab).length} members`;
+		? WORKLOAD_WHOLE
+		: `${ALL_JOINED} ${listedMembers(lab).length} members`;
 
 /** Whether the engine runs an HA manager. Without one, the runner does not wait for guests. */
 export function runsHaManager({daemons}: Engine, members: readonly DeviceId[]): boolean {

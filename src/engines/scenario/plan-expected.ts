@@ -131,6 +131,9 @@ const KINDS: readonly {
 	},
 ];
 
+/** The words that an expectation takes in place of a selector. */
+export const EXPECTED_WORDS = ['none', OTHERS, ...KINDS.flatMap(({yes, no}) => [yes, no])];
+
 function placeClaims(
 	written: Expected[Key],
 	{kind, key, yes, no, namesOf}: (typeof KINDS)[number],
@@ -183,9 +186,7 @@ function membersIn(
 	const stranger = found.find(device => !members.includes(device));
 	if (
 		stranger !== undefined &&
-		selectors.some(
-			selector => /^(node|server):/.test(selector) && selector.endsWith(`:${stranger}`),
-		)
+		selectors.some(selector => selector.replace(/^(node|server):/, '') === stranger)
 	) {
 		throw wrongName(`\`${key}\`: "${stranger}" is not a node of the cluster.`, stranger, members);
 	}

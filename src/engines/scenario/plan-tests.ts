@@ -24,7 +24,7 @@ export function planNamed(
 	options: TestOptions,
 ): readonly PlannedRun[] {
 	const {network, seed} = options;
-	planRuns(scenarios, {network, seed});
+	planRuns(scenarios, {network, seed, areNamed: true});
 	// A user's scenario that expects nothing asks for a verdict, and the shipped ones beside it then count towards that.
 	const wantsVerdict = scenarios.some(
 		one => one.isShipped !== true && !isTestScenario(one) && one.compose === undefined,
@@ -49,7 +49,11 @@ function asShippedTest(plan: PlannedRun, scenario: Scenario, seed: number): Plan
 
 function plansOf(scenario: Scenario, {network, seed, seeds}: TestOptions): readonly PlannedRun[] {
 	const plannedWith = (chosen: number): readonly PlannedRun[] => {
-		const plans = planRuns([withTimeToNotice(scenario, network)], {network, seed: chosen});
+		const plans = planRuns([withTimeToNotice(scenario, network)], {
+			network,
+			seed: chosen,
+			areNamed: true,
+		});
 		return scenario.each === 'in-turn' ? inTurn(scenario, plans) : plans;
 	};
 	const first = plannedWith(seed);
@@ -152,7 +156,7 @@ function forTurn(step: PlannedStep, turn: string): PlannedStep {
 		return {...step, fault: own(step.fault)};
 	}
 	if (step.kind === 'ramp') {
-		return {...step, faults: step.faults.map(own)};
+		return {...step, faults: step.faults.map(one => ({...own(one), ramp: `${one.ramp}@${turn}`}))};
 	}
 	return step.kind === 'heal' ? own(step) : step;
 }

@@ -5,18 +5,17 @@
 import {pushAll} from '../../core/lists.ts';
 import {RingproofError, invalidInput, type Problem} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {type DocumentPath, formatPath} from '../../core/places.ts';
-import {type Prng, createPrng} from '../../core/prng.ts';
+import type {DocumentPath} from '../../core/places.ts';
+import {createPrng} from '../../core/prng.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
-import type {Effect} from '../interface/effect.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
 import {NotModelled} from '../faults/_fault.ts';
-import {isEachSelector, isNamedSelector, resolveSelector} from '../faults/_selectors.ts';
-import type {Target} from '../faults/_target.types.ts';
+import {isEachSelector} from '../faults/_selectors.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
+import {type Aim, atStep, placing, Refused, resolveAt, targetsOf} from './aim.ts';
 import {checkOfJobs, containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
 import {flawOf, type ConfigEdit} from './config/config-file.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
@@ -24,20 +23,11 @@ import {changesConfig, planChanges, type PlannedChanges} from './config/plan-cha
 import {planEdit} from './config/plan-edit.ts';
 import {nothingFor, unmetNeed} from './needs.ts';
 import {planExpected} from './plan-expected.ts';
+import {planFault, planFaultStep} from './plan-fault.ts';
 import {plannedProbes, ringsOf} from './planned-probes.ts';
 import {pickTargets, pickedName, type Picked} from './picked-targets.ts';
-import type {PlannedAction, PlannedFault, PlannedRun, PlannedStep} from './plan.types.ts';
+import type {PlannedAction, PlannedRun, PlannedStep} from './plan.types.ts';
 import type {ProbeSpec, Scenario, Step} from './scenario.types.ts';
-
-type Aim = {
-	readonly network: Network;
-	readonly scenario: Scenario;
-	readonly prng: Prng;
-	readonly compose: ComposeRequest | undefined;
-	readonly containers: readonly ContainerOnNode[];
-	/** The target that `each:…` stands for in this run. */
-	readonly each: Target | null;
-};
 
 export type RunPlanOptions = {
 	readonly network: Network;
@@ -46,6 +36,8 @@ export type RunPlanOptions = {
 	readonly each?: 'every' | 'one-of-each-kind';
 	/** The containers that a running lab has already. */
 	readonly containers?: readonly ContainerOnNode[];
+	/** Whether a user asked for these scenarios. Those that are not shipped are then the user's own tests. */
+	readonly areNamed?: boolean;
 };
 
 /**
@@ -54,13 +46,17 @@ export type RunPlanOptions = {
  */
 export function planRuns(
 	scenarios: readonly Scenario[],
-	{network, seed, each = 'every', containers: running = []}: RunPlanOptions,
+	{network, seed, each = 'every', containers: running = [], areNamed = false}: RunPlanOptions,
 ): readonly PlannedRun[] {
 	return collecting(scenarios, scenario => {
 		const compose = composeOf(scenario, network);
 		const containers = compose === undefined ? running : containersOf(compose.nodes);
 		const prng = createPrng(seed, scenario.name);
-		return planScenario({network, scenario, prng, compose, containers, each: null}, each);
+		const isOwnTest = areNamed && scenario.isShipped !== true;
+		return planScenario(
+			{network, scenario, prng, compose, containers, isOwnTest, each: null},
+			each,
+		);
 	}).flat();
 }
 
@@ -167,9 +163,6 @@ function refusedRun(scenario: Scenario, refusal: string | null): PlannedRun {
 	return {id: name, scenario: name, title, tags, recovery, startNodes: [], steps: [], refusal};
 }
 
-/** Thrown when a generic scenario does not apply to the design. The run is skipped, and no error is reported. */
-class Refused extends Error {}
-
 function planStep(step: Step, index: number, aim: Aim): PlannedStep {
 	const {atMs, afterMs} = step;
 	return {atMs, afterMs, ...planAction(step, index, aim)};
@@ -201,24 +194,11 @@ function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 	}
 }
 
-function planFaultStep(
-	step: Extract<Step, {kind: 'fault'}>,
-	index: number,
-	aim: Aim,
-): PlannedAction {
-	const id = step.id ?? `${step.fault.kind}-${index + 1}`;
-	const forMs = step.forMs ?? step.fault.healsAfterMs(step.params, aim.network);
-	const {bootTime} = step.fault;
-	const hasOwnLength = step.forMs !== null || step.params['downFor'] !== undefined;
-	const fault = planFault(step, {...step, id}, aim);
-	return {kind: 'fault', fault: {...fault, ...(bootTime && !hasOwnLength && {bootTime})}, forMs};
-}
-
 function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: Aim): PlannedAction {
 	const id = step.id ?? `${step.fault.kind}-${index + 1}`;
 	const faults = step.values.map(({text, params}) => {
 		const words = {params, id: `${id}-${text}`, detail: `${step.parameter} ${text}`};
-		return planFault(step, words, aim);
+		return {...planFault(step, words, aim), ramp: id};
 	});
 	return {
 		kind: 'ramp',
@@ -262,84 +242,6 @@ function editOf(written: WrittenEdit, step: Step, aim: Aim): ConfigEdit {
 	return placing(step, aim, () =>
 		planEdit(written, {network: aim.network, cluster: changeableCluster(aim), membersOf}),
 	);
-}
-
-function planFault(
-	step: Extract<Step, {kind: 'fault' | 'ramp'}>,
-	words: {params: Readonly<Record<string, unknown>>; id: string; detail?: string},
-	aim: Aim,
-): PlannedFault {
-	const {fault} = step;
-	const targets = targetsOf(step, aim);
-	const wrong = targets.find(({kind}) => !fault.accepts.includes(kind));
-	if (wrong !== undefined) {
-		throw atStep(step, aim, {
-			code: 'wrong-target',
-			message: `The fault "${fault.kind}" cannot be aimed at "${wrong.selector}".`,
-			remedy: `It takes: ${fault.accepts.join(', ')}.`,
-		});
-	}
-	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];
-	const title = `${fault.title} ${[...targets.map(({name}) => name), ...details].join(', ')}`;
-	const request = {network: aim.network, targets, params: words.params};
-	const rhythm = fault.rhythm(words.params);
-	return {
-		...(rhythm && {rhythm}),
-		id: words.id,
-		fault: fault.kind,
-		title,
-		targets: targets.map(({name}) => name),
-		devices: targets.flatMap(({devices}) => devices),
-		effects: startFault(step, request, aim),
-	};
-}
-
-function startFault(
-	step: Extract<Step, {kind: 'fault' | 'ramp'}>,
-	request: Parameters<typeof step.fault.start>[0],
-	aim: Aim,
-): readonly Effect[] {
-	try {
-		return step.fault.start(request);
-	} catch (error) {
-		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
-		if (problem === undefined) {
-			throw error;
-		}
-		// With a named target, this is a mistake in the file. With a role as the target, the scenario just does not fit
-		// this design.
-		if (step.targets.every(isNamedSelector)) {
-			throw atStep(step, aim, problem);
-		}
-		throw new Refused(problem.message, {cause: error});
-	}
-}
-
-function targetsOf(
-	step: Step & {readonly targets: readonly string[]},
-	aim: Aim,
-): readonly Target[] {
-	const targets = step.targets.flatMap(text => resolveAt(text, step, aim));
-	if (targets.length === 0) {
-		throw new Refused(nothingFor(step.targets));
-	}
-	return targets;
-}
-
-function resolveAt(
-	text: string,
-	step: Step,
-	{network, prng, each, scenario, containers}: Aim,
-): readonly Target[] {
-	if (isEachSelector(text) && each !== null) {
-		return [each];
-	}
-	try {
-		return resolveSelector(text, {network, prng, containers});
-	} catch (error) {
-		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
-		throw problem === undefined ? error : atStep(step, {scenario}, problem);
-	}
 }
 
 function expectationOf(step: Extract<Step, {kind: 'expect'}>, aim: Aim): Expectation {
@@ -420,29 +322,4 @@ function probesOf(probe: ProbeSpec, step: Step, aim: Aim): readonly Probe[] {
 
 function selectorsOf(step: Step): readonly string[] {
 	return 'targets' in step ? step.targets : [];
-}
-
-/** Gives a mistake that has no place in the file that of the step. */
-function placing<Result>(
-	step: Pick<Step, 'path'>,
-	aim: Pick<Aim, 'scenario'>,
-	work: () => Result,
-): Result {
-	try {
-		return work();
-	} catch (error) {
-		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
-		throw problem === undefined || problem.place !== undefined ? error : atStep(step, aim, problem);
-	}
-}
-
-function atStep(
-	step: Pick<Step, 'path'>,
-	{scenario}: Pick<Aim, 'scenario'>,
-	problem: Problem,
-): RingproofError {
-	const place = scenario.placeOf(step.path);
-	const message = `${scenario.name}, ${formatPath(step.path)}: ${problem.message}`;
-	const placed = {...problem, message, ...(place !== undefined && {place})};
-	return invalidInput([scenario.isStepwise === true ? problem : placed]);
 }

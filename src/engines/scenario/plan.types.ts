@@ -4,6 +4,7 @@ import type {Rhythm} from '../faults/_fault.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
+import type {FaultEvent} from '../interface/history.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
 import type {TestRun} from '../interface/run.types.ts';
 import type {ConfigEdit} from './config/config-file.ts';
@@ -54,6 +55,8 @@ export type PlannedAction =
 			/** The stages of the ramp, which are applied one after the other. */
 			readonly faults: readonly PlannedFault[];
 			readonly holdMs: number;
+			/** Set if the last value stays in force until a `heal` step. */
+			readonly keepsLast?: true;
 			readonly probes: readonly Probe[];
 	  }
 	| {readonly kind: 'heal'; readonly id: string}
@@ -96,6 +99,4 @@ export type PlannedFault = {
 	readonly devices?: readonly DeviceId[];
 	readonly effects: readonly Effect[];
 	readonly rhythm?: Rhythm;
-	/** The fault lasts for this time of the design, because its step gives no length. */
-	readonly bootTime?: 'reset-time' | 'switch-boot';
-};
+} & Pick<FaultEvent, 'bootTime' | 'boots' | 'ramp' | 'hasNoTime'>;

@@ -2,6 +2,7 @@
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import {MESSAGE_INTERVAL_MS} from '../interface/ring-traffic.ts';
+import {blocksMulticast} from '../outcome/missed-targets.ts';
 import {stuckUntilMs} from '../outcome/retransmits.ts';
 import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';
@@ -134,7 +135,7 @@ const NEWS: readonly HistoryEvent['kind'][] = [
 function lastChangeMs({engine, agenda, meshes, usesMulticast}: Quiet): number {
 	const history = engine.history();
 	const index = history.findLastIndex(event => NEWS.includes(event.kind) || meshes.isNews(event));
-	const block = usesMulticast ? history.findLast(blocksMulticast) : undefined;
+	const block = usesMulticast ? history.findLast(startsMulticastBlock) : undefined;
 	return Math.max(
 		history[index]?.atMs ?? 0,
 		agenda.enactedAtMs(),
@@ -144,11 +145,5 @@ function lastChangeMs({engine, agenda, meshes, usesMulticast}: Quiet): number {
 	);
 }
 
-const blocksMulticast = (event: HistoryEvent): boolean =>
-	event.kind === 'fault' &&
-	event.action === 'start' &&
-	event.effects.some(
-		effect =>
-			effect.kind === 'block-multicast' ||
-			(effect.kind === 'impair' && effect.settings.blocksMulticast === true),
-	);
+const startsMulticastBlock = (event: HistoryEvent): boolean =>
+	event.kind === 'fault' && event.action === 'start' && event.effects.some(blocksMulticast);

@@ -207,7 +207,8 @@ function readFault(reading: Reading): Step | null {
 					kind: 'fault',
 					fault,
 					params,
-					targets: target,
+					targets: target.flat(),
+					...(target.some(Array.isArray) && {nested: target}),
 					id: id ?? null,
 					forMs: forMs ?? null,
 				};

@@ -29,6 +29,8 @@ import {hasLostLink} from './lost-links.ts';
 import {type Patience, patienceFor} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {runSteps} from './steps.ts';
+import {withTimeToShow} from './time-to-show.ts';
+import {warmUp} from './warm-up.ts';
 
 export type RunnerOptions = {
 	/** An engine that is already up. The runner leaves it up. */
@@ -140,14 +142,7 @@ async function perform(
 	const {lab} = session;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();
-	const started = await inPhase(lab, 'bring-up', async () => {
-		const nodes = await bringUp(plan, session);
-		if (plan.compose !== undefined) {
-			lab.announce('starting your services');
-		}
-		session.services = plan.compose && (await lab.engine.containers?.compose(plan.compose));
-		return nodes;
-	});
+	const started = await inPhase(lab, 'bring-up', () => prepare(plan, session));
 	const {patience} = session;
 	// A cluster that did not form before the first fault will not form after the repair either.
 	const mayBeWhole = session.condition === 'whole' || started.size < listedMembers(lab).length;
@@ -156,9 +151,14 @@ async function perform(
 		return {reason: `The cluster did not form before the first fault, within ${limit}.`};
 	}
 	let endedEarly = false;
+	// If the steps leave nothing to repair, the time for the recovery counts from their end.
+	let unbrokenAtMs = Infinity;
 	try {
 		endedEarly = await inPhase(lab, 'faults', async () => {
-			const hasSettled = await runSteps(stepsOf(plan), {lab, patience, started, signal});
+			const context = {lab, patience, started, signal};
+			const {hasSettled, doneAtMs} = await runSteps(stepsOf(plan), context);
+			unbrokenAtMs =
+				lab.isBroken() || started.size < listedMembers(lab).length ? Infinity : doneAtMs;
 			await lab.probe({kind: 'quorum'});
 			return (
 				!hasSettled && !plan.steps.every(isHarmless) && needsWhole(plan, lab) && !isAllOff(lab)
@@ -176,8 +176,9 @@ async function perform(
 			await lab.healAll();
 		});
 	}
-	const repairedMs = lab.engine.nowMs();
+	const repairedMs = Math.min(unbrokenAtMs, lab.engine.nowMs());
 	await inPhase(lab, 'settle', async () => {
+		await lab.awaitBoots();
 		if (mayBeWhole) {
 			await settle(plan, session, started);
 		}
@@ -193,21 +194,30 @@ async function perform(
 	return {reason: null, ...(endedEarly && {endedEarly})};
 }
 
+/** Starts the cluster and the user's services, and returns the members that run. */
+async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId>> {
+	const {lab} = session;
+	const nodes = await bringUp(plan, session);
+	if (plan.compose !== undefined) {
+		lab.announce('starting your services');
+	}
+	session.services = plan.compose && (await lab.engine.containers?.compose(plan.compose));
+	if (lab.engine.kind === 'docker' && nodes.size > 1 && !plan.steps.every(isHarmless)) {
+		await warmUp(lab);
+	}
+	return nodes;
+}
+
 /** Whether a step breaks nothing, so that the cluster need not settle after it. Bulk traffic counts as harmless. */
 const isHarmless = (step: PlannedStep): boolean =>
 	step.kind === 'fault'
 		? step.fault.fault === 'load'
 		: !['ramp', 'cluster', 'config', 'corosync'].includes(step.kind);
 
-/**
- * Returns the steps to run. After a final expectation it adds a wait until the cluster settles, to show what the
- * faults cost. A test with `expectAfterRepair` gets its repair without that wait.
- */
-function stepsOf({steps, expectAfterRepair}: PlannedRun): readonly PlannedStep[] {
-	const settle = {kind: 'wait', until: 'settled', limitMs: null, atMs: null, afterMs: 0} as const;
-	return steps.at(-1)?.kind === 'expect' && expectAfterRepair === undefined
-		? [...steps, settle]
-		: steps;
+/** A scenario without expectations runs as it is written, and says if it ended early. */
+function stepsOf(plan: PlannedRun): readonly PlannedStep[] {
+	const isJudged = plan.test?.failsOnHarm === true || expectationsOf(plan).length > 0;
+	return isJudged ? withTimeToShow(plan.steps) : plan.steps;
 }
 
 /** Whether all nodes are off, so that nothing can react any more. */

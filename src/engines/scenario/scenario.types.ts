@@ -86,7 +86,8 @@ export type Action =
 	| {readonly kind: 'heal'; readonly id: string}
 	| {
 			readonly kind: 'wait';
-			readonly until: 'formed' | 'settled' | {readonly durationMs: number};
+			/** No file has `reacted`. It is `settled` without the wait for faults that end by themselves. */
+			readonly until: 'formed' | 'settled' | 'reacted' | {readonly durationMs: number};
 			/** The timeout, or `null` for the one that follows from the cluster's own timers. */
 			readonly limitMs: number | null;
 	  }
@@ -123,6 +124,8 @@ type Aimed = {
 	readonly id: string | null;
 	/** The selectors of the targets. All parts that they match fail together. */
 	readonly targets: readonly string[];
+	/** The same as they were written, if some are in a list of their own. */
+	readonly nested?: readonly (string | readonly string[])[];
 };
 
 /** A probe as the scenario states it. The path `rings` stands for every corosync link of the network. */

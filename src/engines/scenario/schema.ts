@@ -9,7 +9,7 @@ import {commandKeys, composeSchema} from './commands/command.schema.ts';
 import {configEditSchema} from './config/edit.schema.ts';
 import {expectSchema} from './expect.schema.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
-import {SELECTOR_PHRASE, selectors} from './selector.schema.ts';
+import {nodeSelectors, SELECTOR_PHRASE, selectors, targetSchemaOf} from './selector.schema.ts';
 
 const faultKinds = FAULTS.map(({kind}) => kind);
 
@@ -68,17 +68,21 @@ export const rampStepSchema = z
 			.min(1)
 			.max(SCENARIO_LIMITS.rampValues)
 			.meta({description: 'One after the other, each replacing the previous one.'}),
-		hold: durationMs('Time at each value before the probe.').prefault('0ms'),
+		hold: durationMs(
+			'Time at each value before the probe. Default: none, or without a probe until the cluster has settled.',
+		).prefault('0ms'),
 		probe: z
 			.strictObject({kind: probeKind, ...probeWords})
 			.optional()
 			.meta({description: 'What to probe at each value.'}),
-		id: faultId.optional(),
+		id: faultId.meta({description: 'Its name in the history.'}).optional(),
 		...timing,
 	})
 	.meta({
 		title: 'ramp',
-		description: 'Injects one fault with several values in turn, and probes at each.',
+		description:
+			'Injects one fault with several values in turn, and probes at each. ' +
+			'It then ends, but a `roundTripMax` without `within` in the next step is judged at its last value.',
 	});
 
 export const healStepSchema = z
@@ -103,11 +107,11 @@ export const waitStepSchema = z
 	.meta({title: 'wait', description: 'Waits.'});
 
 export const startStepSchema = z
-	.strictObject({startCluster: selectors, ...timing})
+	.strictObject({startCluster: nodeSelectors, ...timing})
 	.meta({title: 'startCluster', description: 'Starts the cluster’s daemons, as at boot.'});
 
 export const stopStepSchema = z
-	.strictObject({stopCluster: selectors, ...timing})
+	.strictObject({stopCluster: nodeSelectors, ...timing})
 	.meta({title: 'stopCluster', description: 'Stops the cluster’s daemons cleanly.'});
 
 export const editConfigStepSchema = z
@@ -125,7 +129,7 @@ export const editConfigStepSchema = z
 					'Without Proxmox VE it is copied to all nodes that have power. ' +
 					'`local`: the targets’ files in /etc/corosync, without a reload.',
 			}),
-		target: selectors
+		target: nodeSelectors
 			.meta({
 				description:
 					'Where it is edited. Default: the shared file on a node with quorum, the local files on all listed nodes.',
@@ -135,13 +139,13 @@ export const editConfigStepSchema = z
 	})
 	.meta({title: 'editConfig', description: 'Edits corosync.conf. It needs the transport `knet`.'});
 
-export const reloadStepSchema = z.strictObject({reloadCorosync: selectors, ...timing}).meta({
+export const reloadStepSchema = z.strictObject({reloadCorosync: nodeSelectors, ...timing}).meta({
 	title: 'reloadCorosync',
 	description:
 		'`corosync-cfgtool -R` on the targets: every node of their partitions reads its own local file.',
 });
 
-export const restartStepSchema = z.strictObject({restartCorosync: selectors, ...timing}).meta({
+export const restartStepSchema = z.strictObject({restartCorosync: nodeSelectors, ...timing}).meta({
 	title: 'restartCorosync',
 	description: 'Restarts corosync on all targets at once, each with its local file.',
 });
@@ -174,11 +178,12 @@ export const expectStepSchema = z
 	});
 
 /** Builds the schema of a fault's step from its parameters and the keys that all faults share. */
-export function faultStepSchema({kind, title, description, params}: Fault) {
+export function faultStepSchema(fault: Fault) {
+	const {kind, title, description, params} = fault;
 	return z
 		.strictObject({
 			fault: z.literal(kind),
-			target: selectors,
+			target: targetSchemaOf(fault),
 			...params.shape,
 			id: faultId.optional(),
 			for: durationMs(
@@ -229,7 +234,7 @@ const scenarioWords = {
 		.prefault({})
 		.meta({description: 'The scenario is skipped for designs that do not meet these.'}),
 	startCluster: z
-		.union([z.literal(['all', 'none']), selectors], {
+		.union([z.literal(['all', 'none']), nodeSelectors], {
 			error: `\`all\`, \`none\` or ${SELECTOR_PHRASE}`,
 		})
 		.prefault('all')

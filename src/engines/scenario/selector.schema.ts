@@ -1,19 +1,46 @@
 /** Selectors as steps and expectations write them. */
 import * as z from 'zod';
-import {SELECTOR_PATTERN} from '../faults/_selectors.ts';
+import type {Fault} from '../faults/_fault.ts';
+import {NODE_SELECTOR_PATTERN, SELECTOR_PATTERN} from '../faults/_selectors.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
 
 export const SELECTOR_PHRASE =
 	'a selector such as `node:NAME`, `each:cable`, `any-one-switch` or `minority`';
 
-const selector = z
-	.string({error: SELECTOR_PHRASE})
-	.regex(SELECTOR_PATTERN, {error: SELECTOR_PHRASE})
-	.meta({title: 'selector', examples: ['each:node']});
+const selectorLike = (pattern: RegExp) =>
+	z
+		.string({error: SELECTOR_PHRASE})
+		.regex(pattern, {error: SELECTOR_PHRASE})
+		.meta({title: 'selector', examples: ['each:node']});
 
-export const selectors = z
-	.union([selector, z.array(selector).min(1).max(SCENARIO_LIMITS.targets)], {
-		error: SELECTOR_PHRASE,
-	})
-	.transform(value => [value].flat())
-	.meta({description: 'The target: a selector, or a list of them.'});
+const listOf = <Item extends z.ZodType>(item: Item) =>
+	z.array(item).min(1).max(SCENARIO_LIMITS.targets);
+
+const oneOrList = (selector: z.ZodString) =>
+	z
+		.union([selector, listOf(selector)], {error: SELECTOR_PHRASE})
+		.transform(value => [value].flat())
+		.meta({description: 'The target: a selector, or a list of them.'});
+
+const nodeSelector = selectorLike(NODE_SELECTOR_PATTERN);
+
+export const selectors = oneOrList(selectorLike(SELECTOR_PATTERN));
+
+/** Where only nodes can be meant, their bare names work too. */
+export const nodeSelectors = oneOrList(nodeSelector);
+
+const side = z.union([nodeSelector, listOf(nodeSelector)], {error: SELECTOR_PHRASE});
+
+const sides = z
+	.union([nodeSelector, listOf(side)], {error: SELECTOR_PHRASE})
+	.transform(value => (typeof value === 'string' ? [value] : value))
+	.meta({description: 'One side, or a list of sides. A side is a selector, or a list of them.'});
+
+export function targetSchemaOf({accepts, titleOfSides}: Fault) {
+	if (titleOfSides !== undefined) {
+		return sides;
+	}
+	// A site or an overlay stands for its nodes here.
+	const isOfNodes = accepts.includes('node') && !accepts.includes('cable');
+	return isOfNodes ? nodeSelectors : selectors;
+}

@@ -1,6 +1,8 @@
 /** Carries out a scenario's steps in a lab. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Probe} from '../interface/probe.types.ts';
+import {situationAfter} from '../outcome/situation.ts';
+import {HARM_MS} from '../outcome/thresholds.ts';
 import {awaitExpected} from './await-expected.ts';
 import {startJob} from './commands/await-commands.ts';
 import {
@@ -13,6 +15,7 @@ import {
 import type {ScenarioLab} from './lab.ts';
 import type {Patience} from './patience.ts';
 import type {PlannedStep} from './plan.types.ts';
+import {endsInExpectation, SETTLE} from './time-to-show.ts';
 import {CHANGES, createWatch, hasReactedTo} from './watch.ts';
 
 export type StepContext = {
@@ -23,11 +26,17 @@ export type StepContext = {
 	readonly signal: AbortSignal | undefined;
 };
 
-/** Runs the steps, and returns whether they gave the cluster enough time to react to their last change. */
+type Watched = {
+	/** Whether the cluster had enough time to react to the last change. */
+	readonly hasSettled: boolean;
+	/** When the steps were done and their temporary faults had ended, before the last expectation was watched to its end. */
+	readonly doneAtMs: number;
+};
+
 export async function runSteps(
 	steps: readonly PlannedStep[],
 	context: StepContext,
-): Promise<boolean> {
+): Promise<Watched> {
 	const {lab, patience, signal} = context;
 	const beginMs = lab.engine.nowMs();
 	let changedMs = beginMs;
@@ -55,9 +64,14 @@ export async function runSteps(
 		hasWaited ||= waitsInFull(step, lab);
 	}
 	// A temporary fault lasts for its full time, even if no later step waits that long.
-	await lab.pass(lab.temporaryMs());
-	await watch.end();
-	return hasReacted();
+	await lab.pass(lab.untilLastEndMs());
+	const doneAtMs = lab.engine.nowMs();
+	if (endsInExpectation(steps)) {
+		await runStep(SETTLE, {...context, changedMs});
+		hasWaited = true;
+	}
+	await watch.finish();
+	return {hasSettled: await hasReacted(), doneAtMs};
 }
 
 /**
@@ -68,7 +82,9 @@ function waitsInFull(step: PlannedStep, lab: ScenarioLab): boolean {
 	return (
 		step.kind === 'wait' &&
 		step.limitMs === null &&
-		(step.until === 'settled' || (step.until === 'formed' && !lab.isBroken()))
+		(step.until === 'settled' ||
+			(step.until === 'reacted' && lab.temporaryMs() === 0) ||
+			(step.until === 'formed' && !lab.isBroken()))
 	);
 }
 
@@ -86,7 +102,7 @@ export async function runStep(
 			await lab.heal(step.id);
 			break;
 		case 'ramp':
-			await runRamp(step, lab);
+			await runRamp(step, context);
 			break;
 		case 'wait':
 			await runWait(step, context);
@@ -137,7 +153,7 @@ async function runChange(
 /** Runs a ramp. Each value is applied before the previous one ends, so that the design's value never returns in between. */
 async function runRamp(
 	step: Extract<PlannedStep, {kind: 'ramp'}>,
-	lab: ScenarioLab,
+	{lab, patience}: StepContext,
 ): Promise<void> {
 	let previous: string | null = null;
 	for (const fault of step.faults) {
@@ -146,10 +162,12 @@ async function runRamp(
 			await lab.heal(previous);
 		}
 		previous = fault.id;
-		await lab.pass(step.holdMs);
+		await (step.holdMs === 0 && step.probes.length === 0
+			? lab.waitForQuiet({...patience, endsIfFlapping: true}, patience.settleLimitMs)
+			: lab.pass(step.holdMs));
 		await runProbes(step.probes, lab);
 	}
-	if (previous !== null) {
+	if (previous !== null && step.keepsLast !== true) {
 		await lab.heal(previous);
 	}
 }
@@ -163,18 +181,29 @@ async function runWait(
 		return;
 	}
 	// During a temporary fault, nodes that have not noticed it yet must not count as a cluster that has formed.
-	const temporaryMs = lab.temporaryMs();
+	const temporaryMs = until === 'reacted' ? 0 : lab.temporaryMs();
 	const patientMs = until === 'formed' ? patience.formLimitMs : patience.settleLimitMs;
 	const allMs = limitMs ?? temporaryMs + patientMs;
 	const brokenMs = Math.min(temporaryMs, allMs);
 	await lab.pass(brokenMs);
-	if (until === 'settled') {
+	if (until !== 'formed') {
 		await lab.waitForQuiet({...patience, endsIfFlapping: limitMs === null}, allMs - brokenMs);
+		// Guests sit out a short wait for their disks, so lost storage has not shown before those time out.
+		if (until === 'reacted' && hasBlockedStore(lab)) {
+			await lab.pass(HARM_MS.diskTimeout);
+		}
 		return;
 	}
 	await lab.waitForWhole(allMs - brokenMs);
 	// This gives the recovery an earlier timestamp than the end of the steps.
 	await lab.pass(1);
+}
+
+function hasBlockedStore({network, engine}: ScenarioLab): boolean {
+	const {workload, idle} = situationAfter(network, engine.history());
+	return [...workload.stores.values()].some(views =>
+		[...views].some(([node, {state}]) => state !== 'available' && !idle.has(node)),
+	);
 }
 
 async function runProbes(probes: readonly Probe[], lab: ScenarioLab): Promise<void> {

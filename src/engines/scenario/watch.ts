@@ -1,6 +1,6 @@
-/** The time in which expectations with `within` have to keep holding. Steps from a file and from a user's test both use it. */
+/** The time in which an expectation has to keep holding after it has passed. Steps from a file and from a user's test both use it. */
 import type {Happening} from '../interface/history.types.ts';
-import {EARLY_CHANGE, NEXT_CHANGE} from '../outcome/keeps-holding.ts';
+import {EARLY_CHANGE, isCounted, NEXT_CHANGE} from '../outcome/keeps-holding.ts';
 import {isRetransmitting} from '../outcome/retransmits.ts';
 import type {ScenarioLab} from './lab.ts';
 import {GUESTS_MS, type Patience} from './patience.ts';
@@ -14,6 +14,10 @@ export type Watch = {
 	/** Returns the event that would end the watch now. There is none if it is not open. */
 	readonly ending: () => Promise<readonly Happening[]>;
 	readonly end: () => Promise<void>;
+	/** Whether the last steps were expectations with limits, and a fault had yet to run its course. */
+	readonly hasFinalLimits: () => boolean;
+	/** Ends the watch after the last step. The final limits count up to here. */
+	readonly finish: () => Promise<void>;
 };
 
 export const CHANGES: readonly PlannedStep['kind'][] = [
@@ -25,8 +29,12 @@ export const CHANGES: readonly PlannedStep['kind'][] = [
 ];
 
 /** `hasReacted` says whether the cluster has had its time since the last change. */
-export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boolean>): Watch {
+export function createWatch(
+	{engine, temporaryMs}: ScenarioLab,
+	hasReacted: () => Promise<boolean>,
+): Watch {
 	let isOpen = false;
+	let covers: readonly string[] = [];
 	const ending: Watch['ending'] = async () =>
 		isOpen
 			? [
@@ -47,10 +55,29 @@ export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boo
 			if (step.kind === 'ramp' || CHANGES.includes(step.kind)) {
 				await end();
 			}
-			isOpen ||= step.kind === 'expect' && step.expectation.withinMs !== null;
+			if (step.kind === 'expect') {
+				const {withinMs, claims, moment} = step.expectation;
+				isOpen ||= withinMs !== null;
+				covers = temporaryMs() > 0 && claims.some(isCounted) ? [...covers, moment] : covers;
+			} else if (step.kind !== 'probe') {
+				covers = [];
+			}
 		},
 		ending,
 		end,
+		hasFinalLimits: () => covers.length > 0,
+		finish: async () => {
+			await end();
+			if (covers.length > 0) {
+				engine.record({
+					kind: 'waited',
+					condition: 'the end of every fault',
+					outcome: 'met',
+					covers,
+				});
+				covers = [];
+			}
+		},
 	};
 }
 

@@ -57,7 +57,7 @@ function change(world: World, edit: () => void): void {
 		setPlugs(world.fabric, after);
 	}
 	setLines(world.fabric, after, world.nowMs);
-	if (touched.some(({kind}) => kind === 'part')) {
+	if (touched.some(effect => 'servers' in effect)) {
 		setParted(world.fabric, after);
 	}
 	noticeLinks(world);

@@ -1,4 +1,5 @@
 /** A run's tests for JUnit: a suite for each scenario, and a case for each expectation as it is written. */
+import {sum} from '../../core/lists.ts';
 import {isBlocking, pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
@@ -29,7 +30,7 @@ export function testSuites(result: Result): readonly Suite[] {
 		return {
 			name,
 			outcome: blocker === undefined || outcome === 'failed' ? outcome : 'could-not-tell',
-			cases: [
+			cases: withSeconds(secondsOf(result, test), [
 				...test.claims.map(claim => claimCase(result, test, claim)),
 				...(harm.length === 0
 					? []
@@ -50,10 +51,24 @@ export function testSuites(result: Result): readonly Suite[] {
 								message: why,
 							} as const,
 						]),
-			],
+			]),
 		};
 	});
 }
+
+/** A run in the lab takes its own time. Simulated runs share the rest of the real time, by their simulated lengths. */
+function secondsOf({scenarios, durationMs}: Result, {runs}: TestResult): number {
+	const totalMs = (some: Result['scenarios'], isLive: boolean): number =>
+		sum(some.filter(run => (run.evidence === 'measured') === isLive).map(run => run.durationMs));
+	const own = scenarios.filter(({id}) => runs.includes(id));
+	const restMs = Math.max(0, durationMs - totalMs(scenarios, true));
+	const share = totalMs(own, false) / Math.max(1, totalMs(scenarios, false));
+	return (totalMs(own, true) + share * restMs) / 1000;
+}
+
+/** One run answers all cases, and CI systems add their times up. */
+const withSeconds = (seconds: number, cases: readonly JunitCase[]): readonly JunitCase[] =>
+	cases.map(one => ({...one, seconds: seconds / cases.length}));
 
 function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitCase {
 	const {moment, status, found, place} = claim;
@@ -65,6 +80,7 @@ function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitC
 	].map(fact => fact.join(': '));
 	const why = status === 'unknown' && test.reason !== null ? `. ${test.reason}` : '';
 	const details = [
+		...new Set(test.faults?.map(({text}) => `Fault: ${text}`)),
 		...commandLines(claim),
 		...(isUnmet ? [failureText(test)] : facts),
 		place === null ? '' : `${place.file}:${place.line}`,

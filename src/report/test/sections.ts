@@ -12,6 +12,7 @@ import {aside, commands, drawing, facts, list, section} from '../document/blocks
 import type {Blocks, Commands, Facts, Item, Section} from '../document/document.types.ts';
 import {
 	closingFacts,
+	faultFacts,
 	OUTPUT_TITLE,
 	shortenedCommand,
 	type TestFact,
@@ -43,7 +44,7 @@ export function testSections(result: Result, isBrief = false): Blocks {
 		...tests
 			.filter(test => !passed.includes(test))
 			.map(test => testSection({...test, claims: test.claims.filter(isShown)})),
-		list(passed.map(testItem)),
+		list(passed.map(test => ({...testItem(test), details: [factsOf(faultFacts(test))]}))),
 	];
 }
 
@@ -65,7 +66,7 @@ export function testSection(test: TestResult, chart?: Markup): Section {
 	return {
 		...section(
 			`${test.name}: ${test.title}`,
-			factsOf(leadingFacts(test)),
+			factsOf([...faultFacts(test), ...leadingFacts(test)]),
 			list(claims),
 			factsOf(closingFacts(test)),
 			section(timelineTitle(test), factsOf(timelineRows(test)), drawing(chart)),

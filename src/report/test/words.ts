@@ -60,6 +60,9 @@ function summaryOf(tests: readonly TestResult[]): string {
 		claims.filter(({status}) => status === wanted).length;
 	const [failed, open] = [count('fail'), count('unknown')];
 	const certain = claims.filter(({cannotFail}) => cannotFail === true).length;
+	const idle = tests.flatMap(({faults = []}) => [
+		...new Set(faults.filter(one => one.touchedNothing).map(({title}) => title)),
+	]);
 	const unfinished = tests.filter(
 		test => test.outcome === 'could-not-tell' && test.reason !== null,
 	);
@@ -72,6 +75,7 @@ function summaryOf(tests: readonly TestResult[]): string {
 			: []),
 		...(open > 0 ? [`${open} ${oneOrMany(open, 'has', 'have')} no answer`] : []),
 		...(unjudged > 0 ? [`${unjudged} more cannot be judged on this design`] : []),
+		...(idle.length > 0 ? [`${counted(idle.length, 'fault')} touched nothing`] : []),
 		...(unfinished.length > 0 ? [`${counted(unfinished.length, 'scenario')} did not finish`] : []),
 		...(skipped > 0 ? [`${counted(skipped, 'scenario')} skipped`] : []),
 	].join(', ');
@@ -97,6 +101,27 @@ export const rankedTests = (result: Result): readonly TestResult[] =>
 	);
 
 export type TestFact = readonly [label: string, text: string];
+
+const FAULT_LINES_MAX = 6;
+
+/** What the faults of the worst run did, and those of other runs that touched nothing. */
+export function faultFacts({faults = [], worstRun}: TestResult): readonly TestFact[] {
+	const own = faults.filter(({run}) => run === worstRun);
+	const keyOf = ({title, touchedNothing}: (typeof faults)[number]) => `${touchedNothing} ${title}`;
+	const elsewhere = new Map(faults.map(one => [keyOf(one), one]));
+	own.forEach(one => elsewhere.delete(keyOf(one)));
+	const further = [...own.slice(FAULT_LINES_MAX), ...elsewhere.values()];
+	const shown = [...own.slice(0, FAULT_LINES_MAX), ...further.filter(one => one.touchedNothing)];
+	const size = further.filter(one => !one.touchedNothing).length;
+	return [
+		...shown.map(({text}) => ['Fault', text] as const),
+		...(size === 0
+			? []
+			: [
+					['Also', `${counted(size, 'other fault')}, listed in junit.xml and result.json`] as const,
+				]),
+	];
+}
 
 /** What a reader needs before the expectations: why it was skipped or failed, and the harm that it did. */
 export function leadingFacts({

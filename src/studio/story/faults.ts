@@ -74,6 +74,7 @@ function effectsTold(
 			return powerTold(first.action, effects);
 		case 'impair':
 			return impairTold(first);
+		case 'drop':
 		case 'part': {
 			const [one, other] = first.servers;
 			return {

@@ -27,6 +27,7 @@ const EFFECTS: {readonly [Kind in Effect['kind']]: Effect & {readonly kind: Kind
 	swap: {kind: 'swap', cables: [cable, cableId('c2')]},
 	'block-multicast': {kind: 'block-multicast', device},
 	part: {kind: 'part', servers: [device, deviceId('n2')]},
+	drop: {kind: 'drop', servers: [device, deviceId('n2')], addresses: ['10.0.0.1']},
 	device: {kind: 'device', device, action: 'reboot'},
 	'ha-disarmed': {kind: 'ha-disarmed'},
 	'block-port': {

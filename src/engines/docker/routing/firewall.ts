@@ -1,10 +1,10 @@
 /**
- * The rules by which a server blocks a port, or loses its route to another. With a lost route, each of the two drops what comes
+ * The rules by which a server blocks a port or a peer, or loses its route to another. With a lost route, each of the two drops what comes
  * from the other, and neither notices that it sends into the void, as if a router on the way dropped its packets.
  */
 import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {blockedPorts, partedPeers} from '../../interface/effective.ts';
+import {blockedPorts, droppedAddresses, partedPeers} from '../../interface/effective.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {executeOrThrow} from '../processes/exec.ts';
@@ -23,14 +23,15 @@ export async function setFirewall(
 		return;
 	}
 	const addresses = partedPeers(device, active).flatMap(peer => cabledAddresses(lab.network, peer));
-	const lostRoutes = addresses.map(
-		address => `add rule inet ${TABLE} in ${isIpv6(address) ? 'ip6' : 'ip'} saddr ${address} drop`,
-	);
+	const dropIn = (chain: string) => (address: string) =>
+		`add rule inet ${TABLE} ${chain} ${isIpv6(address) ? 'ip6' : 'ip'} saddr ${address} drop`;
+	const lostRoutes = addresses.map(dropIn('in'));
+	const drops = droppedAddresses(lab.network, device, active).map(dropIn('ports'));
 	const blocks = blockedPorts(device, active).map(
 		({protocol, portNumber, mode}) =>
 			`add rule inet ${TABLE} ports iif != lo ${protocol} dport ${portNumber} ${mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode}`,
 	);
-	const rules = [...lostRoutes, ...blocks];
+	const rules = [...lostRoutes, ...drops, ...blocks];
 	const script = [
 		`add table inet ${TABLE}`,
 		`delete table inet ${TABLE}`,
@@ -50,7 +51,7 @@ export async function setFirewall(
 /** The servers that have rules for these effects. */
 export function firewalledBy(effects: readonly Effect[]): readonly DeviceId[] {
 	const servers = effects.flatMap(effect =>
-		effect.kind === 'part' ? effect.servers : effect.kind === 'block-port' ? effect.device : [],
+		'servers' in effect ? effect.servers : effect.kind === 'block-port' ? effect.device : [],
 	);
 	return [...new Set(servers)];
 }

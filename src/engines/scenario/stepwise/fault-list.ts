@@ -59,6 +59,7 @@ export function openFaultList(engine: EngineInTurn, agenda: Agenda): FaultList {
 	const inForce = (): readonly Entry[] => entries.filter(({fault}) => agenda.isActive(fault.id));
 	const end = async (key: string): Promise<void> => {
 		await agenda.heal(key);
+		await agenda.awaitBoots();
 		await engine.changesDone();
 	};
 	const untilOver = async (key: string, forMs: number): Promise<void> => {

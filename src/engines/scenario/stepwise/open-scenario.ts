@@ -16,6 +16,7 @@ import {harmRules} from '../plan-tests.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import type {Step} from '../scenario.types.ts';
 import {runStep} from '../steps.ts';
+import {SETTLE} from '../time-to-show.ts';
 import {createWatch, hasReactedTo, type Watch} from '../watch.ts';
 import {type FaultList, openFaultList, type StartedFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
@@ -30,8 +31,10 @@ export type OpenScenario = {
 	/** Ends all faults, without waiting for the cluster. */
 	readonly healAll: () => Promise<void>;
 	readonly patience: () => Patience;
-	/** Whether the expectations with `within` since the last change still have to keep holding. */
+	/** Whether the expectations since the last change still have to keep holding. */
 	readonly isWatching: () => boolean;
+	/** Watches them until the cluster has settled, as the end of a file does. */
+	readonly finish: () => Promise<void>;
 	/** Returns what has happened so far, as a run that the checks can judge. */
 	readonly runSoFar: () => Promise<ScenarioRun>;
 };
@@ -48,6 +51,8 @@ export type ScenarioOptions = {
 	readonly seed: number;
 	/** As in a scenario's file. */
 	readonly failOnHarm?: boolean | undefined;
+	/** Whether stated boot times are left out, because a person works on the lab and nothing is judged. */
+	readonly bootsAtOnce?: boolean;
 	/** Starts the cluster's daemons, and waits for them as long as the caller wants. */
 	readonly bringUp: (lab: ScenarioLab, patience: Patience) => Promise<void>;
 	/** This is called before a fault that cannot hit anything in this engine. It may throw to refuse the fault. */
@@ -101,7 +106,11 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 		step: written => takeStep(state, written),
 		healAll: () => repairing(state, lab.healAll),
 		patience: () => state.patience,
-		isWatching: state.watch.isOpen,
+		isWatching: () => state.watch.isOpen() || state.watch.hasFinalLimits(),
+		finish: async () => {
+			await runOther(state, SETTLE);
+			await state.watch.finish();
+		},
 		runSoFar: () => runSoFar(state),
 	};
 }
@@ -135,7 +144,8 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 	}
 	if (planned.kind === 'fault') {
 		const chosen = typeof id === 'string' ? id : undefined;
-		const fault = await state.faults.start({...planned, step, id: chosen});
+		const own = state.bootsAtOnce === true ? {...planned.fault, boots: []} : planned.fault;
+		const fault = await state.faults.start({...planned, fault: own, step, id: chosen});
 		fault.over.catch((error: unknown) => (state.failure = error as Error));
 		const heal = async (): Promise<void> => {
 			if (state.faults.active().some(active => active.id === fault.atStart.id)) {
@@ -220,7 +230,11 @@ async function runOther(state: State, planned: PlannedStep): Promise<DoneStep> {
 /** Two ramps of the same fault would otherwise be one on the timeline. */
 const withOwnIds = (ramp: PlannedStep & {kind: 'ramp'}, number: number): PlannedStep => ({
 	...ramp,
-	faults: ramp.faults.map(fault => ({...fault, id: `${fault.id}@${number}`})),
+	faults: ramp.faults.map(fault => ({
+		...fault,
+		id: `${fault.id}@${number}`,
+		ramp: `ramp@${number}`,
+	})),
 });
 
 async function healStep(state: State, step: Step & {kind: 'heal'}): Promise<void> {
@@ -241,6 +255,7 @@ async function repairing(state: State, heal: () => Promise<void>): Promise<void>
 	const hadSettled = await lab.isQuiet(patience);
 	const fromSeq = engine.history().length;
 	await heal();
+	await lab.awaitBoots();
 	await engine.changesDone();
 	if (wasBroken && !lab.isBroken()) {
 		state.repair = {fromSeq, toSeq: engine.history().length, hadSettled};

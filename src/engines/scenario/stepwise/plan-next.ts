@@ -63,7 +63,12 @@ export function planNext(step: Step, {network, seed, earlier, containers = []}: 
 	if (problems.length > 0) {
 		throw invalidInput(problems);
 	}
-	const [plan, ...others] = planRuns([{...EMPTY_SCENARIO, steps}], {network, seed, containers});
+	const [plan, ...others] = planRuns([{...EMPTY_SCENARIO, steps}], {
+		network,
+		seed,
+		containers,
+		areNamed: true,
+	});
 	const planned = plan?.steps.at(-1);
 	if (plan === undefined || planned === undefined || others.length > 0) {
 		const message = plan?.refusal ?? 'A target with `each:` stands for several faults.';

@@ -2,7 +2,12 @@
 import {bug} from '../../../core/errors.ts';
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import type {Prng} from '../../../core/prng.ts';
-import {effectiveCable, effectiveMlag, touchedCables} from '../../interface/effective.ts';
+import {
+	droppedAddresses,
+	effectiveCable,
+	effectiveMlag,
+	touchedCables,
+} from '../../interface/effective.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {pluggedNetwork} from '../../interface/plugged.ts';
 import type {Device, Network, PortRef} from '../../../model/network/network.types.ts';
@@ -40,6 +45,8 @@ export type Fabric = {
 	readonly endOf: (ref: PortRef) => PortEnd;
 	/** Pairs of servers that have lost the route to each other, as `pairKey`, both ways round. */
 	readonly parted: Set<string>;
+	/** The addresses that each server does not reach, because of a firewall rule. */
+	readonly dropped: Map<DeviceId, ReadonlySet<string>>;
 	/** Grows whenever routes may have changed. */
 	version: number;
 	/** How many of those changes concern the routes of one server only. */
@@ -92,6 +99,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 		blockedPorts: new Set(),
 		neighbours: new Set(),
 		parted: new Set(),
+		dropped: new Map(),
 		owners,
 		gatewayHolders: [],
 		endOf,
@@ -214,6 +222,10 @@ export function setParted(fabric: Fabric, active: readonly Effect[]): void {
 	for (const pair of pairs) {
 		fabric.parted.add(pair);
 	}
+	fabric.dropped.clear();
+	for (const id of new Set(active.flatMap(one => (one.kind === 'drop' ? one.servers : [])))) {
+		fabric.dropped.set(id, new Set(droppedAddresses(fabric.network, id, active)));
+	}
 	fabric.version += 1;
 }
 
@@ -223,6 +235,10 @@ export function hopKey({from, to}: Hop): string {
 
 function pairKey(from: DeviceId, to: DeviceId): string {
 	return `${from} ${to}`;
+}
+
+export function isDropped({dropped}: Fabric, from: FabricDevice, address: string): boolean {
+	return dropped.size > 0 && dropped.get(from.device.id)?.has(address) === true;
 }
 
 /** Whether a fault has removed the route between two servers. It applies to the underlay, and not inside tunnels. */

@@ -24,7 +24,7 @@ import {
 import {EXTREME_FLOWS} from './bond.ts';
 import {explore} from './explore.ts';
 import type {GroupDomain, LayerTwo} from './explore.types.ts';
-import {hopKey, isParted, type Fabric} from './fabric.ts';
+import {hopKey, isDropped, isParted, type Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
 import {BARE, type Around, type Gate, type RouteNode} from './frames.ts';
 import {versionBetween} from './route-versions.ts';
@@ -70,8 +70,11 @@ export function createRouter(net: LayerTwo): RouteFinder {
 	const holderOf = createHolderFinder(net, known);
 	const find = (from: FabricDevice, address: string, travel: Travel): RouteNode | null => {
 		const target = fabric.owners.get(address);
+		if (target === undefined || isDropped(fabric, from, address)) {
+			return null;
+		}
 		const routed = routedEnds(network, {from: from.device.id, address});
-		if (routed !== null && target !== undefined) {
+		if (routed !== null) {
 			const {around = BARE, last = arrival(target)} = travel;
 			return acrossServers(net, routed, {from, target, around, last, flow: flowOf(from, address)});
 		}
@@ -81,7 +84,7 @@ export function createRouter(net: LayerTwo): RouteFinder {
 			{from: from.device.id, address, port, via},
 			holderOf,
 		);
-		if (target === undefined || drop !== null) {
+		if (drop !== null) {
 			return null;
 		}
 		if (legs[0]?.route.port.overlay === null && isParted(fabric, from, target.device)) {
@@ -169,7 +172,8 @@ function createSourceFinder({network}: Fabric): RouteFinder['sourceAddress'] {
 function toGroup(net: LayerTwo, start: PortEnd): RouteNode | null {
 	const flow = `${start.device.index}>group`;
 	const land = (end: PortEnd): RouteNode | null =>
-		start.port.overlay === null && isParted(net.fabric, start.device, end.device)
+		(start.port.overlay === null && isParted(net.fabric, start.device, end.device)) ||
+		end.port.addresses.some(({address}) => isDropped(net.fabric, start.device, address))
 			? null
 			: arrivalAtServer(end);
 	const {route} = explore(net, {start, kind: 'multicast', flow, around: BARE, land});

@@ -8,7 +8,7 @@ import {onceEach} from '../../../core/once-each.ts';
 import {leavesOf} from '../../../model/network/queries/leaves.ts';
 import type {Bond} from './bond.ts';
 import type {LayerTwo} from './explore.types.ts';
-import {type Fabric, isDead, isParted, mlagText} from './fabric.ts';
+import {type Fabric, isDead, isDropped, isParted, mlagText} from './fabric.ts';
 import type {FabricDevice, LiveCable} from './fabric.types.ts';
 import type {Gate, RouteNode} from './frames.ts';
 import type {Wire} from './wire.ts';
@@ -43,7 +43,12 @@ export function withSharedRoutes(net: LayerTwo, find: FindRoute): FindRoute {
 	const parts = numberParts(net);
 	return (from, address) => {
 		const to = fabric.owners.get(address)?.device;
-		if (to === undefined || fabric.plugged !== network || isParted(fabric, from, to)) {
+		if (
+			to === undefined ||
+			fabric.plugged !== network ||
+			isParted(fabric, from, to) ||
+			isDropped(fabric, from, address)
+		) {
 			return find(from, address);
 		}
 		const byAddress = getOrAdd(routesOf(from), routesOf(to));

@@ -275,7 +275,7 @@ function pairsApart(world: World, ends: readonly End[]): readonly Pair[] {
 		from === to || isWayOpen(world.router.unicast(from.host.device, to.address), MESSAGE_BYTES);
 	const picksPairs = activeEffects(world).some(
 		effect =>
-			effect.kind === 'part' ||
+			'servers' in effect ||
 			effect.kind === 'swap' ||
 			effect.kind === 'impair' ||
 			(effect.kind === 'cut' && effect.mode === 'silent'),

@@ -23,7 +23,6 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {JudgedClaim} from '../../../engines/outcome/answer.types.ts';
 import {type ClaimRow, claimRows} from '../../../engines/outcome/claim-rows.ts';
 import {checksAfterRepair} from '../../../engines/outcome/container-health.ts';
-import {missedFaults} from '../../../engines/outcome/container-life.ts';
 import {firstStepMs} from '../../../engines/outcome/fault-words.ts';
 import {fasterQuestion} from '../../../engines/outcome/faster-times.ts';
 import {judgeExpectations} from '../../../engines/outcome/judge-expectations.ts';
@@ -38,8 +37,9 @@ import {
 	unlessLoadResets,
 } from '../../checks/latency/_resetting-load.ts';
 import type {ScenarioResult} from '../result.types.ts';
-import {judgeByRequirements} from './by-requirements.ts';
+import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
 import {type Harm, unmentionedHarm} from './harm.ts';
+import {brokenPremises} from './premises.ts';
 
 export type Assessed = {
 	readonly run: ScenarioRun;
@@ -69,7 +69,7 @@ const memoized = onceEach((network: Network) =>
 		const judged =
 			run.test?.isByRequirements === true
 				? judgeByRequirements(network, run, unmentioned)
-				: {rows: [], harm: unmentioned};
+				: {rows: demandedRoundTrips(network, run), harm: unmentioned};
 		const harm = judged.harm.map(one => ({...one, text: tagged(run, one.text)}));
 		const doubts = loadDoubts(network, run);
 		const doubt = doubts.find(({affects}) => affects('quorate')) ?? null;
@@ -77,8 +77,9 @@ const memoized = onceEach((network: Network) =>
 		const isBlind = isBlindToGuests(network, run);
 		const isFilledIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
 		const furtherRows = [
-			...judged.rows.map(row => runRow({...row, found: tagged(run, row.found), place: null})),
-			...missedFaultRows(network, run),
+			...[...brokenPremises(network, run), ...judged.rows].map(row =>
+				runRow({...row, found: tagged(run, row.found), place: null}),
+			),
 			...splitBrainRows(network, run, answers),
 			...(run.test?.failsOnHarm === true
 				? harmRow(run, harm, {isBlind: isBlind && !isFilledIn, doubt, stall: stallOf(network, run)})
@@ -224,13 +225,6 @@ const runRow = (
 	worst: null,
 	...own,
 });
-
-/** A test whose fault found its container dead has not tested that fault. */
-function missedFaultRows(network: Network, run: ScenarioRun): readonly RunRow[] {
-	const found = missedFaults(run, firstStepMs(network, run)).join('; ');
-	const claim = 'every fault hits a running container';
-	return found === '' ? [] : [runRow({key: 'fault', claim, status: 'unknown', found, place: null})];
-}
 
 /** A split brain fails a test that does not ask about it. Without one there is no row. */
 function splitBrainRows(

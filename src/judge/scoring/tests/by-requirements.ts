@@ -1,12 +1,14 @@
 /** Judges the run of a shipped scenario that has no expectations by what the design requires, as a whole proof would. */
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
+import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/claim-rows.ts';
 import {storyOf} from '../../../engines/outcome/story.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {hasRttGate} from '../../../model/network/rtt-gate.ts';
+import {hasRttGate, rttGateMs} from '../../../model/network/rtt-gate.ts';
 import {mayMissTarget, missesTarget, spansTarget} from '../../../model/network/two-ms.ts';
+import {assumedOf} from '../../assumptions/index.ts';
 import type {CheckId} from '../../checks/_check-ids.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 import type {Check, CheckInput} from '../../checks/check.types.ts';
@@ -15,11 +17,13 @@ import {idlePairs} from '../../checks/latency/_latency.ts';
 import {loadDoubts} from '../../checks/latency/_resetting-load.ts';
 import {latencyEffects} from '../../checks/latency/latency-effects.ts';
 import {ringLatency} from '../../checks/latency/ring-latency.ts';
+import {storageLatency} from '../../checks/storage/storage-latency.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {observationsOf} from '../../impact/observed/fault.ts';
 import {otherHarmOf} from '../../impact/summary.ts';
 import {consequencesOf, isSinglePoint} from '../../impact/table.ts';
 import {outcomeOf} from '../ask.ts';
+import {withGuesses} from '../assumed.ts';
 import {latencyOf} from '../latency.ts';
 import {rampText} from '../ramp-text.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -149,16 +153,20 @@ function resultOf(check: Check, input: CheckInput): CheckResult {
 const objection = ({gate, status, reason}: CheckResult): Answer | null =>
 	gate && (status === 'fail' || status === 'unknown') ? {status, found: reason} : null;
 
+/** A round trip that is within its limit only by a guess is unknown, as in a whole proof. */
+const roundTripCheck = (input: CheckInput): CheckResult =>
+	withGuesses(
+		resultOf(input.network.cluster === null ? storageLatency : ringLatency, input),
+		assumedOf(input.network),
+	);
+
 /** The idle round trip against 2 ms, if the run timed it or the owner's limit rules it out. Only the design's limits fail it. */
 function roundTrips(input: Input): Judged {
 	const {network} = input;
-	const limit = resultOf(ringLatency, input);
-	const isAsked = idlePairs(input).length > 0 || (hasRttGate(network) && limit.status === 'fail');
-	const latency = isAsked
-		? latencyOf(network, [limit, resultOf(latencyEffects, input)])
-		: undefined;
+	const limit = roundTripCheck(input);
+	const latency = askedLatency(input, limit);
 	if (latency === undefined) {
-		return {rows: [], harm: []};
+		return {rows: demandedRoundTrips(network, input.run), harm: []};
 	}
 	const text = againstTarget(latency);
 	const status = objection(limit)?.status ?? 'pass';
@@ -171,8 +179,35 @@ function roundTrips(input: Input): Judged {
 		limit: null,
 	};
 	const symptom = {atMs: 0, about: 'other'} as const;
+	// A round trip that is unknown does not block a design. It gets no tick either, and is named instead.
+	const isOpen = status === 'pass' && limit.status === 'unknown';
 	const isNamed = status === 'pass' && mayMissTarget(latency);
-	return {rows: [row], harm: isNamed ? [{kind: 'latency', text, symptom}] : []};
+	return {rows: isOpen ? [] : [row], harm: isNamed ? [{kind: 'latency', text, symptom}] : []};
+}
+
+function askedLatency(input: Input, limit: CheckResult) {
+	const {network} = input;
+	const isAsked = idlePairs(input).length > 0 || (hasRttGate(network) && limit.status === 'fail');
+	return isAsked && network.cluster !== null
+		? latencyOf(network, [limit, resultOf(latencyEffects, input)])
+		: undefined;
+}
+
+/** Holds `--max-rtt` against the forecast for the sound cluster. A test's own faults may well add delay, which `roundTripMax` is for. */
+export function demandedRoundTrips(network: Network, run: ScenarioRun): Judged['rows'] {
+	const limit = rttGateMs(network);
+	if (limit === undefined || run.events.length === 0 || isFillIn(run)) {
+		return [];
+	}
+	const {status, reason} = roundTripCheck({network, runs: []});
+	const answer: Answer =
+		status === 'not-applicable'
+			? {
+					status: 'unknown',
+					found: 'the design has no round trips of corosync or storage to hold it against',
+				}
+			: {status, found: `${reason} That is a forecast.`};
+	return [{key: ROUND_TRIP_KEY, claim: `--max-rtt ${limit}ms`, ...answer, measured: null, limit}];
 }
 
 function againstTarget(range: Parameters<typeof spansTarget>[0]): string {

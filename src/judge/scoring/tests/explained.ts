@@ -28,7 +28,7 @@ import {
 	splitBrainFailure,
 	splitBrainsIn,
 } from '../../../engines/outcome/split-brains.ts';
-import {lastingSplits} from '../../../engines/outcome/splits.ts';
+import {twoSidedQuorums} from '../../../engines/outcome/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type Assessed, HARM_KEY} from './assess-run.ts';
@@ -102,7 +102,8 @@ function explainedRows(network: Network, run: ScenarioRun, rows: readonly ClaimR
 
 function splitBrainFailed(network: Network, run: ScenarioRun): Failure {
 	const {cluster} = network;
-	const splits = splitBrainsIn(network, run, {fromMs: firstStepMs(network, run), toMs: Infinity});
+	const watched = {fromMs: firstStepMs(network, run), toMs: Infinity};
+	const splits = splitBrainsIn(network, run, watched);
 	// Diverged copies show only once the fault has ended.
 	const {failedAtMs} = splitBrainFailure(splits);
 	const {faults} = runTimeline(network, run);
@@ -113,7 +114,9 @@ function splitBrainFailed(network: Network, run: ScenarioRun): Failure {
 		orFaults: true,
 	});
 	const why =
-		cluster?.quorum.twoNode === true && lastingSplits(network, run).length > 0 ? TWO_NODE : null;
+		cluster?.quorum.twoNode === true && twoSidedQuorums(network, run, watched).length > 0
+			? TWO_NODE
+			: null;
 	return {
 		cause: [broken, why].filter(text => text !== null).join(' ') || null,
 		untilMs: Math.max(...splits.map(({atMs}) => atMs)) + HARM_MS.noticed,

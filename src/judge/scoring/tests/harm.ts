@@ -15,14 +15,14 @@ import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import type {JudgedClaim} from '../../../engines/outcome/answer.types.ts';
 import type {Symptom} from '../../../engines/outcome/cause.ts';
 import {configTroubles, troubleWords} from '../../../engines/outcome/config-answers.ts';
-import {downtimeOf, stopsOf} from '../../../engines/outcome/downtime.ts';
+import {downSpans, downtimeOf, hasStoppedIn} from '../../../engines/outcome/downtime.ts';
 import {memoryShortages} from '../../../engines/outcome/memory.ts';
 import {lengthText} from '../../../engines/outcome/outages.ts';
 import {runningGuest} from '../../../engines/outcome/claims.ts';
 import {checksAfterRepair, unrecoveredWords} from '../../../engines/outcome/container-health.ts';
 import {crashesIn, crashTexts} from '../../../engines/outcome/container-life.ts';
 import {brokenWords, firstStepMs} from '../../../engines/outcome/fault-words.ts';
-import {assumedWords, whyCutOff} from '../../../engines/outcome/reach.ts';
+import {assumedWords, someUsers, whoseUsers, whyCutOff} from '../../../engines/outcome/reach.ts';
 import {followSituation, situationAfter} from '../../../engines/outcome/situation.ts';
 import type {AssumedWait} from '../../../engines/outcome/assumed-times.ts';
 import {waitBehindHarm, waitBehindOutage} from '../../../engines/outcome/faster-times.ts';
@@ -147,11 +147,13 @@ function unrecovered({run}: Look): readonly Harm[] {
 type Outage = {readonly name: string; readonly span: Span};
 
 function guestsDown(look: Look): readonly Harm[] {
-	const {network, run, watched, repairMs} = look;
+	const {network, run, watched} = look;
 	const outages = downtimeOf(network, run).guests.flatMap(guest => {
 		const {name, hung} = guest;
-		const stops = clip(stopsOf(guest), watched).filter(span => lengthOf(span) >= HARM_MS.outage);
-		const stalls = complement(stops, watched)
+		const downs = clip(downSpans(network, run, guest), watched).filter(
+			span => lengthOf(span) >= HARM_MS.outage,
+		);
+		const stalls = complement(downs, watched)
 			.flatMap(running => clip(hung, running))
 			.filter(span => isLong(look, span));
 		const unmentioned = (spans: readonly Span[], limit: Claim['kind']) =>
@@ -159,10 +161,11 @@ function guestsDown(look: Look): readonly Harm[] {
 				.filter(
 					span =>
 						!['service', 'users'].some(kind => isMentioned(look, `${kind}:${name}`, span)) &&
-						!isLimited(look, limit, span),
+						!isLimited(look, limit, span) &&
+						(hasStoppedIn(guest, span) || !isLimited(look, 'stall', span)),
 				)
-				.map(span => ({name, span, isDown: limit === 'downtime' || lastsTo(span, repairMs)}));
-		return [...unmentioned(stops, 'downtime'), ...unmentioned(stalls, 'stall')];
+				.map(span => ({name, span, isDown: limit === 'downtime'}));
+		return [...unmentioned(downs, 'downtime'), ...unmentioned(stalls, 'stall')];
 	});
 	const wording = {
 		kind: 'guests',
@@ -187,18 +190,23 @@ function usersCutOff(look: Look): readonly Harm[] {
 	const {network, run} = look;
 	const {faults} = runTimeline(network, run);
 	const situation = followSituation(network);
-	const found: {readonly names: readonly string[]; readonly fault: FaultSpan}[] = [];
+	const found: {
+		readonly names: readonly string[];
+		readonly who: string;
+		readonly fault: FaultSpan;
+	}[] = [];
 	for (const event of inOrder(run.events)) {
 		const isEnd = event.kind === 'fault' && event.action === 'heal';
 		const fault = isEnd ? faults.find(({id}) => id === event.id) : undefined;
 		if (fault !== undefined && isLong(look, fault)) {
 			const now = situation.read([]);
-			const names = network.workload.services.flatMap(({name}) => {
+			const cutOff = network.workload.services.flatMap(({name}) => {
 				const guest = runningGuest(network, name, now);
 				const isCutOff = guest !== null && whyCutOff(network, guest, now) !== null;
-				return isCutOff && !isMentioned(look, `users:${name}`, fault) ? name : [];
+				return isCutOff && !isMentioned(look, `users:${name}`, fault) ? guest : [];
 			});
-			found.push({names, fault});
+			const who = whoseUsers(cutOff.map(one => someUsers(network, one, now))) ?? 'users';
+			found.push({names: cutOff.map(({guest}) => guest.name), who, fault});
 		}
 		situation.see(event);
 	}
@@ -209,7 +217,7 @@ function usersCutOff(look: Look): readonly Harm[] {
 	}
 	const atMs = most.fault.toMs - 1;
 	const broken = brokenWords(faults.filter(fault => lastsTo(fault, atMs)));
-	const text = `users could not reach ${guestsText(network, most.names)} while ${broken}${assumedWords(network, most.names)}`;
+	const text = `${most.who} could not reach ${guestsText(network, most.names)} while ${broken}${assumedWords(network, most.names)}`;
 	const spareMs = HARM_MS.diskTimeout - lengthOf(most.fault);
 	const waits = [waitBehindOutage(look, {span: most.fault, spareMs})];
 	return [

@@ -1,9 +1,11 @@
 /** Each scenario that is a test, with all its targets and seeds as one: every claim shows the run in which it fared worst. */
 import {groupBy} from '../../../core/group-by.ts';
+import {counted} from '../../../core/text.ts';
 import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/claim-rows.ts';
+import {faultLinesOf} from '../../../engines/outcome/fault-lines.ts';
 import {storyOf} from '../../../engines/outcome/story.ts';
 import type {Result} from '../result.types.ts';
 import {type Assessed, assessRun, isTest, writtenId} from './assess-run.ts';
@@ -57,23 +59,40 @@ function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): T
 	const {run} = worst;
 	const {title = run.scenario, failsOnHarm, isRepeated, seeds, command = null} = run.test ?? {};
 	const [unwatched = null] = all.flatMap(one => one.unwatched ?? []);
+	const faults = all.flatMap(one =>
+		faultLinesOf(network, one.run).map(line => ({run: one.run.id, ...line})),
+	);
 	return {
 		name: run.scenario,
 		title,
 		outcome: worstOutcome(all.map(outcomeOf)),
 		reason: reasonOf(all),
+		faults,
 		claims: claimsOf(all),
 		// A test that fails on harm has a row for both.
 		...(failsOnHarm === true ? {harm: [], unwatched: null} : {harm: harmOf(all), unwatched}),
 		runs: all.map(one => one.run.id),
 		worstRun: run.id,
-		happened: storyOf(network, run),
+		happened: happenedIn(network, run, faults),
 		...explained(network, worst),
 		...(run.logs?.lastLines && {lastLines: run.logs.lastLines}),
 		...(seeds && {seeds}),
 		...(isRepeated === true && {seeds: seedsOf(all)}),
 		command,
 	};
+}
+
+/** A quiet story must not read as a fault that was survived, if the fault touched nothing. */
+function happenedIn(
+	network: Network,
+	run: ScenarioRun,
+	faults: NonNullable<TestResult['faults']>,
+): string | null {
+	const story = storyOf(network, run);
+	const {length} = faults.filter(one => one.run === run.id && one.touchedNothing);
+	return story === null || length === 0
+		? story
+		: `${story}; ${counted(length, 'fault')} touched nothing`;
 }
 
 /** Returns the share of a limit that was used by the claim that comes closest to its limit, or misses it by most. */

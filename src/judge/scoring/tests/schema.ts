@@ -50,11 +50,19 @@ const harmSchema = z.object({
 	text: z.string(),
 });
 
+const faultSchema = z.object({
+	run: z.string().describe('An id of `runs`.'),
+	title: z.string(),
+	text: z.string().describe('The title, how long the fault lasted, and what it hit.'),
+	touchedNothing: z.boolean().describe('It hit only what was already down, or what nothing uses.'),
+});
+
 const testSchema = z.object({
 	name: z.string(),
 	title: z.string(),
 	outcome: z.enum([...OUTCOMES, 'skipped']),
 	reason: z.string().nullable().describe('Why it, or one of its runs, did not run to its end.'),
+	faults: z.array(faultSchema).optional().describe('What each fault of each run did.'),
 	claims: z.array(claimSchema).describe('One for each expectation as it is written.'),
 	harm: z.array(harmSchema).describe('What no expectation mentions, the gravest first.'),
 	unwatched: z.string().nullable().describe('Harm that this engine cannot show.'),

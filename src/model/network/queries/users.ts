@@ -89,6 +89,8 @@ export type Unreached = {
 	readonly extent: 'all-users' | 'some-users' | 'users-down';
 	/** The guest's bridge has no link, so nobody reaches it, wherever its users are. */
 	readonly hasNoLink?: true;
+	/** With `some-users`, where those are who do not get there. */
+	readonly missed?: readonly DeviceId[];
 };
 
 /** Whether the reason holds without a guess of where the users are. */
@@ -322,7 +324,9 @@ function missedPlaces(
 		return null;
 	}
 	const [text, plural] = words(joined(missed.flat(), 'or'));
-	return {text, plural, extent: missed.length === groups.size ? 'all-users' : 'some-users'};
+	return missed.length === groups.size
+		? cutOff(text, plural)
+		: {text, plural, extent: 'some-users', missed: missed.flat()};
 }
 
 /** Who holds the address: as a run says, or the best of those that run and hear each other. */

@@ -1,0 +1,73 @@
+/** Parts groups of servers: by cutting cables, or by firewall rules where no cables give exactly these sides. */
+import type {CableId, DeviceId} from '../../core/ids.ts';
+import {unorderedPairs} from '../../core/lists.ts';
+import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
+import {exchangeMessages} from '../../model/network/queries/reach.ts';
+import {NOTHING_REMOVED, removal} from '../../model/network/queries/removal.ts';
+import type {Effect} from '../interface/effect.types.ts';
+import {addressesOf} from '../interface/effective.ts';
+import {cuts} from './_effects.ts';
+import {acrossGroups, findSeparation, type Separation, unplugs} from './_separation.ts';
+
+type Means = {
+	readonly mode: Extract<Effect, {kind: 'cut'}>['mode'];
+	/** A proof tries only what broken cables can do. A user's test gets the sides that it names. */
+	readonly isOwnTest: boolean | undefined;
+};
+
+/** Returns `undefined` if these means cannot part the groups. */
+export function parting(
+	wanted: Separation,
+	{mode, isOwnTest}: Means,
+): readonly Effect[] | undefined {
+	const cables = findSeparation(wanted);
+	if (
+		isOwnTest === true &&
+		(cables === undefined || partsOthers(wanted, cables) || sharesOutSwitches(wanted, cables))
+	) {
+		return firewallRules(wanted);
+	}
+	return cables && cuts(cables, mode);
+}
+
+/**
+ * Whether unplugging a node also parts two that are to stay together. Nodes that lose each other because the other side relayed
+ * for them would do so in any real partition.
+ */
+function partsOthers(wanted: Separation, cables: readonly CableId[]): boolean {
+	const {network, groups, bystanders, networks} = wanted;
+	const cut = removal({cables});
+	return groups
+		.flatMap(group => unorderedPairs([...group, ...bystanders]))
+		.filter(pair => cables.some(cable => unplugs(network, cable, pair)))
+		.some(
+			pair =>
+				networks === 'all' ||
+				(exchangeMessages(network, pair, NOTHING_REMOVED) && !exchangeMessages(network, pair, cut)),
+		);
+}
+
+/** If all nodes are on two switches, each side could keep one of them. That would also take the other's storage and users away. */
+function sharesOutSwitches({network, groups}: Separation, cables: readonly CableId[]): boolean {
+	const withinSites = cables.filter(cable => {
+		const {a, b} = cableOf(network, cable);
+		return deviceOf(network, a.device).site === deviceOf(network, b.device).site;
+	});
+	return groups.some(
+		group => group.length > 1 && withinSites.some(cable => unplugs(network, cable, group)),
+	);
+}
+
+function firewallRules({network, groups, networks}: Separation): readonly Effect[] {
+	const members = memberIds(network);
+	const ringEnds = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
+	const addressesBetween = (servers: readonly DeviceId[]): string[] =>
+		networks === 'corosync' && servers.every(server => members.includes(server))
+			? ringEnds.filter(({device}) => servers.includes(device)).map(({address}) => address)
+			: servers.flatMap(server => addressesOf(network, server));
+	return acrossGroups(groups).map(servers => ({
+		kind: 'drop',
+		servers,
+		addresses: addressesBetween(servers),
+	}));
+}

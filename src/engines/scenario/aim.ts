@@ -1,0 +1,79 @@
+/** Resolves the selectors of a step for one run, and gives each mistake the place of its step. */
+import {RingproofError, invalidInput, type Problem} from '../../core/errors.ts';
+import {formatPath} from '../../core/places.ts';
+import type {Prng} from '../../core/prng.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {isEachSelector, resolveSelector} from '../faults/_selectors.ts';
+import type {Target} from '../faults/_target.types.ts';
+import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
+import {nothingFor} from './needs.ts';
+import {EXPECTED_WORDS} from './plan-expected.ts';
+import type {Scenario, Step} from './scenario.types.ts';
+
+export type Aim = {
+	readonly network: Network;
+	readonly scenario: Scenario;
+	readonly prng: Prng;
+	readonly compose: ComposeRequest | undefined;
+	readonly containers: readonly ContainerOnNode[];
+	/** The target that `each:…` stands for in this run. */
+	readonly each: Target | null;
+	/** Whether a user wrote the scenario, so that it is no part of a proof or a search. */
+	readonly isOwnTest: boolean;
+};
+
+/** Thrown when a generic scenario does not apply to the design. The run is skipped, and no error is reported. */
+export class Refused extends Error {}
+
+export function targetsOf(
+	step: Step & {readonly targets: readonly string[]},
+	aim: Aim,
+): readonly Target[] {
+	const targets = step.targets.flatMap(text => resolveAt(text, step, aim));
+	if (targets.length === 0) {
+		throw new Refused(nothingFor(step.targets));
+	}
+	return targets;
+}
+
+export function resolveAt(
+	text: string,
+	step: Step,
+	{network, prng, each, scenario, containers}: Aim,
+): readonly Target[] {
+	if (isEachSelector(text) && each !== null) {
+		return [each];
+	}
+	try {
+		const words = step.kind === 'expect' ? EXPECTED_WORDS : [];
+		return resolveSelector(text, {network, prng, containers, words});
+	} catch (error) {
+		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
+		throw problem === undefined ? error : atStep(step, {scenario}, problem);
+	}
+}
+
+/** Gives a mistake that has no place in the file that of the step. */
+export function placing<Result>(
+	step: Pick<Step, 'path'>,
+	aim: Pick<Aim, 'scenario'>,
+	work: () => Result,
+): Result {
+	try {
+		return work();
+	} catch (error) {
+		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
+		throw problem === undefined || problem.place !== undefined ? error : atStep(step, aim, problem);
+	}
+}
+
+export function atStep(
+	step: Pick<Step, 'path'>,
+	{scenario}: Pick<Aim, 'scenario'>,
+	problem: Problem,
+): RingproofError {
+	const place = scenario.placeOf(step.path);
+	const message = `${scenario.name}, ${formatPath(step.path)}: ${problem.message}`;
+	const placed = {...problem, message, ...(place !== undefined && {place})};
+	return invalidInput([scenario.isStepwise === true ? problem : placed]);
+}

@@ -1,0 +1,126 @@
+/** Turns a step's fault into its effects and its title. */
+import {RingproofError} from '../../core/errors.ts';
+import {joined} from '../../core/text.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
+import {nodesOf} from '../../model/workload/participants.ts';
+import {groupTarget} from '../faults/_named-targets.ts';
+import {isNamedSelector} from '../faults/_selectors.ts';
+import type {Target} from '../faults/_target.types.ts';
+import type {Effect} from '../interface/effect.types.ts';
+import {devicesOf, effectiveDevice} from '../interface/effective.ts';
+import {type Aim, atStep, Refused, resolveAt, targetsOf} from './aim.ts';
+import type {PlannedAction, PlannedFault} from './plan.types.ts';
+import type {Step} from './scenario.types.ts';
+
+export function planFaultStep(
+	step: Extract<Step, {kind: 'fault'}>,
+	index: number,
+	aim: Aim,
+): PlannedAction {
+	const id = step.id ?? `${step.fault.kind}-${index + 1}`;
+	const forMs = step.forMs ?? step.fault.healsAfterMs(step.params, aim.network);
+	const {bootTime} = step.fault;
+	const hasOwnLength = step.forMs !== null || step.params['downFor'] !== undefined;
+	const fault = planFault(step, {...step, id}, aim);
+	// The length of a restart includes its boot.
+	const boots =
+		aim.isOwnTest && bootTime === undefined ? statedBoots(aim.network, fault.effects) : [];
+	return {
+		kind: 'fault',
+		fault: {
+			...fault,
+			...(bootTime && !hasOwnLength && {bootTime}),
+			...(boots.length > 0 && {boots}),
+			...(step.forMs === 0 && {hasNoTime: true}),
+		},
+		forMs,
+	};
+}
+
+/** The boot times that the design states for the servers and switches which these effects may turn off. */
+function statedBoots(
+	network: Network,
+	effects: readonly Effect[],
+): NonNullable<PlannedFault['boots']> {
+	const {'reset-time': server = 0, 'switch-boot': ofSwitch = 0} = network.times ?? {};
+	const times = {server, switch: ofSwitch, router: 0};
+	return devicesOf(effects)
+		.filter(device => effectiveDevice(device, effects) !== 'frozen')
+		.map(device => ({device, durationMs: times[deviceOf(network, device).kind]}))
+		.filter(({durationMs}) => durationMs > 0);
+}
+
+export function planFault(
+	step: Extract<Step, {kind: 'fault' | 'ramp'}>,
+	words: {params: Readonly<Record<string, unknown>>; id: string; detail?: string},
+	aim: Aim,
+): PlannedFault {
+	const {fault} = step;
+	const targets = targetsOf(step, aim);
+	const wrong = targets.find(({kind}) => !fault.accepts.includes(kind));
+	if (wrong !== undefined) {
+		throw atStep(step, aim, {
+			code: 'wrong-target',
+			message: `The fault "${fault.kind}" cannot be aimed at "${wrong.selector}".`,
+			remedy: `It takes: ${fault.accepts.join(', ')}.`,
+		});
+	}
+	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];
+	const {network, isOwnTest} = aim;
+	const hit = fault.titleOfSides === undefined ? targets : sidesOf(step, aim);
+	const names = [...new Set(hit.map(({name}) => name))];
+	const subject =
+		fault.titleOfSides === undefined || names.length === 1
+			? `${fault.title} ${names.join(', ')}`
+			: `${fault.titleOfSides} ${joined(names)}`;
+	const title = [subject, ...details].join(', ');
+	const request = {network, targets: hit, params: words.params, isOwnTest};
+	const rhythm = fault.rhythm(words.params);
+	return {
+		...(rhythm && {rhythm}),
+		id: words.id,
+		fault: fault.kind,
+		title,
+		targets: [...new Set(targets.map(({name}) => name))],
+		devices: targets.flatMap(({devices}) => devices),
+		effects: startFault(step, request, aim),
+	};
+}
+
+/** A nested list is one side, and so is a range of nodes. A lone range of all nodes leaves no other side, so it isolates each. */
+function sidesOf(step: Extract<Step, {kind: 'fault' | 'ramp'}>, aim: Aim): readonly Target[] {
+	const {network} = aim;
+	const written = step.nested ?? step.targets;
+	return written.flatMap(entry => {
+		const targets = [entry].flat().flatMap(text => resolveAt(text, step, aim));
+		const devices = [...new Set(targets.flatMap(target => target.devices))];
+		if (typeof entry !== 'string') {
+			return groupTarget(network, targets.map(({name}) => name).join('+'), devices);
+		}
+		const isRange = isNamedSelector(entry) && targets.every(({kind}) => kind === 'node');
+		const isAll = written.length === 1 && nodesOf(network).every(node => devices.includes(node));
+		return isRange && !isAll ? groupTarget(network, entry.replace(/^.*:/, ''), devices) : targets;
+	});
+}
+
+function startFault(
+	step: Extract<Step, {kind: 'fault' | 'ramp'}>,
+	request: Parameters<typeof step.fault.start>[0],
+	aim: Aim,
+): readonly Effect[] {
+	try {
+		return step.fault.start(request);
+	} catch (error) {
+		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
+		if (problem === undefined) {
+			throw error;
+		}
+		// With a named target, this is a mistake in the file. With a role as the target, the scenario just does not fit
+		// this design.
+		if (step.targets.every(isNamedSelector)) {
+			throw atStep(step, aim, problem);
+		}
+		throw new Refused(problem.message, {cause: error});
+	}
+}

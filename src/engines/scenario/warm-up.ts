@@ -1,0 +1,22 @@
+/** Lets new corosync links age before a fault hits them, so that a test ends alike wherever it stands in a lab. */
+import type {HistoryEvent} from '../interface/history.types.ts';
+import type {ScenarioLab} from './lab.ts';
+
+/**
+ * kronosnet tolerates ten times the usual silence on a link that has just been configured or has gone down. That factor falls by
+ * one each second (libknet/links.h, threads_heartbeat.c).
+ */
+export const WARM_UP_MS = 10_000;
+
+const renewsLinks = (event: HistoryEvent): boolean =>
+	event.kind === 'daemon'
+		? event.daemon === 'corosync' && ['started', 'ready'].includes(event.state)
+		: event.kind === 'knet-link' && event.state === 'down';
+
+export async function warmUp({engine, network, pass}: ScenarioLab): Promise<void> {
+	const renewedMs = engine.history().findLast(renewsLinks)?.atMs ?? -Infinity;
+	const leftMs = renewedMs + WARM_UP_MS - engine.nowMs();
+	if (network.cluster?.transport === 'knet' && leftMs > 0) {
+		await pass(leftMs);
+	}
+}

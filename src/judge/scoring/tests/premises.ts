@@ -1,0 +1,84 @@
+/** What every test takes for granted: that the cluster forms, and that each fault takes place. Each gets a row only if it is not so. */
+import {followBeliefs, isWhole} from '../../../engines/interface/beliefs.ts';
+import {stallOf} from '../../../engines/interface/busyness.ts';
+import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
+import {missedFaults} from '../../../engines/outcome/container-life.ts';
+import {firstStepMs} from '../../../engines/outcome/fault-words.ts';
+import {ALL_JOINED, isRecoveryCutShort, WORKLOAD_WHOLE} from '../../../engines/outcome/recovery.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import type {ClaimResult} from './schema.ts';
+
+type Premise = Pick<ClaimResult, 'key' | 'claim' | 'found'> & {readonly status: 'fail' | 'unknown'};
+
+export function brokenPremises(network: Network, run: ScenarioRun): readonly Premise[] {
+	return [neverFormed(network, run), deadContainers(network, run), noTime(run)].filter(
+		one => one !== null,
+	);
+}
+
+function deadContainers(network: Network, run: ScenarioRun): Premise | null {
+	const found = missedFaults(run, firstStepMs(network, run)).join('; ');
+	const claim = 'every fault hits a running container';
+	return found === '' ? null : {key: 'fault', claim, status: 'unknown', found};
+}
+
+function noTime({events}: ScenarioRun): Premise | null {
+	const fault = events.filter(event => event.kind === 'fault').find(one => one.hasNoTime === true);
+	return fault === undefined
+		? null
+		: {
+				key: 'for',
+				claim: 'every fault has time to show',
+				status: 'unknown',
+				found: `“${fault.title}” ended as it began; give it a longer \`for\`, or none`,
+			};
+}
+
+/** A shipped scenario that waits for the cluster under its fault asks just that, so a start after the repair comes too late. */
+function neverFormed(network: Network, run: ScenarioRun): Premise | null {
+	if (run.status !== 'completed') {
+		return null;
+	}
+	const events = inOrder(run.events);
+	const isForGood = waitedInVain(network, events);
+	const isUnderFault =
+		run.test?.isByRequirements === true &&
+		waitedInVain(network, aroundPhase(events, 'faults').upToEnd);
+	if (!isForGood && !isUnderFault) {
+		return null;
+	}
+	const found = isForGood
+		? 'the nodes never joined in one cluster; `prove` without `--scenario` says why'
+		: 'the nodes joined in one cluster only after the repair';
+	const row = {key: 'formed', claim: 'the cluster forms'};
+	const stall = stallOf(network, run);
+	if (stall !== null) {
+		return {...row, status: 'unknown', found: `${found}, but the host was overloaded (${stall})`};
+	}
+	return {
+		...row,
+		status: isForGood && isRecoveryCutShort(network, run) ? 'unknown' : 'fail',
+		found,
+	};
+}
+
+/** A wait for the cluster also covers storage and guests, and only the nodes that corosync.conf lists. So the memberships have to agree. */
+function waitedInVain(network: Network, events: readonly HistoryEvent[]): boolean {
+	if (network.cluster === null) {
+		return aroundPhase(events, 'bring-up').during.some(
+			one => one.kind === 'waited' && one.condition === WORKLOAD_WHOLE && one.outcome === 'limit',
+		);
+	}
+	const waits = events
+		.filter(event => event.kind === 'waited')
+		.filter(({condition}) => condition.startsWith(ALL_JOINED));
+	const beliefs = followBeliefs(memberIds(network));
+	return (
+		waits.length > 0 &&
+		waits.every(({outcome}) => outcome === 'limit') &&
+		!events.some(event => event.kind === 'config' || isWhole(beliefs.see(event)))
+	);
+}
