@@ -1,4 +1,6 @@
 /** A small cluster with Ceph and HA guests, and chaos tests on it from a few lines of YAML. */
+import assert from 'node:assert/strict';
+import {stringify} from 'yaml';
 import {type Proof, prove, type ProveOptions} from '../../src/app/prove/prove.ts';
 import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
 
@@ -38,4 +40,27 @@ export function chaos(
 		.flat()
 		.map((body, index) => loadScenario(scenarioText(body), `test${index + 1}.yaml`));
 	return prove(design, {seed: 1, ...options, scenarios});
+}
+
+/** Runs one test, which is a scenario's keys or the name of a shipped one. */
+export async function chaosTest(design: string, body: object | string) {
+	const {result, runs} = await (typeof body === 'string'
+		? prove(design, {seed: 1, scenario: body})
+		: chaos(stringify(body, {aliasDuplicateObjects: false}), {design}));
+	const [test] = result.tests ?? [];
+	const [summary] = result.scenarios;
+	assert.ok(test !== undefined && summary !== undefined);
+	const sides = summary.settled.map(one =>
+		one.running ? one.members.join('+') : `${one.node} off`,
+	);
+	return {
+		...test,
+		result,
+		summary,
+		events: runs[0]?.events ?? [],
+		failed: test.claims.filter(({status}) => status === 'fail').map(({key}) => key),
+		/** The memberships before the repair, by nodeids. */
+		sides: [...new Set(sides)].sort(),
+		lines: (test.faults ?? []).map(({text}) => text).join('\n'),
+	};
 }

@@ -36,3 +36,20 @@ export const haGuest = (to: string): string =>
 `;
 
 export const TWO_NODE = ', quorum: {two_node: true}';
+
+/** Two racks of two nodes. Corosync uses the LAN, which has a switch in each rack. All nodes share a second network. */
+export const TWO_RACKS = `schemaVersion: 1
+name: racks
+title: Four nodes in two racks
+servers:
+  n1..4: {interfaces: {eth0: {address: 10.0.0.$n/24}, eth1: {address: 10.1.0.$n/24}}}
+switches: {left: {}, right: {}, data: {}}
+cables:
+  left1..2: {ends: [n$n.eth0, left]}
+  right3..4: {ends: [n$n.eth0, right]}
+  trunk: {ends: [left, right]}
+  data1..4: {ends: [n$n.eth1, data]}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: eth0}]}
+`;

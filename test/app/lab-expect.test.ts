@@ -38,6 +38,19 @@ for (const ending of ['heal', 'inject', 'stop'] as const) {
 	});
 }
 
+test('`stop` watches an open expectation until the cluster has settled', async t => {
+	const lab = await partitioned();
+	await t.throwsAsync(lab.stop(), BROKEN);
+});
+
+test('a stated boot time counts in the library, as in a file', async t => {
+	const lab = await startLab(smallCluster({nodes: 3, rest: 'times: {serverBoot: 3min}'}));
+	const cut = await lab.inject({fault: 'node-kill', target: 'n1'});
+	await cut.heal();
+	await t.throwsAsync(lab.expect({quorate: 'members', within: '2min'}), {message: /after 3 min/});
+	await lab.stop();
+});
+
 test('a later expectation of the same subject replaces it, and one that holds passes', async t => {
 	const lab = await partitioned();
 	await lab.step({wait: '20s'});

@@ -1,0 +1,89 @@
+/** A partition is the one that was written, and the result says what it was. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {CEPH_CLUSTER, chaosTest} from '../../_support/chaos.ts';
+import {smallCluster, TWO_RACKS} from '../../_support/small-clusters.ts';
+
+const gallery = (name: string) => readFileSync(`topology/gallery/${name}.yaml`, 'utf8');
+
+const parted = (design: string, target: unknown, more = {}) =>
+	chaosTest(design, {steps: [{fault: 'partition', target, ...more}], expect: {splitBrain: 'none'}});
+
+test('a range and a nested list are one side each, with cables to cut or without', async t => {
+	for (const design of [TWO_RACKS, smallCluster({nodes: 4})]) {
+		for (const target of ['node:n3..4', 'half', ['n1..2', 'n3..4'], [['n3', 'node:n4']]]) {
+			const {sides, lines} = await parted(design, target);
+			t.deepEqual(sides, ['1+2', '3+4'], lines);
+			t.regex(
+				lines,
+				design === TWO_RACKS ? /cut trunk,.*Still connected: eth1/ : /firewall rule.*No network/,
+			);
+			t.regex(lines, /Sides: n1, n2 \| n3, n4\./);
+		}
+	}
+	t.deepEqual((await parted(TWO_RACKS, [['n1', 'n4']])).sides, ['1+4', '2+3']);
+});
+
+test('single nodes, and a lone range of all nodes, stay a side each', async t => {
+	t.regex((await parted(TWO_RACKS, ['n3', 'n4'])).lines, /^Partition between n3 and n4/);
+	t.deepEqual((await parted(TWO_RACKS, 'node:n1..4')).sides, ['1', '2', '3', '4']);
+});
+
+test('the named node of a pair is the one that loses the QDevice', async t => {
+	for (const node of ['pve1', 'pve2']) {
+		const steps = [{fault: 'partition', target: node}];
+		const one = await chaosTest(gallery('two-nodes-and-a-pi'), {
+			steps,
+			expect: {quorate: 'others'},
+		});
+		t.is(one.outcome, 'passed', one.lines);
+	}
+});
+
+test('storage stays connected, and the row says so, unless every network is parted', async t => {
+	const design = CEPH_CLUSTER.replace(', {over: eth1}]', ']').replace(
+		'highlyAvailable: true, ',
+		'',
+	);
+	for (const target of ['node5', 'node4..5']) {
+		const withNetworks = (networks: string) =>
+			chaosTest(design, {
+				steps: [{fault: 'partition', target, networks}],
+				expect: {storage: 'usable'},
+			});
+		const [some, all] = [await withNetworks('corosync'), await withNetworks('all')];
+		t.deepEqual([some.outcome, all.outcome], ['passed', 'failed']);
+		t.regex(some.claims[0]?.found ?? '', /did not cut the network of ceph/);
+		t.regex(all.lines, /No network joins them/);
+	}
+});
+
+test('on one switch, only a user’s own test parts two nodes that both reach the third', async t => {
+	const design = smallCluster({nodes: 3});
+	const steps = [{fault: 'non-transitive-partition', target: ['n1', 'n3']}];
+	const own = await chaosTest(design, {steps, expect: {quorate: 'members'}});
+	t.is(own.outcome, 'failed');
+	t.regex(own.lines, /Sides: n1 \| n3, and each still reaches n2/);
+	t.is((await chaosTest(design, 'one-pair-apart')).outcome, 'skipped');
+});
+
+test('a hoster’s private network is a provider, and still a switch', async t => {
+	const faults = [
+		{fault: 'provider-down', target: 'each:provider'},
+		{fault: 'provider-down', target: 'provider:vlan4000'},
+		{fault: 'switch-down', target: 'switch:vlan4000'},
+	];
+	for (const fault of faults) {
+		const one = await chaosTest(gallery('vswitch'), {steps: [fault], expect: {links: 'connected'}});
+		t.regex(one.lines, /vlan4000/);
+		t.is(one.outcome, 'failed');
+	}
+});
+
+test('a bare name is a node, and a misspelt word is still corrected', async t => {
+	const expecting = (quorate: unknown) =>
+		chaosTest(TWO_RACKS, {steps: [{fault: 'node-kill', target: 'n4'}], expect: {quorate}});
+	t.is((await expecting(['n1', 'n2..3'])).outcome, 'passed');
+	await t.throwsAsync(expecting('othres'), {message: /Did you mean `others`/});
+	await t.throwsAsync(expecting('memebrs'), {message: /Did you mean `members`/});
+});
