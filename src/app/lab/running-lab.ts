@@ -108,7 +108,10 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 	const {lab, faults} = scenario;
 	return {
 		inject: member('inject', {step: FAULT_STEP}, async step => {
-			const {fault = bug('The step has started no fault')} = await scenario.step(step);
+			const {fault} = await scenario.step(step);
+			if (fault === undefined) {
+				bug('The step has started no fault');
+			}
 			await fault.over;
 			await judgeWatched(test);
 			const {id, title} = fault.atStart;

@@ -105,7 +105,10 @@ function serviceOf(scenario: OpenScenario, logs: KeeperService['logs']): KeeperS
 				const message = `A fault with the id "${String(step['id'])}" is in force already.`;
 				throw usage('duplicate-name', message, 'Choose another id, or clear that fault first.');
 			}
-			const {fault = bug('The step has started no fault')} = await scenario.step(step);
+			const {fault} = await scenario.step(step);
+			if (fault === undefined) {
+				bug('The step has started no fault');
+			}
 			return fault.atStart;
 		},
 		heal: async ids => {
