@@ -41,12 +41,11 @@ export const SIDE = [
 	'long/help-examples',
 	'long/pasted-pipelines',
 
-	// Sweeps over all commands, formats and releases, of which `npm test` has samples
+	// Sweeps over all commands and formats, of which `npm test` has samples
 	'cli',
 	'fuzz',
 	'hostile',
 	'long/against',
-	'released',
 	'report',
 
 	// The project's own tools
