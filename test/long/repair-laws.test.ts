@@ -3,7 +3,7 @@ import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {parse, stringify} from 'yaml';
 import {advise, check, openDesign} from '../../src/app/index.ts';
-import {partsAdded} from '../../src/judge/advice/_cabling.ts';
+import {partsAdded} from '../../src/judge/advice/cabling/_cabling.ts';
 import type {Finding} from '../../src/judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../src/model/design/design.types.ts';

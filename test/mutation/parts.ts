@@ -61,13 +61,13 @@ export const PARTS: Readonly<Record<string, Part>> = {
 		sampleCount: 40,
 	},
 	compose: {
-		code: ['src/engines/docker/compose', 'src/engines/outcome/command-answer'],
+		code: ['src/engines/docker/compose', 'src/engines/outcome/expectations/command-answer'],
 		tests: [
 			'engines/docker/compared-images',
 			'engines/docker/compose',
 			'engines/docker/compose-files',
 			'engines/docker/compose-keys',
-			'engines/outcome/services',
+			'engines/outcome/containers/services',
 			'engines/scenario/command-answers',
 			'engines/scenario/commands',
 		],

@@ -1,9 +1,9 @@
 /** Writes a plan of repairs as `nextSteps`, together with the open questions and the advice that no forecast can try. */
 import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
-import {manualTakeover} from '../../judge/advice/_general-advice.ts';
-import {pairTakeover} from '../../judge/advice/_pair-takeover.ts';
+import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
+import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
-import {correctSlip} from '../../judge/advice/correct-slip.ts';
+import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
 import {hasCheck} from '../../judge/checks/_check-ids.ts';
 import {
 	type Finding,

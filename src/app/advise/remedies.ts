@@ -4,7 +4,7 @@
  */
 import {counted} from '../../core/text.ts';
 import {type DesignAsWritten, formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
-import {generalAdvice, manualTakeover} from '../../judge/advice/_general-advice.ts';
+import {generalAdvice, manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {CAUSES} from '../../judge/impact/row.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';

@@ -1,6 +1,6 @@
 /** A slip is corrected, and not built around: where one node differs from the others, the plan first makes it like them. */
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
-import {correctSlip} from '../../judge/advice/correct-slip.ts';
+import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
 import {brokenRoutes} from '../../judge/checks/_broken-routes.ts';
 import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';

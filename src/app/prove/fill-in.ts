@@ -3,7 +3,7 @@ import {joined} from '../../core/text.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {judgeExpectations} from '../../engines/outcome/judge-expectations.ts';
+import {judgeExpectations} from '../../engines/outcome/expectations/judge-expectations.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
 import {measuresRoundTrips} from '../../engines/scenario/measuring.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';

@@ -1,7 +1,7 @@
 /** Keeps what the live labs had measured when a proof is interrupted. */
 import {counted} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {storyOf} from '../../engines/outcome/story.ts';
+import {storyOf} from '../../engines/outcome/story/story.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
 
 /** `onInterrupted` is called at once, while the labs are still being removed, and only if a scenario has finished. */

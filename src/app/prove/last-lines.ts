@@ -2,8 +2,8 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {KeptLogs} from '../../engines/interface/records.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {checksAfterRepair} from '../../engines/outcome/container-health.ts';
-import {crashesIn, lifeEventsIn, nameOf} from '../../engines/outcome/container-life.ts';
+import {checksAfterRepair} from '../../engines/outcome/containers/container-health.ts';
+import {crashesIn, lifeEventsIn, nameOf} from '../../engines/outcome/containers/container-life.ts';
 
 const SHOWN_MAX = {containers: 3, lines: 10, characters: 300};
 

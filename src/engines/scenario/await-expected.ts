@@ -2,9 +2,9 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
-import {contradiction, isMomentary} from '../outcome/claims.ts';
-import {isObservable} from '../outcome/judge-expectations.ts';
-import {RAN_ON} from '../outcome/momentary-answers.ts';
+import {contradiction, isMomentary} from '../outcome/expectations/claims.ts';
+import {isObservable} from '../outcome/expectations/judge-expectations.ts';
+import {RAN_ON} from '../outcome/expectations/momentary-answers.ts';
 import {followSituation} from '../outcome/situation.ts';
 import {awaitCommands} from './commands/await-commands.ts';
 import {catchUp, survey} from './config/cluster-files.ts';

@@ -19,7 +19,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {participants} from '../../model/workload/participants.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {ALL_JOINED, WORKLOAD_WHOLE} from '../outcome/recovery.ts';
+import {ALL_JOINED, WORKLOAD_WHOLE} from '../outcome/doubts/recovery.ts';
 import {type Agenda, createAgenda} from './agenda.ts';
 import {watchWrites} from './ceph-writes.ts';
 import type {ClusterFiles} from './config/cluster-files.ts';

@@ -2,8 +2,8 @@
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import {MESSAGE_INTERVAL_MS} from '../interface/ring-traffic.ts';
-import {blocksMulticast} from '../outcome/missed-targets.ts';
-import {stuckUntilMs} from '../outcome/retransmits.ts';
+import {blocksMulticast} from '../outcome/faults/missed-targets.ts';
+import {stuckUntilMs} from '../outcome/doubts/retransmits.ts';
 import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';
 import {GUESTS_MS, type Quietness} from './patience.ts';

@@ -1,7 +1,7 @@
 /** The time in which an expectation has to keep holding after it has passed. Steps from a file and from a user's test both use it. */
 import type {Happening} from '../interface/history.types.ts';
-import {EARLY_CHANGE, isCounted, NEXT_CHANGE} from '../outcome/keeps-holding.ts';
-import {isRetransmitting} from '../outcome/retransmits.ts';
+import {EARLY_CHANGE, isCounted, NEXT_CHANGE} from '../outcome/expectations/keeps-holding.ts';
+import {isRetransmitting} from '../outcome/doubts/retransmits.ts';
 import type {ScenarioLab} from './lab.ts';
 import {GUESTS_MS, type Patience} from './patience.ts';
 import type {PlannedStep} from './plan.types.ts';

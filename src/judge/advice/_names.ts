@@ -6,7 +6,7 @@ import {deviceOf, nicOf} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {portRole} from '../../model/workload/roles.ts';
-import type {Lead} from './_cabling.ts';
+import type {Lead} from './cabling/_cabling.ts';
 import {named, unique} from './_repair.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};

@@ -13,8 +13,8 @@ import {
 	type GuestInRun,
 	outageWithin,
 	ranTwice,
-} from '../../engines/outcome/downtime.ts';
-import {isReset} from '../../engines/outcome/incidents.ts';
+} from '../../engines/outcome/harm/downtime.ts';
+import {isReset} from '../../engines/outcome/harm/incidents.ts';
 import {clip, lengthOf} from '../../engines/interface/spans.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {singleFaults} from './_single-faults.ts';

@@ -2,9 +2,9 @@
 import {maxOf} from '../../core/lists.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {peakWords} from '../../engines/outcome/outages.ts';
+import {peakWords} from '../../engines/outcome/harm/outages.ts';
 import {resetText} from '../../engines/outcome/words.ts';
-import {resetNodes} from '../../engines/outcome/incidents.ts';
+import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
 import {backgroundOf} from './beyond-required.ts';
 import {severityOf, worse, worstOf} from './consequence.ts';

@@ -1,11 +1,11 @@
 /** Summarizes one run for the result, with its faults and the nodes' states before and after the repair. */
 import {isQuorate} from '../../engines/interface/beliefs.ts';
-import {isRecoveryCutShort} from '../../engines/outcome/recovery.ts';
+import {isRecoveryCutShort} from '../../engines/outcome/doubts/recovery.ts';
 import {runTimeline, type RunTimeline} from '../../engines/interface/timeline.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {cameToRest} from '../impact/observed/fault.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {storyOf} from '../../engines/outcome/story.ts';
+import {storyOf} from '../../engines/outcome/story/story.ts';
 import type {NodeSummary, ScenarioResult} from './result.types.ts';
 import {assessRun} from './tests/assess-run.ts';
 import {distrustOf} from './trust.ts';

@@ -8,7 +8,7 @@ import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
 import {carrierDelayMs} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {switchGroups} from '../../model/network/queries/mlag.ts';
-import {downtimeOf} from '../../engines/outcome/downtime.ts';
+import {downtimeOf} from '../../engines/outcome/harm/downtime.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';

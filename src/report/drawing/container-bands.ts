@@ -5,7 +5,7 @@ import type {ContainerOnNode} from '../../engines/interface/containers.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {inOrder, type RunTimeline} from '../../engines/interface/timeline.ts';
-import {nameOf} from '../../engines/outcome/container-life.ts';
+import {nameOf} from '../../engines/outcome/containers/container-life.ts';
 import type {Band, Stretch} from './bands.types.ts';
 
 type Own = HistoryEvent & {readonly kind: 'container' | 'health' | 'command'};

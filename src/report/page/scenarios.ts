@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';
-import {downtimeOf} from '../../engines/outcome/downtime.ts';
+import {downtimeOf} from '../../engines/outcome/harm/downtime.ts';
 import type {NodeSummary, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {containerBands} from '../drawing/container-bands.ts';
 import {commandMark, hatching, timelineDrawing} from '../drawing/timeline.ts';
@@ -16,7 +16,7 @@ import {guestHistories} from '../replay-guests.ts';
 import type {ReportInput} from '../report.types.ts';
 import {scenarioItem} from '../sections/scenarios.ts';
 import {type MarkedScenario, markedScenarios, rankedIds} from '../summary/scenarios.ts';
-import {resetNodes} from '../../engines/outcome/incidents.ts';
+import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {anchor, replayLink} from './parts.ts';
 
 /** What the timelines may take of the page; the least telling scenarios go without. */

@@ -2,8 +2,8 @@
 
 import {counted, oneOrMany} from '../../core/text.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
-import {testTimeText} from '../../engines/outcome/fault-words.ts';
-import {SPLIT_BRAIN_KEY} from '../../engines/outcome/split-brains.ts';
+import {testTimeText} from '../../engines/outcome/faults/fault-words.ts';
+import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {outcomeOf, overallOutcome, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {

@@ -1,5 +1,5 @@
 /** A new cable from a server to a switch, with the address, speed and VLAN of the network that it is for. */
-import {addLegs, bondOf} from '../../judge/advice/_bond.ts';
+import {addLegs, bondOf} from '../../judge/advice/cabling/_bond.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {freshSubnet, nextAddress} from '../../model/edit/addresses.ts';
 import {withControllersAsServers} from '../../model/edit/arrays.ts';

@@ -7,7 +7,7 @@ import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
 import {addressDesign} from '../../_support/workload-designs.ts';
-import {downtimeOf} from '../../../src/engines/outcome/downtime.ts';
+import {downtimeOf} from '../../../src/engines/outcome/harm/downtime.ts';
 import {longestMsOf} from '../../../src/engines/interface/spans.ts';
 
 const KINDS = ['keepalived', 'ucarp'] as const;

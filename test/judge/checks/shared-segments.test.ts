@@ -2,7 +2,7 @@ import assert from 'node:assert';
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {NO_PROBLEM} from '../../../src/judge/advice/_problems.ts';
-import {ownVlans} from '../../../src/judge/advice/own-vlans.ts';
+import {ownVlans} from '../../../src/judge/advice/switching/own-vlans.ts';
 import {subnetsKeptApart} from '../../../src/judge/checks/configuration/subnets-kept-apart.ts';
 import {ringAndStorage} from '../../../src/judge/checks/latency/ring-and-storage.ts';
 import {redundantRingLinks} from '../../../src/judge/checks/redundancy/redundant-ring-links.ts';

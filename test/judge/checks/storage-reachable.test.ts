@@ -1,6 +1,6 @@
 /** No server is cut off from its storage in silence, whatever the kind of storage. */
 import test from 'ava';
-import {leadsBeneath} from '../../../src/judge/advice/_cabling.ts';
+import {leadsBeneath} from '../../../src/judge/advice/cabling/_cabling.ts';
 import {specOf} from '../../../src/model/design/load-design.ts';
 import {GALLERY} from '../../../src/model/draft/gallery.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';

@@ -5,7 +5,7 @@ import {audit} from '../../../src/app/audit/audit.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {exportNetwork} from '../../../src/app/export/export.ts';
 import {cableId} from '../../../src/core/ids.ts';
-import {generalAdvice} from '../../../src/judge/advice/_general-advice.ts';
+import {generalAdvice} from '../../../src/judge/advice/general/_general-advice.ts';
 import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';

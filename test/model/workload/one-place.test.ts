@@ -10,10 +10,10 @@ const MAY_NAME_KINDS =
 
 /** Files with something to say about these kinds in particular. They stay right when another kind is added. */
 const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
-	'judge/advice/_third-votes.ts': 'drbd gluster',
-	'judge/advice/storage-kind.ts': 'gluster',
-	'judge/advice/_movable-stores.ts': 'gluster',
-	'judge/advice/storage-quorum.ts': 'drbd gluster',
+	'judge/advice/votes/_third-votes.ts': 'drbd gluster',
+	'judge/advice/storage/storage-kind.ts': 'gluster',
+	'judge/advice/traffic/_movable-stores.ts': 'gluster',
+	'judge/advice/storage/storage-quorum.ts': 'drbd gluster',
 	'judge/checks/configuration/features-supported.ts': 'gluster',
 	'judge/checks/storage/failover-keeps-writes.ts': 'drbd',
 	'engines/docker/bring-up.ts': 'gluster',

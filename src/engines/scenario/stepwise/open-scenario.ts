@@ -7,7 +7,7 @@ import type {Engine} from '../../interface/engine.types.ts';
 import type {Expectation} from '../../interface/expectation.types.ts';
 import type {ProbeResult} from '../../interface/probe.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {exitsOfTargets, lifeWords} from '../../outcome/container-life.ts';
+import {exitsOfTargets, lifeWords} from '../../outcome/containers/container-life.ts';
 import {beyondEngine} from '../beyond-engine.ts';
 import {catchUp, openClusterFiles} from '../config/cluster-files.ts';
 import {createLab, type ScenarioLab} from '../lab.ts';

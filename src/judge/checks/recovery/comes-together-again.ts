@@ -1,5 +1,5 @@
 import {counted} from '../../../core/text.ts';
-import {isRecoveryCutShort, tunnelRecoveryMs} from '../../../engines/outcome/recovery.ts';
+import {isRecoveryCutShort, tunnelRecoveryMs} from '../../../engines/outcome/doubts/recovery.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';

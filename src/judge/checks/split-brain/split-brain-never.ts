@@ -10,7 +10,7 @@ import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
 import {roundedMs, testsText} from '../_words.ts';
 import {sum} from '../../../core/lists.ts';
-import {lastingSplits} from '../../../engines/outcome/splits.ts';
+import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {possibleSplit} from '../_possible-split.ts';
 

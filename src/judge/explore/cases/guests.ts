@@ -3,10 +3,10 @@
  * own, because a server that its watchdog resets starts its daemons again: what is said of the quorum would no longer be
  * about the failures alone.
  */
-import {downtimeOf, outageWithin} from '../../../engines/outcome/downtime.ts';
+import {downtimeOf, outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {resetNodes} from '../../../engines/outcome/incidents.ts';
+import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import type {GuestsFinding} from './finding.schema.ts';
 import {type CaseRequest, judged, planOf, runPlan} from './simulate.ts';
 

@@ -19,8 +19,8 @@ import {createSimulator} from '../../../engines/simulator/simulator.ts';
 import type {CaseFinding} from './finding.schema.ts';
 import {restsOf} from './rest.ts';
 import {onceEach} from '../../../core/once-each.ts';
-import {lastingSplits} from '../../../engines/outcome/splits.ts';
-import {divergedStores} from '../../../engines/outcome/incidents.ts';
+import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
+import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 
 export type CaseRequest = {

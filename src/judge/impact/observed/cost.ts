@@ -9,7 +9,7 @@ import {
 	outagesWithHangs,
 	outageWithin,
 	addressDowntime,
-} from '../../../engines/outcome/downtime.ts';
+} from '../../../engines/outcome/harm/downtime.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import {hungGuests, observedStorage} from './storage.ts';
@@ -23,8 +23,8 @@ import type {Loss} from '../consequence.types.ts';
 import {fromReplica, isCutOffAlone} from '../guests.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
-import {lastingSplits} from '../../../engines/outcome/splits.ts';
-import {resetNodes} from '../../../engines/outcome/incidents.ts';
+import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
+import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {timeMs} from '../../../model/network/times.ts';
 

@@ -10,11 +10,11 @@ import {
 	type GuestInRun,
 	outagesWithHangs,
 	outageWithin,
-} from '../../../engines/outcome/downtime.ts';
+} from '../../../engines/outcome/harm/downtime.ts';
 import {startableExcuse} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import {withoutDisk} from '../guests.ts';
-import {divergedStores} from '../../../engines/outcome/incidents.ts';
+import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 

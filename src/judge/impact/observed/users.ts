@@ -19,7 +19,7 @@ import type {Loss} from '../consequence.types.ts';
 import type {ObservedFault} from './fault.ts';
 import {addressLeftBehind, unreachedLoss} from '../users.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
-import {addressMoveMs} from '../../../engines/outcome/reach.ts';
+import {addressMoveMs} from '../../../engines/outcome/harm/reach.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 
 /** Guests of which a run says anything that their users would notice. */

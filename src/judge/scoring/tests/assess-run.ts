@@ -20,17 +20,17 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {recordsGuests} from '../../../engines/interface/guest-spans.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import type {JudgedClaim} from '../../../engines/outcome/answer.types.ts';
-import {type ClaimRow, claimRows} from '../../../engines/outcome/claim-rows.ts';
-import {checksAfterRepair} from '../../../engines/outcome/container-health.ts';
-import {firstStepMs} from '../../../engines/outcome/fault-words.ts';
-import {fasterQuestion} from '../../../engines/outcome/faster-times.ts';
-import {judgeExpectations} from '../../../engines/outcome/judge-expectations.ts';
+import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
+import {type ClaimRow, claimRows} from '../../../engines/outcome/expectations/claim-rows.ts';
+import {checksAfterRepair} from '../../../engines/outcome/containers/container-health.ts';
+import {firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
+import {fasterQuestion} from '../../../engines/outcome/doubts/faster-times.ts';
+import {judgeExpectations} from '../../../engines/outcome/expectations/judge-expectations.ts';
 import {
 	SPLIT_BRAIN_KEY,
 	splitBrainFailure,
 	splitBrainsIn,
-} from '../../../engines/outcome/split-brains.ts';
+} from '../../../engines/outcome/harm/split-brains.ts';
 import {
 	type LoadDoubt,
 	loadDoubts,

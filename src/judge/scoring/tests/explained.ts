@@ -4,15 +4,15 @@ import {capital} from '../../../core/text.ts';
 import type {CommandClaim} from '../../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
-import type {JudgedClaim} from '../../../engines/outcome/answer.types.ts';
-import {causeOf, symptomOf} from '../../../engines/outcome/cause.ts';
-import type {ClaimRow} from '../../../engines/outcome/claim-rows.ts';
-import {isMomentary} from '../../../engines/outcome/claims.ts';
+import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
+import {causeOf, symptomOf} from '../../../engines/outcome/story/cause.ts';
+import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
+import {isMomentary} from '../../../engines/outcome/expectations/claims.ts';
 import {
 	healthChanges,
 	healthWords,
 	unhealthyAt,
-} from '../../../engines/outcome/container-health.ts';
+} from '../../../engines/outcome/containers/container-health.ts';
 import {
 	crashesIn,
 	crashTexts,
@@ -20,15 +20,15 @@ import {
 	lifeWords,
 	nameOf,
 	whenWords,
-} from '../../../engines/outcome/container-life.ts';
-import {brokenWords, firstStepMs} from '../../../engines/outcome/fault-words.ts';
-import {type KeyEvent, keyEvents} from '../../../engines/outcome/key-events.ts';
+} from '../../../engines/outcome/containers/container-life.ts';
+import {brokenWords, firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
+import {type KeyEvent, keyEvents} from '../../../engines/outcome/story/key-events.ts';
 import {
 	SPLIT_BRAIN_KEY,
 	splitBrainFailure,
 	splitBrainsIn,
-} from '../../../engines/outcome/split-brains.ts';
-import {twoSidedQuorums} from '../../../engines/outcome/splits.ts';
+} from '../../../engines/outcome/harm/split-brains.ts';
+import {twoSidedQuorums} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type Assessed, HARM_KEY} from './assess-run.ts';

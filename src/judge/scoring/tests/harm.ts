@@ -12,24 +12,35 @@ import {
 } from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
-import type {JudgedClaim} from '../../../engines/outcome/answer.types.ts';
-import type {Symptom} from '../../../engines/outcome/cause.ts';
-import {configTroubles, troubleWords} from '../../../engines/outcome/config-answers.ts';
-import {downSpans, downtimeOf, hasStoppedIn} from '../../../engines/outcome/downtime.ts';
-import {memoryShortages} from '../../../engines/outcome/memory.ts';
-import {lengthText} from '../../../engines/outcome/outages.ts';
-import {runningGuest} from '../../../engines/outcome/claims.ts';
-import {checksAfterRepair, unrecoveredWords} from '../../../engines/outcome/container-health.ts';
-import {crashesIn, crashTexts} from '../../../engines/outcome/container-life.ts';
-import {brokenWords, firstStepMs} from '../../../engines/outcome/fault-words.ts';
-import {assumedWords, someUsers, whoseUsers, whyCutOff} from '../../../engines/outcome/reach.ts';
+import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
+import type {Symptom} from '../../../engines/outcome/story/cause.ts';
+import {
+	configTroubles,
+	troubleWords,
+} from '../../../engines/outcome/expectations/config-answers.ts';
+import {downSpans, downtimeOf, hasStoppedIn} from '../../../engines/outcome/harm/downtime.ts';
+import {memoryShortages} from '../../../engines/outcome/harm/memory.ts';
+import {lengthText} from '../../../engines/outcome/harm/outages.ts';
+import {runningGuest} from '../../../engines/outcome/expectations/claims.ts';
+import {
+	checksAfterRepair,
+	unrecoveredWords,
+} from '../../../engines/outcome/containers/container-health.ts';
+import {crashesIn, crashTexts} from '../../../engines/outcome/containers/container-life.ts';
+import {brokenWords, firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
+import {
+	assumedWords,
+	someUsers,
+	whoseUsers,
+	whyCutOff,
+} from '../../../engines/outcome/harm/reach.ts';
 import {followSituation, situationAfter} from '../../../engines/outcome/situation.ts';
-import type {AssumedWait} from '../../../engines/outcome/assumed-times.ts';
-import {waitBehindHarm, waitBehindOutage} from '../../../engines/outcome/faster-times.ts';
+import type {AssumedWait} from '../../../engines/outcome/doubts/assumed-times.ts';
+import {waitBehindHarm, waitBehindOutage} from '../../../engines/outcome/doubts/faster-times.ts';
 import {guestsText, named, nodesText} from '../../../engines/outcome/words.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {splitBrainFailure, splitBrainsIn} from '../../../engines/outcome/split-brains.ts';
-import {failedStores, isReset, resetNodes} from '../../../engines/outcome/incidents.ts';
+import {splitBrainFailure, splitBrainsIn} from '../../../engines/outcome/harm/split-brains.ts';
+import {failedStores, isReset, resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {HarmKind} from './schema.ts';

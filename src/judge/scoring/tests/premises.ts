@@ -4,9 +4,13 @@ import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
-import {missedFaults} from '../../../engines/outcome/container-life.ts';
-import {firstStepMs} from '../../../engines/outcome/fault-words.ts';
-import {ALL_JOINED, isRecoveryCutShort, WORKLOAD_WHOLE} from '../../../engines/outcome/recovery.ts';
+import {missedFaults} from '../../../engines/outcome/containers/container-life.ts';
+import {firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
+import {
+	ALL_JOINED,
+	isRecoveryCutShort,
+	WORKLOAD_WHOLE,
+} from '../../../engines/outcome/doubts/recovery.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';

@@ -7,7 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {arbiterReach} from '../../../model/network/queries/arbiter.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import {namesOf, together} from '../parts.ts';
-import {mtuGap} from '../../../engines/outcome/mtu-answer.ts';
+import {mtuGap} from '../../../engines/outcome/expectations/mtu-answer.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import type {Plan} from '../plan.types.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';

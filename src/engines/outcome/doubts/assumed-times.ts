@@ -1,0 +1,132 @@
+/**
+ * A run gives a boot or a fence its typical time, unless the design or the scenario states one. An outage that waited for it would
+ * be longer with a slower machine, so its limit is confirmed only if it also holds at the slow end of the assumption's range.
+ */
+import {onceEach} from '../../../core/once-each.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {fastestMs, slowestMs, TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
+import {longestWithoutQuorum} from '../../interface/quorum-time.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {lengthOf} from '../../interface/spans.ts';
+import {runTimeline, type Span} from '../../interface/timeline.ts';
+import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import {downtimeOf} from '../harm/downtime.ts';
+import {isReset} from '../harm/incidents.ts';
+
+export const SUBJECTS = {
+	'reset-time': 'a node boots',
+	'switch-boot': 'a switch boots',
+	'bmc-fence': 'a BMC fences its node',
+} as const;
+
+/** Something in a run whose length was assumed. */
+export type AssumedWait = {
+	readonly time: keyof typeof SUBJECTS;
+	/** Whether a step of the scenario asked for it. Resets and fences follow from other faults. */
+	readonly isRestart: boolean;
+	readonly startMs: number;
+	readonly endMs: number;
+	/** When it would have ended at the fast end of the assumption's range. */
+	readonly fastEndMs: number;
+};
+
+export type LimitedOutage = {
+	readonly span: Span;
+	/** How much longer the outage could have been within its limit. */
+	readonly spareMs: number;
+	/** The guest that was away, if the outage is that of a guest. */
+	readonly guest?: string;
+};
+
+type TimeCondition = {
+	/** The end of a sentence: `only if a node boots within 90 s (1 min is assumed)`. */
+	readonly text: string;
+	/** The key under which a design states the time. */
+	readonly key: string;
+};
+
+/** Returns the condition on which these outages keep their limit, or `null` if they keep it with any plausible time. */
+export function timeCondition(
+	network: Network,
+	run: ScenarioRun,
+	outages: readonly LimitedOutage[],
+): TimeCondition | null {
+	const waits = assumedWaits(network)(run);
+	for (const outage of outages.toSorted((a, b) => a.spareMs - b.spareMs)) {
+		const wait = waits
+			.filter(({time}) => slowestMs(network, time) - timeMs(network, time) > outage.spareMs)
+			.find(candidate => hasWaitedFor(candidate, outage, {network, run}));
+		if (wait !== undefined) {
+			const {typical, key} = TIME_ASSUMPTIONS[wait.time];
+			const withinMs = Math.floor((typical + outage.spareMs) / 1000) * 1000;
+			return {
+				text: `only if ${SUBJECTS[wait.time]} within ${formatDurationMs(Math.max(typical, withinMs))} (${formatDurationMs(typical)} is assumed)`,
+				key,
+			};
+		}
+	}
+	return null;
+}
+
+/** A machine's own state is recorded this soon before or after the end of its fault. */
+const SAME_MOMENT_MS = 100;
+
+/** A guest that fails over in a quorate cluster waits for the fence, but not for the boot of the machine that it leaves. */
+export function hasWaitedFor(
+	{time, endMs}: AssumedWait,
+	{span, guest}: LimitedOutage,
+	{network, run}: {readonly network: Network; readonly run: ScenarioRun},
+): boolean {
+	const moment = {fromMs: endMs - 2 * SAME_MOMENT_MS, toMs: endMs - SAME_MOMENT_MS};
+	const covers = ({fromMs, toMs}: Span): boolean => fromMs <= moment.toMs && moment.toMs <= toMs;
+	if (!covers(span)) {
+		return false;
+	}
+	const {failovers = []} = downtimeOf(network, run).guests.find(({name}) => name === guest) ?? {};
+	return (
+		time === 'bmc-fence' ||
+		!failovers.some(covers) ||
+		lengthOf(longestWithoutQuorum(runTimeline(network, run), moment)) > 0
+	);
+}
+
+export const assumedWaits = onceEach((network: Network) =>
+	onceEach(({events}: ScenarioRun): readonly AssumedWait[] =>
+		events.flatMap((event): readonly AssumedWait[] => {
+			if (event.kind === 'fault' && event.action === 'start' && event.bootTime !== undefined) {
+				return [{...waitFrom(network, event.bootTime, event.atMs), isRestart: true}];
+			}
+			if (isReset(event)) {
+				return [waitFrom(network, 'reset-time', event.atMs)];
+			}
+			const isBmcFence =
+				event.kind === 'fence' &&
+				event.state === 'acknowledged' &&
+				network.cluster?.fencing?.agent === 'fence_ipmilan';
+			return isBmcFence
+				? [waitFrom(network, 'bmc-fence', event.atMs - timeMs(network, 'bmc-fence'))]
+				: [];
+		}),
+	),
+);
+
+function waitFrom(network: Network, time: AssumedWait['time'], startMs: number): AssumedWait {
+	const [endMs, fastEndMs] = [startMs + timeMs(network, time), startMs + fastestMs(network, time)];
+	return {time, isRestart: false, startMs, endMs, fastEndMs};
+}
+
+/** A claim that passes only with an assumed time has no answer. */
+export function unlessTimeIsAssumed(
+	answer: ClaimAnswer,
+	{network, run}: Pick<Case, 'network' | 'run'>,
+	outages: readonly LimitedOutage[],
+): ClaimAnswer {
+	const condition = answer.status === 'pass' ? timeCondition(network, run, outages) : null;
+	return condition === null
+		? answer
+		: {
+				status: 'unknown',
+				found: `${answer.found}, which confirms the limit ${condition.text}; write the real time as \`${condition.key}\` in the design`,
+			};
+}

@@ -1,0 +1,75 @@
+/**
+ * The simulator sends the small messages of a store's daemons, but not the guests' writes. A path that passes the first
+ * and stalls the second would look healthy, so it confirms nothing about that store.
+ */
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
+import {storagePaths} from '../../../model/workload/storage-paths.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import type {Store} from '../../../model/workload/storage/kind.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
+import {runTimeline} from '../../interface/timeline.ts';
+import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import {storesBehind} from './left-out-stores.ts';
+import {mtuGap} from '../expectations/mtu-answer.ts';
+import {crippledBy} from './crippled.ts';
+
+export function unlessStorageIsImpaired(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
+	if (
+		answer.status !== 'pass' ||
+		one.run.evidence === 'measured' ||
+		('at' in claim && claim.at === 'none')
+	) {
+		return answer;
+	}
+	const needed = storesBehind(one.network, claim, answer);
+	const doubts =
+		needed.length === 0
+			? []
+			: doubtsOf(one)(['stall', 'downtime'].includes(claim.kind) ? EVER : NOW);
+	const found = doubts.find(({store}) => needed.includes(store))?.found;
+	return found === undefined ? answer : {status: 'unknown', found};
+}
+
+/** Which faults count: those in force at the expectation, or also those that have ended. */
+const NOW = {hasEnded: false};
+const EVER = {hasEnded: true};
+
+const doubtsOf = onceEach(({network, run, mark}: Case) =>
+	onceEach(({hasEnded}: typeof NOW) => {
+		const effects = runTimeline(network, run)
+			.faults.filter(({fromMs, toMs}) => fromMs <= mark.atMs && (hasEnded || toMs >= mark.atMs))
+			.flatMap(fault => fault.effects);
+		return sharedStores(network).flatMap(store => {
+			const obstacle = obstacleOf(network, store, effects);
+			const found = `${obstacle}, which can stall ${store.name}, but the simulator sends no writes of guests`;
+			return obstacle === null ? [] : {store: store.name, found};
+		});
+	}),
+);
+
+function obstacleOf(network: Network, store: Store, effects: readonly Effect[]): string | null {
+	const ends = store.traffic.flatMap(({froms, tos}) => [...froms, ...tos]);
+	const addresses = new Set(ends.map(({address}) => address));
+	const gap = mtuGap(network, effects, address => addresses.has(address));
+	if (gap !== null) {
+		return `the cable ${gap.cable} passes only ${gap.bytes} of ${gap.sentBytes} bytes`;
+	}
+	const crippling = effects
+		.filter(effect => effect.kind === 'impair')
+		.filter(effect => crippledBy(effect) !== null);
+	if (crippling.length === 0) {
+		return null;
+	}
+	const cables = new Set([
+		...storagePaths(network).flatMap(({to, path}) =>
+			addresses.has(to.address) ? cablesOf(path) : [],
+		),
+		...ends.flatMap(({device, port}) => cablesBeneath(network, device, port)),
+	]);
+	const effect = crippling.find(({cable}) => cables.has(cable));
+	return effect === undefined ? null : `the cable ${effect.cable} ${crippledBy(effect) ?? ''}`;
+}

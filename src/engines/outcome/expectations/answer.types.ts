@@ -1,0 +1,61 @@
+/** The types of the answers that a run's history gives to claims. */
+import type {Claim, Expectation} from '../../interface/expectation.types.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+
+export type ClaimAnswer = {
+	readonly status: 'pass' | 'fail' | 'unknown';
+	/** A clause that says what was found, such as `web does not run`. */
+	readonly found: string;
+	/** The measured time in milliseconds, or a count of memberships. It is absent if the claim never came true or has no figure. */
+	readonly measured?: number;
+	/** Whether the claim is true now, but was false at some time after the first fault. */
+	readonly wasInterrupted?: boolean;
+	/** Whether the claim was true at its limit, and false soon after. */
+	readonly hasHeld?: boolean;
+	/** How long a claim that passes was watched, if that ended before the cluster had settled. */
+	readonly cutShortMs?: number;
+	/** A clause on what a pass does not show. */
+	readonly caveat?: string;
+	/** Whether the claim has no answer only because the live lab lacks something that the simulator has. */
+	readonly needsSimulator?: true;
+	/** Whether the claim's guest is down. */
+	readonly isDown?: boolean;
+	/** The users who do not reach the claim's guest, if others do. */
+	readonly someUsers?: string | null | undefined;
+	/** How long after the last change the claim was still false. */
+	readonly watchedMs?: number;
+	/** Whether it is a wrong answer and not a late one, so that a busy host is no excuse. */
+	readonly isCertain?: boolean;
+	/** A command that did not answer as expected, as it was written, and the end of its output. */
+	readonly command?: {readonly line: string; readonly output: string};
+	/** When to look for the cause of a failure. */
+	readonly failedAtMs?: number;
+};
+
+export type Mark = HistoryEvent & {readonly kind: 'expectation'};
+
+/** An expectation, and what happened around the moment at which it is judged. */
+export type Case = {
+	readonly network: Network;
+	readonly run: ScenarioRun;
+	readonly expectation: Expectation;
+	readonly mark: Mark;
+	/** The events up to the mark, in the order of time. */
+	readonly events: readonly HistoryEvent[];
+	/** The events from the mark up to the next expectation. */
+	readonly later: readonly HistoryEvent[];
+};
+
+export type JudgedClaim = ClaimAnswer & {
+	/** When it had to be true: `step 3`, `after the steps`. */
+	readonly moment: string;
+	/** The claim as a test name, such as `web runs on pve2, within 3 min`. */
+	readonly claim: string;
+	readonly place: Expectation['place'];
+	readonly expectation: Expectation;
+	readonly asked: Claim;
+	/** The event that marks the moment, or `null` if the run did not get that far. */
+	readonly mark: Mark | null;
+};

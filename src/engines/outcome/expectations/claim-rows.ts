@@ -1,0 +1,227 @@
+/** Builds one row for each claim as the scenario writes it, however many guests it is about, with the figure beside its limit. */
+import type {Place} from '../../../core/errors.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Claim, Expectation} from '../../interface/expectation.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import type {JudgedClaim} from './answer.types.ts';
+import {isMomentary, type Placed} from './claims.ts';
+import {afterRampWords, judgedWhileWords} from '../faults/fault-words.ts';
+import {withinWords} from './judge-expectations.ts';
+import {cutShortWords, isCounted} from './keeps-holding.ts';
+import {missingDanger, missingPart} from './missing-parts.ts';
+import {lengthText} from '../harm/outages.ts';
+import {assumedWords, whoseUsers} from '../harm/reach.ts';
+import {guestsText, named, nodesText} from '../words.ts';
+
+export type ClaimRow = {
+	/** The moment, such as `step 3`. It is the same for all targets that are taken in turn. */
+	readonly moment: string;
+	readonly turn: string | null;
+	readonly key: string;
+	readonly claim: string;
+	/** The claim's status. It is `not-applicable` if the design has nothing that the claim is about. */
+	readonly status: JudgedClaim['status'] | 'not-applicable';
+	readonly found: string;
+	/** Set if the claim passes, and no fault could have broken it on this design. `found` says why. */
+	readonly cannotFail?: true;
+	readonly measured: number | null;
+	readonly limit: number | null;
+	readonly place: Place | null;
+	/** The answer that decided. */
+	readonly worst: JudgedClaim | null;
+};
+
+export function claimRows(
+	network: Network,
+	run: ScenarioRun,
+	answers: readonly JudgedClaim[],
+): readonly ClaimRow[] {
+	const byExpectation = groupBy(answers, ({expectation}) => expectation);
+	return (run.expectations ?? []).flatMap(expectation => {
+		const {moment, turn = null, place} = expectation;
+		const byKey = groupBy(byExpectation.get(expectation) ?? [], keyOf);
+		const written = expectation.written ?? [...byKey.keys()].map(key => ({key, text: key, place}));
+		return written.toSorted(inFileOrder).map(({key, text, place: own}): ClaimRow => {
+			const group = byKey.get(key) ?? [];
+			const [first] = group;
+			const within = first && expectation.written ? withinWords(expectation, first.asked) : '';
+			return {
+				moment: turn === null ? moment : moment.slice(0, -` for ${turn}`.length),
+				turn,
+				key,
+				claim: text + within,
+				place: own,
+				...answerOf(network, run, {key, group}),
+			};
+		});
+	});
+}
+
+type Placeable = Pick<ClaimRow, 'place'>;
+
+const inFileOrder = ({place: a}: Placeable, {place: b}: Placeable): number =>
+	(a?.line ?? 0) - (b?.line ?? 0) || (a?.column ?? 0) - (b?.column ?? 0);
+
+/** Returns the written key of a claim. Runs of older releases have none, so each of their claims stands alone. */
+const keyOf = ({asked, claim}: JudgedClaim): string => asked.key ?? claim;
+
+function answerOf(
+	network: Network,
+	run: ScenarioRun,
+	{key, group}: {readonly key: string; readonly group: readonly JudgedClaim[]},
+): Pick<ClaimRow, 'status' | 'found' | 'cannotFail' | 'measured' | 'limit' | 'worst'> {
+	const status = (['fail', 'unknown', 'pass'] as const).find(wanted =>
+		group.some(one => one.status === wanted),
+	);
+	const deciding = group
+		.filter(one => one.status === status)
+		.sort((a, b) => (b.measured ?? Number.MAX_VALUE) - (a.measured ?? Number.MAX_VALUE));
+	const [worst] = deciding;
+	const noDanger = missingDanger(network, key);
+	if (worst === undefined) {
+		const found =
+			missingPart(network, key) ?? noDanger ?? 'it names no server that it could be about';
+		return {status: 'not-applicable', found, measured: null, limit: null, worst: null};
+	}
+	const limit = limitOf(worst.asked, worst.expectation);
+	const common = {status: worst.status, measured: worst.measured ?? null, limit, worst};
+	if (worst.status === 'unknown') {
+		return {...common, found: worst.found, measured: null};
+	}
+	if (worst.status === 'pass' && noDanger !== null) {
+		return {...common, found: `this is always true, because ${noDanger}`, cannotFail: true};
+	}
+	const caveat =
+		worst.cutShortMs === undefined
+			? deciding.find(one => one.caveat !== undefined)?.caveat
+			: cutShortWords(worst.cutShortMs);
+	const note = caveat === undefined ? '' : `; ${caveat}`;
+	return {...common, found: findingWords(network, run, {worst, deciding, limit}) + note};
+}
+
+type Finding = {
+	readonly worst: JudgedClaim;
+	readonly deciding: readonly JudgedClaim[];
+	readonly limit: number | null;
+};
+
+function findingWords(
+	network: Network,
+	run: ScenarioRun,
+	{worst, deciding, limit}: Finding,
+): string {
+	const visited = deciding.flatMap(({asked}) => (asked.kind === 'users' ? asked.name : []));
+	const limitText = limit === null ? '' : `, limit ${limitWords(worst.asked, limit)}`;
+	// The time of judging needs no remark if a limit sets it, or if the claim has already failed permanently.
+	const isClear = isMomentary(worst.asked)
+		? limit !== null
+		: worst.status === 'fail' || worst.asked.kind === 'command';
+	const when = isClear || worst.mark === null ? '' : judgedWhileWords(network, run, worst.mark);
+	const ramp = isCounted(worst.asked) || worst.mark === null ? '' : afterRampWords(run, worst.mark);
+	const remarks = when + ramp + assumedWords(network, visited);
+	return foundWords(network, worst, deciding) + limitText + remarks;
+}
+
+function limitOf(claim: Claim, {withinMs}: Expectation): number | null {
+	if (isMomentary(claim) || claim.kind === 'command') {
+		return withinMs;
+	}
+	if ('durationMsMax' in claim) {
+		return claim.durationMsMax;
+	}
+	return 'countMax' in claim ? claim.countMax : 'rttMsMax' in claim ? claim.rttMsMax : null;
+}
+
+function limitWords({kind}: Claim, limit: number): string {
+	if (kind === 'round-trip') {
+		return `${limit} ms`;
+	}
+	return kind === 'memberships' ? String(limit) : formatDurationMs(limit);
+}
+
+function foundWords(network: Network, worst: JudgedClaim, all: readonly JudgedClaim[]): string {
+	const {asked, measured, found} = worst;
+	if ('at' in asked) {
+		return placedWords(network, {asked, worst}, all);
+	}
+	if (measured === undefined) {
+		return found + watchedWords(worst);
+	}
+	if (asked.kind === 'quorate') {
+		const who = asked.nodes.length === 0 ? 'no node' : nodesText(network, asked.nodes);
+		return `${who} had quorum ${measured === 0 ? alwaysWords(all) : `after ${formatDurationMs(measured)}`}`;
+	}
+	if (asked.kind === 'memberships') {
+		return measured === 0
+			? 'the membership did not change'
+			: `${found} ${oneOrMany(measured, 'membership', 'memberships')}`;
+	}
+	return asked.kind === 'without-quorum' && measured > 0
+		? `no node had quorum for ${formatDurationMs(measured)}`
+		: found;
+}
+
+/** The words for each kind of subject when it is up, and when it is down. */
+const STATES: Readonly<Record<Placed['kind'], readonly [well: string, gone: string]>> = {
+	service: ['running', 'down'],
+	address: ['held', 'held by nobody'],
+	storage: ['usable', 'unusable'],
+	users: ['reachable', 'unreachable'],
+};
+
+function placedWords(
+	network: Network,
+	{asked, worst}: {readonly asked: Placed; readonly worst: JudgedClaim},
+	all: readonly JudgedClaim[],
+): string {
+	const who = (some: readonly JudgedClaim[]): string => {
+		const names = some.flatMap(one => ('name' in one.asked ? one.asked.name : []));
+		return asked.kind === 'address' || asked.kind === 'storage'
+			? named(names)
+			: guestsText(network, names);
+	};
+	const were = (some: readonly JudgedClaim[], state: string): string =>
+		`${who(some)} ${oneOrMany(some, 'was', 'were')} ${state}`;
+	const [well, gone] = STATES[asked.kind];
+	if (worst.measured === 0) {
+		return `${were(all, asked.at === 'none' ? gone : well)} ${alwaysWords(all)}`;
+	}
+	if (worst.measured !== undefined) {
+		// In a pass, those that came back much sooner had another reason, such as a stall of their storage.
+		const fromMs = worst.status === 'fail' ? 0 : maxOf(all.map(({measured = 0}) => measured)) / 2;
+		const slow = all.filter(({measured = 0}) => measured >= fromMs);
+		return `${who(slow)} took ${lengthText(slow.map(({measured = 0}) => ({longestMs: measured})))}`;
+	}
+	if (worst.hasHeld === true) {
+		return worst.found;
+	}
+	const never = all.filter(({measured}) => measured === undefined);
+	if (never.every(({isDown}) => isDown === true)) {
+		return were(never, 'down') + watchedWords(worst);
+	}
+	if (asked.kind === 'users') {
+		return were(never, asked.at === 'none' ? well : gone) + forWhom(never) + watchedWords(worst);
+	}
+	const others = new Set(never.map(({found}) => found)).size - 1;
+	return worst.found + (others === 0 ? '' : ` (and ${others} more like it)`) + watchedWords(worst);
+}
+
+function forWhom(answers: readonly JudgedClaim[]): string {
+	const who = whoseUsers(answers.map(({someUsers = null}) => someUsers));
+	return who === null ? '' : ` for ${who}`;
+}
+
+const alwaysWords = (answers: readonly JudgedClaim[]): string =>
+	answers.some(({wasInterrupted}) => wasInterrupted === true)
+		? 'from the last change on'
+		: 'all the time';
+
+function watchedWords({watchedMs, expectation: {withinMs}}: JudgedClaim): string {
+	return watchedMs === undefined || withinMs === null
+		? ''
+		: ` even after ${formatDurationMs(watchedMs)}`;
+}

@@ -1,0 +1,237 @@
+/** Describes claims about a single moment, and checks them against the cluster's state. */
+import {isQuorate} from '../../interface/beliefs.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {DeviceId} from '../../../core/ids.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
+import {disjointGroups} from '../../interface/quorum-time.ts';
+import {storesOf} from '../../interface/workload-state.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import {commandWords} from './command-answer.ts';
+import {type RunningGuest, whyCutOff} from '../harm/reach.ts';
+import type {Situation} from '../situation.ts';
+import {named} from '../words.ts';
+
+/** A claim that is true or false at a single moment. The other claims are about a span of time. */
+export type MomentaryClaim = Extract<
+	Claim,
+	{kind: 'quorate' | 'service' | 'address' | 'storage' | 'users'}
+>;
+
+export function isMomentary(claim: Claim): claim is MomentaryClaim {
+	return ['quorate', 'service', 'address', 'storage', 'users'].includes(claim.kind);
+}
+
+/** Describes how the situation contradicts the claim, or returns `null` if the claim holds. */
+export function contradiction(
+	network: Network,
+	claim: MomentaryClaim,
+	situation: Situation,
+): string | null {
+	switch (claim.kind) {
+		case 'quorate':
+			return quorumInstead(claim.nodes, situation);
+		case 'service':
+			return holdersInstead(claim, guestHosts(network, claim.name, situation), {
+				held: `${claim.name} keeps running`,
+				free: `${claim.name} does not run`,
+			});
+		case 'address':
+			return holdersInstead(claim, holdersOf(`address:${claim.name}`, situation), {
+				held: `${claim.name} is held by`,
+				free: `nobody holds ${claim.name}`,
+			});
+		case 'storage':
+			return storageInstead(network, claim, situation);
+		case 'users':
+			return usersInstead(network, claim, situation);
+	}
+}
+
+function quorumInstead(
+	wanted: readonly DeviceId[],
+	{beliefs}: Pick<Situation, 'beliefs'>,
+): string | null {
+	const quorate = [...beliefs].filter(([, belief]) => isQuorate(belief));
+	const nodes = quorate.map(([node]) => node);
+	const [first, ...further] = new Set(quorate.map(([, {members}]) => idsOf(members)));
+	const partitions = () => disjointGroups(quorate.map(([node, {members}]) => ({node, members})));
+	if (further.length > 0 && partitions().length > 1) {
+		return `${named(nodes)} have quorum in separate partitions`;
+	}
+	if (nodes.length !== wanted.length || !nodes.every(node => wanted.includes(node))) {
+		return nodes.length === 0
+			? 'no node has quorum'
+			: `${named(nodes)} ${oneOrMany(nodes, 'is', 'are')} quorate, but ${differenceOf(nodes, wanted)}`;
+	}
+	// A membership that still lists a dead or unreachable node has not noticed the fault yet.
+	const joined = [...beliefs.values()].filter(
+		({state, members}) => state === 'running' && idsOf(members) === first,
+	);
+	return further.length === 0 && joined.length === (quorate[0]?.[1].members.length ?? 0)
+		? null
+		: 'corosync has not noticed yet who is gone';
+}
+
+function differenceOf(quorate: readonly DeviceId[], wanted: readonly DeviceId[]): string {
+	const missing = wanted.filter(node => !quorate.includes(node));
+	return missing.length > 0
+		? `${named(missing)} ${oneOrMany(missing, 'is', 'are')} not`
+		: `${named(quorate.filter(node => !wanted.includes(node)))} should not be`;
+}
+
+const idsOf = onceEach((members: readonly number[]): string =>
+	members.toSorted((a, b) => a - b).join(' '),
+);
+
+/** A claim about something that is at a place. */
+export type Placed = Exclude<MomentaryClaim, {kind: 'quorate'}>;
+
+function holdersInstead(
+	{at}: Placed,
+	holders: readonly DeviceId[],
+	words: {readonly held: string; readonly free: string},
+): string | null {
+	if (holders.length === 0) {
+		return at === 'none' ? null : words.free;
+	}
+	const [holder] = holders;
+	const isRight =
+		holders.length === 1 &&
+		at !== 'none' &&
+		(at === 'any' || (holder !== undefined && at.includes(holder)));
+	return isRight ? null : `${words.held} ${named(holders)}`;
+}
+
+/** Returns the nodes on which a guest works. It does not while its disk does not answer, or while its node has booted without quorum. */
+export function guestHosts(
+	network: Network,
+	name: string,
+	situation: Situation,
+): readonly DeviceId[] {
+	const guest = guestNamed(network, name);
+	if (guest === undefined) {
+		return [];
+	}
+	const isMoved = network.cluster !== null && guest.highlyAvailable;
+	const {stopped, hosts: migrated} = situation.byHand;
+	const byHand = stopped.has(name) ? [] : [migrated.get(name) ?? guest.server];
+	const hasStarted = (host: DeviceId): boolean =>
+		!situation.awaitingQuorum.has(host) || !needsQuorumToStart(network, guest);
+	const hosts = isMoved ? holdersOf(`service:${name}`, situation) : byHand.filter(hasStarted);
+	const views = situation.workload.stores.get(guest.storage);
+	return hosts.filter(
+		host => !situation.idle.has(host) && (views?.get(host)?.state ?? 'available') === 'available',
+	);
+}
+
+/** A guest with its current node, or `null` if it does not run. */
+export function runningGuest(
+	network: Network,
+	name: string,
+	situation: Situation,
+): RunningGuest | null {
+	const guest = guestNamed(network, name);
+	const [server] = guestHosts(network, name, situation);
+	return guest === undefined || server === undefined ? null : {guest, server};
+}
+
+function usersInstead(network: Network, {name, at}: Placed, situation: Situation): string | null {
+	const guest = runningGuest(network, name, situation);
+	if (guest === null) {
+		return at === 'none' ? null : `${name} does not run`;
+	}
+	const why = whyCutOff(network, guest, situation);
+	if (at === 'none') {
+		return why === null ? `users reach ${name}` : null;
+	}
+	return why === null ? null : `users do not reach ${name}: ${why}`;
+}
+
+function holdersOf(of: string, {workload, idle}: Situation): readonly DeviceId[] {
+	return [...(workload.holders.get(of) ?? [])].filter(node => !idle.has(node)).sort();
+}
+
+function storageInstead(
+	network: Network,
+	{name, at}: Placed,
+	{workload, idle}: Situation,
+): string | null {
+	const views = workload.stores.get(name);
+	// Ceph also has clients on nodes without a monitor.
+	const daemons = storesOf(network).find(({store}) => store === name)?.nodes ?? [];
+	const users = [...new Set([...daemons, ...(views?.keys() ?? [])])];
+	const usable = users.filter(node => !idle.has(node) && views?.get(node)?.state === 'available');
+	if (at === 'none') {
+		return usable.length === 0 ? null : `${named(usable)} can use ${name}`;
+	}
+	const asked = at === 'any' ? users.filter(node => !idle.has(node)) : at;
+	const without = asked.filter(node => !usable.includes(node));
+	if (asked.length === 0) {
+		return `no server that uses ${name} is up`;
+	}
+	return without.length === 0 ? null : `${named(without)} cannot use ${name}`;
+}
+
+const PLACE_WORDS = {
+	service: ['runs', 'runs on', 'does not run'],
+	address: ['is held', 'is held by', 'is held by nobody'],
+	storage: ['can be used', 'can be used from', 'cannot be used'],
+	users: ['is reached by its users', 'is reached on', 'is cut off from its users'],
+} as const;
+
+/** Words a claim as a test's name: `web runs on pve2`. */
+export function claimWords(claim: Claim): string {
+	if ('at' in claim) {
+		return placeWords(claim, PLACE_WORDS[claim.kind]);
+	}
+	return claim.kind === 'command' ? commandWords(claim) : clusterWords(claim);
+}
+
+function clusterWords(claim: Exclude<Claim, Placed | {kind: 'command'}>): string {
+	switch (claim.kind) {
+		case 'quorate':
+			return `quorate: ${named(claim.nodes)}`;
+		case 'reset':
+			return `reset by a watchdog: ${named(claim.nodes)}`;
+		case 'memberships':
+			return membershipWords(claim.countMax);
+		case 'without-quorum':
+			return `at most ${formatDurationMs(claim.durationMsMax)} without quorum`;
+		case 'downtime':
+			return `no guest is down for more than ${formatDurationMs(claim.durationMsMax)}`;
+		case 'stall':
+			return `no guest waits more than ${formatDurationMs(claim.durationMsMax)} for its disk`;
+		case 'split-brain':
+			return 'no split brain';
+		case 'config':
+			return configWords(claim.isApplied);
+		case 'links':
+			return 'all corosync links are connected';
+		case 'mtu':
+			return 'packets fit the path MTU';
+		case 'round-trip':
+			return `round trips of at most ${formatDurationMs(claim.rttMsMax)}`;
+	}
+}
+
+function membershipWords(countMax: number): string {
+	return `at most ${countMax} new ${oneOrMany(countMax, 'membership', 'memberships')}`;
+}
+
+function configWords(isApplied: boolean): string {
+	return `the new corosync.conf is ${isApplied ? 'applied' : 'pending'}`;
+}
+
+function placeWords(
+	{kind, name, at}: Placed,
+	[anywhere, on, nowhere]: readonly [string, string, string],
+): string {
+	if (at === 'any' || at === 'none') {
+		return `${name} ${at === 'any' ? anywhere : nowhere}`;
+	}
+	return `${name} ${on} ${named(at, kind === 'storage' ? 'and' : 'or')}`;
+}

@@ -1,0 +1,125 @@
+/** Judges a claim about a command by what the run recorded of it. */
+import {formatDurationMs} from '../../../core/units.ts';
+import {containerText} from '../../interface/containers.ts';
+import type {CommandClaim} from '../../interface/expectation.types.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import {OUTPUT_LIMITS} from '../../interface/output-limits.ts';
+import {lastFaultEvent} from '../../interface/timeline.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+import {HARM_MS} from '../thresholds.ts';
+
+type Answered = HistoryEvent & {readonly kind: 'command'};
+
+export const commandWords = ({container, node, job}: CommandClaim): string =>
+	`${job === null ? 'the command' : `the job ${job}`} in ${containerText({name: container, node})} answers as expected`;
+
+export function commandAnswer(claim: CommandClaim, {events, expectation}: Case): ClaimAnswer {
+	const answers = events
+		.filter(event => event.kind === 'command')
+		.filter(
+			({moment, node, container, job}) =>
+				moment === expectation.moment &&
+				node === claim.node &&
+				container === claim.container &&
+				job === claim.job,
+		);
+	const [first, answered] = [answers[0], answers.at(-1)];
+	if (first === undefined || answered === undefined) {
+		return {status: 'unknown', found: 'the command was not run'};
+	}
+	const {isMet, waitedMs, atMs, remark} = answered;
+	const change =
+		claim.way === 'no-failure'
+			? undefined
+			: lastFaultEvent(events.filter(event => event.atMs <= atMs - waitedMs));
+	const isTimed =
+		claim.way !== 'no-failure' &&
+		(expectation.withinMs !== null || answered.progress === 'running');
+	const when = againWords(answered, first) + whenWords(answered, change, isTimed);
+	const found = `${when}${containerText({name: claim.container, node: claim.node})} ${progressWords(answered)}${outputWords(answered)}`;
+	if (isMet) {
+		const caveat = change && caveatOf(claim, {answered, change, withinMs: expectation.withinMs});
+		return {status: 'pass', found, measured: first.waitedMs, ...(caveat !== undefined && {caveat})};
+	}
+	const explained = remark === undefined ? found : `${found}; ${REMARKS[remark]}`;
+	const command = {line: lineOf(claim.words), output: answered.output};
+	return remark === 'before-fault' || remark === 'output-cut'
+		? {status: 'unknown', found: explained, command}
+		: {status: 'fail', found: explained, command, failedAtMs: atMs, isCertain: !answered.isLate};
+}
+
+/** The first answer may have hung until a failover, so its time is given. */
+const againWords = ({isAskedAgain, isMet}: Answered, {waitedMs}: Answered): string =>
+	isAskedAgain === true
+		? `it was right after ${formatDurationMs(waitedMs)}, ${isMet ? 'and' : 'but'} `
+		: '';
+
+type FaultEvent = HistoryEvent & {readonly kind: 'fault'};
+
+const changeName = ({action}: FaultEvent): string => (action === 'start' ? 'fault' : 'repair');
+
+/** Says when the answer came, such as "after 7 s (14 s since the fault), ". */
+function whenWords(
+	{waitedMs, atMs, isAskedAgain}: Answered,
+	change: FaultEvent | undefined,
+	isTimed: boolean,
+) {
+	const after = isAskedAgain === true ? 'at the end' : `after ${formatDurationMs(waitedMs)}`;
+	if (change === undefined) {
+		return isTimed ? `${after}, ` : '';
+	}
+	const since = formatDurationMs(atMs - change.atMs);
+	return isTimed
+		? `${after} (${since} since the ${changeName(change)}), `
+		: `${since} after the ${changeName(change)}, `;
+}
+
+type Timing = {
+	readonly answered: Answered;
+	readonly change: FaultEvent;
+	readonly withinMs: number | null;
+};
+
+/** What a right answer does not show, because it came too early or too late after the change. */
+function caveatOf({way}: CommandClaim, {answered, change, withinMs}: Timing): string | undefined {
+	const sinceMs = answered.atMs - change.atMs;
+	if (way === 'once' || answered.isAskedAgain === true) {
+		return undefined;
+	}
+	if (withinMs === null) {
+		return way === 'until-met' && change.action === 'start' && sinceMs < HARM_MS.noticed
+			? 'the service may not have noticed the fault by then, so add `within`'
+			: undefined;
+	}
+	return sinceMs > withinMs
+		? `the limit counts from this step, and would be missed if it counted from the ${changeName(change)}`
+		: undefined;
+}
+
+const lineOf = (words: readonly string[]): string =>
+	words.length === 3 && words[0] === 'sh' && words[1] === '-c'
+		? (words[2] ?? '').trim()
+		: JSON.stringify(words);
+
+const REMARKS = {
+	'old-match': 'only output from before the last change matches, and that does not count',
+	'before-fault': 'it had ended before the fault began, and so shows nothing about it',
+	'output-cut': `only the last ${OUTPUT_LIMITS.command / 2 ** 20} MiB of its output was searched, so print less, or filter it with \`grep\``,
+};
+
+function progressWords({progress, exitCode}: Answered): string {
+	return {
+		running: 'was still running it',
+		ended: `gave exit code ${exitCode}`,
+		interrupted: 'ran it until a fault ended the container',
+		'not-started': 'was down or frozen, and could not run it',
+	}[progress];
+}
+
+const CHARACTERS_SHOWN = 160;
+
+function outputWords({output}: Answered): string {
+	const line = output.replaceAll(/\s+/g, ' ');
+	const shown = line.length > CHARACTERS_SHOWN ? `…${line.slice(-CHARACTERS_SHOWN)}` : line;
+	return line === '' ? '' : ` and printed "${shown}"`;
+}

@@ -1,0 +1,90 @@
+/** Judges whether a changed corosync.conf took effect in a run, and explains why not. */
+import type {DeviceId} from '../../../core/ids.ts';
+import type {ConfigChange, ConfigSurvey} from '../../interface/corosync-files.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import type {ClaimAnswer, Case} from './answer.types.ts';
+import {named} from '../words.ts';
+
+const NOT_ASKED: ClaimAnswer = {status: 'unknown', found: 'the nodes were not asked'};
+
+export function configAnswer(isApplied: boolean, {events, later}: Case): ClaimAnswer {
+	const survey = later.find(event => event.kind === 'configs');
+	if (survey === undefined) {
+		return NOT_ASKED;
+	}
+	const failedEdit = configTroubles(events).find(({state}) => state === 'not-written');
+	const against = failedEdit === undefined ? difference(survey) : 'the edit was not written';
+	const all = named(survey.nodes.map(({node}) => node));
+	return {
+		status: (against === null) === isApplied ? 'pass' : 'fail',
+		found: against ?? `config_version ${survey.sharedVersion} ran on ${all}`,
+	};
+}
+
+/** Describes the first way in which nodes differ from the shared file. */
+function difference({sharedVersion, nodes}: ConfigSurvey): string | null {
+	const texts = nodes.map(({running, hasSharedFile, fileVersion}) => {
+		if (running === null) {
+			return 'corosync did not run';
+		}
+		if (running.version !== sharedVersion) {
+			return `the shared file had config_version ${sharedVersion}, but ${running.version} ran`;
+		}
+		if (running.hasRefused) {
+			return 'the last reload was refused';
+		}
+		return hasSharedFile
+			? null
+			: `the local file (config_version ${fileVersion}) was not the shared one`;
+	});
+	const first = texts.find(text => text !== null);
+	const alike = nodes.filter((_, index) => texts[index] === first).map(({node}) => node);
+	return first === undefined ? null : `${first} on ${named(alike)}`;
+}
+
+export function linksAnswer({later}: Case): ClaimAnswer {
+	const survey = later.find(event => event.kind === 'configs');
+	if (survey === undefined) {
+		return NOT_ASKED;
+	}
+	const silent = survey.nodes.filter(({running}) => running === null).map(({node}) => node);
+	if (silent.length > 0) {
+		return {status: 'fail', found: `corosync did not run on ${named(silent)}`};
+	}
+	for (const {node, running} of survey.nodes) {
+		const [first] = running?.missing ?? [];
+		const peers =
+			running?.missing.filter(({link}) => link === first?.link).map(({peer}) => peer) ?? [];
+		if (first !== undefined) {
+			return {
+				status: 'fail',
+				found: `link ${first.link} did not connect ${node} to ${named(peers, 'or')}`,
+			};
+		}
+	}
+	const lacking = survey.nodes
+		.filter(({running}) => running?.lacksQdevice === true)
+		.map(({node}) => node);
+	return lacking.length > 0
+		? {status: 'fail', found: `the QDevice did not vote for ${named(lacking)}`}
+		: {status: 'pass', found: 'every link connected every pair of nodes'};
+}
+
+export type ConfigTrouble = Pick<ConfigChange, 'state' | 'text'> & {
+	readonly nodes: readonly DeviceId[];
+	readonly atMs: number;
+};
+
+/** Lists what has gone wrong since a file was last written, the earliest first. */
+export function configTroubles(events: readonly HistoryEvent[]): readonly ConfigTrouble[] {
+	const changes = events.filter(event => event.kind === 'config');
+	const since = changes.slice(changes.findLastIndex(({state}) => state === 'edited') + 1);
+	const troubles = new Map<string, ConfigTrouble>();
+	for (const {state, text, node, atMs} of since) {
+		const known = troubles.get(text) ?? {state, text, atMs, nodes: []};
+		troubles.set(text, {...known, nodes: [...new Set([...known.nodes, node])].sort()});
+	}
+	return [...troubles.values()];
+}
+
+export const troubleWords = ({nodes, text}: ConfigTrouble): string => `${named(nodes)} ${text}`;

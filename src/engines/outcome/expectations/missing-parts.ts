@@ -1,0 +1,64 @@
+/** Finds the expectations that are about a part which the design lacks. Most are not judged, and a few are simply true. */
+import {storesOf} from '../../interface/workload-state.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {leasedDisk} from '../../../model/network/queries/leases.ts';
+import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {hasMtuPair} from './mtu-answer.ts';
+
+type Lack = (network: Network) => string | null;
+
+const corosync: Lack = ({cluster}) => (cluster === null ? 'the design has no corosync' : null);
+
+const guests: Lack = ({workload}) =>
+	workload.services.length === 0 ? 'the design has no guests' : null;
+
+const guestOnSharedStorage: Lack = network => {
+	const shared = new Set(storesOf(network).map(({store}) => store));
+	return network.workload.services.some(({storage}) => shared.has(storage))
+		? null
+		: 'no guest has its disks on shared storage';
+};
+
+const resetter: Lack = network =>
+	movedGuests(network).length > 0 ||
+	(network.cluster?.fencing ?? null) !== null ||
+	leasedDisk(network.workload) !== null
+		? null
+		: 'nothing resets a node in a design without HA guests, fencing or leases';
+
+/** By the key of an expectation. `roundTripMax` is missing, because its probes find out whether there are two ends. */
+const LACKS: Readonly<Record<string, Lack>> = {
+	quorate: corosync,
+	membershipsMax: corosync,
+	withoutQuorumMax: corosync,
+	config: corosync,
+	links: corosync,
+	services: guests,
+	users: guests,
+	downtimeMax: guests,
+	stallMax: guests,
+	addresses: ({workload}) =>
+		workload.addresses.length === 0 ? 'the design has no virtual IP' : null,
+	storage: network => (storesOf(network).length === 0 ? 'the design has no shared storage' : null),
+	splitBrain: network =>
+		network.cluster === null && storesOf(network).length === 0
+			? 'the design has neither corosync nor shared storage'
+			: null,
+	mtu: network => (hasMtuPair(network) ? null : 'no cable joins two servers of one subnet'),
+};
+
+/** These expectations rule out a harm. Their subject exists, but nothing in the design can do that harm to it. */
+const LACKS_OF_DANGER: Readonly<Record<string, Lack>> = {
+	reset: resetter,
+	stallMax: guestOnSharedStorage,
+};
+
+/** Says what the design lacks for a key of an expectation to be judged, or returns `null`. */
+export function missingPart(network: Network, key: string): string | null {
+	return Object.hasOwn(LACKS, key) ? (LACKS[key]?.(network) ?? null) : null;
+}
+
+/** Says why the harm that a key of an expectation rules out cannot happen in this design, or returns `null`. */
+export function missingDanger(network: Network, key: string): string | null {
+	return Object.hasOwn(LACKS_OF_DANGER, key) ? (LACKS_OF_DANGER[key]?.(network) ?? null) : null;
+}

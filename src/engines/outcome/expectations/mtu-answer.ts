@@ -1,0 +1,94 @@
+/** Checks whether the current MTUs make a cable drop packets that two servers may send each other. */
+import type {CableId} from '../../../core/ids.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import {effectiveCable, effectiveMtuBytes} from '../../interface/effective.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {cableOf, portKey} from '../../../model/network/queries/lookup.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import {subnetOf} from '../../../model/network/subnet.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import type {ClaimAnswer, Case} from './answer.types.ts';
+import {situationAfter} from '../situation.ts';
+
+type End = PortRef & {readonly address: string; readonly subnet: string; readonly mtuBytes: number};
+
+export function mtuAnswer({network, events}: Case): ClaimAnswer {
+	const gap = mtuGap(network, situationAfter(network, events).broken.effects);
+	if (gap === null) {
+		return {status: 'pass', found: 'every cable passed what the servers send'};
+	}
+	const {from, to, sentBytes, cable, bytes} = gap;
+	const found =
+		`${portKey(from)} sent ${sentBytes} bytes to ${to.device}, but the cable ${cable} passed only ${bytes}: ` +
+		'pings get through, and bulk transfers such as storage writes stall';
+	return {status: 'fail', found};
+}
+
+/**
+ * Finds a cable whose MTU is too small for a pair of servers. TCP uses the smaller MTU of the two ends, and any NIC of
+ * a bond may carry the packets.
+ */
+export function mtuGap(
+	network: Network,
+	effects: readonly Effect[] = [],
+	isAsked: (address: string) => boolean = () => true,
+) {
+	const asked = endsOf(network, effects).filter(({address}) => isAsked(address));
+	for (const ends of groupBy(asked, ({subnet}) => subnet).values()) {
+		for (const from of ends) {
+			for (const to of ends.filter(({device}) => device !== from.device)) {
+				const sentBytes = Math.min(from.mtuBytes, to.mtuBytes);
+				const narrow = cablesBetween(network, from, to)
+					.map(cable => ({cable, bytes: passedBytes(network, cable, effects)}))
+					.find(({bytes}) => bytes < sentBytes);
+				if (narrow !== undefined) {
+					return {from, to, sentBytes, ...narrow};
+				}
+			}
+		}
+	}
+	return null;
+}
+
+/** Whether any cable carries packets between two servers of one subnet. */
+export function hasMtuPair(network: Network): boolean {
+	return [...groupBy(endsOf(network, []), ({subnet}) => subnet).values()].some(ends =>
+		ends.some(from =>
+			ends.some(to => to.device !== from.device && cablesBetween(network, from, to).length > 0),
+		),
+	);
+}
+
+function endsOf(network: Network, effects: readonly Effect[]): readonly End[] {
+	return network.devices
+		.filter(({kind}) => kind === 'server')
+		.flatMap(({id: device, ports}) =>
+			ports
+				.filter(({overlay}) => overlay === null)
+				.flatMap(port =>
+					port.addresses.map(address => ({
+						device,
+						port: port.name,
+						address: address.address,
+						subnet: subnetOf(address),
+						mtuBytes: effectiveMtuBytes(device, port, effects),
+					})),
+				),
+		);
+}
+
+function cablesBetween(network: Network, from: End, to: End): readonly CableId[] {
+	const path = pathTo(network, {from: from.device, address: to.address});
+	return path === null
+		? []
+		: [
+				...path.steps.flatMap(step => (step.kind === 'cable' ? step.cable : [])),
+				...cablesBeneath(network, from.device, from.port),
+			];
+}
+
+function passedBytes(network: Network, cable: CableId, effects: readonly Effect[]): number {
+	const {aToB, bToA} = effectiveCable(network, cableOf(network, cable), effects);
+	return Math.min(aToB.mtuBytes, bToA.mtuBytes);
+}

@@ -1,0 +1,86 @@
+/** Judges `roundTripMax` by the probes that follow its expectation. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {MISSED_TUNNEL_QUEUE} from '../../interface/busyness.ts';
+import type {RttPair} from '../../interface/probe.types.ts';
+import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+import {realSpeedText} from '../story/real-speed-text.ts';
+import {situationAfter} from '../situation.ts';
+
+export function roundTripAnswer(rttMsMax: number, {network, events, later}: Case): ClaimAnswer {
+	const {idle} = situationAfter(network, events);
+	const probes = later.flatMap(event =>
+		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
+	);
+	// The first probe of each path is this expectation's; later ones belong to other steps.
+	const pairs = probes
+		.filter((probe, index) => probes.findIndex(({path}) => path === probe.path) === index)
+		.flatMap(({path, pairs: own}) => own.map(pair => ({...pair, path})))
+		.filter(({from, to}) => !idle.has(from) && !idle.has(to));
+	const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
+	const answered = pairs.flatMap(({p99Ms, ...pair}) => (p99Ms === null ? [] : {...pair, p99Ms}));
+	const connected = new Set(answered.map(between));
+	const silent = pairs.find(pair => !connected.has(between(pair)));
+	if (silent !== undefined) {
+		return {status: 'fail', found: `${between(silent)} got no answer from each other`};
+	}
+	const [slowest] = answered.sort((a, b) => b.p99Ms - a.p99Ms);
+	if (slowest === undefined) {
+		return {status: 'unknown', found: 'no two nodes were running'};
+	}
+	const loss = slowest.p99Ms <= rttMsMax ? worstLoss(answered) : undefined;
+	if (loss !== undefined) {
+		const found = `${loss.lost} of ${loss.sent} round trips between ${between(loss)}${linkText(loss)} got no answer`;
+		return {status: 'fail', found};
+	}
+	if (slowest.p99Ms <= rttMsMax && answered.some(({missesTunnelQueue}) => missesTunnelQueue)) {
+		return {
+			status: 'unknown',
+			found: `${MISSED_TUNNEL_QUEUE}; the simulator can`,
+			needsSimulator: true,
+		};
+	}
+	const dead = pairs.find(({p99Ms}) => p99Ms === null);
+	const deadText = dead === undefined ? '' : `; ${between(dead)} got no answer${linkText(dead)}`;
+	const remarks = tunnelText(slowest) + realSpeedClause(slowest) + deadText;
+	return {
+		status: slowest.p99Ms <= rttMsMax ? 'pass' : 'fail',
+		found: `the p99 round trip was ${p99Text(slowest)}, between ${between(slowest)}${linkText(slowest)}${remarks}`,
+		measured: slowest.p99Ms,
+	};
+}
+
+/** The most lost round trips that leave a p99 of 200. A smaller sample may lose as many by chance. */
+const LOST_MAX = {count: 2, ratio: 0.01};
+
+/** A lost round trip is slower than any limit. Returns the pair that lost most, if that reaches into its p99. */
+function worstLoss<Pair extends RttPair>(pairs: readonly Pair[]) {
+	return pairs
+		.flatMap(pair =>
+			[pair, pair.slowMotion?.realSpeed ?? pair].map(({sent, received}) => ({
+				...pair,
+				sent,
+				lost: sent - received,
+			})),
+		)
+		.filter(({sent, lost}) => lost > Math.max(LOST_MAX.count, LOST_MAX.ratio * sent))
+		.sort((a, b) => b.lost / b.sent - a.lost / a.sent)[0];
+}
+
+const linkText = ({path}: {readonly path: string}): string =>
+	path.startsWith('ring:') ? ` on link ${path.slice(5)}` : '';
+
+const msText = (ms: number | null): string => `${Number((ms ?? 0).toPrecision(3))} ms`;
+
+const p99Text = (pair: RttPair): string =>
+	isDoubtful(pair) ? `${msText(atLeast(pair).p99Ms)} to ${msText(pair.p99Ms)}` : msText(pair.p99Ms);
+
+function tunnelText({slowMotion}: RttPair): string {
+	const tunnelMs = slowMotion?.tunnelMs ?? 0;
+	return tunnelMs === 0 ? '' : `, with ${msText(tunnelMs)} assumed for the tunnel’s software`;
+}
+
+function realSpeedClause(pair: RttPair): string {
+	const text = realSpeedText(pair);
+	return text === null ? '' : `; at real speed ${text}`;
+}

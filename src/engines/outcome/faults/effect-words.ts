@@ -1,0 +1,63 @@
+/** Says what a fault's effects hit. */
+import {groupBy} from '../../../core/group-by.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import {named} from '../words.ts';
+
+type Words = {
+	readonly [Kind in Effect['kind']]: (
+		effect: Extract<Effect, {kind: Kind}>,
+	) => readonly [deed: string, ...subjects: string[]];
+};
+
+const OF_DEVICES = {kill: 'turned off', stop: 'shut down', reboot: 'rebooted', freeze: 'froze'};
+const OF_PROCESSES = {kill: 'killed', stop: 'stopped', freeze: 'froze'};
+
+const WORDS: Words = {
+	cut: ({cable}) => ['cut', cable],
+	impair: ({cable, fills}) => [fills === undefined ? 'degraded' : 'filled the queue of', cable],
+	mtu: ({device, port, mtuBytes}) => [`set an MTU of ${mtuBytes} on`, `${device}.${port}`],
+	load: ({flows}) => ['sent traffic from', ...flows.map(({from}) => `${from.device}.${from.port}`)],
+	swap: ({cables}) => ['swapped', ...cables],
+	'block-multicast': ({device}) => ['dropped multicast at', device],
+	supply: ({device}) => ['took one power feed from', device],
+	maintenance: ({device}) => ['asked the HA manager to evacuate', device],
+	'ha-disarmed': () => ['disarmed', 'the HA manager'],
+	noout: ({device}) => ['set noout for', device],
+	'guests-off': ({guests}) => ['shut down', ...guests],
+	'guests-moved': ({guests, to}) => [`gave ${to} the guests`, ...guests],
+	part: ({servers: [one, other]}) => [`dropped the packets between ${one} and`, other],
+	drop: () => ['dropped the packets between', 'the sides, as a firewall rule would'],
+	'block-port': ({device, portNumber}) => [`blocked port ${portNumber} at`, device],
+	device: ({device, action}) => [OF_DEVICES[action], device],
+	container: ({device, name, action}) => [OF_PROCESSES[action], `${name}@${device}`],
+	daemon: ({device, daemon, action}) => [`${OF_PROCESSES[action]} ${daemon} on`, device],
+};
+
+/** A clause for each kind of effect, such as `turned off pve1 and sw1`. There is none if the effects hit nothing. */
+export function effectClauses(network: Network, effects: readonly Effect[]): readonly string[] {
+	const all = effects.flatMap(effect => {
+		const [deed, ...subjects] = WORDS[effect.kind](effect as never);
+		return subjects.map(subject => ({deed, subject, effect}));
+	});
+	return [...groupBy(all, ({deed}) => deed)].map(([deed, alike]) => {
+		const subjects = [...new Set(alike.map(({subject}) => subject))];
+		const [{effect}] = alike;
+		const how = effect.kind === 'cut' ? cutWords(network, effect, subjects.length) : '';
+		return `${deed} ${named(subjects)}${how}`;
+	});
+}
+
+function cutWords(
+	network: Network,
+	{cable, direction, mode}: Extract<Effect, {kind: 'cut'}>,
+	count: number,
+): string {
+	const {a, b} = cableOf(network, cable);
+	const towards =
+		count > 1 ? ' in one direction' : ` towards ${(direction === 'aToB' ? b : a).device}`;
+	const links = `${oneOrMany(count, 'link', 'links')} ${mode === 'silent' ? 'stayed up' : 'went down'}`;
+	return `${direction === 'both' ? '' : towards}, whose ${links}`;
+}

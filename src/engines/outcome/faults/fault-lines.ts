@@ -1,0 +1,145 @@
+/** One line for each fault of a test. It is made from the effects, so it says what was done and not what was asked for. */
+import {groupBy} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {deviceOf} from '../../../model/network/queries/lookup.ts';
+import {TIME_ASSUMPTIONS} from '../../../model/network/times.ts';
+import {hasUsersContainers} from '../../interface/busyness.ts';
+import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {lengthOf} from '../../interface/spans.ts';
+import {type FaultSpan, runTimeline, type Span} from '../../interface/timeline.ts';
+import {effectClauses} from './effect-words.ts';
+import {stepIdOf} from './fault-words.ts';
+import {alreadyDown, unusedByCorosync} from './missed-targets.ts';
+import {isPartition, sideSentences} from './partition-sides.ts';
+import {named} from '../words.ts';
+
+type FaultLine = {readonly title: string; readonly text: string; readonly touchedNothing: boolean};
+
+/** A step's fault. Of a ramp, or of a fault that comes and goes, `event` is the last start, and `span` covers them all. */
+type Injected = {
+	readonly network: Network;
+	readonly run: ScenarioRun;
+	readonly event: FaultEvent;
+	readonly count: number;
+	readonly span: Span;
+	/** The faults that were in force when it began. */
+	readonly earlier: readonly FaultSpan[];
+};
+
+export function faultLinesOf(network: Network, run: ScenarioRun): readonly FaultLine[] {
+	const timeline = runTimeline(network, run);
+	const events = run.events.filter(event => event.kind === 'fault');
+	const bySteps = groupBy(events, event => event.ramp ?? stepIdOf(event));
+	return [...bySteps.values()].map(own => {
+		const [first] = own;
+		const starts = own.filter(({action}) => action === 'start');
+		const event = starts.at(-1) ?? first;
+		const {toMs} = timeline.faults.find(({id}) => id === event.id) ?? timeline;
+		const latest = new Map(
+			events.filter(({seq}) => seq < first.seq).map(one => [one.id, one.action]),
+		);
+		const earlier = timeline.faults.filter(({id}) => latest.get(id) === 'start');
+		return lineOf({
+			network,
+			run,
+			event,
+			count: starts.length,
+			span: {fromMs: first.atMs, toMs},
+			earlier,
+		});
+	});
+}
+
+function lineOf(injected: Injected): FaultLine {
+	const {network, event} = injected;
+	const {title, effects} = event;
+	const clauses = effectClauses(network, effects);
+	const touchedNothing = clauses.length === 0 || isCovered(injected) || isUnused(injected);
+	const sentences = [
+		`${title}, ${lengthWords(injected)}: ${touchedNothing ? 'touched nothing' : clauses.join('; ') + plugHint(event)}`,
+		...(isPartition(event) ? sideSentences(network, effects) : []),
+		downSentence(injected),
+		unusedByCorosync(network, effects),
+		touchedNothing ? null : bootSentence(injected),
+	];
+	return {title, text: `${sentences.filter(one => one !== null).join('. ')}.`, touchedNothing};
+}
+
+function lengthWords({event, count, span}: Injected): string {
+	const length = formatDurationMs(lengthOf(span));
+	if (count === 1) {
+		return `for ${length}`;
+	}
+	return `${event.ramp === undefined ? `${count} times` : `the last of ${count} values`} in ${length}`;
+}
+
+const plugHint = ({fault, effects: [effect]}: FaultEvent): string =>
+	fault === 'cable-cut' &&
+	effect?.kind === 'cut' &&
+	effect.mode === 'silent' &&
+	effect.direction === 'both'
+		? ' (`mode: no-carrier` pulls the plug)'
+		: '';
+
+/** Whether all that it hit was down from before its start to its end. */
+function isCovered({network, event, span, earlier}: Injected): boolean {
+	const lasting = earlier.filter(({toMs}) => toMs >= span.toMs).flatMap(({effects}) => effects);
+	return event.effects.every(effect => alreadyDown(network, effect, lasting) !== undefined);
+}
+
+const REACTIONS: readonly HistoryEvent['kind'][] = [
+	'membership',
+	'knet-link',
+	'holder',
+	'route',
+	'tunnel',
+	'storage',
+];
+
+/** A virtual IP, a routing daemon or a user's service may need what corosync does not. */
+const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
+	unusedByCorosync(network, event.effects) !== null &&
+	!hasUsersContainers(events) &&
+	!events.some(
+		({kind, atMs}) => REACTIONS.includes(kind) && span.fromMs < atMs && atMs < span.toMs,
+	);
+
+function downSentence({network, event, earlier}: Injected): string | null {
+	const inForce = earlier.flatMap(({effects}) => effects);
+	const down = [...new Set(event.effects.flatMap(one => alreadyDown(network, one, inForce) ?? []))];
+	return down.length === 0 ? null : `${named(down)} ${oneOrMany(down, 'was', 'were')} already down`;
+}
+
+/** Says how long the boot after a power cut took, if an expectation comes after it. A restart's length includes its boot. */
+function bootSentence({network, run, event, span}: Injected): string | null {
+	const {boots = [], effects, fault} = event;
+	const end = run.events.findLast(one => one.kind === 'fault' && one.id === event.id) ?? event;
+	const isJudgedLater = run.events.some(
+		one =>
+			one.seq > end.seq && one.atMs >= span.toMs && (one.kind === 'expectation' || 'covers' in one),
+	);
+	if (!isJudgedLater || fault.endsWith('-restart')) {
+		return null;
+	}
+	const unstated = effects
+		.flatMap(one =>
+			one.kind === 'device' && one.action !== 'freeze' ? deviceOf(network, one.device) : [],
+		)
+		.flatMap(({kind}) =>
+			kind === 'router'
+				? []
+				: kind === 'server'
+					? ('reset-time' as const)
+					: ('switch-boot' as const),
+		)
+		.filter(time => network.times?.[time] === undefined);
+	const keys = [...new Set(unstated)].map(time => `\`${TIME_ASSUMPTIONS[time].key}\``);
+	if (boots.length > 0) {
+		return `The boot took ${formatDurationMs(maxOf(boots.map(({durationMs}) => durationMs)))} more`;
+	}
+	return keys.length === 0 ? null : `The boot is not counted without ${joined(keys)}`;
+}

@@ -1,0 +1,66 @@
+/** Describes what was broken at a moment of a run. */
+import {joined, oneOrMany} from '../../../core/text.ts';
+import {stopwatchText} from '../../../core/units.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {Mark} from '../expectations/answer.types.ts';
+import {named} from '../words.ts';
+import type {FaultEvent} from '../../interface/history.types.ts';
+
+/** Returns the time of the first step. Reports count a test's times from there. */
+export function firstStepMs(network: Network, run: ScenarioRun): number {
+	const {steps, fromMs} = runTimeline(network, run);
+	return steps?.fromMs ?? fromMs;
+}
+
+/** A time since the first step, as the timeline and the logs of a test show it. */
+export const testTimeText = (sinceMs: number): string =>
+	stopwatchText(Math.round(sinceMs / 1000) * 1000);
+
+/** Describes active faults, such as "node2 and node4 were down". `adverb` is put after the verb. */
+export function brokenWords(faults: readonly FaultSpan[], adverb = ''): string {
+	const isPower = ({effects}: FaultSpan): boolean =>
+		effects.every(effect => effect.kind === 'device' && effect.action !== 'freeze');
+	const devices = faults
+		.filter(isPower)
+		.flatMap(({effects}) => effects.flatMap(effect => ('device' in effect ? effect.device : [])));
+	const others = faults.filter(fault => !isPower(fault)).map(({title}) => `“${title}”`);
+	const clause = (names: readonly string[], state: string): readonly string[] =>
+		names.length === 0
+			? []
+			: [`${named(names)} ${oneOrMany(names, 'was', 'were')} ${adverb}${state}`];
+	return joined([...clause([...new Set(devices)].sort(), 'down'), ...clause(others, 'in force')]);
+}
+
+/**
+ * Returns a remark such as " (judged at 0:27, while node2 was still down)" if a temporary fault had not ended, and
+ * otherwise an empty string.
+ */
+export function judgedWhileWords(network: Network, run: ScenarioRun, mark: Mark): string {
+	const faults = runTimeline(network, run).faults.filter(
+		({id}) => mark.unended?.includes(id) === true,
+	);
+	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
+	return faults.length === 0 ? '' : ` (judged at ${at}, while ${brokenWords(faults, 'still ')})`;
+}
+
+/** The id that all appearances of a fault with a rhythm share. */
+export const stepIdOf = ({id}: Pick<FaultEvent, 'id'>): string => id.replace(/#\d+$/, '');
+
+/** Returns a remark if the last change before the mark was the end of a ramp, and otherwise an empty string. */
+export function afterRampWords({events}: ScenarioRun, mark: Mark): string {
+	const before = events.filter(
+		({kind, seq}) => seq < mark.seq && ['fault', 'phase'].includes(kind),
+	);
+	const last = before.at(-1);
+	const begun = before
+		.filter(event => event.kind === 'fault')
+		.findLast(one => one.action === 'start');
+	return last?.kind === 'fault' &&
+		last !== begun &&
+		last.id === begun?.id &&
+		last.ramp !== undefined
+		? ' (judged after the ramp had ended)'
+		: '';
+}

@@ -1,0 +1,108 @@
+/** Works out from a partition's effects which nodes it parts, and over which networks they still reach each other. */
+import {groupBy} from '../../../core/group-by.ts';
+import type {DeviceId} from '../../../core/ids.ts';
+import {unorderedPairs} from '../../../core/lists.ts';
+import {nameRanges} from '../../../core/name-ranges.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {deviceOf} from '../../../model/network/queries/lookup.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import {exchangeMessages} from '../../../model/network/queries/reach.ts';
+import {removal} from '../../../model/network/queries/removal.ts';
+import {nodesOf} from '../../../model/workload/participants.ts';
+import {storagePaths} from '../../../model/workload/storage-paths.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import {droppedAddresses} from '../../interface/effective.ts';
+import {runTimeline} from '../../interface/timeline.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
+import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import {storesBehind} from '../doubts/left-out-stores.ts';
+import {named} from '../words.ts';
+
+type Pair = readonly [DeviceId, DeviceId];
+
+type Parted = {
+	/** The nodes that have lost the same peers. */
+	readonly sides: readonly (readonly DeviceId[])[];
+	/** The nodes that have lost nobody. */
+	readonly between: readonly DeviceId[];
+	/** The interfaces on which a node still reaches one that it has lost, and the stores that use that path. */
+	readonly ports: readonly string[];
+	readonly stores: readonly string[];
+};
+
+export const isPartition = ({fault}: {readonly fault: string}): boolean =>
+	fault === 'partition' || fault === 'non-transitive-partition';
+
+const partedBy = onceEach((network: Network) =>
+	onceEach((effects: readonly Effect[]): Parted => {
+		const cut = removal({cables: effects.flatMap(one => (one.kind === 'cut' ? one.cable : []))});
+		const nodes = nodesOf(network);
+		const dropped = new Map(nodes.map(node => [node, droppedAddresses(network, node, effects)]));
+		const reaches = (from: DeviceId, address: string): boolean =>
+			dropped.get(from)?.includes(address) !== true &&
+			pathTo(network, {from, address}, cut) !== null;
+		const openPorts = ([from, to]: Pair): readonly string[] =>
+			deviceOf(network, to)
+				.ports.filter(({addresses}) => addresses.some(({address}) => reaches(from, address)))
+				.map(({name}) => name);
+		const isLost = (pair: Pair): boolean =>
+			effects.some(one => one.kind === 'drop' && pair.every(node => one.servers.includes(node))) ||
+			(network.cluster === null
+				? openPorts(pair).length === 0
+				: !exchangeMessages(network, pair, cut));
+		const lost = unorderedPairs(nodes).filter(isLost);
+		const lostBy = (node: DeviceId): readonly DeviceId[] =>
+			lost.flatMap(([a, b]) => (a === node ? b : b === node ? a : []));
+		const between = nodes.filter(node => lostBy(node).length === 0);
+		const sides = groupBy(
+			nodes.filter(node => !between.includes(node)),
+			node => lostBy(node).join(' '),
+		);
+		const stores = storagePaths(network)
+			.filter(
+				({from, to}) => lostBy(from.device).includes(to.device) && reaches(from.device, to.address),
+			)
+			.flatMap(({store}) => store ?? []);
+		const ports = lost.flatMap(openPorts);
+		return {
+			sides: [...sides.values()],
+			between,
+			ports: [...new Set(ports)],
+			stores: [...new Set(stores)],
+		};
+	}),
+);
+
+/** Sentences such as `Sides: pve1..2 | pve3..4` and `Still connected: eth1, which ceph uses`. */
+export function sideSentences(network: Network, effects: readonly Effect[]): readonly string[] {
+	const {sides, between, ports, stores} = partedBy(network)(effects);
+	if (sides.length === 0) {
+		return ['All nodes still reach each other'];
+	}
+	const shown = sides.map(side => nameRanges(side).join(', ')).join(' | ');
+	const storage = stores.length === 0 ? '' : `, and so ${named(stores)}`;
+	return [
+		`Sides: ${shown}${between.length === 0 ? '' : `, and each still reaches ${named(between)}`}`,
+		ports.length === 0
+			? 'No network joins them'
+			: `Still connected: ${named(ports)}${storage} (\`networks: all\` parts every network)`,
+	];
+}
+
+/** A pass about a store says so if a partition left that store's network alone. */
+export function withUnpartedStores(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
+	const {network, run, mark} = one;
+	if (answer.status !== 'pass' || !['storage', 'stall', 'split-brain'].includes(claim.kind)) {
+		return answer;
+	}
+	const unparted = runTimeline(network, run)
+		.faults.filter(fault => isPartition(fault) && fault.fromMs <= mark.atMs)
+		.map(({effects}) => partedBy(network)(effects).stores);
+	const stores = [...new Set(storesBehind(network, claim, answer))].filter(
+		store => unparted.length > 0 && unparted.every(left => left.includes(store)),
+	);
+	return stores.length === 0
+		? answer
+		: {caveat: `the partition did not cut the network of ${named(stores)}`, ...answer};
+}

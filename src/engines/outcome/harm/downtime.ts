@@ -1,0 +1,267 @@
+/**
+ * Finds when each guest, store and address was unavailable in a run. The run's summary, its tests, the impact table
+ * and the checks all use this.
+ */
+import type {DeviceId} from '../../../core/ids.ts';
+import {keyJoiner} from '../../../core/key-joiner.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {type Held, heldSpans, guestTimelines, tellsHolders} from '../../interface/guest-spans.ts';
+import {clip, lengthOf, longestMsOf, union} from '../../interface/spans.ts';
+import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
+import {concernsWorkload, storesOf} from '../../interface/workload-state.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
+import {type Stay, staysByHand, withoutPlannedStops} from './planned-outages.ts';
+import {bootsOf, withStops} from './restarts.ts';
+import {followSituation, type Situation} from '../situation.ts';
+import {HARM_MS} from '../thresholds.ts';
+
+type Subject = {
+	readonly name: string;
+	/** The spans in which no server ran the guest, held the address or could use the store. */
+	readonly away: readonly Span[];
+	/** The spans in which several servers ran or held it for long enough to do harm. */
+	readonly twice: readonly Held[];
+};
+
+export type GuestInRun = Subject & {
+	readonly guest: Guest;
+	/** Whether the HA manager moves the guest, and the history records its node. */
+	readonly isManaged: boolean;
+	/** The outages after which the guest started on another node. */
+	readonly failovers: readonly Span[];
+	/** The spans in which the guest ran on a node that could not use its storage. */
+	readonly hung: readonly Span[];
+};
+
+type Downtime = {
+	/** The guests. HA guests are left out if the run had no HA manager. */
+	readonly guests: readonly GuestInRun[];
+	readonly addresses: readonly Subject[];
+	/** The stores that the engine ran. */
+	readonly stores: readonly Subject[];
+};
+
+export function downtimeOf(network: Network, run: ScenarioRun): Downtime {
+	return memoized(network)(run);
+}
+
+/** Returns the spans in which a guest was down. A guest that starts on blocked storage stays down until the storage answers. */
+export function stopsOf({away, hung}: GuestInRun): readonly Span[] {
+	const atStart = hung.filter(({fromMs}) => away.some(({toMs}) => Math.abs(toMs - fromMs) < 1));
+	return union([...away, ...atStart]);
+}
+
+/** Returns a guest's outages with the hangs next to them. A hang that ends in a reset and the downtime after it are one outage. */
+export const outagesWithHangs = ({away, hung}: GuestInRun): readonly Span[] =>
+	union([...away, ...hung]).filter(span => clip(away, span).length > 0);
+
+/**
+ * The one meaning of "down" for a guest: it is stopped, with the hangs next to that, or it hangs until a fault ends. A hang that ends
+ * by itself is a stall, and so is one that the guest sits out because its fault was short.
+ */
+export function downSpans(network: Network, run: ScenarioRun, guest: GuestInRun): readonly Span[] {
+	const {faults, repairMs} = runTimeline(network, run);
+	const needsRepair = ({fromMs, toMs}: Span): boolean =>
+		(run.endedEarly !== true && fromMs < repairMs && repairMs <= toMs) ||
+		faults.some(fault => fromMs + HARM_MS.diskTimeout < fault.toMs && fault.toMs <= toMs);
+	const away = guest.away.filter(span => lengthOf(span) >= HARM_MS.outage);
+	return union([...outagesWithHangs({...guest, away}), ...guest.hung.filter(needsRepair)]);
+}
+
+export const hasStoppedIn = ({away}: GuestInRun, span: Span): boolean =>
+	clip(away, span).length > 0;
+
+/** Returns the longest of these outages within a window, and whether one lasts to its end. */
+export function outageWithin(spans: readonly Span[], within: Span) {
+	const inside = clip(spans, within);
+	return {longestMs: longestMsOf(inside), isOpen: inside.some(({toMs}) => toMs === within.toMs)};
+}
+
+/** The spans in which a guest ran twice, according to the HA manager or to the holders of its lease. */
+export function ranTwice(run: ScenarioRun, by: 'service' | 'lease', name: string): readonly Held[] {
+	return twiceIn(heldSpans(run, by, name), HARM_MS.guestTwice);
+}
+
+/** The downtime of a floating address. If its users reach only the servers in `heard`, other holders do not count. */
+export function addressDowntime(
+	run: ScenarioRun,
+	name: string,
+	heard?: ReadonlySet<DeviceId>,
+): Subject {
+	const spans = heldSpans(run, 'address', name).map(span => ({
+		...span,
+		nodes: span.nodes.filter(node => heard?.has(node) ?? true),
+	}));
+	return {name, away: union(spans.filter(isAway)), twice: twiceIn(spans, HARM_MS.addressTwice)};
+}
+
+const isAway = ({nodes}: Held): boolean => nodes.length === 0;
+
+/** The spans with several holders. A span continues when a third holder joins the two, or replaces one. */
+function twiceIn(spans: readonly Held[], harmlessMs: number): readonly Held[] {
+	const several = spans.filter(({nodes}) => nodes.length > 1);
+	if (several.length === 0) {
+		return several;
+	}
+	return union(several)
+		.filter(whole => lengthOf(whole) > harmlessMs)
+		.map(whole => {
+			const parts = several.filter(part => clip([part], whole).length > 0);
+			return {...whole, nodes: [...new Set(parts.flatMap(({nodes}) => nodes))]};
+		});
+}
+
+const memoized = onceEach((network: Network) =>
+	onceEach((run: ScenarioRun): Downtime => {
+		const spansOf = conditionSpans(network, run);
+		return {
+			guests: guestsOf(network, run, spansOf),
+			addresses: network.workload.addresses.map(({name}) => addressDowntime(run, name)),
+			stores: storesOf(network).map(({store}) => ({
+				name: store,
+				away: spansOf(`away ${store}`),
+				twice: [],
+			})),
+		};
+	}),
+);
+
+const spaced = keyJoiner(' ');
+const blockedKey = keyJoiner(' blocked on ');
+
+type SpansOf = (condition: string) => readonly Span[];
+
+function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonly GuestInRun[] {
+	const moved = new Set(movedGuests(network));
+	const timelines = new Map(
+		guestTimelines(network, run).map(({guest, spans}) => [
+			guest,
+			withStops(network, spans, bootsOf(network, run, guest)),
+		]),
+	);
+	const hasLeases = tellsHolders(run, 'lease');
+	const byHand = staysByHand(network, run);
+	// A migration replicates once more after the shutdown (pve-container, LXC/Migrate.pm), so it is no failover.
+	const migrations = new Set(
+		run.events.flatMap(event =>
+			event.kind === 'holder' && event.movesTo !== undefined
+				? `${event.of} ${event.atMs} ${event.movesTo}`
+				: [],
+		),
+	);
+	return network.workload.services.flatMap((guest): GuestInRun | readonly GuestInRun[] => {
+		const {name, server, storage} = guest;
+		const blockedOn = (node: DeviceId) => spansOf(blockedKey(storage, node));
+		const offAt = (node: DeviceId) =>
+			needsQuorumToStart(network, guest)
+				? union([...spansOf(spaced('off', node)), ...spansOf(spaced('booting', node))])
+				: spansOf(spaced('off', node));
+		const spans = timelines.get(name);
+		const stays = byHand.get(name);
+		const twice = [
+			...ranTwice(run, 'service', name),
+			...(hasLeases ? ranTwice(run, 'lease', name) : []),
+		];
+		if (spans === undefined) {
+			const during = (spansAt: typeof offAt) =>
+				stays === undefined ? spansAt(server) : union(stays.flatMap(stay => within(stay, spansAt)));
+			const restarts = stays?.flatMap(({restart}) => restart ?? []) ?? [];
+			const away = restarts.length === 0 ? during(offAt) : union([...during(offAt), ...restarts]);
+			const hung = during(blockedOn);
+			return moved.has(guest)
+				? []
+				: {name, guest, isManaged: false, away, failovers: [], twice, hung};
+		}
+		return {
+			name,
+			guest,
+			isManaged: true,
+			away: withoutPlannedStops(spans.filter(isAway), stays ?? []),
+			failovers: spans.filter((span, index) => {
+				if (!isAway(span)) {
+					return false;
+				}
+				const [before, after] = [spans[index - 1], spans[index + 1]];
+				const isMigration = migrations.has(
+					`service:${name} ${span.fromMs} ${after?.nodes[0] ?? ''}`,
+				);
+				const isSameNode = before?.nodes.length === 1 && before.nodes[0] === after?.nodes[0];
+				return after !== undefined && !isSameNode && !isMigration;
+			}),
+			twice,
+			hung: whileHeld(spans, blockedOn),
+		};
+	});
+}
+
+/** Returns the times in which a condition was true of a node that held the guest. */
+function whileHeld(
+	spans: readonly Held[],
+	spansAt: (node: DeviceId) => readonly Span[],
+): readonly Span[] {
+	const found: Span[] = [];
+	for (const span of spans) {
+		for (const node of span.nodes) {
+			found.push(...clip(spansAt(node), span));
+		}
+	}
+	return union(found);
+}
+
+const within = (stay: Stay, spansAt: (node: DeviceId) => readonly Span[]): readonly Span[] =>
+	stay.host === null ? [] : clip(spansAt(stay.host), stay);
+
+/**
+ * Collects the spans in which each condition held. Guests are left out, so that the cost of an event does not grow
+ * with their number.
+ */
+function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
+	const situation = followSituation(network);
+	const spans = new Map<string, Span[]>();
+	const open = new Map<string, {fromMs: number; toMs: number}>();
+	let isBooting = false;
+	for (const [index, event] of inOrder(events).entries()) {
+		if (index > 0 && !isRelevant(event) && !(isBooting && mayGiveQuorum(event))) {
+			continue;
+		}
+		const seen = situation.see(event);
+		isBooting = seen.awaitingQuorum.size > 0;
+		const now = new Set(conditionsIn(seen));
+		for (const [condition, span] of [...open].filter(([key]) => !now.has(key))) {
+			span.toMs = event.atMs;
+			open.delete(condition);
+		}
+		for (const condition of [...now].filter(key => !open.has(key))) {
+			const span = {fromMs: event.atMs, toMs: Infinity};
+			open.set(condition, span);
+			const known = spans.get(condition) ?? [];
+			known.push(span);
+			spans.set(condition, known);
+		}
+	}
+	return condition => spans.get(condition) ?? [];
+}
+
+const mayGiveQuorum = ({kind}: HistoryEvent): boolean => kind === 'quorum' || kind === 'probe';
+
+function isRelevant(event: HistoryEvent): boolean {
+	return event.kind !== 'holder' && event.kind !== 'reach' && concernsWorkload(event);
+}
+
+function* conditionsIn({workload, idle, awaitingQuorum}: Situation): Generator<string> {
+	yield* [...awaitingQuorum].map(node => spaced('booting', node));
+	yield* [...idle].map(node => spaced('off', node));
+	for (const [store, views] of workload.stores) {
+		const running = [...views].filter(([node]) => !idle.has(node));
+		const blocked = running.filter(([, {state}]) => state !== 'available');
+		yield* blocked.map(([node]) => blockedKey(store, node));
+		if (blocked.length === running.length) {
+			yield `away ${store}`;
+		}
+	}
+}

@@ -1,0 +1,32 @@
+/** Finds the harm that no repair undoes: resets, and damage to stored data. */
+import type {DeviceId} from '../../../core/ids.ts';
+import type {HistoryEvent, StoreState} from '../../interface/history.types.ts';
+
+type Fence = Extract<HistoryEvent, {kind: 'fence'}>;
+
+/** Whether an event is a node's reset, by its watchdog or by a fence device. */
+export const isReset = (event: HistoryEvent): event is Fence & {readonly state: 'reset'} =>
+	event.kind === 'fence' && event.state === 'reset';
+
+/** Returns the nodes that were reset, in the order of their first reset. */
+export function resetNodes(events: readonly HistoryEvent[]): readonly DeviceId[] {
+	return [...new Set(events.filter(isReset).map(({node}) => node))];
+}
+
+/**
+ * Returns the stores that had a split brain. Pass the events after the repair too, because it shows only when the
+ * copies reconnect.
+ */
+export const divergedStores = (events: readonly HistoryEvent[]): readonly string[] =>
+	storesEverIn('split-brain', events);
+
+/** Returns the stores whose requests ended with errors. */
+export const failedStores = (events: readonly HistoryEvent[]): readonly string[] =>
+	storesEverIn('failed', events);
+
+function storesEverIn(state: StoreState, events: readonly HistoryEvent[]): readonly string[] {
+	const stores = events.flatMap(event =>
+		event.kind === 'storage' && event.state === state ? event.store : [],
+	);
+	return [...new Set(stores)];
+}

@@ -1,0 +1,90 @@
+/** Tracks guests that an admin shut down or migrated. A planned stop is not an outage. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {
+	followGuestsByHand,
+	type GuestsByHand,
+	isAboutGuests,
+} from '../../interface/guests-by-hand.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {inOrder, type Span} from '../../interface/timeline.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+
+export type Stay = Span & {
+	/** The guest's node, or `null` while it is shut down. */
+	readonly host: DeviceId | null;
+	/** The span in which a container restarted to move here. */
+	readonly restart?: Span;
+};
+
+/** The assumed time for a container to stop and start. */
+const CONTAINER_RESTART_MS = 10_000;
+
+/** The time that the HA manager gets to start a guest after a planned stop. A longer wait counts as an outage. */
+const START_MS_MAX = 60_000;
+
+/** Returns each guest's consecutive stays. The map is empty if no guest was stopped or migrated by hand. */
+export function staysByHand(
+	network: Network,
+	run: ScenarioRun,
+): ReadonlyMap<string, readonly Stay[]> {
+	const {events} = run;
+	if (
+		!events.some(
+			event =>
+				event.kind === 'fault' && event.action === 'start' && event.effects.some(isAboutGuests),
+		)
+	) {
+		return new Map();
+	}
+	const {services} = network.workload;
+	const stays = new Map<string, Stay[]>(
+		services.map(({name, server}) => [name, [{fromMs: -Infinity, toMs: Infinity, host: server}]]),
+	);
+	const see = followGuestsByHand(network);
+	let known: GuestsByHand | null = null;
+	for (const event of inOrder(events)) {
+		const state = see(event);
+		for (const {name, server, kind} of state === known ? [] : services) {
+			const host = state.stopped.has(name) ? null : (state.hosts.get(name) ?? server);
+			moveTo(stays.get(name) ?? [], {host, atMs: event.atMs, restarts: kind === 'container'});
+		}
+		known = state;
+	}
+	return stays;
+}
+
+type Move = {readonly host: DeviceId | null; readonly atMs: number; readonly restarts: boolean};
+
+function moveTo(stays: Stay[], {host, atMs, restarts}: Move): void {
+	const last = stays.at(-1);
+	if (last === undefined || last.host === host) {
+		return;
+	}
+	const isRestart = restarts && last.host !== null && host !== null;
+	stays.splice(
+		-1,
+		1,
+		{...last, toMs: atMs},
+		{
+			fromMs: atMs,
+			toMs: Infinity,
+			host,
+			...(isRestart && {restart: {fromMs: atMs, toMs: atMs + CONTAINER_RESTART_MS}}),
+		},
+	);
+}
+
+/** Removes an HA guest's outages that began during a planned stop, unless it was started late. */
+export function withoutPlannedStops(
+	away: readonly Span[],
+	stays: readonly Stay[],
+): readonly Span[] {
+	const stops = stays.filter(({host}) => host === null);
+	return away.flatMap(span => {
+		const stop = stops.find(({fromMs, toMs}) => fromMs <= span.fromMs && span.fromMs <= toMs);
+		if (stop === undefined) {
+			return span;
+		}
+		return span.toMs <= stop.toMs + START_MS_MAX ? [] : {fromMs: stop.toMs, toMs: span.toMs};
+	});
+}

@@ -1,0 +1,24 @@
+/** The one meaning of a loss of quorum, for `withoutQuorumMax` and for a run's story. */
+import {isQuorate} from '../../interface/beliefs.ts';
+import {complement, lengthOf, union} from '../../interface/spans.ts';
+import type {NodeTimeline, Span} from '../../interface/timeline.ts';
+import {HARM_MS} from '../thresholds.ts';
+
+/** Returns the longest time in which none of these nodes had quorum. It has no length if there was none. */
+export function longestLossOfQuorum(nodes: readonly NodeTimeline[], within: Span): Span {
+	const losses = complement(union(nodes.flatMap(heldSpans)), within)
+		.filter(span => lengthOf(span) >= HARM_MS.outage)
+		.sort((a, b) => lengthOf(b) - lengthOf(a));
+	return losses[0] ?? {fromMs: within.fromMs, toMs: within.fromMs};
+}
+
+/** A node counts the votes of each new membership. If it had quorum before and soon has it again, it never left the primary component. */
+const heldSpans = ({spans}: NodeTimeline): readonly Span[] =>
+	spans.filter(
+		(span, index) =>
+			isQuorate(span) ||
+			(span.quorum === 'counting' &&
+				lengthOf(span) < HARM_MS.recount &&
+				isQuorate(spans[index - 1]) &&
+				isQuorate(spans[index + 1])),
+	);

@@ -1,0 +1,133 @@
+/**
+ * Decides whether users reach a guest at a moment of a run. It uses measured packets if there are any, and otherwise
+ * the remaining paths.
+ */
+import type {DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {addressTieAt, lastingTieAt, tieText} from '../../../model/network/queries/guest-address.ts';
+import {hostsOf, plugsBelow} from '../../../model/network/queries/guest-network.ts';
+import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {removal} from '../../../model/network/queries/removal.ts';
+import {accessOf, type Visit, whyUnreached} from '../../../model/network/queries/users.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {crippledBy} from '../doubts/crippled.ts';
+import type {Situation} from '../situation.ts';
+import {named} from '../words.ts';
+
+/** A guest, and the server that runs it. */
+export type RunningGuest = {readonly guest: Guest; readonly server: DeviceId};
+
+/** Explains why users do not reach a guest, or returns `null` if they do. */
+export function whyCutOff(
+	network: Network,
+	running: RunningGuest,
+	situation: Situation,
+): string | null {
+	const {guest, server} = running;
+	const tie = lastingTieAt(network, guest, server);
+	if (tie !== null) {
+		return tieText(guest, tie);
+	}
+	const gotThrough = measured(running, situation);
+	if (gotThrough === true) {
+		return null;
+	}
+	const why = whyUnreached(network, visitOf(running, situation))?.text ?? null;
+	return why ?? (gotThrough === false ? 'their packets get no answer' : null);
+}
+
+/** Names the users who are cut off while others get through, as in `users at room2`. It is `null` if that is all of them, or none. */
+export function someUsers(
+	network: Network,
+	running: RunningGuest,
+	situation: Situation,
+): string | null {
+	const {missed} = whyUnreached(network, visitOf(running, situation)) ?? {};
+	if (missed === undefined) {
+		return null;
+	}
+	const siteOf = (id: DeviceId) => deviceOf(network, id).site;
+	const places = missed.map(id =>
+		siteOf(id) === siteOf(running.server) ? id : (siteOf(id) ?? id),
+	);
+	return `users at ${named([...new Set(places)])}`;
+}
+
+/** Sums up `someUsers` for several guests. */
+export function whoseUsers(each: readonly (string | null)[]): string | null {
+	const [first = null, ...others] = new Set(each);
+	return each.includes(null) ? null : others.length === 0 ? first : 'some users';
+}
+
+function visitOf(running: RunningGuest, {workload, broken}: Situation): Visit {
+	const gateway = running.guest.users?.gateway;
+	const holders =
+		gateway?.kind === 'address' ? workload.holders.get(`address:${gateway.address}`) : undefined;
+	return {...running, removal: removalIn(broken), ...(holders && {holders})};
+}
+
+/** Returns how long a routed network takes to send a guest's address to the server that it moved to. */
+export function addressMoveMs(network: Network, {guest, server}: RunningGuest): number {
+	return addressTieAt(network, guest, server) === null ? 0 : (guest.users?.addressMovesMs ?? 0);
+}
+
+/** Explains why a remaining path does not prove that users get through, or returns `null` if it does. */
+export function doubtAbout(
+	network: Network,
+	guest: RunningGuest,
+	situation: Situation,
+): string | null {
+	if (measured(guest, situation) !== undefined) {
+		return null;
+	}
+	const {basis, attachments} = accessOf(network, guest.guest, guest.server);
+	if (basis === 'unknown') {
+		return 'the design does not say which network the guests are on; give them `users`';
+	}
+	const own = attachments.flatMap(({port}) => plugsBelow(network, port)).map(({cable}) => cable.id);
+	const isOnTheWay = (effect: Effect): boolean => {
+		if (!('cable' in effect)) {
+			return true;
+		}
+		const {a, b} = cableOf(network, effect.cable);
+		return own.includes(effect.cable) || ![a, b].some(end => hostsOf(network).includes(end.device));
+	};
+	return situation.broken.effects.filter(keepsLinksUp).some(isOnTheWay)
+		? 'the fault keeps links up, and no packets of users were sent to see whether they get around it'
+		: null;
+}
+
+/** Returns a remark if the location of these guests' users is assumed, and otherwise an empty string. */
+export function assumedWords(network: Network, guests: readonly string[]): string {
+	const isAssumed = guests
+		.flatMap(name => guestNamed(network, name) ?? [])
+		.some(guest => accessOf(network, guest, guest.server).basis === 'assumed');
+	return isAssumed ? ' (the design names no `users`, so their place is assumed)' : '';
+}
+
+const measured = ({guest, server}: RunningGuest, {workload}: Situation): boolean | undefined =>
+	workload.reached.get(guest.name)?.get(server);
+
+/** Whether an effect drops traffic while links stay up, so that a bond or bridge may not fail over. */
+function keepsLinksUp(effect: Effect): boolean {
+	if (effect.kind === 'cut') {
+		return effect.mode === 'silent' || effect.direction !== 'both';
+	}
+	if (effect.kind === 'impair') {
+		const {lossRatio = 0, corruptRatio = 0, mtuBytes} = effect.settings;
+		return lossRatio + corruptRatio > 0 || mtuBytes !== undefined || crippledBy(effect) !== null;
+	}
+	return effect.kind === 'daemon'
+		? effect.daemon.startsWith('overlay:')
+		: effect.kind === 'swap' || 'servers' in effect;
+}
+
+const removalIn = onceEach(({effects, devices}: Situation['broken']) =>
+	removal({
+		devices,
+		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
+	}),
+);

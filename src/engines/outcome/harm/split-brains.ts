@@ -1,0 +1,118 @@
+/** The split brains that fail a test: two partitions with quorum, a guest that runs twice, and copies that diverge. */
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {recordsGuests} from '../../interface/guest-spans.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {clip, lengthOf, longestMsOf} from '../../interface/spans.ts';
+import type {Span} from '../../interface/timeline.ts';
+import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import {downtimeOf} from './downtime.ts';
+import {divergedStores} from './incidents.ts';
+import {lastingSplits, twoSidedQuorums} from './splits.ts';
+import {guestsText, named} from '../words.ts';
+
+/** The key of the expectation, and of the row that a test without it gets. */
+export const SPLIT_BRAIN_KEY = 'splitBrain';
+
+export type SplitBrain = {
+	readonly text: string;
+	/** When it began. Diverged copies show only when they reconnect. */
+	readonly atMs: number;
+	/** Whether no timer could have prevented it, so that a busy host is no excuse. */
+	readonly isCertain: boolean;
+};
+
+/** Returns each kind of split brain that a run had within this time. */
+export function splitBrainsIn(
+	network: Network,
+	run: ScenarioRun,
+	within: Span,
+): readonly SplitBrain[] {
+	return [twoQuorums, guestsTwice, divergedCopies].flatMap(
+		find => find(network, run, within) ?? [],
+	);
+}
+
+function twoQuorums(network: Network, run: ScenarioRun, within: Span): SplitBrain | null {
+	const {cluster} = network;
+	// Corosync tells its clients at once that they have quorum. Only Pacemaker, with fencing, waits before it acts on that.
+	const splits = (isFencedFirst(cluster) ? lastingSplits : twoSidedQuorums)(network, run, within);
+	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+	return longest === undefined
+		? null
+		: {
+				text: `two partitions had quorum at once for ${formatDurationMs(lengthOf(longest))}`,
+				atMs: longest.fromMs,
+				isCertain: cluster?.qdevice === null && !isFencedFirst(cluster),
+			};
+}
+
+function guestsTwice(network: Network, run: ScenarioRun, within: Span): SplitBrain | null {
+	const doubles = downtimeOf(network, run).guests.flatMap(({name, twice}) =>
+		clip(twice, within).map(({fromMs}) => ({name, fromMs})),
+	);
+	const [first] = doubles.toSorted((a, b) => a.fromMs - b.fromMs);
+	const names = [...new Set(doubles.map(({name}) => name))];
+	return first === undefined
+		? null
+		: {
+				text: `${guestsText(network, names)} ran on two nodes at once`,
+				atMs: first.fromMs,
+				isCertain: false,
+			};
+}
+
+function divergedCopies(_: Network, run: ScenarioRun, {fromMs, toMs}: Span): SplitBrain | null {
+	const events = run.events.filter(({atMs}) => fromMs <= atMs && atMs <= toMs);
+	const first = events.find(event => divergedStores([event]).length > 0);
+	return first === undefined
+		? null
+		: {
+				text: `the copies of ${named(divergedStores(events))} diverged`,
+				atMs: first.atMs,
+				isCertain: true,
+			};
+}
+
+/** Sums up split brains that were found. */
+export const splitBrainFailure = (found: readonly SplitBrain[]) =>
+	({
+		status: 'fail',
+		found: found.map(({text}) => text).join('; '),
+		failedAtMs: Math.min(...found.map(({atMs}) => atMs)),
+		isCertain: found.some(({isCertain}) => isCertain),
+	}) as const;
+
+/** Judges `splitBrain: none`. A split brain may show late, so the faults so far are watched until the next one begins. */
+export function splitBrainAnswer(fromMs: number, {network, run, mark}: Case): ClaimAnswer {
+	const next = run.events.find(
+		event =>
+			event.kind === 'fault' &&
+			event.action === 'start' &&
+			event.seq > mark.seq &&
+			event.atMs >= mark.atMs,
+	);
+	const within = {fromMs, toMs: next?.atMs ?? Infinity};
+	const found = splitBrainsIn(network, run, within);
+	if (found.length > 0) {
+		return splitBrainFailure(found);
+	}
+	const {cluster} = network;
+	const isBlind = movedGuests(network).length > 0 && !recordsGuests(run);
+	// With fencing, a guest runs twice only if two partitions have quorum, which every engine shows.
+	return isBlind && cluster?.haFencing !== true && !isFencedFirst(cluster)
+		? {
+				status: 'unknown',
+				found:
+					'a guest may run twice without fencing, and this engine has no HA manager; use `--engine simulator`',
+				needsSimulator: true,
+			}
+		: {status: 'pass', found: noSplitWords(longestMsOf(twoSidedQuorums(network, run, within)))};
+}
+
+const noSplitWords = (overlapMs: number): string =>
+	overlapMs === 0
+		? 'there was no split brain'
+		: `both sides had quorum for ${formatDurationMs(overlapMs)}, but Pacemaker starts nothing until it has fenced one`;

@@ -1,0 +1,52 @@
+/** Separates harmful split brains from brief overlaps of quorum. */
+import {splitBrainSpans, type Overlap} from '../../interface/quorum-time.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {lengthOf} from '../../interface/spans.ts';
+import {runTimeline, type Span} from '../../interface/timeline.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {confirmationMs} from '../../interface/fence-device.ts';
+import {HARM_MS} from '../thresholds.ts';
+
+/**
+ * Returns the split brains that last for a round of the HA manager, and those in which the cluster settled, so that
+ * only the repair ended them. Settling does not count where fencing could still end the split.
+ */
+export function lastingSplits(
+	network: Network,
+	run: ScenarioRun,
+	within: Span = runTimeline(network, run),
+): readonly Overlap[] {
+	const settled = run.events.filter(
+		event => event.kind === 'waited' && event.condition === 'settled' && event.outcome === 'met',
+	);
+	const isSettledIn = ({fromMs, toMs}: Span): boolean =>
+		!isFencedFirst(network.cluster) && settled.some(({atMs}) => fromMs < atMs && atMs <= toMs);
+	return overlapsWithin(network, run, within).filter(
+		span => span.toMs - span.fromMs > HARM_MS.noticed + fenceMs(network) || isSettledIn(span),
+	);
+}
+
+/** The times in which two sides had quorum at once, as a test counts them and its story tells them. */
+export const twoSidedQuorums = (
+	network: Network,
+	run: ScenarioRun,
+	within: Span,
+): readonly Overlap[] =>
+	overlapsWithin(network, run, within).filter(span => lengthOf(span) >= HARM_MS.outage);
+
+const overlapsWithin = (network: Network, run: ScenarioRun, within: Span): readonly Overlap[] =>
+	splitBrainSpans(runTimeline(network, run)).map(({groups, fromMs, toMs}) => ({
+		groups,
+		fromMs: Math.max(fromMs, within.fromMs),
+		toMs: Math.min(toMs, within.toMs),
+	}));
+
+/** Returns how long fencing takes. Pacemaker starts nothing meanwhile, so both sides may safely keep quorum for that long. */
+function fenceMs(network: Network): number {
+	const {cluster} = network;
+	const fencing = cluster?.fencing ?? null;
+	return fencing === null || !isFencedFirst(cluster)
+		? 0
+		: Math.max(...fencing.devices.map(({delayMs}) => delayMs)) + confirmationMs(network, fencing);
+}

@@ -1,0 +1,144 @@
+/** Summarizes a run's history in one line: who kept quorum, who was reset, what stalled and what came back. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {followBeliefs, isQuorate} from '../../interface/beliefs.ts';
+import {longestWithoutQuorum} from '../../interface/quorum-time.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {runTimeline, type RunTimeline, type Span, aroundPhase} from '../../interface/timeline.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {lengthOf, longestMsOf} from '../../interface/spans.ts';
+import {longestStall} from '../../interface/stalls.ts';
+import {isRecoveryCutShort} from '../doubts/recovery.ts';
+import {outagesOf} from '../harm/outages.ts';
+import {longestLossOfQuorum} from '../harm/quorum-loss.ts';
+import {twoSidedQuorums} from '../harm/splits.ts';
+import {nodesText, resetText} from '../words.ts';
+import {resetNodes} from '../harm/incidents.ts';
+import {HARM_MS} from '../thresholds.ts';
+
+/** Summarises a run in words, or returns `null` if the run never reached its steps. */
+export function storyOf(network: Network, run: ScenarioRun): string | null {
+	return memoized(network)(run);
+}
+
+const memoized = onceEach((network: Network) =>
+	onceEach((run: ScenarioRun) => writeStory(network, run)),
+);
+
+function writeStory(network: Network, run: ScenarioRun): string | null {
+	const timeline = runTimeline(network, run);
+	const {steps} = timeline;
+	if (steps === null) {
+		return null;
+	}
+	const parts = [
+		...splitWords(network, run, steps),
+		...quorumWords(network, run, steps),
+		...stallWords(network, run, steps),
+		...resetWords(network, run),
+		...outagesOf(network, run, steps),
+		...(isRecoveryCutShort(network, run)
+			? ['recovery of the tunnels not waited for']
+			: recoveryWords(timeline, steps)),
+		...(run.endedEarly === true ? ['the steps ended before the cluster had settled'] : []),
+	];
+	// The history does not show whether the user's own services were interrupted.
+	const hasContainers = run.events.some(
+		event => event.kind === 'note' && event.topic === 'container',
+	);
+	if (parts.length === 0) {
+		return hasContainers ? null : 'no interruption';
+	}
+	return parts.join('; ');
+}
+
+/** Describes a split brain. It counts from the first step, because memberships overlap briefly while a cluster forms. */
+function splitWords(network: Network, run: ScenarioRun, {fromMs}: Span): readonly string[] {
+	const longestMs = longestMsOf(twoSidedQuorums(network, run, {fromMs, toMs: Infinity}));
+	return longestMs === 0
+		? []
+		: [`two partitions had quorum at once for ${formatDurationMs(longestMs)}`];
+}
+
+function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
+	const timeline = runTimeline(network, run);
+	if (timeline.nodes.length === 0) {
+		return [];
+	}
+	const left = quorateAt(timeline, steps.toMs);
+	const {fromMs, toMs} = longestLossOfQuorum(timeline.nodes, steps);
+	const without = formatDurationMs(toMs - fromMs);
+	if (left.length === 0) {
+		return [
+			hadQuorum(timeline, run)
+				? 'no quorum until the repair'
+				: 'there was no quorum from the start',
+		];
+	}
+	if (toMs > fromMs) {
+		return [`${nodesText(network, left)} quorate again after ${without} without quorum`];
+	}
+	// A node that was reset or cut off, and is back by the end, did not keep quorum.
+	const kept = left.filter(node => keptQuorum(timeline, node, steps));
+	return [
+		kept.length === 0
+			? 'some partition always had quorum'
+			: `${nodesText(network, kept)} kept quorum`,
+	];
+}
+
+function keptQuorum({nodes}: RunTimeline, node: DeviceId, steps: Span): boolean {
+	const own = nodes.filter(one => one.node === node);
+	return lengthOf(longestLossOfQuorum(own, steps)) === 0;
+}
+
+/** Describes a stall that clearly outlasted the loss of quorum. Nodes still report quorum while they wait for a lost token. */
+function stallWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
+	const timeline = runTimeline(network, run);
+	const stallMs = lengthOf(longestStall(network, run, steps));
+	const isNews = stallMs - lengthOf(longestWithoutQuorum(timeline, steps)) >= HARM_MS.outage;
+	return isNews && quorateAt(timeline, steps.toMs).length > 0
+		? [`cluster stalled for ${formatDurationMs(stallMs)}`]
+		: [];
+}
+
+/** Whether any node was quorate before the first step. */
+function hadQuorum({nodes}: RunTimeline, {events}: ScenarioRun): boolean {
+	const {before} = aroundPhase(events, 'faults');
+	const beliefs = followBeliefs(nodes.map(({node}) => node)).read(before);
+	return [...beliefs.values()].some(isQuorate);
+}
+
+function resetWords(network: Network, {events}: ScenarioRun): readonly string[] {
+	const nodes = resetNodes(events);
+	return nodes.length === 0 ? [] : [resetText(network, nodes)];
+}
+
+/** Describes the recovery, if a node had been missing. */
+function recoveryWords(timeline: RunTimeline, steps: Span): readonly string[] {
+	const {nodes, toMs} = timeline;
+	const wholeSinceMs = Math.max(
+		...nodes.map(({spans}) => {
+			const last = spans.at(-1);
+			const isWhole = last !== undefined && isQuorate(last) && last.members.length === nodes.length;
+			return isWhole ? last.fromMs : Infinity;
+		}),
+	);
+	if (nodes.length === 0 || wholeSinceMs <= steps.toMs || toMs <= steps.toMs) {
+		return [];
+	}
+	return [
+		wholeSinceMs === Infinity
+			? 'not all joined again after the repair'
+			: `all joined again ${formatDurationMs(wholeSinceMs - steps.toMs)} after the repair`,
+	];
+}
+
+/** The nodes that were quorate just before a time. */
+function quorateAt({nodes}: RunTimeline, atMs: number): readonly DeviceId[] {
+	return nodes.flatMap(({node, spans}) => {
+		const span = spans.findLast(({fromMs}) => fromMs < atMs);
+		return isQuorate(span) ? [node] : [];
+	});
+}

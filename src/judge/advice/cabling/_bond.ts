@@ -1,0 +1,126 @@
+/** A second NIC beside a server's only one, and a bond of both. */
+import type {CableSpec, DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
+import {nextAddress} from '../../../model/edit/addresses.ts';
+import {makeBond} from '../../../model/edit/bonds.ts';
+import {addCableLike, freeInterface, spareNics} from '../../../model/edit/cables.ts';
+import {copyOf, entryOf, nextName} from '../../../model/edit/spec.ts';
+import {type Lead, leadsAt} from './_cabling.ts';
+import {replug} from './_other-switch.ts';
+import {overWith, rewriteOvers} from '../_over.ts';
+
+/** `to`: a switch, or the NIC of another server that gets a second one too. */
+export type SecondLeg = {
+	readonly server: string;
+	readonly nic: string;
+	readonly to: string;
+	/** The ports of a controller that serve a disk: they are paths of their own, and are never bonded. */
+	readonly portals?: readonly string[] | undefined;
+};
+
+export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
+	// The same name on every server, so that `over` can stay one word.
+	const taken = new Set(
+		Object.values(draft.servers).flatMap(({interfaces}) => Object.keys(interfaces)),
+	);
+	const names = new Map<string, string>();
+	const nameFor = (nic: string, like: string): string => {
+		const name =
+			names.get(`${nic} ${like}`) ?? (taken.has(like) ? nextName(like, [...taken]) : like);
+		names.set(`${nic} ${like}`, name);
+		taken.add(name);
+		return name;
+	};
+	const bonds = new Map<string, string>();
+	for (const leg of legs) {
+		const {server, nic, to} = leg;
+		const serverSpec = draft.servers[server];
+		const [lead] = leadsAt(draft, `${server}.${nic}`);
+		if (serverSpec === undefined || lead === undefined || moveLeg(draft, leg)) {
+			continue;
+		}
+		if (leg.portals !== undefined) {
+			addPortLike(draft, {
+				server,
+				name: nic,
+				like: entryOf(serverSpec.interfaces, nic),
+				to,
+				cable: lead.cable,
+			});
+			continue;
+		}
+		const [spare] = to.includes('.') ? [] : spareNics(draft, server);
+		const second = spare ?? nameFor(nic, nic);
+		const {mtu} = entryOf(serverSpec.interfaces, nic);
+		serverSpec.interfaces[second] = mtu === undefined ? {} : {mtu};
+		const bond = bondOf(draft, server, nic);
+		if (bond === undefined) {
+			const name = nameFor(nic, 'bond0');
+			makeBond(serverSpec, {bond: name, nic, second, mode: 'active-backup'});
+			bonds.set(`${server}.${nic}`, name);
+		} else {
+			bond.ports?.push(second);
+		}
+		const far = to.replace(/(?<=\.).*/, peer => nameFor(peer, peer));
+		if (leadsAt(draft, `${server}.${second}`).length === 0) {
+			addCableLike(draft, [`${server}.${second}`, far], lead.cable);
+		}
+	}
+	rewriteOvers(draft, (over, users) =>
+		overWith(over, users, (server, port) => bonds.get(`${server}.${port ?? ''}`) ?? port),
+	);
+}
+
+type NewPort = {
+	readonly server: string;
+	readonly name: string;
+	readonly like: InterfaceSpec;
+	readonly to: string;
+	readonly cable: CableSpec;
+};
+
+/** A spare or new port with an address of its own in the subnet of `like`. */
+export function addPortLike(draft: DesignSpec, {server, name, like, to, cable}: NewPort): void {
+	const {interfaces} = entryOf(draft.servers, server);
+	const [port = Object.hasOwn(interfaces, name) ? freeInterface(draft, [server], name) : name] =
+		spareNics(draft, server);
+	interfaces[port] = copyOf({mtu: like.mtu, address: nextAddress(draft, like.address ?? '')});
+	addCableLike(draft, [`${server}.${port}`, to], cable);
+}
+
+export const bondOf = (
+	{servers}: DesignSpec,
+	server: string,
+	nic: string,
+): InterfaceSpec | undefined =>
+	Object.values(servers[server]?.interfaces ?? {}).find(
+		({kind, ports}) => kind === 'bond' && ports?.includes(nic) === true,
+	);
+
+/** Every bond of a design. `fars` are the far ends of its cables. */
+export const bondsOf = (spec: DesignSpec) =>
+	Object.entries(spec.servers).flatMap(([server, {interfaces}]) =>
+		Object.entries(interfaces)
+			.filter(([, {kind}]) => kind === 'bond')
+			.map(([nic, {mode = 'active-backup', ports = []}]) => {
+				const fars = ports.flatMap(port => leadsAt(spec, `${server}.${port}`)).map(({far}) => far);
+				return {server, nic, mode, fars};
+			}),
+	);
+
+/** Where a bond has several cables and none to the target switch, half of them are plugged in there. */
+export function cablesToMove(
+	spec: DesignSpec,
+	{server, nic, to, portals}: SecondLeg,
+): readonly Lead[] {
+	const nics = portals ?? bondOf(spec, server, nic)?.ports ?? [];
+	const leads = nics.flatMap(one => leadsAt(spec, `${server}.${one}`));
+	return to.includes('.') || leads.some(({far}) => far === to)
+		? []
+		: leads.slice(Math.ceil(leads.length / 2));
+}
+
+function moveLeg(draft: DesignSpec, leg: SecondLeg): boolean {
+	const moved = cablesToMove(draft, leg);
+	moved.forEach(lead => replug(draft, lead, leg.to));
+	return moved.length > 0;
+}

@@ -1,0 +1,170 @@
+/** The cables of a design as written: where they lead, and how many a change adds. */
+import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
+import {joinsSites} from '../../../model/edit/routes.ts';
+import {copyOf, entryOf} from '../../../model/edit/spec.ts';
+import {createUnion} from '../../../model/network/compile/union.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {lookupOf, portKey, namesBelow} from '../../../model/network/queries/lookup.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import {unique} from '../_repair.ts';
+
+export {siteOf} from '../../../model/edit/routes.ts';
+
+/** A cable, seen from one of its ends. */
+export type Lead = {readonly name: string; readonly cable: CableSpec; readonly far: string};
+
+export function leadsAt(spec: DesignSpec, end: string): readonly Lead[] {
+	return Object.entries(spec.cables ?? {})
+		.filter(([, {ends}]) => ends.includes(end))
+		.map(([name, cable]) => ({name, cable, far: cable.ends.find(other => other !== end) ?? end}));
+}
+
+/** A NIC with its cable. */
+export type Plug = Lead & {readonly server: string; readonly nic: string};
+
+export const plugsOf = (spec: DesignSpec, server: string): readonly Plug[] =>
+	Object.keys(spec.servers[server]?.interfaces ?? {}).flatMap(nic =>
+		leadsAt(spec, `${server}.${nic}`).map(lead => ({...lead, server, nic})),
+	);
+
+export const isSwitch = (spec: DesignSpec, name: string): boolean =>
+	Object.hasOwn(spec.switches ?? {}, name);
+
+export const trunksAt = (spec: DesignSpec, name: string): readonly Lead[] =>
+	leadsAt(spec, name).filter(({far}) => isSwitch(spec, far));
+
+/** The NICs that carry an interface's frames, also those of a tunnel. */
+export function nicsBeneath(network: Network, ref: PortRef): readonly PortRef[] {
+	const {ports, serverPorts, overlays} = lookupOf(network);
+	const port = ports.get(portKey(ref));
+	if (port === undefined) {
+		return [];
+	}
+	const {over, overlay, cable} = port;
+	if (overlay !== null) {
+		const member = overlays.get(overlay)?.members.find(({device}) => device === ref.device);
+		const below = serverPorts.get(member?.underlayAddress ?? '');
+		return below === undefined || below.port === ref.port
+			? []
+			: nicsBeneath(network, below).filter(nic => nic.port !== ref.port);
+	}
+	if (over === null) {
+		return cable === null ? [] : [{device: ref.device, port: ref.port}];
+	}
+	return namesBelow(over)
+		.filter(
+			name =>
+				over.kind !== 'bridge' ||
+				over.ports.length === 1 ||
+				ports.get(`${ref.device}.${name}`)?.overlay === null,
+		)
+		.flatMap(name => nicsBeneath(network, {device: ref.device, port: name}));
+}
+
+/** The same for several interfaces, as `server.nic`. */
+export const nicKeysBeneath = (network: Network, ends: readonly PortRef[]): readonly string[] =>
+	ends.flatMap(end => nicsBeneath(network, end)).map(portKey);
+
+/** The cables beneath an interface. */
+export const leadsBeneath = ({spec, network}: DesignAsWritten, port: PortRef): readonly Lead[] =>
+	nicsBeneath(network, port).flatMap(nic => leadsAt(spec, portKey(nic)));
+
+/** The switches that these interfaces are plugged into. */
+export function switchesBeneath(
+	design: DesignAsWritten,
+	ports: readonly PortRef[],
+): readonly string[] {
+	const ends = ports.flatMap(port => leadsBeneath(design, port)).map(({far}) => far);
+	return unique(ends).filter(end => isSwitch(design.spec, end));
+}
+
+export const corosyncSwitches = (design: DesignAsWritten): readonly string[] =>
+	switchesBeneath(design, design.network.cluster?.rings.flatMap(({addresses}) => addresses) ?? []);
+
+/** Returns a function that maps each switch to its group of connected switches. Only the trunks that `isUp` accepts count. */
+export function switchIslands(
+	spec: DesignSpec,
+	isUp: (name: string, cable: CableSpec) => boolean = () => true,
+) {
+	const union = createUnion();
+	for (const [name, cable] of Object.entries(spec.cables ?? {})) {
+		const [one = '', other = ''] = cable.ends;
+		if (isSwitch(spec, one) && isSwitch(spec, other) && isUp(name, cable)) {
+			union.join(one, other);
+		}
+	}
+	return union.find;
+}
+
+/** Enables RSTP on this switch and on all that are connected to it. Unmanaged switches only forward its frames. */
+export function enableSpanningTree(draft: DesignSpec, at: string): void {
+	const islandOf = switchIslands(draft);
+	for (const [name, settings] of Object.entries(draft.switches ?? {})) {
+		if (islandOf(name) === islandOf(at) && settings.kind !== 'unmanaged') {
+			settings.spanningTree = 'rstp';
+		}
+	}
+}
+
+const FIRST_VLAN = 11;
+
+/** Returns VLAN ids that the design does not use. */
+export function freeVlans({devices}: Network, count: number): readonly number[] {
+	const taken = new Set(
+		devices
+			.flatMap(({ports}) => ports)
+			.flatMap(({over, vlans}) => [
+				over?.kind === 'vlan' ? over.tag : null,
+				vlans?.untagged,
+				...(vlans === null || vlans.tagged === 'all' ? [] : vlans.tagged),
+			]),
+	);
+	return Array.from({length: taken.size + count}, (_, index) => FIRST_VLAN + index)
+		.filter(vlan => !taken.has(vlan))
+		.slice(0, count);
+}
+
+/** Adds a tagged VLAN to those of these cables that list their VLANs. */
+export function allowTag(draft: DesignSpec, cables: readonly string[], tag: number): void {
+	for (const {vlans} of cables.map(name => entryOf(draft.cables, name))) {
+		if (vlans !== undefined && vlans.tagged !== 'all') {
+			vlans.tagged = unique([...(vlans.tagged ?? []), tag]);
+		}
+	}
+}
+
+/** What a change adds to a design, counted by making it on a copy. */
+export function partsAdded(spec: DesignSpec, change: (draft: DesignSpec) => void) {
+	const {services: _, ...hardware} = spec;
+	const draft: DesignSpec = copyOf(hardware);
+	change(draft);
+	const [before, after] = [partsOf(spec), partsOf(draft)];
+	const more = (part: keyof typeof before): number => Math.max(0, after[part] - before[part]);
+	return {
+		switches: more('switches'),
+		nics: more('nics'),
+		hbas: more('hbas'),
+		cables: more('cables'),
+		lines: more('lines'),
+		uplinks: more('uplinks'),
+		sites: more('sites'),
+	};
+}
+
+function partsOf(spec: DesignSpec) {
+	const cables = Object.values(spec.cables ?? {});
+	const lines = cables.filter(({ends}) => joinsSites(spec, ends));
+	const interfaces = Object.values(spec.servers).flatMap(server =>
+		Object.values(server.interfaces),
+	);
+	return {
+		sites: Object.keys(spec.sites ?? {}).length,
+		switches: Object.keys(spec.switches ?? {}).length,
+		nics: interfaces.filter(({kind = 'card'}) => kind === 'card').length,
+		hbas: interfaces.filter(({kind}) => kind === 'hba').length,
+		cables: cables.length - lines.length,
+		// A rented server comes with its port. A switch needs a line to the provider.
+		uplinks: Object.values(spec.uplinks ?? {}).filter(({from}) => isSwitch(spec, from)).length,
+		lines: lines.length,
+	};
+}

@@ -1,0 +1,101 @@
+/** Says all that it takes to add a second switch, or to cable servers to one that is there. */
+import {groupBy} from '../../../core/group-by.ts';
+import {formatRateBps} from '../../../core/quantity-text.ts';
+import {asName, joined, oneOrMany} from '../../../core/text.ts';
+import {parseRateBps} from '../../../core/units.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
+import {isSwitch, leadsAt} from './_cabling.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import {movesText, portsText, serversText} from '../_names.ts';
+import {named, unique} from '../_repair.ts';
+
+export type Twin = {
+	/** The switch that gets a second one. */
+	readonly old: string;
+	readonly join: keyof typeof JOINS;
+	/** Whether the old switch has trunks or uplinks, which the new one gets too. */
+	readonly hasUplinks: boolean;
+	readonly needsRstp: boolean;
+};
+
+type Work = {
+	readonly twins: readonly Twin[];
+	readonly legs: readonly SecondLeg[];
+	/** Whether the users' router needs a second cable. */
+	readonly hasRouter: boolean;
+};
+
+const JOINS = {
+	lag: (old: string) => `joined to ${old} by a two-cable LAG`,
+	cable: (old: string) => `joined to ${old} by one cable`,
+	mlag: (old: string) => `joined to ${old} as an MLAG peer by two cables`,
+};
+
+export function secondSwitchText(
+	{spec, network}: DesignAsWritten,
+	{twins, legs, hasRouter}: Work,
+): string {
+	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
+	const targetOf = ({to}: SecondLeg): string => (isSwitch(spec, to) ? asName(to) : '');
+	const bonds = groupBy(
+		added.filter(({portals}) => portals === undefined),
+		leg => {
+			const target = targetOf(leg);
+			const cable = `with a second cable${target === '' ? '' : ` to ${target}`}`;
+			const isToTwin = target === '' && !leg.to.includes('.');
+			return `${isToTwin ? 'across both' : cable} (${modeOf(spec, leg)})`;
+		},
+	);
+	const moves = legs.flatMap(leg =>
+		cablesToMove(spec, leg).map(lead => ({lead, target: targetOf(leg) || 'the new one'})),
+	);
+	const isRouterBonded =
+		hasRouter &&
+		twins.length > 0 &&
+		bonds.size === 1 &&
+		unique(added.map(({nic}) => nic)).length === 1;
+	const portals = groupBy(
+		added.filter(leg => leg.portals !== undefined),
+		targetOf,
+	);
+	return [
+		...(twins.length === 0 ? [] : [twinsText(spec, twins, legs)]),
+		...(moves.length === 0 ? [] : [movesText(network, moves)]),
+		...[...bonds].map(
+			([how, own]) =>
+				`Bond ${isRouterBonded ? 'the router and ' : ''}${portsText(network, own)} ${how}.`,
+		),
+		...[...portals].map(([target, own]) => {
+			const servers = own.map(({server}) => server);
+			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each' : `a second port, on ${target}`}.`;
+		}),
+		...(hasRouter && !isRouterBonded ? ['Bond the router across both switches too.'] : []),
+	].join(' ');
+}
+
+function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {
+	const mode = bondOf(spec, server, nic)?.mode ?? 'active-backup';
+	return mode === '802.3ad' ? 'LACP' : mode;
+}
+
+function twinsText(spec: DesignSpec, twins: readonly Twin[], legs: readonly SecondLeg[]): string {
+	const [rateBps, ...otherRates] = unique(
+		legs.flatMap(({server, nic}) =>
+			leadsAt(spec, `${server}.${nic}`).map(({cable}) => parseRateBps(cable.rate ?? '')),
+		),
+	);
+	const speed =
+		otherRates.length === 0 && typeof rateBps === 'number' ? ` of ${formatRateBps(rateBps)}` : '';
+	const sentences = [...groupBy(twins, ({join}) => join)].map(([join, own]) => {
+		const olds = named(own.map(({old}) => old));
+		const place = own.length === 1 ? '' : ` beside each of ${olds}`;
+		const extras = [
+			...(own.some(({hasUplinks}) => hasUplinks) ? ['the same uplinks'] : []),
+			...(own.some(({needsRstp}) => needsRstp) ? ['RSTP'] : []),
+		];
+		const rest = extras.length === 0 ? '' : `, with ${joined(extras)}`;
+		return `Add a second switch${speed}${place}, ${JOINS[join](oneOrMany(own, olds, 'it'))}${rest}.`;
+	});
+	return sentences.join(' ');
+}

@@ -1,0 +1,146 @@
+import {joined} from '../../../core/text.ts';
+import {parseRateBps} from '../../../core/units.ts';
+import {siteOf} from '../../../model/edit/routes.ts';
+import {copyOf} from '../../../model/edit/spec.ts';
+import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
+import type {Cable, Impairment} from '../../../model/network/network.types.ts';
+
+import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
+
+import type {Purchase} from '../_purchase.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {upgrade} from './_upgrade.ts';
+
+const STORAGE_RATE_BPS = 10e9;
+
+/** Replaces lines that lose packets, jitter or have too low a rate, and radios or power lines. No purchase shortens a distance. */
+export const betterLines: Change = {
+	id: 'better-lines',
+	propose(design, {cause}) {
+		const {network} = design;
+		const cables = withSiblings(network, cablesOn(network, pathsFor(network, cause)));
+		const where = (isBad: (impairment: Impairment) => boolean) =>
+			cables.filter(({impairment}) => isBad(impairment.aToB) || isBad(impairment.bToA));
+		const lossy = replace(
+			design,
+			where(
+				({lossRatio, burstLoss, corruptRatio}) =>
+					lossRatio + corruptRatio > 0 || burstLoss !== null,
+			),
+			{
+				id: 'loss',
+				title: names => `Repair or replace ${names}, where packets are lost.`,
+				keys: line => ({...NO_LOSS, loss: '0%', reverse: reverseWith(line, NO_LOSS)}),
+			},
+		);
+		if (cause.endsWith('-loss')) {
+			return lossy;
+		}
+		if (cause === 'storage-rate') {
+			return [...wired(design, cables), ...faster(design, cables)];
+		}
+		if (cause === 'ring-under-load') {
+			return wired(design, cables);
+		}
+		const steady = replace(
+			design,
+			where(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
+			{
+				id: 'jitter',
+				title: names => `Replace ${names} by dedicated lines without jitter.`,
+				keys: () => ({jitter: '0ms'}),
+			},
+		);
+		return [
+			...(cause === 'figures-after-failure' ? lossy : []),
+			...wired(design, cables),
+			...steady,
+		];
+	},
+};
+
+const NO_LOSS = {loss: undefined, burstLoss: undefined, corrupt: undefined};
+const NO_DELAY = {oneWayDelay: undefined, jitter: undefined};
+
+/** Returns a line's `reverse` with these keys changed, or `undefined` if nothing is left of it. */
+function reverseWith({reverse}: Line, keys: object): object | undefined {
+	const changed = copyOf({...reverse, ...keys});
+	return Object.keys(changed).length === 0 ? undefined : changed;
+}
+
+const isProvidersLine = ({spec}: DesignAsWritten, {kind, a, b}: Cable): boolean =>
+	kind === 'uplink' || siteOf(spec, a.device) !== siteOf(spec, b.device);
+
+/** A delay that is stated between two sites may be their distance, so such a line is left alone. */
+function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Proposal[] {
+	const {spec, network} = design;
+	const makeshifts = cables
+		.filter(cable => makeshiftOf(network, cable) !== undefined)
+		.filter(
+			cable =>
+				!isProvidersLine(design, cable) || lineNamed(spec, cable.id).oneWayDelay === undefined,
+		);
+	const media = unique(makeshifts.flatMap(cable => makeshiftOf(network, cable) ?? []));
+	const titles = joined(media.map(medium => MEDIUM_DELAYS[medium].title));
+	return replace(design, makeshifts, {
+		id: 'cable',
+		title: names => `Lay an Ethernet cable for ${names}, in place of ${titles}.`,
+		keys: line => ({
+			...NO_DELAY,
+			medium: undefined,
+			rate: wiredRate(line),
+			reverse: reverseWith(line, NO_DELAY),
+		}),
+	});
+}
+
+/** The medium's rate goes with it. Any Ethernet cable carries 1 Gbit/s. */
+const wiredRate = ({rate = ''}: Line): string => ((parseRateBps(rate) ?? 0) > 1e9 ? rate : '1Gbit');
+
+function faster(design: DesignAsWritten, cables: readonly Cable[]): readonly Proposal[] {
+	const slow = cables
+		.filter(cable => makeshiftOf(design.network, cable) === undefined)
+		.filter(({impairment: {aToB, bToA}}) =>
+			[aToB, bToA].some(({rateBps}) => (rateBps ?? Infinity) < STORAGE_RATE_BPS),
+		);
+	return slow.length === 0
+		? []
+		: [upgrade(design, {id: 'better-lines:rate', slow, gbit: STORAGE_RATE_BPS / 1e9})];
+}
+
+type Line = ReturnType<typeof lineNamed>;
+
+type Replacement = {
+	readonly id: string;
+	readonly title: (names: string) => string;
+	readonly keys: (line: Line) => object;
+};
+
+function replace(
+	design: DesignAsWritten,
+	cables: readonly Cable[],
+	{id, title, keys}: Replacement,
+): readonly Proposal[] {
+	const own = cables.filter(({kind}) => kind !== 'uplink');
+	const lines = own.filter(cable => isProvidersLine(design, cable)).length;
+	const purchase: Purchase = {
+		lines,
+		cables: own.length - lines,
+		uplinks: cables.length - own.length,
+	};
+	return cables.length === 0
+		? []
+		: [
+				repair({
+					id: `better-lines:${id}`,
+					title: title(named(cables.map(cable => cable.id))),
+					purchase,
+					change: draft =>
+						cables
+							.map(cable => lineNamed(draft, cable.id))
+							.forEach(line => Object.assign(line, keys(line))),
+				}),
+			];
+}

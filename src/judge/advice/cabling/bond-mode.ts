@@ -1,0 +1,31 @@
+import {fittingMode} from './_bond-modes.ts';
+import type {Change} from '../_change.ts';
+import {portsText} from '../_names.ts';
+import {repair, unique} from '../_repair.ts';
+import {bondsOf} from './_bond.ts';
+
+/** LACP where the far side acts as one switch, active-backup where it does not. */
+export const bondMode: Change = {
+	id: 'bond-mode',
+	propose({spec, network}) {
+		const wrong = bondsOf(spec).flatMap(bond => {
+			const mode = fittingMode(spec, bond);
+			return mode === null ? [] : [{...bond, mode}];
+		});
+		return unique(wrong.map(({mode}) => mode)).map(mode => {
+			const own = wrong.filter(bond => bond.mode === mode);
+			const bonds = portsText(network, own);
+			return repair({
+				id: `bond-mode:${mode}`,
+				title: `Run ${bonds} ${mode === '802.3ad' ? 'with LACP (802.3ad, fast rate), also on the switches' : 'as active-backup'}.`,
+				...(mode === 'active-backup' && {weakens: 'Only one NIC of each bond carries traffic.'}),
+				change(draft) {
+					for (const {server, nic} of own) {
+						const lacpRate = mode === '802.3ad' ? 'fast' : undefined;
+						Object.assign(draft.servers[server]?.interfaces[nic] ?? {}, {mode, lacpRate});
+					}
+				},
+			});
+		});
+	},
+};

@@ -1,0 +1,78 @@
+import {joined} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {set} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {switchGroups} from '../../../model/network/queries/mlag.ts';
+import {bondsOf} from './_bond.ts';
+import {fittingMode} from './_bond-modes.ts';
+import type {Change} from '../_change.ts';
+import {serversText} from '../_names.ts';
+import {named} from '../_repair.ts';
+
+/** Sets the fast LACP rate, which detects a dead cable in 3 s. The slow rate takes 90 s, which is longer than a watchdog waits. */
+export const lacpFast: Change = {
+	id: 'lacp-fast',
+	propose({spec, network}) {
+		const bonds = slowBonds(spec);
+		const lags = slowLags(network);
+		const parts = [
+			...(bonds.length > 0
+				? [
+						`${named(bonds.map(({port}) => port))} on ${serversText(
+							network,
+							bonds.map(({server}) => server),
+						)}`,
+					]
+				: []),
+			...(lags.length > 0 ? [`the LAG ${named(lags)}`] : []),
+		];
+		const change = (draft: DesignSpec): void => {
+			for (const {server, port} of bonds) {
+				const path = ['servers', server, 'interfaces', port];
+				set(draft, {path: [...path, 'lacpRate'], value: 'fast'});
+				set(draft, {path: [...path, 'switchLacpRate'], value: undefined});
+			}
+			for (const cable of Object.values(draft.cables ?? {})) {
+				if (cable.lag !== undefined && lags.includes(cable.lag)) {
+					cable.lacpRate = 'fast';
+				}
+			}
+		};
+		const proposal = {
+			id: 'lacp-fast',
+			title: `Set the LACP rate of ${joined(parts)} to fast, ${bonds.length > 0 ? 'also on the switches' : 'at both ends'}.`,
+			costs: 'One line for each bond, and the same on the switches.',
+			monthlyEur: 0,
+			weakens: null,
+			change,
+		};
+		return parts.length === 0 ? [] : [proposal];
+	},
+};
+
+/**
+ * Lists the bonds with slow LACP, except those that have to give LACP up. Linux's 802.3ad is slow by default, and Open vSwitch's
+ * modes use LACP only if a rate is given.
+ */
+function slowBonds(spec: DesignSpec): readonly {server: string; port: string}[] {
+	return bondsOf(spec).flatMap(bond => {
+		const {server, nic, mode} = bond;
+		const {lacpRate, switchLacpRate} = spec.servers[server]?.interfaces[nic] ?? {};
+		const isSlow =
+			switchLacpRate === 'slow' || (mode === '802.3ad' ? lacpRate !== 'fast' : lacpRate === 'slow');
+		return isSlow && fittingMode(spec, bond) !== 'active-backup' ? {server, port: nic} : [];
+	});
+}
+
+/** The slow LAGs between switches. A peer link is left alone, because its vendor sets its timers. */
+function slowLags(network: Network): readonly string[] {
+	const peerPorts = switchGroups(network).flatMap(group => group.peerPorts);
+	return network.devices.flatMap(({id, ports}) =>
+		ports.flatMap(({name, over}) => {
+			const isPeerLink = peerPorts.some(({device, port}) => device === id && port === name);
+			return over?.kind === 'bond' && over.lacpRate === 'slow' && !isPeerLink
+				? (over.lag ?? [])
+				: [];
+		}),
+	);
+}

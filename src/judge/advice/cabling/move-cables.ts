@@ -1,0 +1,98 @@
+import {groupBy} from '../../../core/group-by.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {deviceOf, nodesOf} from '../../../model/edit/spec.ts';
+import {isSwitch, type Plug, plugsOf, switchIslands} from './_cabling.ts';
+import {deadOf} from '../_caused-losses.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {idWith, isPlacedApart, nodeCorrections} from '../slips/_corrections.ts';
+import {isWithinReach, replug} from './_other-switch.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+type Move = {readonly plug: Plug; readonly to: string};
+
+const SERVERS_MAX = 3;
+
+/**
+ * Moves cables that are in the wrong controller or switch, such as those of nodes that are cabled unlike the others, or the
+ * only cable of a QDevice or firewall.
+ */
+export const moveCables: Change = {
+	id: 'move-cables',
+	propose(design, {hits}) {
+		const {spec} = design;
+		const lost = unique(hits.flatMap(deadOf)).filter(id => isSwitch(spec, id));
+		return [
+			...crossed(spec),
+			...(lost.length === 0 ? [] : [...likeOtherNodes(design), ...awayFrom(design, lost)]),
+		];
+	},
+};
+
+/** Swaps a cable between two nodes that each have all their direct cables in one controller of an array. */
+function crossed(spec: DesignSpec): readonly Proposal[] {
+	const moves = Object.values(spec.arrays ?? {}).flatMap(({controllers}) => {
+		const lopsided = nodesOf(spec)
+			.map(node => plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOf(far))))
+			.filter(plugs => plugs.length > 1 && unique(plugs.map(({far}) => deviceOf(far))).length === 1)
+			.flatMap(plugs => plugs.slice(-1));
+		const [ones = [], others = []] = groupBy(lopsided, ({far}) => deviceOf(far)).values();
+		return ones.flatMap((plug, index) => {
+			const other = others[index];
+			return other === undefined
+				? []
+				: [
+						{plug, to: other.far},
+						{plug: other, to: plug.far},
+					];
+		});
+	});
+	return moves.length === 0 ? [] : [proposalOf(moves, ', so that each reaches both controllers')];
+}
+
+/** Cables nodes like another. With one cable each, moving most nodes to another switch only moves the weak point. */
+const likeOtherNodes = (design: DesignAsWritten): readonly Proposal[] =>
+	nodeCorrections(design)
+		.filter(({aspect}) => aspect === 'switch')
+		.filter(one => one.models[0]?.plugs.length === 1 || !isPlacedApart(design, one))
+		.filter(
+			({odd, models}) =>
+				models.length >= odd.length || plugsOf(design.spec, models[0]?.server ?? '').length > 1,
+		)
+		.map(correction => idWith('move-cables', correction));
+
+function awayFrom(design: DesignAsWritten, lost: readonly string[]): readonly Proposal[] {
+	const {spec} = design;
+	const islandOf = switchIslands(spec);
+	const nodes = nodesOf(spec);
+	return Object.keys(spec.servers)
+		.filter(server => !nodes.includes(server))
+		.map(server => plugsOf(spec, server).filter(({far}) => isSwitch(spec, far)))
+		.flatMap(plugs => (plugs.length === 1 ? plugs : []))
+		.filter(({far}) => lost.includes(far))
+		.slice(-SERVERS_MAX)
+		.toReversed()
+		.flatMap(plug => {
+			const to = Object.keys(spec.switches ?? {}).find(
+				name =>
+					name !== plug.far &&
+					islandOf(name) === islandOf(plug.far) &&
+					isWithinReach(design, plug.far, name),
+			);
+			return to === undefined ? [] : [proposalOf([{plug, to}], '')];
+		});
+}
+
+function proposalOf(moves: readonly Move[], ending: string): Proposal {
+	const byNic = [...groupBy(moves, ({plug, to}) => `${plug.nic} ${to}`).values()].map(own => ({
+		nic: own[0].plug.nic,
+		where: `of ${named(own.map(({plug}) => plug.server))} into ${own[0].to}`,
+	}));
+	const parts = [...groupBy(byNic, ({where}) => where)].map(
+		([where, own]) => `${named(own.map(({nic}) => nic))} ${where}`,
+	);
+	return repair({
+		id: `move-cables:${unique(moves.map(({plug}) => plug.server)).join('+')}`,
+		title: `Plug ${named(parts)}${ending}.`,
+		change: draft => moves.forEach(({plug, to}) => replug(draft, plug, to)),
+	});
+}

@@ -1,0 +1,69 @@
+import {nicOf} from '../../../model/edit/spec.ts';
+import type {PortRef} from '../../../model/network/network.types.ts';
+import {portOf} from '../../../model/network/queries/lookup.ts';
+import {findStore} from '../../../model/workload/storage/index.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import {isOfKind, isOfStack} from '../../impact/catalogue/ids.ts';
+import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {multipathDisks} from '../storage/_disk-paths.ts';
+import {replug, switchesBeside} from './_other-switch.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {asName} from '../../../core/text.ts';
+import {type CausedLoss, isDead} from '../_caused-losses.ts';
+import {carriesStorage} from '../traffic/_loaded-link.ts';
+
+/** Two corosync links or two networks of a store that end at one switch or stack: the cables of one of them move to another switch. */
+export const ownSwitch: Change = {
+	id: 'own-switch',
+	propose: (design, {hits}) =>
+		hits
+			.filter(({id, store}) => (isOfKind(id, 'switch') || isOfStack(id)) && store !== 'ceph')
+			.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
+			.slice(0, 1)
+			.flatMap(hit => moveOnePath(design, hit)),
+};
+
+function moveOnePath({spec, network}: DesignAsWritten, hit: CausedLoss): readonly Proposal[] {
+	const {store} = hit;
+	const paths: readonly (readonly PortRef[])[] =
+		(store === null
+			? network.cluster?.rings.map(({addresses}) => addresses)
+			: findStore(network, store)?.networks) ?? [];
+	const nicsOf = (path: readonly PortRef[]) => unique(nicKeysBeneath(network, path));
+	// A link on a bridge or a bond would take the guests with it.
+	const isMovable = (path: readonly PortRef[]): boolean =>
+		(store !== null || path.every(end => portOf(network, end).over === null)) &&
+		nicsOf(path).every(
+			nic =>
+				isDead(hit, leadsAt(spec, nic)[0]?.far ?? '') &&
+				paths.every(other => other === path || !nicsOf(other).includes(nic)),
+		);
+	const path = paths.length > 1 ? paths.findLast(isMovable) : undefined;
+	const moved = nicsOf(path ?? []);
+	const leads = moved.flatMap(nic => leadsAt(spec, nic));
+	const old = leads[0]?.far;
+	if (path === undefined || old === undefined) {
+		return [];
+	}
+	const what = store === null ? 'corosync’s link' : `the second network of ${storeText(store)}`;
+	const isForCorosyncAlone = store === null && !carriesStorage(network, path);
+	return switchesBeside(
+		{spec, network},
+		{old, moved: leads, mayExist: true, isForStorage: store !== null},
+	).map(({name, words, purchase, add}) => {
+		const isSmall = isForCorosyncAlone && !isSwitch(spec, name);
+		return repair({
+			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
+			title: `Move ${what} on ${named(moved.map(nicOf))} from ${asName(old)} to ${isSmall ? 'a small switch of its own' : words}.`,
+			purchase: isSmall ? {smallSwitches: 1} : purchase,
+			...(leadsAt(spec, name).length > 0 && {
+				weakens: `It shares ${name} with other traffic, and should get a VLAN of its own there.`,
+			}),
+			change(draft) {
+				add(draft);
+				leads.forEach(lead => replug(draft, lead, name));
+			},
+		});
+	});
+}

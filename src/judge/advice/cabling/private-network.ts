@@ -1,0 +1,132 @@
+import {joined} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {devicesOf, entryOf, freeName} from '../../../model/edit/spec.ts';
+import {addNetwork, linksOf} from '../../../model/edit/switches.ts';
+import {linesOnNic} from '../../../model/network/queries/lines-on-nic.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {isRented, rentsFurtherNics} from '../../../model/network/queries/rented.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import {isProxmox} from '../../checks/_breach.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {siteOf} from './_cabling.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {hasKnet, speakKnet} from '../corosync/_knet.ts';
+import {type MovableStores, storesToMove} from '../traffic/_movable-stores.ts';
+import type {Flaw} from '../_problems.ts';
+import {repair, unique} from '../_repair.ts';
+
+/** What Proxmox VE's manual asks for Ceph (pveceph, Network). */
+const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;
+
+/**
+ * Rents a private layer-2 network on a NIC of its own (vRack, RPN, a switch in the rack). Storage that shares its way with
+ * corosync gets it, since that relieves both. Otherwise it becomes corosync's first link.
+ */
+export const privateNetwork: Change = {
+	id: 'private-network',
+	propose(design, problem) {
+		const {spec, network} = design;
+		const moved = storesToMove(design, problem);
+		const servers = unique([...memberIds(network), ...moved.servers]);
+		if (!isRented(network, servers) || !canRentPrivateNetwork(design, servers)) {
+			return [];
+		}
+		const hasPrivate = Object.entries(spec.uplinks ?? {}).some(([name, {to}]) => {
+			const {preset, kind} = entryOf(spec.providers, to);
+			return (kind ?? preset) !== 'routed' && !linesOnPublicNics(design).includes(name);
+		});
+		const order = {
+			servers,
+			hasPrivate,
+			condition: linesOnPublicNics(design).length > 0 ? ', all in one rack' : '',
+		};
+		if (moved.stores.length > 0) {
+			return [forStorage(design, order, moved)];
+		}
+		return network.cluster === null || !isWantedByCorosync(problem, hasPrivate)
+			? []
+			: [forCorosync(design, order)];
+	},
+};
+
+type Order = {
+	readonly servers: readonly string[];
+	/** Whether the servers have a private network on a NIC of its own already. */
+	readonly hasPrivate: boolean;
+	readonly condition: string;
+};
+
+/** A VLAN on the public NIC, as a vSwitch is, fails and fills with that NIC. */
+const linesOnPublicNics = ({network}: DesignAsWritten): readonly string[] =>
+	network.cables.flatMap(cable => linesOnNic(network.devices, cable));
+
+/** Hetzner sells a private switch only for servers in one rack, and between its locations only the vSwitch. */
+function canRentPrivateNetwork(design: DesignAsWritten, servers: readonly string[]): boolean {
+	const sites = unique(servers.map(server => siteOf(design.spec, server)));
+	const needsOneRack = linesOnPublicNics(design).length > 0;
+	return rentsFurtherNics(design.spec, servers) && !(needsOneRack && sites.length > 1);
+}
+
+/** A second private network only helps against the loss of the first. */
+const isWantedByCorosync = ({cause, hits}: Flaw, hasPrivate: boolean): boolean =>
+	cause !== 'storage-rate' &&
+	cause !== 'ring-on-public-network' &&
+	(!hasPrivate || hits.some(({id}) => isOfKind(id, 'provider')));
+
+function forStorage(
+	{spec, network}: DesignAsWritten,
+	{servers, hasPrivate, condition}: Order,
+	{stores}: MovableStores,
+): Proposal {
+	// Servers with a private and a public NIC get a second link for free, in a step of its own.
+	const isSpareLink = !hasPrivate && hasKnet(spec) && network.cluster?.rings.length === 1;
+	const users = [...stores.map(storeText), ...(isSpareLink ? ['corosync’s spare link'] : [])];
+	const alternative =
+		stores.includes('ceph') && isProxmox(network) ? ' Or give up Ceph for ZFS replication.' : '';
+	return repair({
+		id: 'private-network:storage',
+		formerIds: ['storage-network'],
+		title:
+			`Rent ${hasPrivate ? 'another' : 'a'} private network of ${STORAGE_RATE.text} for ${joined(users)}, ` +
+			`with a NIC of its own in each server${condition}.${alternative}`,
+		purchase: {networks: 1, nics: servers.length},
+		change(draft) {
+			const over = addPrivateNetwork(draft, servers, {rate: STORAGE_RATE.key});
+			stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
+			if (isSpareLink) {
+				linksOf(draft, network).push({over});
+				speakKnet(draft);
+			}
+		},
+	});
+}
+
+function forCorosync(
+	{network}: DesignAsWritten,
+	{servers, hasPrivate, condition}: Order,
+): Proposal {
+	return repair({
+		id: 'private-network',
+		title: `Rent ${hasPrivate ? 'another' : 'a'} private network with a NIC of its own in each server${condition}, and let corosync prefer it.`,
+		purchase: {networks: 1, nics: servers.length},
+		change(draft) {
+			const over = addPrivateNetwork(draft, servers, {});
+			const links = linksOf(draft, network);
+			// Without priorities, knet prefers the first link.
+			links.splice(0, links.length, {over}, ...links.map(link => ({over: link.over})));
+			speakKnet(draft);
+		},
+	});
+}
+
+/** Returns the name of the new NIC. */
+function addPrivateNetwork(
+	draft: DesignSpec,
+	servers: readonly string[],
+	settings: {readonly rate?: string},
+): string {
+	const name = freeName('private', devicesOf(draft));
+	const title = 'Private network between the servers';
+	(draft.providers ??= {})[name] = {preset: 'switched', title};
+	return addNetwork(draft, {servers, nic: 'priv', to: () => name, settings});
+}

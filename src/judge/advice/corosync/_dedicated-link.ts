@@ -1,0 +1,172 @@
+/** Adds a corosync link on dedicated NICs, over a direct cable, an existing switch or new switches. */
+import {groupBy} from '../../../core/group-by.ts';
+import {asName, oneOrMany} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {writeLine} from '../../../model/edit/cables.ts';
+import {routeBetween} from '../../../model/edit/routes.ts';
+import {devicesOf, freeName, linesAt} from '../../../model/edit/spec.ts';
+import {addNetwork, commonSpareNic, linksOf} from '../../../model/edit/switches.ts';
+import type {PortRef} from '../../../model/network/network.types.ts';
+import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {hasNoCable} from '../../checks/_lost-frames.ts';
+import {partsAdded, siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
+import {isDead} from '../_caused-losses.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {nameGuestNetwork} from '../routing/_guest-network.ts';
+import {hasKnet, preferLink} from './_knet.ts';
+import type {Flaw} from '../_problems.ts';
+import {named, repair} from '../_repair.ts';
+import type {Purchase} from '../_purchase.ts';
+
+type Wiring = {
+	readonly id: string;
+	/** What the link runs over, as a part of a sentence. */
+	readonly words: string;
+	/** The switch that a node is plugged into. A direct cable has none. */
+	readonly switchOf?: (node: string) => string;
+	readonly addSwitches?: (draft: DesignSpec) => void;
+};
+
+/** Proposes a dedicated link for each possible wiring. Passive knet stays on a saturated link, so the new one gets the highest priority. */
+export function dedicatedLinks(
+	design: DesignAsWritten,
+	problem: Flaw,
+	nth: string,
+): readonly Proposal[] {
+	const {spec, network} = design;
+	const cabled = cabledLinks(design, problem);
+	if (cabled.length > 0) {
+		return cabled;
+	}
+	const servers = memberIds(network);
+	const spare = commonSpareNic(spec, servers);
+	const ports = spare === undefined ? 'a new NIC in each node' : `the spare port ${spare}`;
+	return wiringsOf(design, problem).map(({id, words, switchOf, addSwitches}) => {
+		const change = (draft: DesignSpec): void => {
+			addSwitches?.(draft);
+			const over = addNetwork(draft, {servers, nic: 'ring', ...(switchOf && {to: switchOf})});
+			const count = linksOf(draft, network).push({over});
+			if (hasKnet(spec)) {
+				preferLink(draft, network, count - 1);
+			}
+			nameGuestNetwork(draft, network);
+		};
+		return repair({
+			id: `second-ring-link:${id}`,
+			title: `Add a ${nth} corosync link over ${words}, on ${ports}${hasKnet(spec) ? ', and let corosync prefer it' : ''}.`,
+			purchase: withSmallSwitches(partsAdded(spec, change)),
+			change,
+		});
+	});
+}
+
+/** Proposes cables for a link that has its NICs and addresses, but no cable on any node. Nobody would buy further NICs beside those. */
+export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Proposal[] {
+	const {spec, network} = design;
+	const isBareNic = (end: PortRef): boolean =>
+		portOf(network, end).over === null && hasNoCable(network, end);
+	const ring = network.cluster?.rings.find(({addresses}) => addresses.every(isBareNic));
+	if (ring === undefined) {
+		return [];
+	}
+	const nics = ring.addresses.map(portKey);
+	const nodes = named(ring.addresses.map(({device}) => device));
+	return wiringsOf(design, problem).map(({id, words, switchOf, addSwitches}) => {
+		const change = (draft: DesignSpec): void => {
+			addSwitches?.(draft);
+			const lines =
+				switchOf === undefined
+					? [[nics[0] ?? '', nics[1] ?? ''] as const]
+					: ring.addresses.map(end => [portKey(end), switchOf(end.device)] as const);
+			lines.forEach(ends => writeLine(draft, {ends, settings: {}}));
+			nameGuestNetwork(draft, network);
+		};
+		return repair({
+			id: `rejoin-network:${id}`,
+			title: `Connect corosync link ${ring.linkNumber} (${ring.over} of ${nodes}) over ${words}.`,
+			purchase: withSmallSwitches(partsAdded(spec, change)),
+			change,
+		});
+	});
+}
+
+/** Any gigabit switch will do for corosync alone. */
+const withSmallSwitches = ({switches, ...rest}: ReturnType<typeof partsAdded>): Purchase => ({
+	...rest,
+	smallSwitches: switches,
+});
+
+function wiringsOf(design: DesignAsWritten, {hits}: Flaw): readonly Wiring[] {
+	const {spec, network} = design;
+	const nodes = memberIds(network);
+	const [site, ...otherSites] = new Set(nodes.map(node => siteOf(spec, node)));
+	const isRented = nodes.some(node =>
+		linesAt(spec, node).some(({section}) => section === 'uplinks'),
+	);
+	if (otherSites.length > 0) {
+		return isRented ? [] : [switchAtEachSite(design)];
+	}
+	const used = corosyncSwitches(design);
+	const other = Object.keys(spec.switches ?? {}).find(
+		name =>
+			siteOf(spec, name) === site &&
+			!used.includes(name) &&
+			!isWayOut(design, name) &&
+			!hits.some(hit => isDead(hit, name)),
+	);
+	return [
+		...(nodes.length === 2 && !isRented
+			? [{id: 'direct', words: `a direct cable between ${named(nodes)}`}]
+			: []),
+		...(other === undefined
+			? []
+			: [{id: 'other-switch', words: asName(other), switchOf: () => other}]),
+		// Nobody can put a switch of their own between rented servers. They get the hoster's private network instead.
+		...(isRented && spec.switches === undefined ? [] : [newSwitch(spec, site)]),
+	];
+}
+
+/** Whether users come in at a switch that only some nodes are plugged into. That is a modem or a router, and not the cluster's LAN. */
+function isWayOut({spec, network}: DesignAsWritten, name: string): boolean {
+	const hasUsers = network.workload.services.some(
+		({users}) => users?.at.some(one => one === name) === true,
+	);
+	const plugged = memberIds(network).filter(node =>
+		linesAt(spec, node).some(({ends}) => ends.includes(name)),
+	);
+	return hasUsers && plugged.length > 0 && plugged.length < memberIds(network).length;
+}
+
+function newSwitch(spec: DesignSpec, site: string | undefined): Wiring {
+	const name = freeName('ring-switch', devicesOf(spec));
+	return {
+		id: 'own-switch',
+		words: 'a small switch of its own',
+		switchOf: () => name,
+		addSwitches(draft) {
+			(draft.switches ??= {})[name] = site === undefined ? {title: 'Corosync only'} : {site};
+		},
+	};
+}
+
+/** Plans a new switch at each site, with lines in a star around the first. Each takes the route of a line that is there. */
+function switchAtEachSite({spec, network}: DesignAsWritten): Wiring {
+	const switchOf = (node: string): string =>
+		freeName(`ring-${siteOf(spec, node) ?? 'switch'}`, devicesOf(spec));
+	const nodes = [...groupBy(memberIds(network), switchOf).values()].map(([node]) => node);
+	const [hub = '', ...others] = nodes;
+	return {
+		id: 'own-lines',
+		words: `a small switch at each site and ${oneOrMany(others, 'a new line', 'new lines')} between them`,
+		switchOf,
+		addSwitches(draft) {
+			for (const node of nodes) {
+				(draft.switches ??= {})[switchOf(node)] = {site: siteOf(spec, node)};
+			}
+			for (const node of others) {
+				const settings = routeBetween(spec, [hub, node]);
+				writeLine(draft, {ends: [switchOf(hub), switchOf(node)], settings});
+			}
+		},
+	};
+}

@@ -1,0 +1,30 @@
+import {type Change, corosyncOf} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+
+/** corosync's own timers suit a local network, and fit each other. */
+export const defaultTimers: Change = {
+	id: 'default-timers',
+	propose(design, {cause}) {
+		const totem = corosyncOf(design).totem ?? {};
+		const suspects =
+			cause === 'consensus-vs-token'
+				? ['consensus', 'join']
+				: ['token', 'token_coefficient', 'consensus'];
+		const isTuned = (key: string): boolean =>
+			Object.hasOwn(totem, key) && (key !== 'token_coefficient' || totem.token_coefficient !== 125);
+		const keys = suspects.filter(isTuned);
+		const kept = Object.entries(totem).filter(([key]) => !keys.includes(key));
+		return keys.length === 0
+			? []
+			: [
+					repair({
+						id: 'default-timers',
+						title: `Remove ${named(keys.map(key => `\`${key}\``))} from the totem section of corosync.conf, so that the defaults apply.`,
+						change: ({stack}) =>
+							Object.assign(stack.corosync ?? {}, {
+								totem: kept.length === 0 ? undefined : Object.fromEntries(kept),
+							}),
+					}),
+				];
+	},
+};

@@ -1,0 +1,23 @@
+import type {Change} from '../_change.ts';
+import {hasKnet, speakKnet} from './_knet.ts';
+
+/** kronosnet needs no multicast and carries up to eight links. */
+export const knetTransport: Change = {
+	id: 'knet-transport',
+	propose: ({spec, network: {cluster}}, {cause}) =>
+		cluster === null ||
+		!hasKnet(spec) ||
+		cluster.transport === 'knet' ||
+		(cluster.transport === 'udpu' && cause === 'cluster-forms')
+			? []
+			: [
+					{
+						id: 'knet-transport',
+						title: `Use the default transport of corosync 3, which ${cluster.transport === 'udp' ? 'needs no multicast, ' : ''}encrypts and takes several links.`,
+						costs: 'A restart of corosync on every node, in one maintenance window.',
+						weakens: null,
+						monthlyEur: 0,
+						change: speakKnet,
+					},
+				],
+};

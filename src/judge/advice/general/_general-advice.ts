@@ -1,0 +1,241 @@
+/**
+ * What a consultant would say about each cause of harm. It is shown, marked as not tried, where no repair was proven. It names
+ * the parts and a means, and asks for nothing that the design has. Where no means is known, it is `null`, and never the goal in
+ * other words.
+ */
+import {maxOf} from '../../../core/lists.ts';
+import {joined} from '../../../core/text.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {FAILOVER_IP_MOVES_MS} from '../../../model/design/presets/providers.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {guestMachines} from '../../../model/workload/guest-machines.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
+import type {Cause, Row} from '../../impact/consequence.types.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
+import {type Harm, harmOf} from './_harm.ts';
+import {isProxmox} from '../../checks/_breach.ts';
+import {takeoverVotes} from '../../impact/takeover-votes.ts';
+import {named} from '../_repair.ts';
+import {strandedGuests} from '../routing/_stranded.ts';
+import {STORAGE_ADVICE, witnessAdvice} from './_storage-advice.ts';
+
+/** The token timeout that corosync has had by default since version 3.1. */
+const DEFAULT_TOKEN_MS = 3000;
+
+const ADVICE: Readonly<Record<Cause, (harm: Harm) => string | null>> = {
+	...STORAGE_ADVICE,
+	votes: votesAdvice,
+	'split-brain': splitBrainAdvice,
+	partition: () => null,
+	'qdevice-path': qdevicePathAdvice,
+	'storage-side': () => 'Join the sites by a second line, on a route of its own.',
+	unstable: () => null,
+	mtu: ({part}) =>
+		`Give the path that takes over from ${part} the same MTU as the rest of its network.`,
+	'runs-twice': () => null,
+	unfenced: fencingAdvice,
+	pinned: anotherNodeAdvice,
+	'group-lost': anotherNodeAdvice,
+	'disk-access': anotherNodeAdvice,
+	'not-restarted': restartAdvice,
+	affinity: ({guests}) => `Add a node, or relax the affinity rule of ${namesOf(guests)}.`,
+	memory: ({guests, part}) =>
+		`Add memory or a node, so that there is room for ${namesOf(guests)} after the loss of ${part}.`,
+	subnet: ({guests}) =>
+		`Give ${namesOf(guests)} a bridge of their own on a VLAN or VXLAN that reaches all these nodes, ` +
+		'or let each guest run only on nodes of its own subnet.',
+	users: usersAdvice,
+	address: addressAdvice,
+	'wait-for-all': ({network}) =>
+		network.cluster?.qdevice === null && network.cluster.members.length % 2 === 0
+			? 'Add a QDevice, so that the cluster can start while one node is missing.'
+			: 'Let the cluster start with a majority of its votes, instead of waiting for all nodes.',
+	circular: ({network}) =>
+		`Run ${named(guestMachines(network).map(({machine}) => machine)) || 'what the cluster needs for its start'} on a server outside the cluster.`,
+	slow: slowAdvice,
+};
+
+/** Returns the advice for the rows of one finding. Storage or a mirror's witness that is lost with them is named whatever their first cause is. */
+export function generalAdvice(
+	network: Network,
+	cause: Cause | undefined,
+	rows: readonly Row[],
+): string | null {
+	const harm = harmOf(network, rows);
+	const causes = cause === undefined ? [] : [cause, ...harm.storageCauses];
+	const known = [...causes.map(one => ADVICE[one](harm)), witnessAdvice(harm)];
+	return [...new Set(known.filter(advice => advice !== null))].join(' ') || null;
+}
+
+/** The step with which a site that has no majority takes over, and its danger. */
+export function manualTakeover(network: Network, rows: readonly Row[]) {
+	const {part, isLost} = harmOf(network, rows);
+	const left = memberIds(network).filter(node => !isLost(node));
+	const {on = [], commands = []} =
+		network.cluster === null ? {} : takeoverVotes(network.cluster, left);
+	const start = isProxmox(network)
+		? 'move the guests’ configuration files there, and start them'
+		: 'and start the guests there';
+	const which = rows.length > 1 ? 'one site' : part;
+	const where = rows.length > 1 ? `${on.length > 1 ? 'each' : 'a'} node of the other` : named(on);
+	return {
+		text:
+			`Rehearse a takeover by hand: once ${which} is certainly off, ` +
+			`run ${joined(commands.map(command => `\`${command}\``))} on ${where}, ${start}. ` +
+			'The exported runbook has the whole procedure.',
+		danger:
+			'If the lost site is only cut off, or boots again before it reaches the other, both run the same guests, and their data diverges.',
+	};
+}
+
+const namesOf = (guests: readonly Guest[]): string =>
+	named(guests.map(({name}) => name)) || 'the guests';
+
+function votesAdvice({network: {cluster}, rows, part, isLost}: Harm): string {
+	const {members = [], qdevice = null} = cluster ?? {};
+	const weighted = members.filter(({votes}) => votes !== 1).map(({device}) => device);
+	const lost = memberIds({cluster}).filter(isLost);
+	if (weighted.length > 0) {
+		const needsQdevice = qdevice === null && members.length % 2 === 0;
+		return `Give ${named(weighted)} one vote${needsQdevice ? ', and break ties with a QDevice' : ', like every other node'}.`;
+	}
+	if (2 * lost.length > members.length) {
+		return rows[0] && isOfKind(rows[0].id, 'site')
+			? 'Put equally many nodes at both sites and a QDevice at a third, or one node at each of three sites. ' +
+					`Now ${part} has ${lost.length} of the ${members.length} nodes.`
+			: `Move or add nodes, so that the loss of ${part} leaves a majority. It now takes ${named(lost)}.`;
+	}
+	if (qdevice === null) {
+		return `Add a third vote, such as a QDevice, in a place that survives the loss of ${part}.`;
+	}
+	return isLost(qdevice.device)
+		? `Move the QDevice ${qdevice.device} to a third place that survives the loss of ${part}.`
+		: `Add a node that survives the loss of ${part}, so that the vote of ${qdevice.device} makes a majority.`;
+}
+
+function qdevicePathAdvice({network: {cluster}, rows, part}: Harm): string | null {
+	return cluster?.qdevice && rows[0] && isOfKind(rows[0].id, 'site')
+		? `Let the other site reach ${named([cluster.qdevice.device])} without passing through ${part}: over a line or an internet connection of its own.`
+		: null;
+}
+
+function splitBrainAdvice({network: {cluster}}: Harm): string {
+	const needsQdevice = cluster?.qdevice === null && cluster.members.length % 2 === 0;
+	return `Remove the option that gives quorum without a majority${needsQdevice ? ', and let a QDevice decide between equal partitions' : ''}.`;
+}
+
+function fencingAdvice({network: {cluster}, part}: Harm): string {
+	const hasSbd = ['fence_sbd', 'fence_watchdog'].includes(cluster?.fencing?.agent ?? '');
+	const means = hasSbd ? 'a switched PDU on another feed' : 'a watchdog with sbd';
+	return `Add a way to fence that does not depend on ${part}, such as ${means}.`;
+}
+
+function anotherNodeAdvice({guests, part}: Harm): string {
+	const local = guests.filter(({storage}) => storage === 'local');
+	const node = `a node that survives the loss of ${part}`;
+	return local.length > 0
+		? `Keep a replica of ${namesOf(local)} on ${node}, and let each run on exactly the nodes that have its disk.`
+		: `Let ${namesOf(guests)} run on ${node} and has access to the storage.`;
+}
+
+function restartAdvice({network, guests: own, isLost}: Harm): string | null {
+	const guests =
+		own.length > 0 ? own : network.workload.services.filter(({server}) => isLost(server));
+	if (network.cluster === null) {
+		return 'Run a second instance of each service on another server, behind a load balancer or a floating address.';
+	}
+	if (guests.length === 0) {
+		return null;
+	}
+	const manual = guests.filter(({highlyAvailable}) => !highlyAvailable);
+	const hasOneCopy = manual.some(({storage, replication}) => storage === 'local' && !replication);
+	return manual.length === 0
+		? `Run a second instance of ${namesOf(guests)} on another node.`
+		: `Make ${namesOf(manual)} highly available${hasOneCopy ? ', on shared or replicated storage' : ''}.`;
+}
+
+const PUBLIC_SUBNET = 'Have the hoster route a public subnet into your private network';
+
+const hasPublicSubnets = ({devices}: Network): boolean =>
+	devices.some(device => device.kind === 'switch' && device.carriesPublicSubnets === true);
+
+function usersAdvice({network, rows, isLost}: Harm): string | null {
+	const isProvider = rows.some(({id}) => isOfKind(id, 'provider'));
+	if (strandedGuests(network).some(({server}) => isLost(server))) {
+		return hasPublicSubnets(network)
+			? `${PUBLIC_SUBNET}, so that the guests’ addresses work on every node.`
+			: 'Let a script send the users to a guest’s new node: by a failover IP if one reaches every node, or else by DNS.';
+	}
+	const behindNodes = movedGuests(network).filter(
+		guest =>
+			isLost(guest.server) &&
+			guest.group.some(node => lastingTieAt(network, guest, node)?.kind === 'node'),
+	);
+	if (behindNodes.length > 0) {
+		return `Attach ${namesOf(behindNodes)} to a bridge that has a port, so that their addresses work on every node.`;
+	}
+	const isFirewall = (machine: string): boolean =>
+		network.devices.some(
+			device => device.id === machine && device.kind === 'server' && device.isFirewall,
+		);
+	const router = guestMachines(network).find(
+		({server, machine}) => isFirewall(machine) && (isLost(server) || isLost(machine)),
+	);
+	if (router !== undefined) {
+		const means = hasPublicSubnets(network) ? PUBLIC_SUBNET : 'Order a failover IP';
+		const address = isRented(network) ? ` ${means}, so that the address can move.` : '';
+		return `Run a second firewall guest on another node than ${named([router.server])}, with CARP or VRRP.${address}`;
+	}
+	// Nobody can repair the outage of the only hoster.
+	if (isRented(network)) {
+		return null;
+	}
+	const providers = network.failureDomains.filter(({id}) => isOfKind(id, 'provider'));
+	if (isProvider && providers.length === 1) {
+		return 'Order a line from a second provider, and let the firewall fail over to it.';
+	}
+	const gateway = network.overlays
+		.flatMap(({members}) => members)
+		.find(({device}) => !memberIds(network).includes(device) && isLost(device));
+	return gateway === undefined
+		? null
+		: `Give ${gateway.device} a standby that takes over both the gateway address and the VPN, on a second switch and with a line of its own.`;
+}
+
+function addressAdvice({network}: Harm): string | null {
+	const holders = network.workload.addresses.flatMap(address => address.holders);
+	const blind = holders.filter(({tracked}) => tracked.length === 0).map(({device}) => device);
+	return blind.length === 0
+		? null
+		: `Let ${named(blind)} give the shared address up when an uplink fails.`;
+}
+
+function slowAdvice({network, part}: Harm): string {
+	const {cluster, devices, workload} = network;
+	const movesMs = maxOf(workload.services.map(({users}) => users?.addressMovesMs ?? 0));
+	if (isRented(network) && movesMs > 0 && hasPublicSubnets(network)) {
+		return `${PUBLIC_SUBNET}, so that no address has to be moved after a restart.`;
+	}
+	if (movesMs > FAILOVER_IP_MOVES_MS) {
+		return (
+			`Move the guests’ addresses within ${formatDurationMs(FAILOVER_IP_MOVES_MS)}, as a script does with a failover IP, ` +
+			'or allow the longer outage with `service-away` under `requirements.lines`.'
+		);
+	}
+	const hasSlowLacp = devices.some(({ports}) =>
+		ports.some(({over}) => over?.kind === 'bond' && over.lacpRate === 'slow'),
+	);
+	const hasStp = devices.some(device => device.kind === 'switch' && device.spanningTree === 'stp');
+	const means = [
+		...(hasSlowLacp ? ['fast LACP'] : []),
+		...(hasStp ? ['RSTP'] : []),
+		...((cluster?.totem.tokenMs ?? 0) > DEFAULT_TOKEN_MS ? ['corosync’s default timers'] : []),
+	];
+	return means.length === 0
+		? `Run a second instance of each service that cannot wait for the failover after the loss of ${part}.`
+		: `Shorten the failover after the loss of ${part} with ${named(means)}.`;
+}

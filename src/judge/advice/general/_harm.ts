@@ -1,0 +1,46 @@
+/** The facts about a finding's failures that general advice starts from. */
+import type {Network} from '../../../model/network/network.types.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import {failureKind} from '../../impact/catalogue/ids.ts';
+import type {Cause, Row} from '../../impact/consequence.types.ts';
+import {partsText} from '../../impact/failure-names.ts';
+import {causedLossesOf, deadOf} from '../_caused-losses.ts';
+import {named, unique} from '../_repair.ts';
+
+export type Harm = {
+	readonly network: Network;
+	/** The failures, the worst first. */
+	readonly rows: readonly Row[];
+	/** What the worst failure takes, such as `site east`. */
+	readonly part: string;
+	/** Whether the worst failure takes this device. */
+	readonly isLost: (device: string) => boolean;
+	readonly guests: readonly Guest[];
+	/** The stores that the failures stop, in words. */
+	readonly stores: string;
+	/** Why the worst failure stops storage whatever becomes of the network. */
+	readonly storageCauses: readonly Cause[];
+};
+
+const STORAGE_SHORTAGES = ['monitors', 'copies', 'storage-host'] as const;
+
+export function harmOf(network: Network, rows: readonly Row[]): Harm {
+	const [worst] = rows;
+	const hits = causedLossesOf(network, rows, worst?.status === 'violated');
+	const lost = new Set(hits.filter(({id}) => id === worst?.id).flatMap(deadOf));
+	const kind = worst === undefined ? 'part' : failureKind(worst);
+	const isAlike = rows.filter(row => failureKind(row) === kind).length > 1;
+	const isUnnamed = kind === 'cable' || kind === 'uplink' || (kind === 'server' && isAlike);
+	return {
+		network,
+		rows,
+		part: isUnnamed ? `any one ${kind}` : partsText(rows.slice(0, 1), rows),
+		isLost: device => lost.has(device),
+		guests: unique(hits.flatMap(({guests}) => guests)),
+		stores: named(hits.flatMap(({store}) => store ?? []).map(storeText)) || 'the storage',
+		storageCauses: STORAGE_SHORTAGES.filter(one =>
+			hits.some(({id, cause}) => id === worst?.id && cause === one),
+		),
+	};
+}

@@ -1,0 +1,86 @@
+/** The general advice for the causes that stop storage. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {arraysOf} from '../../../model/network/queries/arrays.ts';
+import {guestMachines} from '../../../model/workload/guest-machines.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
+import type {Harm} from './_harm.ts';
+import {named} from '../_repair.ts';
+
+/** Ceph needs this many monitors, and as many hosts with OSDs, to go on without one of them. */
+const CEPH_HOSTS_MIN = 3;
+
+export const STORAGE_ADVICE = {
+	monitors: (harm: Harm) => smallCephAdvice(harm.network) ?? monitorsAdvice(harm),
+	copies: ({network}: Harm) => smallCephAdvice(network),
+	'storage-host': (harm: Harm) => witnessAdvice(harm) ?? storageHostAdvice(harm),
+	diverged: ({network, stores}: Harm) =>
+		sharedStores(network).some(({mayDiverge, voters = []}) => mayDiverge && voters.length > 2)
+			? `Let only a majority of the servers of ${stores} write.`
+			: `Give ${stores} a third vote outside both copies, and let only a majority write.`,
+	'storage-path': storagePathAdvice,
+};
+
+/** Returns the advice for a mirror that cannot take over for lack of its witness, or `null` if there is no such mirror. */
+export function witnessAdvice({network, part, isLost}: Harm): string | null {
+	const array = arraysOf(network).find(({mirror}) => mirror !== null);
+	const witness = array?.mirror?.witness;
+	const isHit = arraysOf(network).some(({controllers}) => controllers.every(isLost));
+	if (array === undefined || witness === undefined || !isHit) {
+		return null;
+	}
+	const place = `a third place that survives the loss of ${part}`;
+	if (witness === null) {
+		return `Give the mirror of ${array.name} a witness, in ${place}.`;
+	}
+	return isLost(witness) ? `Move the array’s witness ${witness} to ${place}.` : null;
+}
+
+function smallCephAdvice({workload: {ceph}}: Network): string | null {
+	return ceph !== null && ceph.osdHosts.length > 0 && ceph.osdHosts.length < CEPH_HOSTS_MIN
+		? 'Use ZFS replication in place of Ceph, or run OSDs and a monitor on at least three nodes.'
+		: null;
+}
+
+function monitorsAdvice({network, part, isLost}: Harm): string {
+	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
+	const lost = monitors.filter(isLost);
+	return monitors.length < CEPH_HOSTS_MIN
+		? 'Run three monitors, on servers that do not fail together.'
+		: `Place the monitors so that a majority survives the loss of ${part}.${lost.length > 0 ? ` It now takes ${named(lost)}.` : ''}`;
+}
+
+function storageHostAdvice({network, rows, part, stores}: Harm): string | null {
+	const hosts = sharedStores(network).flatMap(({dataHosts}) => dataHosts);
+	const guest = guestMachines(network).find(({machine}) => hosts.includes(machine));
+	if (guest !== undefined) {
+		return `Keep the guests’ disks on local ZFS with replication, or move ${guest.machine} to a server outside the cluster.`;
+	}
+	const onNodes =
+		network.cluster?.preset.startsWith('proxmox') === true ? 'local ZFS with replication' : 'DRBD';
+	const arrays = arraysOf(network);
+	if (arrays.some(({mirror}) => mirror !== null)) {
+		return null;
+	}
+	// Every array has one chassis. Only an owner who demands that its loss is survived gets advice.
+	if (arrays.some(({controllers}) => controllers.length > 1)) {
+		return rows[0]?.status === 'violated'
+			? `Mirror the array to a second one, or keep the guests’ disks on Ceph or on ${onNodes}.`
+			: null;
+	}
+	const redundant = isRented(network)
+		? 'the provider’s redundant storage'
+		: 'an array with two controllers';
+	return network.workload.sharedDisks.length > 0
+		? `Keep the guests’ disks on ${onNodes}, or use ${redundant}.`
+		: `Keep a copy of ${stores}, and a majority of its votes, on servers that survive the loss of ${part}.`;
+}
+
+function storagePathAdvice({network}: Harm): string | null {
+	const hasBroadcastMesh = network.devices.some(({ports}) =>
+		ports.some(({over}) => over?.kind === 'bond' && over.mode === 'broadcast'),
+	);
+	return hasBroadcastMesh
+		? 'Route the mesh with OpenFabric (FRR) in place of the broadcast bonds, so that a node forwards around a cut cable.'
+		: null;
+}

@@ -1,0 +1,65 @@
+/** Chooses the nodes that hold each guest's disk under ZFS replication. */
+import type {DeviceId} from '../../../core/ids.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {togetherSets} from '../../../model/workload/ha-rules.ts';
+import {siteOf} from '../cabling/_cabling.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import {unique} from '../_repair.ts';
+
+/** Returns the nodes that hold each guest's disk. A node's guests are spread over the others, so that no single node must take them all. */
+export function replicaGroups(
+	design: DesignAsWritten,
+	guests: readonly Guest[],
+	allowedFor: (guest: Guest) => readonly DeviceId[] = ({group}) => group,
+): ReadonlyMap<Guest, readonly DeviceId[]> {
+	const groups = new Map<Guest, readonly DeviceId[]>();
+	const placed = new Map<DeviceId, number>();
+	for (const guest of guests) {
+		if (groups.has(guest)) {
+			continue;
+		}
+		const together = [guest, ...(togetherSets(design.network).get(guest.name) ?? [])];
+		const targets = targetsFor(design, guest, allowedFor(guest));
+		const turn = placed.get(guest.server) ?? 0;
+		placed.set(guest.server, turn + 1);
+		const target = targets[turn % targets.length] ?? guest.server;
+		const group = unique([...together.map(({server}) => server), target]);
+		together.filter(one => guests.includes(one)).forEach(one => groups.set(one, group));
+	}
+	return groups;
+}
+
+/** Returns the best nodes for a guest's replica. Each preference narrows the choice, unless it would leave no node. */
+function targetsFor(
+	{spec, network}: DesignAsWritten,
+	guest: Guest,
+	allowed: readonly DeviceId[],
+): readonly DeviceId[] {
+	const {server} = guest;
+	const barred = nodesOfRivals(network, guest);
+	const preferences: readonly ((node: DeviceId) => boolean)[] = [
+		node => allowed.includes(node),
+		node => !barred.includes(node),
+		node => siteOf(spec, node) !== siteOf(spec, server),
+	];
+	const nodes = memberIds(network);
+	const at = nodes.indexOf(server);
+	return preferences.reduce(
+		(left, isWanted) => (left.some(isWanted) ? left.filter(isWanted) : left),
+		[...nodes.slice(at + 1), ...nodes.slice(0, Math.max(0, at))],
+	);
+}
+
+/** Returns the nodes that anti-affinity rules forbid for this guest, or for a guest that moves with it. */
+export function nodesOfRivals(network: Network, guest: Guest): readonly string[] {
+	const together = [guest, ...(togetherSets(network).get(guest.name) ?? [])];
+	return network.workload.services
+		.filter(other =>
+			together.some(
+				one => one.apartFrom.includes(other.name) || other.apartFrom.includes(one.name),
+			),
+		)
+		.map(({server}) => server);
+}

@@ -1,0 +1,85 @@
+import {minOf, sum} from '../../../core/lists.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
+import {addServer} from '../../../model/edit/servers.ts';
+import {devicesOf, entryOf, nextName, nodesOf} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {togetherSets} from '../../../model/workload/ha-rules.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {type CausedLoss, isDead} from '../_caused-losses.ts';
+import type {Change} from '../_change.ts';
+import {templateAmong} from '../votes/_new-node.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
+export const anotherNode: Change = {
+	id: 'another-node',
+	propose({spec, network}, {hits}) {
+		const templates = templatesFor(spec, hits);
+		if (templates.length === 0) {
+			return [];
+		}
+		const names: string[] = [];
+		for (const template of templates) {
+			names.push(nextName(template, [...devicesOf(spec), ...names]));
+		}
+		const replicated = replicatedGuests(network, hits);
+		const sentences = [
+			...templates.map(
+				(template, index) =>
+					`Add a spare node, ${names[index] ?? ''}, wired and sized like ${template}.`,
+			),
+			...(replicated.length > 0
+				? [`Replicate ${named(replicated)} to ${oneOrMany(names, 'it', 'them')} too.`]
+				: []),
+		];
+		const proposal = repair({
+			id: `another-node:${names.join('+')}`,
+			title: sentences.join(' '),
+			purchase: {servers: names.length},
+			change(draft) {
+				templates.forEach((template, index) => addServer(draft, template, names[index]));
+				replicated.forEach(guest => addReplicas(entryOf(draft.services, guest), names));
+			},
+		});
+		const rents = templates.flatMap(template => spec.servers[template]?.monthlyPriceEur ?? []);
+		return [{...proposal, monthlyEur: rents.length === templates.length ? sum(rents) : null}];
+	},
+};
+
+function templatesFor(spec: DesignSpec, hits: readonly CausedLoss[]): readonly string[] {
+	const nodes = nodesOf(spec);
+	const lostSites = hits.filter(({id}) => isOfKind(id, 'site'));
+	if (lostSites.length > 0) {
+		const survivors = lostSites.map(hit => nodes.filter(node => !isDead(hit, node)));
+		const templates = survivors.map(some => templateAmong(spec, some));
+		return nodes.filter(node => templates.includes(node));
+	}
+	const homes = hits
+		.flatMap(({guests}) => guests.map(({server}) => server))
+		.filter(home => nodes.includes(home));
+	const template = templateAmong(spec, homes) ?? templateAmong(spec);
+	return template === undefined ? [] : [template];
+}
+
+/** The guests that can use a new node only with a replica there, and those that have to run beside them. */
+const replicatedGuests = (network: Network, hits: readonly CausedLoss[]): readonly string[] =>
+	unique(
+		hits
+			.flatMap(({guests}) => guests)
+			.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])])
+			.filter(({replication}) => replication !== null)
+			.map(({name}) => name),
+	);
+
+/** Replicates a guest to the new nodes and adds them to its HA group, with the lowest priority if the group has priorities. */
+function addReplicas(guest: ServiceSpec, nodes: readonly string[]): void {
+	const {replication, group} = guest;
+	guest.replication = {...replication, to: [...(replication?.to ?? []), ...nodes]};
+	if (Array.isArray(group)) {
+		guest.group = [...group, ...nodes];
+	} else if (group !== undefined) {
+		const lowest = minOf(Object.values(group));
+		guest.group = {...group, ...Object.fromEntries(nodes.map(node => [node, lowest]))};
+	}
+}

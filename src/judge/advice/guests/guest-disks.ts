@@ -1,0 +1,162 @@
+import {writtenStores} from '../../../model/design/storage.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {nodesOf} from '../../../model/edit/spec.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
+import {siteOf} from '../cabling/_cabling.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {overWith, rewriteStorageOvers} from '../_over.ts';
+import type {Flaw} from '../_problems.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {nodesOfRivals} from './_replica-groups.ts';
+
+/** Gives other nodes a guest's disk so that it can fail over: by access to its store, by shared storage or by a replica. */
+export const guestDisks: Change = {
+	id: 'guest-disks',
+	propose(design, problem) {
+		const hurt = problem.hits.flatMap(({guests}) => guests);
+		const guests =
+			hurt.length > 0
+				? unique(hurt)
+				: design.network.workload.services.filter(({highlyAvailable}) => highlyAvailable);
+		const local = guests.filter(({storage}) => storage === 'local');
+		return [
+			...access(design, guests),
+			...onSharedStorage(design, local),
+			...replicas(design, local, problem),
+		];
+	},
+};
+
+function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): readonly Proposal[] {
+	return unique(guests.map(({storage}) => storage)).flatMap(store => {
+		const clients = findStore(network, store)?.clients ?? null;
+		const hosts = unique(
+			guests.filter(({storage}) => storage === store).flatMap(({group}) => group),
+		);
+		const blind = hosts.filter(host => clients?.includes(host) === false);
+		if (clients === null || blind.length === 0) {
+			return [];
+		}
+		const like = findStore(network, store)
+			?.networks.flat()
+			.find(({device}) => hosts.includes(device))?.port;
+		const connect = repair({
+			id: `guest-disks:${store}`,
+			title: `Give ${named(blind)} access to ${storeText(store)}.`,
+			change(draft) {
+				writtenStores(draft)
+					.find(one => one.store === store)
+					?.editClients()
+					.push(...blind);
+				rewriteStorageOvers(
+					draft,
+					(over, users) => overWith(over, users, (_, port) => port ?? like),
+					store,
+				);
+			},
+		});
+		const bound = guests.filter(({storage}) => storage === store);
+		const restrict = repair({
+			id: `guest-disks:${store}:group`,
+			title: `Restrict ${named(bound.map(({name}) => name))} to the nodes that reach ${storeText(store)}, with a strict node rule.`,
+			change: draft =>
+				bound.forEach(guest =>
+					setGroup(
+						draft,
+						guest,
+						guest.group.filter(host => clients.includes(host)),
+					),
+				),
+		});
+		return blind.every(host => spec.servers[host]?.interfaces[like ?? ''] !== undefined)
+			? [connect, restrict]
+			: [restrict];
+	});
+}
+
+function onSharedStorage(
+	{network}: DesignAsWritten,
+	guests: readonly Guest[],
+): readonly Proposal[] {
+	const plain = guests.filter(({replication}) => replication === null);
+	const store = sharedStores(network).find(
+		({name, clients}) =>
+			name !== network.cluster?.fencing?.disk &&
+			plain.every(({server}) => clients?.includes(server) ?? true),
+	);
+	return store === undefined || plain.length === 0
+		? []
+		: [
+				repair({
+					id: 'guest-disks:shared',
+					title: `Move the disks of ${named(plain.map(({name}) => name))} from local storage to ${storeText(store.name)}.`,
+					change: draft =>
+						plain.forEach(({name}) =>
+							Object.assign(draft.services?.[name] ?? {}, {storage: store.name}),
+						),
+				}),
+			];
+}
+
+/** Replicates each guest to a node that survives the failures which hit it, and restricts HA to the nodes that have its disk. */
+function replicas(
+	{spec, network}: DesignAsWritten,
+	guests: readonly Guest[],
+	{hits}: Flaw,
+): readonly Proposal[] {
+	const members = nodesOf(spec);
+	const plans = guests.flatMap(guest => {
+		const at = members.indexOf(guest.server);
+		const others = [...members.slice(at + 1), ...members.slice(0, at)];
+		const losses = hits
+			.filter(hit => hit.guests.includes(guest))
+			.map(
+				({after}) =>
+					(host: string) =>
+						[...(after?.standing.quorate ?? after?.standing.powered ?? [])].some(
+							left => left === host,
+						),
+			);
+		const present: readonly string[] =
+			guest.replication?.devices.filter(host => host !== guest.server) ?? [];
+		const barred = nodesOfRivals(network, guest);
+		const isSafe = (host: string): boolean =>
+			!barred.includes(host) && losses.every(isLeft => isLeft(host));
+		const isElsewhere = (host: string): boolean =>
+			siteOf(spec, host) !== siteOf(spec, guest.server);
+		const safe = others.filter(isSafe);
+		const added = present.some(isSafe) ? [] : [...safe.filter(isElsewhere), ...safe].slice(0, 1);
+		const to = [...present, ...added];
+		const isSo =
+			added.length === 0 &&
+			guest.group.length === to.length + 1 &&
+			to.every(host => guest.group.some(one => one === host));
+		return to.length === 0 || isSo ? [] : [{guest, to, isNew: added.length > 0}];
+	});
+	const names = named(plans.map(({guest}) => guest.name));
+	const isNew = plans.some(plan => plan.isNew);
+	return plans.length === 0
+		? []
+		: [
+				repair({
+					id: 'guest-disks:replicas',
+					title: isNew
+						? `Replicate the disks of ${names} to another node with ZFS, and restrict each to the nodes that have its disk.`
+						: `Restrict each of ${names} to the nodes that have a replica of its disk, with a strict node rule.`,
+					...(isNew && {weakens: 'A failover loses what was written since the last replication.'}),
+					change(draft) {
+						for (const {guest, to} of plans) {
+							const entry = draft.services?.[guest.name];
+							Object.assign(entry ?? {}, {replication: {...entry?.replication, to}});
+							setGroup(draft, guest, [guest.server, ...to]);
+						}
+					},
+				}),
+			];
+}
+
+function setGroup(draft: DesignSpec, {name}: Guest, group: readonly string[]): void {
+	Object.assign(draft.services?.[name] ?? {}, {group: [...group], strict: undefined});
+}

@@ -1,0 +1,104 @@
+import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
+import {nodesOf} from '../../../model/edit/spec.ts';
+import {togetherSets} from '../../../model/workload/ha-rules.ts';
+import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Flaw} from '../_problems.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Node rules that leave a guest no node, and affinity rules that the HA manager refuses. */
+export const haRules: Change = {
+	id: 'ha-rules',
+	propose: (design, problem) =>
+		problem.cause === 'ha-rules-valid'
+			? (ruleConflicts(design.network) ?? [])
+					.slice(0, 1)
+					.flatMap(conflict => resolve(design, conflict))
+			: widen(design, problem),
+};
+
+const each =
+	(names: readonly string[], change: (guest: ServiceSpec, name: string) => void) =>
+	(draft: DesignSpec) => {
+		for (const name of names) {
+			const guest = draft.services?.[name];
+			if (guest !== undefined) {
+				change(guest, name);
+			}
+		}
+	};
+
+const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
+
+function widen({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Proposal[] {
+	const members = nodesOf(spec);
+	const hurt = hits
+		.flatMap(({guests}) => guests)
+		.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
+	const names = unique(hurt)
+		.filter(({storage, tiers}) => storage !== 'local' && (tiers[0]?.length ?? 0) < members.length)
+		.map(({name}) => name)
+		.filter(
+			name =>
+				spec.services?.[name]?.group !== undefined || spec.services?.[name]?.failback === true,
+		);
+	return names.length === 0
+		? []
+		: [
+				repair({
+					id: `ha-rules:any-node:${names[0] ?? ''}`,
+					title: `Let ${named(names)} run on any node: remove the node affinity rule.`,
+					change: each(names, guest => Object.assign(guest, NO_NODE_RULE)),
+				}),
+			];
+}
+
+function resolve(
+	{spec, network}: DesignAsWritten,
+	{kind, guests}: RuleConflict,
+): readonly Proposal[] {
+	const id = `ha-rules:${kind}`;
+	const names = named(guests);
+	const groupOf = (name: string): string[] => [
+		...(network.workload.services.find(guest => guest.name === name)?.group ?? []),
+	];
+	switch (kind) {
+		case 'priorities': {
+			const isOpen = (name: string): boolean => groupOf(name).length === nodesOf(spec).length;
+			const change = each(guests, (guest, name) =>
+				Object.assign(guest, NO_NODE_RULE, isOpen(name) ? {} : {group: groupOf(name)}),
+			);
+			return [
+				repair({
+					id,
+					title: `Remove the node priorities and the failback of ${names}.`,
+					weakens: 'They stay where a failover has put them.',
+					change,
+				}),
+			];
+		}
+		case 'different-node-rules':
+		case 'too-few-nodes': {
+			const isLocal = guests.some(name => spec.services?.[name]?.replication !== undefined);
+			const group = unique(guests.flatMap(groupOf));
+			const change = each(guests, guest => {
+				Object.assign(guest, NO_NODE_RULE, isLocal ? {group} : {});
+				guest.replication &&= {
+					...guest.replication,
+					to: group.filter(node => node !== guest.server),
+				};
+			});
+			const title = isLocal
+				? `Give ${names} the same nodes, ${named(group)}, with a replica on each.`
+				: `Let ${names} run on any node: remove their node affinity rules.`;
+			return guests.some(name => spec.services?.[name]?.group !== undefined)
+				? [repair({id, title, change})]
+				: [];
+		}
+		// No repair upgrades the platform. Which of two contradicting rules is meant, only their author knows.
+		case 'unsupported':
+		case 'together-and-apart':
+		case 'misplaced':
+			return [];
+	}
+}

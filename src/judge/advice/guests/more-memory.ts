@@ -1,0 +1,96 @@
+import type {DeviceId} from '../../../core/ids.ts';
+import {fatesAfter} from '../../impact/guests.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {serverMemory} from '../../../model/workload/capacity.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import type {CausedLoss} from '../_caused-losses.ts';
+import type {Change} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+
+const GIB = 2 ** 30;
+
+/** Gives each node enough memory for its own guests and for those that a failover brings to it. */
+export const moreMemory: Change = {
+	id: 'more-memory',
+	propose({network}, {hits}) {
+		const memory = serverMemory(network);
+		const needs = [ownLoads(network), ...loadsAfter(network, hits)]
+			.flatMap(loads => [...loads])
+			.filter(([server, bytes]) => bytes > (memory.get(server)?.totalBytes ?? Infinity));
+		const sizeGiB = orderableGiB(Math.max(0, ...needs.map(([, bytes]) => bytes)));
+		const lacking = new Set(needs.map(([server]) => server));
+		const sizes = new Set([...lacking].map(server => memory.get(server)?.totalBytes));
+		// Where the HA manager puts a guest depends on what else runs, so equal nodes stay equal.
+		const members = new Set(memberIds(network));
+		const servers = [...memory].filter(
+			([server, {totalBytes}]) =>
+				totalBytes < sizeGiB * GIB &&
+				(lacking.has(server) || (members.has(server) && sizes.has(totalBytes))),
+		);
+		const memoryGiB = Math.ceil(
+			servers.reduce((sum, [, {totalBytes}]) => sum + sizeGiB - totalBytes / GIB, 0),
+		);
+		return needs.length === 0
+			? []
+			: [
+					repair({
+						id: `more-memory:${sizeGiB}GiB`,
+						title: `Raise the memory to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}.`,
+						purchase: {memoryGiB},
+						change: draft =>
+							servers.forEach(([server]) =>
+								Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),
+							),
+					}),
+				];
+	},
+};
+
+const ownLoads = (network: Network): Map<DeviceId, number> =>
+	new Map(
+		[...serverMemory(network)].map(([server, {reservedBytes, guestBytes}]) => [
+			server,
+			reservedBytes + guestBytes,
+		]),
+	);
+
+/** The HA manager chooses without regard to memory; an admin takes the emptiest node. */
+function loadsAfter(
+	network: Network,
+	hits: readonly CausedLoss[],
+): readonly ReadonlyMap<DeviceId, number>[] {
+	const devices = network.devices.map(device =>
+		device.kind === 'server' ? {...device, resources: null} : device,
+	);
+	const unlimited = {...network, devices};
+	const hosts = new Set([
+		...network.workload.services.map(({server}) => server),
+		...memberIds(network),
+	]);
+	return hits
+		.flatMap(({after}) => after ?? [])
+		.map(after => {
+			const loads = ownLoads(network);
+			const loadOf = (server: DeviceId): number => loads.get(server) ?? 0;
+			for (const [guest, {kind, target}] of fatesAfter(unlimited, after)) {
+				if (target.kind === 'node') {
+					const able = [...hosts].filter(
+						host =>
+							host !== guest.server &&
+							after.standing.powered.has(host) &&
+							(guest.replication?.devices.includes(host) ?? true),
+					);
+					const [emptiest = target.node] = able.toSorted((a, b) => loadOf(a) - loadOf(b));
+					const node = kind === 'failover' ? target.node : emptiest;
+					loads.set(node, loadOf(node) + guest.memoryBytes);
+				}
+			}
+			return loads;
+		});
+}
+
+/** 2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB. */
+function orderableGiB(bytes: number): number {
+	const power = 2 ** Math.max(1, Math.floor(Math.log2(Math.max(1, bytes / GIB))));
+	return [power, 1.5 * power].find(size => size * GIB >= bytes) ?? 2 * power;
+}

@@ -1,0 +1,15 @@
+/** The guests that HA restarts on a node to which their hoster does not send their address. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
+
+export const strandedGuests = (network: Network): readonly Guest[] =>
+	network.workload.services.filter(
+		guest =>
+			guest.highlyAvailable &&
+			guest.group.some(node => {
+				const tie = lastingTieAt(network, guest, node);
+				return tie?.kind === 'provider' || (tie !== null && isRented(network));
+			}),
+	);

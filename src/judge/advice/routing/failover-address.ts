@@ -1,0 +1,140 @@
+import {groupBy} from '../../../core/group-by.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {
+	FAILOVER_IP_MOVES_IN,
+	FAILOVER_IP_MOVES_MS,
+} from '../../../model/design/presets/providers.ts';
+import {bridgeForGuests, guestBridgeName} from '../../../model/edit/guest-bridge.ts';
+import {deviceOf, entryOf, nicOf} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {strandedGuests} from './_stranded.ts';
+
+/** Gives guests addresses that work on any of the rented servers. A subnet needs no switching, so it comes first. */
+export const failoverAddress: Change = {
+	id: 'failover-address',
+	propose(design) {
+		const guests = strandedGuests(design.network);
+		const moved = spansScalewayZones(design) ? [] : failoverIps(design.network, guests);
+		return guests.length === 0 ? [] : [...publicSubnets(design, namesOf(guests)), ...moved];
+	},
+};
+
+/** A flexible IP moves only within its zone (scaleway.com/en/developers/api/elastic-metal-flexible-ip). */
+const spansScalewayZones = ({spec, network}: DesignAsWritten): boolean =>
+	Object.values(spec.providers ?? {}).some(({preset}) => preset === 'scaleway-elastic-metal') &&
+	unique(memberIds(network).map(node => spec.servers[node]?.site)).length > 1;
+
+/** Hetzner's vSwitch and OVHcloud's vRack can carry public addresses. */
+function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string[]) {
+	const uplinks = Object.values(spec.uplinks ?? {});
+	const switched = network.devices.flatMap(device =>
+		device.kind === 'switch' && device.carriesPublicSubnets === true ? device.id : [],
+	);
+	return switched.flatMap((provider): Proposal | readonly Proposal[] => {
+		const ports = memberIds(network).map(node => {
+			const from = uplinks.find(one => one.to === provider && deviceOf(one.from) === node)?.from;
+			const nic = from === undefined ? undefined : nicOf(from);
+			const interfaces = Object.entries(spec.servers[node]?.interfaces ?? {});
+			return interfaces.find(([, above]) => above.ports?.includes(nic ?? '') === true)?.[0] ?? nic;
+		});
+		const [port, ...others] = unique(ports);
+		if (port === undefined || others.length > 0) {
+			return [];
+		}
+		const bridge = guestBridgeName(spec, port);
+		const place = bridge === port ? port : `a new bridge ${bridge} on ${port}`;
+		return repair({
+			id: `failover-address:subnet-in-${provider}`,
+			title:
+				`Have the hoster route a public subnet into the private network ${provider}, as a vSwitch or vRack allows. ` +
+				`Attach ${named(guests)} to ${place}, with addresses from it, which work on every node.`,
+			purchase: {subnets: 1},
+
+			change(draft) {
+				bridgeForGuests(draft, port);
+				for (const name of guests) {
+					Object.assign(entryOf(draft.services, name), {users: provider, network: bridge});
+				}
+			},
+		});
+	});
+}
+
+const namesOf = (guests: readonly Guest[]): readonly string[] => guests.map(({name}) => name);
+
+/**
+ * Guests behind one address need one failover IP, and then have to restart on one node. An IP for each guest comes second, for
+ * where no single node has room for them.
+ */
+function failoverIps(network: Network, guests: readonly Guest[]): readonly Proposal[] {
+	const sharers = groupBy(guests, guest =>
+		sharesNodeAddress(network, guest) ? hostsInOrder(guest).join(' ') : guest.name,
+	);
+	const forEach = moving(guests, {
+		id: 'failover-address',
+		title:
+			`Order a failover IP for ${oneOrMany(guests, '', 'each of ')}${named(namesOf(guests))}, ` +
+			'and let a script move the address by the provider’s API when its guest starts.',
+		addresses: guests.length,
+		together: [],
+	});
+	return sharers.size === guests.length
+		? [forEach]
+		: [sharedIps(guests, [...sharers.values()]), forEach];
+}
+
+/** The guest's own node, and then those that can restart it, the preferred ones first. */
+const hostsInOrder = ({server, tiers, replication}: Guest): readonly string[] =>
+	unique([server, ...tiers.flat().filter(node => replication?.devices.includes(node) !== false)]);
+
+function sharedIps(guests: readonly Guest[], sharers: readonly (readonly Guest[])[]): Proposal {
+	const nodes = unique(guests.map(({server}) => server));
+	const together = sharers
+		.filter(({length}) => length > 1)
+		.flat()
+		.filter(({server, tiers}) => tiers.some(tier => tier.filter(id => id !== server).length > 1));
+	const whose =
+		sharers.length === nodes.length
+			? `the guests of ${oneOrMany(nodes, '', 'each of ')}${named(nodes)}`
+			: 'each group of guests that restart together';
+	const rule =
+		together.length > 0 ? ' Rank the nodes in HA, so that they restart on the same one.' : '';
+	return moving(guests, {
+		id: 'failover-address:shared',
+		title:
+			`Order one failover IP for ${whose}, and let a script move it with them by the provider’s API. ` +
+			`Set up their subnet and port forwards on every node.${rule}`,
+		addresses: sharers.length,
+		together,
+	});
+}
+
+type Order = Pick<Proposal, 'id' | 'title'> & {
+	readonly addresses: number;
+	/** The guests that share an address, and that HA would spread over several nodes. */
+	readonly together: readonly Guest[];
+};
+
+const moving = (guests: readonly Guest[], {addresses, together, ...words}: Order): Proposal =>
+	repair({
+		...words,
+		purchase: {addresses},
+		weakens: `Moving an address adds about ${formatDurationMs(FAILOVER_IP_MOVES_MS)} to the restart, and depends on your script.`,
+		change(draft) {
+			for (const {name} of guests) {
+				entryOf(draft.services, name).addressMovesIn = FAILOVER_IP_MOVES_IN;
+			}
+			for (const guest of together) {
+				const order = hostsInOrder(guest);
+				entryOf(draft.services, guest.name).group = Object.fromEntries(
+					order.map((node, index) => [node, order.length - index]),
+				);
+			}
+		},
+	});

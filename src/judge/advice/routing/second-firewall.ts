@@ -1,0 +1,111 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {addSecondFirewall, vpnNote} from '../../../model/edit/firewalls.ts';
+import {
+	copyOf,
+	devicesOf,
+	endsFrom,
+	entryOf,
+	linesAt,
+	nextName,
+	set,
+} from '../../../model/edit/spec.ts';
+import {isCut, isDead} from '../_caused-losses.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+import {kindOf} from '../shared-risks/_supplies.ts';
+import {asName} from '../../../core/text.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
+import type {Flaw} from '../_problems.ts';
+
+/** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
+export const secondFirewall: Change = {
+	id: 'second-firewall',
+	propose({spec, network}, {hits}) {
+		const hostOf = (name: string): string =>
+			guestMachines(network).find(({machine}) => machine === name)?.server ?? name;
+		const first = Object.keys(spec.servers).find(
+			name =>
+				kindOf(spec, name) === 'firewall' &&
+				!Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, name)) &&
+				hits.some(
+					hit =>
+						isDead(hit, name) ||
+						isDead(hit, hostOf(name)) ||
+						linesAt(spec, name).some(line => isCut(hit, line.name)),
+				),
+		);
+		if (first === undefined) {
+			return [];
+		}
+		const guest = guestMachines(network).find(({machine}) => machine === first);
+		if (guest !== undefined) {
+			return secondGuest({spec, network}, guest, hits);
+		}
+		const change = (draft: DesignSpec): void => void addSecondFirewall(draft, first);
+		const {services: _, ...draft} = copyOf(spec);
+		change(draft);
+		const second = nextName(first, devicesOf(spec));
+		const cables = linesAt(draft, second).filter(({section}) => section === 'cables');
+		const uplinks = linesAt(draft, second).length - cables.length;
+		const switches = named(cables.map(line => endsFrom(line, second)[1]));
+		return [
+			repair({
+				id: `second-firewall:${first}`,
+				title:
+					`Add a second firewall, ${second}, on ${switches}${uplinks > 0 ? ' and with a line of its own' : ''}. ` +
+					`It takes the gateway address over from ${first} by VRRP.${vpnNote(spec, first)}`,
+				purchase: {firewalls: 1, uplinks, cables: cables.length},
+				change,
+			}),
+		];
+	},
+};
+
+/** A firewall that is a guest gets a standby on another node, which needs no hardware. */
+function secondGuest(
+	{spec, network}: DesignAsWritten,
+	guest: GuestMachine,
+	hits: Flaw['hits'],
+): readonly Proposal[] {
+	const {name, machine, server} = guest;
+	const others = memberIds(network).filter(node => node !== server);
+	const host = others.find(node => !hits.some(hit => isDead(hit, server) && isDead(hit, node)));
+	if (host === undefined) {
+		return [];
+	}
+	const second = nextName(machine, devicesOf(spec));
+	const uplinks = linesAt(spec, machine).filter(({section}) => section === 'uplinks');
+	const needsUnicast = network.devices.some(
+		device =>
+			device.kind === 'switch' &&
+			!device.carriesMulticast &&
+			uplinks.some(({ends}) => ends.includes(device.id)),
+	);
+	return [
+		repair({
+			id: `second-firewall:${machine}`,
+			sparesGuests: true,
+			title:
+				`Run a second firewall guest on ${asName(host)}, which takes the gateway address over from ${asName(name)} ` +
+				`by ${needsUnicast ? 'unicast ' : ''}CARP or VRRP.${vpnNote(spec, machine)}`,
+			...(uplinks.length > 0 && {
+				weakens: `The line to the provider has to reach ${asName(host)} too, and give both firewalls an address.`,
+			}),
+			change(draft) {
+				addSecondFirewall(draft, machine);
+				for (const address of Object.values(draft.addresses ?? {})) {
+					if (needsUnicast && Object.hasOwn(address.holders, second)) {
+						address.unicast = true;
+					}
+				}
+				const {memory, disk} = entryOf(draft.services, name);
+				const standby = nextName(name, Object.keys(draft.services ?? {}));
+				set(draft, {
+					path: ['services', standby],
+					value: copyOf({machine: second, server: host, memory, disk}),
+				});
+			},
+		}),
+	];
+}

@@ -1,0 +1,28 @@
+import {wanOf} from '../../../model/edit/firewalls.ts';
+import {entryOf} from '../../../model/edit/spec.ts';
+import type {Change} from '../_change.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Makes keepalived track each firewall's uplink and its gateway. Otherwise a firewall that loses its uplink keeps the shared address. */
+export const trackUplink: Change = {
+	id: 'track-uplink',
+	propose: ({spec}) =>
+		Object.entries(spec.addresses ?? {}).flatMap(([name, {kind, probe, holders}]) => {
+			const wans = Object.keys(holders).flatMap(holder => {
+				const [nic] = wanOf(spec, holder) ?? [];
+				return nic === undefined ? [] : [[holder, nic] as const];
+			});
+			if (kind !== 'keepalived' || probe === true || wans.length < Object.keys(holders).length) {
+				return [];
+			}
+			const nics = unique(wans.map(([, nic]) => nic));
+			const value = nics.length === 1 ? nics[0] : Object.fromEntries(wans);
+			return repair({
+				id: `track-uplink:${name}`,
+				title:
+					`Let keepalived on ${named(Object.keys(holders))} release the address ${name} when ` +
+					`${named(nics)} has no link or its gateway does not answer.`,
+				change: draft => Object.assign(entryOf(draft.addresses, name), {track: value, probe: true}),
+			});
+		}),
+};

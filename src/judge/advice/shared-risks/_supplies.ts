@@ -1,0 +1,117 @@
+/** What is plugged into which power feed, and where the devices that a repair adds are plugged in. */
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {poweredDevices, setSupplies} from '../../../model/edit/power.ts';
+import {copyOf, drop} from '../../../model/edit/spec.ts';
+import {isSwitch} from '../cabling/_cabling.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {unique} from '../_repair.ts';
+import {asName, joined} from '../../../core/text.ts';
+
+const suppliedOf = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
+
+/** A shared risk does not say what it is, so its name has to. */
+export const isPowerRisk = ({sharedRisks = {}}: DesignSpec, name: string): boolean =>
+	/(?<![a-z])(ups|pdu|feed|power|strip)/i.test(`${name} ${sharedRisks[name]?.title ?? ''}`);
+
+/** Returns, for each power feed, the devices that have no other feed. A feed is listed under `power` or written as a shared risk. */
+export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string[]> {
+	const devices = Object.entries(suppliedOf(spec));
+	const on = (feed: string): readonly string[] =>
+		devices.filter(([, {power}]) => String(power) === feed).map(([name]) => name);
+	return new Map([
+		...Object.keys(spec.power ?? {}).map(feed => [feed, on(feed)] as const),
+		...Object.entries(spec.sharedRisks ?? {})
+			.filter(([name]) => isPowerRisk(spec, name))
+			.map(([name, risk]) => [name, risk.devices ?? []] as const),
+	]);
+}
+
+/** The feeds that supply this site, and those that supply nothing yet. */
+export function feedsAt(spec: DesignSpec, site: string | undefined): readonly string[] {
+	const supplied = suppliedOf(spec);
+	return [...singlyFed(spec)].flatMap(([feed, single]) => {
+		const plugged = Object.keys(supplied).filter(
+			name => single.includes(name) || [supplied[name]?.power].flat().includes(feed),
+		);
+		return plugged.length === 0 || plugged.some(name => supplied[name]?.site === site)
+			? [feed]
+			: [];
+	});
+}
+
+/** A shared risk lists only devices with one supply. */
+export function plugInto(draft: DesignSpec, device: string, feeds: readonly string[]): void {
+	const [first = ''] = feeds;
+	if (Object.hasOwn(draft.power ?? {}, first)) {
+		setSupplies(poweredDevices(draft).get(device) ?? {}, feeds);
+		return;
+	}
+	for (const [name, risk] of Object.entries(draft.sharedRisks ?? {})) {
+		if (isPowerRisk(draft, name)) {
+			const others = (risk.devices ?? []).filter(other => other !== device);
+			risk.devices = String(feeds) === name ? [...others, device] : others;
+			if (risk.devices.length === 0 && risk.cables === undefined) {
+				drop(draft.sharedRisks, name);
+			}
+		}
+	}
+}
+
+/** The servers of a kind stand in for each other. */
+export function kindOf(spec: DesignSpec, device: string): string {
+	const {role = 'member', forwards} = spec.servers[device] ?? {};
+	if (isSwitch(spec, device)) {
+		return 'switch';
+	}
+	if (!Object.hasOwn(spec.servers, device)) {
+		return 'array';
+	}
+	return forwards === true ? 'firewall' : role;
+}
+
+const nounOf = (spec: DesignSpec, device: string): string =>
+	({member: 'node', arbiter: 'server', bystander: 'server'})[kindOf(spec, device)] ??
+	kindOf(spec, device);
+
+/** A new device without a feed would survive every feed for no reason. The title says where each is plugged in. */
+export function withSupplies({spec}: DesignAsWritten, proposal: Proposal): Proposal {
+	if (singlyFed(spec).size === 0) {
+		return proposal;
+	}
+	const draft = copyOf(spec);
+	proposal.change(draft);
+	const before = poweredDevices(spec);
+	const added = Object.keys(suppliedOf(draft)).filter(name => !before.has(name));
+	const plugs = added.flatMap(device => {
+		const feed = bestFeed(draft, device);
+		if (feed === undefined) {
+			return [];
+		}
+		plugInto(draft, device, [feed]);
+		return [{device, feed}];
+	});
+	return plugs.length === 0
+		? proposal
+		: {
+				...proposal,
+				title: `${proposal.title} Power ${joined(unique(plugs.map(({device, feed}) => `the new ${nounOf(draft, device)} from ${asName(feed)}`)))}.`,
+				change(changed) {
+					proposal.change(changed);
+					plugs.forEach(({device, feed}) => plugInto(changed, device, [feed]));
+				},
+			};
+}
+
+/** The feed with the fewest of its kind; for a QDevice, with the fewest nodes. `undefined`: it has two supplies, or its site no feed. */
+function bestFeed(draft: DesignSpec, device: string): string | undefined {
+	const {power, site} = suppliedOf(draft)[device] ?? {};
+	const kind = kindOf(draft, device);
+	const rivals = kind === 'switch' || kind === 'firewall' ? kind : 'member';
+	const single = singlyFed(draft);
+	const countOn = (feed: string): number =>
+		(single.get(feed) ?? []).filter(other => other !== device && kindOf(draft, other) === rivals)
+			.length;
+	return [power].flat().length > 1
+		? undefined
+		: feedsAt(draft, site).toSorted((a, b) => countOn(a) - countOn(b))[0];
+}

@@ -1,0 +1,99 @@
+import {groupBy} from '../../../core/group-by.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {poweredDevices} from '../../../model/edit/power.ts';
+import {copyOf, nextName} from '../../../model/edit/spec.ts';
+import type {Change, Proposal} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
+
+/**
+ * Repairs a power feed whose loss stops too much. One device of each pair moves to another feed, and a device without a standby
+ * gets a supply on both.
+ */
+export const secondSupply: Change = {
+	id: 'second-supply',
+	propose({spec}, {hits}) {
+		const single = singlyFed(spec);
+		const failed = [...single.keys()].filter(feed =>
+			hits.some(({id}) => id === `shared-risk:${feed}`),
+		);
+		const [lost] = failed;
+		const devices = single.get(lost ?? '') ?? [];
+		if (lost === undefined || devices.length === 0) {
+			return [];
+		}
+		const {site} = poweredDevices(spec).get(devices[0] ?? '') ?? {};
+		const isDeclared = (feed: string): boolean => Object.hasOwn(spec.power ?? {}, feed);
+		const present = feedsAt(spec, site).find(
+			feed => feed !== lost && isDeclared(feed) === isDeclared(lost),
+		);
+		const other = present ?? nextName(lost, Object.keys({...spec.power, ...spec.sharedRisks}));
+		const sides = {devices, onOther: single.get(other) ?? []};
+		const moved = secondsOfPairs(spec, sides);
+		const plan = {lost, other, isNew: present === undefined, moved};
+		return dualChoices(spec, sides, moved.length > 0).map(dual => rewire(spec, {...plan, dual}));
+	},
+};
+
+/** The devices whose only power supply is on the lost feed, and those whose only one is on the other feed. */
+type Sides = Readonly<Record<'devices' | 'onOther', readonly string[]>>;
+
+/** Lists the choices of devices to get two supplies: none if plugs can move, servers and arrays, or those without a standby on the other feed. */
+function dualChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boolean) {
+	const isKindAmong = (some: readonly string[], device: string): boolean =>
+		some.some(one => kindOf(spec, one) === kindOf(spec, device));
+	// Equal servers stay equal, whichever of the two feeds they are on.
+	const alike = (some: readonly string[]): readonly string[] =>
+		[...devices, ...onOther].filter(device => isKindAmong(some, device));
+	const servers = alike(
+		devices.filter(device => !['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device))),
+	);
+	const choices = [...(canMove ? [[]] : []), ...(servers.length > 0 ? [servers] : [])];
+	const alone = devices.filter(device => !isKindAmong(onOther, device));
+	return choices.length > 0 ? choices : [alone.length > 0 ? alone : alike(devices)];
+}
+
+/** Every second switch and firewall, where the other feed has none of their kind. */
+function secondsOfPairs(spec: DesignSpec, {devices, onOther}: Sides): readonly string[] {
+	// A router inside the cluster does not stand in for a firewall.
+	const jobOf = (device: string): string =>
+		`${kindOf(spec, device)} ${spec.servers[device]?.role ?? ''}`;
+	const paired = devices.filter(device => ['switch', 'firewall'].includes(kindOf(spec, device)));
+	return [...groupBy(paired, jobOf)]
+		.filter(([job]) => !onOther.some(device => jobOf(device) === job))
+		.flatMap(([, own]) => own.filter((_, index) => index % 2 === 1));
+}
+
+type Plan = {
+	readonly lost: string;
+	readonly other: string;
+	readonly isNew: boolean;
+	readonly moved: readonly string[];
+	readonly dual: readonly string[];
+};
+
+function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Proposal {
+	const sentences = [
+		...(isNew ? [`Add a second power feed, ${other}, beside ${lost}.`] : []),
+		...(dual.length > 0
+			? [`Give ${named(dual)} two power supplies, one on ${lost} and one on ${other}.`]
+			: []),
+		...(moved.length > 0 ? [`Plug ${named(moved)} into ${other} instead of ${lost}.`] : []),
+	];
+	return repair({
+		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
+		title: sentences.join(' '),
+		purchase: {powerFeeds: Number(isNew), supplies: dual.length},
+		change(draft) {
+			const feed = spec.power?.[lost];
+			if (feed !== undefined) {
+				(draft.power ??= {})[other] ??= copyOf({...feed, title: undefined});
+			} else if (moved.length > 0) {
+				const {title = lost, reliability} = spec.sharedRisks?.[lost] ?? {};
+				(draft.sharedRisks ??= {})[other] ??= copyOf({title: `second ${title}`, reliability});
+			}
+			moved.forEach(device => plugInto(draft, device, [other]));
+			dual.forEach(device => plugInto(draft, device, [lost, other]));
+		},
+	});
+}

@@ -1,0 +1,65 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {entryOf, freeName} from '../../../model/edit/spec.ts';
+import {findFailure} from '../../impact/catalogue/failures.ts';
+import {isSwitch} from '../cabling/_cabling.ts';
+import type {Change} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+import {isPowerRisk} from './_supplies.ts';
+
+/** The number of groups. With three, no group has half of the votes, or two of three monitors. */
+const GROUPS = 3;
+
+/** Spreads the parts that share a rack, a power feed or a duct over several of them. Each of those can still fail. */
+export const separateRisk: Change = {
+	id: 'separate-risk',
+	propose({spec, network}, {hits}) {
+		const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
+			hits.some(({id}) => id === `shared-risk:${risk}`),
+		);
+		const {devices = [], cables = []} = spec.sharedRisks?.[name ?? ''] ?? {};
+		// The controllers of one array cannot be taken apart.
+		const isArray = findFailure(network, `shared-risk:${name ?? ''}`)?.class === 'array';
+		if (name === undefined || isArray || devices.length + cables.length < 2) {
+			return [];
+		}
+		const parts = [
+			...devices.filter(device => !isSwitch(spec, device)),
+			...devices.filter(device => isSwitch(spec, device)),
+			...cables,
+		];
+		const count = Math.min(GROUPS, parts.length);
+		const groups = Array.from({length: count}, (_, group) =>
+			parts.filter(part => parts.indexOf(part) % count === group),
+		);
+		const spread = repair({
+			id: `separate-risk:${name}`,
+			title: titleOf(spec, name, groups),
+			purchase: {feeds: count - 1},
+			change(draft) {
+				const risks = (draft.sharedRisks ??= {});
+				for (const [index, group] of groups.entries()) {
+					const only = (list: readonly string[]) =>
+						list.some(part => group.includes(part))
+							? list.filter(part => group.includes(part))
+							: undefined;
+					const own = index === 0 ? name : freeName(name, Object.keys(risks));
+					const before = index === 0 ? risks[name] : {reliability: risks[name]?.reliability};
+					risks[own] = {...before, devices: only(devices), cables: only(cables)};
+				}
+			},
+		});
+		return [spread];
+	},
+};
+
+function titleOf(
+	spec: DesignSpec,
+	name: string,
+	[stays = [], second = [], third]: readonly (readonly string[])[],
+): string {
+	const {devices = [], title = name} = entryOf(spec.sharedRisks, name);
+	const isPower = isPowerRisk(spec, name);
+	const place = devices.length === 0 ? 'route' : 'rack or room';
+	const rest = third === undefined ? '' : `, and ${named(third)} to a third`;
+	return `Leave only ${named(stays)} ${isPower ? 'on' : 'in'} ${title}. Move ${named(second)} to a second ${isPower ? 'power feed' : place}${rest}.`;
+}

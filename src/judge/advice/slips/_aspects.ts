@@ -1,0 +1,227 @@
+/** The ways in which one server's attachment to a network can differ from another's, each with the edit that makes them alike. */
+import {minOf} from '../../../core/lists.ts';
+import {asName, joined} from '../../../core/text.ts';
+import type {CableSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
+import {nextAddress} from '../../../model/edit/addresses.ts';
+import {copyOf, entryOf, set} from '../../../model/edit/spec.ts';
+import {portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
+import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
+import {tagOf} from '../../checks/_lost-frames.ts';
+import {allowTag, type Plug} from '../cabling/_cabling.ts';
+import {named, unique} from '../_repair.ts';
+import {
+	type Aspect,
+	farOf,
+	type Fix,
+	interfaceOf,
+	nicsOf,
+	type Endpoint,
+	switchPlugs,
+	textOf,
+} from './_endpoint.ts';
+import {directSwap, rate, swap, switches} from './_cable-aspects.ts';
+import {deadEnd} from './_dead-end-aspect.ts';
+
+/** The VLAN that the endpoint's frames are in behind this cable, or `null` if the switch drops them. */
+function vlanBehind({design, end}: Endpoint, {cable: {vlans}}: Plug): number | null {
+	const tag = tagOf(design.network, end);
+	if (tag === 0) {
+		return vlans === undefined ? DEFAULT_VLAN : (vlans.untagged ?? null);
+	}
+	return vlans === undefined || vlans.tagged === 'all' || vlans.tagged?.includes(tag) === true
+		? tag
+		: null;
+}
+
+/** The one VLAN that the endpoint is in. It is `null` if its cables disagree or drop its frames, and 0 if it has neither a tag nor a switch. */
+function vlanOf(endpoint: Endpoint): number | null {
+	const [vlan = tagOf(endpoint.design.network, endpoint.end), ...others] = unique(
+		switchPlugs(endpoint).map(plug => vlanBehind(endpoint, plug)),
+	);
+	return others.length === 0 ? vlan : null;
+}
+
+const vlan: Aspect = {
+	id: 'vlan',
+	valueOf: endpoint => (vlanOf(endpoint) === 0 ? undefined : String(vlanOf(endpoint) ?? '')),
+	fix(endpoint, model) {
+		const wanted = vlanOf(model) ?? DEFAULT_VLAN;
+		const tagged = endpoint.layers.find(({over}) => over?.kind === 'vlan');
+		if (tagged?.over?.kind === 'vlan' && tagged.over.tag !== wanted) {
+			return {
+				words: `Give ${textOf(endpoint, [tagged.name])} the VLAN tag ${wanted}`,
+				ports: [tagged.name],
+				change: draft => void (interfaceOf(draft, endpoint, tagged.name).tag = wanted),
+			};
+		}
+		const wrong = switchPlugs(endpoint).filter(plug => vlanBehind(endpoint, plug) !== wanted);
+		const [like] = switchPlugs(model);
+		const isAlike =
+			tagOf(endpoint.design.network, endpoint.end) === tagOf(endpoint.design.network, model.end);
+		const minimal = tagged
+			? {untagged: wrong[0]?.cable.vlans?.untagged, tagged: [wanted]}
+			: {untagged: wanted};
+		return wrong.length === 0
+			? undefined
+			: withVlans(endpoint, wrong, isAlike && like ? like.cable.vlans : minimal);
+	},
+};
+
+type Vlans = NonNullable<CableSpec['vlans']>;
+
+const tagsIn = ({tagged = []}: Vlans = {}): readonly number[] => (tagged === 'all' ? [] : tagged);
+
+/** Gives the switch ports of these plugs the VLANs of another port, and leaves them their own tagged ones. `undefined` passes all. */
+function withVlans(endpoint: Endpoint, plugs: readonly Plug[], vlans: CableSpec['vlans']): Fix {
+	const {untagged} = vlans ?? {untagged: DEFAULT_VLAN};
+	const own: Vlans = plugs[0]?.cable.vlans ?? {untagged: DEFAULT_VLAN};
+	const ports = textOf(endpoint, nicsOf(plugs));
+	const added = tagsIn(vlans).filter(tag => !tagsIn(own).includes(tag));
+	const allowed = added.length === 0 ? 'every VLAN' : `VLAN ${joined(added.map(String))}`;
+	const isMoved = untagged !== undefined && untagged !== own.untagged;
+	const words = isMoved
+		? `put ${ports} into VLAN ${untagged}${added.length === 0 ? '' : `, with ${allowed} tagged`}`
+		: `allow ${allowed} for ${ports}`;
+	return {
+		words: `On ${named(plugs.map(farOf))}, ${words}`,
+		ports: nicsOf(plugs),
+		change(draft) {
+			for (const {name, cable} of plugs) {
+				set(draft, {path: ['cables', name, 'vlans'], value: vlans && copyOf(vlans)});
+				tagsIn(cable.vlans)
+					.filter(tag => tag !== untagged)
+					.forEach(tag => allowTag(draft, [name], tag));
+			}
+		},
+	};
+}
+
+const subnetAt = ({design, end}: Endpoint): string | undefined =>
+	portOf(design.network, end).addresses.map(subnetOf)[0];
+
+/** The subnet, its prefix length or the gateway differs within one broadcast domain. */
+const address: Aspect = {
+	id: 'address',
+	valueOf: endpoint =>
+		subnetAt(endpoint) === undefined
+			? undefined
+			: `${subnetAt(endpoint) ?? ''} ${endpoint.layers[0]?.gateway ?? ''}`,
+	fix(endpoint, model) {
+		const {spec, network} = endpoint.design;
+		const [own, like] = [
+			interfaceOf(spec, endpoint, endpoint.end.port),
+			interfaceOf(spec, model, model.end.port),
+		];
+		const [subnet = '', port] = [subnetAt(model), textOf(endpoint, [endpoint.end.port])];
+		const isInside = subnet === subnetAt(endpoint);
+		const segment = segmentAt(network, endpoint.end);
+		if (segment !== segmentAt(network, model.end) || (isInside && like.gateway === undefined)) {
+			return undefined;
+		}
+		const host = (own.address ?? '').replace(/\/.*/, '');
+		return {
+			words: `Give ${port} ${isInside ? `the gateway ${like.gateway ?? ''}` : `an address in ${subnet}`}`,
+			ports: [endpoint.end.port],
+			change(draft) {
+				const written = interfaceOf(draft, endpoint, endpoint.end.port);
+				written.address = isInSubnet(host, subnet)
+					? subnet.replace(/.*(?=\/)/, host)
+					: nextAddress(draft, like.address ?? '');
+				written.gateway = isInside || own.gateway !== undefined ? like.gateway : undefined;
+			},
+		};
+	},
+};
+
+const mtuOf = ({layers, plugs}: Endpoint): number =>
+	minOf([...layers.map(({mtuBytes}) => mtuBytes), ...plugs.flatMap(({cable}) => cable.mtu ?? [])]);
+
+const mtu: Aspect = {
+	id: 'mtu',
+	// An interface that sends more than its own NICs or cables pass is no model.
+	valueOf: endpoint =>
+		mtuOf(endpoint) === endpoint.layers[0]?.mtuBytes ? String(mtuOf(endpoint)) : '',
+	fix(endpoint, model) {
+		const bytes = mtuOf(model);
+		const isRaised = bytes > mtuOf(endpoint);
+		const ports = endpoint.layers
+			.filter(({mtuBytes}, index) => (isRaised ? mtuBytes < bytes : index === 0))
+			.map(({name}) => name);
+		const plugs = endpoint.plugs.filter(({cable}) => (cable.mtu ?? bytes) < bytes);
+		const parts = [
+			...(ports.length === 0 ? [] : [`${named(ports)} of ${asName(endpoint.server)}`]),
+			...(plugs.length === 0
+				? []
+				: [`the port that ${named(nicsOf(plugs))} of ${asName(endpoint.server)} is cabled to`]),
+		];
+		return {
+			words: `Set an MTU of ${bytes} on ${joined(parts)}`,
+			ports: [...ports, ...nicsOf(plugs)],
+			change(draft) {
+				ports.forEach(port => (interfaceOf(draft, endpoint, port).mtu = bytes));
+				plugs.forEach(({name}) => (entryOf(draft.cables, name).mtu = bytes));
+			},
+		};
+	},
+};
+
+/** The settings of a bond or bridge. The first key is compared, and the others go with it. */
+const SETTINGS = [
+	{
+		id: 'mode',
+		kind: 'bond',
+		keys: ['mode', 'lacpRate', 'switchLacpRate'],
+		words: 'the mode',
+		usual: '',
+	},
+	{
+		id: 'lacp',
+		kind: 'bond',
+		keys: ['lacpRate', 'switchLacpRate'],
+		words: 'the LACP rate',
+		usual: 'slow',
+	},
+	{id: 'miimon', kind: 'bond', keys: ['miimon'], words: '`miimon`', usual: 100},
+	{id: 'downdelay', kind: 'bond', keys: ['downdelay'], words: '`downdelay`', usual: 0},
+	{id: 'tree', kind: 'bridge', keys: ['spanningTree'], words: 'the spanning tree', usual: 'none'},
+] as const;
+
+type Setting = (typeof SETTINGS)[number];
+
+function settingAspect({id, kind, keys, words, usual}: Setting): Aspect {
+	const layerOf = ({layers}: Endpoint) => layers.find(({over}) => over?.kind === kind)?.name;
+	const writtenOf = (endpoint: Endpoint): InterfaceSpec | undefined =>
+		endpoint.design.spec.servers[endpoint.server]?.interfaces[layerOf(endpoint) ?? ''];
+	const valueOf = (endpoint: Endpoint) =>
+		writtenOf(endpoint) && String(writtenOf(endpoint)?.[keys[0]] ?? usual);
+	return {
+		id,
+		valueOf,
+		fix(endpoint, model) {
+			const port = layerOf(endpoint) ?? '';
+			const isLacp = writtenOf(model)?.mode === '802.3ad' && id === 'mode';
+			const lacp = isLacp ? ` (LACP, ${writtenOf(model)?.lacpRate ?? 'slow'} rate)` : '';
+			const path = ['servers', endpoint.server, 'interfaces', port];
+			return {
+				words: `Set ${words} of ${textOf(endpoint, [port])} to ${valueOf(model) ?? ''}${lacp}`,
+				ports: [port],
+				change: draft =>
+					keys.forEach(key => set(draft, {path: [...path, key], value: writtenOf(model)?.[key]})),
+			};
+		},
+	};
+}
+
+/** Of several corrections that remove a finding, the first is taken. */
+export const ASPECTS: readonly Aspect[] = [
+	swap,
+	directSwap,
+	deadEnd,
+	switches,
+	vlan,
+	address,
+	mtu,
+	...SETTINGS.map(settingAspect),
+	rate,
+];

@@ -1,0 +1,177 @@
+/** The ways in which one server's cables can differ from another's. */
+import {formatRateBps} from '../../../core/quantity-text.ts';
+import {asName, capital, joined} from '../../../core/text.ts';
+import {parseRateBps} from '../../../core/units.ts';
+import {addCableLike} from '../../../model/edit/cables.ts';
+import {copyOf, entryOf, set} from '../../../model/edit/spec.ts';
+import {lookupOf} from '../../../model/network/queries/lookup.ts';
+import {isNic} from '../../../model/network/queries/nics.ts';
+import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
+import {addLegs} from '../cabling/_bond.ts';
+import {isWithinReach, replug} from '../cabling/_other-switch.ts';
+import {named} from '../_repair.ts';
+import {
+	type Aspect,
+	farOf,
+	type Fix,
+	interfaceOf,
+	nicsOf,
+	type Endpoint,
+	switchPlugs,
+	textOf,
+} from './_endpoint.ts';
+import {type Plug, plugsOf} from '../cabling/_cabling.ts';
+
+/** The plugs that are left once each of `others` has taken away one with the same key. */
+function unmatched(plugs: readonly Plug[], others: readonly Plug[], keyOf: (plug: Plug) => string) {
+	const keys = others.map(keyOf);
+	return plugs.filter(plug => {
+		const index = keys.indexOf(keyOf(plug));
+		return index === -1 || keys.splice(index, 1).length === 0;
+	});
+}
+
+/** Where a cable leads. All direct cables count as alike, since each ends at another server. */
+const socketOf = ({far, cable: {vlans}}: Plug): string =>
+	far.includes('.')
+		? 'direct'
+		: `${far} ${vlans?.untagged ?? DEFAULT_VLAN} ${String(vlans?.tagged)}`;
+
+/** The server has the same cables as the model, but two of them in each other's NIC. `keyOf` says which cables are the same. */
+const swapBy = (keyOf: (plug: Plug) => string): Aspect => ({
+	id: 'swap',
+	valueOf: ({plugs}) => plugs.map(keyOf).toSorted().join(),
+	fix(endpoint, model) {
+		const all = plugsOf(endpoint.design.spec, endpoint.server);
+		const modelsAll = plugsOf(model.design.spec, model.server);
+		const [wrong] = unmatched(endpoint.plugs, model.plugs, keyOf);
+		const [wanted] = unmatched(model.plugs, endpoint.plugs, keyOf).map(keyOf);
+		const other = unmatched(all, modelsAll, plug => `${plug.nic} ${keyOf(plug)}`).find(
+			plug => keyOf(plug) === wanted && !nicsOf(endpoint.plugs).includes(plug.nic),
+		);
+		if (!wrong || !other || unmatched(all, modelsAll, keyOf).length > 0) {
+			return undefined;
+		}
+		const ports = nicsOf([wrong, other]).toSorted();
+		return {
+			words: `Swap the cables in ${named(ports)} of ${asName(endpoint.server)}`,
+			ports,
+			change(draft) {
+				const endOf = ({server, nic}: Plug): string => `${server}.${nic}`;
+				replug(draft, {...wrong, far: endOf(wrong)}, endOf(other));
+				replug(draft, {...other, far: endOf(other)}, endOf(wrong));
+			},
+		};
+	},
+});
+
+export const swap: Aspect = {...swapBy(socketOf), isLocal: true};
+
+/** Servers at different sites have different switches and VLANs, but a network is on a direct cable for all of them or for none. */
+export const directSwap = swapBy(({far}) => (far.includes('.') ? 'direct' : 'switch'));
+
+/** A cable is missing, or in another switch. */
+export const switches: Aspect = {
+	id: 'switch',
+	isLocal: true,
+	valueOf: endpoint => switchPlugs(endpoint).map(farOf).toSorted().join(),
+	fix(endpoint, model) {
+		// Of two cables in one switch, that one stays which the model has in the same NIC.
+		const unlike = unmatched(
+			switchPlugs(endpoint),
+			switchPlugs(model),
+			({nic, far}) => `${nic} ${far}`,
+		);
+		const own = switchPlugs(endpoint).toSorted(
+			(a, b) => Number(unlike.includes(a)) - Number(unlike.includes(b)),
+		);
+		const wrong = unmatched(own, switchPlugs(model), farOf);
+		const bare = endpoint.layers.filter(port => isNic(port) && port.cable === null);
+		const fixes = unmatched(switchPlugs(model), switchPlugs(endpoint), farOf).flatMap(
+			(like, index) => {
+				const [plug, nic] = [wrong[index], bare[index - wrong.length]?.name];
+				if (plug !== undefined) {
+					return isWithinReach(endpoint.design, plug.far, like.far)
+						? moved(endpoint, plug, like)
+						: [];
+				}
+				return nic === undefined ? (bonded(endpoint, like) ?? []) : cabled(endpoint, nic, like);
+			},
+		);
+		return fixes.length === 0
+			? undefined
+			: {
+					words: capital(joined(fixes.map(({words}) => words))),
+					ports: fixes.flatMap(({ports}) => ports),
+					change: draft => fixes.forEach(({change}) => change(draft)),
+				};
+	},
+};
+
+const placeOf = ({far, cable: {vlans}}: Plug): string =>
+	`${asName(far)}${(vlans?.untagged ?? DEFAULT_VLAN) === DEFAULT_VLAN ? '' : `, in VLAN ${vlans?.untagged ?? ''}`}`;
+
+const moved = (endpoint: Endpoint, plug: Plug, like: Plug): Fix => ({
+	words: `move ${textOf(endpoint, [plug.nic])} from ${asName(plug.far)} to ${placeOf(like)}`,
+	ports: [plug.nic],
+	change(draft) {
+		replug(draft, plug, like.far);
+		set(draft, {
+			path: ['cables', plug.name, 'vlans'],
+			value: like.cable.vlans && copyOf(like.cable.vlans),
+		});
+	},
+});
+
+const cabled = (endpoint: Endpoint, nic: string, like: Plug): Fix => ({
+	words: `cable ${textOf(endpoint, [nic])} to ${placeOf(like)}`,
+	ports: [nic],
+	change: draft => void addCableLike(draft, [`${endpoint.server}.${nic}`, like.far], like.cable),
+});
+
+/** The bond lacks a member: a NIC that is cabled and unused, or one that has yet to be cabled. */
+function bonded(endpoint: Endpoint, like: Plug): Fix | undefined {
+	const {design, server, layers, plugs} = endpoint;
+	const bond = layers.find(({over}) => over?.kind === 'bond')?.name;
+	const [first] = plugs;
+	if (bond === undefined || first === undefined) {
+		return undefined;
+	}
+	const idle = plugsOf(design.spec, server).find(
+		plug =>
+			socketOf(plug) === socketOf(like) &&
+			!lookupOf(design.network).masters.has(`${server}.${plug.nic}`) &&
+			interfaceOf(design.spec, endpoint, plug.nic).address === undefined,
+	)?.nic;
+	return {
+		words: `add ${idle === undefined ? `a port on ${asName(like.far)}` : asName(idle)} to ${textOf(endpoint, [bond])}`,
+		ports: [bond],
+		change: draft =>
+			idle === undefined
+				? addLegs(draft, [{server, nic: first.nic, to: like.far}])
+				: void interfaceOf(draft, endpoint, bond).ports?.push(idle),
+	};
+}
+
+const GIGABIT_BPS = 1e9;
+
+const rateOf = ({cable}: Plug): number => parseRateBps(cable.rate ?? '') ?? Infinity;
+
+/** A port that runs below 1 Gbit/s among faster ones has a bad cable. Any other difference in speed is one of hardware. */
+export const rate: Aspect = {
+	id: 'rate',
+	purchase: {cables: 1},
+	valueOf: ({plugs}) => (plugs.some(plug => rateOf(plug) < GIGABIT_BPS) ? '' : 'fast'),
+	fix(endpoint, {plugs: [like]}) {
+		const [slow] = endpoint.plugs.filter(
+			plug => rateOf(plug) < GIGABIT_BPS && plug.cable.medium === undefined,
+		);
+		return slow === undefined || like?.cable.rate === undefined
+			? undefined
+			: {
+					words: `Replace the cable or NIC of ${textOf(endpoint, [slow.nic])}, so that it runs at ${formatRateBps(rateOf(like))}`,
+					ports: [slow.nic],
+					change: draft => void (entryOf(draft.cables, slow.name).rate = like.cable.rate),
+				};
+	},
+};

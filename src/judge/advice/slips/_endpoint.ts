@@ -1,0 +1,77 @@
+/** How one server is attached to a network, and what it takes to compare that with another server. */
+import type {DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
+import {entryOf} from '../../../model/edit/spec.ts';
+import type {Port, PortRef} from '../../../model/network/network.types.ts';
+import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
+import {isSwitch, type Plug, plugsOf} from '../cabling/_cabling.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import {portsText} from '../_names.ts';
+import type {Purchase} from '../_purchase.ts';
+
+/** A server's interface on a network, with all that is beneath it. */
+export type Endpoint = {
+	readonly design: DesignAsWritten;
+	readonly end: PortRef;
+	readonly server: string;
+	/** The interface first, and its NICs last. */
+	readonly layers: readonly Port[];
+	readonly plugs: readonly Plug[];
+};
+
+export type Aspect = {
+	readonly id:
+		| 'swap'
+		| 'switch'
+		| 'dead-end'
+		| 'vlan'
+		| 'address'
+		| 'mtu'
+		| 'rate'
+		| 'mode'
+		| 'lacp'
+		| 'miimon'
+		| 'downdelay'
+		| 'tree';
+	/** Whether only the servers of one site are compared. */
+	readonly isLocal?: true;
+	/** What it takes besides the parts that the edit adds. */
+	readonly purchase?: Purchase;
+	/** Equal for endpoints that are alike. It is empty for one that is no model for others, and `undefined` for one that is not compared. */
+	readonly valueOf: (endpoint: Endpoint) => string | undefined;
+	readonly fix: (endpoint: Endpoint, model: Endpoint) => Fix | undefined;
+};
+
+export type Fix = {
+	/** A sentence without its full stop. */
+	readonly words: string;
+	readonly ports: readonly string[];
+	readonly change: (draft: DesignSpec) => void;
+};
+
+/** Returns `undefined` for a tunnel's interface. */
+export function endpointAt(design: DesignAsWritten, end: PortRef): Endpoint | undefined {
+	if (design.spec.servers[end.device]?.interfaces[end.port] === undefined) {
+		return undefined;
+	}
+	const layers = portsBeneath(design.network, end);
+	const plugs = plugsOf(design.spec, end.device).filter(({nic}) =>
+		layers.some(({name}) => name === nic),
+	);
+	return {design, end, server: end.device, layers, plugs};
+}
+
+export const switchPlugs = ({design, plugs}: Endpoint): readonly Plug[] =>
+	plugs.filter(({far}) => isSwitch(design.spec, far));
+
+export const nicsOf = (plugs: readonly Plug[]): readonly string[] => plugs.map(({nic}) => nic);
+
+export const textOf = ({design, server}: Endpoint, ports: readonly string[]): string =>
+	portsText(
+		design.network,
+		ports.map(nic => ({server, nic})),
+	);
+
+export const interfaceOf = (spec: DesignSpec, {server}: Endpoint, port: string): InterfaceSpec =>
+	entryOf(entryOf(spec.servers, server).interfaces, port);
+
+export const farOf = ({far}: Plug): string => far;

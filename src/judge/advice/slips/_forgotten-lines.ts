@@ -1,0 +1,118 @@
+/** Puts back the uplink or cable that a needed route lacks. A witness or a router has no twin to be compared with, so the addresses say where it goes. */
+import {firstOfEach} from '../../../core/group-by.ts';
+import {asName, joined, oneOrMany} from '../../../core/text.ts';
+import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
+import {writeLine} from '../../../model/edit/cables.ts';
+import {plugsBeneath} from '../../../model/edit/plugs.ts';
+import {routeBetween} from '../../../model/edit/routes.ts';
+import {copyOf, deviceOf, nicOf} from '../../../model/edit/spec.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {lookupOf, memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {isNic} from '../../../model/network/queries/nics.ts';
+import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
+import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import {brokenRoutes, deadLegs, portsOfLeg} from '../../checks/_broken-routes.ts';
+import {partsAdded, siteOf} from '../cabling/_cabling.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {correctionsAmong, idWith} from './_corrections.ts';
+import {repair} from '../_repair.ts';
+
+/** Each far end costs a forecast. */
+const CHOICES_MAX = 2;
+
+export function forgottenLines(design: DesignAsWritten): readonly Proposal[] {
+	const {spec, network} = design;
+	const nodes = memberIds(network);
+	const legs = brokenRoutes(network).flatMap(question => deadLegs(network, question));
+	const qdevice = lookupOf(network).serverPorts.get(network.cluster?.qdevice?.address ?? '');
+	const halfBonded = qdevice && unpluggedNics(network, qdevice).length > 0 ? [qdevice] : [];
+	return firstOfEach([...legs.flatMap(portsOfLeg), ...halfBonded], portKey).flatMap(end => {
+		const isNode = nodes.includes(end.device);
+		const nics = unpluggedNics(network, end);
+		if (nics.length === 0) {
+			return isNode ? [] : likeNeighbours(design, end);
+		}
+		const present = plugsBeneath(spec, end).map(({far}) => far);
+		// A node's cables are compared with those of the other nodes.
+		const fars = farEnds(design, end).filter(
+			({far}) => !present.includes(far) && (!isNode || isProvider(spec, far)),
+		);
+		return fars.slice(0, CHOICES_MAX).map((_, first) => connection(spec, nics, fars.slice(first)));
+	});
+}
+
+/** Corrects a port that is plugged in, but in another VLAN or switch than the rest of its subnet. */
+const likeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Proposal[] =>
+	correctionsAmong(design, [...neighboursOf(design.network, end), end])
+		.filter(
+			({aspect, odd}) =>
+				['vlan', 'switch'].includes(aspect) && odd.every(({server}) => server === end.device),
+		)
+		.map(correction => idWith('correct-slip', correction));
+
+const isProvider = ({providers = {}}: DesignSpec, name: string): boolean =>
+	Object.hasOwn(providers, name);
+
+function neighboursOf(network: Network, end: PortRef): readonly PortRef[] {
+	const subnets = portOf(network, end).addresses.map(subnetOf);
+	return [...lookupOf(network).serverPorts]
+		.filter(
+			([address, {device}]) =>
+				device !== end.device && subnets.some(subnet => isInSubnet(address, subnet)),
+		)
+		.map(([, port]) => port);
+}
+
+const unpluggedNics = (network: Network, end: PortRef): readonly string[] =>
+	(portOf(network, end).overlay === null ? portsBeneath(network, end) : [])
+		.filter(port => isNic(port) && port.cable === null)
+		.map(({name}) => `${end.device}.${name}`);
+
+type FarEnd = {readonly far: string; readonly like?: Partial<CableSpec>};
+
+/** Where the rest of its subnet is plugged in, its own site first. Without that, its only neighbour, or the provider of its gateway. */
+function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEnd[] {
+	const neighbours = neighboursOf(network, end);
+	const isElsewhere = ({far}: FarEnd): number =>
+		Number(siteOf(spec, far) !== siteOf(spec, end.device));
+	const shared = neighbours
+		.flatMap(neighbour => plugsBeneath(spec, neighbour))
+		.filter(({far}) => !Object.hasOwn(spec.servers, deviceOf(far)))
+		.map(({far, cable}) => ({far, like: cable}));
+	if (shared.length > 0) {
+		return firstOfEach(shared, ({far}) => far).toSorted((a, b) => isElsewhere(a) - isElsewhere(b));
+	}
+	const direct =
+		neighbours.length === 1 ? neighbours.flatMap(one => unpluggedNics(network, one)) : [];
+	const routers =
+		portOf(network, end).gateway === null
+			? []
+			: network.devices.filter(({kind}) => kind === 'router');
+	return [...direct, ...routers.map(({id}) => id)].map(far => ({far}));
+}
+
+/** Each NIC of a bond gets another far end. */
+function connection(spec: DesignSpec, nics: readonly string[], fars: readonly FarEnd[]): Proposal {
+	const lines = fars.slice(0, nics.length).map(({far, like}, index) => {
+		const ends = [nics[index] ?? '', far] as const;
+		const settings = isProvider(spec, far)
+			? {}
+			: {
+					...routeBetween(spec, [deviceOf(ends[0]), deviceOf(far)]),
+					mtu: like?.mtu,
+					vlans: like?.vlans,
+				};
+		return {ends, settings};
+	});
+	const change = (draft: DesignSpec): void => lines.forEach(line => writeLine(draft, copyOf(line)));
+	const kind = lines.some(({ends}) => isProvider(spec, ends[1])) ? 'uplink' : 'cable';
+	return repair({
+		id: `correct-slip:line:${lines.flatMap(({ends}) => ends).join('+')}`,
+		title: `Connect ${joined(lines.map(({ends}) => ends.map(endText).join(' to ')))}: its ${oneOrMany(lines, `${kind} is`, `${kind}s are`)} missing.`,
+		purchase: partsAdded(spec, change),
+		change,
+	});
+}
+
+const endText = (end: string): string =>
+	deviceOf(end) === end ? asName(end) : `${asName(nicOf(end))} of ${asName(deviceOf(end))}`;

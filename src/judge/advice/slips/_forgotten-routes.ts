@@ -1,0 +1,115 @@
+/** Adds the static route, or the gateway's address, without which a needed connection ends at a router. */
+import {firstOfEach} from '../../../core/group-by.ts';
+import type {DeviceId} from '../../../core/ids.ts';
+import {asName, joined, oneOrMany} from '../../../core/text.ts';
+import {set} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {forwards, virtualGateways} from '../../../model/network/queries/address-holders.ts';
+import {courseOf} from '../../../model/network/queries/legs.ts';
+import {deviceOf, lookupOf, portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
+import type {PathQuestion} from '../../../model/network/queries/path.types.ts';
+import {routeOf} from '../../../model/network/queries/routes.ts';
+import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import {brokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {repair, unique} from '../_repair.ts';
+
+/** One step has all of them, since a route is no use without the one back. */
+export function forgottenRoutes({network}: DesignAsWritten): readonly Proposal[] {
+	const all = brokenRoutes(network)
+		.flatMap(question => unrouted(network, question) ?? [])
+		.flatMap(question => routeFor(network, question) ?? []);
+	const routes = firstOfEach(all, ({at, subnet}) => `${at} ${subnet}`);
+	if (routes.length === 0) {
+		return [];
+	}
+	const words = routes.map(({at, subnet, hop}) => `to ${subnet} via ${hop} on ${asName(at)}`);
+	return [
+		repair({
+			id: `correct-slip:route:${unique(routes.map(({at}) => at)).join('+')}`,
+			title: `Add the missing ${oneOrMany(routes, 'route', 'routes')} ${joined(words)}.`,
+			change: draft =>
+				routes.forEach(({at, subnet, hop}) =>
+					set(draft, {path: ['servers', at, 'routes', subnet], value: hop}),
+				),
+		}),
+	];
+}
+
+/** Nobody has a sender's gateway address, so a router on its network may have the wrong one. */
+export function forgottenGateways({network}: DesignAsWritten): readonly Proposal[] {
+	const all = brokenRoutes(network).flatMap(({from, address}) => {
+		const {port, gateway = null} = routeOf(network, from, address) ?? {};
+		const own = port?.addresses.find(one => gateway !== null && isInSubnet(gateway, subnetOf(one)));
+		const isTaken =
+			lookupOf(network).serverPorts.has(gateway ?? '') ||
+			virtualGateways(network).has(gateway ?? '');
+		if (port === undefined || own === undefined || isTaken) {
+			return [];
+		}
+		const value = `${gateway}/${own.prefixLength}`;
+		return (segmentAt(network, {device: from, port: port.name})?.ports ?? [])
+			.filter(({device}) => device !== from && forwards(network, device))
+			.map(end =>
+				repair({
+					id: `correct-slip:gateway:${end.device}.${end.port}`,
+					title: `Give ${asName(end.port)} of ${asName(end.device)} the address ${value}, which ${asName(from)} has as its gateway.`,
+					change: draft =>
+						set(draft, {path: ['servers', end.device, 'interfaces', end.port, 'address'], value}),
+				}),
+			);
+	});
+	return firstOfEach(all, ({id}) => id);
+}
+
+/** Returns the server on the way that lacks a route, and the address that it lacks it for. */
+function unrouted(network: Network, {from, address}: PathQuestion): PathQuestion | undefined {
+	const {legs, drop} = courseOf(network, {from, address});
+	if (drop !== null) {
+		const wanted =
+			drop.why === 'sender-not-allowed' ? senderAddress(network, {from, address}) : address;
+		return {from: drop.at, address: wanted ?? address};
+	}
+	const last = legs.at(-1);
+	return typeof last?.route.gateway === 'string' ? {from: last.from, address} : undefined;
+}
+
+/** The next hop is a neighbour that forwards and knows the way, if possible one at the site of either end. */
+function routeFor(network: Network, {from, address}: PathQuestion) {
+	const {serverPorts} = lookupOf(network);
+	const target = serverPorts.get(address);
+	const written = target && portOf(network, target).addresses.find(one => one.address === address);
+	if (target === undefined || written === undefined) {
+		return undefined;
+	}
+	const siteOf = (device: DeviceId) => deviceOf(network, device).site;
+	const hops = [...serverPorts].filter(
+		([hop, {device}]) =>
+			device !== from &&
+			routeOf(network, from, hop)?.gateway === null &&
+			leadsOn(network, {from: device, address}, from),
+	);
+	const [hop] =
+		hops.find(([, {device}]) => [from, target.device].map(siteOf).includes(siteOf(device))) ??
+		hops[0] ??
+		[];
+	// Each site of a stretched subnet has its own router.
+	const isStretched = [...serverPorts].some(
+		([other, {device}]) =>
+			isInSubnet(other, subnetOf(written)) && siteOf(device) !== siteOf(target.device),
+	);
+	const subnet = isStretched ? `${address}/${written.family === 4 ? 32 : 128}` : subnetOf(written);
+	return hop === undefined ? undefined : {at: from, subnet, hop};
+}
+
+/** Whether a server passes packets on to an address, without handing them back to `sender` or to a provider. */
+function leadsOn(network: Network, question: PathQuestion, sender: DeviceId): boolean {
+	if (!forwards(network, question.from)) {
+		return false;
+	}
+	const {legs, drop} = courseOf(network, question);
+	return (
+		drop === null &&
+		legs.every(({route, target}) => route.gateway === null && target.device !== sender)
+	);
+}

@@ -1,0 +1,87 @@
+import {groupBy} from '../../../core/group-by.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {DEFAULT_VLAN} from '../../../model/network/vlan.ts';
+import {frameTaker, tagOf} from '../../checks/_lost-frames.ts';
+import {missingPathsOf} from '../../checks/_missing-path.ts';
+import {missingPaths} from '../../checks/_needed-paths.ts';
+import {allowTag, leadsBeneath, switchesBeneath, trunksAt} from '../cabling/_cabling.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {correctionsAmong, idWith} from './_corrections.ts';
+import {cabledLinks} from '../corosync/_dedicated-link.ts';
+import {withControllers} from '../cabling/_machines.ts';
+import {overWith, rewriteOvers} from '../_over.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Brings the servers that a needed path misses back onto it, by correcting what loses their frames. They may be several, or no nodes. */
+export const rejoinNetwork: Change = withControllers({
+	id: 'rejoin-network',
+	propose(design, problem) {
+		const {network} = design;
+		const [path] = [
+			...missingPathsOf(network, problem.cause),
+			...missingPaths(network, 'corosync'),
+		];
+		const ends = path?.ends ?? [];
+		const moved = movedAddresses(network, ends);
+		return moved.length > 0
+			? moved
+			: [
+					...correctionsAmong(design, ends).map(one => idWith('rejoin-network', one)),
+					...overTrunks(design, ends),
+					...(path?.use === 'corosync' ? cabledLinks(design, problem) : []),
+				];
+	},
+});
+
+/** Moves each address whose frames another interface takes to that interface, with everything that runs over it. */
+function movedAddresses(network: Network, ends: readonly PortRef[]): readonly Proposal[] {
+	const moves = ends.flatMap(end => {
+		const to = frameTaker(network, end)?.receiver;
+		const isFree = to !== undefined && portOf(network, {...end, port: to}).addresses.length === 0;
+		return isFree ? {...end, to} : [];
+	});
+	const words = [...groupBy(moves, ({port, to}) => `${port} to ${to}`)].map(
+		([what, own]) => `${what} on ${named(own.map(({device}) => device))}`,
+	);
+	const change = (draft: DesignSpec): void => {
+		for (const {device, port, to} of moves) {
+			const {interfaces} = entryOf(draft.servers, device);
+			const {address, moreAddresses, gateway} = entryOf(interfaces, port);
+			Object.assign(entryOf(interfaces, to), copyOf({address, moreAddresses, gateway}));
+			drop(interfaces, port);
+		}
+		const targets = new Map(moves.map(move => [portKey(move), move.to]));
+		rewriteOvers(draft, (over, users) =>
+			overWith(over, users, (server, port) => targets.get(`${server}.${port ?? ''}`) ?? port),
+		);
+	};
+	const title = `Move the address of ${named(words)}, and remove the interface that had it.`;
+	return moves.length === 0 ? [] : [repair({id: 'rejoin-network:address', title, change})];
+}
+
+/** Allows the path's VLAN on the trunks between its switches. */
+function overTrunks(design: DesignAsWritten, ends: readonly PortRef[]): readonly Proposal[] {
+	const leads = ends.flatMap(end => leadsBeneath(design, end));
+	const [end] = ends;
+	const tag = end === undefined ? 0 : tagOf(design.network, end);
+	const vlan = tag === 0 ? (leads[0]?.cable.vlans?.untagged ?? DEFAULT_VLAN) : tag;
+	const switches = switchesBeneath(design, ends);
+	const trunks = switches
+		.flatMap(name => trunksAt(design.spec, name))
+		.filter(({far}) => switches.includes(far));
+	const names = unique(trunks.map(({name}) => name));
+	const title = `Allow VLAN ${vlan} between ${named(trunks.map(({far}) => far).toSorted())}.`;
+	return names.length === 0
+		? []
+		: [
+				repair({
+					id: 'rejoin-network:trunk',
+					formerIds: ['rejoin-network'],
+					title,
+					change: draft => allowTag(draft, names, vlan),
+				}),
+			];
+}

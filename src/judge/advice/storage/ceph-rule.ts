@@ -1,0 +1,102 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {addServer} from '../../../model/edit/servers.ts';
+import type {Ceph} from '../../../model/network/workload.types.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {siteOf} from '../cabling/_cabling.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {templateAmong} from '../votes/_new-node.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {workerNodes} from '../guests/_workers.ts';
+
+const COPIES = 3;
+
+/** Gives Ceph three copies on separate hosts or sites, of which a write needs two. The loss of one of two sites takes a witness. */
+export const cephRule: Change = {
+	id: 'ceph-rule',
+	propose(design, {hits}) {
+		const {ceph} = design.network.workload;
+		if (ceph?.tiebreaker !== null) {
+			return [];
+		}
+		const sites = unique(ceph.osdHosts.map(({device}) => siteOf(design.spec, device)));
+		const losesSite = hits.some(({id}) => isOfKind(id, 'site'));
+		if (losesSite && sites.length === 2) {
+			return [];
+		}
+		if (ceph.osdHosts.length > 0 && ceph.osdHosts.length < COPIES) {
+			return thirdHost(design, ceph);
+		}
+		return threeCopies(
+			ceph,
+			sites.length >= COPIES && (losesSite || ceph.failureDomain === 'site') ? 'site' : 'host',
+		);
+	},
+};
+
+function threeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Proposal[] {
+	const size =
+		domain === 'host' && ceph.osdHosts.length > COPIES ? Math.max(COPIES, ceph.size) : COPIES;
+	const isSo = ceph.size === size && ceph.minSize === 2 && ceph.failureDomain === domain;
+	const title =
+		`Let Ceph keep ${size} copies, each on another ${domain}: \`size ${size}\` and \`min_size 2\` on the pool, ` +
+		`\`${domain === 'host' ? 'host' : 'datacenter'}\` in the CRUSH rule.`;
+	const weakens =
+		size > ceph.size ? {weakens: `The same disks hold ${ceph.size}/${size} of the data.`} : {};
+	return isSo
+		? []
+		: [repair({id: 'ceph-rule', title, ...weakens, change: draft => setRule(draft, size, domain)})];
+}
+
+function setRule({stack: {ceph}}: DesignSpec, size: number, domain: 'host' | 'site'): void {
+	Object.assign(ceph ?? {}, {
+		size,
+		min_size: 2,
+		failure_domain: domain === 'host' ? undefined : domain,
+	});
+}
+
+/** Proposes a third OSD host, by adding disks to a node that has none or by adding a node. */
+function thirdHost(
+	{spec, network}: DesignAsWritten,
+	{osdHosts, publicNetwork, clusterNetwork}: Ceph,
+): readonly Proposal[] {
+	const hosts: readonly string[] = osdHosts.map(({device}) => device);
+	const missing = COPIES - hosts.length;
+	const idle =
+		clusterNetwork.length > 0
+			? []
+			: publicNetwork
+					.map(({device}) => device)
+					.filter(id => workerNodes(network).includes(id) && !hosts.includes(id))
+					.slice(0, missing);
+	const template = templateAmong(spec, hosts);
+	const bought = missing - idle.length;
+	if (bought > 0 && template === undefined) {
+		return [];
+	}
+	const where = named([
+		...idle,
+		...(bought > 0
+			? [`${bought === 1 ? 'a new node' : `${bought} new nodes`} wired like ${template ?? ''}`]
+			: []),
+	]);
+	const change = (draft: DesignSpec): void => {
+		for (let added = 0; added < bought; added += 1) {
+			addServer(draft, template ?? '');
+		}
+		Object.assign(
+			draft.stack.ceph?.osds ?? {},
+			Object.fromEntries(idle.map(host => [host, osdHosts[0]?.osds ?? 1])),
+		);
+		setRule(draft, COPIES, 'host');
+	};
+	const title = `Put OSDs on ${where}, and let Ceph keep three copies (size 3, min_size 2).`;
+	const purchase = {servers: bought, osds: missing * (osdHosts[0]?.osds ?? 1)};
+	const [only] =
+		hosts.length === 1 && bought === 0 ? osdHosts.filter(({osds}) => osds >= COPIES) : [];
+	const moving =
+		only === undefined
+			? ''
+			: ` Disks that you move there from ${named([only.device])} will do, if the data still fits.`;
+	return [repair({id: 'ceph-rule:third-host', title: title + moving, purchase, change})];
+}

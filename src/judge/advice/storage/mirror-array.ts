@@ -1,0 +1,34 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {addMirror} from '../../../model/edit/array-mirror.ts';
+import {copyOf, nodesOf} from '../../../model/edit/spec.ts';
+import {partsAdded, siteOf} from '../cabling/_cabling.ts';
+import {isDead} from '../_caused-losses.ts';
+import type {Change} from '../_change.ts';
+import {repair} from '../_repair.ts';
+
+/** Mirrors an array that is lost with its site to the site of the surviving nodes. The QDevice's host is the witness. */
+export const mirrorArray: Change = {
+	id: 'mirror-array',
+	propose({spec, network}, {hits}) {
+		const witness = network.cluster?.qdevice?.device;
+		const unmirrored = network.workload.arrays.filter(({mirror}) => mirror === null);
+		return unmirrored.flatMap(({name, site: lost}) => {
+			const hit = hits.find(({id}) => id === `site:${lost ?? ''}`);
+			const survivor = hit && nodesOf(spec).find(node => !isDead(hit, node));
+			const site = survivor === undefined ? undefined : siteOf(spec, survivor);
+			if (site === undefined || witness === undefined) {
+				return [];
+			}
+			const change = (draft: DesignSpec): string => addMirror(draft, name, {site, witness});
+			return repair({
+				id: `mirror-array:${name}`,
+				title:
+					`Add a second array, ${change(copyOf(spec))}, at ${site}, and mirror ${name} to it synchronously, ` +
+					`with a sync link for each controller and the witness on ${witness}.`,
+				purchase: {...partsAdded(spec, change), arrays: 1},
+				weakens: 'Every write waits for the other site.',
+				change,
+			});
+		});
+	},
+};

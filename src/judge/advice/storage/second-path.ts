@@ -1,0 +1,235 @@
+import {groupBy} from '../../../core/group-by.ts';
+import {asName} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {addDiskPath} from '../../../model/edit/arrays.ts';
+import {freeInterface} from '../../../model/edit/cables.ts';
+import {copyOf, entryOf} from '../../../model/edit/spec.ts';
+import {addNetwork} from '../../../model/edit/switches.ts';
+import {writtenDisks} from '../../../model/design/storage.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {controllersOf} from '../../../model/network/queries/disk-paths.ts';
+import {portOf} from '../../../model/network/queries/lookup.ts';
+import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import type {SharedDisk} from '../../../model/network/workload.types.ts';
+import {networkText} from '../../../model/workload/roles.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import {addPortLike} from '../cabling/_bond.ts';
+import {
+	nicsBeneath,
+	isSwitch,
+	leadsBeneath,
+	partsAdded,
+	siteOf,
+	switchesBeneath,
+} from '../cabling/_cabling.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {multipathDisks, portsOf, usesBonds} from './_disk-paths.ts';
+import {withControllers} from '../cabling/_machines.ts';
+import {replug, switchesBeside} from '../cabling/_other-switch.ts';
+import {movesText, portsText, serversText} from '../_names.ts';
+import {named, repair} from '../_repair.ts';
+
+/** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
+export const secondPath: Change = withControllers({
+	id: 'second-path',
+	propose: (design, {hits}) =>
+		multipathDisks(design)
+			.filter(disk => hits.length === 0 || hits.some(({store}) => store === disk.store))
+			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
+			.flatMap(disk => {
+				const ports = portsOf(design.spec, disk);
+				const hasOneNetwork = disk.initiators.every(({device}) => ports.get(device)?.length === 1);
+				return hasOneNetwork
+					? [...overOtherNetwork(design, disk), ...overNewNetwork(design, disk)]
+					: [...recabled(design, disk), ...withSecondPorts(design, disk)];
+			}),
+});
+
+const isOverTunnel = (spec: DesignSpec, disk: SharedDisk): boolean =>
+	[...portsOf(spec, disk).values()]
+		.flat()
+		.some(({device, port}) => spec.servers[device]?.interfaces[port] === undefined);
+
+const subnetAt = (network: Network, end: PortRef): string =>
+	portOf(network, end).addresses.map(subnetOf)[0] ?? '';
+
+const isHbaAt = ({spec}: DesignAsWritten, {device, port}: PortRef): boolean =>
+	spec.servers[device]?.interfaces[port]?.kind === 'hba';
+
+function addPath(draft: DesignSpec, store: string, port: string): void {
+	for (const {kind, name, disk} of writtenDisks(draft)) {
+		if (`${kind}:${name}` === store) {
+			addDiskPath(disk, port);
+		}
+	}
+}
+
+/** Proposes a second path over a subnet that hosts and controllers already share, and that the disk does not use yet. */
+function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+	const {spec, network} = design;
+	const hosts = disk.initiators.map(({device}) => device);
+	const [first] = disk.initiators;
+	const hasPortIn = (controller: string, subnet: string): boolean =>
+		Object.values(spec.servers[controller]?.interfaces ?? {}).some(
+			({address}) => address !== undefined && isInSubnet(address.replace(/\/.*/, ''), subnet),
+		);
+	const corosync = network.cluster?.rings.map(({over}) => over) ?? [];
+	return commonPorts(design, hosts)
+		.filter(port => first !== undefined && port !== first.port && !corosync.includes(port))
+		.filter(port =>
+			controllersOf(disk).every(
+				id => first !== undefined && hasPortIn(id, subnetAt(network, {...first, port})),
+			),
+		)
+		.slice(0, 1)
+		.map(port =>
+			repair({
+				id: `second-path:${disk.store}:${port}`,
+				title: `Log ${serversText(network, hosts)} in to ${storeText(disk.store)} over ${networkText(network, port)} too, with multipath.`,
+				change: draft => addPath(draft, disk.store, port),
+			}),
+		);
+}
+
+function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+	const {spec} = design;
+	const ports = portsOf(design.spec, disk);
+	const [old, ...others] = switchesBeneath(design, [...ports.values()].flat());
+	const [lead] = leadsBeneath(design, disk.target);
+	if (old === undefined || others.length > 0 || lead === undefined) {
+		return [];
+	}
+	const {kind, mtu} = spec.servers[disk.target.device]?.interfaces[disk.target.port] ?? {};
+	const like = copyOf({kind: kind === 'hba' ? kind : undefined, mtu});
+	const [hostNic] = disk.initiators.flatMap(end => nicsBeneath(design.network, end));
+	return switchesBeside(design, {
+		old,
+		moved: [lead],
+		mayExist: kind !== 'hba',
+		isForStorage: true,
+	}).map(({name, words, add}) => {
+		const change = (draft: DesignSpec): void => {
+			add(draft);
+			const nic = freeInterface(draft, [...ports.keys()], hostNic?.port ?? 'eth0');
+			const settings = {rate: lead.cable.rate};
+			addPath(
+				draft,
+				disk.store,
+				addNetwork(draft, {servers: [...ports.keys()], nic, like, to: () => name, settings}),
+			);
+		};
+		return repair({
+			id: `second-path:${disk.store}:${name}`,
+			title: `Give ${storeText(disk.store)} a second path through ${words}: one more port in ${serversText(design.network, [...ports.keys()])}, with multipath.`,
+			purchase: partsAdded(spec, change),
+			change,
+		});
+	});
+}
+
+/** Recables servers whose ports all lead to one switch. Each port moves to the switch of its network, or the whole second network moves. */
+function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+	const {spec, network} = design;
+	const machines = [...portsOf(design.spec, disk).values()];
+	const networkOf = (end: PortRef, index: number): string =>
+		isHbaAt(design, end) ? String(index % 2) : subnetAt(network, end);
+	const ends = machines.flatMap(own =>
+		own.map((end, index) => ({
+			end,
+			network: networkOf(end, index),
+			isSingle: own.length > 1 && switchesBeneath(design, own).length === 1,
+		})),
+	);
+	const byNetwork = [...groupBy(ends, one => one.network).values()];
+	const strays = byNetwork.flatMap(own => {
+		const [right] = switchesBeneath(
+			design,
+			own.filter(({isSingle}) => !isSingle).map(({end}) => end),
+		);
+		return own
+			.filter(({isSingle}) => isSingle)
+			.flatMap(({end}) => leadsBeneath(design, end))
+			.flatMap(lead =>
+				right !== undefined && right !== lead.far && siteOf(spec, right) === siteOf(spec, lead.far)
+					? [{lead, to: right}]
+					: [],
+			);
+	});
+	if (strays.length > 0) {
+		const moves = strays.map(({lead, to}) => ({lead, target: asName(to)}));
+		return [
+			repair({
+				id: `second-path:${disk.store}:recable`,
+				title: movesText(network, moves),
+				change: draft => strays.forEach(({lead, to}) => replug(draft, lead, to)),
+			}),
+		];
+	}
+	const second = (byNetwork[1] ?? []).map(({end}) => end);
+	const [old, ...others] = switchesBeneath(design, second);
+	const isShared = switchesBeneath(
+		design,
+		(byNetwork[0] ?? []).map(({end}) => end),
+	).includes(old ?? '');
+	if (old === undefined || others.length > 0 || !isShared) {
+		return [];
+	}
+	const moved = second.flatMap(end => leadsBeneath(design, end));
+	const ports = second.map(({device, port}) => ({server: device, nic: port}));
+	const mayExist = !second.some(end => isHbaAt(design, end));
+	return switchesBeside(design, {old, moved, mayExist, isForStorage: true}).map(
+		({name, words, add, purchase}) =>
+			repair({
+				id: `second-path:${disk.store}:${name}`,
+				title: `Move ${portsText(network, ports)} from ${asName(old)} to ${words}.`,
+				purchase,
+				change(draft) {
+					add(draft);
+					moved.forEach(lead => replug(draft, lead, name));
+				},
+			}),
+	);
+}
+
+/** Controllers with a port in only one of the hosts' two networks get one in the other. */
+function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+	const {spec, network} = design;
+	const ports = portsOf(design.spec, disk);
+	const hostEnds = ports.get(disk.initiators[0]?.device ?? '') ?? [];
+	const missing = controllersOf(disk).flatMap(controller =>
+		hostEnds
+			.filter(end => !isHbaAt(design, end))
+			.filter(
+				end =>
+					!(ports.get(controller) ?? []).some(
+						own => subnetAt(network, own) === subnetAt(network, end),
+					),
+			)
+			.flatMap(end => leadsBeneath(design, end).map(lead => ({controller, end, lead})))
+			.filter(
+				({lead}) => isSwitch(spec, lead.far) && siteOf(spec, lead.far) === siteOf(spec, controller),
+			),
+	);
+	const change = (draft: DesignSpec): void => {
+		for (const {controller, end, lead} of missing) {
+			const like = entryOf(entryOf(spec.servers, end.device).interfaces, end.port);
+			addPortLike(draft, {
+				server: controller,
+				name: end.port,
+				like,
+				to: lead.far,
+				cable: lead.cable,
+			});
+		}
+	};
+	return missing.length === 0
+		? []
+		: [
+				repair({
+					id: `second-path:${disk.store}:ports`,
+					title: `Give ${named(missing.map(({controller}) => controller))} a port on each of ${named(switchesBeneath(design, hostEnds))}.`,
+					purchase: partsAdded(spec, change),
+					change,
+				}),
+			];
+}

@@ -1,0 +1,37 @@
+import {writtenDisks} from '../../../model/design/storage.ts';
+import type {Change} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+
+/** Locks on a disk that several servers write to, and requests that wait for a path instead of failing. */
+export const sharedDisk: Change = {
+	id: 'shared-disk',
+	propose({network}, {cause}) {
+		const isOpen = cause === 'shared-disks-protected';
+		// NVMe has no multipath.conf, and its requests wait for ten minutes.
+		const disks = network.workload.sharedDisks.filter(({store, protection, multipath, initiator}) =>
+			isOpen
+				? protection === 'none' && network.cluster?.fencing?.disk !== store
+				: multipath !== null && multipath.noPathWaitMs !== null && initiator !== 'nvme-tcp',
+		);
+		const names = disks.map(({name}) => name);
+		if (names.length === 0 || (isOpen && network.cluster === null)) {
+			return [];
+		}
+		return [
+			repair({
+				id: isOpen ? 'shared-disk:locks' : 'shared-disk:queue',
+				title: isOpen
+					? `Put LVM with cluster locks on ${named(names)}.`
+					: `Set \`no_path_retry queue\` for ${named(names)} in multipath.conf.`,
+				change(draft) {
+					for (const {kind, name, disk} of writtenDisks(draft)) {
+						const multipath = {...('multipath' in disk && disk.multipath), no_path_retry: 'queue'};
+						if (disks.some(({store}) => store === `${kind}:${name}`)) {
+							Object.assign(disk, isOpen ? {protection: 'cluster-lvm'} : {multipath});
+						}
+					}
+				},
+			}),
+		];
+	},
+};

@@ -1,0 +1,46 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {targetNames} from '../../../model/design/storage.ts';
+import {replaceAllWithArray} from '../../../model/edit/arrays.ts';
+import {linesAt} from '../../../model/edit/spec.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {partsAdded} from '../cabling/_cabling.ts';
+import type {Change} from '../_change.ts';
+import {failTogether} from './_disk-paths.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Replaces a single storage server with an array, unless it is rented or its guests can move to Proxmox VE's replication or Ceph. */
+export const storageArray: Change = {
+	id: 'storage-array',
+	propose({spec, network}, {hits}) {
+		const holdsGuests = hits.every(
+			({store}) =>
+				store === null || network.workload.services.some(({storage}) => storage === store),
+		);
+		if (network.cluster?.preset.startsWith('proxmox') === true && holdsGuests) {
+			return [];
+		}
+		const plain = unique(targetNames(spec)).filter(
+			server =>
+				spec.servers[server]?.role === 'bystander' &&
+				linesAt(spec, server).every(({section}) => section === 'cables'),
+		);
+		const single = plain.filter(
+			server => hits.length === 0 || hits.some(({id}) => id === `server:${server}`),
+		);
+		const groups = sharedStores(network)
+			.filter(store => failTogether(network, store, hits))
+			.map(({dataHosts}) => dataHosts)
+			.filter(hosts => hosts.length > 1 && hosts.every(host => plain.includes(host)));
+		return [...single.map(server => [server]), ...groups].map(servers => {
+			const [first = ''] = servers;
+			const change = (draft: DesignSpec): void => replaceAllWithArray(draft, servers);
+			return repair({
+				id: `storage-array:${first}`,
+				title: `Replace ${named(servers)} with an array that has two controllers, each cabled like ${first}.`,
+				purchase: {...partsAdded(spec, change), arrays: 1},
+				weakens: 'The array’s chassis remains a single point of failure.',
+				change,
+			});
+		});
+	},
+};

@@ -1,0 +1,161 @@
+import {minOf} from '../../../core/lists.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {drop, entryOf} from '../../../model/edit/spec.ts';
+import {addCeph, dropStore, OSDS_PER_NODE} from '../../../model/edit/storage.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {pathFigures} from '../../../model/network/queries/figures.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
+import {storagePaths} from '../../../model/workload/storage-paths.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {failTogether} from './_disk-paths.ts';
+import type {Flaw} from '../_problems.ts';
+import {named, repair} from '../_repair.ts';
+import {replicaGroups} from '../guests/_replica-groups.ts';
+import {RUNGS} from '../_purchase.ts';
+import {workerNodes} from '../guests/_workers.ts';
+
+/** Ceph needs at least three servers and a network of 10 Gbit/s (pve-docs, pveceph). */
+const CEPH_MIN = {nodes: 3, rateBps: 10e9} as const;
+
+/** Moves guests to ZFS replication or Ceph, from a store that no setting or spare part can make redundant. */
+export const storageKind: Change = {
+	id: 'storage-kind',
+	propose(design, problem) {
+		const {network} = design;
+		const stores = sharedStores(network).filter(
+			store =>
+				guestsOn(network.workload, store.name).length > 0 && isUnfit(network, store, problem),
+		);
+		const isProxmox = network.cluster?.preset.startsWith('proxmox') === true;
+		const nodes = memberIds(network).length;
+		if (!isProxmox || nodes < 2 || stores.length === 0) {
+			return [];
+		}
+		const ceph = stores.some(({name}) => name === 'ceph') ? [] : toCeph(design, stores);
+		// With a node to rebuild on, people choose Ceph, which loses no writes.
+		const prefersCeph = ceph.length > 0 && nodes > CEPH_MIN.nodes;
+		return [
+			...ceph.map(proposal => ({...proposal, rungMin: RUNGS.redesign})),
+			{...toReplication(design, stores), rungMin: prefersCeph ? RUNGS.lastResort : RUNGS.redesign},
+		];
+	},
+};
+
+const LOAD_CAUSES: ReadonlySet<Flaw['cause']> = new Set(['ring-and-storage', 'ring-under-load']);
+
+const slowestStorageBps = (network: Network): number =>
+	minOf(storagePaths(network).map(({path}) => pathFigures(network, path).rateBps ?? 0));
+
+const isSlowAtHoster = (network: Network): boolean =>
+	isRented(network) && slowestStorageBps(network) < CEPH_MIN.rateBps;
+
+/**
+ * Whether a store must be replaced: Gluster on Proxmox VE 9, Ceph on two nodes or on a hoster's slow ports, or a store whose
+ * servers are lost in one failure. An array gets a second controller instead.
+ */
+function isUnfit(network: Network, store: Store, {cause, hits}: Flaw): boolean {
+	const {name, dataHosts} = store;
+	if (cause === 'features-supported') {
+		return network.cluster?.preset === 'proxmox-ve-9' && name.startsWith('gluster:');
+	}
+	if (LOAD_CAUSES.has(cause)) {
+		return name === 'ceph' && isSlowAtHoster(network);
+	}
+	if (hits.some(hit => hit.store !== null) && hits.every(hit => hit.store !== name)) {
+		return false;
+	}
+	const controllers = network.workload.arrays.flatMap(array => array.controllers);
+	if (name === 'ceph') {
+		return Math.max(workerNodes(network).length, dataHosts.length) < CEPH_MIN.nodes;
+	}
+	return (
+		(dataHosts.length === 1 || failTogether(network, store, hits)) &&
+		!dataHosts.some(host => controllers.includes(host))
+	);
+}
+
+const guestsOf = ({workload}: Network, stores: readonly Store[]) =>
+	stores.flatMap(({name}) => guestsOn(workload, name));
+
+const namesOf = (stores: readonly Store[]): string =>
+	named(stores.map(({name}) => storeText(name)));
+
+/** The interface that all nodes have, and that these stores use. */
+function storagePort(design: DesignAsWritten, stores: readonly Store[]): string | undefined {
+	const nodes = memberIds(design.network);
+	const ends = stores.flatMap(store => store.networks.flat());
+	return commonPorts(design).find(port =>
+		ends.some(end => end.port === port && nodes.includes(end.device)),
+	);
+}
+
+function toReplication(design: DesignAsWritten, stores: readonly Store[]): Proposal {
+	const {spec, network} = design;
+	const groups = replicaGroups(design, guestsOf(network, stores));
+	const isRouted = (spec.traffic?.replication?.over ?? spec.traffic?.migration?.over) !== undefined;
+	const over = isRouted ? undefined : storagePort(design, stores);
+	// The disks of a store on the nodes become their pools.
+	const owners = stores.flatMap(({dataHosts}) => dataHosts);
+	const hosts = new Set([...groups.values()].flat());
+	return repair({
+		id: 'storage-kind:replication',
+		title:
+			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
+			`${over === undefined ? '' : ` over ${over}`}, and restrict it to the nodes that have its disk.`,
+		purchase: {pools: [...hosts].filter(host => !owners.includes(host)).length},
+		weakens: 'A failover loses what was written since the last replication, up to 15 minutes.',
+		change(draft) {
+			for (const [{name, server, highlyAvailable}, group] of groups) {
+				const guest = entryOf(draft.services, name);
+				['storage', 'strict', 'group'].forEach(key => drop(guest, key));
+				guest.replication = {to: group.filter(node => node !== server)};
+				if (highlyAvailable) {
+					guest.group = [...group];
+				}
+			}
+			if (over !== undefined) {
+				((draft.traffic ??= {}).replication ??= {}).over = over;
+			}
+			stores.forEach(({name}) => dropStore(draft, name));
+		},
+	});
+}
+
+function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Proposal[] {
+	const {network} = design;
+	const nodes = memberIds(network);
+	const move = (draft: DesignSpec): void => {
+		for (const {name} of guestsOf(network, stores)) {
+			entryOf(draft.services, name).storage = 'ceph';
+		}
+		stores.forEach(({name}) => dropStore(draft, name));
+	};
+	const id = 'storage-kind:ceph';
+	if (nodes.length < CEPH_MIN.nodes) {
+		return [];
+	}
+	if (network.workload.ceph !== null) {
+		const title = `Move the guests’ disks to Ceph, and remove ${namesOf(stores)}.`;
+		return [repair({id, title, change: move})];
+	}
+	const over = storagePort(design, stores);
+	if (over === undefined || slowestStorageBps(network) < CEPH_MIN.rateBps) {
+		return [];
+	}
+	return [
+		repair({
+			id,
+			title: `Replace ${namesOf(stores)} with Ceph over ${over}, with ${OSDS_PER_NODE} OSDs on each node.`,
+			purchase: {osds: OSDS_PER_NODE * nodes.length},
+			weakens: 'Ceph takes memory on every node, and three times the space of the data.',
+			change(draft) {
+				move(draft);
+				addCeph(draft, nodes, over);
+			},
+		}),
+	];
+}

@@ -1,0 +1,64 @@
+import {set} from '../../../model/edit/spec.ts';
+import type {DrbdResource} from '../../../model/network/workload.types.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+
+/** Writes go to a majority of the copies: never to two sides, and not to all. */
+export const storageQuorum: Change = {
+	id: 'storage-quorum',
+	propose(design) {
+		const {gluster, drbd} = design.network.workload;
+		const volumes = gluster
+			.filter(({bricks, quorum}) => bricks.length > 2 && quorum.type !== 'auto')
+			.map(({name}) => name);
+		const auto = repair({
+			id: 'storage-quorum:gluster',
+			title: `Set \`cluster.quorum-type auto\` on ${named(volumes)}.`,
+			change({stack}) {
+				for (const name of volumes) {
+					Object.assign(stack.gluster?.volumes[name]?.options ?? {}, {
+						'cluster.quorum-type': 'auto',
+						'cluster.quorum-count': undefined,
+					});
+				}
+			},
+		});
+		return [
+			...(volumes.length > 0 ? [auto] : []),
+			...drbd.flatMap(withStonith).slice(0, 1),
+			...drbd.flatMap(resource => withMajority(design, resource)).slice(0, 1),
+		];
+	},
+};
+
+/** Under Pacemaker with fencing, two copies need no third vote. */
+function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly Proposal[] {
+	const value = 'resource-and-stonith';
+	return hasStonith && fencing !== value
+		? [
+				repair({
+					id: `storage-quorum:${store}:fencing`,
+					title: `Set \`fencing ${value}\` on the DRBD resource ${name}, with the handler crm-fence-peer.9.sh.`,
+					weakens: 'Writes pause until a lost peer is fenced.',
+					change: draft => set(draft, {path: ['stack', 'drbd', name, 'fencing'], value}),
+				}),
+			]
+		: [];
+}
+
+/** With an even number of nodes, a majority takes a witness. */
+function withMajority(
+	{spec}: DesignAsWritten,
+	{name, store, nodes, copies}: DrbdResource,
+): readonly Proposal[] {
+	const needsWitness = copies % 2 === 0 && nodes.length === copies;
+	return needsWitness || spec.stack.drbd?.[name]?.quorum === 'majority'
+		? []
+		: [
+				repair({
+					id: `storage-quorum:${store}`,
+					title: `Set \`quorum majority\` on the DRBD resource ${name}.`,
+					change: draft => set(draft, {path: ['stack', 'drbd', name, 'quorum'], value: 'majority'}),
+				}),
+			];
+}

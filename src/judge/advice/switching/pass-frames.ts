@@ -1,0 +1,96 @@
+import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
+import {deviceOf, nicOf} from '../../../model/edit/spec.ts';
+import type {PortRef} from '../../../model/network/network.types.ts';
+import {isSwitch, leadsBeneath} from '../cabling/_cabling.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {portsText} from '../_names.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Settings that drop what the cluster needs: a VLAN missing from a port, a filter or limit on multicast. */
+export const passFrames: Change = {
+	id: 'pass-frames',
+	propose: (design, {cause}) => [
+		...missingVlans(design),
+		...(cause === 'address-held-once' ? unicastVrrp(design) : []),
+		...(cause === 'address-held-once' || design.network.cluster?.transport === 'udp'
+			? multicast(design)
+			: []),
+	],
+};
+
+function missingVlans({spec, network}: DesignAsWritten): readonly Proposal[] {
+	const trunks = Object.entries(spec.cables ?? {}).filter(([, {ends}]) =>
+		ends.every(end => isSwitch(spec, end)),
+	);
+	const lacks = ({vlans}: CableSpec, tag: number): boolean =>
+		vlans !== undefined &&
+		vlans.tagged !== 'all' &&
+		vlans.untagged !== tag &&
+		vlans.tagged?.includes(tag) !== true;
+	const tagged = network.devices.flatMap(({id, ports}) =>
+		ports.flatMap(({name, over}): readonly (PortRef & {tag: number})[] =>
+			over?.kind === 'vlan' ? [{device: id, port: name, tag: over.tag}] : [],
+		),
+	);
+	const wired = tagged.map(({tag, ...ref}) => ({tag, leads: leadsBeneath({spec, network}, ref)}));
+	const missing = wired.flatMap(({tag, leads}) => {
+		const users = new Set(
+			wired.flatMap(other => (other.tag === tag ? other.leads.map(({far}) => far) : [])),
+		);
+		const onward = trunks.filter(([, {ends}]) => ends.every(end => users.has(end)));
+		return [...leads, ...onward.map(([name, cable]) => ({name, cable}))]
+			.filter(({cable}) => lacks(cable, tag))
+			.map(({name}) => ({name, tag}));
+	});
+	const change = (draft: DesignSpec): void => {
+		for (const {name, tag} of missing) {
+			const vlans = draft.cables?.[name]?.vlans ?? {};
+			vlans.tagged =
+				vlans.tagged === 'all'
+					? 'all'
+					: unique([...(vlans.tagged ?? []), tag]).sort((a, b) => a - b);
+		}
+	};
+	const ends = missing.map(({name}) => spec.cables?.[name]?.ends ?? []);
+	const ports = unique(ends.flat().filter(end => end.includes('.'))).map(end => ({
+		server: deviceOf(end),
+		nic: nicOf(end),
+	}));
+	const switches = ends.filter(pair => pair.every(end => isSwitch(spec, end))).flat();
+	const places = [
+		...(ports.length === 0 ? [] : [`on the switches for ${portsText(network, ports)}`]),
+		...(switches.length === 0 ? [] : [`between ${named(switches)}`]),
+	];
+	const title = `Allow VLAN ${named(missing.map(({tag}) => String(tag)))} ${places.join(', and ')}.`;
+	return missing.length === 0 ? [] : [repair({id: 'pass-frames:vlans', title, change})];
+}
+
+function multicast({spec}: DesignAsWritten): readonly Proposal[] {
+	const switches = Object.entries(spec.switches ?? {})
+		.filter(([, one]) => one.multicast === false || one.stormControl?.multicast !== undefined)
+		.map(([name]) => name);
+	const cables = Object.entries(spec.cables ?? {})
+		.filter(([, one]) => one.multicast === false)
+		.map(([name]) => name);
+	const change = (draft: DesignSpec): void => {
+		for (const name of switches) {
+			delete draft.switches?.[name]?.multicast;
+			delete draft.switches?.[name]?.stormControl?.multicast;
+		}
+		cables.forEach(name => delete draft.cables?.[name]?.multicast);
+	};
+	const title = `Let ${named([...switches, ...cables])} forward multicast without a limit.`;
+	return switches.length + cables.length === 0
+		? []
+		: [repair({id: 'pass-frames:multicast', title, change})];
+}
+
+function unicastVrrp({spec}: DesignAsWritten): readonly Proposal[] {
+	const names = Object.entries(spec.addresses ?? {})
+		.filter(([, {kind, unicast}]) => kind === 'keepalived' && unicast !== true)
+		.map(([name]) => name);
+	const change = (draft: DesignSpec): void =>
+		names.forEach(name => Object.assign(draft.addresses?.[name] ?? {}, {unicast: true}));
+	const title = `Let keepalived advertise ${named(names)} by unicast (\`unicast_peer\`).`;
+	return names.length === 0 ? [] : [repair({id: 'pass-frames:unicast', title, change})];
+}

@@ -1,0 +1,83 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {pathFigures} from '../../../model/network/queries/figures.ts';
+import {lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
+import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
+import {nicsBeneath, isSwitch} from '../cabling/_cabling.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {cablesOn, lineNamed} from '../cabling/_lines.ts';
+import {withControllers} from '../cabling/_machines.ts';
+import {portsText} from '../_names.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Repairs storage paths that drop large packets, by raising the path's MTU or lowering the senders'. */
+export const pathMtu: Change = withControllers({
+	id: 'path-mtu',
+	propose(design) {
+		const ways = narrowWays(design.network);
+		return ways.length === 0 ? [] : [...raise(design, ways), lower(design, ways)];
+	},
+});
+
+type NarrowPaths = ReturnType<typeof narrowWays>;
+
+function narrowWays(network: Network) {
+	return [...storagePaths(network), ...storageDetours(network)]
+		.map(way => ({
+			...way,
+			sentBytes: Math.min(portOf(network, way.from).mtuBytes, portOf(network, way.to).mtuBytes),
+			passesBytes: pathFigures(network, way.path).mtuBytes,
+		}))
+		.filter(({sentBytes, passesBytes}) => passesBytes < sentBytes);
+}
+
+/** Raises the MTU of the paths, if they use only the owner's switches and cables. */
+function raise({spec, network}: DesignAsWritten, ways: NarrowPaths): readonly Proposal[] {
+	const mtu = ways.reduce((most, {sentBytes}) => Math.max(most, sentBytes), 0);
+	const crossed = cablesOn(
+		network,
+		ways.map(({path}) => path),
+	);
+	const switches = unique(crossed.flatMap(({a, b}) => [a.device, b.device])).filter(
+		name => isSwitch(spec, name) && (spec.switches?.[name]?.mtu ?? 1500) < mtu,
+	);
+	const cables = crossed.map(({id}) => id).filter(id => (lineNamed(spec, id).mtu ?? mtu) < mtu);
+	const isOwn =
+		crossed.every(({kind}) => kind === 'cable') &&
+		ways.every(({path}) => path.steps.every(({kind}) => kind === 'cable'));
+	const change = (draft: DesignSpec): void => {
+		[
+			...switches.map(name => draft.switches?.[name] ?? {}),
+			...cables.map(id => lineNamed(draft, id)),
+		].forEach(part => Object.assign(part, {mtu}));
+	};
+	const title = `Raise the MTU of ${named([...switches, ...cables])} to ${mtu}.`;
+	return isOwn && switches.length + cables.length > 0
+		? [repair({id: 'path-mtu:raise', title, change})]
+		: [];
+}
+
+function lower({network}: DesignAsWritten, ways: NarrowPaths): Proposal {
+	const mtu = ways.reduce((least, {passesBytes}) => Math.min(least, passesBytes), Infinity);
+	const titles = new Set(ways.map(({title}) => title));
+	const all = storagePaths(network).filter(({title}) => titles.has(title));
+	const ends: readonly PortRef[] = unique(all.flatMap(({from, to}) => [from, to]));
+	const ports = ends.map(({device, port}) => ({server: device, nic: port}));
+	return repair({
+		id: 'path-mtu:lower',
+		title: `Lower the MTU of ${portsText(network, ports)} to ${mtu}.`,
+		weakens: 'Smaller packets take more processor time for the same throughput.',
+		change(draft) {
+			for (const end of ends) {
+				const {overlay = null, over = null} =
+					lookupOf(network).ports.get(`${end.device}.${end.port}`) ?? {};
+				const own = over?.kind === 'bond' ? [end, ...nicsBeneath(network, end)] : [end];
+				const parts =
+					overlay === null
+						? own.map(({device, port}) => draft.servers[device]?.interfaces[port])
+						: [draft.overlays?.[overlay]];
+				parts.forEach(part => Object.assign(part ?? {}, {mtu}));
+			}
+		},
+	});
+}

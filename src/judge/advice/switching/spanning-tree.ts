@@ -1,0 +1,45 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {broadcastLoops} from '../../../model/network/queries/path.ts';
+import {enableSpanningTree} from '../cabling/_cabling.ts';
+import type {Change} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+
+/** RSTP where a loop is open, and in place of STP, which needs 30 to 50 s for another path. */
+export const spanningTree: Change = {
+	id: 'spanning-tree',
+	propose({spec, network}, {cause}) {
+		const isLoop = cause === 'cluster-forms' || cause === 'broadcast-loops';
+		const loops: readonly string[] = broadcastLoops(network);
+		const names = Object.keys({...spec.switches, ...spec.servers}).filter(name =>
+			bridgesOf(spec, name).some(
+				({spanningTree: tree}) =>
+					(tree === 'stp' && !isLoop) || (tree !== 'rstp' && loops.includes(name)),
+			),
+		);
+		const unmanaged = names.filter(name => spec.switches?.[name]?.kind === 'unmanaged');
+		const change = (draft: DesignSpec): void => {
+			for (const name of names) {
+				delete draft.switches?.[name]?.kind;
+				for (const bridge of bridgesOf(draft, name)) {
+					bridge.spanningTree = 'rstp';
+					// Linux bridges speak only the old protocol by themselves.
+					if ('ports' in bridge) {
+						bridge.implementation = 'openvswitch';
+					}
+				}
+				enableSpanningTree(draft, name);
+			}
+		};
+		const managed = unmanaged.length === 0 ? '' : `; ${named(unmanaged)} must be managed for that`;
+		const title = `Enable RSTP on ${named(names)}${managed}.`;
+		return names.length === 0
+			? []
+			: [repair({id: 'spanning-tree', title, purchase: {switches: unmanaged.length}, change})];
+	},
+};
+
+function bridgesOf({switches, servers}: DesignSpec, name: string) {
+	const interfaces = Object.values(servers[name]?.interfaces ?? {});
+	const bridges = interfaces.filter(({kind, ports = []}) => kind === 'bridge' && ports.length > 1);
+	return [...(switches?.[name] === undefined ? [] : [switches[name]]), ...bridges];
+}

@@ -1,0 +1,24 @@
+/** Moves migration, replication or backup to another network, by a setting that the design's release has. */
+import {set} from '../../../model/edit/spec.ts';
+import {hasReplicationNetwork} from '../../../model/network/queries/release.ts';
+import {networkText} from '../../../model/workload/roles.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {repair} from '../_repair.ts';
+
+type Move = {
+	readonly id: string;
+	readonly kind: 'migration' | 'replication' | 'backup';
+	readonly over: string;
+};
+
+export function movedTraffic({network}: DesignAsWritten, {id, kind, over}: Move): Proposal {
+	const follows = kind === 'replication' && !hasReplicationNetwork(network);
+	const setting = follows ? 'migration' : kind;
+	const target =
+		kind === 'backup' ? `the backup server’s address on ${over}` : networkText(network, over);
+	return repair({
+		id,
+		title: `Move ${setting} to ${target}.${follows ? ' Before Proxmox VE 9, replication follows it.' : ''}`,
+		change: draft => set(draft, {path: ['traffic', setting, 'over'], value: over}),
+	});
+}

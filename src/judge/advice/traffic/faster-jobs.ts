@@ -1,0 +1,80 @@
+import {set} from '../../../model/edit/spec.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
+import {proxmoxVersion} from '../../../model/network/queries/release.ts';
+import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
+import {isCable, isTunnel, lanesOf} from '../../../model/workload/traffic/channels.ts';
+import {flowsOf} from '../../../model/workload/traffic/flows.ts';
+import {jobsOf} from '../../../model/workload/traffic/jobs.ts';
+import {LIMIT_FIELDS, limitText} from '../../../model/workload/traffic/limit-text.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {movedTraffic} from './_move-traffic.ts';
+import {repair, unique} from '../_repair.ts';
+import {upgrade} from '../cabling/_upgrade.ts';
+
+type Kind = 'backup' | 'replication';
+
+const SPEEDS_GBIT = [1, 2.5, 10, 25, 100];
+/** The spare speed that leaves a pause between two runs of a job. */
+const MARGIN = 1.25;
+
+/** A backup or replication that takes longer than its interval loses its limit, moves to another network, or gets faster cables. */
+export const fasterJobs: Change = {
+	id: 'faster-jobs',
+	propose: design =>
+		jobsOf(design.network).flatMap(({kind, bottleneck, repeat}) => {
+			if (
+				(kind !== 'backup' && kind !== 'replication') ||
+				!repeat ||
+				repeat.durationMs <= repeat.everyMs
+			) {
+				return [];
+			}
+			const factor = (MARGIN * repeat.durationMs) / repeat.everyMs;
+			if (bottleneck === null) {
+				return [higherLimit(design, kind, factor)];
+			}
+			const neededBps = factor * (bottleneck.rateBps ?? Infinity);
+			return [...otherNetworks(design, kind), ...fasterCables(design, kind, neededBps)];
+		}),
+};
+
+function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Proposal {
+	const megabits = Number(((factor * (network.traffic[kind]?.limitBps ?? 0)) / 1e6).toPrecision(2));
+	const inBits = `${megabits} Mbit/s`;
+	const limit =
+		proxmoxVersion(network) === 0 ? inBits : `${limitText(kind, megabits * 1e6)} (${inBits})`;
+	return repair({
+		id: `faster-jobs:${kind}:limit`,
+		title: `Raise the limit of ${LIMIT_FIELDS[kind].what} to ${limit}.`,
+		change: draft => set(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`}),
+	});
+}
+
+function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Proposal[] {
+	const {backup} = design.spec.traffic ?? {};
+	const receivers = kind === 'backup' && backup !== undefined ? [backup.to] : undefined;
+	return commonPorts(design, receivers).map(over =>
+		movedTraffic(design, {id: `faster-jobs:${kind}:${over}`, kind, over}),
+	);
+}
+
+function fasterCables(design: DesignAsWritten, kind: Kind, neededBps: number): readonly Proposal[] {
+	const {network} = design;
+	const flows = flowsOf(network).filter(flow => flow.kind === kind);
+	const channels = lanesOf(network, NOTHING_REMOVED).flatMap(lane =>
+		flows.flatMap(flow => lane(flow)?.channels ?? []),
+	);
+	const gbit = SPEEDS_GBIT.find(speed => speed * 1e9 >= neededBps);
+	const isTunnelTooSlow = channels.filter(isTunnel).some(({rateBps}) => rateBps < neededBps);
+	if (gbit === undefined || isTunnelTooSlow) {
+		return [];
+	}
+	const slow = unique(
+		channels
+			.filter(isCable)
+			.filter(({rateBps}) => (rateBps ?? Infinity) < gbit * 1e9)
+			.map(one => one.cable),
+	);
+	const id = `faster-jobs:${kind}:${gbit}Gbit`;
+	return [upgrade(design, {id, slow: slow.map(cable => cableOf(network, cable)), gbit})];
+}

@@ -1,0 +1,55 @@
+import {joined} from '../../../core/text.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {proxmoxVersion} from '../../../model/network/queries/release.ts';
+import {
+	fittingLimits,
+	type Limit,
+	LIMITABLE,
+} from '../../../model/workload/traffic/fitting-limits.ts';
+import {LIMIT_FIELDS, limitText} from '../../../model/workload/traffic/limit-text.ts';
+import {set} from '../../../model/edit/spec.ts';
+import type {Change} from '../_change.ts';
+import {crossesSlowMedium} from '../../checks/latency/_slow-medium.ts';
+import {kindsIn, loadedTrip} from './_loaded-link.ts';
+import {repair, unique} from '../_repair.ts';
+import {RUNGS} from '../_purchase.ts';
+
+/** A limit lets a queue drain between bursts, but makes no burst smaller than the queue. Limits add up, so every kind gets a part. */
+export const trafficLimit: Change = {
+	id: 'traffic-limit',
+	propose({network}) {
+		const causes = kindsIn(loadedTrip(network));
+		if (!LIMITABLE.some(kind => causes.includes(kind)) || crossesSlowMedium(network)) {
+			return [];
+		}
+		const limits = fittingLimits(network);
+		return limits.length === 0
+			? []
+			: [
+					repair({
+						id: 'traffic-limit',
+						title: titleOf(network, limits),
+						weakens: 'That traffic then takes longer.',
+						...(limits.some(({kind}) => kind === 'guests') && {rungMin: RUNGS.lastResort}),
+						change: draft => {
+							for (const {kind, megabits} of limits) {
+								set(draft, {path: ['traffic', kind, 'limit'], value: `${megabits}Mbit`});
+							}
+						},
+					}),
+				];
+	},
+};
+
+/** Proxmox VE's fields take bytes, and the design takes bits. */
+function titleOf(network: Network, limits: readonly Limit[]): string {
+	if (proxmoxVersion(network) === 0) {
+		return `Limit ${joined(limits.map(({kind, megabits}) => `${LIMIT_FIELDS[kind].what} to ${megabits} Mbit/s`))}.`;
+	}
+	const fields = limits.map(({kind, megabits}) => {
+		const {what, place} = LIMIT_FIELDS[kind];
+		return `${what} to ${limitText(kind, megabits * 1e6)} (${place})`;
+	});
+	const rates = limits.map(({megabits}) => String(megabits));
+	return `Limit ${joined(fields)}. That is ${joined(unique(rates).length === 1 ? unique(rates) : rates)} Mbit/s.`;
+}

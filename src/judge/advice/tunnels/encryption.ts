@@ -1,0 +1,66 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {freshSubnet} from '../../../model/edit/addresses.ts';
+import {freeName} from '../../../model/edit/spec.ts';
+import {readableAt} from '../../../model/network/queries/readable.ts';
+import {storagePaths} from '../../../model/workload/storage-paths.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import type {Change} from '../_change.ts';
+import {rewriteStorageOvers} from '../_over.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {RUNGS} from '../_purchase.ts';
+import {isCorosyncExposed} from '../../checks/configuration/ring-on-public-network.ts';
+
+/** corosync's own encryption, and WireGuard for storage, which has none. */
+export const encryption: Change = {
+	id: 'encryption',
+	propose({spec, network}) {
+		if (isCorosyncExposed(network)) {
+			const title = 'Set `secauth: on` in corosync.conf.';
+			return [
+				repair({
+					id: 'encryption:corosync',
+					title,
+					change: ({stack}) =>
+						Object.assign(((stack.corosync ??= {}).totem ??= {}), {secauth: true}),
+				}),
+			];
+		}
+		const open = storagePaths(network).filter(({path}) => readableAt(network, path).length > 0);
+		const stores = sharedStores(network).filter(({networks}) =>
+			networks.flat().some(end => open.some(({to}) => to.address === end.address)),
+		);
+		const members = unique(
+			stores.flatMap(({networks}) => networks.flat().map(({device}) => device)),
+		);
+		const name = freeName('storage-vpn', Object.keys(spec.overlays ?? {}));
+		const change = (draft: DesignSpec): void => {
+			const subnet = freshSubnet(draft);
+			const addresses = Object.fromEntries(
+				members.map((member, index) => [member, `${subnet}.${index + 1}`]),
+			);
+			const port = 51_820 + Object.keys(spec.overlays ?? {}).length;
+			(draft.overlays ??= {})[name] = {
+				kind: 'wireguard',
+				members,
+				port,
+				subnet: `${subnet}.0/24`,
+				addresses,
+			};
+			stores.forEach(store => rewriteStorageOvers(draft, () => name, store.name));
+		};
+		const title = `Run ${named(stores.map(store => storeText(store.name)))} through a WireGuard mesh of ${named(members)}.`;
+		return stores.length === 0
+			? []
+			: [
+					repair({
+						id: 'encryption:storage',
+						title,
+						// A tunnel between every two servers is more to run, and to fail, than a private network.
+						rungMin: RUNGS.redesign,
+						weakens: 'Encryption takes processor time and 80 bytes of each packet.',
+						change,
+					}),
+				];
+	},
+};

@@ -1,0 +1,31 @@
+import {copyOf} from '../../../model/edit/spec.ts';
+import {isDead} from '../_caused-losses.ts';
+import type {Change} from '../_change.ts';
+
+/** A mesh has no server that all tunnels end at, and passes frames on where a direct tunnel is dead. */
+export const mesh: Change = {
+	id: 'mesh',
+	propose: ({spec}, {hits}) =>
+		Object.entries(spec.overlays ?? {}).flatMap(([id, overlay]) =>
+			!('clients' in overlay) ||
+			overlay.clients.length < 2 ||
+			(hits.length > 0 &&
+				!hits.some(hit => hit.id === `overlay-server:${id}` || isDead(hit, overlay.server)))
+				? []
+				: [
+						{
+							id: `mesh:${id}`,
+							title: `Make ${id} a mesh: tinc in switch mode instead of an OpenVPN star.`,
+							costs: 'Another daemon on every server, with keys of its own.',
+							monthlyEur: 0,
+							weakens: 'With its default timers tinc goes round a dead line only after a minute.',
+							change: draft => {
+								const {subnet, addresses, device, underlay, title} = overlay;
+								const kept = {title, subnet, addresses, device, underlay};
+								const members = [overlay.server, ...overlay.clients];
+								(draft.overlays ??= {})[id] = copyOf({kind: 'tinc', members, ...kept});
+							},
+						},
+					],
+		),
+};

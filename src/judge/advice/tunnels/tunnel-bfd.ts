@@ -1,0 +1,33 @@
+import {copyOf, set} from '../../../model/edit/spec.ts';
+import {treeAt} from '../../../model/network/queries/masters.ts';
+import {isOpenVswitchPort} from '../../../model/overlays/index.ts';
+import type {Change} from '../_change.ts';
+
+/** Three messages of 200 ms: a dead tunnel leaves the tree after 0.6 s, instead of three hellos of 2 s. */
+const QUICK = {minRx: '200ms'};
+
+export const tunnelBfd: Change = {
+	id: 'tunnel-bfd',
+	propose({network}) {
+		const blind = network.overlays
+			.filter(overlay => isOpenVswitchPort(overlay) && overlay.bfd === null)
+			.filter(({members}) => members.every(member => treeAt(network, member) === 'rstp'))
+			.map(({id}) => id);
+		return blind.length === 0
+			? []
+			: [
+					{
+						id: 'tunnel-bfd',
+						title: `Let BFD watch ${blind.join(', ')}, so that RSTP learns of a dead tunnel within 0.6 s.`,
+						costs: 'One setting of each GRE port, at both ends.',
+						monthlyEur: 0,
+						weakens: 'Three messages lost in a row take a tunnel out of the tree.',
+						change: draft => {
+							for (const id of blind) {
+								set(draft, {path: ['overlays', id, 'bfd'], value: copyOf(QUICK)});
+							}
+						},
+					},
+				];
+	},
+};

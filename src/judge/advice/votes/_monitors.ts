@@ -1,0 +1,69 @@
+/** Which servers should run Ceph's monitors. */
+import {groupBy} from '../../../core/group-by.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
+import {tableFailuresOf} from '../../impact/catalogue/failures.ts';
+import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {demandOn} from '../../impact/demands.ts';
+import {removalBy} from '../../impact/forecast/damage.ts';
+import {siteOf, switchesBeneath} from '../cabling/_cabling.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import type {Flaw} from '../_problems.ts';
+import {named} from '../_repair.ts';
+
+/** The monitors of stretch mode beside its tie-breaker, or `null` unless Ceph has to survive the loss of one of two sites and can. */
+export function stretchMonitors(
+	{spec, network}: DesignAsWritten,
+	{hits}: Flaw,
+): readonly string[] | null {
+	const {osdHosts = [], monitors = []} = network.workload.ceph ?? {};
+	const hasMonitor = (host: string): number => Number(monitors.some(({device}) => device === host));
+	const hosts = osdHosts.map(({device}) => device).sort((a, b) => hasMonitor(b) - hasMonitor(a));
+	const sites = [...groupBy(hosts, host => siteOf(spec, host)).values()];
+	const isWanted =
+		network.requirements.survival.survive.site !== 'accept' ||
+		hits.some(({id}) => isOfKind(id, 'site'));
+	return isWanted && sites.length === 2 && sites.every(({length}) => length >= PER_SITE)
+		? sites.flatMap(own => own.slice(0, PER_SITE))
+		: null;
+}
+
+/** Picks servers in their order, and skips each one that a required failure takes together with an earlier pick. */
+export function independentServers(
+	design: DesignAsWritten,
+	servers: readonly string[],
+	{withSwitches = false} = {},
+): readonly string[] {
+	const failures = lossesOf(design, withSwitches);
+	const chosen: string[] = [];
+	for (const server of servers) {
+		if (!failures.some(dead => dead.has(server) && chosen.some(other => dead.has(other)))) {
+			chosen.push(server);
+		}
+	}
+	return chosen;
+}
+
+/** The servers that each required failure takes. `withSwitches` adds those whose only switch it takes. */
+function lossesOf(design: DesignAsWritten, withSwitches: boolean): readonly ReadonlySet<string>[] {
+	const {network} = design;
+	const ends = withSwitches ? (network.workload.ceph?.publicNetwork ?? []) : [];
+	const plugs = ends.map(end => ({server: end.device, switches: switchesBeneath(design, [end])}));
+	return tableFailuresOf(network)
+		.filter(failure => demandOn(network.requirements.survival, failure) !== 'accept')
+		.map(({dead, damage}) => {
+			const lost: ReadonlySet<string> = removalBy([damage]).devices;
+			const behind = plugs.filter(
+				({switches}) => switches.length > 0 && switches.every(name => lost.has(name)),
+			);
+			return new Set([...dead, ...behind.map(({server}) => server)]);
+		});
+}
+
+export function removalText({network}: DesignAsWritten, kept: readonly string[]): string {
+	const monitors = (network.workload.ceph?.monitors ?? []).map(({device}) => device);
+	const removed = monitors.filter(server => !kept.includes(server));
+	return removed.length === 0
+		? ''
+		: ` Remove the ${oneOrMany(removed, 'monitor', 'monitors')} on ${named(removed)}.`;
+}

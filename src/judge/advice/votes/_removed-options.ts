@@ -1,0 +1,44 @@
+/** Whoever follows a step by its words has to end with the configuration that was tried, so it names each option that it deletes. */
+import {joined} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {copyOf} from '../../../model/edit/spec.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {unique} from '../_repair.ts';
+
+export function withRemovedOptions({spec}: DesignAsWritten, proposal: Proposal): Proposal {
+	const unnamed = [...optionsOf(spec)].flatMap(([section, options]) =>
+		options.filter(option => !isNamed(option, proposal.title)).map(option => ({section, option})),
+	);
+	if (unnamed.length === 0) {
+		return proposal;
+	}
+	const draft = copyOf(spec);
+	proposal.change(draft);
+	const kept = optionsOf(draft);
+	const removed = unnamed.filter(
+		({section, option}) => kept.get(section)?.includes(option) === false,
+	);
+	const names = unique(removed.map(({option}) => `\`${option}\``));
+	return names.length === 0
+		? proposal
+		: {...proposal, title: `${proposal.title} Remove ${joined(names)}.`};
+}
+
+const isNamed = (option: string, title: string): boolean =>
+	['`', ':', ' '].some(next => title.includes(`\`${option}${next}`));
+
+/** The daemons' own options that the design sets, by section. A volume that is given up takes its section along. */
+function optionsOf({stack}: DesignSpec): ReadonlyMap<string, readonly string[]> {
+	const {corosync, fencing, gluster} = stack;
+	return new Map([
+		['quorum', keysOf({...corosync?.quorum, device: undefined})],
+		['totem', keysOf(corosync?.totem)],
+		['fencing', keysOf(fencing).filter(key => /^(pcmk_|stonith-|SBD_)/.test(key))],
+		...Object.entries(gluster?.volumes ?? {}).map(
+			([name, {options}]) => [`volume ${name}`, keysOf(options)] as const,
+		),
+	]);
+}
+
+const keysOf = (section: object = {}): readonly string[] =>
+	Object.entries(section).flatMap(([key, value]) => (value === undefined ? [] : key));

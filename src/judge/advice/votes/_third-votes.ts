@@ -1,0 +1,294 @@
+/** The third votes that a design has or lacks: corosync's QDevice, and the tie-breaker of each store that has two copies. */
+import {asName, joined} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import type {End} from '../../../model/edit/plugs.ts';
+import {useQdevice} from '../../../model/edit/servers.ts';
+import {drop, entryOf, nodesOf, set} from '../../../model/edit/spec.ts';
+import type {PortRef} from '../../../model/network/network.types.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {leadsBeneath, siteOf} from '../cabling/_cabling.ts';
+import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import {independentServers, removalText, stretchMonitors} from './_monitors.ts';
+import {overWith, rewriteStorageOvers} from '../_over.ts';
+import type {Flaw} from '../_problems.ts';
+import {named, unique} from '../_repair.ts';
+import {addressedPorts} from '../_ports.ts';
+
+export type ThirdVote = {
+	/** What runs on the witness, without an article. */
+	readonly name: string;
+	/** The server that holds it today, or that is meant for it. */
+	readonly holder: string | undefined;
+	readonly isMissing: boolean;
+	/** The id that its repair had up to 0.4. `own` is the design's server that gets the vote, if none is added or moved. */
+	readonly formerId: (own?: string) => string;
+	/** The networks over which the other voters may reach it, the best first. */
+	readonly networks: readonly (readonly PortRef[])[];
+	/** Whether it has to be on one of these networks. Otherwise any route will do. */
+	readonly isBound: boolean;
+	readonly isInWritePath?: boolean;
+	/** What may hold it besides a spare server. */
+	readonly mayBeOn?: 'node' | 'file-server';
+	/** What else has to be done when a missing vote goes to `host`, in sentences, and the drawback. */
+	readonly further?: (host: string) => string;
+	readonly weakens?: string;
+	readonly assign: (draft: DesignSpec, host: string, seat: Seat) => void;
+};
+
+/** How the other voters, at `ends`, reach the witness. */
+export type Seat = {
+	readonly ends: readonly End[];
+	readonly port: string;
+	readonly address?: string | undefined;
+	/** The sentence and the edit by which a server first joins that network. */
+	readonly how?: string;
+	readonly join?: (draft: DesignSpec) => void;
+};
+
+export const QDEVICE = 'QDevice (corosync-qnetd)';
+
+export const thirdVotes = (design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] =>
+	[qdevice, cephMonitor, drbdTieBreaker, glusterArbiter, mirrorWitnesses].flatMap(votesOf =>
+		votesOf(design, problem),
+	);
+
+/** The problems for which a missing QDevice is left out, unless the cluster needs one anyway. */
+const OF_STORAGE: ReadonlySet<Flaw['cause']> = new Set([
+	'monitors',
+	'copies',
+	'diverged',
+	'storage-host',
+	'storage-path',
+	'storage-split-brain-never',
+	'storage-voters-apart',
+	'monitors-odd',
+]);
+
+function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
+	const {cluster} = design.network;
+	const holder = cluster?.qdevice?.device;
+	if (cluster === null || (holder === undefined && !lacksQdevice(design, problem))) {
+		return [];
+	}
+	// A QDevice does not start unless every node has one vote.
+	const weighted = cluster.members.filter(({votes}) => votes !== 1).map(({device}) => device);
+	const rings = cluster.rings.map(({addresses}) => addresses);
+	return [
+		{
+			name: QDEVICE,
+			formerId: own =>
+				own === undefined
+					? holder === undefined
+						? 'quorum-device'
+						: 'arbiter-elsewhere'
+					: `quorum-device:${own}`,
+			holder,
+			isMissing: holder === undefined,
+			networks: networksOf(design, memberIds({cluster}), {first: rings, hits: problem.hits}),
+			isBound: false,
+			mayBeOn: 'file-server',
+			further: () =>
+				[
+					weighted.length > 0 && `Give ${named(weighted)} one vote, like every other node.`,
+					// A preset may set it although the design does not.
+					cluster.quorum.twoNode && 'Remove `two_node`.',
+				]
+					.filter(Boolean)
+					.join(' '),
+			assign(draft, host, {address}) {
+				weighted.forEach(name => drop(draft.servers[name], 'votes'));
+				useQdevice(draft, host, address);
+			},
+		},
+	];
+}
+
+/** A QDevice decides between equal halves. It does not help where a failure takes more than half of the nodes. */
+function lacksQdevice({spec, network}: DesignAsWritten, {cause, hits}: Flaw): boolean {
+	const nodes = memberIds(network);
+	const takesMost = ({after}: CausedLoss): boolean =>
+		2 * nodes.filter(node => after?.dead.has(node) === true).length > nodes.length;
+	const isFencedPair = network.cluster?.quorum.twoNode === true && network.cluster.fencing !== null;
+	const splitsInHalves =
+		nodes.length === 2 ? !isFencedPair : unique(nodes.map(node => siteOf(spec, node))).length === 2;
+	const isWanted = !OF_STORAGE.has(cause) || splitsInHalves;
+	return nodes.length > 0 && nodes.length % 2 === 0 && isWanted && !hits.some(takesMost);
+}
+
+/** The networks of these machines: `first`, the one with their gateways, and the others. Those that the failures break come last. */
+function networksOf(
+	design: DesignAsWritten,
+	machines: readonly PortRef['device'][],
+	{first, hits}: {readonly first: ThirdVote['networks']; readonly hits: readonly CausedLoss[]},
+): ThirdVote['networks'] {
+	const {spec, network} = design;
+	const ports = machines.flatMap(device => addressedPorts(network, device));
+	const routed = machines.flatMap(
+		machine =>
+			ports.find(
+				({device, port}) =>
+					device === machine && spec.servers[device]?.interfaces[port]?.gateway !== undefined,
+			) ?? [],
+	);
+	const alike = unique(ports.map(({port}) => port)).map(name =>
+		ports.filter(({port}) => port === name),
+	);
+	const isCutOff = (end: PortRef, hit: CausedLoss): boolean =>
+		!isDead(hit, end.device) &&
+		leadsBeneath(design, end).every(({far, name}) => isDead(hit, far) || isCut(hit, name));
+	const isBroken = (ends: readonly PortRef[]): number =>
+		Number(hits.some(hit => ends.some(end => isCutOff(end, hit))));
+	return [...first, ...[routed, ...alike].filter(({length}) => length === machines.length)].sort(
+		(a, b) => isBroken(a) - isBroken(b),
+	);
+}
+
+/** Names the witness's interface in a store's `over`. The store has to list the witness. */
+const connect = (draft: DesignSpec, store: string, {host, port}: Record<'host' | 'port', string>) =>
+	rewriteStorageOvers(
+		draft,
+		(over, users) => overWith(over, users, (server, own) => (server === host ? port : own)),
+		store,
+	);
+
+function stretchModeText({spec}: DesignAsWritten): string {
+	const replaced = SET_BY_STRETCH_MODE.filter(key => Object.hasOwn(spec.stack.ceph ?? {}, key));
+	const instead =
+		replaced.length === 0 ? '' : ` in place of your ${joined(replaced.map(key => `\`${key}\``))}`;
+	return `Run Ceph in stretch mode${instead}, with two copies and two monitors at each site. It wants flash disks.`;
+}
+
+/** The tie-breaker of stretch mode, or the third monitor where only two nodes can fail apart. */
+function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
+	const {ceph} = design.network.workload;
+	if (ceph === null) {
+		return [];
+	}
+	const monitors: readonly string[] = ceph.monitors.map(({device}) => device);
+	const hosts = unique([...nodesOf(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
+	const holder = ceph.tiebreaker ?? monitors.find(monitor => !hosts.includes(monitor));
+	const others = monitors.filter(monitor => monitor !== holder);
+	const beside = (kept: readonly string[], isStretched: boolean, further = ''): ThirdVote => ({
+		name: isStretched ? 'tie-breaker monitor for Ceph' : 'third Ceph monitor',
+		formerId: () => (isStretched ? 'ceph-rule:stretch-mode' : 'ceph-monitors:own-machine'),
+		holder,
+		isMissing: further !== '',
+		networks: [ceph.publicNetwork.filter(({device}) => kept.includes(device))],
+		isBound: true,
+		...(isStretched && {mayBeOn: 'node'}),
+		further: host => further + removalText(design, [...kept, host]),
+		...(isStretched &&
+			ceph.size < 4 && {weakens: 'Four copies take four times the space of the data.'}),
+		assign(draft, host, {port}) {
+			const written = draft.stack.ceph ?? {};
+			Object.assign(written, {monitors: [...kept, host]}, isStretched && {tiebreaker_mon: host});
+			(isStretched && ceph.tiebreaker === null ? SET_BY_STRETCH_MODE : []).forEach(key =>
+				drop(written, key),
+			);
+			connect(draft, 'ceph', {host, port});
+		},
+	});
+	if (ceph.tiebreaker !== null) {
+		return [beside(others, true)];
+	}
+	const stretched = stretchMonitors(design, problem);
+	if (stretched !== null) {
+		return [beside(stretched, true, stretchModeText(design))];
+	}
+	if (holder !== undefined && others.length > 0 && others.length % 2 === 0) {
+		return [beside(others, false)];
+	}
+	const kept = independentServers(design, unique([...others, ...hosts]));
+	return kept.length === 2
+		? [beside(kept, false, `Run the other monitors on ${named(kept)}.`)]
+		: [];
+}
+
+const SET_BY_STRETCH_MODE = ['size', 'min_size', 'failure_domain', 'election_strategy'];
+
+/** Under Pacemaker with fencing, two copies need no third vote. A diskless cluster node uses the resource, and stays. */
+function drbdTieBreaker(design: DesignAsWritten, {cause, hits}: Flaw): readonly ThirdVote[] {
+	const {spec, network} = design;
+	return network.workload.drbd.flatMap(({name, store, nodes, copies, hasStonith, fencing}) => {
+		const [holder, ...more] = nodes.slice(copies).map(({device}) => device);
+		const isFenced = hasStonith && (fencing === 'resource-and-stonith' || !OF_STORAGE.has(cause));
+		const isSettled = holder === undefined ? isFenced : nodesOf(spec).includes(holder);
+		if (copies % 2 === 1 || more.length > 0 || isSettled) {
+			return [];
+		}
+		const ends = nodes.slice(0, copies);
+		const hasMajority = spec.stack.drbd?.[name]?.quorum === 'majority';
+		const machines = ends.map(({device}) => device);
+		return {
+			name: 'diskless DRBD tie-breaker',
+			formerId: () => `storage-quorum:${store}`,
+			holder,
+			isMissing: holder === undefined,
+			networks: networksOf(design, machines, {first: [ends], hits}),
+			isBound: false,
+			mayBeOn: 'node',
+			further: () => (hasMajority ? '' : 'Turn DRBD’s quorum on (`quorum majority`).'),
+			assign(draft, host, {port}) {
+				Object.assign(entryOf(draft.stack.drbd, name), {quorum: 'majority', diskless: [host]});
+				connect(draft, store, {host, port});
+			},
+		} satisfies ThirdVote;
+	});
+}
+
+/** Two copies cannot tell which is right once each was written alone. A third brick that has only the names can. */
+function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
+	return network.workload.gluster
+		.filter(({bricks, arbiter}) => bricks.length === 2 || arbiter)
+		.map(({name, bricks}) => ({
+			name: 'Gluster arbiter brick',
+			formerId: () => 'arbiter-brick',
+			holder: bricks[2]?.device,
+			isMissing: bricks.length === 2,
+			networks: [bricks.slice(0, 2)],
+			isBound: true,
+			isInWritePath: true,
+			mayBeOn: 'node',
+			weakens: 'A server that reaches neither of the other bricks can no longer write.',
+			assign(draft, host, {port}) {
+				const volume = entryOf(draft.stack.gluster?.volumes, name);
+				Object.assign(volume, {bricks: [...volume.bricks.slice(0, 2), host], arbiter: true});
+				// With three bricks Gluster asks for two of them by itself.
+				drop(volume.options, 'cluster.quorum-type');
+				drop(volume.options, 'cluster.quorum-count');
+				connect(draft, 'gluster', {host, port});
+			},
+		}));
+}
+
+/** Without a witness, only the preferred array of a pair ever continues alone. */
+function mirrorWitnesses(design: DesignAsWritten, {hits}: Flaw): readonly ThirdVote[] {
+	const {spec, network} = design;
+	return network.workload.arrays.flatMap(({name, mirror}) => {
+		if (mirror?.isPreferred !== true) {
+			return [];
+		}
+		const controllers = [name, mirror.partner].flatMap(
+			array => Object.keys(entryOf(spec.arrays, array).controllers) as PortRef['device'][],
+		);
+		const present = mirror.witnessNetwork.slice(1);
+		return {
+			name: `witness for the mirror of ${asName(name)}`,
+			formerId: own =>
+				own === undefined && mirror.witness !== null
+					? 'arbiter-elsewhere:witness'
+					: `storage-quorum:${name}`,
+			holder: mirror.witness ?? undefined,
+			isMissing: mirror.witness === null,
+			networks: present.length > 0 ? [present] : networksOf(design, controllers, {first: [], hits}),
+			isBound: true,
+			assign(draft, host, {port, ends}) {
+				const over = [{device: host, port}, ...ends].map(end => [end.device, end.port] as const);
+				const path = ['arrays', name, 'mirror'];
+				set(draft, {path: [...path, 'witness'], value: host});
+				set(draft, {path: [...path, 'witnessOver'], value: Object.fromEntries(over)});
+			},
+		} satisfies ThirdVote;
+	});
+}

@@ -1,0 +1,178 @@
+/** Servers that the design has already, and that can hold third votes beside their other work. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {targetNames} from '../../../model/design/storage.ts';
+import {nextAddress} from '../../../model/edit/addresses.ts';
+import {plugsBeneath} from '../../../model/edit/plugs.ts';
+import {entryOf, linesAt, nodesOf, set} from '../../../model/edit/spec.ts';
+import type {PortRef} from '../../../model/network/network.types.ts';
+import {deviceOf, lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import {guestMachines} from '../../../model/workload/guest-machines.ts';
+import {allowTag, isSwitch, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
+import type {DesignAsWritten} from '../_change.ts';
+import {unique} from '../_repair.ts';
+import {kindOf} from '../shared-risks/_supplies.ts';
+import type {Seat, ThirdVote} from './_third-votes.ts';
+import {addressedPorts} from '../_ports.ts';
+
+/** The servers that may hold these votes: those that hold one already, then idle nodes, spare servers and file servers. */
+export function possibleHosts(
+	design: DesignAsWritten,
+	votes: readonly ThirdVote[],
+): readonly string[] {
+	const {spec, network} = design;
+	const voters = votes.flatMap(({networks}) => networks[0] ?? []).map(({device}) => device);
+	const sites = unique(voters.map(voter => deviceOf(network, voter).site));
+	const busy = new Set<string>([
+		...voters,
+		...guestMachines(network).map(({machine}) => machine),
+		...Object.values(spec.services ?? {}).flatMap(({users = []}) => users),
+	]);
+	const storageServers = targetNames(spec);
+	const spare = Object.keys(spec.servers).filter(
+		id =>
+			!nodesOf(spec).includes(id) &&
+			!storageServers.includes(id) &&
+			kindOf(spec, id) !== 'firewall',
+	);
+	return unique([
+		...spare.filter(id => kindOf(spec, id) === 'arbiter'),
+		...(votes.every(({mayBeOn}) => mayBeOn === 'node') ? nodesOf(spec) : []),
+		...spare,
+		...(votes.every(({mayBeOn}) => mayBeOn === 'file-server') ? fileServers(design) : []),
+	])
+		.filter(id => !busy.has(id))
+		.filter(
+			id =>
+				sites.length === 1 || ![null, ...sites].includes(deviceOf(network, id as DeviceId).site),
+		);
+}
+
+/** Whether a server does nothing but vote, so that it can be moved. */
+export function isOnlyWitness({spec}: DesignAsWritten, server: string): boolean {
+	const workers = [
+		...nodesOf(spec),
+		...targetNames(spec),
+		...Object.keys(spec.stack.ceph?.osds ?? {}),
+		spec.traffic?.backup?.to,
+	];
+	return !workers.includes(server) && kindOf(spec, server) !== 'firewall';
+}
+
+/** Returns how the voters reach a server: in their subnet, by a route, or once it has joined their network. */
+export function seatOf(design: DesignAsWritten, server: string, vote: ThirdVote): Seat | undefined {
+	const {network} = design;
+	const own = [...lookupOf(network).serverPorts].filter(([, {device}]) => device === server);
+	const seats = vote.networks.flatMap(ends =>
+		own.map(([address, end]) => ({ends, address, port: portOf(network, end).overlay ?? end.port})),
+	);
+	const addressesOf = (ends: readonly PortRef[]) =>
+		ends.flatMap(end => portOf(network, end).addresses.slice(0, 1));
+	const isBeside = ({ends, address}: (typeof seats)[number]): boolean =>
+		addressesOf(ends).some(other => isInSubnet(address, subnetOf(other)));
+	const isRouted = ({ends, address}: (typeof seats)[number]): boolean =>
+		ends.every(({device}) => pathTo(network, {from: device, address}) !== null) &&
+		addressesOf(vote.isBound ? ends : []).every(
+			other => pathTo(network, {from: server as DeviceId, address: other.address}) !== null,
+		);
+	return (
+		seats.find(isBeside) ??
+		(vote.isBound ? joinedSeat(design, server, vote.networks[0] ?? []) : undefined) ??
+		seats.find(isRouted)
+	);
+}
+
+/**
+ * Lists the owner's plain NFS and SMB servers, which can run one more daemon. A block target is taken for an appliance, and a server
+ * on a provider's network for a managed service. Outside Proxmox VE an array has to replace the server, unless its loss is accepted.
+ */
+function fileServers({spec, network}: DesignAsWritten): readonly string[] {
+	const {sharedDisks} = network.workload;
+	const isProxmox = network.cluster?.preset.startsWith('proxmox') === true;
+	const {accepted} = network.requirements.survival;
+	return unique(sharedDisks.map(({target}) => target.device)).filter(
+		server =>
+			sharedDisks.every(
+				({target, protection}) => target.device !== server || protection === 'files',
+			) &&
+			linesAt(spec, server).some(({section}) => section === 'cables') &&
+			(isProxmox || Object.hasOwn(accepted, `server:${server}`)),
+	);
+}
+
+/** A server that is already cabled to this network's switches needs only a VLAN or an address there. */
+function joinedSeat(
+	design: DesignAsWritten,
+	server: string,
+	ends: readonly PortRef[],
+): Seat | undefined {
+	const {spec} = design;
+	const like = ends.at(-1);
+	const [lead] = like === undefined ? [] : leadsBeneath(design, like);
+	if (like === undefined || lead === undefined) {
+		return undefined;
+	}
+	const islandOf = switchIslands(spec);
+	const {address, mtu} = spec.servers[like.device]?.interfaces[like.port] ?? {};
+	const [tag] = plugsBeneath(spec, like).map(plug => plug.tag ?? plug.cable.vlans?.untagged);
+	const isBeside = (port: PortRef): boolean =>
+		leadsBeneath(design, port).some(
+			({far}) => isSwitch(spec, far) && islandOf(far) === islandOf(lead.far),
+		);
+	const own = addressedPorts(design.network, server as DeviceId).find(isBeside);
+	if (own === undefined || address === undefined) {
+		return undefined;
+	}
+	const joined =
+		tag === undefined
+			? withSecondAddress(design, own, address)
+			: withVlan(design, own, {tag, address, mtu});
+	return joined && {...joined, ends};
+}
+
+type Joined = Omit<Seat, 'ends'>;
+
+type Vlan = {readonly tag: number; readonly address: string; readonly mtu: number | undefined};
+
+function withVlan(design: DesignAsWritten, own: PortRef, {tag, address, mtu}: Vlan): Joined {
+	const {of = own.port} = design.spec.servers[own.device]?.interfaces[own.port] ?? {};
+	const port = `vlan${tag}`;
+	const cables = leadsBeneath(design, own).map(({name}) => name);
+	return {
+		port,
+		how: `Give it VLAN ${tag} on its ${of}.`,
+		join(draft) {
+			const {interfaces} = entryOf(draft.servers, own.device);
+			interfaces[port] = {kind: 'vlan', of, tag, address: nextAddress(draft, address)};
+			for (const lower of [port, of, ...(interfaces[of]?.ports ?? [])]) {
+				Object.assign(interfaces[lower] ?? {}, mtu !== undefined && {mtu});
+			}
+			allowTag(draft, cables, tag);
+		},
+	};
+}
+
+/** Gives the QDevice's host a new first address, to which storage binds. Only a QDevice can be configured to keep using the old one. */
+function withSecondAddress(
+	{network}: DesignAsWritten,
+	own: PortRef,
+	like: string,
+): Joined | undefined {
+	const qdevice = network.cluster?.qdevice;
+	return qdevice?.device === own.device
+		? {
+				port: own.port,
+				how: `Give it a second address on its ${own.port}.`,
+				join(draft) {
+					const written = entryOf(entryOf(draft.servers, own.device).interfaces, own.port);
+					written.moreAddresses = [written.address ?? [], written.moreAddresses ?? []].flat();
+					written.address = nextAddress(draft, like);
+					set(draft, {
+						path: ['stack', 'corosync', 'quorum', 'device', 'net', 'address'],
+						value: qdevice.address,
+					});
+				},
+			}
+		: undefined;
+}

@@ -1,0 +1,105 @@
+import {groupBy} from '../../../core/group-by.ts';
+import {NO_PLACES} from '../../../core/places.ts';
+import {asName, oneOrMany} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {addServer} from '../../../model/edit/servers.ts';
+import {copyOf, nodesOf} from '../../../model/edit/spec.ts';
+import {compileDraft} from '../../../model/network/compile.ts';
+import {isOfKind, nameInId} from '../../impact/catalogue/ids.ts';
+import {sum} from '../../../core/lists.ts';
+import {siteOf} from '../cabling/_cabling.ts';
+import {type CausedLoss, isDead} from '../_caused-losses.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {templateWithPort} from './_new-node.ts';
+import type {Flaw} from '../_problems.ts';
+import {totalOf} from '../_purchase.ts';
+import {repair} from '../_repair.ts';
+import {witnessRepairs} from './_witness.ts';
+
+/** Balances a site or rack that has most of the votes, with as many nodes outside it and a witness that decides between the halves. */
+export const balanceVotes: Change = {
+	id: 'balance-votes',
+	propose: (design, problem) =>
+		problem.cause === 'even-votes'
+			? evenOutSites(design)
+			: problem.hits
+					.filter(hit => votesAhead(design, hit) > 0 && !isOfKind(hit.id, 'server', 'daemon'))
+					.slice(0, 1)
+					.flatMap(hit => outweigh(design, problem, hit)),
+};
+
+/** The votes of the members that a failure takes, less those of the others. */
+function votesAhead({network}: DesignAsWritten, hit: CausedLoss): number {
+	const members = network.cluster?.members ?? [];
+	return sum(
+		members.map(({device, votes}) => (hit.after?.dead.has(device) === true ? votes : -votes)),
+	);
+}
+
+/** Adds a node at the smaller of two sites to make the number even, because two sites cannot do without their QDevice. */
+function evenOutSites({spec, network}: DesignAsWritten): readonly Proposal[] {
+	const sites = [...groupBy(nodesOf(spec), node => siteOf(spec, node))];
+	const [[site, nodes] = [undefined, []]] = sites.toSorted(([, a], [, b]) => a.length - b.length);
+	const lacksOne = sites.length === 2 && nodesOf(spec).length === 2 * nodes.length + 1;
+	const template = templateWithPort(spec, nodes);
+	if (!network.cluster?.qdevice || !lacksOne || site === undefined || template === undefined) {
+		return [];
+	}
+	return [
+		repair({
+			id: 'balance-votes',
+			title: `${template.preparation}Add a node at ${site}, wired like ${template.node}, so that both sites have the same number of votes.`,
+			purchase: totalOf([{servers: 1}, template.purchase]),
+			change(draft) {
+				template.prepare(draft);
+				addServer(draft, template.node);
+			},
+		}),
+	];
+}
+
+const placeText = (hit: CausedLoss, site: string | undefined): string =>
+	site !== undefined && isOfKind(hit.id, 'site')
+		? `at ${asName(site)}`
+		: `outside ${nameInId(hit)}`;
+
+function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): readonly Proposal[] {
+	const {spec} = design;
+	const template = templateWithPort(
+		spec,
+		nodesOf(spec).filter(member => !isDead(hit, member)),
+	);
+	if (template === undefined) {
+		return [];
+	}
+	const count = votesAhead(design, hit);
+	const addNodes = (draft: DesignSpec): void => {
+		template.prepare(draft);
+		for (let added = 0; added < count; added += 1) {
+			addServer(draft, template.node);
+		}
+	};
+	const larger = copyOf(spec);
+	addNodes(larger);
+	const {network, problems} = compileDraft(larger, {placeOf: NO_PLACES});
+	const [witness] =
+		problems.length > 0 ? [] : witnessRepairs({spec: larger, network}, {...problem, hits: [hit]});
+	if (witness === undefined && network.cluster?.qdevice === null) {
+		return [];
+	}
+	const where = placeText(hit, siteOf(spec, template.node));
+	const nodes = `${oneOrMany(count, 'a node', `${count} nodes`)} ${where}`;
+	return [
+		repair({
+			id: 'balance-votes',
+			title:
+				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${witness?.title ?? ''}`.trim(),
+			purchase: totalOf([{servers: count}, witness?.purchase, template.purchase]),
+			weakens: witness?.weakens ?? null,
+			change(draft) {
+				addNodes(draft);
+				witness?.change(draft);
+			},
+		}),
+	];
+}

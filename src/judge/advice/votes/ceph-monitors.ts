@@ -1,0 +1,41 @@
+import type {Change} from '../_change.ts';
+import {independentServers, removalText, stretchMonitors} from './_monitors.ts';
+import {overWith} from '../_over.ts';
+import {named, repair, unique} from '../_repair.ts';
+
+/** Three monitors of which no required failure takes two, on servers that there are. Two sites get a witness and stretch mode instead. */
+export const cephMonitors: Change = {
+	id: 'ceph-monitors',
+	propose(design, problem) {
+		const {ceph} = design.network.workload;
+		if (ceph?.tiebreaker !== null) {
+			return [];
+		}
+		const present: readonly string[] = ceph.monitors.map(({device}) => device);
+		const ports = new Map<string, string>(
+			ceph.publicNetwork.map(({device, port}) => [device, port]),
+		);
+		const withSwitches = problem.cause === 'storage-path';
+		const servers = unique([...present, ...ports.keys()]);
+		const chosen = independentServers(design, servers, {withSwitches}).slice(0, 3);
+		const isSame =
+			(withSwitches || present.length === 3) && chosen.every(server => present.includes(server));
+		if (chosen.length < 3 || isSame || stretchMonitors(design, problem) !== null) {
+			return [];
+		}
+		return [
+			repair({
+				id: 'ceph-monitors',
+				title: `Run the Ceph monitors on ${named(chosen)}, so that no single failure takes two of them.${removalText(design, chosen)}`,
+				change({stack}) {
+					const {over = '', osds = {}} = stack.ceph ?? {};
+					const users = [...Object.keys(osds), ...chosen];
+					Object.assign(stack.ceph ?? {}, {
+						monitors: [...chosen],
+						over: overWith(over, users, (server, port) => ports.get(server) ?? port),
+					});
+				},
+			}),
+		];
+	},
+};

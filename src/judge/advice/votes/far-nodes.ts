@@ -1,0 +1,173 @@
+import {oneOrMany} from '../../../core/text.ts';
+import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
+import {deviceReferences, dropAll} from '../../../model/edit/references.ts';
+import {useQdevice} from '../../../model/edit/servers.ts';
+import {drop, entryOf} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {pathFigures} from '../../../model/network/queries/figures.ts';
+import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {cableAdvice, copyingAdvice, makeshiftOf} from '../../checks/latency/_distance-advice.ts';
+import type {Change} from '../_change.ts';
+import {cablesOn, ringPathsBetween, RTT_MS_MAX} from '../cabling/_lines.ts';
+import {named, repair} from '../_repair.ts';
+import {RUNGS} from '../_purchase.ts';
+
+/**
+ * Takes a distant minority of nodes out of the cluster, because no line can shorten the distance. One of them can become the
+ * QDevice, which tolerates delay. Behind a radio or a power line, this is the choice for those who cannot lay a cable.
+ */
+export const farNodes: Change = {
+	id: 'far-nodes',
+	propose({spec, network}, {cause}) {
+		const needsCable = cableAdvice(network) !== null;
+		if (cause === 'ring-under-load' && !needsCable) {
+			return [];
+		}
+		const near = largestNearGroup(network, needsCable);
+		const far: readonly string[] = memberIds(network).filter(node => !near.includes(node));
+		const [first] = far;
+		if (first === undefined || !canLeave(network, {far, near}, needsCable)) {
+			return [];
+		}
+		const hasQdevice = spec.stack.corosync?.quorum?.device !== undefined;
+		const becomesQdevice = near.length % 2 === 0 && !hasQdevice;
+		const sentences = [
+			removalText(far, needsCable),
+			`Run ${oneOrMany(far, 'it as a single node', 'them as single nodes or a separate cluster')}, and ${copyingAdvice(network)}.`,
+			...(becomesQdevice ? [`Let ${first} be the QDevice of the others.`] : []),
+			...guestSentences(network, {far, near}),
+		];
+		return [
+			repair({
+				id: 'far-nodes',
+				title: sentences.join(' '),
+				...(needsCable && {rungMin: RUNGS.lastResort}),
+				weakens: `No guest can fail over to ${named(far)} any more.`,
+				change(draft) {
+					far.forEach(node => takeOut(draft, node, near));
+					for (const {name, server} of guestsAt(network, far).filter(one => !needsCluster(one))) {
+						const guest = entryOf(draft.services, name);
+						guest.server = server;
+						drop(guest, 'group');
+					}
+					if (becomesQdevice) {
+						entryOf(draft.servers, first).role = 'arbiter';
+						useQdevice(draft, first);
+					}
+				},
+			}),
+		];
+	},
+};
+
+type Groups = Readonly<Record<'far' | 'near', readonly string[]>>;
+
+const guestsAt = ({workload}: Network, nodes: readonly string[]): readonly Guest[] =>
+	workload.services.filter(({server}) => nodes.includes(server));
+
+/** Any other guest stays on its node when that leaves. */
+const needsCluster = ({highlyAvailable, storage, replication}: Guest): boolean =>
+	highlyAvailable || storage !== 'local' || replication !== null;
+
+/**
+ * Whether the near nodes alone are still the cluster that the design is for. They are not if it needs the far site,
+ * or if most guests, or any that have users at the far site, would have to move. The answer is then two clusters.
+ */
+function canLeave(network: Network, {far, near}: Groups, isSamePlace: boolean): boolean {
+	const holdsData = sharedStores(network).some(({dataHosts}) =>
+		dataHosts.some(host => far.includes(host)),
+	);
+	if (far.length >= near.length || holdsData) {
+		return false;
+	}
+	const moved = guestsAt(network, far).filter(needsCluster);
+	return (
+		isSamePlace ||
+		(!needsFarSite(network, near) &&
+			2 * moved.length <= network.workload.services.length &&
+			!moved.some(guest => hasUsersNearby(network, guest)))
+	);
+}
+
+/** Whether the owner asks to survive the loss of a site, and all near nodes are at one. */
+function needsFarSite(network: Network, near: readonly string[]): boolean {
+	const {survive, candidates} = network.requirements.survival;
+	const sites = network.devices.filter(({id}) => near.includes(id)).map(({site}) => site);
+	const isAsked = candidates === undefined && ['run', 'restart'].includes(survive.site);
+	return isAsked && new Set(sites).size === 1;
+}
+
+/** Users that the design does not place are taken to be at the guest's site, unless that is a hoster's. */
+function hasUsersNearby(network: Network, {server, users}: Guest): boolean {
+	const places = (users?.at ?? []).map(id => deviceOf(network, id));
+	const {site} = deviceOf(network, server);
+	return places.length === 0
+		? !isRented(network)
+		: places.some(
+				place => place.site === site && (place.kind === 'server' || place.scope === 'private'),
+			);
+}
+
+const removalText = (far: readonly string[], needsCable: boolean): string =>
+	needsCable
+		? `If you cannot lay a cable, take ${named(far)} out of the cluster.`
+		: `Take ${named(far)} out of the cluster, because ${oneOrMany(far, 'it is', 'they are')} too far away for corosync.`;
+
+/** With `needsCable`, a radio or a power line makes a node far even if its typical delay is within the limit. */
+function largestNearGroup(network: Network, needsCable: boolean): readonly string[] {
+	const nodes = memberIds(network);
+	const isNear = (node: string, other: string): boolean => {
+		const paths = ringPathsBetween(network, node, other);
+		return (
+			paths.every(path => 2 * pathFigures(network, path).oneWayDelayMs < RTT_MS_MAX) &&
+			!(needsCable && cablesOn(network, paths).some(cable => makeshiftOf(network, cable)))
+		);
+	};
+	const groups = nodes.map(node => nodes.filter(other => isNear(node, other)));
+	return groups.toSorted((a, b) => b.length - a.length)[0] ?? [];
+}
+
+function takeOut(draft: DesignSpec, node: string, near: readonly string[]): void {
+	const server = entryOf(draft.servers, node);
+	server.role = 'bystander';
+	['votes', 'nodeid'].forEach(key => drop(server, key));
+	drop(draft.stack.corosync?.quorum, 'expected_votes');
+	Object.values(draft.services ?? {}).forEach((guest, index) => {
+		const turn = index % near.length;
+		replaceNode(guest, node, [...near.slice(turn), ...near.slice(0, turn)]);
+	});
+	dropAll(
+		deviceReferences(draft, node).filter(({path}) =>
+			/^stack\.corosync\.links\.|^services\.[^.]+\.(group|replication)/.test(path),
+		),
+	);
+}
+
+/** Replaces a node that runs the guest or holds its replica with the first candidate that has no copy yet. */
+function replaceNode(guest: ServiceSpec, node: string, candidates: readonly string[]): void {
+	const holders = [...new Set([guest.server, ...(guest.replication?.to ?? [])])];
+	if (!holders.includes(node)) {
+		return;
+	}
+	const added = candidates.filter(one => !holders.includes(one)).slice(0, 1);
+	const [server = guest.server, ...to] = holders.flatMap(one => (one === node ? added : one));
+	guest.server = server;
+	guest.replication &&= {...guest.replication, to};
+	guest.group &&= guest.replication === undefined ? [...candidates] : [server, ...to];
+}
+
+function guestSentences(network: Network, {far, near}: Groups): readonly string[] {
+	const moved = guestsAt(network, far)
+		.filter(needsCluster)
+		.map(({name}) => name);
+	const hasReplicas = network.workload.services.some(({replication}) =>
+		(replication?.devices ?? []).some(node => far.includes(node)),
+	);
+	return [
+		...(moved.length > 0 ? [`Move ${named(moved)} to the other nodes.`] : []),
+		...(hasReplicas ? [`Keep the replicas on ${named(near)}.`] : []),
+	];
+}

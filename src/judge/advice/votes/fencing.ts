@@ -1,0 +1,186 @@
+import type {StackSpec} from '../../../model/design/design.types.ts';
+import {devicesOf, freeName} from '../../../model/edit/spec.ts';
+import {addNetwork} from '../../../model/edit/switches.ts';
+import type {Cluster, Fencing} from '../../../model/network/cluster.types.ts';
+import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {isDead} from '../_caused-losses.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Flaw} from '../_problems.ts';
+import {repair} from '../_repair.ts';
+import {siteWithoutNodes} from '../../../model/edit/witness.ts';
+
+/** The watchdog timeout that crmsh sets with a QDevice, whose vote may take 30 s. */
+const WATCHDOG_BESIDE_QDEVICE_S = 35;
+
+/** Repairs fencing, so that each fence device is reachable and powered, and the timeouts are in the right order. */
+export const fencing: Change = {
+	id: 'fencing',
+	propose(design, problem) {
+		const {cluster, workload} = design.network;
+		if (problem.cause === 'lease-held-once') {
+			const title = 'Run wdmd with a hardware watchdog on every server that takes leases.';
+			return workload.sanlock?.watchdog === false
+				? [
+						repair({
+							id: 'fencing:wdmd',
+							title,
+							change: ({stack}) => Object.assign(stack.sanlock ?? {}, {watchdog: true}),
+						}),
+					]
+				: [];
+		}
+		if (cluster === null || cluster.haFencing) {
+			return [];
+		}
+		if (cluster.fencing === null) {
+			const title = 'Give every node a watchdog, and let the HA manager fence with it.';
+			return [
+				repair({
+					id: 'fencing:watchdog',
+					title,
+					change: ({stack}) => Object.assign(stack, {haFencing: true}),
+				}),
+			];
+		}
+		return [
+			...timeouts(cluster, cluster.fencing),
+			...policies(cluster, cluster.fencing, problem),
+			...devices(design, cluster.fencing, problem),
+		];
+	},
+};
+
+const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing']>): Proposal =>
+	repair({
+		id: `fencing:${id}`,
+		title,
+		change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
+	});
+
+function timeouts({qdevice}: Cluster, now: Fencing): readonly Proposal[] {
+	if (now.agent === 'fence_sbd') {
+		const delayMs = Math.max(0, ...now.devices.map(device => device.delayMs));
+		const timeout = `${Math.ceil((1.2 * msgwaitMs(now) + delayMs) / 1000)}s`;
+		return now.timeoutMs > msgwaitMs(now) + delayMs
+			? []
+			: [
+					setting('stonith-timeout', `Set \`stonith-timeout: ${timeout}\`, above sbd’s msgwait.`, {
+						'stonith-timeout': timeout,
+					}),
+				];
+	}
+	const watchdogS = Math.max(
+		Math.ceil(now.watchdogMs / 1000),
+		qdevice === null ? 0 : WATCHDOG_BESIDE_QDEVICE_S,
+	);
+	const keys = {
+		SBD_WATCHDOG_TIMEOUT: `${watchdogS}s`,
+		'stonith-watchdog-timeout': `${2 * watchdogS}s`,
+	};
+	const title = `Set \`stonith-watchdog-timeout: ${2 * watchdogS}s\`, with \`SBD_WATCHDOG_TIMEOUT: ${watchdogS}s\`.`;
+	const isFit = now.watchdogMs >= 1000 * watchdogS && now.assumedAfterMs >= 2 * now.watchdogMs;
+	return now.agent !== 'fence_watchdog' || isFit ? [] : [setting('sbd-timeouts', title, keys)];
+}
+
+function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): readonly Proposal[] {
+	const first = members[0]?.device ?? '';
+	const isRace =
+		quorum.twoNode &&
+		now.agent !== null &&
+		now.devices.every(({delayMs}) => delayMs === now.devices[0]?.delayMs);
+	return [
+		...(now.withoutQuorum === 'ignore' && !quorum.twoNode
+			? [setting('no-quorum-policy', 'Set `no-quorum-policy: stop`.', {'no-quorum-policy': 'stop'})]
+			: []),
+		...(isRace && (cause === 'split-brain' || cause === 'fencing-race')
+			? [
+					setting(
+						'delay',
+						`Delay the fencing of ${first} by 10 s, so that it wins when both nodes fence each other.`,
+						{pcmk_delay_base: {[first]: '10s'}},
+					),
+				]
+			: []),
+	];
+}
+
+function devices(design: DesignAsWritten, now: Fencing, {cause, hits}: Flaw): readonly Proposal[] {
+	const {spec, network} = design;
+	const sbd = setting(
+		'sbd',
+		'Fence with diskless sbd: every node resets itself by its hardware watchdog when it loses quorum.',
+		{
+			agent: 'fence_watchdog',
+			'stonith-enabled': undefined,
+			at: undefined,
+			independentPower: undefined,
+			disk: undefined,
+			pcmk_delay_base: undefined,
+		},
+	);
+	const bySbd =
+		network.cluster?.quorum.twoNode === true || now.agent === 'fence_watchdog' ? [] : [sbd];
+	if (now.agent === null) {
+		const enable = setting('stonith-enabled', 'Enable fencing: set `stonith-enabled: true`.', {
+			'stonith-enabled': true,
+		});
+		return spec.stack.fencing?.agent === undefined
+			? [...bySbd, managementSwitch(design)]
+			: [enable];
+	}
+	if (cause === 'fencing-reaches-lost-nodes') {
+		return [...bySbd, switchedPdus(), managementSwitch(design)];
+	}
+	return cause === 'unfenced' ? [...reachableDevice(design, now, hits), ...bySbd] : [];
+}
+
+function reachableDevice(
+	design: DesignAsWritten,
+	now: Fencing,
+	hits: Flaw['hits'],
+): readonly Proposal[] {
+	const isCutOff = hits.some(hit =>
+		now.devices.some(({at}) => at.length > 0 && at.every(place => isDead(hit, place))),
+	);
+	const isUnpowered =
+		now.devices.some(({sharesPower}) => sharesPower) &&
+		hits.some(({after}) => (after?.unpowered?.size ?? 0) > 0);
+	return [
+		...(isUnpowered ? [switchedPdus()] : []),
+		...(now.agent === 'fence_ipmilan' && (isCutOff || !isUnpowered)
+			? [managementSwitch(design)]
+			: []),
+	];
+}
+
+const switchedPdus = (): Proposal =>
+	repair({
+		id: 'fencing:pdu',
+		title: 'Fence through switched PDUs on a feed of their own: a BMC loses power with its server.',
+		purchase: {pdus: 2},
+		change: ({stack}) => Object.assign(stack.fencing ?? {}, {independentPower: true}),
+	});
+
+function managementSwitch({spec, network}: DesignAsWritten): Proposal {
+	const members = memberIds(network);
+	const name = freeName('bmc-switch', devicesOf(spec));
+	const sites = new Set(members.map(member => spec.servers[member]?.site));
+	// A switch without a site would survive the loss of every site.
+	const site = (sites.size > 1 ? siteWithoutNodes(spec) : undefined) ?? [...sites][0];
+	const place = sites.size > 1 && site !== undefined ? `, at ${site}` : '';
+	return repair({
+		id: 'fencing:own-switch',
+		title: `Fence through the BMCs, on a management switch of their own that every node is cabled to, ${name}${place}.`,
+		purchase: {smallSwitches: 1, nics: members.length, cables: 2 * members.length},
+		change(draft) {
+			(draft.switches ??= {})[name] = {site};
+			addNetwork(draft, {servers: members, nic: 'mgmt', to: () => name});
+			Object.assign((draft.stack.fencing ??= {}), {
+				agent: 'fence_ipmilan',
+				at: name,
+				'stonith-enabled': undefined,
+			});
+		},
+	});
+}

@@ -1,0 +1,68 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {type Change, corosyncOf} from '../_change.ts';
+import type {Flaw} from '../_problems.ts';
+import {named, repair} from '../_repair.ts';
+
+/** The options that can give quorum to a minority. `expected_votes` can also deny it to a majority. */
+const TOO_EAGER = [
+	'expected_votes',
+	'last_man_standing',
+	'allow_downscale',
+	'auto_tie_breaker',
+] as const;
+
+const COMPANIONS = ['last_man_standing_window', 'auto_tie_breaker_node'];
+
+const SUSPECTS: Partial<Record<Flaw['cause'], readonly string[]>> = {
+	'wait-for-all': ['wait_for_all'],
+	votes: ['expected_votes'],
+};
+
+/** Restores votequorum's defaults: each node has one vote, and quorum needs a majority. */
+export const quorumOptions: Change = {
+	id: 'quorum-options',
+	propose(design, {cause}) {
+		const quorum = corosyncOf(design).quorum ?? {};
+		const suspects = SUSPECTS[cause] ?? TOO_EAGER;
+		const keys = suspects.filter(key => Object.hasOwn(quorum, key));
+		const weighted = Object.entries(design.spec.servers)
+			.filter(([, {votes = 1}]) => votes !== 1)
+			.map(([name]) => name);
+		const isLms =
+			design.network.cluster?.qdevice?.algorithm === 'lms' &&
+			design.network.cluster.members.length % 2 === 0;
+		const options = repair({
+			id: `quorum-options:${keys.join('+')}`,
+			title: `Remove ${named(keys.map(key => `\`${key}\``))} from the quorum section of corosync.conf.`,
+			change: draft =>
+				removeKeys(
+					draft,
+					keys.length > 0 && suspects === TOO_EAGER ? [...keys, ...COMPANIONS] : keys,
+				),
+		});
+		const votes = repair({
+			id: 'quorum-options:votes',
+			title: `Give ${named(weighted)} one vote, like every other node.`,
+			change: draft => weighted.forEach(name => delete draft.servers[name]?.votes),
+		});
+		const algorithm = repair({
+			id: 'quorum-options:ffsplit',
+			title: 'Run the QDevice with `algorithm: ffsplit` and one vote.',
+			change({stack}) {
+				const device = stack.corosync?.quorum?.device;
+				delete device?.votes;
+				Object.assign(device?.net ?? {}, {algorithm: 'ffsplit'});
+			},
+		});
+		return [
+			...(keys.length > 0 ? [options] : []),
+			...(weighted.length > 0 ? [votes] : []),
+			...(isLms ? [algorithm] : []),
+		];
+	},
+};
+
+function removeKeys({stack: {corosync}}: DesignSpec, keys: readonly string[]): void {
+	const kept = Object.entries(corosync?.quorum ?? {}).filter(([key]) => !keys.includes(key));
+	Object.assign(corosync ?? {}, {quorum: kept.length === 0 ? undefined : Object.fromEntries(kept)});
+}

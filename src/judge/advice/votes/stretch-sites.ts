@@ -1,0 +1,47 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {addServer} from '../../../model/edit/servers.ts';
+import {devicesOf, nextName} from '../../../model/edit/spec.ts';
+import {copyLayout} from '../../../model/network/queries/ceph-copies.ts';
+import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
+import type {Change} from '../_change.ts';
+import {canCopyNode} from './_new-node.ts';
+import {named, repair} from '../_repair.ts';
+
+/** Gives each site of a stretch cluster two nodes with OSDs and two monitors. */
+export const stretchSites: Change = {
+	id: 'stretch-sites',
+	propose({spec, network}) {
+		const layout = copyLayout(network);
+		const copies: {readonly like: string; readonly name: string}[] = [];
+		const monitors: string[] = [];
+		for (const place of layout?.isStretched === true ? layout.places : []) {
+			const hosts: string[] = place.hosts.map(({host}) => host);
+			const [like] = hosts;
+			if (like !== undefined && hosts.length < PER_SITE) {
+				const name = nextName(like, [...devicesOf(spec), ...copies.map(copy => copy.name)]);
+				copies.push({like, name});
+				hosts.push(name);
+			}
+			const candidates = hosts.filter(host => place.monitors.every(monitor => monitor !== host));
+			monitors.push(...candidates.slice(0, Math.max(0, PER_SITE - place.monitors.length)));
+		}
+		if (
+			copies.length + monitors.length === 0 ||
+			copies.some(({like}) => !canCopyNode(spec, like))
+		) {
+			return [];
+		}
+		const title = [
+			...copies.map(({like, name}) => `Add a node, ${name}, with the wiring and disks of ${like}.`),
+			...(monitors.length > 0
+				? [`Run a Ceph monitor on ${named(monitors)} too, so that each site has two.`]
+				: []),
+		].join(' ');
+		const osds = copies.reduce((all, {like}) => all + (spec.stack.ceph?.osds?.[like] ?? 0), 0);
+		const change = (draft: DesignSpec): void => {
+			copies.forEach(({like, name}) => addServer(draft, like, name));
+			draft.stack.ceph?.monitors.push(...monitors);
+		};
+		return [repair({id: 'stretch-sites', title, purchase: {servers: copies.length, osds}, change})];
+	},
+};

@@ -1,0 +1,66 @@
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {drop, entryOf, nodesOf} from '../../../model/edit/spec.ts';
+import {LINKS_MUST_DROP} from '../../../model/edit/witness.ts';
+import {addLegs} from '../cabling/_bond.ts';
+import {isSwitch, partsAdded, plugsOf, siteOf, switchIslands} from '../cabling/_cabling.ts';
+import {isDead} from '../_caused-losses.ts';
+import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Flaw} from '../_problems.ts';
+import {repair} from '../_repair.ts';
+import {witnessRepairs} from './_witness.ts';
+
+/** One server holds every third vote: the QDevice, Ceph's tie-breaker, DRBD's diskless node, Gluster's arbiter and a mirror's witness. */
+export const witness: Change = {
+	id: 'witness',
+	propose(design, problem) {
+		const host = design.network.cluster?.qdevice?.device;
+		return problem.cause === 'even-votes' && host !== undefined
+			? [withoutQdevice(host)]
+			: [...witnessRepairs(design, problem), ...secondLine(design, problem)];
+	},
+};
+
+/** With an odd number of nodes, a QDevice is a single point of failure. */
+const withoutQdevice = (host: string): Proposal =>
+	repair({
+		id: 'witness:no-qdevice',
+		formerIds: ['quorum-device:remove'],
+		title: `Remove the QDevice on ${host} (\`pvecm qdevice remove\`), which an odd number of nodes does not need.`,
+		change(draft) {
+			drop(draft.stack.corosync?.quorum, 'device');
+			const machine = entryOf(draft.servers, host);
+			if (machine.role === 'arbiter') {
+				machine.role = 'bystander';
+			}
+		},
+	});
+
+/** A witness that is cabled to one site alone is lost to the other one with that site's switch. */
+function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Proposal[] {
+	const server = network.cluster?.qdevice?.device ?? network.workload.ceph?.tiebreaker ?? '';
+	const [only, ...others] = plugsOf(spec, server);
+	const hit = only && hits.find(one => isDead(one, only.far) && !isDead(one, server));
+	if (only === undefined || hit === undefined || others.length > 0) {
+		return [];
+	}
+	const islandOf = switchIslands(spec);
+	const to = nodesOf(spec)
+		.flatMap(node => plugsOf(spec, node))
+		.map(({far}) => far)
+		.filter(far => isSwitch(spec, far) && islandOf(far) === islandOf(only.far))
+		.find(far => !isDead(hit, far) && siteOf(spec, far) !== siteOf(spec, only.far));
+	if (to === undefined) {
+		return [];
+	}
+	const change = (draft: DesignSpec): void => addLegs(draft, [{server, nic: only.nic, to}]);
+	const {lines, ...parts} = partsAdded(spec, change);
+	return [
+		repair({
+			id: `witness:line-to-${to}`,
+			formerIds: [`qdevice-line:${to}`],
+			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,
+			purchase: {...parts, slowLines: lines},
+			change,
+		}),
+	];
+}

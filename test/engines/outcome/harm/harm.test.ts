@@ -1,0 +1,59 @@
+/** The story of a run, its tests and the impact table call the same things harm. */
+import test from 'ava';
+import {splitBrainsIn} from '../../../../src/engines/outcome/harm/split-brains.ts';
+import {storyOf} from '../../../../src/engines/outcome/story/story.ts';
+import {observedLosses} from '../../../../src/judge/impact/observed/cost.ts';
+import {observationsOf} from '../../../../src/judge/impact/observed/fault.ts';
+import {unmentionedHarm} from '../../../../src/judge/scoring/tests/harm.ts';
+import {deviceId} from '../../../../src/core/ids.ts';
+import {ran} from '../../../_support/history.ts';
+import {networkOf} from '../../../_support/networks.ts';
+import {leasesDesign, workloadDesign} from '../../../_support/workload-designs.ts';
+
+const ADDRESS = workloadDesign({
+	servers: ['a', 'b', 'c'],
+	rest: [
+		'addresses:',
+		'  vip: {kind: keepalived, address: 10.0.0.100/24, over: eth0, holders: {a: {priority: 150}, b: {priority: 100}}}',
+	],
+});
+
+/** While c is off, b holds for a time what a holds. */
+function whoCallsItHarm(design: string, of: string, twiceMs: number) {
+	const network = networkOf(design);
+	const effects = [{kind: 'device', device: deviceId('c'), action: 'kill'}] as const;
+	const run = ran('crash', ({at}) => {
+		at(0).holds('a', of, true);
+		at(1000).phase('faults', 'begin');
+		at(1000).fault('crash', 'start', effects);
+		at(1000).device('c', 'killed');
+		at(2000).holds('b', of, true);
+		at(2000 + twiceMs).holds('b', of, false);
+		at(20_000).phase('faults', 'end');
+		at(20_000).fault('crash', 'heal', effects);
+	});
+	return {
+		story: storyOf(network, run)?.includes('on several servers at once'),
+		test:
+			splitBrainsIn(network, run, {fromMs: 1000, toMs: 20_000}).length > 0 ||
+			unmentionedHarm(network, run, []).some(({kind}) => kind === 'data'),
+		table: observationsOf(network, [run])
+			.flatMap(observed => observedLosses(network, observed))
+			.some(({consequence}) => consequence === 'corrupts'),
+	};
+}
+
+const ALL = {story: true, test: true, table: true};
+
+test('an address with two holders is harm after a second', t => {
+	t.deepEqual(whoCallsItHarm(ADDRESS, 'address:vip', 3000), ALL);
+	t.deepEqual(whoCallsItHarm(ADDRESS, 'address:vip', 900), {
+		story: false,
+		test: false,
+		table: false,
+	});
+});
+
+test('a guest that runs twice is harm at once, also under a lease', t => {
+	t.deepEqual(whoCallsItHarm(leasesDesign(10), 'lease:vm', 50), ALL);
+});

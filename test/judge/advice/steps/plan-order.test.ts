@@ -1,0 +1,90 @@
+/** Which repairs are needed, in which order, and what is said of a blocker that they leave. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {isFree} from '../../../../src/app/advise/effort.ts';
+import {withLiftingStages} from '../../../../src/app/advise/needed-stages.ts';
+import {nextStepsOf} from '../../../../src/app/advise/next-steps.ts';
+import {planRepairs} from '../../../../src/app/advise/plan-repairs.ts';
+import {plannedRepair} from '../../../../src/app/advise/planned-repair.ts';
+import {searchFrom, type Variant} from '../../../../src/app/advise/search.ts';
+import {check, init, openDesign} from '../../../../src/app/index.ts';
+import {isFatal, PLAIN} from '../../../../src/judge/scoring/findings/draft.ts';
+import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {judge} from '../../../../src/judge/scoring/judge.ts';
+import {specOf} from '../../../../src/model/design/load-design.ts';
+import {shippedText} from '../../../_support/networks.ts';
+
+function planOf(text: string) {
+	const {network} = openDesign(text);
+	const judgement = judge({network, runs: []});
+	const search = searchFrom({design: {spec: specOf(text), network}, proposals: [], judgement});
+	return {network, judgement, search, plan: planRepairs(judgement, search)};
+}
+
+const PAIR = shippedText('openvpn-two-node');
+
+test('a recommended repair that lifts a blocker becomes a needed one', t => {
+	const {search, plan} = planOf(PAIR);
+	const blockersOf = ({judgement}: Variant) => toActOn(judgement).filter(isFatal);
+	const asWishes = {needed: [], recommended: plan.needed, unblocked: search.base};
+	t.is(withLiftingStages(search, asWishes, blockersOf)?.length, 1);
+	t.is(withLiftingStages(search, plan, blockersOf), undefined);
+});
+
+test('the design is called ready after the needed steps only if they leave no blocker', t => {
+	const {network, judgement, search, plan} = planOf(PAIR);
+	t.is(nextStepsOf(network, judgement, plan).afterNeededSteps?.blocker, null);
+	const futile = {...plan, unblocked: search.base};
+	t.is(typeof nextStepsOf(network, judgement, futile).afterNeededSteps?.blocker, 'string');
+});
+
+test('nothing is bought against a risk while a blocker has no repair', t => {
+	const {text} = init({nodes: 3, ports: '1x10G', storage: 'ceph', purpose: 'home-ha'});
+	const {judgement, search, plan} = planOf(text);
+	t.false(plan.recommended.every(isFree));
+	const ofRun = {...PLAIN, id: 'run:failed', state: 'blocks', title: 'A', text: 'B.'} as const;
+	const proof = {...judgement, findings: [ofRun, ...judgement.findings]};
+	t.true(planRepairs(proof, search).recommended.every(isFree));
+});
+
+test('two sites get a second switch each, and no line from every node to the other site (long)', t => {
+	const text = readFileSync('test/fixtures/reality/owners/n13-ceph-two-plus-one.yaml', 'utf8');
+	const needed = check(text).result.nextSteps.filter(({need}) => need === 'needed');
+	t.deepEqual(
+		needed.map(({change}) => change),
+		['balance-votes', 'second-switch:lan1+lan2'],
+	);
+});
+
+test('a lighter list is not kept if it leaves more risk (long)', t => {
+	const {nextSteps} = check(shippedText('campus-san')).result;
+	t.true(nextSteps.some(({toBuy}) => toBuy.some(part => part.endsWith('switches'))));
+});
+
+const realistic = (name: string) =>
+	check(readFileSync(`test/fixtures/reality/${name}.yaml`, 'utf8')).result;
+
+test('without HA, nothing is bought for the quorum that goes with an allowed switch', t => {
+	const result = realistic('sound/b23-home-lab');
+	t.true(toActOn(result).some(({cause}) => cause === 'partition'));
+	t.deepEqual(
+		result.nextSteps.flatMap(({toBuy}) => toBuy),
+		[],
+	);
+});
+
+test('a witness does not move to a third site for free', t => {
+	const [first] = realistic('flawed/a24-arbiter-at-a-site').nextSteps;
+	t.like(first, {change: 'witness', isFree: false, toBuy: ['1 small server']});
+});
+
+test('a finding’s fix has the earlier step without which its own does not work', t => {
+	const text = readFileSync('test/fixtures/reality/owners/n15-fire-compartments-drbd.yaml', 'utf8');
+	const {judgement, search, plan} = planOf(text);
+	const unfenced = judgement.findings.find(({id}) => id === 'services-run-once');
+	t.deepEqual(unfenced && plannedRepair(unfenced, plan, search)?.proposals.map(({id}) => id), [
+		'witness',
+		'fencing:sbd',
+		'fencing:sbd-timeouts',
+	]);
+});
