@@ -116,7 +116,11 @@ function downSentence({network, event, earlier}: Injected): string | null {
 
 /** Says how long the boot after a power cut took, if an expectation comes after it. A restart's length includes its boot. */
 function bootSentence({network, run, event, span}: Injected): string | null {
-	const {boots = [], effects, fault} = event;
+	const {effects, fault} = event;
+	// A device that kept running on its other power supply has not booted.
+	const boots = (event.boots ?? []).filter(({device}) =>
+		run.events.some(one => one.kind === 'device' && one.device === device && one.atMs > span.toMs),
+	);
 	const end = run.events.findLast(one => one.kind === 'fault' && one.id === event.id) ?? event;
 	const isJudgedLater = run.events.some(
 		one =>
