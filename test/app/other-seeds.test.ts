@@ -12,7 +12,7 @@ import {lanText} from '../engines/simulator/_support/lan.ts';
 
 /** Proves a LAN in which the death of the first node took the quorum along, as its history says. */
 async function unlucky(nodeCount: number) {
-	const network = networkOf(lanText({nodeCount}));
+	const network = networkOf(lanText({nodeCount}).replace('pve-2ms', 'pve-current'));
 	const names = (network.cluster?.members ?? []).map(({device}) => device);
 	const work: PlannedWork = {
 		network,

@@ -3,7 +3,7 @@ import base from './unit.config.js';
 
 const {isInHalf} = await import('../../build/test/rooms/halves.js');
 
-const files = readdirSync('test/long', {recursive: true})
+const files = readdirSync('test/long', {recursive: true, encoding: 'utf8'})
 	.filter(name => name.endsWith('.test.ts') && isInHalf(`long/${name}`))
 	.map(name => `test/long/${name}`);
 

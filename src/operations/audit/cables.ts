@@ -90,6 +90,7 @@ function nicAt(
 	const {device} = cable.a.device === node ? cable.b : cable.a;
 	// Earlier imports wrote one switch as several, with such a shared risk.
 	const whole = failureDomains.find(
+		// oxlint-disable-next-line ringproof/one-owner -- `audit` lies below the catalogue of failures.
 		({id, devices: parts}) => id.startsWith('shared-risk:device-') && parts.includes(device),
 	);
 	return {

@@ -16,6 +16,12 @@ const DESIGN = loadedDesign({stack: CEPH_ON_ETH0, guest: 'storage: ceph', purpos
 
 const withoutFindings = () => ({...withoutAdvice(DESIGN), findings: []});
 
+/** Storage on corosync's link prevents a yes, whatever the figures are. */
+function onOwnLink() {
+	const judged = withoutFindings();
+	return {...judged, checks: judged.checks.filter(({id}) => id !== 'ring-and-storage')};
+}
+
 /** A range in multiples of the target. */
 const range = (low: number, typical: number, high: number): Range => ({
 	lowMs: low * TARGET_RTT_MS,
@@ -41,15 +47,16 @@ const answering =
 	};
 
 test('an idle range is a yes only if all of it lies below the target', t => {
-	const answerTo = answering(withoutFindings());
+	const answerTo = answering(onOwnLink());
 	t.deepEqual(answerTo({}), ['yes', 'yes']);
+	t.deepEqual(answering(withoutFindings())({}), ['yes', 'partly']);
 	t.deepEqual(answerTo({idle: range(0.1, 0.2, 1)}), ['unknown', 'unknown']);
 	t.deepEqual(answerTo({idle: {...FAST, highMs: null}}), ['unknown', 'unknown']);
 	t.deepEqual(answerTo({idle: range(1, 1, 1)}), ['no', 'no']);
 });
 
 test('a yes also has to hold after a failure, and a slow spare link does not take the tick', t => {
-	const answerTo = answering(withoutFindings());
+	const answerTo = answering(onOwnLink());
 	const after = (one: Range) => answerTo({afterFailure: {...one, failure: 'cable'}});
 	const spare = (idle: Range, isFallback = true) =>
 		answerTo({links: [{link: 1, over: 'eth1', use: 'spare', isFallback, idle, loaded: null}]});

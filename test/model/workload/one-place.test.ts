@@ -10,6 +10,7 @@ const MAY_NAME_KINDS =
 
 /** Files with something to say about these kinds in particular. They stay right when another kind is added. */
 const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
+	'judge/advice/votes/_removed-options.ts': 'gluster',
 	'judge/advice/votes/_third-votes.ts': 'drbd gluster',
 	'judge/advice/storage/storage-kind.ts': 'gluster',
 	'judge/advice/traffic/_movable-stores.ts': 'gluster',
