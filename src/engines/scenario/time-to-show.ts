@@ -7,7 +7,7 @@ const AT_ONCE = {atMs: null, afterMs: 0} as const;
 export const SETTLE: PlannedStep = {kind: 'wait', until: 'settled', limitMs: null, ...AT_ONCE};
 
 /** The same, while those faults go on. */
-const REACT: PlannedStep = {kind: 'wait', until: 'reacted', limitMs: null, ...AT_ONCE};
+export const REACT: PlannedStep = {kind: 'wait', until: 'reacted', limitMs: null, ...AT_ONCE};
 
 export function withTimeToShow(steps: readonly PlannedStep[]): readonly PlannedStep[] {
 	const unshown = new Set<string>();

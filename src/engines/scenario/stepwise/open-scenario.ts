@@ -16,7 +16,7 @@ import {harmRules} from '../plan-tests.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import type {Step} from '../scenario.types.ts';
 import {runStep} from '../steps.ts';
-import {SETTLE} from '../time-to-show.ts';
+import {REACT, SETTLE} from '../time-to-show.ts';
 import {createWatch, hasReactedTo, type Watch} from '../watch.ts';
 import {type FaultList, openFaultList, type StartedFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
@@ -108,7 +108,7 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 		patience: () => state.patience,
 		isWatching: () => state.watch.isOpen() || state.watch.hasFinalLimits(),
 		finish: async () => {
-			await runOther(state, SETTLE);
+			await runOther(state, state.watch.hasFinalLimits() ? SETTLE : REACT);
 			await state.watch.finish();
 		},
 		runSoFar: () => runSoFar(state),
