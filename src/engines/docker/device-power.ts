@@ -22,6 +22,7 @@ import {setupScript} from './layer2/steps.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
 import {startDrivers, watchKernelBonds} from './layer2/drivers.ts';
 import {plugEnd, setCable} from './panel/wiring.ts';
+import {setPaused} from './pause.ts';
 
 const SETUP_PATH = '/etc/ringproof/setup';
 
@@ -65,7 +66,7 @@ export async function killDevice(lab: Lab, node: LabNode): Promise<void> {
 	if (node.frozen) {
 		// Docker refuses signals to a paused container; the instant in between is shorter than any timer.
 		node.thawedAtMs = atMs;
-		await unlessGone(node.container.unpause());
+		await unlessGone(setPaused(node.container, false));
 	}
 	await Promise.all([unlessGone(endFirstProcess(node)), moveAttached(lab, node, 'killed')]);
 	await unlessGone(node.container.wait());
@@ -182,12 +183,15 @@ export async function freezeDevice(lab: Lab, node: LabNode): Promise<void> {
 	node.frozen = true;
 	// An update of flows that is under way would stand still with it.
 	await updateMlag(lab).catch(() => undefined);
-	await Promise.all([node.container.pause(), moveAttached(lab, node, 'frozen')]);
+	await Promise.all([setPaused(node.container, true), moveAttached(lab, node, 'frozen')]);
 }
 
 export async function thawDevice(lab: Lab, node: LabNode): Promise<void> {
 	node.thawedAtMs = lab.journal.nowMs();
-	await Promise.all([unlessGone(node.container.unpause()), moveAttached(lab, node, 'running')]);
+	await Promise.all([
+		unlessGone(setPaused(node.container, false)),
+		moveAttached(lab, node, 'running'),
+	]);
 	node.frozen = false;
 	lab.journal.record({kind: 'device', device: node.device.id, state: 'running'});
 }
