@@ -1,5 +1,6 @@
 /** Turns a step's fault into its effects and its title. */
 import {RingproofError} from '../../core/errors.ts';
+import {nameRanges} from '../../core/name-ranges.ts';
 import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
@@ -96,7 +97,8 @@ function sidesOf(step: Extract<Step, {kind: 'fault' | 'ramp'}>, aim: Aim): reado
 		const targets = [entry].flat().flatMap(text => resolveAt(text, step, aim));
 		const devices = [...new Set(targets.flatMap(target => target.devices))];
 		if (typeof entry !== 'string') {
-			return groupTarget(network, targets.map(({name}) => name).join('+'), devices);
+			const names = nameRanges(targets.map(({name}) => name));
+			return groupTarget(network, `[${names.join(', ')}]`, devices);
 		}
 		const isRange = isNamedSelector(entry) && targets.every(({kind}) => kind === 'node');
 		const isAll = written.length === 1 && nodesOf(network).every(node => devices.includes(node));
