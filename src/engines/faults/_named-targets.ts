@@ -131,12 +131,12 @@ function controllerTargets(network: Network): readonly Target[] {
 
 /** A hoster's private network is a provider too, although it is built as a switch. */
 function providerTargets(network: Network): readonly Target[] {
-	const owned = network.failureDomains
-		.filter(({kind}) => kind === 'provider')
-		.flatMap(({devices}) => devices.map(id => deviceOf(network, id)));
-	const byProvider = groupBy(new Set(owned), one =>
-		one.kind === 'router' ? one.provider : one.id,
+	const hosted = network.failureDomains.flatMap(one =>
+		one.kind === 'provider' ? one.devices : [],
 	);
+	// The internet is a router too, but no failure domain.
+	const owned = network.devices.filter(({kind, id}) => kind === 'router' || hosted.includes(id));
+	const byProvider = groupBy(owned, one => (one.kind === 'router' ? one.provider : one.id));
 	return [...byProvider].map(([provider, own]) => {
 		const devices = own.map(({id}) => id);
 		return {

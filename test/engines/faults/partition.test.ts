@@ -80,6 +80,15 @@ test('a hoster’s private network is a provider, and still a switch', async t =
 	}
 });
 
+test('the internet can be named as a provider', async t => {
+	const design = readFileSync('topology/reference-two-node-qdevice.yaml', 'utf8');
+	const steps = [{fault: 'provider-down', target: 'provider:internet'}];
+	t.regex(
+		(await chaosTest(design, {steps, expect: {splitBrain: 'none'}})).lines,
+		/internet.*: cut/,
+	);
+});
+
 test('a bare name is a node, and a misspelt word is still corrected', async t => {
 	const expecting = (quorate: unknown) =>
 		chaosTest(TWO_RACKS, {steps: [{fault: 'node-kill', target: 'n4'}], expect: {quorate}});
