@@ -43,21 +43,6 @@ test('`stop` watches an open expectation until the cluster has settled', async t
 	await t.throwsAsync(lab.stop(), BROKEN);
 });
 
-test('`stop` waits for the end of a fault only if a final limit covers it', async t => {
-	const flapping = async () => {
-		const lab = await startLab(smallCluster({nodes: 3}));
-		await lab.step({fault: 'cable-flap', target: 'cable:lan3', down: '10s', up: '40s'});
-		return lab;
-	};
-	const limited = await flapping();
-	await limited.expect({membershipsMax: 4});
-	await t.throwsAsync(limited.stop(), {message: /10 memberships/});
-	const other = await flapping();
-	await other.expect({mtu: 'fits', within: '1s'});
-	await other.stop();
-	t.is(other.faults().length, 1);
-});
-
 test('a stated boot time counts in the library, as in a file', async t => {
 	const lab = await startLab(smallCluster({nodes: 3, rest: 'times: {serverBoot: 3min}'}));
 	const cut = await lab.inject({fault: 'node-kill', target: 'n1'});

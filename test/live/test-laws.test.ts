@@ -67,3 +67,17 @@ test.serial(
 		t.true(await lab.heal());
 	},
 );
+
+test.serial('`stop` waits for the end of a fault only if a final limit covers it', async t => {
+	await using limited = await startLab(smallCluster({nodes: 3}));
+	await limited.step({fault: 'cable-cut', target: 'cable:lan3', for: '25s'});
+	// The node leaves before the expectation, and joins again after it.
+	const ending = notingInconclusive(t, limited.expect({membershipsMax: 1}).then(limited.stop));
+	t.like(await t.throwsAsync(ending, {instanceOf: RingproofError}), {exitCode: EXIT.notReady});
+
+	await using other = await startLab(smallCluster({nodes: 3}));
+	await other.step({fault: 'impairment', target: 'cable:lan3', delay: '1ms', for: '20min'});
+	await other.expect({mtu: 'fits', within: '1s'});
+	await other.stop();
+	t.is(other.faults().length, 1);
+});
