@@ -1,7 +1,7 @@
 /** Nodes that are too far apart get one answer, which is to split the cluster. No later step builds on the stretched one. */
 import {RUNGS} from '../../judge/advice/_purchase.ts';
 import {distanceAdvice} from '../../judge/checks/latency/_distance-advice.ts';
-import {failureKind} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Cause} from '../../judge/impact/consequence.types.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';

@@ -1,5 +1,5 @@
 /** The failover that a repair gives up. */
-import {failureKind} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';

@@ -2,7 +2,7 @@
 
 import {maxOf} from '../../core/lists.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
-import {failureKind} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {isGap} from '../../judge/scoring/findings/of-gaps.ts';
 import {type Finding, isNoted, rowsOf, toActOn} from '../../judge/scoring/findings/read.ts';

@@ -9,7 +9,7 @@ import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {checkItem, type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {failureKind, isOfKind} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
 import {outcomeOf} from '../../judge/scoring/ask.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';

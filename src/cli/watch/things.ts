@@ -1,7 +1,7 @@
 /** What a person can break while watching: every failure domain of the design, as effects on the running lab. */
 import {usage} from '../../core/errors.ts';
 import {suggest} from '../../core/nearest.ts';
-import {nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PlannedFault} from '../../engines/scenario/plan.types.ts';
 import {stepsOfDomain} from '../../judge/impact/catalogue/steps.ts';

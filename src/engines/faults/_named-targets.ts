@@ -1,6 +1,7 @@
 /** Lists the parts of a network that a fault can target by name. */
 import {groupBy} from '../../core/group-by.ts';
 import type {CableId, DeviceId} from '../../core/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Cable, Device, Network, Overlay} from '../../model/network/network.types.ts';
 import {cablesLostWith} from '../../model/network/queries/lines-on-nic.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
@@ -176,7 +177,7 @@ function sharedRiskTarget(
 	return {
 		kind: 'shared-risk',
 		selector: id,
-		name: id.slice('shared-risk:'.length),
+		name: nameInId({id}),
 		devices,
 		cables: [...new Set([...cables, ...cablesOfDevices(network, devices)])],
 	};

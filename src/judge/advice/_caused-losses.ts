@@ -1,7 +1,7 @@
 /** The losses of the impact table, sorted by their causes, with what a repair has to know of each. */
 import {groupBy} from '../../core/group-by.ts';
 import {tableFailuresOf} from '../impact/catalogue/failures.ts';
-import {isOfKind} from '../impact/catalogue/ids.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import {violatingPairs} from '../impact/combinations.ts';
 import {stopsMoreThanGuests} from '../impact/consequence.ts';
 import type {Cause, Loss, Row} from '../impact/consequence.types.ts';

@@ -1,6 +1,6 @@
 /** What each single failure will cost, from the design alone. */
 import type {DeviceId} from '../../core/ids.ts';
-import {isOfStack} from './catalogue/ids.ts';
+import {isOfStack} from '../../model/network/failure-ids.ts';
 import {removalBy} from './forecast/damage.ts';
 import {type SurvivingState, type SurvivingStates, standings} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';

@@ -3,7 +3,13 @@ import {asName, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import type {Row} from './consequence.types.ts';
-import {daemonInId, failureKind, nameInId, partInId, wholeOf} from './catalogue/ids.ts';
+import {
+	daemonInId,
+	failureKind,
+	nameInId,
+	partInId,
+	wholeOf,
+} from '../../model/network/failure-ids.ts';
 
 type Named = Pick<Row, 'id' | 'title' | 'part'>;
 

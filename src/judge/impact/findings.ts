@@ -5,7 +5,7 @@ import {maxOf} from '../../core/lists.ts';
 import {severityOf, stopsMoreThanGuests} from './consequence.ts';
 import type {Cause, Row} from './consequence.types.ts';
 import {failuresText, inSentence, partName, withoutEchoingDaemons} from './failure-names.ts';
-import {failureKind, partInId, wholeOf} from './catalogue/ids.ts';
+import {failureKind, partInId, wholeOf} from '../../model/network/failure-ids.ts';
 
 export type RowFinding = {
 	readonly cause: Cause;

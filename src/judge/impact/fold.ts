@@ -1,6 +1,6 @@
 /** Rows that say the same of things of one kind, as one: twelve cables that nobody would miss are one line. */
 import type {Row} from './consequence.types.ts';
-import {failureKind} from './catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 
 export type FoldedRow = {
 	/** `server`, `cable`, `site`: the first word of its failures' ids. */

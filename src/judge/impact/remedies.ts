@@ -2,7 +2,7 @@
 import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Row} from './consequence.types.ts';
-import {wholeOf} from './catalogue/ids.ts';
+import {wholeOf} from '../../model/network/failure-ids.ts';
 
 export type Remedy = {
 	/** Sentences, the most urgent first. */

@@ -8,7 +8,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {losesQuorum, stopsMoreThanGuests} from './consequence.ts';
 import type {Loss, Row} from './consequence.types.ts';
 import {findFailure} from './catalogue/failures.ts';
-import {isOfKind, wholeOf} from './catalogue/ids.ts';
+import {isOfKind, wholeOf} from '../../model/network/failure-ids.ts';
 import {leftToPeople} from './demands.ts';
 import {isLenientHome} from './home.ts';
 

@@ -5,7 +5,7 @@
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
-import {isOfKind} from './catalogue/ids.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import {stopsMoreThanGuests} from './consequence.ts';
 import type {Loss, Row} from './consequence.types.ts';
 import {violatingPairs} from './combinations.ts';

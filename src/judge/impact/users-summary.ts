@@ -9,7 +9,7 @@ import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/us
 import {named} from '../../engines/outcome/words.ts';
 import type {Cell, Row} from './consequence.types.ts';
 import {failuresText, withoutEchoingDaemons} from './failure-names.ts';
-import {wholeOf, failureKind} from './catalogue/ids.ts';
+import {wholeOf, failureKind} from '../../model/network/failure-ids.ts';
 
 /**
  * How much is known about the users. `stated`: the design names the users of every guest. `assumed`: some are guessed.

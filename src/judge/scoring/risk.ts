@@ -7,7 +7,7 @@ import type {Row} from '../impact/consequence.types.ts';
 import {HA_RESTART_MS} from '../impact/guests.ts';
 import {guestsHit, stopsUsers} from '../impact/users-summary.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {failureKind} from '../impact/catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import {isNoted} from './findings/read.ts';
 import type {CheckResult} from './result.types.ts';
 import {CATEGORY_WEIGHTS} from './weights.ts';

@@ -2,7 +2,7 @@
 import {matchesAny} from '../../core/patterns.ts';
 import type {CheckId} from '../checks/_check-ids.ts';
 import {CONFIRM} from '../checks/_words.ts';
-import {isOfKind} from '../impact/catalogue/ids.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../impact/consequence.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckResult, Result} from './result.types.ts';

@@ -2,6 +2,7 @@
 import {listed, counted} from '../../core/text.ts';
 import {firstOfEach, groupBy} from '../../core/group-by.ts';
 import {formatRateBps} from '../../core/quantity-text.ts';
+import {isOfSplitSwitch} from '../../model/network/failure-ids.ts';
 import type {Network, Port} from '../../model/network/network.types.ts';
 import type {Imported} from '../import/import.ts';
 import {nicsOf, sortedList} from './machines.ts';
@@ -88,10 +89,8 @@ function nicAt(
 	const cable = cables.find(({id}) => id === port.cable);
 	if (cable === undefined) return null;
 	const {device} = cable.a.device === node ? cable.b : cable.a;
-	// Earlier imports wrote one switch as several, with such a shared risk.
 	const whole = failureDomains.find(
-		// oxlint-disable-next-line ringproof/one-owner -- `audit` lies below the catalogue of failures.
-		({id, devices: parts}) => id.startsWith('shared-risk:device-') && parts.includes(device),
+		({id, devices: parts}) => isOfSplitSwitch(id) && parts.includes(device),
 	);
 	return {
 		id: `${node}.${port.name}`,

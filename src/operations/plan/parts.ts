@@ -4,7 +4,7 @@ import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {suggest} from '../../core/nearest.ts';
 import {shortened} from '../../core/visible.ts';
-import {nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import {chassisName} from '../../model/design/arrays.ts';
 import {combine} from '../../judge/impact/catalogue/combine.ts';
 import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';

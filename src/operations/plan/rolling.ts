@@ -4,7 +4,7 @@ import {usage} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
 import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
-import {nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import {severityOf} from '../../judge/impact/consequence.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';

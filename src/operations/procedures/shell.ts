@@ -1,7 +1,7 @@
 /** What steps are written with: commands for people, and selectors for the scenario. */
 import type {DeviceId} from '../../core/ids.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import {nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Commands, Instruction, PlanStep} from './step.types.ts';

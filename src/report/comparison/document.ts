@@ -14,7 +14,7 @@ import type {ReportInput} from '../report.types.ts';
 import {standingOf} from '../summary/findings.ts';
 import {answersOf} from '../summary/answers.ts';
 import {comparedDowntime, downtimeNotes, downtimeText} from '../summary/downtime.ts';
-import {failureKind} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import type {
 	CheckComparison,
 	Comparison,

@@ -3,7 +3,7 @@ import {joined, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {named} from '../../engines/outcome/words.ts';
-import {isOfKind} from '../../judge/impact/catalogue/ids.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';

@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {named} from '../../engines/outcome/words.ts';
-import {idsCombinedIn} from '../../judge/impact/catalogue/ids.ts';
+import {idsCombinedIn} from '../../model/network/failure-ids.ts';
 import {foldRows} from '../../judge/impact/fold.ts';
 import {MINUTES_A_YEAR} from '../../judge/impact/yearly-downtime.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';

@@ -1,7 +1,7 @@
 /** The verdict for the buyer: what it means, and what the cluster survives. */
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import {partName} from '../../judge/impact/failure-names.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {foundNoFlaw, isOfCheck, toActOn} from '../../judge/scoring/findings/read.ts';

@@ -1,5 +1,5 @@
 /** The parts that can fail, as a buyer would name them: by their kind where that is enough, and never by a cable's or daemon's id. */
-import {nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {inSentence, partName, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
 import type {Network} from '../../model/network/network.types.ts';

@@ -3,6 +3,7 @@ import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {sum} from '../../core/lists.ts';
 import {type Price, sumsOf} from '../../core/money.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Cable, Device, Network, Server, Switch} from '../../model/network/network.types.ts';
 import {arrayOf, arraysOf} from '../../model/network/queries/arrays.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
@@ -190,7 +191,7 @@ function arrayPiece(network: Network, array: StorageArray): Piece {
 	};
 }
 
-const riskPlace = (domain: string): string => domain.replace('shared-risk:', 'sharedRisks.');
+const riskPlace = (domain: string): string => `sharedRisks.${nameInId({id: domain})}`;
 
 function cablePiece(network: Network, cable: Cable): Piece {
 	const {lineRentsEur = {}} = network;

@@ -1,7 +1,7 @@
 /** The short table of failures and their effects, which the first screen and page 1 share. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
-import {failureKind} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {
 	alternatives,

@@ -1,5 +1,5 @@
 /** The introduction that is shown until there is a story. It says what the picture shows and what to try first. */
-import {failureKind, nameInId} from '../../judge/impact/catalogue/ids.ts';
+import {failureKind, nameInId} from '../../model/network/failure-ids.ts';
 import {harmsOfFailure} from '../play/harms.ts';
 import {harm} from './hands.ts';
 import {forecast, stage} from './store.ts';

@@ -1,7 +1,7 @@
 /** Every way in which something on the page can be broken, as the steps that a scenario would take. */
 import {clusterDaemons, isHaManaged} from '../../engines/interface/cluster-daemons.ts';
 import {workloadDaemons} from '../../engines/interface/workload-daemons.ts';
-import {isOfKind} from '../../judge/impact/catalogue/ids.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {hasDaemon} from '../../model/overlays/index.ts';

@@ -3,7 +3,7 @@ import type {PortRef} from '../../../model/network/network.types.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import {isOfKind, isOfStack} from '../../impact/catalogue/ids.ts';
+import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
 import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
 import {multipathDisks} from '../storage/_disk-paths.ts';

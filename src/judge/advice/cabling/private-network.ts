@@ -7,7 +7,7 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented, rentsFurtherNics} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {isProxmox} from '../../checks/_breach.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from './_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
 import {hasKnet, speakKnet} from '../corosync/_knet.ts';

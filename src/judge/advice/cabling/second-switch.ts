@@ -15,7 +15,7 @@ import {joinSwitches} from '../../../model/edit/switches.ts';
 import {controllersOf, diskEnds, pathsOf} from '../../../model/network/queries/disk-paths.ts';
 import {entriesOf} from '../../../model/network/queries/entry-switches.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
-import {isOfKind, isOfStack} from '../../impact/catalogue/ids.ts';
+import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
 import {addLegs, bondOf, type SecondLeg} from './_bond.ts';
 import {
 	nicsBeneath,

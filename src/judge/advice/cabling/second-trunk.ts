@@ -3,7 +3,7 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
 import {copyOf, freeName, lineNames} from '../../../model/edit/spec.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
-import {isOfKind, nameInId} from '../../impact/catalogue/ids.ts';
+import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {
 	enableSpanningTree,
 	isSwitch,

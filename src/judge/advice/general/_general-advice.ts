@@ -13,7 +13,7 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import type {Cause, Row} from '../../impact/consequence.types.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {type Harm, harmOf} from './_harm.ts';

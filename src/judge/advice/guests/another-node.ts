@@ -5,7 +5,7 @@ import {addServer} from '../../../model/edit/servers.ts';
 import {devicesOf, entryOf, nextName, nodesOf} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type CausedLoss, isDead} from '../_caused-losses.ts';
 import type {Change} from '../_change.ts';
 import {templateAmong} from '../votes/_new-node.ts';

@@ -1,7 +1,7 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
 import {templateAmong} from '../votes/_new-node.ts';

@@ -3,7 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
 import {tableFailuresOf} from '../../impact/catalogue/failures.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {demandOn} from '../../impact/demands.ts';
 import {removalBy} from '../../impact/forecast/damage.ts';
 import {siteOf, switchesBeneath} from '../cabling/_cabling.ts';

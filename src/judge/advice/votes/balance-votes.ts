@@ -5,7 +5,7 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
 import {copyOf, nodesOf} from '../../../model/edit/spec.ts';
 import {compileDraft} from '../../../model/network/compile.ts';
-import {isOfKind, nameInId} from '../../impact/catalogue/ids.ts';
+import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {sum} from '../../../core/lists.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {type CausedLoss, isDead} from '../_caused-losses.ts';

@@ -2,7 +2,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {cutOffVoters} from '../../impact/cut-off-voters.ts';
 import {type Lead, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {CausedLoss} from '../_caused-losses.ts';

@@ -1,5 +1,5 @@
 import {counted, listed} from '../../../core/text.ts';
-import {failureKind} from '../../impact/catalogue/ids.ts';
+import {failureKind} from '../../../model/network/failure-ids.ts';
 import {withoutRepeatedKind} from '../../impact/failure-names.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, Port} from '../../../model/network/network.types.ts';

@@ -1,5 +1,5 @@
 import type {DeviceId} from '../../../core/ids.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';

@@ -1,4 +1,5 @@
 /** The single points of failure of the impact table with their rates, the one that costs most first. */
+import {FAILURE_KINDS} from '../../../model/network/failure-ids.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {isSinglePoint} from '../../impact/table.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -7,7 +8,7 @@ import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
 import {shareOfTimeFailed} from '../availability/availability.ts';
 import type {FoundCut} from './cut-sets.ts';
-import {type Failure, FAILURE_KINDS} from '../../impact/catalogue/failure.types.ts';
+import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 type WeakPoint = Exploration['weakPoints'][number];
 

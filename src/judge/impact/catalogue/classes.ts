@@ -7,7 +7,7 @@ import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {portRole} from '../../../model/workload/roles.ts';
 import type {Row} from '../consequence.types.ts';
-import {nameInId} from './ids.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Failure} from './failure.types.ts';
 
 export function classOf(network: Network, domain: FailureDomain): FailureClass {

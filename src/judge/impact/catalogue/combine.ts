@@ -6,7 +6,7 @@ import {demandOn} from '../demands.ts';
 import type {DamageParts} from '../forecast/damage.ts';
 import type {Failure} from './failure.types.ts';
 import {findFailure} from './failures.ts';
-import {idsCombinedIn, isOfKind} from './ids.ts';
+import {idsCombinedIn, isOfKind} from '../../../model/network/failure-ids.ts';
 
 /** Combines simultaneous failures into one, which is judged by the most lenient of their requirements. */
 export function combine(network: Network, first: Failure, others: readonly Failure[]): Failure {

@@ -1,26 +1,9 @@
 /** One entry of the catalogue: something that can fail, what it takes away, and how a scenario makes it fail. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {FailureClass} from '../../../model/design/presets/purposes.ts';
+import type {FailureKind} from '../../../model/network/failure-ids.ts';
 import type {Reliability} from '../../../model/network/network.types.ts';
 import type {DamageParts} from '../forecast/damage.ts';
-
-export const FAILURE_KINDS = [
-	'server',
-	'arbiter',
-	'switch',
-	'provider',
-	'cable',
-	'uplink',
-	'one-way',
-	'site',
-	'shared-risk',
-	'overlay-server',
-	'tunnel',
-	'daemon',
-	'multicast',
-] as const;
-
-export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** A fault and its target, as in a scenario file. */
 export type FaultStep = {

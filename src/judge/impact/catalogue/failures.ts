@@ -9,8 +9,8 @@ import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {virtualParts} from '../../../model/workload/guest-machines.ts';
 import {networkPartOf} from '../home.ts';
 import {classOf, hasWorkload, holdsEveryServer, isSingleController} from './classes.ts';
-import {type Failure, FAILURE_KINDS, type FailureKind} from './failure.types.ts';
-import {isOfKind} from './ids.ts';
+import type {Failure} from './failure.types.ts';
+import {FAILURE_KINDS, type FailureKind, isOfKind} from '../../../model/network/failure-ids.ts';
 import {smallPartFailures} from './small-parts.ts';
 import {stepsOfDomain} from './steps.ts';
 

@@ -7,7 +7,7 @@ import {virtualParts} from '../../../model/workload/guest-machines.ts';
 import type {DamageParts} from '../forecast/damage.ts';
 import type {Failure} from './failure.types.ts';
 import {faultStep, powerOffStep} from './steps.ts';
-import {wholeOf} from './ids.ts';
+import {wholeOf} from '../../../model/network/failure-ids.ts';
 
 type Entry = Pick<Failure, 'id' | 'kind' | 'title' | 'damage' | 'steps'> & Partial<Failure>;
 

@@ -1,7 +1,7 @@
 /** Do the guests stay available to their users, and which failures stop them? */
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {hasCheck} from '../../checks/_check-ids.ts';
-import {failureKind} from '../../impact/catalogue/ids.ts';
+import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Cell, Row} from '../../impact/consequence.types.ts';
 import {gravestFirst, interruptionText} from '../../impact/interruption-text.ts';
 import {dataLostOf, dataLostText} from '../../impact/loss-text.ts';

@@ -1,6 +1,6 @@
 /** Builds the list of findings, on which the verdict, the score and every report are based. */
 import type {Check, CheckInput} from '../../checks/check.types.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import {expectationDrafts} from '../expectations.ts';
 import type {Result} from '../result.types.ts';

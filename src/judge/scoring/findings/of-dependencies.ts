@@ -2,7 +2,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasCheck} from '../../checks/_check-ids.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
-import {isOfKind} from '../../impact/catalogue/ids.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 import {untried} from './untried.ts';
 

@@ -4,7 +4,7 @@ import {sum} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../checks/_check-ids.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
-import {failureKind} from '../../impact/catalogue/ids.ts';
+import {failureKind} from '../../../model/network/failure-ids.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {partsText} from '../../impact/failure-names.ts';

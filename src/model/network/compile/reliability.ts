@@ -4,6 +4,7 @@ import {type DocumentPath, formatPath} from '../../../core/places.ts';
 import {parseDurationMs} from '../../../core/units.ts';
 import type {DesignSpec} from '../../design/design.types.ts';
 import {RELIABILITY_PRESETS, type ReliabilityKind} from '../../design/presets/reliability.ts';
+import {failureKind, nameInId} from '../failure-ids.ts';
 import type {Reliability} from '../network.types.ts';
 import {own, report, type Compilation} from './compilation.ts';
 
@@ -39,7 +40,8 @@ const PLACES: Readonly<Record<string, Place>> = {
 
 export function reliabilityOf(compilation: Compilation, domainId: string): Reliability | null {
 	const {spec} = compilation;
-	const [word = '', name = ''] = domainId.split(':');
+	const word = failureKind({id: domainId});
+	const name = nameInId({id: domainId});
 	const place =
 		placeNamed(spec, word, name) ?? bug(`No figures for the failure domain ${domainId}.`);
 	const {part, kind} = place;

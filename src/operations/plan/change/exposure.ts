@@ -9,7 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import {serverPart, together} from '../parts.ts';
 import {forecastAll} from '../state/start.ts';
-import {failureKind} from '../../../judge/impact/catalogue/ids.ts';
+import {failureKind} from '../../../model/network/failure-ids.ts';
 
 export type Exposure = {
 	readonly hasQuorum: boolean;

@@ -1,7 +1,7 @@
 /** Whether a stop is allowed by the forecast, and if not, what has to happen first. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
-import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';

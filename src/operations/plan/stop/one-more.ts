@@ -9,7 +9,7 @@ import {failuresText} from '../../../judge/impact/failure-names.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
 import {together} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
-import {failureKind, nameInId} from '../../../judge/impact/catalogue/ids.ts';
+import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
 
 export type Further = {readonly failure: Failure; readonly losses: readonly Loss[]};

@@ -1,5 +1,5 @@
 /** The steps that switch off a part other than a server, and switch it on again. */
-import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
 import {bracket, type Bracket, faultId} from '../../procedures/shell.ts';
 import {AWAY, type PlannedOutage} from '../../procedures/power.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';

@@ -1,7 +1,7 @@
 /** Plans a stop, and answers whether it is safe now. */
 import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
 import {worstFirst} from '../../../judge/impact/loss-text.ts';
 import {isServer, namesOf} from '../parts.ts';
 import type {Plan, Section} from '../plan.types.ts';

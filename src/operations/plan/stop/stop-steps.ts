@@ -1,6 +1,6 @@
 /** The steps of one stop, each undone in the opposite order. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestsText, named} from '../../../engines/outcome/words.ts';
 import {migrationJob} from '../../../model/workload/traffic/jobs.ts';

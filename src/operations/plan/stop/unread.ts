@@ -6,7 +6,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
-import {nameInId} from '../../../judge/impact/catalogue/ids.ts';
+import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {removalBy} from '../../../judge/impact/forecast/damage.ts';
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';

@@ -8,7 +8,7 @@ import {setTo} from '../properties/fields.tsx';
 import {Paragraph} from '../prose.tsx';
 import {edit} from '../work/editing.ts';
 import type {Finding} from '../../../judge/scoring/findings/read.ts';
-import {wholeOf} from '../../../judge/impact/catalogue/ids.ts';
+import {wholeOf} from '../../../model/network/failure-ids.ts';
 
 type Props = {readonly network: Network; readonly finding: Finding; readonly rows: readonly Row[]};
 

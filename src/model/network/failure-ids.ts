@@ -1,5 +1,22 @@
 /** The only module that parses failure ids. Their format is public, and a stored row has no other data on its failure. */
-import type {FailureKind} from './failure.types.ts';
+
+export const FAILURE_KINDS = [
+	'server',
+	'arbiter',
+	'switch',
+	'provider',
+	'cable',
+	'uplink',
+	'one-way',
+	'site',
+	'shared-risk',
+	'overlay-server',
+	'tunnel',
+	'daemon',
+	'multicast',
+] as const;
+
+export type FailureKind = (typeof FAILURE_KINDS)[number];
 
 /** The first word of an id. A cold start and a combination are rows of the table, but no entries of the catalogue. */
 export type IdKind = FailureKind | 'cold-start' | 'together';
@@ -10,6 +27,9 @@ export const isOfKind = (id: string, ...kinds: readonly IdKind[]): boolean =>
 
 /** Whether the id is that of a whole stack of switches. */
 export const isOfStack = (id: string): boolean => id.startsWith('shared-risk:stack-');
+
+/** Whether the id is that of one switch, which an earlier `import` wrote as several with a shared risk. */
+export const isOfSplitSwitch = (id: string): boolean => id.startsWith('shared-risk:device-');
 
 /** Returns the first word of a failure's id, such as `server` or `cable`. */
 export const failureKind = ({id}: {readonly id: string}): IdKind =>
