@@ -1,5 +1,6 @@
 /** The notes that accompany an imported design: the origin of values, assumptions and inconsistencies. */
 import type {DocumentPath} from '../../core/places.ts';
+import type {CheckId} from '../design/check-ids.ts';
 
 /** Where an imported value comes from. It is shown as `corosync.conf (pve1.txt:213)`. */
 export type Origin = {
@@ -14,7 +15,10 @@ export type Origin = {
  * The rows of the impact table and the checks that a guess or an omission alone could make fail. A final `*` matches
  * any ending.
  */
-export type Scope = {readonly failures?: readonly string[]; readonly checks?: readonly string[]};
+export type Scope = {
+	readonly failures?: readonly string[];
+	readonly checks?: readonly (CheckId | `!${CheckId}` | '*')[];
+};
 
 export const EVERYTHING = {failures: ['*'], checks: ['*']} as const;
 

@@ -1,13 +1,13 @@
-import {readdirSync, readFileSync} from 'node:fs';
+import {readdirSync} from 'node:fs';
 
 import test from 'ava';
 
 import type {Check} from '../../../src/judge/checks/check.types.ts';
-import {CHECK_IDS, isCheckId} from '../../../src/judge/checks/_check-ids.ts';
+import {CHECK_IDS, isCheckId} from '../../../src/model/design/check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';
-import {ABOUT_THE_PATH} from '../../../src/model/network/delays/open-path.ts';
+import type {Scope} from '../../../src/model/draft/import-notes.ts';
 import {draw} from '../../_support/drawn-network.ts';
 
 test('every file in a room of checks is in the registry, under its own name and category', t => {
@@ -20,19 +20,11 @@ test('every file in a room of checks is in the registry, under its own name and 
 	t.deepEqual(CHECKS.map(({id}) => id).sort(), CHECK_IDS.toSorted());
 });
 
-test('the parts that may not import the ids write only existing ones into a design', t => {
-	const sources = ['src/model/draft', 'src/operations/import'].flatMap(folder =>
-		readdirSync(folder, {recursive: true, encoding: 'utf8'})
-			.filter(name => name.endsWith('.ts'))
-			.map(name => readFileSync(`${folder}/${name}`, 'utf8')),
-	);
-	const lists = sources.flatMap(text => text.match(/\bchecks(?::| =) \[[^\]]*\]/g) ?? []);
-	const ids = lists.flatMap(list => list.match(/(?<='!?)[\w-]+(?=')/g) ?? []);
-	t.true(ids.includes('even-votes'));
-	t.deepEqual(
-		[...ids, ABOUT_THE_PATH].filter(id => !isCheckId(id)),
-		[],
-	);
+test('a misspelt id is no check, and does not compile in the notes of an import', t => {
+	const right = {checks: ['even-votes']} satisfies Scope;
+	// @ts-expect-error -- The build fails if the compiler accepts this id.
+	const misspelt = {checks: ['even-vote']} satisfies Scope;
+	t.deepEqual([...right.checks, ...misspelt.checks].map(isCheckId), [true, false]);
 });
 
 test('every check belongs to a category that has a weight, and names its source', t => {

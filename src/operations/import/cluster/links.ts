@@ -13,7 +13,7 @@ import type {ConfiguredNode} from './corosync.ts';
 import {holderOf, takenAddresses} from './stack.ts';
 
 /** The checks that a placeholder address alone can make fail. */
-const checks = ['resolved-names', 'ring-on-public-network'];
+const checks = ['resolved-names', 'ring-on-public-network'] as const;
 
 export function withUnknownAddresses(
 	nodes: readonly Node[],

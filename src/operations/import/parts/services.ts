@@ -163,7 +163,7 @@ function withSurroundings(
 
 const PINNED = {
 	failures: EVERYTHING.failures,
-	checks: ['services-can-move', 'capacity-with-one-node-down'],
+	checks: ['services-can-move', 'capacity-with-one-node-down'] as const,
 };
 
 const doubtsAbout = (guest: Guest | undefined): readonly Question[] =>

@@ -248,7 +248,7 @@ function reportLeftOut(
 			? 'its addresses are on `lo`, and no file shows a direct route to them'
 			: 'a design needs its address on every node';
 		// Corosync prefers its first link.
-		const scope = number === 0 ? {...ANY_FAILURE, checks: [ABOUT_THE_PATH]} : ANY_FAILURE;
+		const scope = number === 0 ? {...ANY_FAILURE, checks: [ABOUT_THE_PATH] as const} : ANY_FAILURE;
 		dropped(notes, `Link ${number} is left out: ${why}.`, scope);
 	}
 }
