@@ -1,11 +1,12 @@
 /** A `within` that ends before the cluster notices a fault, in a test of the user's own. The simulator stands in for the live lab. */
+import {setTimeout} from 'node:timers/promises';
 import test from 'ava';
 import {labStarter} from '../../src/app/lab/start-lab.ts';
 import type {LabEngine} from '../../src/engines/interface/engine.types.ts';
 import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {CEPH_CLUSTER, chaos} from '../_support/chaos.ts';
-import {smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
+import {haGuest, smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
 
 const startLab = labStarter(
 	options =>
@@ -117,4 +118,67 @@ test('a split brain passes with `failOnHarm: false`', async t => {
 	await lab.expect({withoutQuorumMax: '1min'});
 	await lab.stop();
 	t.is((JSON.parse(await lab.report('json')) as Result).outcome, 'passed');
+});
+
+const THREE_NODES = smallCluster({nodes: 3, rest: haGuest('n2, n3')});
+const CUT_OFF = {fault: 'partition', target: 'node:n1', id: 'fault'};
+const HEAL = {heal: 'fault'};
+const UNHARMED = {expect: {reset: 'none', withoutQuorumMax: '0s'}};
+const RAMP = {ramp: 'impairment', target: 'node:n1', parameter: 'delay', values: ['1ms', '9ms']};
+const FAST = {expect: {roundTripMax: '2ms'}};
+
+/** Errors are left to the report, which has the outcome of the whole test. */
+async function outcomeInLibrary(design: string, steps: readonly Record<string, unknown>[]) {
+	const lab = await startLab(design);
+	for (const step of steps) await Promise.allSettled([lab.step(step)]);
+	await Promise.allSettled([lab.stop()]);
+	return (JSON.parse(await lab.report('json')) as Result).outcome;
+}
+
+const PAIR = smallCluster({nodes: 2, corosync: TWO_NODE});
+const ALL_QUORATE = {expect: {quorate: 'members'}};
+const FREEZE = {fault: 'node-freeze', target: 'n1', id: 'fault'};
+
+for (const [title, design, steps, outcome] of [
+	['an immediate heal', THREE_NODES, [CUT_OFF, HEAL, UNHARMED], 'failed'],
+	['an immediate thaw', THREE_NODES, [FREEZE, HEAL, UNHARMED], 'failed'],
+	['a heal after `formed`', THREE_NODES, [CUT_OFF, {wait: 'formed'}, HEAL, UNHARMED], 'failed'],
+	['a heal after a wait', THREE_NODES, [CUT_OFF, {wait: '200ms'}, HEAL, UNHARMED], 'passed'],
+	['a timed heal', THREE_NODES, [CUT_OFF, {...HEAL, after: '200ms'}, UNHARMED], 'passed'],
+	['a split that is healed at once', PAIR, [CUT_OFF, HEAL, ALL_QUORATE], 'failed'],
+	['a split as the last step', PAIR, [ALL_QUORATE, CUT_OFF], 'failed'],
+	['a limit that a ramp exceeds', THREE_NODES, [RAMP, FAST], 'failed'],
+	['a limit after a ramp and a wait', THREE_NODES, [RAMP, {wait: '5s'}, FAST], 'passed'],
+	[
+		'a limit that a ramp keeps',
+		THREE_NODES,
+		[RAMP, {expect: {roundTripMax: '50ms'}}, FAST],
+		'passed',
+	],
+] as const) {
+	test(`the library agrees with a file on ${title}`, async t => {
+		const {result} = await chaos(`steps: ${JSON.stringify(steps)}`, {design});
+		t.deepEqual([result.outcome, await outcomeInLibrary(design, steps)], [outcome, outcome]);
+	});
+}
+
+test('every form of `heal` lets a fault show that had no time', async t => {
+	for (const form of ['all', 'by id', 'of the fault']) {
+		const lab = await startLab(THREE_NODES);
+		const fault = await lab.inject(CUT_OFF);
+		await (form === 'of the fault'
+			? fault.heal()
+			: lab.heal(form === 'all' ? undefined : fault.id));
+		await t.throwsAsync(lab.step(UNHARMED), {message: /reset: none/}, form);
+		await lab.stop();
+	}
+});
+
+test('a fault is not prolonged if the test has waited by its own means', async t => {
+	const lab = await startLab(THREE_NODES);
+	await lab.inject(CUT_OFF);
+	await setTimeout(20);
+	await lab.heal();
+	await t.notThrowsAsync(lab.step(UNHARMED));
+	await lab.stop();
 });

@@ -49,6 +49,28 @@ test.serial('the library agrees with a file on an expectation that ends too soon
 });
 
 test.serial(
+	'the library lets a fault show that is healed at once, and keeps a ramp for its limit',
+	async t => {
+		await using lab = await startLab(smallCluster({nodes: 3}));
+		const fails = async (expectation: Parameters<typeof lab.expect>[0]) => {
+			const judged = notingInconclusive(t, lab.expect(expectation));
+			t.like(await t.throwsAsync(judged, {instanceOf: RingproofError}), {exitCode: EXIT.notReady});
+		};
+		await lab.inject({fault: 'partition', target: 'n3'});
+		await lab.heal();
+		await fails({membershipsMax: 0});
+		await lab.step({
+			ramp: 'impairment',
+			target: 'cable:lan3',
+			parameter: 'delay',
+			values: ['1ms', '40ms'],
+			hold: '1s',
+		});
+		await fails({roundTripMax: '20ms'});
+	},
+);
+
+test.serial(
 	'sides that no cable separates are parted on the networks that the step names',
 	async t => {
 		await using lab = await startLab(TWO_RACKS);

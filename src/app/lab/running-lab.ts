@@ -21,6 +21,7 @@ import {
 } from './lab-test.ts';
 import {readLog} from './logs.ts';
 import {cableNamed, deviceNamed, serverNamed} from './names.ts';
+import {noticingOwnWaits} from './own-waits.ts';
 import {measureRoundTrips} from './round-trip.ts';
 import {startServices} from './services.ts';
 import type {AttachOptions, InjectedFault, RunningLab} from './running-lab.types.ts';
@@ -65,11 +66,15 @@ export function runningLab(test: LabTest): RunningLab {
 				throw error;
 			}
 		});
+	const asStep = noticingOwnWaits(test);
+	const step: Member = (title, signature, call) =>
+		member(title, signature, (...args) => asStep(() => call(...args)));
 	return {
 		run: engine.run,
 		image: engine.image(),
-		...faultMembers(test, member),
-		...stepMembers(test, member),
+		...faultMembers(test, step),
+		...stepMembers(test, step),
+		...clusterMembers(test, member),
 		...deviceMembers(test, member),
 		faults: withoutArguments('faults', scenario.faults.active),
 		history: withoutArguments('history', engine.history),
@@ -84,10 +89,11 @@ export function runningLab(test: LabTest): RunningLab {
 
 type Ending = {readonly run: Promise<ScenarioRun>; readonly removed: Promise<void>};
 
-/** An expectation that passed before the cluster had reacted is watched to its end before the lab is removed. */
+/** A fault that had no time, or an expectation that passed before the cluster had reacted, is watched to its end before the lab is removed. */
 function endingOf(test: LabTest): Ending {
 	const {engine, scenario, watched} = test;
-	if (watched.length === 0 || !scenario.isWatching()) {
+	const isWatching = watched.length > 0 && scenario.isWatching();
+	if (!isWatching && !scenario.endsTooSoon()) {
 		return {run: runOf(test), removed: engine.down()};
 	}
 	const run = scenario.finish().then(() => runOf(test));
@@ -113,6 +119,9 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 				bug('The step has started no fault');
 			}
 			await fault.over;
+			if ((fault.atStart.leftMs ?? 0) > 0) {
+				scenario.noteOwnWait();
+			}
 			await judgeWatched(test);
 			const {id, title} = fault.atStart;
 			const heal = async (): Promise<void> => {
@@ -140,13 +149,8 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 	};
 }
 
-const ROUND_TRIP_OPTIONS = z.object({path: name, count: z.number(), interval: z.string()});
-
-function stepMembers(
-	test: LabTest,
-	member: Member,
-): Pick<RunningLab, 'expect' | 'step' | 'settle' | 'quorate' | 'partitions' | 'roundTrip'> {
-	const {engine, scenario, design} = test;
+function stepMembers(test: LabTest, member: Member): Pick<RunningLab, 'expect' | 'step'> {
+	const {scenario} = test;
 	const runStep = async (step: Readonly<Record<string, unknown>>) => {
 		const {expectation, results = []} = await scenario.step(step);
 		if ('probe' in step) {
@@ -162,6 +166,21 @@ function stepMembers(
 		}
 		return {results, claims};
 	};
+	return {
+		expect: member('expect', {expectation: z.looseObject({})}, async expectation => {
+			return (await runStep({expect: expectation})).claims;
+		}),
+		step: member('step', {step: z.looseObject({})}, async step => (await runStep(step)).results),
+	};
+}
+
+const ROUND_TRIP_OPTIONS = z.object({path: name, count: z.number(), interval: z.string()});
+
+function clusterMembers(
+	test: LabTest,
+	member: Member,
+): Pick<RunningLab, 'settle' | 'quorate' | 'partitions' | 'roundTrip'> {
+	const {engine, scenario, design} = test;
 	const partitions = async (call: string) => {
 		requireCorosync(design.network, call);
 		// This throws if the lab has broken down, and its history is therefore out of date.
@@ -169,10 +188,6 @@ function stepMembers(
 		return partitionsAfter(design.network, engine.history());
 	};
 	return {
-		expect: member('expect', {expectation: z.looseObject({})}, async expectation => {
-			return (await runStep({expect: expectation})).claims;
-		}),
-		step: member('step', {step: z.looseObject({})}, async step => (await runStep(step)).results),
 		settle: member('settle', {}, async () => {
 			const patience = scenario.patience();
 			const wait = {...patience, endsIfFlapping: true};

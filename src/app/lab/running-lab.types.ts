@@ -18,7 +18,7 @@ export type InjectedFault = {
 	readonly id: string;
 	/** The fault's title for people, such as `Power loss of node1`. */
 	readonly title: string;
-	/** Ends this fault alone, and does not wait for the cluster. */
+	/** Ends this fault alone, and does not wait for the recovery. A fault that has had no time first gets it. */
 	readonly heal: () => Promise<void>;
 };
 

@@ -73,7 +73,7 @@ async function build(engine: DockerEngine, network: Network, order: KeeperOrder)
 			seed,
 			bringUp,
 			onNoEffect: refuse,
-			bootsAtOnce: true,
+			isByHand: true,
 		});
 		const service = serviceOf(scenario, of => Promise.resolve(readLog(engine, network, of)));
 		const mailbox = await openMailbox(connectDocker(), engine.run, request =>

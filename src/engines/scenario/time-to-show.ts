@@ -10,23 +10,48 @@ export const SETTLE: PlannedStep = {kind: 'wait', until: 'settled', limitMs: nul
 export const REACT: PlannedStep = {kind: 'wait', until: 'reacted', limitMs: null, ...AT_ONCE};
 
 export function withTimeToShow(steps: readonly PlannedStep[]): readonly PlannedStep[] {
-	const unshown = new Set<string>();
+	const unshown = trackUnshown();
 	const timed = keepingRamps(steps).flatMap(step => {
-		if (isDelayed(step) || takesTime(step)) {
-			unshown.clear();
-		}
-		if (step.kind === 'fault' && step.forMs === null) {
-			unshown.add(step.fault.id);
-		} else if (step.kind === 'cluster') {
-			unshown.add(step.nodes.join(' '));
-		}
-		if (step.kind !== 'heal' || !unshown.delete(step.id) || restartsProcess(steps, step.id)) {
-			return [step];
-		}
-		unshown.clear();
-		return [REACT, step];
+		unshown.see(step);
+		return step.kind === 'heal' && unshown.heal([step.id]) ? [REACT, step] : [step];
 	});
-	return unshown.size > 0 ? [...timed, REACT] : timed;
+	return unshown.hasAny() ? [...timed, REACT] : timed;
+}
+
+/** The changes that have had no time yet. Steps from a file and from a user's test both use it. */
+export type Unshown = {
+	readonly see: (step: PlannedStep) => void;
+	/** Returns whether the cluster has to react before these faults end. If so, every change has had its time. */
+	readonly heal: (ids: readonly string[]) => boolean;
+	readonly hasAny: () => boolean;
+	/** Is called when time has passed outside the steps. */
+	readonly clear: () => void;
+};
+
+export function trackUnshown(): Unshown {
+	const changes = new Map<string, {readonly waitsBeforeHeal: boolean}>();
+	return {
+		see: step => {
+			if (isDelayed(step) || takesTime(step)) {
+				changes.clear();
+			}
+			if (step.kind === 'fault' && step.forMs === null) {
+				changes.set(step.fault.id, {waitsBeforeHeal: !endsProcess(step.fault)});
+			} else if (step.kind === 'cluster') {
+				changes.set(step.nodes.join(' '), {waitsBeforeHeal: false});
+			}
+		},
+		heal: ids => {
+			const waits = ids.some(id => changes.get(id)?.waitsBeforeHeal === true);
+			ids.forEach(id => changes.delete(id));
+			if (waits) {
+				changes.clear();
+			}
+			return waits;
+		},
+		hasAny: () => changes.size > 0,
+		clear: () => changes.clear(),
+	};
 }
 
 const isDelayed = ({atMs, afterMs}: PlannedStep): boolean => (atMs ?? afterMs) > 0;
@@ -40,9 +65,6 @@ function takesTime(step: PlannedStep): boolean {
 }
 
 /** A process that is killed and started again at once has had its restart, which is what such a test is about. */
-const restartsProcess = (steps: readonly PlannedStep[], id: string): boolean =>
-	steps.some(step => step.kind === 'fault' && step.fault.id === id && endsProcess(step.fault));
-
 const endsProcess = ({effects}: PlannedFault): boolean =>
 	effects.every(
 		effect =>
@@ -63,7 +85,7 @@ function keepingRamps(steps: readonly PlannedStep[]): readonly PlannedStep[] {
 	});
 }
 
-const limitsRoundTrips = (step: PlannedStep | undefined): boolean =>
+export const limitsRoundTrips = (step: PlannedStep | undefined): boolean =>
 	step?.kind === 'expect' &&
 	!isDelayed(step) &&
 	step.expectation.withinMs === null &&

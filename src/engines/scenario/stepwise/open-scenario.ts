@@ -13,10 +13,10 @@ import {catchUp, openClusterFiles} from '../config/cluster-files.ts';
 import {createLab, type ScenarioLab} from '../lab.ts';
 import {type Patience, patienceFor} from '../patience.ts';
 import {harmRules} from '../plan-tests.ts';
-import type {PlannedStep} from '../plan.types.ts';
+import type {PlannedFault, PlannedStep} from '../plan.types.ts';
 import type {Step} from '../scenario.types.ts';
 import {runStep} from '../steps.ts';
-import {REACT, SETTLE} from '../time-to-show.ts';
+import {limitsRoundTrips, REACT, SETTLE, trackUnshown, type Unshown} from '../time-to-show.ts';
 import {createWatch, hasReactedTo, type Watch} from '../watch.ts';
 import {type FaultList, openFaultList, type StartedFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
@@ -33,7 +33,11 @@ export type OpenScenario = {
 	readonly patience: () => Patience;
 	/** Whether the expectations since the last change still have to keep holding. */
 	readonly isWatching: () => boolean;
-	/** Watches them until the cluster has settled, as the end of a file does. */
+	/** Whether the test is judged, and its last change has had no time to show. */
+	readonly endsTooSoon: () => boolean;
+	/** Notes that the test has let time pass by its own means, which counts like a `wait` in a file. */
+	readonly noteOwnWait: () => void;
+	/** Watches until the cluster has settled, as the end of a file does. */
 	readonly finish: () => Promise<void>;
 	/** Returns what has happened so far, as a run that the checks can judge. */
 	readonly runSoFar: () => Promise<ScenarioRun>;
@@ -51,8 +55,8 @@ export type ScenarioOptions = {
 	readonly seed: number;
 	/** As in a scenario's file. */
 	readonly failOnHarm?: boolean | undefined;
-	/** Whether stated boot times are left out, because a person works on the lab and nothing is judged. */
-	readonly bootsAtOnce?: boolean;
+	/** Whether a person works on the lab. Nothing is judged then, so neither a stated boot time nor a fault's effect is awaited. */
+	readonly isByHand?: boolean;
 	/** Starts the cluster's daemons, and waits for them as long as the caller wants. */
 	readonly bringUp: (lab: ScenarioLab, patience: Patience) => Promise<void>;
 	/** This is called before a fault that cannot hit anything in this engine. It may throw to refuse the fault. */
@@ -66,6 +70,9 @@ type State = ScenarioOptions & {
 	readonly watch: Watch;
 	readonly steps: Step[];
 	readonly expectations: Expectation[];
+	readonly unshown: Unshown;
+	/** The last value of the ramp that has just ended. */
+	rampValue: PlannedFault | undefined;
 	patience: Patience;
 	/** When a step other than a fault last changed something. */
 	changedMs: number;
@@ -89,6 +96,8 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 		watch: createWatch(lab, () => hasReacted(state)),
 		steps: [],
 		expectations: [],
+		unshown: trackUnshown(),
+		rampValue: undefined,
 		patience: patienceFor(options.network, lab),
 		changedMs: 0,
 		repair: null,
@@ -104,9 +113,14 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 		lab,
 		faults: state.faults,
 		step: written => takeStep(state, written),
-		healAll: () => repairing(state, lab.healAll),
+		healAll: () => repairing(state, state.faults.ids(), lab.healAll),
 		patience: () => state.patience,
 		isWatching: () => state.watch.isOpen() || state.watch.hasFinalLimits(),
+		endsTooSoon: () => isJudged(state) && state.unshown.hasAny(),
+		noteOwnWait: () => {
+			state.unshown.clear();
+			state.rampValue = undefined;
+		},
 		finish: async () => {
 			await runOther(state, state.watch.hasFinalLimits() ? SETTLE : REACT);
 			await state.watch.finish();
@@ -143,19 +157,50 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 		state.repair = null;
 	}
 	if (planned.kind === 'fault') {
-		const chosen = typeof id === 'string' ? id : undefined;
-		const own = state.bootsAtOnce === true ? {...planned.fault, boots: []} : planned.fault;
-		const fault = await state.faults.start({...planned, fault: own, step, id: chosen});
-		fault.over.catch((error: unknown) => (state.failure = error as Error));
-		const heal = async (): Promise<void> => {
-			if (state.faults.active().some(active => active.id === fault.atStart.id)) {
-				await state.watch.end();
-			}
-			await fault.heal();
-		};
-		return {fault: {...fault, heal}};
+		return {fault: await startFault(state, planned, {step, id})};
 	}
-	return runOther(state, planned);
+	const done = await runKeepingRamp(state, planned);
+	state.unshown.see(planned);
+	return done;
+}
+
+async function startFault(
+	state: State,
+	planned: PlannedStep & {kind: 'fault'},
+	{step, id: given}: {readonly step: Step; readonly id: unknown},
+): Promise<StartedFault> {
+	const chosen = typeof given === 'string' ? given : undefined;
+	const own = state.isByHand === true ? {...planned.fault, boots: []} : planned.fault;
+	const fault = await state.faults.start({...planned, fault: own, step, id: chosen});
+	fault.over.catch((error: unknown) => (state.failure = error as Error));
+	const {id} = fault.atStart;
+	state.unshown.see({...planned, fault: {...own, id}});
+	state.rampValue = undefined;
+	const heal = async (): Promise<void> => {
+		if (state.faults.active().some(active => active.id === id)) {
+			await beforeHeal(state, [id]);
+		}
+		await fault.heal();
+	};
+	return {...fault, heal};
+}
+
+/** A ramp cannot know the step that follows it. So its last value is applied again for a limit on round trips. */
+async function runKeepingRamp(state: State, planned: PlannedStep): Promise<DoneStep> {
+	const {lab, rampValue, steps} = state;
+	if (rampValue === undefined || !limitsRoundTrips(planned)) {
+		const done = await runOther(state, planned);
+		state.rampValue = planned.kind === 'ramp' ? planned.faults.at(-1) : undefined;
+		return done;
+	}
+	state.rampValue = undefined;
+	const id = `${rampValue.id}@${steps.length}`;
+	await lab.start({...rampValue, id, ramp: id}, null);
+	try {
+		return await runOther(state, planned);
+	} finally {
+		await lab.heal(id);
+	}
 }
 
 function deadTarget(planned: PlannedStep, {history}: Engine): string | null {
@@ -173,7 +218,7 @@ function earlierSteps({steps, faults}: State, {kind}: Step): readonly Step[] {
 
 async function prepare(state: State, {planned, changes}: NextStep): Promise<void> {
 	const {lab, network, engine} = state;
-	await passDelay(lab, planned);
+	await passDelay(state, planned);
 	if (changes !== undefined && network.cluster !== null) {
 		const cluster = {...network.cluster, totem: changes.slowest};
 		state.patience = patienceFor({...network, cluster}, lab);
@@ -184,9 +229,13 @@ async function prepare(state: State, {planned, changes}: NextStep): Promise<void
 	}
 }
 
-async function passDelay(lab: ScenarioLab, {atMs, afterMs}: Step | PlannedStep): Promise<void> {
+async function passDelay(
+	{lab, unshown}: State,
+	{atMs, afterMs}: Step | PlannedStep,
+): Promise<void> {
 	if ((atMs ?? afterMs) > 0) {
 		await lab.pass(atMs ?? afterMs);
+		unshown.clear();
 	}
 }
 
@@ -243,14 +292,27 @@ async function healStep(state: State, step: Step & {kind: 'heal'}): Promise<void
 		const message = `No earlier fault has the id "${step.id}".`;
 		throw invalidInput([{code: 'unknown-name', message, remedy: suggest(step.id, known, 'Ids')}]);
 	}
-	await passDelay(state.lab, step);
-	await repairing(state, () => state.faults.heal(step.id));
+	await passDelay(state, step);
+	await repairing(state, [step.id], () => state.faults.heal(step.id));
+}
+
+/** Lets the faults show if they have had no time, and ends the watch. */
+async function beforeHeal(state: State, ids: readonly string[]): Promise<void> {
+	state.rampValue = undefined;
+	if (state.unshown.heal(ids) && state.isByHand !== true) {
+		await runOther(state, REACT);
+	}
+	await state.watch.end();
 }
 
 /** Remembers where the last fault ended, because the report counts the recovery from there. */
-async function repairing(state: State, heal: () => Promise<void>): Promise<void> {
+async function repairing(
+	state: State,
+	ids: readonly string[],
+	heal: () => Promise<void>,
+): Promise<void> {
 	const {lab, engine, patience} = state;
-	await state.watch.end();
+	await beforeHeal(state, ids);
 	const wasBroken = lab.isBroken();
 	const hadSettled = await lab.isQuiet(patience);
 	const fromSeq = engine.history().length;
@@ -261,6 +323,9 @@ async function repairing(state: State, heal: () => Promise<void>): Promise<void>
 		state.repair = {fromSeq, toSeq: engine.history().length, hadSettled};
 	}
 }
+
+const isJudged = ({expectations, failOnHarm}: State): boolean =>
+	expectations.length > 0 || failOnHarm === true;
 
 async function runSoFar(state: State): Promise<ScenarioRun> {
 	const {engine, lab, repair, expectations, seed, failOnHarm} = state;
@@ -278,7 +343,7 @@ async function runSoFar(state: State): Promise<ScenarioRun> {
 		reason: null,
 		durationMs: nowMs,
 		expectations: [...expectations],
-		...((expectations.length > 0 || failOnHarm === true) && {
+		...(isJudged(state) && {
 			test: {...test, ...harmRules(failOnHarm), isSkipped: false, isRepeated: false},
 		}),
 		...(hasChanged(state) && !hasSettled && {endedEarly: true}),
