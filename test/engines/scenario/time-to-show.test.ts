@@ -108,3 +108,19 @@ test('a stated boot time counts once, however the power returns', async t => {
 		}
 	}
 });
+
+test('an outage counts for the expectations after its step, and for none before it', async t => {
+	const cases = [
+		[{downtimeMax: '0s'}, {fault: 'node-kill', target: 'n1'}],
+		[{downtimeMax: '0s'}, {fault: 'node-freeze', target: 'n1'}],
+		[{withoutQuorumMax: '0s'}, {fault: 'node-kill', target: 'all:node'}],
+		[{withoutQuorumMax: '0s'}, {stopCluster: 'all:node'}],
+	];
+	for (const [limit, step] of cases) {
+		for (const expect of [limit, {...limit, within: '0s'}, {...limit, within: '2s'}]) {
+			const steps = [{expect}, step, {expect}];
+			const {claims} = await chaosTest(WITH_HA, {steps});
+			t.like(claims, [{status: 'pass'}, {status: 'fail'}], JSON.stringify(steps));
+		}
+	}
+});

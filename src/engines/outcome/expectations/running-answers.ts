@@ -121,7 +121,7 @@ function quorumAnswer(durationMsMax: number, one: Case): ClaimAnswer {
 	const timeline = runTimeline(network, run);
 	const watched = watchedSpan(one);
 	const last = complement(quorateSpans(timeline), watched).find(
-		({fromMs, toMs}) => fromMs <= mark.atMs && mark.atMs <= toMs,
+		span => hadBegun(span, one) && mark.atMs <= span.toMs,
 	);
 	if (last?.toMs === watched.toMs && lengthOf(last) >= HARM_MS.outage) {
 		return {
@@ -155,7 +155,7 @@ const GUEST_WORDS = {
 
 /** The outages that began before the expectation, the longest first. */
 function guestOutages(kind: 'downtime' | 'stall', one: Case) {
-	const {network, run, mark} = one;
+	const {network, run} = one;
 	const watched = watchedSpan(one);
 	const isCounted = ({fromMs}: Span): boolean =>
 		one.expectation.since === undefined || fromMs >= watched.fromMs;
@@ -166,7 +166,7 @@ function guestOutages(kind: 'downtime' | 'stall', one: Case) {
 				(kind === 'downtime' ? downSpans(network, run, guest) : guest.hung).filter(isCounted),
 				watched,
 			)
-				.filter(span => span.fromMs <= mark.atMs && lengthOf(span) >= HARM_MS.outage)
+				.filter(span => hadBegun(span, one) && lengthOf(span) >= HARM_MS.outage)
 				.map(span => {
 					const hasStopped = kind === 'downtime' && hasStoppedIn(guest, span);
 					return {
@@ -228,6 +228,18 @@ function guestsAnswer(
 	}));
 	const timed = withAnyTime(answer, one, limited);
 	return kind === 'downtime' ? unlessBootIsLeftOut(timed, one, limited) : timed;
+}
+
+/** Whether an outage began before the expectation. The next step starts at the same simulated instant, so the order decides. */
+function hadBegun({fromMs}: Span, {run, mark, events}: Case): boolean {
+	if (fromMs !== mark.atMs) {
+		return fromMs < mark.atMs;
+	}
+	const isChange = (event: HistoryEvent): boolean =>
+		event.atMs === fromMs &&
+		((event.kind === 'daemon' && event.state !== 'started') ||
+			(event.kind === 'fault' && event.action === 'start'));
+	return events.some(isChange) || !run.events.some(isChange);
 }
 
 /** The time in which outages count. It ends with the repair, unless the expectation comes after that. */
