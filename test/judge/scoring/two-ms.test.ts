@@ -130,3 +130,16 @@ for (const nodes of [3, 4]) {
 		});
 	});
 }
+
+test('while one node has no path, the other pairs can miss 2 ms, but earn no tick', async t => {
+	for (const [rttMs, state] of [
+		[0.4, 'unknown'],
+		[3.6, 'no'],
+	] as const) {
+		const text = apart(rttMs).replace('n1..3-lan', 'n1..2-lan');
+		const {result} = await prove(text);
+		for (const {answers} of [forecast(text), result]) {
+			t.like(answers.latency, {state, belowTarget: state});
+		}
+	}
+});

@@ -36,20 +36,27 @@ export function latencyAnswer(judged: Judged, trips: RoundTrips | null): Latency
 	const {idle, afterFailure, links} = trips;
 	const belowTarget = belowTargetOf(trips);
 	const {situation, finding} = subjectOf(judged, trips, behind);
-	const standing = standingOf(stateOf(trips, situation, finding), behind);
-	const answer = worded(standing, latencySentences({judged, trips, situation, limit, finding}));
-	const loaded = storedLoad(trips.loaded);
-	return {
-		...answer,
-		about: finding?.id ?? null,
-		belowTarget,
-		limitMs,
-		idle,
-		afterFailure,
-		loaded,
-		links,
-	};
+	const state = stateOf(trips, situation, finding);
+	const figures = {limitMs, idle, afterFailure, loaded: storedLoad(trips.loaded), links};
+	// The pairs that have a path can show a miss, but no pass.
+	if (state !== 'no' && lacksPath(judged)) {
+		return {
+			...worded(standingOf('unknown', behind), ['Unknown: not all nodes reach each other.']),
+			about: null,
+			belowTarget: belowTarget === 'no' ? 'no' : 'unknown',
+			...figures,
+		};
+	}
+	const sentences = latencySentences({judged, trips, situation, limit, finding});
+	const answer = worded(standingOf(state, behind), sentences);
+	return {...answer, about: finding?.id ?? null, belowTarget, ...figures};
 }
+
+const lacksPath = ({checks}: Judged): boolean =>
+	checks.some(
+		({id, values: {cause}}) =>
+			id === 'cluster-forms' && (cause === 'no-path' || cause === 'no-client-to-client'),
+	);
 
 export const rangeOf = ({lowMs, typicalMs, highMs}: Range): Range => ({lowMs, typicalMs, highMs});
 
