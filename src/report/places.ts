@@ -1,5 +1,5 @@
 /** The lines of the design that a finding is about. Read from the design as it was saved, so that they are those of the run. */
-import type {CheckId} from '../model/design/check-ids.ts';
+import type {CheckId} from '../model/network/check-ids.ts';
 import type {Category} from '../judge/checks/check.types.ts';
 import type {Place} from '../core/errors.ts';
 import type {DocumentPath} from '../core/places.ts';

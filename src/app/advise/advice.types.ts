@@ -1,5 +1,5 @@
 /** The document that `advise` ends with. */
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {TradeOff} from '../../report/summary/trade-off.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 

@@ -4,7 +4,7 @@ import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
-import {hasCheck} from '../../model/design/check-ids.ts';
+import {hasCheck} from '../../model/network/check-ids.ts';
 import {
 	type Finding,
 	gistOf,

@@ -1,7 +1,7 @@
 /** A candidate of the search as `advise` reports it. */
 import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
-import {isCheckId} from '../../model/design/check-ids.ts';
+import {isCheckId} from '../../model/network/check-ids.ts';
 import {slowPathAdvice} from '../../judge/checks/latency/_distance-advice.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';

@@ -1,6 +1,6 @@
 /** What a recommended step may buy against a risk. */
 import {RUNGS} from '../../judge/advice/_purchase.ts';
-import {hasCheck} from '../../model/design/check-ids.ts';
+import {hasCheck} from '../../model/network/check-ids.ts';
 import {loadMatters, resetsNodes} from '../../judge/checks/latency/_loaded.ts';
 import {type Finding, isOfCheck, rowsOf} from '../../judge/scoring/findings/read.ts';
 import type {Variant} from './search.ts';

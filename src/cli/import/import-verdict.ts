@@ -1,6 +1,6 @@
 /** The verdict with which an import ends: the forecast's, or the simulator's once every question is answered. */
 import {joined} from '../../core/text.ts';
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import {CONFIRM} from '../../judge/checks/_words.ts';
 import {scoreWords} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';

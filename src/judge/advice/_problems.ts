@@ -1,7 +1,7 @@
 /** Groups a design's problems by cause, so that repairs can be chosen for each. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {type CheckId, isCheckId} from '../../model/design/check-ids.ts';
+import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
 import {type Cause, type Row} from '../impact/consequence.types.ts';
 import {CAUSES} from '../impact/row.schema.ts';
 import type {Finding} from '../scoring/findings/read.ts';

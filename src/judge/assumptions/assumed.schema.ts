@@ -1,5 +1,5 @@
 import * as z from 'zod';
-import {checkIdSchema} from '../../model/design/check-ids.ts';
+import {checkIdSchema} from '../../model/network/check-ids.ts';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 
 export const assumedSchema = z

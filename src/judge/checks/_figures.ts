@@ -1,5 +1,5 @@
 /** The figures of a check that other code reads. A result keeps them among the check's `values`, like the switches. */
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckOutcome} from './check.types.ts';
 
 export type Figures = {

@@ -5,7 +5,7 @@ import {portKey} from '../../model/network/queries/lookup.ts';
 import {isNic} from '../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import type {Cause} from '../impact/consequence.types.ts';
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
 import {missingPaths} from './_needed-paths.ts';
 import {failed} from './_outcome.ts';

@@ -1,5 +1,5 @@
 /** What a check tells the findings about its outcome. A result keeps these switches among the check's `values`. */
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckOutcome} from './check.types.ts';
 
 type Switches = {

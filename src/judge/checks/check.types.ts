@@ -3,7 +3,7 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Cause} from '../impact/consequence.types.ts';
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 
 export type Category =
 	| 'latency'

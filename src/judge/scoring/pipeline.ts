@@ -1,6 +1,6 @@
 /** Decides whether a run fails its pipeline, and why. Exit code, JUnit, SARIF, annotations and badge all read this. */
 import {EXIT} from '../../core/errors.ts';
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import {hasGrown} from './changes/of-checks.ts';
 import {lostTests, nothingRan, runsWithAnswers, unfinishedTests} from './pipeline-untried.ts';
 import {checkBlockers, judgementBlockers} from './pipeline-worse.ts';

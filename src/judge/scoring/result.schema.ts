@@ -3,7 +3,7 @@ import {assumedSchema} from '../assumptions/assumed.schema.ts';
 import {evidenceSchema, rowSchema} from '../impact/row.schema.ts';
 import {impactFields} from './impact.schema.ts';
 import * as z from 'zod';
-import {checkIdSchema} from '../../model/design/check-ids.ts';
+import {checkIdSchema} from '../../model/network/check-ids.ts';
 import {findingSchema} from './findings/schema.ts';
 import {answersSchema} from './answers/schema.ts';
 import {inLabSchema} from './in-lab/schema.ts';

@@ -2,7 +2,7 @@
  * Calculates how much risk a design carries, in points. One point is one server or switch whose failure stops every
  * guest until somebody acts. Points only add up, so that harm is never offset by something that passes.
  */
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {Row} from '../impact/consequence.types.ts';
 import {HA_RESTART_MS} from '../impact/guests.ts';
 import {guestsHit, stopsUsers} from '../impact/users-summary.ts';

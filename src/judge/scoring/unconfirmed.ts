@@ -1,6 +1,6 @@
 /** A check that fails only because of what an import guessed has no answer yet: it asks the question instead of blaming the cluster. */
 import {matchesAny} from '../../core/patterns.ts';
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import {CONFIRM} from '../checks/_words.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../impact/consequence.types.ts';

@@ -1,5 +1,5 @@
 /** Which findings set two designs apart. Every form of a comparison asks here, so that none calls a renamed flaw a gain. */
-import type {CheckId} from '../../model/design/check-ids.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import {partName} from '../../judge/impact/failure-names.ts';
 import {changesBetween} from '../../judge/scoring/changes/changes.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';

@@ -1,6 +1,6 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
 import {joined} from '../../core/text.ts';
-import {hasCheck} from '../../model/design/check-ids.ts';
+import {hasCheck} from '../../model/network/check-ids.ts';
 import {type Finding, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';

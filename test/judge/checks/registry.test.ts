@@ -3,7 +3,7 @@ import {readdirSync} from 'node:fs';
 import test from 'ava';
 
 import type {Check} from '../../../src/judge/checks/check.types.ts';
-import {CHECK_IDS, isCheckId} from '../../../src/model/design/check-ids.ts';
+import {CHECK_IDS, isCheckId} from '../../../src/model/network/check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {CATEGORY_WEIGHTS} from '../../../src/judge/scoring/weights.ts';

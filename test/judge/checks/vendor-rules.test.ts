@@ -4,7 +4,7 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 
 import {check} from '../../../src/app/check/check.ts';
-import type {CheckId} from '../../../src/model/design/check-ids.ts';
+import type {CheckId} from '../../../src/model/network/check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
 import {checkBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
 import {toActOn, UNTESTED} from '../../../src/judge/scoring/findings/read.ts';

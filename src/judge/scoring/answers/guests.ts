@@ -1,6 +1,6 @@
 /** Do the guests stay available to their users, and which failures stop them? */
 import {capital, oneOrMany} from '../../../core/text.ts';
-import {hasCheck} from '../../../model/design/check-ids.ts';
+import {hasCheck} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Cell, Row} from '../../impact/consequence.types.ts';
 import {gravestFirst, interruptionText} from '../../impact/interruption-text.ts';

@@ -2,7 +2,7 @@
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
-import {hasCheck} from '../../../model/design/check-ids.ts';
+import {hasCheck} from '../../../model/network/check-ids.ts';
 import {highOf, largest} from '../../checks/latency/_ranges.ts';
 import type {LoadedRange, RoundTrips} from './answers.types.ts';
 import {idleSentences} from './idle-words.ts';

@@ -2,7 +2,7 @@
  * Is the round trip on the link that corosync uses below 2 ms: idle, under load, and idle on the path that each single failure
  * leaves? A yes holds up to the high end of every range.
  */
-import {type CheckId, hasCheck} from '../../../model/design/check-ids.ts';
+import {type CheckId, hasCheck} from '../../../model/network/check-ids.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen, UNTESTED} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';

@@ -1,5 +1,5 @@
 /** Does quorum hold in every single failure, and is split brain possible? */
-import {hasCheck} from '../../../model/design/check-ids.ts';
+import {hasCheck} from '../../../model/network/check-ids.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';

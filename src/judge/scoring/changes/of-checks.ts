@@ -1,5 +1,5 @@
 /** Finds the checks that got worse between two judgements. */
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Status} from '../../checks/check.types.ts';
 import {isNoted} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';

@@ -4,7 +4,7 @@
  */
 import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, graverFirst, isFatal, merged} from './draft.ts';

@@ -1,6 +1,6 @@
 /** Marks the findings that no short list may leave out, whatever their points are. */
 import type {Network} from '../../../model/network/network.types.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {stopsUsers} from '../../impact/users-summary.ts';
 import type {CheckResult} from '../result.types.ts';

@@ -1,5 +1,5 @@
 import type {Network} from '../../../model/network/network.types.ts';
-import {isCheckId} from '../../../model/design/check-ids.ts';
+import {isCheckId} from '../../../model/network/check-ids.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 
 /** Reports each name under an assumption's `checks` that is no check, since the first screen would never name that assumption. */

@@ -1,6 +1,6 @@
 /** What a cluster depends on although no check fails. */
 import type {Network} from '../../../model/network/network.types.ts';
-import {hasCheck} from '../../../model/design/check-ids.ts';
+import {hasCheck} from '../../../model/network/check-ids.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';

@@ -2,7 +2,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {sum} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {losesQuorum} from '../../impact/consequence.ts';

@@ -3,7 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';

@@ -1,5 +1,5 @@
 /** Which of the three answers a check denies when it fails. */
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {Finding} from './schema.ts';
 import {switchesOf} from '../../checks/_switches.ts';

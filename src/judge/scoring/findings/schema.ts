@@ -1,7 +1,7 @@
 /** The schema of a finding in a stored result. */
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import {CAUSES, evidenceSchema} from '../../impact/row.schema.ts';
 
 /** The states of a finding, the most serious first. */

@@ -1,7 +1,7 @@
 /** Recovers the figures of the answers from a result of 0.2.0, which has them only in its checks' `values`. */
 import {sum} from '../../../core/lists.ts';
 import {type AssumptionId, ASSUMPTIONS} from '../../../model/network/assumptions.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {AnswerFacts, Judged, LoadedRange, RoundTrips} from '../answers/answers.types.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
 import {isWithoutHa, stopCell} from '../answers/stopped-guests.ts';

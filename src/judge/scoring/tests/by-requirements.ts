@@ -9,7 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {hasRttGate, rttGateMs} from '../../../model/network/rtt-gate.ts';
 import {mayMissTarget, missesTarget, spansTarget} from '../../../model/network/two-ms.ts';
 import {assumedOf} from '../../assumptions/index.ts';
-import type {CheckId} from '../../../model/design/check-ids.ts';
+import type {CheckId} from '../../../model/network/check-ids.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 import type {Check, CheckInput} from '../../checks/check.types.ts';
 import {CHECKS} from '../../checks/index.ts';

@@ -3,7 +3,7 @@ import test from 'ava';
 import {NO_PROBLEM} from '../../../../src/judge/advice/_problems.ts';
 import {shoppingList} from '../../../../src/judge/advice/_purchase.ts';
 import {repairsFor} from '../../../../src/judge/advice/index.ts';
-import type {CheckId} from '../../../../src/model/design/check-ids.ts';
+import type {CheckId} from '../../../../src/model/network/check-ids.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {networkOf} from '../../../_support/networks.ts';
 
