@@ -15,6 +15,7 @@ export type Build = (call: Call) => Promise<Output>;
 /** The wall clock and the digest of the code. Simulated times are results, and stay. */
 const VARYING: readonly (readonly [RegExp, string])[] = [
 	[/\d{4}-\d\d-\d\d[T ]\d\d[:-]?\d\d([:-]?\d\d(\.\d+)?)?Z?|\b\d{8}-\d{6}\b/g, 'TIME'],
+	[/\d{4}-\d\d-\d\d\s+at\s+\d\d:\d\d(?=\s+UTC)/g, 'TIME'],
 	[/^( {2}| {4})"(durationMs|build)": .*/gm, '$1"$2"'],
 	[/\b[0-9a-f]{12}\b(?=(-\d+-of-\d+)?\.ndjson)/g, 'DIGEST'],
 	[/(?<=<testsuites .* time=")[\d.]+|(?<=It took |TIME UTC; )[^;]+?(?=[.;] )/g, 'DURATION'],
