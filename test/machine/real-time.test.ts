@@ -33,8 +33,11 @@ test('corosync that works without a pause loses its real time, and gets it back'
 			...words,
 		]);
 	const flood = 'rp-cpg --interval-ms 1 --count 1000000 --size 60000 >/dev/null 2>&1';
+	// The panel can slow that flood until corosync stays within its share. Local queries do not pass the panel.
+	const queries = 'while :; do corosync-cmapctl -m stats; done >/dev/null 2>&1';
+	const load = [flood, queries, queries].map(one => `${one} & pids="$pids $!";`).join(' ');
 	await shell(AWAIT_CLASS, 'SCHED_RR');
-	await shell(`${flood} & ${AWAIT_CLASS}; kill $!`, 'SCHED_OTHER');
+	await shell(`${load} ${AWAIT_CLASS}; kill $pids`, 'SCHED_OTHER');
 	await shell(AWAIT_CLASS, 'SCHED_RR');
 	t.true(await lab.isWhole());
 });
