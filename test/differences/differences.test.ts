@@ -10,7 +10,8 @@ test('a build does not differ from itself, in any command (long)', async t => {
 	const calls = allCalls().filter(
 		([, input = '']) => input === DESIGN || input.includes('all-reset'),
 	);
-	for (const call of new Map(calls.map(one => [one[0], one])).values()) {
+	const chaosTests = allCalls().filter(call => call.includes('scenarios/node-crash.yaml'));
+	for (const call of [...new Map(calls.map(one => [one[0], one])).values(), ...chaosTests]) {
 		const output = await build(call);
 		t.not(output.get('exit code'), `${EXIT.internal}\n`, call.join(' '));
 		t.deepEqual(differences(output, await build(call)), [], call.join(' '));

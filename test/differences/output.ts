@@ -18,7 +18,10 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
 	[/\d{4}-\d\d-\d\d\s+at\s+\d\d:\d\d(?=\s+UTC)/g, 'TIME'],
 	[/^( {2}| {4})"(durationMs|build)": .*/gm, '$1"$2"'],
 	[/\b[0-9a-f]{12}\b(?=(-\d+-of-\d+)?\.ndjson)/g, 'DIGEST'],
-	[/(?<=<testsuites .* time=")[\d.]+|(?<=It took |TIME UTC; )[^;]+?(?=[.;] )/g, 'DURATION'],
+	[
+		/(?<=<test(?:suites?|case) .* time=")[\d.]+|(?<=It took |TIME UTC; )[^;]+?(?=[.;] )/g,
+		'DURATION',
+	],
 	[/^ *\d+ s {2}.*\n/gm, ''],
 ];
 
