@@ -23,7 +23,7 @@ import {exponentOf} from './_support/growth.ts';
 const {values: options} = parseArgs({
 	options: {
 		sizes: {type: 'string', default: '5x80,5x800,16x300,32x1000'},
-		old: {type: 'string', default: 'd023355d'},
+		old: {type: 'string', default: '0ed41ada'},
 		command: {type: 'string', default: 'prove'},
 		pairs: {type: 'string', default: '1'},
 		plain: {type: 'boolean', default: false},

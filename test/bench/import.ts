@@ -13,7 +13,7 @@ import {parseArgs} from 'node:util';
 import {builtFolder} from './_support/built-folder.ts';
 
 const {values: options} = parseArgs({
-	options: {old: {type: 'string', default: 'd023355d'}, pairs: {type: 'string', default: '11'}},
+	options: {old: {type: 'string', default: '0ed41ada'}, pairs: {type: 'string', default: '11'}},
 });
 
 /** The start of Node.js counts, as it does for a user. */

@@ -55,7 +55,7 @@ test('a baseline of an older version compares', async t => {
 const RELEASED = 'test/fixtures/released';
 
 for (const archive of readdirSync(RELEASED).filter(name => name.endsWith('.tar.gz'))) {
-	test(`against the runs in ${archive}, the same design passes and a worse one fails${longUnless(archive.includes('d023355d'))}`, async t => {
+	test(`against the runs in ${archive}, the same design passes and a worse one fails${longUnless(archive.includes('0ed41ada'))}`, async t => {
 		const folder = await ownFolder(t);
 		execFileSync('tar', ['xzf', join(RELEASED, archive), '-C', folder]);
 		const [design, alone] = [join(folder, 'now.yaml'), join(await ownFolder(t), 'baseline.json')];

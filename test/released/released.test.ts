@@ -27,6 +27,7 @@ const RELEASES = [
 	'eb541c97',
 	'8bab2050',
 	'd023355d',
+	'0ed41ada',
 ];
 
 /** The releases that have `plan` and the acceptance test. */
@@ -75,6 +76,7 @@ const SAVED_RUNS = {
 	'run-eb541c97': 4,
 	'run-8bab2050': 4,
 	'run-d023355d': 4,
+	'run-0ed41ada': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {
