@@ -9,6 +9,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {withRemedies} from '../advise/remedies.ts';
 import type {Design} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';
+import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 
 export type Found = {
@@ -45,7 +46,7 @@ export function resultOf(
 				name: network.requirements.survival.purpose,
 				why: network.requirements.survival.why,
 			},
-			lines: network.requirements.lines.map(line => ({text: line.text, source: line.source})),
+			lines: listedLines(network.requirements).map(({text, source}) => ({text, source})),
 		},
 		...rest,
 		...(gateMs !== undefined && {command: `${rest.command} --max-rtt ${gateMs}ms`}),

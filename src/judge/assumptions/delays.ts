@@ -93,7 +93,13 @@ const openClaim = onceEach((network: Network): OpenClaim | null => {
 		...limits.flatMap(limit => underLoad(network, limit) ?? afterFailure(network, limit) ?? []),
 		...storageLimits(network).flatMap(limit => ofStorage(network, limit) ?? []),
 	];
-	return claims.find(({isDemanded}) => isDemanded) ?? claims[0] ?? null;
+	const first = claims.find(({isDemanded}) => isDemanded) ?? claims[0] ?? null;
+	// The default of 2 ms changes nothing about load, detours and storage, so it never hides a claim about them.
+	const {defaultLimit} = network.requirements;
+	const isAboutIdle = first === null || first.check === 'ring-latency';
+	return (
+		(defaultLimit !== undefined && isAboutIdle ? atRest(network, defaultLimit) : null) ?? first
+	);
 });
 
 /** Returns the pair whose range reaches furthest beyond a limit that its low end meets. Stated jitter alone leaves nothing open. */

@@ -118,7 +118,7 @@ export function compileDraft(
 		power,
 		failureDomains,
 		requirements: {
-			...compileRequirements(compilation),
+			...compileRequirements(compilation, {cluster}),
 			survival: compileSurvival(compilation, {devices, cables, cluster, failureDomains}),
 		},
 	};

@@ -301,6 +301,8 @@ export type Requirements = {
 	readonly profile: string;
 	readonly survival: SurvivalDemands;
 	readonly lines: readonly Requirement[];
+	/** The 2 ms of a version 2 design that states no profile and no limit. Unlike `lines`, it holds only for the idle link in use. */
+	readonly defaultLimit?: Requirement;
 };
 
 /** The failures that the cluster must survive, and what each may cost. */

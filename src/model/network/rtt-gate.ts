@@ -16,12 +16,12 @@ export function rttGate(maxRttMs: number, origin: 'max-rtt-flag' | 'max-rtt-key'
 	return {metric: 'rtt', statistic: 'p99', relation: '<', value: maxRttMs, text, ...setBy(origin)};
 }
 
-/** Adds a mandatory limit for round trips to the design's own limits. */
+/** Adds a mandatory limit for round trips to the design's own limits. Like them, it replaces the default of 2 ms. */
 export function withRttGate(network: Network, maxRttMs: number | undefined): Network {
 	if (maxRttMs === undefined) {
 		return network;
 	}
-	const {requirements} = network;
+	const {defaultLimit: _replaced, ...requirements} = network.requirements;
 	const gate = rttGate(maxRttMs, 'max-rtt-flag');
 	return {...network, requirements: {...requirements, lines: [gate, ...requirements.lines]}};
 }

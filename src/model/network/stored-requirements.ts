@@ -1,5 +1,6 @@
 /** A result stores a requirement as its text and its source. It gets its figures and its origin back when it is read. */
 import {PROFILES} from '../design/presets/profiles.ts';
+import {DEFAULT_LIMIT, isDefaultLimit} from './default-limit.ts';
 import type {Requirement} from './network.types.ts';
 import {parseRequirement} from './requirement-line.ts';
 
@@ -23,14 +24,23 @@ export type WithRequirements = {
 	readonly requirements: {
 		readonly profile: string;
 		readonly lines: readonly (Requirement | Pick<Requirement, 'text' | 'source'>)[];
+		readonly defaultLimit?: Requirement;
 	} | null;
 };
 
-/** The limits on round trips between nodes. */
+/** The limits on round trips between nodes, without the default that holds for idle ones only. */
 export const rttLimitsIn = ({requirements}: WithRequirements): readonly Requirement[] =>
 	(requirements?.lines ?? [])
+		.filter(line => !isDefaultLimit(line))
 		.flatMap(line => ('origin' in line ? line : restored(line, requirements?.profile)))
 		.filter(({metric}) => metric === 'rtt');
+
+/** The same with that default, which comes first. */
+export function allRttLimitsIn(judged: WithRequirements): readonly Requirement[] {
+	const {defaultLimit, lines = []} = judged.requirements ?? {};
+	const hasDefault = defaultLimit !== undefined || lines.some(isDefaultLimit);
+	return [...(hasDefault ? [DEFAULT_LIMIT] : []), ...rttLimitsIn(judged)];
+}
 
 function restored(
 	line: Pick<Requirement, 'text' | 'source'>,

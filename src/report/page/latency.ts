@@ -7,6 +7,7 @@ import {EVIDENCE_MEANINGS, latencyText} from '../words.ts';
 import {drawing, section} from '../document/blocks.ts';
 import type {Section} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
+import {listedLines} from '../../model/network/default-limit.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 /** The most measurements under faults to show. `samples.csv` has all of them. */
@@ -37,7 +38,7 @@ function probesFigure({network, runs}: ReportInput): Markup | null {
 	if (healthy.length + injected.length === 0) {
 		return null;
 	}
-	const required = network.requirements.lines
+	const required = listedLines(network.requirements)
 		.filter(({metric, relation}) => metric === 'rtt' && relation.startsWith('<'))
 		.map(({value: ms, statistic, relation}) => ({
 			ms,

@@ -2,7 +2,7 @@
 import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {LatencyAnswer, LinkFigures, Range} from '../../judge/scoring/answers/schema.ts';
 import type {Fact, Judged} from './answer.types.ts';
-import {rttLimitsIn} from '../../model/network/stored-requirements.ts';
+import {allRttLimitsIn} from '../../model/network/stored-requirements.ts';
 
 export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fact[] {
 	const {idle, afterFailure, loaded, links} = answer;
@@ -10,7 +10,7 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 		const ring = judged.checks.find(({id}) => id === 'ring-latency');
 		return [{label: 'Idle', text: ring?.reason ?? ''}];
 	}
-	const limits = rttLimitsIn(judged).map(
+	const limits = allRttLimitsIn(judged).map(
 		({text, source}) => `${text} (${source.replace(/\.$/, '')})`,
 	);
 	return [

@@ -1,5 +1,6 @@
 /** Corrects an answer at the typical delays by the ranges: a limit is missed only if even their low ends miss it. */
 import {certainMs} from '../../../model/network/delays/budget.ts';
+import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {CheckOutcome} from '../check.types.ts';
 import {isMet, limitText} from '../_requirements.ts';
@@ -58,6 +59,7 @@ const isOfSlowReplies = ({slowReplies, pings}: PairBudget, limit: Requirement): 
 /**
  * Leaves an answer open that the ranges do not bear out: a miss that their low ends would avoid, or a pass where a run's
  * excess lifts their high ends over the limit. High ends that miss a limit by themselves are an assumption that matters.
+ * Only one answer is named for each assumption, so the default of 2 ms is left open here, as a risk.
  */
 export function unlessOpen(
 	network: Network,
@@ -70,8 +72,11 @@ export function unlessOpen(
 	}
 	const {lowMs, highMs} = restRange(network, figureMs);
 	const isFailed = outcome.status === 'fail';
+	const isMetAtHighEnd = (limit: Requirement): boolean => isMet(limit, highOf(budget));
 	const open = limits.find(limit =>
-		isFailed ? !isMet(limit, figureMs) : isMet(limit, highOf(budget)) && !isMet(limit, highMs),
+		isFailed
+			? !isMet(limit, figureMs)
+			: (isMetAtHighEnd(limit) || isDefaultLimit(limit)) && !isMet(limit, highMs),
 	);
 	if (open === undefined || lowMs === highMs || limits.some(limit => !isMet(limit, lowMs))) {
 		return outcome;
@@ -85,6 +90,7 @@ export function unlessOpen(
 		remedy: [settlingText(network, budget), ...(isFailed ? likelyRepair(network) : [])].join(' '),
 		values: {...outcome.values, ...(isFailed && switches({isLikelyMissed: true}))},
 		...(outcome.gate !== undefined && {gate: outcome.gate}),
+		...(!isFailed && !isMetAtHighEnd(open) && {gate: false}),
 	};
 }
 

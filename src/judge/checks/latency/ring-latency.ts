@@ -4,6 +4,7 @@ import type {RttPair} from '../../../engines/interface/probe.types.ts';
 import {atLeast, beyondCablesMs} from '../../../engines/interface/round-trip-bounds.ts';
 import {realSpeedText} from '../../../engines/outcome/story/real-speed-text.ts';
 import type {TunnelCost} from '../../../model/network/queries/tunnel-cost.ts';
+import {idleLimitsOf, isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {slowPathAdvice} from './_distance-advice.ts';
@@ -16,7 +17,7 @@ import {
 } from './_latency.ts';
 import {certainMiss, unlessOpen} from './_within-ranges.ts';
 import {evidenceOf, failed, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {roundedMs, roundLimitMs} from '../_words.ts';
 import {listed} from '../../../core/text.ts';
 import {figures, figuresOf} from '../_figures.ts';
@@ -49,8 +50,6 @@ const TEXT = {
 		`The rest may come from the lab: Open vSwitch forwards in user space at ${listed(switches)}.`,
 	simulate: 'Run `ringproof prove --engine simulator` too, or measure on the real switches.',
 	remedy: 'Connect the nodes over a path with fewer hops and tunnels, or over faster lines.',
-	acceptance: ({metric, statistic, relation}: Requirement, rttMs: number) =>
-		`To accept this latency, set your own limit in \`requirements.lines\`, such as "${metric}: ${statistic} ${relation} ${roundLimitMs(rttMs)}ms".`,
 };
 
 const remedyFor = (network: Network): string => slowPathAdvice(network) ?? TEXT.remedy;
@@ -68,18 +67,29 @@ const TOLERATED = {rttMs: 10, members: 3};
 const BEFORE_TOLERANCE = new Set<string | undefined>(['proxmox-ve-5', 'proxmox-ve-6']);
 
 /** Whether missing a limit blocks the design. It does, unless the limit is today's of Proxmox VE, which tolerates the miss in a small cluster. */
-function isBinding(
-	{cluster, requirements}: Network,
-	{origin}: Requirement,
-	rttMs: number,
-): boolean {
+function isBinding({cluster, requirements}: Network, limit: Requirement, rttMs: number): boolean {
 	return (
-		origin !== 'proxmox' ||
+		limit.origin !== 'proxmox' ||
+		isDefaultLimit(limit) ||
 		requirements.profile !== 'pve-current' ||
 		BEFORE_TOLERANCE.has(cluster?.preset) ||
 		Math.round(rttMs) > TOLERATED.rttMs ||
 		(cluster?.members.length ?? 0) > TOLERATED.members
 	);
+}
+
+/** Says what to write to live with a round trip. In place of the default, that is the platform's profile if it would not block. */
+function acceptanceOf(network: Network, limit: Requirement, rttMs: number): string {
+	const {metric, statistic, relation} = limit;
+	const line = `"${metric}: ${statistic} ${relation} ${roundLimitMs(rttMs)}ms"`;
+	if (!isDefaultLimit(limit)) {
+		return `To accept this latency, set your own limit in \`requirements.lines\`, such as ${line}.`;
+	}
+	const platform = lowestLimit(network, 'rtt');
+	const isAllowed =
+		platform !== undefined && (isMet(platform, rttMs) || !isBinding(network, platform, rttMs));
+	const entry = isAllowed ? `profile: ${network.requirements.profile}` : `lines: [${line}]`;
+	return `To accept this latency, write \`${entry}\` under \`requirements\`.`;
 }
 
 export const ringLatency: Check = {
@@ -94,7 +104,7 @@ export const ringLatency: Check = {
 	gate: true,
 	judge(input) {
 		const {network} = input;
-		const requirements = requirementsFor(network, 'rtt');
+		const requirements = idleLimitsOf(network.requirements);
 		if (network.cluster === null || requirements.length === 0) {
 			return notApplicable(TEXT.noLimit);
 		}
@@ -133,7 +143,11 @@ function withinRanges(
 	}
 	const {limit, lowMs, reason, pair} = miss;
 	const likelyMs = Math.max(lowMs, typicalMs ?? lowMs);
-	const texts = {reason, remedy: remedyFor(network), acceptance: TEXT.acceptance(limit, likelyMs)};
+	const texts = {
+		reason,
+		remedy: remedyFor(network),
+		acceptance: acceptanceOf(network, limit, likelyMs),
+	};
 	return {
 		...failed(typical.status === 'fail' ? typical.evidence : 'static', texts, {...values, pair}),
 		gate: isBinding(network, limit, likelyMs),
@@ -168,7 +182,7 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 					{
 						reason: `${figure}; required: ${limitText(missed)}.`,
 						remedy: remedyFor(network),
-						acceptance: TEXT.acceptance(missed, worstMs),
+						acceptance: acceptanceOf(network, missed, worstMs),
 					},
 					values,
 				),
@@ -226,7 +240,7 @@ function fromProbes(
 	return {
 		...failed(
 			evidence,
-			{reason, remedy: remedyFor(network), acceptance: TEXT.acceptance(requirement, ms)},
+			{reason, remedy: remedyFor(network), acceptance: acceptanceOf(network, requirement, ms)},
 			values,
 		),
 		gate: isBinding(network, requirement, ms),

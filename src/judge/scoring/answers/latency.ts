@@ -19,11 +19,12 @@ import {
 	spansTarget,
 } from '../../../model/network/two-ms.ts';
 import {figuresOf} from '../../checks/_figures.ts';
-import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
+import type {Requirement} from '../../../model/network/network.types.ts';
+import {allRttLimitsIn, rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
 export function latencyAnswer(judged: Judged, trips: RoundTrips | null): LatencyAnswer {
-	const limit = rttLimitsIn(judged).toSorted((a, b) => a.value - b.value)[0];
-	const limitMs = limit?.value ?? null;
+	const idleLimit = strictest(allRttLimitsIn(judged));
+	const limitMs = idleLimit?.value ?? null;
 	const behind = findingsBehind(judged);
 	if (trips === null) {
 		const why = isUnformed(judged)
@@ -47,10 +48,14 @@ export function latencyAnswer(judged: Judged, trips: RoundTrips | null): Latency
 			...figures,
 		};
 	}
+	const limit = situation === 'idle' ? idleLimit : strictest(rttLimitsIn(judged));
 	const sentences = latencySentences({judged, trips, situation, limit, finding});
 	const answer = worded(standingOf(state, behind), sentences);
 	return {...answer, about: finding?.id ?? null, belowTarget, ...figures};
 }
+
+const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
+	limits.toSorted((a, b) => a.value - b.value)[0];
 
 const lacksPath = ({checks}: Judged): boolean =>
 	checks.some(

@@ -51,7 +51,8 @@ const requirementsSchema = z
 		profile: z
 			.enum(Object.keys(PROFILES) as (keyof typeof PROFILES)[])
 			.meta({
-				description: 'A platform’s own limits, such as round trips. Default: the stack’s.',
+				description:
+					'A platform’s own limits, such as round trips. Default: the stack’s, and in version 2 also idle round trips below 2 ms.',
 			})
 			.optional(),
 		purpose: z
@@ -99,7 +100,13 @@ const requirementsSchema = z
 
 export const designSchema = z
 	.strictObject({
-		schemaVersion: z.literal(1, {error: '1'}).meta({description: 'The version of this format.'}),
+		schemaVersion: withoutWork(
+			z.literal([1, 2], {error: '2, or 1 for an older design'}).meta({
+				description:
+					'The version of this format. In version 2, idle round trips between nodes have to be below 2 ms, ' +
+					'unless `requirements` has a `profile` or a limit on them. That is the only difference.',
+			}),
+		),
 		name: asDescription(thingName.meta({description: 'The design’s name in reports and labels.'})),
 		title: asDescription(text('The design in one line. Default: its name.').optional()),
 		builtBy: asDescription(text('Who built it, and when.').optional()),

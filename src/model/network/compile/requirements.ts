@@ -2,14 +2,18 @@
 import {parseDurationMs} from '../../../core/units.ts';
 import {PROFILES, type Profile} from '../../design/presets/profiles.ts';
 import {STACK_PRESETS} from '../../design/presets/stacks.ts';
-import type {Requirement, Requirements} from '../network.types.ts';
+import {DEFAULT_LIMIT} from '../default-limit.ts';
+import type {Network, Requirement, Requirements} from '../network.types.ts';
 import {parseRequirement} from '../requirement-line.ts';
-import {rttGate} from '../rtt-gate.ts';
+import {isOwnersLimit, rttGate} from '../rtt-gate.ts';
 import {report, type Compilation} from './compilation.ts';
 import {setBy} from '../stored-requirements.ts';
 
-export function compileRequirements(compilation: Compilation): Omit<Requirements, 'survival'> {
-	const {stack, requirements = {}} = compilation.spec;
+export function compileRequirements(
+	compilation: Compilation,
+	{cluster}: Pick<Network, 'cluster'>,
+): Omit<Requirements, 'survival'> {
+	const {schemaVersion, stack, requirements = {}} = compilation.spec;
 	const profile = requirements.profile ?? STACK_PRESETS[stack.preset].profile;
 	const {lines, origin}: Profile = PROFILES[profile];
 	const own = (requirements.lines ?? []).flatMap(
@@ -18,8 +22,18 @@ export function compileRequirements(compilation: Compilation): Omit<Requirements
 	const inherited = lines
 		.map(line => profileLine(line, origin))
 		.filter(line => !own.some(mine => isSameFigure(mine, line)));
-	return {profile, lines: [...ownGate(compilation), ...inherited, ...own]};
+	const all = [...ownGate(compilation), ...inherited, ...own];
+	const hasDefault =
+		schemaVersion === 2 &&
+		cluster !== null &&
+		requirements.profile === undefined &&
+		!all.some(replacesDefault);
+	return {profile, lines: all, ...(hasDefault && {defaultLimit: DEFAULT_LIMIT})};
 }
+
+/** A platform that asks for 2 ms by itself needs no default. */
+const replacesDefault = (limit: Requirement): boolean =>
+	limit.metric === 'rtt' && (isOwnersLimit(limit) || limit.value <= DEFAULT_LIMIT.value);
 
 function ownGate(compilation: Compilation): readonly Requirement[] {
 	const text = compilation.spec.requirements?.maxRtt;

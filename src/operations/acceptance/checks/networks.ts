@@ -4,6 +4,8 @@ import {percent} from '../../../judge/checks/_words.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Ping} from '../../import/facts.types.ts';
+import {isDefaultLimit, listedLines} from '../../../model/network/default-limit.ts';
+import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {AcceptanceCheck, Item} from '../acceptance.types.ts';
 import type {Measured} from '../measure.ts';
@@ -62,11 +64,15 @@ const sampled = (measured: Measured, pair: Pair, judge: (ping: Ping) => Measurem
 
 /** What the design requires of a pair's times. */
 const timeLimits = (network: Network, {link, isStorage}: Pair): readonly Requirement[] =>
-	network.requirements.lines.filter(({metric}) =>
-		metric === 'storage-rtt'
+	listedLines(network.requirements).filter(limit => {
+		const {metric} = limit;
+		if (isDefaultLimit(limit)) {
+			return linksInUse(network).some(({linkNumber}) => linkNumber === link);
+		}
+		return metric === 'storage-rtt'
 			? isStorage
-			: link !== null && (metric === 'rtt' || metric === 'jitter'),
-	);
+			: link !== null && (metric === 'rtt' || metric === 'jitter');
+	});
 
 export const limitText = ({metric, statistic, relation, value}: Requirement): string =>
 	`${metric === 'jitter' ? 'jitter ' : ''}${statistic} ${relation} ${formatDurationMs(value)}`;
