@@ -102,19 +102,23 @@ function placeOf({kind, place}: DraftMachine, places: readonly [Place, ...Place[
 		: (places[place] ?? places[0]);
 }
 
-/** Two pairs without MLAG form a ring, which spanning tree has to open. */
+/** The bridge priorities of the root and of the switch that takes over from it. Without them, hardware addresses choose the root. */
+const ROOT_PRIORITIES = [4096, 8192];
+
+/** Two pairs without MLAG form a ring, which spanning tree has to open. Its root is in the first place. */
 function switchesOf(places: readonly Place[], answers: Answers): Wiring['switches'] {
 	const {network} = answers;
 	const isRing = network === 'redundant' && places.length > 1;
 	return Object.fromEntries(
-		places.flatMap(({switches, ...place}) =>
-			switches.map(name => [
+		places.flatMap(({switches, ...place}, placeIndex) =>
+			switches.map((name, side) => [
 				name,
 				{
 					...place,
 					...(isUnmanaged(answers) && {kind: 'unmanaged' as const}),
 					...(network === 'mlag' && {mlag: `${place.site ?? 'core'}-pair`, keepalive: true}),
 					...(isRing && {spanningTree: 'rstp' as const}),
+					...(isRing && placeIndex === 0 && {priority: ROOT_PRIORITIES[side]}),
 				},
 			]),
 		),

@@ -113,14 +113,14 @@ test('a tie-breaker that nothing reaches is the blocker, and its step names both
 	t.regex(nextSteps[0]?.why ?? '', /third.* n1/);
 });
 
-test('a router in the monitors’ subnet is no client of Ceph', t => {
-	const clients = (keys: string) =>
+test('a router, a QDevice and a server in another subnet are no clients of Ceph', t => {
+	const clients = (keys: string, address = '10.0.0.9/24', monitor = 'n3') =>
 		networkOf(`
 schemaVersion: 1
 name: routed
 servers:
   n1..3: {interfaces: {eth0: {address: 10.0.0.$n/24}}}
-  other: {${keys}, interfaces: {eth0: {address: 10.0.0.9/24}}}
+  other: {${keys}, interfaces: {eth0: {address: ${address}}}}
 switches: {lan: {}}
 cables:
   n1..3-lan: {ends: [n$n.eth0, lan]}
@@ -128,9 +128,13 @@ cables:
 stack:
   preset: proxmox-ve-9
   corosync: {links: [{over: eth0}]}
-  ceph: {monitors: [n1, n2, n3], over: eth0, osds: {n1..3: 1}}
+  ceph: {monitors: [n1, n2, ${monitor}], over: eth0, osds: {n1..3: 1}}
 `).workload.ceph?.publicNetwork.length;
 	t.is(clients('role: firewall'), 3);
 	t.is(clients('role: bystander, forwards: true'), 3);
 	t.is(clients('forwards: true'), 4);
+	t.is(clients('role: arbiter'), 3);
+	t.is(clients('role: arbiter', '10.0.0.9/24', 'other'), 4, 'with a monitor');
+	t.is(clients('role: bystander'), 4);
+	t.is(clients('role: bystander', '10.9.0.9/24'), 3);
 });

@@ -1,4 +1,5 @@
-import type {Change} from '../_change.ts';
+import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import type {Change, DesignAsWritten} from '../_change.ts';
 import {independentServers, removalText, stretchMonitors} from './_monitors.ts';
 import {overWith} from '../_over.ts';
 import {named, repair, unique} from '../_repair.ts';
@@ -13,7 +14,10 @@ export const cephMonitors: Change = {
 		}
 		const present: readonly string[] = ceph.monitors.map(({device}) => device);
 		const ports = new Map<string, string>(
-			ceph.publicNetwork.map(({device, port}) => [device, port]),
+			[...ceph.publicNetwork, ...qdeviceAmongMonitors(design)].map(({device, port}) => [
+				device,
+				port,
+			]),
 		);
 		const withSwitches = problem.cause === 'storage-path';
 		const servers = unique([...present, ...ports.keys()]);
@@ -39,3 +43,13 @@ export const cephMonitors: Change = {
 		];
 	},
 };
+
+/** A QDevice is no client of Ceph, but it can take a monitor if it has an address in their subnet. */
+function qdeviceAmongMonitors({network}: DesignAsWritten) {
+	const {monitors = []} = network.workload.ceph ?? {};
+	const host = network.devices.find(({id}) => id === network.cluster?.qdevice?.device);
+	const port = host?.ports.find(({addresses}) =>
+		addresses.some(held => monitors.some(({address}) => isInSubnet(address, subnetOf(held)))),
+	);
+	return host === undefined || port === undefined ? [] : [{device: host.id, port: port.name}];
+}

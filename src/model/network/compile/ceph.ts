@@ -52,7 +52,7 @@ export function compileCeph(compilation: Compilation, devices: DraftDevices): Ce
 		monitors,
 		osdHosts: hosts.map(({id}) => ({device: id, osds: osds[id] ?? 0})),
 		osdMemoryBytes: osdMemoryBytes(spec),
-		publicNetwork: publicEnds(cephServers(compilation, devices, spec), spec, monitors),
+		publicNetwork: publicEnds(compilation, devices, {spec, monitors}),
 		clusterNetwork: clusterEnds(compilation, devices, {spec, hosts}),
 		size,
 		minSize,
@@ -67,35 +67,36 @@ export function compileCeph(compilation: Compilation, devices: DraftDevices): Ce
 const osdMemoryBytes = (spec: CephSpec): number | null =>
 	parseMemoryBytes(spec.osd_memory_target ?? '') ?? null;
 
-/** A router may have an address in the monitors' subnet. It is no client, unless the design gives it a daemon or a guest. */
-function cephServers(
-	{spec: {services = {}}}: Compilation,
-	devices: DraftDevices,
-	{monitors, osds = {}}: CephSpec,
-): readonly DraftServer[] {
-	const hosts = Object.values(services).map(({server}) => server);
-	const named = new Set([...monitors, ...Object.keys(osds), ...hosts]);
-	return [...devices.values()]
-		.filter(device => device.kind === 'server')
-		.filter(({id, role, forwards}) => role === 'member' || !forwards || named.has(id));
-}
-
 /**
- * Returns each server's address on Ceph's public network. A server that `over` does not name uses its address in a
- * monitor’s subnet.
+ * Returns the addresses on Ceph's public network. A server that `over` does not name uses its address in a monitor’s subnet.
+ *
+ * The nodes are on it, and whatever has a daemon or a guest. A QDevice or a router is no client otherwise, wherever its addresses are.
+ * Any other server needs more than an interface that happens to have the same name.
  */
 function publicEnds(
-	servers: readonly DraftServer[],
-	{over}: CephSpec,
-	monitors: readonly StackEnd[],
+	{spec: {services = {}}}: Compilation,
+	devices: DraftDevices,
+	{spec, monitors}: {readonly spec: CephSpec; readonly monitors: readonly StackEnd[]},
 ): readonly StackEnd[] {
+	const {over, osds = {}} = spec;
+	const hosts = Object.values(services).map(({server}) => server);
+	const named = new Set([...spec.monitors, ...Object.keys(osds), ...hosts]);
 	const inMonitorSubnet = ({id, ports}: DraftServer): readonly StackEnd[] =>
 		ports.flatMap(({name, addresses}) =>
 			addresses
 				.filter(held => monitors.some(({address}) => isInSubnet(address, subnetOf(held))))
 				.map(({address}) => ({device: id, port: name, address})),
 		);
-	return servers.flatMap(server => findEnd(server, over) ?? inMonitorSubnet(server).slice(0, 1));
+	const isOnIt = (server: DraftServer): boolean =>
+		server.role === 'member' ||
+		named.has(server.id) ||
+		(server.role !== 'arbiter' &&
+			!server.forwards &&
+			(typeof over !== 'string' || inMonitorSubnet(server).length > 0));
+	return [...devices.values()]
+		.filter(device => device.kind === 'server')
+		.filter(isOnIt)
+		.flatMap(server => findEnd(server, over) ?? inMonitorSubnet(server).slice(0, 1));
 }
 
 function clusterEnds(
