@@ -10,7 +10,9 @@ import type {ClaimResult} from '../../judge/scoring/tests/schema.ts';
 /** A fault as a scenario's step has it, such as `{fault: 'cable-cut', target: 'cable:uplink1', mode: 'silent'}`. */
 export type FaultStep = {
 	readonly fault: string;
-	readonly target: string | readonly (string | readonly string[])[];
+	/** One selector or a list of them. A side of a partition may be a list of its own. */
+	// oxlint-disable-next-line typescript/no-explicit-any -- Programs for 0.5 read the entries as strings, and those for 0.6 write lists.
+	readonly target: string | readonly any[];
 	readonly [parameter: string]: unknown;
 };
 

@@ -94,7 +94,20 @@ export const CHECK_IDS = [
 	'users-reach-services',
 ] as const;
 
-export type CheckId = (typeof CHECK_IDS)[number];
+/** The compiler leaves this member out of the published declarations (`stripInternal`). */
+type Source = {
+	/** @internal */
+	readonly isRingproof: true;
+};
+
+type OtherId = 'isRingproof' extends keyof Source ? never : string & {};
+
+/**
+ * Ringproof's own source can name only the checks that exist. In users' programs an id is any string, so that they can look one up in a
+ * map or a set, and an editor still offers the known ones.
+ */
+// oxlint-disable-next-line typescript/no-redundant-type-constituents -- It is `never` only here.
+export type CheckId = (typeof CHECK_IDS)[number] | OtherId;
 
 export const isCheckId = (id: string): id is CheckId => CHECK_IDS.some(known => known === id);
 
