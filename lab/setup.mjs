@@ -2,7 +2,7 @@
  * What `npm start` and `npm test` run: brings a bare machine to the point where the tool works, then starts it.
  *
  *   node lab/setup.mjs start [DESIGN …]   set up, then `ringproof prove`
- *   node lab/setup.mjs test [--only …]    set up, then every test
+ *   node lab/setup.mjs test [--only …]    set up what these tests need, then run them
  *   node lab/setup.mjs setup              set up only
  *
  * Each step looks first whether its work is done; a second run changes nothing. `--no-install` keeps it from
@@ -15,16 +15,15 @@ import {constants} from 'node:os';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';
 import {build} from '../scripts/build.mjs';
+import {needsLab, roundsOf, USAGE} from '../test/runner/rounds.mjs';
+import {announce, labChanges} from './setup/announce.mjs';
 import {designsIn, inSimulator, splitArguments, withDefaultDesign} from './setup/arguments.mjs';
-import {provideBrowser} from './setup/browser.mjs';
-import {provideCompiler} from './setup/compiler.mjs';
 import {provideDockerDaemon} from './setup/docker-daemon.mjs';
-import {provideDockerTools} from './setup/docker-tools.mjs';
 import {refuseHypervisor} from './setup/hypervisor.mjs';
 import {hasNodeImage} from './setup/image.mjs';
 import {installPackages, requireNode} from './setup/packages.mjs';
 import {say, seconds, SetupError} from './setup/shell.mjs';
-import {provideShellcheck} from './setup/shellcheck.mjs';
+import {missingTools, provideTestTool} from './setup/test-tools.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const EXIT_USAGE = 64;
@@ -38,7 +37,7 @@ async function provideTool() {
 	await build(ROOT);
 }
 
-/** A step without which the tool still runs: its failure is told and is not fatal. */
+/** Reports a step that cannot be done here, and returns whether it was done. */
 async function attempt(step) {
 	try {
 		await step();
@@ -88,28 +87,40 @@ async function main(argv) {
 		);
 		return EXIT_USAGE;
 	}
-	try {
-		if (wanted.verb === 'test') refuseHypervisor(wanted);
-		await provideTool();
-	} catch (error) {
-		if (!(error instanceof SetupError)) throw error;
-		report(error);
-		if (wanted.verb === 'test') console.log('0 passed, 1 failed');
-		return EXIT_UNAVAILABLE;
-	}
-	if (wanted.verb === 'test') {
-		await attempt(() => provideCompiler(wanted));
-		await attempt(() => provideBrowser(wanted));
-		await attempt(() => provideShellcheck(wanted));
-		await attempt(() => provideDockerTools(wanted));
-		// The tests use the `docker` command, which the tool does without.
-		await attempt(() => provideDockerDaemon(wanted));
-	}
+	if (wanted.verb === 'test') return test(wanted, startMs);
+	if (!(await attempt(provideTool))) return EXIT_UNAVAILABLE;
 	if (wanted.verb === 'start') return start(wanted, startMs);
 	const hasLab = await provideFor([], wanted);
 	sayReady(startMs, hasLab);
-	if (wanted.verb === 'test') return handOver('test/run.mjs', wanted.rest);
 	return hasLab ? 0 : EXIT_UNAVAILABLE;
+}
+
+/** Provides only what the chosen tests need, and runs them. Those that still lack a program are skipped. */
+async function test(wanted, startMs) {
+	const groups = roundsOf(wanted.rest)?.flat();
+	if (groups === undefined) {
+		console.error(`usage: npm test -- [--no-install] [--on-hypervisor] ${USAGE}`);
+		return EXIT_USAGE;
+	}
+	const wantsLab = groups.some(needsLab);
+	const tools = await missingTools(groups);
+	const isBuilt = await attempt(async () => {
+		refuseHypervisor(wanted);
+		const installs = tools.map(
+			({purpose, packages}) => `install ${packages.join(', ')}, for the tests of ${purpose}`,
+		);
+		announce([...installs, ...(wantsLab ? await labChanges({answers: false}) : [])], wanted);
+		await provideTool();
+	});
+	if (!isBuilt) {
+		console.log('0 passed, 1 failed');
+		return EXIT_UNAVAILABLE;
+	}
+	for (const tool of tools) await attempt(() => provideTestTool(tool, wanted));
+	// The tests use the `docker` command, which the tool does without.
+	if (wantsLab) await attempt(() => provideDockerDaemon(wanted));
+	sayReady(startMs, !wantsLab || (await provideFor([], wanted)));
+	return handOver('test/run.mjs', wanted.rest);
 }
 
 function sayReady(startMs, hasLab) {

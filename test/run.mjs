@@ -17,6 +17,7 @@ import {nodeImage} from '../lab/image/recipe.mjs';
 import {run} from '../lab/setup/shell.mjs';
 import {checkChanged} from './runner/changed.mjs';
 import {changedFiles} from './runner/related.mjs';
+import {HALVES, needsLab, roundsOf, USAGE} from './runner/rounds.mjs';
 import {secondTry} from './runner/second-try.mjs';
 import {bin, runStep, stopAll, whole} from './runner/step.mjs';
 
@@ -110,16 +111,6 @@ const GROUPS = {
 	],
 	contract: [{...labs('the simulator agrees with the live lab', 'contract'), lane: 'large labs'}],
 };
-
-const QUICK = ['static', 'unit', 'daemons'];
-
-/** The steps of a lane run in this order of their groups. */
-const LONG = ['draws', 'contract', 'live', 'machine'];
-
-const HALVES = ['core', 'side'];
-
-/** The groups that need no lab. */
-const COMPUTING = ['unit', 'draws'];
 
 /** Tests with real labs, in a folder and with a configuration of that name. */
 function labs(title, name) {
@@ -244,22 +235,9 @@ async function missingForLabs() {
 		: `live labs need a Docker daemon with the image ${tag}. "node lab/setup.mjs setup" says what is missing.`;
 }
 
-/** Rounds of groups: the groups of a round run side by side. */
-function parse(args) {
-	const [option, group] = args;
-	if (args.length === 0) return [QUICK];
-	if (args.length === 1 && option === '--all') return [QUICK, LONG];
-	if (option === '--only' && group === 'changed') return [[group]];
-	if (args.length !== 2 || option !== '--only') return undefined;
-	if (group === 'long' || HALVES.includes(group)) return [LONG];
-	return group in GROUPS ? [[group]] : undefined;
-}
-
 async function runRound(groups, totals) {
-	const computing = groups.filter(name => COMPUTING.includes(name)).flatMap(name => GROUPS[name]);
-	const live = await inThisHalf(
-		groups.filter(name => !COMPUTING.includes(name)).flatMap(name => GROUPS[name]),
-	);
+	const computing = groups.filter(name => !needsLab(name)).flatMap(name => GROUPS[name]);
+	const live = await inThisHalf(groups.filter(needsLab).flatMap(name => GROUPS[name]));
 	const missing = live.length > 0 ? await missingForLabs() : undefined;
 	if (missing === undefined) return runTogether({computing, labSteps: live}, totals);
 	const skippable = live.filter(({folder}) => folder === 'test/live');
@@ -273,12 +251,27 @@ async function runRound(groups, totals) {
 	return runTogether({computing, labSteps: skipping}, totals);
 }
 
-/** Tests that were skipped for one reason are counted together. */
+/** Tests that were skipped for one reason are counted together, and named by their files. */
 function printSkipped(skipped) {
 	for (const reason of new Set(skipped.map(({text}) => text))) {
 		const titles = skipped.filter(({text}) => text === reason).map(({title}) => title);
 		const which = titles.length === 1 ? `“${titles[0]}” was` : `${titles.length} tests were`;
 		console.log(`\n${which} ${reason.replace(/^#\s*/, '')}`);
+		if (titles.length > 1) printFiles(titles);
+	}
+}
+
+/** A title begins with the parts of its file's path, after the room's name if it has one. */
+function printFiles(titles) {
+	const files = titles.map(title =>
+		title
+			.replace(/^.*\.room › /, '')
+			.split(' › ')
+			.slice(0, -1)
+			.join('/'),
+	);
+	for (const file of new Set(files)) {
+		console.log(`  ${files.filter(other => other === file).length} in ${file}`);
 	}
 }
 
@@ -305,10 +298,9 @@ async function runRounds(rounds, files, totals) {
 }
 
 async function main(args) {
-	const rounds = parse(args);
+	const rounds = roundsOf(args);
 	if (rounds === undefined) {
-		const groups = [...Object.keys(GROUPS), 'long', ...HALVES, 'changed'].join('|');
-		console.error(`usage: node test/run.mjs [--all | --only ${groups}]`);
+		console.error(`usage: node test/run.mjs ${USAGE}`);
 		return EXIT_USAGE;
 	}
 	if (HALVES.includes(args[1])) process.env.RINGPROOF_HALF = args[1];

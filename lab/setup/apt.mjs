@@ -15,6 +15,11 @@ export function isDebianLike() {
 	return /^ID(_LIKE)?=.*\b(debian|ubuntu)\b/m.test(readFileSync('/etc/os-release', 'utf8'));
 }
 
+/** Whether set-up may install packages and start daemons here. */
+export function mayInstall({install}) {
+	return install && process.getuid?.() === 0 && isDebianLike();
+}
+
 /**
  * Installs packages; fetches the package lists once, when there are none or when what they name is gone.
  *

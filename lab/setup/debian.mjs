@@ -46,6 +46,13 @@ export async function systemUnpacker(docker, {lab, install, folder}) {
 	};
 }
 
+/** What `systemUnpacker` may install as root, in words. */
+export function keyChanges() {
+	return existsSync(KEYS)
+		? []
+		: ['install debian-archive-keyring, if the node image has to be built'];
+}
+
 async function canUnpackHere(docker, {install}) {
 	if (!isDebianLike() || (await docker.info()).Architecture !== machine()) return false;
 	if (!existsSync(KEYS) && install && process.getuid?.() === 0) {

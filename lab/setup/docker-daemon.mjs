@@ -2,7 +2,7 @@
 import {spawn} from 'node:child_process';
 import {existsSync, openSync, readFileSync} from 'node:fs';
 import {mkdir, readFile, rm} from 'node:fs/promises';
-import {installDebian, isDebianLike, isOffered} from './apt.mjs';
+import {installDebian, isOffered, mayInstall} from './apt.mjs';
 import {protectGuests} from './hypervisor.mjs';
 import {lastLines, run, say, seconds, SetupError} from './shell.mjs';
 
@@ -29,7 +29,7 @@ export async function provideDockerDaemon({install}) {
 			remedy: 'sudo usermod -aG docker "$USER" (then log in again), or run as root',
 		});
 	}
-	if (!install || process.getuid?.() !== 0 || !isDebianLike()) {
+	if (!mayInstall({install})) {
 		if (lacksClient && isInstalled()) throw missingClient();
 		throw new SetupError(reasonNotInstalled(install), {remedy: startCommand()});
 	}
@@ -37,6 +37,22 @@ export async function provideDockerDaemon({install}) {
 	if (!isInstalled()) await installDebian(PACKAGES);
 	await provideClient();
 	await start();
+}
+
+/** What `provideDockerDaemon` will do as root, in words. */
+export async function dockerChanges() {
+	const {version, lacksClient} = await askDaemon();
+	if (version !== undefined) return [];
+	return [
+		isInstalled() ? [] : `install ${PACKAGES.join(', ')}, for live labs`,
+		lacksClient ? 'install docker-cli, where the `docker` command is a package of its own' : [],
+		'start the Docker daemon, which keeps running and may change firewall rules and forwarding',
+	].flat();
+}
+
+/** What `provideTap` will do as root, in words. */
+export function tapChanges() {
+	return existsSync(TUN) ? [] : ['load the kernel module tun'];
 }
 
 /** From Debian 13 on, docker.io is the daemon alone. */

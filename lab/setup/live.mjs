@@ -1,5 +1,6 @@
 /** What a live lab needs of a machine, each step done only where it is missing. */
 import {fileURLToPath} from 'node:url';
+import {announce, labChanges} from './announce.mjs';
 import {provideDockerDaemon, provideTap} from './docker-daemon.mjs';
 import {refuseHypervisor} from './hypervisor.mjs';
 import {provideImage} from './image.mjs';
@@ -15,6 +16,7 @@ const LAB = fileURLToPath(new URL('..', import.meta.url));
  */
 export async function provideMachine(options) {
 	refuseHypervisor(options);
+	announce(await labChanges(options), options);
 	await provideTap(options);
 	if (!options.answers) await provideDockerDaemon(options);
 }

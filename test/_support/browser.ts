@@ -7,6 +7,7 @@ import type {ExecutionContext} from 'ava';
 import axe from 'axe-core';
 import {type Browser, type BrowserContextOptions, chromium, type Page} from 'playwright-core';
 import {ownFolder} from './folder.ts';
+import {MissingProgram} from './skip.ts';
 
 const PATHS = [
 	'/usr/bin/chromium-headless-shell',
@@ -17,13 +18,10 @@ const PATHS = [
 /** For whatever is waited for on a page, on a machine that also runs a dozen labs. */
 export const PAGE_MS_MAX = 240_000;
 
-export async function startBrowser(): Promise<Browser> {
+/** Without Chromium it throws at once, so that nothing is started beside it. */
+export function startBrowser(): Promise<Browser> {
 	const executablePath = process.env['RINGPROOF_CHROMIUM'] ?? PATHS.find(existsSync);
-	if (executablePath === undefined) {
-		throw new Error(
-			'There is no Chromium: run `node lab/setup.mjs test`, or `apt-get install chromium`.',
-		);
-	}
+	if (executablePath === undefined) throw new MissingProgram('Chromium');
 	// Root, as in a container, has no user namespace of its own to put the browser's sandbox into.
 	return chromium.launch({executablePath, args: ['--no-sandbox', '--disable-gpu']});
 }

@@ -1,5 +1,6 @@
 import test from 'ava';
 import {createPrng} from '../../src/core/prng.ts';
+import {requirePrograms} from '../_support/skip.ts';
 import {fuzz} from './fuzz.ts';
 import {mutateText} from './mutate.ts';
 
@@ -17,6 +18,7 @@ const CASES = {
 
 for (const [target, cases] of Object.entries(CASES)) {
 	test(`a damaged ${target} is taken or refused with a reason, and nothing else happens`, async t => {
+		if (target === 'panel') requirePrograms('make', 'gcc');
 		const {accepted, refused, failures} = await fuzz({target, seed: 1, cases, workers: 1});
 		t.deepEqual(failures, []);
 		t.is(accepted + refused, cases);

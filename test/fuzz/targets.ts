@@ -9,7 +9,6 @@ import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {ringproofHere} from '../_support/cli.ts';
-import {buildPanel} from '../panel/_support/build.ts';
 import {replay} from '../panel/_support/replay.ts';
 import {nothing, properly, type Target} from './answer.ts';
 import {archiveTarget, importTarget, logTarget, pingTarget} from './input-targets.ts';
@@ -118,13 +117,14 @@ async function runTarget(): Promise<Target> {
 
 /** The panel, built to notice memory errors; it must answer each line and end with 0. */
 async function panelTarget(): Promise<Target> {
-	const program = await buildPanel('sanitized');
+	// The build must not count towards the first case's time.
+	await replay([]);
 	return {
 		name: 'panel',
 		seeds: PANEL_SEEDS,
 		feed: async text => {
 			const lines = text.split('\n').filter(line => line !== '');
-			const {replies} = await replay(program, lines);
+			const {replies} = await replay(lines);
 			if (replies.length !== lines.length) {
 				throw new Error(`${lines.length} requests got ${replies.length} answers.`);
 			}

@@ -3,7 +3,7 @@ import {readdirSync} from 'node:fs';
 import {setImmediate} from 'node:timers/promises';
 import test, {type ExecutionContext} from 'ava';
 import {roomFor} from '../_support/room-for.ts';
-import {skip} from '../_support/skip.ts';
+import {skip, skipIfProgramIsMissing} from '../_support/skip.ts';
 import {isInHalf} from '../rooms/halves.ts';
 import {type NotedFile, runHooks} from '../rooms/noted.ts';
 import {readFiles} from '../rooms/room.ts';
@@ -85,7 +85,7 @@ function declare({tests, before, after}: NotedFile): void {
 				}
 			});
 			queue = cleanedUp;
-			await turn;
+			await skipIfProgramIsMissing(t, () => turn);
 		});
 	}
 }

@@ -8,6 +8,7 @@ import {READ_SCRIPT} from '../../src/operations/collect/read-script.ts';
 import type {Plan} from '../../src/operations/plan/plan.types.ts';
 import {ownFolder} from '../_support/folder.ts';
 import {drawnCluster} from '../_support/rehearsal/drawn-cluster.ts';
+import {requirePrograms} from '../_support/skip.ts';
 import {exported} from './_support/runbook.ts';
 import {replay} from './acceptance/_support/replay.ts';
 import {drawnPair} from './plan/_support/drawn-changes.ts';
@@ -33,6 +34,7 @@ async function warningsOf(
 	shell: 'sh' | 'bash',
 	scripts: readonly string[],
 ): Promise<readonly string[]> {
+	requirePrograms('shellcheck');
 	t.timeout(300_000);
 	const cwd = await ownFolder(t);
 	const unlike = [...new Map(scripts.map(text => [text.replaceAll(/\d+/g, ''), text])).values()];

@@ -1,8 +1,5 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, frames, replay} from './_support/replay.ts';
-
-const program = await buildPanel('sanitized');
 
 const oneEachWay = [...frames(1), ...frames(1, {direction: 'bToA'})];
 
@@ -16,7 +13,7 @@ for (const [direction, passing] of [
 		[{carrier: false}, 'noCarrier'],
 	] as const) {
 		test(`${reason} on ${direction} stops that direction only`, async t => {
-			const {delivered, dropped} = await replay(program, [
+			const {delivered, dropped} = await replay([
 				...cable({}),
 				{command: 'set', cable: 'c', direction, settings},
 				...oneEachWay,
@@ -42,9 +39,9 @@ test('a cut lets frames that are under way arrive, unless they are to vanish too
 		{command: 'advance', byUs: 5000},
 		{command: 'stats', cable: 'c'},
 	];
-	const kept = await replay(program, [...start, cut, ...end]);
+	const kept = await replay([...start, cut, ...end]);
 	t.is(kept.delivered.length, 4);
-	const vanished = await replay(program, [...start, {...cut, dropInFlight: true}, ...end]);
+	const vanished = await replay([...start, {...cut, dropInFlight: true}, ...end]);
 	t.deepEqual(
 		vanished.delivered.map(frame => frame.direction),
 		['bToA'],
@@ -54,7 +51,7 @@ test('a cut lets frames that are under way arrive, unless they are to vanish too
 });
 
 test('frames behind discarded ones neither wait for them nor for the queue that they left', async t => {
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({oneWayDelayUs: 1000, rateBps: 8_000_000}),
 		{command: 'frames', cable: 'c', direction: 'aToB', count: 10, lengthBytes: 1000},
 		{command: 'set', cable: 'c', settings: {cut: true}, dropInFlight: true},
@@ -68,7 +65,7 @@ test('frames behind discarded ones neither wait for them nor for the queue that 
 });
 
 test('what is due while nothing is plugged at the far end is dropped', async t => {
-	const {delivered, dropped} = await replay(program, [
+	const {delivered, dropped} = await replay([
 		...cable({oneWayDelayUs: 1000}),
 		{command: 'frames', cable: 'c', direction: 'aToB', count: 2},
 		{command: 'unplug', cable: 'c', end: 'b'},
@@ -93,7 +90,7 @@ test('frames of a removed cable do not come out of the next one of that name', a
 	const discard = {command: 'set', cable: 'c', settings: {}, dropInFlight: true};
 	// Discarding renumbers a direction; no count of it may make old frames look like the next cable's own.
 	for (let discards = 0; discards < 8; discards += 1) {
-		const {delivered} = await replay(program, [
+		const {delivered} = await replay([
 			...cable({oneWayDelayUs: 1000}),
 			...Array.from({length: discards}, () => discard),
 			{command: 'frames', cable: 'c', direction: 'aToB', count: 5},

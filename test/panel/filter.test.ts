@@ -1,8 +1,6 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, type Request, frames, replay} from './_support/replay.ts';
 
-const program = await buildPanel('sanitized');
 const STATION = '020000000002';
 const SENDER = '020000000001';
 const VLAN = '81000064';
@@ -51,7 +49,7 @@ async function passing(settings: Record<string, boolean>): Promise<string[]> {
 	const script = NAMES.flatMap((name): Request[] => [
 		{command: 'frames', cable: 'c', direction: 'aToB', bytes: FRAMES[name]},
 	]);
-	const {delivered, dropped} = await replay(program, [
+	const {delivered, dropped} = await replay([
 		...cable(settings),
 		...script,
 		{command: 'advance', byUs: 1},
@@ -86,7 +84,7 @@ test('neighbour discovery can be blocked as well, or alone', async t => {
 
 test('the multicast filter works in the direction that it is set for', async t => {
 	const bytes = FRAMES['IPv4 multicast'];
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({}),
 		{command: 'set', cable: 'c', direction: 'bToA', settings: {blocksMulticast: true}},
 		...frames(1, {bytes}),
@@ -107,10 +105,7 @@ test('the MTU counts the packet and neither the Ethernet header nor VLAN tags', 
 		[ethernet('0800', '45'.repeat(mtuBytes + 1), {vlan: true}), false],
 	] as const;
 	for (const [bytes, passes] of lengths) {
-		const {delivered, dropped} = await replay(program, [
-			...cable({mtuBytes}),
-			...frames(1, {bytes}),
-		]);
+		const {delivered, dropped} = await replay([...cable({mtuBytes}), ...frames(1, {bytes})]);
 		t.is(delivered.length, passes ? 1 : 0);
 		t.deepEqual(
 			dropped.map(frame => frame.reason),
@@ -130,23 +125,20 @@ test('storm control holds each kind of frames to its own limit, and leaves the r
 	];
 	const limits = {ARP: broadcastLimitPps, 'IPv4 multicast': multicastLimitPps} as const;
 	for (const [frame, limitPps] of Object.entries(limits)) {
-		const {delivered, dropped} = await replay(
-			program,
-			script(FRAMES[frame as keyof typeof limits]),
-		);
+		const {delivered, dropped} = await replay(script(FRAMES[frame as keyof typeof limits]));
 		// A full bucket of a tenth of a second's worth at the start, then what flows in.
 		const expected = limitPps / 10 + limitPps * seconds;
 		t.true(Math.abs(delivered.length - expected) <= 1, `${frame}: ${delivered.length}`);
 		t.true(dropped.every(({reason}) => reason === 'storm'));
 	}
 	for (const frame of ['IPv4 unicast', 'spanning tree'] as const) {
-		const {dropped} = await replay(program, script(FRAMES[frame]));
+		const {dropped} = await replay(script(FRAMES[frame]));
 		t.is(dropped.length, 0, frame);
 	}
 });
 
 test('a frame that is too short to be one is dropped and counted', async t => {
-	const {dropped} = await replay(program, [...cable({}), ...frames(1, {bytes: '0200'})]);
+	const {dropped} = await replay([...cable({}), ...frames(1, {bytes: '0200'})]);
 	t.deepEqual(
 		dropped.map(frame => frame.reason),
 		['malformed'],

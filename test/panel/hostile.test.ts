@@ -1,9 +1,6 @@
 import test from 'ava';
 import fc from 'fast-check';
-import {buildPanel} from './_support/build.ts';
 import {replay} from './_support/replay.ts';
-
-const program = await buildPanel('sanitized');
 
 /** Requests that reach every reader; the hostile ones are made from them. */
 const SEEDS = [
@@ -60,7 +57,7 @@ test('whatever is sent, each line gets one answer and the panel lives', async t 
 	await fc.assert(
 		fc.asyncProperty(fc.array(hostileLine, {minLength: 1, maxLength: 60}), async lines => {
 			// `replay` throws when the panel ends with anything but 0 or says anything on its standard error.
-			const {replies} = await replay(program, lines);
+			const {replies} = await replay(lines);
 			t.is(replies.length, lines.length);
 		}),
 		{numRuns: 60, seed: 1},

@@ -1,8 +1,6 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, type Dropped, frames, replay} from './_support/replay.ts';
 
-const program = await buildPanel('sanitized');
 const COUNT = 20_000;
 
 /** Standard deviations that a count may be off: one in 15 787 runs, and a seed is always the same run. */
@@ -17,7 +15,7 @@ test('no frame is lost at ratio 0 and every frame at ratio 1', async t => {
 		[0, 0],
 		[1, 500],
 	] as const) {
-		const {dropped, delivered} = await replay(program, [...cable({lossRatio}), ...frames(500)]);
+		const {dropped, delivered} = await replay([...cable({lossRatio}), ...frames(500)]);
 		t.is(lost(dropped, 'loss').length, expected);
 		t.is(delivered.length, 500 - expected);
 	}
@@ -25,7 +23,7 @@ test('no frame is lost at ratio 0 and every frame at ratio 1', async t => {
 
 test('independent loss takes its share, and neighbours are lost no more often than others', async t => {
 	const ratio = 0.1;
-	const {dropped} = await replay(program, [...cable({lossRatio: ratio}), ...frames(COUNT)]);
+	const {dropped} = await replay([...cable({lossRatio: ratio}), ...frames(COUNT)]);
 	const indexes = lost(dropped, 'loss');
 	const deviation = Math.sqrt(COUNT * ratio * (1 - ratio));
 	t.true(Math.abs(indexes.length - COUNT * ratio) < SIGMAS * deviation, `${indexes.length}`);
@@ -37,7 +35,7 @@ test('independent loss takes its share, and neighbours are lost no more often th
 
 test('burst loss has the share and the burst length of a Gilbert–Elliott chain', async t => {
 	const burstLoss = {goodToBadRatio: 0.01, badToGoodRatio: 0.2, badLossRatio: 1};
-	const {dropped} = await replay(program, [...cable({burstLoss}), ...frames(COUNT)]);
+	const {dropped} = await replay([...cable({burstLoss}), ...frames(COUNT)]);
 	const indexes = lost(dropped, 'burstLoss');
 	const bursts = indexes.filter((index, at) => indexes[at - 1] !== index - 1).length;
 	// The stationary share of the bad state is p / (p + r); a stay there lasts 1 / r frames.
@@ -50,7 +48,7 @@ test('burst loss has the share and the burst length of a Gilbert–Elliott chain
 
 test('the bad state loses only its own ratio', async t => {
 	const burstLoss = {goodToBadRatio: 1, badToGoodRatio: 0, badLossRatio: 0.25};
-	const {dropped} = await replay(program, [...cable({burstLoss}), ...frames(COUNT)]);
+	const {dropped} = await replay([...cable({burstLoss}), ...frames(COUNT)]);
 	const deviation = Math.sqrt(COUNT * 0.25 * 0.75);
 	t.true(Math.abs(lost(dropped, 'burstLoss').length - COUNT * 0.25) < SIGMAS * deviation);
 });
@@ -58,7 +56,7 @@ test('the bad state loses only its own ratio', async t => {
 test('burst loss that is switched off and on again starts in the good state', async t => {
 	const always = {goodToBadRatio: 1, badToGoodRatio: 0, badLossRatio: 1};
 	const never = {goodToBadRatio: 0, badToGoodRatio: 0, badLossRatio: 1};
-	const {dropped, delivered} = await replay(program, [
+	const {dropped, delivered} = await replay([
 		...cable({burstLoss: always}),
 		...frames(10),
 		{command: 'set', cable: 'c', settings: {burstLoss: null}},
@@ -71,7 +69,7 @@ test('burst loss that is switched off and on again starts in the good state', as
 test('duplication adds a copy right behind the frame (long)', async t => {
 	const ratio = 0.2;
 	const settings = {duplicateRatio: ratio, oneWayDelayUs: 700};
-	const {delivered, replies} = await replay(program, [
+	const {delivered, replies} = await replay([
 		...cable(settings),
 		...frames(COUNT),
 		{command: 'stats', cable: 'c'},
@@ -85,10 +83,7 @@ test('duplication adds a copy right behind the frame (long)', async t => {
 
 test('corruption flips exactly one bit and never one of the Ethernet header', async t => {
 	const bytes = `0200000000020200000000010800${'00'.repeat(50)}`;
-	const {delivered} = await replay(program, [
-		...cable({corruptRatio: 1}),
-		...frames(2000, {bytes}),
-	]);
+	const {delivered} = await replay([...cable({corruptRatio: 1}), ...frames(2000, {bytes})]);
 	const flipped = delivered.map(frame => {
 		const sent = Buffer.from(bytes, 'hex');
 		const difference = Buffer.from(frame.bytes, 'hex').map((byte, at) => byte ^ (sent[at] ?? 0));

@@ -1,8 +1,6 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, type Delivered, frames, replay} from './_support/replay.ts';
 
-const program = await buildPanel('sanitized');
 const COUNT = 5000;
 const EVERY_US = 100;
 
@@ -17,10 +15,7 @@ function overtakes(delivered: readonly Delivered[]): number {
 
 test('uniform jitter stays within its half-width and fills it', async t => {
 	const settings = {oneWayDelayUs: 2000, jitterUs: 400, keepsOrder: false};
-	const {delivered} = await replay(program, [
-		...cable(settings),
-		...frames(COUNT, {everyUs: EVERY_US}),
-	]);
+	const {delivered} = await replay([...cable(settings), ...frames(COUNT, {everyUs: EVERY_US})]);
 	const extra = extraUs(delivered, 2000).sort((one, other) => one - other);
 	const at = (share: number): number => extra[Math.floor(share * COUNT)] ?? Number.NaN;
 	t.true(at(0) >= -400 && (extra.at(-1) ?? Infinity) <= 400);
@@ -37,10 +32,7 @@ test('normal jitter has its standard deviation', async t => {
 		jitterDistribution: 'normal',
 		keepsOrder: false,
 	} as const;
-	const {delivered} = await replay(program, [
-		...cable(settings),
-		...frames(COUNT, {everyUs: EVERY_US}),
-	]);
+	const {delivered} = await replay([...cable(settings), ...frames(COUNT, {everyUs: EVERY_US})]);
 	const extra = extraUs(delivered, 5000);
 	const mean = extra.reduce((sum, value) => sum + value, 0) / COUNT;
 	const deviation = Math.sqrt(extra.reduce((sum, value) => sum + (value - mean) ** 2, 0) / COUNT);
@@ -52,7 +44,7 @@ test('normal jitter has its standard deviation', async t => {
 
 test('jitter larger than the delay never sends a frame before it came', async t => {
 	const settings = {oneWayDelayUs: 100, jitterUs: 1000, keepsOrder: false};
-	const {delivered, replies} = await replay(program, [
+	const {delivered, replies} = await replay([
 		...cable(settings),
 		...frames(COUNT, {everyUs: EVERY_US}),
 		{command: 'stats', cable: 'c'},
@@ -66,14 +58,14 @@ test('jitter larger than the delay never sends a frame before it came', async t 
 test('jitter keeps the order unless it may break it', async t => {
 	const settings = {oneWayDelayUs: 2000, jitterUs: 1000};
 	const script = frames(COUNT, {everyUs: EVERY_US});
-	const kept = await replay(program, [...cable(settings), ...script]);
+	const kept = await replay([...cable(settings), ...script]);
 	t.is(overtakes(kept.delivered), 0);
-	const free = await replay(program, [...cable({...settings, keepsOrder: false}), ...script]);
+	const free = await replay([...cable({...settings, keepsOrder: false}), ...script]);
 	t.true(overtakes(free.delivered) > COUNT / 10);
 });
 
 test('a delay that is lowered holds new frames back until the old ones are out', async t => {
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({oneWayDelayUs: 1000}),
 		{command: 'frames', cable: 'c', direction: 'aToB'},
 		{command: 'set', cable: 'c', settings: {oneWayDelayUs: 0}},
@@ -91,7 +83,7 @@ test('a delay that is lowered holds new frames back until the old ones are out',
 test('a reordered frame is held back and overtaken, the others keep their time', async t => {
 	const ratio = 0.05;
 	const settings = {oneWayDelayUs: 1000, reorderRatio: ratio, reorderExtraDelayUs: 250};
-	const {delivered, replies} = await replay(program, [
+	const {delivered, replies} = await replay([
 		...cable(settings),
 		...frames(COUNT, {everyUs: EVERY_US}),
 		{command: 'stats', cable: 'c'},

@@ -1,11 +1,8 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, frames, replay, type Request} from './_support/replay.ts';
 
-const program = await buildPanel('sanitized');
-
 async function refusal(request: Request | string): Promise<string | undefined> {
-	const {replies} = await replay(program, [...cable({}), request]);
+	const {replies} = await replay([...cable({}), request]);
 	return replies.at(-1)?.error?.code;
 }
 
@@ -82,7 +79,7 @@ const WRONG_SETTINGS: readonly (readonly [Record<string, unknown>, string])[] = 
 
 for (const [settings, code] of WRONG_SETTINGS) {
 	test(`the setting ${JSON.stringify(settings)} is refused and nothing is changed`, async t => {
-		const {replies} = await replay(program, [
+		const {replies} = await replay([
 			...cable({jitterUs: 5}),
 			{command: 'get', cable: 'c'},
 			{command: 'set', cable: 'c', settings: {jitterUs: 9, ...settings}},
@@ -95,7 +92,7 @@ for (const [settings, code] of WRONG_SETTINGS) {
 }
 
 test('a refusal names the field and what would be right', async t => {
-	const {replies} = await replay(program, [
+	const {replies} = await replay([
 		...cable({}),
 		{command: 'set', cable: 'c', settings: {lossRatio: 2}},
 		{command: 'set', cable: 'c', settings: {delay: 2}},
@@ -107,7 +104,7 @@ test('a refusal names the field and what would be right', async t => {
 
 test('set changes what it names, in the direction that it names, and reads everything back', async t => {
 	const first = {oneWayDelayUs: 700, lossRatio: 0.25, mtuBytes: 1400};
-	const {replies} = await replay(program, [
+	const {replies} = await replay([
 		...cable(first),
 		{command: 'set', cable: 'c', direction: 'bToA', settings: {lossRatio: 0.5, mtuBytes: null}},
 	]);
@@ -144,13 +141,13 @@ test('every setting reads back as it was written', async t => {
 		cut: true,
 		carrier: false,
 	} as const;
-	const {replies} = await replay(program, cable(settings));
+	const {replies} = await replay(cable(settings));
 	t.deepEqual(replies.at(-1)?.result?.aToB, settings);
 	t.deepEqual(replies.at(-1)?.result?.bToA, settings);
 });
 
 test('an answer carries the id of its request, and null without one', async t => {
-	const {replies} = await replay(program, [
+	const {replies} = await replay([
 		'{"id":42,"command":"hello"}',
 		'{"command":"hello"}',
 		'{"id":43,"command":"nonsense"}',
@@ -166,7 +163,7 @@ test('an answer carries the id of its request, and null without one', async t =>
 });
 
 test('counters add up: what came in was delivered, dropped or is under way', async t => {
-	const {replies} = await replay(program, [
+	const {replies} = await replay([
 		...cable({lossRatio: 0.2, oneWayDelayUs: 5000, rateBps: 10_000_000, queueBytes: 2000}),
 		{command: 'frames', cable: 'c', direction: 'aToB', count: 1000, everyUs: 40, lengthBytes: 60},
 		{command: 'stats', cable: 'c'},
@@ -186,7 +183,7 @@ test('counters add up: what came in was delivered, dropped or is under way', asy
 });
 
 test('a replay is never late', async t => {
-	const {replies} = await replay(program, [
+	const {replies} = await replay([
 		...cable({oneWayDelayUs: 700}),
 		...frames(100),
 		{command: 'stats', cable: 'c'},
@@ -196,7 +193,7 @@ test('a replay is never late', async t => {
 
 test('4096 cables fit, one more is refused, and a removed one makes room (long)', async t => {
 	const add = (index: number): Request => ({command: 'add', cable: `c${String(index)}`});
-	const {replies} = await replay(program, [
+	const {replies} = await replay([
 		...Array.from({length: 4096}, (_, index) => add(index)),
 		add(4096),
 		{command: 'remove', cable: 'c17'},

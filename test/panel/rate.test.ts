@@ -1,14 +1,12 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, frames, replay} from './_support/replay.ts';
 
-const program = await buildPanel('sanitized');
 const LENGTH = 1000;
 /** 1000 bytes take one millisecond. */
 const RATE = 8_000_000;
 
 test('a frame takes as long as its bits need, one after the other', async t => {
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({rateBps: RATE, oneWayDelayUs: 300}),
 		...frames(5, {everyUs: 0, lengthBytes: LENGTH}),
 	]);
@@ -19,7 +17,7 @@ test('a frame takes as long as its bits need, one after the other', async t => {
 });
 
 test('frames slower than the rate do not wait for each other', async t => {
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({rateBps: RATE}),
 		...frames(3, {everyUs: 5000, lengthBytes: LENGTH}),
 	]);
@@ -31,7 +29,7 @@ test('frames slower than the rate do not wait for each other', async t => {
 
 test('what does not fit into the queue is dropped, and the queue drains at the rate', async t => {
 	const settings = {rateBps: RATE, queueBytes: 4 * LENGTH};
-	const {delivered, dropped} = await replay(program, [
+	const {delivered, dropped} = await replay([
 		...cable(settings),
 		// One on the wire and three behind it make four thousand bytes that are not out yet.
 		{command: 'frames', cable: 'c', direction: 'aToB', count: 10, lengthBytes: LENGTH},
@@ -48,7 +46,7 @@ test('what does not fit into the queue is dropped, and the queue drains at the r
 });
 
 test('without a queue a frame passes only when the wire is idle', async t => {
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({rateBps: RATE, queueBytes: 0}),
 		...frames(8, {everyUs: 500, lengthBytes: LENGTH}),
 	]);
@@ -59,7 +57,7 @@ test('without a queue a frame passes only when the wire is idle', async t => {
 });
 
 test('what waits when the rate changes goes on at the new rate for those behind it', async t => {
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({rateBps: RATE}),
 		{command: 'frames', cable: 'c', direction: 'aToB', count: 4, lengthBytes: LENGTH},
 		{command: 'set', cable: 'c', settings: {rateBps: RATE * 2}},
@@ -90,7 +88,7 @@ for (const [port, prioritisesCorosync, expectedUs] of [
 ] as const) {
 	const queue = prioritisesCorosync ? 'with' : 'without';
 	test(`${queue} a priority queue, a datagram to port ${port} leaves after ${expectedUs} µs`, async t => {
-		const {delivered} = await replay(program, [
+		const {delivered} = await replay([
 			...cable({rateBps: RATE, prioritisesCorosync}),
 			{command: 'frames', cable: 'c', direction: 'aToB', count: 4, lengthBytes: LENGTH},
 			{command: 'advance', byUs: 400},
@@ -107,7 +105,7 @@ async function behindSharedQueue(
 	more: {reversed?: boolean; removed?: boolean} = {},
 ) {
 	const {reversed = false, removed = false} = more;
-	const {delivered} = await replay(program, [
+	const {delivered} = await replay([
 		...cable({rateBps: RATE}),
 		{command: 'add', cable: 'vlan'},
 		{command: 'set', cable: 'vlan', settings: {rateBps}},

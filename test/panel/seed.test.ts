@@ -1,8 +1,5 @@
 import test from 'ava';
-import {buildPanel} from './_support/build.ts';
 import {cable, type Dropped, frames, type Request, replay} from './_support/replay.ts';
-
-const program = await buildPanel('sanitized');
 
 const EVERYTHING = {
 	oneWayDelayUs: 1000,
@@ -24,9 +21,9 @@ function lost(dropped: readonly Dropped[], direction = 'aToB'): number[] {
 test('the same seed gives the same run, byte for byte, and another seed another one', async t => {
 	const script = [...cable(EVERYTHING), ...frames(2000)];
 	const [one, again, other] = await Promise.all([
-		replay(program, script, {seed: 7}),
-		replay(program, script, {seed: 7}),
-		replay(program, script, {seed: 8}),
+		replay(script, {seed: 7}),
+		replay(script, {seed: 7}),
+		replay(script, {seed: 8}),
 	]);
 	t.is(one.output, again.output);
 	t.notDeepEqual(lost(one.dropped), lost(other.dropped));
@@ -38,16 +35,13 @@ test("a cable's own seed outranks the panel's", async t => {
 		{command: 'set', cable: 'c', settings: {lossRatio: 0.1}},
 		...frames(500),
 	];
-	const [one, other] = await Promise.all([
-		replay(program, script, {seed: 1}),
-		replay(program, script, {seed: 2}),
-	]);
+	const [one, other] = await Promise.all([replay(script, {seed: 1}), replay(script, {seed: 2})]);
 	t.deepEqual(lost(one.dropped), lost(other.dropped));
 });
 
 test('what else is set does not change which frames are lost', async t => {
-	const alone = await replay(program, [...cable({lossRatio: 0.1}), ...frames(2000)]);
-	const among = await replay(program, [
+	const alone = await replay([...cable({lossRatio: 0.1}), ...frames(2000)]);
+	const among = await replay([
 		...cable({...EVERYTHING, burstLoss: null, lossRatio: 0.1, rateBps: 100_000_000}),
 		...frames(2000),
 	]);
@@ -55,8 +49,8 @@ test('what else is set does not change which frames are lost', async t => {
 });
 
 test('a higher ratio loses the same frames and more', async t => {
-	const few = await replay(program, [...cable({lossRatio: 0.05}), ...frames(2000)]);
-	const many = await replay(program, [...cable({lossRatio: 0.2}), ...frames(2000)]);
+	const few = await replay([...cable({lossRatio: 0.05}), ...frames(2000)]);
+	const many = await replay([...cable({lossRatio: 0.2}), ...frames(2000)]);
 	const all = new Set(lost(many.dropped));
 	t.true(lost(few.dropped).every(frame => all.has(frame)));
 	t.true(all.size > lost(few.dropped).length);
@@ -76,7 +70,7 @@ test('directions and cables are independent of each other, and of the order in w
 				count: 1000,
 			})),
 		);
-		return replay(program, [...script, ...traffic]).then(
+		return replay([...script, ...traffic]).then(
 			({dropped}) =>
 				new Map(
 					['one', 'two'].flatMap(name =>

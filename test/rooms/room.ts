@@ -5,6 +5,7 @@ import {register} from 'node:module';
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {LONG_MARK} from '../_support/long.ts';
+import {skipIfProgramIsMissing} from '../_support/skip.ts';
 import {isInHalf} from './halves.ts';
 import {noted, type NotedFile, runHooks} from './noted.ts';
 import {isIn, ROOMS} from './rooms.ts';
@@ -34,17 +35,21 @@ export async function openSweeps(): Promise<void> {
 
 const isLong = ({title}: {readonly title: string}): boolean => title.endsWith(LONG_MARK);
 
-/** The file's hooks are part of its first and its last test. */
+/** The file's hooks are part of its first and its last test. If the first hook fails or lacks a program, so does each test. */
 function declare({tests, before, after}: NotedFile): void {
+	let prepared: Promise<void> | undefined;
 	for (const [index, {title, run}] of tests.entries()) {
 		// One after the other: side by side, tests that wait for nothing would keep AVA from hearing of any until the last.
-		test.serial(title, async t => {
-			await setImmediate();
-			// Teardowns run in reverse order, so this one follows the test's own.
-			t.teardown(() => runHooks(index === tests.length - 1 ? after : [], t));
-			await runHooks(index === 0 ? before : [], t);
-			await run(t);
-		});
+		test.serial(title, t =>
+			skipIfProgramIsMissing(t, async () => {
+				await setImmediate();
+				prepared ??= runHooks(before, t);
+				await prepared;
+				// Teardowns run in reverse order, so this one follows the test's own.
+				t.teardown(() => runHooks(index === tests.length - 1 ? after : [], t));
+				await run(t);
+			}),
+		);
 	}
 }
 

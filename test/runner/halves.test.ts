@@ -32,6 +32,13 @@ test('new files, the laws, the contract and a lab for each daemon are the coreâ€
 	);
 });
 
+test('the core has no test of the machine, because `--only core` does not run that group', t => {
+	t.deepEqual(
+		FILES.filter(path => path.startsWith('machine/') && isInHalf(path, 'core')),
+		[],
+	);
+});
+
 test('the side half and the rooms name only tests that exist', t => {
 	const parts = [...SIDE, ...Object.values(ROOMS).flat()];
 	t.deepEqual(

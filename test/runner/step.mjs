@@ -182,7 +182,10 @@ async function runTap(step, onTest) {
 		tests
 			.filter(({passed, details}) => passed && details.some(line => line.includes(words)))
 			.map(({title, details}) => ({title, text: details.join('\n')}));
-	const skipped = thatLogged(SKIPPED);
+	const skipped = thatLogged(SKIPPED).map(({title, text}) => ({
+		title,
+		text: text.split('\n').find(line => line.includes(SKIPPED)),
+	}));
 	const passed = tests.filter(test => test.passed).length - skipped.length;
 	return {passed, failures, skipped, unsteady: thatLogged(SECOND_TRY), isCutShort};
 }

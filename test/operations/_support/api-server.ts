@@ -10,6 +10,7 @@ import {createServer} from 'node:https';
 import type {AddressInfo} from 'node:net';
 import {join} from 'node:path';
 import type {ExecutionContext} from 'ava';
+import {requirePrograms} from '../../_support/skip.ts';
 import {ownFolder} from '../../_support/folder.ts';
 import {caseFiles} from './cases.ts';
 
@@ -64,6 +65,7 @@ export async function apiServer(
 	t: ExecutionContext,
 	changes: Readonly<Record<string, Reply>> = {},
 ) {
+	requirePrograms('openssl');
 	const folder = await ownFolder(t);
 	const [key, certificate, tokenFile] = [
 		join(folder, 'key'),

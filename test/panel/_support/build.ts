@@ -2,6 +2,7 @@ import {execFile} from 'node:child_process';
 import {mkdir} from 'node:fs/promises';
 import path from 'node:path';
 import {promisify} from 'node:util';
+import {requirePrograms} from '../../_support/skip.ts';
 
 const run = promisify(execFile);
 const PANEL = path.join(process.cwd(), 'lab', 'panel');
@@ -17,6 +18,7 @@ const PROGRAMS = {
 
 /** Builds one of the panel's programs and gives its path. Test files run at the same time, so they take turns. */
 export async function buildPanel(program: keyof typeof PROGRAMS): Promise<string> {
+	requirePrograms('make', 'gcc', 'flock');
 	const {target, file} = PROGRAMS[program];
 	const build = path.join(PANEL, 'build');
 	await mkdir(build, {recursive: true});

@@ -2,6 +2,7 @@
 import {spawn} from 'node:child_process';
 import {text} from 'node:stream/consumers';
 import type {PanelDirection, PanelSettings} from '../../../src/engines/docker/panel/panel.types.ts';
+import {buildPanel} from './build.ts';
 import type {PanelCable, WholeStats} from './protocol.types.ts';
 
 export type Request = {readonly command: string; readonly [field: string]: unknown};
@@ -40,13 +41,15 @@ export type Replayed = {
 	readonly output: string;
 };
 
-/** `program` is the built panel; each request is a line, and so is each text, as it stands. */
+let built: Promise<string> | undefined;
+
+/** The panel is built to notice memory errors. Each request is a line, and so is each text, as it stands. */
 export async function replay(
-	program: string,
 	script: readonly (Request | string)[],
 	options: {readonly seed?: number} = {},
 ): Promise<Replayed> {
-	const child = spawn(program, ['--replay', '--seed', String(options.seed ?? 1)]);
+	built ??= buildPanel('sanitized');
+	const child = spawn(await built, ['--replay', '--seed', String(options.seed ?? 1)]);
 	child.stdin.end(
 		script.map(line => `${typeof line === 'string' ? line : JSON.stringify(line)}\n`).join(''),
 	);
