@@ -3,6 +3,7 @@ import type * as z from 'zod';
 
 import {invalidInput, type Problem} from '../../core/errors.ts';
 import type {PlaceOf} from '../../core/places.ts';
+import {isMapping} from '../../core/ranges.ts';
 import {checkShape} from '../../core/shape.ts';
 import {readYaml} from '../../core/yaml.ts';
 import {problemsOfCommands} from './commands/command-problems.ts';
@@ -10,7 +11,7 @@ import {type composeSchema, isCommandText} from './commands/command.schema.ts';
 import {SCENARIO_HINTS} from './key-hints.ts';
 import {readStep} from './read-step.ts';
 import type {Scenario, Step} from './scenario.types.ts';
-import {scenarioSchema} from './schema.ts';
+import {NAME_LENGTH_MAX, scenarioSchema, versionOneSchema} from './schema.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
 import {expectsNothing, problemsOfSteps, unusedKeys} from './whole-checks.ts';
 
@@ -18,8 +19,9 @@ import {expectsNothing, problemsOfSteps, unusedKeys} from './whole-checks.ts';
 export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
 	const document = readYaml(text, file, {isText: isCommandText});
 	const {placeOf} = document;
+	const isVersionOne = isMapping(document.value) && Number(document.value['schemaVersion']) === 1;
 	const {value: head, problems: headProblems} = checkShape(
-		scenarioSchema,
+		isVersionOne ? versionOneSchema : scenarioSchema,
 		document,
 		SCENARIO_HINTS,
 	);
@@ -41,9 +43,13 @@ export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
 		throw invalidInput(problems);
 	}
 	const compose = head.compose && composeBeside(file, head.compose);
-	const isShipped = SHIPPED_TEXTS.get(head.name) === text;
+	const {name = nameOfFile(file), title = name, purpose = ''} = head;
+	const isShipped = SHIPPED_TEXTS.get(name) === text;
 	return {
-		...scenarioOf(head),
+		name,
+		title,
+		purpose,
+		...settingsOf(head),
 		...(compose && {compose}),
 		...(isShipped && {isShipped}),
 		steps,
@@ -81,12 +87,22 @@ function emptyExpectations(
 	});
 }
 
-function scenarioOf(head: z.output<typeof scenarioSchema>): Omit<Scenario, 'steps' | 'placeOf'> {
-	const {name, title, purpose, tags, needs, startCluster, recovery, expectAfterRepair} = head;
+function nameOfFile(file: string): string {
+	const stem = file.replace(/^.*[/\\]/, '').replace(/\.[^.]*$/, '');
+	const words = stem
+		.normalize('NFKD')
+		.replaceAll(/\p{Mark}/gu, '')
+		.toLowerCase()
+		.match(/[a-z0-9]+/g);
+	return words?.join('-').slice(0, NAME_LENGTH_MAX).replace(/-$/, '') ?? 'scenario';
+}
+
+function settingsOf(
+	head: z.output<typeof scenarioSchema>,
+): Omit<Scenario, 'name' | 'title' | 'purpose' | 'steps' | 'placeOf'> {
+	const {schemaVersion, tags, needs, startCluster, recovery, expectAfterRepair} = head;
 	return {
-		name,
-		title,
-		purpose,
+		schemaVersion,
 		tags,
 		needs: {
 			membersMin: needs.members,

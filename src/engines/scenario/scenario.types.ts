@@ -7,7 +7,12 @@ import type {Placement, WrittenCommand} from './commands/command.schema.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
 import type {Expected} from './expect.schema.ts';
 
+/** The version of the format, which decides the rules of time. */
+export type ScenarioVersion = 1 | 2;
+
 export type Scenario = {
+	/** The default is 1. */
+	readonly schemaVersion?: ScenarioVersion;
 	/** The scenario's name in kebab-case. The ids of its runs start with it. */
 	readonly name: string;
 	readonly title: string;

@@ -199,15 +199,24 @@ export const faultStepSchemas: ReadonlyMap<Fault, ReturnType<typeof faultStepSch
 	FAULTS.map(fault => [fault, faultStepSchema(fault)]),
 );
 
-const scenarioWords = {
-	schemaVersion: z.literal(1, {error: '1'}).meta({description: 'The version of this format.'}),
+export const NAME_LENGTH_MAX = 60;
+
+const labels = {
 	name: z
 		.string()
 		.regex(/^[a-z0-9]+(-[a-z0-9]+)*$/, {error: 'a name of small letters, digits and `-`'})
-		.max(60, {error: 'a name of at most 60 characters'})
-		.meta({description: 'Its name. Runs are named `NAME:TARGET`.'}),
-	title: text('The scenario in a few words.'),
+		.max(NAME_LENGTH_MAX, {error: `a name of at most ${NAME_LENGTH_MAX} characters`})
+		.meta({description: 'Its name. Runs are named `NAME:TARGET`. Default: from the file’s name.'}),
+	title: text('The scenario in a few words. Default: its name.'),
 	purpose: text('What it tests.'),
+};
+
+const scenarioWords = {
+	schemaVersion: z.literal([1, 2], {error: '2, or 1 for the older rules of time'}).meta({
+		description:
+			'The version of this format. Write 2. Version 1 has older rules of time, and requires `name`, `title` and `purpose`.',
+	}),
+	...z.object(labels).partial().shape,
 	tags: z
 		.array(z.string().regex(/^[a-z0-9-]+$/, {error: 'a word of small letters'}))
 		.max(SCENARIO_LIMITS.tags)
@@ -299,6 +308,8 @@ export const scenarioSchema = z.strictObject({
 	...scenarioWords,
 	steps: z.array(z.looseObject({}, {error: 'a step'})).max(SCENARIO_LIMITS.steps),
 });
+
+export const versionOneSchema = scenarioSchema.extend(labels);
 
 /** The steps that are no faults, in the order of the reference page. */
 export const otherStepSchemas = [
