@@ -24,6 +24,12 @@ export const GENERATED = {
 /** What scripts/bundle.mjs writes. */
 const BUNDLES = ['build/src/bundle', 'build/src/library'];
 
+/**
+ * Of these folders, a package has only the declarations, because the bundles hold their code. Patterns in package.json's `files` would
+ * do the same, but npm 12 makes a rule of each file that they match, and then takes minutes to pack.
+ */
+const NOT_PACKED = ['*.js.map', '/{app,engines,judge,model,operations,report}/**/*.js'];
+
 /** Each holds the fingerprint of the sources that its step last succeeded with. */
 const BUILT_STAMP = 'build/.sources';
 const BUNDLED_STAMP = 'build/.bundled';
@@ -70,6 +76,7 @@ async function rebuild(root, {all, product}, {bundles}) {
 	await Promise.all(Object.entries(GENERATED).map(([file, script]) => node(file, script)));
 	await node('compiling', 'node_modules/typescript/bin/tsc');
 	removeOrphans(root);
+	writeFileSync(join(root, 'build/src/.npmignore'), `${NOT_PACKED.join('\n')}\n`);
 	await node('the table of towns', 'build/scripts/town-table.js');
 	if (isBundled(root, {product})) {
 		markBundleCurrent(root);

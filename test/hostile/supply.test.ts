@@ -21,6 +21,14 @@ test('packages are never installed with their scripts, which would run as root',
 	t.regex(readFileSync('lab/setup/packages.mjs', 'utf8'), /'ci',\s*'--ignore-scripts'/);
 });
 
+test('`files` has no pattern for many files, with which npm 12 takes minutes to pack', t => {
+	const {files} = JSON.parse(readFileSync('package.json', 'utf8')) as {files: string[]};
+	t.deepEqual(
+		files.filter(entry => /^!?build\/.*\*/.test(entry)),
+		[],
+	);
+});
+
 test('the licence is the one that package.json names, and holes have an address', t => {
 	const {license} = JSON.parse(readFileSync('package.json', 'utf8')) as {license: string};
 	t.is(license, 'MIT');

@@ -30,7 +30,7 @@ test('a package installed from git proves a design and serves the studio', async
 	t.timeout(1_200_000);
 	const cwd = await ownFolder(t);
 	await writeFile(join(cwd, 'package.json'), '{}');
-	await run('npm', [...INSTALL, `git+file://${resolve('.')}`], {cwd});
+	await run('npm', [...INSTALL, '--allow-git=root', `git+file://${resolve('.')}`], {cwd});
 	await use(t, join(cwd, 'node_modules/.bin/ringproof'), join(cwd, 'node_modules/ringproof'));
 });
 
