@@ -1,21 +1,11 @@
 /** A `within` that ends before the cluster notices a fault, in a test of the user's own. The simulator stands in for the live lab. */
+import {readFile, stat} from 'node:fs/promises';
 import {setTimeout} from 'node:timers/promises';
 import test from 'ava';
-import {labStarter} from '../../src/app/lab/start-lab.ts';
-import type {LabEngine} from '../../src/engines/interface/engine.types.ts';
-import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {CEPH_CLUSTER, chaos} from '../_support/chaos.ts';
+import {simulatedLab, startLab} from '../_support/simulated-lab.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../_support/small-clusters.ts';
-
-const startLab = labStarter(
-	options =>
-		({
-			...createSimulator(options),
-			image: () => '',
-			noteHostLoad: () => undefined,
-		}) as unknown as LabEngine,
-);
 
 const PARTITION = {fault: 'partition', target: 'node:node1', id: 'split'};
 const TOO_SOON = {quorate: 'members', within: '1s'} as const;
@@ -175,10 +165,35 @@ test('every form of `heal` lets a fault show that had no time', async t => {
 });
 
 test('a fault is not prolonged if the test has waited by its own means', async t => {
-	const lab = await startLab(THREE_NODES);
+	const {lab, sleep} = await simulatedLab(THREE_NODES);
 	await lab.inject(CUT_OFF);
-	await setTimeout(20);
+	await sleep(250);
 	await lab.heal();
 	await t.notThrowsAsync(lab.step(UNHARMED));
 	await lab.stop();
+});
+
+test('a turn of the event loop is no wait', async t => {
+	const file = 'package.json';
+	for (const pause of [() => stat(file), () => readFile(file), () => setTimeout(1)]) {
+		const {lab, sleep} = await simulatedLab(PAIR);
+		await lab.inject(CUT_OFF);
+		await pause();
+		await sleep(249);
+		await lab.heal();
+		await t.throwsAsync(lab.expect({splitBrain: 'none'}), SPLIT);
+		await lab.stop();
+	}
+});
+
+test('a step `heal` does not wait for the boot, as in a file', async t => {
+	const design = smallCluster({nodes: 3, rest: 'times: {serverBoot: 3min}'});
+	const steps = [
+		{fault: 'node-kill', target: 'n1', id: 'first'},
+		{heal: 'first', after: '20s'},
+		{fault: 'node-kill', target: 'n2', after: '30s'},
+		{expect: {withoutQuorumMax: '10s'}},
+	];
+	const {result} = await chaos(`steps: ${JSON.stringify(steps)}`, {design});
+	t.deepEqual([result.outcome, await outcomeInLibrary(design, steps)], ['failed', 'failed']);
 });

@@ -38,14 +38,15 @@ const name = z.string();
 export function runningLab(test: LabTest): RunningLab {
 	const {engine, scenario} = test;
 	let ending: Ending | undefined;
+	const asStep = noticingOwnWaits(test);
 	const stop = async (): Promise<void> => {
-		ending ??= endingOf(test);
-		await ending.removed;
+		const ended = await asStep(() => Promise.resolve((ending ??= endingOf(test))));
+		await ended.removed;
 		if (test.watched.length > 0) {
-			requireKept(test, await ending.run);
+			requireKept(test, await ended.run);
 		}
 		// A lab that has broken down has no run, and its calls have said so.
-		const run = await ending.run.catch(() => null);
+		const run = await ended.run.catch(() => null);
 		if (run !== null) {
 			requireUnharmed(test, run);
 		}
@@ -66,7 +67,6 @@ export function runningLab(test: LabTest): RunningLab {
 				throw error;
 			}
 		});
-	const asStep = noticingOwnWaits(test);
 	const step: Member = (title, signature, call) =>
 		member(title, signature, (...args) => asStep(() => call(...args)));
 	return {
@@ -92,8 +92,9 @@ type Ending = {readonly run: Promise<ScenarioRun>; readonly removed: Promise<voi
 /** A fault that had no time, or an expectation that passed before the cluster had reacted, is watched to its end before the lab is removed. */
 function endingOf(test: LabTest): Ending {
 	const {engine, scenario, watched} = test;
-	const isWatching = watched.length > 0 && scenario.isWatching();
-	if (!isWatching && !scenario.endsTooSoon()) {
+	// An expectation that has thrown needs no more time.
+	const hasThrown = scenario.isWatching() && watched.length === 0;
+	if (hasThrown || !scenario.isUnfinished()) {
 		return {run: runOf(test), removed: engine.down()};
 	}
 	const run = scenario.finish().then(() => runOf(test));
@@ -118,7 +119,7 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 			if (fault === undefined) {
 				bug('The step has started no fault');
 			}
-			await fault.over;
+			await fault.over();
 			if ((fault.atStart.leftMs ?? 0) > 0) {
 				scenario.noteOwnWait();
 			}
@@ -133,14 +134,14 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 		heal: member('heal', {fault: z.unknown()}, async (fault?: unknown) => {
 			const id = hasKeys(fault, ['id']) ? (fault as InjectedFault).id : fault;
 			if (typeof id === 'string' && faults.ids().includes(id)) {
-				await scenario.step({heal: id});
+				await scenario.heal([id]);
 			} else {
 				// Released versions ignored the argument and ended every fault, so this is no error.
 				if (fault !== undefined) {
 					const known = suggest(typeof id === 'string' ? id : '', faults.ids(), 'Ids');
 					warn(`The argument of \`heal\` names no fault of this lab, so all faults end. ${known}`);
 				}
-				await scenario.healAll();
+				await scenario.heal(faults.ids());
 			}
 			await judgeWatched(test);
 			const {recoveryLimitMs} = scenario.patience();

@@ -119,12 +119,7 @@ function serviceOf(scenario: OpenScenario, logs: KeeperService['logs']): KeeperS
 				const message = `The lab has no fault "${stranger}".`;
 				throw usage('unknown-name', message, suggest(stranger, inForce, 'In force'));
 			}
-			if (ids.length === 0) {
-				await scenario.healAll();
-			}
-			for (const id of ids) {
-				await scenario.step({heal: id});
-			}
+			await scenario.heal(ids.length === 0 ? allIds() : ids);
 			return before.filter(({id}) => ids.length === 0 || ids.includes(id));
 		},
 	};

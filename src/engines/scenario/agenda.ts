@@ -29,6 +29,8 @@ export type Agenda = {
 	readonly enactedAtMs: () => number;
 	/** Returns when the change that began at this time took effect. */
 	readonly enactedAfter: (beganAtMs: number) => number;
+	/** Returns when a fault last ended. */
+	readonly endedAtMs: () => number;
 	/** Records that a step has just made a change, which the history will show only a moment later. */
 	readonly noteEnacted: () => void;
 	readonly waitFor: (
@@ -55,12 +57,14 @@ export function createAgenda(engine: Engine): Agenda {
 	const enactedMs: number[] = [];
 	const noteEnacted = (): void => void enactedMs.push(engine.nowMs());
 	const {apply, lift} = enacting(engine, noteEnacted);
+	let endedAtMs = 0;
 
 	const heal = async (id: string): Promise<void> => {
 		const found = active.get(id);
 		if (found !== undefined) {
 			const boots = bootsAfter(found, active, engine.nowMs());
 			active.delete(id);
+			endedAtMs = isFault(found) ? engine.nowMs() : endedAtMs;
 			for (const boot of boots) {
 				active.set(boot.fault.id, boot);
 				await engine.apply(boot.fault.id, boot.fault.effects);
@@ -92,6 +96,7 @@ export function createAgenda(engine: Engine): Agenda {
 		heal,
 		enactedAtMs: () => enactedMs.at(-1) ?? 0,
 		enactedAfter: beganAtMs => enactedMs.find(atMs => atMs >= beganAtMs) ?? beganAtMs,
+		endedAtMs: () => endedAtMs,
 		noteEnacted,
 		healAll: async () => {
 			for (const {fault} of [...active.values()].filter(isFault).reverse()) {

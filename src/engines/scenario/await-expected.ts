@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
+import type {ProbeResult} from '../interface/probe.types.ts';
 import {contradiction, isMomentary} from '../outcome/expectations/claims.ts';
 import {isObservable} from '../outcome/expectations/judge-expectations.ts';
 import {RAN_ON} from '../outcome/expectations/momentary-answers.ts';
@@ -25,7 +26,7 @@ export async function awaitExpected(
 	lab: ScenarioLab,
 	planned: Expectation,
 	waiting: Waiting,
-): Promise<void> {
+): Promise<readonly ProbeResult[]> {
 	const expectation = {
 		...planned,
 		claims: planned.claims.flatMap(claim => withOthers(lab, claim) ?? []),
@@ -40,9 +41,9 @@ export async function awaitExpected(
 	await awaitCommands(lab, expectation, waiting.sinceMs);
 	if (commands.length > 0 && commands.length === claims.length) {
 		lab.engine.record({kind: 'expectation', moment, sinceMs: waiting.sinceMs});
-	} else {
-		await awaitCluster(lab, expectation, waiting);
+		return [];
 	}
+	return awaitCluster(lab, expectation, waiting);
 }
 
 /** Takes the nodes that an active fault hits out of `others`. Returns `null` if that leaves the claim about no node. */
@@ -70,7 +71,7 @@ async function awaitCluster(
 	lab: ScenarioLab,
 	expectation: Expectation,
 	{sinceMs, patience}: Waiting,
-): Promise<void> {
+): Promise<readonly ProbeResult[]> {
 	const {engine} = lab;
 	const {moment, withinMs} = expectation;
 	if (withinMs === null) {
@@ -98,25 +99,31 @@ async function awaitCluster(
 	const unended = lab.temporary().map(({fault}) => fault.id);
 	engine.record({kind: 'expectation', moment, sinceMs, ...(unended.length > 0 && {unended})});
 	const isLate = withinMs !== null && !expected.holds(engine.history());
-	await gatherEvidence(lab, expectation);
+	const results = await gatherEvidence(lab, expectation);
 	if (isLate) {
 		const outcome = await lab.waitFor(expected, lab.temporaryMs() + patience.settleLimitMs);
 		engine.record({kind: 'waited', condition: RAN_ON, outcome});
 	}
+	return results;
 }
 
 /** Records the round trips and configurations that an expectation needs. The history has them only on request. */
-async function gatherEvidence(lab: ScenarioLab, {claims}: Expectation): Promise<void> {
+async function gatherEvidence(
+	lab: ScenarioLab,
+	{claims}: Expectation,
+): Promise<readonly ProbeResult[]> {
 	const {engine} = lab;
+	const results: ProbeResult[] = [];
 	if (claims.some(({kind}) => kind === 'round-trip')) {
 		for (const probe of plannedProbes(ROUND_TRIPS, lab.network)) {
-			await lab.probe(probe.kind === 'rtt' ? {...probe, isJudged: true} : probe);
+			results.push(await lab.probe(probe.kind === 'rtt' ? {...probe, isJudged: true} : probe));
 		}
 	}
 	if (lab.files !== null && claims.some(({kind}) => kind === 'config' || kind === 'links')) {
 		await catchUp(lab.files);
 		engine.record(await survey(lab.files));
 	}
+	return results;
 }
 
 /** Waits for restarting nodes that are expected to be quorate, however long their restart takes. */

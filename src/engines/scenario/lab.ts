@@ -6,7 +6,7 @@ import type {Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import {followGuestsByHand, type GuestsByHand} from '../interface/guests-by-hand.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
-import type {Probe} from '../interface/probe.types.ts';
+import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {
 	areGuestsHome,
 	areGuestsSettled,
@@ -51,7 +51,7 @@ export type ScenarioLab = Agenda & {
 	/** Whether there is anything whose state a fault could break: a cluster, storage, a moving address. */
 	readonly hasState: boolean;
 	/** Asks the engine and keeps the answer in the history. */
-	readonly probe: (probe: Probe) => Promise<void>;
+	readonly probe: (probe: Probe) => Promise<ProbeResult>;
 	/** Records the current state of storage and addresses, so that a run's history is complete without earlier runs. */
 	readonly retellWorkload: () => void;
 	/** Waits until all nodes are in one quorate membership, and storage, addresses and guests are healthy. */
@@ -114,7 +114,11 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		movesGuests,
 		unwatched,
 		hasState: participants(network).length > 0,
-		probe: async probe => engine.record({kind: 'probe', result: await engine.probe(probe)}),
+		probe: async probe => {
+			const result = await engine.probe(probe);
+			engine.record({kind: 'probe', result});
+			return result;
+		},
 		retellWorkload: () => {
 			for (const happening of retell(workload.read(engine.history()))) {
 				engine.record(happening);

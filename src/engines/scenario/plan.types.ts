@@ -55,8 +55,6 @@ export type PlannedAction =
 			/** The stages of the ramp, which are applied one after the other. */
 			readonly faults: readonly PlannedFault[];
 			readonly holdMs: number;
-			/** Set if the last value stays in force until a `heal` step. */
-			readonly keepsLast?: true;
 			readonly probes: readonly Probe[];
 	  }
 	| {readonly kind: 'heal'; readonly id: string}

@@ -24,12 +24,13 @@ import {announceWaits} from './announce-waits.ts';
 import {awaitExpected} from './await-expected.ts';
 import {beyondEngine} from './beyond-engine.ts';
 import {openClusterFiles, restoreFiles} from './config/cluster-files.ts';
+import {createDriver, type TimeRules} from './driver/driver.ts';
+import {STEP_KINDS} from './driver/step-kinds.ts';
+import {AS_WRITTEN, fileRules} from './driver/version-1.ts';
 import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
 import {type Patience, patienceFor} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
-import {runSteps} from './steps.ts';
-import {withTimeToShow} from './time-to-show.ts';
 import {warmUp} from './warm-up.ts';
 
 export type RunnerOptions = {
@@ -155,8 +156,13 @@ async function perform(
 	let unbrokenAtMs = Infinity;
 	try {
 		endedEarly = await inPhase(lab, 'faults', async () => {
-			const context = {lab, patience, started, signal};
-			const {hasSettled, doneAtMs} = await runSteps(stepsOf(plan), context);
+			const rules = rulesOf(plan);
+			const driver = createDriver({lab, rules, patience: () => patience, started, signal});
+			for (const step of plan.steps) {
+				await driver.take(step);
+			}
+			const doneAtMs = await driver.finish();
+			const hasSettled = await driver.hasReacted();
 			unbrokenAtMs =
 				lab.isBroken() || started.size < listedMembers(lab).length ? Infinity : doneAtMs;
 			await lab.probe({kind: 'quorum'});
@@ -210,14 +216,12 @@ async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId
 
 /** Whether a step breaks nothing, so that the cluster need not settle after it. Bulk traffic counts as harmless. */
 const isHarmless = (step: PlannedStep): boolean =>
-	step.kind === 'fault'
-		? step.fault.fault === 'load'
-		: !['ramp', 'cluster', 'config', 'corosync'].includes(step.kind);
+	!STEP_KINDS[step.kind].mayHarm || (step.kind === 'fault' && step.fault.fault === 'load');
 
 /** A scenario without expectations runs as it is written, and says if it ended early. */
-function stepsOf(plan: PlannedRun): readonly PlannedStep[] {
+function rulesOf(plan: PlannedRun): TimeRules {
 	const isJudged = plan.test?.failsOnHarm === true || expectationsOf(plan).length > 0;
-	return isJudged ? withTimeToShow(plan.steps) : plan.steps;
+	return isJudged ? fileRules() : AS_WRITTEN;
 }
 
 /** Whether all nodes are off, so that nothing can react any more. */
@@ -357,7 +361,7 @@ export function needsWhole(
 	return (
 		hasState &&
 		startNodes.length === (changes?.first.nodes ?? members).length &&
-		steps.some(({kind}) => ['fault', 'ramp', 'config', 'corosync'].includes(kind))
+		steps.some(({kind}) => STEP_KINDS[kind].needsCluster)
 	);
 }
 

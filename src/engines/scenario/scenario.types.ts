@@ -91,8 +91,8 @@ export type Action =
 	| {readonly kind: 'heal'; readonly id: string}
 	| {
 			readonly kind: 'wait';
-			/** No file has `reacted`. It is `settled` without the wait for faults that end by themselves. */
-			readonly until: 'formed' | 'settled' | 'reacted' | {readonly durationMs: number};
+			/** No file has `ended` or `reacted`, which are the two halves of `settled`. */
+			readonly until: 'formed' | 'settled' | 'ended' | 'reacted' | {readonly durationMs: number};
 			/** The timeout, or `null` for the one that follows from the cluster's own timers. */
 			readonly limitMs: number | null;
 	  }

@@ -33,9 +33,7 @@ async function stepwise(steps: readonly Record<string, unknown>[]) {
 		},
 	});
 	for (const step of steps) {
-		await (
-			await scenario.step(step)
-		).fault?.over;
+		await (await scenario.step(step)).fault?.over();
 	}
 	return scenario;
 }
@@ -84,7 +82,7 @@ test('an id may be used again, and each fault has its own place on the timeline'
 	t.false(
 		runTimeline(network, await scenario.runSoFar()).phases.some(({phase}) => phase === 'heal'),
 	);
-	await scenario.healAll();
+	await scenario.heal(['my cut']);
 	await scenario.step({wait: 'formed'});
 	const run = await scenario.runSoFar();
 	const {faults, phases, repairMs} = runTimeline(network, run);

@@ -47,7 +47,7 @@ export function faultLinesOf(network: Network, run: ScenarioRun): readonly Fault
 			network,
 			run,
 			event,
-			count: starts.length,
+			count: event.ramp === undefined ? starts.length : new Set(starts.map(stepIdOf)).size,
 			span: {fromMs: first.atMs, toMs},
 			earlier,
 		});

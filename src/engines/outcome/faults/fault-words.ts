@@ -1,6 +1,7 @@
 /** Describes what was broken at a moment of a run. */
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {stopwatchText} from '../../../core/units.ts';
+import type {Effect} from '../../interface/effect.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type FaultSpan, runTimeline} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -64,3 +65,10 @@ export function afterRampWords({events}: ScenarioRun, mark: Mark): string {
 		? ' (judged after the ramp had ended)'
 		: '';
 }
+
+/** Whether a fault only ends processes. One that is killed and started again at once has had its restart. */
+export const endsProcess = ({effects}: {readonly effects: readonly Effect[]}): boolean =>
+	effects.every(
+		effect =>
+			(effect.kind === 'daemon' || effect.kind === 'container') && effect.action !== 'freeze',
+	);

@@ -1,6 +1,5 @@
-/** A scenario whose steps arrive one at a time, from a user's test or from the shell. They run as the steps of a file do. */
+/** A scenario whose steps arrive one at a time, from a user's test or from the shell. The driver runs them as it runs a file's. */
 import {invalidInput} from '../../../core/errors.ts';
-import type {DeviceId} from '../../../core/ids.ts';
 import {suggest} from '../../../core/nearest.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Engine} from '../../interface/engine.types.ts';
@@ -9,16 +8,16 @@ import type {ProbeResult} from '../../interface/probe.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {exitsOfTargets, lifeWords} from '../../outcome/containers/container-life.ts';
 import {beyondEngine} from '../beyond-engine.ts';
-import {catchUp, openClusterFiles} from '../config/cluster-files.ts';
+import {openClusterFiles} from '../config/cluster-files.ts';
+import {createDriver, type Driver, type TimeRules} from '../driver/driver.ts';
+import {AT_ONCE, STEP_KINDS} from '../driver/step-kinds.ts';
+import {AS_WRITTEN, libraryRules} from '../driver/version-1.ts';
 import {createLab, type ScenarioLab} from '../lab.ts';
 import {type Patience, patienceFor} from '../patience.ts';
 import {harmRules} from '../plan-tests.ts';
-import type {PlannedFault, PlannedStep} from '../plan.types.ts';
+import type {PlannedStep} from '../plan.types.ts';
 import type {Step} from '../scenario.types.ts';
-import {runStep} from '../steps.ts';
-import {limitsRoundTrips, REACT, SETTLE, trackUnshown, type Unshown} from '../time-to-show.ts';
-import {createWatch, hasReactedTo, type Watch} from '../watch.ts';
-import {type FaultList, openFaultList, type StartedFault} from './fault-list.ts';
+import {type FaultList, openFaultList, type ActiveFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
 import {type NextStep, planNext, readNext, type WrittenStep} from './plan-next.ts';
 import {closedHistory, type Repair} from './run-so-far.ts';
@@ -28,19 +27,27 @@ export type OpenScenario = {
 	readonly faults: Pick<FaultList, 'active' | 'ids'>;
 	/** Resolves when the step is done. A fault with a duration is in force then, and ends by itself later. */
 	readonly step: (written: WrittenStep) => Promise<DoneStep>;
-	/** Ends all faults, without waiting for the cluster. */
-	readonly healAll: () => Promise<void>;
+	/** Ends the faults with these ids, and waits for their devices to boot, but not for the cluster. */
+	readonly heal: (ids: readonly string[]) => Promise<void>;
 	readonly patience: () => Patience;
 	/** Whether the expectations since the last change still have to keep holding. */
 	readonly isWatching: () => boolean;
-	/** Whether the test is judged, and its last change has had no time to show. */
-	readonly endsTooSoon: () => boolean;
+	/** Whether `finish` has anything to wait for. */
+	readonly isUnfinished: () => boolean;
 	/** Notes that the test has let time pass by its own means, which counts like a `wait` in a file. */
 	readonly noteOwnWait: () => void;
 	/** Watches until the cluster has settled, as the end of a file does. */
 	readonly finish: () => Promise<void>;
 	/** Returns what has happened so far, as a run that the checks can judge. */
 	readonly runSoFar: () => Promise<ScenarioRun>;
+};
+
+type StartedFault = {
+	readonly atStart: ActiveFault;
+	/** Ends this fault alone. Nothing happens if it has ended already. */
+	readonly heal: () => Promise<void>;
+	/** Resolves when a fault with a duration is over, and at once for any other. */
+	readonly over: () => Promise<void>;
 };
 
 export type DoneStep = {
@@ -67,16 +74,14 @@ type State = ScenarioOptions & {
 	readonly engine: EngineInTurn;
 	readonly lab: ScenarioLab;
 	readonly faults: FaultList;
-	readonly watch: Watch;
+	readonly rules: TimeRules;
+	readonly driver: Driver;
 	readonly steps: Step[];
 	readonly expectations: Expectation[];
-	readonly unshown: Unshown;
-	/** The last value of the ramp that has just ended. */
-	rampValue: PlannedFault | undefined;
 	patience: Patience;
-	/** When a step other than a fault last changed something. */
-	changedMs: number;
 	repair: (Repair & {readonly hadSettled: boolean}) | null;
+	/** How the repair began that is going on. */
+	repairing: {readonly fromSeq: number; readonly hadSettled: boolean} | null;
 	/** Why a fault could not be ended when its time was up. */
 	failure: Error | null;
 };
@@ -88,42 +93,40 @@ const TITLE = 'The steps of your test';
 export async function openScenario(given: Engine, options: ScenarioOptions): Promise<OpenScenario> {
 	const engine = changingInTurn(given);
 	const lab = createLab(engine, options.network);
+	const patience = patienceFor(options.network, lab);
+	engine.record({kind: 'scenario', scenario: NAME, state: 'begin'});
+	engine.record({kind: 'phase', phase: 'bring-up', state: 'begin'});
+	await options.bringUp(lab, patience);
+	engine.record({kind: 'phase', phase: 'bring-up', state: 'end'});
+	engine.record({kind: 'phase', phase: 'faults', state: 'begin'});
+	const rules = options.isByHand === true ? AS_WRITTEN : libraryRules(() => isJudged(state));
+	const onStep = (step: PlannedStep): Promise<void> => noteRepair(state, step);
+	const driver = createDriver({lab, rules, patience: () => state.patience, onStep});
 	const state: State = {
 		...options,
 		engine,
 		lab,
 		faults: openFaultList(engine, lab),
-		watch: createWatch(lab, () => hasReacted(state)),
+		rules,
+		driver,
 		steps: [],
 		expectations: [],
-		unshown: trackUnshown(),
-		rampValue: undefined,
-		patience: patienceFor(options.network, lab),
-		changedMs: 0,
+		patience,
 		repair: null,
+		repairing: null,
 		failure: null,
 	};
-	engine.record({kind: 'scenario', scenario: NAME, state: 'begin'});
-	engine.record({kind: 'phase', phase: 'bring-up', state: 'begin'});
-	await options.bringUp(lab, state.patience);
-	engine.record({kind: 'phase', phase: 'bring-up', state: 'end'});
-	engine.record({kind: 'phase', phase: 'faults', state: 'begin'});
-	state.changedMs = engine.nowMs();
 	return {
 		lab,
 		faults: state.faults,
 		step: written => takeStep(state, written),
-		healAll: () => repairing(state, state.faults.ids(), lab.healAll),
+		heal: ids => healAndBoot(state, state.faults.keysOf(ids)),
 		patience: () => state.patience,
-		isWatching: () => state.watch.isOpen() || state.watch.hasFinalLimits(),
-		endsTooSoon: () => isJudged(state) && state.unshown.hasAny(),
-		noteOwnWait: () => {
-			state.unshown.clear();
-			state.rampValue = undefined;
-		},
+		isWatching: () => driver.watch.isOpen() || driver.watch.hasFinalLimits(),
+		isUnfinished: () => rules.ending(driver.watch).length > 0,
+		noteOwnWait: rules.noteOwnWait,
 		finish: async () => {
-			await runOther(state, state.watch.hasFinalLimits() ? SETTLE : REACT);
-			await state.watch.finish();
+			await driver.finish();
 		},
 		runSoFar: () => runSoFar(state),
 	};
@@ -151,56 +154,67 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 		state.onNoEffect(reason);
 	}
 	state.steps.push(step);
-	await prepare(state, {planned, changes});
-	await state.watch.see(planned);
-	if (!['wait', 'probe', 'expect', 'job'].includes(planned.kind)) {
-		state.repair = null;
-	}
-	if (planned.kind === 'fault') {
-		return {fault: await startFault(state, planned, {step, id})};
-	}
-	const done = await runKeepingRamp(state, planned);
-	state.unshown.see(planned);
-	return done;
+	await prepare(state, changes);
+	const timed = {...planned, ...fromNow(planned)};
+	return timed.kind === 'fault'
+		? {fault: await startFault(state, timed, {step, id})}
+		: runOther(state, timed);
 }
+
+async function runOther(state: State, planned: PlannedStep): Promise<DoneStep> {
+	const {driver} = state;
+	const results = await driver.take(
+		planned.kind === 'ramp' ? withOwnIds(planned, state.steps.length) : planned,
+	);
+	if (planned.kind !== 'expect') {
+		return {results};
+	}
+	state.expectations.push(planned.expectation);
+	// A test can also break things by its own means, so what a settled cluster does later is not held against this fault.
+	if (driver.watch.isOpen() && (await driver.hasReacted())) {
+		await driver.watch.end();
+	}
+	return {results, expectation: planned.expectation};
+}
+
+/** Without a file, `at` counts from the call. */
+const fromNow = ({atMs, afterMs}: Step | PlannedStep) => ({atMs: null, afterMs: atMs ?? afterMs});
 
 async function startFault(
 	state: State,
 	planned: PlannedStep & {kind: 'fault'},
 	{step, id: given}: {readonly step: Step; readonly id: unknown},
 ): Promise<StartedFault> {
-	const chosen = typeof given === 'string' ? given : undefined;
-	const own = state.isByHand === true ? {...planned.fault, boots: []} : planned.fault;
-	const fault = await state.faults.start({...planned, fault: own, step, id: chosen});
-	fault.over.catch((error: unknown) => (state.failure = error as Error));
-	const {id} = fault.atStart;
-	state.unshown.see({...planned, fault: {...own, id}});
-	state.rampValue = undefined;
-	const heal = async (): Promise<void> => {
-		if (state.faults.active().some(active => active.id === id)) {
-			await beforeHeal(state, [id]);
-		}
-		await fault.heal();
+	const {forMs} = planned;
+	const {id, fault} = state.faults.add({
+		step,
+		fault: state.isByHand === true ? {...planned.fault, boots: []} : planned.fault,
+		id: typeof given === 'string' ? given : undefined,
+	});
+	await state.driver.take({...planned, fault});
+	let ended: Promise<void> | undefined;
+	const over = (): Promise<void> =>
+		(ended ??= forMs === null ? Promise.resolve() : untilOver(state, fault.id, forMs));
+	// In a live lab the time passes between the steps too.
+	if (state.engine.kind === 'docker') {
+		over().catch((error: unknown) => (state.failure = error as Error));
+	}
+	return {
+		atStart: {id, fault: fault.fault, title: fault.title, ageMs: 0, leftMs: forMs},
+		heal: () => healAndBoot(state, [fault.id]),
+		over,
 	};
-	return {...fault, heal};
 }
 
-/** A ramp cannot know the step that follows it. So its last value is applied again for a limit on round trips. */
-async function runKeepingRamp(state: State, planned: PlannedStep): Promise<DoneStep> {
-	const {lab, rampValue, steps} = state;
-	if (rampValue === undefined || !limitsRoundTrips(planned)) {
-		const done = await runOther(state, planned);
-		state.rampValue = planned.kind === 'ramp' ? planned.faults.at(-1) : undefined;
-		return done;
-	}
-	state.rampValue = undefined;
-	const id = `${rampValue.id}@${steps.length}`;
-	await lab.start({...rampValue, id, ramp: id}, null);
-	try {
-		return await runOther(state, planned);
-	} finally {
-		await lab.heal(id);
-	}
+/** A wait for a fault's end lasts this much longer than the fault, so that the agenda heals it within the wait. */
+const END_MARGIN_MS = 1000;
+
+async function untilOver({lab, engine}: State, key: string, forMs: number): Promise<void> {
+	const hasEnded = {title: `the end of ${key}`, holds: () => !lab.isActive(key)};
+	await lab.waitFor(hasEnded, forMs + END_MARGIN_MS);
+	await lab.heal(key);
+	await lab.awaitBoots();
+	await engine.changesDone();
 }
 
 function deadTarget(planned: PlannedStep, {history}: Engine): string | null {
@@ -216,64 +230,13 @@ function earlierSteps({steps, faults}: State, {kind}: Step): readonly Step[] {
 	return kind === 'expect' ? [...faults.activeSteps(), ...jobs, ...firstExpect, ...edits] : edits;
 }
 
-async function prepare(state: State, {planned, changes}: NextStep): Promise<void> {
+async function prepare(state: State, changes: NextStep['changes']): Promise<void> {
 	const {lab, network, engine} = state;
-	await passDelay(state, planned);
 	if (changes !== undefined && network.cluster !== null) {
 		const cluster = {...network.cluster, totem: changes.slowest};
 		state.patience = patienceFor({...network, cluster}, lab);
 		lab.files ??= await openClusterFiles(engine, network, changes.first);
 	}
-	if (lab.files !== null) {
-		await catchUp(lab.files);
-	}
-}
-
-async function passDelay(
-	{lab, unshown}: State,
-	{atMs, afterMs}: Step | PlannedStep,
-): Promise<void> {
-	if ((atMs ?? afterMs) > 0) {
-		await lab.pass(atMs ?? afterMs);
-		unshown.clear();
-	}
-}
-
-function lastChangeMs({engine, changedMs}: State): number {
-	return Math.max(changedMs, engine.history().findLast(({kind}) => kind === 'fault')?.atMs ?? 0);
-}
-
-const hasChanged = ({steps}: State): boolean =>
-	steps.some(({kind}) => !['wait', 'probe', 'expect', 'run'].includes(kind));
-
-const hasReacted = async (state: State): Promise<boolean> =>
-	!hasChanged(state) ||
-	hasReactedTo(state.lab, {patience: state.patience, changedMs: lastChangeMs(state)});
-
-async function runOther(state: State, planned: PlannedStep): Promise<DoneStep> {
-	const {lab, engine, patience} = state;
-	const changedMs = lastChangeMs(state);
-	if (['cluster', 'config', 'corosync'].includes(planned.kind)) {
-		state.changedMs = engine.nowMs();
-	}
-	const step = planned.kind === 'ramp' ? withOwnIds(planned, state.steps.length) : planned;
-	const results: ProbeResult[] = [];
-	const probe: ScenarioLab['probe'] = async asked => {
-		const result = await engine.probe(asked);
-		engine.record({kind: 'probe', result});
-		results.push(result);
-	};
-	const context = {patience, changedMs, started: new Set<DeviceId>(), signal: undefined};
-	await runStep(step, {...context, lab: {...lab, probe}});
-	if (planned.kind !== 'expect') {
-		return {results};
-	}
-	state.expectations.push(planned.expectation);
-	// A test can also break things by its own means, so what a settled cluster does later is not held against this fault.
-	if (state.watch.isOpen() && (await hasReacted(state))) {
-		await state.watch.end();
-	}
-	return {results, expectation: planned.expectation};
 }
 
 /** Two ramps of the same fault would otherwise be one on the timeline. */
@@ -292,37 +255,46 @@ async function healStep(state: State, step: Step & {kind: 'heal'}): Promise<void
 		const message = `No earlier fault has the id "${step.id}".`;
 		throw invalidInput([{code: 'unknown-name', message, remedy: suggest(step.id, known, 'Ids')}]);
 	}
-	await passDelay(state, step);
-	await repairing(state, [step.id], () => state.faults.heal(step.id));
+	await healKeys(state, state.faults.keysOf([step.id]), fromNow(step));
 }
 
-/** Lets the faults show if they have had no time, and ends the watch. */
-async function beforeHeal(state: State, ids: readonly string[]): Promise<void> {
-	state.rampValue = undefined;
-	if (state.unshown.heal(ids) && state.isByHand !== true) {
-		await runOther(state, REACT);
-	}
-	await state.watch.end();
+async function healAndBoot(state: State, keys: readonly string[]): Promise<void> {
+	await healKeys(state, keys.filter(state.lab.isActive), AT_ONCE);
+	await state.lab.awaitBoots();
+	await state.engine.changesDone();
 }
 
-/** Remembers where the last fault ended, because the report counts the recovery from there. */
-async function repairing(
+async function healKeys(
 	state: State,
-	ids: readonly string[],
-	heal: () => Promise<void>,
+	keys: readonly string[],
+	delay: ReturnType<typeof fromNow>,
 ): Promise<void> {
-	const {lab, engine, patience} = state;
-	await beforeHeal(state, ids);
-	const wasBroken = lab.isBroken();
-	const hadSettled = await lab.isQuiet(patience);
-	const fromSeq = engine.history().length;
-	await heal();
-	await lab.awaitBoots();
+	const {driver, engine, lab} = state;
+	for (const [index, id] of keys.entries()) {
+		await driver.take({kind: 'heal', id, ...(index === 0 ? delay : AT_ONCE)});
+	}
 	await engine.changesDone();
-	if (wasBroken && !lab.isBroken()) {
-		state.repair = {fromSeq, toSeq: engine.history().length, hadSettled};
+	if (state.repairing !== null && !lab.isBroken()) {
+		state.repair = {...state.repairing, toSeq: engine.history().length};
+	}
+	state.repairing = null;
+}
+
+/** Remembers where the last faults ended, because the report counts the recovery from there. */
+async function noteRepair(state: State, step: PlannedStep): Promise<void> {
+	const {lab, engine, patience} = state;
+	if (STEP_KINDS[step.kind].mayHarm) {
+		state.repair = null;
+	}
+	if (step.kind !== 'heal') {
+		state.repairing = null;
+	} else if (lab.isActive(step.id) && state.repairing === null) {
+		const hadSettled = await lab.isQuiet(patience);
+		state.repairing = {hadSettled, fromSeq: engine.history().length};
 	}
 }
+
+const hasChanged = ({steps}: State): boolean => steps.some(({kind}) => STEP_KINDS[kind].isChange);
 
 const isJudged = ({expectations, failOnHarm}: State): boolean =>
 	expectations.length > 0 || failOnHarm === true;
@@ -330,7 +302,7 @@ const isJudged = ({expectations, failOnHarm}: State): boolean =>
 async function runSoFar(state: State): Promise<ScenarioRun> {
 	const {engine, lab, repair, expectations, seed, failOnHarm} = state;
 	const hasSettled = repair?.hadSettled ?? (await lab.isQuiet(state.patience));
-	const ending = await state.watch.ending();
+	const ending = await state.driver.watch.ending();
 	const nowMs = engine.nowMs();
 	const test = {source: NAME, title: TITLE, seed, target: null};
 	return {

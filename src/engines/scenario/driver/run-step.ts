@@ -1,98 +1,28 @@
-/** Carries out a scenario's steps in a lab. */
-import type {DeviceId} from '../../core/ids.ts';
-import type {Probe} from '../interface/probe.types.ts';
-import {situationAfter} from '../outcome/situation.ts';
-import {HARM_MS} from '../outcome/thresholds.ts';
-import {awaitExpected} from './await-expected.ts';
-import {startJob} from './commands/await-commands.ts';
-import {
-	catchUp,
-	editLocal,
-	editShared,
-	noteUnlisted,
-	restartDaemons,
-} from './config/cluster-files.ts';
-import type {ScenarioLab} from './lab.ts';
-import type {Patience} from './patience.ts';
-import type {PlannedStep} from './plan.types.ts';
-import {endsInExpectation, SETTLE} from './time-to-show.ts';
-import {CHANGES, createWatch, hasReactedTo} from './watch.ts';
+/** Carries out one step in a lab. */
+import type {DeviceId} from '../../../core/ids.ts';
+import type {Probe, ProbeResult} from '../../interface/probe.types.ts';
+import {situationAfter} from '../../outcome/situation.ts';
+import {HARM_MS} from '../../outcome/thresholds.ts';
+import {awaitExpected} from '../await-expected.ts';
+import {startJob} from '../commands/await-commands.ts';
+import {editLocal, editShared, noteUnlisted, restartDaemons} from '../config/cluster-files.ts';
+import type {ScenarioLab} from '../lab.ts';
+import type {Patience} from '../patience.ts';
+import type {PlannedStep} from '../plan.types.ts';
 
-export type StepContext = {
+type StepContext = {
 	readonly lab: ScenarioLab;
 	readonly patience: Patience;
-	/** The nodes whose daemons the run has started. The steps keep this set up to date. */
 	readonly started: Set<DeviceId>;
-	readonly signal: AbortSignal | undefined;
+	/** When the last step changed something. */
+	readonly changedMs: number;
 };
 
-type Watched = {
-	/** Whether the cluster had enough time to react to the last change. */
-	readonly hasSettled: boolean;
-	/** When the steps were done and their temporary faults had ended, before the last expectation was watched to its end. */
-	readonly doneAtMs: number;
-};
-
-export async function runSteps(
-	steps: readonly PlannedStep[],
-	context: StepContext,
-): Promise<Watched> {
-	const {lab, patience, signal} = context;
-	const beginMs = lab.engine.nowMs();
-	let changedMs = beginMs;
-	let hasWaited = true;
-	const hasReacted = async () => hasWaited || hasReactedTo(lab, {patience, changedMs});
-	const watch = createWatch(lab, hasReacted);
-	for (const step of steps) {
-		signal?.throwIfAborted();
-		const startMs = step.atMs === null ? lab.engine.nowMs() + step.afterMs : beginMs + step.atMs;
-		if (startMs > lab.engine.nowMs()) {
-			await lab.pass(startMs - lab.engine.nowMs());
-		}
-		if (lab.files !== null) {
-			await catchUp(lab.files);
-		}
-		await watch.see(step);
-		const stepMs = lab.engine.nowMs();
-		await runStep(step, {...context, changedMs});
-		if (step.kind === 'ramp') {
-			changedMs = lab.engine.nowMs();
-		} else if (CHANGES.includes(step.kind)) {
-			changedMs = stepMs;
-			hasWaited = false;
-		}
-		hasWaited ||= waitsInFull(step, lab);
-	}
-	// A temporary fault lasts for its full time, even if no later step waits that long.
-	await lab.pass(lab.untilLastEndMs());
-	const doneAtMs = lab.engine.nowMs();
-	if (endsInExpectation(steps)) {
-		await runStep(SETTLE, {...context, changedMs});
-		hasWaited = true;
-	}
-	await watch.finish();
-	return {hasSettled: await hasReacted(), doneAtMs};
-}
-
-/**
- * Whether a step waits until the cluster has reacted. Under a fault, `formed` does not: the nodes look joined until
- * they notice it.
- */
-function waitsInFull(step: PlannedStep, lab: ScenarioLab): boolean {
-	return (
-		step.kind === 'wait' &&
-		step.limitMs === null &&
-		(step.until === 'settled' ||
-			(step.until === 'reacted' && lab.temporaryMs() === 0) ||
-			(step.until === 'formed' && !lab.isBroken()))
-	);
-}
-
-/** `changedMs` is when the last step changed something. */
+/** Returns the results of the step's probes. */
 export async function runStep(
 	step: PlannedStep,
-	context: StepContext & {readonly changedMs: number},
-): Promise<void> {
+	context: StepContext,
+): Promise<readonly ProbeResult[]> {
 	const {lab, patience, changedMs} = context;
 	switch (step.kind) {
 		case 'fault':
@@ -102,20 +32,17 @@ export async function runStep(
 			await lab.heal(step.id);
 			break;
 		case 'ramp':
-			await runRamp(step, context);
-			break;
+			return runRamp(step, context);
 		case 'wait':
 			await runWait(step, context);
 			break;
 		case 'probe':
-			await runProbes(step.probes, lab);
-			break;
+			return runProbes(step.probes, lab);
 		case 'job':
 			await startJob(lab, step);
 			break;
 		case 'expect':
-			await awaitExpected(lab, step.expectation, {sinceMs: changedMs, patience});
-			break;
+			return awaitExpected(lab, step.expectation, {sinceMs: changedMs, patience});
 		case 'cluster':
 			await runCluster(step, context);
 			lab.noteEnacted();
@@ -126,6 +53,7 @@ export async function runStep(
 			lab.noteEnacted();
 			break;
 	}
+	return [];
 }
 
 async function runChange(
@@ -154,7 +82,8 @@ async function runChange(
 async function runRamp(
 	step: Extract<PlannedStep, {kind: 'ramp'}>,
 	{lab, patience}: StepContext,
-): Promise<void> {
+): Promise<readonly ProbeResult[]> {
+	const results: ProbeResult[] = [];
 	let previous: string | null = null;
 	for (const fault of step.faults) {
 		await lab.start(fault, null);
@@ -165,19 +94,20 @@ async function runRamp(
 		await (step.holdMs === 0 && step.probes.length === 0
 			? lab.waitForQuiet({...patience, endsIfFlapping: true}, patience.settleLimitMs)
 			: lab.pass(step.holdMs));
-		await runProbes(step.probes, lab);
+		results.push(...(await runProbes(step.probes, lab)));
 	}
-	if (previous !== null && step.keepsLast !== true) {
+	if (previous !== null) {
 		await lab.heal(previous);
 	}
+	return results;
 }
 
 async function runWait(
 	{until, limitMs}: Extract<PlannedStep, {kind: 'wait'}>,
 	{lab, patience}: StepContext,
 ): Promise<void> {
-	if (typeof until === 'object') {
-		await lab.pass(until.durationMs);
+	if (typeof until === 'object' || until === 'ended') {
+		await lab.pass(until === 'ended' ? lab.untilLastEndMs() : until.durationMs);
 		return;
 	}
 	// During a temporary fault, nodes that have not noticed it yet must not count as a cluster that has formed.
@@ -206,10 +136,15 @@ function hasBlockedStore({network, engine}: ScenarioLab): boolean {
 	);
 }
 
-async function runProbes(probes: readonly Probe[], lab: ScenarioLab): Promise<void> {
+async function runProbes(
+	probes: readonly Probe[],
+	lab: ScenarioLab,
+): Promise<readonly ProbeResult[]> {
+	const results: ProbeResult[] = [];
 	for (const probe of probes) {
-		await lab.probe(probe);
+		results.push(await lab.probe(probe));
 	}
+	return results;
 }
 
 async function runCluster(

@@ -1,10 +1,11 @@
-/** The time in which an expectation has to keep holding after it has passed. Steps from a file and from a user's test both use it. */
-import type {Happening} from '../interface/history.types.ts';
-import {EARLY_CHANGE, isCounted, NEXT_CHANGE} from '../outcome/expectations/keeps-holding.ts';
-import {isRetransmitting} from '../outcome/doubts/retransmits.ts';
-import type {ScenarioLab} from './lab.ts';
-import {GUESTS_MS, type Patience} from './patience.ts';
-import type {PlannedStep} from './plan.types.ts';
+/** The time in which an expectation has to keep holding after it has passed. */
+import type {Happening} from '../../interface/history.types.ts';
+import {EARLY_CHANGE, isCounted, NEXT_CHANGE} from '../../outcome/expectations/keeps-holding.ts';
+import {isRetransmitting} from '../../outcome/doubts/retransmits.ts';
+import type {ScenarioLab} from '../lab.ts';
+import {GUESTS_MS, type Patience} from '../patience.ts';
+import type {PlannedStep} from '../plan.types.ts';
+import {LET_END, REACT, SETTLE, STEP_KINDS} from './step-kinds.ts';
 
 export type Watch = {
 	/** Whether an expectation still has to keep holding. */
@@ -19,14 +20,6 @@ export type Watch = {
 	/** Ends the watch after the last step. The final limits count up to here. */
 	readonly finish: () => Promise<void>;
 };
-
-export const CHANGES: readonly PlannedStep['kind'][] = [
-	'fault',
-	'heal',
-	'cluster',
-	'config',
-	'corosync',
-];
 
 /** `hasReacted` says whether the cluster has had its time since the last change. */
 export function createWatch(
@@ -52,14 +45,14 @@ export function createWatch(
 	return {
 		isOpen: () => isOpen,
 		see: async step => {
-			if (step.kind === 'ramp' || CHANGES.includes(step.kind)) {
+			if (STEP_KINDS[step.kind].isChange) {
 				await end();
 			}
 			if (step.kind === 'expect') {
 				const {withinMs, claims, moment} = step.expectation;
 				isOpen ||= withinMs !== null;
 				covers = temporaryMs() > 0 && claims.some(isCounted) ? [...covers, moment] : covers;
-			} else if (step.kind !== 'probe') {
+			} else if (step.kind !== 'probe' && ![LET_END, REACT, SETTLE].includes(step)) {
 				covers = [];
 			}
 		},

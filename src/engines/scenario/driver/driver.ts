@@ -1,0 +1,120 @@
+/**
+ * The one driver of steps, for a scenario's file, a test in JavaScript and the commands of a lab from `up`. It does what a step
+ * says and nothing else. The rules of time add the waits that nobody wrote, as further steps.
+ */
+import type {DeviceId} from '../../../core/ids.ts';
+import type {ProbeResult} from '../../interface/probe.types.ts';
+import {catchUp} from '../config/cluster-files.ts';
+import type {ScenarioLab} from '../lab.ts';
+import type {Patience} from '../patience.ts';
+import type {PlannedStep} from '../plan.types.ts';
+import {runStep} from './run-step.ts';
+import {STEP_KINDS} from './step-kinds.ts';
+import {createWatch, hasReactedTo, type Watch} from './watch.ts';
+
+export type TimeRules = {
+	/** Returns the step together with the steps that it implies. It is called once for each step, in their order. */
+	readonly translate: (step: PlannedStep) => readonly PlannedStep[];
+	/** Returns the steps that have to follow the last one. */
+	readonly ending: (watch: Watch) => readonly PlannedStep[];
+	/** Is called when a test in JavaScript has let time pass by its own means. */
+	readonly noteOwnWait: () => void;
+	/** Whether the end of a fault with a duration is a change from which `within` counts. */
+	readonly countsFromEnds: boolean;
+};
+
+type DriverOptions = {
+	readonly lab: ScenarioLab;
+	readonly rules: TimeRules;
+	/** The timeouts, which an edit of corosync.conf can change. */
+	readonly patience: () => Patience;
+	/** The nodes whose daemons the run has started. The steps keep this set up to date. */
+	readonly started?: Set<DeviceId>;
+	readonly signal?: AbortSignal | undefined;
+	/** Is called right before each step takes effect. */
+	readonly onStep?: (step: PlannedStep) => Promise<void>;
+};
+
+export type Driver = {
+	readonly watch: Watch;
+	/** Carries out a step, and returns the results of its probes. */
+	readonly take: (step: PlannedStep) => Promise<readonly ProbeResult[]>;
+	/** Does what has to follow the last step. Returns the time from which the recovery counts if nothing is left to repair. */
+	readonly finish: () => Promise<number>;
+	/** Whether the cluster has had enough time to react to the last change. */
+	readonly hasReacted: () => Promise<boolean>;
+};
+
+export function createDriver(options: DriverOptions): Driver {
+	const {lab, rules, patience, started = new Set(), signal, onStep} = options;
+	const {engine} = lab;
+	const beginMs = engine.nowMs();
+	let changedMs = beginMs;
+	let hasWaited = true;
+	const lastChangeMs = (): number =>
+		rules.countsFromEnds ? Math.max(changedMs, lab.endedAtMs()) : changedMs;
+	const hasReacted = async (): Promise<boolean> =>
+		hasWaited || hasReactedTo(lab, {patience: patience(), changedMs: lastChangeMs()});
+	const watch = createWatch(lab, hasReacted);
+
+	const perform = async (step: PlannedStep): Promise<readonly ProbeResult[]> => {
+		signal?.throwIfAborted();
+		const delayMs = step.atMs === null ? step.afterMs : beginMs + step.atMs - engine.nowMs();
+		if (delayMs > 0) {
+			await lab.pass(delayMs);
+		}
+		if (lab.files !== null) {
+			await catchUp(lab.files);
+		}
+		await watch.see(step);
+		await onStep?.(step);
+		const stepMs = engine.nowMs();
+		const context = {lab, patience: patience(), started, changedMs: lastChangeMs()};
+		const results = await runStep(step, context);
+		if (step.kind === 'ramp') {
+			changedMs = engine.nowMs();
+		} else if (STEP_KINDS[step.kind].isChange) {
+			changedMs = stepMs;
+			hasWaited = false;
+		}
+		hasWaited ||= waitsInFull(step, lab);
+		return results;
+	};
+
+	return {
+		watch,
+		hasReacted,
+		take: async written => {
+			const results: ProbeResult[] = [];
+			for (const step of rules.translate(written)) {
+				results.push(...(await perform(step)));
+			}
+			return results;
+		},
+		finish: async () => {
+			let doneAtMs = engine.nowMs();
+			for (const step of rules.ending(watch)) {
+				await perform(step);
+				if (step.kind === 'wait' && step.until === 'ended') {
+					doneAtMs = engine.nowMs();
+				}
+			}
+			await watch.finish();
+			return doneAtMs;
+		},
+	};
+}
+
+/**
+ * Whether a step waits until the cluster has reacted. Under a fault, `formed` does not: the nodes look joined until
+ * they notice it.
+ */
+function waitsInFull(step: PlannedStep, lab: ScenarioLab): boolean {
+	return (
+		step.kind === 'wait' &&
+		step.limitMs === null &&
+		(step.until === 'settled' ||
+			(step.until === 'reacted' && lab.temporaryMs() === 0) ||
+			(step.until === 'formed' && !lab.isBroken()))
+	);
+}

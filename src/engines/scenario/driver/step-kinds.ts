@@ -1,0 +1,42 @@
+/** What each kind of step does to the cluster. */
+import type {PlannedStep} from '../plan.types.ts';
+import type {Step} from '../scenario.types.ts';
+
+type StepKind = {
+	/** Whether it changes something. `within` counts from the last such step. */
+	readonly isChange: boolean;
+	/** Whether the change can do harm, which a repair cannot. */
+	readonly mayHarm: boolean;
+	/** Whether it is meant to hit a cluster that has formed. */
+	readonly needsCluster: boolean;
+};
+
+const OBSERVATION = {isChange: false, mayHarm: false, needsCluster: false};
+const DISRUPTION = {isChange: true, mayHarm: true, needsCluster: true};
+
+export const STEP_KINDS: Readonly<Record<(PlannedStep | Step)['kind'], StepKind>> = {
+	fault: DISRUPTION,
+	ramp: DISRUPTION,
+	config: DISRUPTION,
+	corosync: DISRUPTION,
+	cluster: {...DISRUPTION, needsCluster: false},
+	heal: {...OBSERVATION, isChange: true},
+	wait: OBSERVATION,
+	probe: OBSERVATION,
+	expect: OBSERVATION,
+	run: OBSERVATION,
+	job: OBSERVATION,
+};
+
+export const isDelayed = ({atMs, afterMs}: PlannedStep): boolean => (atMs ?? afterMs) > 0;
+
+export const AT_ONCE = {atMs: null, afterMs: 0} as const;
+
+/** Waits for the faults that end by themselves, and then until the cluster has settled. */
+export const SETTLE: PlannedStep = {kind: 'wait', until: 'settled', limitMs: null, ...AT_ONCE};
+
+/** Waits until the cluster has settled, while those faults go on. */
+export const REACT: PlannedStep = {kind: 'wait', until: 'reacted', limitMs: null, ...AT_ONCE};
+
+/** Waits for the faults that end by themselves, and no longer. */
+export const LET_END: PlannedStep = {kind: 'wait', until: 'ended', limitMs: null, ...AT_ONCE};
