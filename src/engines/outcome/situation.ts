@@ -1,14 +1,15 @@
 /** Computes the state of the cluster and its workload at a moment, from the history. */
 import type {DeviceId} from '../../core/ids.ts';
+import {onceEach, onceEachList} from '../../core/once-each.ts';
 import {type Belief, followBeliefs, isQuorate} from '../interface/beliefs.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {followGuestsByHand, type GuestsByHand} from '../interface/guests-by-hand.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
-import {followWorkload, usableStores, type WorkloadState} from '../interface/workload-state.ts';
+import {concernsWorkload, followWorkload, type WorkloadState} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {copyLayout, type CopyLayout, shortageOf} from '../../model/network/queries/ceph-copies.ts';
-import {CEPH_POOL} from '../../model/network/queries/ceph-pool.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
+import type {Broken} from './ceph/paths.ts';
+import {type CephViews, withCephViews} from './ceph/views.ts';
 
 export type Situation = {
 	readonly beliefs: ReadonlyMap<DeviceId, Belief>;
@@ -19,7 +20,9 @@ export type Situation = {
 	readonly awaitingQuorum: ReadonlySet<DeviceId>;
 	readonly byHand: GuestsByHand;
 	/** The active effects and the idle devices. The object is kept until either changes, because it is the key of the path cache. */
-	readonly broken: {readonly effects: readonly Effect[]; readonly devices: readonly DeviceId[]};
+	readonly broken: Broken;
+	/** The nodes that count as able to use Ceph, although neither a report nor the paths prove it. */
+	readonly unprovenCephUsers: readonly DeviceId[];
 };
 
 /** Tracks the situation while a history grows. */
@@ -30,45 +33,74 @@ export function followSituation(network: Network): {
 } {
 	const beliefs = followBeliefs(memberIds(network));
 	const workload = followWorkload();
-	const copies = copyLayout(network);
 	const idle = new Set<DeviceId>();
 	const awaitingQuorum = new Set<DeviceId>();
 	const faults = new Map<string, readonly Effect[]>();
-	let broken: Situation['broken'] = {effects: [], devices: []};
+	let broken = brokenOf(network, [], []);
 	const seeGuests = followGuestsByHand(network);
 	let byHand: GuestsByHand = {stopped: new Set(), hosts: new Map()};
 	let next = 0;
-	const work = (state: WorkloadState): WorkloadState =>
-		state.stores.has(CEPH_POOL)
-			? {...state, stores: usableStores(state, idle)}
-			: copies === null
-				? state
-				: withCopies(state, copies, idle);
-	const see = (event: Happening): Situation => {
+	let seen: CephViews | null = null;
+	const now = (): Situation => {
+		seen ??= withCephViews(network, workload.read([]), {idle, broken, byHand});
+		return {
+			beliefs: beliefs.read([]),
+			workload: seen.workload,
+			idle,
+			awaitingQuorum,
+			byHand,
+			broken,
+			unprovenCephUsers: seen.unproven,
+		};
+	};
+	const note = (event: Happening): void => {
 		if (event.kind === 'device') {
 			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
 		} else if (event.kind === 'fault') {
 			faults.set(event.id, event.action === 'start' ? event.effects : []);
 		}
 		if (event.kind === 'device' || event.kind === 'fault') {
-			broken = {effects: [...faults.values()].flat(), devices: [...idle]};
+			broken = brokenOf(network, [...faults.values()].flat(), [...idle]);
 		}
 		byHand = seeGuests(event);
-		const believed = beliefs.see(event);
-		noteBoots(awaitingQuorum, event, believed);
-		const state = work(workload.see(event));
-		return {beliefs: believed, workload: state, idle, awaitingQuorum, byHand, broken};
+		noteBoots(awaitingQuorum, event, beliefs.see(event));
+		workload.see(event);
+		seen = mayChangeStores(event) ? null : seen;
 	};
 	return {
-		see,
+		see: event => {
+			note(event);
+			return now();
+		},
 		read: history => {
-			history.slice(next).forEach(see);
+			history.slice(next).forEach(note);
 			next = history.length;
-			const state = work(workload.read([]));
-			return {beliefs: beliefs.read([]), workload: state, idle, awaitingQuorum, byHand, broken};
+			return now();
 		},
 	};
 }
+
+/** A run has several readers. They get the same object for the same state, and so share the paths that were searched. */
+function brokenOf(
+	network: Network,
+	effects: Broken['effects'],
+	devices: Broken['devices'],
+): Broken {
+	const known = statesOf(network)(effects);
+	const key = devices.join(' ');
+	const broken = known.get(key) ?? {effects, devices};
+	known.set(key, broken);
+	return broken;
+}
+
+const statesOf = onceEach<Network, (effects: Broken['effects']) => Map<string, Broken>>(() =>
+	onceEachList(() => new Map()),
+);
+
+/** Whether the event can change who may use a store. */
+export const mayChangeStores = (event: Happening): boolean =>
+	event.kind === 'fault' ||
+	(event.kind !== 'holder' && event.kind !== 'reach' && concernsWorkload(event));
 
 function noteBoots(waiting: Set<DeviceId>, event: Happening, beliefs: Situation['beliefs']): void {
 	const isOff = event.kind === 'device' && event.state !== 'running' && event.state !== 'frozen';
@@ -85,19 +117,3 @@ function noteBoots(waiting: Set<DeviceId>, event: Happening, beliefs: Situation[
 /** Returns the situation after these events, which must be sorted by time. */
 export const situationAfter = (network: Network, events: readonly HistoryEvent[]): Situation =>
 	followSituation(network).read(events);
-
-/** Marks Ceph as blocked if too few copies are left by the design's placement rule. The monitors' own reports do not show that. */
-function withCopies(
-	state: WorkloadState,
-	copies: CopyLayout,
-	idle: ReadonlySet<DeviceId>,
-): WorkloadState {
-	const views = state.stores.get('ceph');
-	const isThere = (device: DeviceId): boolean =>
-		!idle.has(device) && (views?.get(device)?.state ?? 'available') === 'available';
-	if (views === undefined || shortageOf(copies, isThere) === null) {
-		return state;
-	}
-	const blocked = [...views].map(([node, view]) => [node, {...view, state: 'blocked'}] as const);
-	return {...state, stores: new Map([...state.stores, ['ceph', new Map(blocked)]])};
-}

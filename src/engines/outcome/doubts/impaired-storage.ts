@@ -5,10 +5,11 @@
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {possibleHosts} from '../../../model/network/queries/moved-guests.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import type {Store} from '../../../model/workload/storage/kind.ts';
+import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import {runTimeline} from '../../interface/timeline.ts';
@@ -52,7 +53,12 @@ const doubtsOf = onceEach(({network, run, mark}: Case) =>
 );
 
 function obstacleOf(network: Network, store: Store, effects: readonly Effect[]): string | null {
-	const ends = store.traffic.flatMap(({froms, tos}) => [...froms, ...tos]);
+	const hosts = new Set(guestsOn(network.workload, store.name).flatMap(possibleHosts));
+	const ends = [
+		...store.traffic.flatMap(({froms, tos}) => [...froms, ...tos]),
+		// Ceph's traffic names only the hosts of OSDs.
+		...(store.networks[0] ?? []).filter(({device}) => hosts.has(device)),
+	];
 	const addresses = new Set(ends.map(({address}) => address));
 	const gap = mtuGap(network, effects, address => addresses.has(address));
 	if (gap !== null) {

@@ -121,10 +121,15 @@ export function guestHosts(
 	const byHand = stopped.has(name) ? [] : [migrated.get(name) ?? guest.server];
 	const hasStarted = (host: DeviceId): boolean =>
 		!situation.awaitingQuorum.has(host) || !needsQuorumToStart(network, guest);
-	const hosts = isMoved ? holdersOf(`service:${name}`, situation) : byHand.filter(hasStarted);
+	const isLeased =
+		situation.workload.holders.has(`lease:${name}`) && !stopped.has(name) && !migrated.has(name);
+	const unmanaged = isLeased ? holdersOf(`lease:${name}`, situation) : byHand.filter(hasStarted);
+	const hosts = isMoved ? holdersOf(`service:${name}`, situation) : unmanaged;
+	// A local disk has no views, and neither has a store that the engine leaves out.
 	const views = situation.workload.stores.get(guest.storage);
 	return hosts.filter(
-		host => !situation.idle.has(host) && (views?.get(host)?.state ?? 'available') === 'available',
+		host =>
+			!situation.idle.has(host) && (views === undefined || views.get(host)?.state === 'available'),
 	);
 }
 

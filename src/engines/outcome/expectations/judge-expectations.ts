@@ -15,6 +15,7 @@ import {momentaryAnswers} from './momentary-answers.ts';
 import {unlessStoreIsLeftOut} from '../doubts/left-out-stores.ts';
 import {withUnpartedStores} from '../faults/partition-sides.ts';
 import {unlessRetransmitting} from '../doubts/retransmits.ts';
+import {unlessCephIsUnwatched, unlessServerQuorumIsLost} from '../doubts/unwatched-storage.ts';
 import {runningAnswer} from './running-answers.ts';
 
 const NOT_REACHED: ClaimAnswer = {status: 'unknown', found: 'the scenario did not get that far'};
@@ -26,7 +27,13 @@ const NO_HA_MANAGER: ClaimAnswer = {
 };
 
 /** Each may take a pass back, or add what it does not show. */
-const RESERVATIONS = [unlessStorageIsImpaired, unlessRetransmitting, withUnpartedStores];
+const RESERVATIONS = [
+	unlessStorageIsImpaired,
+	unlessCephIsUnwatched,
+	unlessServerQuorumIsLost,
+	unlessRetransmitting,
+	withUnpartedStores,
+];
 
 export function judgeExpectations(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 	return memoized(network)(run);

@@ -10,14 +10,15 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type Held, heldSpans, guestTimelines, tellsHolders} from '../../interface/guest-spans.ts';
 import {clip, lengthOf, longestMsOf, union} from '../../interface/spans.ts';
 import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
-import {concernsWorkload, storesOf} from '../../interface/workload-state.ts';
+import {storesOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {type Stay, staysByHand, withoutPlannedStops} from './planned-outages.ts';
 import {bootsOf, withStops} from './restarts.ts';
-import {followSituation, type Situation} from '../situation.ts';
+import {followSituation, mayChangeStores, type Situation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 
 type Subject = {
@@ -145,6 +146,10 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		]),
 	);
 	const hasLeases = tellsHolders(run, 'lease');
+	// Without an HA manager, a guest under a lease runs where that is held.
+	const leased = new Set(
+		hasLeases ? leasedDisk(network.workload)?.guests.map(({name}) => name) : [],
+	);
 	const byHand = staysByHand(network, run);
 	// A migration replicates once more after the shutdown (pve-container, LXC/Migrate.pm), so it is no failover.
 	const migrations = new Set(
@@ -167,6 +172,11 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 			...ranTwice(run, 'service', name),
 			...(hasLeases ? ranTwice(run, 'lease', name) : []),
 		];
+		if (leased.has(name) && !moved.has(guest) && stays === undefined) {
+			const leases = heldSpans(run, 'lease', name);
+			const [away, hung] = [union(leases.filter(isAway)), whileHeld(leases, blockedOn)];
+			return {name, guest, isManaged: false, away, failovers: [], twice, hung};
+		}
 		if (spans === undefined) {
 			const during = (spansAt: typeof offAt) =>
 				stays === undefined ? spansAt(server) : union(stays.flatMap(stay => within(stay, spansAt)));
@@ -226,7 +236,7 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 	const open = new Map<string, {fromMs: number; toMs: number}>();
 	let isBooting = false;
 	for (const [index, event] of inOrder(events).entries()) {
-		if (index > 0 && !isRelevant(event) && !(isBooting && mayGiveQuorum(event))) {
+		if (index > 0 && !mayChangeStores(event) && !(isBooting && mayGiveQuorum(event))) {
 			continue;
 		}
 		const seen = situation.see(event);
@@ -248,10 +258,6 @@ function conditionSpans(network: Network, {events}: ScenarioRun): SpansOf {
 }
 
 const mayGiveQuorum = ({kind}: HistoryEvent): boolean => kind === 'quorum' || kind === 'probe';
-
-function isRelevant(event: HistoryEvent): boolean {
-	return event.kind !== 'holder' && event.kind !== 'reach' && concernsWorkload(event);
-}
 
 function* conditionsIn({workload, idle, awaitingQuorum}: Situation): Generator<string> {
 	yield* [...awaitingQuorum].map(node => spaced('booting', node));

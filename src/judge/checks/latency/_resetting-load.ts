@@ -37,7 +37,7 @@ import {ringAndStorage} from './ring-and-storage.ts';
 import {ringUnderLoad} from './ring-under-load.ts';
 import {switchesOf} from '../_switches.ts';
 
-export type LoadDoubt = {
+type LoadDoubt = {
 	readonly sinceMs: number;
 	/** Why the run cannot show that the cluster survives the load. */
 	readonly found: string;

@@ -25,17 +25,14 @@ import {type ClaimRow, claimRows} from '../../../engines/outcome/expectations/cl
 import {checksAfterRepair} from '../../../engines/outcome/containers/container-health.ts';
 import {firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
 import {fasterQuestion} from '../../../engines/outcome/doubts/faster-times.ts';
+import {unwatchedStall} from '../../../engines/outcome/doubts/unwatched-storage.ts';
 import {judgeExpectations} from '../../../engines/outcome/expectations/judge-expectations.ts';
 import {
 	SPLIT_BRAIN_KEY,
 	splitBrainFailure,
 	splitBrainsIn,
 } from '../../../engines/outcome/harm/split-brains.ts';
-import {
-	type LoadDoubt,
-	loadDoubts,
-	unlessLoadResets,
-} from '../../checks/latency/_resetting-load.ts';
+import {loadDoubts, unlessLoadResets} from '../../checks/latency/_resetting-load.ts';
 import type {ScenarioResult} from '../result.types.ts';
 import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
 import {type Harm, unmentionedHarm} from './harm.ts';
@@ -72,7 +69,8 @@ const memoized = onceEach((network: Network) =>
 				: {rows: demandedRoundTrips(network, run), harm: unmentioned};
 		const harm = judged.harm.map(one => ({...one, text: tagged(run, one.text)}));
 		const doubts = loadDoubts(network, run);
-		const doubt = doubts.find(({affects}) => affects('quorate')) ?? null;
+		const doubt =
+			doubts.find(({affects}) => affects('quorate')) ?? unwatchedStall(network, run, seen);
 		const answers = unlessLoadResets(seen, doubts).filter(claim => isOwn(run, claim));
 		const isBlind = isBlindToGuests(network, run);
 		const isFilledIn = run.test?.fromSimulator !== undefined && !isFillIn(run);
@@ -82,7 +80,11 @@ const memoized = onceEach((network: Network) =>
 			),
 			...splitBrainRows(network, run, answers),
 			...(run.test?.failsOnHarm === true
-				? harmRow(run, harm, {isBlind: isBlind && !isFilledIn, doubt, stall: stallOf(network, run)})
+				? harmRow(run, harm, {
+						isBlind: isBlind && !isFilledIn,
+						doubt,
+						stall: stallOf(network, run),
+					})
 				: []),
 		];
 		return {
@@ -257,7 +259,11 @@ function harmRow(
 		isBlind,
 		doubt,
 		stall,
-	}: {readonly isBlind: boolean; readonly doubt: LoadDoubt | null; readonly stall: string | null},
+	}: {
+		readonly isBlind: boolean;
+		readonly doubt: {readonly found: string} | null;
+		readonly stall: string | null;
+	},
 ): readonly RunRow[] {
 	const row = (status: JudgedClaim['status'], found: string) => [
 		runRow({

@@ -25,6 +25,9 @@ import {
  */
 const REACTION_MS = 15_000;
 
+/** The longest that writes wait for a lost host. One that shuts down says so, but an election follows if it had a monitor. */
+export const OSD_STALL_MS_MAX = {silent: FAILOVER_MS_MAX, shutdown: 20_000} as const;
+
 const CLUSTER_NETWORK = 1;
 
 const UNAVAILABLE: Availability = {users: [], isSplit: false};

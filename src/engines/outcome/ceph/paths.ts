@@ -1,0 +1,125 @@
+/** What the paths alone say about two of Ceph's addresses while faults are active. */
+import type {CableId, DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import type {Path} from '../../../model/network/queries/path.types.ts';
+import {type Removal, removal} from '../../../model/network/queries/removal.ts';
+import {questionFrom} from '../../../model/network/queries/routes.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
+import type {EndPair, StackEnd} from '../../../model/network/workload.types.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import {crippledBy} from '../doubts/crippled.ts';
+
+/** The active effects, and the devices that are off or frozen. */
+export type Broken = {readonly effects: readonly Effect[]; readonly devices: readonly DeviceId[]};
+
+/** `unknown`: a path is left, but a fault that keeps links up is in the way, and a bond or a bridge may not notice it. */
+type Reach = 'yes' | 'no' | 'unknown';
+
+type CephPaths = {
+	/** `bypassed` are dead cables that traffic is known to get around. */
+	readonly reach: (pair: EndPair, bypassed: ReadonlySet<CableId>) => Reach;
+	/** The cables that the two would use if nothing noticed the faults that keep links up. */
+	readonly cablesBetween: (pair: EndPair) => readonly CableId[];
+};
+
+type PairPaths = {
+	readonly isLost: boolean;
+	readonly isInDoubt: boolean;
+	readonly cables: readonly CableId[];
+};
+
+/** Ceph's monitors listen on the first two, and its OSDs in the range (ms_bind_port_min and ms_bind_port_max). */
+const isCephPort = (port: number): boolean =>
+	port === 3300 || port === 6789 || (port >= 6800 && port <= 7568);
+
+export const cephPaths = (network: Network, broken: Broken): CephPaths => memoized(network)(broken);
+
+const memoized = onceEach((network: Network) =>
+	onceEach((broken: Broken) => pathsUnder(network, broken)),
+);
+
+function pathsUnder(network: Network, {effects, devices}: Broken): CephPaths {
+	const dead = new Set(effects.flatMap(deadCables));
+	const crippled = new Set(effects.flatMap(crippledCables));
+	const unplugged = effects.flatMap(effect =>
+		effect.kind === 'cut' && effect.mode === 'no-carrier' ? effect.cable : [],
+	);
+	const noticed = removal({devices, cables: unplugged});
+	const lost = dead.size === noticed.cables.size ? noticed : removal({devices, cables: dead});
+	const pathsOf = ([one, other]: EndPair, gone: Removal): readonly (Path | null)[] => [
+		pathTo(network, questionFrom(network, one, other.address), gone),
+		pathTo(network, questionFrom(network, other, one.address), gone),
+	];
+	const ownCables = ({device, port}: StackEnd) => cablesBeneath(network, device, port);
+	const isTunnelInDoubt = effects.some(
+		effect =>
+			'servers' in effect || (effect.kind === 'daemon' && effect.daemon.startsWith('overlay:')),
+	);
+	const found = new Map<string, PairPaths>();
+	const lookAt = (pair: EndPair): PairPaths => {
+		const paths = pathsOf(pair, lost);
+		const isTunnelled = paths.some(
+			path => path?.steps.some(({kind}) => kind === 'tunnel') === true,
+		);
+		return {
+			isLost: paths.includes(null) || effects.some(effect => separates(effect, pair, isTunnelled)),
+			isInDoubt:
+				(isTunnelled && isTunnelInDoubt) || effects.some(effect => blocksCephPort(effect, pair)),
+			cables: [
+				...pathsOf(pair, noticed).flatMap(path => (path === null ? [] : cablesOf(path))),
+				...pair.flatMap(ownCables),
+			].filter(cable => !noticed.cables.has(cable)),
+		};
+	};
+	const between = (pair: EndPair): PairPaths => {
+		const key = pair
+			.map(({address}) => address)
+			.sort()
+			.join(' ');
+		const known = found.get(key) ?? lookAt(pair);
+		found.set(key, known);
+		return known;
+	};
+	const reach: CephPaths['reach'] = (pair, bypassed) => {
+		const {isLost, isInDoubt, cables} = between(pair);
+		const isInTheWay = (cable: CableId): boolean =>
+			crippled.has(cable) || (dead.has(cable) && !bypassed.has(cable));
+		return isLost ? 'no' : isInDoubt || cables.some(isInTheWay) ? 'unknown' : 'yes';
+	};
+	return {reach, cablesBetween: pair => between(pair).cables};
+}
+
+/** TCP needs both directions, so a cable that loses one of them is dead. */
+function deadCables(effect: Effect): readonly CableId[] {
+	const losesAll =
+		effect.kind === 'impair' &&
+		(effect.settings.lossRatio === 1 || effect.settings.corruptRatio === 1);
+	return effect.kind === 'cut' || losesAll ? [effect.cable] : [];
+}
+
+/** The cables that pass the monitors' small messages, and may still stall writes. */
+function crippledCables(effect: Effect): readonly CableId[] {
+	if (effect.kind === 'swap') {
+		return effect.cables;
+	}
+	return effect.kind === 'impair' && crippledBy(effect) !== null ? [effect.cable] : [];
+}
+
+/** A tunnel may be relayed around a lost route, but not around a firewall rule for the addresses in it. */
+function separates(effect: Effect, pair: EndPair, isTunnelled: boolean): boolean {
+	if (!('servers' in effect) || !pair.every(({device}) => effect.servers.includes(device))) {
+		return false;
+	}
+	return effect.kind === 'drop'
+		? pair.some(({address}) => effect.addresses.includes(address))
+		: !isTunnelled;
+}
+
+const blocksCephPort = (effect: Effect, pair: EndPair): boolean =>
+	effect.kind === 'block-port' &&
+	effect.protocol === 'tcp' &&
+	isCephPort(effect.portNumber) &&
+	pair.some(({device}) => device === effect.device);

@@ -1,0 +1,127 @@
+/**
+ * Where an engine runs no OSDs, only the monitors report on Ceph, and a node without one reports nothing. Such a node's view is
+ * worked out from the monitors' quorum and the remaining paths, by the rule of the forecast.
+ */
+import type {CableId, DeviceId} from '../../../core/ids.ts';
+import {unorderedPairs} from '../../../core/lists.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
+import {possibleHosts} from '../../../model/network/queries/moved-guests.ts';
+import {routeOf, sourceAddress} from '../../../model/network/queries/routes.ts';
+import type {Ceph, EndPair, StackEnd} from '../../../model/network/workload.types.ts';
+import {usersAsBuilt} from '../../../model/workload/storage-gaps.ts';
+import {findStore} from '../../../model/workload/storage/index.ts';
+import {devicesOf, guestsOn} from '../../../model/workload/storage/kind.ts';
+import type {StoreView} from '../../interface/workload-state.ts';
+import {type Broken, cephPaths} from './paths.ts';
+
+type CephUsers = {
+	/** The servers that can use Ceph if every remaining path is found. */
+	readonly possible: ReadonlySet<DeviceId>;
+	/** Those that can use it even if nothing gets around the faults that keep links up. */
+	readonly certain: ReadonlySet<DeviceId>;
+};
+
+/** Returns the monitors that some running node sees in quorum. */
+export function monitorsInQuorum(
+	views: ReadonlyMap<DeviceId, StoreView>,
+	idle: ReadonlySet<DeviceId>,
+): readonly DeviceId[] {
+	const members = [...views].flatMap(([node, view]) =>
+		view.state === 'available' && !idle.has(node) ? view.members : [],
+	);
+	return [...new Set(members)].filter(monitor => !idle.has(monitor)).sort();
+}
+
+/** The servers that hold Ceph's data or may run one of its guests, as far as the design gives them a way to it. */
+export const cephClients = onceEach((network: Network): readonly DeviceId[] => {
+	const store = findStore(network, 'ceph');
+	const hosts = guestsOn(network.workload, 'ceph').flatMap(possibleHosts);
+	return store === undefined
+		? []
+		: [...new Set([...store.dataHosts, ...hosts])].filter(server =>
+				usersAsBuilt(network)(store).has(server),
+			);
+});
+
+export function cephUsers(
+	network: Network,
+	broken: Broken,
+	quorum: readonly DeviceId[],
+): CephUsers {
+	const known = usersByQuorum(cephPaths(network, broken));
+	const key = quorum.join(' ');
+	const users = known.get(key) ?? findUsers(network, broken, quorum);
+	known.set(key, users);
+	return users;
+}
+
+const usersByQuorum = onceEach<ReturnType<typeof cephPaths>, Map<string, CephUsers>>(
+	() => new Map(),
+);
+
+const ruleOf = onceEach((network: Network) => findStore(network, 'ceph')?.availability(network));
+
+function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]): CephUsers {
+	const {ceph} = network.workload;
+	const rule = ruleOf(network);
+	if (ceph === null || rule === undefined) {
+		return {possible: new Set(), certain: new Set()};
+	}
+	const paths = cephPaths(network, broken);
+	const monitors = ceph.monitors.filter(({device}) => quorum.includes(device));
+	// Monitors that keep their quorum have got around the dead cables between them.
+	const bypassed = new Set<CableId>(unorderedPairs(monitors).flatMap(paths.cablesBetween));
+	const isPowered = (server: DeviceId): boolean => !broken.devices.includes(server);
+	const reach = (one: DeviceId, other: DeviceId, index = 0) => {
+		const ends = index === 0 ? ceph.publicNetwork : ceph.clusterNetwork;
+		const [from, to] = [one, other].map(id => ends.find(({device}) => device === id));
+		if (from === undefined || to === undefined || ![one, other].every(isPowered)) {
+			return 'no';
+		}
+		const found = from === to ? 'yes' : paths.reach([from, to], bypassed);
+		const areInQuorum = index === 0 && quorum.includes(one) && quorum.includes(other);
+		return found === 'unknown' && areInQuorum ? 'yes' : found;
+	};
+	const routedReach = (pair: EndPair) => {
+		if (areEndsJoined(network, pair)) {
+			return paths.reach(pair, bypassed);
+		}
+		// The design does not describe the router, so only the server's own cables are known.
+		const own = cablesBeneath(network, pair[0].device, pair[0].port);
+		const isHit = broken.effects.some(effect => 'cable' in effect && own.includes(effect.cable));
+		return isHit || broken.effects.some(effect => 'servers' in effect) ? 'unknown' : 'yes';
+	};
+	const usersWith = (isEnough: (found: ReturnType<typeof reach>) => boolean) => {
+		const {users} = rule({
+			isPowered,
+			runs: server => quorum.includes(server),
+			isQuorate: () => true,
+			hasLink: ({device}) => isPowered(device),
+			connected: (one, other, index) => isEnough(reach(one, other, index)),
+		});
+		const hasWay = (server: DeviceId): boolean =>
+			devicesOf(ceph.publicNetwork).includes(server) ||
+			routedPairs(network, {...ceph, monitors}, server).some(pair => isEnough(routedReach(pair)));
+		return new Set(users.filter(hasWay));
+	};
+	return {
+		possible: usersWith(found => found !== 'no'),
+		certain: usersWith(found => found === 'yes'),
+	};
+}
+
+/** Pairs the address from which a server without one on Ceph's public network reaches each monitor with that monitor. */
+function routedPairs(network: Network, {monitors}: Ceph, device: DeviceId): readonly EndPair[] {
+	return monitors.flatMap((monitor): readonly EndPair[] => {
+		const port = routeOf(network, device, monitor.address)?.port;
+		const address = port && sourceAddress(port, monitor.address);
+		if (port === undefined || address === undefined || address === null) {
+			return [];
+		}
+		const own: StackEnd = {device, port: port.name, address};
+		return [[own, monitor]];
+	});
+}

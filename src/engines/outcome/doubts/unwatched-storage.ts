@@ -1,0 +1,147 @@
+/** Answers that rest on a part of a store which the engine ran, but did not watch. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {guestsOn} from '../../../model/workload/storage/kind.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {type BlindSpot, blindSpots} from '../ceph/blind-spots.ts';
+import type {Case, ClaimAnswer, JudgedClaim} from '../expectations/answer.types.ts';
+import {guestHosts} from '../expectations/claims.ts';
+import {situationAfter} from '../situation.ts';
+import {HARM_MS} from '../thresholds.ts';
+import {named} from '../words.ts';
+import {storesBehind} from './left-out-stores.ts';
+
+/** An answer may have been watched beyond its expectation. */
+type Answer = ClaimAnswer & Partial<Pick<Case, 'mark'>>;
+
+export function unlessCephIsUnwatched(answer: Answer, claim: Claim, one: Case): ClaimAnswer {
+	if (answer.status === 'unknown' || !storesBehind(one.network, claim, answer).includes('ceph')) {
+		return answer;
+	}
+	const {atMs, seq} = answer.mark ?? one.mark;
+	const spots = blindSpots(one.network, one.run)
+		.filter(spot => spot.fromMs < atMs || spot.seq < seq)
+		.sort((a, b) => b.stallMsMax - a.stallMsMax);
+	if (claim.kind === 'stall' || claim.kind === 'downtime') {
+		return limitAnswer(answer, claim, spots);
+	}
+	const isUp = 'at' in claim && (answer.status === 'pass') !== (claim.at === 'none');
+	return isUp ? stateAnswer(answer, claim, {one, spots}) : answer;
+}
+
+function limitAnswer(
+	answer: ClaimAnswer,
+	{kind, durationMsMax}: Extract<Claim, {kind: 'stall' | 'downtime'}>,
+	spots: readonly BlindSpot[],
+): ClaimAnswer {
+	// A stall is downtime only if Ceph does not end it by itself.
+	const isDowntime = (spot: BlindSpot): boolean =>
+		spot.kind === 'path' ? spot.stallMsMax > HARM_MS.diskTimeout : spot.stallMsMax === Infinity;
+	const [longest] = kind === 'stall' ? spots : spots.filter(isDowntime);
+	return longest !== undefined && longest.stallMsMax > durationMsMax
+		? {status: 'unknown', found: blindSpotWords(longest)}
+		: withPause(answer, longest);
+}
+
+/** Qualifies an answer which has found that a guest runs, or that Ceph can be used. */
+function stateAnswer(
+	answer: ClaimAnswer,
+	claim: Extract<Claim, {at: unknown}>,
+	{one, spots}: {readonly one: Case; readonly spots: readonly BlindSpot[]},
+): ClaimAnswer {
+	const unproven = unprovenNodes(claim, one);
+	if (unproven.length > 0) {
+		return {status: 'unknown', found: noPathWords(unproven)};
+	}
+	const {withinMs} = one.expectation;
+	const pauses = spots.filter(({kind}) => kind === 'osds');
+	const endOf = ({fromMs, stallMsMax}: BlindSpot): number => fromMs + stallMsMax;
+	const deadlineMs = withinMs === null ? Infinity : one.mark.sinceMs + withinMs;
+	const late = pauses.find(spot => endOf(spot) > deadlineMs);
+	if (late !== undefined) {
+		return {status: 'unknown', found: blindSpotWords(late)};
+	}
+	return withPause(
+		answer,
+		pauses.find(spot => endOf(spot) > one.mark.sinceMs),
+	);
+}
+
+const withPause = (answer: ClaimAnswer, spot: BlindSpot | undefined): ClaimAnswer =>
+	spot === undefined || answer.status !== 'pass'
+		? answer
+		: {caveat: blindSpotWords(spot), ...answer};
+
+const situationOf = onceEach(({network, events}: Case) => situationAfter(network, events));
+
+function unprovenNodes({kind, name, at}: Extract<Claim, {at: unknown}>, one: Case) {
+	const now = situationOf(one);
+	const asked = kind === 'storage' ? at : guestHosts(one.network, name, now);
+	return now.unprovenCephUsers.filter(node => typeof asked === 'string' || asked.includes(node));
+}
+
+const noPathWords = (nodes: readonly DeviceId[]): string =>
+	`the fault keeps links up, and no client of Ceph ran on ${named(nodes)} to see whether writes get around it`;
+
+function blindSpotWords({kind, node, stallMsMax}: BlindSpot): string {
+	if (kind === 'path') {
+		return noPathWords([node]);
+	}
+	const howLong =
+		stallMsMax === Infinity ? 'until the repair' : `for up to ${formatDurationMs(stallMsMax)}`;
+	return `no engine runs the OSDs of this design, and the loss of ${node} can stall Ceph ${howLong}`;
+}
+
+/** Says why a run may have stalled guests for long enough to be harm without showing it. A limit on stalls answers for that itself. */
+export function unwatchedStall(
+	network: Network,
+	run: ScenarioRun,
+	answers: readonly JudgedClaim[],
+): Pick<ClaimAnswer, 'found'> | null {
+	if (answers.some(({asked}) => asked.kind === 'stall')) {
+		return null;
+	}
+	const spot = blindSpots(network, run).find(({stallMsMax}) => stallMsMax > HARM_MS.diskTimeout);
+	return spot === undefined || guestsOn(network.workload, 'ceph').length === 0
+		? null
+		: {found: blindSpotWords(spot)};
+}
+
+/** The simulator's bricks keep running where glusterd would stop them for want of a majority of servers. */
+export function unlessServerQuorumIsLost(
+	answer: ClaimAnswer,
+	claim: Claim,
+	one: Case,
+): ClaimAnswer {
+	const {network, run, events} = one;
+	const isUp = (answer.status === 'pass') === !('at' in claim && claim.at === 'none');
+	const volumes = network.workload.gluster.filter(({serverQuorum}) => serverQuorum);
+	if (run.evidence === 'measured' || answer.status === 'unknown' || !isUp || volumes.length === 0) {
+		return answer;
+	}
+	const needed = storesBehind(network, claim, answer);
+	const faultSeq = events.find(({kind}) => kind === 'fault')?.seq ?? Infinity;
+	const sinceFault = events.filter(({seq}) => seq > faultSeq);
+	const volume = volumes.find(({name, bricks}) => {
+		const store = `gluster:${name}`;
+		const views =
+			'at' in claim
+				? [...(situationOf(one).workload.stores.get(store)?.values() ?? [])]
+				: sinceFault
+						.filter(event => event.kind === 'storage')
+						.filter(event => event.store === store);
+		return (
+			needed.includes(store) &&
+			views.some(({state, members}) => state === 'available' && 2 * members.length <= bricks.length)
+		);
+	});
+	return volume === undefined
+		? answer
+		: {
+				status: 'unknown',
+				found: `the volume ${volume.name} was left without a majority of its servers, and the simulator does not stop bricks for that; use \`--engine docker\``,
+			};
+}
