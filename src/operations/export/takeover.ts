@@ -39,6 +39,7 @@ export function takeoversOf(network: Network): readonly Takeover[] {
 				steps: [
 					...quorumSteps(network, sides, votes),
 					...guestSteps(network, sides),
+					...when(isProxmox(network), configurationStep(sides)),
 					returnStep(network, sides),
 					...when(votes.changesVotes, restoreStep(sides)),
 					check(
@@ -122,11 +123,36 @@ function targetOf(
 	return left.find(node => hosts.includes(node));
 }
 
+const DATABASE = '/var/lib/pve-cluster/config.db';
+
+/**
+ * pmxcfs keeps the copy with the most writes, whoever has quorum (pve-cluster, dcdb.c, dcdb_select_leader). A node without a database
+ * takes that of the others, which is also how `pvecm add` joins one (PVE/Cluster/Setup.pm, finish_join).
+ */
+function configurationStep({lost, left}: Sides): Instruction {
+	const sentences = [
+		'**Before the lost site returns, keep its copy of `/etc/pve` from replacing yours.**',
+		'When nodes meet, pmxcfs keeps the copy with more writes, and every node with quorum writes all the time.',
+		'If that site kept quorum after it was cut off, its copy can win, and the guests could then start there a second time from their old disks.',
+		'So unless you know that it had no quorum after the split, save your copy, and put the other aside on every lost node before any of them is connected.',
+		'That drops what was configured there since the split.',
+		'This was tried on pmxcfs 9.1 with corosync, but not on a whole Proxmox VE node.',
+	];
+	return check(sentences.join(' '), [
+		...run(left.slice(0, 1), `sqlite3 ${DATABASE} ".backup /root/config-$(date +%s).db"`),
+		...run(
+			lost,
+			`systemctl stop pve-cluster && mv ${DATABASE}* "$(mktemp -d /root/old-config.XXXX)" && poweroff`,
+			'at the console, after a boot with all network cables unplugged',
+		),
+	]);
+}
+
 function returnStep(network: Network, {lost, left}: Sides): Instruction {
 	const {services} = network.workload;
 	const arbiter = network.cluster?.qdevice?.device;
 	const sentences = [
-		'**When the lost site returns,** repair the line between the sites before you switch any node on.',
+		'**When the lost site returns,** repair the line between the sites and plug all cables in before you switch any node on.',
 		'Nodes that find a majority among themselves start the same guests from their old disks.',
 		`So start one node at a time, and go on only when the members that it lists include ${listed(left)}.`,
 		...(arbiter === undefined
