@@ -4,7 +4,7 @@ import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import {labProject} from '../../../src/engines/docker/compose/lab-project.ts';
 import {parseProject} from '../../../src/engines/docker/compose/read-project.ts';
-import {notesOf, problemsOf} from '../../../src/engines/docker/compose/unhonoured.ts';
+import {needsOwnHost, notesOf, problemsOf} from '../../../src/engines/docker/compose/unhonoured.ts';
 
 const [a, b] = [deviceId('a'), deviceId('b')];
 const request = (place: Record<string, readonly (typeof a)[]>) => ({
@@ -113,4 +113,38 @@ test('what cannot work is refused, and a folder that leads around the cables is 
 		'volumes_from',
 	]);
 	t.deepEqual(keysIn(notesOf(project, asked)), ['volumes: /srv']);
+});
+
+test('what Compose prints without quotes stays text, unless it is a plain number', t => {
+	const texts = ['8e12345', '1234e56', '0815', '0o17', '1.0', '12345678901234567890'];
+	const printed = `services:
+  app:
+    hostname: 8e12345
+    command: [${texts.join(', ')}]
+    labels: {089: a, 89: b}
+    environment: {PIN: 0815, UNSET: null}
+    read_only: true
+    cpus: 0.5
+    oom_score_adj: -5`;
+	t.like(parseProject(printed, request({app: [a]})).services['app'], {
+		hostname: '8e12345',
+		command: texts,
+		labels: {'089': 'a', 89: 'b'},
+		environment: {PIN: '0815', UNSET: null},
+		read_only: true,
+		cpus: 0.5,
+		oom_score_adj: -5,
+	});
+});
+
+test('a `pre_start` hook gets the lab’s names from a host container, and a note where there is none', t => {
+	const asked = request({app: [a], db: [b]});
+	const services = {app: {pre_start: [{command: ['migrate']}]}, db: {}};
+	const project = parseProject(JSON.stringify({services}), asked);
+	t.deepEqual(
+		Object.values(project.services).map(service => needsOwnHost(service)),
+		[true, false],
+	);
+	t.deepEqual(notesOf(project, asked), []);
+	t.deepEqual(keysIn(notesOf(project, asked, {givesOwnHost: false})), ['pre_start']);
 });

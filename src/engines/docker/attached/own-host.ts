@@ -73,7 +73,7 @@ export async function createOwnHost(
 			throw unavailable(
 				'container-refused',
 				`This Docker daemon does not let the lab give a service on ${node.device.id} the host name ${hostname}.`,
-				{remedy: 'Remove `hostname` and `read_only` from the service.'},
+				{remedy: 'Remove `hostname`, `read_only` and `pre_start` from the service.'},
 			);
 		},
 	};

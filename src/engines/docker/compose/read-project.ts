@@ -1,5 +1,5 @@
 /** Reads a compose file as `compose config` prints it: merged, interpolated and validated, with absolute paths. */
-import {parse} from 'yaml';
+import {parse, type ScalarTag} from 'yaml';
 import * as z from 'zod';
 import {invalidInput, type Problem, type RingproofError} from '../../../core/errors.ts';
 import {kindOf, readInput} from '../../../core/files/read.ts';
@@ -158,8 +158,25 @@ function hiddenCause(text: string | null): Pick<Problem, 'remedy'> {
 		: {remedy: `Line ${line} has a non-breaking space. Replace it with a plain one.`};
 }
 
+/**
+ * Compose quotes only what its own YAML library would take for a number, so texts such as `8e12345` and `0815` come bare. A value
+ * is therefore read as a number only if that is written the same way again. Compose takes a text wherever it takes a number.
+ */
+const PLAIN_NUMBER: ScalarTag = {
+	tag: 'tag:yaml.org,2002:float',
+	default: true,
+	test: /^(?:0|-?[1-9]\d{0,14}|-?(?:0|[1-9]\d*)\.\d*[1-9])$/,
+	resolve: text => Number(text),
+};
+
 export function parseProject(printed: string, request: ComposeRequest): Project {
-	const read = projectSchema.safeParse(parse(printed, {logLevel: 'error'}));
+	const read = projectSchema.safeParse(
+		parse(printed, {
+			logLevel: 'error',
+			schema: 'failsafe',
+			customTags: ['null', 'bool', PLAIN_NUMBER],
+		}),
+	);
 	if (!read.success) {
 		const keys = read.error.issues.map(({path}) => `\`${path.join('.')}\``).join(', ');
 		throw mistakesIn(request, [

@@ -38,8 +38,11 @@ export const ownHostname = (
 	own: readonly unknown[] = [],
 ): string | undefined => (own.length === 1 ? hostname : undefined);
 
+/** Compose runs a `pre_start` hook in a further container, which the lab never sees. It has the /etc/hosts of the one whose network it shares. */
 export const needsOwnHost = (service: Service, own: readonly unknown[] = []): boolean =>
-	service['read_only'] === true || ownHostname(service, own) !== undefined;
+	service['read_only'] === true ||
+	'pre_start' in service ||
+	ownHostname(service, own) !== undefined;
 
 export function problemsOf(
 	{services}: Project,
@@ -179,7 +182,14 @@ function hostNotes(
 		service.hostname !== undefined && (!givesOwnHost || ownHostname(service, own) === undefined);
 	const why = givesOwnHost ? 'the service runs on several nodes' : 'Podman runs the lab';
 	const result = 'each container has its node’s name, so name the servers as the service expects';
-	return when(isLost, 'hostname', `${why}; ${result}`);
+	return [
+		...when(isLost, 'hostname', `${why}; ${result}`),
+		...when(
+			'pre_start' in service && !givesOwnHost,
+			'pre_start',
+			'Podman runs the lab; the hook runs, but cannot look up the names of nodes or services',
+		),
+	];
 }
 
 const dependencyNotes = (service: Service, nodes: Nodes): readonly string[] =>
