@@ -91,6 +91,13 @@ test('a base image that both sides share counts only if somebody has built or ta
 	t.false(await isSharedWith(pulled));
 	t.true(await isSharedWith({...pulled, Metadata: {LastTagTime: '2025-01-01T00:00:00Z'}}));
 	t.true(await isSharedWith({RepoDigests: []}));
+	const ofContainerd = (identity?: object) =>
+		isSharedWith({...pulled, Metadata: {LastTagTime: '2026-08-01T10:00:00Z'}, Identity: identity});
+	const pulls = [{Repository: 'docker.io/library/debian'}];
+	t.false(await ofContainerd({Pull: pulls}));
+	t.true(await ofContainerd({Pull: [{Repository: 'registry.example/shop/debian'}]}), 'tagged here');
+	t.true(await ofContainerd({Pull: pulls, Build: [{Ref: 'abc'}]}));
+	t.true(await ofContainerd(), 'before API 1.53');
 });
 
 test('a mounted folder is the earlier one only if it exists, and the change mounts another', async t => {

@@ -63,7 +63,7 @@ export async function isBeyondPipeline(client: DockerClient, image: string): Pro
 		return true;
 	}
 	try {
-		return OFFICIAL.test(image) && wasPulled(await client.getImage(image).inspect());
+		return OFFICIAL.test(image) && wasPulled(image, await client.getImage(image).inspect());
 	} catch (error) {
 		if (statusOf(error) === 404) {
 			return true;
@@ -75,9 +75,25 @@ export async function isBeyondPipeline(client: DockerClient, image: string): Pro
 type Origin = {
 	readonly RepoDigests?: readonly string[] | null;
 	readonly Metadata?: {readonly LastTagTime?: string};
+	readonly Identity?: {
+		readonly Pull?: readonly {readonly Repository?: string}[];
+		readonly Build?: readonly unknown[];
+	} | null;
 };
 
-/** Docker notes the time of a build or a `docker tag`, and leaves it at the year 1 after a pull. Podman files its builds under `localhost`. */
-const wasPulled = ({RepoDigests: digests, Metadata: metadata}: Origin): boolean =>
-	(digests ?? []).some(digest => !digest.startsWith('localhost/')) &&
-	(metadata?.LastTagTime ?? '0001').startsWith('0001');
+/**
+ * The containerd image store names the repositories that an image was pulled from, from API 1.53 on (moby, daemon/containerd/image_identity.go).
+ * The older store notes the time of a build or a `docker tag`, and leaves it at the year 1 after a pull. Podman files its builds under `localhost`.
+ */
+function wasPulled(image: string, origin: Origin): boolean {
+	const {RepoDigests: digests, Metadata: metadata, Identity: identity} = origin;
+	if (identity) {
+		const {Pull: pulls = [], Build: builds = []} = identity;
+		const repository = `docker.io/library/${image.replace(/^.*\//, '').replace(/:.*/, '')}`;
+		return builds.length === 0 && pulls.some(pull => pull.Repository === repository);
+	}
+	return (
+		(digests ?? []).some(digest => !digest.startsWith('localhost/')) &&
+		(metadata?.LastTagTime ?? '0001').startsWith('0001')
+	);
+}
