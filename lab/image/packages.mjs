@@ -48,6 +48,16 @@ export function enoughFor(daemons) {
 }
 
 /**
+ * Every kind of image that set-up can build.
+ *
+ * @returns {Contents[]}
+ */
+export const allContents = () =>
+	Object.keys(RELEASES).flatMap(debian =>
+		Object.keys(DAEMONS).map(daemons => ({debian: Number(debian), daemons})),
+	);
+
+/**
  * The packages of the image, and of the compiler for it.
  *
  * @param {Contents} contents

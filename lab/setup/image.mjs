@@ -3,6 +3,7 @@ import {existsSync} from 'node:fs';
 import {mkdtemp, rm} from 'node:fs/promises';
 import {tmpdir} from 'node:os';
 import {join} from 'node:path';
+import {allContents} from '../image/packages.mjs';
 import {
 	IMAGE_LABEL,
 	imagesWith,
@@ -16,7 +17,7 @@ import {follow} from './progress.mjs';
 import {run, say, seconds} from './shell.mjs';
 
 /**
- * Images of ours that no container uses are removed at this age. Younger ones may belong to another checkout on this
+ * Images of earlier recipes that no container uses are removed at this age. Younger ones may belong to another checkout on this
  * machine, or to a build that is going on there. Systems last longer: most changes leave them as they are.
  */
 const KEEP_HOURS = {node: 24, build: 24, system: 30 * 24};
@@ -107,11 +108,43 @@ async function build(docker, lab, options) {
 	await follow(docker, `building ${options.t}`, request);
 }
 
-/** Removes what earlier recipes left; an image that a container uses is never touched by Docker's prune. */
-async function removeOldImages(docker) {
-	for (const [kind, hours] of Object.entries(KEEP_HOURS)) {
-		const filters = {dangling: ['false'], label: [`${IMAGE_LABEL}=${kind}`], until: [`${hours}h`]};
-		// Docker refuses a prune while another one runs. The next build tries again.
+/**
+ * Removes what earlier recipes left. A user's image that is built on ours inherits its labels, so an image with a name goes only by
+ * our name for it. Docker refuses to remove one that a container uses, or to prune twice at once. The next build then tries again.
+ */
+export async function removeOldImages(docker) {
+	const present = await presentTags();
+	for (const kind of ['node', 'system']) {
+		const images = await docker.listImages({filters: {label: [`${IMAGE_LABEL}=${kind}`]}});
+		const outdated = images
+			.filter(image => image.Created < Date.now() / 1000 - KEEP_HOURS[kind] * 3600)
+			.flatMap(image => image.RepoTags ?? [])
+			.filter(tag => OWN_TAG.test(tag) && !present.has(tag.replace(/^.*\//, '')));
+		for (const tag of outdated) {
+			await docker
+				.getImage(tag)
+				.remove()
+				.catch(() => undefined);
+		}
+	}
+	for (const kind of ['build', 'system']) {
+		const until = [`${KEEP_HOURS[kind]}h`];
+		const filters = {dangling: ['true'], label: [`${IMAGE_LABEL}=${kind}`], until};
 		await docker.pruneImages({filters}).catch(() => undefined);
 	}
+}
+
+/** The names that `recipe.mjs` gives. Podman puts a registry's name in front. */
+const OWN_TAG =
+	/^(localhost\/|docker\.io\/library\/)?ringproof-(node:|debian:[a-z]+-)[0-9a-f]{12}\b/;
+
+/** The names of all images and systems that this recipe can make. */
+async function presentTags() {
+	const images = await Promise.all(
+		allContents().map(async contents => [
+			await nodeImage(contents),
+			...Object.values(await systemsOf(contents)),
+		]),
+	);
+	return new Set(images.flat().map(({tag}) => tag));
 }
