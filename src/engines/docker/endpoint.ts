@@ -1,12 +1,17 @@
 /** Finds the Docker daemon: at DOCKER_HOST, in the current context, or behind the local socket. */
 import type {DockerOptions} from 'dockerode';
 import {unavailable} from '../../core/errors.ts';
-import {contextCertificates, dockerHost} from '../../core/files/docker-context.ts';
+import {
+	asksForTls,
+	certificateFolder,
+	certificatesIn,
+	dockerHost,
+} from '../../core/files/docker-context.ts';
 import {sshAgent} from './ssh-agent.ts';
 
 type Caller = Pick<NodeJS.Process, 'env'>;
 
-/** Returns dockerode's connection options. dockerode reads DOCKER_HOST by itself, but not Docker's contexts. */
+/** Returns dockerode's connection options. dockerode reads DOCKER_HOST by itself, but neither Docker's contexts nor its default certificates. */
 export function endpointOptions({env}: Caller = process): DockerOptions {
 	const address = dockerHost(env);
 	if (address?.startsWith('ssh://') === true) {
@@ -19,16 +24,33 @@ export function endpointOptions({env}: Caller = process): DockerOptions {
 		return options;
 	}
 	if (address === undefined || address === env['DOCKER_HOST']) {
-		return {};
+		return asksForTls(env) ? tlsOptions(env) : {};
 	}
 	if (/^(unix|npipe):/.test(address)) {
 		return {socketPath: address.replace(/^\w+:\/\//, '')};
 	}
 	const {hostname: host, port} = urlOf(address);
-	const certificates = contextCertificates(env);
+	const certificates = certificatesIn(certificateFolder(env));
 	return certificates === null
 		? {host, port: Number(port || 2375)}
 		: {host, port: Number(port || 2376), protocol: 'https', ...certificates};
+}
+
+function tlsOptions(env: Caller['env']): DockerOptions {
+	const folder = certificateFolder(env);
+	const certificates = certificatesIn(folder) ?? {};
+	const missing = ['ca', 'cert', 'key'].find(name => !(name in certificates));
+	// dockerode reads all three files of a folder that this variable names.
+	if (missing !== undefined && folder === env['DOCKER_CERT_PATH']) {
+		throw unavailable(
+			'docker-address',
+			`DOCKER_CERT_PATH is ${folder}, which has no ${missing}.pem.`,
+			{
+				remedy: 'Set it to the folder with the client’s ca.pem, cert.pem and key.pem.',
+			},
+		);
+	}
+	return {protocol: 'https', ...certificates};
 }
 
 /** Whether the Docker daemon is reached over the network. A socket of this machine may still lead to another kernel, as with Docker Desktop. */
