@@ -12,7 +12,7 @@ concurrency: release
 
 jobs:
   version:
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 5
     steps:
       - uses: actions/checkout@v5
@@ -27,7 +27,7 @@ jobs:
   # The rest of `npm run test:all`, set up as the Linux job of test.yml is.
   long:
     needs: version
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 180
     steps:
       - uses: actions/checkout@v5
@@ -44,7 +44,7 @@ jobs:
   # The build runs third-party code, so it has no right to publish.
   build:
     needs: [test, long]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 30
     steps:
       - uses: actions/checkout@v5
@@ -73,7 +73,7 @@ jobs:
 
   packages:
     needs: build
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       contents: write
@@ -90,7 +90,7 @@ jobs:
   npm:
     needs: packages
     if: vars.PUBLISH_TO_NPM == 'true'
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       id-token: write
@@ -105,7 +105,7 @@ jobs:
 
   site:
     needs: packages
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 15
     permissions:
       pages: write

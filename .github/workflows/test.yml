@@ -21,7 +21,7 @@ jobs:
       fail-fast: false
       matrix:
         node: [20, 24]
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04
     timeout-minutes: 60
     steps:
       - uses: actions/checkout@v5
@@ -41,7 +41,7 @@ jobs:
     strategy:
       fail-fast: false
       matrix:
-        os: [windows-latest, macos-latest]
+        os: [windows-2025, macos-26]
         node: [20, 24]
     runs-on: ${{ matrix.os }}
     # In PowerShell, npm 10 loses the `--` before a script's arguments (npm/cli 7375).

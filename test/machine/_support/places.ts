@@ -200,6 +200,16 @@ export async function withRemoteDocker(t: ExecutionContext, image: string): Prom
 	return {...place, onDockerHost: script => on(dockerHost, script)};
 }
 
+/**
+ * Starts dockerd in the namespaces that `dockerd-rootless.sh` would give it. GitHub's runners have Docker without that script.
+ * The links to the machine's own daemons have to go from the copy of /run.
+ */
+const ROOTLESS_DOCKERD = [
+	'rootlesskit --state-dir=$XDG_RUNTIME_DIR/rootlesskit --copy-up=/etc --copy-up=/run --propagation=rslave',
+	'--net=slirp4netns --disable-host-loopback --port-driver=builtin',
+	`sh -ec 'rm -f /run/docker /run/containerd /run/xtables.lock; exec dockerd ${DAEMON_FLAGS}'`,
+].join(' ');
+
 /** An ordinary user with an empty rootless daemon. The machine is as a distribution sets it up: the user has subordinate ids and may open /dev/net/tun. */
 export async function withRootlessDocker(t: ExecutionContext): Promise<Place> {
 	const folder = await ownFolder(t);
@@ -212,11 +222,7 @@ export async function withRootlessDocker(t: ExecutionContext): Promise<Place> {
 	const runtime = join(folder, 'home/run');
 	const env = {XDG_RUNTIME_DIR: runtime, DOCKER_HOST: `unix://${runtime}/docker.sock`};
 	const place = await openPlace(folder, {enter: host.enter, prepare, groups: [NOBODY], env});
-	await must(
-		place.run(
-			`mkdir run; PATH=$PATH:/usr/share/docker.io/contrib; dockerd-rootless.sh ${DAEMON_FLAGS} >log 2>&1 &`,
-		),
-	);
+	await must(place.run(`mkdir run; ${ROOTLESS_DOCKERD} >log 2>&1 &`));
 	await awaitDaemon(place, join(place.home, 'log'));
 	return place;
 }
