@@ -3,7 +3,7 @@
 CFLAGS ?= -O2 -g
 CFLAGS += -std=gnu11 -D_GNU_SOURCE -Wall -Wextra -Wshadow -Wconversion -Werror
 
-all: build/rp-probe build/rp-cpg build/rp-run build/rp-relay build/rp-bond build/rp-vlan build/rp-tick.so build/rp-share.so build/rp-brief.so
+all: build/rp-probe build/rp-cpg build/rp-run build/rp-relay build/rp-bond build/rp-vlan build/rp-tick.so build/rp-share.so build/rp-brief.so build/rp-firewall.so
 
 build/rp-probe: probe.c respond.c roundtrip.c group.c mtu.c address.c common.c address.h common.h probe.h | build
 	$(CC) $(CFLAGS) -o $@ $(filter %.c,$^)

@@ -12,6 +12,15 @@ import {nodeOf, type Lab} from '../lab.ts';
 
 const TABLE = 'ringproof-routes';
 
+/** The start of the command of a daemon that reads with libpcap, and so would hear what the rules drop (lab/tools/firewall.c). */
+export const BEHIND_FIREWALL = ['env', 'LD_PRELOAD=/usr/local/bin/rp-firewall.so'] as const;
+
+/** The file is in memory, so that a boot forgets it together with the rules. */
+const DROPPED_SOURCES = '/dev/shm/ringproof-dropped-sources';
+
+/** Sets the rules `$1`, and lists the further arguments for `rp-firewall.so`. */
+const APPLY = `nft "$1" && shift && printf '%s\\n' "$@" >${DROPPED_SOURCES}.new && mv ${DROPPED_SOURCES}.new ${DROPPED_SOURCES}`;
+
 /** Makes the server drop exactly what the active effects say; also after a boot, which has forgotten it. */
 export async function setFirewall(
 	lab: Lab,
@@ -26,7 +35,8 @@ export async function setFirewall(
 	const dropIn = (chain: string) => (address: string) =>
 		`add rule inet ${TABLE} ${chain} ${isIpv6(address) ? 'ip6' : 'ip'} saddr ${address} drop`;
 	const lostRoutes = addresses.map(dropIn('in'));
-	const drops = droppedAddresses(lab.network, device, active).map(dropIn('ports'));
+	const dropped = droppedAddresses(lab.network, device, active);
+	const drops = dropped.map(dropIn('ports'));
 	const blocks = blockedPorts(device, active).map(
 		({protocol, portNumber, mode}) =>
 			`add rule inet ${TABLE} ports iif != lo ${protocol} dport ${portNumber} ${mode === 'reject' && protocol === 'tcp' ? 'reject with tcp reset' : mode}`,
@@ -45,7 +55,15 @@ export async function setFirewall(
 					...rules,
 				]),
 	];
-	await executeOrThrow(node.container, ['nft', script.join('; ')]);
+	await executeOrThrow(node.container, [
+		'sh',
+		'-c',
+		APPLY,
+		'sh',
+		script.join('; '),
+		...addresses,
+		...dropped,
+	]);
 }
 
 /** The servers that have rules for these effects. */

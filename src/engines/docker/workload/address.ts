@@ -10,6 +10,7 @@ import {addressedInterface} from '../layer2/server-steps.ts';
 import {awaitSubscription} from '../processes/netlink-monitor.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
+import {BEHIND_FIREWALL} from '../routing/firewall.ts';
 import {addressCommand, addressFiles} from './address-files.ts';
 import {createObserver} from './observer.ts';
 
@@ -44,7 +45,8 @@ async function startHolder(
 	const start = async (): Promise<void> => {
 		await observer.start();
 		await awaitSubscription(node.container, observerName(address));
-		const command = addressCommand(daemon, address, holder);
+		const own = addressCommand(daemon, address, holder);
+		const command: Words = address.kind === 'ucarp' ? [...BEHIND_FIREWALL, ...own] : own;
 		const program = address.kind === 'keepalived' ? 'Keepalived_vrrp' : 'ucarp';
 		await runDaemon(lab, node, {daemon, command, program, onLine: () => undefined});
 	};
