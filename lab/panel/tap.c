@@ -49,7 +49,8 @@ static bool open_target(int pid, int *pid_fd, int *namespace_fd, struct failure 
 	}
 	*namespace_fd = open(path, O_RDONLY | O_CLOEXEC);
 	if (*namespace_fd < 0) {
-		return fail(failure, "namespace-refused", "%s cannot be opened: %s (needs SYS_PTRACE).", path,
+		return fail(failure, "namespace-refused",
+			"%s cannot be opened: %s (needs SYS_PTRACE, and an AppArmor profile that allows it).", path,
 			strerror(errno));
 	}
 	return !process_is_dead(*pid_fd) ||

@@ -1,4 +1,4 @@
-/** keepalived and ucarp on two servers: who holds the address when they cannot hear each other, and when one is gone. */
+/** keepalived and ucarp on two servers: who holds the address when they cannot hear each other, when one is gone, and when a signal fails. */
 import anyTest, {type TestFn} from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {deviceId} from '../../src/core/ids.ts';
@@ -89,3 +89,51 @@ test.serial('a daemon that is killed leaves its address to the kernel', async t 
 	await engine.heal('crash');
 	t.true(await heldBy(t.context, 'a', 'b'));
 });
+
+test.serial(
+	'both hold it while firewall rules partition them, which libpcap would get past',
+	async t => {
+		const {engine} = t.context;
+		const servers = [deviceId('a'), deviceId('b')] as const;
+		await engine.apply('rules', [
+			{kind: 'drop', servers: [...servers], addresses: ['10.0.0.1', '10.0.0.2']},
+		]);
+		t.true(await heldBy(t.context, 'a b'));
+		await engine.heal('rules');
+		t.true(await heldBy(t.context, 'a'));
+		await engine.apply('route', [{kind: 'part', servers: [...servers]}]);
+		t.true(await heldBy(t.context, 'a b'));
+		// A server that is off when the fault ends must not remember it.
+		await engine.apply('dark', [{kind: 'device', device: deviceId('b'), action: 'kill'}]);
+		await engine.heal('route');
+		await engine.heal('dark');
+		t.is(await onDevice(t.context, 'b', 'ls', '/dev/shm'), '');
+	},
+);
+
+test.serial(
+	'a signal that the kernel refuses is an error, and no fault in the history',
+	async t => {
+		const {engine} = t.context;
+		// The lab sends its signals with `sh`, which now runs as a user who may not signal the daemons.
+		const asNobody = '#!/bin/sh\nexec setpriv --reuid 65534 /bin/sh "$@"\n';
+		const install =
+			'chmod a+r /run/*.pid; printf %s "$0" >/usr/local/bin/sh; chmod +x /usr/local/bin/sh';
+		await onDevice(t.context, 'a', 'sh', '-c', install, asNobody);
+		const before = engine.history().length;
+		for (const [daemon, action] of [
+			['address:carp', 'freeze'],
+			['address:vrrp', 'kill'],
+		] as const) {
+			const fault = engine.apply(action, [{kind: 'daemon', device: deviceId('a'), daemon, action}]);
+			await t.throwsAsync(fault, {message: /could not send SIG(STOP|KILL) to address:/});
+		}
+		t.deepEqual(
+			engine
+				.history()
+				.slice(before)
+				.filter(event => event.kind === 'daemon' && event.node === 'a'),
+			[],
+		);
+	},
+);

@@ -12,7 +12,7 @@ import {
 import {composeVersion} from '../../engines/docker/compose/program.ts';
 import {FUSE, TUN} from '../../engines/docker/containers.ts';
 import {builtImages, nodeImageTag} from '../../engines/docker/image.ts';
-import {driverLacks, hypervisorLacks} from '../../engines/docker/machine-lacks.ts';
+import {driverLacks, hypervisorLacks, signalLacks} from '../../engines/docker/machine-lacks.ts';
 import {surveyMachine, type Survey} from '../../engines/docker/survey.ts';
 import type {Lack} from '../../engines/interface/engine.types.ts';
 import {tryLab} from './trial.ts';
@@ -137,6 +137,7 @@ async function machine(
 	);
 	return [
 		...(await hypervisorLacks(client, survey)).map(asFinding('hypervisor', 'lack')),
+		...signalLacks(survey).map(asFinding('signals', 'lack')),
 		tap,
 		// Only labs with Gluster, iSCSI or NFS need FUSE.
 		...driverLacks(survey, FUSE).map(asFinding('storage', 'limit')),

@@ -14,7 +14,7 @@ import {kernelLacks, missingFeatures} from './layer2/kernel-features.ts';
 import {layer2Lacks, neededFeatures} from './layer2/lacks.ts';
 import {type BuiltImage, imageFor, nodeImageTag} from './image.ts';
 import {labNetwork, mountsVolumes, storesLeftOut} from './lab-network.ts';
-import {driverLacks, hypervisorLacks, userNamespaceLacks} from './machine-lacks.ts';
+import {driverLacks, hypervisorLacks, signalLacks, userNamespaceLacks} from './machine-lacks.ts';
 import {neighbourLacks} from './neighbour-lacks.ts';
 import {surveyMachine} from './survey.ts';
 
@@ -49,6 +49,7 @@ async function machineLacks(client: DockerClient, network: Network): Promise<rea
 	]);
 	return [
 		...(await hypervisorLacks(client, survey)),
+		...signalLacks(survey),
 		...driverLacks(survey, TUN),
 		...(mountsVolumes(labNetwork(network)) ? driverLacks(survey, FUSE) : []),
 		...userNamespaceLacks(survey, network),

@@ -4,6 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {statusOf, type DockerClient} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
 import {serversNeedingHostRoot} from './lab-network.ts';
+import {explainRefusal} from './refused-signals.ts';
 import type {Survey} from './survey.ts';
 
 const DRIVERS = {
@@ -31,6 +32,16 @@ export function driverLacks({devices}: Survey, device: keyof typeof DRIVERS): re
 		],
 	};
 	return lacks[devices[device]];
+}
+
+/** The same rules keep the patch panel from the nodes' namespaces, so no lab would start. */
+export function signalLacks({
+	allowsSignals,
+	securityLabel,
+}: Pick<Survey, 'allowsSignals' | 'securityLabel'>): readonly Lack[] {
+	return allowsSignals
+		? []
+		: [{what: 'signals within containers', ...explainRefusal(securityLabel)}];
 }
 
 export function userNamespaceLacks(

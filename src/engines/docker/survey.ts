@@ -5,6 +5,7 @@ import {ownPlace} from '../../core/files/own.ts';
 import {dockerInfo, hasSecurityOption, isRootless, messageOf, type DockerClient} from './client.ts';
 import {CPU_LATENCY, deviceRight, FUSE, hostProcesses, TUN} from './containers.ts';
 import {oneOffSpec, runOneOff} from './one-off.ts';
+import {PRINT_LABEL} from './refused-signals.ts';
 
 const DEVICES = [TUN, FUSE, CPU_LATENCY] as const;
 
@@ -20,6 +21,10 @@ export type Survey = {
 	/** The hard limit of open files that a container gets by default. */
 	readonly openFilesMax: number;
 	readonly devices: Readonly<Record<DevicePath, DeviceState>>;
+	/** Whether a process of a container may signal another one there. */
+	readonly allowsSignals: boolean;
+	/** A container's label of AppArmor or SELinux, or an empty text. */
+	readonly securityLabel: string;
 	/** The kind of hypervisor, such as "a Proxmox VE node", or `null` if the machine runs no guests. */
 	readonly hypervisor: string | null;
 	/** The size of the kernel's table of neighbours; `null` where it cannot be read, as with rootless Docker. */
@@ -36,6 +41,8 @@ exec 2>/dev/null
 for device in ${DEVICES.join(' ')}; do
 	if [ -c $device ]; then (: <>$device) && echo "$device usable" || echo "$device closed"; fi
 done
+(kill -s CONT $$) || echo "signals refused"
+echo "label $(${PRINT_LABEL})"
 echo "files $(ulimit -Hn)"
 for family in ipv4 ipv6; do sed "s/^/$family /" /proc/sys/net/$family/neigh/default/gc_thresh3; done
 for port in /sys/class/net/*/brif/*; do echo "port $port"; done
@@ -115,6 +122,8 @@ async function readSurvey(output: string): Promise<Omit<Survey, 'isRootless' | '
 	const {hypervisorOf} = (await import(ownPlace('lab/setup/hypervisor.mjs').href)) as Hypervisors;
 	return {
 		devices: {[TUN]: state(TUN), [FUSE]: state(FUSE), [CPU_LATENCY]: state(CPU_LATENCY)},
+		allowsSignals: values('signals').length === 0,
+		securityLabel: values('label')[0] ?? '',
 		hypervisor: hypervisorOf({processes: values('process'), bridgePorts: values('port')}) ?? null,
 		neighboursMax: {ipv4: number('ipv4'), ipv6: number('ipv6')},
 		openFilesMax: Number(values('files')[0]) || Infinity,

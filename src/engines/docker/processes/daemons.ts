@@ -3,6 +3,8 @@
  * and signals reach exactly it, by the process id that was written down at its start.
  */
 import type {Container} from 'dockerode';
+import {unavailable} from '../../../core/errors.ts';
+import {explainRefusal, PRINT_LABEL} from '../refused-signals.ts';
 import {execute, lineSplitter, type Words} from './exec.ts';
 import {launcherOf} from './launcher.ts';
 import {pidFileOf} from './pid-file.ts';
@@ -13,7 +15,10 @@ export type DaemonRun = {
 	readonly name: string;
 	/** Resolves with the exit code when the daemon has ended; −1 when its container died first. */
 	readonly ended: Promise<number>;
-	/** `false`: there was no such process any more. */
+	/**
+	 * Resolves with `false` if there is no such process, either not yet or no longer.
+	 * @throws RingproofError (69) if the kernel refuses the signal
+	 */
 	readonly signal: (signal: Signal) => Promise<boolean>;
 };
 
@@ -28,9 +33,17 @@ export type DaemonOptions = {
 	readonly isPrompt?: boolean;
 };
 
-/** Sends the signal `$1` to the process whose id the file `$2` holds. An end in order it passes on to its helpers `$3` itself. */
-const SEND =
-	'kill -s "$1" "$(cat "$2")" && { [ -z "$3" ] || [ "$1" = TERM ] || pkill -"$1" "^$3"; }';
+const REFUSED = 77;
+
+/**
+ * Sends the signal `$1` to the process whose id the file `$2` holds. An end in order it passes on to its helpers `$3` itself.
+ * pkill's exit code does not tell a refusal from a search that found nothing, but only a refusal has a message.
+ */
+const SEND = `
+refused() { ${PRINT_LABEL}; exit ${REFUSED}; }
+pid=$(cat "$2") && [ -n "$pid" ] || exit 1
+kill -s "$1" "$pid" || { [ -d "/proc/$pid" ] && refused; exit 1; }
+[ -z "$3" ] || [ "$1" = TERM ] || [ -z "$(pkill -"$1" "^$3" 2>&1)" ] || refused`;
 
 /** Starts a daemon at once. */
 export async function startDaemon(
@@ -62,7 +75,16 @@ export async function placeDaemon(
 					return false;
 				}
 				const words = ['sh', '-c', SEND, 'sh', signal, pidFile, helpers] as const;
-				return (await execute(container, words)).exitCode === 0;
+				const {exitCode, stdout: label} = await execute(container, words);
+				if (exitCode === REFUSED) {
+					const {why, remedy} = explainRefusal(label);
+					throw unavailable(
+						'lab-command-failed',
+						`The lab could not send SIG${signal} to ${name}: ${why}`,
+						{remedy},
+					);
+				}
+				return exitCode === 0;
 			},
 		};
 	};

@@ -1,7 +1,9 @@
 /** Starts, stops and watches a node's daemons, and records that in the history. */
 import {channel} from 'node:diagnostics_channel';
+import {setTimeout as sleep} from 'node:timers/promises';
+import {unavailable} from '../../../core/errors.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
-import {placeDaemon} from './daemons.ts';
+import {type DaemonRun, placeDaemon, type Signal} from './daemons.ts';
 import type {Words} from './exec.ts';
 import type {Lab, LabNode} from '../lab.ts';
 import {logRecorder} from '../records.ts';
@@ -122,8 +124,7 @@ export async function killDaemon(lab: Lab, node: LabNode, daemon: DaemonName): P
 	if (run === undefined) {
 		return;
 	}
-	node.expectedEnds.add(daemon);
-	await run.signal('KILL');
+	await askToEnd(node, {daemon, run}, 'KILL');
 	// The time is taken after the signal was delivered, which can take seconds on a busy host.
 	const atMs = lab.journal.nowMs();
 	await run.ended;
@@ -136,11 +137,10 @@ export async function stopDaemon(lab: Lab, node: LabNode, daemon: DaemonName): P
 	if (run === undefined) {
 		return;
 	}
-	node.expectedEnds.add(daemon);
-	await run.signal('TERM');
+	await askToEnd(node, {daemon, run}, 'TERM');
 	// A frozen daemon handles SIGTERM only once it runs again.
 	await run.signal('CONT');
-	const timer = setTimeout(() => void run.signal('KILL').catch(() => false), ORDERLY_END_MS);
+	const timer = setTimeout(() => void run.signal('KILL').catch(lab.journal.fail), ORDERLY_END_MS);
 	await run.ended;
 	clearTimeout(timer);
 	lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'stopped'});
@@ -149,8 +149,10 @@ export async function stopDaemon(lab: Lab, node: LabNode, daemon: DaemonName): P
 export async function freezeDaemon(lab: Lab, node: LabNode, daemon: DaemonName): Promise<void> {
 	const run = node.running.get(daemon);
 	if (run !== undefined) {
-		lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'frozen'});
-		await run.signal('STOP');
+		const atMs = lab.journal.nowMs();
+		if (await deliver(run, 'STOP')) {
+			lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'frozen'}, atMs);
+		}
 	}
 }
 
@@ -158,7 +160,46 @@ export async function thawDaemon(lab: Lab, node: LabNode, daemon: DaemonName): P
 	const run = node.running.get(daemon);
 	if (run !== undefined) {
 		node.thawedAtMs = lab.journal.nowMs();
-		await run.signal('CONT');
-		lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'thawed'});
+		if (await deliver(run, 'CONT')) {
+			lab.journal.record({kind: 'daemon', node: node.device.id, daemon, state: 'thawed'});
+		}
 	}
+}
+
+/** If the signal fails, a later exit of the daemon is unexpected again. */
+async function askToEnd(
+	node: LabNode,
+	{daemon, run}: {readonly daemon: DaemonName; readonly run: DaemonRun},
+	signal: Signal,
+): Promise<void> {
+	node.expectedEnds.add(daemon);
+	try {
+		await deliver(run, signal);
+	} catch (error) {
+		node.expectedEnds.delete(daemon);
+		throw error;
+	}
+}
+
+/** How long a daemon that has just been started gets to write its process id: half a minute in all, which is a guess. */
+const SIGNAL_ATTEMPTS_MAX = 300;
+const SIGNAL_INTERVAL_MS = 100;
+
+/**
+ * Returns `false` if the daemon has ended before the signal reached it.
+ * @throws RingproofError (69) if it runs on without having got the signal
+ */
+async function deliver(run: DaemonRun, signal: Signal): Promise<boolean> {
+	for (let attempt = 0; attempt < SIGNAL_ATTEMPTS_MAX; attempt += 1) {
+		if (await run.signal(signal)) {
+			return true;
+		}
+		if (await Promise.race([run.ended.then(() => true), sleep(SIGNAL_INTERVAL_MS, false)])) {
+			return false;
+		}
+	}
+	throw unavailable(
+		'lab-command-failed',
+		`The lab could not send SIG${signal} to ${run.name}: its process was not found.`,
+	);
 }

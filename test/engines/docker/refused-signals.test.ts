@@ -1,0 +1,21 @@
+/** A Docker host whose containers may not signal their own processes. The labels are those of public reports. */
+import test from 'ava';
+import {signalLacks} from '../../../src/engines/docker/machine-lacks.ts';
+
+const STACKED = 'docker-default//&unconfined (enforce)';
+
+test('a stacked AppArmor label is named with the version of Docker that allows it', t => {
+	const [lack] = signalLacks({allowsSignals: false, securityLabel: STACKED});
+	t.regex(lack?.why ?? '', /AppArmor .* docker-default\/\/&unconfined,/);
+	t.regex(lack?.remedy ?? '', /29\.10\.1/);
+});
+
+test('a stacked label is no lack once Docker’s profile allows it', t => {
+	t.deepEqual(signalLacks({allowsSignals: true, securityLabel: STACKED}), []);
+});
+
+test('a refusal under a plain label is a lack that an update is not said to fix', t => {
+	const lacks = signalLacks({allowsSignals: false, securityLabel: 'docker-default (enforce)'});
+	t.is(lacks.length, 1);
+	t.notRegex(lacks[0]?.remedy ?? '', /29\.10\.1/);
+});
