@@ -9,7 +9,8 @@ ringproof:
     - if: $CI_COMMIT_BRANCH && $CI_OPEN_MERGE_REQUESTS == null
   variables:
     RINGPROOF_DESIGN: cluster.yaml
-    # `docker` and `auto` need a Docker daemon: its socket, the docker:dind service, or DOCKER_HOST.
+    # `docker` and `auto` need a Docker daemon: its socket, or DOCKER_HOST. The docker:dind service needs that and the variables
+    # for TLS too, which docs/reference/ci.md lists.
     RINGPROOF_ENGINE: simulator
     # A scenario's file, folder or shipped name; without one, the whole suite runs.
     RINGPROOF_SCENARIO: ""

@@ -54,7 +54,7 @@ async function takeOver(t: ExecutionContext, quorum: string): Promise<void> {
 	const network = networkOf(designWith(quorum));
 	const votes = network.cluster === null ? 0 : allVotes(network.cluster);
 	const {steps = []} = takeoversOf(network).find(({title}) => title.includes('office')) ?? {};
-	const [guests, back] = ['Start the guests', 'site returns'].map(words =>
+	const [guests, back] = ['Start the guests', 'When the lost site returns'].map(words =>
 		steps.findIndex(({text}) => text.includes(words)),
 	) as [number, number];
 	await using lab = await openLab(network);
