@@ -11,7 +11,7 @@
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
 			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping of 0.79 ms had too few replies to rule out spikes.
-  Idle: 0.62 to 2.44 ms, typically 0.94 ms
+  Idle: 0.62 to 2.44 ms, typically 0.94 ms; a ping counts with its p99
   One failure: no remaining path is slower
   Under load: not tested: the design has no guest or storage traffic
   Required: rtt: p99 &lt; 2ms (pve-docs, pvecm, until 2022-02: latency below 2 ms)"/>
@@ -369,7 +369,7 @@ scenarios: 15</system-out>
 			<skipped message="A risk that does not decide the verdict. Unknown whether round trips between nodes are within the limit: Round trips between serveur1 and serveur2 may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="latency-effects" time="0.000">
-			<system-out>Latency leaves enough time for the token: At 832 µs round trip, a token rotation takes about 832 µs and an ordered write about 416 µs; memberships break above about 1 s (stable in the ramp up to 600 ms, broken with 400 ms on each cable).
+			<system-out>Latency leaves enough time for the token: At a median round trip of 0.83 ms, a token rotation takes about 832 µs and an ordered write about 416 µs; memberships break above a round trip of about 1 s (in the ramp: stable up to a round trip of 600 ms; memberships changed at 1.6 s).
 Evidence: simulated
 Source: Run in the lab with corosync 3.1.7 over delayed cables: rotation is about N · D, an ordered write N · D / 2, and the membership breaks at D &gt; T / N (D: one way, T: effective token).
 breaksAtRttMs: 1000
@@ -525,7 +525,7 @@ readyMs: 0</system-out>
 			<skipped message="The design has no guests or storage whose traffic crosses a cable."/>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="latency-ramp: Rising latency: 2 ms, 5 ms and far beyond" time="16.086">
-			<system-out>stable up to 150 ms of delay on each cable; memberships changed at 400 ms of delay
+			<system-out>stable up to a round trip of 600 ms; memberships changed at 1.6 s
 Impairment of uplink1, uplink2, delay 0.6ms
 Impairment of uplink1, uplink2, delay 1.5ms
 Impairment of uplink1, uplink2, delay 5ms

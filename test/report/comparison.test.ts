@@ -185,3 +185,13 @@ test('a pause of the storage that both designs have is shown, and so is the node
 	t.regex(documentText(document, {width: 100, colour: false}), /^Pause +27 s +27 s$/m);
 	t.regex(documentMarkdown(comparisonPage(comparison, [forecast, forecast])), /\| A node +\|/);
 });
+
+test('every format says so if the goals differ', t => {
+	const other = compared(loadedDesign(), loadedDesign({purpose: 'home'}));
+	const same = compared(PI, PI);
+	for (const format of ['opening', 'text', 'page'] as const) {
+		t.regex(other[format], /The\s+goals\s+differ/);
+		t.notRegex(same[format], /goals\s+differ/);
+	}
+	t.regex(other.text, /Goal +company +home/);
+});

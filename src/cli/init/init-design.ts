@@ -45,12 +45,14 @@ export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<
 	terminal.restartClock?.();
 	const onProgress = tellProgress(createProgress(terminal, {quiet: false}));
 	const run = await prove(draft.text, {file: output, onProgress});
-	const {result} = run;
-	const folder = await keepRun(run, join(dirname(output), 'reports/runs'));
+	const isReady = run.result.verdict.startsWith('ready') && draft.unanswered.length > 0;
+	const decidingGuesses = isReady ? flatteringGuesses(answers, draft) : undefined;
+	const result = {...run.result, ...(decidingGuesses && {decidingGuesses})};
+	const folder = await keepRun({...run, result}, join(dirname(output), 'reports/runs'));
 	// The verdict comes last, so that it is still on the screen.
 	const hasFailed = result.verdict === 'not-ready';
 	const hasRepairs = hasFailed || result.verdict === 'ready-with-risks';
-	const flattering = result.verdict.startsWith('ready') ? flatteringGuesses(answers, draft) : [];
+	const flattering = (decidingGuesses ?? []).map(({option}) => option);
 	terminal.err(draftNotes(draft, {file: output, hasFailed, flattering, columns: terminal.columns}));
 	tellResult(result, {
 		terminal,

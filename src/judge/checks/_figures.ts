@@ -30,6 +30,8 @@ export type Figures = {
 	readonly mendsMs?: number;
 	readonly silentMs?: number;
 	readonly tunnelMs?: number;
+	/** How long knet takes to notice a dead link. */
+	readonly noticedMs?: number;
 	/** How long knet takes to find the path's MTU. */
 	readonly discoveryMs?: number;
 	/** The kind of cause that keeps the cluster from forming. */

@@ -7,12 +7,16 @@ type Switches = {
 	readonly isNote?: boolean;
 	/** What is unknown matters only once something has failed. */
 	readonly isAfterFailure?: boolean;
+	/** The slowest round trip under load needs a failure. */
+	readonly afterFailure?: boolean;
 	/** It joins no other finding. */
 	readonly standsAlone?: boolean;
 	/** It joins the finding of this check, and no other. */
 	readonly followsFrom?: CheckId;
 	/** A link stays full for so long that watchdogs reset nodes. */
 	readonly resetsNodes?: boolean;
+	/** The round trip also misses a mandatory limit, which holds for every purpose. */
+	readonly missesRttGate?: boolean;
 	/** A job fills every link, but is not known to outlast a watchdog. */
 	readonly isShortJob?: boolean;
 	/** The flaw lies beneath every corosync link. */

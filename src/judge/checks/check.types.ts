@@ -2,7 +2,7 @@
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Cause} from '../impact/consequence.types.ts';
+import type {Aspect, Cause} from '../impact/consequence.types.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 
 export type Category =
@@ -41,6 +41,17 @@ export type CheckOutcome = {
 	readonly values: Readonly<Record<string, number | string | boolean | null>>;
 };
 
+/** What a check knows of some failures that the impact table does not: it shows only the state in which a cluster settles. */
+export type Caveat = {
+	/** Ids of rows in the impact table. */
+	readonly failures: readonly string[];
+	/** A few words for each cell that it concerns. */
+	readonly cells: Readonly<Partial<Record<Aspect, string>>>;
+	readonly cutsOffNodes?: true;
+	/** It only informs, whatever the check's status is. */
+	readonly isHarmless?: true;
+};
+
 export type Check = {
 	readonly id: CheckId;
 	/** The check's title when it passes and when it fails, and the claim that is in doubt where only the state after a failure is unknown. */
@@ -60,5 +71,10 @@ export type Check = {
 	readonly explains?: readonly CheckId[];
 	/** The scenarios that show the harm which this check predicts. Where it fails, the default suite runs them too. */
 	readonly shownBy?: readonly string[];
+	/** The single failures that its outcome is about. The table ticks none that it warns of. */
+	readonly caveats?: (
+		network: Network,
+		outcome: Pick<CheckOutcome, 'status' | 'values'>,
+	) => readonly Caveat[];
 	readonly judge: (input: CheckInput) => CheckOutcome;
 };

@@ -2,6 +2,7 @@
 import {asName, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
+import {severityOf} from './consequence.ts';
 import type {Row} from './consequence.types.ts';
 import {
 	daemonInId,
@@ -55,14 +56,19 @@ export function failuresText(rows: readonly [Named, ...Named[]], all: readonly N
 	return `${any} of ${rows.length} ${things} (${ranges.length === 1 ? ranges.join('') : `such as ${names[0] ?? ''}`})`;
 }
 
-/** Drops a daemon's failure if its server's failure is listed too, because it would only repeat that cost. */
-export function withoutEchoingDaemons<One extends Named>(rows: readonly One[]): readonly One[] {
-	const ids = new Set(rows.map(({id}) => id));
-	return rows.filter(row => failureKind(row) !== 'daemon' || !ids.has(wholeOf(row.id)));
+/** Drops a daemon's failure if its server's failure is listed too, and costs no less in any respect. */
+export function withoutEchoingDaemons(rows: readonly Row[]): readonly Row[] {
+	const byId = new Map(rows.map(row => [row.id, row]));
+	const echoes = ({cells}: Row, server: Row | undefined): boolean =>
+		server !== undefined &&
+		cells.every((cell, index) => severityOf(cell) <= severityOf(server.cells[index] ?? cell));
+	return rows.filter(
+		row => failureKind(row) !== 'daemon' || !echoes(row, byId.get(wholeOf(row.id))),
+	);
 }
 
 /** Names failures of several kinds: `switch1 or any of the 3 nodes`. */
-export function partsText(rows: readonly Named[], all: readonly Named[]): string {
+export function partsText(rows: readonly Row[], all: readonly Named[]): string {
 	const kinds = [...groupBy(withoutEchoingDaemons(rows), partName).values()];
 	const texts = kinds.map(alike =>
 		failureKind(alike[0]) === 'cold-start'

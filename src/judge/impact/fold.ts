@@ -16,7 +16,7 @@ export function foldRows(rows: readonly Row[]): readonly FoldedRow[] {
 	const folded = new Map<string, {kind: string; rows: [Row, ...Row[]]}>();
 	for (const row of rows) {
 		const kind = failureKind(row);
-		const costs = row.cells.map(({consequence}) => consequence);
+		const costs = row.cells.map(({consequence, caveat = ''}) => consequence + caveat);
 		const key = [
 			kind,
 			row.part,

@@ -56,6 +56,10 @@ export const cellSchema = z.object({
 	text: z.string(),
 	gravest: z.string().describe('The gravest harm alone, where `text` lists more.').optional(),
 	lastsMs: z.number().nonnegative().nullable(),
+	caveat: z
+		.string()
+		.describe('What a check knows of this failure beyond the consequence, in the words of a table.')
+		.optional(),
 	dataLostMs: z
 		.number()
 		.positive()
@@ -124,6 +128,13 @@ export const rowSchema = z.object({
 	resumesByHand: z
 		.literal(true)
 		.describe('The other site takes over once somebody has lowered the expected votes there.')
+		.optional(),
+	warning: z
+		.object({
+			finding: z.string().nullable().describe('null: only the answer on latency tells of it.'),
+			cutsOffNodes: z.literal(true).describe('Nodes can lose each other for a while.').optional(),
+		})
+		.describe('The result warns of this failure, although its status may be `survived`.')
 		.optional(),
 	cause: z.enum(CAUSES).describe('What its harm comes down to.').optional(),
 });

@@ -13,6 +13,7 @@ import {decideAnswers} from './answers/decide.ts';
 import {answerFacts} from './answers/facts.ts';
 import {outcomeOf} from './ask.ts';
 import {withGuesses} from './assumed.ts';
+import {withCaveats} from './caveats.ts';
 import {isRare, timingRisksOf, withFrequency} from './timing-risks.ts';
 import type {CheckResult, Result} from './result.types.ts';
 import {listFindings} from './findings/list.ts';
@@ -87,10 +88,8 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		...judgeTests(network, runs),
 	};
 	const facts = answerFacts(input, consequences, latency);
-	return {
-		...judged,
-		answers: decideAnswers({...judged, requirements: network.requirements}, facts),
-	};
+	const answers = decideAnswers({...judged, requirements: network.requirements}, facts);
+	return {...judged, consequences: withCaveats(network, {...judged, answers}, checks), answers};
 }
 
 /** Answers the checks that rest on delays, without any run. */
@@ -116,7 +115,10 @@ function purposesMet(
 	results: readonly CheckResult[],
 ): readonly string[] | undefined {
 	// Load that may reset nodes is fatal for every purpose but a home cluster's.
-	const overloads = results.filter(({values}) => switchesOf({values}).resetsNodes === true);
+	const overloads = results.filter(result => {
+		const {resetsNodes, missesRttGate} = switchesOf(result);
+		return resetsNodes === true && missesRttGate !== true;
+	});
 	const isRuledOut =
 		hasNothingToJudge(network) ||
 		results.some(({id, status}) => id === 'import-confirmed' && status === 'unknown') ||

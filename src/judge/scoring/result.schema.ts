@@ -173,6 +173,16 @@ export const resultSchema = z
 		...purchaseFields,
 		...testFields,
 		assumed: assumedSchema.optional(),
+		decidingGuesses: z
+			.array(
+				z.object({
+					text: z.string().describe('What the draft assumes.'),
+					option: z.string().describe('The option of `init` with which it is not ready.'),
+					assumption: z.string().describe('Its id in `assumed`, if it has one.').optional(),
+				}),
+			)
+			.describe('Only in the run of `init`, which can draft the other answers too.')
+			.optional(),
 		latency: latencySchema.optional(),
 		categories: z.array(
 			z.object({

@@ -1,4 +1,5 @@
 /** A limit on round trips that binds in the idle cluster, after any single failure and under load. */
+import {onceEach} from '../../core/once-each.ts';
 import type {Network, Requirement} from './network.types.ts';
 import {rttLimitsIn, setBy, type WithRequirements} from './stored-requirements.ts';
 
@@ -25,6 +26,13 @@ export function withRttGate(network: Network, maxRttMs: number | undefined): Net
 	const gate = rttGate(maxRttMs, 'max-rtt-flag');
 	return {...network, requirements: {...requirements, lines: [gate, ...requirements.lines]}};
 }
+
+/** The same network as it would be judged without its mandatory limits. */
+export const withoutRttGate = onceEach((network: Network): Network => {
+	const {requirements} = network;
+	const lines = requirements.lines.filter(line => !isRttGate(line));
+	return {...network, requirements: {...requirements, lines}};
+});
 
 /** Reads that limit from a network or a saved result. */
 export const rttGateMs = (judged: WithRequirements): number | undefined =>

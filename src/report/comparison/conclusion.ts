@@ -1,6 +1,7 @@
 /** What a comparison opens with: which design is the better one, and why. Safety decides first, then 2 ms, then the price, then speed. */
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {missesTwoMs, toActOn} from '../../judge/scoring/findings/read.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import type {ReportInput} from '../report.types.ts';
 import {standingOf} from '../summary/findings.ts';
@@ -35,6 +36,7 @@ export function conclusionOf(comparison: Comparison, pair: Side<ReportInput>): O
 			claimText(names[1], second, clause),
 			note,
 			readinessText(pair, names, 0),
+			goalsText(pair),
 		];
 		return {better, headline: tieText(comparison, advantages), reasons: prose(reasons), advantages};
 	}
@@ -49,6 +51,7 @@ export function conclusionOf(comparison: Comparison, pair: Side<ReportInput>): O
 		missesTwoMs(pair[better].result) ? null : missedTargetText(comparison, better),
 		claimText('The other', others, null),
 		readinessText(pair, ['The better one', 'the other'], better),
+		goalsText(pair),
 	];
 	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';
 	const headline = `${names[better]} is the better one${price}`;
@@ -158,6 +161,17 @@ function readinessText(pair: Side<ReportInput>, names: Side<string>, lead: 0 | 1
 	}
 	return own.verdict === 'not-ready' ? null : `Both have the verdict “${standingWords(own)}”.`;
 }
+
+/** A guessed purpose asks the same of a design as a stated one. The oldest results have none. */
+export function haveOtherGoals(results: readonly Result[]): boolean {
+	const [one, two] = results.map(({requirements}) => requirements?.purpose?.name);
+	return one !== undefined && two !== undefined && one !== two;
+}
+
+const goalsText = (pair: Side<ReportInput>): string | null =>
+	haveOtherGoals(pair.map(({result}) => result))
+		? 'The goals differ, so the two verdicts do not apply the same requirements.'
+		: null;
 
 /** The designs' titles, or their files if they have the same title. */
 function quotedNames(comparison: Comparison): Side<string> {

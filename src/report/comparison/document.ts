@@ -24,7 +24,7 @@ import type {
 } from './comparison.types.ts';
 import {hardwareTexts} from './hardware.ts';
 import {hasPrices, totalCell} from './price.ts';
-import {conclusionOf, namesOf, NOT_COMPARED} from './conclusion.ts';
+import {conclusionOf, haveOtherGoals, namesOf, NOT_COMPARED} from './conclusion.ts';
 import {haveOneLimit, ownFindings} from './differing-findings.ts';
 
 type Options = {
@@ -114,6 +114,9 @@ function figureRows(
 	const typical = comparedDowntime(downtime);
 	const rows = [
 		['Verdict', ...results.map(result => standingWords(standingOf(result)))],
+		...(haveOtherGoals(results)
+			? [['Goal', ...results.map(({requirements}) => requirements?.purpose?.name ?? '')]]
+			: []),
 		['Score', ...score.map((one, side) => (isScored(side) ? scoreText(one) : 'not scored'))],
 		['Guests', ...guests.map(count => String(count ?? 'unknown'))],
 		['Downtime per year', ...downtime.map(downtimeText)],

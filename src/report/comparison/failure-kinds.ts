@@ -1,13 +1,14 @@
 /** What the failure of each kind of part does in two designs. Two quotes seldom name their parts alike, so they are matched by kind. */
 import {groupBy} from '../../core/group-by.ts';
-import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
+import {capital} from '../../core/text.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {effectText} from '../sheet/effect.ts';
 import {kindText} from '../sheet/part-names.ts';
 import {STATUS_WORDS} from '../sheet/what-if.ts';
 import {isHardware} from '../summary/short-table.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import {toneOf, toneRank} from '../summary/failure-table.ts';
+import {findingsByRow, toneOf, toneRank} from '../summary/failure-table.ts';
 import type {Side} from './comparison.types.ts';
 import {isAllowedByPurpose} from '../summary/findings.ts';
 
@@ -35,8 +36,16 @@ export function failureKindsOf([first, second]: Side<ReportInput>): readonly Fai
 		.sort((a, b) => worstRank(a) - worstRank(b));
 }
 
+/** What a result warns of beyond a failure's lasting effect, in the words of its own table. */
+function caveatText({warning, cells}: Row): string {
+	const texts = cells.flatMap(({aspect, caveat}) =>
+		caveat === undefined ? [] : `${aspect === 'management' ? 'Quorum: ' : ''}${caveat}.`,
+	);
+	return warning === undefined ? '' : [...new Set(texts)].toReversed().map(capital).join(' ');
+}
+
 function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome> {
-	const findings = findingsByFailure(result);
+	const findings = findingsByRow(result);
 	const rated = result.consequences
 		.filter(isHardware)
 		.map(row => ({row, tone: toneOf(row, findings.get(row.id))}))
@@ -45,7 +54,9 @@ function outcomesOf({result, network}: ReportInput): ReadonlyMap<string, Outcome
 		[...groupBy(rated, ({row}) => kindText(row, network))].map(([part, own]) => {
 			const [{tone, row: worst}] = own;
 			const rows = own.map(({row}) => row);
-			const effect = effectText(rows, network.workload.services.length);
+			const effect = [effectText(rows, network.workload.services.length), caveatText(worst)]
+				.filter(Boolean)
+				.join(' ');
 			const isAllowed = isAllowedByPurpose(findings.get(worst.id));
 			const status = isAllowed || tone === 'note' ? 'Allowed' : STATUS_WORDS[tone];
 			return [part, {tone, effect, status, isOfNode: worst.part === 'node'}];

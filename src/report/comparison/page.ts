@@ -135,14 +135,13 @@ function verdictCell(input: ReportInput): Cell {
 	};
 }
 
-/** Says whether the two verdicts can be set against each other. */
+/** Names a goal that both designs have, and warns of different limits. The conclusion tells of different goals. */
 function standardText(comparison: Comparison, [first, second]: Pair): string {
 	const goal = goalText(first.result);
 	const isShared = goal === goalText(second.result);
 	return [
 		isShared && goal,
-		!(isShared && haveOneLimit(comparison)) &&
-			'The two verdicts do not apply the same requirements.',
+		!haveOneLimit(comparison) && 'The two verdicts apply different limits to round trips.',
 		termsText(first.result) ?? termsText(second.result),
 	]
 		.filter(Boolean)

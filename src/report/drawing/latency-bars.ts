@@ -9,6 +9,7 @@ import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {joined} from '../../core/text.ts';
 import type {LatencyAnswer, Range} from '../../judge/scoring/answers/schema.ts';
 import {type Markup, markup} from '../markup.ts';
+import {slowerFallback} from '../summary/latency-facts.ts';
 import {px} from './svg.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
@@ -18,8 +19,21 @@ const MARGIN_FACTOR = 1.1;
 /** A bar is cut off at this multiple of the target or of the typical figures. Otherwise Wi-Fi's high end would squeeze all else into a corner. */
 const REACH_FACTOR = 10;
 
-/** `when` is `null` for the idle range, which the answer itself tells. */
-type Bar = Range & {readonly label: string; readonly when: string | null};
+const EXCUSES = {
+	undeclared: 'That load is a what-if which the design does not declare, so it does not block.',
+	bursts: 'That load comes in short bursts, which reset no node and do not block.',
+	'no-ha': 'Without HA, load resets no node and does not block.',
+	lasting: 'Load blocks only if it is known to keep a link full until nodes are reset.',
+	fallback: 'A slow fallback link is better than none, so it does not block.',
+};
+
+type Bar = Range & {
+	readonly label: string;
+	/** `null` for the idle range, which the answer itself tells. */
+	readonly when: string | null;
+	/** Why it may lie beyond the limit. */
+	readonly excuse?: string;
+};
 
 const highOf = ({highMs}: Range): number => highMs ?? Infinity;
 
@@ -47,38 +61,59 @@ export function latencyBars(answer: LatencyAnswer | undefined): Markup | null {
 
 /** Says what the bars that cross the target mean, or returns `null` if none does. */
 export function crossingText(answer: LatencyAnswer | undefined): string | null {
-	const crossing = (answer === undefined ? [] : barsOf(answer)).flatMap(bar =>
-		bar.when !== null && highOf(bar) >= TARGET_RTT_MS
-			? `${formatRoundTrips(bar.typicalMs)} ${bar.when}`
-			: [],
+	const crossing = (answer === undefined ? [] : barsOf(answer)).filter(
+		bar => bar.when !== null && highOf(bar) >= TARGET_RTT_MS,
 	);
-	if (crossing.length === 0) {
+	if (answer === undefined || crossing.length === 0) {
 		return null;
 	}
-	const isAllowed = answer?.mark === 'pass' || answer?.mark === 'accepted';
-	const allowance = isAllowed ? ` The goal allows more than ${TARGET_RTT_MS} ms there.` : '';
-	return `Typically ${joined(crossing)}.${allowance}`;
+	const figures = crossing.map(({typicalMs, when}) => `${formatRoundTrips(typicalMs)} ${when}`);
+	return [`Typically ${joined(figures)}.`, ...allowanceSentences(answer, crossing)].join(' ');
+}
+
+/** Says why a typical figure beyond the limit does not block, or else that the goal allows a miss of the target. */
+function allowanceSentences({mark, limitMs}: LatencyAnswer, bars: readonly Bar[]): string[] {
+	const beyond = bars.filter(({typicalMs}) => typicalMs >= (limitMs ?? Infinity));
+	const excuses = mark === 'fail' ? [] : beyond.flatMap(({excuse}) => excuse ?? []);
+	const isAllowed = mark === 'pass' || mark === 'accepted';
+	return excuses.length === 0 && isAllowed
+		? [`The goal allows more than ${TARGET_RTT_MS} ms there.`]
+		: excuses;
 }
 
 /** Idle and loaded are always drawn, a failure's path if it is slower than both or misses the target, and the idle fallback link if it does. */
-function barsOf({idle, loaded, afterFailure, links}: LatencyAnswer): readonly Bar[] {
+function barsOf(answer: LatencyAnswer): readonly Bar[] {
+	const {idle, loaded, afterFailure} = answer;
 	if (idle === null) {
 		return [];
 	}
 	const shownMs = Math.max(highOf(idle), Math.min(highOf(loaded ?? idle), TARGET_RTT_MS));
 	const isDetourSlower = afterFailure !== null && highOf(afterFailure) > shownMs;
-	const [fallback] = links
-		.flatMap(link => (link.isFallback && link.idle ? link.idle : []))
-		.filter(range => highOf(range) >= TARGET_RTT_MS && highOf(range) > highOf(idle))
-		.sort((a, b) => highOf(b) - highOf(a));
+	const fallback = slowerFallback(answer);
 	return [
 		{...idle, label: 'Idle', when: null},
-		...(loaded === null ? [] : [{...loaded, label: 'Under load', when: 'under load'}]),
+		...(loaded === null
+			? []
+			: [
+					{
+						...loaded,
+						label: 'Under load',
+						when: 'under load',
+						excuse: EXCUSES[loaded.excuse ?? 'lasting'],
+					},
+				]),
 		...(isDetourSlower
 			? [{...afterFailure, label: 'After a failure', when: 'after a failure'}]
 			: []),
-		...(fallback === undefined
+		...(fallback === undefined || highOf(fallback) < TARGET_RTT_MS
 			? []
-			: [{...fallback, label: 'Fallback link', when: 'on the fallback link'}]),
+			: [
+					{
+						...fallback,
+						label: 'Fallback link',
+						when: 'on the fallback link',
+						excuse: EXCUSES.fallback,
+					},
+				]),
 	];
 }

@@ -37,9 +37,9 @@ function rowOf(line: FailureLine, index: number): TableRow {
 	};
 }
 
-function colourOf({consequence}: Cell, tone: Tone): Tone | null {
+function colourOf({consequence, caveat}: Cell, tone: Tone): Tone | null {
 	if (consequence === 'unnoticed') {
-		return 'note';
+		return caveat !== undefined && (tone === 'risk' || tone === 'fail') ? tone : 'note';
 	}
 	if (tone === 'fail' || consequence === 'corrupts') {
 		return 'fail';
@@ -58,7 +58,8 @@ function detailItem(line: FailureLine, index: number, titles: ReadonlyMap<string
 	const effects = cells
 		.filter(({text, origin}) => text !== '' && origin !== 'guests')
 		.sort((a, b) => severityOf(b) - severityOf(a));
-	const story = reason ?? [...new Set(effects.map(({text}) => text))].join('; ');
+	const caveats = cells.flatMap(({caveat}) => caveat ?? []).toReversed();
+	const story = reason ?? [...new Set([...effects.map(({text}) => text), ...caveats])].join('; ');
 	const scenarios = [...new Set(rows.flatMap(({runs}) => runs))]
 		.filter(id => titles.has(id))
 		.map(id => ({label: titles.get(id), link: anchor('scenario', id), text: ''}));

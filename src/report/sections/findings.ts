@@ -23,8 +23,11 @@ export function stateHeading(finding: Finding): string {
 /** All findings, beneath the purpose that the design was judged for. */
 export function findingsSection(result: Result, runs: readonly ScenarioRun[]): Section {
 	const standing = [purposeText(result), readyForText(result)].filter(Boolean).join(' ');
+	const none = text(
+		result.findings.length === 0 ? 'None: no check speaks against the design.' : null,
+	);
 	return {
-		...section('Findings', aside(standing), ...findingSections(result, runs)),
+		...section('Findings', aside(standing), none, ...findingSections(result, runs)),
 		id: 'findings',
 	};
 }

@@ -9,7 +9,7 @@ import {inLabSection} from '../in-lab.ts';
 import {type Markup, markup} from '../markup.ts';
 import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
-import {dependenceText} from '../summary/assumed.ts';
+import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
 import {assumptionsOf} from '../summary/coverage.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {goalText, triedText} from '../summary/standing.ts';
@@ -34,7 +34,7 @@ export function sheetOf(input: ReportInput): Markup {
 <p class="lead">${purchaseText(network)}</p>
 </header>
 ${GAP}${verdictMarkup(input)}
-<div id="basis">${blocksMarkup([basisText(result), inLabSection(result)])}</div>
+<div id="basis">${blocksMarkup([text(decidingGuessText(input)), basisText(result), inLabSection(result)])}</div>
 ${GAP}<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
 ${GAP}<div id="reasons">${blocksMarkup(stepBlocks(result))}</div>
 ${GAP}${blocksMarkup([priceSection(network)])}
@@ -51,6 +51,7 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		text(purchaseText(network)),
 		text([meaning, goalText(result), caveat].filter(Boolean).join(' ')),
 		answerList(result),
+		text(decidingGuessText(input)),
 		basisText(result),
 		inLabSection(result),
 		section('What each failure does', ...whatIfBlocks(result)),

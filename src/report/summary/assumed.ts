@@ -2,6 +2,8 @@
 import {joined} from '../../core/text.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {weightyGuesses} from '../../model/network/compile/answered.ts';
+import type {ReportInput} from '../report.types.ts';
 
 /** The assumptions that are forecast at both ends, or at the unfavourable one. */
 const TRIED: Readonly<Record<string, string>> = {
@@ -31,9 +33,10 @@ const guessedText = (assumed: Assumed): string | null =>
  * at its worse end, so none makes a design ready that is not. Such a design is told which of its own assumptions a blocker rests on.
  */
 export function dependenceText(
-	{assumed = [], verdict, findings}: Pick<Result, 'assumed' | 'verdict' | 'findings'>,
+	result: Pick<Result, 'assumed' | 'verdict' | 'findings' | 'decidingGuesses'>,
 	subject = 'This',
 ): string | null {
+	const {assumed = [], verdict, findings, decidingGuesses = []} = result;
 	if (verdict === 'not-ready') {
 		return premisesText(assumed, findings.filter(isFatal));
 	}
@@ -43,9 +46,27 @@ export function dependenceText(
 	if (mattering !== null) {
 		return `${subject} depends on ${mattering}.`;
 	}
-	return names(assumed).length === 0
+	const harmless = names(
+		assumed.filter(({id}) => !decidingGuesses.some(({assumption}) => assumption === id)),
+	);
+	return harmless.length === 0
 		? null
-		: `${subject} does not depend on guessed ${joined(names(assumed), 'or')}.`;
+		: `${subject} does not depend on guessed ${joined(harmless, 'or')}.`;
+}
+
+/** Names the guesses of `init` that decide the verdict. Only its own run knows which do, so a later one names all that can. */
+export function decidingGuessText({
+	result,
+	network,
+}: Pick<ReportInput, 'result' | 'network'>): string | null {
+	const {decidingGuesses} = result;
+	const texts = decidingGuesses?.map(({text}) => text) ?? weightyGuesses(network);
+	if (texts.length === 0) {
+		return null;
+	}
+	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];
+	const rests = decidingGuesses === undefined ? 'may rest' : 'rests';
+	return `The verdict ${rests} on ${guesses}, so confirm ${them} first: ${texts.join('; ')}.`;
 }
 
 function premisesText(assumed: Assumed, blockers: Result['findings']): string | null {

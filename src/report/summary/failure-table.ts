@@ -12,6 +12,7 @@ import {
 	findingsByFailure,
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
+import {graverFirst} from '../../judge/scoring/findings/draft.ts';
 import {findingTone, isAllowedByPurpose} from './findings.ts';
 import {interruptionText, roughTime} from '../../judge/impact/interruption-text.ts';
 
@@ -77,7 +78,7 @@ export type FailureTable = {
 
 export function failureTable(result: WithFindings): FailureTable {
 	const {consequences: rows} = result;
-	const findings = findingsByFailure(result);
+	const findings = findingsByRow(result);
 	const standingOf = (row: Row): ToneAndWord => {
 		const finding = findings.get(row.id);
 		const tone = toneOf(row, finding);
@@ -145,13 +146,26 @@ function worstCell(one: Cell, other: Cell): Cell {
 	return {...longer, ...dataLostOf([one, other])};
 }
 
+/** The finding that gives each row its mark: its own, or a graver one that warns of its failure. */
+export function findingsByRow(result: WithFindings): ReadonlyMap<string, Finding> {
+	const findings = new Map(findingsByFailure(result));
+	for (const {id, warning} of result.consequences) {
+		const warns = warning && result.findings.find(one => one.id === warning.finding);
+		const own = findings.get(id);
+		if (warns !== undefined && (own === undefined || graverFirst(warns, own) < 0)) {
+			findings.set(id, warns);
+		}
+	}
+	return findings;
+}
+
 /** The findings of older results name no failures. What stays down or frozen in those is harm that nobody decided on. */
-export function toneOf({status, cells}: Row, finding: Finding | undefined): Tone {
+export function toneOf({status, cells, warning}: Row, finding: Finding | undefined): Tone {
 	if (finding !== undefined) {
 		return findingTone(finding);
 	}
 	const lasts = cells.some(({consequence}) => consequence === 'down' || consequence === 'frozen');
-	const survived = lasts ? 'risk' : 'pass';
+	const survived = lasts ? 'risk' : warning === undefined ? 'pass' : 'note';
 	return ({violated: 'fail', unclear: 'unknown', accepted: 'risk', survived} as const)[status];
 }
 
@@ -159,8 +173,10 @@ export function cellText(cell: Cell): string {
 	const lost = dataLostText(cell);
 	const word =
 		cell.consequence === 'unnoticed' ? harmlessText(cell) : CONSEQUENCE_WORDS[cell.consequence];
+	const effect = cell.consequence === 'interrupted' ? interruptionText(cell) : word;
 	return [
-		cell.consequence === 'interrupted' ? interruptionText(cell) : word,
+		...(cell.consequence === 'unnoticed' && cell.caveat !== undefined ? [] : [effect]),
+		...(cell.caveat === undefined ? [] : [cell.caveat]),
 		...(lost === null ? [] : [`${lost} lost`]),
 	].join('; ');
 }
@@ -202,8 +218,9 @@ export function replicaText(lines: readonly FailureLine[]): string | null {
 /** Returns the cells that show harm or are unknown. The users' cell is left out if it only repeats the guests' loss. */
 export function tellingCells(cells: readonly Cell[]): readonly Cell[] {
 	return cells.filter(
-		({consequence, origin, unknown}) =>
-			origin !== 'guests' && (consequence !== 'unnoticed' || unknown === true),
+		({consequence, origin, unknown, caveat}) =>
+			origin !== 'guests' &&
+			(consequence !== 'unnoticed' || unknown === true || caveat !== undefined),
 	);
 }
 

@@ -3,9 +3,13 @@ import {formatRoundTrips} from '../../core/quantity-text.ts';
 import type {LatencyAnswer, LinkFigures, Range} from '../../judge/scoring/answers/schema.ts';
 import type {Fact, Judged} from './answer.types.ts';
 import {allRttLimitsIn} from '../../model/network/stored-requirements.ts';
+import {highOf, largest} from '../../judge/checks/latency/_ranges.ts';
+
+/** Links whose figures differ by less than this count as equally fast. */
+const NOISE_FACTOR = 1.02;
 
 export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fact[] {
-	const {idle, afterFailure, loaded, links} = answer;
+	const {idle, loaded, links} = answer;
 	if (idle === null) {
 		const ring = judged.checks.find(({id}) => id === 'ring-latency');
 		return [{label: 'Idle', text: ring?.reason ?? ''}];
@@ -13,9 +17,10 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 	const limits = allRttLimitsIn(judged).map(
 		({text, source}) => `${text} (${source.replace(/\.$/, '')})`,
 	);
+	const isPinged = judged.latency?.parts.some(({kind}) => kind === 'ping') === true;
 	return [
-		{label: 'Idle', text: rangeText(idle)},
-		{label: 'One failure', text: afterFailure === null ? '' : failureText(afterFailure)},
+		{label: 'Idle', text: rangeText(idle) + (isPinged ? '; a ping counts with its p99' : '')},
+		{label: 'One failure', text: failureText(answer)},
 		{label: 'Under load', text: loadedText(loaded)},
 		...(links.some(({use}) => use !== 'active') ? links.map(linkFact) : []),
 		{label: 'Required', text: limits.join('; ') || 'no limit'},
@@ -28,8 +33,26 @@ function rangeText({lowMs, typicalMs, highMs}: Range): string {
 	return range === typical ? range : `${range}, typically ${typical}`;
 }
 
-const failureText = ({failure, ...range}: NonNullable<LatencyAnswer['afterFailure']>): string =>
-	failure === null ? 'no remaining path is slower' : `${rangeText(range)}, without ${failure}`;
+/** A failure can leave corosync a detour on its link, or bring it onto another link. */
+function failureText(answer: LatencyAnswer): string {
+	const {afterFailure: detour} = answer;
+	const fallback = slowerFallback(answer);
+	const slower = [
+		detour !== null && detour.failure !== null && `${rangeText(detour)}, without ${detour.failure}`,
+		fallback !== undefined && `${rangeText(fallback)}, on the fallback link`,
+	].filter(text => text !== false);
+	return slower.length === 0 && detour !== null ? 'no remaining path is slower' : slower.join('; ');
+}
+
+/** The idle range of the slowest link that corosync can fall back to, if that is slower than the active one. */
+export function slowerFallback({idle: active, links}: LatencyAnswer): Range | undefined {
+	const isSlower = (range: Range): boolean =>
+		active !== null &&
+		(highOf(range) > NOISE_FACTOR * highOf(active) ||
+			range.typicalMs > NOISE_FACTOR * active.typicalMs);
+	const ranges = links.flatMap(({isFallback, idle}) => (isFallback && idle !== null ? idle : []));
+	return largest(ranges.filter(isSlower), highOf);
+}
 
 function loadedText(loaded: LatencyAnswer['loaded']): string {
 	if (loaded === null) {

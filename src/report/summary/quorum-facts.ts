@@ -20,7 +20,9 @@ export function quorumFacts({checks, consequences}: Judged, answer: QuorumAnswer
 	const lost = consequences.filter(({id}) => answer.exceptions.includes(id));
 	const gone = lost.filter(row => !splitsQuorum(row));
 	const others = consequences.filter(row => !lost.includes(row));
-	const kept = others.filter(({status}) => status !== 'unclear');
+	const unclear = others.filter(({status}) => status === 'unclear');
+	const atRisk = others.filter(row => !unclear.includes(row) && row.warning?.cutsOffNodes === true);
+	const kept = others.filter(row => !unclear.includes(row) && !atRisk.includes(row));
 	const listed = (rows: readonly Row[]): string =>
 		[...groupBy(rows, partName).values()]
 			.map(alike => failuresText(alike, consequences))
@@ -32,7 +34,8 @@ export function quorumFacts({checks, consequences}: Judged, answer: QuorumAnswer
 		},
 		{label: 'Lost with', text: kept.length === 0 ? kindsText(gone, consequences) : listed(gone)},
 		{label: 'Split by', text: listed(lost.filter(splitsQuorum))},
-		{label: 'Unclear', text: listed(others.filter(row => !kept.includes(row)))},
+		{label: 'At risk with', text: listed(atRisk)},
+		{label: 'Unclear', text: listed(unclear)},
 		split,
 		{label: 'Whole network', text: safeOutageText(checks)},
 		{label: 'Evidence', text: evidenceCounts(consequences)},

@@ -30,7 +30,7 @@ export function subjectOf([first]: readonly Row[], guests: number): Subject | nu
 export function quorumEffect(rows: readonly Row[]): string {
 	const lost = rows.filter(losesQuorum);
 	if (lost.length === 0) {
-		return 'holds';
+		return caveatsOf(cellsOf(rows, 'management')).join('; ') || 'holds';
 	}
 	if (lost.some(splitsQuorum)) {
 		return 'split brain';
@@ -64,7 +64,19 @@ const CAUSE_WORDS: Readonly<Partial<Record<Cause, string>>> = {
 const cellsOf = (rows: readonly Row[], aspect: Aspect): readonly Cell[] =>
 	rows.flatMap(({cells}) => cells.filter(cell => cell.aspect === aspect));
 
+const caveatsOf = (cells: readonly Cell[]): readonly string[] => [
+	...new Set(cells.flatMap(({caveat}) => caveat ?? [])),
+];
+
+/** A caveat takes the place of `keep running`, and follows any other effect. */
 export function workloadEffect(rows: readonly Row[], subject: Subject): string {
+	const cells = rows.flatMap(row => row.cells).filter(({aspect}) => aspect !== 'management');
+	const caveats = caveatsOf(cells);
+	const isReplaced = caveats.length > 0 && cells.every(cell => severityOf(cell) === 0);
+	return [...(isReplaced ? [] : [lastingEffect(rows, subject)]), ...caveats].join('; ');
+}
+
+function lastingEffect(rows: readonly Row[], subject: Subject): string {
 	const [worst] = rows.toSorted((a, b) => severityOf(b) - severityOf(a));
 	const {consequence, status, cause, resumesByHand} = worst ?? {};
 	if (consequence === 'corrupts') {

@@ -1,7 +1,8 @@
 /** The short table of failures and their effects, which the first screen and page 1 share. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
-import {failureKind} from '../../model/network/failure-ids.ts';
+import {failureKind, wholeOf} from '../../model/network/failure-ids.ts';
+import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {
 	alternatives,
@@ -12,14 +13,10 @@ import {
 	withoutEchoingDaemons,
 } from '../../judge/impact/failure-names.ts';
 import {roleText} from '../../judge/impact/role-names.ts';
-import {
-	type Finding,
-	findingsByFailure,
-	type WithFindings,
-} from '../../judge/scoring/findings/read.ts';
+import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
-import {toneOf, toneRank} from './failure-table.ts';
+import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
 import {mostOf, quorumEffect, type Subject, subjectOf, workloadEffect} from './short-effects.ts';
 
 export type ShortLine = {
@@ -37,7 +34,7 @@ export type ShortTable = {
 
 type Judged = WithFindings & Pick<Result, 'users'>;
 
-/** Beyond this many lines, only what is open, stops every guest or is a node's failure is shown. */
+/** Beyond this many lines, only what is open or warned of, costs quorum, stops every guest or is a node's failure is shown. */
 const LINES_MAX = 6;
 
 type Group = Omit<ShortLine, 'cells'> & {
@@ -53,11 +50,12 @@ export function shortTable(result: Judged): ShortTable {
 		...(hasQuorum ? [quorumEffect(rows)] : []),
 		...(subject === null ? [] : [workloadEffect(rows, subject)]),
 	];
-	const lines = mergedLines(groupsOf(result, subject, effectsOf)).toSorted(
+	const lines = mergedLines(groupsOf(result, subject, effectsOf), all).toSorted(
 		(a, b) =>
 			toneRank(a.tone) - toneRank(b.tone) ||
 			widthOf(b.rows) - widthOf(a.rows) ||
-			onlyCutsOff(a) - onlyCutsOff(b),
+			onlyCutsOff(a) - onlyCutsOff(b) ||
+			Number(hasCaveat(b)) - Number(hasCaveat(a)),
 	);
 	const needed = lines.filter(isNeeded);
 	const others = lines
@@ -79,10 +77,13 @@ export function shortTable(result: Judged): ShortTable {
 /** Where no line is left out, the harmless last one needs no list of names. */
 function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
 	const last = lines.at(-1);
-	const [parts = '', ...effects] = last?.cells ?? [];
+	if (last?.tone !== 'pass' || hasCaveat(last)) {
+		return lines;
+	}
+	const [parts = '', ...effects] = last.cells;
 	const earlier = lines.slice(0, -1);
-	const isList = last?.tone === 'pass' && (parts.includes(',') || parts.length > 24);
-	const namesFirstNode = last !== undefined && hasNode(last) && !earlier.some(hasNode);
+	const isList = parts.includes(',') || parts.length > 24;
+	const namesFirstNode = hasNode(last) && !earlier.some(hasNode);
 	return isList && earlier.length > 0 && !namesFirstNode
 		? [...earlier, {...last, cells: ['any other part', ...effects]}]
 		: lines;
@@ -95,11 +96,17 @@ const onlyCutsOff = ({rows}: ShortLine): number =>
 		),
 	);
 
+const hasCaveat = ({rows}: ShortLine): boolean =>
+	rows.some(({cells}) => cells.some(({caveat}) => caveat !== undefined));
+
 export const hasNode = ({rows}: ShortLine): boolean => rows.some(({part}) => part === 'node');
 
 const isNeeded = (line: ShortLine): boolean =>
 	['fail', 'unknown', 'risk'].includes(line.tone) ||
 	line.finding?.harm !== undefined ||
+	line.rows.some(
+		row => row.warning !== undefined || (row.class !== 'cold-start' && losesQuorum(row)),
+	) ||
 	hasNode(line);
 
 const widthOf = (rows: readonly Row[]): number => mostOf(rows.flatMap(({cells}) => cells));
@@ -110,11 +117,12 @@ function groupsOf(
 	subject: Subject | null,
 	effectsOf: (rows: readonly Row[]) => readonly string[],
 ): readonly Group[] {
-	const findings = findingsByFailure(result);
+	const findings = findingsByRow(result);
 	const toneOfRow = (row: Row): Tone => {
 		const tone = toneOf(row, findings.get(row.id));
 		// A restart that is only noted reads like any other.
-		return tone === 'note' && row.consequence === 'interrupted' ? 'pass' : tone;
+		const isRestart = row.consequence === 'interrupted' && row.warning === undefined;
+		return tone === 'note' && isRestart ? 'pass' : tone;
 	};
 	const shown = [...groupBy(result.consequences, toneOfRow)].flatMap(([tone, rows]) =>
 		withoutEchoingDaemons(rows).filter(
@@ -129,6 +137,7 @@ function groupsOf(
 			partName(row),
 			shape,
 			takesAll,
+			row.cells.map(({caveat}) => caveat),
 			findings.get(row.id)?.accepted,
 		]);
 	};
@@ -150,24 +159,27 @@ const echoesNode = (row: Row, {consequences}: Judged): boolean =>
 	consequences.some(({part, cause}) => part === 'node' && cause === row.cause);
 
 /** Kinds of parts share a line only if it reads the same for each. */
-const mergedLines = (groups: readonly Group[]): readonly ShortLine[] =>
+const mergedLines = (groups: readonly Group[], all: readonly Row[]): readonly ShortLine[] =>
 	[
 		...groupBy(groups, ({tone, effects, finding}) =>
 			JSON.stringify([tone, effects, finding?.accepted]),
 		).values(),
 	].map(alike => ({
 		tone: alike[0].tone,
-		cells: [partsText(namedGroups(alike).map(({part}) => part)), ...alike[0].effects],
+		cells: [partsText(namedGroups(alike, all).map(({part}) => part)), ...alike[0].effects],
 		rows: alike.flatMap(({rows}) => rows),
 		finding:
 			alike.map(({finding}) => finding).find(finding => finding?.harm !== undefined) ??
 			alike[0].finding,
 	}));
 
-/** A daemon is not named beside hardware whose failure does the same. */
-function namedGroups(groups: readonly Group[]): readonly Group[] {
-	const hardware = groups.filter(({rows}) => rows.some(isHardware));
-	return hardware.length > 0 ? hardware : groups;
+/** A daemon is not named beside hardware whose failure does the same, unless it costs quorum and its server does not. */
+function namedGroups(groups: readonly Group[], all: readonly Row[]): readonly Group[] {
+	const keepsQuorum = (id: string): boolean => all.some(row => row.id === id && !losesQuorum(row));
+	const isNamed = (row: Row): boolean =>
+		isHardware(row) || (losesQuorum(row) && keepsQuorum(wholeOf(row.id)));
+	const named = groups.filter(({rows}) => rows.some(isNamed));
+	return named.length > 0 ? named : groups;
 }
 
 /** Writes `any switch or cable` in place of `any switch or any cable`. */

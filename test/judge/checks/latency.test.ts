@@ -128,7 +128,7 @@ test('the ramp tells how far the membership held and where it broke', t => {
 	});
 	const {reason, values} = outcome('latency-effects', network, [run]);
 	t.like(values, {wholeUpToRttMs: 600, brokeAtDelayMs: 400});
-	tells(t, reason, ['600 ms', '400 ms']);
+	tells(t, reason, ['600 ms', '1.6 s']);
 });
 
 test('half a percent of loss is too much, and a lost packet in a thousand is not', t => {

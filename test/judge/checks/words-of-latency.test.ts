@@ -140,13 +140,14 @@ test('a ramp is told up to its first break, with or without one', t => {
 	const broken = outcome('latency-effects', network, [
 		ramp('oneWayDelayMs', [10, 100, 400, 200], [400]),
 	]);
-	tells(t, broken.reason, ['200 ms', '400 ms']);
+	tells(t, broken.reason, ['200 ms', '800 ms']);
 	t.like(broken.values, {wholeUpToRttMs: 200, brokeAtDelayMs: 400});
 	const whole = outcome('latency-effects', network, [ramp('oneWayDelayMs', [100, 10], [])]);
 	tells(t, whole.reason, ['200 ms']);
 	t.like(whole.values, {wholeUpToRttMs: 200, brokeAtDelayMs: null});
 	const atOnce = outcome('latency-effects', network, [ramp('oneWayDelayMs', [10], [10])]);
-	t.notRegex(atOnce.reason, /ramp/);
+	tells(t, atOnce.reason, ['20 ms']);
+	t.notRegex(atOnce.reason, /stable/);
 	t.like(atOnce.values, {wholeUpToRttMs: null, brokeAtDelayMs: 10});
 });
 

@@ -86,7 +86,8 @@ test('a home is guessed to have gigabit, one port for each switch, and an unmana
 });
 
 test('a guess that another common answer turns into not ready is named', t => {
-	const named = (answers: Partial<Answers>) => flatteringGuesses(answers, init(answers));
+	const named = (answers: Partial<Answers>) =>
+		flatteringGuesses(answers, init(answers)).map(({option}) => option);
 	const company = {network: 'redundant', purpose: 'company-ha'} as const;
 	t.deepEqual(named({...company, storage: 'ceph', rate: '1Gbit'}), ['--ports 2']);
 	t.deepEqual(named({...company, storage: 'san'}), ['--controllers one']);

@@ -5,13 +5,15 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
-import {switches} from '../_switches.ts';
+import {cableFailuresAt} from '../_caveats.ts';
+import {switches, switchesOf} from '../_switches.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',
 	safe: 'No bond under corosync balances traffic without LACP.',
 	balancing: (mode: string, bonds: readonly string[]) =>
 		`The mode of ${listed(bonds)} is ${mode}. If a NIC stops sending but keeps its link, nodes reach different subsets of each other there`,
+	ifSilent: 'if silent, may be lost',
 	onlyLink: ', and with no other link the whole cluster can lose quorum and fence itself.',
 	remedy:
 		'Give corosync a dedicated NIC, or use `mode: active-backup`, or `802.3ad` with `lacpRate: fast`.',
@@ -35,6 +37,14 @@ export const corosyncBondMode: Check = {
 		'pve-docs, pvecm, Corosync Over Bonds: balance-rr, balance-xor, balance-tlb and balance-alb are advised against for any corosync link.',
 	gate: false,
 	shownBy: ['cable-silent'],
+	caveats(network, outcome) {
+		const ends = workingLinks(network).flatMap(({addresses}) => addresses);
+		const failures = (switchesOf(outcome).isEveryLink === true ? ends : [])
+			.flatMap(end => bondsUnder(network, end))
+			.filter(({mode}) => DISCOURAGED.includes(mode))
+			.flatMap(({port}) => cableFailuresAt(network, port));
+		return [{failures, cells: {management: TEXT.ifSilent}, cutsOffNodes: true}];
+	},
 	judge({network}) {
 		const links = workingLinks(network).map(({addresses}) =>
 			addresses.flatMap(end => bondsUnder(network, end)),
@@ -59,11 +69,11 @@ export const corosyncBondMode: Check = {
 	},
 };
 
-type Bond = {readonly name: string; readonly mode: BondMode};
+type Bond = {readonly name: string; readonly port: PortRef; readonly mode: BondMode};
 
 const bondsUnder = (network: Network, end: PortRef): readonly Bond[] =>
 	portsBeneath(network, end).flatMap(({name, over}) =>
 		over?.kind === 'bond' && over.ports.length > 1
-			? {name: `${end.device}.${name}`, mode: over.mode}
+			? {name: `${end.device}.${name}`, port: {device: end.device, port: name}, mode: over.mode}
 			: [],
 	);

@@ -1,10 +1,13 @@
+import {groupBy} from '../../../core/group-by.ts';
+import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Detour} from '../../../model/network/queries/detours.ts';
 import {distinctStorageDetours} from '../../../model/workload/storage-paths.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
-import type {Check, CheckOutcome} from '../check.types.ts';
+import type {Caveat, Check, CheckOutcome} from '../check.types.ts';
+import {withAlike} from '../_caveats.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {isMet, limitText, requirementsFor} from '../_requirements.ts';
@@ -21,7 +24,8 @@ const TEXT = {
 	holds: (count: number) =>
 		`${counted(count, 'path')} that traffic takes after a single failure stay within the limits.`,
 	slow: ({failure, title, from, to, rttMs}: Backup, limit: string) =>
-		`After ${failure.title} fails, ${title} has a round trip of ${formatDurationMs(rttMs)} between ${from.device} and ${to.device}; ${limit}.`,
+		`After ${failure.title} fails, ${title} typically has a round trip of ${formatRoundTrips(roundedMs(rttMs))} ` +
+		`between ${from.device} and ${to.device}; ${limit}.`,
 	lossy: ({failure, title, from, to, lossRatio}: Backup) =>
 		`After ${failure.title} fails, ${title} loses ${percent(lossRatio)} of its packets ` +
 		`between ${from.device} and ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
@@ -50,6 +54,7 @@ export const figuresAfterFailure: Check = {
 	source:
 		'The limits of the paths without a failure: the design’s requirements, and what corosync did over delayed and lossy cables in the lab.',
 	gate: true,
+	caveats: (network, {status}) => (status === 'fail' ? caveatsOf(network) : []),
 	judge({network}) {
 		if (!isImpaired(network)) {
 			return notApplicable(TEXT.noDetours);
@@ -82,6 +87,26 @@ export const figuresAfterFailure: Check = {
 		};
 	},
 };
+
+/** The check names the worst failure. Every other whose backup path misses a limit is marked too. */
+function caveatsOf(network: Network): readonly Caveat[] {
+	const kinds = [
+		['management', judgedRingDetours(network), ringProblems],
+		['storage', distinctStorageDetours(network), storageProblems],
+	] as const;
+	return kinds.flatMap(([aspect, detours, problemsOf]) =>
+		[...groupBy(backupsAmong(network, detours), ({failure}) => failure.id)].flatMap(([id, own]) =>
+			problemsOf(network, own).map(({backup, isLoss}) => {
+				const harm =
+					isLoss === true
+						? `packet loss ${percent(backup.lossRatio)}`
+						: `round trips about ${formatRoundTrips(roundedMs(backup.rttMs))}`;
+				const text = aspect === 'storage' ? `storage ${harm}` : `holds; ${harm}`;
+				return {failures: withAlike(network, id), cells: {[aspect]: text}};
+			}),
+		),
+	);
+}
 
 /** The slowest path that corosync is left with after one failure. */
 function ringValues(backups: readonly Backup[]): CheckOutcome['values'] {

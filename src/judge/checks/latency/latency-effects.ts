@@ -1,4 +1,5 @@
 import {maxOf} from '../../../core/lists.ts';
+import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput} from '../check.types.ts';
@@ -12,20 +13,18 @@ import {
 	tunnelsBetween,
 } from './_latency.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
-import {rampSteps, type RampStep} from './_ramps.ts';
+import {rampRoundTrips, rampRoundTripsText, rampSteps, type RampStep} from './_ramps.ts';
 import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
 	figures: (rttMs: number, {rotationMs, orderedWriteMs}: LatencyMeaning) =>
-		`At ${formatDurationMs(rttMs)} round trip, a token rotation takes about ` +
+		`At a median round trip of ${formatRoundTrips(rttMs)}, a token rotation takes about ` +
 		`${formatDurationMs(rotationMs)} and an ordered write about ${formatDurationMs(orderedWriteMs)}`,
 	limit: ({breaksAtRttMs}: LatencyMeaning) =>
-		`memberships break above about ${formatDurationMs(breaksAtRttMs)}`,
+		`memberships break above a round trip of about ${formatDurationMs(breaksAtRttMs)}`,
 	resends: ({resendsAboveRotationMs}: LatencyMeaning) =>
 		`corosync retransmits the token above ${formatDurationMs(resendsAboveRotationMs)}`,
-	held: (rttMs: number) => `stable in the ramp up to ${formatDurationMs(rttMs)}`,
-	broke: (delayMs: number) => `, broken with ${formatDurationMs(delayMs)} on each cable`,
 	remedy: 'Raise the token timeout, or run a separate cluster at each site.',
 };
 
@@ -65,7 +64,7 @@ export const latencyEffects: Check = {
 			...rampValues(ramp),
 		};
 		const summary = TEXT.figures(round.rttMs, meaning);
-		const limit = `${TEXT.limit(meaning)}${rampWords(ramp)}`;
+		const limit = `${TEXT.limit(meaning)}${rampWords(ramp, meaning)}`;
 		if (rotationMs > resendsAboveRotationMs) {
 			return failed(
 				evidence,
@@ -120,12 +119,11 @@ function rampValues(ramp: readonly RampStep[]): Readonly<Record<string, number |
 			};
 }
 
-function rampWords(ramp: readonly RampStep[]): string {
-	const upTo = wholeUpTo(ramp);
-	const broken = ramp.find(({broke}) => broke);
-	return upTo === null
-		? ''
-		: ` (${TEXT.held(upTo)}${broken === undefined ? '' : TEXT.broke(broken.value)})`;
+/** The formula is an upper bound, and a ramp can break sooner. */
+function rampWords(ramp: readonly RampStep[], {breaksAtRttMs}: LatencyMeaning): string {
+	const text = rampRoundTripsText(ramp);
+	const isSooner = (rampRoundTrips(ramp).brokeMs ?? Infinity) < breaksAtRttMs;
+	return text === '' ? '' : `${isSooner ? ' at the latest' : ''} (in the ramp: ${text})`;
 }
 
 /** Returns the longest round trip of the ramp before the membership first broke. */

@@ -1,10 +1,15 @@
 import {bug} from '../../../core/errors.ts';
 import {maxOf} from '../../../core/lists.ts';
-import {formatDurationMs} from '../../../core/units.ts';
+import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
-import {hasRttGate, isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
+import {
+	hasRttGate,
+	isOwnersLimit,
+	isRttGate,
+	withoutRttGate,
+} from '../../../model/network/rtt-gate.ts';
 import {isTunnel} from '../../../model/workload/traffic/channels.ts';
 import {judgedLoadsOf, loadsOf, loadTitle} from '../../../model/workload/traffic/loads.ts';
 import {
@@ -34,13 +39,17 @@ import {
 	unlessSkewed,
 	type LoadedAnswer,
 } from './_loaded.ts';
+import {loadCaveats} from './_load-caveats.ts';
 import {linkBudgets, ringBudgets} from './_ranges.ts';
 import {crossesSlowMedium} from './_slow-medium.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {capital} from '../../../core/text.ts';
 import {asNote} from '../_breach.ts';
-import {switches} from '../_switches.ts';
+import {switches, switchesOf} from '../_switches.ts';
 import {figures} from '../_figures.ts';
+
+/** The figure with typical buffers. The answer on latency has the range around it. */
+const typicalText = ({rttMs}: LoadedRoundTrip): string => formatRoundTrips(roundedMs(rttMs));
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -51,16 +60,18 @@ const TEXT = {
 		`Round trips are not ${limitText(limit)} even when idle, which the check ring-latency judges.`,
 	shared: (storage: string) => `${storage} shares corosync’s only link. `,
 	forecast: (trip: LoadedRoundTrip) =>
-		`Round trips between ${trip.pair.join(' and ')} can reach ${formatDurationMs(trip.rttMs)} when ${loadCause(trip)}`,
+		`Round trips between ${trip.pair.join(' and ')} typically take ${typicalText(trip)} when ${loadCause(trip)}`,
 	observed: ({p99Ms}: LoadedAnswer) =>
-		`Under load, one round trip in a hundred takes ${formatDurationMs(p99Ms)} or more`,
+		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
 	required: (limit: Requirement) => `; required: ${limitText(limit)}.`,
 	unlimited: (trip: LoadedRoundTrip) =>
 		`Corosync has no link to spare when ${loadCause(trip)}. If that bulk traffic drops its packets, watchdogs reset nodes.`,
 	watchdog: ' No corosync link stays within the limit, and watchdogs reset nodes that lose quorum.',
+	onlyBursts: 'Such bursts reset no node.',
+	withoutHa: 'Without HA, that resets no node.',
 	fallback: ({linkNumber, over}: Ring, trip: LoadedRoundTrip, limit: Requirement) =>
 		`If corosync falls back to link ${linkNumber} (${over}), ` +
-		`its round trips reach ${formatDurationMs(trip.rttMs)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
+		`its round trips typically take ${typicalText(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
 	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,
 	move: (kind: string) =>
 		`Limit that traffic with \`traffic.${kind}.limit\`, or move it to a network on another NIC with \`traffic.${kind}.over\`.`,
@@ -88,6 +99,7 @@ export const ringUnderLoad: Check = {
 	source:
 		'pve-docs, pvecm, Migration Network: other traffic on corosync’s network disrupts it. A full queue adds its size over the cable’s rate.',
 	gate: false,
+	caveats: loadCaveats,
 	judge(input) {
 		const {network, runs} = input;
 		if (network.cluster === null) {
@@ -103,7 +115,10 @@ export const ringUnderLoad: Check = {
 			observed: slowestUnderLoad(runs, linksInUse(network)),
 			fallback: loadedFallback(network),
 		};
-		const outcome = inProportion(network, found, outcomeOf(input, found));
+		const outcome = withResetWarning(
+			network,
+			inProportion(network, found, outcomeOf(input, found)),
+		);
 		return {
 			...outcome,
 			values: {
@@ -139,9 +154,40 @@ function inProportion(network: Network, {trip}: Found, outcome: CheckOutcome): C
 	if (outcome.status !== 'fail' || hasRttGate(network)) {
 		return outcome;
 	}
-	return loadMatters(network) && trip !== null && keptFull(network, trip) !== null
-		? outcome
-		: asNote(outcome);
+	const noted = (why: string) => asNote({...outcome, reason: `${outcome.reason} ${why}`});
+	if (trip === null) {
+		return asNote(outcome);
+	}
+	if (!loadMatters(network)) {
+		return noted(TEXT.withoutHa);
+	}
+	return keptFull(network, trip) === null ? noted(TEXT.onlyBursts) : outcome;
+}
+
+/** A mandatory limit is missed by bursts and what-ifs too, which reset no node. What does reset nodes is the same with and without it. */
+function withResetWarning(network: Network, outcome: CheckOutcome): CheckOutcome {
+	const needsWarning = outcome.status === 'fail' && switchesOf(outcome).resetsNodes !== true;
+	if (!needsWarning || !hasRttGate(network) || !resetsNodes(network)) {
+		return outcome;
+	}
+	const plain = withoutRttGate(network);
+	const usual = ringUnderLoad.judge({network: plain, runs: []});
+	const {resetsNodes: resets, isShortJob} = switchesOf(usual);
+	if (resets === true && outcome.gate === true) {
+		const isSameLoad = outcome.reason.includes(String(usual.values['cause']));
+		return {
+			...outcome,
+			reason: isSameLoad ? outcome.reason + TEXT.watchdog : `${outcome.reason} ${usual.reason}`,
+			values: {...outcome.values, ...switches({resetsNodes: true, missesRttGate: true})},
+		};
+	}
+	const unlimited = unlimitedOnEveryLink(plain);
+	const warning = unlimited === null ? '' : TEXT.unlimited(unlimited);
+	return {
+		...outcome,
+		reason: outcome.reason.includes(warning) ? outcome.reason : `${outcome.reason} ${warning}`,
+		values: {...outcome.values, ...(isShortJob === true && switches({isShortJob}))},
+	};
 }
 
 function outcomeOf(input: CheckInput, {trip, undeclared, observed, fallback}: Found): CheckOutcome {
@@ -305,7 +351,7 @@ function valuesOf({trip: judged, undeclared, observed, fallback}: Found): CheckO
 		...figures({rttMsMax: trip && roundedMs(trip.rttMs)}),
 		...(trip !== null && {
 			cause: loadCause(trip),
-			...(trip.failure !== null && {afterFailure: true}),
+			...(trip.failure !== null && switches({afterFailure: true})),
 			idleMs: roundedMs(trip.idleMs),
 			bufferBytes: trip.queues[0]?.queueBytes ?? null,
 		}),

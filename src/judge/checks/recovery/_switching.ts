@@ -34,18 +34,24 @@ export type Keeper = {
 	readonly remedy: string;
 	/** Whether it is the LACP of one bond, which its title names. */
 	readonly isBond?: true;
+	/** The ports or the tunnel whose failure it covers. */
+	readonly covers: readonly (PortRef | TunnelStep)[];
 };
+
+type TunnelStep = Extract<PathStep, {kind: 'tunnel'}>;
+
+type Mechanism = Omit<Keeper, 'covers'>;
 
 const {helloMs, maxAgeMs, forwardDelayMs} = SPANNING_TREE_TIMES;
 
-const STP: Keeper = {
+const STP: Mechanism = {
 	title: 'Spanning tree (STP)',
 	silentMs: maxAgeMs + 2 * forwardDelayMs,
 	carrierMs: 2 * forwardDelayMs,
 	remedy: 'Use RSTP on every bridge and switch of the loop',
 };
 
-const RSTP: Keeper = {
+const RSTP: Mechanism = {
 	title: 'Spanning tree (RSTP)',
 	silentMs: HELLOS_MISSED * helloMs,
 	carrierMs: 0,
@@ -58,13 +64,21 @@ export function keepersOf(network: Network, ring: Ring): readonly Keeper[] {
 	const ends = paths.flatMap(path => cableEnds(network, path));
 	const routing = routingOf(network, ring);
 	const trees = [
-		...ends.flatMap(end => treeAt(network, end) ?? []).map(tree => (tree === 'stp' ? STP : RSTP)),
-		...paths.flatMap(({steps}) => steps.flatMap(step => treeOverTunnel(network, step) ?? [])),
+		...ends.flatMap(end => {
+			const tree = treeAt(network, end);
+			return tree === null ? [] : {...(tree === 'stp' ? STP : RSTP), covers: [end]};
+		}),
+		...paths
+			.flatMap(({steps}) => steps.filter(step => step.kind === 'tunnel'))
+			.flatMap(step => {
+				const tree = treeOverTunnel(network, step);
+				return tree === null ? [] : {...tree, covers: [step]};
+			}),
 	];
 	const isMeshed = viewOf(network, NOTHING_REMOVED).blockedPorts.size > 0;
 	return [
 		...(isMeshed ? trees : []),
-		...(routing === null ? [] : [routing]),
+		...(routing === null ? [] : [{...routing, covers: ends}]),
 		...ends.flatMap(end => lacpAt(network, end) ?? []),
 	].sort((a, b) => b.silentMs - a.silentMs);
 }
@@ -75,16 +89,18 @@ export const ONE_BOND = 'Every corosync link runs over that bond.';
  * The slowest bond that carries every corosync link, as when the links are VLANs on it. The default hash puts them all on one
  * of its cables, so no link covers for another while that cable is silent.
  */
-export function sharedBond(network: Network): Keeper | undefined {
+export const sharedBond = (network: Network): Keeper | undefined => sharedBonds(network)[0];
+
+export function sharedBonds(network: Network): readonly Keeper[] {
 	const [first = [], ...others] = workingLinks(network).map(ring => keepersOf(network, ring));
-	return first.find(
+	return first.filter(
 		({title, isBond}) =>
 			isBond === true && others.every(keepers => keepers.some(one => one.title === title)),
 	);
 }
 
 /** Returns the routing protocol that reroutes a corosync link through other nodes, if there is one. */
-function routingOf({routing}: Network, {addresses}: Ring): Keeper | null {
+function routingOf({routing}: Network, {addresses}: Ring): Mechanism | null {
 	const isRouted = addresses.some(({port}) => port === LOOPBACK);
 	if (!routing || routing.protocol === 'static' || !isRouted) {
 		return null;
@@ -99,10 +115,7 @@ function routingOf({routing}: Network, {addresses}: Ring): Keeper | null {
 }
 
 /** Returns the spanning tree that covers a tunnel between two bridges. It detects a failure by BFD or by a timeout. */
-function treeOverTunnel(network: Network, step: PathStep): Keeper | null {
-	if (step.kind !== 'tunnel') {
-		return null;
-	}
+function treeOverTunnel(network: Network, step: TunnelStep): Mechanism | null {
 	const overlay = overlayOf(network, step.overlay);
 	const {id, members, bfd} = overlay;
 	const trees = members
@@ -179,6 +192,7 @@ function lacpAt(network: Network, end: PortRef): Keeper | null {
 		silentMs: LACP_TIMES.missed * periodMs + renegotiationMs,
 		carrierMs: renegotiationMs,
 		isBond: true,
+		covers: [{device: end.device, port: bond.name}],
 		remedy:
 			rate === 'slow'
 				? 'Set `lacpRate: fast` at both ends'

@@ -1,6 +1,12 @@
 import {knetTimers} from '../../../model/cluster/knet/timers.ts';
 import {formatDurationMs} from '../../../core/units.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
+import {ringPaths} from '../../../model/network/queries/reach.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
+import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 import type {Check} from '../check.types.ts';
+import {figures, figuresOf} from '../_figures.ts';
+import {gapCaveat} from './_gaps.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
 /** The interval at which kronosnet checks its links (threads_common.h). It may notice a failure this much later. */
@@ -17,6 +23,18 @@ export const linksVsToken: Check = {
 		'kronosnet, threads_heartbeat.c: a link is down after its ping timeout; exec/totemconfig.c: half the token unless it is set.',
 	gate: false,
 	followsFrom: ['token-vs-stalls'],
+	caveats(network, {status, values}) {
+		const {noticedMs = 0} = figuresOf({values});
+		const cables = new Set(
+			status === 'fail' ? ringPaths(network, linksInUse(network)).flatMap(cablesOf) : [],
+		);
+		const ends = [...cables].map(id => cableOf(network, id));
+		const failures = ends.flatMap(({kind, id, a, b}) => [
+			`${kind}:${id}`,
+			...[a, b].map(({device}) => `switch:${device}`),
+		]);
+		return [gapCaveat({failures, ms: noticedMs, isSilent: false})];
+	},
 	judge({network: {cluster}}) {
 		if (
 			cluster?.transport !== 'knet' ||
@@ -33,7 +51,7 @@ export const linksVsToken: Check = {
 			}))
 			.sort((a, b) => b.noticedMs - a.noticedMs);
 		const noticedMs = slowest?.noticedMs ?? 0;
-		const values = {noticedMs, tokenMs: effectiveTokenMs};
+		const values = {...figures({noticedMs}), tokenMs: effectiveTokenMs};
 		const token = formatDurationMs(effectiveTokenMs);
 		return noticedMs < effectiveTokenMs
 			? passed(

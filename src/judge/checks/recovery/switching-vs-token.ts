@@ -3,6 +3,7 @@ import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
+import {failoverGaps, gapCaveat, timeoutMs} from './_gaps.ts';
 import {keepersOf, ONE_BOND, sharedBond} from './_switching.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
@@ -30,6 +31,10 @@ export const switchingVsToken: Check = {
 	gate: false,
 	shownBy: ['cable-silent'],
 	followsFrom: ['switching-vs-watchdog'],
+	caveats: (network, {status}) =>
+		status === 'fail' && network.cluster !== null
+			? failoverGaps(network, timeoutMs(network.cluster)).map(gap => gapCaveat(gap))
+			: [],
 	judge({network}) {
 		const {cluster} = network;
 		if (cluster === null) {
@@ -44,7 +49,7 @@ export const switchingVsToken: Check = {
 		const hasOtherLink = isCoveredByAnotherLink(network);
 		const uncovered = hasOtherLink ? sharedBond(network) : slowest;
 		const {title, silentMs, carrierMs, remedy} = uncovered ?? slowest;
-		const reformMs = cluster.totem.effectiveTokenMs + cluster.totem.consensusMs;
+		const reformMs = timeoutMs(cluster);
 		const values = {...figures({silentMs}), carrierMs, tokenAndConsensusMs: reformMs};
 		const summary = TEXT.figures(title, silentMs, reformMs);
 		if (uncovered === undefined) {

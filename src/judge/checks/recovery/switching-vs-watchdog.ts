@@ -5,6 +5,7 @@ import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
+import {failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
 import {keepersOf, ONE_BOND, sharedBond} from './_switching.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
@@ -35,6 +36,16 @@ export const switchingVsWatchdog: Check = {
 		'pve-docs, pvecm: LACP slow needs 90 s to fail over, which is more than fencing waits for.',
 	gate: false,
 	shownBy: ['cable-silent'],
+	caveats(network, {status}) {
+		if (status !== 'fail' || network.cluster === null) {
+			return [];
+		}
+		const safeMs = safeOutageMs(network.cluster.totem.effectiveTokenMs);
+		const tunnels = isCoveredByAnotherLink(network)
+			? []
+			: tunnelGaps(network, overlay => tunnelMender(overlay).ms).filter(({ms}) => ms > safeMs);
+		return [...tunnels, ...failoverGaps(network, safeMs)].map(gap => gapCaveat(gap, true));
+	},
 	judge({network}) {
 		if (network.cluster?.haFencing !== true) {
 			return notApplicable(TEXT.noWatchdog);

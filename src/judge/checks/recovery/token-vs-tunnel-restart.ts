@@ -1,8 +1,10 @@
 import {formatDurationMs} from '../../../core/units.ts';
+import type {Overlay} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {gapCaveat, timeoutMs, tunnelGaps} from './_gaps.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
@@ -10,10 +12,14 @@ const TEXT = {
 	otherLink: 'Another corosync link needs no tunnel.',
 	figures: ({kind, id, ms}: {kind: string; id: string; ms: number}, reformMs: number) =>
 		`The ${kind} tunnel ${id} may need ${formatDurationMs(ms)} to recover from a failure; corosync times out after ${formatDurationMs(reformMs)}`,
+	inTime: (ms: number) => `holds: ${formatDurationMs(ms)} to recover`,
 	late: 'Every tunnel failure will drop nodes from the cluster.',
 	gist: (id: string) => `Corosync times out before the tunnel ${id} recovers.`,
 	remedy: (id: string) => `Shorten the timers of ${id}, or take corosync off that tunnel.`,
 };
+
+const recoveryMs = ({recovery}: Overlay): number =>
+	Math.max(recovery.peerLossNoticedMsMax, recovery.restartOutageMsMax);
 
 export const tokenVsTunnelRestart: Check = {
 	id: 'token-vs-tunnel-restart',
@@ -26,6 +32,16 @@ export const tokenVsTunnelRestart: Check = {
 		'The tunnel’s own timers against corosync’s token and consensus (totemconfig.c): a tunnel that recovers later always drops nodes.',
 	gate: false,
 	followsFrom: ['switching-vs-watchdog'],
+	caveats(network) {
+		const limitMs = network.cluster === null ? Infinity : timeoutMs(network.cluster);
+		return tunnelGaps(network, recoveryMs)
+			.filter(({ms}) => ms > 0)
+			.map(gap =>
+				gap.ms > limitMs
+					? gapCaveat(gap)
+					: {failures: gap.failures, cells: {management: TEXT.inTime(gap.ms)}, isHarmless: true},
+			);
+	},
 	judge({network}) {
 		const {cluster} = network;
 		if (cluster === null) {
@@ -33,11 +49,7 @@ export const tokenVsTunnelRestart: Check = {
 		}
 		const carriers = workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);
 		const [slowest] = carriers
-			.map(({id, kind, recovery}) => ({
-				id,
-				kind,
-				ms: Math.max(recovery.peerLossNoticedMsMax, recovery.restartOutageMsMax),
-			}))
+			.map(overlay => ({id: overlay.id, kind: overlay.kind, ms: recoveryMs(overlay)}))
 			.sort((a, b) => b.ms - a.ms);
 		if (slowest === undefined) {
 			return notApplicable(TEXT.noTunnel);
@@ -45,7 +57,7 @@ export const tokenVsTunnelRestart: Check = {
 		if (carriers.length < workingLinks(network).length) {
 			return notApplicable(TEXT.otherLink);
 		}
-		const reformMs = cluster.totem.effectiveTokenMs + cluster.totem.consensusMs;
+		const reformMs = timeoutMs(cluster);
 		const values = {
 			...figures({tunnelMs: slowest.ms}),
 			tokenAndConsensusMs: reformMs,

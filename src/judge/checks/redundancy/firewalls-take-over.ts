@@ -4,6 +4,7 @@ import {portOf} from '../../../model/network/queries/lookup.ts';
 import {rankedHolders} from '../../../model/network/queries/address-holders.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
+import {cableFailuresAt} from '../_caveats.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 
@@ -12,6 +13,7 @@ const TEXT = {
 	fine: 'Firewalls on one line share an outside address, and those on their own lines ping them, unless the loss of the line is accepted.',
 	silent: (names: string, address: string) =>
 		`If a line dies behind its modem, the link stays up and its firewall keeps ${address}: users are cut off, although ${names} each have a line.`,
+	ifSilent: 'if silent, users are cut off',
 	probe: (name: string, port: string) =>
 		`Have keepalived ping the line: set \`track: ${port}\` and \`probe: true\` under \`addresses.${name}\`.`,
 	noOutside: (names: string) =>
@@ -38,6 +40,15 @@ export const firewallsTakeOver: Check = {
 		'keepalived.conf(5): track_interface follows only the interface’s state. ' +
 		'OPNsense, Configure CARP: a pair also shares an outside address, and uses it for NAT.',
 	gate: false,
+	caveats: (network, {status}) =>
+		firewallPairs(network)
+			.filter(pair => status === 'fail' && !pair.sharesOneLine && flawOf(network, pair) !== null)
+			.map(({inside, outside}) => ({
+				failures: outside
+					.filter(({device}) => device === rankedHolders(inside)[0]?.device)
+					.flatMap(end => cableFailuresAt(network, end)),
+				cells: {users: TEXT.ifSilent},
+			})),
 	judge({network}) {
 		const pairs = firewallPairs(network);
 		return pairs.length === 0

@@ -12,6 +12,7 @@ import {judgedLoadsOf, type Load, loadsOf} from '../../../model/workload/traffic
 import {
 	fullestTitle,
 	healthyRoundTrips,
+	isBurst,
 	linksInUse,
 	type LoadedRoundTrip,
 	resized,
@@ -25,7 +26,7 @@ import {roundedMs} from '../../checks/_words.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
 import {fallbackLinks, judgedRingDetours, linkUse} from '../../checks/latency/_fallback.ts';
-import {loadCause, slowestUnderLoad, unlessSkewed} from '../../checks/latency/_loaded.ts';
+import {hasHa, loadCause, slowestUnderLoad, unlessSkewed} from '../../checks/latency/_loaded.ts';
 import {highOf, largest, linkBudgets, ringBudgets} from '../../checks/latency/_ranges.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {cellsOf} from '../../impact/row.ts';
@@ -90,7 +91,7 @@ function roundTripsOf(
 }
 
 /** The range of the slowest of these paths. */
-function slowestOf(ranges: readonly DelayRange[]): Range {
+export function slowestOf(ranges: readonly (DelayRange | Range)[]): Range {
 	const highMs = maxOf(ranges.map(highOf));
 	return {
 		lowMs: roundedMs(maxOf(ranges.map(({lowMs}) => lowMs))),
@@ -104,23 +105,27 @@ function detoursOn(network: Network, links: readonly Ring[]) {
 	const addresses = new Set(links.flatMap(ring => ring.addresses.map(({address}) => address)));
 	return judgedRingDetours(network)
 		.filter(({to}) => addresses.has(to.address))
-		.map(({path, failure}) => ({...budgetOf(network, path), failure: failure.title}));
+		.map(({path, failure}) => ({...budgetOf(network, path), failure}));
 }
 
 /** A failure can take the active link and a part of a fallback link at once, so the detours of both count against a limit of the owner's. */
-function afterFailureOf(network: Network, idle: Range): NonNullable<RoundTrips['afterFailure']> {
+export function judgedDetours(network: Network) {
 	const isSlowerThanItsLink = (ring: Ring) => {
 		const usualMs = maxOf(linkBudgets(network)(ring).map(highOf));
 		return detoursOn(network, [ring]).filter(detour => highOf(detour) > usualMs);
 	};
-	const detours = [
+	return [
 		...detoursOn(network, linksInUse(network)),
 		...fallbackLinks(network).flatMap(isSlowerThanItsLink),
 	];
+}
+
+function afterFailureOf(network: Network, idle: Range): NonNullable<RoundTrips['afterFailure']> {
+	const detours = judgedDetours(network);
 	const range = slowestOf([idle, ...detours]);
 	const isSlower = highOf(range) > highOf(idle) || range.typicalMs > idle.typicalMs;
 	const worst = largest(detours, one => Math.min(highOf(one), Number.MAX_VALUE) + one.typicalMs);
-	return {...range, failure: isSlower ? (worst?.failure ?? null) : null};
+	return {...range, failure: isSlower ? (worst?.failure.title ?? null) : null};
 }
 
 function figuresOf(network: Network, ring: Ring): Pick<LinkFigures, 'idle' | 'loaded'> {
@@ -244,12 +249,26 @@ function loadedRange(
 		typicalMs,
 		highMs: highMs === Infinity ? null : roundedMs(highMs),
 		cause: loadCause(trip),
+		...excuseOf(network, trip),
 		sender: senderOf(network, trip.load.kind),
 		isAfterFailure: trip.failure !== null,
 		place: fullestPlace(network, trip),
-
 		dependsOnBuffers: queuedMs(deepest) > queuedMs(typical),
 	};
+}
+
+/** A mandatory limit is held against every load. */
+function excuseOf(network: Network, trip: LoadedRoundTrip): Pick<LoadedRange, 'excuse'> {
+	if (hasRttGate(network)) {
+		return {};
+	}
+	if (!judgedLoadsOf(network).some(({kind}) => kind === trip.load.kind)) {
+		return {excuse: 'undeclared'};
+	}
+	if (isBurst(trip)) {
+		return {excuse: 'bursts'};
+	}
+	return hasHa(network) ? {} : {excuse: 'no-ha'};
 }
 
 /** Names the queue in which corosync waits longest. A radio or a power line is named as such, because it is the cause. */

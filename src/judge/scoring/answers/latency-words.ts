@@ -131,9 +131,11 @@ function blockingLoadSentence(found: LatencyCase): string {
 	const opening = missesTarget(idle) ? `Not below ${TARGET}: ${figures}` : figures;
 	const subject = titleAsClause({title: sender.name});
 	const moment = loaded?.isAfterFailure === true ? ' after a failure' : '';
+	const resets = judged.checks.some(check => switchesOf(check).resetsNodes === true);
+	const harm = resets ? ', and a full link resets nodes' : '';
 	return loaded === null || !rttLimitsIn(judged).some(isRttGate)
 		? `${opening}, but ${subject} can fill the link${when}, and nodes are then reset.`
-		: `${opening}, but ${aboutText(loaded)} when ${subject} ${verb('fill', sender)} ${loaded.place ?? 'the link'}${moment}.`;
+		: `${opening}, but ${aboutText(loaded)} when ${subject} ${verb('fill', sender)} ${loaded.place ?? 'the link'}${moment}${harm}.`;
 }
 
 const verb = (stem: string, {isPlural}: LoadedRange['sender']): string =>

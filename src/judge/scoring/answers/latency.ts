@@ -66,7 +66,11 @@ const lacksPath = ({checks}: Judged): boolean =>
 export const rangeOf = ({lowMs, typicalMs, highMs}: Range): Range => ({lowMs, typicalMs, highMs});
 
 export const storedLoad = (loaded: RoundTrips['loaded']): LatencyAnswer['loaded'] =>
-	loaded && {...rangeOf(loaded), cause: loaded.cause};
+	loaded && {
+		...rangeOf(loaded),
+		cause: loaded.cause,
+		...(loaded.excuse && {excuse: loaded.excuse}),
+	};
 
 /** The checks about round trips, with the situation that each judges. */
 const SITUATIONS: readonly (readonly [CheckId, Situation])[] = [

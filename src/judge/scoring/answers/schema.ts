@@ -25,7 +25,15 @@ const answer = {
 const rangeSchema = z.object(rangeFields);
 
 const loadedSchema = rangeSchema
-	.extend({cause: z.string().nullable().describe('null: no traffic delays corosync.')})
+	.extend({
+		cause: z.string().nullable().describe('null: no traffic delays corosync.'),
+		excuse: z
+			.enum(['undeclared', 'bursts', 'no-ha'])
+			.describe(
+				'Why this load counts against no limit: the design does not declare it, it comes in bursts, or no node is reset without HA.',
+			)
+			.optional(),
+	})
 	.nullable()
 	.describe(
 		'Under the worst load, from the smallest to the largest plausible buffers. null: there is no traffic, or no figure.',

@@ -30,6 +30,22 @@ const SIZE_QUESTIONS = {
 	arrayCapacity: /^How large is the array[^?]*\? (\S+) is assumed/,
 };
 
+/** The guesses for which another common answer can make a draft not ready, each with its name in a report. */
+const WEIGHTY_GUESSES: readonly (readonly [question: RegExp, text: string])[] = [
+	[/^How many controllers does the array have\? Two/, 'an array with two controllers'],
+	[/^Is there a small machine for the QDevice\?/, 'a small machine for the QDevice'],
+	[/^Is the private network on its own NIC\?/, 'a second NIC for the hoster’s private network'],
+	[/^What joins the two sites\? A fibre/, 'a fibre of their own between the sites'],
+	[/^How many network ports does a node have\? ([3-9]|\d\d) /, 'the number of ports in a node'],
+	[/^Do backups cross the network\? None/, 'no backups over the network'],
+];
+
+/** Names those guesses of `init` that can decide the verdict, and that nobody has changed or confirmed since. */
+export const weightyGuesses = ({assumptions}: Network): readonly string[] =>
+	WEIGHTY_GUESSES.flatMap(([question, text]) =>
+		assumptions.some(one => question.test(one)) ? text : [],
+	);
+
 const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked) => boolean])[] = [
 	[/^Where are the two sites\?/, ({network}) => holdsOnOneLink(network, hasKnownDistance)],
 	[

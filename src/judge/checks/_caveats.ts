@@ -1,0 +1,19 @@
+/** The failures that checks warn of, as ids of the impact table, and the words that several of them share. */
+import type {Network, PortRef} from '../../model/network/network.types.ts';
+import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
+import {plugsBelow} from '../../model/network/queries/guest-network.ts';
+import type {Caveat} from './check.types.ts';
+
+const RESET = 'nodes may be reset';
+
+export const RESET_CELLS: Caveat['cells'] = {guests: RESET, users: RESET};
+
+/** The failures of the cables beneath a port. */
+export const cableFailuresAt = (network: Network, port: PortRef): readonly string[] =>
+	plugsBelow(network, port).map(({cable}) => `${cable.kind}:${cable.id}`);
+
+/** A failure with all that are interchangeable with it, since checks try only one of them. */
+export const withAlike = (network: Network, failure: string): readonly string[] =>
+	interchangeableDomains(network)
+		.find(group => group.some(({id}) => id === failure))
+		?.map(({id}) => id) ?? [failure];

@@ -1,0 +1,78 @@
+/** The failures after which corosync has no path for a while, although one is left, and how the impact table words them. */
+import {groupBy} from '../../../core/group-by.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Cluster} from '../../../model/network/cluster.types.ts';
+import type {Network, Overlay} from '../../../model/network/network.types.ts';
+import {distinctRingDetours} from '../../../model/network/queries/detours.ts';
+import {memberIds, overlayOf} from '../../../model/network/queries/lookup.ts';
+import {tunnelName} from '../../../model/network/queries/removal.ts';
+import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import type {Caveat} from '../check.types.ts';
+import {cableFailuresAt, RESET_CELLS, withAlike} from '../_caveats.ts';
+import {overlayBeneath} from '../_reach-causes.ts';
+import {isCoveredByAnotherLink} from '../_shared-parts.ts';
+import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
+
+export type Gap = {
+	readonly failures: readonly string[];
+	/** The longest time to recover. */
+	readonly ms: number;
+	/** Whether it takes that long only if the part keeps its link. */
+	readonly isSilent: boolean;
+};
+
+/** How long corosync waits for a node before it forms a membership without it. */
+export const timeoutMs = ({totem}: Cluster): number => totem.effectiveTokenMs + totem.consensusMs;
+
+export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): Caveat {
+	const management = `${isSilent ? 'if silent,' : 'at risk:'} ${formatDurationMs(ms)} to recover`;
+	return {failures, cells: {management, ...(resetsNodes && RESET_CELLS)}, cutsOffNodes: true};
+}
+
+/** The tunnels that carry corosync. A mesh's tunnels to other machines than nodes carry none of it, unless the mesh is partial. */
+export function tunnelGaps(network: Network, msOf: (overlay: Overlay) => number): readonly Gap[] {
+	const overlays = workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);
+	const nodes = new Set(memberIds(network));
+	return [...new Set(overlays)].map(overlay => {
+		const direct = overlay.tunnels.filter(({a, b}) => nodes.has(a) && nodes.has(b));
+		const isFullMesh = 2 * direct.length === nodes.size * (nodes.size - 1);
+		const tunnels = isFullMesh ? direct : overlay.tunnels;
+		return {
+			failures: tunnels.map(tunnel => `tunnel:${tunnelName(overlay.id, tunnel)}`),
+			ms: msOf(overlay),
+			isSilent: false,
+		};
+	});
+}
+
+/** The failures that LACP, a spanning tree or routing covers in more than this time, while no other corosync link does. */
+export function failoverGaps(network: Network, limitMs: number): readonly Gap[] {
+	const keepers = isCoveredByAnotherLink(network)
+		? sharedBonds(network)
+		: workingLinks(network).flatMap(ring => keepersOf(network, ring));
+	const slow = keepers.filter(({silentMs}) => silentMs > limitMs);
+	return [...groupBy(slow, ({silentMs}) => silentMs)].map(([ms, alike]) => ({
+		failures: coveredBy(network, alike),
+		ms,
+		isSilent: true,
+	}));
+}
+
+/** A bond may have corosync on any of its cables. A spanning tree or routing covers only a cable that has a detour. */
+function coveredBy(network: Network, keepers: readonly Keeper[]): readonly string[] {
+	const detoured = keepers.every(({isBond}) => isBond === true)
+		? []
+		: [...new Set(distinctRingDetours(network).map(({failure}) => failure.id))];
+	const hasDetour = new Set(detoured.flatMap(id => withAlike(network, id)));
+	return keepers.flatMap(({covers, isBond}) =>
+		covers.flatMap(part => {
+			if (!('overlay' in part)) {
+				return cableFailuresAt(network, part).filter(id => isBond === true || hasDetour.has(id));
+			}
+			const ends = [part.from, part.to];
+			return overlayOf(network, part.overlay)
+				.tunnels.filter(({a, b}) => ends.includes(a) && ends.includes(b))
+				.map(tunnel => `tunnel:${tunnelName(part.overlay, tunnel)}`);
+		}),
+	);
+}

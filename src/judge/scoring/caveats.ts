@@ -1,0 +1,86 @@
+/**
+ * A row of the impact table shows the state in which a cluster settles. Checks know more: how long a tunnel needs to find the path
+ * that is left, or how slow that path is. This writes it into the rows, so that no table ticks a failure which the result warns of.
+ * It changes neither a row's status nor a finding.
+ */
+import {groupBy} from '../../core/group-by.ts';
+import {formatRoundTrips} from '../../core/quantity-text.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {mayMissTarget} from '../../model/network/two-ms.ts';
+import {withAlike} from '../checks/_caveats.ts';
+import type {Caveat, Check} from '../checks/check.types.ts';
+import {losesQuorum} from '../impact/consequence.ts';
+import type {Cell, Row} from '../impact/consequence.types.ts';
+import {judgedDetours, slowestOf} from './answers/facts.ts';
+import type {LatencyAnswer} from './answers/schema.ts';
+import {type Finding, findingsByFailure, isOpen, type WithFindings} from './findings/read.ts';
+import {STATES} from './findings/schema.ts';
+
+type Found = Caveat & {readonly finding: Finding | undefined};
+
+type Judged = WithFindings & {readonly answers: {readonly latency?: LatencyAnswer | undefined}};
+
+export function withCaveats(
+	network: Network,
+	judged: Judged,
+	rules: readonly Check[],
+): readonly Row[] {
+	const found = [...ofChecks(network, judged, rules), ...ofDetours(network, judged)].toSorted(
+		(a, b) => rankOf(a) - rankOf(b) || Object.keys(b.cells).length - Object.keys(a.cells).length,
+	);
+	const gravest = new Map(
+		found.toReversed().flatMap(caveat => caveat.failures.map(id => [id, caveat] as const)),
+	);
+	const findings = findingsByFailure(judged);
+	return judged.consequences.map(row => {
+		const caveat = gravest.get(row.id);
+		const own = findings.get(row.id);
+		// A failure that is known to do worse needs no caveat.
+		const isWorse = losesQuorum(row) || own?.state === 'blocks';
+		return caveat === undefined || isWorse ? row : marked(row, caveat);
+	});
+}
+
+const rankOf = ({finding, isHarmless}: Found): number =>
+	isHarmless === true ? STATES.length : STATES.indexOf(finding?.state ?? 'note');
+
+function ofChecks(network: Network, judged: Judged, rules: readonly Check[]): readonly Found[] {
+	return rules.flatMap(({id, caveats}) => {
+		const outcome = caveats && judged.checks.find(check => check.id === id);
+		if (caveats === undefined || (outcome?.status !== 'pass' && outcome?.status !== 'fail')) {
+			return [];
+		}
+		const own = judged.findings.filter(({checks}) => checks.includes(id));
+		const finding = own.find(isOpen) ?? own[0];
+		return caveats(network, outcome).map(caveat => ({...caveat, finding}));
+	});
+}
+
+/** The detours that alone take round trips beyond the target. They need miss no limit, so only the answer on latency may tell of them. */
+function ofDetours(network: Network, {answers: {latency}}: Judged): readonly Found[] {
+	const {idle = null, afterFailure = null} = latency ?? {};
+	if (
+		idle === null ||
+		afterFailure === null ||
+		mayMissTarget(idle) ||
+		!mayMissTarget(afterFailure)
+	) {
+		return [];
+	}
+	return [...groupBy(judgedDetours(network), ({failure}) => failure.id)].flatMap(([id, own]) => {
+		const range = slowestOf([idle, ...own]);
+		const management = `holds; round trips ${formatRoundTrips(range.lowMs, range.highMs)}`;
+		return mayMissTarget(range)
+			? {failures: withAlike(network, id), cells: {management}, finding: undefined}
+			: [];
+	});
+}
+
+function marked(row: Row, {cells, cutsOffNodes, isHarmless, finding}: Found): Row {
+	const withText = (cell: Cell): Cell => {
+		const caveat = cells[cell.aspect];
+		return caveat === undefined || cell.consequence === 'down' ? cell : {...cell, caveat};
+	};
+	const warning = {finding: finding?.id ?? null, ...(cutsOffNodes && {cutsOffNodes})};
+	return {...row, cells: row.cells.map(withText), ...(isHarmless !== true && {warning})};
+}

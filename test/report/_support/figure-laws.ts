@@ -1,0 +1,152 @@
+/** What has to hold for every result, so that its report has one set of figures. Each law returns its breaches. */
+import type {Design} from '../../../src/app/design/design.ts';
+import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
+import {formatDurationMs} from '../../../src/core/units.ts';
+import {figuresIn, figuresOf} from '../../../src/judge/checks/_figures.ts';
+import {switchesOf} from '../../../src/judge/checks/_switches.ts';
+import {highOf} from '../../../src/judge/checks/latency/_ranges.ts';
+import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
+import type {LatencyAnswer, Range} from '../../../src/judge/scoring/answers/schema.ts';
+import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
+import type {Result} from '../../../src/judge/scoring/result.types.ts';
+import {failureKind, wholeOf} from '../../../src/model/network/failure-ids.ts';
+import {withRttGate} from '../../../src/model/network/rtt-gate.ts';
+import {mayMissTarget} from '../../../src/model/network/two-ms.ts';
+import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
+import {failureTable} from '../../../src/report/summary/failure-table.ts';
+import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
+import {shortTable} from '../../../src/report/summary/short-table.ts';
+
+const breaches = (laws: Record<string, boolean>): string[] =>
+	Object.keys(laws).filter(law => laws[law] !== true);
+
+export function latencyBreaches(result: Result): string[] {
+	const {latency: answer} = result.answers;
+	return answer?.idle
+		? [...rangeBreaches(result, answer, answer.idle), ...loadBreaches(result, answer)]
+		: [];
+}
+
+function rangeBreaches(result: Result, answer: LatencyAnswer, idle: Range): string[] {
+	const fallbacks = answer.links.flatMap(link => (link.isFallback ? (link.idle ?? []) : []));
+	const worse = [answer.loaded, answer.afterFailure].filter(range => range !== null);
+	const failure = latencyFacts(result, answer).find(({label}) => label === 'One failure')?.text;
+	return breaches({
+		'a typical figure lies within its range': [idle, ...worse, ...fallbacks].every(
+			range => range.lowMs <= range.typicalMs && range.typicalMs <= highOf(range),
+		),
+		'load and failures make no round trip shorter': worse.every(
+			range => range.typicalMs >= idle.typicalMs && highOf(range) >= highOf(idle),
+		),
+		'a slower fallback link counts as what a failure leaves':
+			fallbacks.every(range => range.typicalMs <= 1.1 * idle.typicalMs) ||
+			failure?.includes('fallback link') === true,
+	});
+}
+
+function loadBreaches({checks}: Result, answer: LatencyAnswer): string[] {
+	const {loaded, limitMs, mark} = answer;
+	const check = checks.find(({id}) => id === 'ring-under-load');
+	if (loaded === null || check === undefined) {
+		return [];
+	}
+	const [, stated] = /trips between \S+ and \S+ typically take (\S+ ms)/.exec(check.reason) ?? [];
+	const isSameLoad = stated !== undefined && check.values['cause'] === loaded.cause;
+	const isBeyondLimit = loaded.typicalMs >= Math.max(2, limitMs ?? Infinity) && mark !== 'fail';
+	return breaches({
+		'the check under load has the answer’s figure':
+			!isSameLoad || stated === formatRoundTrips(loaded.typicalMs),
+		'no check has a load beyond the answer’s range':
+			(figuresOf(check).rttMsMax ?? 0) <= highOf(loaded),
+		'page 1 says why a load beyond the limit does not block':
+			!isBeyondLimit || /\bblocks?\b/.test(String(crossingText(answer))),
+	});
+}
+
+/** The checks that warn of a cable or tunnel whose failure the cluster survives in the end. */
+const SLOW_RECOVERY = new Set([
+	'switching-vs-watchdog',
+	'switching-vs-token',
+	'token-vs-tunnel-restart',
+	'links-vs-token',
+]);
+
+export function tableBreaches(result: Result): string[] {
+	const {consequences: rows, answers} = result;
+	const {lines} = shortTable(result);
+	const ticked = [...lines, ...failureTable(result).lines].flatMap(line =>
+		line.tone === 'pass' ? line.rows : [],
+	);
+	const open = toActOn(result);
+	const named = new Set([
+		...(answers.quorum?.exceptions ?? []),
+		...open.flatMap(({failures}) => failures),
+	]);
+	const shown = new Set(lines.flatMap(line => line.rows.map(({id}) => id)));
+	const lost = rows.filter(row => losesQuorum(row) && row.class !== 'cold-start');
+	const isTold = (id: string): boolean =>
+		shown.has(id) || (shown.has(wholeOf(id)) && lost.some(row => row.id === wholeOf(id)));
+	const paths = rows.filter(row => ['cable', 'uplink', 'tunnel'].includes(failureKind(row)));
+	const {tunnelMs = 0} = figuresIn(result.checks, 'token-vs-tunnel-restart');
+	const tunnels = lines.filter(line =>
+		line.rows.some(row => failureKind(row) === 'tunnel' && !named.has(row.id)),
+	);
+	return breaches({
+		'no failure is ticked that an answer or a finding names': ticked.every(
+			({id, title}) => !named.has(id) && title !== slowDetourOf(answers.latency),
+		),
+		'every failure that costs quorum has a line': lost.every(({id}) => isTold(id)),
+		'a warning of slow recovery leaves a cable or tunnel without a tick':
+			open.every(({checks}) => !checks.some(id => SLOW_RECOVERY.has(id))) ||
+			paths.length === 0 ||
+			paths.some(row => !ticked.includes(row)),
+		'a tunnel’s line shows its time to recover':
+			tunnelMs === 0 ||
+			tunnels.length === 0 ||
+			tunnels.some(({cells}) => cells.join().includes(formatDurationMs(tunnelMs))),
+	});
+}
+
+/** The failure that alone may take round trips beyond 2 ms. */
+const slowDetourOf = (answer: LatencyAnswer | undefined): string | null =>
+	answer?.idle &&
+	answer.afterFailure &&
+	!mayMissTarget(answer.idle) &&
+	mayMissTarget(answer.afterFailure)
+		? answer.afterFailure.failure
+		: null;
+
+export const withStricterLimit = (design: Design): Design => ({
+	...design,
+	network: withRttGate(design.network, 2),
+});
+
+const MARKS = ['pass', 'accepted', 'risk', 'unknown', 'fail'];
+
+export function stricterBreaches(usual: Result, strict: Result): string[] {
+	const isNoBetter = (question: 'quorum' | 'guests'): boolean =>
+		MARKS.indexOf(strict.answers[question]?.mark ?? '') >=
+		MARKS.indexOf(usual.answers[question]?.mark ?? '');
+	const resets = ({checks}: Result) => checks.some(one => switchesOf(one).resetsNodes === true);
+	const tellsOfResets = ({checks}: Result) =>
+		checks.some(
+			({category, reason}) => category === 'latency' && reason.includes('watchdogs reset'),
+		);
+	const failed = (result: Result) =>
+		toActOn(result)
+			.flatMap(({checks}) => checks)
+			.filter(id => result.checks.some(check => check.id === id && check.status === 'fail'));
+	const tickedIn = (result: Result) =>
+		failureTable(result).lines.flatMap(({tone, rows}) =>
+			tone === 'pass' ? rows.map(({id}) => id) : [],
+		);
+	const [stillFailed, ticked] = [new Set(failed(strict)), new Set(tickedIn(usual))];
+	return breaches({
+		'the answer on quorum is no better': isNoBetter('quorum'),
+		'the answer on guests is no better': isNoBetter('guests'),
+		'load still resets nodes': !resets(usual) || resets(strict),
+		'the warning of resets stays': !tellsOfResets(usual) || tellsOfResets(strict),
+		'every failed check is still open': failed(usual).every(id => stillFailed.has(id)),
+		'no further failure is ticked': tickedIn(strict).every(id => ticked.has(id)),
+	});
+}
