@@ -1,8 +1,9 @@
-/** A small cluster with Ceph and HA guests, and chaos tests on it from a few lines of YAML. */
+/** A small cluster with Ceph and HA guests, and chaos tests on it from a few lines of YAML. Their results have no repairs. */
 import assert from 'node:assert/strict';
 import {stringify} from 'yaml';
-import {type Proof, prove, type ProveOptions} from '../../src/app/prove/prove.ts';
+import type {Proof, ProveOptions} from '../../src/app/prove/prove.ts';
 import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
+import {proveWithoutAdvice} from './without-advice.ts';
 
 export const CEPH_CLUSTER = `schemaVersion: 1
 name: five
@@ -39,13 +40,13 @@ export function chaos(
 	const scenarios = [bodies]
 		.flat()
 		.map((body, index) => loadScenario(scenarioText(body), `test${index + 1}.yaml`));
-	return prove(design, {seed: 1, ...options, scenarios});
+	return proveWithoutAdvice(design, {seed: 1, ...options, scenarios});
 }
 
 /** Runs one test, which is a scenario's keys or the name of a shipped one. */
 export async function chaosTest(design: string, body: object | string) {
 	const {result, runs} = await (typeof body === 'string'
-		? prove(design, {seed: 1, scenario: body})
+		? proveWithoutAdvice(design, {seed: 1, scenario: body})
 		: chaos(stringify(body, {aliasDuplicateObjects: false}), {design}));
 	const [test] = result.tests ?? [];
 	const [summary] = result.scenarios;

@@ -1,14 +1,15 @@
 /** What a test gets from the simulator without being asked: further seeds, and the answers that a lab lacks. */
 import test from 'ava';
-import {prove, type ProveOptions} from '../../src/app/prove/prove.ts';
+import type {ProveOptions} from '../../src/app/prove/prove.ts';
 import {pipelineOf} from '../../src/judge/scoring/pipeline.ts';
 import {chaos, scenarioText} from '../_support/chaos.ts';
 import {labLike} from '../_support/lab-like.ts';
 import {TWO_HALLS} from '../_support/two-halls.ts';
+import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 async function siteLost(limit: string, options: ProveOptions = {}, head = '') {
 	const body = `${head}steps: [{fault: site-down, target: 'site:east'}, {wait: 20s}]\nexpect: {withoutQuorumMax: ${limit}}`;
-	const {result} = await prove(TWO_HALLS, {scenario: scenarioText(body), ...options});
+	const {result} = await proveWithoutAdvice(TWO_HALLS, {scenario: scenarioText(body), ...options});
 	const {claims = [], seeds, command: replay} = result.tests?.[0] ?? {};
 	return {...result, claims, seeds, replay};
 }

@@ -96,7 +96,16 @@ const DEFAULTS = {
 } satisfies ProveOptions;
 
 /** @throws RingproofError with every mistake of the text (65), or with what the engine lacks or failed with (69) */
-export async function prove(source: string | Design, options: ProveOptions = {}): Promise<Proof> {
+export function prove(source: string | Design, options: ProveOptions = {}): Promise<Proof> {
+	return proveWith(conclude, source, options);
+}
+
+/** The same with another way to judge the runs, such as one that searches for no repairs. */
+export async function proveWith(
+	concludeFrom: typeof conclude,
+	source: string | Design,
+	options: ProveOptions,
+): Promise<Proof> {
 	const settings = {...DEFAULTS, ...options};
 	const {seed = DEFAULT_SEED, every, captures, clock, onProgress, engine: makeEngine} = settings;
 	const {signal, seeds} = options;
@@ -137,7 +146,7 @@ export async function prove(source: string | Design, options: ProveOptions = {})
 		engineWith,
 	};
 	const ran = await (kind === 'simulator' ? inSimulator : inLab)(engine, work, request);
-	const concluded = conclude({
+	const concluded = concludeFrom({
 		design,
 		runs: ran.runs.map(run => withReplay(asHealthTest(run, plans), design.file)),
 		engine: {

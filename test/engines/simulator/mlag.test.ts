@@ -1,7 +1,6 @@
 /** MLAG pairs and stacks: the forecast and the simulator against the expected reach, and against each other. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {prove} from '../../../src/app/prove/prove.ts';
 import {cableId, deviceId} from '../../../src/core/ids.ts';
 import type {Effect} from '../../../src/engines/interface/effect.types.ts';
 import {broadcastLoops, pathTo} from '../../../src/model/network/queries/path.ts';
@@ -14,6 +13,7 @@ import {longUnless} from '../../_support/long.ts';
 import {pairWithOrphans as pair} from '../../_support/mlag-design.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {simulate} from './_support/lan.ts';
+import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 const FIXTURES = ['three-pairs-in-a-ring', 'stretch-on-a-campus', 'back-to-back-mlag'];
 const fixture = (name: string): string => readFileSync(`test/fixtures/mlag/${name}.yaml`, 'utf8');
@@ -133,7 +133,7 @@ for (const name of FIXTURES) {
 	});
 
 	test(`${name} is ready${longUnless(name === 'back-to-back-mlag')}`, async t => {
-		const {result} = await prove(fixture(name));
+		const {result} = await proveWithoutAdvice(fixture(name));
 		t.deepEqual(
 			result.checks
 				.filter(({status}) => status === 'fail' || status === 'unknown')

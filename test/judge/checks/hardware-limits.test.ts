@@ -3,15 +3,14 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import {init} from '../../../src/app/init/init.ts';
-import {prove} from '../../../src/app/prove/prove.ts';
 import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
 import {tells} from '../../_support/tells.ts';
-import {withoutAdvice} from '../../_support/without-advice.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 const design = (body: string): string => `schemaVersion: 1\nname: limits\ntitle: Limits\n${body}`;
-const outcome = (text: string, id: string) => check(text).result.checks.find(one => one.id === id);
+const outcome = (text: string, id: string) => withoutAdvice(text).checks.find(one => one.id === id);
 const remedyOf = (text: string, id: string) =>
 	check(text).result.findings.find(({checks}) => checks.includes(id))?.remedy;
 
@@ -107,7 +106,7 @@ traffic: {backup: {to: box, every: 1d}}`,
 });
 
 const simulated = async (text: string, scenario: string) =>
-	(await prove(text, {scenarios: [findScenario(scenario)]})).result;
+	(await proveWithoutAdvice(text, {scenarios: [findScenario(scenario)]})).result;
 
 test('a QDevice beside nodes with two votes gives none, in the forecast and in the simulator', async t => {
 	const text = withOutsider(
@@ -115,7 +114,7 @@ test('a QDevice beside nodes with two votes gives none, in the forecast and in t
 		'stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}], quorum: {device: {net: {host: box}}}}}',
 		'votes: 2, ',
 	);
-	for (const result of [check(text).result, await simulated(text, 'node-crash')]) {
+	for (const result of [withoutAdvice(text), await simulated(text, 'node-crash')]) {
 		t.is(result.verdict, 'not-ready');
 		t.like(
 			result.checks.find(({id}) => id === 'quorum-configuration'),
@@ -229,7 +228,7 @@ test('a reboot takes the registry’s time, or the design’s, and a stated boot
 			'reboot.yaml',
 		);
 	const passes = async (times: string, limit: string): Promise<boolean> => {
-		const {result} = await prove(timed(times), {scenarios: [reboot(limit)]});
+		const {result} = await proveWithoutAdvice(timed(times), {scenarios: [reboot(limit)]});
 		return result.tests?.every(one => one.outcome === 'passed') === true;
 	};
 	t.false(await passes('', '45s'));

@@ -1,8 +1,8 @@
 /** Of interchangeable nodes only one is broken in a run, and the others take their result from it. */
 import test from 'ava';
 import {init} from '../../../src/app/init/init.ts';
-import {prove} from '../../../src/app/prove/prove.ts';
 import {effectText} from '../../../src/report/sheet/effect.ts';
+import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 test('an untested node interrupts its own guests, and not those of the tested node too (long)', async t => {
 	const {text} = init({
@@ -12,7 +12,7 @@ test('an untested node interrupts its own guests, and not those of the tested no
 		storage: 'san',
 		purpose: 'company-ha',
 	});
-	const {consequences} = (await prove(text)).result;
+	const {consequences} = (await proveWithoutAdvice(text)).result;
 	const nodes = consequences.filter(({id}) => id.startsWith('server:node'));
 	t.true(nodes.some(({sameAs}) => sameAs !== undefined));
 	t.deepEqual(
@@ -29,7 +29,7 @@ test('when a Ceph node fails, only its own guests are said to restart', async t 
 		storage: 'ceph',
 		purpose: 'company-ha',
 	});
-	const {consequences} = (await prove(text)).result;
+	const {consequences} = (await proveWithoutAdvice(text)).result;
 	const nodes = consequences.filter(({id}) => id.startsWith('server:node'));
 	t.regex(effectText(nodes, 6), /^2 of 6 guests will restart .* Other guests pause for \d+ s\.$/);
 });

@@ -1,6 +1,6 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import {explore, prove} from '../../../src/app/index.ts';
+import {explore} from '../../../src/app/index.ts';
 import {explorationExit} from '../../../src/cli/explore/exploration-exit.ts';
 import {consequencesOf} from '../../../src/judge/impact/table.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
@@ -8,7 +8,7 @@ import {checkBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
-import {withoutAdvice} from '../../_support/without-advice.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 const fixture = (name: string): string => readFileSync(`test/fixtures/impact/${name}.yaml`, 'utf8');
 const statusOf = ({checks}: Result, id: string) => checks.find(one => one.id === id)?.status;
@@ -28,7 +28,7 @@ const PLAIN = {
 } as const;
 
 test('explore has the table and verdict of prove, and no server is a single point of failure (long)', async t => {
-	const {result} = await prove(COMPANY);
+	const {result} = await proveWithoutAdvice(COMPANY);
 	const {exploration} = await explore(COMPANY, {depth: 1});
 	t.deepEqual(exploration.consequences, result.consequences);
 	t.is(exploration.verdict, result.verdict);
@@ -51,7 +51,7 @@ test('pairs are named as beyond the requirements, until two failures have to be 
 });
 
 test('a crash stalls the cluster for the token and consensus timeouts', async t => {
-	const {result, network} = await prove(COMPANY, only('node-crash'));
+	const {result, network} = await proveWithoutAdvice(COMPANY, only('node-crash'));
 	const {effectiveTokenMs = NaN, consensusMs = NaN} = network.cluster?.totem ?? {};
 	const stallMs =
 		result.consequences[0]?.cells.find(({aspect}) => aspect === 'management')?.lastsMs ?? 0;
@@ -60,7 +60,7 @@ test('a crash stalls the cluster for the token and consensus timeouts', async t 
 });
 
 test('a run without an HA manager is measured, and takes its guests from the simulated one', async t => {
-	const {runs, network} = await prove(COMPANY, only('node-crash'));
+	const {runs, network} = await proveWithoutAdvice(COMPANY, only('node-crash'));
 	const measured = runs.map(run => ({
 		...run,
 		evidence: 'measured' as const,
@@ -78,7 +78,7 @@ test('a run without an HA manager is measured, and takes its guests from the sim
 });
 
 test('guests that do not fit stay down, though the simulated HA manager starts them', async t => {
-	const {result} = await prove(
+	const {result} = await proveWithoutAdvice(
 		realisticDesign(1, {...PLAIN, guests: 24, memory: 'tight'}),
 		only('node-crash'),
 	);
@@ -87,16 +87,16 @@ test('guests that do not fit stay down, though the simulated HA manager starts t
 });
 
 test('resets beyond the required failures are reported', async t => {
-	const {result} = await prove(companyDesign(5, 5), only('one-pair-apart'));
+	const {result} = await proveWithoutAdvice(companyDesign(5, 5), only('one-pair-apart'));
 	t.is(result.otherHarm?.[0]?.scenario, 'one-pair-apart');
 	t.true((result.otherHarm?.[0]?.resets.length ?? 0) > 1);
 	t.is(statusOf(result, 'required-failures-survived'), 'pass');
 });
 
 test('the wait after a repair covers LACP and tunnels', async t => {
-	const bonds = await prove(fixture('lacp-fast'), only('servers-apart'));
+	const bonds = await proveWithoutAdvice(fixture('lacp-fast'), only('servers-apart'));
 	t.is(statusOf(bonds.result, 'comes-together-again'), 'pass');
-	const tunnel = await prove(
+	const tunnel = await proveWithoutAdvice(
 		readFileSync('topology/openvpn-two-node.yaml', 'utf8'),
 		only('node-crash'),
 	);
@@ -121,7 +121,7 @@ test('a baseline sees more data lost in a failure that is survived', t => {
 });
 
 test('a guessed purpose comes with those that the design is ready for', async t => {
-	const {result} = await prove(realisticDesign(1, {...PLAIN, fabric: 'one-switch'}));
+	const {result} = await proveWithoutAdvice(realisticDesign(1, {...PLAIN, fabric: 'one-switch'}));
 	t.like(result, {verdict: 'not-ready'});
 	t.deepEqual(result.readyFor, ['home', 'home-ha']);
 	t.is(withoutAdvice(COMPANY).readyFor, undefined);
@@ -130,7 +130,7 @@ test('a guessed purpose comes with those that the design is ready for', async t 
 test('a lone server is inconclusive, and only a sound cluster has no flaw', async t => {
 	const lone =
 		'schemaVersion: 1\nname: a\ntitle: A\nservers: {a: {interfaces: {eth0: {address: 10.0.0.1/24}}}}\nstack: {preset: none}\n';
-	const {result} = await prove(lone);
+	const {result} = await proveWithoutAdvice(lone);
 	t.like(result, {verdict: 'inconclusive', score: 0});
 	t.regex(
 		withoutAdvice(readFileSync('topology/gallery/company-san.yaml', 'utf8')).reasons[0] ?? '',

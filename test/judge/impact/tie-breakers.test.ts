@@ -1,7 +1,7 @@
 /** What a third vote decides when two halves lose each other, by the forecast and in the simulator. */
 import test from 'ava';
 import {changeDesign} from '../../../src/app/design/changed-design.ts';
-import {check, openDesign, prove} from '../../../src/app/index.ts';
+import {openDesign} from '../../../src/app/index.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
@@ -10,12 +10,13 @@ import {removalOf} from '../../../src/model/network/queries/removal.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {SHARED_GATEWAY, WITHOUT_WITNESS} from '../../_support/shared-gateway.ts';
 import {exported} from '../../operations/_support/runbook.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 const rowOf = ({consequences}: Result, id: string) => consequences.find(row => row.id === id);
 
 const ENGINES = [
-	['the forecast', (text: string) => Promise.resolve(check(text))],
-	['the simulator (long)', (text: string) => prove(text)],
+	['the forecast', (text: string) => Promise.resolve({result: withoutAdvice(text)})],
+	['the simulator (long)', (text: string) => proveWithoutAdvice(text)],
 ] as const;
 
 const DRBD_PAIR = `schemaVersion: 1

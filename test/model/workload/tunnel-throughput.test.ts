@@ -22,7 +22,7 @@ function rebuildMegabits(text: string): readonly number[] {
 	return [...new Set(shareCables(routed).ratesBps.map(bps => Math.round(bps / 1e6)))];
 }
 
-const checkOf = (text: string, id: string) => check(text).result.checks.find(one => one.id === id);
+const checkOf = (text: string, id: string) => withoutAdvice(text).checks.find(one => one.id === id);
 
 test('each kind’s typical throughput lies within its range', t => {
 	for (const {kind, throughput} of OVERLAYS) {
