@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: address-moves
 title: Failover of a virtual IP address
 purpose: Shows how long the address is unreachable, which server takes it, and whether two servers hold it once the first is back.

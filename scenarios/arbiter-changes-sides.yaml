@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: arbiter-changes-sides
 title: Partition, then the winning side loses the quorum device
 purpose: Looks for a moment in which the quorum device has voted for the other side before the first one notices.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: arbiter-then-node
 title: Failure of the quorum device, then of a node
 purpose: Shows that a dead quorum device has to be replaced before anything else fails.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: cable-cut
 title: Cut of one cable
 purpose: Shows whether traffic takes another path, and what is lost if there is none.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: cable-silent
 title: One cable drops everything while both ends keep link
 purpose: Shows how spanning tree and bonds react to a failure behind a media converter or in a provider’s network, which no NIC notices.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: cold-start-all
 title: Power cut of all nodes
 purpose: Shows whether the cluster starts when its firewall, QDevice, monitor or NAS is one of its own guests.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: cold-start-one-missing
 title: Cold start with one node missing
 purpose: Shows whether the others start after a power cut that one server did not survive.

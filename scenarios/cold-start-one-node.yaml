@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: cold-start-one-node
 title: Cold start of a single node
 purpose: Shows whether a single node starts services before it has seen the others.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: controller-down
 title: Power loss of one storage controller
 purpose: Shows how long disks stall until the array’s other controller serves them.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: corosync-crash
 title: Crash of corosync on one node
 purpose: Shows that a dead daemon costs as much as a dead node.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: cut-and-heal
 title: Partition and repair, then a cut shorter than the token timeout
 purpose: Shows how long the cluster takes to re-form, and that a cut shorter than the token timeout goes unnoticed.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: firewall-closes
 title: A firewall rule drops cluster traffic on one node
 purpose: Shows what happens when a node still answers everything except its own cluster.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: gateway-down
 title: Power loss of one router or firewall
 purpose: Shows what becomes of the nodes behind it, and whether its tunnels and routes are back after a boot.

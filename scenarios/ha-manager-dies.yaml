@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: ha-manager-dies
 title: Crash of the HA manager on one node
 purpose: Shows that the watchdog resets a node that no longer feeds it, and what happens to its services.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: halves-apart
 title: Partition into two sides with equal votes
 purpose: Looks for split brain, and shows whether a quorum device prevents it without stopping both sides.

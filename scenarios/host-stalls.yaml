@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: host-stalls
 title: One node stalls for a few seconds
 purpose: Shows whether a short stall, as during a snapshot or on an overloaded hypervisor, drops the node from the cluster.

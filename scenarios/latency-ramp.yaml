@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: latency-ramp
 title: "Rising latency: 2 ms, 5 ms and far beyond"
 purpose: Separates what latency slows down from what it breaks; only delays near the token timeout drop members.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: loss-ramp
 title: "Rising packet loss: 0.1 % to 20 %"
 purpose: Shows at which loss corosync starts to suffer, long before latency would matter.

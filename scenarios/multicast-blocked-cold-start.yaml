@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: multicast-blocked-cold-start
 title: Cold start with multicast blocked on every switch and provider
 purpose: Shows whether the cluster needs multicast to form. One that does also falls apart if multicast is blocked while it runs.

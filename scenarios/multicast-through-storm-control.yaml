@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: multicast-through-storm-control
 title: Cold start of all nodes through storm control
 purpose: Shows whether the burst of multicast while the cluster forms exceeds the limit set on the switches.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: node-boots-behind-bond
 title: A node boots while its bond and switch port are not forwarding yet
 purpose: Shows whether a booting node forms a cluster of its own before LACP and spanning tree let its frames through.

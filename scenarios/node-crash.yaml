@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: node-crash
 title: Power loss of one node
 purpose: Shows whether the others keep running, how long they are interrupted, and whether the node rejoins.

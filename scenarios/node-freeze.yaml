@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: node-freeze
 title: One node hangs, then resumes
 purpose: Shows whether a node that was declared dead does harm when it resumes.

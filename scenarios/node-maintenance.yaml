@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: node-maintenance
 title: Maintenance of one node, and its reboot
 purpose: Shows whether a node can be evacuated and rebooted without anybody noticing.

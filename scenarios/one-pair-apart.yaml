@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: one-pair-apart
 title: Two nodes lose contact but reach all others
 purpose: Shows whether the membership settles when not every node reaches every other.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: plugs-swapped
 title: Two cables of one node are swapped
 purpose: Shows whether anybody notices, and what one lost cable costs then.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: pulled-cable
 title: One cable pulled and put back
 purpose: Shows how spanning tree and bonds react when both ends see the link go down, which is quicker than a silent cut.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: querier-dies
 title: Failure of the switch that is the IGMP querier
 purpose: Shows whether multicast survives the IGMP querier; snooping switches forget group members after 260 s, and the cluster then loses its messages.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: rolling-reboot
 title: All nodes are evacuated and rebooted, one after the other
 purpose: Shows whether a rolling upgrade stops any guest.

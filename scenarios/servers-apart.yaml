@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: servers-apart
 title: Partition between the first node and all others
 purpose: "Looks for split brain: both sides keep running, and neither can tell whether the other is dead."

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: site-down
 title: Power loss of one site
 purpose: Shows whether the rest of the cluster survives the loss of a site.

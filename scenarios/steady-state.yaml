@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: steady-state
 title: Steady state
 purpose: "Probes the network as designed before anything fails: round trips, multicast, packet sizes, quorum."

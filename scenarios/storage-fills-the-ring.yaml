@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: storage-fills-the-ring
 title: Storage traffic saturates every cable it uses
 purpose: Shows what a rebuild or a backup does to corosync on shared cables, in round trips and lost tokens.

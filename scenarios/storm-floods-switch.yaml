@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: storm-floods-switch
 title: Broadcast storm on one switch
 purpose: Shows whether the cluster holds while a loop elsewhere fills every queue.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: switch-down
 title: Power loss of one switch
 purpose: Shows whether the nodes behind it reach each other over another path.

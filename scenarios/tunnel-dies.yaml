@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: tunnel-dies
 title: Loss of one tunnel network
 purpose: Shows what depends on one tunnel network, whatever its kind, when its daemons die on every server.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: tunnel-route-lost
 title: Two nodes of a mesh VPN lose the route between them
 purpose: Shows how long the mesh takes to relay through a third node, against the token timeout and the watchdog.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: under-load
 title: Round trips under the design’s own traffic
 purpose: Probes corosync’s links while the migration, backup or storage traffic runs that delays them most.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: uplink-down
 title: Loss of one uplink
 purpose: Shows what is left of a server without its connection to the provider.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: vpn-daemon-restarts
 title: Restart of the VPN server’s daemon
 purpose: Shows how long clients keep using a session that the server has forgotten, as after every upgrade.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=./scenario.schema.json
-schemaVersion: 1
+schemaVersion: 2
 name: vpn-server-dies
 title: Failure of the VPN server’s machine
 purpose: Shows what the loss of a star’s hub costs, and whether the clients reach each other without it.

@@ -10,6 +10,7 @@ import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
 import type {OpenScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
 import {HARM_KEY, WHOLE_RUN} from '../../judge/scoring/tests/assess-run.ts';
 import {judgeTests} from '../../judge/scoring/tests/judge-tests.ts';
+import {NO_TIME_KEY} from '../../judge/scoring/tests/premises.ts';
 import type {ClaimResult} from '../../judge/scoring/tests/schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ReportInput} from '../../report/report.types.ts';
@@ -27,16 +28,19 @@ export type LabTest = {
 	readonly versions: Readonly<Record<string, string>>;
 	/** Notes on the parts of the design that the lab does not run. */
 	readonly notes: readonly string[];
-	/** The expectations that passed before the cluster had settled, and have to keep holding. */
-	readonly watched: Expectation[];
-	/** The keys of the harm that a call has thrown. A test that catches it does not get it again. */
+	/** The expectations that have passed, and have yet to be judged with the time after them. */
+	watched: readonly Expectation[];
+	/** The keys of the harm that a call has thrown, and the notes that were given. A test that catches it does not get it again. */
 	readonly thrown: Set<string>;
 };
 
 /** The run up to now, with the notes by which the checks know a busy host. */
-export function runOf({engine, scenario}: LabTest): Promise<ScenarioRun> {
+export function runOf(
+	{engine, scenario}: LabTest,
+	options?: {readonly goesOn: boolean},
+): Promise<ScenarioRun> {
 	engine.noteHostLoad();
-	return scenario.runSoFar();
+	return scenario.runSoFar(options);
 }
 
 /** @throws RingproofError if the expectation has failed (1), or if any part of it could not be judged (2) */
@@ -44,11 +48,15 @@ export async function requireMet(
 	test: LabTest,
 	expectation: Expectation,
 ): Promise<readonly ClaimResult[]> {
-	const run = {...(await runOf(test)), expectations: [expectation]};
+	const run = {...(await runOf(test, {goesOn: true})), expectations: [expectation]};
 	const {claims: all = [], cause = null} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
 	const claims = all.filter(({moment}) => moment !== WHOLE_RUN);
 	const splits = all.filter(claim => claim.key === SPLIT_BRAIN_KEY && isNewHarm(test, claim));
-	const missed = [...claims.filter(({status}) => status !== 'pass'), ...splits];
+	const mayEnd =
+		expectation.isAboutActiveFaults === true && test.scenario.watched().includes(expectation);
+	const isMissed = (claim: ClaimResult): boolean =>
+		claim.status !== 'pass' && !(mayEnd && isOpenOutage(claim));
+	const missed = [...claims.filter(isMissed), ...splits];
 	if (missed.length === 0 && claims.length > 0) {
 		for (const {claim, found} of claims.filter(({cannotFail}) => cannotFail === true)) {
 			warn(`\`${claim}\` passes, but ${found}.`);
@@ -58,14 +66,28 @@ export async function requireMet(
 	throw errorOf(test, missed, cause);
 }
 
+/** An outage that goes on has no length yet, so its limit is judged when the watch ends. */
+const isOpenOutage = ({key, status, measured}: ClaimResult): boolean =>
+	['withoutQuorumMax', 'downtimeMax', 'stallMax'].includes(key) &&
+	status !== 'not-applicable' &&
+	measured === null;
+
 const isNewHarm = ({thrown}: LabTest, {moment, key, status}: ClaimResult): boolean =>
 	moment === WHOLE_RUN && status !== 'pass' && !thrown.has(key);
 
 /** @throws RingproofError for harm that fails the test (1) or may do so (2), and that no call has thrown yet */
 export function requireUnharmed(test: LabTest, run: ScenarioRun): void {
-	const {claims = [], cause = null} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
+	const {
+		claims = [],
+		cause = null,
+		versionNote,
+	} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
+	if (versionNote !== undefined && !test.thrown.has(versionNote)) {
+		test.thrown.add(versionNote);
+		warn(`${versionNote} \`startLab\` takes the option \`schemaVersion: 2\`.`);
+	}
 	const missed = claims.filter(
-		claim => [SPLIT_BRAIN_KEY, HARM_KEY].includes(claim.key) && isNewHarm(test, claim),
+		claim => [SPLIT_BRAIN_KEY, HARM_KEY, NO_TIME_KEY].includes(claim.key) && isNewHarm(test, claim),
 	);
 	if (missed.length > 0) {
 		throw errorOf(test, missed, cause);
@@ -73,12 +95,13 @@ export function requireUnharmed(test: LabTest, run: ScenarioRun): void {
 }
 
 /**
- * Judges the watched expectations again, with the time after their limit.
+ * Judges expectations again, with the time in which they had to keep holding.
  * @throws RingproofError if one has not kept holding (1), or if that is not known (2)
  */
-export function requireKept(test: LabTest, run: ScenarioRun): void {
+export function requireKept(test: LabTest, run: ScenarioRun, due: readonly Expectation[]): void {
 	const {network} = test.design;
-	const moments = new Set(test.watched.splice(0).map(({moment}) => moment));
+	const moments = new Set(due.map(({moment}) => moment));
+	test.watched = test.watched.filter(one => !due.includes(one));
 	const {claims = [], cause = null} = judgeTests(network, [run]).tests?.[0] ?? {};
 	const missed = claims.filter(({moment, status}) => moments.has(moment) && status !== 'pass');
 	if (missed.length > 0) {

@@ -1,8 +1,6 @@
 /** Notices when a test waits by its own means between two steps. That time counts as stated, like a `wait` in a file. */
+import {OWN_WAIT_MS_MIN} from '../../engines/scenario/stepwise/open-scenario.ts';
 import type {LabTest} from './lab-test.ts';
-
-/** Less time than this between two steps is no wait. It is a guess: longer than a garbage collection, or than reading a file. */
-const OWN_WAIT_MS_MIN = 250;
 
 type AsStep = <Answer>(call: () => Promise<Answer>) => Promise<Answer>;
 

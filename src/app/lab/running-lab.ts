@@ -5,6 +5,7 @@ import {suggest} from '../../core/nearest.ts';
 import {startOnNode} from '../../engines/docker/attached/testcontainers.ts';
 import {partitionsAfter} from '../../engines/interface/partitions.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {IN_BACKGROUND} from '../../engines/outcome/expectations/watched-time.ts';
 import {placementSchema} from '../../engines/scenario/commands/command.schema.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {checkedAsync, hasKeys, made, type Signature, warn} from '../arguments.ts';
@@ -38,18 +39,24 @@ const name = z.string();
 export function runningLab(test: LabTest): RunningLab {
 	const {engine, scenario} = test;
 	let ending: Ending | undefined;
+	let hasStopped = false;
 	const asStep = noticingOwnWaits(test);
 	const stop = async (): Promise<void> => {
 		const ended = await asStep(() => Promise.resolve((ending ??= endingOf(test))));
 		await ended.removed;
-		if (test.watched.length > 0) {
-			requireKept(test, await ended.run);
-		}
 		// A lab that has broken down has no run, and its calls have said so.
 		const run = await ended.run.catch(() => null);
-		if (run !== null) {
-			requireUnharmed(test, run);
+		if (run === null) {
+			// An expectation whose watch was cut off must not pass in silence.
+			await (ended.isWatching ? ended.run : null);
+			return;
 		}
+		const jobs = hasStopped
+			? []
+			: (run.expectations ?? []).filter(({moment}) => moment === IN_BACKGROUND);
+		hasStopped = true;
+		requireKept(test, run, [...test.watched, ...jobs]);
+		requireUnharmed(test, run);
 	};
 	const requireRunning = (): void => {
 		if (ending !== undefined) {
@@ -87,24 +94,40 @@ export function runningLab(test: LabTest): RunningLab {
 	};
 }
 
-type Ending = {readonly run: Promise<ScenarioRun>; readonly removed: Promise<void>};
+type Ending = {
+	readonly run: Promise<ScenarioRun>;
+	readonly removed: Promise<void>;
+	readonly isWatching: boolean;
+};
 
 /** A fault that had no time, or an expectation that passed before the cluster had reacted, is watched to its end before the lab is removed. */
 function endingOf(test: LabTest): Ending {
 	const {engine, scenario, watched} = test;
+	const open = scenario.watched();
 	// An expectation that has thrown needs no more time.
-	const hasThrown = scenario.isWatching() && watched.length === 0;
+	const hasThrown = open.length > 0 && !open.some(one => watched.includes(one));
 	if (hasThrown || !scenario.isUnfinished()) {
-		return {run: runOf(test), removed: engine.down()};
+		return {run: runOf(test), removed: engine.down(), isWatching: false};
 	}
 	const run = scenario.finish().then(() => runOf(test));
-	return {run, removed: Promise.allSettled([run]).then(() => engine.down())};
+	return {
+		run,
+		removed: Promise.allSettled([run]).then(() => engine.down()),
+		isWatching: open.length > 0,
+	};
 }
 
-/** Reports an earlier expectation that has not kept holding, once the step that ends its watch is done. */
+/**
+ * Reports an earlier expectation that has not kept holding, once the step that ends its watch is done. In version 1, one without
+ * `within` has to keep holding only if it is the last, which only `stop` knows.
+ */
 async function judgeWatched(test: LabTest): Promise<void> {
-	if (test.watched.length > 0 && !test.scenario.isWatching()) {
-		requireKept(test, await runOf(test));
+	const due = test.watched.filter(
+		one =>
+			!test.scenario.isWatching(one) && (one.withinMs !== null || one.isAboutActiveFaults === true),
+	);
+	if (due.length > 0) {
+		requireKept(test, await runOf(test, {goesOn: true}), due);
 	}
 }
 
@@ -162,9 +185,7 @@ function stepMembers(test: LabTest, member: Member): Pick<RunningLab, 'expect' |
 			return {results, claims: []};
 		}
 		const claims = await requireMet(test, expectation);
-		if (scenario.isWatching()) {
-			test.watched.push(expectation);
-		}
+		test.watched = [...test.watched, expectation];
 		return {results, claims};
 	};
 	return {
@@ -248,6 +269,7 @@ function deviceMembers(
 		),
 		exec: member('exec', {device: name, command: COMMAND}, async (device, command) => {
 			const [program = '', ...rest] = typeof command === 'string' ? ['sh', '-c', command] : command;
+			test.scenario.noteOwnAction();
 			return engine.exec(deviceNamed(network, device), [program, ...rest]);
 		}),
 		logs: member('logs', {device: name, daemon: name.optional()}, (device, daemon) =>

@@ -22,6 +22,8 @@ export type StartLabOptions = {
 	readonly seed?: number;
 	/** As in a scenario: with `false` a split brain does not fail the test, and with `true` `stop` throws for any harm that no expectation mentions. */
 	readonly failOnHarm?: boolean;
+	/** As in a scenario: 2 chooses the three rules of time. The default is 1. */
+	readonly schemaVersion?: 1 | 2;
 	readonly onProgress?: OnProgress;
 };
 
@@ -31,6 +33,7 @@ const OPTIONS = z.object({
 	file: z.string(),
 	seed: z.number(),
 	failOnHarm: z.boolean(),
+	schemaVersion: z.literal([1, 2]),
 	onProgress: callback,
 });
 
@@ -50,7 +53,7 @@ async function startLabOn(
 ): Promise<RunningLab> {
 	const design = openDesign(source, given.file);
 	const {network} = design;
-	const {seed = 1, failOnHarm, onProgress} = given;
+	const {seed = 1, failOnHarm, schemaVersion, onProgress} = given;
 	const startedAtMs = platformClock();
 	const engine = makeEngine({
 		network,
@@ -64,6 +67,7 @@ async function startLabOn(
 			network,
 			seed,
 			failOnHarm,
+			schemaVersion,
 			bringUp: form,
 			onNoEffect: warn,
 		});

@@ -70,4 +70,6 @@ export const expectationSchema = z.object({
 	turn: z.string().optional(),
 	/** If set, durations count from the run's first expectation instead of its first step. */
 	since: z.literal('first-expect').optional(),
+	/** Set for an `expect` of version 2, which is judged under the faults of its step and watched to the next change. */
+	isAboutActiveFaults: z.literal(true).optional(),
 });

@@ -52,8 +52,10 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 			.optional(),
 		/** The id of the ramp of which this is one value. */
 		ramp: z.string().optional(),
-		/** The step ends the fault in the moment in which it begins. */
+		/** The step gives the fault no time. */
 		hasNoTime: z.literal(true).optional(),
+		/** At its end: how long it was in force. In a live lab, its start takes time too. */
+		inForceMs: z.number().nonnegative().optional(),
 	}),
 	z.object({
 		...when,
@@ -220,7 +222,7 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		kind: z.literal('waited'),
 		condition: z.string(),
 		outcome: z.enum(['met', 'limit']),
-		/** The moments of the final expectations, whose limits count up to this event. */
+		/** The moments of the expectations that were watched up to this event. */
 		covers: z.array(z.string().max(300)).optional(),
 	}),
 	/** The moment at which a scenario's expectation is judged. */
@@ -232,6 +234,8 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		sinceMs: z.number(),
 		/** The ids of faults that end by themselves and had not ended yet. */
 		unended: z.array(z.string()).optional(),
+		/** The ids of such faults that were active at the expectation's step. */
+		about: z.array(z.string()).optional(),
 	}),
 	/** A note about the conditions of the run, such as a late patch panel or a busy host. */
 	z.object({

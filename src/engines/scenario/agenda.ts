@@ -4,6 +4,16 @@ import {effectiveDevice} from '../interface/effective.ts';
 import type {Engine} from '../interface/engine.types.ts';
 import type {PlannedFault} from './plan.types.ts';
 
+/** A fault that ends by itself, or the boot after a fault. */
+export type Temporary = {
+	readonly fault: PlannedFault;
+	/** The time until it has ended and its devices have booted. */
+	readonly leftMs: number;
+	/** The time until a fault with a rhythm is in force again. It is 0 if the fault is, or will not be again. */
+	readonly pauseMs: number;
+	readonly isBoot: boolean;
+};
+
 export type Agenda = {
 	/** Starts a fault. If `forMs` is `null`, the fault lasts until it is healed. */
 	readonly start: (fault: PlannedFault, forMs: number | null) => Promise<void>;
@@ -18,8 +28,20 @@ export type Agenda = {
 	readonly untilLastEndMs: () => number;
 	/** Waits for the devices whose power has returned, and that are still booting. */
 	readonly awaitBoots: () => Promise<void>;
-	/** Returns the active faults that end by themselves, with the time until each has ended and its devices have booted. */
-	readonly temporary: () => readonly {readonly fault: PlannedFault; readonly leftMs: number}[];
+	readonly temporary: () => readonly Temporary[];
+	readonly activeFaults: () => readonly PlannedFault[];
+	/** The active faults that last until they are healed. */
+	readonly lastingFaults: () => readonly PlannedFault[];
+	/** Returns when the first of these faults is due to end or to pause. */
+	readonly lastMomentMs: (ids: readonly string[]) => number;
+	/** Keeps these faults in force beyond their time, in place of any that were kept before. */
+	readonly keep: (ids: readonly string[]) => void;
+	/** Makes a fault due to end now, and keeps it. */
+	readonly keepOverdue: (id: string) => void;
+	/** Ends what was kept beyond its time. */
+	readonly release: () => Promise<void>;
+	/** Lets the kept faults end after this time, unless they are kept again by then. */
+	readonly releaseAfter: (durationMs: number) => void;
 	/** Whether any fault is in force. */
 	readonly isBroken: () => boolean;
 	readonly isActive: (id: string) => boolean;
@@ -41,13 +63,17 @@ export type Agenda = {
 
 type Active = {
 	readonly fault: PlannedFault;
-	readonly healAtMs: number;
+	healAtMs: number;
 	/** The id under which the effects are in force, or `null` in the pause of a rhythm. */
 	appliedAs: string | null;
 	/** When a fault with a rhythm next comes or goes. */
 	turnAtMs: number;
 	/** How often the effects have been applied. The history has each time as a fault of its own. */
 	count: number;
+	/** When the effects last came into force. */
+	sinceMs?: number;
+	/** The effects stay in force until this time, even if the fault is due to end or to pause. */
+	keptUntilMs?: number;
 	/** Set for the boot after a fault. It keeps a device down, but the history does not have it as a fault. */
 	readonly isBoot?: true;
 };
@@ -85,6 +111,7 @@ export function createAgenda(engine: Engine): Agenda {
 
 	return {
 		...timesLeft(active, engine),
+		...keeping(active, engine, passUntil),
 		isBroken: () => [...active.values()].some(isFault),
 		isActive: id => active.has(id),
 		isHit: device => [...active.values()].some(entry => hits(entry, device)),
@@ -162,6 +189,7 @@ function enacting(engine: Engine, onEnacted: () => void) {
 			// The event is recorded first, so that the fault comes before its consequences in the history.
 			engine.record({kind: 'fault', ...fault, id, action: 'start'});
 			await engine.apply(id, fault.effects);
+			entry.sinceMs = engine.nowMs();
 			onEnacted();
 		},
 		lift: async (entry: Active): Promise<void> => {
@@ -172,7 +200,8 @@ function enacting(engine: Engine, onEnacted: () => void) {
 				entry.turnAtMs = engine.nowMs() + (rhythm?.offMs ?? Infinity);
 				// The event is recorded before the repair, so that a machine's boot counts as part of the recovery.
 				if (isFault(entry)) {
-					engine.record({kind: 'fault', ...fault, id, action: 'heal'});
+					const inForceMs = engine.nowMs() - (entry.sinceMs ?? 0);
+					engine.record({kind: 'fault', ...fault, id, action: 'heal', inForceMs});
 				}
 				await engine.heal(id);
 				onEnacted();
@@ -211,15 +240,21 @@ function bootsAfter(
 function timesLeft(
 	active: ReadonlyMap<string, Active>,
 	{nowMs}: Engine,
-): Pick<Agenda, 'temporary' | 'temporaryMs' | 'untilLastEndMs'> {
+): Pick<Agenda, 'temporary' | 'temporaryMs' | 'untilLastEndMs' | 'activeFaults' | 'lastingFaults'> {
 	const ending = () => [...active.values()].filter(({healAtMs}) => Number.isFinite(healAtMs));
 	const temporary = () =>
-		ending().map(({fault, healAtMs}) => {
+		ending().map(({fault, healAtMs, appliedAs, turnAtMs, isBoot}) => {
+			const pauseMs =
+				appliedAs === null && turnAtMs < healAtMs ? Math.max(0, turnAtMs - nowMs()) : 0;
 			const bootMs = Math.max(0, ...(fault.boots ?? []).map(({durationMs}) => durationMs));
-			return {fault, leftMs: healAtMs - nowMs() + bootMs};
+			return {fault, leftMs: healAtMs - nowMs() + bootMs, pauseMs, isBoot: isBoot === true};
 		});
+	const faults = () => [...active.values()].filter(isFault);
 	return {
 		temporary,
+		activeFaults: () => faults().map(({fault}) => fault),
+		lastingFaults: () =>
+			faults().flatMap(({fault, healAtMs}) => (Number.isFinite(healAtMs) ? [] : fault)),
 		temporaryMs: () => Math.max(0, ...temporary().map(({leftMs}) => leftMs)),
 		untilLastEndMs: () =>
 			Math.max(
@@ -234,8 +269,46 @@ function timesLeft(
 const hits = ({fault}: Active, device: DeviceId): boolean =>
 	fault.devices?.includes(device) === true;
 
-const dueAtMs = (entry: Active | undefined): number =>
-	entry === undefined ? Infinity : Math.min(entry.healAtMs, entry.turnAtMs);
+function dueAtMs(entry: Active | undefined): number {
+	if (entry === undefined) {
+		return Infinity;
+	}
+	const keptUntilMs = entry.appliedAs === null ? 0 : (entry.keptUntilMs ?? 0);
+	return Math.max(Math.min(entry.healAtMs, entry.turnAtMs), keptUntilMs);
+}
+
+/** An expectation is judged at the last moment of its faults, so they have to wait for it. */
+function keeping(
+	active: ReadonlyMap<string, Active>,
+	{nowMs}: Engine,
+	passUntil: (untilMs: number) => Promise<void>,
+): Pick<Agenda, 'lastMomentMs' | 'keep' | 'keepOverdue' | 'release' | 'releaseAfter'> {
+	const kept = () => [...active.values()].filter(({keptUntilMs = 0}) => keptUntilMs > 0);
+	const keep = (ids: readonly string[]): void =>
+		active.forEach((entry, id) => (entry.keptUntilMs = ids.includes(id) ? Infinity : 0));
+	return {
+		lastMomentMs: ids => Math.min(...ids.flatMap(id => active.get(id) ?? []).map(lastMomentOf)),
+		keep,
+		keepOverdue: id => {
+			keep([id]);
+			kept().forEach(entry => (entry.healAtMs = nowMs()));
+		},
+		release: async () => {
+			if (kept().length > 0) {
+				keep([]);
+				await passUntil(nowMs());
+			}
+		},
+		releaseAfter: durationMs => kept().forEach(entry => (entry.keptUntilMs = nowMs() + durationMs)),
+	};
+}
+
+function lastMomentOf({fault, appliedAs, healAtMs, turnAtMs}: Active): number {
+	if (appliedAs !== null) {
+		return Math.min(healAtMs, turnAtMs);
+	}
+	return turnAtMs < healAtMs ? Math.min(healAtMs, turnAtMs + (fault.rhythm?.onMs ?? 0)) : Infinity;
+}
 
 function soonest(active: ReadonlyMap<string, Active>): Active | undefined {
 	const [first] = [...active.values()].sort((a, b) => dueAtMs(a) - dueAtMs(b));

@@ -6,48 +6,126 @@ import type {ProbeResult} from '../interface/probe.types.ts';
 import {contradiction, isMomentary} from '../outcome/expectations/claims.ts';
 import {isObservable} from '../outcome/expectations/judge-expectations.ts';
 import {RAN_ON} from '../outcome/expectations/momentary-answers.ts';
+import {isReset} from '../outcome/harm/incidents.ts';
 import {followSituation} from '../outcome/situation.ts';
+import type {Temporary} from './agenda.ts';
 import {awaitCommands} from './commands/await-commands.ts';
-import {catchUp, survey} from './config/cluster-files.ts';
 import type {ScenarioLab} from './lab.ts';
+import {
+	faultsToKeep,
+	isAwaited,
+	passUnder,
+	temporaryFaultsOf,
+	untilInForce,
+} from './last-moment.ts';
+import {measure, measuringMs, wouldMiss} from './measurements.ts';
 import type {Patience} from './patience.ts';
-import {plannedProbes} from './planned-probes.ts';
 
 type Waiting = {
 	/** When the last step changed something. */
 	readonly sinceMs: number;
 	readonly patience: Patience;
+	/** The id of a ramp's last value, if the ramp has ended right before the expectation. */
+	readonly followsRamp?: string | undefined;
 };
 
-/** The defaults of a `probe: rtt` step. */
-const ROUND_TRIPS = {kind: 'rtt', path: 'rings', count: 200, intervalMs: 5} as const;
+/** An expectation whose step has been reached. */
+type Awaited = Waiting & {
+	readonly lab: ScenarioLab;
+	readonly expectation: Expectation;
+	/** The faults that end by themselves, but not before it is judged. */
+	readonly kept: readonly string[];
+};
 
+/** Returns the results of the probes that the expectation needs. */
 export async function awaitExpected(
 	lab: ScenarioLab,
 	planned: Expectation,
 	waiting: Waiting,
 ): Promise<readonly ProbeResult[]> {
-	const expectation = {
-		...planned,
-		claims: planned.claims.flatMap(claim => withOthers(lab, claim) ?? []),
-	};
+	const {claims, withinMs} = planned;
+	const isOfCluster = claims.length === 0 || claims.some(({kind}) => kind !== 'command');
+	const atStep = withOthers(lab, planned);
+	const about = [...temporaryFaultsOf(lab, atStep), ...[waiting.followsRamp ?? []].flat()];
+	const kept = faultsToKeep(lab, atStep);
+	lab.keep(kept);
+	if (isOfCluster && withinMs === null) {
+		await awaitTemporary(lab, kept, one => one.isBoot);
+	}
+	const expectation = withOthers(lab, planned);
 	lab.reached.set(planned, expectation);
-	const {moment, withinMs, claims} = expectation;
-	const commands = claims.filter(claim => claim.kind === 'command');
-	if (withinMs === null && commands.some(({way}) => way === 'until-met')) {
-		await lab.waitForQuiet(waiting.patience, waiting.patience.settleLimitMs);
-	}
+	const awaited = {...waiting, lab, expectation, kept};
 	// The history shows afterwards when the cluster was in which state, but not what a command would have answered.
-	await awaitCommands(lab, expectation, waiting.sinceMs);
-	if (commands.length > 0 && commands.length === claims.length) {
-		lab.engine.record({kind: 'expectation', moment, sinceMs: waiting.sinceMs});
-		return [];
+	await askCommands(awaited);
+	const holds = whetherAllHold(lab, expectation);
+	if (isOfCluster) {
+		await (withinMs === null ? untilSettled(awaited) : untilMet(awaited, {withinMs, holds}));
+		await untilInForce(lab, kept);
 	}
-	return awaitCluster(lab, expectation, waiting);
+	recordMoment(awaited, about);
+	const isLate = withinMs !== null && !holds(lab.engine.history());
+	const results = await measure(lab, expectation.claims);
+	if (isLate) {
+		await measureLateness(awaited, holds);
+	}
+	return results;
 }
 
+function recordMoment(
+	{lab, expectation: {moment, claims}, sinceMs}: Awaited,
+	about: readonly string[],
+): void {
+	const unended = lab.temporary().map(({fault}) => fault.id);
+	// A step `run` and a job have their own time, which says nothing about a fault's.
+	const hasOwnTime = claims.some(claim => claim.kind === 'command' && claim.way !== 'until-met');
+	lab.engine.record({
+		kind: 'expectation',
+		moment,
+		sinceMs,
+		...(unended.length > 0 && {unended}),
+		...(about.length > 0 && !hasOwnTime && {about}),
+	});
+}
+
+async function askCommands(awaited: Awaited): Promise<void> {
+	const {lab, expectation, sinceMs, patience, kept} = awaited;
+	const ways = expectation.claims.flatMap(claim => (claim.kind === 'command' ? claim.way : []));
+	if (ways.length === 0) {
+		return;
+	}
+	const settle = async (faults: readonly string[]): Promise<void> => {
+		await lab.waitForQuiet(
+			{...patience, untilMs: lab.lastMomentMs(faults)},
+			patience.settleLimitMs,
+		);
+	};
+	const isAskedOnce = expectation.withinMs === null && ways.includes('until-met');
+	if (isAskedOnce) {
+		await untilInForce(lab, kept);
+		await settle(kept);
+	} else {
+		// A command that is repeated, or a job, may be waiting for the end of a fault.
+		await lab.release();
+	}
+	const isWatched = expectation.isAboutActiveFaults === true;
+	await awaitCommands(lab, expectation, {
+		sinceMs,
+		beforeAskingAgain: async () => {
+			if (isWatched && lab.untilLastEndMs() === 0) {
+				await settle([]);
+			}
+		},
+	});
+	lab.keep(kept);
+}
+
+const withOthers = (lab: ScenarioLab, planned: Expectation): Expectation => ({
+	...planned,
+	claims: planned.claims.flatMap(claim => withoutHit(lab, claim) ?? []),
+});
+
 /** Takes the nodes that an active fault hits out of `others`. Returns `null` if that leaves the claim about no node. */
-function withOthers(lab: ScenarioLab, {unlessHit, ...claim}: Claim): Claim | null {
+function withoutHit(lab: ScenarioLab, {unlessHit, ...claim}: Claim): Claim | null {
 	const isLeft = (node: DeviceId): boolean =>
 		unlessHit?.includes(node) !== true || !lab.isHit(node);
 	if (unlessHit === undefined) {
@@ -62,92 +140,116 @@ function withOthers(lab: ScenarioLab, {unlessHit, ...claim}: Claim): Claim | nul
 	return claim;
 }
 
-/**
- * Waits until the cluster has settled, so that a passing state is not taken for the answer. It goes on waiting while
- * something expected is missing and time remains. After a missed limit it also goes on, to measure how long the
- * recovery really takes.
- */
-async function awaitCluster(
+/** Waits for some boots or faults to end, however long they take. */
+async function awaitTemporary(
 	lab: ScenarioLab,
-	expectation: Expectation,
-	{sinceMs, patience}: Waiting,
-): Promise<readonly ProbeResult[]> {
-	const {engine} = lab;
-	const {moment, withinMs} = expectation;
-	if (withinMs === null) {
-		await lab.awaitBoots();
-		await awaitReturn(lab, expectation);
+	kept: readonly string[],
+	isWanted: (one: Temporary) => boolean,
+): Promise<void> {
+	const awaited = lab.temporary().filter(one => !kept.includes(one.fault.id) && isWanted(one));
+	if (awaited.length > 0) {
+		await passUnder(lab, kept, Math.max(...awaited.map(({leftMs}) => leftMs)));
 	}
-	const untilMs = withinMs === null ? engine.nowMs() + patience.settleLimitMs : sinceMs + withinMs;
-	const expected = {title: 'what the scenario expects', holds: whetherAllHold(lab, expectation)};
-	const leftMs = (): number => untilMs - engine.nowMs();
+}
+
+/** Without `within`: waits until the cluster has settled, so that a passing state is not taken for the answer. */
+async function untilSettled({lab, expectation, patience, kept}: Awaited): Promise<void> {
+	const {claims} = expectation;
+	await awaitTemporary(lab, kept, one => isAwaited(lab, one, expectation));
+	await untilInForce(lab, kept);
+	const untilMs = lab.lastMomentMs(kept) - measuringMs(lab, claims);
+	const resets = whetherReset(expectation);
+	if (Number.isFinite(untilMs) && !resets(lab.engine.history())) {
+		await lab.waitFor(
+			{title: 'the expected resets', holds: resets},
+			Math.max(0, untilMs - lab.engine.nowMs()),
+		);
+	}
 	// Ceph is quiet while it waits for a lost OSD, and that pause would pass for lost storage.
-	const awaitsWrites = withinMs === null && expectation.claims.some(claim => 'at' in claim);
+	const awaitsWrites = claims.some(claim => 'at' in claim);
+	await lab.waitForQuiet(
+		{...patience, awaitsWrites, outlastsRetransmits: true, untilMs},
+		patience.settleLimitMs,
+	);
+}
+
+type Holds = (history: readonly HistoryEvent[]) => boolean;
+
+const EXPECTED = 'what the scenario expects';
+
+/** A measurement that misses is repeated about this often until the deadline, with at least this pause. */
+const RETRIES = {count: 30, pauseMsMin: 1000};
+
+/** With `within`: waits until the cluster has settled in the expected state, or to the deadline. */
+async function untilMet(
+	{lab, expectation: {claims}, sinceMs, patience, kept}: Awaited,
+	{withinMs, holds}: {readonly withinMs: number; readonly holds: Holds},
+): Promise<void> {
+	const {engine} = lab;
+	const leftMs = (): number => sinceMs + withinMs - engine.nowMs();
 	while (leftMs() > 0) {
+		await untilInForce(lab, kept);
+		const untilMs = lab.lastMomentMs(kept);
 		await lab.waitForQuiet(
-			{...patience, awaitsWrites, outlastsRetransmits: withinMs === null},
+			{...patience, awaitsWrites: false, outlastsRetransmits: false, untilMs},
 			leftMs(),
 		);
-		if (withinMs === null || expected.holds(engine.history())) {
-			break;
+		if (!holds(engine.history())) {
+			const limitMs = Math.min(leftMs(), Math.ceil(untilMs - engine.nowMs()));
+			if ((await lab.waitFor({title: EXPECTED, holds}, Math.max(0, limitMs))) === 'met') {
+				continue;
+			}
+		} else if (leftMs() > 0 && (await wouldMiss(lab, claims))) {
+			await passUnder(
+				lab,
+				kept,
+				Math.min(leftMs(), Math.max(RETRIES.pauseMsMin, withinMs / RETRIES.count)),
+			);
+		} else {
+			return;
 		}
 		// What is left of the limit may be less than the clock can advance.
-		if ((await lab.waitFor(expected, Math.max(0, leftMs()))) === 'limit') {
-			break;
+		if (leftMs() < 1) {
+			return;
+		}
+		if (engine.nowMs() >= untilMs) {
+			await lab.release();
+			lab.keep(kept);
 		}
 	}
-	const unended = lab.temporary().map(({fault}) => fault.id);
-	engine.record({kind: 'expectation', moment, sinceMs, ...(unended.length > 0 && {unended})});
-	const isLate = withinMs !== null && !expected.holds(engine.history());
-	const results = await gatherEvidence(lab, expectation);
-	if (isLate) {
-		const outcome = await lab.waitFor(expected, lab.temporaryMs() + patience.settleLimitMs);
-		engine.record({kind: 'waited', condition: RAN_ON, outcome});
-	}
-	return results;
 }
 
-/** Records the round trips and configurations that an expectation needs. The history has them only on request. */
-async function gatherEvidence(
-	lab: ScenarioLab,
-	{claims}: Expectation,
-): Promise<readonly ProbeResult[]> {
-	const {engine} = lab;
-	const results: ProbeResult[] = [];
-	if (claims.some(({kind}) => kind === 'round-trip')) {
-		for (const probe of plannedProbes(ROUND_TRIPS, lab.network)) {
-			results.push(await lab.probe(probe.kind === 'rtt' ? {...probe, isJudged: true} : probe));
-		}
-	}
-	if (lab.files !== null && claims.some(({kind}) => kind === 'config' || kind === 'links')) {
-		await catchUp(lab.files);
-		engine.record(await survey(lab.files));
-	}
-	return results;
+/** After a missed deadline the run goes on, to measure how long the recovery really takes. */
+async function measureLateness({lab, patience}: Awaited, holds: Holds): Promise<void> {
+	await lab.release();
+	const outcome = await lab.waitFor(
+		{title: EXPECTED, holds},
+		lab.temporaryMs() + patience.settleLimitMs,
+	);
+	lab.engine.record({kind: 'waited', condition: RAN_ON, outcome});
 }
 
-/** Waits for restarting nodes that are expected to be quorate, however long their restart takes. */
-async function awaitReturn(lab: ScenarioLab, {claims}: Expectation): Promise<void> {
-	const wanted = new Set(claims.flatMap(claim => (claim.kind === 'quorate' ? claim.nodes : [])));
-	const restarts = lab
-		.temporary()
-		.filter(({fault}) =>
-			fault.effects.some(
-				effect =>
-					(effect.kind === 'device' ||
-						(effect.kind === 'daemon' && effect.daemon === 'corosync')) &&
-					wanted.has(effect.device),
-			),
-		);
-	if (restarts.length > 0) {
-		await lab.pass(Math.max(0, ...restarts.map(({leftMs}) => leftMs)));
-	}
+/** Returns whether the nodes that are expected to be reset have been. Each call reads only the new events. */
+function whetherReset({claims}: Expectation): Holds {
+	const missing = new Set(claims.flatMap(claim => (claim.kind === 'reset' ? claim.nodes : [])));
+	let next: number | undefined;
+	return history => {
+		next ??= history.findLastIndex(({kind}) => kind === 'scenario') + 1;
+		history
+			.slice(next)
+			.filter(isReset)
+			.forEach(({node}) => missing.delete(node));
+		next = history.length;
+		return missing.size === 0;
+	};
 }
 
 function whetherAllHold(
 	{network, movesGuests, unwatched}: ScenarioLab,
-	{claims}: Expectation,
-): (history: readonly HistoryEvent[]) => boolean {
+	expectation: Expectation,
+): Holds {
+	const {claims} = expectation;
+	const areReset = movesGuests ? whetherReset(expectation) : () => true;
 	const asked = claims
 		.filter(isMomentary)
 		.filter(claim => isObservable(network, claim, movesGuests))
@@ -155,6 +257,6 @@ function whetherAllHold(
 	const situation = followSituation(network);
 	return history => {
 		const now = situation.read(history);
-		return asked.every(claim => contradiction(network, claim, now) === null);
+		return areReset(history) && asked.every(claim => contradiction(network, claim, now) === null);
 	};
 }

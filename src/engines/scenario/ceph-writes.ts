@@ -18,7 +18,7 @@ export function watchWrites(
 	engine: Engine,
 	agenda: Agenda,
 	network: Network,
-): () => Promise<boolean> {
+): (untilMs: number) => Promise<boolean> {
 	const workload = followWorkload();
 	const beliefs = followBeliefs(memberIds(network));
 	const failoverMs = sharedStores(network).find(({name}) => name === 'ceph')?.reactionMs ?? 0;
@@ -31,7 +31,7 @@ export function watchWrites(
 		const isOut = blocked.every(belief => belief !== undefined && !isQuorate(belief));
 		return blocked.length === 0 || (isOut && blocked.length < clients.length);
 	};
-	return async () => {
+	return async untilMs => {
 		if (holds(engine.history())) {
 			return false;
 		}
@@ -39,7 +39,7 @@ export function watchWrites(
 		const isSilent =
 			fault?.effects.some(effect => effect.kind === 'cut' && effect.mode === 'silent') === true;
 		const endMs = agenda.enactedAtMs() + failoverMs + (isSilent ? silentFailoverMs(network) : 0);
-		const limitMs = Math.ceil(endMs - engine.nowMs());
+		const limitMs = Math.ceil(Math.min(endMs, untilMs) - engine.nowMs());
 		return (
 			limitMs > 0 && (await agenda.waitFor({title: 'Ceph takes writes', holds}, limitMs)) === 'met'
 		);

@@ -137,8 +137,8 @@ export const expectSchema = z.strictObject({
 			'Output from before the last change does not match.',
 	).optional(),
 	within: durationMs(
-		'All of this must hold within this time after the last change, and keep holding. ' +
-			'Default: once the cluster has settled, and restarting nodes that `quorate` names are back.',
+		'A deadline for every key, counted from the last change. It may lie beyond the end of a fault. ' +
+			'Default: once the cluster has settled under the active faults, or at their last moment.',
 	).optional(),
 });
 

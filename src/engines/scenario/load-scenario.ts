@@ -19,9 +19,8 @@ import {expectsNothing, problemsOfSteps, unusedKeys} from './whole-checks.ts';
 export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
 	const document = readYaml(text, file, {isText: isCommandText});
 	const {placeOf} = document;
-	const isVersionOne = isMapping(document.value) && Number(document.value['schemaVersion']) === 1;
 	const {value: head, problems: headProblems} = checkShape(
-		isVersionOne ? versionOneSchema : scenarioSchema,
+		schemaFor(document.value),
 		document,
 		SCENARIO_HINTS,
 	);
@@ -43,19 +42,30 @@ export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
 		throw invalidInput(problems);
 	}
 	const compose = head.compose && composeBeside(file, head.compose);
-	const {name = nameOfFile(file), title = name, purpose = ''} = head;
-	const isShipped = SHIPPED_TEXTS.get(name) === text;
 	return {
-		name,
-		title,
-		purpose,
+		...labelsOf(head, {text, file}),
 		...settingsOf(head),
 		...(compose && {compose}),
-		...(isShipped && {isShipped}),
 		steps,
 		placeOf,
 		source: file,
 	};
+}
+
+const schemaFor = (document: unknown): typeof scenarioSchema | typeof versionOneSchema =>
+	isMapping(document) && Number(document['schemaVersion']) === 1
+		? versionOneSchema
+		: scenarioSchema;
+
+function labelsOf(
+	head: z.output<typeof scenarioSchema>,
+	{text, file}: {readonly text: string; readonly file: string},
+): Pick<Scenario, 'name' | 'title' | 'purpose' | 'isShipped'> {
+	const {name = nameOfFile(file), title = name, purpose = ''} = head;
+	// A copy from before the shipped scenarios moved to version 2 is still one of them.
+	const isShipped =
+		SHIPPED_TEXTS.get(name) === text.replace(/^schemaVersion: 1$/m, 'schemaVersion: 2');
+	return {name, title, purpose, ...(isShipped && {isShipped})};
 }
 
 function composeBeside(

@@ -1,6 +1,7 @@
 /** Plans the scenarios that somebody named: a test runs once for each of its seeds, and may take its targets in turn. */
 import type {TestRun} from '../interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {withTimeToNotice} from './driver/version-1.ts';
 import {planRuns} from './plan.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import type {Scenario} from './scenario.types.ts';
@@ -70,23 +71,6 @@ function plansOf(scenario: Scenario, {network, seed, seeds}: TestOptions): reado
 	);
 }
 
-/** How long a last fault lasts that nothing else waits for. It is the default interval of Docker's health checks. */
-const NOTICE_MS = 30_000;
-
-/** The lab cannot see when a user's service has settled. Without this wait, the repair would follow the last fault at once. */
-function withTimeToNotice(scenario: Scenario, network: Network): Scenario {
-	const last = scenario.steps.findLast(
-		step => step.kind !== 'probe' && !(step.kind === 'wait' && typeof step.until === 'string'),
-	);
-	if (scenario.compose === undefined || last?.kind !== 'fault') {
-		return scenario;
-	}
-	const wait = {kind: 'wait', until: {durationMs: NOTICE_MS}, limitMs: null} as const;
-	return (last.forMs ?? last.fault.healsAfterMs(last.params, network)) === null
-		? {...scenario, steps: [...scenario.steps, {...wait, atMs: null, afterMs: 0, path: last.path}]}
-		: scenario;
-}
-
 function withHealthTest(plan: PlannedRun, scenario: Scenario, seed: number): PlannedRun {
 	const {test} = asTest(plan, {...scenario, failsOnHarm: true}, {seed, isRepeated: false});
 	return test === undefined || scenario.compose === undefined ? plan : {...plan, healthTest: test};
@@ -114,6 +98,7 @@ function asTest(
 		source,
 		title,
 		...harmRules(failsOnHarm),
+		...(scenario.schemaVersion === 2 && {schemaVersion: 2}),
 		target: targetOf(plan),
 		seed,
 		isRepeated,
@@ -147,9 +132,14 @@ function forTurn(step: PlannedStep, turn: string): PlannedStep {
 	});
 	if (step.kind === 'expect') {
 		const {expectation} = step;
+		const claims = expectation.claims.map(claim =>
+			claim.kind === 'command' && claim.job !== null
+				? {...claim, job: `${claim.job}@${turn}`}
+				: claim,
+		);
 		return {
 			...step,
-			expectation: {...expectation, turn, moment: `${expectation.moment} for ${turn}`},
+			expectation: {...expectation, claims, turn, moment: `${expectation.moment} for ${turn}`},
 		};
 	}
 	if (step.kind === 'fault') {
@@ -158,7 +148,7 @@ function forTurn(step: PlannedStep, turn: string): PlannedStep {
 	if (step.kind === 'ramp') {
 		return {...step, faults: step.faults.map(one => ({...own(one), ramp: `${one.ramp}@${turn}`}))};
 	}
-	return step.kind === 'heal' ? own(step) : step;
+	return step.kind === 'heal' || step.kind === 'job' ? own(step) : step;
 }
 
 /** Makes the ids of runs unique, because a copied scenario file often keeps its `name`. */

@@ -10,13 +10,14 @@ import {createPrng} from '../../core/prng.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
+import {AFTER_REPAIR} from '../outcome/expectations/watched-time.ts';
 import {NotModelled} from '../faults/_fault.ts';
 import {isEachSelector} from '../faults/_selectors.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {type Aim, atStep, placing, Refused, resolveAt, targetsOf} from './aim.ts';
-import {checkOfJobs, containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
+import {containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
 import {flawOf, type ConfigEdit} from './config/config-file.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
 import {changesConfig, planChanges, type PlannedChanges} from './config/plan-changes.ts';
@@ -145,7 +146,7 @@ function planRun(aim: Aim): PlannedRun {
 		return {
 			...named,
 			startNodes: startNodes.filter(node => changes?.first.nodes.includes(node) ?? true),
-			steps: scenario.isStepwise === true ? steps : [...steps, ...checkOfJobs(steps, aim)],
+			steps,
 			...(aim.compose && {compose: aim.compose}),
 			...(changes && {changes}),
 			...(expected !== null && {expectAfterRepair: expectationOf({...step, expected}, aim)}),
@@ -159,8 +160,18 @@ function planRun(aim: Aim): PlannedRun {
 }
 
 function refusedRun(scenario: Scenario, refusal: string | null): PlannedRun {
-	const {name, title, tags, recovery} = scenario;
-	return {id: name, scenario: name, title, tags, recovery, startNodes: [], steps: [], refusal};
+	const {name, title, tags, recovery, schemaVersion} = scenario;
+	return {
+		id: name,
+		scenario: name,
+		title,
+		tags,
+		recovery,
+		schemaVersion,
+		startNodes: [],
+		steps: [],
+		refusal,
+	};
 }
 
 function planStep(step: Step, index: number, aim: Aim): PlannedStep {
@@ -177,7 +188,7 @@ function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 		case 'probe':
 			return {kind: 'probe', probes: probesOf(step.probe, step, aim)};
 		case 'expect':
-			return {kind: 'expect', expectation: expectationOf(step, aim)};
+			return planExpectStep(step, aim);
 		case 'run':
 			return placing(step, aim, () => planRunStep(step, aim));
 		case 'cluster':
@@ -194,11 +205,18 @@ function planAction(step: Step, index: number, aim: Aim): PlannedAction {
 	}
 }
 
+function planExpectStep(step: Extract<Step, {kind: 'expect'}>, aim: Aim): PlannedAction {
+	const rule = aim.scenario.schemaVersion === 2 && ({isAboutActiveFaults: true} as const);
+	return {kind: 'expect', expectation: {...expectationOf(step, aim), ...rule}};
+}
+
 function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: Aim): PlannedAction {
 	const id = step.id ?? `${step.fault.kind}-${index + 1}`;
+	const isInstant = step.holdMs === 0 && ['quorum', 'names'].includes(step.probe?.kind ?? '');
+	const noTime = isInstant && aim.scenario.schemaVersion !== 2 && ({hasNoTime: true} as const);
 	const faults = step.values.map(({text, params}) => {
 		const words = {params, id: `${id}-${text}`, detail: `${step.parameter} ${text}`};
-		return {...planFault(step, words, aim), ramp: id};
+		return {...planFault(step, words, aim), ramp: id, ...noTime};
 	});
 	return {
 		kind: 'ramp',
@@ -267,7 +285,7 @@ function momentOf({path}: Step): string {
 		? `step ${Number(index) + 1}`
 		: word === 'expect'
 			? 'after the steps'
-			: 'after the repair';
+			: AFTER_REPAIR;
 }
 
 function startNodesOf(aim: Aim): readonly DeviceId[] {

@@ -3,13 +3,13 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Rhythm} from '../faults/_fault.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import type {Expectation} from '../interface/expectation.types.ts';
+import type {Expectation, WrittenClaim} from '../interface/expectation.types.ts';
 import type {FaultEvent} from '../interface/history.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
 import type {TestRun} from '../interface/run.types.ts';
 import type {ConfigEdit} from './config/config-file.ts';
 import type {PlannedChanges} from './config/plan-changes.ts';
-import type {Action, Scenario} from './scenario.types.ts';
+import type {Action, Scenario, ScenarioVersion} from './scenario.types.ts';
 
 /** One scenario against one choice of targets. */
 export type PlannedRun = {
@@ -20,6 +20,8 @@ export type PlannedRun = {
 	/** The names of interchangeable targets, for which this run's result also holds. */
 	readonly standsFor?: readonly string[];
 	readonly recovery: Scenario['recovery'];
+	/** The default is 1. */
+	readonly schemaVersion?: ScenarioVersion | undefined;
 	/** The members that run before the first step. */
 	readonly startNodes: readonly DeviceId[];
 	readonly steps: readonly PlannedStep[];
@@ -55,6 +57,10 @@ export type PlannedAction =
 			/** The stages of the ramp, which are applied one after the other. */
 			readonly faults: readonly PlannedFault[];
 			readonly holdMs: number;
+			/** Whether each value lasts until the cluster has reacted, even if a probe follows. */
+			readonly reactsAtEach?: boolean;
+			/** Whether the last value stays in force for the expectations that follow. */
+			readonly keepsLast?: boolean;
 			readonly probes: readonly Probe[];
 	  }
 	| {readonly kind: 'heal'; readonly id: string}
@@ -66,8 +72,14 @@ export type PlannedAction =
 			readonly id: string;
 			readonly containers: readonly ContainerOnNode[];
 			readonly words: readonly string[];
+			readonly written: WrittenClaim;
 	  }
-	| {readonly kind: 'expect'; readonly expectation: Expectation}
+	| {
+			readonly kind: 'expect';
+			readonly expectation: Expectation;
+			/** The id of the ramp's last value, if the ramp has ended right before this step. */
+			readonly followsRamp?: string;
+	  }
 	| {
 			readonly kind: 'config';
 			readonly edit: ConfigEdit;

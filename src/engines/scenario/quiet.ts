@@ -16,7 +16,7 @@ type Quiet = {
 	/** Whether corosync sends its messages by multicast. */
 	readonly usesMulticast: boolean;
 	/** Waits for Ceph's blocked writes, and tells whether any went on. */
-	readonly awaitWrites: () => Promise<boolean>;
+	readonly awaitWrites: (untilMs: number) => Promise<boolean>;
 };
 
 /** The settings of a wait. Without `endsIfFlapping`, it lasts to its limit even if the cluster will clearly not settle. */
@@ -26,6 +26,8 @@ export type QuietWait = Quietness & {
 	readonly awaitsWrites?: boolean;
 	/** Whether the limit only starts once a stuck ring has stopped retransmitting. By default it does so together with `endsIfFlapping`. */
 	readonly outlastsRetransmits?: boolean;
+	/** The time at which the wait ends in any case. */
+	readonly untilMs?: number;
 };
 
 export async function untilSettled(
@@ -34,9 +36,14 @@ export async function untilSettled(
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
 	const outcome = await untilUnstuck(quiet, wait, limitMs);
-	const goesOn = (wait.awaitsWrites ?? wait.endsIfFlapping) === true && (await quiet.awaitWrites());
-	return goesOn ? untilQuiet(quiet, wait, limitMs) : outcome;
+	const goesOn =
+		(wait.awaitsWrites ?? wait.endsIfFlapping) === true &&
+		(await quiet.awaitWrites(wait.untilMs ?? Infinity));
+	return goesOn ? untilQuiet(quiet, wait, cutLimitMs(quiet, wait, limitMs)) : outcome;
 }
+
+const cutLimitMs = ({engine}: Quiet, {untilMs = Infinity}: QuietWait, limitMs: number): number =>
+	Math.min(limitMs, untilMs - engine.nowMs());
 
 /** The longest wait for a stuck ring to fall apart or recover. With corosync 3 and its default timers, that takes minutes. */
 const STUCK_MS_MAX = 15 * 60_000;
@@ -48,16 +55,16 @@ async function untilUnstuck(
 ): Promise<'met' | 'limit'> {
 	const {history, nowMs} = quiet.engine;
 	const outlasts = (wait.outlastsRetransmits ?? wait.endsIfFlapping) === true && limitMs > 0;
-	const untilMs = nowMs() + STUCK_MS_MAX;
+	const untilMs = Math.min(nowMs() + STUCK_MS_MAX, wait.untilMs ?? Infinity);
 	for (;;) {
 		const begin = history().length;
-		const outcome = await untilQuiet(quiet, wait, limitMs);
+		const outcome = await untilQuiet(quiet, wait, cutLimitMs(quiet, wait, limitMs));
 		const events = history().slice(begin);
 		if (outcome === 'met' || !outlasts || nowMs() >= untilMs || stuckUntilMs(events) === null) {
 			return outcome;
 		}
 		if (events.some(({kind}) => kind === 'membership')) {
-			return untilQuiet(quiet, wait, limitMs);
+			return untilQuiet(quiet, wait, cutLimitMs(quiet, wait, limitMs));
 		}
 	}
 }

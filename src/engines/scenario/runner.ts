@@ -23,10 +23,12 @@ import {situationAfter} from '../outcome/situation.ts';
 import {announceWaits} from './announce-waits.ts';
 import {awaitExpected} from './await-expected.ts';
 import {beyondEngine} from './beyond-engine.ts';
+import {checkOfJobs} from './commands/plan-commands.ts';
 import {openClusterFiles, restoreFiles} from './config/cluster-files.ts';
 import {createDriver, type TimeRules} from './driver/driver.ts';
 import {STEP_KINDS} from './driver/step-kinds.ts';
 import {AS_WRITTEN, fileRules} from './driver/version-1.ts';
+import {versionTwoRules} from './driver/version-2.ts';
 import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
 import {type Patience, patienceFor} from './patience.ts';
@@ -154,10 +156,10 @@ async function perform(
 	let endedEarly = false;
 	// If the steps leave nothing to repair, the time for the recovery counts from their end.
 	let unbrokenAtMs = Infinity;
+	const rules = rulesOf(plan, lab);
+	const driver = createDriver({lab, rules, patience: () => patience, started, signal});
 	try {
 		endedEarly = await inPhase(lab, 'faults', async () => {
-			const rules = rulesOf(plan);
-			const driver = createDriver({lab, rules, patience: () => patience, started, signal});
 			for (const step of plan.steps) {
 				await driver.take(step);
 			}
@@ -191,13 +193,23 @@ async function perform(
 		if (plan.expectAfterRepair !== undefined) {
 			await awaitExpected(lab, plan.expectAfterRepair, {sinceMs: repairedMs, patience});
 		}
-		if (session.services !== undefined) {
-			lab.announce('checking the health of your services');
-			await session.services.checkHealth();
-		}
+		await driver.afterRepair();
+		await checkServices(plan, session, repairedMs);
 		await lab.probe({kind: 'quorum'});
 	});
 	return {reason: null, ...(endedEarly && {endedEarly})};
+}
+
+async function checkServices(plan: PlannedRun, session: Session, sinceMs: number): Promise<void> {
+	const {lab, services, patience} = session;
+	if (services !== undefined) {
+		lab.announce('checking the health of your services');
+		await services.checkHealth();
+	}
+	const jobs = checkOfJobs(plan.steps);
+	if (jobs !== undefined) {
+		await awaitExpected(lab, jobs, {sinceMs, patience});
+	}
 }
 
 /** Starts the cluster and the user's services, and returns the members that run. */
@@ -218,10 +230,13 @@ async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId
 const isHarmless = (step: PlannedStep): boolean =>
 	!STEP_KINDS[step.kind].mayHarm || (step.kind === 'fault' && step.fault.fault === 'load');
 
-/** A scenario without expectations runs as it is written, and says if it ended early. */
-function rulesOf(plan: PlannedRun): TimeRules {
+/** In version 1, a scenario without expectations runs as it is written, and says if it ended early. */
+function rulesOf(plan: PlannedRun, lab: ScenarioLab): TimeRules {
+	if (plan.schemaVersion === 2) {
+		return versionTwoRules(lab);
+	}
 	const isJudged = plan.test?.failsOnHarm === true || expectationsOf(plan).length > 0;
-	return isJudged ? fileRules() : AS_WRITTEN;
+	return isJudged ? fileRules(checkOfJobs(plan.steps) !== undefined) : AS_WRITTEN;
 }
 
 /** Whether all nodes are off, so that nothing can react any more. */
@@ -381,6 +396,6 @@ function outcomeOf(
 export function expectationsOf({steps, expectAfterRepair}: PlannedRun): readonly Expectation[] {
 	return [
 		...steps.flatMap(step => (step.kind === 'expect' ? step.expectation : [])),
-		...(expectAfterRepair === undefined ? [] : [expectAfterRepair]),
+		...[expectAfterRepair, checkOfJobs(steps)].filter(one => one !== undefined),
 	];
 }

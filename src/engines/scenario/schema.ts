@@ -69,7 +69,7 @@ export const rampStepSchema = z
 			.max(SCENARIO_LIMITS.rampValues)
 			.meta({description: 'One after the other, each replacing the previous one.'}),
 		hold: durationMs(
-			'Time at each value before the probe. Default: none, or without a probe until the cluster has settled.',
+			'Time at each value before the probe. Default: until the cluster has settled; in version 1, none before a probe.',
 		).prefault('0ms'),
 		probe: z
 			.strictObject({kind: probeKind, ...probeWords})
@@ -82,7 +82,7 @@ export const rampStepSchema = z
 		title: 'ramp',
 		description:
 			'Injects one fault with several values in turn, and probes at each. ' +
-			'It then ends, but a `roundTripMax` without `within` in the next step is judged at its last value.',
+			'The expectations that follow are judged at its last value, and then it ends.',
 	});
 
 export const healStepSchema = z
@@ -156,7 +156,7 @@ export const runStepSchema = z
 		within: durationMs('The longest time that it may take. Default: 1min.').optional(),
 		background: z.boolean().prefault(false).meta({
 			description:
-				'Goes on to the next step at once. The test fails if the command fails by itself before the steps end.',
+				'Goes on to the next step at once. The test fails if the command fails by itself before the run ends.',
 		}),
 		id: faultId.meta({description: 'A name for a later `expect: {job: NAME}`.'}).optional(),
 		...timing,
@@ -174,7 +174,7 @@ export const expectStepSchema = z
 	})
 	.meta({
 		title: 'expect',
-		description: 'Waits until the cluster has settled, then checks these expectations.',
+		description: 'Checks these expectations under the faults that are active at this step.',
 	});
 
 /** Builds the schema of a fault's step from its parameters and the keys that all faults share. */
@@ -187,7 +187,7 @@ export function faultStepSchema(fault: Fault) {
 			...params.shape,
 			id: faultId.optional(),
 			for: durationMs(
-				'Ends after this time. Default: by a `heal` step, or after the last step.',
+				'Ends after this time. Default: by a `heal` step or after the last step, once the cluster has reacted.',
 			).optional(),
 			...timing,
 		})

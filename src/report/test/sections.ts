@@ -36,6 +36,7 @@ export function testSections(result: Result, isBrief = false): Blocks {
 		test =>
 			standingOf(test).tone === 'pass' &&
 			test.unwatched === null &&
+			test.versionNote === undefined &&
 			test.claims.every(({key}) => key !== ROUND_TRIP_KEY),
 	);
 	const isShown = ({key, status}: ClaimResult): boolean =>

@@ -168,6 +168,7 @@ export function closingFacts({
 	claims,
 	timeline,
 	unwatched,
+	versionNote,
 	runs,
 	worstRun,
 }: TestResult): readonly TestFact[] {
@@ -176,6 +177,7 @@ export function closingFacts({
 	return [
 		...(happened === null || isTold ? [] : [['Observed', happened + which] as const]),
 		...(unwatched === null ? [] : [['Not shown', unwatched] as const]),
+		...(versionNote === undefined ? [] : [['Note', versionNote] as const]),
 	];
 }
 

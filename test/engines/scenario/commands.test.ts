@@ -73,11 +73,10 @@ expectAfterRepair: {${command}}`;
 
 test('a command in the background is looked at last, unless its end is expected', t => {
 	const ways = (...steps: readonly object[]) =>
-		plans(steps)[0]?.steps.flatMap(step =>
-			step.kind === 'expect'
-				? step.expectation.claims.map(claim => ('way' in claim ? claim.way : ''))
-				: [],
-		);
+		plans(steps)
+			.slice(0, 1)
+			.flatMap(expectationsOf)
+			.flatMap(({claims}) => claims.map(claim => ('way' in claim ? claim.way : '')));
 	t.deepEqual(ways(LOAD), ['no-failure', 'no-failure']);
 	t.deepEqual(ways(LOAD, {expect: {job: 'load', outputMatches: 'x'}}), [
 		'job',

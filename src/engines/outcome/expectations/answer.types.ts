@@ -12,7 +12,9 @@ export type ClaimAnswer = {
 	readonly measured?: number;
 	/** Whether the claim is true now, but was false at some time after the first fault. */
 	readonly wasInterrupted?: boolean;
-	/** Whether the claim was true at its limit, and false soon after. */
+	/** Since when a state that passes has been true. */
+	readonly trueSinceMs?: number;
+	/** Whether the claim was true at its moment, and false later. */
 	readonly hasHeld?: boolean;
 	/** How long a claim that passes was watched, if that ended before the cluster had settled. */
 	readonly cutShortMs?: number;
@@ -46,7 +48,12 @@ export type Case = {
 	readonly events: readonly HistoryEvent[];
 	/** The events from the mark up to the next expectation. */
 	readonly later: readonly HistoryEvent[];
+	/** When a `heal` step ended the time that a limit covers. */
+	readonly healedMs?: number | undefined;
 };
+
+/** What a claim needs that is measured once. */
+export type Measurement = Pick<Case, 'network' | 'events' | 'later'>;
 
 export type JudgedClaim = ClaimAnswer & {
 	/** When it had to be true: `step 3`, `after the steps`. */

@@ -9,7 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {JudgedClaim} from './answer.types.ts';
 import {isMomentary, type Placed} from './claims.ts';
-import {afterRampWords, judgedWhileWords} from '../faults/fault-words.ts';
+import {judgedAfterWords, judgedWhileWords} from '../faults/fault-words.ts';
 import {withinWords} from './judge-expectations.ts';
 import {cutShortWords, isCounted} from './keeps-holding.ts';
 import {missingDanger, missingPart} from './missing-parts.ts';
@@ -121,8 +121,9 @@ function findingWords(
 		? limit !== null
 		: worst.status === 'fail' || worst.asked.kind === 'command';
 	const when = isClear || worst.mark === null ? '' : judgedWhileWords(network, run, worst.mark);
-	const ramp = isCounted(worst.asked) || worst.mark === null ? '' : afterRampWords(run, worst.mark);
-	const remarks = when + ramp + assumedWords(network, visited);
+	const isOfMoment = !isCounted(worst.asked) && worst.hasHeld !== true;
+	const after = isOfMoment && worst.mark !== null ? judgedAfterWords(network, run, worst.mark) : '';
+	const remarks = when + after + assumedWords(network, visited);
 	return foundWords(network, worst, deciding) + limitText + remarks;
 }
 

@@ -1,7 +1,7 @@
 /** Judges a claim about a command by what the run recorded of it. */
 import {formatDurationMs} from '../../../core/units.ts';
 import {containerText} from '../../interface/containers.ts';
-import type {CommandClaim} from '../../interface/expectation.types.ts';
+import type {Claim, CommandClaim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {OUTPUT_LIMITS} from '../../interface/output-limits.ts';
 import {lastFaultEvent} from '../../interface/timeline.ts';
@@ -13,8 +13,8 @@ type Answered = HistoryEvent & {readonly kind: 'command'};
 export const commandWords = ({container, node, job}: CommandClaim): string =>
 	`${job === null ? 'the command' : `the job ${job}`} in ${containerText({name: container, node})} answers as expected`;
 
-export function commandAnswer(claim: CommandClaim, {events, expectation}: Case): ClaimAnswer {
-	const answers = events
+function answersTo(claim: CommandClaim, {events, expectation}: Case): readonly Answered[] {
+	return events
 		.filter(event => event.kind === 'command')
 		.filter(
 			({moment, node, container, job}) =>
@@ -23,6 +23,29 @@ export function commandAnswer(claim: CommandClaim, {events, expectation}: Case):
 				container === claim.container &&
 				job === claim.job,
 		);
+}
+
+/** The line in which dash, bash or BusyBox says that a command does not exist. */
+export const NOT_FOUND_LINE = /^\S*sh: .* not found$/m;
+
+/** A command that was not found proves nothing, unless the test expects just that. */
+export function unlessCommandIsMissing(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
+	if (answer.status !== 'pass' || claim.kind !== 'command' || claim.exitCode === 127) {
+		return answer;
+	}
+	const [line] = answersTo(claim, one).flatMap(({output}) => NOT_FOUND_LINE.exec(output) ?? []);
+	const where = containerText({name: claim.container, node: claim.node});
+	return line === undefined
+		? answer
+		: {
+				status: 'unknown',
+				found: `${where} lacks a command and printed "${line}", so this proves nothing; add the command to its image`,
+			};
+}
+
+export function commandAnswer(claim: CommandClaim, one: Case): ClaimAnswer {
+	const {events, expectation} = one;
+	const answers = answersTo(claim, one);
 	const [first, answered] = [answers[0], answers.at(-1)];
 	if (first === undefined || answered === undefined) {
 		return {status: 'unknown', found: 'the command was not run'};
@@ -97,7 +120,7 @@ function caveatOf({way}: CommandClaim, {answered, change, withinMs}: Timing): st
 }
 
 const lineOf = (words: readonly string[]): string =>
-	words.length === 3 && words[0] === 'sh' && words[1] === '-c'
+	words.length === 3 && words[0] === 'sh' && ['-c', '-ec'].includes(words[1] ?? '')
 		? (words[2] ?? '').trim()
 		: JSON.stringify(words);
 

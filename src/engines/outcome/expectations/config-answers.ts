@@ -2,12 +2,12 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {ConfigChange, ConfigSurvey} from '../../interface/corosync-files.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
-import type {ClaimAnswer, Case} from './answer.types.ts';
+import type {ClaimAnswer, Measurement} from './answer.types.ts';
 import {named} from '../words.ts';
 
 const NOT_ASKED: ClaimAnswer = {status: 'unknown', found: 'the nodes were not asked'};
 
-export function configAnswer(isApplied: boolean, {events, later}: Case): ClaimAnswer {
+export function configAnswer(isApplied: boolean, {events, later}: Measurement): ClaimAnswer {
 	const survey = later.find(event => event.kind === 'configs');
 	if (survey === undefined) {
 		return NOT_ASKED;
@@ -42,7 +42,7 @@ function difference({sharedVersion, nodes}: ConfigSurvey): string | null {
 	return first === undefined ? null : `${first} on ${named(alike)}`;
 }
 
-export function linksAnswer({later}: Case): ClaimAnswer {
+export function linksAnswer({later}: Measurement): ClaimAnswer {
 	const survey = later.find(event => event.kind === 'configs');
 	if (survey === undefined) {
 		return NOT_ASKED;

@@ -10,13 +10,16 @@ import {movedGuests, guestNamed} from '../../../model/network/queries/moved-gues
 import type {ClaimAnswer, Case, JudgedClaim} from './answer.types.ts';
 import {claimWords, isMomentary} from './claims.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
-import {laterAnswers} from './keeps-holding.ts';
+import {unlessCommandIsMissing} from './command-answer.ts';
+import {laterAnswers, unlessCutShort} from './keeps-holding.ts';
+import {isMeasured, unlessMeasuredLate} from './measured-answers.ts';
 import {momentaryAnswers} from './momentary-answers.ts';
 import {unlessStoreIsLeftOut} from '../doubts/left-out-stores.ts';
 import {withUnpartedStores} from '../faults/partition-sides.ts';
 import {unlessRetransmitting} from '../doubts/retransmits.ts';
 import {unlessCephIsUnwatched, unlessServerQuorumIsLost} from '../doubts/unwatched-storage.ts';
 import {runningAnswer} from './running-answers.ts';
+import {timeInVersionOne, timeUnderFaults} from './watched-time.ts';
 
 const NOT_REACHED: ClaimAnswer = {status: 'unknown', found: 'the scenario did not get that far'};
 
@@ -26,8 +29,11 @@ const NO_HA_MANAGER: ClaimAnswer = {
 	needsSimulator: true,
 };
 
-/** Each may take a pass back, or add what it does not show. */
+/** A pass needs evidence, and this is where it is asked for. Each of these may take a pass back, or add what it does not show. */
 const RESERVATIONS = [
+	unlessCutShort,
+	unlessMeasuredLate,
+	unlessCommandIsMissing,
 	unlessStorageIsImpaired,
 	unlessCephIsUnwatched,
 	unlessServerQuorumIsLost,
@@ -67,7 +73,8 @@ function judgeOne(
 		return unlessStoreIsLeftOut(answer, claim, found);
 	};
 	const answers = new Map(claims.map(claim => [claim, answerOf(claim)]));
-	const later = found && laterAnswers(found, answers);
+	const timeOf = expectation.isAboutActiveFaults === true ? timeUnderFaults : timeInVersionOne;
+	const later = found && laterAnswers(found, answers, timeOf(found));
 	const finalAnswer = (claim: Claim): ClaimAnswer => {
 		const answer = later?.get(claim) ?? answers.get(claim) ?? NOT_REACHED;
 		return found === null
@@ -101,7 +108,9 @@ function caseOf(network: Network, run: ScenarioRun, expectation: Expectation): C
 
 /** Returns a suffix such as ", within 3 min" if the time limit applies to this claim. */
 export function withinWords({withinMs}: Expectation, claim: Claim): string {
-	return withinMs === null || !isMomentary(claim) ? '' : `, within ${formatDurationMs(withinMs)}`;
+	return withinMs === null || !(isMomentary(claim) || isMeasured(claim))
+		? ''
+		: `, within ${formatDurationMs(withinMs)}`;
 }
 
 /** Whether the run can answer a claim. A lab without an HA manager moves no guests and resets no nodes. */

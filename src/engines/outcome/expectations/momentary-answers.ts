@@ -95,6 +95,7 @@ export function momentaryAnswers(
 			? {
 					...met(ownMs === 0 ? 0 : ownMs + moveMs, {withinMs, mark}),
 					wasInterrupted: then.sinceMs > firstFaultMs,
+					trueSinceMs: then.sinceMs,
 				}
 			: {status: 'fail', found: shortage, failedAtMs: mark.atMs};
 	};

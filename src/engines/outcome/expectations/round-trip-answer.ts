@@ -3,11 +3,14 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {MISSED_TUNNEL_QUEUE} from '../../interface/busyness.ts';
 import type {RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
-import type {Case, ClaimAnswer} from './answer.types.ts';
+import type {Measurement, ClaimAnswer} from './answer.types.ts';
 import {realSpeedText} from '../story/real-speed-text.ts';
 import {situationAfter} from '../situation.ts';
 
-export function roundTripAnswer(rttMsMax: number, {network, events, later}: Case): ClaimAnswer {
+export function roundTripAnswer(
+	rttMsMax: number,
+	{network, events, later}: Measurement,
+): ClaimAnswer {
 	const {idle} = situationAfter(network, events);
 	const probes = later.flatMap(event =>
 		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],

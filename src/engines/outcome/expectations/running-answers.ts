@@ -10,7 +10,6 @@ import type {ClaimAnswer, Case} from './answer.types.ts';
 import {type LimitedOutage, unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
 import type {MomentaryClaim} from './claims.ts';
 import {commandAnswer} from './command-answer.ts';
-import {configAnswer, linksAnswer} from './config-answers.ts';
 import {downSpans, downtimeOf, hasStoppedIn} from '../harm/downtime.ts';
 import {
 	unlessFasterWouldHold,
@@ -19,10 +18,9 @@ import {
 	waitBehindOutage,
 } from '../doubts/faster-times.ts';
 import {unlessBootIsLeftOut} from '../doubts/guest-boot.ts';
-import {mtuAnswer} from './mtu-answer.ts';
+import {isMeasured, measuredAnswer} from './measured-answers.ts';
 import {lengthText} from '../harm/outages.ts';
 import {longestLossOfQuorum} from '../harm/quorum-loss.ts';
-import {roundTripAnswer} from './round-trip-answer.ts';
 import {splitBrainAnswer} from '../harm/split-brains.ts';
 import {guestsText, named} from '../words.ts';
 import {isReset, resetNodes} from '../harm/incidents.ts';
@@ -30,6 +28,9 @@ import {HARM_MS} from '../thresholds.ts';
 import {slowestMs, timeMs} from '../../../model/network/times.ts';
 
 export function runningAnswer(claim: Exclude<Claim, MomentaryClaim>, one: Case): ClaimAnswer {
+	if (isMeasured(claim)) {
+		return measuredAnswer(claim, one);
+	}
 	switch (claim.kind) {
 		case 'reset':
 			return resetAnswer(claim.nodes, one);
@@ -42,16 +43,8 @@ export function runningAnswer(claim: Exclude<Claim, MomentaryClaim>, one: Case):
 			return guestsAnswer(claim, one);
 		case 'split-brain':
 			return splitBrainAnswer(watchedSpan(one).fromMs, one);
-		case 'config':
-			return configAnswer(claim.isApplied, one);
-		case 'links':
-			return linksAnswer(one);
-		case 'mtu':
-			return mtuAnswer(one);
 		case 'command':
 			return commandAnswer(claim, one);
-		case 'round-trip':
-			return roundTripAnswer(claim.rttMsMax, one);
 	}
 }
 
@@ -248,7 +241,7 @@ function watchedSpan(one: Case): Span {
 	const {repairMs, toMs: endMs} = runTimeline(network, run);
 	return {
 		fromMs: (sinceFirstStep(one)[0] ?? mark).atMs,
-		toMs: mark.atMs <= repairMs ? repairMs : endMs,
+		toMs: one.healedMs ?? (mark.atMs <= repairMs ? repairMs : endMs),
 	};
 }
 

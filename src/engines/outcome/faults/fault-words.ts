@@ -40,7 +40,7 @@ export function brokenWords(faults: readonly FaultSpan[], adverb = ''): string {
  */
 export function judgedWhileWords(network: Network, run: ScenarioRun, mark: Mark): string {
 	const faults = runTimeline(network, run).faults.filter(
-		({id}) => mark.unended?.includes(id) === true,
+		({id, toMs}) => mark.unended?.includes(id) === true && toMs >= mark.atMs,
 	);
 	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
 	return faults.length === 0 ? '' : ` (judged at ${at}, while ${brokenWords(faults, 'still ')})`;
@@ -49,8 +49,29 @@ export function judgedWhileWords(network: Network, run: ScenarioRun, mark: Mark)
 /** The id that all appearances of a fault with a rhythm share. */
 export const stepIdOf = ({id}: Pick<FaultEvent, 'id'>): string => id.replace(/#\d+$/, '');
 
-/** Returns a remark if the last change before the mark was the end of a ramp, and otherwise an empty string. */
-export function afterRampWords({events}: ScenarioRun, mark: Mark): string {
+/** Returns the titles of the faults that an expectation is about, and that had ended or paused by its moment. */
+export function endedBefore({events}: ScenarioRun, {about = [], seq}: Mark): readonly string[] {
+	const faults = events.filter(event => event.kind === 'fault').filter(event => event.seq < seq);
+	return about.flatMap(id => {
+		const last = faults.findLast(event => stepIdOf(event) === id);
+		return last?.action === 'heal' ? last.title : [];
+	});
+}
+
+/** Returns a remark if an expectation was judged after its fault, and otherwise an empty string. */
+export function judgedAfterWords(network: Network, run: ScenarioRun, mark: Mark): string {
+	if (isAfterRamp(run, mark)) {
+		return ' (judged after the ramp had ended)';
+	}
+	const titles = endedBefore(run, mark).map(title => `“${title}”`);
+	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
+	return titles.length === 0
+		? ''
+		: ` (judged at ${at}, when ${named(titles)} ${oneOrMany(titles, 'was', 'were')} not in force)`;
+}
+
+/** Whether the last change before the mark was the end of a ramp. */
+function isAfterRamp({events}: ScenarioRun, mark: Mark): boolean {
 	const before = events.filter(
 		({kind, seq}) => seq < mark.seq && ['fault', 'phase'].includes(kind),
 	);
@@ -58,12 +79,9 @@ export function afterRampWords({events}: ScenarioRun, mark: Mark): string {
 	const begun = before
 		.filter(event => event.kind === 'fault')
 		.findLast(one => one.action === 'start');
-	return last?.kind === 'fault' &&
-		last !== begun &&
-		last.id === begun?.id &&
-		last.ramp !== undefined
-		? ' (judged after the ramp had ended)'
-		: '';
+	return (
+		last?.kind === 'fault' && last !== begun && last.id === begun?.id && last.ramp !== undefined
+	);
 }
 
 /** Whether a fault only ends processes. One that is killed and started again at once has had its restart. */

@@ -2,6 +2,7 @@
 import type {CommandOutput, CommandState} from '../../interface/containers.ts';
 import type {CommandClaim} from '../../interface/expectation.types.ts';
 import type {Happening} from '../../interface/history.types.ts';
+import {NOT_FOUND_LINE} from '../../outcome/expectations/command-answer.ts';
 
 export type Answer = Pick<
 	Extract<Happening, {kind: 'command'}>,
@@ -17,7 +18,8 @@ export function answerOf(claim: CommandClaim, state: CommandState): Answer {
 	const {progress, exitCode, stdout, stderr, isCut} = state;
 	const fitsBesidesPattern = hasExpectedEnd(claim, state);
 	const isMet = fitsBesidesPattern && (claim.outputMatches === null || matches(claim, state));
-	const telling = isMet ? matchingLine(claim, `${stdout}\n${stderr}`) : undefined;
+	const both = `${stdout}\n${stderr}`;
+	const telling = isMet ? (NOT_FOUND_LINE.exec(both)?.[0] ?? matchingLine(claim, both)) : undefined;
 	return {
 		progress,
 		exitCode,

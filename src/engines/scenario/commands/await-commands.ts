@@ -8,6 +8,7 @@ import type {PlannedAction} from '../plan.types.ts';
 import {answerOf} from './answer.ts';
 import {type Attempts, repeatCommand} from './attempts.ts';
 import {jobAnswer} from './job-answer.ts';
+import {wordsToRun} from './shell-line.ts';
 
 /** The time that a command gets if its step names none. */
 const LIMIT_MS = 60_000;
@@ -23,11 +24,11 @@ function containersIn({engine}: ScenarioLab): Containers {
 /** Resolves when the command runs, so that the next step's fault cannot come before it. */
 export async function startJob(
 	lab: ScenarioLab,
-	{id, containers, words}: Extract<PlannedAction, {kind: 'job'}>,
+	{id, containers, words}: Omit<Extract<PlannedAction, {kind: 'job'}>, 'written'>,
 ): Promise<void> {
 	await Promise.all(
 		containers.map(async container => {
-			const job = containersIn(lab).run(container, words);
+			const job = containersIn(lab).run(container, wordsToRun(words));
 			await job.started;
 			lab.jobs.set(`${id} ${containerText(container)}`, {...job, startedAtMs: lab.engine.nowMs()});
 		}),
@@ -41,7 +42,10 @@ export async function startJob(
 export async function awaitCommands(
 	lab: ScenarioLab,
 	{claims, moment, withinMs}: Expectation,
-	sinceMs: number,
+	{
+		sinceMs,
+		beforeAskingAgain,
+	}: {readonly sinceMs: number; readonly beforeAskingAgain?: () => Promise<void>},
 ): Promise<void> {
 	const beginMs = lab.engine.nowMs();
 	const commands = claims.filter(claim => claim.kind === 'command');
@@ -55,6 +59,7 @@ export async function awaitCommands(
 	const early = met.filter(({claim, isFirst}) => doubted.includes(claim) && isFirst?.() === true);
 	if (early.length > 0) {
 		await lab.pass(Math.max(0, endMs - lab.engine.nowMs()));
+		await beforeAskingAgain?.();
 		const tookMs = Math.max(...early.map(({waitedMs}) => waitedMs));
 		await awaitAnswers(
 			lab,
@@ -140,7 +145,7 @@ function watch(
 	const {run} = containersIn(lab);
 	if (claim.way === 'until-met' && withinMs !== null) {
 		return repeatCommand(claim, {
-			run: options => run(container, claim.words, options),
+			run: options => run(container, wordsToRun(claim.words), options),
 			nowMs,
 			withinMs,
 		});
@@ -149,6 +154,9 @@ function watch(
 }
 
 function runOnce(lab: ScenarioLab, claim: CommandClaim): Watched {
-	const {state} = containersIn(lab).run({name: claim.container, node: claim.node}, claim.words);
+	const {state} = containersIn(lab).run(
+		{name: claim.container, node: claim.node},
+		wordsToRun(claim.words),
+	);
 	return {look: () => answerOf(claim, state())};
 }

@@ -7,13 +7,15 @@ import {containersNamed} from '../../faults/_containers.ts';
 import {namesIn} from '../../faults/_selectors.ts';
 import type {ComposeRequest, ContainerOnNode} from '../../interface/containers.ts';
 import type {CommandClaim, Expectation} from '../../interface/expectation.types.ts';
+import {IN_BACKGROUND} from '../../outcome/expectations/watched-time.ts';
 import type {Expected} from '../expect.schema.ts';
 import type {PlannedAction, PlannedStep} from '../plan.types.ts';
 import type {Scenario, Step} from '../scenario.types.ts';
 import type {Placement, WrittenCommand} from './command.schema.ts';
+import {shellWords} from './shell-line.ts';
 
 export type CommandAim = {
-	readonly scenario: Pick<Scenario, 'steps' | 'placeOf'>;
+	readonly scenario: Pick<Scenario, 'schemaVersion' | 'steps' | 'placeOf'>;
 	readonly containers: readonly ContainerOnNode[];
 };
 
@@ -43,19 +45,21 @@ export function placedNodes(network: Network, placement: Placement): ComposeRequ
 export const containersOf = (nodes: ComposeRequest['nodes']): readonly ContainerOnNode[] =>
 	[...nodes].flatMap(([name, own]) => own.map(node => ({name, node})));
 
-const wordsOf = ({run}: WrittenCommand): readonly string[] =>
-	typeof run === 'string' ? ['sh', '-c', run] : run;
+const wordsOf = ({run}: WrittenCommand, {scenario}: CommandAim): readonly string[] =>
+	typeof run === 'string' ? shellWords(run, scenario.schemaVersion === 2) : run;
 
 /** A step without an `id` is known by its number, in a form that no id has. */
 const jobOf = ({id, path}: Run): string => id ?? `step ${Number(path[1]) + 1}`;
 
 export function planRunStep(step: Run, aim: CommandAim): PlannedAction {
 	const {command, path, limitMs} = step;
+	const place = aim.scenario.placeOf(path) ?? null;
 	if (step.isBackground) {
 		const containers = containersNamed(aim.containers, command.in);
-		return {kind: 'job', id: jobOf(step), containers, words: wordsOf(command)};
+		const id = jobOf(step);
+		const written = {key: `job.${id}`, text: claimText(command), place};
+		return {kind: 'job', id, containers, words: wordsOf(command, aim), written};
 	}
-	const place = aim.scenario.placeOf(path) ?? null;
 	const expectation = {
 		moment: `step ${Number(path[1]) + 1}`,
 		withinMs: limitMs,
@@ -97,33 +101,28 @@ export function expectedCommand(
 		}));
 }
 
-/** A load that died at its start would let every later expectation pass. So each job whose end nobody expects is looked at last. */
-export function checkOfJobs(
-	planned: readonly PlannedStep[],
-	aim: CommandAim,
-): readonly PlannedStep[] {
+/** A load that died would let the expectations after it pass. So each job whose end nobody expects is looked at when the run ends. */
+export function checkOfJobs(planned: readonly PlannedStep[]): Expectation | undefined {
 	const awaited = planned
 		.flatMap(step => (step.kind === 'expect' ? step.expectation.claims : []))
 		.flatMap(claim => (claim.kind === 'command' && claim.exitCode !== null ? claim.job : []));
-	const open = backgroundSteps(aim).filter(step => !awaited.includes(jobOf(step)));
-	const keyOf = (step: Run): string => `job.${jobOf(step)}`;
-	const expectation: Expectation = {
-		moment: 'in the background',
-		withinMs: null,
-		claims: open.flatMap(step =>
-			claimsOf(step.command, {way: 'no-failure', job: jobOf(step)}, aim).map(claim => ({
-				...claim,
-				key: keyOf(step),
-			})),
-		),
-		written: open.map(step => ({
-			key: keyOf(step),
-			text: claimText(step.command),
-			place: aim.scenario.placeOf(step.path) ?? null,
+	const open = planned.filter(step => step.kind === 'job').filter(({id}) => !awaited.includes(id));
+	const anyAnswer = {way: 'no-failure', exitCode: null, output: null, outputMatches: null} as const;
+	const claims = open.flatMap(({id: job, containers, words, written: {key}}) =>
+		containers.map(({name: container, node}) => ({
+			kind: 'command' as const,
+			container,
+			node,
+			words,
+			job,
+			key,
+			...anyAnswer,
 		})),
-		place: null,
-	};
-	return open.length === 0 ? [] : [{kind: 'expect', expectation, atMs: null, afterMs: 0}];
+	);
+	const written = [...new Map(open.map(step => [step.written.key, step.written])).values()];
+	return open.length === 0
+		? undefined
+		: {moment: IN_BACKGROUND, withinMs: null, claims, written, place: null};
 }
 
 const backgroundSteps = ({scenario}: CommandAim): readonly Run[] =>
@@ -132,17 +131,16 @@ const backgroundSteps = ({scenario}: CommandAim): readonly Run[] =>
 function claimsOf(
 	command: WrittenCommand,
 	{way, job}: Pick<CommandClaim, 'way' | 'job'>,
-	{containers}: CommandAim,
+	aim: CommandAim,
 ): readonly CommandClaim[] {
 	const {output = null, outputMatches = null} = command;
-	const mayRunOn =
-		way === 'no-failure' || (way === 'job' && output === null && outputMatches !== null);
+	const mayRunOn = way === 'job' && output === null && outputMatches !== null;
 	const exitCode = command.exitCode ?? (mayRunOn ? null : 0);
-	return containersNamed(containers, command.in).map(({name, node}) => ({
+	return containersNamed(aim.containers, command.in).map(({name, node}) => ({
 		kind: 'command',
 		container: name,
 		node,
-		words: wordsOf(command),
+		words: wordsOf(command, aim),
 		way,
 		job,
 		exitCode,

@@ -9,16 +9,16 @@ import type {ScenarioLab} from '../lab.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {runStep} from './run-step.ts';
-import {STEP_KINDS} from './step-kinds.ts';
+import {SETTLE, STEP_KINDS} from './step-kinds.ts';
 import {createWatch, hasReactedTo, type Watch} from './watch.ts';
 
 export type TimeRules = {
 	/** Returns the step together with the steps that it implies. It is called once for each step, in their order. */
-	readonly translate: (step: PlannedStep) => readonly PlannedStep[];
+	readonly translate: (step: PlannedStep, watch: Watch) => readonly PlannedStep[];
 	/** Returns the steps that have to follow the last one. */
 	readonly ending: (watch: Watch) => readonly PlannedStep[];
 	/** Is called when a test in JavaScript has let time pass by its own means. */
-	readonly noteOwnWait: () => void;
+	readonly noteOwnWait: (watch: Watch) => void;
 	/** Whether the end of a fault with a duration is a change from which `within` counts. */
 	readonly countsFromEnds: boolean;
 };
@@ -41,6 +41,8 @@ export type Driver = {
 	readonly take: (step: PlannedStep) => Promise<readonly ProbeResult[]>;
 	/** Does what has to follow the last step. Returns the time from which the recovery counts if nothing is left to repair. */
 	readonly finish: () => Promise<number>;
+	/** Watches the cluster through the repair, if an expectation still has to keep holding. */
+	readonly afterRepair: () => Promise<void>;
 	/** Whether the cluster has had enough time to react to the last change. */
 	readonly hasReacted: () => Promise<boolean>;
 };
@@ -57,11 +59,17 @@ export function createDriver(options: DriverOptions): Driver {
 		hasWaited || hasReactedTo(lab, {patience: patience(), changedMs: lastChangeMs()});
 	const watch = createWatch(lab, hasReacted);
 
+	const pass = (durationMs: number): Promise<void> =>
+		watch.awaitsSettling() ? passWatching(lab, patience(), durationMs) : lab.pass(durationMs);
+
 	const perform = async (step: PlannedStep): Promise<readonly ProbeResult[]> => {
 		signal?.throwIfAborted();
 		const delayMs = step.atMs === null ? step.afterMs : beginMs + step.atMs - engine.nowMs();
+		if (delayMs > 0 || !STEP_KINDS[step.kind].onlyLooks) {
+			await lab.release();
+		}
 		if (delayMs > 0) {
-			await lab.pass(delayMs);
+			await pass(delayMs);
 		}
 		if (lab.files !== null) {
 			await catchUp(lab.files);
@@ -69,15 +77,12 @@ export function createDriver(options: DriverOptions): Driver {
 		await watch.see(step);
 		await onStep?.(step);
 		const stepMs = engine.nowMs();
-		const context = {lab, patience: patience(), started, changedMs: lastChangeMs()};
+		const context = {lab, patience: patience(), started, pass, changedMs: lastChangeMs()};
 		const results = await runStep(step, context);
-		if (step.kind === 'ramp') {
-			changedMs = engine.nowMs();
-		} else if (STEP_KINDS[step.kind].isChange) {
-			changedMs = stepMs;
-			hasWaited = false;
+		if (STEP_KINDS[step.kind].isChange) {
+			changedMs = step.kind === 'ramp' ? engine.nowMs() : stepMs;
 		}
-		hasWaited ||= waitsInFull(step, lab);
+		hasWaited = waitsInFull(step, lab) || (hasWaited && !needsReaction(step, lab));
 		return results;
 	};
 
@@ -86,12 +91,13 @@ export function createDriver(options: DriverOptions): Driver {
 		hasReacted,
 		take: async written => {
 			const results: ProbeResult[] = [];
-			for (const step of rules.translate(written)) {
+			for (const step of rules.translate(written, watch)) {
 				results.push(...(await perform(step)));
 			}
 			return results;
 		},
 		finish: async () => {
+			await lab.release();
 			let doneAtMs = engine.nowMs();
 			for (const step of rules.ending(watch)) {
 				await perform(step);
@@ -99,10 +105,36 @@ export function createDriver(options: DriverOptions): Driver {
 					doneAtMs = engine.nowMs();
 				}
 			}
-			await watch.finish();
-			return doneAtMs;
+			await watch.endAtRepair();
+			return rules.countsFromEnds ? lastChangeMs() : doneAtMs;
+		},
+		afterRepair: async () => {
+			if (watch.awaitsSettling()) {
+				await perform(SETTLE);
+				await watch.end();
+			}
 		},
 	};
+}
+
+/** The history has to show whether the cluster settled under a fault, even if that happens in the middle of a stated time. */
+async function passWatching(
+	lab: ScenarioLab,
+	patience: Patience,
+	durationMs: number,
+): Promise<void> {
+	const untilMs = lab.engine.nowMs() + durationMs;
+	if (durationMs > 0) {
+		await lab.waitForQuiet({...patience, untilMs}, durationMs);
+	}
+	await lab.pass(Math.max(0, untilMs - lab.engine.nowMs()));
+}
+
+/** Whether the cluster has something new to react to. A ramp states its own times, unless an expectation asks what its last value does. */
+function needsReaction(step: PlannedStep, lab: ScenarioLab): boolean {
+	return step.kind === 'expect'
+		? step.expectation.isAboutActiveFaults === true && lab.temporary().length > 0
+		: STEP_KINDS[step.kind].isChange && step.kind !== 'ramp';
 }
 
 /**

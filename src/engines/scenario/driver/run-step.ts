@@ -16,6 +16,7 @@ type StepContext = {
 	readonly started: Set<DeviceId>;
 	/** When the last step changed something. */
 	readonly changedMs: number;
+	readonly pass: (durationMs: number) => Promise<void>;
 };
 
 /** Returns the results of the step's probes. */
@@ -42,7 +43,11 @@ export async function runStep(
 			await startJob(lab, step);
 			break;
 		case 'expect':
-			return awaitExpected(lab, step.expectation, {sinceMs: changedMs, patience});
+			return awaitExpected(lab, step.expectation, {
+				sinceMs: changedMs,
+				patience,
+				followsRamp: step.followsRamp,
+			});
 		case 'cluster':
 			await runCluster(step, context);
 			lab.noteEnacted();
@@ -91,12 +96,14 @@ async function runRamp(
 			await lab.heal(previous);
 		}
 		previous = fault.id;
-		await (step.holdMs === 0 && step.probes.length === 0
+		await (step.reactsAtEach === true || (step.holdMs === 0 && step.probes.length === 0)
 			? lab.waitForQuiet({...patience, endsIfFlapping: true}, patience.settleLimitMs)
 			: lab.pass(step.holdMs));
 		results.push(...(await runProbes(step.probes, lab)));
 	}
-	if (previous !== null) {
+	if (previous !== null && step.keepsLast === true) {
+		lab.keepOverdue(previous);
+	} else if (previous !== null) {
 		await lab.heal(previous);
 	}
 	return results;
@@ -104,10 +111,10 @@ async function runRamp(
 
 async function runWait(
 	{until, limitMs}: Extract<PlannedStep, {kind: 'wait'}>,
-	{lab, patience}: StepContext,
+	{lab, patience, pass}: StepContext,
 ): Promise<void> {
 	if (typeof until === 'object' || until === 'ended') {
-		await lab.pass(until === 'ended' ? lab.untilLastEndMs() : until.durationMs);
+		await pass(until === 'ended' ? lab.untilLastEndMs() : until.durationMs);
 		return;
 	}
 	// During a temporary fault, nodes that have not noticed it yet must not count as a cluster that has formed.
@@ -115,7 +122,7 @@ async function runWait(
 	const patientMs = until === 'formed' ? patience.formLimitMs : patience.settleLimitMs;
 	const allMs = limitMs ?? temporaryMs + patientMs;
 	const brokenMs = Math.min(temporaryMs, allMs);
-	await lab.pass(brokenMs);
+	await pass(brokenMs);
 	if (until !== 'formed') {
 		await lab.waitForQuiet({...patience, endsIfFlapping: limitMs === null}, allMs - brokenMs);
 		// Guests sit out a short wait for their disks, so lost storage has not shown before those time out.

@@ -9,10 +9,12 @@ type StepKind = {
 	readonly mayHarm: boolean;
 	/** Whether it is meant to hit a cluster that has formed. */
 	readonly needsCluster: boolean;
+	/** Whether it only looks at the cluster. A fault that is at its last moment stays in force for it. */
+	readonly onlyLooks: boolean;
 };
 
-const OBSERVATION = {isChange: false, mayHarm: false, needsCluster: false};
-const DISRUPTION = {isChange: true, mayHarm: true, needsCluster: true};
+const OBSERVATION = {isChange: false, mayHarm: false, needsCluster: false, onlyLooks: true};
+const DISRUPTION = {isChange: true, mayHarm: true, needsCluster: true, onlyLooks: false};
 
 export const STEP_KINDS: Readonly<Record<(PlannedStep | Step)['kind'], StepKind>> = {
 	fault: DISRUPTION,
@@ -20,8 +22,8 @@ export const STEP_KINDS: Readonly<Record<(PlannedStep | Step)['kind'], StepKind>
 	config: DISRUPTION,
 	corosync: DISRUPTION,
 	cluster: {...DISRUPTION, needsCluster: false},
-	heal: {...OBSERVATION, isChange: true},
-	wait: OBSERVATION,
+	heal: {...OBSERVATION, isChange: true, onlyLooks: false},
+	wait: {...OBSERVATION, onlyLooks: false},
 	probe: OBSERVATION,
 	expect: OBSERVATION,
 	run: OBSERVATION,
@@ -40,3 +42,13 @@ export const REACT: PlannedStep = {kind: 'wait', until: 'reacted', limitMs: null
 
 /** Waits for the faults that end by themselves, and no longer. */
 export const LET_END: PlannedStep = {kind: 'wait', until: 'ended', limitMs: null, ...AT_ONCE};
+
+export const waitOf = (durationMs: number): PlannedStep => ({
+	kind: 'wait',
+	until: {durationMs},
+	limitMs: null,
+	...AT_ONCE,
+});
+
+/** The time that a user's services get to notice a fault. It is the default interval of Docker's health checks. */
+export const SERVICES_NOTICE_MS = 30_000;

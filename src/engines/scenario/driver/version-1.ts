@@ -1,11 +1,15 @@
 /**
  * Translates version 1 into the driver's explicit steps. In that version a step's neighbours decide what is waited for, and all such
- * rules are in this file. They stay as they were released.
+ * rules are in this file. They stay as they were released. `timeInVersionOne` is their counterpart in the judge.
  */
+import type {Network} from '../../../model/network/network.types.ts';
+import {isCounted} from '../../outcome/expectations/keeps-holding.ts';
 import {endsProcess} from '../../outcome/faults/fault-words.ts';
+import type {ScenarioLab} from '../lab.ts';
 import type {PlannedFault, PlannedStep} from '../plan.types.ts';
+import type {Scenario} from '../scenario.types.ts';
 import type {TimeRules} from './driver.ts';
-import {AT_ONCE, isDelayed, LET_END, REACT, SETTLE} from './step-kinds.ts';
+import {AT_ONCE, isDelayed, LET_END, REACT, SERVICES_NOTICE_MS, SETTLE} from './step-kinds.ts';
 
 /** Steps run exactly as they are written: those of a person at a lab from `up`, and of a file that expects nothing. */
 export const AS_WRITTEN: TimeRules = {
@@ -15,8 +19,8 @@ export const AS_WRITTEN: TimeRules = {
 	countsFromEnds: false,
 };
 
-/** The rules for a file with expectations. */
-export function fileRules(): TimeRules {
+/** The rules for a file with expectations. One with commands in the background always ends with a settled cluster. */
+export function fileRules(hasJobs: boolean): TimeRules {
 	const unshown = trackUnshown();
 	const ramps = trackRamps();
 	let endsInExpectation = false;
@@ -26,26 +30,30 @@ export function fileRules(): TimeRules {
 			if (isDelayed(written) || takesTime(written) || !isInstant(written)) {
 				endsInExpectation = written.kind === 'expect';
 			}
-			return [...ramps.release(), ...ramps.before(written), ...unshown.translate(written)];
+			return [...ramps.release(), ...ramps.translate(written, unshown.translate)];
 		},
-		ending: () => {
-			const isUnshown = unshown.hasAny();
-			return [...(isUnshown ? [REACT] : []), LET_END, ...(endsInExpectation ? [SETTLE] : [])];
-		},
+		ending: () => [
+			...(unshown.hasAny() ? [REACT] : []),
+			LET_END,
+			...(endsInExpectation || hasJobs ? [SETTLE] : []),
+		],
 	};
 }
 
 /** The rules for a test in JavaScript. Its end repairs nothing, and waits only for what the test would otherwise not see. */
-export function libraryRules(isJudged: () => boolean): TimeRules {
+export function libraryRules(lab: ScenarioLab, isJudged: () => boolean): TimeRules {
 	const unshown = trackUnshown();
 	const ramps = trackRamps();
 	return {
-		translate: step => [...ramps.before(step), ...unshown.translate(step), ...ramps.release()],
+		translate: step => [...ramps.translate(step, unshown.translate), ...ramps.release()],
 		ending: watch => {
-			if (watch.hasFinalLimits()) {
+			const open = watch.open();
+			if (lab.temporaryMs() > 0 && open.some(({claims}) => claims.some(isCounted))) {
 				return [SETTLE];
 			}
-			return watch.isOpen() || (isJudged() && unshown.hasAny()) ? [REACT] : [];
+			return open.some(({withinMs}) => withinMs !== null) || (isJudged() && unshown.hasAny())
+				? [REACT]
+				: [];
 		},
 		noteOwnWait: () => {
 			unshown.clear();
@@ -55,16 +63,36 @@ export function libraryRules(isJudged: () => boolean): TimeRules {
 	};
 }
 
+/** The lab cannot see when a user's service has settled. Without this wait, the repair would follow a last fault at once. */
+export function withTimeToNotice(scenario: Scenario, network: Network): Scenario {
+	const last = scenario.steps.findLast(
+		step => step.kind !== 'probe' && !(step.kind === 'wait' && typeof step.until === 'string'),
+	);
+	if (scenario.schemaVersion === 2 || scenario.compose === undefined || last?.kind !== 'fault') {
+		return scenario;
+	}
+	const wait = {kind: 'wait', until: {durationMs: SERVICES_NOTICE_MS}, limitMs: null} as const;
+	return (last.forMs ?? last.fault.healsAfterMs(last.params, network)) === null
+		? {...scenario, steps: [...scenario.steps, {...wait, ...AT_ONCE, path: last.path}]}
+		: scenario;
+}
+
 /** Follows the changes that have had no time yet. The cluster gets time to react before such a fault is healed. */
 function trackUnshown() {
-	const changes = new Map<string, {readonly waitsBeforeHeal: boolean}>();
+	const changes = new Map<
+		string,
+		{readonly waitsBeforeHeal: boolean; readonly endsByItself?: boolean}
+	>();
 	return {
 		translate: (step: PlannedStep): readonly PlannedStep[] => {
 			if (isDelayed(step) || takesTime(step)) {
 				changes.clear();
 			}
-			if (step.kind === 'fault' && step.forMs === null) {
-				changes.set(step.fault.id, {waitsBeforeHeal: !endsProcess(step.fault)});
+			if (step.kind === 'fault') {
+				changes.set(step.fault.id, {
+					waitsBeforeHeal: !endsProcess(step.fault),
+					endsByItself: step.forMs !== null,
+				});
 			} else if (step.kind === 'cluster') {
 				changes.set(step.nodes.join(' '), {waitsBeforeHeal: false});
 			} else if (step.kind === 'heal' && changes.get(step.id)?.waitsBeforeHeal === true) {
@@ -75,7 +103,7 @@ function trackUnshown() {
 			}
 			return [step];
 		},
-		hasAny: (): boolean => changes.size > 0,
+		hasAny: (): boolean => [...changes.values()].some(({endsByItself}) => endsByItself !== true),
 		clear: (): void => changes.clear(),
 	};
 }
@@ -95,15 +123,22 @@ function trackRamps() {
 	let lastValue: PlannedFault | undefined;
 	let returned: PlannedFault | undefined;
 	return {
-		before: (step: PlannedStep): readonly PlannedStep[] => {
-			returned =
-				lastValue !== undefined && limitsRoundTrips(step)
-					? {...lastValue, id: `${lastValue.id}#2`}
-					: undefined;
+		translate: (
+			step: PlannedStep,
+			next: (step: PlannedStep) => readonly PlannedStep[],
+		): readonly PlannedStep[] => {
+			const ended = lastValue;
 			lastValue = step.kind === 'ramp' ? step.faults.at(-1) : undefined;
-			return returned === undefined
-				? []
-				: [{kind: 'fault', fault: returned, forMs: null, ...AT_ONCE}];
+			returned =
+				ended !== undefined && limitsRoundTrips(step) ? {...ended, id: `${ended.id}#2`} : undefined;
+			if (returned !== undefined) {
+				return [{kind: 'fault', fault: returned, forMs: null, ...AT_ONCE}, ...next(step)];
+			}
+			return next(
+				step.kind === 'expect' && ended !== undefined && !isDelayed(step)
+					? {...step, followsRamp: ended.id}
+					: step,
+			);
 		},
 		release: (): readonly PlannedStep[] =>
 			returned === undefined ? [] : [{kind: 'heal', id: returned.id, ...AT_ONCE}],

@@ -1,75 +1,77 @@
-/** The time in which an expectation has to keep holding after it has passed. */
+/** The time in which an expectation has to keep holding after it has passed. The history gets an event where that time ends. */
+import type {Expectation} from '../../interface/expectation.types.ts';
 import type {Happening} from '../../interface/history.types.ts';
-import {EARLY_CHANGE, isCounted, NEXT_CHANGE} from '../../outcome/expectations/keeps-holding.ts';
 import {isRetransmitting} from '../../outcome/doubts/retransmits.ts';
+import {EARLY_CHANGE, NEXT_CHANGE} from '../../outcome/expectations/watched-time.ts';
 import type {ScenarioLab} from '../lab.ts';
 import {GUESTS_MS, type Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
-import {LET_END, REACT, SETTLE, STEP_KINDS} from './step-kinds.ts';
+import {STEP_KINDS} from './step-kinds.ts';
 
 export type Watch = {
-	/** Whether an expectation still has to keep holding. */
-	readonly isOpen: () => boolean;
-	/** Is called as each step begins. A change ends the watch, and an expectation with `within` opens it. */
+	/** The expectations since the last change. There are none while the watch is paused. */
+	readonly open: () => readonly Expectation[];
+	/** Whether an expectation is open or paused. */
+	readonly has: (expectation: Expectation) => boolean;
+	/** Whether one of them is watched beyond a repair, until the cluster has settled. */
+	readonly awaitsSettling: () => boolean;
+	/** Is called as each step begins. A change ends the watch, and an expectation opens it. */
 	readonly see: (step: PlannedStep) => Promise<void>;
 	/** Returns the event that would end the watch now. There is none if it is not open. */
 	readonly ending: () => Promise<readonly Happening[]>;
 	readonly end: () => Promise<void>;
-	/** Whether the last steps were expectations with limits, and a fault had yet to run its course. */
-	readonly hasFinalLimits: () => boolean;
-	/** Ends the watch after the last step. The final limits count up to here. */
-	readonly finish: () => Promise<void>;
+	/** Ends the watch before a repair, unless it has to go on. */
+	readonly endAtRepair: () => Promise<void>;
+	/** Ends the watch for now. The next wait or expectation goes on with it. */
+	readonly pause: () => Promise<void>;
+	/** Makes a pause final. */
+	readonly dropPaused: () => void;
 };
 
 /** `hasReacted` says whether the cluster has had its time since the last change. */
-export function createWatch(
-	{engine, temporaryMs}: ScenarioLab,
-	hasReacted: () => Promise<boolean>,
-): Watch {
-	let isOpen = false;
-	let covers: readonly string[] = [];
-	const ending: Watch['ending'] = async () =>
-		isOpen
-			? [
-					{
-						kind: 'waited',
-						condition: (await hasReacted()) ? NEXT_CHANGE : EARLY_CHANGE,
-						outcome: 'met',
-					},
-				]
-			: [];
+export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boolean>): Watch {
+	let open: readonly Expectation[] = [];
+	let paused: readonly Expectation[] = [];
+	const awaitsSettling = (): boolean => open.some(one => one.isAboutActiveFaults === true);
+	const ending: Watch['ending'] = async () => {
+		if (open.length === 0) {
+			return [];
+		}
+		const covers = open.map(({moment}) => moment);
+		const condition = (await hasReacted()) ? NEXT_CHANGE : EARLY_CHANGE;
+		return [{kind: 'waited', condition, outcome: 'met', covers}];
+	};
 	const end = async (): Promise<void> => {
 		(await ending()).forEach(event => engine.record(event));
-		isOpen = false;
+		[open, paused] = [[], []];
+	};
+	const endAtRepair = async (): Promise<void> => {
+		if (!awaitsSettling() || (await hasReacted())) {
+			await end();
+		}
 	};
 	return {
-		isOpen: () => isOpen,
+		open: () => open,
+		has: expectation => [...paused, ...open].includes(expectation),
+		awaitsSettling,
 		see: async step => {
 			if (STEP_KINDS[step.kind].isChange) {
-				await end();
-			}
-			if (step.kind === 'expect') {
-				const {withinMs, claims, moment} = step.expectation;
-				isOpen ||= withinMs !== null;
-				covers = temporaryMs() > 0 && claims.some(isCounted) ? [...covers, moment] : covers;
-			} else if (step.kind !== 'probe' && ![LET_END, REACT, SETTLE].includes(step)) {
-				covers = [];
+				await (step.kind === 'heal' ? endAtRepair() : end());
+			} else if (step.kind === 'wait' || step.kind === 'expect') {
+				const added = step.kind === 'expect' ? [step.expectation] : [];
+				[open, paused] = [[...paused, ...open, ...added], []];
 			}
 		},
 		ending,
 		end,
-		hasFinalLimits: () => covers.length > 0,
-		finish: async () => {
+		endAtRepair,
+		pause: async () => {
+			const expectations = [...paused, ...open];
 			await end();
-			if (covers.length > 0) {
-				engine.record({
-					kind: 'waited',
-					condition: 'the end of every fault',
-					outcome: 'met',
-					covers,
-				});
-				covers = [];
-			}
+			paused = expectations;
+		},
+		dropPaused: () => {
+			paused = [];
 		},
 	};
 }

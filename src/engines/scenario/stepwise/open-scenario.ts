@@ -7,16 +7,19 @@ import type {Expectation} from '../../interface/expectation.types.ts';
 import type {ProbeResult} from '../../interface/probe.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {exitsOfTargets, lifeWords} from '../../outcome/containers/container-life.ts';
+import {awaitExpected} from '../await-expected.ts';
 import {beyondEngine} from '../beyond-engine.ts';
+import {checkOfJobs} from '../commands/plan-commands.ts';
 import {openClusterFiles} from '../config/cluster-files.ts';
 import {createDriver, type Driver, type TimeRules} from '../driver/driver.ts';
 import {AT_ONCE, STEP_KINDS} from '../driver/step-kinds.ts';
 import {AS_WRITTEN, libraryRules} from '../driver/version-1.ts';
+import {versionTwoRules} from '../driver/version-2.ts';
 import {createLab, type ScenarioLab} from '../lab.ts';
 import {type Patience, patienceFor} from '../patience.ts';
 import {harmRules} from '../plan-tests.ts';
 import type {PlannedStep} from '../plan.types.ts';
-import type {Step} from '../scenario.types.ts';
+import type {ScenarioVersion, Step} from '../scenario.types.ts';
 import {type FaultList, openFaultList, type ActiveFault} from './fault-list.ts';
 import {changingInTurn, type EngineInTurn} from './in-turn.ts';
 import {type NextStep, planNext, readNext, type WrittenStep} from './plan-next.ts';
@@ -30,16 +33,20 @@ export type OpenScenario = {
 	/** Ends the faults with these ids, and waits for their devices to boot, but not for the cluster. */
 	readonly heal: (ids: readonly string[]) => Promise<void>;
 	readonly patience: () => Patience;
-	/** Whether the expectations since the last change still have to keep holding. */
-	readonly isWatching: () => boolean;
+	/** The expectations that still have to keep holding. */
+	readonly watched: () => readonly Expectation[];
+	/** Whether a later step can still be held against this expectation. */
+	readonly isWatching: (expectation: Expectation) => boolean;
 	/** Whether `finish` has anything to wait for. */
 	readonly isUnfinished: () => boolean;
 	/** Notes that the test has let time pass by its own means, which counts like a `wait` in a file. */
 	readonly noteOwnWait: () => void;
+	/** Notes that the test may break something by its own means. What follows is not held against a fault under which the cluster had settled. */
+	readonly noteOwnAction: () => void;
 	/** Watches until the cluster has settled, as the end of a file does. */
 	readonly finish: () => Promise<void>;
-	/** Returns what has happened so far, as a run that the checks can judge. */
-	readonly runSoFar: () => Promise<ScenarioRun>;
+	/** Returns what has happened so far, as a run that the checks can judge. If it `goesOn`, no watch ends with it. */
+	readonly runSoFar: (options?: {readonly goesOn: boolean}) => Promise<ScenarioRun>;
 };
 
 type StartedFault = {
@@ -62,6 +69,7 @@ export type ScenarioOptions = {
 	readonly seed: number;
 	/** As in a scenario's file. */
 	readonly failOnHarm?: boolean | undefined;
+	readonly schemaVersion?: ScenarioVersion | undefined;
 	/** Whether a person works on the lab. Nothing is judged then, so neither a stated boot time nor a fault's effect is awaited. */
 	readonly isByHand?: boolean;
 	/** Starts the cluster's daemons, and waits for them as long as the caller wants. */
@@ -77,6 +85,7 @@ type State = ScenarioOptions & {
 	readonly rules: TimeRules;
 	readonly driver: Driver;
 	readonly steps: Step[];
+	readonly planned: PlannedStep[];
 	readonly expectations: Expectation[];
 	patience: Patience;
 	repair: (Repair & {readonly hadSettled: boolean}) | null;
@@ -84,6 +93,7 @@ type State = ScenarioOptions & {
 	repairing: {readonly fromSeq: number; readonly hadSettled: boolean} | null;
 	/** Why a fault could not be ended when its time was up. */
 	failure: Error | null;
+	isKeepingTime: boolean;
 };
 
 const NAME = 'own-test';
@@ -99,7 +109,8 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 	await options.bringUp(lab, patience);
 	engine.record({kind: 'phase', phase: 'bring-up', state: 'end'});
 	engine.record({kind: 'phase', phase: 'faults', state: 'begin'});
-	const rules = options.isByHand === true ? AS_WRITTEN : libraryRules(() => isJudged(state));
+	const testRules = options.schemaVersion === 2 ? versionTwoRules : libraryRules;
+	const rules = options.isByHand === true ? AS_WRITTEN : testRules(lab, () => isJudged(state));
 	const onStep = (step: PlannedStep): Promise<void> => noteRepair(state, step);
 	const driver = createDriver({lab, rules, patience: () => state.patience, onStep});
 	const state: State = {
@@ -110,26 +121,70 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 		rules,
 		driver,
 		steps: [],
+		planned: [],
 		expectations: [],
 		patience,
 		repair: null,
 		repairing: null,
 		failure: null,
+		isKeepingTime: false,
 	};
 	return {
 		lab,
 		faults: state.faults,
-		step: written => takeStep(state, written),
+		step: written => takeStep(state, written).finally(() => keepTime(state)),
 		heal: ids => healAndBoot(state, state.faults.keysOf(ids)),
 		patience: () => state.patience,
-		isWatching: () => driver.watch.isOpen() || driver.watch.hasFinalLimits(),
-		isUnfinished: () => rules.ending(driver.watch).length > 0,
-		noteOwnWait: rules.noteOwnWait,
-		finish: async () => {
-			await driver.finish();
+		watched: driver.watch.open,
+		isWatching: driver.watch.has,
+		isUnfinished: () =>
+			rules.ending(driver.watch).length > 0 ||
+			driver.watch.awaitsSettling() ||
+			jobsToCheck(state) !== undefined,
+		noteOwnWait: () => {
+			driver.watch.dropPaused();
+			rules.noteOwnWait(driver.watch);
 		},
-		runSoFar: () => runSoFar(state),
+		noteOwnAction: driver.watch.dropPaused,
+		finish: () => finish(state),
+		runSoFar: given => runSoFar(state, given?.goesOn === true),
 	};
+}
+
+const jobsToCheck = ({schemaVersion, planned}: State): Expectation | undefined =>
+	schemaVersion === 2 ? checkOfJobs(planned) : undefined;
+
+async function finish(state: State): Promise<void> {
+	const {driver, lab, patience} = state;
+	const sinceMs = await driver.finish();
+	if (driver.watch.awaitsSettling()) {
+		await lab.healAll();
+		await driver.afterRepair();
+	}
+	const jobs = jobsToCheck(state);
+	if (jobs !== undefined) {
+		state.expectations.push(jobs);
+		await awaitExpected(lab, jobs, {sinceMs, patience});
+	}
+}
+
+/** Less time than this between two steps is no wait. It is a guess: longer than a garbage collection, or than reading a file. */
+export const OWN_WAIT_MS_MIN = 250;
+
+/** In a live lab the time also passes between the steps, so faults have to end then. One at its last moment stays for the next step. */
+function keepTime(state: State): void {
+	const {lab, engine} = state;
+	lab.releaseAfter(OWN_WAIT_MS_MIN);
+	const watchClock = async (): Promise<void> => {
+		while (lab.temporary().length > 0) {
+			await lab.pass(OWN_WAIT_MS_MIN);
+		}
+		state.isKeepingTime = false;
+	};
+	if (engine.kind === 'docker' && !state.isKeepingTime) {
+		state.isKeepingTime = true;
+		watchClock().catch((error: unknown) => (state.failure = error as Error));
+	}
 }
 
 async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
@@ -154,6 +209,7 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 		state.onNoEffect(reason);
 	}
 	state.steps.push(step);
+	state.planned.push(planned);
 	await prepare(state, changes);
 	const timed = {...planned, ...fromNow(planned)};
 	return timed.kind === 'fault'
@@ -162,18 +218,18 @@ async function takeStep(state: State, written: WrittenStep): Promise<DoneStep> {
 }
 
 async function runOther(state: State, planned: PlannedStep): Promise<DoneStep> {
-	const {driver} = state;
+	const {driver, lab} = state;
 	const results = await driver.take(
 		planned.kind === 'ramp' ? withOwnIds(planned, state.steps.length) : planned,
 	);
+	const hasLooked = planned.kind === 'expect' || planned.kind === 'wait';
+	if (hasLooked && lab.temporary().length === 0 && (await driver.hasReacted())) {
+		await driver.watch.pause();
+	}
 	if (planned.kind !== 'expect') {
 		return {results};
 	}
 	state.expectations.push(planned.expectation);
-	// A test can also break things by its own means, so what a settled cluster does later is not held against this fault.
-	if (driver.watch.isOpen() && (await driver.hasReacted())) {
-		await driver.watch.end();
-	}
 	return {results, expectation: planned.expectation};
 }
 
@@ -192,17 +248,10 @@ async function startFault(
 		id: typeof given === 'string' ? given : undefined,
 	});
 	await state.driver.take({...planned, fault});
-	let ended: Promise<void> | undefined;
-	const over = (): Promise<void> =>
-		(ended ??= forMs === null ? Promise.resolve() : untilOver(state, fault.id, forMs));
-	// In a live lab the time passes between the steps too.
-	if (state.engine.kind === 'docker') {
-		over().catch((error: unknown) => (state.failure = error as Error));
-	}
 	return {
 		atStart: {id, fault: fault.fault, title: fault.title, ageMs: 0, leftMs: forMs},
 		heal: () => healAndBoot(state, [fault.id]),
-		over,
+		over: () => (forMs === null ? Promise.resolve() : untilOver(state, fault.id, forMs)),
 	};
 }
 
@@ -223,11 +272,15 @@ function deadTarget(planned: PlannedStep, {history}: Engine): string | null {
 }
 
 /** `others` depends on the faults in force, `since` on the first expectation, and the timers on all edits. */
-function earlierSteps({steps, faults}: State, {kind}: Step): readonly Step[] {
+function earlierSteps({steps, faults, lab}: State, {kind}: Step): readonly Step[] {
+	const hasRamp = lab.activeFaults().some(({ramp}) => ramp !== undefined);
+	const ramps = hasRamp ? steps.filter(step => step.kind === 'ramp').slice(-1) : [];
 	const edits = steps.filter(step => step.kind === 'config');
 	const firstExpect = steps.filter(step => step.kind === 'expect').slice(0, 1);
 	const jobs = steps.filter(step => step.kind === 'run' && step.id !== null);
-	return kind === 'expect' ? [...faults.activeSteps(), ...jobs, ...firstExpect, ...edits] : edits;
+	return kind === 'expect'
+		? [...faults.activeSteps(), ...ramps, ...jobs, ...firstExpect, ...edits]
+		: edits;
 }
 
 async function prepare(state: State, changes: NextStep['changes']): Promise<void> {
@@ -299,12 +352,12 @@ const hasChanged = ({steps}: State): boolean => steps.some(({kind}) => STEP_KIND
 const isJudged = ({expectations, failOnHarm}: State): boolean =>
 	expectations.length > 0 || failOnHarm === true;
 
-async function runSoFar(state: State): Promise<ScenarioRun> {
+async function runSoFar(state: State, goesOn: boolean): Promise<ScenarioRun> {
 	const {engine, lab, repair, expectations, seed, failOnHarm} = state;
 	const hasSettled = repair?.hadSettled ?? (await lab.isQuiet(state.patience));
-	const ending = await state.driver.watch.ending();
+	const ending = goesOn ? [] : await state.driver.watch.ending();
 	const nowMs = engine.nowMs();
-	const test = {source: NAME, title: TITLE, seed, target: null};
+	const test = {source: NAME, title: TITLE, seed, target: null, schemaVersion: state.schemaVersion};
 	return {
 		id: NAME,
 		scenario: NAME,

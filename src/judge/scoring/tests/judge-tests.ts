@@ -5,6 +5,7 @@ import {isFillIn} from '../../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
+import {versionNote} from '../../../engines/outcome/expectations/version-note.ts';
 import {faultLinesOf} from '../../../engines/outcome/faults/fault-lines.ts';
 import {storyOf} from '../../../engines/outcome/story/story.ts';
 import type {Result} from '../result.types.ts';
@@ -71,6 +72,7 @@ function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): T
 		claims: claimsOf(all),
 		// A test that fails on harm has a row for both.
 		...(failsOnHarm === true ? {harm: [], unwatched: null} : {harm: harmOf(all), unwatched}),
+		...versionNoteOf(network, all),
 		runs: all.map(one => one.run.id),
 		worstRun: run.id,
 		happened: happenedIn(network, run, faults),
@@ -80,6 +82,15 @@ function judgeTest(network: Network, all: readonly [Assessed, ...Assessed[]]): T
 		...(isRepeated === true && {seeds: seedsOf(all)}),
 		command,
 	};
+}
+
+function versionNoteOf(
+	network: Network,
+	all: readonly Assessed[],
+): Pick<TestResult, 'versionNote'> {
+	const hasPassed = worstOutcome(all.map(outcomeOf)) === 'passed';
+	const [note] = hasPassed ? all.flatMap(({run}) => versionNote(network, run) ?? []) : [];
+	return note === undefined ? {} : {versionNote: note};
 }
 
 /** A quiet story must not read as a fault that was survived, if the fault touched nothing. */

@@ -1,11 +1,12 @@
 /** What every test takes for granted: that the cluster forms, and that each fault takes place. Each gets a row only if it is not so. */
+import {groupBy} from '../../../core/group-by.ts';
 import {followBeliefs, isWhole} from '../../../engines/interface/beliefs.ts';
 import {stallOf} from '../../../engines/interface/busyness.ts';
-import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
+import type {FaultEvent, HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
 import {missedFaults} from '../../../engines/outcome/containers/container-life.ts';
-import {firstStepMs} from '../../../engines/outcome/faults/fault-words.ts';
+import {endsProcess, firstStepMs, stepIdOf} from '../../../engines/outcome/faults/fault-words.ts';
 import {
 	ALL_JOINED,
 	isRecoveryCutShort,
@@ -29,15 +30,31 @@ function deadContainers(network: Network, run: ScenarioRun): Premise | null {
 	return found === '' ? null : {key: 'fault', claim, status: 'unknown', found};
 }
 
-function noTime({events}: ScenarioRun): Premise | null {
-	const fault = events.filter(event => event.kind === 'fault').find(one => one.hasNoTime === true);
+export const NO_TIME_KEY = 'for';
+
+/** A live lab needs some milliseconds from one step to the next, in which a fault does nothing. It is a guess. */
+const LIVE_STEP_MS = 10;
+
+/** A fault that lasted no time passes nothing. A process or a node that was killed and restarted has had its fault. */
+function noTime({events, evidence}: ScenarioRun): Premise | null {
+	const faults = events.filter(event => event.kind === 'fault');
+	const hadNoTime = (own: readonly [FaultEvent, ...FaultEvent[]]): boolean => {
+		const [first, last = first] = [own[0], own.at(-1)];
+		const ends = own.filter(({action}) => action === 'heal');
+		const inForceMs = Math.max(...ends.map(end => end.inForceMs ?? end.atMs - first.atMs));
+		const isRestart = endsProcess(first) || first.fault === 'node-restart';
+		const isTooShort = inForceMs <= (evidence === 'measured' ? LIVE_STEP_MS : 0);
+		return !isRestart && (first.hasNoTime === true || (last.action === 'heal' && isTooShort));
+	};
+	const [fault] =
+		[...groupBy(faults, event => event.ramp ?? stepIdOf(event)).values()].find(hadNoTime) ?? [];
 	return fault === undefined
 		? null
 		: {
-				key: 'for',
+				key: NO_TIME_KEY,
 				claim: 'every fault has time to show',
 				status: 'unknown',
-				found: `“${fault.title}” ended as it began; give it a longer \`for\`, or none`,
+				found: `“${fault.title}” ended as it began; ${fault.ramp === undefined ? 'give it a longer time, or none' : 'give the ramp a `hold`'}`,
 			};
 }
 

@@ -66,6 +66,10 @@ const testSchema = z.object({
 	claims: z.array(claimSchema).describe('One for each expectation as it is written.'),
 	harm: z.array(harmSchema).describe('What no expectation mentions, the gravest first.'),
 	unwatched: z.string().nullable().describe('Harm that this engine cannot show.'),
+	versionNote: z
+		.string()
+		.optional()
+		.describe('Of a passed test of version 1: where version 2 would read it differently.'),
 	runs: z
 		.array(z.string())
 		.describe(

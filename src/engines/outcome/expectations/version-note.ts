@@ -1,0 +1,71 @@
+/** Says where version 2 would read a passed test of version 1 differently. */
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {endedBefore} from '../faults/fault-words.ts';
+import type {JudgedClaim} from './answer.types.ts';
+import {judgeExpectations} from './judge-expectations.ts';
+import {isCounted} from './keeps-holding.ts';
+import {AFTER_REPAIR, IN_BACKGROUND, isEarlyEnd} from './watched-time.ts';
+
+export function versionNote(network: Network, run: ScenarioRun): string | null {
+	const {expectations = [], test} = run;
+	if (test === undefined || test.schemaVersion === 2 || expectations.length === 0) {
+		return null;
+	}
+	const claims = judgeExpectations(network, run);
+	const difference =
+		claims
+			.map(claim => otherMoment(run, claim) ?? otherScript(claim))
+			.find(text => text !== null) ??
+		laterFailure(network, run) ??
+		claims.map(claim => longerWatch(run, claim)).find(text => text !== null);
+	return difference === undefined ? null : `Version 2 of the format would ${difference}.`;
+}
+
+const nameOf = ({moment}: Pick<JudgedClaim, 'moment'>): string =>
+	moment.startsWith('step') ? moment : `the expectation ${moment}`;
+
+function otherMoment(run: ScenarioRun, claim: JudgedClaim): string | null {
+	const {mark, expectation, asked} = claim;
+	const [ended] =
+		mark === null || expectation.withinMs !== null || isCounted(asked)
+			? []
+			: endedBefore(run, mark);
+	return ended === undefined ? null : `judge ${nameOf(claim)} while “${ended}” is in force`;
+}
+
+function otherScript({asked, moment}: JudgedClaim): string | null {
+	const isScript =
+		asked.kind === 'command' &&
+		asked.words[1] === '-c' &&
+		asked.words[2]?.trim().includes('\n') === true;
+	return isScript
+		? `stop the command ${moment === IN_BACKGROUND ? moment : `of ${nameOf({moment})}`} at its first failing line`
+		: null;
+}
+
+/** Judges the same history by the longer watch of version 2. */
+function laterFailure(network: Network, run: ScenarioRun): string | undefined {
+	const expectations = (run.expectations ?? []).map(one =>
+		one.moment === AFTER_REPAIR ? one : {...one, isAboutActiveFaults: true as const},
+	);
+	const failed = judgeExpectations(network, {...run, expectations}).find(
+		({status}) => status === 'fail',
+	);
+	return failed && `watch ${nameOf(failed)} for longer, and fail it: ${failed.found}`;
+}
+
+/** A change that follows an expectation this soon has no time of its own. */
+const AT_ONCE_MS = 250;
+
+function longerWatch({events}: ScenarioRun, claim: JudgedClaim): string | null {
+	const own = events.find(event => event.kind === 'expectation' && event.moment === claim.moment);
+	const end = events.findLast(
+		event => event.kind === 'waited' && event.covers?.includes(claim.moment) === true,
+	);
+	const isAtOnce = own !== undefined && end !== undefined && end.atMs - own.atMs < AT_ONCE_MS;
+	const isUnproven = claim.cutShortMs !== undefined && !isCounted(claim.asked);
+	return claim.asked.kind !== 'command' && isEarlyEnd(end) && (isAtOnce || isUnproven)
+		? `watch ${nameOf(claim)} until the cluster has settled`
+		: null;
+}

@@ -1,0 +1,114 @@
+/** Reads from a history how long an expectation has to keep holding after its moment. */
+import type {Claim} from '../../interface/expectation.types.ts';
+import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
+import {inOrder} from '../../interface/timeline.ts';
+import {stepIdOf} from '../faults/fault-words.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+
+/** The condition of the `waited` event that ends a watch. Saved runs hold this text as an id, so it must not change. */
+export const NEXT_CHANGE = 'the next change, or the end of the steps';
+
+/** Takes the place of `NEXT_CHANGE` if the cluster was still reacting to the last change. It is stored in the same way. */
+export const EARLY_CHANGE =
+	'the next change, or the end of the steps, before the cluster had settled';
+
+/** The moments of the expectations that follow the steps. They are stored too. */
+export const AFTER_REPAIR = 'after the repair';
+export const IN_BACKGROUND = 'in the background';
+
+type Events = readonly HistoryEvent[];
+
+export type WatchedTime = {
+	/** The events through which a state, such as `quorate`, has to last. */
+	readonly states: Events;
+	/** The events that a limit, such as `reset`, covers. */
+	readonly limits: Events;
+	readonly isWatched: (claim: Claim, answer: ClaimAnswer) => boolean;
+	/** When a `heal` step ended the watch. An outage that lasts until then has no length of its own. */
+	readonly healedMs?: number | undefined;
+};
+
+export const isSettling = (event: HistoryEvent): boolean =>
+	event.kind === 'waited' && event.condition === 'settled' && event.outcome === 'met';
+
+export const isEarlyEnd = (event: HistoryEvent | undefined): boolean =>
+	event?.kind === 'waited' && event.condition === EARLY_CHANGE;
+
+/** The start events of the faults that are in force after these events. */
+export function faultsInForce(events: Events): readonly FaultEvent[] {
+	const latest = new Map(
+		events.flatMap(event => (event.kind === 'fault' ? [[event.id, event]] : [])),
+	);
+	return [...latest.values()].filter(({action}) => action === 'start');
+}
+
+/** Splits the events after the mark where the watch ends. Older runs record that end only after `within`, and name no moments. */
+export function aroundWatchEnd({run, mark, expectation}: Case): {
+	readonly watch: Events;
+	readonly rest: Events;
+} {
+	const after = inOrder(run.events.filter(({seq}) => seq > mark.seq));
+	const named = after.findLastIndex(
+		event => event.kind === 'waited' && event.covers?.includes(mark.moment) === true,
+	);
+	const isUnnamedEnd = (event: HistoryEvent): boolean =>
+		event.kind === 'waited' &&
+		[NEXT_CHANGE, EARLY_CHANGE].includes(event.condition) &&
+		event.covers === undefined;
+	const end = named === -1 && expectation.withinMs !== null ? after.findIndex(isUnnamedEnd) : named;
+	return {watch: after.slice(0, end + 1), rest: after.slice(end + 1)};
+}
+
+/** Version 2: everything is watched until the next change. A state is watched beyond its faults only if the cluster had not settled under them. */
+export function timeUnderFaults(one: Case): WatchedTime {
+	const {watch, rest} = aroundWatchEnd(one);
+	const lastEnd = watch.findLastIndex(({kind}) => kind === 'fault');
+	const upToEnd = [...one.events, ...watch.slice(0, lastEnd + 1)];
+	const lastStart = upToEnd.findLastIndex(
+		event => event.kind === 'fault' && event.action === 'start',
+	);
+	const hadShown =
+		lastEnd !== -1 &&
+		faultsInForce(upToEnd).length === 0 &&
+		upToEnd.slice(lastStart).some(isSettling);
+	const next = rest.find(({kind}) => kind === 'fault' || kind === 'phase');
+	const isHealed = next?.kind === 'fault' && next.action === 'heal' && !isEarlyEnd(watch.at(-1));
+	return {
+		states: hadShown ? watch.slice(0, lastEnd + 1) : watch,
+		limits: watch,
+		isWatched: () => true,
+		healedMs: isHealed ? watch.at(-1)?.atMs : undefined,
+	};
+}
+
+/**
+ * Version 1: the last expectations are watched, and earlier ones only for what held from the start of their `within`. A state is
+ * watched until a fault ends, and nothing after a later expectation of the same subject.
+ */
+export function timeInVersionOne(one: Case): WatchedTime {
+	const {watch, rest} = aroundWatchEnd(one);
+	const isLast = !rest.some(
+		event => event.kind === 'expectation' && ![AFTER_REPAIR, IN_BACKGROUND].includes(event.moment),
+	);
+	// A fault that comes and goes ends with the last of its events.
+	const ends = new Map(
+		watch.flatMap((event, index) => (event.kind === 'fault' ? [[stepIdOf(event), index]] : [])),
+	);
+	const states =
+		isLast || one.expectation.withinMs !== null ? watch.slice(0, Math.min(...ends.values())) : [];
+	const limits = isLast ? watch : states;
+	const moments = new Set(
+		limits.flatMap(event => (event.kind === 'expectation' ? event.moment : [])),
+	);
+	const later = (one.run.expectations ?? []).filter(({moment}) => moments.has(moment));
+	const replaced = new Set(later.flatMap(({claims}) => claims.map(subjectOf)));
+	return {
+		states,
+		limits,
+		isWatched: (claim, {trueSinceMs, measured}) =>
+			!replaced.has(subjectOf(claim)) && (isLast || trueSinceMs === undefined || measured === 0),
+	};
+}
+
+const subjectOf = (claim: Claim): string =>
+	'name' in claim ? `${claim.kind} ${claim.name}` : claim.kind;

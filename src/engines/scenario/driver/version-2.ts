@@ -1,0 +1,100 @@
+/**
+ * The rules of time of version 2.
+ *
+ * 1. A fault lasts as long as the test says, or else until the cluster has reacted. That is this file.
+ * 2. An expectation is about the faults that are active at its step. `await-expected.ts` finds its moment.
+ * 3. A limit covers those faults to their end, or to the next change. `outcome/expectations/watched-time.ts` reads that from the history.
+ */
+import {endsProcess} from '../../outcome/faults/fault-words.ts';
+import type {ScenarioLab} from '../lab.ts';
+import type {PlannedStep} from '../plan.types.ts';
+import type {TimeRules} from './driver.ts';
+import {
+	isDelayed,
+	LET_END,
+	REACT,
+	SERVICES_NOTICE_MS,
+	SETTLE,
+	STEP_KINDS,
+	waitOf,
+} from './step-kinds.ts';
+
+/** `isJudged` says whether anybody looks at what follows the last step. */
+export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true): TimeRules {
+	/** The faults whose length nobody has written. A killed process may start again at once, because it has had its fault. */
+	const untimed = new Map<string, {readonly mayEndAtOnce: boolean}>();
+	/** Whether the test says when its next step comes. */
+	let isTimed = false;
+	/** Whether daemons were started, stopped or configured, and have had no time since. */
+	let hasNewDaemons = false;
+
+	const see = (step: PlannedStep): void => {
+		if (step.kind === 'fault') {
+			untimed.set(step.fault.id, {mayEndAtOnce: endsProcess(step.fault)});
+		} else if (step.kind === 'expect') {
+			// `within` is a deadline, and gives no fault a length.
+			lab.activeFaults().forEach(({id}) => untimed.set(id, {mayEndAtOnce: false}));
+		}
+		hasNewDaemons ||= ['cluster', 'config', 'corosync'].includes(step.kind);
+		isTimed &&= step.kind !== 'expect' && !STEP_KINDS[step.kind].isChange;
+	};
+	const noteTime = (): void => {
+		untimed.clear();
+		[isTimed, hasNewDaemons] = [true, false];
+	};
+	const endsUntimedFault = (step: PlannedStep): boolean =>
+		step.kind === 'heal' && lab.isActive(step.id) && untimed.get(step.id)?.mayEndAtOnce === false;
+
+	return {
+		translate: (step, watch) => {
+			if (isDelayed(step) || statesTime(step, lab)) {
+				noteTime();
+			}
+			const isOwed = STEP_KINDS[step.kind].isChange && watch.awaitsSettling() && !isTimed;
+			const before = endsUntimedFault(step) ? reaction(lab) : isOwed ? [REACT] : [];
+			if (before.length > 0) {
+				noteTime();
+			}
+			see(step);
+			return [
+				...before,
+				step.kind === 'ramp' ? {...step, reactsAtEach: step.holdMs === 0, keepsLast: true} : step,
+			];
+		},
+		ending: watch => {
+			if (!isJudged()) {
+				return [];
+			}
+			const hasUntimed = lab.lastingFaults().some(({id}) => untimed.has(id));
+			// A fault whose length a last `wait` has stated ends on time, and the watch goes on through its repair.
+			const isOwed = watch.awaitsSettling() && (!isTimed || lab.lastingFaults().length === 0);
+			const settles = isOwed || hasNewDaemons || lab.untilLastEndMs() > 0;
+			return [...(settles ? [LET_END, SETTLE] : []), ...(hasUntimed ? reaction(lab) : [])];
+		},
+		noteOwnWait: watch => {
+			// The time that a test's own assertions take after an expectation is no length.
+			if (!watch.awaitsSettling()) {
+				untimed.clear();
+			}
+		},
+		countsFromEnds: true,
+	};
+}
+
+/** Under a fault, `formed` takes no time: the nodes look joined until they notice it. */
+function statesTime(step: PlannedStep, lab: ScenarioLab): boolean {
+	if (step.kind === 'wait' && typeof step.until === 'object') {
+		return step.until.durationMs > 0;
+	}
+	if (step.kind === 'wait') {
+		return step.until !== 'formed' || lab.lastingFaults().length === 0;
+	}
+	return step.kind === 'ramp';
+}
+
+/** The steps that let the cluster react. The lab cannot see when a user's service has, so that gets a fixed time. */
+function reaction({engine, enactedAtMs}: ScenarioLab): readonly PlannedStep[] {
+	const leftMs = enactedAtMs() + SERVICES_NOTICE_MS - engine.nowMs();
+	const hasServices = (engine.containers?.list().length ?? 0) > 0;
+	return hasServices && leftMs > 0 ? [waitOf(leftMs), REACT] : [REACT];
+}

@@ -1,0 +1,83 @@
+/** What an expectation waits for before it is judged: boots and restarts, and the faults that are about to end. */
+import type {DeviceId} from '../../core/ids.ts';
+import type {Claim, Expectation} from '../interface/expectation.types.ts';
+import {describesOutage} from '../outcome/expectations/first-breaks.ts';
+import type {Temporary} from './agenda.ts';
+import type {ScenarioLab} from './lab.ts';
+
+/** The ids of the faults that end by themselves, and that this expectation is about. A restart that it waits for is none of them. */
+export function temporaryFaultsOf(lab: ScenarioLab, {claims}: Expectation): readonly string[] {
+	return lab
+		.temporary()
+		.filter(one => !one.isBoot && !isAwaitedRestart(lab, one, claims))
+		.map(({fault}) => fault.id);
+}
+
+/** Whether an expectation without `within` waits for the end of this fault or boot. In version 1, it does for any node that `quorate` names. */
+export function isAwaited(
+	lab: ScenarioLab,
+	one: Temporary,
+	{isAboutActiveFaults, claims}: Expectation,
+): boolean {
+	return isAboutActiveFaults === true
+		? isAwaitedRestart(lab, one, claims)
+		: hitsNeededNode(
+				lab,
+				one,
+				claims.filter(({kind}) => kind === 'quorate'),
+			);
+}
+
+const isAwaitedRestart = (lab: ScenarioLab, one: Temporary, claims: readonly Claim[]): boolean =>
+	one.fault.fault.endsWith('-restart') && hitsNeededNode(lab, one, claims);
+
+function hitsNeededNode(
+	{members}: ScenarioLab,
+	{fault}: Temporary,
+	claims: readonly Claim[],
+): boolean {
+	const needs = (claim: Claim, node: DeviceId): boolean =>
+		claim.kind === 'quorate'
+			? claim.nodes.includes(node)
+			: claim.kind === 'links' || (claim.kind === 'config' && claim.isApplied);
+	return fault.effects.some(
+		effect =>
+			(effect.kind === 'device' || (effect.kind === 'daemon' && effect.daemon === 'corosync')) &&
+			members.includes(effect.device) &&
+			claims.some(claim => needs(claim, effect.device)),
+	);
+}
+
+/**
+ * Returns the faults that must not end before the expectation is judged. A deadline may lie beyond their end, so with `within` that
+ * holds only for claims which their end would make false, and for round trips during a flap.
+ */
+export function faultsToKeep(lab: ScenarioLab, expectation: Expectation): readonly string[] {
+	const {isAboutActiveFaults, withinMs, claims} = expectation;
+	const timesFlap =
+		claims.some(({kind}) => kind === 'round-trip') &&
+		lab.activeFaults().some(({rhythm}) => rhythm !== undefined);
+	const keeps =
+		withinMs === null || timesFlap || claims.some(claim => describesOutage(lab.network, claim));
+	return isAboutActiveFaults === true && keeps ? temporaryFaultsOf(lab, expectation) : [];
+}
+
+/** Lets time pass, but not beyond the last moment of these faults. */
+export async function passUnder(
+	lab: ScenarioLab,
+	kept: readonly string[],
+	durationMs: number,
+): Promise<void> {
+	await lab.pass(Math.max(0, Math.min(durationMs, lab.lastMomentMs(kept) - lab.engine.nowMs())));
+}
+
+/** A flap counts as down, so this waits until each of these faults is in force. */
+export async function untilInForce(lab: ScenarioLab, kept: readonly string[]): Promise<void> {
+	const pausesMs = lab
+		.temporary()
+		.flatMap(({fault, pauseMs}) => (kept.includes(fault.id) ? pauseMs : []));
+	const pauseMs = Math.max(0, ...pausesMs);
+	if (pauseMs > 0) {
+		await passUnder(lab, kept, Math.ceil(pauseMs));
+	}
+}
