@@ -19,10 +19,8 @@ const introduction = (quantities: string): string => `# Scenario files
 A scenario breaks a design in a certain way, and may say what has to hold meanwhile. One YAML file, one scenario:
 
 \`\`\`yaml
-schemaVersion: 1
-name: any-node-dies
+schemaVersion: 2
 title: Any node loses power
-purpose: The others keep quorum, and its guests come back.
 steps:
   - {fault: node-kill, target: 'each:node'}
   - expect: {quorate: others, within: 15s}

@@ -48,7 +48,9 @@ export async function requireMet(
 	test: LabTest,
 	expectation: Expectation,
 ): Promise<readonly ClaimResult[]> {
-	const run = {...(await runOf(test, {goesOn: true})), expectations: [expectation]};
+	const whole = await runOf(test, {goesOn: true});
+	const own = (whole.expectations ?? []).filter(({moment}) => moment === expectation.moment);
+	const run = {...whole, expectations: own};
 	const {claims: all = [], cause = null} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
 	const claims = all.filter(({moment}) => moment !== WHOLE_RUN);
 	const splits = all.filter(claim => claim.key === SPLIT_BRAIN_KEY && isNewHarm(test, claim));

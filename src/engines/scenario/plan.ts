@@ -267,8 +267,8 @@ function expectationOf(step: Extract<Step, {kind: 'expect'}>, aim: Aim): Expecta
 	const devicesOf = (selector: string): readonly DeviceId[] =>
 		targetsOf({...step, targets: [selector]}, aim).flatMap(({devices}) => devices);
 	const hit = new Set(faults.flatMap(selectorsOf).flatMap(devicesOf));
-	// A library's step is planned with the active faults alone, and after the repair none is active.
-	const waitsForStep = aim.scenario.isStepwise !== true && step.path[0] !== 'expectAfterRepair';
+	// After the repair no fault is active.
+	const waitsForStep = step.path[0] !== 'expectAfterRepair';
 	const keysPath = step.path[0] === 'steps' ? [...step.path, 'expect'] : step.path;
 	const placeOf = (path: DocumentPath) => aim.scenario.placeOf([...keysPath, ...path], 'key');
 	return placing(step, aim, () => ({

@@ -193,7 +193,6 @@ async function perform(
 		if (plan.expectAfterRepair !== undefined) {
 			await awaitExpected(lab, plan.expectAfterRepair, {sinceMs: repairedMs, patience});
 		}
-		await driver.afterRepair();
 		await checkServices(plan, session, repairedMs);
 		await lab.probe({kind: 'quorum'});
 	});

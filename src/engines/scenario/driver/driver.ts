@@ -9,7 +9,7 @@ import type {ScenarioLab} from '../lab.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {runStep} from './run-step.ts';
-import {SETTLE, STEP_KINDS} from './step-kinds.ts';
+import {STEP_KINDS} from './step-kinds.ts';
 import {createWatch, hasReactedTo, type Watch} from './watch.ts';
 
 export type TimeRules = {
@@ -41,8 +41,6 @@ export type Driver = {
 	readonly take: (step: PlannedStep) => Promise<readonly ProbeResult[]>;
 	/** Does what has to follow the last step. Returns the time from which the recovery counts if nothing is left to repair. */
 	readonly finish: () => Promise<number>;
-	/** Watches the cluster through the repair, if an expectation still has to keep holding. */
-	readonly afterRepair: () => Promise<void>;
 	/** Whether the cluster has had enough time to react to the last change. */
 	readonly hasReacted: () => Promise<boolean>;
 };
@@ -64,6 +62,7 @@ export function createDriver(options: DriverOptions): Driver {
 
 	const perform = async (step: PlannedStep): Promise<readonly ProbeResult[]> => {
 		signal?.throwIfAborted();
+		watch.resume();
 		const delayMs = step.atMs === null ? step.afterMs : beginMs + step.atMs - engine.nowMs();
 		if (delayMs > 0 || !STEP_KINDS[step.kind].onlyLooks) {
 			await lab.release();
@@ -105,14 +104,8 @@ export function createDriver(options: DriverOptions): Driver {
 					doneAtMs = engine.nowMs();
 				}
 			}
-			await watch.endAtRepair();
+			await watch.end();
 			return rules.countsFromEnds ? lastChangeMs() : doneAtMs;
-		},
-		afterRepair: async () => {
-			if (watch.awaitsSettling()) {
-				await perform(SETTLE);
-				await watch.end();
-			}
 		},
 	};
 }

@@ -66,9 +66,7 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 				return [];
 			}
 			const hasUntimed = lab.lastingFaults().some(({id}) => untimed.has(id));
-			// A fault whose length a last `wait` has stated ends on time, and the watch goes on through its repair.
-			const isOwed = watch.awaitsSettling() && (!isTimed || lab.lastingFaults().length === 0);
-			const settles = isOwed || hasNewDaemons || lab.untilLastEndMs() > 0;
+			const settles = watch.awaitsSettling() || hasNewDaemons || lab.untilLastEndMs() > 0;
 			return [...(settles ? [LET_END, SETTLE] : []), ...(hasUntimed ? reaction(lab) : [])];
 		},
 		noteOwnWait: watch => {

@@ -13,17 +13,16 @@ export type Watch = {
 	readonly open: () => readonly Expectation[];
 	/** Whether an expectation is open or paused. */
 	readonly has: (expectation: Expectation) => boolean;
-	/** Whether one of them is watched beyond a repair, until the cluster has settled. */
+	/** Whether one of them has to keep holding until the cluster has settled, even beyond a `heal`. */
 	readonly awaitsSettling: () => boolean;
 	/** Is called as each step begins. A change ends the watch, and an expectation opens it. */
 	readonly see: (step: PlannedStep) => Promise<void>;
 	/** Returns the event that would end the watch now. There is none if it is not open. */
 	readonly ending: () => Promise<readonly Happening[]>;
 	readonly end: () => Promise<void>;
-	/** Ends the watch before a repair, unless it has to go on. */
-	readonly endAtRepair: () => Promise<void>;
-	/** Ends the watch for now. The next wait or expectation goes on with it. */
+	/** Ends the watch for now. It goes on with the next step, unless the pause has been made final. */
 	readonly pause: () => Promise<void>;
+	readonly resume: () => void;
 	/** Makes a pause final. */
 	readonly dropPaused: () => void;
 };
@@ -45,30 +44,27 @@ export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boo
 		(await ending()).forEach(event => engine.record(event));
 		[open, paused] = [[], []];
 	};
-	const endAtRepair = async (): Promise<void> => {
-		if (!awaitsSettling() || (await hasReacted())) {
-			await end();
-		}
-	};
 	return {
 		open: () => open,
 		has: expectation => [...paused, ...open].includes(expectation),
 		awaitsSettling,
 		see: async step => {
-			if (STEP_KINDS[step.kind].isChange) {
-				await (step.kind === 'heal' ? endAtRepair() : end());
-			} else if (step.kind === 'wait' || step.kind === 'expect') {
-				const added = step.kind === 'expect' ? [step.expectation] : [];
-				[open, paused] = [[...paused, ...open, ...added], []];
+			if (step.kind === 'expect') {
+				open = [...open, step.expectation];
+			} else if (STEP_KINDS[step.kind].isChange) {
+				const goesOn = step.kind === 'heal' && awaitsSettling() && !(await hasReacted());
+				await (goesOn ? null : end());
 			}
 		},
 		ending,
 		end,
-		endAtRepair,
 		pause: async () => {
 			const expectations = [...paused, ...open];
 			await end();
 			paused = expectations;
+		},
+		resume: () => {
+			[open, paused] = [[...paused, ...open], []];
 		},
 		dropPaused: () => {
 			paused = [];

@@ -137,10 +137,7 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 		patience: () => state.patience,
 		watched: driver.watch.open,
 		isWatching: driver.watch.has,
-		isUnfinished: () =>
-			rules.ending(driver.watch).length > 0 ||
-			driver.watch.awaitsSettling() ||
-			jobsToCheck(state) !== undefined,
+		isUnfinished: () => rules.ending(driver.watch).length > 0 || jobsToCheck(state) !== undefined,
 		noteOwnWait: () => {
 			driver.watch.dropPaused();
 			rules.noteOwnWait(driver.watch);
@@ -157,10 +154,6 @@ const jobsToCheck = ({schemaVersion, planned}: State): Expectation | undefined =
 async function finish(state: State): Promise<void> {
 	const {driver, lab, patience} = state;
 	const sinceMs = await driver.finish();
-	if (driver.watch.awaitsSettling()) {
-		await lab.healAll();
-		await driver.afterRepair();
-	}
 	const jobs = jobsToCheck(state);
 	if (jobs !== undefined) {
 		state.expectations.push(jobs);
@@ -222,8 +215,7 @@ async function runOther(state: State, planned: PlannedStep): Promise<DoneStep> {
 	const results = await driver.take(
 		planned.kind === 'ramp' ? withOwnIds(planned, state.steps.length) : planned,
 	);
-	const hasLooked = planned.kind === 'expect' || planned.kind === 'wait';
-	if (hasLooked && lab.temporary().length === 0 && (await driver.hasReacted())) {
+	if (lab.temporary().length === 0 && (await driver.hasReacted())) {
 		await driver.watch.pause();
 	}
 	if (planned.kind !== 'expect') {
@@ -367,7 +359,7 @@ async function runSoFar(state: State, goesOn: boolean): Promise<ScenarioRun> {
 		status: 'completed',
 		reason: null,
 		durationMs: nowMs,
-		expectations: [...expectations],
+		expectations: expectations.map(one => lab.reached.get(one) ?? one),
 		...(isJudged(state) && {
 			test: {...test, ...harmRules(failOnHarm), isSkipped: false, isRepeated: false},
 		}),
