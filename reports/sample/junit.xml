@@ -509,7 +509,7 @@ readyMs: 0</system-out>
 			<skipped message="Hung I/O fails before the watchdog fires: No watchdog guards leases on a shared disk."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Scenarios" tests="28" failures="0" errors="0" skipped="13" time="507.286" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Scenarios" tests="28" failures="0" errors="0" skipped="13" time="510.487" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -613,7 +613,7 @@ Power loss of the site dc</system-out>
 		<testcase classname="ringproof.Scenarios" name="cold-start-all: Power cut of all nodes" time="0.000">
 			<skipped message="The scenario is about servers that are guests; the design has none."/>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="multicast-blocked-cold-start: Cold start with multicast blocked on every switch and provider" time="12.001">
+		<testcase classname="ringproof.Scenarios" name="multicast-blocked-cold-start: Cold start with multicast blocked on every switch and provider" time="15.202">
 			<system-out>both nodes quorate again after 326 ms without quorum
 Multicast blocked at hoster</system-out>
 		</testcase>
