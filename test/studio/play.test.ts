@@ -180,6 +180,28 @@ test('everything that the page offers to break can be broken, in every shipped d
 	}
 });
 
+test('a QDevice that one room has lost says so, and then that it votes for the other', async t => {
+	const rooms = loadNetwork(
+		init({nodes: 4, where: 'rooms', network: 'redundant'}).text,
+		'rooms.yaml',
+	);
+	const play = await openPlay({network: rooms, seed: 1});
+	for (const id of ['line1', 'line2']) {
+		for (const harm of waysFor(rooms, {kind: 'cable', id})[0]?.harms ?? []) {
+			await play.act({...harm, id});
+		}
+	}
+	const cardsAfter = async (ms: number) => {
+		await play.pass(ms);
+		const scene = sceneAt(rooms, play.eventsFrom(0), Infinity);
+		return rooms.devices
+			.filter(({id}) => id === 'arbiter')
+			.map(device => deviceCard(rooms, device, {scene, resetsDueMs: new Map(), nowMs: 0}));
+	};
+	t.like(await cardsAfter(500), [{tone: 'wait', word: 'no path to room2'}]);
+	t.like(await cardsAfter(60_000), [{tone: 'good', word: 'votes for room1'}]);
+});
+
 for (const [title, switchWord, cableWord] of [
 	['No power', 'no power', 'no link'],
 	['Reboots', 'no power', 'no link'],

@@ -45,7 +45,7 @@ export function deviceCard(network: Network, device: Device, now: Now): NodeCard
 	}
 	const {withoutQdevice} = now.scene;
 	if (device.id === network.cluster?.qdevice?.device && withoutQdevice.length > 0) {
-		return card('bad', 'QDevice cut off', `QDevice cut off from ${namedOrCounted(withoutQdevice)}`);
+		return qdeviceCard(network, now.scene, card);
 	}
 	const view = moment.nodes[placeAmongMembers(network, device)];
 	return view === undefined
@@ -92,6 +92,42 @@ function designWord(device: Device): string | undefined {
 }
 
 type MakeCard = (tone: CardTone, word: string, spoken?: string) => NodeCard;
+
+/** Describes a QDevice that some nodes do not reach. It still votes for the others, once they have formed a cluster of their own. */
+function qdeviceCard(network: Network, {moment, withoutQdevice}: Scene, card: MakeCard): NodeCard {
+	const running = (network.cluster?.members ?? []).flatMap(({device}, index) => {
+		const view = moment.nodes[index];
+		return view === undefined || view.state === 'down' ? [] : {device, view};
+	});
+	const reached = running.filter(({device}) => !withoutQdevice.includes(device));
+	const lost = namedOrCounted(withoutQdevice);
+	if (reached.length === 0) {
+		return card('bad', 'QDevice cut off', `QDevice cut off from ${lost}`);
+	}
+	const quorate = reached.filter(({view}) => view.quorum === 'yes');
+	if (quorate.length > 0 && quorate.every(({view}) => view.members.length === quorate.length)) {
+		const word = `votes for ${sideName(
+			network,
+			quorate.map(({device}) => device),
+		)}`;
+		return card('good', word, `${word}, and is cut off from ${lost}`);
+	}
+	const word = `no path to ${sideName(network, withoutQdevice)}`;
+	return card(
+		'wait',
+		word,
+		`${word}, and reaches ${namedOrCounted(reached.map(({device}) => device))}`,
+	);
+}
+
+/** Names some nodes in a word or two: the only one, the site that has just these, or their number. */
+function sideName(network: Network, side: readonly DeviceId[]): string {
+	const nodes = network.devices.filter(device => placeAmongMembers(network, device) !== -1);
+	const first = nodes.find(({id}) => side.includes(id));
+	const isWholeSite = nodes.every(({id, site}) => side.includes(id) === (site === first?.site));
+	const name = side.length === 1 ? first?.id : isWholeSite ? first?.site : null;
+	return name ?? counted(side.length, 'node');
+}
 
 function memberCard(
 	{state, quorum, members}: NodeView,

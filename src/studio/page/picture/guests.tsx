@@ -6,6 +6,8 @@ import {guests, type Stage} from '../store.ts';
 
 const MARGIN = 10;
 const GAP = 4;
+/** The size of a chip's text, and the width of a letter in the widest of the page's fonts. */
+const TEXT = {px: 11, letterEm: 0.62};
 
 /** What keeps a guest from its work, the gravest first. */
 const HARMS = [
@@ -22,6 +24,8 @@ type Chip = {
 	readonly x: number;
 	readonly y: number;
 	readonly width: number;
+	/** Set where a text that cannot be shortened has to shrink. */
+	readonly fontSize?: string;
 };
 
 /** Guests stand in their server and travel to the next one; those that run nowhere wait, crossed out, where they were. */
@@ -32,7 +36,7 @@ export function Guests({drawn}: {readonly drawn: Stage}) {
 		.sort((a, b) => a.key.localeCompare(b.key));
 	return (
 		<g role="list" aria-label="Guests">
-			{chips.map(({key, text, label, class: kind, x, y, width}) => (
+			{chips.map(({key, text, label, class: kind, x, y, width, fontSize}) => (
 				<g
 					key={key}
 					class={`guest ${kind}`}
@@ -41,7 +45,7 @@ export function Guests({drawn}: {readonly drawn: Stage}) {
 					style={{transform: `translate(${x}px, ${y}px)`}}
 				>
 					<rect width={width} height={GUEST_HEIGHT - 4} rx={5} />
-					<text x={width / 2} y={14} text-anchor="middle">
+					<text x={width / 2} y={14} text-anchor="middle" style={{fontSize}}>
 						{text}
 					</text>
 				</g>
@@ -92,9 +96,12 @@ function chipsOf(
 	const [worst] = harms;
 	const counted = `${rest.length} ${named.length === 0 ? 'guests' : 'more'}`;
 	const states = harms.map(({count, word}) => `${count} ${word}`).join(', ');
+	const text = worst === undefined ? counted : `${worst.count} ${worst.word}`;
+	const fittingPx = (whole - 2 * GAP) / (text.length * TEXT.letterEm);
 	const count = {
 		key: `count ${server}`,
-		text: worst === undefined ? counted : `${worst.count} ${worst.word}`,
+		text,
+		...(fittingPx < TEXT.px && {fontSize: `${fittingPx.toFixed(1)}px`}),
 		label: `${counted} on ${server}: ${states || 'all run'}`,
 		class: `counted ${worst?.class ?? ''}`,
 		width: whole,
