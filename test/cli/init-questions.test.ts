@@ -162,9 +162,41 @@ test('a changed reply leaves nothing behind of the choices that depended on it',
 });
 
 test('a reply that is no choice is asked for again, as is MLAG at a hosting company', async t => {
-	const {answers, asked} = await talk(['1', '33', '2.5', '2', '0', 'rented', '3', 'mlag', '2']);
+	const {answers, asked} = await talk(['1', '33', '2.5', '2', '0', 'rented', '4', 'mlag', '2']);
 	t.like(answers, {nodes: 2, where: 'rented', network: 'redundant'});
 	t.is(asked.length, 17);
+});
+
+test('a mesh and a tunnel are the last choices, and only they change the questions that follow', async t => {
+	const mesh = await talk(['3', 'room', '4', 'home-ha', '2', '1x1G+2x10G']);
+	t.like(mesh.answers, {network: 'mesh', storage: 'ceph', ports: '1x1g+2x10g'});
+	t.notRegex((await talk(['6', 'room'])).asked[2] ?? '', /mesh/);
+	t.regex(mesh.asked[2] ?? '', /mesh/);
+	const rented = await talk(['3', 'rented', '3', 'openvpn', 'zfs', 'home']);
+	t.deepEqual(rented.answers, {
+		nodes: 3,
+		where: 'rented',
+		network: 'single',
+		vpn: 'openvpn',
+		storage: 'zfs',
+		purpose: 'home',
+	});
+	t.like((await talk(['4', 'sites', '6', '2'])).answers, {line: 'ftth', vpn: 'tinc'});
+	t.like((await talk(['4', 'sites', '5', '2'])).answers, {
+		line: 'dsl',
+		vpn: undefined,
+		storage: 'ceph',
+	});
+	t.is((await talk(['3', 'rented', '3', 'tinc', 'b', 'b', '1'])).answers.vpn, undefined);
+});
+
+test('with a flag for a mesh or a tunnel, no reply leads to a refusal', async t => {
+	for (const given of [{network: 'mesh'}, {vpn: 'tinc'}, {vpn: 'tinc', storage: 'san'}] as const) {
+		for (const reply of ['1', '2', '4', '5']) {
+			const {answers} = await talk([reply, '', reply, reply], given);
+			t.notThrows(() => init(answers), JSON.stringify(answers));
+		}
+	}
 });
 
 test('the first question leads to the gallery, and back', async t => {

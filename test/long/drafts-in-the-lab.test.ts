@@ -3,6 +3,7 @@ import {init} from '../../src/app/init/init.ts';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
 import {networkLacks} from '../../src/engines/docker/lacks.ts';
 import {type Answers, NODES, QUESTIONS} from '../../src/model/draft/answers.types.ts';
+import {networkMisfit} from '../../src/model/draft/misfits.ts';
 
 test('the live lab refuses no design that init writes', t => {
 	const choices = Object.entries(QUESTIONS).map(([name, question]) =>
@@ -12,7 +13,7 @@ test('the live lab refuses no design that init writes', t => {
 		(before, own) => before.flatMap(some => own.map(choice => ({...some, ...choice}))),
 		[NODES.min, 3, 6].map(nodes => ({nodes})),
 	) as Answers[];
-	for (const answers of all.filter(one => one.where !== 'rented' || one.network !== 'mlag')) {
+	for (const answers of all.filter(one => networkMisfit(one) === undefined)) {
 		const lacks = networkLacks(loadNetwork(init(answers).text, 'init.yaml'));
 		t.deepEqual(
 			lacks.filter(({isPartial}) => isPartial !== true),

@@ -21,6 +21,16 @@ const violated = ({network}: Design): readonly string[] =>
 		status === 'violated' ? [id] : [],
 	);
 
+test('an edit keeps the version of the file', t => {
+	for (const version of [1, 2]) {
+		const start = START.replace(/^schemaVersion: 2$/m, `schemaVersion: ${version}`);
+		t.is<number, number>(
+			specOf(after(start, {kind: 'add-server', like: 'node3'}).text).schemaVersion,
+			version,
+		);
+	}
+});
+
 test('a server is added, wired like the chosen one, and comments stay', t => {
 	const {text, network} = after(START, {kind: 'add-server', like: 'node3'});
 	t.is(network.cluster?.members.length, 4);

@@ -16,17 +16,20 @@ import {
 	PART_QUESTIONS,
 	QUESTIONS,
 	TITLE_RULE,
+	VPN_QUESTION,
 	YES_OR_NO,
 } from '../../model/draft/answers.types.ts';
 import {sitePlaces} from '../../model/draft/distance.ts';
 import {type Draft, draftDesign} from '../../model/draft/draft.ts';
 import {hosterOf} from '../../model/draft/hosters.ts';
+import {impliedBy, meshPortsMin} from '../../model/draft/mesh.ts';
+import {networkMisfit} from '../../model/draft/misfits.ts';
 import {bpsOf, fastestPort, PORT_FORMS, readPorts} from '../../model/draft/ports.ts';
 import {distanceKmOf, DISTANCES_MAX} from '../../model/network/places/distances.ts';
 import {readPlace} from '../../model/network/places/read-place.ts';
 import {readArguments} from '../arguments.ts';
 import {shellLine} from '../shell-line.ts';
-import {withJobLimits} from './job-limits.ts';
+import {fittedDraft} from './fitted-draft.ts';
 
 const DEFAULTS: Answers = {
 	nodes: NODES.usual,
@@ -40,7 +43,7 @@ const size = z
 	.string()
 	.refine(text => (parseSizeBytes(text) ?? 0) > 0, 'expected a size such as 8GiB');
 
-const choices = Object.entries({...QUESTIONS, ...PART_QUESTIONS}).map(
+const choices = Object.entries({...QUESTIONS, ...PART_QUESTIONS, vpn: VPN_QUESTION}).map(
 	([name, question]) => [name, z.enum(Object.keys(question.choices))] as const,
 );
 
@@ -76,13 +79,10 @@ export function init(given: Partial<Answers> = {}): Draft {
 export function draftFrom(given: Partial<Answers>, awaitsPlaces: boolean): Draft {
 	readArguments('init', {answers: answersSchema}, [given]);
 	const stated = Object.entries<unknown>(given).filter(([, value]) => value !== undefined);
-	const answers: Answers = {...DEFAULTS, ...Object.fromEntries(stated)};
-	if (answers.where === 'rented' && answers.network === 'mlag') {
-		throw usage(
-			'usage',
-			'At a hosting company the switches are the hoster’s, so MLAG cannot be chosen.',
-			'Take the network `redundant`.',
-		);
+	const answers: Answers = {...DEFAULTS, ...impliedBy(given), ...Object.fromEntries(stated)};
+	const misfit = networkMisfit(answers);
+	if (misfit !== undefined) {
+		throw usage('usage', misfit.message, misfit.remedy);
 	}
 	for (const [name, {text, holds}] of Object.entries(PART_CONDITIONS)) {
 		if (name in answers && !holds(answers)) {
@@ -102,8 +102,14 @@ export function draftFrom(given: Partial<Answers>, awaitsPlaces: boolean): Draft
 		flagWords(name, [value].flat().map(String)),
 	);
 	const command = shellLine(['ringproof', 'init', ...flags]);
-	return withJobLimits(answers, jobLimits =>
-		draftDesign(answers, command, {awaitsPlaces, jobLimits}),
+	// Nodes in several data centres may be any distance apart.
+	const isDistanceOpen = awaitsPlaces && answers.places === undefined;
+	return fittedDraft(answers, settings =>
+		draftDesign(answers, command, {
+			awaitsPlaces,
+			...settings,
+			...(isDistanceOpen && {mayMissTwoMs: true}),
+		}),
 	);
 }
 
@@ -122,21 +128,34 @@ export function portsMistake(given: Partial<Answers>): readonly [string, string]
 			'Give only one of the two.',
 		];
 	}
+	if (count === undefined) {
+		return null;
+	}
 	if (answers.where !== 'rented') {
-		return count === 1 && answers.network !== 'single'
-			? [
-					'Two switches need at least two ports in each node.',
-					'Give more ports, or take one network.',
-				]
-			: null;
+		return tooFewPorts(count, answers);
 	}
 	const delivered = hosterOf(answers).sharesNic ? 1 : 2;
-	return count === undefined || count === delivered
+	return count === delivered
 		? null
 		: [
 				`At this hoster, a draft has ${counted(delivered, 'port')} in each node.`,
 				'Give that number or another hoster, and add further ports in the file.',
 			];
+}
+
+function tooFewPorts(count: number, answers: Answers): readonly [string, string] | null {
+	if (answers.network === 'mesh' && count < meshPortsMin(answers)) {
+		return [
+			`This mesh needs ${meshPortsMin(answers)} ports in each node: one for each other node, and one for each switch.`,
+			'Give more ports, or take another network.',
+		];
+	}
+	return count === 1 && answers.network !== 'single'
+		? [
+				'Two switches need at least two ports in each node.',
+				'Give more ports, or take one network.',
+			]
+		: null;
 }
 
 function checkPlaces(answers: Answers): void {

@@ -5,15 +5,19 @@
 import {
 	type Answers,
 	isAsked,
+	mayHaveTunnel,
 	offeredChoices,
 	PURPOSE_QUESTIONS,
 	QUESTIONS,
 } from '../../model/draft/answers.types.ts';
+import {networkMisfit} from '../../model/draft/misfits.ts';
 
 /** What the user has said so far. */
 export type Replies = Partial<Answers> & {
 	/** The rented nodes are in several data centres. */
 	readonly isSpread?: true;
+	/** Corosync is to run over a tunnel, whose kind is asked for next. */
+	readonly wantsTunnel?: true;
 	/** The replies to the questions for places. An empty one ends them. */
 	readonly placesSaid?: readonly string[];
 	/** The first half of the purpose. */
@@ -30,7 +34,10 @@ export function choicesFor(name: Name, earlier: Replies): readonly Choice[] {
 		text,
 		replies: {[name]: word},
 	}));
-	return REFINED[name](plain, earlier);
+	const choices = REFINED[name](plain, earlier);
+	const fitting = choices.filter(choice => fits(earlier, choice));
+	// Where the flags alone do not fit, the draft is refused with the reason.
+	return fitting.length > 0 ? fitting : choices;
 }
 
 /** Whether no flag gives that answer, and the design has a use for it. */
@@ -45,17 +52,40 @@ const REFINED: Readonly<
 		{text: 'at a hosting company, in one data centre', replies: {where: 'rented'}},
 		{text: 'at a hosting company, in several', replies: {where: 'rented', isSpread: true}},
 	],
+	// A script knows the choices by their numbers, so the mesh and the tunnels come last.
 	network(plain, earlier) {
-		if (earlier.where === 'rented') {
-			return plain.filter(({replies}) => replies.network !== 'mlag');
-		}
-		return isOpen('line', earlier) ? [OWN_LINE, ...plain.slice(1), ...OVER_THE_INTERNET] : plain;
+		const choices = isOpen('line', earlier)
+			? [OWN_LINE, ...plain.slice(1), ...OVER_THE_INTERNET]
+			: plain;
+		return [...choices, ...tunnelChoices(earlier)];
 	},
 	storage: (plain, earlier) =>
 		isOpen('controllers', {...earlier, storage: 'san'})
 			? [...plain.map(choice => (choice.replies.storage === 'san' ? SAN : choice)), NAS]
 			: plain,
 };
+
+/** Whether a choice leads to no refusal. The kind of a tunnel plays no part in that. */
+function fits(earlier: Replies, {replies}: Choice): boolean {
+	const all = {...earlier, ...replies};
+	return networkMisfit({...(all.wantsTunnel && {vpn: 'wireguard'}), ...all}) === undefined;
+}
+
+function tunnelChoices(earlier: Replies): readonly Choice[] {
+	if (earlier.vpn !== undefined || !mayHaveTunnel(earlier)) {
+		return [];
+	}
+	const tunnel = (over: string, line: Replies = {}): Choice => ({
+		text: `by a tunnel between the nodes, over ${over}`,
+		replies: {network: 'single', ...line, wantsTunnel: true},
+	});
+	return isOpen('line', earlier)
+		? [
+				tunnel('the internet on fibre', {line: 'ftth'}),
+				tunnel('one fibre or leased line', {line: 'own'}),
+			]
+		: [tunnel(earlier.where === 'rented' ? 'their public addresses' : 'the sites’ line')];
+}
 
 const OWN_LINE: Choice = {
 	text: 'by a switch at each site, and one fibre or leased line',

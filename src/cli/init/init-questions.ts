@@ -3,6 +3,7 @@ import {usage} from '../../core/errors.ts';
 import {type Answers, flagOf} from '../../model/draft/answers.types.ts';
 import {sitePlaces} from '../../model/draft/distance.ts';
 import {GALLERY, type GalleryName} from '../../model/draft/gallery.ts';
+import {impliedBy} from '../../model/draft/mesh.ts';
 import type {Ask} from '../text/ask.ts';
 import type {Replies} from './init-choices.ts';
 import {answerTo, type Command, listPrompt, type Prompt, type Step} from './init-prompts.ts';
@@ -18,8 +19,10 @@ export type Outcome =
 
 const MAIN_ANSWERS = ['nodes', 'where', 'network', 'storage', 'purpose'] as const;
 
+const withImplied = (replies: Replies): Replies => ({...impliedBy(replies), ...replies});
+
 const openIn = (given: Partial<Answers>): readonly string[] =>
-	MAIN_ANSWERS.filter(name => !(name in given));
+	MAIN_ANSWERS.filter(name => !(name in withImplied(given)));
 
 /** @throws RingproofError (64) where an answer is missing and there is no terminal */
 export function requireTerminal(given: Partial<Answers>): void {
@@ -46,7 +49,8 @@ export async function askOpen(
 	const hasGallery = Object.keys(given).length === 0;
 	const said = new Map<Step, Replies>();
 	const done: Step[] = [];
-	const known = (): Replies => done.reduce((all, step) => ({...all, ...said.get(step)}), given);
+	const known = (): Replies =>
+		withImplied(done.reduce((all, step) => ({...all, ...said.get(step)}), given));
 	const ahead = (): readonly Step[] =>
 		STEPS.filter(step => !done.includes(step) && step.isOpen(known()));
 	for (let [step] = ahead(); step !== undefined; [step] = ahead()) {
@@ -71,7 +75,14 @@ export async function askOpen(
 	return outcomeOf(known());
 }
 
-function outcomeOf({isSpread, restart: _, placesSaid = [], ...answers}: Replies): Outcome {
+function outcomeOf(replies: Replies): Outcome {
+	const {
+		isSpread,
+		restart: _restart,
+		wantsTunnel: _wantsTunnel,
+		placesSaid = [],
+		...answers
+	} = replies;
 	const places = placesSaid.filter(place => place !== '');
 	// One place would hold for all nodes, which are known to be in several.
 	const isPlaced = places.length > 0 && (isSpread !== true || sitePlaces({places}).length > 1);

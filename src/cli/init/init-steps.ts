@@ -11,8 +11,11 @@ import {
 	PURPOSE_QUESTIONS,
 	QUESTIONS,
 	THIRD_MACHINE_QUESTION,
+	VPN_QUESTION,
 	YES_OR_NO,
 } from '../../model/draft/answers.types.ts';
+import {isTunnelOnly} from '../../model/draft/machines.ts';
+import {MESH_NODES, meshPortsMin} from '../../model/draft/mesh.ts';
 import {fastestPort, PORT_FORMS, readPorts} from '../../model/draft/ports.ts';
 import {
 	type Choice,
@@ -36,10 +39,12 @@ const choiceStep = (name: 'where' | 'network' | 'storage'): Step => ({
 export const STEPS: readonly Step[] = [
 	{
 		isOpen: ({nodes}) => nodes === undefined,
-		prompt: (_, before) => nodesPrompt(before.nodes ?? NODES.usual),
+		prompt: ({network}, before) =>
+			nodesPrompt(before.nodes ?? NODES.usual, network === 'mesh' ? MESH_NODES : NODES),
 	},
 	choiceStep('where'),
 	choiceStep('network'),
+	{isOpen: ({wantsTunnel, vpn}) => wantsTunnel === true && vpn === undefined, prompt: vpnPrompt},
 	choiceStep('storage'),
 	{
 		isOpen: ({purpose}) => purpose === undefined,
@@ -57,9 +62,12 @@ export const STEPS: readonly Step[] = [
 		isOpen: known => known.rate === undefined && fastestPort(known) === undefined,
 		prompt: ratePrompt,
 	},
-	{isOpen: known => known.hoster === undefined && isAsked('hoster', known), prompt: hosterPrompt},
+	{
+		isOpen: known => known.hoster === undefined && isAsked('hoster', known) && !isTunnelOnly(known),
+		prompt: hosterPrompt,
+	},
 	...[0, 1, 2].map(placeStep),
-	// New questions go last, so that the replies of a script still meet their own.
+	// A new question follows only a new choice, so that no script misses its own questions or waits at a further one.
 	{isOpen: ({guests}) => guests === undefined, prompt: guestsPrompt},
 	{isOpen: ({nodeMemory}) => nodeMemory === undefined, prompt: memoryPrompt},
 	{
@@ -94,13 +102,16 @@ const withWordsOf = (name: 'storage' | 'purpose', prompt: Prompt<Replies>): Prom
 		(Object.hasOwn(QUESTIONS[name].choices, reply) ? {[name]: reply} : undefined),
 });
 
-const nodesPrompt = (usual: number): Prompt<Replies> => ({
+const nodesPrompt = (
+	usual: number,
+	{min, max}: Readonly<Record<'min' | 'max', number>>,
+): Prompt<Replies> => ({
 	text: `How many nodes run guests? [${usual}]`,
 	parse(reply) {
 		const nodes = reply === '' ? usual : Number(/^\d+$/.exec(reply)?.[0]);
-		return nodes >= NODES.min && nodes <= NODES.max ? {nodes} : undefined;
+		return nodes >= min && nodes <= max ? {nodes} : undefined;
 	},
-	help: `Give a whole number from ${NODES.min} to ${NODES.max}.`,
+	help: `Give a whole number from ${min} to ${max}.`,
 });
 
 const NOT_KNOWN = 'not known yet';
@@ -114,16 +125,30 @@ function portsPrompt(known: Replies, before: Replies): Prompt<Replies> {
 		parse: reply => (reply === '' ? usual : fits(reply) ? {ports: reply} : undefined),
 		help: [
 			`Give ${PORT_FORMS}.`,
-			...(known.network === 'single' ? [] : ['Two switches need at least two ports.']),
+			...portsNeeded(known),
 			...(known.rate === undefined ? [] : [`The fastest has ${known.rate}.`]),
 		].join(' '),
 	};
 }
 
-function ratePrompt({where}: Replies, before: Replies): Prompt<Replies> {
-	const ports = where === 'rented' ? 'the ports to the private network' : 'the ports';
+function portsNeeded(known: Replies): readonly string[] {
+	if (known.network === 'mesh') {
+		return [`This mesh needs at least ${meshPortsMin(known)}.`];
+	}
+	return known.network === 'single' ? [] : ['Two switches need at least two ports.'];
+}
+
+function ratedPorts(known: Replies): string {
+	if (known.network === 'mesh') {
+		return 'the direct cables';
+	}
+	const hasPrivateNetwork = known.where === 'rented' && !isTunnelOnly(known);
+	return hasPrivateNetwork ? 'the ports to the private network' : 'the ports';
+}
+
+function ratePrompt(known: Replies, before: Replies): Prompt<Replies> {
 	return {
-		text: `How fast are ${ports}, in Gbit/s? [${before.rate ?? NOT_KNOWN}]`,
+		text: `How fast are ${ratedPorts(known)}, in Gbit/s? [${before.rate ?? NOT_KNOWN}]`,
 		parse(reply) {
 			const rate = spelledRate(reply).replace(
 				/([gm])bit(?:\/s)?$/,
@@ -137,15 +162,26 @@ function ratePrompt({where}: Replies, before: Replies): Prompt<Replies> {
 
 /** Enter leaves the question open, so that the design lists its layout as an assumption. */
 function hosterPrompt(_: Replies, before: Replies): Prompt<Replies> {
-	const {text, choices} = PART_QUESTIONS.hoster;
+	const prompt = wordPrompt('hoster', PART_QUESTIONS.hoster, before);
+	return {...prompt, parse: reply => (reply === '' ? before : prompt.parse(reply))};
+}
+
+function vpnPrompt(_: Replies, before: Replies): Prompt<Replies> {
+	return wordPrompt('vpn', VPN_QUESTION, before);
+}
+
+function wordPrompt(
+	name: 'hoster' | 'vpn',
+	{text, choices}: {readonly text: string; readonly choices: Readonly<Record<string, string>>},
+	before: Replies,
+): Prompt<Replies> {
 	const entries = Object.entries(choices).map(([word, choice]) => ({
 		text: choice,
 		word,
-		value: {hoster: word} as Replies,
+		value: {[name]: word},
 	}));
-	const chosen = entries.findIndex(({word}) => word === before.hoster);
-	const prompt = listPrompt(text, entries, Math.max(0, chosen));
-	return {...prompt, parse: reply => (reply === '' ? before : prompt.parse(reply))};
+	const chosen = entries.findIndex(({word}) => word === before[name]);
+	return listPrompt(text, entries, Math.max(0, chosen));
 }
 
 function guestsPrompt(_: Replies, before: Replies): Prompt<Replies> {

@@ -14,6 +14,7 @@ import {
 	QUESTIONS,
 	THIRD_MACHINE_QUESTION,
 	TITLE_RULE,
+	VPN_QUESTION,
 	YES_OR_NO,
 } from '../../model/draft/answers.types.ts';
 import {GALLERY} from '../../model/draft/gallery.ts';
@@ -36,6 +37,8 @@ Examples:
   ringproof init --nodes 3 --network redundant --storage san --firewall one --power two --purpose company-ha --yes
   ringproof init --storage zfs --ports 2x2.5G --node-memory 32GiB --purpose home-ha --yes
   ringproof init --nodes 4 --where sites --places Munich "Cambridge, UK" --yes
+  ringproof init --network mesh --purpose home-ha --yes
+  ringproof init --where rented --vpn tinc --yes
   ringproof init --like two-nodes-and-a-pi
   ringproof init --nodes 2 --where rented --hoster hetzner --yes -o pair.yaml
 
@@ -89,6 +92,11 @@ export const init: CliCommand = (program, terminal) => {
 		);
 	}
 	command
+		.addOption(
+			new Option('--vpn <tunnel>', 'put corosync of rented nodes or two sites on a tunnel').choices(
+				Object.keys(VPN_QUESTION.choices),
+			),
+		)
 		.option(
 			'--places <place...>',
 			`where the two sites or the rented nodes are, each ${PLACE_FORMS}`,
@@ -96,7 +104,7 @@ export const init: CliCommand = (program, terminal) => {
 		.option('--ports <ports>', `network ports of a node: ${PORT_FORMS} (default: a guess)`, ports)
 		.option(
 			'--rate <speed>',
-			'speed of the network for guests and storage (default: a guess)',
+			'speed of the network for guests and storage, or of a mesh (default: a guess)',
 			speed,
 		)
 		.addOption(

@@ -18,6 +18,7 @@ export const QUESTIONS = {
 			single: 'by one network: a switch, or one in each place',
 			redundant: 'by two independent switches or networks',
 			mlag: 'by a pair of switches with MLAG, and LACP bonds',
+			mesh: 'by direct cables for Ceph (a mesh), and switched for the rest',
 		},
 	},
 	storage: {
@@ -58,6 +59,23 @@ export const PURPOSE_QUESTIONS = {
 		},
 	},
 } as const;
+
+/** Without this answer, corosync prefers a link without a tunnel. */
+export const VPN_QUESTION = {
+	text: 'Which tunnel does corosync run over?',
+	choices: {
+		wireguard: 'WireGuard: the fastest, without a tap or multicast',
+		tinc: 'tinc: a tap, from each node to every other',
+		openvpn: 'OpenVPN: a tap, with the first node as its server',
+	},
+} as const;
+
+export const mayHaveTunnel = ({where}: Partial<Answers>): boolean =>
+	where === 'rented' || where === 'sites';
+
+/** Whether each place has one switch. Beside a mesh there are two only if one of them may fail. */
+export const hasOneSwitch = ({network = 'single', purpose = 'home'}: Partial<Answers>): boolean =>
+	network === 'single' || (network === 'mesh' && purpose.startsWith('home'));
 
 /** The choices of a question that are offered for a new cluster. Proxmox VE 9 has no Gluster storage, so only a flag asks for it. */
 export const offeredChoices = ({choices}: {readonly choices: Readonly<Record<string, string>>}) =>
@@ -176,7 +194,7 @@ export const PART_CONDITIONS: Readonly<Record<PartName, Condition>> = {
 	switch: {
 		text: 'a home with one network, on your own premises',
 		holds: ({where, network = 'single', purpose = 'home'}) =>
-			where !== 'rented' && network === 'single' && purpose.startsWith('home'),
+			where !== 'rented' && hasOneSwitch({network, purpose}) && purpose.startsWith('home'),
 	},
 	line: {
 		text: '`--where sites` with `--network single`',
@@ -253,6 +271,8 @@ export type Answers = {
 	readonly title?: string;
 	/** The `place` of each of the two sites, or of each rented node. The last one holds for the remaining nodes. */
 	readonly places?: readonly string[];
+	/** The tunnel that corosync prefers, between rented nodes or two sites. Default: none. */
+	readonly vpn?: keyof typeof VPN_QUESTION.choices;
 	/** The number of guests. The default is one on each node. */
 	readonly guests?: number;
 	/** Whether a machine beside an even number of nodes can run a QDevice. Default: yes, where the other answers ask for redundancy. */
@@ -263,7 +283,7 @@ export type Answers = {
 	readonly migrationLimit?: string;
 	/** The network ports of a node: their number, or numbers with speeds such as `2x1G+2x10G`. Default: a guess, which the design records. */
 	readonly ports?: number | string;
-	/** The speed of the network for guests and storage. Default: a guess, which the design records. */
+	/** The speed of the network for guests and storage, or of a mesh's direct cables. Default: a guess, which the design records. */
 	readonly rate?: string;
 	/** The cores of nodes that the user already owns. The default is enough for the guests with one node down. */
 	readonly nodeCores?: number;

@@ -3,13 +3,30 @@ import type {Route} from '../edit/routes.ts';
 import {distanceKmOf} from '../network/places/distances.ts';
 import type {Answers} from './answers.types.ts';
 import type {Notes} from './import-notes.ts';
-import {type DraftMachine, nodeNames} from './machines.ts';
+import {type DraftMachine, isTunnelOnly, nodeNames} from './machines.ts';
 import type {Wiring} from './wiring.types.ts';
 
 /** The longest copper cable that Ethernet allows (IEEE 802.3). It adds a microsecond. */
 const BETWEEN_ROOMS = '100m';
 
-const VPN = 'site-vpn';
+/** Without a tunnel on the nodes, a VPN that the design does not describe joins the sites. */
+const BRIDGED_VPN = {
+	name: 'site-vpn',
+	provider: {
+		title: 'A VPN over the internet',
+		preset: 'internet',
+		kind: 'switched',
+		multicast: true,
+		encrypted: true,
+	},
+	text: 'Which VPN joins the two sites, and how fast are their lines? An encrypted bridge at 1Gbit, without a delay of its own, is assumed.',
+} as const;
+
+const INTERNET = {
+	name: 'internet',
+	provider: {preset: 'internet'},
+	text: 'How fast are the two sites’ lines to the internet? 1Gbit is assumed.',
+} as const;
 
 /** Returns the route of a cable between the two rooms or sites. Between sites, their places give it. */
 export function trunkRoute({where, medium = 'ethernet'}: Answers): Route {
@@ -48,31 +65,23 @@ export function withPlaces(wiring: Wiring, answers: Answers, notes: Notes): Wiri
 }
 
 /** Replaces the cable between two sites by a line from each into the internet, if that is what joins them. */
-export function withAccessLines(wiring: Wiring, {line = 'own'}: Answers, notes: Notes): Wiring {
+export function withAccessLines(wiring: Wiring, answers: Answers, notes: Notes): Wiring {
+	const {line = 'own'} = answers;
 	const {line1: trunk, ...cables} = wiring.cables ?? {};
 	if (line === 'own' || trunk === undefined) {
 		return wiring;
 	}
-	notes.questions.push({
-		weight: 2,
-		text: 'Which VPN joins the two sites, and how fast are their lines? An encrypted bridge at 1Gbit, without a delay of its own, is assumed.',
-		path: ['providers', VPN],
-	});
+	const {name, provider, text} = isTunnelOnly(answers) ? INTERNET : BRIDGED_VPN;
+	notes.questions.push({weight: 2, text, path: ['providers', name]});
 	const uplinks = trunk.ends.map(
-		(from, index) => [`site${index + 1}-line`, {from, to: VPN, medium: line}] as const,
+		(from, index) => [`site${index + 1}-line`, {from, to: name, medium: line}] as const,
 	);
-	const vpn = {
-		title: 'A VPN over the internet',
-		preset: 'internet',
-		kind: 'switched',
-		multicast: true,
-		encrypted: true,
-	} as const;
 	return {
 		...wiring,
 		cables,
-		providers: {...wiring.providers, [VPN]: vpn},
+		providers: {...wiring.providers, [name]: {...provider}},
 		uplinks: {...wiring.uplinks, ...Object.fromEntries(uplinks)},
+		...(isTunnelOnly(answers) && {access: {network: 'vmbr0', users: [name]}}),
 	};
 }
 

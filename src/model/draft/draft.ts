@@ -6,12 +6,12 @@ import {byWeight, writeDesign} from './write.ts';
 import {type Answers, flagOf} from './answers.types.ts';
 import {withGuestSize} from './guest-size.ts';
 import {guestsOf, nodeResources} from './guests.ts';
-import {isUnmanaged, qdeviceHost} from './machines.ts';
+import {isTunnelOnly, isUnmanaged, qdeviceHost} from './machines.ts';
 import {obstacleOf} from './obstacle.ts';
 import {portUsesText} from './port-plan.ts';
 import {fastestPort} from './ports.ts';
 import {rentedPortsText, rentedWiring} from './rented.ts';
-import {requirementsOf} from './requirements.ts';
+import {platformProfile, requirementsOf} from './requirements.ts';
 import {storageOf} from './storage.ts';
 import {type JobLimits, trafficOf} from './traffic.ts';
 import {nodeSizeQuestions, type Unanswered, unansweredIn} from './unanswered.ts';
@@ -35,17 +35,23 @@ export type Draft = {
 	readonly obstacleCause?: string | null;
 };
 
-type DraftOptions = {
+/** What only the compiled network of a draft shows. */
+export type DraftSettings = {
+	readonly jobLimits?: JobLimits;
+	/** Whether idle round trips between the nodes may reach 2 ms. */
+	readonly mayMissTwoMs?: boolean;
+};
+
+type DraftOptions = DraftSettings & {
 	/** Whether the design has no ready verdict until its nodes have places. */
 	readonly awaitsPlaces?: boolean;
-	readonly jobLimits?: JobLimits;
 };
 
 /** Drafts the design. `command` is the command line that would make the same draft again. */
 export function draftDesign(
 	given: Answers,
 	command: string,
-	{awaitsPlaces = false, jobLimits = {}}: DraftOptions = {},
+	{awaitsPlaces = false, jobLimits = {}, mayMissTwoMs}: DraftOptions = {},
 ): Draft {
 	const rate = given.rate ?? fastestPort(given);
 	const stated = {...given, ...(rate !== undefined && {rate})};
@@ -53,20 +59,27 @@ export function draftDesign(
 	const notes = createNotes();
 	const isRented = answers.where === 'rented';
 	const wiringOf = isRented ? rentedWiring : ownWiring;
-	const {links, forStorage, forArbitersStorage, access, ...hardware} = wiringOf(answers, notes);
+	const {links, routed, forStorage, forArbitersStorage, access, ...hardware} = wiringOf(
+		answers,
+		notes,
+	);
 	const storage = storageOf(answers, {forStorage, forArbitersStorage}, notes);
-	const jobs = trafficOf(answers, jobLimits, notes);
-	const traffic = isRented ? migratingOver(forStorage[0], jobs) : jobs;
+	const traffic = withMigrationNetwork(
+		trafficOf(answers, jobLimits, notes),
+		answers,
+		forStorage[0],
+	);
 	const host = qdeviceHost(answers);
 	const servers = Object.entries(hardware.servers).map(
 		([name, server]) =>
 			[name, server.role === undefined ? nodeOf(server, answers) : server] as const,
 	);
 	notes.questions.push(...nodeSizeQuestions(answers));
+	const profile = mayMissTwoMs === true && platformProfile(notes);
 	const unanswered = byWeight(unansweredIn(stated, awaitsPlaces));
 	const questions = byWeight([...unanswered, ...notes.questions]);
 	const spec: DesignSpec = {
-		schemaVersion: 1,
+		schemaVersion: 2,
 		name: 'cluster',
 		title: answers.title ?? titleOf(answers),
 		...recordOf(questions),
@@ -74,17 +87,13 @@ export function draftDesign(
 		servers: Object.fromEntries(servers),
 		stack: {
 			preset: 'proxmox-ve-9',
-			corosync: {
-				links: links.map(over => ({over})),
-				...(host !== null && {
-					quorum: {device: {net: {host}}},
-				}),
-			},
+			...routed,
+			corosync: corosyncOf(links, host),
 			...storage.stack,
 		},
 		services: guestsOf(answers, storage.disk, access),
 		traffic,
-		requirements: requirementsOf(answers, hardware),
+		requirements: {...requirementsOf(answers, hardware), ...profile},
 	};
 	const written = Object.fromEntries(
 		Object.entries(spec).filter(([, part]) => !isEmpty(part)),
@@ -101,11 +110,26 @@ export function draftDesign(
 	};
 }
 
-/** A rented node's name has its public address, which migration and replication would otherwise use. */
-const migratingOver = (over: string, traffic: DesignSpec['traffic']): DesignSpec['traffic'] => ({
-	...traffic,
-	migration: {over, ...traffic?.migration},
-});
+/** Migration and replication would otherwise use the address of a node's name, which is public, or slow beside a mesh. */
+function withMigrationNetwork(
+	traffic: DesignSpec['traffic'],
+	answers: Answers,
+	over: string,
+): DesignSpec['traffic'] {
+	const isNeeded =
+		answers.where === 'rented' || isTunnelOnly(answers) || answers.network === 'mesh';
+	return isNeeded ? {...traffic, migration: {over, ...traffic?.migration}} : traffic;
+}
+
+function corosyncOf(
+	links: readonly string[],
+	host: string | null,
+): DesignSpec['stack']['corosync'] {
+	return {
+		links: links.map(over => ({over})),
+		...(host !== null && {quorum: {device: {net: {host}}}}),
+	};
+}
 
 type ServerSpec = DesignSpec['servers'][string];
 

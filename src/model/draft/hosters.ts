@@ -2,7 +2,7 @@
 import type {ProviderSpec} from '../design/design.types.ts';
 import {PROVIDER_PRESETS} from '../design/presets/providers.ts';
 import type {Answers} from './answers.types.ts';
-import {hasHomeHardware, hasNetworkStorage} from './machines.ts';
+import {hasHomeHardware, hasNetworkStorage, isTunnelOnly} from './machines.ts';
 import {SLOW_RATE} from './rates.ts';
 
 type Hoster = {
@@ -61,7 +61,19 @@ const HOSTERS: Readonly<Record<NonNullable<Answers['hoster']>, Hoster>> = {
 	},
 };
 
-export const hosterOf = ({hoster = 'ovh'}: Answers): Hoster => HOSTERS[hoster];
+/** Servers that have only their public port, at any hoster. */
+const PUBLIC_ONLY: Hoster = {
+	provider: {preset: 'routed'},
+	sharesNic: true,
+	vlan: null,
+	prefixLength: 24,
+	storageRate: SLOW_RATE,
+	question:
+		'Does the hoster’s firewall let the tunnel and corosync pass between the public addresses? That is assumed.',
+};
+
+export const hosterOf = (answers: Answers): Hoster =>
+	isTunnelOnly(answers) ? PUBLIC_ONLY : HOSTERS[answers.hoster ?? 'ovh'];
 
 /** The speed of a node's port to the private network. */
 export function privateRate(answers: Answers): string {

@@ -1,5 +1,5 @@
 /** The servers that the answers call for, before they are cabled. */
-import {type Answers, canTie, isAsked} from './answers.types.ts';
+import {type Answers, canTie, hasOneSwitch, isAsked} from './answers.types.ts';
 
 export type DraftMachine = {
 	readonly name: string;
@@ -31,10 +31,20 @@ export const survivesSite = ({surviveSite}: Answers): boolean => surviveSite ===
 export const hasNetworkStorage = ({storage, protocol}: Answers): boolean =>
 	storage !== 'local' && storage !== 'zfs' && protocol !== 'fc';
 
+/**
+ * Whether the tunnel is the nodes' only private network, so that storage and migrations use it too. Rented nodes keep the hoster's
+ * network if another answer needs it.
+ */
+export function isTunnelOnly(answers: Partial<Answers>): boolean {
+	const {vpn, where, network = 'single', hoster, storage, line = 'own'} = answers;
+	const hasHostersNetwork = network !== 'single' || hoster !== undefined || storage === 'san';
+	return vpn !== undefined && (where === 'rented' ? !hasHostersNetwork : line !== 'own');
+}
+
 /** Whoever has a third machine gets an odd number of votes. If that is not known, so does whoever asks for redundancy. */
 export function hasArbiter(answers: Answers): boolean {
-	const {thirdMachine, network} = answers;
-	const wantsRedundancy = network !== 'single' || isHa(answers) || survivesSite(answers);
+	const {thirdMachine} = answers;
+	const wantsRedundancy = !hasOneSwitch(answers) || isHa(answers) || survivesSite(answers);
 	return canTie(answers) && (thirdMachine === undefined ? wantsRedundancy : thirdMachine === 'yes');
 }
 
@@ -51,6 +61,12 @@ export function qdeviceHost(answers: Answers): 'arbiter' | 'backup' | null {
 /** Ceph's stretch mode takes two monitors in each place, and one on the arbiter. */
 export const isStretched = (answers: Answers): boolean =>
 	answers.storage === 'ceph' && survivesSite(answers) && hasArbiter(answers) && answers.nodes >= 4;
+
+/** The QDevice's server has Ceph's third monitor beside two nodes, and the tiebreaker of stretch mode. */
+export const monitorBesideNodes = (answers: Answers): 'arbiter' | 'backup' | null =>
+	isStretched(answers) || (answers.storage === 'ceph' && answers.nodes === 2)
+		? qdeviceHost(answers)
+		: null;
 
 /** The arbiter has a brick where no third node can, or where the third one has to be in a third place. */
 export const hasArbiterBrick = (answers: Answers): boolean =>
@@ -70,7 +86,10 @@ export function machinesOf(answers: Answers): readonly DraftMachine[] {
 	);
 	const arbiter = machine(
 		{name: 'arbiter', kind: 'arbiter', host: 90},
-		{side: 1, usesStorageNetwork: isStretched(answers) || hasArbiterBrick(answers)},
+		{
+			side: 1,
+			usesStorageNetwork: monitorBesideNodes(answers) === 'arbiter' || hasArbiterBrick(answers),
+		},
 	);
 	return [
 		...nodes,
@@ -78,7 +97,12 @@ export function machinesOf(answers: Answers): readonly DraftMachine[] {
 		...controllersOf(answers),
 		...(answers.backupEvery === undefined
 			? []
-			: [machine({name: 'backup', kind: 'backup', host: 110})]),
+			: [
+					machine(
+						{name: 'backup', kind: 'backup', host: 110},
+						{usesStorageNetwork: monitorBesideNodes(answers) === 'backup'},
+					),
+				]),
 		...firewallsOf(answers),
 	];
 }

@@ -5,8 +5,14 @@
  * share NICs at random. Management stays in VLAN 1, where a new switch has all its ports.
  */
 import type {CableSpec, InterfaceSpec} from '../design/design.types.ts';
-import type {Answers} from './answers.types.ts';
-import {type DraftMachine, hasNetworkStorage, isUnmanaged, survivesSite} from './machines.ts';
+import {type Answers, hasOneSwitch} from './answers.types.ts';
+import {
+	type DraftMachine,
+	hasNetworkStorage,
+	isTunnelOnly,
+	isUnmanaged,
+	survivesSite,
+} from './machines.ts';
 import {type Nic, type PortPlan, portPlanOf} from './port-plan.ts';
 import {fastRate, SLOW_RATE} from './rates.ts';
 
@@ -32,10 +38,13 @@ export const hasTwoPaths = ({storage, protocol, network}: Answers): boolean =>
 
 /** Storage has its own subnet wherever there are two switches, and on one switch if the nodes have a port for it. */
 const hasStorageSubnet = (answers: Answers): boolean =>
-	answers.network !== 'single' || portPlanOf(answers).storage.length > 0;
+	!hasOneSwitch(answers) || portPlanOf(answers).storage.length > 0;
 
 /** The interfaces over which a node reaches shared storage, one for each path. */
 export function storageInterfaces(answers: Answers): readonly [string, ...string[]] {
+	if (answers.network === 'mesh') {
+		return ['lo'];
+	}
 	const [first, second] = portPlanOf(answers).storage;
 	if (first === undefined) {
 		const [tag, ...others] = sharedStorageNets(answers).map(vlanOf);
@@ -47,11 +56,19 @@ export function storageInterfaces(answers: Answers): readonly [string, ...string
 	return hasTwoPaths(answers) ? [first.name, second.name] : ['bond0'];
 }
 
+/** The interface over which a backup server reaches the other monitors, if it has one. */
+export function backupsStorageInterface(answers: Answers): string {
+	if (!hasStorageSubnet(answers)) {
+		return 'eth0';
+	}
+	return hasOneSwitch(answers) ? 'eth2' : 'bond0';
+}
+
 /** The storage networks that are VLANs on the guests' bond, because a node has no ports left for them. */
 function sharedStorageNets(answers: Answers): readonly number[] {
 	const isShared =
 		hasNetworkStorage(answers) &&
-		answers.network !== 'single' &&
+		!hasOneSwitch(answers) &&
 		portPlanOf(answers).storage.length === 0;
 	return isShared ? [NETS.storage, ...(hasTwoPaths(answers) ? [NETS.storage + 1] : [])] : [];
 }
@@ -83,7 +100,7 @@ function otherServersPorts(machine: DraftMachine, answers: Answers): PortPlan {
 	const {kind, usesStorageNetwork} = machine;
 	const hasStoragePorts = usesStorageNetwork && hasStorageSubnet(answers);
 	const names = kind === 'controller' ? ['p1', 'p2'] : ['eth2', 'eth3'];
-	const storage = atRate(names.slice(0, answers.network === 'single' ? 1 : 2), fastRate(answers));
+	const storage = atRate(names.slice(0, hasOneSwitch(answers) ? 1 : 2), fastRate(answers));
 	// An array needs the management network only for storage, or to reach the witness of its mirror.
 	const needsLan =
 		kind !== 'controller' || survivesSite(answers) || (usesStorageNetwork && !hasStoragePorts);
@@ -97,7 +114,7 @@ function otherServersPorts(machine: DraftMachine, answers: Answers): PortPlan {
 
 /** One firewall of a pair may be lost with a switch. */
 function lanPorts({kind, usesStorageNetwork}: DraftMachine, answers: Answers): readonly Nic[] {
-	if (answers.network === 'single') {
+	if (hasOneSwitch(answers)) {
 		const carriesStorage = usesStorageNetwork && !hasStorageSubnet(answers);
 		const isFast = carriesStorage || answers.rate !== undefined;
 		return atRate(['eth0'], isFast ? fastRate(answers) : SLOW_RATE);
@@ -146,6 +163,9 @@ const corosyncNics = (machine: DraftMachine, nics: readonly Nic[]): Nics =>
 	separateNics(machine, nics, {use: 'ring', firstNet: NETS.corosync});
 
 function storageNics(machine: DraftMachine, nics: readonly Nic[], answers: Answers): Nics {
+	if (answers.network === 'mesh') {
+		return {interfaces: bare(nics), plugs: []};
+	}
 	if (nics.length < 2 || hasTwoPaths(answers)) {
 		return separateNics(machine, nics, {use: 'storage', firstNet: NETS.storage});
 	}
@@ -166,11 +186,7 @@ function lanNics(machine: DraftMachine, nics: readonly Nic[], answers: Answers):
 	if (lower === undefined) {
 		return {interfaces: {}, plugs: []};
 	}
-	// A firewall's own gateway is on its line.
-	const management = {
-		...addressIn(0, machine),
-		...(machine.kind !== 'firewall' && {gateway: '10.0.0.1'}),
-	};
+	const management = managementOf(machine, answers);
 	const nets = isNode ? sharedStorageNets(answers) : [];
 	const interfaces: Nics['interfaces'] = {
 		...bare(nics),
@@ -187,6 +203,12 @@ function lanNics(machine: DraftMachine, nics: readonly Nic[], answers: Answers):
 		...(nets.length > 0 && {tagged: nets.map(vlanOf)}),
 	}));
 	return {interfaces, plugs};
+}
+
+/** Sites that only a tunnel joins each have a public subnet. A firewall's own gateway is on its line. */
+function managementOf({kind, host, place}: DraftMachine, answers: Answers): InterfaceSpec {
+	const net = isTunnelOnly(answers) ? `198.18.${place + 1}` : '10.0.0';
+	return {address: `${net}.${host}/24`, ...(kind !== 'firewall' && {gateway: `${net}.1`})};
 }
 
 /** Active-backup needs nothing of the switches. LACP over two of them needs MLAG, and ports of one speed. */

@@ -6,6 +6,7 @@ import {
 	hasArbiter,
 	hasArbiterBrick,
 	isHa,
+	isTunnelOnly,
 	hasNetworkStorage,
 	qdeviceHost,
 	survivesSite,
@@ -53,6 +54,23 @@ const OBSTACLES: readonly Obstacle[] = [
 		applies: answers => isHa(answers) && spansScalewayZones(answers),
 		cause: 'At Scaleway, a guest’s public address cannot follow it into another zone',
 		wayOut: 'take one zone in `--places`',
+	},
+	{
+		applies: answers =>
+			isTunnelOnly(answers) && answers.vpn === 'openvpn' && hasNetworkStorage(answers),
+		cause: 'All storage traffic crosses the OpenVPN server, and stops when that node fails',
+		wayOut: 'take `--vpn tinc`, or `--storage zfs`',
+	},
+	{
+		applies: answers =>
+			isTunnelOnly(answers) && answers.vpn === 'wireguard' && answers.storage === 'ceph',
+		cause: 'WireGuard has no way around a failed tunnel, and Ceph needs one between all its nodes',
+		wayOut: 'take `--vpn tinc`, or `--storage zfs`',
+	},
+	{
+		applies: answers => isTunnelOnly(answers) && answers.where === 'sites' && isHa(answers),
+		cause: 'A guest’s address cannot follow it into the other site’s subnet',
+		wayOut: 'take `--line own`, or a purpose without HA',
 	},
 	{
 		applies: answers =>

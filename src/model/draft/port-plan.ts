@@ -5,10 +5,10 @@
 import {groupBy} from '../../core/group-by.ts';
 import {formatRateBps} from '../../core/quantity-text.ts';
 import {joined} from '../../core/text.ts';
-import type {Answers} from './answers.types.ts';
-import {hasHomeHardware, hasNetworkStorage} from './machines.ts';
+import {type Answers, hasOneSwitch} from './answers.types.ts';
+import {hasHomeHardware, hasNetworkStorage, isTunnelOnly} from './machines.ts';
 import {bpsOf, readPorts} from './ports.ts';
-import {guestRate, SLOW_RATE} from './rates.ts';
+import {guestRate, meshRate, SLOW_RATE} from './rates.ts';
 
 export type Nic = {readonly name: string; readonly rate: string};
 
@@ -20,17 +20,26 @@ export type PortPlan = Readonly<
 const SHARED_BPS_MIN = 10e9;
 
 export function portPlanOf(answers: Answers): PortPlan {
-	const switches = answers.network === 'single' ? 1 : 2;
+	const switches = hasOneSwitch(answers) ? 1 : 2;
+	if (answers.network === 'mesh') {
+		return meshPorts(answers, switches);
+	}
 	if (answers.ports === undefined && switches === 2 && !hasHomeHardware(answers)) {
 		return serverPorts(answers);
 	}
+	return givenPorts(answers, switches);
+}
+
+function givenPorts(answers: Answers, switches: number): PortPlan {
 	const {count = switches, rates} = readPorts(answers.ports) ?? {};
 	const nics = Array.from({length: count}, (_, index) => ({
 		name: `eth${index}`,
 		rate: rates?.[index] ?? guestRate(answers),
 	}));
-	const free = count - switches;
-	const hasStoragePorts = hasNetworkStorage(answers) && hasPortsForStorage(nics, switches);
+	// No second network reaches the other site through the internet.
+	const free = isTunnelOnly(answers) ? 0 : count - switches;
+	const hasStoragePorts =
+		free > 0 && hasNetworkStorage(answers) && hasPortsForStorage(nics, switches);
 	const corosync = nics.splice(0, Math.min(switches, free - (hasStoragePorts ? switches : 0)));
 	const takeFastest = (wanted: number): readonly Nic[] =>
 		nics.splice(Math.max(0, nics.length - wanted)).toSorted(fastestFirst);
@@ -61,6 +70,19 @@ function serverPorts(answers: Answers): PortPlan {
 	};
 }
 
+/** The fastest ports lead to the other nodes. A company's nodes have a pair for corosync beside the pair for guests. */
+function meshPorts(answers: Answers, switches: number): PortPlan {
+	const direct = answers.nodes - 1;
+	const {count = direct + (switches === 1 ? 1 : 4), rates} = readPorts(answers.ports) ?? {};
+	const nics = Array.from({length: count}, (_, index) => ({
+		name: `eth${index}`,
+		rate: rates?.[index] ?? (index < count - direct ? SLOW_RATE : meshRate(answers)),
+	}));
+	const storage = nics.splice(-direct);
+	const corosync = nics.splice(0, Math.min(switches, nics.length - switches));
+	return {corosync, storage, guests: nics.splice(-2).toSorted(fastestFirst), spare: nics};
+}
+
 export const portCountOf = (answers: Answers): number =>
 	Object.values(portPlanOf(answers)).flat().length;
 
@@ -74,7 +96,7 @@ export function portUsesText(answers: Answers): string {
 	];
 	const uses = [
 		[corosync, 'for corosync'],
-		[storage, 'for storage'],
+		[storage, answers.network === 'mesh' ? 'for Ceph, straight to the other nodes' : 'for storage'],
 		[guests, `for ${joined(shared)}`],
 		[spare, 'spare'],
 	] as const;

@@ -1,23 +1,32 @@
 /**
  * Rented servers: the hoster's private network on eth0, and the public one. Corosync has a link on each; for `redundant`, the public
- * one runs in a tunnel. A node has one bridge for its guests: vmbr0 on the public network, or vmbr1 on the private one.
+ * one runs in a tunnel. With `vpn`, that tunnel may be the only private network.
+ * A node has one bridge for its guests: vmbr0 on the public network, or vmbr1 on the private one.
  */
 import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
 import {withRentedSites} from './distance.ts';
 import {hosterOf, privatePort, privateRate} from './hosters.ts';
-import {type DraftMachine, hasNetworkStorage, machinesOf, roleOf} from './machines.ts';
+import {
+	type DraftMachine,
+	hasNetworkStorage,
+	isTunnelOnly,
+	machinesOf,
+	roleOf,
+} from './machines.ts';
 import {speedsText} from './port-plan.ts';
 import {readPorts} from './ports.ts';
 import {SLOW_RATE} from './rates.ts';
 import {guestAccess, hasPublicSubnet} from './rented-guests.ts';
+import {TUNNEL, tunnelOver, withTunnel} from './tunnel.ts';
 import type {Wiring} from './wiring.types.ts';
 
 export function rentedWiring(answers: Answers, notes: Notes): Wiring {
 	const hoster = hosterOf(answers);
+	const hasPrivate = !isTunnelOnly(answers);
 	const port = hasPublicSubnet(answers) ? 'vmbr1' : privatePort(hoster);
 	notes.questions.push(
-		{weight: 1, text: hoster.question, path: ['providers', 'private']},
+		{weight: 1, text: hoster.question, path: ['providers', hasPrivate ? 'private' : 'public']},
 		{
 			weight: 1,
 			text: 'Which public addresses and gateways do the servers have? Those in 198.18.0.0/15 are placeholders; a /32 may have its gateway outside.',
@@ -34,7 +43,10 @@ export function rentedWiring(answers: Answers, notes: Notes): Wiring {
 	const uplinks = Object.fromEntries(
 		machines.flatMap(machine => Object.entries(uplinksOf(machine, answers))),
 	);
-	const providers = {private: hoster.provider, public: {preset: 'routed'}} as const;
+	const providers = {
+		...(hasPrivate && {private: hoster.provider}),
+		public: {preset: 'routed'},
+	} as const;
 	const wiring = withRentedSites(
 		{
 			providers,
@@ -50,23 +62,20 @@ export function rentedWiring(answers: Answers, notes: Notes): Wiring {
 	const outside = hasPublicSubnet(answers) ? publicNic(answers) : 'vmbr0';
 	const linksWith = (other: string): readonly string[] =>
 		isPublicQuieter(answers) ? [other, port] : [port, other];
-	if (answers.network === 'single') {
-		return {...wiring, links: linksWith(outside)};
+	if (answers.vpn !== undefined) {
+		return withTunnel(wiring, answers, {underlay: outside, beside: hasPrivate ? port : outside});
 	}
-	const nodes = machines.filter(({kind}) => kind === 'node');
-	const vpn = {
-		kind: 'wireguard' as const,
-		subnet: '10.2.0.0/24',
-		addresses: Object.fromEntries(nodes.map(({name, host}) => [name, `10.2.0.${host}`])),
-		underlay: outside,
-		members: nodes.map(({name}) => name),
-	};
-	return {...wiring, overlays: {vpn}, links: linksWith('vpn')};
+	return answers.network === 'single'
+		? {...wiring, links: linksWith(outside)}
+		: {...wiring, overlays: {[TUNNEL]: tunnelOver(outside, answers)}, links: linksWith(TUNNEL)};
 }
 
 /** Says what a node's ports are for. */
 export function rentedPortsText(answers: Answers): string {
 	const inside = speedsText([{rate: privateRate(answers)}]);
+	if (isTunnelOnly(answers)) {
+		return `${inside} to the public network, which carries the tunnel`;
+	}
 	return hosterOf(answers).sharesNic
 		? `${inside} for both the public and the private network`
 		: `${speedsText([{rate: publicRate(answers) ?? SLOW_RATE}])} to the public network; ${inside} to the private one`;
@@ -98,7 +107,7 @@ function interfacesOf(
 		return {eth0: {}, [port]: tagged, [nic]: outside, vmbr1};
 	}
 	return {
-		...(isPrivate(machine) && {eth0: {}, [port]: {...tagged, ...inside}}),
+		...(isPrivate(machine) && !isTunnelOnly(answers) && {eth0: {}, [port]: {...tagged, ...inside}}),
 		...(['arbiter', 'backup'].includes(kind) && {[nic]: outside}),
 		...(kind === 'node' && {[nic]: {}, vmbr0: {kind: 'bridge', ports: [nic], ...outside}}),
 	};
@@ -111,9 +120,10 @@ function uplinksOf(machine: DraftMachine, answers: Answers): NonNullable<Wiring[
 	const speed = hasRate && {rate: privateRate(answers)};
 	const ownRate = kind === 'node' ? publicRate(answers) : undefined;
 	return {
-		...(isPrivate(machine) && {
-			[`${name}-private`]: {from: `${name}.${privatePort(hoster)}`, to: 'private', ...speed},
-		}),
+		...(isPrivate(machine) &&
+			!isTunnelOnly(answers) && {
+				[`${name}-private`]: {from: `${name}.${privatePort(hoster)}`, to: 'private', ...speed},
+			}),
 		...(kind !== 'controller' && {
 			[`${name}-public`]: {
 				from: `${name}.${publicNic(answers)}`,
@@ -124,6 +134,6 @@ function uplinksOf(machine: DraftMachine, answers: Answers): NonNullable<Wiring[
 	};
 }
 
-/** Storage fills the private network, and cannot be limited. A public one on another NIC is then quieter, unless it carries backups. */
+/** Storage fills the private network, and cannot be limited. A public one on another NIC is then quieter. */
 const isPublicQuieter = (answers: Answers): boolean =>
-	!hosterOf(answers).sharesNic && hasNetworkStorage(answers) && answers.backupEvery === undefined;
+	!hosterOf(answers).sharesNic && hasNetworkStorage(answers);

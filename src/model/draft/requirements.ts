@@ -1,7 +1,8 @@
 /** What the draft has to survive, and the single parts that the answers accept. */
 import type {DesignSpec} from '../design/design.types.ts';
-import type {Answers} from './answers.types.ts';
+import {type Answers, hasOneSwitch} from './answers.types.ts';
 import {sharesOneLine, WAN_SWITCH} from './firewalls.ts';
+import type {Notes} from './import-notes.ts';
 import {isHa, survivesSite} from './machines.ts';
 import type {Wiring} from './wiring.types.ts';
 
@@ -10,6 +11,16 @@ type Requirements = NonNullable<DesignSpec['requirements']>;
 export function requirementsOf(answers: Answers, hardware: Pick<Wiring, 'power'>): Requirements {
 	const accept = acceptedBy(answers, hardware);
 	return {...purposeOf(answers), ...(Object.keys(accept).length > 0 && {accept})};
+}
+
+/** Nobody has asked for 2 ms, so a draft that may miss them is held to its platform's limit, and says so. */
+export function platformProfile({questions}: Notes): Requirements {
+	questions.push({
+		weight: 2,
+		text: 'Are the 5 ms that Proxmox VE allows enough? That is assumed, because round trips may exceed 2 ms here. Delete `profile` to require 2 ms.',
+		path: ['requirements', 'profile'],
+	});
+	return {profile: 'pve-current'};
 }
 
 function purposeOf(answers: Answers): Requirements {
@@ -24,12 +35,12 @@ function purposeOf(answers: Answers): Requirements {
 }
 
 function acceptedBy(answers: Answers, {power = {}}: Pick<Wiring, 'power'>): Record<string, string> {
-	const {firewall, network} = answers;
+	const {firewall} = answers;
 	const [oneFirewall, oneLine] = ['We chose one firewall.', 'We chose one line to the internet.'];
 	const feeds = answers.power === 'one' && !survivesSite(answers) ? Object.keys(power) : [];
 	return {
 		...(firewall === 'one' && {'server:fw1': oneFirewall}),
-		...(firewall === 'one' && network === 'single' && {'cable:fw1-lan': oneFirewall}),
+		...(firewall === 'one' && hasOneSwitch(answers) && {'cable:fw1-lan': oneFirewall}),
 		...((firewall === 'one' || sharesOneLine(answers)) && {'uplink:uplink1': oneLine}),
 		...(sharesOneLine(answers) && {[`switch:${WAN_SWITCH}`]: oneLine}),
 		...Object.fromEntries(feeds.map(feed => [`shared-risk:${feed}`, 'We chose one UPS.'])),

@@ -3,7 +3,13 @@ import type {DesignSpec} from '../design/design.types.ts';
 import type {Notes} from './import-notes.ts';
 import type {Answers} from './answers.types.ts';
 import {arrayNames} from './arrays.ts';
-import {controllersOf, hasArbiterBrick, isStretched, nodeNames} from './machines.ts';
+import {
+	controllersOf,
+	hasArbiterBrick,
+	monitorBesideNodes,
+	isStretched,
+	nodeNames,
+} from './machines.ts';
 import type {Wiring} from './wiring.types.ts';
 
 type Storage = {
@@ -30,7 +36,8 @@ export function storageOf(
 			const text = 'How many disks does each node give to Ceph? Two are assumed.';
 			questions.push({weight: 2, text, path: ['stack', 'ceph']});
 			// An even number of monitors survives no more failures than one less.
-			const monitors = names.slice(0, names.length >= 5 ? 5 : 3);
+			const voters = [names, monitorBesideNodes(answers) ?? []].flat();
+			const monitors = voters.slice(0, voters.length >= 5 ? 5 : 3);
 			const osds = Object.fromEntries(names.map(name => [name, OSDS_PER_NODE]));
 			const stretch = isStretched(answers) && {
 				monitors: [...here.slice(0, 2), ...there.slice(0, 2), 'arbiter'],
@@ -86,8 +93,8 @@ function onEach(
 	answers: Answers,
 	{node, arbiter}: Readonly<Record<'node' | 'arbiter', string>>,
 ): string | Record<string, string> {
-	const differs = node !== arbiter && (isStretched(answers) || hasArbiterBrick(answers));
-	return differs
-		? {...Object.fromEntries(nodeNames(answers).map(name => [name, node])), arbiter}
+	const host = hasArbiterBrick(answers) ? 'arbiter' : monitorBesideNodes(answers);
+	return host !== null && node !== arbiter
+		? {...Object.fromEntries(nodeNames(answers).map(name => [name, node])), [host]: arbiter}
 		: node;
 }

@@ -5,9 +5,10 @@ import {sitePlaces} from './distance.ts';
 import {guestMemoryMax, withGuestSize} from './guest-size.ts';
 import {nodeResources} from './guests.ts';
 import type {Question} from './import-notes.ts';
-import {hasArbiter, qdeviceHost} from './machines.ts';
+import {hasArbiter, isTunnelOnly, qdeviceHost} from './machines.ts';
+import {meshPortsMin} from './mesh.ts';
 import {portCountOf} from './port-plan.ts';
-import {guestRate, SLOW_RATE} from './rates.ts';
+import {guestRate, meshRate, SLOW_RATE} from './rates.ts';
 import {privateRate} from './hosters.ts';
 
 export type Unanswered = Question & {
@@ -27,6 +28,7 @@ export function unansweredIn(answers: Answers, awaitsPlaces: boolean): readonly 
 		['places', placesOf(answers, awaitsPlaces)],
 		['ports', portsOf(answers)],
 		['rate', rateOf(answers)],
+		['hoster', isTunnelOnly(answers) ? NO_PRIVATE_NETWORK : VRACK],
 		...FIXED_TOPICS,
 		['thirdMachine', thirdMachineOf(answers)],
 		['guests', guestCountOf(answers)],
@@ -40,14 +42,22 @@ export function unansweredIn(answers: Answers, awaitsPlaces: boolean): readonly 
 	);
 }
 
+const VRACK: Topic = {
+	weight: 3,
+	brief: 'OVHcloud’s layout: a second NIC into a vRack',
+	text: 'Is the private network on its own NIC? OVHcloud’s vRack is assumed. Hetzner and Scaleway’s Elastic Metal use the public NIC.',
+	path: ['providers', 'private'],
+	worse: 'hetzner',
+};
+
+const NO_PRIVATE_NETWORK: Topic = {
+	weight: 3,
+	brief: 'no private network beside the tunnel',
+	text: 'Does the hoster offer a private network? None is assumed, so storage and migrations use the tunnel too.',
+	path: ['providers'],
+};
+
 const FIXED_TOPICS = Object.entries({
-	hoster: {
-		weight: 3,
-		brief: 'OVHcloud’s layout: a second NIC into a vRack',
-		text: 'Is the private network on its own NIC? OVHcloud’s vRack is assumed. Hetzner and Scaleway’s Elastic Metal use the public NIC.',
-		path: ['providers', 'private'],
-		worse: 'hetzner',
-	},
 	line: {
 		weight: 3,
 		brief: 'a fibre of their own between the sites',
@@ -140,6 +150,7 @@ function placesOf(answers: Answers, awaitsPlaces: boolean): Topic | null {
 /** A rented server has the ports that its hoster gives it. */
 function portsOf(answers: Answers): Topic | null {
 	const count = portCountOf(answers);
+	const fewest = answers.network === 'mesh' ? meshPortsMin(answers) : 2;
 	return answers.where === 'rented'
 		? null
 		: {
@@ -147,16 +158,19 @@ function portsOf(answers: Answers): Topic | null {
 				brief: `${counted(count, 'port')} in each node`,
 				text: `How many network ports does a node have? ${count} ${oneOrMany(count, 'is', 'are')} assumed.`,
 				path: ['servers'],
-				...(count > 2 && {worse: 2}),
+				...(count > fewest && {worse: fewest}),
 			};
 }
 
 function rateOf(answers: Answers): Topic {
-	const rate = answers.where === 'rented' ? privateRate(answers) : guestRate(answers);
+	const isMesh = answers.network === 'mesh';
+	const rateIn = answers.where === 'rented' ? privateRate : isMesh ? meshRate : guestRate;
+	const rate = rateIn(answers);
+	const use = isMesh ? 'Ceph' : 'guests and storage';
 	return {
 		weight: 3,
-		brief: `${rate} for guests and storage`,
-		text: `How fast is the network for guests and storage? ${rate} is assumed.`,
+		brief: `${rate} for ${use}`,
+		text: `How fast is the network for ${use}? ${rate} is assumed.`,
 		path: [answers.where === 'rented' ? 'uplinks' : 'cables'],
 		assumption: 'cable-rate',
 		...(rate !== SLOW_RATE && {worse: rate === '25Gbit' ? '10Gbit' : SLOW_RATE}),

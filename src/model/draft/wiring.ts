@@ -2,7 +2,7 @@
 import type {DesignSpec} from '../design/design.types.ts';
 import {LAN_QUESTION} from '../network/placeholders.ts';
 import type {Notes, Question} from './import-notes.ts';
-import type {Answers} from './answers.types.ts';
+import {type Answers, hasOneSwitch} from './answers.types.ts';
 import {withArrays} from './arrays.ts';
 import {plugRoute, trunkRoute, withAccessLines, withPlaces} from './distance.ts';
 import {withFibreChannel} from './fibre-channel.ts';
@@ -11,14 +11,17 @@ import {
 	type DraftMachine,
 	firewallsOf,
 	hasHomeHardware,
+	isTunnelOnly,
 	isUnmanaged,
 	machinesOf,
 	roleOf,
 } from './machines.ts';
-import {nicsOf, storageInterfaces} from './nics.ts';
+import {withMesh} from './mesh.ts';
+import {backupsStorageInterface, nicsOf, storageInterfaces} from './nics.ts';
 import {portPlanOf} from './port-plan.ts';
 import {withPower} from './power.ts';
 import {fastRate, guestRate} from './rates.ts';
+import {withTunnel} from './tunnel.ts';
 import type {Wiring} from './wiring.types.ts';
 import {withWitness} from './witness.ts';
 
@@ -32,7 +35,7 @@ const UNCONNECTED = {interfaces: {}, plugs: []};
 
 export function ownWiring(answers: Answers, notes: Notes): Wiring {
 	const places = placesOf(answers);
-	const isSingle = answers.network === 'single';
+	const isSingle = hasOneSwitch(answers);
 	const servers: Wiring['servers'] = {};
 	const cables: Cables = {};
 	for (const machine of machinesOf(answers)) {
@@ -44,7 +47,10 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
 			cables[`${machine.name}-${use}`] = {ends, ...plugRoute(machine, answers), ...settings};
 		}
 	}
-	notes.questions.push(ADDRESSES, ...(hasHomeHardware(answers) && !isSingle ? [MANAGED] : []));
+	notes.questions.push(
+		isTunnelOnly(answers) ? PUBLIC_ADDRESSES : ADDRESSES,
+		...(hasHomeHardware(answers) && !isSingle ? [MANAGED] : []),
+	);
 	const users = places.flatMap(({switches}) => switches);
 	const wiring: Wiring = {
 		sites: Object.fromEntries(
@@ -59,11 +65,12 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
 		cables: {...cables, ...peerLinks(places, answers), ...trunks(places, answers)},
 		links: linksOf(places, answers),
 		forStorage: storageInterfaces(answers),
-		forArbitersStorage: 'eth0',
+		forArbitersStorage: backupsStorageInterface(answers),
 		// A firewall implies where the users are.
 		access: firewallsOf(answers).length > 0 ? {} : {network: 'vmbr0', users},
 	};
 	const steps = [
+		withMesh,
 		withFibreChannel,
 		withUplinks,
 		withPower,
@@ -72,7 +79,9 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
 		withAccessLines,
 		withWitness,
 	];
-	return steps.reduce((before, step) => step(before, answers, notes), wiring);
+	const cabled = steps.reduce((before, step) => step(before, answers, notes), wiring);
+	const [underlay = 'vmbr0', beside = underlay] = cabled.links;
+	return withTunnel(cabled, answers, {underlay, beside});
 }
 
 /**
@@ -82,12 +91,17 @@ export function ownWiring(answers: Answers, notes: Notes): Wiring {
 function linksOf(places: readonly Place[], answers: Answers): readonly string[] {
 	const {corosync, storage} = portPlanOf(answers);
 	const own = corosync.map(({name}) => name);
+	if (answers.network === 'mesh') {
+		// The direct cables keep quorum when the switch fails.
+		return [own[0] ?? 'vmbr0', own[1] ?? 'lo'];
+	}
 	const shared = ['vmbr0', ...(storage.length > 0 ? storageInterfaces(answers).toReversed() : [])];
 	return [...(places.length > 1 ? own.toReversed() : own), ...shared].slice(0, 2);
 }
 
-function placesOf({where, network}: Answers): readonly [Place, ...Place[]] {
-	const switches = network === 'single' ? ['switch1'] : ['switch1', 'switch2'];
+function placesOf(answers: Answers): readonly [Place, ...Place[]] {
+	const {where} = answers;
+	const switches = hasOneSwitch(answers) ? ['switch1'] : ['switch1', 'switch2'];
 	const place = (number: number): Place => {
 		const site = `${where === 'rooms' ? 'room' : 'site'}${number}`;
 		return {site, switches: switches.map(name => `${site}-${name}`)};
@@ -149,7 +163,7 @@ function trunks([here, there]: readonly [Place, ...Place[]], answers: Answers): 
 			ends: [here.switches[index] ?? '', far],
 			...trunkRoute(answers),
 			rate: guestRate(answers),
-			...(network === 'mlag' && {lag: 'lines'}),
+			...(network === 'mlag' && {lag: 'lines', lacpRate: 'fast' as const}),
 		};
 	}
 	return cables;
@@ -159,6 +173,14 @@ const MANAGED: Question = {
 	weight: 2,
 	text: 'Are the switches managed? That is assumed, because the design uses VLANs and a LAG between them.',
 	path: ['switches'],
+};
+
+const PUBLIC_ADDRESSES: Question = {
+	weight: 2,
+	text:
+		'Does each node have a public address? That is assumed, with placeholders in 198.18.0.0/15. ' +
+		'Behind NAT, let the routers hold the tunnel, as in the gallery’s `site-to-site-vpn`.',
+	path: ['servers'],
 };
 
 const ADDRESSES: Question = {

@@ -3,7 +3,7 @@ import type {DesignSpec} from '../design/design.types.ts';
 import {addWitness, LINKS_MUST_DROP, placeWitness} from '../edit/witness.ts';
 import type {Answers} from './answers.types.ts';
 import type {Notes} from './import-notes.ts';
-import {machinesOf, nodeNames} from './machines.ts';
+import {isTunnelOnly, machinesOf, nodeNames} from './machines.ts';
 import type {Wiring} from './wiring.types.ts';
 
 /** With a monitor or a brick, the arbiter is on the storage network, and the nodes reach their QDevice there too. */
@@ -14,12 +14,14 @@ export function withWitness(wiring: Wiring, answers: Answers, {questions}: Notes
 	}
 	const {name, host, usesStorageNetwork} = arbiter;
 	const stack = {preset: 'none'} as const;
-	const draft: DesignSpec = structuredClone({schemaVersion: 1, name, stack, ...wiring});
+	const draft: DesignSpec = structuredClone({schemaVersion: 2, name, stack, ...wiring});
 	const isInWritePath = usesStorageNetwork && answers.storage === 'gluster';
 	const port = usesStorageNetwork ? wiring.forStorage[0] : 'vmbr0';
 	const place = placeWitness(draft, {
 		networks: [nodeNames(answers).map(device => ({device, port}))],
 		isInWritePath,
+		// Sites that only the internet joins reach it there too.
+		worksBehindNat: isTunnelOnly(answers),
 		hostNumber: host,
 	});
 	if (place === null) {

@@ -1,5 +1,5 @@
 # The studio’s first example: small enough to be understood at a glance, and one cable away from trouble.
-schemaVersion: 1
+schemaVersion: 2
 name: three-servers
 title: Three nodes and one switch
 

@@ -10,6 +10,7 @@ import {
 	QUESTIONS,
 } from '../../../src/model/draft/answers.types.ts';
 import {draftDesign} from '../../../src/model/draft/draft.ts';
+import {networkMisfit} from '../../../src/model/draft/misfits.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 
 /** Every way to answer, for a few sizes; the purpose is only taken down. */
@@ -24,7 +25,10 @@ function* everyAnswer(): Generator<Answers> {
 	);
 	for (const nodes of [2, 3, 8]) {
 		for (const answers of combined) {
-			yield {nodes, purpose: 'company', ...Object.fromEntries(answers)} as Answers;
+			const all = {nodes, purpose: 'company', ...Object.fromEntries(answers)} as Answers;
+			if (all.network !== 'mesh' || networkMisfit(all) === undefined) {
+				yield all;
+			}
 		}
 	}
 }
@@ -127,6 +131,33 @@ test('no delay is invented: rooms stay below 2 ms, and sites are unknown until t
 	t.is(restOf({where: 'sites'})?.highMs, null);
 	// Light needs 5 ms for the 500 km and back.
 	t.true((restOf({where: 'sites', places: ['München', 'Berlin']})?.lowMs ?? 0) > 4.5);
+});
+
+test('a draft is of version 2, and states its platform’s profile just where it may miss 2 ms', t => {
+	for (const [answers, mayMiss] of [
+		[{}, false],
+		[{network: 'mesh'}, false],
+		[{where: 'rented', places: ['fsn1']}, false],
+		[{medium: 'usb'}, true],
+		[{where: 'sites'}, true],
+		[{where: 'rented', places: ['fsn1', 'nbg1']}, true],
+		[{where: 'rented', vpn: 'openvpn'}, true],
+	] as const) {
+		const {text, questions} = init(answers);
+		const {requirements} = loadNetwork(text, 'init.yaml');
+		t.regex(text, /^schemaVersion: 2$/m);
+		t.is(requirements.defaultLimit === undefined, mayMiss, JSON.stringify(answers));
+		t.is(/# Question.*2 ms.*\n +profile: pve-current/.test(text), mayMiss);
+		const asked = questions.find(({path}) => path.includes('profile'))?.text;
+		const isListedIn = (design: string) =>
+			loadNetwork(design, 'init.yaml').assumptions.includes(asked ?? '');
+		t.deepEqual(
+			[isListedIn(text), isListedIn(text.replace(/^ +profile: .*\n/m, ''))],
+			[mayMiss, false],
+		);
+		const older = text.replace('schemaVersion: 2', 'schemaVersion: 1');
+		t.is(withoutAdvice(text).verdict, withoutAdvice(older).verdict);
+	}
 });
 
 test('rented nodes share a site for each place, and the last place holds for the rest', t => {

@@ -4,6 +4,7 @@ import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {init} from '../../../src/app/init/init.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import type {Answers} from '../../../src/model/draft/answers.types.ts';
+import {freeRemedies} from '../../_support/free-remedies.ts';
 
 const networkOf = (answers: Partial<Answers>) => loadNetwork(init(answers).text, 'init.yaml');
 
@@ -14,6 +15,34 @@ const flawsOf = (answers: Partial<Answers>): readonly string[] =>
 
 const REPLICATED = {storage: 'zfs', purpose: 'home-ha'} as const;
 const NEARBY = ['48.14, 11.58', '48.15, 11.58'];
+
+test('the root of a ring of switches is set, and the law of free settings would notice if it were not', t => {
+	const {text} = init({
+		nodes: 4,
+		where: 'rooms',
+		network: 'redundant',
+		storage: 'ceph',
+		purpose: 'company-ha',
+	});
+	t.deepEqual(freeRemedies(text), []);
+	t.true(
+		freeRemedies(text.replaceAll(/, priority: \d+/g, '')).includes(
+			'spanning-tree-root: root-priority',
+		),
+	);
+});
+
+test('links, limits and monitors are set as advice would set them', t => {
+	for (const answers of [
+		{where: 'rooms', network: 'mlag', ports: 2, purpose: 'company'},
+		{nodes: 2, storage: 'ceph', backupEvery: '1d'},
+		{where: 'rented', storage: 'ceph', purpose: 'company-ha', backupEvery: '1d'},
+		{where: 'rented', vpn: 'tinc', storage: 'ceph', purpose: 'home-ha'},
+		{nodes: 2, storage: 'ceph', purpose: 'home-ha'},
+	] as const) {
+		t.deepEqual(freeRemedies(init(answers).text, answers), [], JSON.stringify(answers));
+	}
+});
 
 test('replication and backups do not fill the one network of nodes with watchdogs', t => {
 	for (const answers of [{}, {rate: '2.5Gbit', guests: 9, backupEvery: '1d'}] as const) {

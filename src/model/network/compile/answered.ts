@@ -53,7 +53,7 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 		({network}) => holdsOnOneLink(network, isPlacedOrPinged),
 	],
 	[
-		/^How fast is the network for guests and storage\? (\S+) is assumed/,
+		/^How fast is the network for (?:guests and storage|Ceph)\? (\S+) is assumed/,
 		({network, assumed}) => fastestNicBps(network) !== parseRateBps(assumed),
 	],
 	[
@@ -94,9 +94,14 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 		({network}) => network.power.length > 0,
 	],
 	[
-		/^Which public addresses and gateways do the servers have\?/,
+		/^(?:Which public addresses and gateways do the servers have|Does each node have a public address)\?/,
 		({network}) =>
 			!network.segments.some(({subnets}) => subnets.some(one => overlaps(one, PLACEHOLDER_RANGE))),
+	],
+	[
+		/^Are the 5 ms that Proxmox VE allows enough\?/,
+		({spec: {requirements}}) =>
+			requirements?.profile !== 'pve-current' || requirements.maxRtt !== undefined,
 	],
 	[/^Do backups cross the network\? None/, ({network}) => network.traffic.backup !== null],
 	[

@@ -6,6 +6,7 @@ import {
 	GUEST_SIZE,
 	GUESTS_MAX,
 	isAsked,
+	mayHaveTunnel,
 	NODES,
 	offeredChoices,
 	PART_QUESTIONS,
@@ -14,7 +15,10 @@ import {
 	PURPOSE_QUESTIONS,
 	QUESTIONS,
 	RATES,
+	VPN_QUESTION,
 } from '../../../model/draft/answers.types.ts';
+import {isTunnelOnly} from '../../../model/draft/machines.ts';
+import {impliedBy} from '../../../model/draft/mesh.ts';
 import {PORT_FORMS} from '../../../model/draft/ports.ts';
 import {Prose} from '../prose.tsx';
 import {createCluster} from '../work/editing.ts';
@@ -60,14 +64,23 @@ const {purpose: _, ...OTHER_QUESTIONS} = QUESTIONS;
 
 const MAIN_QUESTIONS = Object.entries({...OTHER_QUESTIONS, ...PURPOSE_QUESTIONS});
 
-const ALL_QUESTIONS = Object.entries({...QUESTIONS, ...PART_QUESTIONS});
+const ALL_QUESTIONS = Object.keys({...QUESTIONS, vpn: VPN_QUESTION, ...PART_QUESTIONS});
 
 /** Only the questions that are shown have a value. */
 const choicesIn = (form: FormData): Partial<Answers> =>
 	Object.fromEntries([
-		...ALL_QUESTIONS.flatMap(([name]) => (form.has(name) ? [[name, form.get(name)] as const] : [])),
+		...ALL_QUESTIONS.map(name => [name, textIn(form, name)] as const).filter(
+			([, text]) => text !== '',
+		),
 		['purpose', textIn(form, 'mayFail') + textIn(form, 'restart')] as const,
 	]);
+
+/** A click on the mesh also picks the answers that it takes for granted. */
+function pickImplied(form: HTMLFormElement): void {
+	for (const [name, value] of Object.entries(impliedBy(choicesIn(new FormData(form))))) {
+		(form.elements.namedItem(name) as RadioNodeList).value = String(value);
+	}
+}
 
 function textIn(form: FormData, name: string): string {
 	const value = form.get(name);
@@ -111,7 +124,12 @@ export function NewCluster({onClose}: DialogProps) {
 	return (
 		<Dialog title="New cluster" onClose={onClose}>
 			<form
-				onChange={({currentTarget}) => setChoices(choicesIn(new FormData(currentTarget)))}
+				onChange={({currentTarget, target}) => {
+					if (target instanceof HTMLInputElement && target.name === 'network') {
+						pickImplied(currentTarget);
+					}
+					setChoices(choicesIn(new FormData(currentTarget)));
+				}}
 				onSubmit={event => {
 					event.preventDefault();
 					void create(new FormData(event.currentTarget));
@@ -141,20 +159,7 @@ export function NewCluster({onClose}: DialogProps) {
 				</div>
 				<div class="parts">
 					<Places choices={choices} />
-					{Object.entries(PART_QUESTIONS)
-						.filter(([name]) => isAsked(name, choices))
-						.map(([name, question]) => (
-							<label key={name}>
-								{question.text}
-								<select name={name}>
-									{Object.entries<string>(question.choices).map(([value, words]) => (
-										<option key={value} value={value}>
-											{capital(words)}
-										</option>
-									))}
-								</select>
-							</label>
-						))}
+					<Parts choices={choices} />
 				</div>
 				<label class="choice">
 					<input type="checkbox" name="backup" />A backup server, with a backup every day
@@ -184,6 +189,36 @@ function Places({choices}: {readonly choices: Partial<Answers>}) {
 			<input name="places" placeholder="such as Munich, fsn1 or 15 km" spellcheck={false} />
 		</label>
 	));
+}
+
+/** The questions that depend on other answers. An empty value leaves one unanswered. */
+function Parts({choices}: {readonly choices: Partial<Answers>}) {
+	const vpn = {...VPN_QUESTION, choices: {'': 'none', ...VPN_QUESTION.choices}};
+	const {hoster: _hoster, ...withoutHoster} = choices;
+	const needsNoHoster = choices.where === 'rented' && isTunnelOnly(withoutHoster);
+	const hoster = {
+		...PART_QUESTIONS.hoster,
+		choices: {'': 'none: only the tunnel', ...PART_QUESTIONS.hoster.choices},
+	};
+	return Object.entries({
+		...(mayHaveTunnel(choices) && {vpn}),
+		...PART_QUESTIONS,
+		...(needsNoHoster && {hoster}),
+	})
+		.filter(([name]) => isAsked(name, choices))
+		.map(([name, question]) => (
+			// A list that gets another default is drawn anew.
+			<label key={`${name} ${Object.keys(question.choices)[0]}`}>
+				{question.text}
+				<select name={name}>
+					{Object.entries<string>(question.choices).map(([value, words]) => (
+						<option key={value} value={value}>
+							{capital(words)}
+						</option>
+					))}
+				</select>
+			</label>
+		));
 }
 
 function Hardware() {

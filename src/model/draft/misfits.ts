@@ -1,0 +1,51 @@
+/** The answers that do not go with a kind of network or with a tunnel. `init` refuses them, and its dialogue does not offer them. */
+import {type Answers, mayHaveTunnel, NODES} from './answers.types.ts';
+import {isTunnelOnly} from './machines.ts';
+import {MESH_NODES} from './mesh.ts';
+
+type Misfit = {
+	readonly applies: (answers: Partial<Answers>) => boolean;
+	readonly message: string;
+	readonly remedy: string;
+};
+
+const MISFITS: readonly Misfit[] = [
+	{
+		applies: ({where, network}) => where === 'rented' && network === 'mlag',
+		message: 'At a hosting company the switches are the hoster’s, so MLAG cannot be chosen.',
+		remedy: 'Take the network `redundant`.',
+	},
+	{
+		applies: answers => answers.network === 'mesh' && !fitsMesh(answers),
+		message: `A mesh is drafted for Ceph on ${MESH_NODES.min} to ${MESH_NODES.max} nodes in one room.`,
+		remedy: 'Change those answers, or take another network.',
+	},
+	{
+		applies: answers => answers.vpn !== undefined && !mayHaveTunnel(answers),
+		message: '`--vpn` takes `--where rented` or `--where sites`.',
+		remedy: 'Leave it out, or change that answer.',
+	},
+	{
+		applies: answers => isTunnelOnly(answers) && answers.storage === 'san',
+		message:
+			'An array cannot join a tunnel, so the other site would not reach it over the internet.',
+		remedy: 'Take another storage, or leave out the tunnel.',
+	},
+	{
+		applies: answers =>
+			isTunnelOnly(answers) && answers.where === 'sites' && (answers.firewall ?? 'none') !== 'none',
+		message: 'A tunnel between the nodes cannot be drafted through firewalls on the internet.',
+		remedy:
+			'Leave out the firewall, or start from the gallery’s `site-to-site-vpn`, whose firewalls hold the tunnel.',
+	},
+];
+
+export const networkMisfit = (answers: Partial<Answers>): Misfit | undefined =>
+	MISFITS.find(({applies}) => applies(answers));
+
+function fitsMesh(answers: Partial<Answers>): boolean {
+	const {nodes = NODES.usual, where = 'room', storage = 'ceph'} = answers;
+	return (
+		nodes >= MESH_NODES.min && nodes <= MESH_NODES.max && where === 'room' && storage === 'ceph'
+	);
+}
