@@ -21,7 +21,8 @@ async function proved(t: ExecutionContext, services: string, scenarios: readonly
 		'services: {db: {environment: {MODE: overridden}}}',
 	);
 	for (const [index, body] of scenarios.entries()) {
-		await writeFile(join(cwd, `test${index}.yaml`), scenarioText(body, `test${index}`));
+		const text = body.startsWith('schemaVersion') ? body : scenarioText(body, `test${index}`);
+		await writeFile(join(cwd, `test${index}.yaml`), text);
 	}
 	const design = resolve('test/fixtures/designs/plain-servers.yaml');
 	const options = ['--engine=docker', '--labs=1', '--scenario=.', '--out=runs'];
@@ -76,6 +77,7 @@ const STEPS = [
 		'pass',
 	],
 	['{run: echo $MODE, in: db, output: overridden}', 'pass'],
+	['{run: "! no-such-program node1 >/dev/null 2>&1", in: client}', 'unknown'],
 	['{expect: {job: load, outputMatches: reached, within: 1min}}', 'pass'],
 ] as const;
 
@@ -144,4 +146,21 @@ test('a service that does not start leaves its reason, a JUnit file with an erro
 	t.regex(await read('junit.xml'), /<error [^]*nosuch/);
 	t.regex(await read('logs/01-test0/node1.log'), /db: no licence/);
 	t.regex(await read('inputs/test0.yaml'), /test0/);
+});
+
+test('a client that dies in the last fault fails the test, and so does the first line of a script', async t => {
+	const body = `compose: {place: {db: [], cache: [], migrate: [], client: node3}}
+steps:
+  - {run: 'while ping -c1 -W3 node1 >/dev/null; do sleep 0.2; done; exit 1', in: client, background: true}
+  - {run: "false\\ntrue", in: client}
+  - {fault: partition, target: node3, for: 6s}`;
+	const {read} = await proved(t, SERVICES, [body, `schemaVersion: 2\n${body}`]);
+	const {tests = []} = JSON.parse(await read('result.json')) as Result;
+	t.deepEqual(
+		tests.map(({claims}) => claims.map(({status}) => status)),
+		[
+			['pass', 'fail'],
+			['fail', 'fail'],
+		],
+	);
 });

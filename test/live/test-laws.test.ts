@@ -1,4 +1,5 @@
 /** On the real daemons, a test ends alike wherever it stands in a lab, and whether a file or the library drives it. */
+import {setTimeout} from 'node:timers/promises';
 import test from 'ava';
 import {stringify} from 'yaml';
 import {liveLab, startLab} from '../../src/app/node.ts';
@@ -103,3 +104,16 @@ test.serial('`stop` waits for the end of a fault only if a final limit covers it
 	await other.stop();
 	t.is(other.faults().length, 1);
 });
+
+test.serial(
+	'in version 2, a fault waits at its last moment for the next call, and then ends by itself',
+	async t => {
+		await using lab = await startLab(smallCluster({nodes: 3}), {schemaVersion: 2});
+		await lab.step({fault: 'partition', target: 'n3', for: '12s'});
+		await notingInconclusive(t, lab.expect({quorate: 'others'}));
+		const judged = notingInconclusive(t, lab.expect({quorate: 'members'}));
+		t.like(await t.throwsAsync(judged, {instanceOf: RingproofError}), {exitCode: EXIT.notReady});
+		while (lab.faults().length > 0) await setTimeout(100);
+		await notingInconclusive(t, lab.expect({quorate: 'members'}));
+	},
+);

@@ -17,8 +17,11 @@ const probesFor = ({network}: ScenarioLab, claims: readonly Claim[]): readonly P
 			)
 		: [];
 
+/** A probe waits this long for its last answers. */
+const LAST_ANSWERS_MS = 1000;
+
 export const measuringMs = (lab: ScenarioLab, claims: readonly Claim[]): number =>
-	probesFor(lab, claims).length * ROUND_TRIPS.count * ROUND_TRIPS.intervalMs;
+	probesFor(lab, claims).length * (ROUND_TRIPS.count * ROUND_TRIPS.intervalMs + LAST_ANSWERS_MS);
 
 async function surveyFor(
 	{files}: ScenarioLab,

@@ -15,7 +15,7 @@ export function savedTest(network: Network, clicks: readonly Click[]): string {
 	];
 	return [
 		`# Run it: ringproof prove ${network.name}.yaml --scenario broken-by-hand.yaml`,
-		'schemaVersion: 1',
+		'schemaVersion: 2',
 		'name: broken-by-hand',
 		'title: What was broken by hand',
 		`purpose: ${JSON.stringify(`Repeats what was clicked in the studio on: ${network.title}`.slice(0, 200))}`,

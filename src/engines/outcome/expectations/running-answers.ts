@@ -108,6 +108,10 @@ function membershipAnswer(countMax: number, one: Case): ClaimAnswer {
 	return unlessFasterWouldHold(answer, blamed);
 }
 
+/** Whether the time that a limit covers ended before the cluster had settled, so that an outage might have ended by itself. */
+const isCutOff = ({run, healedMs}: Case): boolean =>
+	run.endedEarly === true && healedMs === undefined;
+
 /** An outage counts in full, as a guest's does. */
 function quorumAnswer(durationMsMax: number, one: Case): ClaimAnswer {
 	const {network, run, mark} = one;
@@ -118,7 +122,7 @@ function quorumAnswer(durationMsMax: number, one: Case): ClaimAnswer {
 	);
 	if (last?.toMs === watched.toMs && lengthOf(last) >= HARM_MS.outage) {
 		return {
-			status: run.endedEarly === true && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
+			status: isCutOff(one) && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
 			found: `no node had quorum for ${formatDurationMs(lengthOf(last))}, and it had not come back`,
 			failedAtMs: mark.atMs,
 		};
@@ -181,7 +185,7 @@ function guestsAnswer(
 	{kind, durationMsMax}: Extract<Claim, {kind: 'downtime' | 'stall'}>,
 	one: Case,
 ): ClaimAnswer {
-	const {network, run, mark} = one;
+	const {network, mark} = one;
 	const watched = watchedSpan(one);
 	const outages = guestOutages(kind, one);
 	const [longest] = outages;
@@ -195,7 +199,7 @@ function guestsAnswer(
 	};
 	const open = outages.filter(({span}) => span.toMs === watched.toMs);
 	if (open[0] !== undefined) {
-		const isCutShort = run.endedEarly === true && longest.longestMs <= durationMsMax;
+		const isCutShort = isCutOff(one) && longest.longestMs <= durationMsMax;
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
 			found: `${told(open)} and had not come back`,

@@ -64,8 +64,13 @@ function longerWatch({events}: ScenarioRun, claim: JudgedClaim): string | null {
 		event => event.kind === 'waited' && event.covers?.includes(claim.moment) === true,
 	);
 	const isAtOnce = own !== undefined && end !== undefined && end.atMs - own.atMs < AT_ONCE_MS;
+	const next = events.find(
+		({seq, kind}) => seq > (end?.seq ?? 0) && ['fault', 'daemon', 'phase'].includes(kind),
+	);
 	const isUnproven = claim.cutShortMs !== undefined && !isCounted(claim.asked);
-	return claim.asked.kind !== 'command' && isEarlyEnd(end) && (isAtOnce || isUnproven)
+	return claim.asked.kind !== 'command' &&
+		isEarlyEnd(end) &&
+		(isAtOnce || isUnproven || next?.kind === 'phase')
 		? `watch ${nameOf(claim)} until the cluster has settled`
 		: null;
 }

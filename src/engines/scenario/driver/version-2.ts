@@ -27,6 +27,7 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 	let isTimed = false;
 	/** Whether daemons were started, stopped or configured, and have had no time since. */
 	let hasNewDaemons = false;
+	let hasNewRepair = false;
 
 	const see = (step: PlannedStep): void => {
 		if (step.kind === 'fault') {
@@ -36,11 +37,12 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 			lab.activeFaults().forEach(({id}) => untimed.set(id, {mayEndAtOnce: false}));
 		}
 		hasNewDaemons ||= ['cluster', 'config', 'corosync'].includes(step.kind);
+		hasNewRepair ||= step.kind === 'heal';
 		isTimed &&= step.kind !== 'expect' && !STEP_KINDS[step.kind].isChange;
 	};
 	const noteTime = (): void => {
 		untimed.clear();
-		[isTimed, hasNewDaemons] = [true, false];
+		[isTimed, hasNewDaemons, hasNewRepair] = [true, false, false];
 	};
 	const endsUntimedFault = (step: PlannedStep): boolean =>
 		step.kind === 'heal' && lab.isActive(step.id) && untimed.get(step.id)?.mayEndAtOnce === false;
@@ -66,7 +68,9 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 				return [];
 			}
 			const hasUntimed = lab.lastingFaults().some(({id}) => untimed.has(id));
-			const settles = watch.awaitsSettling() || hasNewDaemons || lab.untilLastEndMs() > 0;
+			const isRecovering = hasNewRepair && lab.lastingFaults().length === 0;
+			const settles =
+				watch.awaitsSettling() || hasNewDaemons || isRecovering || lab.untilLastEndMs() > 0;
 			return [...(settles ? [LET_END, SETTLE] : []), ...(hasUntimed ? reaction(lab) : [])];
 		},
 		noteOwnWait: watch => {
