@@ -90,10 +90,14 @@ threading.Thread(target=keep_asking, daemon=True).start()
 last = None
 while True:
     state = result
-    if state == "available" and time.monotonic() - began_s > PATIENCE_S:
+    waited_s = time.monotonic() - began_s
+    is_held_up = state == "available" and waited_s > PATIENCE_S
+    if is_held_up:
         state = "blocked"
     now = {"state": state, "bricks": bricks}
     if now != last:
-        print(json.dumps(now), flush=True)
+        # A stall begins with the write that waits.
+        is_stall = is_held_up and last is not None and last["state"] == "available"
+        print(json.dumps({**now, "unixMs": 1000 * (time.time() - (waited_s if is_stall else 0))}), flush=True)
         last = now
     time.sleep(0.2)

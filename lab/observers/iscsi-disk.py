@@ -68,6 +68,9 @@ while True:
     states = [path.state() for path in paths]
     if states != last:
         best = next(one for one in ("available", "blocked", "failed") if one in states)
-        print(json.dumps({"state": best, "paths": states}), flush=True)
+        # A stall begins with the write on the last path that worked.
+        began = [path.began_s for path in paths if path.result == "available"]
+        waited_s = time.monotonic() - max(filter(None, began), default=time.monotonic()) if best == "blocked" else 0
+        print(json.dumps({"state": best, "paths": states, "unixMs": 1000 * (time.time() - waited_s)}), flush=True)
         last = states
     time.sleep(0.2)

@@ -8,7 +8,7 @@ import {putFiles} from '../files.ts';
 import {canRun, type Lab, type LabNode} from '../lab.ts';
 import {prepareDaemon} from '../processes/node-daemons.ts';
 import {createObserver} from '../workload/observer.ts';
-import {recordStampedChange} from '../workload/stamped-change.ts';
+import {recordStampedChange} from '../../interface/stamped-change.ts';
 import {clusterConfiguration} from './cib.ts';
 import {pressPowerButton, AGENT_MESSAGES_FILE} from './power-button.ts';
 

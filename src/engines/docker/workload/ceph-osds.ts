@@ -11,7 +11,7 @@ import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
 import {CONF, placementGroups} from './ceph-conf.ts';
 import {createObserver} from './observer.ts';
-import {recordStampedChange} from './stamped-change.ts';
+import {recordStampedChange} from '../../interface/stamped-change.ts';
 import {observerProgram} from './observers.ts';
 
 const DATA = '/srv/ceph-osd';

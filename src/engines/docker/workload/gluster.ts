@@ -10,6 +10,7 @@ import type {LogFile} from '../processes/log-files.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import {observerProgram} from './observers.ts';
+import {recordStampedChange} from '../../interface/stamped-change.ts';
 import {createObserver, type Observer} from './observer.ts';
 
 const OBSERVER = '/etc/ringproof/gluster-client.py';
@@ -220,27 +221,33 @@ function awaitMount(lab: Lab, volume: GlusterVolume, node: LabNode): Promise<voi
 type Finding = {
 	readonly state: 'available' | 'blocked' | 'split-brain';
 	readonly bricks: readonly number[];
+	readonly unixMs: number;
 };
 
 function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
-	const say = (state: Finding['state'], members: readonly DeviceId[]): void => {
+	const say = (state: Finding['state'], members: readonly DeviceId[], atMs: number): void => {
 		const store = `gluster:${volume.name}`;
-		lab.journal.record({kind: 'storage', node: node.device.id, store, state, members});
+		recordStampedChange(
+			lab.journal,
+			{kind: 'storage', node: node.device.id, store, state, members},
+			atMs,
+		);
 	};
 	return createObserver(node, {
 		name: `watch-${volume.name}`,
 		command: ['python3', OBSERVER, volume.name, mountOf(volume), String(volume.bricks.length)],
 		onLine: line => {
 			if (line.startsWith('{')) {
-				const {state, bricks} = JSON.parse(line) as Finding;
+				const {state, bricks, unixMs} = JSON.parse(line) as Finding;
 				say(
 					state,
 					bricks.flatMap(brick => volume.bricks[brick]?.device ?? []),
+					lab.journal.atUnixMs(unixMs),
 				);
 			}
 		},
 		onEnd: () => {
-			say('blocked', []);
+			say('blocked', [], lab.journal.nowMs());
 		},
 	});
 }

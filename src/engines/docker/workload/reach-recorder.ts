@@ -1,7 +1,7 @@
 /** Turns the answers to a guest's probes, and the silences between them, into `reach` events. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {LiveJournal} from '../live-journal.ts';
-import {recordStampedChange} from './stamped-change.ts';
+import {recordStampedChange} from '../../interface/stamped-change.ts';
 
 export const PROBE_INTERVAL_MS = 250;
 

@@ -18,6 +18,7 @@ import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import {iscsiBlockdev, startTarget} from './iscsi.ts';
 import {nfsBlockdev, startNfsServer} from './nfs.ts';
+import {recordStampedChange} from '../../interface/stamped-change.ts';
 import {createObserver, type Observer} from './observer.ts';
 import {observerProgram} from './observers.ts';
 
@@ -201,7 +202,11 @@ function nbdExport(file: string): DiskExport {
 }
 
 /** The observer's report on a disk and on each of its paths. */
-type DiskReport = {readonly state: StoreState; readonly paths: readonly StoreState[]};
+type DiskReport = {
+	readonly state: StoreState;
+	readonly paths: readonly StoreState[];
+	readonly unixMs?: number;
+};
 
 function watchDisk(
 	lab: Lab,
@@ -209,11 +214,16 @@ function watchDisk(
 	{node, index}: {readonly node: LabNode; readonly index: number},
 ): Observer {
 	const paths = pathsOf(disk);
-	const say = ({state, paths: states}: DiskReport): void => {
+	const say = ({state, paths: states, unixMs}: DiskReport): void => {
 		const working = paths.filter((_, path) => states[path] === 'available');
 		const members = [...new Set(working.map(({target}) => target.device))];
 		const {store} = disk;
-		lab.journal.record({kind: 'storage', node: node.device.id, store, state, members});
+		const atMs = unixMs === undefined ? lab.journal.nowMs() : lab.journal.atUnixMs(unixMs);
+		recordStampedChange(
+			lab.journal,
+			{kind: 'storage', node: node.device.id, store, state, members},
+			atMs,
+		);
 	};
 	const offset = String(BLOCKS_FROM_BYTES + index * BLOCK_BYTES);
 	return createObserver(node, {

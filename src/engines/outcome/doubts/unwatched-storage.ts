@@ -3,7 +3,10 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
+import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
+import type {Effect} from '../../interface/effect.types.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type BlindSpot, blindSpots} from '../ceph/blind-spots.ts';
@@ -92,7 +95,7 @@ function blindSpotWords({kind, node, stallMsMax}: BlindSpot): string {
 	}
 	const howLong =
 		stallMsMax === Infinity ? 'until the repair' : `for up to ${formatDurationMs(stallMsMax)}`;
-	return `no engine runs the OSDs of this design, and the loss of ${node} can stall Ceph ${howLong}`;
+	return `no engine runs the OSDs of this design, and Ceph can stall ${howLong} when it loses some`;
 }
 
 /** Says why a run may have stalled guests for long enough to be harm without showing it. A limit on stalls answers for that itself. */
@@ -109,6 +112,38 @@ export function unwatchedStall(
 		? null
 		: {found: blindSpotWords(spot)};
 }
+
+/** The live lab's writers report a write only once it has waited this long (lab/observers). */
+const SEEN_IN_LAB_MS = 2000;
+
+/** In the live lab, a tighter limit on stalls holds only if no fault came near the guests' storage. */
+export function unlessStallIsTooShort(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
+	const {network, run, events} = one;
+	const isTight = claim.kind === 'stall' && claim.durationMsMax < SEEN_IN_LAB_MS;
+	if (!isTight || answer.status !== 'pass' || run.evidence !== 'measured') {
+		return answer;
+	}
+	const needed = storesBehind(network, claim, answer);
+	const paths = storagePaths(network).filter(({store = ''}) => needed.includes(store));
+	const isOnPath = (effect: Effect): boolean =>
+		paths.some(({path}) =>
+			'cable' in effect
+				? cablesOf(path).includes(effect.cable)
+				: 'servers' in effect
+					? effect.servers.every(server => path.devices.includes(server))
+					: 'device' in effect && !isOfCorosync(effect) && path.devices.includes(effect.device),
+		);
+	return events.some(event => event.kind === 'fault' && event.effects.some(isOnPath))
+		? {
+				status: 'unknown',
+				found: `the lab sees no stall of less than ${formatDurationMs(SEEN_IN_LAB_MS)}; use \`--engine simulator\``,
+				needsSimulator: true,
+			}
+		: answer;
+}
+
+const isOfCorosync = (effect: Effect): boolean =>
+	effect.kind === 'daemon' && effect.daemon.startsWith('corosync');
 
 /** The simulator's bricks keep running where glusterd would stop them for want of a majority of servers. */
 export function unlessServerQuorumIsLost(

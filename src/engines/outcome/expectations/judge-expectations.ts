@@ -17,7 +17,11 @@ import {momentaryAnswers} from './momentary-answers.ts';
 import {unlessStoreIsLeftOut} from '../doubts/left-out-stores.ts';
 import {withUnpartedStores} from '../faults/partition-sides.ts';
 import {unlessRetransmitting} from '../doubts/retransmits.ts';
-import {unlessCephIsUnwatched, unlessServerQuorumIsLost} from '../doubts/unwatched-storage.ts';
+import {
+	unlessCephIsUnwatched,
+	unlessServerQuorumIsLost,
+	unlessStallIsTooShort,
+} from '../doubts/unwatched-storage.ts';
 import {runningAnswer} from './running-answers.ts';
 import {timeInVersionOne, timeUnderFaults} from './watched-time.ts';
 
@@ -37,6 +41,7 @@ const RESERVATIONS = [
 	unlessStorageIsImpaired,
 	unlessCephIsUnwatched,
 	unlessServerQuorumIsLost,
+	unlessStallIsTooShort,
 	unlessRetransmitting,
 	withUnpartedStores,
 ];

@@ -3,12 +3,8 @@ import type {StoreState} from '../../interface/history.types.ts';
 import {pathsFrom} from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk, StackEnd} from '../../../model/network/workload.types.ts';
 import type {OpenDisk} from './disk.types.ts';
-import {type Process, storeVoice} from './process.ts';
-
-const WRITE_INTERVAL_MS = 500;
-
-/** A write that takes longer than this counts as held up, as the live lab's writer has it. */
-const PATIENCE_MS = 2000;
+import type {Process} from './process.ts';
+import {PATIENCE_MS, storeVoice, WRITE_INTERVAL_MS} from './store-voice.ts';
 
 export type DiskWriter = {
 	/** Says what has become of the disk, if that is news. */
@@ -37,7 +33,7 @@ export function keepWriting(process: Process, opened: OpenDisk, written: Written
 	const ranks = writerRank + (disk.multipath === null ? 1 : 3);
 	const voice = storeVoice(process, disk.store);
 	const say: DiskWriter['say'] = state =>
-		voice(state, state === 'available' ? opened.reached() : []);
+		voice.say(state, state === 'available' ? opened.reached() : []);
 	let sinceMs: number | null = null;
 
 	let nextMs = NaN;
@@ -46,9 +42,11 @@ export function keepWriting(process: Process, opened: OpenDisk, written: Written
 		timers.armAt('write', {atMs, rank: rank.value + writerRank}, beat);
 	};
 	const write = (): void => {
-		sinceMs = world.nowMs;
+		const sentMs = world.nowMs;
+		sinceMs = sentMs;
 		opened.submit(null, ({ok}) => {
 			sinceMs = null;
+			voice.noteWrite(sentMs);
 			say(ok ? 'available' : 'failed');
 		});
 	};
@@ -62,7 +60,7 @@ export function keepWriting(process: Process, opened: OpenDisk, written: Written
 		if (sinceMs === null) {
 			write();
 		} else if (nowMs - sinceMs > PATIENCE_MS) {
-			say('blocked');
+			voice.say('blocked', [], sinceMs);
 		}
 	};
 	say('blocked');

@@ -18,21 +18,11 @@ import {
 	haveDiverged,
 	lacksWrites,
 } from './drbd-generations.ts';
-import {
-	addProcess,
-	type DaemonLogic,
-	type Process,
-	storeVoice,
-	type StoreVoice,
-} from './process.ts';
+import {addProcess, type DaemonLogic, type Process} from './process.ts';
+import {PATIENCE_MS, storeVoice, type StoreVoice, WRITE_INTERVAL_MS} from './store-voice.ts';
 
 /** The time from loading the resource to its first connection attempt. */
 const START_MS = 500;
-
-const WRITE_INTERVAL_MS = 500;
-
-/** A write that takes longer than this counts as held up, as for every other store. */
-const PATIENCE_MS = 2000;
 
 /**
  * The time after which an admin is assumed to resolve a split brain (`drbdadm connect --discard-my-data`), so that
@@ -228,7 +218,7 @@ function hear(node: Node, message: Message): void {
 			break;
 		case 'written':
 			catchUp(node, peer, message);
-			peer.waitingSinceMs = null;
+			endWait(node, peer);
 			break;
 		case 'resync':
 			catchUp(node, peer, message);
@@ -298,12 +288,19 @@ function passOn(node: Node, upToDate: readonly DeviceId[]): void {
 /** Drops a peer, and pings the others to confirm quorum before the next write (drbd_check_peers_new_current_uuid). */
 function lose(node: Node, peer: Peer): void {
 	peer.state = 'away';
-	peer.waitingSinceMs = null;
+	endWait(node, peer);
 	peer.askedMs = null;
 	for (const other of connected(node)) {
 		other.askedMs ??= node.process.world.nowMs;
 		ping(node, other);
 	}
+}
+
+function endWait({resource, voice}: Node, peer: Peer): void {
+	if (peer.waitingSinceMs !== null && !resource.isAsynchronous) {
+		voice.noteWrite(peer.waitingSinceMs);
+	}
+	peer.waitingSinceMs = null;
 }
 
 function look(node: Node): void {
@@ -451,5 +448,8 @@ function say(node: Node, state: StoreState): void {
 	const {own, hasCopy} = node;
 	const reached = connected(node).filter(peer => peer.hasCopy);
 	const members = [...(hasCopy ? [own.device] : []), ...reached.map(({end}) => end.device)];
-	node.voice(state, members);
+	const waits = node.resource.isAsynchronous
+		? []
+		: node.peers.flatMap(peer => peer.waitingSinceMs ?? []);
+	node.voice.say(state, members, waits.length === 0 ? undefined : Math.min(...waits));
 }

@@ -5,24 +5,14 @@ import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
 import {mayBeWrittenApart} from '../../../model/workload/storage/gluster.ts';
 import {MESSAGE_BYTES, type BrickAnswer, type BrickRequest} from './gluster-brick.ts';
-import {
-	addProcess,
-	type DaemonLogic,
-	type Process,
-	storeVoice,
-	type StoreVoice,
-} from './process.ts';
+import {addProcess, type DaemonLogic, type Process} from './process.ts';
+import {PATIENCE_MS, storeVoice, type StoreVoice, WRITE_INTERVAL_MS} from './store-voice.ts';
 
 /** The time from starting the mount to its first connection; the live lab waits for glusterd too. */
 const START_MS = 3000;
 
-const WRITE_INTERVAL_MS = 500;
-
 /** The interval at which a lost connection is retried (rpc/rpc-lib/src/rpc-clnt.c). */
 const RECONNECT_MS = 3000;
-
-/** A write that takes longer than this counts as blocked, as the live lab's writer has it. */
-const PATIENCE_MS = 2000;
 
 /** After this long with a file in split brain the writer goes on with another file. */
 const NEW_FILE_MS = 5000;
@@ -204,6 +194,7 @@ function hear(client: Client, {brick, number, blamed}: BrickAnswer): void {
 	link.answered = Math.max(link.answered, number);
 	link.blamed = blamed.length === 0 ? NOBODY : new Set(blamed);
 	if (link.answered === client.number) {
+		client.voice.noteWrite(link.waitingSinceMs ?? Infinity);
 		link.waitingSinceMs = null;
 	}
 	finishRequests(client);
@@ -213,6 +204,7 @@ function disconnect(client: Client, brick: number): void {
 	const link = client.links[brick];
 	if (link !== undefined) {
 		link.connected = false;
+		client.voice.noteWrite(link.waitingSinceMs ?? Infinity);
 		link.waitingSinceMs = null;
 		client.reached = reachedBy(client);
 		finishRequests(client);
@@ -286,7 +278,8 @@ function say(client: Client, state: Found): void {
 	}
 	const members = [...reached].flatMap(brick => volume.bricks[brick]?.device ?? []);
 	client.said = {state, reached};
-	client.voice(state, members);
+	const waits = client.links.flatMap(({waitingSinceMs}) => waitingSinceMs ?? []);
+	client.voice.say(state, members, Math.min(client.process.world.nowMs, ...waits));
 }
 
 function reachedBy({links}: Client): ReadonlySet<number> {

@@ -1,9 +1,7 @@
 /** A daemon of the storage or of a moving address: its time to start, its timers, its packets, its standing still. */
-import type {DeviceId} from '../../../core/ids.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Port, PortRef} from '../../../model/network/network.types.ts';
 import {sourceAddress} from '../../../model/network/queries/routes.ts';
-import type {Happening, StoreState} from '../../interface/history.types.ts';
 import {endAt} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {launch, type Packet, type RouteNode} from '../net/frames.ts';
@@ -186,21 +184,4 @@ function send(
 
 function ownAddressesOf({addresses}: Port): readonly string[] {
 	return addresses.map(({address}) => address);
-}
-
-export type StoreVoice = (state: StoreState, members: readonly DeviceId[]) => void;
-
-/** Returns a function that records how a daemon sees its store, whenever that has changed. */
-export function storeVoice(
-	{world, host}: Process,
-	store: Extract<Happening, {kind: 'storage'}>['store'],
-): StoreVoice {
-	let said = '';
-	return (state, members) => {
-		const text = `${state} ${members.join(' ')}`;
-		if (text !== said) {
-			said = text;
-			world.journal.record({kind: 'storage', node: host.server.id, store, state, members});
-		}
-	};
 }

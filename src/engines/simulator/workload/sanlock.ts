@@ -13,7 +13,8 @@ import {resetHost} from '../hosts/reset.ts';
 import {createTimers} from '../hosts/timers.ts';
 import type {World} from '../world.ts';
 import type {DiskAccess} from './disk.types.ts';
-import {addProcess, type DaemonLogic, type Process, storeVoice} from './process.ts';
+import {addProcess, type DaemonLogic, type Process} from './process.ts';
+import {storeVoice} from './store-voice.ts';
 
 const START_MS = 200;
 
@@ -139,7 +140,7 @@ function viewTeller(process: Process, {hosts}: LeasedDisk): SanlockSink['says'] 
 	const voice = storeVoice(process, 'sanlock');
 	return ({renews, alive}) => {
 		const members = hosts.flatMap(({device, hostId}) => (alive.includes(hostId) ? [device] : []));
-		voice(renews ? 'available' : 'blocked', members);
+		voice.say(renews ? 'available' : 'blocked', members);
 	};
 }
 

@@ -1,18 +1,18 @@
-/** Records a change of the workload at the time that a node stamped on it, which can be long before the lab reads it. */
-import type {Happening} from '../../interface/history.types.ts';
-import type {LiveJournal} from '../live-journal.ts';
+/** Records a change of the workload at the time that a node stamped on it, which can be long before the engine learns of it. */
+import type {Happening, HistoryEvent} from './history.types.ts';
 
 type Change = Extract<Happening, {readonly kind: 'storage' | 'holder' | 'reach'}>;
+
+type Journal = {
+	readonly history: () => readonly HistoryEvent[];
+	readonly record: (change: Change, atMs: number) => void;
+};
 
 /**
  * Histories are read in the order of time. A change that was sorted ahead of the state that it replaces would be lost, and that
  * state would last. So it is never recorded as earlier than the last event about its subject, such as the one that opens a scenario.
  */
-export function recordStampedChange(
-	journal: Pick<LiveJournal, 'history' | 'record'>,
-	change: Change,
-	atMs: number,
-): void {
+export function recordStampedChange(journal: Journal, change: Change, atMs: number): void {
 	const subject = subjectOf(change);
 	const last = journal
 		.history()
