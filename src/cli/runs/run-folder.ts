@@ -18,6 +18,7 @@ import {basename, dirname, join} from 'node:path';
 import {type LabFile, separateLabFiles} from '../../app/prove/lab-files.ts';
 import {EXIT, RingproofError, unavailable} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
+import {oneOrMany} from '../../core/text.ts';
 import type {Capture} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {uninterrupted, writeNewFolder} from '../../core/files/folder.ts';
@@ -25,7 +26,7 @@ import {freePath} from '../../core/files/letter-case.ts';
 import {pointLink} from '../../core/files/link.ts';
 import {makeFolder, spareFolder, writeWhole} from '../../core/files/write.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {outcomeOf} from '../../judge/scoring/tests/outcome.ts';
+import {outcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {REPORT_FORMATS} from '../../report/index.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {
@@ -51,7 +52,7 @@ export async function keepRun(
 	wanted: string,
 	{captures = [], labFiles = [], isLatest = true}: FromLab = {},
 ): Promise<string> {
-	return keptSomewhere(wanted, `Its verdict is ${input.result.verdict}.`, async parent => {
+	return keptSomewhere(wanted, outcomeText(input.result), async parent => {
 		const name = folderStamp(input.result.startedAt, input.result.design.name);
 		const kept = await writeNewFolder(parent, name, async folder => {
 			await writeWhole(join(folder, DESIGN_FILE), input.designText);
@@ -67,6 +68,21 @@ export async function keepRun(
 		}
 		return kept;
 	});
+}
+
+const OUTCOME_TEXTS = {passed: 'passed', failed: 'failed', 'could-not-tell': 'could not tell'};
+
+/** A run of tests has no verdict on the design. */
+function outcomeText(result: ReportInput['result']): string {
+	const outcome = outcomeOf(result);
+	if (outcome === null) {
+		return `Its verdict is ${result.verdict}.`;
+	}
+	const subject =
+		outcome === 'passed' || testsOf(result).length === 1
+			? `Its ${oneOrMany(testsOf(result), 'test', 'tests')}`
+			: 'At least one of its tests';
+	return `${subject} ${OUTCOME_TEXTS[outcome]}.`;
 }
 
 export type Unfinished = {

@@ -23,6 +23,13 @@ type Change = {
 	readonly what: string;
 };
 
+type Line = Pick<Change, 'kind' | 'what'> & {
+	readonly fromMs: number;
+	readonly names: string[];
+	atMs: number;
+	isClosed: boolean;
+};
+
 const EFFECT_LINES_MAX = 11;
 
 /** The time within which equal changes share a line. The HA manager starts a node's guests over a few rounds. */
@@ -142,16 +149,24 @@ function linesOf(network: Network, changes: readonly Change[]): readonly KeyEven
 		others: (names: readonly string[]) => named(names),
 	};
 	const sorted = changes.toSorted((a, b) => a.atMs - b.atMs);
-	return [...groupBy(sorted, ({kind, what}) => `${kind} ${what}`).values()].flatMap(alike => {
-		const lines: (Change & {readonly names: readonly string[]; readonly fromMs: number})[] = [];
-		for (const change of alike) {
-			const line = lines.at(-1);
-			if (line && change.atMs - line.fromMs < ONE_LINE_MS && !line.names.includes(change.name)) {
-				lines[lines.length - 1] = {...line, atMs: change.atMs, names: [...line.names, change.name]};
-			} else {
-				lines.push({...change, fromMs: change.atMs, names: [change.name]});
-			}
+	const lines: Line[] = [];
+	/** The line that each subject was last named in, and the last line for each kind of change. */
+	const [lastOfSubject, lastOfChange] = [new Map<string, Line>(), new Map<string, Line>()];
+	for (const {atMs, kind, name, what} of sorted) {
+		// A line gets the time of its last change, so it takes no more once something else has happened to one of its subjects.
+		const before = lastOfSubject.get(`${kind} ${name}`);
+		if (before !== undefined) {
+			before.isClosed = true;
 		}
-		return lines.map(({atMs, kind, names, what}) => ({atMs, text: `${who[kind](names)} ${what}`}));
-	});
+		let line = lastOfChange.get(`${kind} ${what}`);
+		if (line === undefined || line.isClosed || atMs - line.fromMs >= ONE_LINE_MS) {
+			line = {kind, what, atMs, fromMs: atMs, names: [], isClosed: false};
+			lines.push(line);
+		}
+		line.atMs = atMs;
+		line.names.push(name);
+		lastOfChange.set(`${kind} ${what}`, line);
+		lastOfSubject.set(`${kind} ${name}`, line);
+	}
+	return lines.map(({atMs, kind, names, what}) => ({atMs, text: `${who[kind](names)} ${what}`}));
 }

@@ -76,6 +76,10 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 				: 'there was no quorum from the start',
 		];
 	}
+	if (run.endedEarly === true && isUnnoticed(network, run, steps)) {
+		const loss = toMs > fromMs ? [`${without} without quorum`] : [];
+		return [...loss, 'corosync had no time to notice the last fault'];
+	}
 	if (toMs > fromMs) {
 		return [`${nodesText(network, left)} quorate again after ${without} without quorum`];
 	}
@@ -86,6 +90,16 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 			? 'some partition always had quorum'
 			: `${nodesText(network, kept)} kept quorum`,
 	];
+}
+
+/** Whether the steps ended so soon after a fault that the nodes still report the quorum that they had before it. */
+function isUnnoticed({cluster}: Network, {events}: ScenarioRun, steps: Span): boolean {
+	const {during} = aroundPhase(events, 'faults');
+	const last = during.findLast(
+		event => event.kind === 'membership' || (event.kind === 'fault' && event.action === 'start'),
+	);
+	const {effectiveTokenMs = 0, consensusMs = 0} = cluster?.totem ?? {};
+	return last?.kind === 'fault' && steps.toMs - last.atMs < effectiveTokenMs + consensusMs;
 }
 
 function keptQuorum({nodes}: RunTimeline, node: DeviceId, steps: Span): boolean {

@@ -1,4 +1,5 @@
 import test from 'ava';
+import {chaos, chaosTest} from '../../../_support/chaos.ts';
 import {storyOf} from '../../../../src/engines/outcome/story/story.ts';
 import {draw} from '../../../_support/drawn-network.ts';
 import {ran} from '../../../_support/history.ts';
@@ -72,4 +73,36 @@ test('what never came to its steps has no story', t => {
 		),
 		null,
 	);
+});
+
+const THREE_NODES = `schemaVersion: 1
+name: three
+servers: {n1..3: {interfaces: {eth0: {address: 10.1.0.$n/24}}}}
+switches: {sw: {}}
+cables: {n1..3-a: {ends: [n$n.eth0, sw]}}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}]}}`;
+
+test('a line of the timeline names only nodes of which it is true at its time', async t => {
+	const steps = [
+		{fault: 'node-kill', target: 'node:n1..2', for: '30s'},
+		{fault: 'node-kill', target: 'n3', for: '42s'},
+		{wait: '1min'},
+	];
+	const {timeline} = await chaosTest(THREE_NODES, {steps, expect: {withoutQuorumMax: '0s'}});
+	const lines = timeline.map(({text}) => text);
+	const later = lines.slice(lines.findIndex(text => text.includes(' quorate ')));
+	t.deepEqual(
+		later.filter(text => text.includes('without quorum')),
+		['n3 without quorum in a partition of 1'],
+	);
+});
+
+test('no node kept quorum through a fault that corosync had no time to notice', async t => {
+	const happened = async (...waits: readonly object[]) => {
+		const steps = [{fault: 'node-kill', target: 'n1'}, ...waits];
+		const {result} = await chaos(`steps: ${JSON.stringify(steps)}`, {design: THREE_NODES});
+		return result.scenarios[0]?.happened ?? '';
+	};
+	t.notRegex(await happened(), /kept quorum/);
+	t.regex(await happened({wait: '1min'}), /kept quorum/);
 });
