@@ -9,6 +9,7 @@ import {cutShortWords} from '../../engines/outcome/expectations/keeps-holding.ts
 import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
 import type {OpenScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
 import {HARM_KEY, WHOLE_RUN} from '../../judge/scoring/tests/assess-run.ts';
+import {WITHOUT_FAULTS} from '../../judge/scoring/tests/by-requirements.ts';
 import {judgeTests} from '../../judge/scoring/tests/judge-tests.ts';
 import {NO_TIME_KEY} from '../../judge/scoring/tests/premises.ts';
 import type {ClaimResult} from '../../judge/scoring/tests/schema.ts';
@@ -52,7 +53,7 @@ export async function requireMet(
 	const own = (whole.expectations ?? []).filter(({moment}) => moment === expectation.moment);
 	const run = {...whole, expectations: own};
 	const {claims: all = [], cause = null} = judgeTests(test.design.network, [run]).tests?.[0] ?? {};
-	const claims = all.filter(({moment}) => moment !== WHOLE_RUN);
+	const claims = all.filter(({moment}) => !isOfRun(moment));
 	const splits = all.filter(claim => claim.key === SPLIT_BRAIN_KEY && isNewHarm(test, claim));
 	const mayEnd =
 		expectation.isAboutActiveFaults === true && test.scenario.watched().includes(expectation);
@@ -74,8 +75,10 @@ const isOpenOutage = ({key, status, measured}: ClaimResult): boolean =>
 	status !== 'not-applicable' &&
 	measured === null;
 
+const isOfRun = (moment: string): boolean => moment === WHOLE_RUN || moment === WITHOUT_FAULTS;
+
 const isNewHarm = ({thrown}: LabTest, {moment, key, status}: ClaimResult): boolean =>
-	moment === WHOLE_RUN && status !== 'pass' && !thrown.has(key);
+	isOfRun(moment) && status !== 'pass' && !thrown.has(key);
 
 /** @throws RingproofError for harm that fails the test (1) or may do so (2), and that no call has thrown yet */
 export function requireUnharmed(test: LabTest, run: ScenarioRun): void {

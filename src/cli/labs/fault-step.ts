@@ -26,7 +26,7 @@ function readParameter(word: string): readonly [key: string, value: unknown] {
 	try {
 		return [key, key === 'id' ? text : parse(text, {logLevel: 'error'})];
 	} catch {
-		const remedy = 'Write it as in a scenario file, such as `delay=20ms`.';
+		const remedy = 'Write it as in a scenario file, such as `extraDelay=20ms`.';
 		throw usage('wrong-form', `The value of \`${key}\` cannot be read.`, remedy);
 	}
 }

@@ -11,7 +11,7 @@ Every fault also takes for=DURATION, after which it ends by itself, and id=NAME 
 
 Examples with a live lab:
   ringproof inject partition node:node3
-  ringproof inject impairment node:node1 delay=20ms loss=1% id=slow
+  ringproof inject impairment node:node1 extraDelay=20ms loss=1% id=slow
   ringproof inject node-kill node:node2 for=30s`;
 
 export const inject: CliCommand = (program, terminal) => {

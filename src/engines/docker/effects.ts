@@ -10,6 +10,7 @@ import {
 	effectiveCable,
 	effectiveDaemon,
 	effectiveDevice,
+	mutedTaps,
 	touchedCables,
 	type RunState,
 	touchedBy,
@@ -25,6 +26,7 @@ import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
 import {changePlugs, type EffectsChange} from './panel/swapped-plugs.ts';
 import {setCable} from './panel/wiring.ts';
 import {updateTraffic} from './traffic/flows.ts';
+import {filterTaps} from './tunnels/tap-filter.ts';
 import {changeNoout} from './workload/ceph-osds.ts';
 
 /** Everything that a fault says at once happens at once; daemons come after the devices that they run on. */
@@ -40,6 +42,7 @@ export async function enact(lab: Lab, change: EffectsChange): Promise<void> {
 		...devicesOf(touched).map(device => enactDevice(lab, device, change)),
 		...firewalledBy(touched).map(server => setFirewall(lab, server, change.after)),
 	]);
+	await filterTaps(lab, mutedTaps(lab.network, touched), change.after);
 	await updateMlag(lab);
 	await setMtus(lab, touched, change.after);
 	await Promise.all(touched.map(effect => enactRequest(lab, effect, change.after)));

@@ -4,6 +4,7 @@ import type {z} from 'zod';
 import {EXIT, invalidInput, RingproofError} from '../../core/errors.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {timeMs} from '../../model/network/times.ts';
 import type {Target, TargetKind} from './_target.types.ts';
 
 export type Fault = {
@@ -22,6 +23,8 @@ export type Fault = {
 	readonly start: (request: FaultRequest<Params>) => readonly Effect[];
 	/** Returns the time after which the fault ends by itself, or `null` if it lasts until it is repaired. */
 	readonly healsAfterMs: (params: Params, network: Network) => number | null;
+	/** The same as far as the parameters alone say it. */
+	readonly statedMs: (params: Params) => number | undefined;
 	/** A fault with a rhythm comes and goes until it ends. */
 	readonly rhythm: (params: Params) => Rhythm | undefined;
 	/** The parameters that tell two such faults apart. They follow the targets in the title. */
@@ -43,27 +46,37 @@ export type FaultRequest<P> = {
 	readonly params: P;
 	/** Whether a user wrote the step, so that it is no part of a proof or a search. */
 	readonly isOwnTest?: boolean | undefined;
+	/** The version of the scenario's format. The default is 1. */
+	readonly schemaVersion?: number | undefined;
+	/** Whether a target differs from run to run, as with `each:node`. */
+	readonly hasVaryingTarget?: boolean;
+	/** Identifies the ramp of which this is one value. */
+	readonly ramp?: string | undefined;
 };
 
 type Definition<S extends z.ZodObject> = Omit<
 	Fault,
-	'params' | 'start' | 'healsAfterMs' | 'rhythm' | 'details' | 'targets'
+	'params' | 'start' | 'healsAfterMs' | 'statedMs' | 'rhythm' | 'details' | 'targets'
 > & {
 	readonly params: S;
 	readonly start: (request: FaultRequest<z.output<S>>) => readonly Effect[];
-	readonly healsAfterMs?: (params: z.output<S>, network: Network) => number | null;
+	readonly statedMs?: (params: z.output<S>) => number | undefined;
 	readonly rhythm?: (params: z.output<S>) => Rhythm;
 	readonly details?: (params: z.output<S>) => readonly string[];
 };
 
 /** Ties a fault's parameters to the schema that parsed them, and forgets their type for the registry. */
 export function defineFault<S extends z.ZodObject>(definition: Definition<S>): Fault {
-	const {healsAfterMs = () => null} = definition;
+	const {bootTime} = definition;
+	const statedMs: Fault['statedMs'] = params =>
+		definition.statedMs?.(params as unknown as z.output<S>);
 	return {
 		...definition,
 		start: request =>
 			definition.start({...request, params: request.params as unknown as z.output<S>}),
-		healsAfterMs: (params, network) => healsAfterMs(params as unknown as z.output<S>, network),
+		statedMs,
+		healsAfterMs: (params, network) =>
+			statedMs(params) ?? (bootTime === undefined ? null : timeMs(network, bootTime)),
 		details: params => definition.details?.(params as unknown as z.output<S>) ?? [],
 		rhythm: params => definition.rhythm?.(params as unknown as z.output<S>),
 	};
@@ -74,6 +87,13 @@ export function notRealisable(message: string, remedy?: string): RingproofError 
 	return invalidInput([
 		{code: 'fault-not-realisable', message, ...(remedy !== undefined && {remedy})},
 	]);
+}
+
+/** The error for a step that its author has to correct. A user's test is refused for it, and not skipped as one that fits other designs. */
+export class Mistake extends RingproofError {
+	constructor(message: string, remedy: string) {
+		super(EXIT.invalidInput, notRealisable(message, remedy).problems);
+	}
 }
 
 /** The error for a fault that can happen on this network, but that the design says too little about. */

@@ -18,3 +18,14 @@ export const networksSchema = z
 	.describe(
 		'corosync, the default: only the networks of corosync’s links are parted, so a separate storage network stays connected. all: every network is.',
 	);
+
+/** A setting for a fault's title, such as `loss 5 %`. There is none if the step leaves it out. */
+export const setting = <Value>(
+	name: string,
+	value: Value | undefined,
+	format: (value: Value) => string,
+): readonly string[] => (value === undefined ? [] : [`${name} ${format(value)}`]);
+
+export const shareText = (ratio: number): string => `${Number((100 * ratio).toPrecision(3))} %`;
+
+export const bytesText = (bytes: number): string => `${bytes} bytes`;

@@ -10,7 +10,7 @@
  *   minority        a group or a role, worked out from votes and roles
  */
 import {invalidInput} from '../../core/errors.ts';
-import {suggest} from '../../core/nearest.ts';
+import {nearest, suggest} from '../../core/nearest.ts';
 import type {Prng} from '../../core/prng.ts';
 import {expandRanges} from '../../core/ranges.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
@@ -46,7 +46,7 @@ export type SelectorContext = {
 	readonly network: Network;
 	readonly prng: Prng;
 	readonly containers?: readonly ContainerOnNode[];
-	/** The other words that the caller takes in this place, for a suggestion. */
+	/** Set where only servers can be meant: the other words that the caller takes there, for a suggestion. */
 	readonly words?: readonly string[] | undefined;
 };
 
@@ -60,6 +60,11 @@ type Parsed =
 /** Whether a selector gives a separate run for each target. */
 export function isEachSelector(text: string): boolean {
 	return parseSelector(text)?.form.startsWith('each') === true;
+}
+
+/** Whether a selector's target differs from run to run. */
+export function isVaryingSelector(text: string): boolean {
+	return isEachSelector(text) || parseSelector(text)?.form === 'any-one';
 }
 
 /** Whether a selector names a part of a particular design. */
@@ -109,11 +114,28 @@ function parseOrThrow(text: string, context: SelectorContext): Parsed {
 			{
 				code: 'invalid-selector',
 				message: `"${text}" does not select anything.`,
-				remedy: suggest(text, [...(context.words ?? []), ...nodes, ...selectorForms()], 'Valid'),
+				remedy: remedyFor(text, nodes, context.words),
 			},
 		]);
 	}
 	return parsed;
+}
+
+/** The selectors that an expectation is likely to need. */
+const GROUPS = ['members', 'majority', 'minority'];
+
+function remedyFor(text: string, nodes: readonly string[], words?: readonly string[]): string {
+	// `all` is two letters away from `half`, which is not what it means.
+	if (/^(all|every|everyone|everybody|cluster|nodes)$/i.test(text)) {
+		return 'Write `members` for all nodes of the cluster.';
+	}
+	if (words === undefined) {
+		return suggest(text, [...nodes, ...selectorForms()], 'Valid');
+	}
+	const meant = nearest(text, [...words, ...nodes, ...Object.keys(ROLES)]);
+	const quoted = (names: readonly string[]): string => names.map(name => `\`${name}\``).join(', ');
+	const valid = `Write ${quoted(words)}, a server such as ${quoted(nodes.slice(0, 1))}, or a selector such as ${quoted(GROUPS)}.`;
+	return meant === undefined ? valid : `Did you mean \`${meant}\`? ${valid}`;
 }
 
 /** A word that names no node may as well be a misspelt role. */

@@ -26,6 +26,8 @@ export type Separation = {
 	readonly bystanders: readonly DeviceId[];
 	/** If only the first group was named, the devices of its target, such as a site's switches. The second group is then the rest. */
 	readonly named?: readonly DeviceId[] | undefined;
+	/** Whether the second group stays plugged in where it can, although it was named too. */
+	readonly keepsSecond?: boolean;
 	readonly networks: 'corosync' | 'all';
 };
 
@@ -70,15 +72,15 @@ export function findSeparation(wanted: Separation): readonly CableId[] | undefin
  * each switch stays with the rest unless it was named too. The cost never falls when a further device gets its side.
  */
 function costOf(
-	{network, groups: [, rest = []], named}: Separation,
+	{network, groups: [, rest = []], named, keepsSecond = false}: Separation,
 	cuts: readonly CableId[],
 	sides: ReadonlyMap<DeviceId, Side>,
 ): number {
-	if (named === undefined) {
+	if (named === undefined && !keepsSecond) {
 		return cuts.length;
 	}
 	const unplugged = cuts.filter(cable => unplugs(network, cable, rest)).length;
-	const misplaced = [...sides].filter(([id, side]) => named.includes(id) !== (side === 0)).length;
+	const misplaced = [...sides].filter(([id, side]) => named?.includes(id) === (side !== 0)).length;
 	return unplugged * network.cables.length + cuts.length + misplaced / network.devices.length;
 }
 

@@ -1,6 +1,7 @@
 /** Parts groups of servers: by cutting cables, or by firewall rules where no cables give exactly these sides. */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {unorderedPairs} from '../../core/lists.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {exchangeMessages} from '../../model/network/queries/reach.ts';
 import {NOTHING_REMOVED, removal} from '../../model/network/queries/removal.ts';
@@ -14,6 +15,22 @@ type Means = {
 	/** A proof tries only what broken cables can do. A user's test gets the sides that it names. */
 	readonly isOwnTest: boolean | undefined;
 };
+
+/**
+ * Puts sides in an order that does not depend on how they were written. The largest comes second, which is the one that stays
+ * plugged in. Nodes count before other servers, and of equal sides the one that the design names first is the larger.
+ */
+export function inFixedOrder(network: Network, groups: Separation['groups']): Separation['groups'] {
+	const ids = network.devices.map(({id}) => id);
+	const members = memberIds(network);
+	const nodesIn = (group: readonly DeviceId[]): number =>
+		group.filter(server => members.includes(server)).length;
+	const firstOf = (group: readonly DeviceId[]): number => ids.findIndex(id => group.includes(id));
+	const [largest = [], next = [], ...others] = groups
+		.map(group => ids.filter(id => group.includes(id)))
+		.sort((a, b) => nodesIn(b) - nodesIn(a) || b.length - a.length || firstOf(a) - firstOf(b));
+	return [next, largest, ...others];
+}
 
 /** Returns `undefined` if these means cannot part the groups. */
 export function parting(

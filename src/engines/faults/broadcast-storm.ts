@@ -5,6 +5,7 @@ import type {CableId} from '../../core/ids.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {defineFault, notRealisable} from './_fault.ts';
+import {setting, shareText} from './_params.ts';
 import {directionsOf, waitingMs} from './_queues.ts';
 
 /** The share of frames that a storm pushes out of the queues. This is a guess, as reports only say that almost nothing passes. */
@@ -19,6 +20,7 @@ export const broadcastStorm = defineFault({
 	params: z.strictObject({
 		loss: share('Frames dropped by the full queues. Default: 50%.').optional(),
 	}),
+	details: ({loss}) => setting('loss', loss, shareText),
 	start: ({network, targets, params: {loss = LOSS_RATIO}}) =>
 		[...new Set(targets.flatMap(({name}) => flooded(network, name)))].flatMap(cable =>
 			directionsOf(network, cable).map(({direction, own}): Effect => ({

@@ -1,6 +1,6 @@
 import * as z from 'zod';
 
-import {defineFault, notRealisable} from './_fault.ts';
+import {defineFault, Mistake} from './_fault.ts';
 import {directionSchema, linkLossSchema} from './_params.ts';
 
 export const cableCut = defineFault({
@@ -12,7 +12,7 @@ export const cableCut = defineFault({
 	params: z.strictObject({mode: linkLossSchema.default('silent'), direction: directionSchema}),
 	start({targets, params: {mode, direction}}) {
 		if (mode === 'no-carrier' && direction !== 'both') {
-			throw notRealisable(
+			throw new Mistake(
 				'A cable that loses its carrier is dead in both directions.',
 				'Write "mode: silent" for a cut in one direction.',
 			);

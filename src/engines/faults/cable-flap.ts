@@ -2,8 +2,9 @@ import * as z from 'zod';
 
 import {whole} from '../../core/fields.ts';
 import {durationMs} from '../../core/quantity-schemas.ts';
+import {formatDurationMs} from '../../core/units.ts';
 import {cuts} from './_effects.ts';
-import {defineFault, notRealisable} from './_fault.ts';
+import {defineFault, Mistake} from './_fault.ts';
 import {linkLossSchema} from './_params.ts';
 
 /** The lab needs some milliseconds for each change, and the history has an event for each. */
@@ -24,9 +25,10 @@ export const cableFlap = defineFault({
 		}).prefault(5),
 		mode: linkLossSchema.default('no-carrier'),
 	}),
+	details: ({down, up}) => [`${formatDurationMs(down)} down and ${formatDurationMs(up)} up`],
 	start({targets, params: {down, up, mode}}) {
 		if (Math.min(down, up) < PHASE_MS_MIN) {
-			throw notRealisable(
+			throw new Mistake(
 				`A link cannot flap faster than ${PHASE_MS_MIN} ms for \`down\` and for \`up\`.`,
 				'For shorter gaps, use the fault `impairment` with `loss`.',
 			);
@@ -34,5 +36,5 @@ export const cableFlap = defineFault({
 		return targets.flatMap(({cables}) => cuts(cables, mode));
 	},
 	rhythm: ({down, up}) => ({onMs: down, offMs: up}),
-	healsAfterMs: ({down, up, times}) => times * (down + up) - up,
+	statedMs: ({down, up, times}) => times * (down + up) - up,
 });

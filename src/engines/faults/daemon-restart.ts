@@ -16,5 +16,5 @@ export const daemonRestart = defineFault({
 	}),
 	start: ({network, targets, params: {daemon, graceful}}) =>
 		onEachDaemon({network, targets, daemon, action: graceful ? 'stop' : 'kill'}),
-	healsAfterMs: ({downFor}) => downFor,
+	statedMs: ({downFor}) => downFor,
 });

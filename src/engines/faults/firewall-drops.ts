@@ -7,19 +7,22 @@ export const firewallDrops = defineFault({
 	kind: 'firewall-drops',
 	title: 'Firewall that drops the cluster at',
 	description:
-		'A new rule on a server drops what comes from the other nodes and goes to them. Everybody else still reaches it, so that it looks healthy from outside.',
+		'A new rule on a node, or on another server such as the witness, drops what comes from the nodes and goes to them. ' +
+		'Everybody else still reaches it, so that it looks healthy from outside.',
 	accepts: ['node'],
 	params: z.strictObject({}),
 	start({network, targets}) {
 		const closed = [...new Set(targets.flatMap(({devices}) => devices))];
 		const members = nodesOf(network);
-		const pairs = closed.flatMap((device, index) =>
-			members
-				.filter(member => member !== device && !closed.slice(0, index).includes(member))
-				.map(member => ({kind: 'part' as const, servers: [device, member] as const})),
-		);
-		if (pairs.length === 0 || !closed.every(device => members.includes(device))) {
-			throw notRealisable('Only nodes of a cluster have others to be cut off from.');
+		const pairs = closed.flatMap((device, index) => {
+			// Two nodes that both have the rule are one pair.
+			const done = members.includes(device) ? closed.slice(0, index + 1) : [];
+			return members
+				.filter(member => !done.includes(member))
+				.map(member => ({kind: 'part' as const, servers: [device, member] as const}));
+		});
+		if (pairs.length === 0) {
+			throw notRealisable('The design has no other node to be cut off from.');
 		}
 		return pairs;
 	},

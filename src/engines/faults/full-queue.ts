@@ -13,7 +13,7 @@ import type {CableId} from '../../core/ids.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {defineFault} from './_fault.ts';
-import {directionSchema} from './_params.ts';
+import {bytesText, directionSchema, setting, shareText} from './_params.ts';
 import {directionsOf, waitingMs} from './_queues.ts';
 
 const params = z.strictObject({
@@ -30,6 +30,10 @@ export const fullQueue = defineFault({
 		'The queue drains at the rate in force, and its wait and loss add to those of other faults.',
 	accepts: ['cable', 'node', 'provider'],
 	params,
+	details: ({queue, loss}) => [
+		...setting('queue', queue, bytesText),
+		...setting('loss', loss, shareText),
+	],
 	start({network, targets, params: settings}) {
 		const cables = [...new Set(targets.flatMap(target => target.cables))];
 		return cables.flatMap(cable => filled(network, cable, settings));

@@ -5,11 +5,18 @@ import {lineDelayMs, lineQueueBytes, lineRateBps, share} from '../../core/quanti
 import {formatRateBps} from '../../core/quantity-text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Impairment} from '../../model/network/network.types.ts';
-import {defineFault, notRealisable} from './_fault.ts';
-import {directionSchema} from './_params.ts';
+import type {Effect} from '../interface/effect.types.ts';
+import {spedUp} from '../interface/sped-up.ts';
+import {defineFault, Mistake} from './_fault.ts';
+import {bytesText, directionSchema, setting, shareText} from './_params.ts';
 
 const params = z.strictObject({
-	delay: lineDelayMs('The one-way delay. It replaces the delay of the design.').optional(),
+	extraDelay: lineDelayMs(
+		'A one-way delay that adds to the cable’s own, and to that of other faults.',
+	).optional(),
+	delay: lineDelayMs(
+		'The one-way delay that replaces the cable’s own. Version 2 refuses one that is shorter.',
+	).optional(),
 	jitter: lineDelayMs(
 		'Half-width of a uniform spread around the delay; frames keep their order.',
 	).optional(),
@@ -37,33 +44,53 @@ export const impairment = defineFault({
 	description: 'Degrades a cable: delay, jitter, loss, duplication, reordering, rate, MTU.',
 	accepts: ['cable', 'node', 'provider'],
 	params,
-	details: ({delay, jitter, loss, rate, mtu}) => [
-		...(delay === undefined ? [] : [`delay ${formatDurationMs(delay)}`]),
-		...(jitter === undefined ? [] : [`jitter ${formatDurationMs(jitter)}`]),
-		...(loss === undefined ? [] : [`loss ${Number((100 * loss).toPrecision(3))} %`]),
-		...(rate === undefined ? [] : [`rate ${formatRateBps(rate)}`]),
-		...(mtu === undefined ? [] : [`MTU ${mtu}`]),
+	details: written => [
+		...setting('delay', written.delay, formatDurationMs),
+		...setting('extra delay', written.extraDelay, formatDurationMs),
+		...setting('jitter', written.jitter, formatDurationMs),
+		...setting('loss', written.loss, shareText),
+		...setting('burst loss', written.burstLoss, burstText),
+		...setting('duplicates', written.duplicate, shareText),
+		...setting('reordering', written.reorder, shareText),
+		...setting('corruption', written.corrupt, shareText),
+		...setting('rate', written.rate, formatRateBps),
+		...setting('queue', written.queue, bytesText),
+		...setting('MTU', written.mtu, String),
 	],
-	start({targets, params: {direction, ...written}}) {
+	start({network, targets, params: {direction, extraDelay: ms, ...written}, ...step}) {
 		const settings = settingsOf(written);
-		if (Object.keys(settings).length === 0) {
-			throw notRealisable(
+		if (Object.keys(settings).length === 0 && ms === undefined) {
+			throw new Mistake(
 				'An impairment without a setting changes nothing.',
 				`Give at least one of: ${Object.keys(params.shape)
 					.filter(name => name !== 'direction')
 					.join(', ')}.`,
 			);
 		}
-		return [...new Set(targets.flatMap(({cables}) => cables))].map(cable => ({
+		const extraDelay =
+			ms === undefined ? undefined : {ms, ...(step.ramp !== undefined && {ramp: step.ramp})};
+		const effects = [...new Set(targets.flatMap(({cables}) => cables))].map((cable): Effect => ({
 			kind: 'impair',
 			cable,
 			direction,
 			settings,
+			...(extraDelay && {extraDelay}),
 		}));
+		const faster =
+			step.isOwnTest === true && step.schemaVersion === 2 ? spedUp(network, effects) : null;
+		if (faster !== null) {
+			throw new Mistake(`${faster}.`, 'Write `extraDelay`, which adds to a cable’s own delay.');
+		}
+		return effects;
 	},
 });
 
-function settingsOf(written: Omit<z.output<typeof params>, 'direction'>): Partial<Impairment> {
+const burstText = (burst: NonNullable<z.output<typeof params>['burstLoss']>): string =>
+	`${shareText(burst.badLoss)} (a frame starts a burst with ${shareText(burst.goodToBad)} and ends it with ${shareText(burst.badToGood)})`;
+
+function settingsOf(
+	written: Omit<z.output<typeof params>, 'direction' | 'extraDelay'>,
+): Partial<Impairment> {
 	const {delay, jitter, loss, burstLoss, duplicate, reorder, corrupt, rate, queue, mtu} = written;
 	const settings = {
 		oneWayDelayMs: delay,

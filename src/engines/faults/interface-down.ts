@@ -17,6 +17,7 @@ export const interfaceDown = defineFault({
 			.max(15)
 			.describe('Its name, such as `vmbr0`: a NIC, bond or bridge.'),
 	}),
+	details: params => [params.interface],
 	start: ({network, targets, params}) =>
 		targets.flatMap(({devices, selector}) => {
 			const cables = devices.flatMap(device => cablesBeneath(network, device, params.interface));

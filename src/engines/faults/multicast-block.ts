@@ -1,26 +1,33 @@
 import * as z from 'zod';
 
 import type {Effect} from '../interface/effect.types.ts';
-import {defineFault} from './_fault.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {defineFault, notRealisable} from './_fault.ts';
+import type {Target} from './_target.types.ts';
 
 export const multicastBlock = defineFault({
 	kind: 'multicast-block',
 	title: 'Multicast blocked at',
 	description:
 		'Multicast frames are dropped, all others pass. A cluster with the transport `udp` cannot form. ' +
-		'A running one falls apart within seconds with corosync 2, and within minutes from corosync 3.1.6 on.',
-	accepts: ['cable', 'switch', 'provider', 'node'],
+		'A running one falls apart within seconds with corosync 2, and within minutes from corosync 3.1.6 on. ' +
+		'At a node or an overlay it is also dropped inside the tunnels, which a block at a cable or a switch does not see.',
+	accepts: ['cable', 'switch', 'provider', 'node', 'overlay'],
 	params: z.strictObject({}),
-	start({targets}) {
-		return targets.flatMap(({kind, devices, cables}): readonly Effect[] =>
-			kind === 'cable'
-				? cables.map(cable => ({
-						kind: 'impair' as const,
-						cable,
-						direction: 'both' as const,
-						settings: {blocksMulticast: true},
-					}))
-				: devices.map(device => ({kind: 'block-multicast' as const, device})),
-		);
-	},
+	start: ({network, targets}) => targets.flatMap(target => blocksAt(network, target)),
 });
+
+function blocksAt({overlays}: Network, {kind, name, devices, cables}: Target): readonly Effect[] {
+	if (kind === 'cable') {
+		const settings = {blocksMulticast: true};
+		return cables.map(cable => ({kind: 'impair', cable, direction: 'both', settings}));
+	}
+	if (kind !== 'overlay') {
+		return devices.map(device => ({kind: 'block-multicast', device}));
+	}
+	const overlay = overlays.find(({id}) => id === name);
+	if (overlay?.carriesMulticast !== true) {
+		throw notRealisable(`The overlay "${name}" carries no multicast that could be blocked.`);
+	}
+	return overlay.members.map(({device}) => ({kind: 'block-multicast', device, overlay: name}));
+}

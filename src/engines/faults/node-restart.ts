@@ -3,7 +3,6 @@ import * as z from 'zod';
 import {durationMs} from '../../core/quantity-schemas.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
-import {timeMs} from '../../model/network/times.ts';
 
 export const nodeRestart = defineFault({
 	kind: 'node-restart',
@@ -18,5 +17,5 @@ export const nodeRestart = defineFault({
 	}),
 	start: ({targets, params: {graceful}}) => onEachDevice(targets, graceful ? 'reboot' : 'kill'),
 	bootTime: 'reset-time',
-	healsAfterMs: ({downFor}, network) => downFor ?? timeMs(network, 'reset-time'),
+	statedMs: ({downFor}) => downFor,
 });

@@ -1,11 +1,10 @@
 import * as z from 'zod';
 
 import type {DeviceId} from '../../core/ids.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {defineFault, notRealisable} from './_fault.ts';
+import {nodesOf} from '../../model/workload/participants.ts';
+import {defineFault, type FaultRequest, Mistake, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
-import {parting} from './_sides.ts';
-import type {Target} from './_target.types.ts';
+import {inFixedOrder, parting} from './_sides.ts';
 
 export const partition = defineFault({
 	kind: 'partition',
@@ -13,13 +12,25 @@ export const partition = defineFault({
 	titleOfSides: 'Partition between',
 	description:
 		'Splits the servers into sides. A node, a site, a range of nodes or a nested list is one side, and a single side is cut off from all other nodes. ' +
+		'In version 2 the order of the sides changes nothing, and the largest stays plugged in. ' +
 		'Where no cables separate the sides, your own test drops the packets between them.',
 	accepts: ['node', 'group', 'site'],
 	params: z.strictObject({mode: linkLossSchema.default('silent'), networks: networksSchema}),
-	start({network, targets, params: {mode, networks}, isOwnTest}) {
-		const groups = groupsOf(network, targets);
+	start(request) {
+		const {
+			network,
+			targets,
+			params: {mode, networks},
+			isOwnTest,
+		} = request;
+		const written = groupsOf(request);
 		const named = targets.length === 1 ? targets[0]?.devices : undefined;
-		const effects = parting({network, groups, bystanders: [], named, networks}, {mode, isOwnTest});
+		const keepsSecond = named === undefined && request.schemaVersion === 2;
+		const groups = keepsSecond ? inFixedOrder(network, written) : written;
+		const effects = parting(
+			{network, groups, bystanders: [], named, keepsSecond, networks},
+			{mode, isOwnTest},
+		);
 		if (effects === undefined) {
 			throw notRealisable(
 				`No set of cables separates ${groups.map(group => group.join(' and ')).join(' from ')} and keeps each group connected.`,
@@ -30,23 +41,37 @@ export const partition = defineFault({
 	},
 });
 
+const ONE_SIDE =
+	'To cut some nodes off from all others, name only those, such as `target: node:NAME`.';
+
 /** Returns the sides of the partition. A single target is separated from the rest of the cluster. */
-function groupsOf(network: Network, targets: readonly Target[]): readonly (readonly DeviceId[])[] {
+function groupsOf({
+	network,
+	targets,
+	hasVaryingTarget,
+}: FaultRequest<unknown>): readonly (readonly DeviceId[])[] {
 	const servers = new Set(
 		network.devices.filter(device => device.kind === 'server').map(device => device.id),
 	);
 	const groups = targets.map(({devices}) => devices.filter(device => servers.has(device)));
 	const named = groups.flat();
 	const twice = named.find((device, index) => named.indexOf(device) !== index);
+	const hasAllNodes = groups.some(group => nodesOf(network).every(node => group.includes(node)));
 	if (twice !== undefined) {
-		throw notRealisable(`"${twice}" cannot be on two sides of a partition.`);
+		const message = `"${twice}" cannot be on two sides of a partition.`;
+		// Of the runs for `each:node`, only some may have the overlap.
+		throw hasVaryingTarget === true && !hasAllNodes
+			? notRealisable(message)
+			: new Mistake(message, ONE_SIDE);
 	}
 	if (groups.length === 1) {
 		const members = network.cluster?.members.map(member => member.device) ?? [...servers];
 		groups.push(members.filter(device => !named.includes(device)));
 	}
 	if (groups.some(group => group.length === 0)) {
-		throw notRealisable('A partition needs a server on each side.');
+		const message = 'A partition needs a server on each side.';
+		const isOfAll = targets.length === 1 && targets[0]?.selector === 'members';
+		throw isOfAll ? new Mistake(message, ONE_SIDE) : notRealisable(message);
 	}
 	return groups;
 }

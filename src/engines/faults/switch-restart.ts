@@ -3,7 +3,6 @@ import * as z from 'zod';
 import {durationMs} from '../../core/quantity-schemas.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
-import {timeMs} from '../../model/network/times.ts';
 
 export const switchRestart = defineFault({
 	kind: 'switch-restart',
@@ -17,5 +16,5 @@ export const switchRestart = defineFault({
 	}),
 	start: ({targets}) => onEachDevice(targets, 'kill'),
 	bootTime: 'switch-boot',
-	healsAfterMs: ({downFor}, network) => downFor ?? timeMs(network, 'switch-boot'),
+	statedMs: ({downFor}) => downFor,
 });

@@ -102,6 +102,8 @@ export const effectSchema = z.discriminatedUnion('kind', [
 		 * force. The delay in `settings` is then only what that comes to without other faults.
 		 */
 		fills: z.object({queueBytes: z.number().nonnegative().nullable()}).optional(),
+		/** This comes on top of the one-way delay that is otherwise in force. Of the values of one ramp, only the youngest counts. */
+		extraDelay: z.object({ms: z.number().nonnegative(), ramp: z.string().optional()}).optional(),
 	}),
 	/** A server's interface has this MTU instead of the design's larger one. */
 	portSchema.extend({kind: z.literal('mtu'), mtuBytes: countSchema}),
@@ -114,8 +116,12 @@ export const effectSchema = z.discriminatedUnion('kind', [
 	}),
 	/** Two cables are swapped at one machine, so that each of the two NICs is on the other's network. */
 	z.object({kind: z.literal('swap'), cables: z.tuple([cableSchema, cableSchema])}),
-	/** A device stops forwarding multicast (switch, router) or every cable of it does. */
-	z.object({kind: z.literal('block-multicast'), device: deviceSchema}),
+	/** No multicast passes the cables and the taps of a device. With `overlay`, that is so only for its tap of this overlay. */
+	z.object({
+		kind: z.literal('block-multicast'),
+		device: deviceSchema,
+		overlay: z.string().optional(),
+	}),
 	/** One of a device's two power supplies loses its feed. With both, the device is killed. */
 	z.object({kind: z.literal('supply'), device: deviceSchema, feed: z.string()}),
 	/** The HA manager moves its guests off this node, and starts none there until the effect ends. */

@@ -4,12 +4,21 @@
  *
  *   cut, blocked multicast   add up: one active effect is enough
  *   impairment               a setting that several effects name is the youngest one's; one that none names is the design's
+ *   extra delay              adds up, on top of the impairments
  *   full queue               drains at the rate in force; its wait and its loss come on top of the impairments
  *   power supply             the second one that is lost kills the device
  *   device, daemon           down outranks frozen, frozen outranks running
  */
 import type {CableId, DeviceId} from '../../core/ids.ts';
-import type {Cable, Device, Impairment, Network, Port} from '../../model/network/network.types.ts';
+import {sum} from '../../core/lists.ts';
+import type {
+	Cable,
+	Device,
+	Impairment,
+	Network,
+	Port,
+	PortRef,
+} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {
 	mlagState,
@@ -45,7 +54,12 @@ export function effectiveCable(
 	const ends = [cable.a.device, cable.b.device];
 	const blocksMulticast =
 		ends.some(device => neverCarriesMulticast(deviceOf(network, device))) ||
-		active.some(effect => effect.kind === 'block-multicast' && ends.includes(effect.device));
+		active.some(
+			effect =>
+				effect.kind === 'block-multicast' &&
+				effect.overlay === undefined &&
+				ends.includes(effect.device),
+		);
 	return {
 		carrier:
 			!own.some(effect => effect.kind === 'cut' && effect.mode === 'no-carrier') &&
@@ -96,6 +110,20 @@ export function touchedCables(network: Network, effects: readonly Effect[]): rea
 	}
 	return network.cables.filter(
 		({id, a, b}) => cables.has(id) || devices.has(a.device) || devices.has(b.device),
+	);
+}
+
+/** The ends of tunnels at which these effects drop multicast. */
+export function mutedTaps({overlays}: Network, effects: readonly Effect[]): readonly PortRef[] {
+	const blocks = effects.filter(effect => effect.kind === 'block-multicast');
+	return overlays.flatMap(({id, members, carriesMulticast}) =>
+		members
+			.filter(({device}) =>
+				blocks.some(
+					block => carriesMulticast && block.device === device && (block.overlay ?? id) === id,
+				),
+			)
+			.map(({device, port}) => ({device, port})),
 	);
 }
 
@@ -198,14 +226,21 @@ function wire(design: Impairment, {own, direction, blocksMulticast}: WireOptions
 		design,
 		...impairments.filter(({fills}) => fills === undefined).map(effect => effect.settings),
 	) as Impairment;
+	const {oneWayDelayMs, lossRatio} = behindFullQueue(settings, impairments);
 	return changedWireState(settings, {
-		...behindFullQueue(settings, impairments),
+		oneWayDelayMs: oneWayDelayMs + extraDelayMs(impairments),
+		lossRatio,
 		blocksMulticast:
 			blocksMulticast ||
 			design.blocksMulticast ||
 			impairments.some(effect => effect.settings.blocksMulticast === true),
 		cut: here.some(effect => effect.kind === 'cut'),
 	});
+}
+
+function extraDelayMs(impairments: readonly (Effect & {readonly kind: 'impair'})[]): number {
+	const extras = impairments.flatMap(({extraDelay}) => extraDelay ?? []);
+	return sum([...new Map(extras.map(({ms, ramp}, index) => [ramp ?? index, ms])).values()]);
 }
 
 /** The delay and the loss of a wire with the effects that fill its queue. They share one queue, so the longest wait counts. */

@@ -1,5 +1,6 @@
 /** Resolves the selectors of a step for one run, and gives each mistake the place of its step. */
 import {RingproofError, invalidInput, type Problem} from '../../core/errors.ts';
+import type {DeviceId} from '../../core/ids.ts';
 import {formatPath} from '../../core/places.ts';
 import type {Prng} from '../../core/prng.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -7,7 +8,6 @@ import {isEachSelector, resolveSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import {nothingFor} from './needs.ts';
-import {EXPECTED_WORDS} from './plan-expected.ts';
 import type {Scenario, Step} from './scenario.types.ts';
 
 export type Aim = {
@@ -20,6 +20,8 @@ export type Aim = {
 	readonly each: Target | null;
 	/** Whether a user wrote the scenario, so that it is no part of a proof or a search. */
 	readonly isOwnTest: boolean;
+	/** The words that the key at hand takes besides selectors, for a suggestion. */
+	readonly words?: readonly string[] | undefined;
 };
 
 /** Thrown when a generic scenario does not apply to the design. The run is skipped, and no error is reported. */
@@ -39,18 +41,33 @@ export function targetsOf(
 export function resolveAt(
 	text: string,
 	step: Step,
-	{network, prng, each, scenario, containers}: Aim,
+	{network, prng, each, scenario, containers, words}: Aim,
 ): readonly Target[] {
 	if (isEachSelector(text) && each !== null) {
 		return [each];
 	}
 	try {
-		const words = step.kind === 'expect' ? EXPECTED_WORDS : [];
 		return resolveSelector(text, {network, prng, containers, words});
 	} catch (error) {
 		const problem = error instanceof RingproofError ? error.problems[0] : undefined;
 		throw problem === undefined ? error : atStep(step, {scenario}, problem);
 	}
+}
+
+/** The devices at which the scenario's faults are aimed. A wrong target is left out, because its own step reports it. */
+export function hitDevices(aim: Aim): ReadonlySet<DeviceId> {
+	const found = (step: Step & {readonly targets: readonly string[]}): readonly Target[] => {
+		try {
+			return step.targets.flatMap(text => resolveAt(text, step, aim));
+		} catch (error) {
+			if (error instanceof RingproofError) {
+				return [];
+			}
+			throw error;
+		}
+	};
+	const faults = aim.scenario.steps.filter(step => step.kind === 'fault' || step.kind === 'ramp');
+	return new Set(faults.flatMap(found).flatMap(({devices}) => devices));
 }
 
 /** Gives a mistake that has no place in the file that of the step. */

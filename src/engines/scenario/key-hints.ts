@@ -7,7 +7,8 @@ const RIGHT_KEYS = new Map([
 	['vms', 'services'],
 	['fenced', 'reset'],
 	['timeout', 'within'],
-	['latency', 'delay'],
+	['latency', 'extraDelay'],
+	['addedDelay', 'extraDelay'],
 	['oneWayDelay', 'delay'],
 	['packetLoss', 'loss'],
 	['description', 'purpose'],
@@ -18,7 +19,7 @@ export const SCENARIO_HINTS: Hints = {
 };
 
 const IMPAIRMENTS = [
-	{words: /delay|latency|slow-(?:cable|link|network)/i, parameter: 'delay', example: '20ms'},
+	{words: /delay|latency|slow-(?:cable|link|network)/i, parameter: 'extraDelay', example: '20ms'},
 	{words: /^(?:packet-?)?loss|packet-?drop/i, parameter: 'loss', example: '5%'},
 	{words: /jitter/i, parameter: 'jitter', example: '5ms'},
 ];

@@ -13,7 +13,7 @@ import {readStep} from './read-step.ts';
 import type {Scenario, Step} from './scenario.types.ts';
 import {NAME_LENGTH_MAX, scenarioSchema, versionOneSchema} from './schema.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
-import {expectsNothing, problemsOfSteps, unusedKeys} from './whole-checks.ts';
+import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './whole-checks.ts';
 
 /** Throws all mistakes at once, as invalid input (exit code 65). */
 export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
@@ -30,13 +30,19 @@ export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
 		const action = {kind: 'expect', expected: head.expect} as const;
 		steps.push({...action, atMs: null, afterMs: 0, path: ['expect']});
 	}
+	const unreadIds = writtenSteps(document.value).flatMap((step, index) =>
+		isMapping(step) && read[index]?.step === null ? [step['id']] : [],
+	);
+	const ofForm = [...headProblems, ...read.flatMap(stepResult => stepResult.problems)];
 	const problems = [
-		...headProblems,
-		...read.flatMap(stepResult => stepResult.problems),
-		...problemsOfSteps(steps, placeOf),
+		...ofForm,
+		...problemsOfSteps(steps, placeOf, unreadIds),
 		...problemsOfCommands([...steps, ...afterRepair(head)], placeOf),
 		...(headProblems.length > 0 ? [] : emptyExpectations(head, placeOf)),
-		...(head === null || headProblems.length > 0 ? [] : unusedKeys(head, steps, placeOf)),
+		// What the whole scenario seems to lack may be in a part that could not be read.
+		...(head === null || ofForm.length > 0
+			? []
+			: [...unusedKeys(head, steps, placeOf), ...faultsTooLong(steps, placeOf)]),
 	];
 	if (head === null || problems.length > 0) {
 		throw invalidInput(problems);

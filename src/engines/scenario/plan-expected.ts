@@ -16,8 +16,8 @@ import {type Expected, OTHERS} from './expect.schema.ts';
 
 export type ExpectedAim = CommandAim & {
 	readonly network: Network;
-	/** The servers and other devices that a selector finds. */
-	readonly devicesOf: (selector: string) => readonly DeviceId[];
+	/** The servers and other devices that a selector finds. An error offers `words`, which the key takes too. */
+	readonly devicesOf: (selector: string, words?: readonly string[]) => readonly DeviceId[];
 	/** The devices that the scenario's faults target. */
 	readonly hit: ReadonlySet<DeviceId>;
 	/** Whether `others` leaves out only those that a fault still hits when the step is reached. In `reset` it never does. */
@@ -131,9 +131,6 @@ const KINDS: readonly {
 	},
 ];
 
-/** The words that an expectation takes in place of a selector. */
-export const EXPECTED_WORDS = ['none', OTHERS, ...KINDS.flatMap(({yes, no}) => [yes, no])];
-
 function placeClaims(
 	written: Expected[Key],
 	{kind, key, yes, no, namesOf}: (typeof KINDS)[number],
@@ -160,7 +157,7 @@ function placeClaims(
 			throw wrongName(message, stranger, names);
 		}
 		const places = [place].flat();
-		const at = place === yes ? 'any' : place === no ? 'none' : serversIn(places, aim);
+		const at = place === yes ? 'any' : place === no ? 'none' : serversIn(places, aim, [yes, no]);
 		return {
 			key: `${key}.${range}`,
 			text: `${key}: {${range}: ${listText(places)}}`,
@@ -182,6 +179,7 @@ function membersIn(
 	const found = serversIn(
 		selectors.filter(selector => selector !== 'none'),
 		aim,
+		['none'],
 	);
 	const stranger = found.find(device => !members.includes(device));
 	if (
@@ -196,12 +194,15 @@ function membersIn(
 function serversIn(
 	selectors: readonly string[],
 	{network, devicesOf, hit, waitsForStep}: ExpectedAim,
+	words: readonly string[],
 ): readonly DeviceId[] {
 	const others = (): readonly DeviceId[] =>
 		nodesOf(network).filter(device => waitsForStep || !hit.has(device));
 	return [
 		...new Set(
-			selectors.flatMap(selector => (selector === OTHERS ? others() : devicesOf(selector))),
+			selectors.flatMap(selector =>
+				selector === OTHERS ? others() : devicesOf(selector, [...words, OTHERS]),
+			),
 		),
 	];
 }
@@ -210,7 +211,9 @@ function pendingOthers(selectors: readonly string[], aim: ExpectedAim): Pick<Cla
 	if (!aim.waitsForStep || !selectors.includes(OTHERS)) {
 		return {};
 	}
-	const named = selectors.filter(one => one !== OTHERS && one !== 'none').flatMap(aim.devicesOf);
+	const named = selectors
+		.filter(one => one !== OTHERS && one !== 'none')
+		.flatMap(one => aim.devicesOf(one));
 	return {unlessHit: [...aim.hit].filter(device => !named.includes(device))};
 }
 

@@ -1,12 +1,14 @@
 /** Turns a step's fault into its effects and its title. */
 import {RingproofError} from '../../core/errors.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
+import {formatPath} from '../../core/places.ts';
 import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
+import {Mistake} from '../faults/_fault.ts';
 import {groupTarget} from '../faults/_named-targets.ts';
-import {isNamedSelector} from '../faults/_selectors.ts';
+import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {devicesOf, effectiveDevice} from '../interface/effective.ts';
@@ -76,7 +78,15 @@ export function planFault(
 			? `${fault.title} ${names.join(', ')}`
 			: `${fault.titleOfSides} ${joined(names)}`;
 	const title = [subject, ...details].join(', ');
-	const request = {network, targets: hit, params: words.params, isOwnTest};
+	const request = {
+		network,
+		targets: hit,
+		params: words.params,
+		isOwnTest,
+		schemaVersion: aim.scenario.schemaVersion,
+		hasVaryingTarget: step.targets.some(isVaryingSelector),
+		ramp: step.kind === 'ramp' ? formatPath(step.path) : undefined,
+	};
 	const rhythm = fault.rhythm(words.params);
 	return {
 		...(rhythm && {rhythm}),
@@ -120,7 +130,7 @@ function startFault(
 		}
 		// With a named target, this is a mistake in the file. With a role as the target, the scenario just does not fit
 		// this design.
-		if (step.targets.every(isNamedSelector)) {
+		if (step.targets.every(isNamedSelector) || (error instanceof Mistake && aim.isOwnTest)) {
 			throw atStep(step, aim, problem);
 		}
 		throw new Refused(problem.message, {cause: error});

@@ -16,7 +16,7 @@ import {isEachSelector} from '../faults/_selectors.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {type Aim, atStep, placing, Refused, resolveAt, targetsOf} from './aim.ts';
+import {type Aim, atStep, hitDevices, placing, Refused, resolveAt, targetsOf} from './aim.ts';
 import {containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
 import {flawOf, type ConfigEdit} from './config/config-file.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
@@ -263,10 +263,9 @@ function editOf(written: WrittenEdit, step: Step, aim: Aim): ConfigEdit {
 }
 
 function expectationOf(step: Extract<Step, {kind: 'expect'}>, aim: Aim): Expectation {
-	const faults = aim.scenario.steps.filter(({kind}) => kind === 'fault' || kind === 'ramp');
-	const devicesOf = (selector: string): readonly DeviceId[] =>
-		targetsOf({...step, targets: [selector]}, aim).flatMap(({devices}) => devices);
-	const hit = new Set(faults.flatMap(selectorsOf).flatMap(devicesOf));
+	const devicesOf = (selector: string, words?: readonly string[]): readonly DeviceId[] =>
+		targetsOf({...step, targets: [selector]}, {...aim, words}).flatMap(({devices}) => devices);
+	const hit = hitDevices(aim);
 	// After the repair no fault is active.
 	const waitsForStep = step.path[0] !== 'expectAfterRepair';
 	const keysPath = step.path[0] === 'steps' ? [...step.path, 'expect'] : step.path;

@@ -8,9 +8,14 @@ import type {Expected} from './expect.schema.ts';
 import {SCENARIO_LIMITS} from './limits.ts';
 import type {ProbeSpec, Step} from './scenario.types.ts';
 
-export function problemsOfSteps(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
+/** `unreadIds` are the ids of the steps that are missing from the list, because they have a mistake of their own. */
+export function problemsOfSteps(
+	steps: readonly Step[],
+	placeOf: PlaceOf,
+	unreadIds: readonly unknown[] = [],
+): readonly Problem[] {
 	return [
-		...unknownHeals(steps, placeOf),
+		...unknownHeals(steps, placeOf, unreadIds),
 		...idsTwice(steps, placeOf),
 		...severalEach(steps, placeOf),
 		...sinceItself(steps, placeOf),
@@ -18,7 +23,11 @@ export function problemsOfSteps(steps: readonly Step[], placeOf: PlaceOf): reado
 	];
 }
 
-function unknownHeals(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
+function unknownHeals(
+	steps: readonly Step[],
+	placeOf: PlaceOf,
+	unreadIds: readonly unknown[],
+): readonly Problem[] {
 	return steps.flatMap((step, index) => {
 		if (step.kind !== 'heal') {
 			return [];
@@ -26,7 +35,7 @@ function unknownHeals(steps: readonly Step[], placeOf: PlaceOf): readonly Proble
 		const known = steps
 			.slice(0, index)
 			.flatMap(earlier => (earlier.kind === 'fault' ? (earlier.id ?? []) : []));
-		return known.includes(step.id)
+		return known.includes(step.id) || unreadIds.includes(step.id)
 			? []
 			: [
 					problemAt(placeOf, [...step.path, 'heal'], {
@@ -146,23 +155,41 @@ function severalEach(steps: readonly Step[], placeOf: PlaceOf): readonly Problem
 }
 
 /** Reports the first step that would end after the time limit of a scenario. */
-function tooLong(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
+function tooLong(
+	steps: readonly Step[],
+	placeOf: PlaceOf,
+	lastingMs: (step: Step) => number = () => 0,
+): readonly Problem[] {
 	let atMs = 0;
 	for (const step of steps) {
 		atMs = Math.max(atMs + step.afterMs, step.atMs ?? 0) + ownDurationMs(step);
-		if (atMs > SCENARIO_LIMITS.durationMs) {
+		const endMs = atMs + lastingMs(step);
+		if (endMs > SCENARIO_LIMITS.durationMs) {
 			return [
 				problemAt(placeOf, step.path, {
 					code: 'scenario-too-long',
 					message:
-						`The scenario would last ${formatDurationMs(atMs)} up to the end of this step; ` +
+						`The scenario would last ${formatDurationMs(endMs)} up to the end of this step; ` +
 						`no engine runs one for more than ${formatDurationMs(SCENARIO_LIMITS.durationMs)}.`,
-					remedy: 'Shorten a wait, a hold, or the number and interval of round trips.',
+					remedy:
+						endMs > atMs
+							? 'Shorten the fault, or give it an `id` and end it with `heal`.'
+							: 'Shorten a wait, a hold, or the number and interval of round trips.',
 				}),
 			];
 		}
 	}
 	return [];
+}
+
+/** A file's run waits for the faults that end by themselves, so one that no step heals counts towards its length too. */
+export function faultsTooLong(steps: readonly Step[], placeOf: PlaceOf): readonly Problem[] {
+	const healed = new Set(steps.flatMap(step => (step.kind === 'heal' ? step.id : [])));
+	const lastingMs = (step: Step): number =>
+		step.kind === 'fault' && !healed.has(step.id ?? '')
+			? (step.forMs ?? step.fault.statedMs(step.params) ?? 0)
+			: 0;
+	return tooLong(steps, placeOf).length > 0 ? [] : tooLong(steps, placeOf, lastingMs);
 }
 
 /** Returns the duration that a step states. Other waits are bounded by the cluster's timers. */

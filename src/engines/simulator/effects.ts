@@ -5,6 +5,7 @@ import {
 	devicesOf,
 	effectiveDaemon,
 	effectiveDevice,
+	mutedTaps,
 	type RunState,
 	touchedBy,
 } from '../interface/effective.ts';
@@ -13,7 +14,7 @@ import {freezeDaemon, killDaemon, stopDaemon, thawDaemon} from './hosts/daemons.
 import type {Host} from './hosts/host.ts';
 import {bootHost, freezeHost, killHost, stopHost, thawHost} from './hosts/power.ts';
 import {updateLoad} from './load.ts';
-import {deviceOf, setLines, setParted, setPlugs} from './net/fabric.ts';
+import {deviceOf, setLines, setMutedTaps, setParted, setPlugs} from './net/fabric.ts';
 import {settleFrames} from './net/frames.ts';
 import {noteReports} from './net/gates.ts';
 import {holdMlagPorts} from './switching/mlag.ts';
@@ -59,6 +60,9 @@ function change(world: World, edit: () => void): void {
 	setLines(world.fabric, after, world.nowMs);
 	if (touched.some(effect => 'servers' in effect)) {
 		setParted(world.fabric, after);
+	}
+	if (mutedTaps(world.network, touched).length > 0) {
+		setMutedTaps(world.fabric, after);
 	}
 	noticeLinks(world);
 	for (const target of daemonTargets(touched)) {

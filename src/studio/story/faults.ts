@@ -164,10 +164,15 @@ function powerTold(
 	};
 }
 
-function impairTold({cable, settings}: Effect & {readonly kind: 'impair'}): FaultCaptions {
+function impairTold({
+	cable,
+	settings,
+	extraDelay,
+}: Effect & {readonly kind: 'impair'}): FaultCaptions {
 	const {oneWayDelayMs, lossRatio, rateBps, blocksMulticast} = settings;
 	const how = [
 		...(oneWayDelayMs === undefined ? [] : [`takes ${delayText(oneWayDelayMs)} one way`]),
+		...(extraDelay === undefined ? [] : [`takes ${delayText(extraDelay.ms)} longer one way`]),
 		...(lossRatio === undefined || lossRatio === 0
 			? []
 			: [`loses ${Math.round(lossRatio * 100)} % of all packets`]),

@@ -50,7 +50,10 @@ test('the final limits cover every drop-out of a flapping link', async t => {
 			expect: {membershipsMax: 4, ...more},
 		});
 		t.like(one.claims, [{status: 'fail', measured: 2 * times}]);
-		t.like(one.timeline[0], {atMs: 0, text: `Flapping of lan3, ${times} times`});
+		t.like(one.timeline[0], {
+			atMs: 0,
+			text: `Flapping of lan3, 10 s down and 40 s up, ${times} times`,
+		});
 	}
 });
 

@@ -13,6 +13,7 @@ import {setupScript} from '../layer2/steps.ts';
 import {nodeOf, type Lab, type LabNode} from '../lab.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing, hasSocket} from '../processes/start-up.ts';
+import {filterNewTap} from './tap-filter.ts';
 import {tunnelLogReader} from './tunnel-log.ts';
 
 /**
@@ -74,7 +75,7 @@ async function makeSecrets(lab: Lab, overlay: Overlay): Promise<TunnelSecrets> {
 async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 	const secrets = await makeSecrets(lab, overlay);
 	const starts = await Promise.all(
-		overlay.members.map(async ({device, role}) => {
+		overlay.members.map(async ({device, role, port}) => {
 			const node = nodeOf(lab, device);
 			const daemon = tunnelDaemon({network: lab.network, overlay, device, secrets});
 			await putFiles(
@@ -83,6 +84,7 @@ async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 			);
 			const start = async (): Promise<void> => {
 				await startTunnelDaemon(lab, node, {overlay, daemon});
+				await filterNewTap(lab, device, port);
 				await moveAddresses(lab, node, overlay);
 			};
 			node.wanted.set(overlayDaemon(overlay), start);

@@ -4,6 +4,7 @@ import {oneOrMany} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
+import {spedUp} from '../../interface/sped-up.ts';
 import {named} from '../words.ts';
 
 type Words = {
@@ -19,9 +20,15 @@ const WORDS: Words = {
 	cut: ({cable}) => ['cut', cable],
 	impair: ({cable, fills}) => [fills === undefined ? 'degraded' : 'filled the queue of', cable],
 	mtu: ({device, port, mtuBytes}) => [`set an MTU of ${mtuBytes} on`, `${device}.${port}`],
-	load: ({flows}) => ['sent traffic from', ...flows.map(({from}) => `${from.device}.${from.port}`)],
+	load: ({flows}) => [
+		`sent traffic (${named([...new Set(flows.map(({kind}) => kind))])}) from`,
+		...flows.map(({from}) => `${from.device}.${from.port}`),
+	],
 	swap: ({cables}) => ['swapped', ...cables],
-	'block-multicast': ({device}) => ['dropped multicast at', device],
+	'block-multicast': ({device, overlay}) => [
+		`dropped multicast ${overlay === undefined ? '' : `inside ${overlay} `}at`,
+		device,
+	],
 	supply: ({device}) => ['took one power feed from', device],
 	maintenance: ({device}) => ['asked the HA manager to evacuate', device],
 	'ha-disarmed': () => ['disarmed', 'the HA manager'],
@@ -30,7 +37,10 @@ const WORDS: Words = {
 	'guests-moved': ({guests, to}) => [`gave ${to} the guests`, ...guests],
 	part: ({servers: [one, other]}) => [`dropped the packets between ${one} and`, other],
 	drop: () => ['dropped the packets between', 'the sides, as a firewall rule would'],
-	'block-port': ({device, portNumber}) => [`blocked port ${portNumber} at`, device],
+	'block-port': ({device, portNumber, mode}) => [
+		`${mode === 'drop' ? 'dropped' : 'rejected'} the packets to port ${portNumber} at`,
+		device,
+	],
 	device: ({device, action}) => [OF_DEVICES[action], device],
 	container: ({device, name, action}) => [OF_PROCESSES[action], `${name}@${device}`],
 	daemon: ({device, daemon, action}) => [`${OF_PROCESSES[action]} ${daemon} on`, device],
@@ -39,25 +49,31 @@ const WORDS: Words = {
 /** A clause for each kind of effect, such as `turned off pve1 and sw1`. There is none if the effects hit nothing. */
 export function effectClauses(network: Network, effects: readonly Effect[]): readonly string[] {
 	const all = effects.flatMap(effect => {
-		const [deed, ...subjects] = WORDS[effect.kind](effect as never);
+		const [usual, ...subjects] = WORDS[effect.kind](effect as never);
+		const deed = spedUp(network, [effect]) === null ? usual : 'changed';
 		return subjects.map(subject => ({deed, subject, effect}));
 	});
 	return [...groupBy(all, ({deed}) => deed)].map(([deed, alike]) => {
 		const subjects = [...new Set(alike.map(({subject}) => subject))];
 		const [{effect}] = alike;
-		const how = effect.kind === 'cut' ? cutWords(network, effect, subjects.length) : '';
-		return `${deed} ${named(subjects)}${how}`;
+		const links = effect.kind === 'cut' ? linkWords(effect, subjects.length) : '';
+		return `${deed} ${named(subjects)}${directionWords(
+			network,
+			alike.map(one => one.effect),
+		)}${links}`;
 	});
 }
 
-function cutWords(
-	network: Network,
-	{cable, direction, mode}: Extract<Effect, {kind: 'cut'}>,
-	count: number,
-): string {
-	const {a, b} = cableOf(network, cable);
-	const towards =
-		count > 1 ? ' in one direction' : ` towards ${(direction === 'aToB' ? b : a).device}`;
-	const links = `${oneOrMany(count, 'link', 'links')} ${mode === 'silent' ? 'stayed up' : 'went down'}`;
-	return `${direction === 'both' ? '' : towards}, whose ${links}`;
+/** Names the ends towards which the cables were hit, unless they were hit both ways. */
+function directionWords(network: Network, effects: readonly Effect[]): string {
+	const onCables = effects.filter(effect => 'direction' in effect);
+	const [direction, ...others] = new Set(onCables.map(effect => effect.direction));
+	if (direction === undefined || direction === 'both' || others.length > 0) {
+		return '';
+	}
+	const ends = onCables.map(({cable}) => cableOf(network, cable)[direction === 'aToB' ? 'b' : 'a']);
+	return ` towards ${named([...new Set(ends.map(({device}) => device))])}`;
 }
+
+const linkWords = ({mode}: Extract<Effect, {kind: 'cut'}>, count: number): string =>
+	`, whose ${oneOrMany(count, 'link', 'links')} ${mode === 'silent' ? 'stayed up' : 'went down'}`;

@@ -7,9 +7,11 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {TIME_ASSUMPTIONS} from '../../../model/network/times.ts';
 import {hasUsersContainers} from '../../interface/busyness.ts';
+import type {Effect} from '../../interface/effect.types.ts';
 import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
+import {spedUp} from '../../interface/sped-up.ts';
 import {type FaultSpan, runTimeline, type Span} from '../../interface/timeline.ts';
 import {effectClauses} from './effect-words.ts';
 import {stepIdOf} from './fault-words.ts';
@@ -25,6 +27,8 @@ type Injected = {
 	readonly run: ScenarioRun;
 	readonly event: FaultEvent;
 	readonly count: number;
+	/** The effects of all its starts. */
+	readonly allEffects: readonly Effect[];
 	readonly span: Span;
 	/** The faults that were in force when it began. */
 	readonly earlier: readonly FaultSpan[];
@@ -48,6 +52,7 @@ export function faultLinesOf(network: Network, run: ScenarioRun): readonly Fault
 			run,
 			event,
 			count: event.ramp === undefined ? starts.length : new Set(starts.map(stepIdOf)).size,
+			allEffects: starts.flatMap(({effects}) => effects),
 			span: {fromMs: first.atMs, toMs},
 			earlier,
 		});
@@ -62,6 +67,7 @@ function lineOf(injected: Injected): FaultLine {
 	const sentences = [
 		`${title}, ${lengthWords(injected)}: ${touchedNothing ? 'touched nothing' : clauses.join('; ') + plugHint(event)}`,
 		...(isPartition(event) ? sideSentences(network, effects) : []),
+		fasterSentence(injected),
 		downSentence(injected),
 		unusedByCorosync(network, effects),
 		touchedNothing ? null : bootSentence(injected),
@@ -107,6 +113,11 @@ const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
 	!events.some(
 		({kind, atMs}) => REACTIONS.includes(kind) && span.fromMs < atMs && atMs < span.toMs,
 	);
+
+function fasterSentence({network, allEffects}: Injected): string | null {
+	const faster = spedUp(network, allEffects);
+	return faster === null ? null : `${faster}; \`extraDelay\` adds to it`;
+}
 
 function downSentence({network, event, earlier}: Injected): string | null {
 	const inForce = earlier.flatMap(({effects}) => effects);

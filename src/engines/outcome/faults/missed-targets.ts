@@ -3,7 +3,12 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import {effectiveDaemon, effectiveDevice, type RunState} from '../../interface/effective.ts';
+import {
+	effectiveDaemon,
+	effectiveDevice,
+	mutedTaps,
+	type RunState,
+} from '../../interface/effective.ts';
 
 const isOff = (state: RunState): boolean => state === 'killed' || state === 'stopped';
 
@@ -53,7 +58,9 @@ export function unusedByCorosync(network: Network, effects: readonly Effect[]): 
 		if (cluster.transport !== 'udp') {
 			return 'Corosync uses no multicast here';
 		}
-		return isTunnelled ? 'Corosync’s multicast still passes inside its tunnel' : null;
+		return isTunnelled && mutedTaps(network, effects).length === 0
+			? 'Corosync’s multicast still passes inside its tunnel; to block it there, target a node or the overlay'
+			: null;
 	}
 	const isBeside = (effect: Effect): boolean =>
 		effect.kind === 'block-port' &&

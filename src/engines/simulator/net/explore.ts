@@ -91,6 +91,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 					});
 		},
 		relays: (id, {device}) => overlays.get(id)?.relays(device) === true,
+		isMuteTap: ({key}) => kind === 'multicast' && fabric.mutedTaps.has(key),
 		nicOf: nicChooser(net, quest),
 		takes: ({key}, nic) => {
 			const bond = fabric.bonds.get(key);

@@ -7,6 +7,7 @@ import {
 	effectiveCable,
 	effectiveMlag,
 	touchedCables,
+	mutedTaps,
 } from '../../interface/effective.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import {pluggedNetwork} from '../../interface/plugged.ts';
@@ -47,6 +48,8 @@ export type Fabric = {
 	readonly parted: Set<string>;
 	/** The addresses that each server does not reach, because of a firewall rule. */
 	readonly dropped: Map<DeviceId, ReadonlySet<string>>;
+	/** The interfaces of overlays that pass no multicast, as `device.port`. */
+	mutedTaps: ReadonlySet<string>;
 	/** Grows whenever routes may have changed. */
 	version: number;
 	/** How many of those changes concern the routes of one server only. */
@@ -99,6 +102,7 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 		blockedPorts: new Set(),
 		neighbours: new Set(),
 		parted: new Set(),
+		mutedTaps: new Set(),
 		dropped: new Map(),
 		owners,
 		gatewayHolders: [],
@@ -226,6 +230,11 @@ export function setParted(fabric: Fabric, active: readonly Effect[]): void {
 	for (const id of new Set(active.flatMap(one => (one.kind === 'drop' ? one.servers : [])))) {
 		fabric.dropped.set(id, new Set(droppedAddresses(fabric.network, id, active)));
 	}
+	fabric.version += 1;
+}
+
+export function setMutedTaps(fabric: Fabric, active: readonly Effect[]): void {
+	fabric.mutedTaps = new Set(mutedTaps(fabric.network, active).map(portKey));
 	fabric.version += 1;
 }
 

@@ -75,11 +75,14 @@ export function rampRoundTripsText(steps: readonly RampStep[]): string {
 
 /** The one value that all effects set, and set nothing else by; `null`: this is no step of such a ramp. */
 function settingOf(effects: readonly Effect[], setting: keyof Impairment): number | null {
-	const values = effects.map(effect =>
-		effect.kind === 'impair' && Object.keys(effect.settings).join() === setting
-			? effect.settings[setting]
-			: null,
-	);
+	const values = effects.map(effect => {
+		if (effect.kind !== 'impair') {
+			return null;
+		}
+		const {settings, extraDelay} = effect;
+		const own = {...settings, ...(extraDelay && {oneWayDelayMs: extraDelay.ms})};
+		return Object.keys(own).join() === setting ? own[setting] : null;
+	});
 	const [first] = values;
 	return typeof first === 'number' && values.every(value => value === first) ? first : null;
 }

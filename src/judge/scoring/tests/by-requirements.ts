@@ -35,10 +35,15 @@ import {REQUIREMENTS_KEY, ROUND_TRIP_KEY} from './schema.ts';
 type Answer = Pick<ClaimRow, 'found'> & {readonly status: 'pass' | 'fail' | 'unknown'};
 
 type Judged = {
-	readonly rows: readonly (Answer & Pick<ClaimRow, 'key' | 'claim' | 'measured' | 'limit'>)[];
+	readonly rows: readonly (Answer &
+		Pick<ClaimRow, 'key' | 'claim' | 'measured' | 'limit'> &
+		Partial<Pick<ClaimRow, 'moment'>>)[];
 	/** What a pass has to name, although the design allows it. */
 	readonly harm: readonly Harm[];
 };
+
+/** The moment of the rows about the design's own round trips. */
+export const WITHOUT_FAULTS = 'in the design without faults';
 
 type Input = CheckInput & {readonly run: ScenarioRun};
 
@@ -172,6 +177,7 @@ function roundTrips(input: Input): Judged {
 	const status = objection(limit)?.status ?? 'pass';
 	const row = {
 		key: ROUND_TRIP_KEY,
+		moment: WITHOUT_FAULTS,
 		claim: 'round trips that the design allows',
 		status,
 		found: `${text}. ${limit.reason}${status === 'pass' && limit.status === 'fail' ? ONLY_A_RISK : ''}`,
@@ -206,8 +212,12 @@ export function demandedRoundTrips(network: Network, run: ScenarioRun): Judged['
 					status: 'unknown',
 					found: 'the design has no round trips of corosync or storage to hold it against',
 				}
-			: {status, found: `${reason} That is a forecast.`};
-	return [{key: ROUND_TRIP_KEY, claim: `--max-rtt ${limit}ms`, ...answer, measured: null, limit}];
+			: {
+					status,
+					found: `${reason} That is a forecast. To limit the round trips under a test’s faults, expect \`roundTripMax\`.`,
+				};
+	const claim = `--max-rtt ${limit}ms`;
+	return [{key: ROUND_TRIP_KEY, moment: WITHOUT_FAULTS, claim, ...answer, measured: null, limit}];
 }
 
 function againstTarget(range: Parameters<typeof spansTarget>[0]): string {

@@ -45,6 +45,8 @@ export type Ground<End, Spot> = {
 	readonly tunnel: (overlay: OverlayId, out: End, from: Spot) => readonly Reached<End, Spot>[];
 	/** Whether this member passes on what came out of one tunnel into its others. */
 	readonly relays: (overlay: OverlayId, member: End) => boolean;
+	/** Whether the frame is dropped at a member's own interface of an overlay. Its daemon still relays. */
+	readonly isMuteTap?: (tap: End) => boolean;
 	/**
 	 * Picks the NIC through which a frame leaves a bond. Returns `null` if there is none, or if it has already sent the
 	 * frame through several.
@@ -153,7 +155,7 @@ function enterTunnels<End extends AtPort<End>, Spot>(
 ): void {
 	const keyOf = (at: End, what: string): string =>
 		`${overlay} ${what} ${at.device.device.id} ${tag}`;
-	if (passed.has(keyOf(end, 'from'))) {
+	if (passed.has(keyOf(end, 'from')) || (!isRelayed && ground.isMuteTap?.(end) === true)) {
 		return;
 	}
 	passed.add(keyOf(end, 'from')).add(keyOf(end, 'to'));
@@ -177,7 +179,9 @@ function arrive<End extends AtPort<End>, Spot>(
 		if (overlay !== null && ground.relays(overlay, end)) {
 			enterTunnels(walk, overlay, {...frame, isRelayed: true});
 		}
-		rise(walk, frame);
+		if (overlay === null || ground.isMuteTap?.(end) !== true) {
+			rise(walk, frame);
+		}
 	} else if (device.kind === 'switch') {
 		const entry = ontoBond(walk, frame);
 		if (entry !== null) {
