@@ -38,6 +38,8 @@ export type Agenda = {
 	readonly keep: (ids: readonly string[]) => void;
 	/** Makes a fault due to end now, and keeps it. */
 	readonly keepOverdue: (id: string) => void;
+	/** The ids of the faults that are being kept beyond their time. */
+	readonly overdue: () => readonly string[];
 	/** Ends what was kept beyond its time. */
 	readonly release: () => Promise<void>;
 	/** Lets the kept faults end after this time, unless they are kept again by then. */
@@ -282,7 +284,7 @@ function keeping(
 	active: ReadonlyMap<string, Active>,
 	{nowMs}: Engine,
 	passUntil: (untilMs: number) => Promise<void>,
-): Pick<Agenda, 'lastMomentMs' | 'keep' | 'keepOverdue' | 'release' | 'releaseAfter'> {
+): Pick<Agenda, 'lastMomentMs' | 'keep' | 'keepOverdue' | 'overdue' | 'release' | 'releaseAfter'> {
 	const kept = () => [...active.values()].filter(({keptUntilMs = 0}) => keptUntilMs > 0);
 	const keep = (ids: readonly string[]): void =>
 		active.forEach((entry, id) => (entry.keptUntilMs = ids.includes(id) ? Infinity : 0));
@@ -293,6 +295,7 @@ function keeping(
 			keep([id]);
 			kept().forEach(entry => (entry.healAtMs = nowMs()));
 		},
+		overdue: () => kept().flatMap(entry => (lastMomentOf(entry) <= nowMs() ? entry.fault.id : [])),
 		release: async () => {
 			if (kept().length > 0) {
 				keep([]);

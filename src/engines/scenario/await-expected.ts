@@ -103,9 +103,10 @@ async function askCommands(awaited: Awaited): Promise<void> {
 	if (isAskedOnce) {
 		await untilInForce(lab, kept);
 		await settle(kept);
-	} else {
+	} else if (!ways.includes('once')) {
 		// A command that is repeated, or a job, may be waiting for the end of a fault.
-		await lab.release();
+		lab.keep([]);
+		await lab.pass(0);
 	}
 	const isWatched = expectation.isAboutActiveFaults === true;
 	await awaitCommands(lab, expectation, {

@@ -54,6 +54,10 @@ function hitsNeededNode(
  */
 export function faultsToKeep(lab: ScenarioLab, expectation: Expectation): readonly string[] {
 	const {isAboutActiveFaults, withinMs, claims} = expectation;
+	// A step `run` does not prolong a fault, but it sees the one at whose last moment it comes.
+	if (claims.some(claim => claim.kind === 'command' && claim.way === 'once')) {
+		return lab.overdue();
+	}
 	const timesFlap =
 		claims.some(({kind}) => kind === 'round-trip') &&
 		lab.activeFaults().some(({rhythm}) => rhythm !== undefined);

@@ -1,23 +1,24 @@
 /** When commands are asked, on the simulator's clock and with a scripted service. test/live/service-faults.test.ts has real ones. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
-import type {MakeEngine} from '../../../src/app/prove/prove.ts';
+import {type MakeEngine, prove} from '../../../src/app/prove/prove.ts';
 import {deviceId} from '../../../src/core/ids.ts';
 import type {Containers} from '../../../src/engines/interface/containers.ts';
+import type {Engine} from '../../../src/engines/interface/engine.types.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {chaos} from '../../_support/chaos.ts';
 
 const design = readFileSync('test/fixtures/designs/plain-servers.yaml', 'utf8');
 
 /** The exit code of any command, by the seconds since the first fault. */
-type Service = (seconds: number) => number;
+type Service = (seconds: number, engine: Engine) => number;
 
 function withService(service: Service, hasHealthCheck: boolean): MakeEngine {
 	return options => {
 		const engine = createSimulator(options);
 		const exitCode = (): number => {
 			const faultMs = engine.history().find(({kind}) => kind === 'fault')?.atMs ?? Infinity;
-			return service((engine.nowMs() - faultMs) / 1000);
+			return service((engine.nowMs() - faultMs) / 1000, engine);
 		};
 		const done = Promise.resolve();
 		const checkHealth = (): Promise<void> => {
@@ -98,4 +99,20 @@ test('health checks make a test of a scenario that has only a fault', async t =>
 	t.is((await tested([fault(), '{wait: settled}'], DIES, true)).outcome, 'failed');
 	t.is((await tested([fault()], downBetween(6, 12), true)).outcome, 'passed');
 	t.is((await tested([fault()], SOUND)).outcome, undefined);
+});
+
+test('in version 2, a command without a deadline is asked while its fault is in force', async t => {
+	const isCut = (engine: Engine) =>
+		engine.history().findLast(event => event.kind === 'fault')?.action === 'start';
+	const lastMoment = '{expect: {mtu: fits}}';
+	for (const steps of [[ask('exitCode: 0')], [lastMoment, '{run: ask, in: api}']]) {
+		const outcomes = [];
+		for (const version of [1, 2]) {
+			const head = `schemaVersion: ${version}, name: a, title: a, purpose: a, compose: {place: {api: node2}}`;
+			const scenario = `{${head}, steps: [${fault(', for: 500ms')}, ${steps.join()}]}`;
+			const engine = withService((_, own) => Number(isCut(own)), false);
+			outcomes.push((await prove(design, {seed: 1, scenario, engine})).result.outcome);
+		}
+		t.deepEqual(outcomes, ['passed', 'failed'], steps.join());
+	}
 });

@@ -210,6 +210,13 @@ const CASES: readonly (readonly [
 		'failed',
 	],
 	[
+		'also after a shorter fault has ended',
+		THREE,
+		[FLAP, {wait: '30s'}, {...SLOW, for: '25s'}, expect(MEMBERS)],
+		'failed',
+		'failed',
+	],
+	[
 		'a last limit too',
 		THREE,
 		[FLAP, expect({membershipsMax: 2}), {wait: 'settled'}],

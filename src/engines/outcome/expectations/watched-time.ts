@@ -43,7 +43,7 @@ export function faultsInForce(events: Events): readonly FaultEvent[] {
 }
 
 /** Splits the events after the mark where the watch ends. Older runs record that end only after `within`, and name no moments. */
-export function aroundWatchEnd({run, mark, expectation}: Case): {
+function aroundWatchEnd({run, mark, expectation}: Case): {
 	readonly watch: Events;
 	readonly rest: Events;
 } {
@@ -82,8 +82,8 @@ export function timeUnderFaults(one: Case): WatchedTime {
 }
 
 /**
- * Version 1: the last expectations are watched, and earlier ones only for what held from the start of their `within`. A state is
- * watched until a fault ends, and nothing after a later expectation of the same subject.
+ * Version 1: the last expectations are watched while any fault lasts. Earlier ones are watched only for what held from the start of
+ * their `within`, and until a fault ends. Nothing is watched after a later expectation of the same subject.
  */
 export function timeInVersionOne(one: Case): WatchedTime {
 	const {watch, rest} = aroundWatchEnd(one);
@@ -94,9 +94,11 @@ export function timeInVersionOne(one: Case): WatchedTime {
 	const ends = new Map(
 		watch.flatMap((event, index) => (event.kind === 'fault' ? [[stepIdOf(event), index]] : [])),
 	);
-	const states =
-		isLast || one.expectation.withinMs !== null ? watch.slice(0, Math.min(...ends.values())) : [];
-	const limits = isLast ? watch : states;
+	const untilFirstEnd =
+		one.expectation.withinMs === null ? [] : watch.slice(0, Math.min(...ends.values()));
+	const isOver = ends.size > 0 && faultsInForce([...one.events, ...watch]).length === 0;
+	const untilLastEnd = isOver ? watch.slice(0, Math.max(...ends.values())) : watch;
+	const [states, limits] = isLast ? [untilLastEnd, watch] : [untilFirstEnd, untilFirstEnd];
 	const moments = new Set(
 		limits.flatMap(event => (event.kind === 'expectation' ? event.moment : [])),
 	);
