@@ -1,13 +1,17 @@
 /** Which changes since a baseline stop a pipeline. What a run of fewer scenarios did not try does not. */
+import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {capital} from '../../core/text.ts';
 import {withoutRepeatedKind} from '../impact/failure-names.ts';
 import {type Changes, changesBetween, type Compared} from './changes/changes.ts';
+import {type SlowerLink, slowerLinks} from './changes/of-round-trips.ts';
+import {rangeText} from './answers/latency-case.ts';
 import {REQUIRED} from './findings/of-failures.ts';
 import type {Finding} from './findings/read.ts';
 import type {Blocker} from './pipeline.schema.ts';
 import type {CheckResult, Result} from './result.types.ts';
 
-type Judged = Compared & Partial<Pick<Result, 'named' | 'scenarios' | 'hasRebuiltFindings'>>;
+type Judged = Compared &
+	Partial<Pick<Result, 'named' | 'scenarios' | 'hasRebuiltFindings' | 'latency' | 'requirements'>>;
 
 /** Whether a blocker is a finding, an answer or the verdict, which no check or expectation stands for. */
 export const isOfJudgement = ({id}: Pick<Blocker, 'id'>): boolean =>
@@ -42,7 +46,7 @@ export function checkBlockers(baseline: Judged, result: Judged): readonly Blocke
 		.map(({id, status, reason}) => ({id, status: status === 'fail' ? status : 'unknown', reason}));
 }
 
-/** Returns the new findings, the lost answers and the worse verdict, as far as the blockers in `told` do not say so already. */
+/** Returns the new findings, the lost answers, the slower links and the worse verdict, as far as the blockers in `told` do not say so already. */
 export function judgementBlockers(
 	baseline: Judged,
 	result: Judged,
@@ -64,6 +68,9 @@ export function judgementBlockers(
 			.filter(({after}) => !toldFindings.some(({id}) => after.findings.includes(id)))
 			.flatMap(answerBlocker),
 	];
+	found.push(
+		...slowerLinks(baseline, result).flatMap(link => slowerBlocker(link, [...told, ...found])),
+	);
 	if (isLessReady && found.length + told.length === 0) {
 		const reason = `The verdict was ${baseline.verdict}, and is ${result.verdict}. ${result.reasons.join(' ')}`;
 		found.push({
@@ -87,6 +94,28 @@ function answerBlocker({question, becomes, before, after}: Changes['answers'][nu
 	const reason = `${capital(question)}: ${after.text} In the baseline: ${before.text}`;
 	const status = becomes === 'no' ? 'fail' : 'unknown';
 	return becomes === null ? [] : [{id: `answer:${question}`, status, reason}];
+}
+
+/** A slower link has no blocker of its own if one that is as certain is about it already. */
+function slowerBlocker(link: SlowerLink, told: readonly Blocker[]): readonly Blocker[] {
+	const {spare, before, after, missedMs, isCertain} = link;
+	const id = spare === null ? 'answer:latency' : 'spare-links';
+	const status = isCertain ? 'fail' : 'unknown';
+	const ids = spare === null ? [id, 'ring-latency', 'finding:ring-latency'] : [id];
+	if (
+		told.some(
+			one => one.id === id || (ids.includes(one.id) && (one.status === 'fail' || !isCertain)),
+		)
+	) {
+		return [];
+	}
+	const subject =
+		spare === null
+			? 'Idle round trips'
+			: `On the spare link ${spare.link} (${spare.over}), round trips`;
+	const miss = `${isCertain ? 'miss' : 'probably miss'} ${formatRoundTrips(missedMs)}`;
+	const reason = `${subject} take ${rangeText(after)}, and ${miss}. In the baseline: ${rangeText(before)}.`;
+	return [{id, status, reason}];
 }
 
 /** A run's id is its scenario's name, followed by its target and its seed. */

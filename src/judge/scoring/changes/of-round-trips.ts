@@ -1,0 +1,82 @@
+/**
+ * Finds the corosync links that got clearly slower, where no check has to change with them. Only the design's delays and pings
+ * are compared, so the noise of a lab never counts.
+ */
+import {totalOf} from '../../../model/network/delays/ranges.ts';
+import {rttLimitsIn, type WithRequirements} from '../../../model/network/stored-requirements.ts';
+import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
+import {isMet} from '../../checks/_requirements.ts';
+import type {LinkFigures, Range} from '../answers/schema.ts';
+import type {Result} from '../result.types.ts';
+
+type Timed = Pick<Result, 'answers' | 'latency'> & Partial<WithRequirements>;
+
+export type SlowerLink = {
+	/** The spare link, or `null` for the links in use. */
+	readonly spare: Pick<LinkFigures, 'link' | 'over'> | null;
+	readonly before: Range;
+	readonly after: Range;
+	/** The round trip that it misses: 2 ms, or the limit for a spare link. */
+	readonly missedMs: number;
+	/** Whether even the low end of its range misses that. */
+	readonly isCertain: boolean;
+};
+
+/** Two pings of one path can differ by less than this factor. It is a guess. */
+const CLEAR_GROWTH = 1.25;
+
+const hasGrown = (before: Range, after: Range): boolean =>
+	after.typicalMs > CLEAR_GROWTH * before.typicalMs;
+
+export const slowerLinks = (before: Timed, after: Timed): readonly SlowerLink[] => [
+	...slowerInUse(before, after),
+	...slowerSpares(before, after),
+];
+
+function slowerInUse(earlier: Timed, later: Timed): readonly SlowerLink[] {
+	const [before, after] = [designedRange(earlier), designedRange(later)];
+	if (before === null || after === null || isBelowTarget(after.typicalMs)) {
+		return [];
+	}
+	const isCertain = !isBelowTarget(after.lowMs);
+	return hasGrown(before, after)
+		? [{spare: null, before, after, missedMs: TARGET_RTT_MS, isCertain}]
+		: [];
+}
+
+/** The slowest pair's idle round trip, without what a run has added to it. */
+function designedRange({latency}: Timed): Range | null {
+	const parts = latency?.parts.filter(({kind}) => kind !== 'run');
+	return parts === undefined ? null : totalOf(parts);
+}
+
+/** A link that is new is left out, because a slow spare link is better than none. */
+function slowerSpares(earlier: Timed, later: Timed): readonly SlowerLink[] {
+	const links = later.answers.latency?.links ?? [];
+	const limits = rttLimitsIn({requirements: later.requirements ?? null});
+	const spares = links.filter(({use}) => use === 'spare');
+	return spares.flatMap(spare => {
+		const [before, after] = [earlierRange(spare, earlier, links), spare.idle];
+		const limit = after && limits.find(one => !isMet(one, after.typicalMs));
+		if (before === null || after === null || !limit) {
+			return [];
+		}
+		const isCertain = !isMet(limit, after.lowMs);
+		return isMet(limit, before.typicalMs) || hasGrown(before, after)
+			? {spare, before, after, missedMs: limit.value, isCertain}
+			: [];
+	});
+}
+
+/** The range of the link over the same interface, or else of the one with the same number whose interface no link has any more. */
+function earlierRange(
+	{link, over}: LinkFigures,
+	earlier: Timed,
+	later: readonly LinkFigures[],
+): Range | null {
+	const working = earlier.answers.latency?.links.filter(({use}) => use !== 'dead') ?? [];
+	const old =
+		working.find(one => one.over === over) ??
+		working.find(one => one.link === link && later.every(other => other.over !== one.over));
+	return old?.use === 'active' ? designedRange(earlier) : (old?.idle ?? null);
+}
