@@ -46,7 +46,7 @@ export function planAroundSplit(judgement: Judgement, search: Search): RepairPla
 	if (finding === undefined || isFatal(finding)) {
 		return planRepairs(judgement, search);
 	}
-	const after = findRepair(search, {finding, rungMax: RUNGS.free, isUrgent: true});
+	const after = findRepair(search, {finding, rungMax: RUNGS.smallParts, isUrgent: true});
 	if (after === undefined || tooFarIn(after) !== undefined) {
 		return {needed: [], recommended: [], unblocked: base, whole: base};
 	}

@@ -4,6 +4,7 @@ import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
+import {adviceForTwoMs} from '../../judge/checks/latency/_way-out.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {
 	type Finding,
@@ -59,7 +60,11 @@ export function nextStepsOf(
 	const advised = untried('recommended', one =>
 		split === undefined ? isWorthAStep(one, judgement) : isSplitStep(one, 'recommended'),
 	);
-	const steps = withoutRepeats([...needed, ...asked, ...fewRecommended(advised, recommended)]);
+	const steps = withoutRepeats([
+		...needed,
+		...asked,
+		...fewRecommended(advised, recommended, judgement),
+	]);
 	return {
 		nextSteps: withWorkaround(steps, {network, judgement}),
 		...(plan !== null &&
@@ -71,14 +76,17 @@ export function nextStepsOf(
 
 /**
  * A slip comes first. Free advice and questions go before the other tried steps, and other advice after them. The tried ones stay
- * whole, since `advise` applies them.
+ * whole, since `advise` applies them. The way out of a miss of 2 ms is never left out.
  */
 function fewRecommended(
 	advised: readonly NextStep[],
 	tried: readonly NextStep[],
+	{findings}: Judgement,
 ): readonly NextStep[] {
+	const miss = findings.find(one => one.missesTwoMs === true);
+	const isOfMiss = ({reasonOf}: NextStep): number => Number(reasonOf === miss?.id);
 	const chosen = advised
-		.toSorted((a, b) => Number(b.isFree) - Number(a.isFree))
+		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a) || Number(b.isFree) - Number(a.isFree))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
 	const slips = tried.filter(({change = ''}) => change.split(':')[0] === correctSlip.id);
 	return [
@@ -99,7 +107,10 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 		);
 	}
 	const isGrave = (harm === 'data' || harm === 'every-guest') && finding.failures.length === 0;
-	return state === 'to-decide' && (isGrave || needsManualStep(finding, judgement));
+	return (
+		state === 'to-decide' &&
+		(isGrave || finding.missesTwoMs === true || needsManualStep(finding, judgement))
+	);
 }
 
 function afterNeeded(
@@ -204,8 +215,9 @@ function untriedStep(
 	need: Need,
 ): readonly NextStep[] {
 	const {id, remedy, repair, unanswered} = finding;
-	// A repair that the plan has passed over is left to `advise`.
-	if (remedy === null || (repair !== undefined && need === 'recommended')) {
+	// A repair that the plan has passed over is left to `advise`. A miss of 2 ms still gets its way out.
+	const isPassedOver = repair !== undefined && need === 'recommended';
+	if (remedy === null || (isPassedOver && finding.missesTwoMs !== true)) {
 		return [];
 	}
 	const why = whyOf(finding, judgement);
@@ -219,6 +231,9 @@ function untriedStep(
 		findings: [id],
 	};
 	const advice = {...step, kind: 'advice', why: `${why} ${NOT_SIMULATED}`} as const;
+	if (isPassedOver) {
+		return [{...advice, text: adviceForTwoMs(built.network), toBuy: []}];
+	}
 	if (needsManualStep(finding, judgement)) {
 		const rows = rowsOf(finding, built.judgement).filter(
 			({resumesByHand}) => resumesByHand === true,

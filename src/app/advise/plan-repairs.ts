@@ -6,7 +6,7 @@
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
 import {RUNGS} from '../../judge/advice/_purchase.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, missesTwoMs, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import {isFree, weightOfSet} from './effort.ts';
@@ -42,7 +42,9 @@ export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 		const isOpen =
 			blockersOf(unblocked).length > 0 ||
 			toActOn(judgement).some(one => one.state === 'blocks' && !twinOf(one, search.base.judgement));
-		const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - Number(asksFirst(judgement));
+		// The way out of a miss may be advice that no forecast can try.
+		const keptPlaces = Number(asksFirst(judgement)) + Number(missesTwoMs(unblocked.judgement));
+		const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - keptPlaces;
 		const wishes = recommendedStages(searchFrom(unblocked, search), {countMax, mayBuy: !isOpen});
 		const recommended = withoutNeedless(search, wishes);
 		return {needed, recommended, unblocked, whole: recommended.at(-1)?.after ?? unblocked};

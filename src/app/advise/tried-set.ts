@@ -2,7 +2,7 @@
 import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
 import {isCheckId} from '../../model/network/check-ids.ts';
-import {slowPathAdvice} from '../../judge/checks/latency/_distance-advice.ts';
+import {slowPathAdvice} from '../../judge/checks/latency/_way-out.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';

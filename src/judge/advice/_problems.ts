@@ -54,7 +54,8 @@ export function problemsOf(
 	finding: Finding,
 ): readonly Flaw[] {
 	const rows = consequences.filter(({id}) => finding.failures.includes(id));
-	const check = checks.find(({id}) => id === (REPAIRED_NOTES[finding.id] ?? finding.id));
+	const checkId = finding.id === 'misses-2ms' ? 'ring-latency' : REPAIRED_NOTES[finding.id];
+	const check = checks.find(({id}) => id === (checkId ?? finding.id));
 	// Where the forecast knows no cause, `slow` is a guess that only a run can confirm.
 	const isKnown = ({cause}: Flaw): boolean => cause !== 'slow' || finding.cause === 'slow';
 	return [

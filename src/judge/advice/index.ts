@@ -44,6 +44,8 @@ import {priorityQueue} from './traffic/priority-queue.ts';
 import {privateNetwork} from './cabling/private-network.ts';
 import {quorumOptions} from './votes/quorum-options.ts';
 import {rejoinNetwork} from './slips/rejoin-network.ts';
+import {rentNearby} from './votes/rent-nearby.ts';
+import {ringOverTunnel} from './corosync/ring-over-tunnel.ts';
 import {ringBesideTunnels} from './corosync/ring-beside-tunnels.ts';
 import {rootPriority} from './switching/root-priority.ts';
 import {routedMesh} from './routing/routed-mesh.ts';
@@ -211,6 +213,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 		passFrames,
 		rejoinNetwork,
 		igmpQuerier,
+		ringOverTunnel,
 		secondTrunk,
 		tunnelSettings,
 		mesh,
@@ -225,7 +228,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'lease-held-once': [fencing],
 	'services-run-once': [fencing, quorumOptions, witness],
 	'address-held-once': [passFrames],
-	'ring-latency': [rootPriority, farNodes, betterLines],
+	'ring-latency': [rootPriority, linkPriority, rentNearby, farNodes, betterLines],
 	'packet-loss': [rootPriority, betterLines],
 	'ring-jitter': [betterLines],
 	'figures-after-failure': [betterLines],

@@ -25,7 +25,8 @@ import {
 	settlingText,
 } from '../checks/latency/_ranges.ts';
 import {distinctStorageDetours} from '../../model/workload/storage-paths.ts';
-import {distanceAdvice} from '../checks/latency/_distance-advice.ts';
+import {blamedDistance} from '../checks/latency/_distance-advice.ts';
+import {ifTooSlow} from '../checks/latency/_way-out.ts';
 import type {Tipping} from './assumed.schema.ts';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
@@ -72,8 +73,7 @@ export function delayTipping(network: Network, id: DelayAssumptionId): Tipping |
 /** Nodes whose distance certainly takes half of the limit are told what follows if it takes all. */
 function wayOut(network: Network, {check, budget, limitMs}: OpenClaim): readonly string[] {
 	const isClose = check === 'ring-latency' && budget.lowMs >= limitMs / 2;
-	const advice = isClose ? distanceAdvice(network) : null;
-	return advice === null ? [] : [`If replies are too slow: ${advice}`];
+	return isClose && blamedDistance(network) !== null ? [ifTooSlow(network)] : [];
 }
 
 /** A limit that holds at the low or the typical delays, but not at the high ones. */

@@ -13,6 +13,8 @@ export type Figures = {
 	readonly p99MsMin?: number | null;
 	/** What a lab showed at real speed beyond the cables' delays. */
 	readonly beyondCablesMs?: number;
+	/** The round trip up to which the platform tolerates a miss of its limit in this cluster. */
+	readonly toleratedMs?: number;
 	readonly hostWasBusy?: boolean;
 	/** The check has no answer, because the lab may have caused what it saw. */
 	readonly untrusted?: boolean;

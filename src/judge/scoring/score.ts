@@ -3,7 +3,7 @@
  *
  *   verdict        = not ready if a finding blocks, inconclusive if only open ones do, with risks if one is to decide
  *   score          = the top of the verdict's band without any risk, and halfway down it at three points of risk;
- *                    the band of a ready design that misses 2 ms ends at 79
+ *                    the band of a ready design that misses 2 ms, or typically does, ends at 79
  *   category score = passed / (passed + failed + unknown), since unknown never counts as a pass
  */
 import {sum} from '../../core/lists.ts';
@@ -71,12 +71,12 @@ export function scoreOf(
 }
 
 /** Returns the finding that keeps a ready design from the top of its band. */
-const cappingOf = <One extends Pick<Finding, 'missesTwoMs'>>(
+const cappingOf = <One extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs'>>(
 	findings: readonly One[],
 	verdict: Verdict,
 ): One | undefined =>
 	BANDS[verdict][1] > MISSES_TWO_MS_MAX
-		? findings.find(({missesTwoMs}) => missesTwoMs === true)
+		? findings.find(one => one.missesTwoMs === true || one.probablyMissesTwoMs === true)
 		: undefined;
 
 /**

@@ -1,5 +1,6 @@
 /** The table of failures and the next steps at a terminal. */
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {isDefaultLimit} from '../../model/network/default-limit.ts';
 import {table} from '../document/blocks.ts';
 import {blockLines} from '../document/terminal.ts';
 import {shortTone} from '../summary/findings.ts';
@@ -41,6 +42,7 @@ export function stepLines(result: Result, screen: Screen): Lines {
 		...under('Needed', [
 			...needed.flatMap(step => linesOf(step, screen)),
 			...outcome.flatMap(text => hanging(needed.length === 0 ? '' : INDENT, text, screen)),
+			...acceptanceLines(result, screen),
 		]),
 		...under(
 			'Recommended',
@@ -48,6 +50,15 @@ export function stepLines(result: Result, screen: Screen): Lines {
 		),
 		...(closing === null ? [] : hanging('', closing, screen)),
 	];
+}
+
+/** A limit that the owner never wrote must not block without saying how to replace it. */
+function acceptanceLines(result: Result, screen: Screen): Lines {
+	const finding = result.findings.find(
+		({id, state}) => id === 'ring-latency' && state === 'blocks',
+	);
+	const isByDefault = result.requirements?.lines.some(isDefaultLimit) === true;
+	return hanging(INDENT, isByDefault ? (finding?.acceptance ?? '') : '', screen);
 }
 
 function linesOf({number, text, purchase, why, briefDrawback}: ShownStep, screen: Screen): Lines {

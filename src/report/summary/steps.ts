@@ -49,7 +49,9 @@ export function shownSteps(result: Result): ShownSteps {
 			untold.filter(one => removerOf(one) === step),
 		),
 	);
-	const isSettled = toActOn(result).every(({state}) => state !== 'blocks');
+	// Round trips that miss 2 ms, or may, can still call for other servers or lines.
+	const isLatencyOpen = ['no', 'unknown'].includes(result.answers.latency?.state ?? '');
+	const isSettled = !isLatencyOpen && toActOn(result).every(({state}) => state !== 'blocks');
 	return {
 		otherRisks: untold
 			.filter(one => removerOf(one) === undefined)

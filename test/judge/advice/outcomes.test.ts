@@ -243,6 +243,9 @@ test('every change of the catalogue has its outcome here', t => {
 		// This one has its outcome in witness.test.ts, and the next one in cheapest.test.ts.
 		'own-machine',
 		'spread-replicas',
+		// These two have theirs in meet-two-ms.test.ts.
+		'rent-nearby',
+		'ring-over-tunnel',
 		// These six have theirs in way-out.test.ts.
 		'far-nodes',
 		'mirror-array',

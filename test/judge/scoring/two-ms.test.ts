@@ -83,7 +83,10 @@ test('a limit of the owner’s takes the place of the 2 ms', t => {
 
 test('the answer names the platform’s limit where that is missed too', t => {
 	for (const rttMs of [7, 20]) {
-		t.regex(forecast(apart(rttMs)).answers.latency?.text ?? '', /Proxmox VE allows 5\sms/);
+		t.regex(
+			forecast(apart(rttMs)).answers.latency?.text ?? '',
+			/Proxmox VE asks for 5\sms.*10\sms/,
+		);
 	}
 });
 

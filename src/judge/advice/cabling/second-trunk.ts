@@ -13,6 +13,7 @@ import {
 	trunksAt,
 } from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
+import {unusedTunnel} from '../../checks/_unused-tunnel.ts';
 import type {Change} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {bondsOf} from './_bond.ts';
@@ -34,7 +35,11 @@ const pairsText = (added: readonly Added[], separator: string): string =>
 /** Switches that a failure separates get a cable that it leaves alone: beside the one that is cut, or around the switch that is lost. */
 export const secondTrunk: Change = {
 	id: 'second-trunk',
-	propose({spec}, {hits}) {
+	propose({spec, network}, {cause, hits}) {
+		// Nobody buys a line between two homes that a tunnel joins.
+		if (cause === 'cluster-forms' && unusedTunnel(network) !== null) {
+			return [];
+		}
 		let added: readonly Added[] = [];
 		const change = (draft: DesignSpec): void => {
 			added = [

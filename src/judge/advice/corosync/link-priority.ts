@@ -1,31 +1,41 @@
+import {maxOf} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {healthyRoundTrips, linksInUse} from '../../../model/workload/traffic/round-trips.ts';
+import {linkBudgets} from '../../checks/latency/_ranges.ts';
 import type {Change} from '../_change.ts';
 import {preferLink} from './_knet.ts';
 import {repair} from '../_repair.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
 
-/** Gives the least loaded link without storage the highest priority. Passive kronosnet stays on a saturated link even if another is free. */
+/** Gives the fastest link without storage the highest priority. Passive kronosnet stays on a saturated link even if another is free. */
 export const linkPriority: Change = {
 	id: 'link-priority',
-	propose({network}) {
+	propose({network}, {cause}) {
 		const {transport, linkMode} = network.cluster ?? {};
 		const [used] = linksInUse(network);
-		const loadedMs = (ring: Ring): number => healthyRoundTrips(network).get(ring)?.rttMs ?? 0;
+		const isIdle = cause === 'ring-latency';
+		const rttMsOf = (ring: Ring): number =>
+			isIdle
+				? maxOf(
+						linkBudgets(network)(ring).map(({typicalMs}) => typicalMs),
+						0,
+					)
+				: (healthyRoundTrips(network).get(ring)?.rttMs ?? 0);
 		const [best] = workingLinks(network)
 			.filter(({addresses}) => !carriesStorage(network, addresses))
-			.toSorted((a, b) => loadedMs(a) - loadedMs(b));
+			.toSorted((a, b) => rttMsOf(a) - rttMsOf(b));
 		if (transport !== 'knet' || linkMode !== 'passive' || !used || !best) {
 			return [];
 		}
-		const isQuieter = loadedMs(best) < loadedMs(used);
-		return !isQuieter && !carriesStorage(network, used.addresses)
+		const isFaster = rttMsOf(best) < rttMsOf(used);
+		const faster = isIdle ? 'is faster' : 'is faster under load';
+		return !isFaster && (isIdle || !carriesStorage(network, used.addresses))
 			? []
 			: [
 					repair({
 						id: 'link-priority',
-						title: `Let corosync prefer link ${best.linkNumber} (${best.over}), which ${isQuieter ? 'is faster under load' : 'carries no storage'}.`,
+						title: `Let corosync prefer link ${best.linkNumber} (${best.over}), which ${isFaster ? faster : 'carries no storage'}.`,
 						change: draft => preferLink(draft, network, best.linkNumber),
 					}),
 				];

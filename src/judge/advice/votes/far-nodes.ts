@@ -3,16 +3,21 @@ import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.t
 import {deviceReferences, dropAll} from '../../../model/edit/references.ts';
 import {useQdevice} from '../../../model/edit/servers.ts';
 import {drop, entryOf} from '../../../model/edit/spec.ts';
+import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {isMet} from '../../checks/_requirements.ts';
+import {designedRttMsMax} from '../../checks/latency/_latency.ts';
 import {cableAdvice, copyingAdvice, makeshiftOf} from '../../checks/latency/_distance-advice.ts';
+import {asksToSurviveSite} from '../../checks/latency/_rented-apart.ts';
 import type {Change} from '../_change.ts';
 import {cablesOn, ringPathsBetween, RTT_MS_MAX} from '../cabling/_lines.ts';
 import {named, repair} from '../_repair.ts';
+import {rentalMove} from './_rental-move.ts';
 import {RUNGS} from '../_purchase.ts';
 
 /**
@@ -23,7 +28,7 @@ export const farNodes: Change = {
 	id: 'far-nodes',
 	propose({spec, network}, {cause}) {
 		const needsCable = cableAdvice(network) !== null;
-		if (cause === 'ring-under-load' && !needsCable) {
+		if (!needsCable && (cause === 'ring-under-load' || meetsLimits(network))) {
 			return [];
 		}
 		const near = largestNearGroup(network, needsCable);
@@ -32,6 +37,8 @@ export const farNodes: Change = {
 		if (first === undefined || !canLeave(network, {far, near}, needsCable)) {
 			return [];
 		}
+		// Renting a node somewhere else keeps it in the cluster, so that is tried first.
+		const canBeRented = rentalMove(network) !== null;
 		const hasQdevice = spec.stack.corosync?.quorum?.device !== undefined;
 		const becomesQdevice = near.length % 2 === 0 && !hasQdevice;
 		const sentences = [
@@ -44,6 +51,7 @@ export const farNodes: Change = {
 			repair({
 				id: 'far-nodes',
 				title: sentences.join(' '),
+				...(canBeRented && {rungMin: RUNGS.smallParts}),
 				...(needsCable && {rungMin: RUNGS.lastResort}),
 				weakens: `No guest can fail over to ${named(far)} any more.`,
 				change(draft) {
@@ -62,6 +70,10 @@ export const farNodes: Change = {
 		];
 	},
 };
+
+/** No node has to leave a cluster that only misses 2 ms, and whose platform allows its round trips. */
+const meetsLimits = (network: Network): boolean =>
+	idleLimitsOf(network.requirements).every(limit => isMet(limit, designedRttMsMax(network) ?? 0));
 
 type Groups = Readonly<Record<'far' | 'near', readonly string[]>>;
 
@@ -94,10 +106,8 @@ function canLeave(network: Network, {far, near}: Groups, isSamePlace: boolean): 
 
 /** Whether the owner asks to survive the loss of a site, and all near nodes are at one. */
 function needsFarSite(network: Network, near: readonly string[]): boolean {
-	const {survive, candidates} = network.requirements.survival;
 	const sites = network.devices.filter(({id}) => near.includes(id)).map(({site}) => site);
-	const isAsked = candidates === undefined && ['run', 'restart'].includes(survive.site);
-	return isAsked && new Set(sites).size === 1;
+	return asksToSurviveSite(network) && new Set(sites).size === 1;
 }
 
 /** Users that the design does not place are taken to be at the guest's site, unless that is a hoster's. */
@@ -119,10 +129,14 @@ const removalText = (far: readonly string[], needsCable: boolean): string =>
 /** With `needsCable`, a radio or a power line makes a node far even if its typical delay is within the limit. */
 function largestNearGroup(network: Network, needsCable: boolean): readonly string[] {
 	const nodes = memberIds(network);
+	const limitMs = Math.min(
+		RTT_MS_MAX,
+		...idleLimitsOf(network.requirements).map(({value}) => value),
+	);
 	const isNear = (node: string, other: string): boolean => {
 		const paths = ringPathsBetween(network, node, other);
 		return (
-			paths.every(path => 2 * pathFigures(network, path).oneWayDelayMs < RTT_MS_MAX) &&
+			paths.every(path => 2 * pathFigures(network, path).oneWayDelayMs < limitMs) &&
 			!(needsCable && cablesOn(network, paths).some(cable => makeshiftOf(network, cable)))
 		);
 	};

@@ -1,20 +1,25 @@
 /**
  * What to build when the slowest corosync path is too slow. Nobody can move two places closer together, so a cluster has to end
- * at its site. A radio or a power line gives way to a cable. The buyer's sheet prints this advice too, so it names no key.
+ * at its site, unless its nodes are rented. A radio or a power line gives way to a cable. The buyer's sheet prints this advice too, so it names no key.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import {sum} from '../../../core/lists.ts';
-import {joined, listed} from '../../../core/text.ts';
+import {minOf, sum} from '../../../core/lists.ts';
+import {capital, joined, listed} from '../../../core/text.ts';
+import {formatDurationMs} from '../../../core/units.ts';
 import {budgetOf} from '../../../model/network/delays/budget.ts';
-import {type Hop, hopsOf} from '../../../model/network/delays/crossings.ts';
+import {crossesInternet, type Hop, hopsOf} from '../../../model/network/delays/crossings.ts';
+import {lightMsOn} from '../../../model/network/delays/distance-parts.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Cable, Network} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
-import {SLOW_REPLIES_ADVICE} from '../_words.ts';
+import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
+import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
+import {requirementsFor} from '../_requirements.ts';
 import {largest, ringBudgets} from './_ranges.ts';
+import {rentedApart, rentingText} from './_rented-apart.ts';
 
 /** The media that people use where they have not laid a cable. */
 const MAKESHIFTS = ['wifi', 'powerline', 'moca'] as const;
@@ -25,18 +30,35 @@ const BLAMED_SHARE_MIN = 0.5;
 /** In a design without sites, a line with this one-way delay is taken to leave its site. Light travels 100 km in it. */
 const LONG_LINE_MS = 0.5;
 
-/** Returns the advice for a cluster whose slowest path is slow because of a distance, a makeshift medium or slow replies, or else `null`. */
-export const slowPathAdvice = (network: Network): string | null =>
-	distanceAdvice(network) ?? cableAdvice(network) ?? slowRepliesAdvice(network);
-
-function slowRepliesAdvice(network: Network): string | null {
-	return ringBudgets(network).some(({slowReplies}) => slowReplies !== null)
-		? SLOW_REPLIES_ADVICE
-		: null;
-}
-
 /** Returns `null` unless the slowest path is slow because it leaves a site. */
 export function distanceAdvice(network: Network): string | null {
+	const distance = blamedDistance(network);
+	if (distance === null) {
+		return null;
+	}
+	const {where, isOutOfReach, renting} = distance;
+	const goal = goalText(network);
+	const split = `a separate cluster or a single node at each site, and ${copyingAdvice(network)}`;
+	const choices = renting === null ? `run ${split}` : `${renting}. Or run ${split}`;
+	return [
+		isOutOfReach
+			? `Do not stretch the cluster across ${where}: no line between them can meet ${goal}. ${capital(choices)}.`
+			: `Do not stretch the cluster across ${where ?? 'this distance'}. To meet ${goal}, ${choices}.`,
+		...(renting === null ? localHaAdvice(network) : []),
+	].join(' ');
+}
+
+type Distance = {
+	/** The sites on the path, or `null` if the design names fewer than two. */
+	readonly where: string | null;
+	/** Whether light alone takes too long between their places. */
+	readonly isOutOfReach: boolean;
+	/** Where to rent the far nodes instead, as a clause. */
+	readonly renting: string | null;
+};
+
+/** Returns the distance that makes the slowest path slow, or `null` if none is to blame. */
+export function blamedDistance(network: Network): Distance | null {
 	const slowest = slowestPath(network);
 	if (slowest === undefined || isProvenNear(network, slowest)) {
 		return null;
@@ -56,13 +78,22 @@ export function distanceAdvice(network: Network): string | null {
 	if (!isToBlame(hops, isLongDistance)) {
 		return null;
 	}
-	const where = sites.length > 1 ? listed(sites.map(({title}) => title)) : 'this distance';
-	return [
-		`Do not stretch the cluster across ${where}.`,
-		`Run a separate cluster or a single node at each site, and ${copyingAdvice(network)}.`,
-		...localHaAdvice(network),
-	].join(' ');
+	const apart = rentedApart(network);
+	const how = crossesInternet(network, slowest) ? ', on a private network' : '';
+	return {
+		where: sites.length > 1 ? listed(sites.map(({title}) => title)) : null,
+		isOutOfReach: lightMsOn(network, slowest) >= goalMs(network),
+		renting: apart && rentingText(apart) + how,
+	};
 }
+
+/** The round trip that advice aims at: the owner's own limit, or else 2 ms. */
+function goalMs(network: Network): number {
+	const own = requirementsFor(network, 'rtt').filter(isOwnersLimit);
+	return own.length === 0 ? TARGET_RTT_MS : minOf(own.map(({value}) => value));
+}
+
+export const goalText = (network: Network): string => formatDurationMs(goalMs(network));
 
 /** A node that is alone at its site has nobody left to restart its guests. */
 function localHaAdvice(network: Network): readonly string[] {

@@ -4,7 +4,6 @@ import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {CheckOutcome} from '../check.types.ts';
 import {isMet, limitText} from '../_requirements.ts';
-import {slowPathAdvice} from './_distance-advice.ts';
 import {
 	highOf,
 	isStated,
@@ -15,6 +14,7 @@ import {
 	ringBudgets,
 	settlingText,
 } from './_ranges.ts';
+import {ifNotBelowTwoMs, ifTooSlow} from './_way-out.ts';
 import {switches} from '../_switches.ts';
 
 const TEXT = {
@@ -81,20 +81,34 @@ export function unlessOpen(
 	if (open === undefined || lowMs === highMs || limits.some(limit => !isMet(limit, lowMs))) {
 		return outcome;
 	}
-	return {
-		status: 'unknown',
-		evidence: outcome.evidence,
-		reason: [TEXT.range({...budget, lowMs, highMs}, open), budget.slowReplies ?? []]
-			.flat()
-			.join(' '),
-		remedy: [settlingText(network, budget), ...(isFailed ? likelyRepair(network) : [])].join(' '),
-		values: {...outcome.values, ...(isFailed && switches({isLikelyMissed: true}))},
-		...(outcome.gate !== undefined && {gate: outcome.gate}),
-		...(!isFailed && !isMetAtHighEnd(open) && {gate: false}),
-	};
+	const opened = withoutAnswer(network, {budget, range: {lowMs, highMs}, limit: open}, outcome);
+	return isFailed || isMetAtHighEnd(open) ? opened : {...opened, gate: false};
 }
 
-function likelyRepair(network: Network): readonly string[] {
-	const advice = slowPathAdvice(network);
-	return advice === null ? [] : [`If that confirms it: ${advice}`];
+type OpenLimit = {
+	readonly budget: PairBudget;
+	readonly range: ReturnType<typeof restRange>;
+	readonly limit: Requirement;
+};
+
+/** Asks for the ping. A likely miss keeps its way out. */
+function withoutAnswer(
+	network: Network,
+	{budget, range, limit}: OpenLimit,
+	{status, evidence, values, gate, acceptance}: CheckOutcome,
+): CheckOutcome {
+	const isFailed = status === 'fail';
+	const isDefault = isDefaultLimit(limit);
+	const wayOut = isDefault ? ifNotBelowTwoMs : ifTooSlow;
+	// Without an upper bound, no other limit would settle the question.
+	const isAcceptable = isDefault && range.highMs < Infinity;
+	return {
+		status: 'unknown',
+		evidence,
+		reason: [TEXT.range({...budget, ...range}, limit), budget.slowReplies ?? []].flat().join(' '),
+		remedy: [settlingText(network, budget), ...(isFailed ? [wayOut(network)] : [])].join(' '),
+		values: {...values, ...(isFailed && switches({isLikelyMissed: true}))},
+		...(isAcceptable && acceptance !== undefined && {acceptance}),
+		...(gate !== undefined && {gate}),
+	};
 }

@@ -4,10 +4,9 @@ import type {RttPair} from '../../../engines/interface/probe.types.ts';
 import {atLeast, beyondCablesMs} from '../../../engines/interface/round-trip-bounds.ts';
 import {realSpeedText} from '../../../engines/outcome/story/real-speed-text.ts';
 import type {TunnelCost} from '../../../model/network/queries/tunnel-cost.ts';
-import {idleLimitsOf, isDefaultLimit} from '../../../model/network/default-limit.ts';
+import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {slowPathAdvice} from './_distance-advice.ts';
 import {
 	type IdlePair,
 	idlePairs,
@@ -15,10 +14,11 @@ import {
 	tunnelsBetween,
 	userspaceSwitches,
 } from './_latency.ts';
+import {missedLimit} from './_missed-limit.ts';
 import {certainMiss, unlessOpen} from './_within-ranges.ts';
-import {evidenceOf, failed, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
-import {isMet, limitText, lowestLimit} from '../_requirements.ts';
-import {roundedMs, roundLimitMs} from '../_words.ts';
+import {evidenceOf, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
+import {isMet, limitText} from '../_requirements.ts';
+import {roundedMs} from '../_words.ts';
 import {listed} from '../../../core/text.ts';
 import {figures, figuresOf} from '../_figures.ts';
 
@@ -49,48 +49,10 @@ const TEXT = {
 	userspace: (switches: readonly string[]) =>
 		`The rest may come from the lab: Open vSwitch forwards in user space at ${listed(switches)}.`,
 	simulate: 'Run `ringproof prove --engine simulator` too, or measure on the real switches.',
-	remedy: 'Connect the nodes over a path with fewer hops and tunnels, or over faster lines.',
 };
-
-const remedyFor = (network: Network): string => slowPathAdvice(network) ?? TEXT.remedy;
 
 /** The number of round trips that a 99th percentile needs. */
 const SAMPLES_MIN = 100;
-
-/**
- * The latency that a small cluster may tolerate. Up to about 10 ms may work with few nodes, without a guarantee. Above that,
- * more than three nodes are unlikely to work (pve-docs, pvecm, Network Requirements).
- */
-const TOLERATED = {rttMs: 10, members: 3};
-
-/** The manual has said so since it raised its limit to 5 ms, during version 7. The limit of 2 ms had no exception. */
-const BEFORE_TOLERANCE = new Set<string | undefined>(['proxmox-ve-5', 'proxmox-ve-6']);
-
-/** Whether missing a limit blocks the design. It does, unless the limit is today's of Proxmox VE, which tolerates the miss in a small cluster. */
-function isBinding({cluster, requirements}: Network, limit: Requirement, rttMs: number): boolean {
-	return (
-		limit.origin !== 'proxmox' ||
-		isDefaultLimit(limit) ||
-		requirements.profile !== 'pve-current' ||
-		BEFORE_TOLERANCE.has(cluster?.preset) ||
-		Math.round(rttMs) > TOLERATED.rttMs ||
-		(cluster?.members.length ?? 0) > TOLERATED.members
-	);
-}
-
-/** Says what to write to live with a round trip. In place of the default, that is the platform's profile if it would not block. */
-function acceptanceOf(network: Network, limit: Requirement, rttMs: number): string {
-	const {metric, statistic, relation} = limit;
-	const line = `"${metric}: ${statistic} ${relation} ${roundLimitMs(rttMs)}ms"`;
-	if (!isDefaultLimit(limit)) {
-		return `To accept this latency, set your own limit in \`requirements.lines\`, such as ${line}.`;
-	}
-	const platform = lowestLimit(network, 'rtt');
-	const isAllowed =
-		platform !== undefined && (isMet(platform, rttMs) || !isBinding(network, platform, rttMs));
-	const entry = isAllowed ? `profile: ${network.requirements.profile}` : `lines: [${line}]`;
-	return `To accept this latency, write \`${entry}\` under \`requirements\`.`;
-}
 
 export const ringLatency: Check = {
 	id: 'ring-latency',
@@ -142,16 +104,9 @@ function withinRanges(
 		return figureMs === null ? typical : unlessOpen(network, {limits, figureMs}, typical);
 	}
 	const {limit, lowMs, reason, pair} = miss;
-	const likelyMs = Math.max(lowMs, typicalMs ?? lowMs);
-	const texts = {
-		reason,
-		remedy: remedyFor(network),
-		acceptance: acceptanceOf(network, limit, likelyMs),
-	};
-	return {
-		...failed(typical.status === 'fail' ? typical.evidence : 'static', texts, {...values, pair}),
-		gate: isBinding(network, limit, likelyMs),
-	};
+	const rttMs = Math.max(lowMs, typicalMs ?? lowMs);
+	const evidence = typical.status === 'fail' ? typical.evidence : 'static';
+	return missedLimit(network, {limit, rttMs}, {evidence, reason, values: {...values, pair}});
 }
 
 /** Judges the latency from the delays of cables and tunnels only, without queues and the switches' processing. */
@@ -176,18 +131,11 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 	);
 	return missed === undefined
 		? passed('static', `${figure}; required: ${listOf(requirements)}.`, values)
-		: {
-				...failed(
-					'static',
-					{
-						reason: `${figure}; required: ${limitText(missed)}.`,
-						remedy: remedyFor(network),
-						acceptance: acceptanceOf(network, missed, worstMs),
-					},
-					values,
-				),
-				gate: isBinding(network, missed, worstMs),
-			};
+		: missedLimit(
+				network,
+				{limit: missed, rttMs: worstMs},
+				{evidence: 'static', reason: `${figure}; required: ${limitText(missed)}.`, values},
+			);
 }
 
 type Figure = IdlePair & {
@@ -237,14 +185,7 @@ function fromProbes(
 		};
 	}
 	const reason = `${figure}.${parts}`;
-	return {
-		...failed(
-			evidence,
-			{reason, remedy: remedyFor(network), acceptance: acceptanceOf(network, requirement, ms)},
-			values,
-		),
-		gate: isBinding(network, requirement, ms),
-	};
+	return missedLimit(network, {limit: requirement, rttMs: ms}, {evidence, reason, values});
 }
 
 /** Describes a measured figure. For skewed round trips it gives only the bound that decides. */

@@ -6,6 +6,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {startsOf, type Start} from './_formation.ts';
 import {CANNOT_START, evidenceOf, failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
 import {causeOf, type ReachCause} from '../_reach-causes.ts';
 import {roundedMs} from '../_words.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -115,5 +116,9 @@ function explain(network: Network): Readonly<Record<'cause' | 'reason' | 'remedy
 				reason: TEXT.unexplained,
 				remedy: TEXT.lookAtHistory,
 			}
-		: {cause: cause.kind, reason: cause.sentence, remedy: cause.remedy};
+		: {
+				cause: cause.kind,
+				reason: cause.sentence,
+				remedy: unusedTunnelAdvice(network) ?? cause.remedy,
+			};
 }

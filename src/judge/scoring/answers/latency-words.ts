@@ -21,6 +21,7 @@ import type {Range} from './schema.ts';
 import {notAssured, notConfirmed} from './standing.ts';
 import {isFatal} from '../findings/draft.ts';
 import {titleAsClause} from '../findings/read.ts';
+import {figuresIn} from '../../checks/_figures.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 import {TARGET_RTT_MS, missesTarget, mayMissTarget} from '../../../model/network/two-ms.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
@@ -40,7 +41,9 @@ export function latencySentences(found: LatencyCase): readonly (string | null)[]
 	const main = SENTENCES[situation](found);
 	const spare = situation.endsWith('fallback') ? null : spareSentence(found.trips);
 	const hasRoom = main.length === 1 && situation !== 'load';
-	const isIdleMiss = situation === 'idle' && isMissed(found);
+	const isIdleMiss =
+		situation === 'idle' &&
+		(isMissed(found) || isUndecided(found) || toleranceIn(found.judged) !== undefined);
 	const isLimitNamed = limit !== undefined && (hasRoom || isIdleMiss || isOwnersLimit(limit));
 	return [...main, (isLimitNamed ? limitSentence(found, limit) : null) ?? spare];
 }
@@ -202,10 +205,17 @@ function spareSentence(trips: RoundTrips): string | null {
 		: null;
 }
 
+const toleranceIn = ({checks}: LatencyCase['judged']): number | undefined =>
+	figuresIn(checks, 'ring-latency').toleratedMs;
+
 function limitSentence(
-	{situation, trips, finding}: LatencyCase,
+	{judged, situation, trips, finding}: LatencyCase,
 	limit: Requirement,
 ): string | null {
+	const toleratedMs = situation === 'idle' ? toleranceIn(judged) : undefined;
+	if (toleratedMs !== undefined) {
+		return `Proxmox VE asks for ${formatRoundTrips(limit.value)}, and tolerates about ${formatRoundTrips(toleratedMs)} in a cluster this small.`;
+	}
 	const isTarget = limit.value === TARGET_RTT_MS && finding === undefined;
 	return situation === 'none' || isTarget
 		? null

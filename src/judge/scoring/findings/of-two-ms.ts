@@ -2,10 +2,16 @@
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
-import {missesTarget, spansTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
+import {
+	isBelowTarget,
+	missesTarget,
+	spansTarget,
+	TARGET_RTT_MS,
+} from '../../../model/network/two-ms.ts';
 import {requirementsFor} from '../../checks/_requirements.ts';
 import {roundLimitMs} from '../../checks/_words.ts';
-import {cableAdvice} from '../../checks/latency/_distance-advice.ts';
+import {designedRttMsMax} from '../../checks/latency/_latency.ts';
+import {adviceForTwoMs, ifNotBelowTwoMs, ifTooSlow} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
@@ -15,9 +21,9 @@ const TARGET = `${TARGET_RTT_MS} ms`;
 /** It weighs as much as a failed check of the latency. */
 const MISS_POINTS = 0.2;
 
-/** Whether the idle round trip is certainly not below 2 ms, and the owner has set no limit in their place. */
-const missesTwoMs = (network: Network, latency: Latency): boolean =>
-	missesTarget(latency) && !requirementsFor(network, 'rtt').some(isOwnersLimit);
+/** A limit of the owner's takes the place of the 2 ms. */
+const aimsAtTwoMs = (network: Network): boolean =>
+	!requirementsFor(network, 'rtt').some(isOwnersLimit);
 
 export function withTwoMs(
 	drafts: readonly FindingDraft[],
@@ -27,15 +33,40 @@ export function withTwoMs(
 	if (latency === undefined) {
 		return drafts;
 	}
-	if (!missesTwoMs(network, latency)) {
-		const isAsked = drafts.some(({remedy}) => remedy?.includes(latency.settling) === true);
-		return spansTarget(latency) && !isAsked ? [...drafts, openDraft(latency)] : drafts;
+	if (spansTarget(latency)) {
+		return withQuestion(drafts, network, latency);
+	}
+	if (!missesTarget(latency) || !aimsAtTwoMs(network)) {
+		return drafts;
 	}
 	// Where the platform's limit is missed too, one finding stands for both.
 	const tooSlow = drafts.find(({id, unanswered}) => id === 'ring-latency' && unanswered !== true);
 	return tooSlow === undefined
 		? [...drafts, missDraft(network, latency)]
 		: drafts.map(draft => (draft === tooSlow ? {...draft, missesTwoMs: true} : draft));
+}
+
+/** If the design's typical delays miss 2 ms, the question costs what the miss would, and says what to do then. */
+function withQuestion(
+	drafts: readonly FindingDraft[],
+	network: Network,
+	latency: Latency,
+): readonly FindingDraft[] {
+	const asking = drafts.find(({remedy}) => remedy?.includes(latency.settling) === true);
+	const question = asking ?? openDraft(latency);
+	const all = asking === undefined ? [...drafts, question] : drafts;
+	if (isBelowTarget(designedRttMsMax(network) ?? 0) || !aimsAtTwoMs(network)) {
+		return all;
+	}
+	const advice = ifNotBelowTwoMs(network);
+	const asked = question.remedy ?? '';
+	const isAdvised = [advice, ifTooSlow(network)].some(one => asked.includes(one));
+	const remedy = isAdvised ? asked : `${asked} ${advice}`;
+	return all.map(draft => ({
+		...draft,
+		...(draft.remedy === asked && {remedy}),
+		...(draft === question && {probablyMissesTwoMs: true}),
+	}));
 }
 
 function missDraft(network: Network, {from, to, lowMs, typicalMs, highMs}: Latency): FindingDraft {
@@ -54,9 +85,7 @@ function missDraft(network: Network, {from, to, lowMs, typicalMs, highMs}: Laten
 		? {
 				...draft,
 				state: 'to-decide',
-				remedy:
-					cableAdvice(network) ??
-					'Bring the nodes closer together, or connect them over a shorter path.',
+				remedy: adviceForTwoMs(network),
 				acceptance: `To accept this latency, set your own limit in \`requirements.lines\`, such as "rtt: p99 < ${roundLimitMs(highMs ?? typicalMs)}ms".`,
 			}
 		: {...draft, state: 'accepted', accepted: {by: 'design', because}};

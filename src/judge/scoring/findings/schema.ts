@@ -40,6 +40,12 @@ export const findingSchema = z.object({
 			'Idle round trips are not below 2 ms, and the owner has set no limit. The score is then below 80.',
 		)
 		.optional(),
+	probablyMissesTwoMs: z
+		.literal(true)
+		.describe(
+			'The same by the typical estimate, which no ping has confirmed. The score is below 80 too.',
+		)
+		.optional(),
 	title: z.string().describe('The parts that fail, or what a check found.'),
 	text: z.string(),
 	remedy: z

@@ -3,7 +3,7 @@
  * it without such pings stays open with them.
  */
 import type {Network} from '../../../model/network/network.types.ts';
-import {slowPathAdvice} from '../../checks/latency/_distance-advice.ts';
+import {ifTooSlow} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {latencyOf} from '../latency.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -38,8 +38,7 @@ export function withShortPingsUnproven(
 	if (lifted === undefined || drafts.some(one => one.id !== UNTESTED && isAsGrave(one, lifted))) {
 		return drafts;
 	}
-	const advice = lifted.state === 'blocks' ? slowPathAdvice(network) : null;
-	const remedy = `${latency.settling}${advice === null ? '' : ` If replies are too slow: ${advice}`}`;
+	const remedy = `${latency.settling}${lifted.state === 'blocks' ? ` ${ifTooSlow(network)}` : ''}`;
 	const question = drafts.find(({id, unanswered}) => id === 'ring-latency' && unanswered === true);
 	const raised = {...(question ?? questionAbout(lifted)), state: lifted.state, remedy};
 	return [...drafts.filter(draft => draft !== question), raised];

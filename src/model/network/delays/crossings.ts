@@ -44,6 +44,9 @@ export const crossingsOn = (network: Network, path: Path): readonly Crossing[] =
 	...path.steps.flatMap(step => (step.kind === 'tunnel' ? crossingsOn(network, step.path) : [])),
 ];
 
+export const crossesInternet = (network: Network, path: Path): boolean =>
+	crossingsOn(network, path).some(({carrier}) => carrier === 'internet');
+
 /** Lists the crossings of the cables before, between and after a path's tunnels. */
 export function ownCrossings(network: Network, {steps}: Path): readonly Crossing[] {
 	const stretches: PathStep[][] = [[]];

@@ -17,10 +17,9 @@ const STORAGE = ['ceph', ...NAMED_KINDS, 'sanlock'];
 export function stageOf(scope: Scope, differences: readonly DesignDifference[]): Mapping {
 	const {old, next} = scope;
 	const settings: readonly Setting[] = [
-		...(['name', 'title', 'builtBy', 'assumptions'] as const).map((key): Setting => [
-			[key],
-			next.spec[key],
-		]),
+		...(['schemaVersion', 'name', 'title', 'builtBy', 'assumptions'] as const).map(
+			(key): Setting => [[key], next.spec[key]],
+		),
 		// Risks that the owner accepts may name parts that only one design has, and a plan's proof does not ask for them.
 		[
 			['requirements'],

@@ -1,10 +1,7 @@
 /** Applies the first repair of a design again and again, as somebody does who keeps pressing the studio's button. */
 import {check, openDesign} from '../../../../src/app/index.ts';
 
-import {
-	cableAdvice,
-	slowPathAdvice,
-} from '../../../../src/judge/checks/latency/_distance-advice.ts';
+import {distanceAdvice} from '../../../../src/judge/checks/latency/_distance-advice.ts';
 import {type Finding, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
 import {arraysOf} from '../../../../src/model/network/queries/arrays.ts';
@@ -40,7 +37,7 @@ const needsUpgrade = ({id}: Finding, {cluster}: Network): boolean =>
 
 /** No edit shortens a distance. The way out is to build two clusters, which is no longer this design. */
 const isTooFar = ({id, waitsFor = id}: Finding, network: Network): boolean =>
-	waitsFor === 'ring-latency' && slowPathAdvice(network) !== null && cableAdvice(network) === null;
+	waitsFor === 'ring-latency' && distanceAdvice(network) !== null;
 
 /**
  * Only the owner knows a fact that the design leaves out, or can say whether a guest needs HA, whether a takeover by hand will do, and whether a second

@@ -5,8 +5,9 @@ import {repairsFor} from '../../../../src/judge/advice/index.ts';
 import {NO_PROBLEM} from '../../../../src/judge/advice/_problems.ts';
 import {
 	cableAdvice,
-	slowPathAdvice,
+	distanceAdvice,
 } from '../../../../src/judge/checks/latency/_distance-advice.ts';
+import {slowPathAdvice} from '../../../../src/judge/checks/latency/_way-out.ts';
 import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
@@ -68,7 +69,7 @@ for (const [what, text] of [
 		const finding = latencyFinding(text);
 		t.is(finding?.repair, undefined);
 		t.is(cableAdvice(network), null);
-		t.true(finding?.remedy?.endsWith(slowPathAdvice(network) ?? '?'));
+		t.true(finding?.remedy?.endsWith(distanceAdvice(network) ?? '?'));
 		for (const cause of [
 			'ring-latency',
 			'ring-jitter',
@@ -88,12 +89,12 @@ test('a power line between two rooms is replaced by a cable', t => {
 	const text = overLine('medium: powerline, length: 20m');
 	t.deepEqual(latencyFinding(text)?.repair, ['better-lines:cable']);
 	t.not(cableAdvice(networkOf(text)), null);
-	t.is(slowPathAdvice(networkOf(text)), cableAdvice(networkOf(text)));
+	t.is(cableAdvice(networkOf(text)), slowPathAdvice(networkOf(text)));
 });
 
 test('a slow cable within a site is not blamed on the distance', t => {
 	const text = overLine('length: 20m').replace('[n1.eth0, s1]', '$&, oneWayDelay: 5ms');
-	t.is(slowPathAdvice(networkOf(text)), null);
+	t.is(distanceAdvice(networkOf(text)), null);
 });
 
 test('a new line between two sites takes the route of the one that is there, and no delay of its own', t => {

@@ -1,0 +1,65 @@
+import {asName, capital} from '../../../core/text.ts';
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
+import {type RentedApart, rentingText} from '../../checks/latency/_rented-apart.ts';
+import type {Change} from '../_change.ts';
+import {rentalMove} from './_rental-move.ts';
+
+/** Rents the far nodes where most nodes are. They stay in the cluster, and no further server is needed. */
+export const rentNearby: Change = {
+	id: 'rent-nearby',
+	propose({network}) {
+		const apart = rentalMove(network);
+		return apart === null
+			? []
+			: [
+					{
+						id: 'rent-nearby',
+						title: `${capital(rentingText(apart))}.`,
+						costs: 'No further server, but the rent and the set-up fee may differ.',
+						monthlyEur: null,
+						weakens: `All nodes are then at one site, so keep backups outside ${asName(apart.site.title)}.`,
+						change: draft => move(draft, apart),
+					},
+				];
+	},
+};
+
+function move(draft: DesignSpec, {site, near, far}: RentedApart): void {
+	const left = far.flatMap(node => entryOf(draft.servers, node).site ?? []);
+	for (const node of far) {
+		entryOf(draft.servers, node).site = site.id;
+		takeDelaysOf(draft, near[0] ?? node, node);
+	}
+	const devices = Object.values({
+		...draft.servers,
+		...draft.switches,
+		...draft.providers,
+		...draft.arrays,
+	});
+	const empty = left.filter(name => devices.every(device => device.site !== name));
+	for (const name of empty) {
+		drop(draft.sites, name);
+		drop(draft.requirements?.accept, `site:${name}`);
+	}
+	// These pings were measured on servers that are given up.
+	const gone = new Set<string>([...far, ...empty]);
+	draft.pings &&= draft.pings.filter(({between}) => !between.some(name => gone.has(name)));
+	if (draft.pings?.length === 0) {
+		drop(draft, 'pings');
+	}
+}
+
+/** A delay that is stated for a node's uplink is its distance. At the new site, it has that of its neighbour's uplink to the same provider. */
+function takeDelaysOf({uplinks = {}}: DesignSpec, neighbour: string, node: string): void {
+	const uplinksOf = (server: string) =>
+		Object.values(uplinks).filter(({from}) => from.startsWith(`${server}.`));
+	for (const uplink of uplinksOf(node)) {
+		const like = uplinksOf(neighbour).find(({to}) => to === uplink.to);
+		if (like !== undefined) {
+			const delays = copyOf({oneWayDelay: like.oneWayDelay, jitter: like.jitter});
+			['oneWayDelay', 'jitter'].forEach(key => drop(uplink, key));
+			Object.assign(uplink, delays);
+		}
+	}
+}

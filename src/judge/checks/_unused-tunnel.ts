@@ -1,0 +1,78 @@
+/** Nodes behind different routers may be joined by a tunnel that corosync does not use. No route and no cable joins their LANs. */
+import type {DeviceId} from '../../core/ids.ts';
+import {asName} from '../../core/text.ts';
+import {idleLimitsOf} from '../../model/network/default-limit.ts';
+import {type Budget, budgetOf} from '../../model/network/delays/budget.ts';
+import {crossesInternet} from '../../model/network/delays/crossings.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {deviceOf, portOf} from '../../model/network/queries/lookup.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import {isRented} from '../../model/network/queries/rented.ts';
+import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
+import {isMet} from './_requirements.ts';
+import {copyingAdvice} from './latency/_distance-advice.ts';
+import {highOf, rangeText} from './latency/_ranges.ts';
+
+type Pair = readonly [DeviceId, DeviceId];
+
+type UnusedTunnel = {
+	readonly overlay: string;
+	/** What a corosync link names to use it: the overlay, or the bridge that its port is in. */
+	readonly over: string;
+	readonly budget: Budget;
+};
+
+/** Returns the tunnel that joins two nodes through the internet, if no corosync link joins them. */
+function unusedTunnelOf(network: Network, [from, to]: Pair): UnusedTunnel | null {
+	const addresses = deviceOf(network, to).ports.flatMap(port => port.addresses);
+	const tunnels = addresses.flatMap(({address}) => {
+		const path = pathTo(network, {from, address});
+		const step = path?.steps.find(one => one.kind === 'tunnel');
+		const isOwn = network.overlays.some(
+			({id, members}) =>
+				id === step?.overlay &&
+				[from, to].every(node => members.some(({device}) => device === node)),
+		);
+		if (path === null || step === undefined || !isOwn || !crossesInternet(network, path)) {
+			return [];
+		}
+		const port = portOf(network, path.fromPort);
+		return {
+			overlay: step.overlay,
+			over: port.overlay ?? path.fromPort.port,
+			budget: budgetOf(network, path),
+		};
+	});
+	const isUnused = ({over}: UnusedTunnel): boolean =>
+		network.cluster?.rings.every(ring => ring.over !== over) === true;
+	return isRented(network, [from, to]) ? null : (tunnels.find(isUnused) ?? null);
+}
+
+/** The same for the first pair that no link joins. */
+export function unusedTunnel(network: Network): UnusedTunnel | null {
+	const pairs = unjoinedByAll(network, network.cluster?.rings ?? []);
+	return pairs.flatMap(pair => unusedTunnelOf(network, pair) ?? [])[0] ?? null;
+}
+
+export const movingText = ({overlay}: UnusedTunnel): string =>
+	`Move corosync’s first link to the tunnel ${asName(overlay)}, which already joins the nodes.`;
+
+/** Says to use that tunnel, or to split the cluster if it is too slow. Returns `null` without one. */
+export function unusedTunnelAdvice(network: Network): string | null {
+	const tunnel = unusedTunnel(network);
+	if (tunnel === null) {
+		return null;
+	}
+	const {overlay, budget} = tunnel;
+	const split = `run a separate cluster or a single node at each site, and ${copyingAdvice(network)}`;
+	const limits = idleLimitsOf(network.requirements);
+	if (limits.some(limit => !isMet(limit, budget.lowMs))) {
+		return `Only the tunnel ${asName(overlay)} joins the nodes, and it is too slow for corosync: ${rangeText(budget)}. So ${split}.`;
+	}
+	return (
+		movingText(tunnel) + (mayBeTooSlow(network, tunnel) ? ` If it is too slow, ${split}.` : '')
+	);
+}
+
+export const mayBeTooSlow = ({requirements}: Network, {budget}: UnusedTunnel): boolean =>
+	idleLimitsOf(requirements).some(limit => !isMet(limit, highOf(budget)));

@@ -1,0 +1,84 @@
+/** What would make idle round trips fast enough, or that nothing at these places can. Every miss has such a sentence. */
+import {crossesInternet} from '../../../model/network/delays/crossings.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {SLOW_REPLIES_ADVICE} from '../_words.ts';
+import {blamedDistance, cableAdvice, distanceAdvice, goalText} from './_distance-advice.ts';
+import {largest, type PairBudget, ringBudgets} from './_ranges.ts';
+import {isAtHoster} from './_rented-apart.ts';
+
+/** Either what to do as a clause, or whole sentences. */
+type WayOut = {readonly clause: string} | {readonly sentences: string};
+
+/** The advice where a limit is missed. */
+export const slowPathAdvice = (network: Network): string => asAdvice(network, belowLimit(network));
+
+/** The same where the platform allows the round trip. A stretched cluster then works, so nobody is told to give it up. */
+export const adviceForTwoMs = (network: Network): string => asAdvice(network, belowTwoMs(network));
+
+/** The two as they follow the request for a ping. */
+export const ifTooSlow = (network: Network): string => asCondition(belowLimit(network));
+
+export const ifNotBelowTwoMs = (network: Network): string => asCondition(belowTwoMs(network));
+
+const asAdvice = (network: Network, way: WayOut): string =>
+	'clause' in way ? `To meet ${goalText(network)}, ${way.clause}.` : way.sentences;
+
+const asCondition = (way: WayOut): string =>
+	`If replies are too slow${'clause' in way ? `, ${way.clause}.` : `: ${way.sentences}`}`;
+
+function belowLimit(network: Network): WayOut {
+	const sentences = distanceAdvice(network);
+	return sentences === null ? withinSite(network) : {sentences};
+}
+
+function belowTwoMs(network: Network): WayOut {
+	const distance = blamedDistance(network);
+	if (distance === null) {
+		return withinSite(network);
+	}
+	const {where, isOutOfReach, renting} = distance;
+	if (renting !== null) {
+		return {clause: renting};
+	}
+	if (isOutOfReach) {
+		const goal = goalText(network);
+		return {
+			sentences: `No line between ${where} can meet ${goal}. That takes sites that are closer together.`,
+		};
+	}
+	return {
+		clause: isAtHoster(network)
+			? 'rent the nodes at one site, or at sites in one town'
+			: `keep all nodes at one site, or get a faster line between ${where ?? 'them'}`,
+	};
+}
+
+function withinSite(network: Network): WayOut {
+	const hasSlowReplies = ringBudgets(network).some(({slowReplies}) => slowReplies !== null);
+	const sentences = cableAdvice(network) ?? (hasSlowReplies ? SLOW_REPLIES_ADVICE : null);
+	return sentences === null ? {clause: shorterPathText(network)} : {sentences};
+}
+
+function shorterPathText(network: Network): string {
+	const slowest = largest(ringBudgets(network), ({typicalMs}) => typicalMs);
+	const ofPath = slowest === undefined ? null : detourText(network, slowest);
+	const nearer = isAtHoster(network)
+		? 'rent the nodes in one data centre, on a private network'
+		: 'connect the nodes to one switch, with built-in NICs and Ethernet cables';
+	return ofPath ?? nearer;
+}
+
+/** Returns `null` unless the internet or a tunnel may be to blame. A ping does not show which part of its path is slow. */
+function detourText(network: Network, {path, parts, pings}: PairBudget): string | null {
+	if (crossesInternet(network, path)) {
+		return 'connect the nodes by a private network, and not through the internet';
+	}
+	const tunnels = path.steps.filter(({kind}) => kind === 'tunnel').length;
+	if (tunnels > 1) {
+		return 'give each pair of nodes a direct tunnel, so that none is relayed';
+	}
+	const isTunnelSlowest = largest(parts, ({typicalMs}) => typicalMs)?.kind === 'tunnel';
+	return isTunnelSlowest || (tunnels > 0 && pings.length > 0)
+		? 'run corosync beside the tunnel, or the tunnel on faster machines'
+		: null;
+}
