@@ -4,7 +4,7 @@
 #
 # A variant of campus-san. A bond gives a silent cable up after 3 s instead of 90 s, which is in time for token and
 # consensus. Everything else is as it was: one access switch, one SAN, one disk without protection.
-schemaVersion: 1
+schemaVersion: 2
 name: campus-san-lacp-fast
 title: Three hypervisors with LACP bonds that speak every second, and one iSCSI SAN
 builtBy: Nobody yet; the department’s cluster with one setting changed

@@ -7,7 +7,7 @@
 # there and loses when it cannot: no server needs a vote, or another server, to know that it has to stop.
 #
 # Given: what campus-san says. The leases, and that no disk is exposed without them, are this variant’s own.
-schemaVersion: 1
+schemaVersion: 2
 name: campus-san-leases
 title: Three hypervisors with LACP bonds, one iSCSI SAN, and leases on its disk
 builtBy: A university department, 2015–2017

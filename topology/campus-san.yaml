@@ -11,7 +11,7 @@
 #
 # Given: the servers, bridges, bonds, VLANs, the MTU, nodeids and votes, storm control, the script. Everything under
 # `assumptions` was not.
-schemaVersion: 1
+schemaVersion: 2
 name: campus-san
 title: Three hypervisors with LACP bonds and one iSCSI SAN
 builtBy: A university department, 2015–2017

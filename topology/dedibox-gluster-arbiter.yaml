@@ -5,7 +5,7 @@
 # A variant of dedibox-gluster, whose two copies may be written apart. The arbiter brick of every volume lies on a small
 # third server in the private network; it holds names and no data, and only a majority of the bricks takes a write. The
 # private network itself is still there only once: without it nobody writes, instead of both sides.
-schemaVersion: 1
+schemaVersion: 2
 name: dedibox-gluster-arbiter
 title: Two rented hypervisors and an arbiter for GlusterFS over a private network
 builtBy: Nobody yet; the cluster of 2013 with a third brick that holds names only

@@ -10,7 +10,7 @@
 #
 # Given: the volumes and their timeouts, sanlock with wdmd, both tunnels and their pings, the private network’s MTU of
 # 9000. Everything under `assumptions` was not.
-schemaVersion: 1
+schemaVersion: 2
 name: dedibox-gluster
 title: Two rented hypervisors with GlusterFS over a private network
 builtBy: An administrator, libvirt and GlusterFS, 2013

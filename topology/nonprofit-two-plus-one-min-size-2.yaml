@@ -4,7 +4,7 @@
 #
 # A variant of nonprofit-two-plus-one, which goes on writing to a single copy when one of its two data hosts is down.
 # Here nothing is written to a single copy, and so nothing at all while either host is down.
-schemaVersion: 1
+schemaVersion: 2
 name: nonprofit-two-plus-one-min-size-2
 title: Two hypervisors and a third vote, where both copies are needed
 builtBy: Nobody yet; the association’s cluster with one setting changed
@@ -122,5 +122,4 @@ services:
     users: modem
 
 requirements:
-  profile: pve-current
   accept: {"switch:modem": There is one line to the internet.}

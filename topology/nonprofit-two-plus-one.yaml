@@ -10,7 +10,7 @@
 #
 # Given: the servers, cables, the bridge and its protocol, VLAN 20, and the goal that any one cable can be pulled
 # while the cluster goes on. Everything under `assumptions` was not.
-schemaVersion: 1
+schemaVersion: 2
 name: nonprofit-two-plus-one
 title: Two hypervisors, a third vote, and RSTP over fibre and copper
 builtBy: A nonprofit hosting association, 2020–2021
@@ -131,5 +131,4 @@ services:
     users: modem
 
 requirements:
-  profile: pve-current
   accept: {"switch:modem": There is one line to the internet.}

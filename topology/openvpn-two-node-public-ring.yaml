@@ -11,7 +11,7 @@
 #
 # Given: the OpenVPN settings, the ring on the VPN's addresses, a ping to 224.0.0.1 answered by both within about 0.6
 # to 1.1 ms, the platform's demand of less than 2 ms. Everything under `assumptions` was not.
-schemaVersion: 1
+schemaVersion: 2
 name: openvpn-two-node-public-ring
 title: The two-node OpenVPN design without the ring address on the VPN
 builtBy: A system administrator, Proxmox VE 5.2, 2018

@@ -9,7 +9,7 @@
 # Given: the OpenVPN settings, the ring on the VPN's addresses, which the host names mean too, a ping to 224.0.0.1
 # answered by both within about 0.6 to 1.1 ms, the platform's demand of less than 2 ms. Everything under `assumptions`
 # was not.
-schemaVersion: 1
+schemaVersion: 2
 name: openvpn-two-node
 title: Two rented servers with an OpenVPN tap for multicast
 builtBy: A system administrator, Proxmox VE 5.2, 2018

@@ -5,7 +5,7 @@
 # An example: it follows the documentation of Proxmox VE (pvecm, chapter on the external vote support). The two nodes
 # share two links over separate switches; the arbiter (qnetd) stands at another place and is reached over a routed
 # network that carries no ring.
-schemaVersion: 1
+schemaVersion: 2
 name: reference-two-node-qdevice
 title: Two nodes with a quorum device at another site
 builtBy: Nobody; a reference
@@ -66,6 +66,3 @@ stack:
     quorum:
       device:
         net: {host: arbiter, algorithm: ffsplit}
-
-requirements:
-  profile: pve-current

@@ -7,7 +7,7 @@
 # no longer hears the other takes the address, also where the other is well and only the way between them is cut.
 #
 # Given: the pair and CARP. The rest is as in tinc-ovs-hyperconverged, or stands under `assumptions`.
-schemaVersion: 1
+schemaVersion: 2
 name: tinc-ovs-failover-address
 title: Three rented servers with a tinc mesh, and a firewall pair that shares an address
 builtBy: An administrator, Proxmox VE 5 and Ceph, 2019
@@ -196,4 +196,5 @@ services:
     }
 
 requirements:
+  # Through the tunnel, round trips may miss 2 ms, so only the limit of Proxmox VE applies.
   profile: pve-current

@@ -8,7 +8,7 @@
 # have an MTU of 1400, and the GRE tunnels in one of them 38 less.
 #
 # Given: nothing; the change follows from what `ring-mtu` says. The rest is as in tinc-ovs-hyperconverged.
-schemaVersion: 1
+schemaVersion: 2
 name: tinc-ovs-fitting-mtu
 title: Three rented servers with a tinc mesh whose packets fit, Open vSwitch over GRE, and Ceph
 builtBy: An administrator, Proxmox VE 5 and Ceph, 2019
@@ -179,4 +179,5 @@ services:
     }
 
 requirements:
+  # Through the tunnel, round trips may miss 2 ms, so only the limit of Proxmox VE applies.
   profile: pve-current

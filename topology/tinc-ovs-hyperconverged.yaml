@@ -15,7 +15,7 @@
 #
 # Given: the servers, both tinc networks, the bridges, the spanning tree, three monitors and one OSD a server with
 # three copies. Everything under `assumptions` was not.
-schemaVersion: 1
+schemaVersion: 2
 name: tinc-ovs-hyperconverged
 title: Three rented servers with a tinc mesh, Open vSwitch over GRE, and Ceph
 builtBy: An administrator, Proxmox VE 6 and Ceph, 2019
@@ -183,4 +183,5 @@ services:
     }
 
 requirements:
+  # Through the tunnel, round trips may miss 2 ms, so only the limit of Proxmox VE applies.
   profile: pve-current

@@ -4,7 +4,7 @@
 #
 # A variant of tinc-three-node. Frames between node2 and node3 still go straight, but the two know of each other through
 # node1 alone: without its daemon they have lost each other too.
-schemaVersion: 1
+schemaVersion: 2
 name: tinc-three-node-partial
 title: Three rented servers in a tinc network around one of them
 builtBy: Nobody yet; the admin network of a hyperconverged cluster of 2019, with one link and the stack of today
@@ -59,3 +59,7 @@ stack:
     totem: {token: 1000, transport: knet}
     links:
       - {over: admin}
+
+requirements:
+  # Through the tunnels, round trips may miss 2 ms, so only the platform’s limit applies.
+  profile: rhel-ha

@@ -5,7 +5,7 @@
 # A variant of tinc-three-node, whose default ping times notice a dead link after up to 70 s. With an interval and a
 # timeout of one second it is some seconds, less than the 8 s of token and consensus with a token of 3 s: the frames take
 # the way through the third node before anybody leaves the ring. The hoster’s network is still everybody’s.
-schemaVersion: 1
+schemaVersion: 2
 name: tinc-three-node-short-pings
 title: Three rented servers in a tinc mesh that pings every second
 builtBy: Nobody yet; the admin network of a hyperconverged cluster of 2019, with one link and the stack of today
@@ -61,3 +61,7 @@ stack:
     totem: {token: 3000, transport: knet}
     links:
       - {over: admin}
+
+requirements:
+  # Through the tunnels, round trips may miss 2 ms, so only the platform’s limit applies.
+  profile: rhel-ha

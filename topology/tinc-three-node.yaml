@@ -7,7 +7,7 @@
 #
 # Given: tinc's mode, port and subnet, and that traffic goes through the third node when a link dies. What it takes tinc
 # to notice is not: up to 70 s with the default ping times. Everything under `assumptions` is not given either.
-schemaVersion: 1
+schemaVersion: 2
 name: tinc-three-node
 title: Three rented servers in a tinc mesh
 builtBy: Nobody yet; the admin network of a hyperconverged cluster of 2019, with one link and the stack of today
@@ -61,3 +61,7 @@ stack:
     totem: {token: 1000, transport: knet}
     links:
       - {over: admin}
+
+requirements:
+  # Through the tunnels, round trips may miss 2 ms, so only the platform’s limit applies.
+  profile: rhel-ha

@@ -1,4 +1,4 @@
-schemaVersion: 1
+schemaVersion: 2
 name: cluster
 title: 2 nodes at a hosting company
 assumptions:

@@ -1,4 +1,4 @@
-schemaVersion: 1
+schemaVersion: 2
 name: two-sites
 title: Office and plant
 sites:

@@ -3,7 +3,7 @@
 # A company that keeps its SAN: three nodes, an iSCSI array with two controllers, a firewall and two UPSs. The prices are examples.
 #
 # ready-with-risks: it survives the loss of any node, switch, controller or UPS, but the array’s chassis, the firewall and its line are not redundant.
-schemaVersion: 1
+schemaVersion: 2
 name: company-san
 title: A company with a SAN, a firewall and two UPSs
 power: {ups1..2: {price: 1600 EUR}}

@@ -3,7 +3,7 @@
 # Five nodes with two corosync links, Ceph and 80 HA guests on LACP bonds to an MLAG pair, and a backup server. The prices are examples.
 #
 # ready: it survives the loss of any node, switch or cable, and the guests run on or restart on another node.
-schemaVersion: 1
+schemaVersion: 2
 name: company
 title: Ceph on an MLAG pair
 

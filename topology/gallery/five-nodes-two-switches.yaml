@@ -3,7 +3,7 @@
 # Five nodes with local disks, a NIC in each of two switches, and a corosync link over either. The prices are examples.
 #
 # not-ready: quorum survives the loss of two nodes or one switch, but users reach all guests through switch2.
-schemaVersion: 1
+schemaVersion: 2
 name: five-nodes-two-switches
 title: Five nodes on two switches
 

@@ -3,7 +3,7 @@
 # Three nodes with Ceph and no fast switch: a cable from each to each, bridged, with spanning tree against the loop.
 #
 # ready: Ceph survives the loss of any node or cable, but users reach the nodes over one switch, which a home allows.
-schemaVersion: 1
+schemaVersion: 2
 name: full-mesh-ceph
 title: Three nodes with Ceph over a full mesh of cables
 

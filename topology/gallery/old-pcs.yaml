@@ -4,7 +4,7 @@
 #
 # ready-with-risks: guests run on, but without the cable between the switches neither side has the three votes to change
 # anything: add a fifth vote.
-schemaVersion: 1
+schemaVersion: 2
 name: old-pcs
 title: A lab of four old PCs
 

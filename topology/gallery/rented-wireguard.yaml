@@ -3,7 +3,7 @@
 # Three rented servers: corosync over the hoster’s private network, and WireGuard over the public one as second link. The prices are examples.
 #
 # ready-with-risks: corosync survives the loss of either network, but users need the public one, and their traffic delays the second link.
-schemaVersion: 1
+schemaVersion: 2
 name: rented-wireguard
 title: Three rented servers with a private network and WireGuard
 

@@ -3,7 +3,7 @@
 # Three nodes with Ceph, cabled to each other without a switch; FRR finds the way over the third node.
 #
 # ready: Ceph survives the loss of any node or cable, but users reach the nodes over one switch, which a home allows.
-schemaVersion: 1
+schemaVersion: 2
 name: routed-mesh-ceph
 title: Three nodes with Ceph over a routed mesh of cables
 

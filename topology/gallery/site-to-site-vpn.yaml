@@ -3,7 +3,7 @@
 # Two nodes in the office and one across town, each site with its own subnet, and WireGuard between their firewalls. The prices are examples.
 #
 # ready-with-risks: the office has two of three votes, so the annex takes over only by hand when the office fails.
-schemaVersion: 1
+schemaVersion: 2
 name: site-to-site-vpn
 title: Two sites with WireGuard between their firewalls
 sites: {office: {}, annex: {}}
@@ -52,4 +52,7 @@ stack:
     # The nodes’ NICs take 1500 bytes, the tunnel 1420.
     totem: {knet_mtu: 1400}
 services: {vm1..4: {server: node1..2, replication: {to: [node3], every: 15min}}}
-requirements: {purpose: two-sites}
+requirements:
+  purpose: two-sites
+  # Round trips between the sites miss 2 ms, so only the limit of Proxmox VE applies.
+  profile: pve-current

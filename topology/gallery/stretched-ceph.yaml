@@ -3,7 +3,7 @@
 # Ceph in stretch mode: two nodes and two copies in each room, and a small fifth node in the office that breaks the tie. The prices are examples. So are the lengths.
 #
 # ready-with-risks: it survives the loss of either room, because the other keeps two copies and, with the office, a majority. Corosync shares the fibres with Ceph.
-schemaVersion: 1
+schemaVersion: 2
 name: stretched-ceph
 title: Ceph stretched over two rooms
 sites: {room1..2: {}, office: {}}

@@ -3,7 +3,7 @@
 # Three mini PCs on one switch, as most home clusters start.
 #
 # ready: it survives the loss of any one PC, but the one switch and its cables carry everything, which a home can live with.
-schemaVersion: 1
+schemaVersion: 2
 name: three-mini-pcs
 title: Three mini PCs on one switch
 

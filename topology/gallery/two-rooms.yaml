@@ -3,7 +3,7 @@
 # Two rooms with a node each, two fibres between them, and a small arbiter in a third place. The prices are examples. So are the lengths.
 #
 # ready-with-risks: it survives the loss of either room, because the QDevice’s vote stays with the other. Users reach each node through a single switch.
-schemaVersion: 1
+schemaVersion: 2
 name: two-rooms
 title: Two rooms and a third vote elsewhere
 
