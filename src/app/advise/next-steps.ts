@@ -24,7 +24,14 @@ import {isFree} from './effort.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {isMadeFor, lifts} from './planned-repair.ts';
 import type {Stage} from './stages.ts';
-import {isGone, isOpenLatency, leftOf, needsManualStep, sideEffectsOf} from './repair-outcome.ts';
+import {
+	isGone,
+	isOpenLatency,
+	leftOf,
+	needsManualStep,
+	sideEffectsOf,
+	wayOutFinding,
+} from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
 import {switchesOf} from '../../judge/checks/_switches.ts';
@@ -81,13 +88,14 @@ export function nextStepsOf(
 function fewRecommended(
 	advised: readonly NextStep[],
 	tried: readonly NextStep[],
-	{findings}: Judgement,
+	judgement: Judgement,
 ): readonly NextStep[] {
-	const miss = findings.find(one => one.missesTwoMs === true);
+	const miss = wayOutFinding(judgement);
 	const isOfMiss = ({reasonOf}: NextStep): number => Number(reasonOf === miss?.id);
-	const chosen = advised
+	const best = advised
 		.toSorted((a, b) => isOfMiss(b) - isOfMiss(a) || Number(b.isFree) - Number(a.isFree))
 		.slice(0, Math.max(0, RECOMMENDED_MAX - tried.length));
+	const chosen = advised.filter(step => best.includes(step));
 	const slips = tried.filter(({change = ''}) => change.split(':')[0] === correctSlip.id);
 	return [
 		...slips,
@@ -109,7 +117,7 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 	const isGrave = (harm === 'data' || harm === 'every-guest') && finding.failures.length === 0;
 	return (
 		state === 'to-decide' &&
-		(isGrave || finding.missesTwoMs === true || needsManualStep(finding, judgement))
+		(isGrave || finding === wayOutFinding(judgement) || needsManualStep(finding, judgement))
 	);
 }
 

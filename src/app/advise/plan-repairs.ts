@@ -42,8 +42,7 @@ export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 		const isOpen =
 			blockersOf(unblocked).length > 0 ||
 			toActOn(judgement).some(one => one.state === 'blocks' && !twinOf(one, search.base.judgement));
-		// The way out of a miss may be advice that no forecast can try.
-		const keptPlaces = Number(asksFirst(judgement)) + Number(missesTwoMs(unblocked.judgement));
+		const keptPlaces = keptPlacesFor(judgement, unblocked.judgement);
 		const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - keptPlaces;
 		const wishes = recommendedStages(searchFrom(unblocked, search), {countMax, mayBuy: !isOpen});
 		const recommended = withoutNeedless(search, wishes);
@@ -62,6 +61,13 @@ const asksFirst = (judgement: Judgement): boolean =>
 	toActOn(judgement).some(
 		one => needsManualStep(one, judgement) || isOpenLatency(one, judgement),
 	) || judgement.answers.latency?.mark === 'unknown';
+
+/** The way out of a miss of 2 ms keeps one too, since it may be advice that no forecast can try. A ping is then part of it. */
+function keptPlacesFor(judgement: Judgement, unblocked: Judgement): number {
+	return missesTwoMs(unblocked)
+		? 1 + Number(toActOn(judgement).some(one => needsManualStep(one, judgement)))
+		: Number(asksFirst(judgement));
+}
 
 /** Returns the test for what still blocks in a forecast. That includes a risk which the runs have shown to block. */
 function blockersBy(judgement: Judgement, forecast: Judgement): Blockers {

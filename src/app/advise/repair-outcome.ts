@@ -38,6 +38,13 @@ export function isOpenLatency({id, unanswered}: Finding, {answers}: Judgement): 
 	);
 }
 
+/** The finding whose step says what would meet 2 ms: the miss itself, or the question whether it is within the platform's limit. */
+export function wayOutFinding(judgement: Judgement): Finding | undefined {
+	const open = toActOn(judgement);
+	const miss = open.find(({missesTwoMs}) => missesTwoMs === true);
+	return miss && (open.find(({id}) => id === 'ring-latency') ?? miss);
+}
+
 export const acceptedIn = (judgement: Judgement): readonly Finding[] =>
 	judgement.findings.filter(({state}) => state === 'accepted');
 

@@ -11,7 +11,7 @@ import {isRented} from '../../../model/network/queries/rented.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isMet} from '../../checks/_requirements.ts';
-import {designedRttMsMax} from '../../checks/latency/_latency.ts';
+import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {cableAdvice, copyingAdvice, makeshiftOf} from '../../checks/latency/_distance-advice.ts';
 import {asksToSurviveSite} from '../../checks/latency/_rented-apart.ts';
 import type {Change} from '../_change.ts';
@@ -28,7 +28,7 @@ export const farNodes: Change = {
 	id: 'far-nodes',
 	propose({spec, network}, {cause}) {
 		const needsCable = cableAdvice(network) !== null;
-		if (!needsCable && (cause === 'ring-under-load' || meetsLimits(network))) {
+		if (!needsCable && (cause === 'ring-under-load' || mayMeetLimits(network))) {
 			return [];
 		}
 		const near = largestNearGroup(network, needsCable);
@@ -71,9 +71,11 @@ export const farNodes: Change = {
 	},
 };
 
-/** No node has to leave a cluster that only misses 2 ms, and whose platform allows its round trips. */
-const meetsLimits = (network: Network): boolean =>
-	idleLimitsOf(network.requirements).every(limit => isMet(limit, designedRttMsMax(network) ?? 0));
+/** No node has to leave a cluster that only misses 2 ms, as long as its round trips may be within its limits. */
+const mayMeetLimits = (network: Network): boolean =>
+	idleLimitsOf(network.requirements).every(limit =>
+		ringBudgets(network).every(({lowMs}) => isMet(limit, lowMs)),
+	);
 
 type Groups = Readonly<Record<'far' | 'near', readonly string[]>>;
 

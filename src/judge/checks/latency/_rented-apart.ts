@@ -2,9 +2,9 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {asName, listed} from '../../../core/text.ts';
+import {carrierOf} from '../../../model/network/delays/crossings.ts';
 import type {Network, Site} from '../../../model/network/network.types.ts';
 import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
-import {isRented} from '../../../model/network/queries/rented.ts';
 
 export type RentedApart = {
 	/** The site with the most nodes, and those nodes. */
@@ -19,13 +19,14 @@ export function asksToSurviveSite({requirements}: Network): boolean {
 	return candidates === undefined && ['run', 'restart'].includes(survive.site);
 }
 
-/** Whether the nodes stand in a hoster's data centres. One on DSL or another access line stands with its owner. */
+/** Whether each node is plugged into a hoster's own network. One that has only the internet, or an access line, may stand with its owner. */
 export function isAtHoster(network: Network): boolean {
-	const nodes = memberIds(network);
-	const own = network.cables.filter(
-		({a, b}) => nodes.includes(a.device) || nodes.includes(b.device),
+	const uplinks = network.cables.filter(
+		cable =>
+			carrierOf(cable, deviceOf(network, cable.b.device)) === 'provider' &&
+			network.delays.cables[cable.id]?.medium === 'ethernet',
 	);
-	return isRented(network) && own.every(({id}) => network.delays.cables[id]?.medium === 'ethernet');
+	return memberIds(network).every(node => uplinks.some(({a}) => a.device === node));
 }
 
 /**

@@ -42,8 +42,16 @@ export function withTwoMs(
 	// Where the platform's limit is missed too, one finding stands for both.
 	const tooSlow = drafts.find(({id, unanswered}) => id === 'ring-latency' && unanswered !== true);
 	return tooSlow === undefined
-		? [...drafts, missDraft(network, latency)]
+		? [...drafts.map(draft => withWayOut(draft, network)), missDraft(network, latency)]
 		: drafts.map(draft => (draft === tooSlow ? {...draft, missesTwoMs: true} : draft));
+}
+
+/** Where the platform's limit is still open, the request for a ping is the one step about latency, so it says what would meet 2 ms. */
+function withWayOut(draft: FindingDraft, network: Network): FindingDraft {
+	const {id, remedy} = draft;
+	return id !== 'ring-latency' || remedy === null || remedy.includes(ifTooSlow(network))
+		? draft
+		: {...draft, remedy: `${remedy} ${adviceForTwoMs(network)}`};
 }
 
 /** If the design's typical delays miss 2 ms, the question costs what the miss would, and says what to do then. */

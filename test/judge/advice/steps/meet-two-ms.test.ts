@@ -105,6 +105,25 @@ test('a far node is rented beside the others, unless the cluster has to survive 
 	t.not(firstChange(owned('oneWayDelay: 1.5ms')), 'rent-nearby');
 });
 
+test('servers that have only the internet are not taken for rented', t => {
+	const text = rented('Helsinki').replace(
+		'{preset: hetzner-vswitch}',
+		'{preset: hetzner-vswitch, scope: internet}',
+	);
+	t.notRegex(screenOf(2, text), /\brent\b/i);
+	t.regex(screenOf(2, rented('Helsinki')), /\brent\b/i);
+});
+
+test('while the platform’s limit is open, one step asks for the ping and says what would meet 2 ms', t => {
+	for (const place of ['Munich', 'Frankfurt']) {
+		const {latency, nextSteps} = resultOf(1, owned('rate: 1Gbit', {place}));
+		t.true(latency !== undefined && latency.lowMs >= 2 && latency.lowMs < 5);
+		const texts = nextSteps.map(({text}) => text).filter(text => text.includes('meet 2 ms'));
+		t.is(texts.length, 1);
+		tells(t, texts[0], ['ringproof ping']);
+	}
+});
+
 test('only the time of light rules every line out', t => {
 	const adviceFor = (place: string) =>
 		resultOf(1, owned('oneWayDelay: 9ms', {place, preset: 'corosync-3'})).findings.find(
