@@ -40,6 +40,7 @@ const TASKS: readonly Program[] = [
 	['fuzz', 'build/test/fuzz/run.js', 'feeds damaged input to every reader'],
 	['mutation', 'build/test/mutation/run.js', 'finds mistakes that no test notices'],
 	['report-picture', 'scripts/report-picture.mjs', 'draws docs/report.png'],
+	['slow-tests', 'build/test/rooms/list-slow-tests.js', 'moves slow unit tests out of npm test'],
 	['soak', 'build/test/soak/run.js', 'interrupts live proofs and looks for leftovers'],
 	['stock-host', 'build/test/stock-host/run.js', 'runs live labs on a virtual Debian 13'],
 	['studio-picture', 'scripts/studio-picture.mjs', 'draws docs/studio.png'],

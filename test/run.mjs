@@ -1,7 +1,7 @@
 /**
  * The project's tests: `npm test` and `npm run test:all` call this once the machine is set up.
  *
- *   node test/run.mjs                 static checks, unit tests, and a live lab for each kind of daemon
+ *   node test/run.mjs                 static checks, the quick unit tests, and a live lab for each kind of daemon
  *   node test/run.mjs --all           and then the long suites
  *   node test/run.mjs --only GROUP    one group, or `long` for all the long suites
  *   node test/run.mjs --only core     the half of the long suites that CI runs; `side` is the other (test/rooms/halves.ts)
@@ -64,6 +64,15 @@ const GROUPS = {
 			title: 'unit tests',
 			command: bin('ava', '--tap', '--config', 'test/ava/unit.config.js'),
 			limitMinutes: 40,
+			givesWay: true,
+			tap: true,
+		},
+	],
+	slow: [
+		{
+			title: 'slow unit tests',
+			command: bin('ava', '--tap', '--config', 'test/ava/slow.config.js'),
+			limitMinutes: 60,
 			givesWay: true,
 			tap: true,
 		},
@@ -163,7 +172,7 @@ async function runAll(steps, totals) {
  * their daemons have real-time scheduling. So those of a lane take turns. The tests that compile the project come last, because they
  * would starve the labs' other processes.
  *
- *   unit tests or draws ──────────────────────────────┐
+ *   unit tests, or draws and slow unit tests ─────────┐
  *   contract suite ─▶ rehearsals ─▶ packages ─────────┤
  *   other labs ─▶ commands ─▶ other Docker daemons ───┴─▶ alone ─▶ second tries
  */

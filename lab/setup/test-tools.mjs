@@ -20,23 +20,23 @@ const CHROMIUM_PATHS = [
 const TOOLS = [
 	{
 		purpose: 'the patch panel',
-		groups: ['unit', 'draws', 'machine'],
+		groups: ['unit', 'slow', 'draws', 'machine'],
 		missing: () => packagesOf({gcc: ['gcc', 'libc6-dev'], make: ['make']}),
 	},
 	{
 		purpose: 'the report and the studio',
-		groups: ['unit', 'draws', 'live'],
+		groups: ['unit', 'slow', 'draws', 'live'],
 		// The browser without its windows, and a font that has the letters and marks of the pages.
 		missing: async () => (hasChromium() ? [] : ['chromium-headless-shell', 'fonts-dejavu-core']),
 	},
 	{
 		purpose: 'printed commands',
-		groups: ['unit', 'draws'],
+		groups: ['unit', 'slow', 'draws'],
 		missing: () => packagesOf({shellcheck: ['shellcheck']}),
 	},
 	{
 		purpose: 'Proxmox VE’s API',
-		groups: ['unit', 'draws'],
+		groups: ['unit', 'slow', 'draws'],
 		missing: () => packagesOf({openssl: ['openssl']}),
 	},
 	{

@@ -1,3 +1,3 @@
-import {openRoom} from './room.ts';
+import {openLongRoom} from './room.ts';
 
-await openRoom('long');
+await openLongRoom();

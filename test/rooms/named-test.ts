@@ -1,8 +1,9 @@
 /** What a test file in a room gets for AVA: it notes the tests, and whose they are, until all files are read. */
 import type {ExecutionContext} from 'ava';
 import {noted, type Body, type NotedFile} from './noted.ts';
+import {titlePrefixOf} from './slow.ts';
 
-const file = (new URL(import.meta.url).searchParams.get('file') ?? '').replaceAll('/', ' › ');
+const prefix = titlePrefixOf(new URL(import.meta.url).searchParams.get('file') ?? '');
 
 const own: NotedFile = {tests: [], before: [], after: []};
 noted.push(own);
@@ -12,7 +13,7 @@ function note<Args extends readonly unknown[]>(
 	body: (t: ExecutionContext, ...args: Args) => unknown,
 	...args: Args
 ): void {
-	own.tests.push({title: `${file} › ${title}`, run: t => body(t, ...args)});
+	own.tests.push({title: prefix + title, run: t => body(t, ...args)});
 }
 
 export default Object.assign(note, {

@@ -9,17 +9,28 @@ import {skipIfProgramIsMissing} from '../_support/skip.ts';
 import {isInHalf} from './halves.ts';
 import {noted, type NotedFile, runHooks} from './noted.ts';
 import {isIn, ROOMS} from './rooms.ts';
+import {hasSlowTest, SLOW_TITLES} from './slow.ts';
+import {recordTime, timed} from './times.ts';
 
 /** The compiled tests. */
 const TESTS = new URL('../', import.meta.url);
 
-/** Declares the tests of all files in the room, each with its file's name in its title. */
-export async function openRoom(name: keyof typeof ROOMS): Promise<void> {
-	const isLongRoom = name === 'long';
-	const isWanted = (path: string): boolean => (isLongRoom ? isInHalf(path) : !isInLongRoom(path));
+/** Declares the room's slow tests if RINGPROOF_SLOW is set, or else its quick ones, each with its file's name in its title. */
+export async function openRoom(name: Exclude<keyof typeof ROOMS, 'long'>): Promise<void> {
+	const wantsSlow = process.env['RINGPROOF_SLOW'] === 'true';
+	const isWanted = (path: string): boolean =>
+		!isInLongRoom(path) && (!wantsSlow || hasSlowTest(path));
 	for (const file of await readFiles(ROOMS[name], isWanted)) {
-		declare({...file, tests: file.tests.filter(one => isLongRoom || !isLong(one))});
+		const tests = file.tests.filter(one => !isLong(one));
+		const [slow, quick] = [tests.filter(isSlow), tests.filter(one => !isSlow(one))];
+		declare({...file, tests: wantsSlow ? slow : quick});
+		for (const {title} of slow) recordTime({title});
 	}
+}
+
+/** Declares all tests of the files that are left to the long suites. */
+export async function openLongRoom(): Promise<void> {
+	(await readFiles(ROOMS.long, isInHalf)).forEach(declare);
 }
 
 /** Declares the tests that the other rooms leave to the long suites. */
@@ -35,6 +46,8 @@ export async function openSweeps(): Promise<void> {
 
 const isLong = ({title}: {readonly title: string}): boolean => title.endsWith(LONG_MARK);
 
+const isSlow = ({title}: {readonly title: string}): boolean => SLOW_TITLES.has(title);
+
 /** The file's hooks are part of its first and its last test. If the first hook fails or lacks a program, so does each test. */
 function declare({tests, before, after}: NotedFile): void {
 	let prepared: Promise<void> | undefined;
@@ -47,7 +60,7 @@ function declare({tests, before, after}: NotedFile): void {
 				await prepared;
 				// Teardowns run in reverse order, so this one follows the test's own.
 				t.teardown(() => runHooks(index === tests.length - 1 ? after : [], t));
-				await run(t);
+				await timed(title, () => run(t));
 			}),
 		);
 	}

@@ -1,4 +1,5 @@
-import {readdirSync} from 'node:fs';
+import {readdirSync, readFileSync} from 'node:fs';
+import {resolve} from 'node:path';
 import test from 'ava';
 import {DAEMON_TESTS} from '../live/_support/daemon-tests.ts';
 import {isInHalf, SIDE} from '../rooms/halves.ts';
@@ -37,6 +38,15 @@ test('the core has no test of the machine, because `--only core` does not run th
 		FILES.filter(path => path.startsWith('machine/') && isInHalf(path, 'core')),
 		[],
 	);
+});
+
+test('CI runs the slow unit tests, which `npm test` leaves out', async t => {
+	const {roundsOf} = (await import(resolve('test/runner/rounds.mjs'))) as {
+		roundsOf: (args: readonly string[]) => string[][];
+	};
+	const runsThem = (...args: readonly string[]) => roundsOf(args).flat().includes('slow');
+	t.deepEqual([runsThem(), runsThem('--only', 'core'), runsThem('--all')], [false, true, true]);
+	t.regex(readFileSync('.ci/run', 'utf8'), /^npm test -- --only core$/m);
 });
 
 test('the side half and the rooms name only tests that exist', t => {

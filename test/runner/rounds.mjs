@@ -3,7 +3,7 @@
 const QUICK = ['static', 'unit', 'daemons'];
 
 /** The steps of a lane run in this order of their groups. */
-const LONG = ['draws', 'contract', 'live', 'machine'];
+const LONG = ['draws', 'slow', 'contract', 'live', 'machine'];
 
 export const HALVES = ['core', 'side'];
 
@@ -21,7 +21,8 @@ export function roundsOf(args) {
 	if (args.length !== 2 || option !== '--only') return undefined;
 	// test/runner/halves.test.ts holds that the core has no test of `machine`.
 	if (group === 'core') return [LONG.filter(name => name !== 'machine')];
-	if (group === 'long' || group === 'side') return [LONG];
+	if (group === 'side') return [LONG.filter(name => name !== 'slow')];
+	if (group === 'long') return [LONG];
 	return [...QUICK, ...LONG].includes(group) ? [[group]] : undefined;
 }
 
