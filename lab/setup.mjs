@@ -118,8 +118,9 @@ async function test(wanted, startMs) {
 	}
 	for (const tool of tools) await attempt(() => provideTestTool(tool, wanted));
 	// The tests use the `docker` command, which the tool does without.
-	if (wantsLab) await attempt(() => provideDockerDaemon(wanted));
-	sayReady(startMs, !wantsLab || (await provideFor([], wanted)));
+	const hasDocker = wantsLab && (await attempt(() => provideDockerDaemon(wanted)));
+	const hasLab = hasDocker && (await provideFor([], wanted));
+	sayReady(startMs, hasLab || !wantsLab);
 	return handOver('test/run.mjs', wanted.rest);
 }
 
