@@ -35,6 +35,7 @@ jobs:
       - run: sudo apt-get update && sudo apt-get install --yes debian-archive-keyring
       # As root, set-up installs the programs that the tests lack. Ubuntu packages Chromium only as a snap, so they use the runner's Chrome.
       - run: sudo env "PATH=$PATH" CI=true RINGPROOF_SKIP_NOTHING=true RINGPROOF_CHROMIUM=/usr/bin/google-chrome npm test
+      - run: sudo env "PATH=$PATH" CI=true RINGPROOF_SKIP_NOTHING=true RINGPROOF_CHROMIUM=/usr/bin/google-chrome npm test -- --only slow
 
   portable:
     name: Simulator on ${{ matrix.os }}, Node.js ${{ matrix.node }}
