@@ -5,7 +5,7 @@ import {suggest} from '../../core/nearest.ts';
 import {startOnNode} from '../../engines/docker/attached/testcontainers.ts';
 import {partitionsAfter} from '../../engines/interface/partitions.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {IN_BACKGROUND} from '../../engines/outcome/expectations/watched-time.ts';
+import {MOMENTS} from '../../engines/interface/stored-words.ts';
 import {placementSchema} from '../../engines/scenario/commands/command.schema.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {checkedAsync, hasKeys, made, type Signature, warn} from '../arguments.ts';
@@ -53,7 +53,7 @@ export function runningLab(test: LabTest): RunningLab {
 		}
 		const jobs = hasStopped
 			? []
-			: (run.expectations ?? []).filter(({moment}) => moment === IN_BACKGROUND);
+			: (run.expectations ?? []).filter(({moment}) => moment === MOMENTS.inBackground);
 		hasStopped = true;
 		requireKept(test, run, [...test.watched, ...jobs]);
 		requireUnharmed(test, run);

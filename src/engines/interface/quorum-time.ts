@@ -38,28 +38,6 @@ export function splitBrainSpans(timeline: RunTimeline): readonly Overlap[] {
 	return merged(overlaps, (a, b) => JSON.stringify(a.groups) === JSON.stringify(b.groups));
 }
 
-/** Returns the longest part of the span in which none of these nodes had quorum. */
-export function longestWithoutQuorum(
-	timeline: RunTimeline,
-	within: Span,
-	nodes?: readonly DeviceId[],
-): Span {
-	const quorate = quorateSpans(timeline, nodes);
-	const edges = [
-		{toMs: within.fromMs, fromMs: within.fromMs},
-		...quorate.filter(span => span.toMs > within.fromMs && span.fromMs < within.toMs),
-		{fromMs: within.toMs, toMs: within.toMs},
-	];
-	let longest: Span = {fromMs: within.fromMs, toMs: within.fromMs};
-	edges.slice(1).forEach((next, index) => {
-		const fromMs = edges[index]?.toMs ?? within.fromMs;
-		if (next.fromMs - fromMs > longest.toMs - longest.fromMs) {
-			longest = {fromMs, toMs: next.fromMs};
-		}
-	});
-	return longest;
-}
-
 type Moment = Span & {readonly witnesses: readonly QuorateNode[]};
 
 /** Cuts the timeline into spans in which no belief changes, each with its quorate nodes. */

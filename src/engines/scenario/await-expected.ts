@@ -3,9 +3,9 @@ import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ProbeResult} from '../interface/probe.types.ts';
+import {WAITED} from '../interface/stored-words.ts';
 import {contradiction, isMomentary} from '../outcome/expectations/claims.ts';
 import {isObservable} from '../outcome/expectations/judge-expectations.ts';
-import {RAN_ON} from '../outcome/expectations/momentary-answers.ts';
 import {isReset} from '../outcome/harm/incidents.ts';
 import {followSituation} from '../outcome/situation.ts';
 import type {Temporary} from './agenda.ts';
@@ -227,7 +227,7 @@ async function measureLateness({lab, patience}: Awaited, holds: Holds): Promise<
 		{title: EXPECTED, holds},
 		lab.temporaryMs() + patience.settleLimitMs,
 	);
-	lab.engine.record({kind: 'waited', condition: RAN_ON, outcome});
+	lab.engine.record({kind: 'waited', condition: WAITED.ranOn, outcome});
 }
 
 /** Returns whether the nodes that are expected to be reset have been. Each call reads only the new events. */

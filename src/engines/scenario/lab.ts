@@ -14,12 +14,12 @@ import {
 	isWorkloadWhole,
 	retell,
 } from '../interface/workload-state.ts';
+import {WAITED} from '../interface/stored-words.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {participants} from '../../model/workload/participants.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {ALL_JOINED, WORKLOAD_WHOLE} from '../outcome/doubts/recovery.ts';
 import {type Agenda, createAgenda} from './agenda.ts';
 import {watchWrites} from './ceph-writes.ts';
 import type {ClusterFiles} from './config/cluster-files.ts';
@@ -137,7 +137,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 			return waited('every vote is counted', await untilEveryVoteCounts(lab, limitMs));
 		},
 		waitForQuiet: async (quietness, limitMs) =>
-			waited('settled', await untilSettled(quiet, quietness, limitMs)),
+			waited(WAITED.settled, await untilSettled(quiet, quietness, limitMs)),
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
 	return lab;
@@ -194,8 +194,8 @@ function followStopped(
 
 const wholeTitle = (lab: ScenarioLab): string =>
 	lab.network.cluster === null
-		? WORKLOAD_WHOLE
-		: `${ALL_JOINED} ${listedMembers(lab).length} members`;
+		? WAITED.workloadWhole
+		: `${WAITED.allJoined} ${listedMembers(lab).length} members`;
 
 /** Whether the engine runs an HA manager. Without one, the runner does not wait for guests. */
 export function runsHaManager({daemons}: Engine, members: readonly DeviceId[]): boolean {

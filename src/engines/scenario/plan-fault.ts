@@ -6,7 +6,7 @@ import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
-import {Mistake} from '../faults/_fault.ts';
+import {type Fault, type FaultRequest, Mistake, type Params} from '../faults/_fault.ts';
 import {groupTarget} from '../faults/_named-targets.ts';
 import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
@@ -88,6 +88,7 @@ export function planFault(
 		ramp: step.kind === 'ramp' ? formatPath(step.path) : undefined,
 	};
 	const rhythm = fault.rhythm(words.params);
+	const effects = startFault(step, request, aim);
 	return {
 		...(rhythm && {rhythm}),
 		id: words.id,
@@ -95,8 +96,31 @@ export function planFault(
 		title,
 		targets: [...new Set(targets.map(({name}) => name))],
 		devices: targets.flatMap(({devices}) => devices),
-		effects: startFault(step, request, aim),
+		effects,
+		...(differsInVersionTwo(fault, request, effects) && {differsInVersionTwo: true}),
 	};
+}
+
+/** Version 1 cuts a partition by the order of its sides. */
+function differsInVersionTwo(
+	fault: Fault,
+	request: FaultRequest<Params>,
+	effects: readonly Effect[],
+): boolean {
+	if (
+		fault.kind !== 'partition' ||
+		request.isOwnTest !== true ||
+		request.schemaVersion === 2 ||
+		request.targets.length < 2
+	) {
+		return false;
+	}
+	const cutsOf = (some: readonly Effect[]): string =>
+		some
+			.flatMap(one => (one.kind === 'cut' ? one.cable : []))
+			.sort()
+			.join();
+	return cutsOf(effects) !== cutsOf(fault.start({...request, schemaVersion: 2}));
 }
 
 /** A nested list is one side, and so is a range of nodes. A lone range of all nodes leaves no other side, so it isolates each. */

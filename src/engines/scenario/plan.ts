@@ -10,7 +10,7 @@ import {createPrng} from '../../core/prng.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
-import {AFTER_REPAIR} from '../outcome/expectations/watched-time.ts';
+import {MOMENTS} from '../interface/stored-words.ts';
 import {NotModelled} from '../faults/_fault.ts';
 import {isEachSelector} from '../faults/_selectors.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
@@ -283,8 +283,8 @@ function momentOf({path}: Step): string {
 	return word === 'steps'
 		? `step ${Number(index) + 1}`
 		: word === 'expect'
-			? 'after the steps'
-			: AFTER_REPAIR;
+			? MOMENTS.afterSteps
+			: MOMENTS.afterRepair;
 }
 
 function startNodesOf(aim: Aim): readonly DeviceId[] {

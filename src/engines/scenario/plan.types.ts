@@ -109,4 +109,4 @@ export type PlannedFault = {
 	readonly devices?: readonly DeviceId[];
 	readonly effects: readonly Effect[];
 	readonly rhythm?: Rhythm;
-} & Pick<FaultEvent, 'bootTime' | 'boots' | 'ramp' | 'hasNoTime'>;
+} & Pick<FaultEvent, 'bootTime' | 'boots' | 'ramp' | 'hasNoTime' | 'differsInVersionTwo'>;

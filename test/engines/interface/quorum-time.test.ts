@@ -1,12 +1,9 @@
 import test from 'ava';
 
 import {deviceId} from '../../../src/core/ids.ts';
-import {
-	longestWithoutQuorum,
-	quorateSpans,
-	splitBrainSpans,
-} from '../../../src/engines/interface/quorum-time.ts';
+import {quorateSpans, splitBrainSpans} from '../../../src/engines/interface/quorum-time.ts';
 import {runTimeline, type RunTimeline} from '../../../src/engines/interface/timeline.ts';
+import {longestLossOfQuorum} from '../../../src/engines/outcome/harm/quorum-loss.ts';
 import {draw} from '../../_support/drawn-network.ts';
 import {tell} from '../../_support/history.ts';
 
@@ -77,13 +74,16 @@ test('time without quorum counts from the last quorate node to the first one aga
 		{fromMs: 0, toMs: 3200},
 		{fromMs: 9000, toMs: 10_000},
 	]);
-	t.deepEqual(longestWithoutQuorum(outage, {fromMs: 0, toMs: 10_000}), {
+	t.deepEqual(longestLossOfQuorum(outage.nodes, {fromMs: 0, toMs: 10_000}), {
 		fromMs: 3200,
 		toMs: 9000,
 	});
 	// Only as much of it as lies within what was asked for.
-	t.deepEqual(longestWithoutQuorum(outage, {fromMs: 0, toMs: 5000}), {fromMs: 3200, toMs: 5000});
-	t.deepEqual(longestWithoutQuorum(outage, {fromMs: 0, toMs: 3000}), {fromMs: 0, toMs: 0});
+	t.deepEqual(longestLossOfQuorum(outage.nodes, {fromMs: 0, toMs: 5000}), {
+		fromMs: 3200,
+		toMs: 5000,
+	});
+	t.deepEqual(longestLossOfQuorum(outage.nodes, {fromMs: 0, toMs: 3000}), {fromMs: 0, toMs: 0});
 	t.deepEqual(quorateSpans(outage, [deviceId('b')])[0], {fromMs: 0, toMs: 1000});
 });
 

@@ -1,9 +1,10 @@
 /** The three rules of version 2, what version 1 makes of the same steps, and what holds in both. */
 import test from 'ava';
 import {prove} from '../../../src/app/prove/prove.ts';
+import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
 import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {SHIPPED_TEXTS} from '../../../src/engines/scenario/shipped-texts.ts';
-import {CEPH_CLUSTER} from '../../_support/chaos.ts';
+import {CEPH_CLUSTER, chaosTest} from '../../_support/chaos.ts';
 import {startLab} from '../../_support/simulated-lab.ts';
 import {haGuest, smallCluster, TWO_NODE} from '../../_support/small-clusters.ts';
 
@@ -271,11 +272,11 @@ const CASES: readonly (readonly [
 		[
 			{fault: 'node-kill', target: 'n1', for: '20s'},
 			{wait: 'settled'},
-			expect({links: 'connected'}, '4min'),
-			expect(MEMBERS, '1min'),
+			{fault: 'node-kill', target: 'n2'},
+			expect({withoutQuorumMax: '0s'}),
 		],
-		'failed',
-		'failed',
+		'passed',
+		'passed',
 	],
 	[
 		'links get their time',
@@ -338,14 +339,26 @@ test('a row says when it was judged, if that was after its fault', async t => {
 });
 
 test('an untimed repair waits until the disks of guests without storage have timed out', async t => {
-	const steps = [
-		{fault: 'cable-cut', target: 'cable:storage1..5', id: 'it'},
-		HEAL,
-		expect({downtimeMax: '0s'}),
-	];
-	for (const version of [1, 2]) {
-		t.is((await tested(version, CEPH_CLUSTER, steps)).outcome, 'failed');
+	const cut = {fault: 'cable-cut', target: 'cable:storage1..5', id: 'it'};
+	const lastedMs = async (steps: Steps): Promise<number> => {
+		const {events} = await chaosTest(CEPH_CLUSTER, {steps, expect: NO_RESET});
+		const [start, end] = events.filter(({kind}) => kind === 'fault');
+		return (end?.atMs ?? 0) - (start?.atMs ?? 0);
+	};
+	const longerMs = (await lastedMs([cut, HEAL])) - (await lastedMs([cut, {wait: 'settled'}, HEAL]));
+	t.is(Math.round(longerMs), HARM_MS.diskTimeout);
+});
+
+test('version 1 says if version 2 would cut a partition elsewhere', async t => {
+	const notes = [];
+	for (const target of [
+		['n1', 'n2'],
+		['n2', 'n1'],
+	]) {
+		const steps = [{fault: 'partition', target}, expect({quorate: 'none'})];
+		notes.push((await tested(1, smallCluster({nodes: 2}), steps)).versionNote);
 	}
+	t.is(notes.filter(note => note?.includes('cut other cables') === true).length, 1);
 });
 
 test('version 2 needs only its steps, and takes its name from the file', t => {

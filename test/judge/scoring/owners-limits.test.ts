@@ -85,7 +85,9 @@ test('the second line for a metric counts too, and more than one failure means t
 		'loss: 0.1%',
 	);
 	t.like(checkIn(lossy, 'packet-loss'), {status: 'fail', gate: true});
-	t.is(onSwitch(proxmox(), 'lines: ["failures-survived: count > 1"]', '').verdict, 'not-ready');
+	const twoFailures = onSwitch(proxmox(), 'lines: ["failures-survived: count > 1"]', '');
+	t.is(twoFailures.verdict, 'not-ready');
+	t.deepEqual(unjudgedIn(twoFailures), []);
 });
 
 test('three nodes may be 6 ms apart only where the manual of Proxmox VE says so', t => {

@@ -6,9 +6,8 @@ import {onceEach} from '../../../core/once-each.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {fastestMs, slowestMs, TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
-import {longestWithoutQuorum} from '../../interface/quorum-time.ts';
+import {lossesOfQuorum} from '../harm/quorum-loss.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {lengthOf} from '../../interface/spans.ts';
 import {runTimeline, type Span} from '../../interface/timeline.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from '../harm/downtime.ts';
@@ -83,11 +82,12 @@ export function hasWaitedFor(
 	if (!covers(span)) {
 		return false;
 	}
+	const timeline = runTimeline(network, run);
 	const {failovers = []} = downtimeOf(network, run).guests.find(({name}) => name === guest) ?? {};
 	return (
 		time === 'bmc-fence' ||
 		!failovers.some(covers) ||
-		lengthOf(longestWithoutQuorum(runTimeline(network, run), moment)) > 0
+		lossesOfQuorum(timeline.nodes, timeline).some(covers)
 	);
 }
 

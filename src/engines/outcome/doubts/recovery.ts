@@ -3,10 +3,6 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {runTimeline} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 
-/** How the condition of a `waited` event begins if the wait was for the whole cluster, with corosync and without. */
-export const ALL_JOINED = 'one quorate membership of all';
-export const WORKLOAD_WHOLE = 'storage and addresses whole';
-
 /** Returns the longest time that a tunnel takes to replace a dead session. */
 export function tunnelRecoveryMs({overlays}: Network): number {
 	return Math.max(

@@ -6,6 +6,7 @@ import {concernsWorkload} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {timeMs} from '../../../model/network/times.ts';
 import {clip, lengthOf} from '../../interface/spans.ts';
+import {WAITED} from '../../interface/stored-words.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import {unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
 import {contradiction, type MomentaryClaim, runningGuest} from './claims.ts';
@@ -21,9 +22,6 @@ import {type MemoryShortage, memoryShortages} from '../harm/memory.ts';
 import {addressMoveMs, doubtAbout, someUsers, whyCutOff} from '../harm/reach.ts';
 import {followSituation, type Situation} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
-
-/** The condition of the `waited` event that ends the wait after a missed limit. */
-export const RAN_ON = 'what was expected, after its limit';
 
 /** The time that a fault may take to affect its own target. */
 const AT_ONCE_MS = 1;
@@ -63,7 +61,7 @@ export function momentaryAnswers(
 	const caveats = new Map(
 		claims.map(claim => [claim, caveatsOf(network, claim, {now, shortages})]),
 	);
-	const ranOn = later.findIndex(event => event.kind === 'waited' && event.condition === RAN_ON);
+	const ranOn = later.findIndex(endsLateWait);
 	follow(later.slice(0, ranOn + 1));
 	const firstFaultMs = events.find(({kind}) => kind === 'fault')?.atMs ?? Infinity;
 	const tookMs = (claim: MomentaryClaim, {sinceMs}: ClaimStatus): number =>
@@ -109,6 +107,9 @@ export function momentaryAnswers(
 		}),
 	);
 }
+
+const endsLateWait = (event: HistoryEvent): boolean =>
+	event.kind === 'waited' && event.condition === WAITED.ranOn;
 
 function changed(
 	before: ClaimStatus | undefined,

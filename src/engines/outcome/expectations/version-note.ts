@@ -1,11 +1,12 @@
 /** Says where version 2 would read a passed test of version 1 differently. */
 import type {ScenarioRun} from '../../interface/run.types.ts';
+import {MOMENTS} from '../../interface/stored-words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {endedBefore} from '../faults/fault-words.ts';
 import type {JudgedClaim} from './answer.types.ts';
 import {judgeExpectations} from './judge-expectations.ts';
 import {isCounted} from './keeps-holding.ts';
-import {AFTER_REPAIR, IN_BACKGROUND, isEarlyEnd} from './watched-time.ts';
+import {isEarlyEnd} from './watched-time.ts';
 
 export function versionNote(network: Network, run: ScenarioRun): string | null {
 	const {expectations = [], test} = run;
@@ -17,6 +18,7 @@ export function versionNote(network: Network, run: ScenarioRun): string | null {
 		claims
 			.map(claim => otherMoment(run, claim) ?? otherScript(claim))
 			.find(text => text !== null) ??
+		otherCuts(run) ??
 		laterFailure(network, run) ??
 		claims.map(claim => longerWatch(run, claim)).find(text => text !== null);
 	return difference === undefined ? null : `Version 2 of the format would ${difference}.`;
@@ -40,14 +42,23 @@ function otherScript({asked, moment}: JudgedClaim): string | null {
 		asked.words[1] === '-c' &&
 		asked.words[2]?.trim().includes('\n') === true;
 	return isScript
-		? `stop the command ${moment === IN_BACKGROUND ? moment : `of ${nameOf({moment})}`} at its first failing line`
+		? `stop the command ${moment === MOMENTS.inBackground ? moment : `of ${nameOf({moment})}`} at its first failing line`
 		: null;
+}
+
+function otherCuts({events}: ScenarioRun): string | undefined {
+	const fault = events
+		.filter(event => event.kind === 'fault')
+		.find(one => one.differsInVersionTwo === true);
+	return (
+		fault && `cut other cables for “${fault.title}”, so that its largest side stays plugged in`
+	);
 }
 
 /** Judges the same history by the longer watch of version 2. */
 function laterFailure(network: Network, run: ScenarioRun): string | undefined {
 	const expectations = (run.expectations ?? []).map(one =>
-		one.moment === AFTER_REPAIR ? one : {...one, isAboutActiveFaults: true as const},
+		one.moment === MOMENTS.afterRepair ? one : {...one, isAboutActiveFaults: true as const},
 	);
 	const failed = judgeExpectations(network, {...run, expectations}).find(
 		({status}) => status === 'fail',

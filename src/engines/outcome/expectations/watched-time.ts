@@ -2,19 +2,9 @@
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
 import {inOrder} from '../../interface/timeline.ts';
+import {MOMENTS, WAITED} from '../../interface/stored-words.ts';
 import {stepIdOf} from '../faults/fault-words.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
-
-/** The condition of the `waited` event that ends a watch. Saved runs hold this text as an id, so it must not change. */
-export const NEXT_CHANGE = 'the next change, or the end of the steps';
-
-/** Takes the place of `NEXT_CHANGE` if the cluster was still reacting to the last change. It is stored in the same way. */
-export const EARLY_CHANGE =
-	'the next change, or the end of the steps, before the cluster had settled';
-
-/** The moments of the expectations that follow the steps. They are stored too. */
-export const AFTER_REPAIR = 'after the repair';
-export const IN_BACKGROUND = 'in the background';
 
 type Events = readonly HistoryEvent[];
 
@@ -29,10 +19,10 @@ export type WatchedTime = {
 };
 
 export const isSettling = (event: HistoryEvent): boolean =>
-	event.kind === 'waited' && event.condition === 'settled' && event.outcome === 'met';
+	event.kind === 'waited' && event.condition === WAITED.settled && event.outcome === 'met';
 
 export const isEarlyEnd = (event: HistoryEvent | undefined): boolean =>
-	event?.kind === 'waited' && event.condition === EARLY_CHANGE;
+	event?.kind === 'waited' && event.condition === WAITED.earlyChange;
 
 /** The start events of the faults that are in force after these events. */
 export function faultsInForce(events: Events): readonly FaultEvent[] {
@@ -53,7 +43,7 @@ function aroundWatchEnd({run, mark, expectation}: Case): {
 	);
 	const isUnnamedEnd = (event: HistoryEvent): boolean =>
 		event.kind === 'waited' &&
-		[NEXT_CHANGE, EARLY_CHANGE].includes(event.condition) &&
+		(event.condition === WAITED.nextChange || event.condition === WAITED.earlyChange) &&
 		event.covers === undefined;
 	const end = named === -1 && expectation.withinMs !== null ? after.findIndex(isUnnamedEnd) : named;
 	return {watch: after.slice(0, end + 1), rest: after.slice(end + 1)};
@@ -88,7 +78,10 @@ export function timeUnderFaults(one: Case): WatchedTime {
 export function timeInVersionOne(one: Case): WatchedTime {
 	const {watch, rest} = aroundWatchEnd(one);
 	const isLast = !rest.some(
-		event => event.kind === 'expectation' && ![AFTER_REPAIR, IN_BACKGROUND].includes(event.moment),
+		event =>
+			event.kind === 'expectation' &&
+			event.moment !== MOMENTS.afterRepair &&
+			event.moment !== MOMENTS.inBackground,
 	);
 	// A fault that comes and goes ends with the last of its events.
 	const ends = new Map(

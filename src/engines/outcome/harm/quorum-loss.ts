@@ -1,14 +1,18 @@
-/** The one meaning of a loss of quorum, for `withoutQuorumMax` and for a run's story. */
+/** The one meaning of a loss of quorum, for `withoutQuorumMax`, for harm and for a run's story. */
 import {isQuorate} from '../../interface/beliefs.ts';
 import {complement, lengthOf, union} from '../../interface/spans.ts';
 import type {NodeTimeline, Span} from '../../interface/timeline.ts';
 import {HARM_MS} from '../thresholds.ts';
 
-/** Returns the longest time in which none of these nodes had quorum. It has no length if there was none. */
+/** Returns the times in which none of these nodes had quorum. */
+export const lossesOfQuorum = (nodes: readonly NodeTimeline[], within: Span): readonly Span[] =>
+	complement(union(nodes.flatMap(heldSpans)), within).filter(
+		span => lengthOf(span) >= HARM_MS.outage,
+	);
+
+/** Returns the longest of them. It has no length if there was none. */
 export function longestLossOfQuorum(nodes: readonly NodeTimeline[], within: Span): Span {
-	const losses = complement(union(nodes.flatMap(heldSpans)), within)
-		.filter(span => lengthOf(span) >= HARM_MS.outage)
-		.sort((a, b) => lengthOf(b) - lengthOf(a));
+	const losses = lossesOfQuorum(nodes, within).toSorted((a, b) => lengthOf(b) - lengthOf(a));
 	return losses[0] ?? {fromMs: within.fromMs, toMs: within.fromMs};
 }
 

@@ -6,6 +6,7 @@ import {runTimeline, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {confirmationMs} from '../../interface/fence-device.ts';
+import {WAITED} from '../../interface/stored-words.ts';
 import {HARM_MS} from '../thresholds.ts';
 
 /**
@@ -18,7 +19,8 @@ export function lastingSplits(
 	within: Span = runTimeline(network, run),
 ): readonly Overlap[] {
 	const settled = run.events.filter(
-		event => event.kind === 'waited' && event.condition === 'settled' && event.outcome === 'met',
+		event =>
+			event.kind === 'waited' && event.condition === WAITED.settled && event.outcome === 'met',
 	);
 	const isSettledIn = ({fromMs, toMs}: Span): boolean =>
 		!isFencedFirst(network.cluster) && settled.some(({atMs}) => fromMs < atMs && atMs <= toMs);

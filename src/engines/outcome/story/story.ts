@@ -3,7 +3,6 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {followBeliefs, isQuorate} from '../../interface/beliefs.ts';
-import {longestWithoutQuorum} from '../../interface/quorum-time.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {runTimeline, type RunTimeline, type Span, aroundPhase} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -111,7 +110,7 @@ function keptQuorum({nodes}: RunTimeline, node: DeviceId, steps: Span): boolean 
 function stallWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
 	const timeline = runTimeline(network, run);
 	const stallMs = lengthOf(longestStall(network, run, steps));
-	const isNews = stallMs - lengthOf(longestWithoutQuorum(timeline, steps)) >= HARM_MS.outage;
+	const isNews = stallMs - lengthOf(longestLossOfQuorum(timeline.nodes, steps)) >= HARM_MS.outage;
 	return isNews && quorateAt(timeline, steps.toMs).length > 0
 		? [`cluster stalled for ${formatDurationMs(stallMs)}`]
 		: [];

@@ -7,7 +7,7 @@ import {containersNamed} from '../../faults/_containers.ts';
 import {namesIn} from '../../faults/_selectors.ts';
 import type {ComposeRequest, ContainerOnNode} from '../../interface/containers.ts';
 import type {CommandClaim, Expectation} from '../../interface/expectation.types.ts';
-import {IN_BACKGROUND} from '../../outcome/expectations/watched-time.ts';
+import {MOMENTS} from '../../interface/stored-words.ts';
 import type {Expected} from '../expect.schema.ts';
 import type {PlannedAction, PlannedStep} from '../plan.types.ts';
 import type {Scenario, Step} from '../scenario.types.ts';
@@ -122,7 +122,7 @@ export function checkOfJobs(planned: readonly PlannedStep[]): Expectation | unde
 	const written = [...new Map(open.map(step => [step.written.key, step.written])).values()];
 	return open.length === 0
 		? undefined
-		: {moment: IN_BACKGROUND, withinMs: null, claims, written, place: null};
+		: {moment: MOMENTS.inBackground, withinMs: null, claims, written, place: null};
 }
 
 const backgroundSteps = ({scenario}: CommandAim): readonly Run[] =>

@@ -1,8 +1,8 @@
 /** The time in which an expectation has to keep holding after it has passed. The history gets an event where that time ends. */
 import type {Expectation} from '../../interface/expectation.types.ts';
 import type {Happening} from '../../interface/history.types.ts';
+import {WAITED} from '../../interface/stored-words.ts';
 import {isRetransmitting} from '../../outcome/doubts/retransmits.ts';
-import {EARLY_CHANGE, NEXT_CHANGE} from '../../outcome/expectations/watched-time.ts';
 import type {ScenarioLab} from '../lab.ts';
 import {GUESTS_MS, type Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
@@ -37,7 +37,7 @@ export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boo
 			return [];
 		}
 		const covers = open.map(({moment}) => moment);
-		const condition = (await hasReacted()) ? NEXT_CHANGE : EARLY_CHANGE;
+		const condition = (await hasReacted()) ? WAITED.nextChange : WAITED.earlyChange;
 		return [{kind: 'waited', condition, outcome: 'met', covers}];
 	};
 	const end = async (): Promise<void> => {

@@ -7,6 +7,7 @@ import {
 	storesOf,
 	type WorkloadState,
 } from '../../../engines/interface/workload-state.ts';
+import {WAITED} from '../../../engines/interface/stored-words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {ClusterOutcome} from '../../impact/forecast/model/cluster-outcome.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -28,7 +29,7 @@ export function restsOf(network: Network, events: readonly HistoryEvent[]): read
 	for (const event of aroundPhase(inOrder(events), 'faults').upToEnd) {
 		const now = beliefs.see(event);
 		const state = workload.see(event);
-		if (event.kind === 'waited' && event.condition === 'settled') {
+		if (event.kind === 'waited' && event.condition === WAITED.settled) {
 			const storesLost = lostStores(network, state);
 			const believed =
 				network.cluster === null

@@ -12,6 +12,7 @@ import type {Effect} from '../../../engines/interface/effect.types.ts';
 import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline, aroundPhase} from '../../../engines/interface/timeline.ts';
+import {WAITED} from '../../../engines/interface/stored-words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {PlannedRun, PlannedStep} from '../../../engines/scenario/plan.types.ts';
 import {runScenarios} from '../../../engines/scenario/runner.ts';
@@ -150,7 +151,9 @@ function outagesAround(
 /** The runner waits for the whole cluster after its repairs, and says in the history how that ended. */
 function restoredMs({events}: ScenarioRun, healMs: number): number | null {
 	const {during} = aroundPhase(events, 'settle');
-	const waited = during.find(event => event.kind === 'waited' && event.condition !== 'settled');
+	const waited = during.find(
+		event => event.kind === 'waited' && event.condition !== WAITED.settled,
+	);
 	return waited?.kind !== 'waited' || waited.outcome === 'limit'
 		? null
 		: Math.max(0, waited.atMs - healMs);

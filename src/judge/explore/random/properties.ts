@@ -7,6 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {longestMsOf} from '../../../engines/interface/spans.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import type {Phase} from '../../../engines/interface/history.types.ts';
+import {WAITED} from '../../../engines/interface/stored-words.ts';
 
 export const PROPERTIES = [
 	'split-brain-never',
@@ -46,10 +47,10 @@ export function violationsOf(network: Network, run: ScenarioRun): readonly Viola
 		'split-brain-never': splitMs,
 		'quorum-overlap-never': splitMs > 0 ? 0 : overlapMs,
 		'storage-split-never': longestContradictionMs(run),
-		'comes-to-rest': vainWaitMs(run, 'faults', 'settled'),
+		'comes-to-rest': vainWaitMs(run, 'faults', WAITED.settled),
 		'comes-together-again': Math.max(
-			vainWaitMs(run, 'settle', 'one quorate membership'),
-			vainWaitMs(run, 'settle', 'storage and addresses whole'),
+			vainWaitMs(run, 'settle', WAITED.allJoined),
+			vainWaitMs(run, 'settle', WAITED.workloadWhole),
 		),
 	};
 	return PROPERTIES.filter(property => figures[property] > 0).map(property => ({

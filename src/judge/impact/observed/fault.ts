@@ -13,6 +13,7 @@ import {
 	type RunTimeline,
 	aroundPhase,
 } from '../../../engines/interface/timeline.ts';
+import {WAITED} from '../../../engines/interface/stored-words.ts';
 import type {FailureDomain, Network} from '../../../model/network/network.types.ts';
 import {signatureOfDomain, signatureOfEffects} from '../single-failures.ts';
 import {type Removal, removalOf} from '../../../model/network/queries/removal.ts';
@@ -121,7 +122,9 @@ function metWholeCluster(network: Network, events: readonly HistoryEvent[]): boo
 /** Whether the last wait for the cluster to settle succeeded. Steps without such a wait count as settled. */
 export function cameToRest({events}: ScenarioRun): boolean {
 	const {upToEnd} = aroundPhase(events, 'faults');
-	const last = upToEnd.findLast(event => event.kind === 'waited' && event.condition === 'settled');
+	const last = upToEnd.findLast(
+		event => event.kind === 'waited' && event.condition === WAITED.settled,
+	);
 	return last?.kind !== 'waited' || last.outcome === 'met';
 }
 

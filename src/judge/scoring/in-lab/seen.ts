@@ -2,13 +2,14 @@
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {isQuorate} from '../../../engines/interface/beliefs.ts';
-import {longestWithoutQuorum, splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
+import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';
 import {atLeast} from '../../../engines/interface/round-trip-bounds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip, lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import {inOrder, runTimeline} from '../../../engines/interface/timeline.ts';
 import {outagesOf} from '../../../engines/outcome/harm/outages.ts';
+import {longestLossOfQuorum} from '../../../engines/outcome/harm/quorum-loss.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
@@ -83,10 +84,9 @@ function underFault(network: Network, run: ScenarioRun) {
 		span.fromMs,
 	);
 	// A side that needs the QDevice's vote has no quorum until that arrives.
-	const gap = longestWithoutQuorum(
-		timeline,
+	const gap = longestLossOfQuorum(
+		timeline.nodes.filter(({node}) => quorate.some(one => one.node === node)),
 		span,
-		quorate.map(({node}) => node),
 	);
 	return {
 		timeline,
@@ -94,7 +94,7 @@ function underFault(network: Network, run: ScenarioRun) {
 		quorate,
 		others,
 		lostAfterMs: lostMs - span.fromMs,
-		regainedAfterMs: lengthOf(gap) < HARM_MS.outage ? null : gap.toMs - span.fromMs,
+		regainedAfterMs: lengthOf(gap) === 0 ? null : gap.toMs - span.fromMs,
 		isWhole: others.length === 0 && nodes.every(({last}) => last?.members.length === nodes.length),
 		who: (some: typeof nodes): string =>
 			nodesText(

@@ -1,7 +1,7 @@
 /** Harm in a test's run that none of its expectations mentions: without it, a pass would read as "nothing happened". */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
-import {longestWithoutQuorum} from '../../../engines/interface/quorum-time.ts';
+import {longestLossOfQuorum} from '../../../engines/outcome/harm/quorum-loss.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip, complement, lengthOf} from '../../../engines/interface/spans.ts';
 import {
@@ -274,7 +274,7 @@ function othersDown(look: Look): readonly Harm[] {
 function noQuorum(look: Look): readonly Harm[] {
 	const {network, run, watched} = look;
 	const timeline = runTimeline(network, run);
-	const span = longestWithoutQuorum(timeline, watched);
+	const span = longestLossOfQuorum(timeline.nodes, watched);
 	const isTold = isMentioned(look, 'quorate', span) || isLimited(look, 'without-quorum', span);
 	return timeline.nodes.length === 0 || isTold || !isLong(look, span)
 		? []

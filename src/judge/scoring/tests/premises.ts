@@ -5,13 +5,10 @@ import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {FaultEvent, HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
+import {WAITED} from '../../../engines/interface/stored-words.ts';
 import {missedFaults} from '../../../engines/outcome/containers/container-life.ts';
 import {endsProcess, firstStepMs, stepIdOf} from '../../../engines/outcome/faults/fault-words.ts';
-import {
-	ALL_JOINED,
-	isRecoveryCutShort,
-	WORKLOAD_WHOLE,
-} from '../../../engines/outcome/doubts/recovery.ts';
+import {isRecoveryCutShort} from '../../../engines/outcome/doubts/recovery.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
@@ -90,12 +87,13 @@ function neverFormed(network: Network, run: ScenarioRun): Premise | null {
 function waitedInVain(network: Network, events: readonly HistoryEvent[]): boolean {
 	if (network.cluster === null) {
 		return aroundPhase(events, 'bring-up').during.some(
-			one => one.kind === 'waited' && one.condition === WORKLOAD_WHOLE && one.outcome === 'limit',
+			one =>
+				one.kind === 'waited' && one.condition === WAITED.workloadWhole && one.outcome === 'limit',
 		);
 	}
 	const waits = events
 		.filter(event => event.kind === 'waited')
-		.filter(({condition}) => condition.startsWith(ALL_JOINED));
+		.filter(({condition}) => condition.startsWith(WAITED.allJoined));
 	const beliefs = followBeliefs(memberIds(network));
 	return (
 		waits.length > 0 &&

@@ -1,0 +1,26 @@
+/**
+ * Words that read like sentences, but are ids: saved runs hold them, and the judge compares them. Rewording one would change how those
+ * runs are judged, so test/released/stored-words.test.ts pins them all.
+ */
+
+/** The conditions of `waited` events. */
+export const WAITED = {
+	settled: 'settled',
+	/** How the condition begins if the wait was for the whole cluster. The number of its members follows. */
+	allJoined: 'one quorate membership of all',
+	/** The same without corosync. */
+	workloadWhole: 'storage and addresses whole',
+	/** The wait after a missed deadline. */
+	ranOn: 'what was expected, after its limit',
+	/** The end of the time in which expectations have to keep holding. */
+	nextChange: 'the next change, or the end of the steps',
+	/** The same if the cluster was still reacting to the last change. */
+	earlyChange: 'the next change, or the end of the steps, before the cluster had settled',
+} as const;
+
+/** The moments of the expectations that are no step. */
+export const MOMENTS = {
+	afterSteps: 'after the steps',
+	afterRepair: 'after the repair',
+	inBackground: 'in the background',
+} as const;
