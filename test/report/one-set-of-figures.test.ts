@@ -5,13 +5,17 @@ import {type Design, openDesign} from '../../src/app/design/design.ts';
 import {flatteringGuesses} from '../../src/app/init/flattering-guesses.ts';
 import {init} from '../../src/app/init/init.ts';
 import {prove} from '../../src/app/prove/prove.ts';
+import {figuresIn} from '../../src/judge/checks/_figures.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import type {Answers} from '../../src/model/draft/answers.types.ts';
 import {weightyGuesses} from '../../src/model/network/compile/answered.ts';
+import {columnWidths} from '../../src/report/document/column-widths.ts';
 import {crossingText} from '../../src/report/drawing/latency-bars.ts';
 import {findingsSection} from '../../src/report/sections/findings.ts';
 import {decidingGuessText} from '../../src/report/summary/assumed.ts';
+import {markedScenarios} from '../../src/report/summary/scenarios.ts';
 import {shortTable} from '../../src/report/summary/short-table.ts';
+import {companyDesign} from '../_support/company-design.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
 import {sampler} from '../_support/long.ts';
 import {shippedText} from '../_support/networks.ts';
@@ -100,6 +104,20 @@ test('a cable beneath slow LACP is ticked only with the fast rate', t => {
 	t.deepEqual(warned('campus-san-lacp-fast'), []);
 });
 
+test('a warning marks a failure, but not its scenario, which showed no harm (long)', async t => {
+	const {result} = await prove(shippedText('campus-san'), {scenarios: [ownCopyOf('cable-cut')]});
+	const runs = result.consequences.flatMap(row => (row.warning === undefined ? [] : row.runs));
+	const tones = markedScenarios(result).flatMap(({id, tone}) => (runs.includes(id) ? [tone] : []));
+	t.deepEqual([...new Set(tones)], ['pass']);
+});
+
+test('one long cell wraps by itself, and not the other columns', t => {
+	const row = ['a part that has a long name', 'holds', 'an effect with many words'];
+	const rows = [row, row, row, ['tunnel', 'at risk: 1 min 10 s to recover', 'none']];
+	t.deepEqual(columnWidths(rows, 70), [27, 15, 25]);
+	t.deepEqual(columnWidths(rows, 90), [27, 30, 25]);
+});
+
 test('a cable is not ticked if the second link takes over too late', t => {
 	const design = loadedDesign({
 		links: '{over: eth0, knet_ping_interval: 1s, knet_ping_timeout: 20s}, {over: eth1}',
@@ -157,6 +175,14 @@ test('a stricter limit keeps the warning that load resets nodes, and invents non
 	const limits = 'traffic: {migration: {limit: 200Mbit}, replication: {limit: 200Mbit}}';
 	const limited = openDesign(loadedDesign({guest: REPLICATED, more: limits}));
 	t.is(quorumOf(withStricterLimit(limited)), quorumOf(limited));
+});
+
+test('a run that is slower than the forecast raises the figure of the check and of the answer alike', async t => {
+	const design = companyDesign(3, 6);
+	const {result} = await prove(design, {scenarios: [ownCopyOf('under-load')]});
+	const {rttMsMax, p99Ms} = figuresIn(result.checks, 'ring-under-load');
+	t.true((p99Ms ?? 0) > (rttMsMax ?? Infinity));
+	t.deepEqual(latencyBreaches(result), []);
 });
 
 test('page 1 says that a load beyond the limit comes in bursts', t => {

@@ -1,16 +1,49 @@
 import {maxOf, sum} from '../../core/lists.ts';
+import {wrapped} from '../wrap.ts';
 
-/** The widest column gives way first, down to its longest word; `null`: the words alone need more than `room`. */
-export function columnWidths(
-	rows: readonly (readonly string[])[],
-	room: number,
-): readonly number[] | null {
+type Rows = readonly (readonly string[])[];
+
+/** The width of a column's longest word, and the most that it is given. */
+type Limits = {readonly least: number; readonly whole: number};
+
+/** A table keeps its even columns unless others save this many lines. */
+const SAVED_LINES_MIN = 2;
+
+/**
+ * The widest column gives way first, down to its longest word; `null`: the words alone need more than `room`. One long cell is
+ * wrapped by itself where it would otherwise wrap many in other columns.
+ */
+export function columnWidths(rows: Rows, room: number): readonly number[] | null {
 	const columns = (rows[0] ?? []).map((_, index) => rows.map(row => row[index] ?? ''));
-	const longest = (texts: readonly string[]): number => maxOf(texts.map(({length}) => length));
 	const limits = columns.map(cells => ({
 		least: longest(cells.flatMap(cell => cell.split(' '))),
 		whole: longest(cells),
 	}));
+	const even = fitted(limits, room);
+	if (even === null) {
+		return null;
+	}
+	const narrowed = limits.flatMap(({least, whole}, index) => {
+		const others = longest((columns[index] ?? []).filter(({length}) => length < whole));
+		const widths = fitted(
+			limits.with(index, {least, whole: Math.max(others, Math.ceil(whole / 2))}),
+			room,
+		);
+		return widths === null ? [] : {widths, height: heightOf(rows, widths)};
+	});
+	const [best] = narrowed.toSorted((a, b) => a.height - b.height);
+	return best !== undefined && heightOf(rows, even) - best.height >= SAVED_LINES_MIN
+		? best.widths
+		: even;
+}
+
+const longest = (texts: readonly string[]): number =>
+	maxOf(
+		texts.map(({length}) => length),
+		0,
+	);
+
+function fitted(limits: readonly Limits[], room: number): readonly number[] | null {
 	for (let cap = room; cap > 0; cap -= 1) {
 		const widths = limits.map(({least, whole}) => Math.max(least, Math.min(whole, cap)));
 		if (sum(widths) <= room) {
@@ -19,3 +52,13 @@ export function columnWidths(
 	}
 	return null;
 }
+
+const heightOf = (rows: Rows, widths: readonly number[]): number =>
+	sum(
+		rows.map(row =>
+			maxOf(
+				row.map((cell, index) => wrapped(cell, widths[index] ?? 0).length),
+				0,
+			),
+		),
+	);

@@ -20,8 +20,8 @@ const MARGIN_FACTOR = 1.1;
 const REACH_FACTOR = 10;
 
 const EXCUSES = {
-	undeclared: 'That load is a what-if which the design does not declare, so it does not block.',
-	bursts: 'That load comes in short bursts, which reset no node and do not block.',
+	undeclared: 'The slowest load is one that the design does not declare, so it does not block.',
+	bursts: 'The slowest load comes in short bursts, which reset no node and do not block.',
 	'no-ha': 'Without HA, load resets no node and does not block.',
 	lasting: 'Load blocks only if it is known to keep a link full until nodes are reset.',
 	fallback: 'A slow fallback link is better than none, so it does not block.',

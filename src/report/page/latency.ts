@@ -1,5 +1,8 @@
 /** The round trips that the probes saw, and how far injected faults raised those. */
-import {rampSteps} from '../../judge/checks/latency/_ramps.ts';
+import {rampRoundTrips, rampSteps} from '../../judge/checks/latency/_ramps.ts';
+import {formatRoundTrips} from '../../core/quantity-text.ts';
+import {slowestUnderLoad} from '../../judge/checks/latency/_loaded.ts';
+import {linksInUse} from '../../model/workload/traffic/round-trips.ts';
 import {latencyDrawing} from '../drawing/latency.ts';
 import {faultedRows, healthyRows} from '../latency.ts';
 import {type Markup, markup} from '../markup.ts';
@@ -13,26 +16,44 @@ import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 /** The most measurements under faults to show. `samples.csv` has all of them. */
 const INJECTED_MAX = 4;
 
+/** A forecast that exceeds a run by more than this needs a word. */
+const NOTICEABLE_FACTOR = 1.2;
+
 const MIXED =
 	'Each row says whether it is simulated or from the lab, which emulates the design’s cables and measures no hardware.';
+
+const CIRCLES =
+	'Circles: the median on each link at each step of a fault, or what its delay gives where probes timed out.';
+
+/** A run under load can show far less than the answer, which is the worst case of the forecast. */
+function loadedNote({network, runs, result}: ReportInput): string {
+	const seenMs = slowestUnderLoad(runs, linksInUse(network))?.p99Ms ?? Infinity;
+	const {typicalMs = 0} = result.answers.latency?.loaded ?? {};
+	return typicalMs > NOTICEABLE_FACTOR * seenMs
+		? ` The answer’s ${formatRoundTrips(typicalMs)} under load is the forecast’s worst case, with bursts and failures, which a run need not show.`
+		: '';
+}
 
 export const latencySection = (input: ReportInput): Section => ({
 	...section('Latency', drawing(probesFigure(input))),
 	id: 'latency',
 });
 
-function probesFigure({network, runs}: ReportInput): Markup | null {
+function probesFigure(input: ReportInput): Markup | null {
+	const {network, runs} = input;
 	const healthy = healthyRows(network, runs);
 	const injected = faultedRows(runs)
 		.slice(0, INJECTED_MAX)
 		.map(({run, mediansMs}) => {
-			const broken = rampSteps(network, [run], 'oneWayDelayMs').find(({broke}) => broke);
+			const steps = rampSteps(network, [run], 'oneWayDelayMs');
+			const {heldMs, brokeMs} = rampRoundTrips(steps);
 			return {
 				title: run.title,
 				evidence: run.evidence,
-				mediansMs,
-				brokeMs: broken?.rttP50Ms ?? null,
-				hasBroken: broken !== undefined,
+				mediansMs:
+					heldMs === null || mediansMs.includes(heldMs) ? mediansMs : [...mediansMs, heldMs],
+				brokeMs,
+				hasBroken: steps.some(({broke}) => broke),
 			};
 		});
 	if (healthy.length + injected.length === 0) {
@@ -52,5 +73,5 @@ function probesFigure({network, runs}: ReportInput): Markup | null {
 	);
 	const isMixed = other !== undefined;
 	return markup`<figure tabindex="0" role="group" aria-label="Round trips">${latencyDrawing({healthy, injected, limits, isMixed})}</figure>
-<p class="aside">Round trips on a logarithmic scale. Dot: p99, on a line from minimum to maximum.${injected.length === 0 ? '' : ' Circles: the median at each step of a fault.'} ${isMixed ? MIXED : EVIDENCE_MEANINGS[evidence]}</p>`;
+<p class="aside">Round trips on a logarithmic scale. Dot: p99, on a line from minimum to maximum.${injected.length === 0 ? '' : ` ${CIRCLES}${loadedNote(input)}`} ${isMixed ? MIXED : EVIDENCE_MEANINGS[evidence]}</p>`;
 }

@@ -145,7 +145,7 @@ function tunnelLinks({overlays}: Network, legend: Legend, singleMax: number): re
 		.map((link, index) => ({...link, cables: [], tunnels: [index], isBond: false}));
 }
 
-/** `2 × 25G`, `1G · 12 ms RTT · 1 % loss`. */
+/** `2 × 25G`, `1G · +12 ms RTT · 1 % loss`. The time is what the cable adds, and no round trip between two nodes. */
 function cablesLabel(cables: readonly Cable[]): string {
 	const ways = cables.map(({impairment}) => impairment);
 	const rttMs = Math.max(...ways.map(({aToB, bToA}) => aToB.oneWayDelayMs + bToA.oneWayDelayMs));
@@ -158,7 +158,7 @@ function cablesLabel(cables: readonly Cable[]): string {
 	});
 	return [
 		speeds.join(' + '),
-		rttMs >= LABELLED_RTT_MS_MIN ? `${latencyText(rttMs)} RTT` : '',
+		rttMs >= LABELLED_RTT_MS_MIN ? `+${latencyText(rttMs)} RTT` : '',
 		lossRatio > 0 ? `${Number((lossRatio * 100).toPrecision(2))} % loss` : '',
 	]
 		.filter(part => part !== '')

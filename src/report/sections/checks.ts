@@ -11,14 +11,18 @@ import {remedyBlock} from './findings.ts';
 const RULE =
 	'A mandatory check that fails makes the design not ready. Unknown never counts as passed.';
 
+const NONE_MANDATORY = 'No mandatory one fails.';
+
 export function checksSection(result: Result): Section {
 	const {checks, requirements} = result;
 	const applicable = checks.filter(({status}) => status !== 'not-applicable');
+	const failed = checks.filter(({status}) => status === 'fail');
+	const isExcused = failed.length > 0 && failed.every(({gate}) => !gate);
 	const required = (requirements?.lines ?? []).map(line => [`\`${line.text}\``, line.source]);
 	return {
 		...section(
 			'Checks',
-			aside(`${statusCounts(applicable)}. ${RULE}`),
+			aside(`${statusCounts(applicable)}. ${isExcused ? `${NONE_MANDATORY} ` : ''}${RULE}`),
 			...[...groupBy(applicable, ({category}) => category)].map(([category, own]) =>
 				section(CATEGORY_WORDS[category], list(own.map(check => checkItem(check, result)))),
 			),

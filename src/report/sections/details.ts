@@ -42,12 +42,12 @@ export function harmSections(result: Result): readonly Section[] {
 	return (['timing', 'beyond'] as const).map(kind => {
 		const items = all
 			.filter(harm => harm.kind === kind)
-			.map(({tone, title, text: words, evidence, background, scenario}) => ({
+			.map(({tone, title, text: words, evidence, background, scenario}, index, own) => ({
 				tone,
 				label: title,
 				link: ran.has(scenario) ? anchor('scenario', scenario) : undefined,
 				text: `${words} (${evidence})`,
-				details: [aside(background)],
+				details: [aside(background === own[index - 1]?.background ? null : background)],
 			}));
 		return {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
 	});

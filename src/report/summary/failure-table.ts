@@ -103,6 +103,7 @@ function lineOf(
 ): FailureLine {
 	const [first] = rows;
 	const cells = worstCells(rows);
+	const isWarningForecast = first.warning !== undefined && first.evidence !== 'static';
 	return {
 		title: failuresText(rows, all),
 		...standing,
@@ -119,6 +120,7 @@ function lineOf(
 					? []
 					: `${ASPECT_WORDS[aspect].toLowerCase()} ${EVIDENCE_TAGS[evidence]}`,
 			)
+			.concat(isWarningForecast ? [`warning ${EVIDENCE_TAGS.static}`] : [])
 			.join(', '),
 	};
 }

@@ -10,9 +10,11 @@ export type MarkedScenario = ScenarioResult & {readonly tone: Tone | null};
 
 /** Returns the marked scenarios in the order in which they ran, without the skipped ones. */
 export function markedScenarios(result: Result): readonly MarkedScenario[] {
+	// A warning is about what the runs of a failure did not show, such as a cable that keeps its link.
+	const consequences = result.consequences.map(({warning: _, ...row}) => row);
 	const tones = new Map([
 		// The worst line comes last, so that it overwrites the others.
-		...failureTable(result)
+		...failureTable({...result, consequences})
 			.lines.toReversed()
 			.flatMap(({tone, rows}) => rows.flatMap(({runs}) => runs.map(id => [id, tone] as const))),
 		...harmsOf(result).map(({scenario, tone}) => [scenario, tone] as const),

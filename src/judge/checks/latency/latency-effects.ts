@@ -1,5 +1,4 @@
 import {maxOf} from '../../../core/lists.ts';
-import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput} from '../check.types.ts';
@@ -19,7 +18,7 @@ import {figures} from '../_figures.ts';
 
 const TEXT = {
 	figures: (rttMs: number, {rotationMs, orderedWriteMs}: LatencyMeaning) =>
-		`At a median round trip of ${formatRoundTrips(rttMs)}, a token rotation takes about ` +
+		`At a median round trip of ${formatDurationMs(rttMs)}, a token rotation takes about ` +
 		`${formatDurationMs(rotationMs)} and an ordered write about ${formatDurationMs(orderedWriteMs)}`,
 	limit: ({breaksAtRttMs}: LatencyMeaning) =>
 		`memberships break above a round trip of about ${formatDurationMs(breaksAtRttMs)}`,

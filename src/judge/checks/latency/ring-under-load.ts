@@ -48,8 +48,13 @@ import {asNote} from '../_breach.ts';
 import {switches, switchesOf} from '../_switches.ts';
 import {figures} from '../_figures.ts';
 
-/** The figure with typical buffers. The answer on latency has the range around it. */
-const typicalText = ({rttMs}: LoadedRoundTrip): string => formatRoundTrips(roundedMs(rttMs));
+/** The figure with typical buffers, or that of a run if it is higher. The answer on latency has the range around it. */
+const typicalText = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
+	formatRoundTrips(Math.max(roundedMs(rttMs), seenMs));
+
+/** What a run showed of the judged load. A run takes the worst load, declared or not. */
+const seenMsOf = ({observed, undeclared}: Pick<Found, 'observed' | 'undeclared'>): number =>
+	undeclared === null ? (observed?.p99Ms ?? 0) : 0;
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -59,10 +64,12 @@ const TEXT = {
 	slowAtRest: (limit: Requirement) =>
 		`Round trips are not ${limitText(limit)} even when idle, which the check ring-latency judges.`,
 	shared: (storage: string) => `${storage} shares corosync’s only link. `,
-	forecast: (trip: LoadedRoundTrip) =>
-		`Round trips between ${trip.pair.join(' and ')} typically take ${typicalText(trip)} when ${loadCause(trip)}`,
+	forecast: (trip: LoadedRoundTrip, seenMs: number) =>
+		`Round trips between ${trip.pair.join(' and ')} typically take ${typicalText(trip, seenMs)} when ${loadCause(trip)}`,
 	observed: ({p99Ms}: LoadedAnswer) =>
 		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
+	observedAtMost: ({p99Ms}: LoadedAnswer) =>
+		`In the run under load, 99 % took at most ${formatRoundTrips(p99Ms)}.`,
 	required: (limit: Requirement) => `; required: ${limitText(limit)}.`,
 	unlimited: (trip: LoadedRoundTrip) =>
 		`Corosync has no link to spare when ${loadCause(trip)}. If that bulk traffic drops its packets, watchdogs reset nodes.`,
@@ -196,7 +203,8 @@ function outcomeOf(input: CheckInput, {trip, undeclared, observed, fallback}: Fo
 	const missed = limits.filter(limit => misses(trip, limit));
 	const unlimited = resetsNodes(network) ? unlimitedOnEveryLink(network) : null;
 	if (trip !== null && missed.length > 0) {
-		const slow = tooSlow(network, trip, missed);
+		const seenMs = seenMsOf({observed: unlessSkewed(network, observed), undeclared});
+		const slow = tooSlow(network, {trip, seenMs}, missed);
 		return unlimited !== null && isBurst(trip)
 			? {...slow, reason: `${TEXT.unlimited(unlimited)} ${slow.reason}`}
 			: slow;
@@ -234,15 +242,15 @@ function holds(
 	const forecast =
 		trip === null
 			? free
-			: `${TEXT.forecast(trip)}${limit === undefined ? '.' : TEXT.required(limit)}`;
+			: `${TEXT.forecast(trip, seenMsOf({observed, undeclared}))}${limit === undefined ? '.' : TEXT.required(limit)}`;
 	return observed === null
 		? passed('static', forecast)
-		: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observed(observed)}.`);
+		: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observedAtMost(observed)}`);
 }
 
 function tooSlow(
 	network: Network,
-	trip: LoadedRoundTrip,
+	{trip, seenMs}: {readonly trip: LoadedRoundTrip; readonly seenMs: number},
 	missed: readonly Requirement[],
 ): CheckOutcome {
 	const asked = missed.find(isRttGate);
@@ -254,7 +262,7 @@ function tooSlow(
 		resetsNodes(network) &&
 		misses(keptFull(network, trip), everywhere);
 	const resets = isFull && staysFull(network, trip, everywhere);
-	const reason = `${sharedText(network, trip)}${TEXT.forecast(trip)}${TEXT.required(limit)}${resets ? TEXT.watchdog : ''}`;
+	const reason = `${sharedText(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? TEXT.watchdog : ''}`;
 	return {
 		...failed(
 			'static',

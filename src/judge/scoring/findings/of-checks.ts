@@ -215,6 +215,7 @@ function untested(checks: readonly CheckResult[], others: readonly FindingDraft[
 	const has = (state: FindingDraft['state']): boolean =>
 		others.some(draft => draft.state === state);
 	const state = checks.some(({gate}) => gate) ? 'blocks' : 'to-decide';
+	const hasOthers = others.some(draft => draft.unanswered === true && draft.checks.length > 0);
 	const open = `${counted(checks.length, 'check')} without an answer`;
 	const isWaiting = checks.every(awaitsRun);
 	return {
@@ -225,7 +226,7 @@ function untested(checks: readonly CheckResult[], others: readonly FindingDraft[
 		title: isWaiting ? 'The failures are not tested yet' : open,
 		remedy: isWaiting ? RUN_PROVE : 'Fix the blocking findings, then run `ringproof prove` again.',
 		text: has('blocks')
-			? `The result has ${open}.`
+			? `The result ${hasOthers ? 'also ' : ''}has ${open}.`
 			: `No ${has('to-decide') ? 'fatal ' : ''}flaw found so far. \`ringproof prove\` tests the failures.`,
 		checks: checks.map(({id}) => id),
 		riskPoints: sum(checks.map(checkPoints)),
