@@ -62,6 +62,11 @@ const DRAFTS: readonly Partial<Answers>[] = [
 		{where, purpose: 'company-ha', storage: 'ceph', network: 'redundant', nodes: 4} as const,
 		{where, purpose: 'company-ha', storage: 'san', network: 'redundant'} as const,
 	]),
+	...(['openvpn', 'tinc', 'wireguard'] as const).flatMap(vpn => [
+		{where: 'rented', vpn, purpose: 'company-ha', storage: 'zfs'} as const,
+		{where: 'sites', vpn} as const,
+	]),
+	{network: 'mesh', storage: 'ceph', purpose: 'home-ha'},
 	{where: 'rented', purpose: 'company-ha', storage: 'zfs', places: ['fsn1', 'fsn1', 'nbg1']},
 ];
 
