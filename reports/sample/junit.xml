@@ -369,7 +369,7 @@ scenarios: 15</system-out>
 			<skipped message="A risk that does not decide the verdict. Unknown whether round trips between nodes are within the limit: Round trips between serveur1 and serveur2 may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="latency-effects" time="0.000">
-			<system-out>Latency leaves enough time for the token: At a median round trip of 0.83 ms, a token rotation takes about 832 µs and an ordered write about 416 µs; memberships break above a round trip of about 1 s (in the ramp: stable up to a round trip of 600 ms; memberships changed at 1.6 s).
+			<system-out>Latency leaves enough time for the token: At a median round trip of 832 µs, a token rotation takes about 832 µs and an ordered write about 416 µs; memberships break above a round trip of about 1 s (in the ramp: stable up to a round trip of 600 ms; memberships changed at 1.6 s).
 Evidence: simulated
 Source: Run in the lab with corosync 3.1.7 over delayed cables: rotation is about N · D, an ordered write N · D / 2, and the membership breaks at D &gt; T / N (D: one way, T: effective token).
 breaksAtRttMs: 1000
