@@ -26,7 +26,7 @@ test('the test that the page shows passes from the packed tool, and its types ar
 
 	const [, script = ''] = /^```js\n(import assert[^]*?)^```/m.exec(page) ?? [];
 	const [scenario = ''] =
-		/^schemaVersion: 1\nname: any-node-dies\n[^`]+/m.exec(
+		/^schemaVersion: 2\ntitle: Any node loses power\n[^`]+/m.exec(
 			await readFile('docs/reference/ci.md', 'utf8'),
 		) ?? [];
 	await writeFile(join(folder, 'chaos.js'), script);
