@@ -17,6 +17,7 @@ import {
 	passUnder,
 	temporaryFaultsOf,
 	untilInForce,
+	withDeadline,
 } from './last-moment.ts';
 import {measure, measuringMs, wouldMiss} from './measurements.ts';
 import type {Patience} from './patience.ts';
@@ -43,16 +44,17 @@ export async function awaitExpected(
 	planned: Expectation,
 	waiting: Waiting,
 ): Promise<readonly ProbeResult[]> {
-	const {claims, withinMs} = planned;
+	const timed = withDeadline(lab, planned);
+	const {claims, withinMs} = timed;
 	const isOfCluster = claims.length === 0 || claims.some(({kind}) => kind !== 'command');
-	const atStep = withOthers(lab, planned);
+	const atStep = withOthers(lab, timed);
 	const about = [...temporaryFaultsOf(lab, atStep), ...[waiting.followsRamp ?? []].flat()];
 	const kept = faultsToKeep(lab, atStep);
 	lab.keep(kept);
 	if (isOfCluster && withinMs === null) {
 		await awaitTemporary(lab, kept, one => one.isBoot);
 	}
-	const expectation = withOthers(lab, planned);
+	const expectation = withOthers(lab, timed);
 	lab.reached.set(planned, expectation);
 	const awaited = {...waiting, lab, expectation, kept};
 	// The history shows afterwards when the cluster was in which state, but not what a command would have answered.

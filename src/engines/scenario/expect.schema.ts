@@ -137,7 +137,7 @@ export const expectSchema = z.strictObject({
 			'Output from before the last change does not match.',
 	).optional(),
 	within: durationMs(
-		'A deadline for every key, counted from the last change. It may lie beyond the end of a fault. ' +
+		'A deadline for every key, counted from the last step that changed something, or from the end of a fault since then. It may lie beyond the end of a fault. ' +
 			'Default: once the cluster has settled under the active faults, or at their last moment.',
 	).optional(),
 });

@@ -66,6 +66,16 @@ export function faultsToKeep(lab: ScenarioLab, expectation: Expectation): readon
 	return isAboutActiveFaults === true && keeps ? temporaryFaultsOf(lab, expectation) : [];
 }
 
+/** A ramp's time is up when its expectations come, and they are about its last value. So a deadline gives them no more time. */
+export function withDeadline(lab: ScenarioLab, expectation: Expectation): Expectation {
+	const {isAboutActiveFaults, claims} = expectation;
+	const isUnderRamp = lab.activeFaults().some(({ramp}) => ramp !== undefined);
+	const isOfJob = claims.some(claim => claim.kind === 'command' && claim.way === 'job');
+	return isAboutActiveFaults === true && isUnderRamp && !isOfJob
+		? {...expectation, withinMs: null}
+		: expectation;
+}
+
 /** Lets time pass, but not beyond the last moment of these faults. */
 export async function passUnder(
 	lab: ScenarioLab,

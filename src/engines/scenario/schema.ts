@@ -82,7 +82,7 @@ export const rampStepSchema = z
 		title: 'ramp',
 		description:
 			'Injects one fault with several values in turn, and probes at each. ' +
-			'The expectations that follow are judged at its last value, and then it ends.',
+			'The expectations that follow are judged at its last value, whatever their `within`, and then it ends.',
 	});
 
 export const healStepSchema = z

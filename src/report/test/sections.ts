@@ -23,6 +23,7 @@ import {
 	standingOf,
 	timelineRows,
 	timelineTitle,
+	nameAndTitle,
 } from './words.ts';
 
 /** Returns the tests' sections. With `isBrief` and several tests, a passed test is only named, and the others omit the expectations that hold. */
@@ -52,7 +53,7 @@ export function testSections(result: Result, isBrief = false): Blocks {
 export const testItem = (test: TestResult): Item => ({
 	tone: standingOf(test).tone,
 	label: test.name,
-	text: test.title,
+	text: test.title === test.name ? '' : test.title,
 });
 
 export function testSection(test: TestResult, chart?: Markup): Section {
@@ -66,7 +67,7 @@ export function testSection(test: TestResult, chart?: Markup): Section {
 	}));
 	return {
 		...section(
-			`${test.name}: ${test.title}`,
+			nameAndTitle(test),
 			factsOf([...faultFacts(test), ...leadingFacts(test)]),
 			list(claims),
 			factsOf(closingFacts(test)),

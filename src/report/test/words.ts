@@ -220,3 +220,7 @@ export function failureText(test: TestResult): string {
 
 export const ONLY_A_TEST =
 	'This run tests only its scenarios. Run `prove` without `--scenario` to judge the design.';
+
+/** A test without a title of its own has its name for one. */
+export const nameAndTitle = ({name, title}: Pick<TestResult, 'name' | 'title'>): string =>
+	title === name ? name : `${name}: ${title}`;

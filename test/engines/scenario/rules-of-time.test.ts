@@ -172,7 +172,7 @@ const CASES: readonly (readonly [
 		THREE,
 		[RAMP, expect(MEMBERS), expect(FAST, '1min')],
 		'noted',
-		'passed',
+		'failed',
 	],
 	[
 		'for every expectation that follows',
@@ -336,6 +336,11 @@ test('a row says when it was judged, if that was after its fault', async t => {
 	const steps = [{...SLOW, for: '5s'}, expect({roundTripMax: '50ms'})];
 	t.regex((await tested(1, THREE, steps)).found, /judged at 0:1\d, when “.*” was not in force/);
 	t.regex((await tested(2, THREE, steps)).found, /judged at 0:03, while “.*” was still in force/);
+});
+
+test('a row says for how long a pass was watched', async t => {
+	const {found} = await tested(2, THREE, [{...SLOW, for: '2min'}, expect(MEMBERS)]);
+	t.regex(found, /judged at 0:0\d, while “.*” was still in force, and watched until 2:00/);
 });
 
 test('an untimed repair waits until the disks of guests without storage have timed out', async t => {

@@ -16,6 +16,8 @@ export type ClaimAnswer = {
 	readonly trueSinceMs?: number;
 	/** Whether the claim was true at its moment, and false later. */
 	readonly hasHeld?: boolean;
+	/** Until when a state that passes has kept holding. */
+	readonly heldUntilMs?: number;
 	/** How long a claim that passes was watched, if that ended before the cluster had settled. */
 	readonly cutShortMs?: number;
 	/** A clause on what a pass does not show. */

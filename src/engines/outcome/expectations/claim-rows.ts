@@ -115,12 +115,16 @@ function findingWords(
 	{worst, deciding, limit}: Finding,
 ): string {
 	const visited = deciding.flatMap(({asked}) => (asked.kind === 'users' ? asked.name : []));
-	const limitText = limit === null ? '' : `, limit ${limitWords(worst.asked, limit)}`;
+	const limitText =
+		limit === null || worst.hasHeld === true ? '' : `, limit ${limitWords(worst.asked, limit)}`;
 	// The time of judging needs no remark if a limit sets it, or if the claim has already failed permanently.
 	const isClear = isMomentary(worst.asked)
 		? limit !== null
 		: worst.status === 'fail' || worst.asked.kind === 'command';
-	const when = isClear || worst.mark === null ? '' : judgedWhileWords(network, run, worst.mark);
+	const when =
+		isClear || worst.mark === null
+			? ''
+			: judgedWhileWords(network, run, {...worst.mark, heldUntilMs: worst.heldUntilMs});
 	const isOfMoment = !isCounted(worst.asked) && worst.hasHeld !== true;
 	const after = isOfMoment && worst.mark !== null ? judgedAfterWords(network, run, worst.mark) : '';
 	const remarks = when + after + assumedWords(network, visited);

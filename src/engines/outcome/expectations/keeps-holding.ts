@@ -7,7 +7,7 @@ import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Case, ClaimAnswer} from './answer.types.ts';
 import {isMomentary, type MomentaryClaim} from './claims.ts';
-import {type Break, firstBreaks} from './first-breaks.ts';
+import {type Break, describesOutage, firstBreaks} from './first-breaks.ts';
 import {runningAnswer} from './running-answers.ts';
 import {isEarlyEnd, isSettling, type WatchedTime} from './watched-time.ts';
 
@@ -89,7 +89,9 @@ function stateAnswers(
 			const mark = {...one.mark, atMs: last.atMs, unended: []};
 			return [[claim, {status: 'fail', found, failedAtMs: broken.atMs, hasHeld: true, mark}]];
 		}
-		return (answer.measured ?? 0) === 0 ? [[claim, {...answer, ...cutShort(one, later)}]] : [];
+		const doubt = (answer.measured ?? 0) === 0 && cutShort(one, later);
+		const isOutage = describesOutage(one.network, claim);
+		return [[claim, {...answer, ...doubt, ...(!isOutage && {heldUntilMs: last.atMs})}]];
 	});
 }
 

@@ -92,7 +92,7 @@ export function momentaryAnswers(
 		return shortage === null
 			? {
 					...met(ownMs === 0 ? 0 : ownMs + moveMs, {withinMs, mark}),
-					wasInterrupted: then.sinceMs > firstFaultMs,
+					wasInterrupted: then.sinceMs > firstFaultMs || mayHaveMissed(claim, events),
 					trueSinceMs: then.sinceMs,
 				}
 			: {status: 'fail', found: shortage, failedAtMs: mark.atMs};
@@ -107,6 +107,10 @@ export function momentaryAnswers(
 		}),
 	);
 }
+
+/** The paths do not show whether users got through a fault that kept its links up. */
+const mayHaveMissed = ({kind}: MomentaryClaim, events: readonly HistoryEvent[]): boolean =>
+	kind === 'users' && events.some(event => event.kind === 'fault' && event.action === 'heal');
 
 const endsLateWait = (event: HistoryEvent): boolean =>
 	event.kind === 'waited' && event.condition === WAITED.ranOn;

@@ -38,12 +38,21 @@ export function brokenWords(faults: readonly FaultSpan[], adverb = ''): string {
  * Returns a remark such as " (judged at 0:27, while node2 was still down)" if a temporary fault had not ended, and
  * otherwise an empty string.
  */
-export function judgedWhileWords(network: Network, run: ScenarioRun, mark: Mark): string {
+export function judgedWhileWords(
+	network: Network,
+	run: ScenarioRun,
+	mark: Mark & {readonly heldUntilMs: number | undefined},
+): string {
 	const faults = runTimeline(network, run).faults.filter(
 		({id, toMs}) => mark.unended?.includes(id) === true && toMs >= mark.atMs,
 	);
-	const at = stopwatchText(mark.atMs - firstStepMs(network, run));
-	return faults.length === 0 ? '' : ` (judged at ${at}, while ${brokenWords(faults, 'still ')})`;
+	const [at, until] = [mark.atMs, mark.heldUntilMs ?? mark.atMs].map(atMs =>
+		stopwatchText(atMs - firstStepMs(network, run)),
+	);
+	const watched = until === at ? '' : `, and watched until ${until}`;
+	return faults.length === 0
+		? ''
+		: ` (judged at ${at}, while ${brokenWords(faults, 'still ')}${watched})`;
 }
 
 /** The id that all appearances of a fault with a rhythm share. */
