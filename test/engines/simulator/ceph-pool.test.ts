@@ -19,7 +19,7 @@ async function simulated(text: string, id: string, seeds = 1): Promise<readonly 
 const mean = (values: readonly number[]): number =>
 	values.reduce((sum, one) => sum + one, 0) / values.length;
 
-/** Seconds in the live lab of this design, with Ceph 16.2.15 (docs/evidence.md). */
+/** Seconds in the live lab of this design, with Ceph 16.2.15. */
 const MEASURED = {
 	'node-crash:n3': [24.4, 24.7, 25.5, 25.6, 29.1, 30.2, 31, 32],
 	'cable-cut:n3-back': [26.8, 27.1, 28.5, 30],

@@ -2,7 +2,7 @@
 import test from 'ava';
 import {gradeAll} from '../../bench/logs/grade.ts';
 
-/** Of 336 answers, as docs/evidence.md states them: `npm run bench logs -- --seeds 2 --misses` lists the misses. */
+/** Of 336 answers. `npm run bench logs -- --seeds 2 --misses` lists the misses. */
 const STATED = [
 	{view: 'all nodes', right: 335, confidentlyWrong: 0},
 	{view: 'excerpts of all nodes', right: 314, confidentlyWrong: 5},
