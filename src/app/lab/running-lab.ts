@@ -142,6 +142,9 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 			if (fault === undefined) {
 				bug('The step has started no fault');
 			}
+			if (fault.atStart.warning !== undefined) {
+				warn(fault.atStart.warning);
+			}
 			await fault.over();
 			if ((fault.atStart.leftMs ?? 0) > 0) {
 				scenario.noteOwnWait();

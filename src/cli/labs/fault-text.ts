@@ -6,10 +6,13 @@ import {columns} from '../text/columns.ts';
 const wholeSeconds = (ms: number): string =>
 	formatDurationMs(1000 * Math.max(1, Math.round(ms / 1000)));
 
-export function startedText({id, title, leftMs}: ActiveFault, run: string | undefined): string {
+export function startedText(
+	{id, title, leftMs, warning}: ActiveFault,
+	run: string | undefined,
+): string {
 	const command = `ringproof heal ${id}${run === undefined ? '' : ` --run ${run}`}`;
 	const end = leftMs === null ? `\`${command}\` ends it` : `It ends in ${formatDurationMs(leftMs)}`;
-	return `Started ${id}: ${title}. ${end}.`;
+	return `Started ${id}: ${title}. ${end}.${warning === undefined ? '' : `\n${warning}`}`;
 }
 
 export function faultsText(faults: readonly ActiveFault[]): string {

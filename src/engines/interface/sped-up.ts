@@ -22,3 +22,9 @@ export function spedUp(network: Network, effects: readonly Effect[]): string | n
 		? null
 		: `A \`delay\` of ${formatDurationMs(slowest.delayMs)} makes ${slowest.cable} faster, as that takes ${formatDurationMs(slowest.ownMs)} one way`;
 }
+
+/** The same with its remedy, for a fault that is injected all the same. */
+export function spedUpNote(network: Network, effects: readonly Effect[]): string | null {
+	const faster = spedUp(network, effects);
+	return faster === null ? null : `${faster}; \`extraDelay\` adds to it`;
+}

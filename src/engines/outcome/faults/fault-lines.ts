@@ -11,7 +11,7 @@ import type {Effect} from '../../interface/effect.types.ts';
 import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
-import {spedUp} from '../../interface/sped-up.ts';
+import {spedUpNote} from '../../interface/sped-up.ts';
 import {type FaultSpan, runTimeline, type Span} from '../../interface/timeline.ts';
 import {effectClauses} from './effect-words.ts';
 import {stepIdOf} from './fault-words.ts';
@@ -67,7 +67,7 @@ function lineOf(injected: Injected): FaultLine {
 	const sentences = [
 		`${title}, ${lengthWords(injected)}: ${touchedNothing ? 'touched nothing' : clauses.join('; ') + plugHint(event)}`,
 		...(isPartition(event) ? sideSentences(network, effects) : []),
-		fasterSentence(injected),
+		spedUpNote(network, injected.allEffects),
 		downSentence(injected),
 		unusedByCorosync(network, effects),
 		touchedNothing ? null : bootSentence(injected),
@@ -113,11 +113,6 @@ const isUnused = ({network, run: {events}, event, span}: Injected): boolean =>
 	!events.some(
 		({kind, atMs}) => REACTIONS.includes(kind) && span.fromMs < atMs && atMs < span.toMs,
 	);
-
-function fasterSentence({network, allEffects}: Injected): string | null {
-	const faster = spedUp(network, allEffects);
-	return faster === null ? null : `${faster}; \`extraDelay\` adds to it`;
-}
 
 function downSentence({network, event, earlier}: Injected): string | null {
 	const inForce = earlier.flatMap(({effects}) => effects);

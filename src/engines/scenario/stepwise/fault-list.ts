@@ -14,6 +14,8 @@ export type ActiveFault = {
 	readonly ageMs: number;
 	/** The time until the fault ends by itself, or `null` if it lasts until it is healed. */
 	readonly leftMs: number | null;
+	/** Given when a fault starts that does what was probably not meant, such as a `delay` that makes a cable faster. */
+	readonly warning?: string;
 };
 
 export type FaultList = {

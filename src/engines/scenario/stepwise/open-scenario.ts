@@ -6,6 +6,7 @@ import type {Engine} from '../../interface/engine.types.ts';
 import type {Expectation} from '../../interface/expectation.types.ts';
 import type {ProbeResult} from '../../interface/probe.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
+import {spedUpNote} from '../../interface/sped-up.ts';
 import {exitsOfTargets, lifeWords} from '../../outcome/containers/container-life.ts';
 import {awaitExpected} from '../await-expected.ts';
 import {beyondEngine} from '../beyond-engine.ts';
@@ -240,8 +241,16 @@ async function startFault(
 		id: typeof given === 'string' ? given : undefined,
 	});
 	await state.driver.take({...planned, fault});
+	const note = spedUpNote(state.lab.network, fault.effects);
 	return {
-		atStart: {id, fault: fault.fault, title: fault.title, ageMs: 0, leftMs: forMs},
+		atStart: {
+			id,
+			fault: fault.fault,
+			title: fault.title,
+			ageMs: 0,
+			leftMs: forMs,
+			...(note !== null && {warning: `${note}.`}),
+		},
 		heal: () => healAndBoot(state, [fault.id]),
 		over: () => (forMs === null ? Promise.resolve() : untilOver(state, fault.id, forMs)),
 	};
