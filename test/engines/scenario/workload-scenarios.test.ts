@@ -83,12 +83,14 @@ test('the arbiter of a volume is found where there is no QDevice', async t => {
 	const run = await runOf(t, 'arbiter-then-node', networkOf(glusterDesign(true)));
 	const [arbiter, node] = faultsOf(run, 'start');
 	t.like(arbiter?.effects[0], {kind: 'device', device: 'c'});
-	const blocked = run.events.find(
-		event =>
-			event.kind === 'storage' && event.state === 'blocked' && event.atMs > (arbiter?.atMs ?? NaN),
+	const stateAt = (atMs = NaN) =>
+		run.events.filter(event => event.kind === 'storage').findLast(event => event.atMs < atMs)
+			?.state;
+	// Two bricks of three are a majority, and one is not.
+	t.deepEqual(
+		[stateAt(node?.atMs), stateAt(faultsOf(run, 'heal')[0]?.atMs)],
+		['available', 'blocked'],
 	);
-	// One brick of three is no majority.
-	t.true(blocked !== undefined && node !== undefined && blocked.atMs > node.atMs);
 });
 
 test('full cables hold up a ring that shares them and leave another one alone', async t => {

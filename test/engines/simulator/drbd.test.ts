@@ -9,7 +9,7 @@ const MAJORITY = 'diskless: [c], quorum: majority';
 /** What this node said from that time on: the state, the copies that it reaches, and the time passed. */
 function said({history}: Simulator, node: string, sinceMs: number): readonly (string | number)[][] {
 	return history().flatMap(event =>
-		event.kind === 'storage' && event.node === deviceId(node) && event.atMs > sinceMs
+		event.kind === 'storage' && event.node === deviceId(node) && event.atMs >= sinceMs
 			? [[event.state, event.members.join(' '), event.atMs - sinceMs]]
 			: [],
 	);

@@ -26,8 +26,8 @@ test('a silent cut holds writes up until the replacement timeout, and then fails
 	await sim.pass(60_000);
 	const [blocked, failed, ...rest] = said(sim, cutMs);
 	t.deepEqual([blocked?.[0], failed?.[0], rest], ['blocked', 'failed', []]);
-	// A write begins at most 0.5 s after the cut, and counts as held up after 2 s, looked at twice a second.
-	t.true(blocked !== undefined && blocked[1] >= 2000 && blocked[1] <= 3500, String(blocked));
+	// A write begins at most 0.5 s after the cut, and the stall counts from there.
+	t.true(blocked !== undefined && blocked[1] <= 500, String(blocked));
 	// The last word was heard at most 0.5 s before the cut: 5 s until a NOP-Out, 5 s for its answer, and then the 30 s.
 	t.true(failed !== undefined && failed[1] >= 39_500 && failed[1] <= 40_100, String(failed));
 });
@@ -76,11 +76,14 @@ test('a target that loses its power stops everybody, and serves them again after
 	);
 });
 
-test('a cut that lasts shorter than a write may take is seen by nobody', async t => {
+test('a cut of a second stalls a write, and fails none', async t => {
 	const sim = await storageUp(diskDesign());
 	const cutMs = await cutPath(sim);
 	await sim.pass(1000);
 	await sim.heal('cut');
 	await sim.pass(10_000);
-	t.deepEqual(said(sim, cutMs), []);
+	t.deepEqual(
+		said(sim, cutMs).map(([state]) => state),
+		['blocked', 'available'],
+	);
 });
