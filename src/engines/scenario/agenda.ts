@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {effectiveDevice} from '../interface/effective.ts';
 import type {Engine} from '../interface/engine.types.ts';
+import {type Active, dueAtMs, type Keeping, keeping} from './due-times.ts';
 import type {PlannedFault} from './plan.types.ts';
 
 /** A fault that ends by itself, or the boot after a fault. */
@@ -14,7 +15,7 @@ export type Temporary = {
 	readonly isBoot: boolean;
 };
 
-export type Agenda = {
+export type Agenda = Keeping & {
 	/** Starts a fault. If `forMs` is `null`, the fault lasts until it is healed. */
 	readonly start: (fault: PlannedFault, forMs: number | null) => Promise<void>;
 	/** Ends a fault, unless it has ended already. */
@@ -32,18 +33,6 @@ export type Agenda = {
 	readonly activeFaults: () => readonly PlannedFault[];
 	/** The active faults that last until they are healed. */
 	readonly lastingFaults: () => readonly PlannedFault[];
-	/** Returns when the first of these faults is due to end or to pause. */
-	readonly lastMomentMs: (ids: readonly string[]) => number;
-	/** Keeps these faults in force beyond their time, in place of any that were kept before. */
-	readonly keep: (ids: readonly string[]) => void;
-	/** Makes a fault due to end now, and keeps it. */
-	readonly keepOverdue: (id: string) => void;
-	/** The ids of the faults that are being kept beyond their time. */
-	readonly overdue: () => readonly string[];
-	/** Ends what was kept beyond its time. */
-	readonly release: () => Promise<void>;
-	/** Lets the kept faults end after this time, unless they are kept again by then. */
-	readonly releaseAfter: (durationMs: number) => void;
 	/** Whether any fault is in force. */
 	readonly isBroken: () => boolean;
 	readonly isActive: (id: string) => boolean;
@@ -61,23 +50,6 @@ export type Agenda = {
 		condition: Parameters<Engine['waitFor']>[0],
 		limitMs: number,
 	) => Promise<'met' | 'limit'>;
-};
-
-type Active = {
-	readonly fault: PlannedFault;
-	healAtMs: number;
-	/** The id under which the effects are in force, or `null` in the pause of a rhythm. */
-	appliedAs: string | null;
-	/** When a fault with a rhythm next comes or goes. */
-	turnAtMs: number;
-	/** How often the effects have been applied. The history has each time as a fault of its own. */
-	count: number;
-	/** When the effects last came into force. */
-	sinceMs?: number;
-	/** The effects stay in force until this time, even if the fault is due to end or to pause. */
-	keptUntilMs?: number;
-	/** Set for the boot after a fault. It keeps a device down, but the history does not have it as a fault. */
-	readonly isBoot?: true;
 };
 
 export function createAgenda(engine: Engine): Agenda {
@@ -270,48 +242,6 @@ function timesLeft(
 
 const hits = ({fault}: Active, device: DeviceId): boolean =>
 	fault.devices?.includes(device) === true;
-
-function dueAtMs(entry: Active | undefined): number {
-	if (entry === undefined) {
-		return Infinity;
-	}
-	const keptUntilMs = entry.appliedAs === null ? 0 : (entry.keptUntilMs ?? 0);
-	return Math.max(Math.min(entry.healAtMs, entry.turnAtMs), keptUntilMs);
-}
-
-/** An expectation is judged at the last moment of its faults, so they have to wait for it. */
-function keeping(
-	active: ReadonlyMap<string, Active>,
-	{nowMs}: Engine,
-	passUntil: (untilMs: number) => Promise<void>,
-): Pick<Agenda, 'lastMomentMs' | 'keep' | 'keepOverdue' | 'overdue' | 'release' | 'releaseAfter'> {
-	const kept = () => [...active.values()].filter(({keptUntilMs = 0}) => keptUntilMs > 0);
-	const keep = (ids: readonly string[]): void =>
-		active.forEach((entry, id) => (entry.keptUntilMs = ids.includes(id) ? Infinity : 0));
-	return {
-		lastMomentMs: ids => Math.min(...ids.flatMap(id => active.get(id) ?? []).map(lastMomentOf)),
-		keep,
-		keepOverdue: id => {
-			keep([id]);
-			kept().forEach(entry => (entry.healAtMs = nowMs()));
-		},
-		overdue: () => kept().flatMap(entry => (lastMomentOf(entry) <= nowMs() ? entry.fault.id : [])),
-		release: async () => {
-			if (kept().length > 0) {
-				keep([]);
-				await passUntil(nowMs());
-			}
-		},
-		releaseAfter: durationMs => kept().forEach(entry => (entry.keptUntilMs = nowMs() + durationMs)),
-	};
-}
-
-function lastMomentOf({fault, appliedAs, healAtMs, turnAtMs}: Active): number {
-	if (appliedAs !== null) {
-		return Math.min(healAtMs, turnAtMs);
-	}
-	return turnAtMs < healAtMs ? Math.min(healAtMs, turnAtMs + (fault.rhythm?.onMs ?? 0)) : Infinity;
-}
 
 function soonest(active: ReadonlyMap<string, Active>): Active | undefined {
 	const [first] = [...active.values()].sort((a, b) => dueAtMs(a) - dueAtMs(b));

@@ -1,50 +1,25 @@
 /** The three rules of version 2, what version 1 makes of the same steps, and what holds in both. */
 import test from 'ava';
-import {prove} from '../../../src/app/prove/prove.ts';
-import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
-import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
-import {SHIPPED_TEXTS} from '../../../src/engines/scenario/shipped-texts.ts';
-import {CEPH_CLUSTER, chaosTest} from '../../_support/chaos.ts';
-import {startLab} from '../../_support/simulated-lab.ts';
-import {haGuest, smallCluster, TWO_NODE} from '../../_support/small-clusters.ts';
-
-const THREE = smallCluster({nodes: 3});
-const WITH_HA = smallCluster({nodes: 3, rest: haGuest('n2, n3')});
-const PAIR = smallCluster({nodes: 2, corosync: TWO_NODE});
-const SLOW_BOOT = smallCluster({nodes: 3, rest: 'times: {serverBoot: 3min}'});
-
-type Steps = readonly object[];
-
-async function tested(schemaVersion: number, design: string, steps: Steps) {
-	const scenario = JSON.stringify({schemaVersion, name: 'a', title: 'a', purpose: 'a', steps});
-	const [result] = (await prove(design, {seed: 1, scenario})).result.tests ?? [];
-	const {outcome, versionNote, claims = [], faults = []} = result ?? {};
-	return {
-		outcome,
-		versionNote,
-		found: claims.map(({found}) => found).join('\n'),
-		lines: faults.map(({text}) => text).join('\n'),
-	};
-}
-
-const CUT = {fault: 'partition', target: 'n1', id: 'it'};
-const DARK = {fault: 'switch-down', target: 'all:switch', id: 'it'};
-const HEAL = {heal: 'it'};
-const FLAP = {fault: 'cable-flap', target: 'cable:lan1', down: '20s', up: '1min', times: 3};
-const SLOW = {fault: 'impairment', target: 'node:n1', delay: '9ms'};
-const RAMP = {
-	ramp: 'impairment',
-	target: 'node:n1',
-	parameter: 'delay',
-	values: ['1ms', '9ms'],
-	hold: '1s',
-};
-const LOSS = {ramp: 'impairment', target: 'node:n1', parameter: 'loss', values: ['100%']};
-const expect = (keys: object, within?: string) => ({expect: {...keys, within}});
-const MEMBERS = {quorate: 'members'};
-const OTHERS = {quorate: 'others'};
-const FAST = {roundTripMax: '2ms'};
-const NO_RESET = {reset: 'none'};
+import {
+	THREE,
+	WITH_HA,
+	PAIR,
+	SLOW_BOOT,
+	type Steps,
+	tested,
+	CUT,
+	DARK,
+	HEAL,
+	LOSS,
+	FLAP,
+	SLOW,
+	RAMP,
+	expect,
+	MEMBERS,
+	OTHERS,
+	FAST,
+	NO_RESET,
+} from './_support/timed-steps.ts';
 
 /** `noted` is a pass that points to version 2. */
 const CASES: readonly (readonly [
@@ -180,6 +155,14 @@ const CASES: readonly (readonly [
 		[RAMP, expect(MEMBERS), expect(FAST)],
 		'noted',
 		'failed',
+	],
+	['also after a wait of no length', THREE, [RAMP, {wait: '0s'}, expect(FAST)], 'noted', 'failed'],
+	[
+		'a ramp waits for an open expectation',
+		THREE,
+		[SLOW, expect(MEMBERS, '1s'), RAMP],
+		'noted',
+		'passed',
 	],
 	['and until the next wait', THREE, [RAMP, {wait: 'settled'}, expect(FAST)], 'passed', 'passed'],
 	[
@@ -319,97 +302,3 @@ for (const [title, design, steps, ...wanted] of CASES) {
 		);
 	});
 }
-
-test('a fault that is judged at its last moment lasts as long as it was written', async t => {
-	for (const [fault, keys] of [
-		[CUT, OTHERS],
-		[SLOW, FAST],
-	] as const) {
-		t.regex(
-			(await tested(2, THREE, [{...fault, for: '7s'}, expect(keys)])).lines,
-			/, for 7(\.\d+)? s:/,
-		);
-	}
-});
-
-test('a row says when it was judged, if that was after its fault', async t => {
-	const steps = [{...SLOW, for: '5s'}, expect({roundTripMax: '50ms'})];
-	t.regex((await tested(1, THREE, steps)).found, /judged at 0:1\d, when “.*” was not in force/);
-	t.regex((await tested(2, THREE, steps)).found, /judged at 0:03, while “.*” was still in force/);
-});
-
-test('a row says for how long a pass was watched', async t => {
-	const {found} = await tested(2, THREE, [{...SLOW, for: '2min'}, expect(MEMBERS)]);
-	t.regex(found, /judged at 0:0\d, while “.*” was still in force, and watched until 2:00/);
-});
-
-test('an untimed repair waits until the disks of guests without storage have timed out', async t => {
-	const cut = {fault: 'cable-cut', target: 'cable:storage1..5', id: 'it'};
-	const lastedMs = async (steps: Steps): Promise<number> => {
-		const {events} = await chaosTest(CEPH_CLUSTER, {steps, expect: NO_RESET});
-		const [start, end] = events.filter(({kind}) => kind === 'fault');
-		return (end?.atMs ?? 0) - (start?.atMs ?? 0);
-	};
-	const longerMs = (await lastedMs([cut, HEAL])) - (await lastedMs([cut, {wait: 'settled'}, HEAL]));
-	t.is(Math.round(longerMs), HARM_MS.diskTimeout);
-});
-
-test('version 1 says if version 2 would cut a partition elsewhere', async t => {
-	const notes = [];
-	for (const target of [
-		['n1', 'n2'],
-		['n2', 'n1'],
-	]) {
-		const steps = [{fault: 'partition', target}, expect({quorate: 'none'})];
-		notes.push((await tested(1, smallCluster({nodes: 2}), steps)).versionNote);
-	}
-	t.is(notes.filter(note => note?.includes('cut other cables') === true).length, 1);
-});
-
-test('version 2 needs only its steps, and takes its name from the file', t => {
-	const steps = 'steps: [{wait: 1s}]';
-	t.like(loadScenario(`schemaVersion: 2\n${steps}`, 'chaos/Dépôt 2_dies.yaml'), {
-		name: 'depot-2-dies',
-		title: 'depot-2-dies',
-	});
-	t.is(loadScenario(`schemaVersion: 2\n${steps}`, '试验.yml').name, 'scenario');
-	t.throws(() => loadScenario(`schemaVersion: 1\n${steps}`), {message: /`name`/});
-});
-
-test('a copy of a shipped scenario in version 1 is still that scenario', t => {
-	const text = SHIPPED_TEXTS.get('node-crash') ?? '';
-	const older = text.replace('schemaVersion: 2', 'schemaVersion: 1');
-	t.not(older, text);
-	t.like(loadScenario(older), {isShipped: true, schemaVersion: 1});
-});
-
-test('the library takes the version as an option', async t => {
-	const outcomes = [];
-	for (const options of [{}, {schemaVersion: 2}] as const) {
-		const lab = await startLab(THREE, options);
-		await lab.step({...DARK, for: '5s'});
-		await lab.expect({quorate: 'members'});
-		outcomes.push(
-			await lab.stop().then(
-				() => 'passed',
-				(error: unknown) => String(error),
-			),
-		);
-	}
-	t.is(outcomes[0], 'passed');
-	t.regex(outcomes[1] ?? '', /held for only/);
-});
-
-test('in the library, an outage that will end by itself is judged when it has', async t => {
-	for (const [withoutQuorumMax, isMet] of [
-		['1min', true],
-		['5s', false],
-	] as const) {
-		const lab = await startLab(THREE, {schemaVersion: 2});
-		await lab.step({...DARK, for: '40s'});
-		await lab.expect({withoutQuorumMax});
-		await (isMet
-			? t.notThrowsAsync(lab.stop())
-			: t.throwsAsync(lab.stop(), {message: /no node had quorum for 3\d/}));
-	}
-});

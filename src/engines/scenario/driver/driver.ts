@@ -9,7 +9,7 @@ import type {ScenarioLab} from '../lab.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {runStep} from './run-step.ts';
-import {STEP_KINDS} from './step-kinds.ts';
+import {onlyLooks, STEP_KINDS} from './step-kinds.ts';
 import {createWatch, hasReactedTo, type Watch} from './watch.ts';
 
 export type TimeRules = {
@@ -64,7 +64,7 @@ export function createDriver(options: DriverOptions): Driver {
 		signal?.throwIfAborted();
 		watch.resume();
 		const delayMs = step.atMs === null ? step.afterMs : beginMs + step.atMs - engine.nowMs();
-		if (delayMs > 0 || !STEP_KINDS[step.kind].onlyLooks) {
+		if (delayMs > 0 || !onlyLooks(step)) {
 			await lab.release();
 		}
 		if (delayMs > 0) {

@@ -9,19 +9,34 @@ type StepKind = {
 	readonly mayHarm: boolean;
 	/** Whether it is meant to hit a cluster that has formed. */
 	readonly needsCluster: boolean;
+	/** Whether it starts, stops or configures daemons. Unlike a fault, that has no end. */
+	readonly changesDaemons: boolean;
 	/** Whether it only looks at the cluster. A fault that is at its last moment stays in force for it. */
 	readonly onlyLooks: boolean;
 };
 
-const OBSERVATION = {isChange: false, mayHarm: false, needsCluster: false, onlyLooks: true};
-const DISRUPTION = {isChange: true, mayHarm: true, needsCluster: true, onlyLooks: false};
+const OBSERVATION = {
+	isChange: false,
+	mayHarm: false,
+	needsCluster: false,
+	changesDaemons: false,
+	onlyLooks: true,
+};
+const DISRUPTION = {
+	isChange: true,
+	mayHarm: true,
+	needsCluster: true,
+	changesDaemons: false,
+	onlyLooks: false,
+};
+const OF_DAEMONS = {...DISRUPTION, changesDaemons: true};
 
 export const STEP_KINDS: Readonly<Record<(PlannedStep | Step)['kind'], StepKind>> = {
 	fault: DISRUPTION,
 	ramp: DISRUPTION,
-	config: DISRUPTION,
-	corosync: DISRUPTION,
-	cluster: {...DISRUPTION, needsCluster: false},
+	config: OF_DAEMONS,
+	corosync: OF_DAEMONS,
+	cluster: {...OF_DAEMONS, needsCluster: false},
 	heal: {...OBSERVATION, isChange: true, onlyLooks: false},
 	wait: {...OBSERVATION, onlyLooks: false},
 	probe: OBSERVATION,
@@ -31,6 +46,12 @@ export const STEP_KINDS: Readonly<Record<(PlannedStep | Step)['kind'], StepKind>
 };
 
 export const isDelayed = ({atMs, afterMs}: PlannedStep): boolean => (atMs ?? afterMs) > 0;
+
+/** A wait of no length is no more than a look. */
+export const onlyLooks = (step: PlannedStep): boolean =>
+	step.kind === 'wait' && typeof step.until === 'object'
+		? step.until.durationMs === 0
+		: STEP_KINDS[step.kind].onlyLooks;
 
 export const AT_ONCE = {atMs: null, afterMs: 0} as const;
 

@@ -9,7 +9,15 @@ import type {ScenarioLab} from '../lab.ts';
 import type {PlannedFault, PlannedStep} from '../plan.types.ts';
 import type {Scenario} from '../scenario.types.ts';
 import type {TimeRules} from './driver.ts';
-import {AT_ONCE, isDelayed, LET_END, REACT, SERVICES_NOTICE_MS, SETTLE} from './step-kinds.ts';
+import {
+	AT_ONCE,
+	isDelayed,
+	LET_END,
+	onlyLooks,
+	REACT,
+	SERVICES_NOTICE_MS,
+	SETTLE,
+} from './step-kinds.ts';
 
 /** Steps run exactly as they are written: those of a person at a lab from `up`, and of a file that expects nothing. */
 export const AS_WRITTEN: TimeRules = {
@@ -122,6 +130,8 @@ function takesTime(step: PlannedStep): boolean {
 function trackRamps() {
 	let lastValue: PlannedFault | undefined;
 	let returned: PlannedFault | undefined;
+	/** The value that version 2 would still have in force. */
+	let followsRamp: string | undefined;
 	return {
 		translate: (
 			step: PlannedStep,
@@ -129,21 +139,21 @@ function trackRamps() {
 		): readonly PlannedStep[] => {
 			const ended = lastValue;
 			lastValue = step.kind === 'ramp' ? step.faults.at(-1) : undefined;
+			followsRamp =
+				lastValue?.id ?? (onlyLooks(step) && !isDelayed(step) ? followsRamp : undefined);
 			returned =
 				ended !== undefined && limitsRoundTrips(step) ? {...ended, id: `${ended.id}#2`} : undefined;
 			if (returned !== undefined) {
 				return [{kind: 'fault', fault: returned, forMs: null, ...AT_ONCE}, ...next(step)];
 			}
 			return next(
-				step.kind === 'expect' && ended !== undefined && !isDelayed(step)
-					? {...step, followsRamp: ended.id}
-					: step,
+				step.kind === 'expect' && followsRamp !== undefined ? {...step, followsRamp} : step,
 			);
 		},
 		release: (): readonly PlannedStep[] =>
 			returned === undefined ? [] : [{kind: 'heal', id: returned.id, ...AT_ONCE}],
 		forget: (): void => {
-			lastValue = undefined;
+			[lastValue, followsRamp] = [undefined, undefined];
 		},
 	};
 }

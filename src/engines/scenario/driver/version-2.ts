@@ -36,7 +36,7 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 			// `within` is a deadline, and gives no fault a length.
 			lab.activeFaults().forEach(({id}) => untimed.set(id, {mayEndAtOnce: false}));
 		}
-		hasNewDaemons ||= ['cluster', 'config', 'corosync'].includes(step.kind);
+		hasNewDaemons ||= STEP_KINDS[step.kind].changesDaemons;
 		hasNewRepair ||= step.kind === 'heal';
 		isTimed &&= step.kind !== 'expect' && !STEP_KINDS[step.kind].isChange;
 	};
@@ -49,12 +49,12 @@ export function versionTwoRules(lab: ScenarioLab, isJudged = (): boolean => true
 
 	return {
 		translate: (step, watch) => {
-			if (isDelayed(step) || statesTime(step, lab)) {
+			if (isDelayed(step)) {
 				noteTime();
 			}
 			const isOwed = STEP_KINDS[step.kind].isChange && watch.awaitsSettling() && !isTimed;
 			const before = endsUntimedFault(step) ? reaction(lab) : isOwed ? [REACT] : [];
-			if (before.length > 0) {
+			if (before.length > 0 || statesTime(step, lab)) {
 				noteTime();
 			}
 			see(step);

@@ -1,0 +1,116 @@
+/** How long faults last, what rows say about their moment, and how files and the library choose a version. */
+import test from 'ava';
+import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
+import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
+import {SHIPPED_TEXTS} from '../../../src/engines/scenario/shipped-texts.ts';
+import {CEPH_CLUSTER, chaosTest} from '../../_support/chaos.ts';
+import {startLab} from '../../_support/simulated-lab.ts';
+import {smallCluster} from '../../_support/small-clusters.ts';
+import {
+	THREE,
+	type Steps,
+	tested,
+	CUT,
+	DARK,
+	HEAL,
+	SLOW,
+	expect,
+	MEMBERS,
+	OTHERS,
+	FAST,
+	NO_RESET,
+} from './_support/timed-steps.ts';
+
+test('a fault that is judged at its last moment lasts as long as it was written', async t => {
+	for (const [fault, keys] of [
+		[CUT, OTHERS],
+		[SLOW, FAST],
+	] as const) {
+		t.regex(
+			(await tested(2, THREE, [{...fault, for: '7s'}, expect(keys)])).lines,
+			/, for 7(\.\d+)? s:/,
+		);
+	}
+});
+
+test('a row says when it was judged, if that was after its fault', async t => {
+	const steps = [{...SLOW, for: '5s'}, expect({roundTripMax: '50ms'})];
+	t.regex((await tested(1, THREE, steps)).found, /judged at 0:1\d, when “.*” was not in force/);
+	t.regex((await tested(2, THREE, steps)).found, /judged at 0:03, while “.*” was still in force/);
+});
+
+test('a row says for how long a pass was watched', async t => {
+	const {found} = await tested(2, THREE, [{...SLOW, for: '2min'}, expect(MEMBERS)]);
+	t.regex(found, /judged at 0:0\d, while “.*” was still in force, and watched until 2:00/);
+});
+
+test('an untimed repair waits until the disks of guests without storage have timed out', async t => {
+	const cut = {fault: 'cable-cut', target: 'cable:storage1..5', id: 'it'};
+	const lastedMs = async (steps: Steps): Promise<number> => {
+		const {events} = await chaosTest(CEPH_CLUSTER, {steps, expect: NO_RESET});
+		const [start, end] = events.filter(({kind}) => kind === 'fault');
+		return (end?.atMs ?? 0) - (start?.atMs ?? 0);
+	};
+	const longerMs = (await lastedMs([cut, HEAL])) - (await lastedMs([cut, {wait: 'settled'}, HEAL]));
+	t.is(Math.round(longerMs), HARM_MS.diskTimeout);
+});
+
+test('version 1 says if version 2 would cut a partition elsewhere', async t => {
+	const notes = [];
+	for (const target of [
+		['n1', 'n2'],
+		['n2', 'n1'],
+	]) {
+		const steps = [{fault: 'partition', target}, expect({quorate: 'none'})];
+		notes.push((await tested(1, smallCluster({nodes: 2}), steps)).versionNote);
+	}
+	t.is(notes.filter(note => note?.includes('cut other cables') === true).length, 1);
+});
+
+test('version 2 needs only its steps, and takes its name from the file', t => {
+	const steps = 'steps: [{wait: 1s}]';
+	t.like(loadScenario(`schemaVersion: 2\n${steps}`, 'chaos/Dépôt 2_dies.yaml'), {
+		name: 'depot-2-dies',
+		title: 'depot-2-dies',
+	});
+	t.is(loadScenario(`schemaVersion: 2\n${steps}`, '试验.yml').name, 'scenario');
+	t.throws(() => loadScenario(`schemaVersion: 1\n${steps}`), {message: /`name`/});
+});
+
+test('a copy of a shipped scenario in version 1 is still that scenario', t => {
+	const text = SHIPPED_TEXTS.get('node-crash') ?? '';
+	const older = text.replace('schemaVersion: 2', 'schemaVersion: 1');
+	t.not(older, text);
+	t.like(loadScenario(older), {isShipped: true, schemaVersion: 1});
+});
+
+test('the library takes the version as an option', async t => {
+	const outcomes = [];
+	for (const options of [{}, {schemaVersion: 2}] as const) {
+		const lab = await startLab(THREE, options);
+		await lab.step({...DARK, for: '5s'});
+		await lab.expect({quorate: 'members'});
+		outcomes.push(
+			await lab.stop().then(
+				() => 'passed',
+				(error: unknown) => String(error),
+			),
+		);
+	}
+	t.is(outcomes[0], 'passed');
+	t.regex(outcomes[1] ?? '', /held for only/);
+});
+
+test('in the library, an outage that will end by itself is judged when it has', async t => {
+	for (const [withoutQuorumMax, isMet] of [
+		['1min', true],
+		['5s', false],
+	] as const) {
+		const lab = await startLab(THREE, {schemaVersion: 2});
+		await lab.step({...DARK, for: '40s'});
+		await lab.expect({withoutQuorumMax});
+		await (isMet
+			? t.notThrowsAsync(lab.stop())
+			: t.throwsAsync(lab.stop(), {message: /no node had quorum for 3\d/}));
+	}
+});
