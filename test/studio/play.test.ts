@@ -198,7 +198,7 @@ test('a QDevice that one room has lost says so, and then that it votes for the o
 			.filter(({id}) => id === 'arbiter')
 			.map(device => deviceCard(rooms, device, {scene, resetsDueMs: new Map(), nowMs: 0}));
 	};
-	t.like(await cardsAfter(500), [{tone: 'wait', word: 'no path to room2'}]);
+	t.like(await cardsAfter(500), [{tone: 'wait', word: 'can’t see room2'}]);
 	t.like(await cardsAfter(60_000), [{tone: 'good', word: 'votes for room1'}]);
 });
 

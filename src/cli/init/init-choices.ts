@@ -65,11 +65,15 @@ const REFINED: Readonly<
 			: plain,
 };
 
-/** Whether a choice leads to no refusal. The kind of a tunnel plays no part in that. */
-function fits(earlier: Replies, {replies}: Choice): boolean {
-	const all = {...earlier, ...replies};
-	return networkMisfit({...(all.wantsTunnel && {vpn: 'wireguard'}), ...all}) === undefined;
-}
+/** Fills in a tunnel whose kind is still to be asked for. The kind decides no other question. */
+export const withAnyTunnel = (replies: Replies): Replies => ({
+	...(replies.wantsTunnel && {vpn: 'wireguard'}),
+	...replies,
+});
+
+/** Whether a choice leads to no refusal. */
+const fits = (earlier: Replies, {replies}: Choice): boolean =>
+	networkMisfit(withAnyTunnel({...earlier, ...replies})) === undefined;
 
 function tunnelChoices(earlier: Replies): readonly Choice[] {
 	if (earlier.vpn !== undefined || !mayHaveTunnel(earlier)) {

@@ -23,6 +23,7 @@ import {
 	mayFailChoices,
 	type Replies,
 	RESTART_CHOICES,
+	withAnyTunnel,
 } from './init-choices.ts';
 import {placeStep} from './init-places.ts';
 import {listPrompt, type Prompt, type Step} from './init-prompts.ts';
@@ -63,7 +64,8 @@ export const STEPS: readonly Step[] = [
 		prompt: ratePrompt,
 	},
 	{
-		isOpen: known => known.hoster === undefined && isAsked('hoster', known) && !isTunnelOnly(known),
+		isOpen: known =>
+			known.hoster === undefined && isAsked('hoster', known) && !isTunnelOnly(withAnyTunnel(known)),
 		prompt: hosterPrompt,
 	},
 	...[0, 1, 2].map(placeStep),

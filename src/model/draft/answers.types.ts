@@ -18,7 +18,7 @@ export const QUESTIONS = {
 			single: 'by one network: a switch, or one in each place',
 			redundant: 'by two independent switches or networks',
 			mlag: 'by a pair of switches with MLAG, and LACP bonds',
-			mesh: 'by direct cables for Ceph (a mesh), and switched for the rest',
+			mesh: 'by direct cables for Ceph (a mesh), beside the LAN',
 		},
 	},
 	storage: {

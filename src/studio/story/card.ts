@@ -112,7 +112,7 @@ function qdeviceCard(network: Network, {moment, withoutQdevice}: Scene, card: Ma
 		)}`;
 		return card('good', word, `${word}, and is cut off from ${lost}`);
 	}
-	const word = `no path to ${sideName(network, withoutQdevice)}`;
+	const word = `can’t see ${sideName(network, withoutQdevice)}`;
 	return card(
 		'wait',
 		word,
