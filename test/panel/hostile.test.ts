@@ -54,6 +54,8 @@ const hostileLine = fc
 	);
 
 test('whatever is sent, each line gets one answer and the panel lives', async t => {
+	// Inside the property, a missing compiler would count as a counterexample.
+	await replay([]);
 	await fc.assert(
 		fc.asyncProperty(fc.array(hostileLine, {minLength: 1, maxLength: 60}), async lines => {
 			// `replay` throws when the panel ends with anything but 0 or says anything on its standard error.
