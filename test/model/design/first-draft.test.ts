@@ -161,8 +161,8 @@ test('a range of guests is replicated to every listed node but its own', t => {
 
 test('delay and loss in a scenario lead to `impairment`, and all faults are listed', t => {
 	for (const [fault, remedy] of [
-		['cable-delay', /`fault: impairment` with `delay: /],
-		['latency', /`fault: impairment` with `delay: /],
+		['cable-delay', /`fault: impairment` with `extraDelay: /],
+		['latency', /`fault: impairment` with `extraDelay: /],
 		['packet-loss', /`fault: impairment` with `loss: /],
 		['impairment, oneWayDelay: 5ms', /Write `delay`/],
 		['earthquake', /^Valid: .*`\.$/],
