@@ -30,7 +30,7 @@ function loadedNote({network, runs, result}: ReportInput): string {
 	const seenMs = slowestUnderLoad(runs, linksInUse(network))?.p99Ms ?? Infinity;
 	const {typicalMs = 0} = result.answers.latency?.loaded ?? {};
 	return typicalMs > NOTICEABLE_FACTOR * seenMs
-		? ` The answer’s ${formatRoundTrips(typicalMs)} under load is the forecast’s worst case, with bursts and failures, which a run need not show.`
+		? ` The answer’s ${formatRoundTrips(typicalMs)} under load is forecast, and includes bursts and failures that a run need not show.`
 		: '';
 }
 
