@@ -107,7 +107,7 @@ test('the page credits the survival of a failure that the other design accepts',
 
 const SITES = shippedText('gallery/two-sites-10ms').replace(
 	'purpose: two-sites',
-	'$&, survive: {site: restart}',
+	'$&\n  survive: {site: restart}',
 );
 const GAIN_OR_LOSS = /[Aa]voids|the better one|Only in|not there/;
 

@@ -13,7 +13,7 @@ import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
 
-export type Gap = {
+type Gap = {
 	readonly failures: readonly string[];
 	/** The longest time to recover. */
 	readonly ms: number;
