@@ -51,7 +51,7 @@ export type Loss = {
 	readonly dataLostMs?: number | undefined;
 	/** Whether the data loss has no bound, because the replica never catches up. */
 	readonly dataLostUnbounded?: true | undefined;
-	/** Marks a `manual-start` loss in which the failed part is not part of the guest's own node. Such a loss breaks the promise of HA. */
+	/** Marks a `manual-start` loss in which the failed part is not the guest's node's own, or is in a bond there. Such a loss breaks the promise of HA. */
 	readonly bySharedPart?: true | undefined;
 	/** Marks a loss of quorum after which running nodes are reset. */
 	readonly resetsNodes?: true | undefined;

@@ -5,6 +5,7 @@ import {removalBy} from './forecast/damage.ts';
 import {type SurvivingState, type SurvivingStates, standings} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
@@ -16,7 +17,7 @@ import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts
 import {nodesText} from '../../engines/outcome/words.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {withGuestMachines} from './guest-machines.ts';
-import {withRouterGuest} from './home.ts';
+import {isLenientHome, withRouterGuest} from './home.ts';
 import type {Failure} from './catalogue/failure.types.ts';
 import {tableFailuresOf} from './catalogue/failures.ts';
 import {storageLosses} from './storage.ts';
@@ -156,7 +157,8 @@ function asBlamed(network: Network, failure: Failure, loss: Loss): Loss {
 	if (isOfStack(failure.id) && loss.aspect === 'users' && loss.forecastOnly === true) {
 		return {...loss, excuse: 'never-promised', assumed: true};
 	}
-	return loss.excuse === 'manual-start' && isSharedPart(network, failure, loss.subject)
+	return loss.excuse === 'manual-start' &&
+		(isSharedPart(network, failure, loss.subject) || defeatsBond(network, failure, loss))
 		? {...loss, bySharedPart: true}
 		: loss;
 }
@@ -171,6 +173,28 @@ function isSharedPart(network: Network, failure: Failure, guest: string): boolea
 		failure.parts.length === 0 &&
 		(failure.dead.size > 0 || (cut.length > 0 && !isOwn)) &&
 		!cutsOnlyRoutersNode(network, removalBy([failure.damage]))
+	);
+}
+
+/**
+ * Whether the failed cable is in a bond of the guest's node. The bond's other NIC then leads nowhere, which is a flaw of the shared
+ * network. A broadcast bond is a mesh, and has no spare NIC.
+ */
+function defeatsBond(network: Network, {parts, damage}: Failure, loss: Loss): boolean {
+	const server = network.workload.services.find(({name}) => name === loss.subject)?.server;
+	const isHome = isLenientHome(network.requirements.survival);
+	if (server === undefined || parts.length > 0 || loss.assumed === true || isHome) {
+		return false;
+	}
+	const {ports} = deviceOf(network, server);
+	const cut = new Set(damage.cables);
+	const nics = ports.filter(({cable}) => cable !== null && cut.has(cable));
+	return ports.some(
+		({over}) =>
+			over?.kind === 'bond' &&
+			over.mode !== 'broadcast' &&
+			over.ports.length > nics.length &&
+			nics.some(({name}) => over.ports.includes(name)),
 	);
 }
 
