@@ -28,6 +28,17 @@ export const ALL_BUT_SETTINGS = {
 	checks: ['*', '!split-brain-never', '!quorum-configuration', '!ceph-keeps-two-copies'],
 } as const;
 
+/** The scope of a question that has no bearing on who votes. The checks of failures are in doubt only as far as their rows are. */
+export const ALL_BUT_VOTES = {
+	failures: ['*'],
+	checks: [
+		...ALL_BUT_SETTINGS.checks,
+		'!required-failures-survived',
+		'!quorum-through-every-single-failure',
+		'!even-votes',
+	],
+} as const;
+
 /** The scope of a question about what may keep guests or storage running. No answer to it gives a cluster more votes. */
 export const ANY_FAILURE = {failures: ['*']} as const;
 

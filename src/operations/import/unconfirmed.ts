@@ -9,6 +9,7 @@ import {sharedStores} from '../../model/workload/storage/index.ts';
 import type {Unread} from './facts.types.ts';
 import {
 	ALL_BUT_SETTINGS,
+	ALL_BUT_VOTES,
 	placeText,
 	type Notes,
 	type Scope,
@@ -84,7 +85,9 @@ export function askAboutUnreachable(network: Network, notes: Notes): void {
 			),
 		)
 		.map(({what}) => what);
-	if (qdevice !== null && arbiterReach(network).size < members.length) lost.push('the QDevice');
+	const missesDevice = qdevice !== null && arbiterReach(network).size < members.length;
+	const hasLink = rings.some(({linkNumber}) => !lost.includes(`corosync link ${linkNumber}`));
+	if (missesDevice) lost.push('the QDevice');
 	if (lost.length > 0) {
 		notes.questions.push({
 			weight: 110,
@@ -92,7 +95,7 @@ export function askAboutUnreachable(network: Network, notes: Notes): void {
 				`How do the nodes reach ${listed([...new Set(lost)])}? ` +
 				'With the assumed wiring some do not, even without a fault. Correct the cables, VLANs or routes.',
 			path: ['cables'],
-			...ALL_BUT_SETTINGS,
+			...(hasLink && !missesDevice ? ALL_BUT_VOTES : ALL_BUT_SETTINGS),
 		});
 	}
 }

@@ -6,7 +6,14 @@ import {NO_PLACES, type DocumentPath} from '../../core/places.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {designSchema} from '../../model/design/schema/design.ts';
 import {compileDraft} from '../../model/network/compile.ts';
-import {dropped, EVERYTHING, type Notes} from '../../model/draft/import-notes.ts';
+import {
+	ALL_BUT_VOTES,
+	dropped,
+	EVERYTHING,
+	type Notes,
+	type Scope,
+} from '../../model/draft/import-notes.ts';
+import {ABOUT_THE_PATH} from '../../model/network/delays/open-path.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
 /** The most values that are removed. Files that need more removals do not describe a usable cluster. */
@@ -17,7 +24,7 @@ export type Valid = {readonly spec: DesignSpec; readonly network: Network};
 /** Returns the valid design, or else the problem that no removal could solve as `obstacle`. */
 export function validDesign(spec: DesignSpec, notes: Notes): Valid | {readonly obstacle: string} {
 	const tree = structuredClone(spec) as Tree;
-	const removals: string[] = [];
+	const removals: {readonly text: string; readonly scope: Scope}[] = [];
 	let obstacle = 'A design cannot describe it.';
 	while (removals.length < ROUNDS_MAX) {
 		const {
@@ -25,15 +32,28 @@ export function validDesign(spec: DesignSpec, notes: Notes): Valid | {readonly o
 			network,
 		} = compiled(tree);
 		if (problem === undefined && network !== null) {
-			for (const text of removals) dropped(notes, text, EVERYTHING);
+			for (const {text, scope} of removals) dropped(notes, text, scope);
 			return {spec: tree as unknown as DesignSpec, network};
 		}
 		obstacle = problem?.message ?? obstacle;
 		const removed = remove(tree, problem?.path ?? []);
 		if (removed === null) break;
-		removals.push(`Left out of the design: \`${removed.join('.')}\`. ${obstacle}`);
+		const key = removed.join('.');
+		removals.push({text: `Left out of the design: \`${key}\`. ${obstacle}`, scope: scopeOf(key)});
 	}
 	return {obstacle};
+}
+
+/** The keys that say who votes: whole servers, their votes and roles, and the quorum section with all that holds it. */
+const OF_VOTES =
+	/^(servers(\.[^.]+(\.(votes|role|nodeid))?)?|stack(\.preset|\.corosync(\.quorum.*)?)?)$/;
+
+/** What is in doubt without this key. */
+function scopeOf(key: string): Scope {
+	if (/^stack\.corosync\.links(\.0(\.over.*)?)?$/.test(key)) {
+		return {...ALL_BUT_VOTES, checks: [...ALL_BUT_VOTES.checks, ABOUT_THE_PATH]};
+	}
+	return OF_VOTES.test(key) ? EVERYTHING : ALL_BUT_VOTES;
 }
 
 type Tree = Record<string, unknown>;

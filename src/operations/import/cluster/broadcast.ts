@@ -3,7 +3,7 @@
  * A design has that mode only for such a mesh.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import {dropped, ALL_BUT_SETTINGS, type Notes} from '../../../model/draft/import-notes.ts';
+import {dropped, ALL_BUT_VOTES, type Notes} from '../../../model/draft/import-notes.ts';
 import {isInSubnet, parseAddress} from '../../../model/network/subnet.ts';
 import {subnetsOf} from '../addresses.ts';
 import type {Interface} from '../facts.types.ts';
@@ -50,7 +50,7 @@ export function withBroadcastMeshes(nodes: readonly Node[], notes: Notes): reado
 		dropped(
 			notes,
 			`${first.name} has the mode \`broadcast\`, which a design has only for a mesh. \`active-backup\` on a switch stands for it.`,
-			{from: first.from, ...ALL_BUT_SETTINGS},
+			{from: first.from, ...ALL_BUT_VOTES},
 		);
 		return bonds;
 	});

@@ -5,7 +5,7 @@ import type {ConfigSection, Membership, Origin, Said} from '../facts.types.ts';
 import {valueOf, within} from '../formats/_sections.ts';
 import type {MachineFiles} from '../input/collect.ts';
 import {
-	ALL_BUT_SETTINGS,
+	ALL_BUT_VOTES,
 	EVERYTHING,
 	type Notes,
 	type Scope,
@@ -75,17 +75,7 @@ function scopeOfStatus({members, expectedVotes, flags}: Membership): Scope {
 		sum(members.map(({votes}) => votes)) >= expectedVotes &&
 		expectedVotes > 0 &&
 		!flags.includes('Qdevice');
-	return isComplete
-		? {
-				...ALL_BUT_SETTINGS,
-				checks: [
-					...ALL_BUT_SETTINGS.checks,
-					'!quorum-through-every-single-failure',
-					'!even-votes',
-					'!required-failures-survived',
-				],
-			}
-		: EVERYTHING;
+	return isComplete ? ALL_BUT_VOTES : EVERYTHING;
 }
 
 function settingsOf({value: status, from}: Said<Membership>, notes: Notes): ConfigSection {

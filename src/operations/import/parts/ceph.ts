@@ -11,7 +11,7 @@ import {
 	ANY_FAILURE,
 	comment,
 	dropped,
-	ALL_BUT_SETTINGS,
+	ALL_BUT_VOTES,
 	placeText,
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
@@ -89,7 +89,7 @@ function monitorsOf({facts, nodes, members}: ImportedCluster, notes: Notes): rea
 		dropped(
 			notes,
 			`${missing} of Ceph’s ${count} monitors are on no server in these files, and are left out.`,
-			{from: facts.monitors[0]?.from, ...ALL_BUT_SETTINGS},
+			{from: facts.monitors[0]?.from, ...ALL_BUT_VOTES},
 		);
 	}
 	return nodes.filter(node => found.includes(node) || guessed.includes(node));
@@ -161,7 +161,7 @@ function osdsOf({nodes, members, facts}: ImportedCluster, notes: Notes): Record<
 		dropped(
 			notes,
 			`The OSDs of ${listed([...unknown])} are left out: no file describes these servers.`,
-			ALL_BUT_SETTINGS,
+			ALL_BUT_VOTES,
 		);
 	if (hosts.length > 0) {
 		return Object.fromEntries(
