@@ -62,3 +62,7 @@ export function testsText(runs: readonly Titled[]): string {
 
 export const SLOW_REPLIES_ADVICE =
 	'Find what delays the slow replies, such as power saving, a busy host or other traffic on that path, and ping again.';
+
+export const ADD_THE_LINK =
+	'If corosync.conf names addresses that the nodes no longer have, correct it and import again. ' +
+	'Otherwise add the link that corosync uses to the design, and delete its entry under `unconfirmed`.';

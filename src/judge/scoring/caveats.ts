@@ -14,6 +14,7 @@ import type {Cell, Row} from '../impact/consequence.types.ts';
 import {judgedDetours, slowestOf} from './answers/facts.ts';
 import type {LatencyAnswer} from './answers/schema.ts';
 import {type Finding, findingsByFailure, isOpen, type WithFindings} from './findings/read.ts';
+import {LINK_GAP} from './findings/of-gaps.ts';
 import {STATES} from './findings/schema.ts';
 
 type Found = Caveat & {readonly finding: Finding | undefined};
@@ -25,7 +26,11 @@ export function withCaveats(
 	judged: Judged,
 	rules: readonly Check[],
 ): readonly Row[] {
-	const found = [...ofChecks(network, judged, rules), ...ofDetours(network, judged)].toSorted(
+	const found = [
+		...ofChecks(network, judged, rules),
+		...ofDetours(network, judged),
+		...ofMissingLink(judged),
+	].toSorted(
 		(a, b) => rankOf(a) - rankOf(b) || Object.keys(b.cells).length - Object.keys(a.cells).length,
 	);
 	const gravest = new Map(
@@ -74,6 +79,21 @@ function ofDetours(network: Network, {answers: {latency}}: Judged): readonly Fou
 			? {failures: withAlike(network, id), cells: {management}, finding: undefined}
 			: [];
 	});
+}
+
+/** No row shows that quorum holds if the design lacks corosync's link. */
+function ofMissingLink({findings, consequences}: Judged): readonly Found[] {
+	const finding = findings.find(({id}) => id === LINK_GAP.id);
+	return finding === undefined
+		? []
+		: [
+				{
+					failures: consequences.map(({id}) => id),
+					cells: {management: 'unknown'},
+					cutsOffNodes: true,
+					finding,
+				},
+			];
 }
 
 function marked(row: Row, {cells, cutsOffNodes, isHarmless, finding}: Found): Row {

@@ -6,6 +6,7 @@ import {capital, counted} from '../../../core/text.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {type Budget, budgetOf} from '../../../model/network/delays/budget.ts';
 import type {DelayPart, DelayRange} from '../../../model/network/delays/delays.types.ts';
+import {ADD_THE_LINK} from '../_words.ts';
 import {MISSING_LINK, withOpenPath} from '../../../model/network/delays/open-path.ts';
 import {crossingsOn} from '../../../model/network/delays/crossings.ts';
 import {settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
@@ -103,7 +104,7 @@ export function settlingText(network: Network, budget: PairBudget): string {
 	const found = settlingPingOf(network, budget);
 	const part = decidingPart(budget);
 	if (part === MISSING_LINK) {
-		return 'Add the link that corosync uses to the design, and delete its entry under `unconfirmed`.';
+		return ADD_THE_LINK;
 	}
 	const homeless = [from, to].filter(({device}) => deviceOf(network, device).site === null);
 	const places = `${homeless.length > 0 ? 'each server a `site` and ' : ''}each site a \`place\``;

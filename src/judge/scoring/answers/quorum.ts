@@ -4,6 +4,7 @@ import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';
 import {isFatal} from '../findings/draft.ts';
+import {LINK_GAP} from '../findings/of-gaps.ts';
 import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {Judged} from './answers.types.ts';
@@ -74,6 +75,9 @@ type Found = {
 	readonly behind: readonly Finding[];
 };
 
+const lacksLink = (behind: readonly Finding[]): boolean =>
+	behind.some(({id}) => id === LINK_GAP.id);
+
 function ownState(judged: Judged, found: Found): State {
 	const {lost, splitBrain, behind} = found;
 	const {length: all} = judged.consequences;
@@ -104,6 +108,11 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 		return [withoutTable(behind)];
 	}
 	const losses = lostSentence(judged, lost);
+	if (lacksLink(behind)) {
+		return behind.some(isFatal)
+			? [denialSentence(judged, found) ?? losses ?? gravestSentence(behind)]
+			: ['Unknown: the design does not state the link that corosync uses.'];
+	}
 	if (state === 'unknown') {
 		const open = gravestSentence(behind);
 		return open === null

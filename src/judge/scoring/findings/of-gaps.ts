@@ -1,5 +1,7 @@
 /** Reports what the design leaves out, so that no engine can judge it. Leaving it out must not gain a full score. */
 import type {Network} from '../../../model/network/network.types.ts';
+import {lacksLinkInUse} from '../../../model/network/delays/open-path.ts';
+import {ADD_THE_LINK} from '../../checks/_words.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
 import type {Row} from '../../impact/consequence.types.ts';
@@ -8,9 +10,20 @@ import {type FindingDraft, PLAIN} from './draft.ts';
 
 export const isGap = ({id}: Pick<FindingDraft, 'id'>): boolean => id.startsWith('gap:');
 
+export const LINK_GAP: FindingDraft = {
+	...PLAIN,
+	id: 'gap:corosync-link',
+	state: 'blocks',
+	unanswered: true,
+	title: 'whether the nodes have quorum',
+	text: 'Whether the nodes have quorum is not known, because the link that corosync uses was left out.',
+	remedy: ADD_THE_LINK,
+	questions: ['quorum', 'users'],
+};
+
 export function gapDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
 	const gap = {...PLAIN, state: 'note', unanswered: true} as const;
-	const drafts: FindingDraft[] = [];
+	const drafts: FindingDraft[] = lacksLinkInUse(network) ? [LINK_GAP] : [];
 	if (network.workload.services.length > 0 && basisOf(network).basis === 'unknown') {
 		drafts.push({
 			...gap,

@@ -23,6 +23,13 @@ export const MISSING_LINK: DelayPart = {
 	title: 'the link that corosync uses',
 };
 
+/** Whether an import dropped the link that corosync prefers, so that the design has another in its place. */
+export const lacksLinkInUse = ({unconfirmed}: Network): boolean =>
+	unconfirmed.some(
+		({kind, checks, confirmed, worstCase}) =>
+			kind === 'dropped' && !confirmed && !worstCase && checks.includes(ABOUT_THE_PATH),
+	);
+
 /** Returns the budget without an upper end while a question about its path, or about a provider on it, is open. */
 export function withOpenPath(network: Network, path: Path, budget: Budget): Budget {
 	const open = network.unconfirmed.filter(({confirmed, worstCase}) => !confirmed && !worstCase);
@@ -45,7 +52,7 @@ export function withOpenPath(network: Network, path: Path, budget: Budget): Budg
 		budget.pings.length > 0 || isPlaced || budget.parts.every(({basis}) => basis === 'stated');
 	const parts = [
 		...(asked.some(({kind}) => kind !== 'dropped') && !isSettled ? [OPEN_DISTANCE] : []),
-		...(asked.some(({kind}) => kind === 'dropped') ? [MISSING_LINK] : []),
+		...(lacksLinkInUse(network) ? [MISSING_LINK] : []),
 	];
 	return parts.length === 0
 		? budget
