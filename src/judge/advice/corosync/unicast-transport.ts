@@ -1,13 +1,14 @@
 import type {Change} from '../_change.ts';
 import {hasKnet} from './_knet.ts';
 import {repair} from '../_repair.ts';
+import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
 import {set} from '../../../model/edit/spec.ts';
 
 /** corosync 2 has no knet, and its `udpu` sends each message to every node instead of to a multicast group. */
 export const unicastTransport: Change = {
 	id: 'unicast-transport',
 	propose: ({spec, network}) =>
-		network.cluster?.transport !== 'udp' || hasKnet(spec)
+		network.cluster?.transport !== 'udp' || hasKnet(spec) || isVersionGuessed(network)
 			? []
 			: [
 					repair({

@@ -1,6 +1,7 @@
 /** What a cluster depends on although no check fails. */
 import type {Network} from '../../../model/network/network.types.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
+import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
 import {ringBudgets} from '../../checks/latency/_ranges.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
@@ -29,7 +30,7 @@ export function multicastDrafts(
 			failures.slice(0, 1).some(id => isOfKind(id, 'multicast')),
 	);
 	const isAtRisk = network.cluster?.transport === 'udp' && !isTold && !isInTunnels(network);
-	return isAtRisk ? [NEEDS_MULTICAST] : [];
+	return isAtRisk && !isVersionGuessed(network) ? [NEEDS_MULTICAST] : [];
 }
 
 /** A tunnel wraps multicast in packets to single addresses, so no switch or provider beneath it sees any. */

@@ -15,6 +15,7 @@ import {
 	type Notes,
 } from '../../../model/draft/import-notes.ts';
 import {ABOUT_THE_PATH} from '../../../model/network/delays/open-path.ts';
+import {ABOUT_THE_VERSION} from '../../../model/network/queries/guessed-version.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
 import {isPinged} from './measured.ts';
 import {datacenterCfg} from '../formats/datacenter-cfg.ts';
@@ -48,6 +49,7 @@ export function stackOf(cluster: ImportedCluster, notes: Notes): StackSpec {
 			failures: ['*'],
 			checks: ['quorum-through-every-single-failure'],
 		});
+	askAboutVersion(preset, facts, notes);
 	const name = valueOf(totem, 'cluster_name');
 	if (totem !== undefined) comment(notes, ['stack', 'corosync', 'totem'], placeText(totem.from));
 	const links = linkSpecs(cluster, totem, notes);
@@ -84,7 +86,37 @@ function presetOf(configuration: ConfigSection, facts: Facts): StackSpec['preset
 		(valueOf(totem, 'config_version') !== null && valueOf(totem, 'secauth') === 'on') ||
 		showsProxmox(facts);
 	if (!isPve) return isCorosync2(configuration, facts) ? 'corosync-2' : 'corosync-3';
-	return isOld && valueOf(totem, 'link_mode') === null ? 'proxmox-ve-5' : 'proxmox-ve-9';
+	const hasKnet = valueOf(totem, 'link_mode') !== null || valueOf(totem, 'transport') === 'knet';
+	const [major = isOld && !hasKnet ? 2 : 3] = versionOf(facts, 'corosync') ?? [];
+	return major < 3 ? 'proxmox-ve-5' : 'proxmox-ve-9';
+}
+
+/** Old keys outlive an upgrade, and corosync 3 ignores them. So they only suggest corosync 2. */
+function askAboutVersion(preset: StackSpec['preset'], facts: Facts, notes: Notes): void {
+	const isStated = ['pve-manager', 'corosync'].some(name => versionOf(facts, name) !== null);
+	if (isStated || (preset !== 'corosync-2' && preset !== 'proxmox-ve-5')) {
+		return;
+	}
+	const answer =
+		preset === 'corosync-2'
+			? 'If `corosync -v` shows version 3, set `stack.preset` to `corosync-3`.'
+			: 'Add the output of `pveversion --verbose`.';
+	notes.questions.push({
+		weight: 95,
+		path: ['stack', 'preset'],
+		text: `Which version of corosync runs? The keys in corosync.conf suggest version 2, which is assumed, but they may be left over from an upgrade. ${answer}`,
+		failures: ['multicast:*'],
+		// The version decides the transport and the default token.
+		checks: [
+			ABOUT_THE_VERSION,
+			'multicast-where-needed',
+			'multicast-loss',
+			'token-vs-stalls',
+			'token-vs-tunnel-restart',
+			'links-vs-token',
+			'switching-vs-token',
+		],
+	});
 }
 
 const PROXMOX_FORMATS = [
@@ -186,13 +218,13 @@ function linkSpecs(
 	totem: ConfigSection | undefined,
 	notes: Notes,
 ): LinkSpec[] {
-	return links.flatMap(({number, addresses}): LinkSpec[] => {
+	return links.flatMap(({number, addresses}, index): LinkSpec[] => {
 		const holders = nodes.flatMap(node => {
 			const holder = holderOf(node, addresses.get(node.name));
 			return holder === undefined ? [] : [[node.name, holder.name] as const];
 		});
 		const missing = nodes.filter(({name}) => holders.every(([holder]) => holder !== name));
-		reportLeftOut({number, addresses}, missing, notes);
+		reportLeftOut({number, addresses, isFirst: index === 0}, missing, notes);
 		askAboutVpn({number, addresses}, missing.length === 0 ? nodes : [], notes);
 		const names = new Set(holders.map(([, name]) => name));
 		const [only] = names;
@@ -230,7 +262,7 @@ function askAboutVpn({number, addresses}: RingLink, nodes: readonly Node[], note
 }
 
 function reportLeftOut(
-	{number, addresses}: RingLink,
+	{number, addresses, isFirst}: RingLink & {readonly isFirst: boolean},
 	missing: readonly Node[],
 	notes: Notes,
 ): void {
@@ -248,7 +280,7 @@ function reportLeftOut(
 			? 'its addresses are on `lo`, and no file shows a direct route to them'
 			: 'a design needs its address on every node';
 		// Corosync prefers its first link.
-		const scope = number === 0 ? {...ANY_FAILURE, checks: [ABOUT_THE_PATH] as const} : ANY_FAILURE;
+		const scope = isFirst ? {...ANY_FAILURE, checks: [ABOUT_THE_PATH] as const} : ANY_FAILURE;
 		dropped(notes, `Link ${number} is left out: ${why}.`, scope);
 	}
 }
