@@ -65,7 +65,7 @@ function ofStandbys(network: Network): readonly PathQuestion[] {
 
 export function senderAddress(network: Network, {from, address}: PathQuestion): string | null {
 	const route = routeOf(network, from, address);
-	return route && sourceAddress(route.port, address);
+	return route && sourceAddress(route.port, address, route.gateway);
 }
 
 export const portsOfLeg = ({from, route, target}: Leg): readonly [PortRef, PortRef] => [

@@ -116,8 +116,8 @@ function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]
 /** Pairs the address from which a server without one on Ceph's public network reaches each monitor with that monitor. */
 function routedPairs(network: Network, {monitors}: Ceph, device: DeviceId): readonly EndPair[] {
 	return monitors.flatMap((monitor): readonly EndPair[] => {
-		const port = routeOf(network, device, monitor.address)?.port;
-		const address = port && sourceAddress(port, monitor.address);
+		const {port, gateway} = routeOf(network, device, monitor.address) ?? {};
+		const address = port && sourceAddress(port, monitor.address, gateway);
 		if (port === undefined || address === undefined || address === null) {
 			return [];
 		}

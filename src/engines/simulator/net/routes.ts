@@ -163,7 +163,8 @@ function createSourceFinder({network}: Fabric): RouteFinder['sourceAddress'] {
 		}
 		const route = routeOf(network, from.device.id, address);
 		const routed = routedEnds(network, {from: from.device.id, address});
-		const source = routed?.from.address ?? (route && sourceAddress(route.port, address));
+		const source =
+			routed?.from.address ?? (route && sourceAddress(route.port, address, route.gateway));
 		sources.set(key, source);
 		return source;
 	};

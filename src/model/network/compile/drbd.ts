@@ -109,8 +109,8 @@ function sideConnectionsOf(network: Network, {nodes, copies}: DrbdResource): rea
 
 /** Returns the node's own end, unless only the interface by which it routes to the peer gets an answer. */
 function endTowards(network: Network, own: StackEnd, peer: StackEnd): StackEnd {
-	const port = routeOf(network, own.device, peer.address)?.port;
-	const address = port === undefined ? null : sourceAddress(port, peer.address);
+	const {port, gateway} = routeOf(network, own.device, peer.address) ?? {};
+	const address = port === undefined ? null : sourceAddress(port, peer.address, gateway);
 	if (port === undefined || address === null || areEndsJoined(network, [own, peer])) {
 		return own;
 	}

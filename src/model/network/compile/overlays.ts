@@ -8,7 +8,7 @@ import type {NamedMember} from '../../overlays/_overlay.types.ts';
 import {hasDaemon, kindOf} from '../../overlays/index.ts';
 import {TUNNEL_DELAYS} from '../delays/table.ts';
 import type {InterfaceAddress, Overlay, OverlayMember} from '../network.types.ts';
-import {isInSubnet} from '../subnet.ts';
+import {isInSubnet, subnetOf} from '../subnet.ts';
 import {hostAddress, writtenSubnet} from './addresses.ts';
 import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
@@ -63,8 +63,13 @@ function compileOverlay(
 	);
 	const portName = spec.device ?? freePortName(rules.portPrefix, servers);
 	const mtuBytes = spec.mtu ?? defaultMtuBytes(spec, servers);
+	const underlays = servers.flatMap(
+		({server}) => portNamed(server, underlayName(spec, server)) ?? [],
+	);
 	const members = servers.flatMap(
-		server => joinMember(compilation, server, {name, spec, taken, path, portName, mtuBytes}) ?? [],
+		server =>
+			joinMember(compilation, server, {name, spec, taken, path, portName, mtuBytes, underlays}) ??
+			[],
 	);
 	if (members.length < servers.length || members.length < 2) {
 		return null;
@@ -174,6 +179,8 @@ type Joining = Named & {
 	readonly path: DocumentPath;
 	readonly portName: string;
 	readonly mtuBytes: number;
+	/** The ports of all members that carry the tunnel's packets. */
+	readonly underlays: readonly DraftPort[];
 };
 
 function joinMember(
@@ -204,9 +211,20 @@ function joinMember(
 		port: portName,
 		address: address?.address ?? null,
 		underlayPort: underlay.name,
-		underlayAddress: underlay.addresses[0]?.address ?? '',
+		underlayAddress: underlayAddress(underlay, joining),
 		role,
 	};
+}
+
+/** Of several addresses, a tunnel uses one in a subnet that all members share, and prefers the one in the gateway's subnet. */
+function underlayAddress({addresses, gateway}: DraftPort, {underlays}: Joining): string {
+	const ofFamily = addresses.filter(({family}) => family === addresses[0]?.family);
+	const shared = ofFamily.filter(one =>
+		underlays.every(port => port.addresses.some(({address}) => isInSubnet(address, subnetOf(one)))),
+	);
+	const candidates = shared.length > 0 ? shared : ofFamily;
+	const routed = candidates.find(one => gateway !== null && isInSubnet(gateway, subnetOf(one)));
+	return (routed ?? candidates[0])?.address ?? '';
 }
 
 function tunnelPort(

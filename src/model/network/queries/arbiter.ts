@@ -6,7 +6,7 @@ import {answerQuestion} from './nat.ts';
 import {pathTo} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {routedEnds} from './routed-hops.ts';
-import {sourceAddress} from './routes.ts';
+import {routeOf, sourceAddress} from './routes.ts';
 
 /** Running members whose packets get to the arbiter's address, and the answers back; empty without a qdevice. */
 export function arbiterReach(
@@ -26,7 +26,12 @@ export function reachesArbiter(network: Network, device: DeviceId, removal: Remo
 	const routed = routedEnds(network, {from: device, address: qdevice.address});
 	const source =
 		there &&
-		(routed?.from.address ?? sourceAddress(portOf(network, there.fromPort), qdevice.address));
+		(routed?.from.address ??
+			sourceAddress(
+				portOf(network, there.fromPort),
+				qdevice.address,
+				routeOf(network, device, qdevice.address)?.gateway,
+			));
 	return (
 		source !== null &&
 		pathTo(network, answerQuestion(network, qdevice.device, source), removal) !== null

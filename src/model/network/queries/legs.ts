@@ -129,7 +129,7 @@ function takesSender(network: Network, {route: {port}, target}: Leg, first: Leg)
 	if (port.overlay === null || !overlayOf(network, port.overlay).checksSenders) {
 		return true;
 	}
-	const sender = sourceAddress(first.route.port, first.address) ?? '';
+	const sender = sourceAddress(first.route.port, first.address, first.route.gateway) ?? '';
 	return (
 		receiver.kind === 'server' &&
 		receiver.routes.some(

@@ -161,7 +161,7 @@ function qdeviceConnections(network: Network, holderOf: HolderOf): readonly NatC
 	}
 	return memberIds(network).flatMap(node => {
 		const route = routeOf(network, node, qdevice.address);
-		const source = route && sourceAddress(route.port, qdevice.address);
+		const source = route && sourceAddress(route.port, qdevice.address, route.gateway);
 		return source === null || natRouterBefore(network, node, qdevice.address) !== null
 			? []
 			: {

@@ -110,10 +110,14 @@ export function routeFor(
 
 const prefixLengthOf = (subnet: string): number => Number(subnet.split('/')[1]);
 
-/** Chooses a port's source address as the kernel does: the one in the target's subnet, or else the first of its family. */
-export function sourceAddress({addresses}: Port, target: string): string | null {
+/**
+ * Chooses a port's source address as the kernel does: the one in the target's subnet, or else the one in the gateway's, or else the
+ * first of its family. `gateway` is that of the route, if it may be another than the port's default gateway.
+ */
+export function sourceAddress(port: Port, target: string, gateway = port.gateway): string | null {
 	const family = familyOf(target);
-	const candidates = addresses.filter(own => own.family === family);
-	const neighbour = candidates.find(own => isInSubnet(target, subnetOf(own)));
-	return (neighbour ?? candidates[0])?.address ?? null;
+	const candidates = port.addresses.filter(own => own.family === family);
+	const beside = (address: string | null) =>
+		candidates.find(own => address !== null && isInSubnet(address, subnetOf(own)));
+	return (beside(target) ?? beside(gateway) ?? candidates[0])?.address ?? null;
 }
