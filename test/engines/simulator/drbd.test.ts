@@ -30,7 +30,8 @@ test('two nodes without quorum both write when they lose each other, and their c
 	t.deepEqual(said(sim, 'a', 0).at(-1)?.slice(0, 2), ['available', 'a b']);
 	const cutMs = await cut(sim, 'b');
 	await sim.pass(60_000);
-	const [held, alone] = said(sim, 'a', cutMs);
+	// The stall counts from the first write that waits, which is sent at the moment of the cut.
+	const [held, alone] = said(sim, 'a', cutMs - 1);
 	t.deepEqual([held?.[0], alone?.[0], alone?.[1]], ['blocked', 'available', 'a']);
 	// The last answer is at most 0.5 s old: 10 s until a ping, half a second for its answer, looked at twice a second.
 	const stillMs = Number(alone?.[2]);
@@ -70,5 +71,17 @@ test('a node that is shut down in order leaves its quorum to the other, one that
 		const offMs = sim.nowMs();
 		await sim.pass(60_000);
 		t.is(states(sim, 'a', offMs).at(-1), state, action);
+	}
+});
+
+test('copies without quorum and guests diverge neither at the start nor when a node returns', async t => {
+	for (const server of ['a', 'b']) {
+		const sim = await storageUp(drbdDesign());
+		await sim.apply('off', [{kind: 'device', device: deviceId(server), action: 'kill'}]);
+		await sim.pass(30_000);
+		await sim.heal('off');
+		await sim.pass(300_000);
+		t.deepEqual(said(sim, server, 0).at(-1)?.slice(0, 1), ['available']);
+		t.false([...states(sim, 'a', 0), ...states(sim, 'b', 0)].includes('split-brain'));
 	}
 });

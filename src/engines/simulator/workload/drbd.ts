@@ -380,13 +380,16 @@ function mayWrite({peers, hasCopy, hasQuorum: had, resource}: Node): boolean {
 
 /**
  * Returns the disks that this node writes. Without guests, a manager such as drbd-reactor is assumed to promote the
- * first of the connected nodes.
+ * first of the connected nodes. Without quorum, it first waits until the node has met every other copy, as `drbdadm wait-connect` does.
  */
 function disksToWrite(node: Node): readonly string[] {
 	const {resource, own, written, hasCopy} = node;
 	const disks = written();
 	if (disks !== null) {
 		return disks.length > 0 && resource.allowsTwoPrimaries ? ['all'] : disks;
+	}
+	if (resource.quorum === 0 && node.peers.some(peer => peer.hasCopy && peer.generations === null)) {
+		return [];
 	}
 	const order = resource.nodes.map(({device}) => device);
 	// A promotion needs the consent of every peer, and one that still sees the Primary refuses.
