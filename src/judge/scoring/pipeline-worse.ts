@@ -5,6 +5,7 @@ import {withoutRepeatedKind} from '../impact/failure-names.ts';
 import {type Changes, changesBetween, type Compared} from './changes/changes.ts';
 import {type SlowerLink, slowerLinks} from './changes/of-round-trips.ts';
 import {rangeText} from './answers/latency-case.ts';
+import {withRenamedParts} from './changes/renamed.ts';
 import {REQUIRED} from './findings/of-failures.ts';
 import type {Finding} from './findings/read.ts';
 import type {Blocker} from './pipeline.schema.ts';
@@ -21,7 +22,7 @@ export const blockerIdOf = ({id}: {readonly id: string}): string => `finding:${i
 
 /** Returns the checks that got worse, gates first. The failures that cost more are one of them. */
 export function checkBlockers(baseline: Judged, result: Judged): readonly Blocker[] {
-	const {checks, failures} = changesBetween(baseline, result);
+	const {checks, failures} = changesBetween(withRenamedParts(baseline, result), result);
 	const skipsScenarios = leavesOutScenarios(baseline, result);
 	const worse = checks
 		.filter(
@@ -52,7 +53,10 @@ export function judgementBlockers(
 	result: Judged,
 	told: readonly Blocker[],
 ): readonly Blocker[] {
-	const {findings, answers, failures, isLessReady} = changesBetween(baseline, result);
+	const {findings, answers, failures, isLessReady} = changesBetween(
+		withRenamedParts(baseline, result),
+		result,
+	);
 	const ids = new Set(told.map(({id}) => id));
 	const rows = new Set(ids.has(REQUIRED) ? failures.map(({row}) => row.id) : []);
 	const isTold = (finding: Finding): boolean =>
