@@ -3,6 +3,7 @@ import {freshSubnet} from '../../../model/edit/addresses.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {linksOf} from '../../../model/edit/switches.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {lookupOf, memberIds, portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
@@ -32,9 +33,9 @@ export const secondRingLink: Change = {
 		const used = cluster.rings.flatMap(({addresses}) => addresses.map(({port}) => port));
 		const nth = cluster.rings.length > 1 ? 'third' : 'second';
 		const taken = cluster.rings.flatMap(({addresses}) => nicKeysBeneath(design.network, addresses));
-		const addressed = commonPorts(design).filter(
-			port => !used.includes(port) && survives(design, problem, port),
-		);
+		const unused = commonPorts(design).filter(port => !used.includes(port));
+		const hits = withoutHopeless(design, problem, unused);
+		const addressed = unused.filter(port => survives(design, hits, port));
 		const overNics = [...addressed, ...bareBridges(design)]
 			// Another VLAN on the same NIC is no second link, unless it leads to another network that survives.
 			.filter(
@@ -112,8 +113,20 @@ function overPresentNetwork(design: DesignAsWritten, port: string, nth: string):
 const lacksKnet = ({spec, network}: DesignAsWritten): boolean =>
 	network.cluster?.transport !== 'knet' && hasKnet(spec);
 
+/** Leaves out the shared risks that take every present network along, such as the feed of all switches, unless nothing else fails. */
+function withoutHopeless(
+	design: DesignAsWritten,
+	{hits}: Flaw,
+	ports: readonly string[],
+): Flaw['hits'] {
+	const left = hits.filter(
+		hit => !isOfKind(hit.id, 'shared-risk') || ports.some(port => survives(design, [hit], port)),
+	);
+	return left.length > 0 ? left : hits;
+}
+
 /** Whether the nodes that survive each failure still reach each other over this interface. */
-function survives({network}: DesignAsWritten, {hits}: Flaw, port: string): boolean {
+function survives({network}: DesignAsWritten, hits: Flaw['hits'], port: string): boolean {
 	const addressOf = ({device}: Pick<PortRef, 'device'>): string =>
 		lookupOf(network).ports.get(`${device}.${port}`)?.addresses[0]?.address ?? '';
 	return hits
