@@ -153,7 +153,8 @@ function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextS
 			: {why: whyOf(shown, judgement), reasonOf: shown.id};
 	const isRemovedBy = (index: number, one: Finding): boolean =>
 		[...stage.between, stage.after].findIndex(
-			next => next !== undefined && isGone(one, next.judgement),
+			next =>
+				next !== undefined && isGone(one, next.judgement) && !isStillTrue(one, next.judgement),
 		) === index;
 	return proposals.map((proposal, index) => ({
 		need,
@@ -169,6 +170,10 @@ function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextS
 		...formerIdsOf([proposal]),
 	}));
 }
+
+/** A finding that has only become a note, in the same words, is not fixed. */
+const isStillTrue = ({id, text}: Finding, {findings}: Judgement): boolean =>
+	findings.some(other => other.id === id && other.text.startsWith(text));
 
 /** A further change of a repair may only undo a side effect of those before it. That is then its reason. */
 function sideEffectReason(
