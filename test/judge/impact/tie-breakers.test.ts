@@ -74,6 +74,17 @@ for (const [engine, judged] of ENGINES) {
 		t.false(result.consequences.some(({consequence}) => consequence === 'corrupts'));
 	});
 
+	test(`it does so without quorum too, but other cuts then split the pair, in ${engine}`, async t => {
+		const text = DRBD_PAIR.replace(/quorum: majority/, 'quorum: "off"');
+		t.not(text, DRBD_PAIR);
+		const {result} = await judged(text);
+		t.like(rowOf(result, 'cable:direct'), {consequence: 'down', cause: 'partition'});
+		t.like(
+			result.checks.find(({id}) => id === 'storage-split-brain-never'),
+			{status: 'fail'},
+		);
+	});
+
 	test(`Ceph takes the site that the QDevice does not, in ${engine}`, async t => {
 		for (const tieBreaker of ['lowest', 'highest'] as const) {
 			const {result} = await judged(stretched(tieBreaker));

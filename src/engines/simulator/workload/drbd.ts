@@ -393,10 +393,7 @@ function disksToWrite(node: Node): readonly string[] {
 	}
 	const order = resource.nodes.map(({device}) => device);
 	// A promotion needs the consent of every peer, and one that still sees the Primary refuses.
-	const known = connected(node).flatMap(({end, sees}) => [
-		end.device,
-		...(resource.quorum > 0 ? sees : []),
-	]);
+	const known = connected(node).flatMap(({end, sees}) => [end.device, ...sees]);
 	const isSecond = known.some(device => order.indexOf(device) < order.indexOf(own.device));
 	return hasCopy && (resource.allowsTwoPrimaries || !isSecond) ? ['all'] : [];
 }

@@ -36,10 +36,8 @@ export function hasQuorum(
 }
 
 /**
- * Whether a copy that loses the Primary, while both keep quorum by a tie-breaker, becomes outdated (DRBD 9 User's Guide, "Using a
- * diskless node as a tiebreaker"). A second Primary does not.
+ * Whether a copy becomes outdated when it reaches the Primary only through a third node. That holds with and without quorum
+ * (drbd_state.c, do_twopc_after_lost_peer). A second Primary does not.
  */
-export const outdatesCopies = (resource: {
-	readonly quorum: number;
-	readonly allowsTwoPrimaries: boolean;
-}): boolean => resource.quorum > 0 && !resource.allowsTwoPrimaries;
+export const outdatesCopies = (resource: {readonly allowsTwoPrimaries: boolean}): boolean =>
+	!resource.allowsTwoPrimaries;

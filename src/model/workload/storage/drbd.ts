@@ -134,14 +134,19 @@ function availability(
 	});
 	const arePartitioned = (writers: readonly DeviceId[]): boolean =>
 		writers.some(one => writers.some(other => !connected(one, other)));
-	if (outdatesCopies(resource) && !isFenced(resource)) {
-		const shareCopy = (one: DeviceId, other: DeviceId): boolean =>
-			nodes.slice(0, copies).some(copy => connected(one, copy) && connected(other, copy));
-		const outdated = guests
-			.filter(({server}) => users.includes(server))
-			.flatMap(guest =>
-				users.filter(node => !shareCopy(guest.server, node)).map(node => copyKey(guest, node)),
-			);
+	const meetAt = (thirds: readonly DeviceId[], one: DeviceId, other: DeviceId): boolean =>
+		thirds.some(third => connected(one, third) && connected(other, third));
+	const outdates = outdatesCopies(resource) && !isFenced(resource);
+	// Without quorum, a node that has no news of the Primary at all may write.
+	const isOutdated = ({server}: Guest, node: DeviceId): boolean =>
+		outdates &&
+		users.includes(server) &&
+		!meetAt(nodes.slice(0, copies), server, node) &&
+		(quorum > 0 || meetAt(nodes.slice(copies), server, node));
+	const outdated = guests.flatMap(guest =>
+		users.filter(node => isOutdated(guest, node)).map(node => copyKey(guest, node)),
+	);
+	if (outdates && quorum > 0) {
 		return {users, isSplit: false, outdated};
 	}
 	if (isFenced(resource) && arePartitioned(users)) {
@@ -151,12 +156,23 @@ function availability(
 			allowsTwoPrimaries && first !== undefined && !connected(first, node);
 		return {users: users.filter(node => !isBarred(node)), isSplit: false};
 	}
-	if (guests.length === 0 || !arePartitioned(users)) {
-		return {users, isSplit: arePartitioned(users)};
+	if (!arePartitioned(users)) {
+		return {users, isSplit: false};
 	}
-	const writers = guests.map(guest => writersOf(guest, users, state));
+	if (guests.length === 0) {
+		// A third node that still sees the Primary refuses a second promotion.
+		const allMeet = users.every(one => users.every(other => meetAt(nodes, one, other)));
+		return {users, isSplit: !(outdates && allMeet)};
+	}
+	const writers = guests.map(guest =>
+		writersOf(
+			guest,
+			users.filter(node => !isOutdated(guest, node)),
+			state,
+		),
+	);
 	const volumes = allowsTwoPrimaries ? [[...new Set(writers.flat())]] : writers;
-	return {users, isSplit: volumes.some(arePartitioned)};
+	return {users, isSplit: volumes.some(arePartitioned), outdated};
 }
 
 /** Returns the nodes that may write a guest's disk: its own node until that is fenced, and those on which it may restart. */
