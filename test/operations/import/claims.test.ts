@@ -66,6 +66,14 @@ test('quorum is unknown if the first link has addresses that no node has', t => 
 	t.is(withoutAdvice(designOf({votes: [3, 1, 1], links: {0: '10.9.0.1'}})).verdict, 'not-ready');
 });
 
+test('the answer on guests names that doubt too', t => {
+	const design = `${designOf({links: {0: '10.9.0.1'}})}\nservices: {vm: {server: n1}}\n`;
+	t.regex(
+		withoutAdvice(design).answers.guests?.text ?? '',
+		/^Unknown whether the nodes have quorum\./,
+	);
+});
+
 const OLD_RING = 'interface {\nringnumber: 0\nbindnetaddr: 10.0.0.0\nmcastaddr: 239.255.4.4\n}';
 
 const advisesUnicast = (design: string): boolean =>

@@ -1,6 +1,7 @@
 /** What the findings behind an answer make of its state and its mark. */
 import type {Row} from '../../impact/consequence.types.ts';
 import {isFatal} from '../findings/draft.ts';
+import {isGap} from '../findings/of-gaps.ts';
 import {
 	doubtTitle,
 	type Finding,
@@ -71,8 +72,14 @@ export const notAssured = (finding: Finding): string =>
 		: `Not assured if ${finding.title} fails.`;
 
 /** Says which claim is open. */
-export const notConfirmed = (finding: Finding): string =>
-	isOfCheck(finding) ? `${doubtTitle(finding.title)}.` : `Unknown if ${finding.title} fails.`;
+export function notConfirmed(finding: Finding): string {
+	if (isGap(finding)) {
+		return `Unknown ${finding.title}.`;
+	}
+	return isOfCheck(finding)
+		? `${doubtTitle(finding.title)}.`
+		: `Unknown if ${finding.title} fails.`;
+}
 
 /** Of some failures, those that belong to the findings of the gravest state. */
 export function gravestOf(judged: WithFindings, rows: readonly Row[]): readonly Row[] {

@@ -80,16 +80,19 @@ function presetOf(configuration: ConfigSection, facts: Facts): StackSpec['preset
 	if (pve !== undefined) {
 		return pve < 6 ? 'proxmox-ve-5' : (PVE_FROM_6[pve - 6] ?? 'proxmox-ve-9');
 	}
-	const isOld = within(totem, 'interface').some(it => it.entries.has('ringnumber'));
 	// `pvecm create` writes both (PVE/Corosync.pm); nobody else does.
 	const isPve =
 		(valueOf(totem, 'config_version') !== null && valueOf(totem, 'secauth') === 'on') ||
 		showsProxmox(facts);
 	if (!isPve) return isCorosync2(configuration, facts) ? 'corosync-2' : 'corosync-3';
-	const hasKnet = valueOf(totem, 'link_mode') !== null || valueOf(totem, 'transport') === 'knet';
-	const [major = isOld && !hasKnet ? 2 : 3] = versionOf(facts, 'corosync') ?? [];
+	const [major = hasKeysOfProxmox5(totem) ? 2 : 3] = versionOf(facts, 'corosync') ?? [];
 	return major < 3 ? 'proxmox-ve-5' : 'proxmox-ve-9';
 }
+
+const hasKeysOfProxmox5 = (totem: ConfigSection | undefined): boolean =>
+	within(totem, 'interface').some(it => it.entries.has('ringnumber')) &&
+	valueOf(totem, 'link_mode') === null &&
+	valueOf(totem, 'transport') !== 'knet';
 
 /** Old keys outlive an upgrade, and corosync 3 ignores them. So they only suggest corosync 2. */
 function askAboutVersion(preset: StackSpec['preset'], facts: Facts, notes: Notes): void {
