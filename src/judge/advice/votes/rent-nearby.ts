@@ -1,4 +1,4 @@
-import {asName, capital} from '../../../core/text.ts';
+import {asName, capital, counted, listed} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
 import {type RentedApart, rentingText} from '../../checks/latency/_rented-apart.ts';
@@ -16,7 +16,7 @@ export const rentNearby: Change = {
 					{
 						id: 'rent-nearby',
 						title: `${capital(rentingText(apart))}.`,
-						costs: 'No further server, but the rent and the set-up fee may differ.',
+						costs: `${counted(apart.far.length, 'rented server')} in place of ${listed(apart.far)}.`,
 						monthlyEur: null,
 						weakens: `All nodes are then at one site, so keep backups outside ${asName(apart.site.title)}.`,
 						change: draft => move(draft, apart),
