@@ -36,8 +36,8 @@ for (const vpn of KINDS) {
 		const {result} = await prove(init({where: 'rented', vpn}).text);
 		const crashes = result.consequences.filter(({id}) => id.startsWith('server:'));
 		t.deepEqual(crashes.map(losesQuorum), [false, false, false]);
-		// Two clients of OpenVPN cross two tunnels, which may take 5 ms. Only a ping settles that.
-		t.regex(result.verdict, vpn === 'openvpn' ? /^(ready|inconclusive)/ : /^ready/);
+		// Two clients of OpenVPN may take just over 5 ms, which three nodes would be allowed even if it were certain.
+		t.regex(result.verdict, /^ready/);
 	});
 }
 

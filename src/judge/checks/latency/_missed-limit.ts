@@ -40,7 +40,8 @@ const hasTolerance = ({cluster, requirements}: Network, limit: Requirement): boo
 	!BEFORE_TOLERANCE.has(cluster?.preset) &&
 	(cluster?.members.length ?? 0) <= TOLERATED.members;
 
-const isBinding = (network: Network, {limit, rttMs}: Miss): boolean =>
+/** Whether a miss blocks the design. */
+export const isBinding = (network: Network, {limit, rttMs}: Miss): boolean =>
 	!hasTolerance(network, limit) || Math.round(rttMs) > TOLERATED.rttMs;
 
 /** In place of the default, the design can state its platform's profile, unless that would block too. */

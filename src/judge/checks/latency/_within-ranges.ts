@@ -4,6 +4,7 @@ import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {CheckOutcome} from '../check.types.ts';
 import {isMet, limitText} from '../_requirements.ts';
+import {isBinding} from './_missed-limit.ts';
 import {
 	highOf,
 	isStated,
@@ -82,7 +83,9 @@ export function unlessOpen(
 		return outcome;
 	}
 	const opened = withoutAnswer(network, {budget, range: {lowMs, highMs}, limit: open}, outcome);
-	return isFailed || isMetAtHighEnd(open) ? opened : {...opened, gate: false};
+	// An excess that would be tolerated even if it were certain is a risk, and holds up no verdict.
+	const mayBlock = isMetAtHighEnd(open) && isBinding(network, {limit: open, rttMs: highMs});
+	return isFailed || mayBlock ? opened : {...opened, gate: false};
 }
 
 type OpenLimit = {
