@@ -65,8 +65,12 @@ test('a lost write is sent again, by DRBD and by Gluster', async t => {
 		]);
 		await sim.pass(600);
 		await sim.heal('blip');
+		await sim.pass(2000);
+		// The wait is recorded as a short stall, which is over by now.
+		const soon = states();
+		t.is(soon.at(-1) ?? 'available', 'available', storage);
 		await sim.pass(30_000);
-		t.false(states().includes('blocked'), storage);
+		t.deepEqual(states(), soon, storage);
 	}
 });
 
