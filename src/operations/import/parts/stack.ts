@@ -85,14 +85,18 @@ function presetOf(configuration: ConfigSection, facts: Facts): StackSpec['preset
 		(valueOf(totem, 'config_version') !== null && valueOf(totem, 'secauth') === 'on') ||
 		showsProxmox(facts);
 	if (!isPve) return isCorosync2(configuration, facts) ? 'corosync-2' : 'corosync-3';
-	const [major = hasKeysOfProxmox5(totem) ? 2 : 3] = versionOf(facts, 'corosync') ?? [];
-	return major < 3 ? 'proxmox-ve-5' : 'proxmox-ve-9';
+	return isProxmox5(totem, facts) ? 'proxmox-ve-5' : 'proxmox-ve-9';
 }
 
-const hasKeysOfProxmox5 = (totem: ConfigSection | undefined): boolean =>
-	within(totem, 'interface').some(it => it.entries.has('ringnumber')) &&
-	valueOf(totem, 'link_mode') === null &&
-	valueOf(totem, 'transport') !== 'knet';
+function isProxmox5(totem: ConfigSection | undefined, facts: Facts): boolean {
+	const [major] = versionOf(facts, 'corosync') ?? [];
+	if (major !== undefined) return major < 3;
+	return (
+		within(totem, 'interface').some(it => it.entries.has('ringnumber')) &&
+		valueOf(totem, 'link_mode') === null &&
+		valueOf(totem, 'transport') !== 'knet'
+	);
+}
 
 /** Old keys outlive an upgrade, and corosync 3 ignores them. So they only suggest corosync 2. */
 function askAboutVersion(preset: StackSpec['preset'], facts: Facts, notes: Notes): void {
