@@ -18,7 +18,7 @@ test('explore: a design with neither cluster nor storage is refused, with what w
 		file,
 		text
 			.replace(/stack:[\s\S]*?\n\n/, 'stack: {preset: none}\n\n')
-			.replace(/services:[\s\S]*?\n\n/, '')
+			.replace(/services:[\s\S]*?(\n\n|$)/, '')
 			.replace(/ +nodeid: \d\n/g, ''),
 	);
 	const {exitCode, stderr} = await ringproofHere(['explore', file, '--out', out]);

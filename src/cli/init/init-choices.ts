@@ -11,6 +11,7 @@ import {
 	QUESTIONS,
 } from '../../model/draft/answers.types.ts';
 import {networkMisfit} from '../../model/draft/misfits.ts';
+import {DEFAULT_TUNNEL} from '../../model/draft/tunnel.ts';
 
 /** What the user has said so far. */
 export type Replies = Partial<Answers> & {
@@ -67,7 +68,7 @@ const REFINED: Readonly<
 
 /** Fills in a tunnel whose kind is still to be asked for. The kind decides no other question. */
 export const withAnyTunnel = (replies: Replies): Replies => ({
-	...(replies.wantsTunnel && {vpn: 'wireguard'}),
+	...(replies.wantsTunnel && {vpn: DEFAULT_TUNNEL}),
 	...replies,
 });
 

@@ -5,6 +5,8 @@ import type {Answers} from './answers.types.ts';
 import {isTunnelOnly, machinesOf} from './machines.ts';
 import type {Wiring} from './wiring.types.ts';
 
+export const DEFAULT_TUNNEL = 'wireguard';
+
 type OverlaySpec = NonNullable<DesignSpec['overlays']>[string];
 
 export const TUNNEL = 'vpn';
@@ -14,7 +16,7 @@ const MTU_BYTES = 1400;
 
 /** Returns the nodes' tunnel over their interface `underlay`. An arbiter with a monitor or a brick joins if it has no other way to them. */
 export function tunnelOver(underlay: string, answers: Answers): OverlaySpec {
-	const {vpn: kind = 'wireguard'} = answers;
+	const {vpn: kind = DEFAULT_TUNNEL} = answers;
 	const machines = machinesOf(answers).filter(
 		machine => machine.kind === 'node' || (machine.usesStorageNetwork && isTunnelOnly(answers)),
 	);

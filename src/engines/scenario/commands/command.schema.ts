@@ -45,7 +45,10 @@ export const commandKeys = {
 		.union([z.string().min(1), z.array(scalar).min(1)], {
 			error: 'a line for `sh`, or a list of words',
 		})
-		.meta({description: 'A command: a line for `sh`, or a list of words. In version 2, several lines stop at the first that fails.'}),
+		.meta({
+			description:
+				'A command: a line for `sh`, or a list of words. In version 2, several lines stop at the first that fails.',
+		}),
 	in: text('The command’s container: `SERVICE@NODE`, or `SERVICE` for each of its containers.'),
 	exitCode: whole('The command’s exit code. Default: 0.', {min: 0, max: 255}).optional(),
 	output: scalar
