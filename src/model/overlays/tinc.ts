@@ -176,7 +176,7 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 			// With the default of 60 s and 5 s a mesh goes round a dead line only after 63 s (measured); with 2 s after 4 s.
 			id: 'tinc-ping',
 			isMissing: ({pingInterval}) => pingInterval !== '2s',
-			title: id => `Let ${id} notice a dead line within 4 s (PingInterval 2, PingTimeout 2).`,
+			title: id => `Let ${id} notice a dead line within 6 s (PingInterval 2, PingTimeout 2).`,
 			costs: 'Two lines in each tinc.conf.',
 			weakens: 'A connection that is silent for a few seconds is closed and reopened.',
 			keys: {pingInterval: '2s', pingTimeout: '2s'},
