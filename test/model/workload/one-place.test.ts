@@ -19,6 +19,7 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'judge/checks/storage/failover-keeps-writes.ts': 'drbd',
 	'engines/docker/bring-up.ts': 'gluster',
 	'engines/docker/lacks.ts': 'nfs',
+	'engines/outcome/doubts/unwatched-storage.ts': 'gluster',
 	'judge/impact/catalogue/small-parts.ts': 'gluster',
 	'model/design/examples.ts': 'drbd fc gluster iscsi nfs nvme sas smb',
 	'model/design/misplaced-keys.ts': 'drbd gluster iscsi nfs',
