@@ -3,7 +3,7 @@
  * or advice that was not tried.
  */
 import {counted} from '../../core/text.ts';
-import {type DesignAsWritten, formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
+import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {generalAdvice, manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {CAUSES} from '../../judge/impact/row.schema.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -24,7 +24,7 @@ import {untried} from '../../judge/scoring/findings/untried.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {draftDesign} from '../../model/design/load-design.ts';
+import {draftDesign, specOf} from '../../model/design/load-design.ts';
 import {afterSplit, planAroundSplit} from './after-split.ts';
 import {findRepairs} from './find-repair.ts';
 import {needlessHaAdvice} from './needless-ha.ts';
@@ -131,14 +131,14 @@ const lastFound = new WeakMap<Network, readonly (readonly Proposal[])[]>();
 
 /** Returns the changes that a finding's `repair` names, or `undefined` if no finding of this design has that repair. */
 export function changesOfRepair(
-	design: DesignAsWritten,
+	{text, network}: Pick<Design, 'text' | 'network'>,
 	ids: readonly string[],
 ): readonly Proposal[] | undefined {
-	const {network} = design;
 	const find = () =>
 		lastFound.get(network)?.find(changes => String(changes.map(({id}) => id)) === String(ids));
 	if (find() === undefined) {
 		const judgement = judge({network, runs: []});
+		const design = {spec: specOf(text), network};
 		fixesOf(judgement, searchFrom({design, proposals: [], judgement}));
 	}
 	return find();

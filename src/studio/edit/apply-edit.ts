@@ -12,7 +12,6 @@ import {
 } from '../../model/edit/firewalls.ts';
 import {addController, withControllersAsServers} from '../../model/edit/arrays.ts';
 import {addUps, removePowerFeed} from '../../model/edit/power.ts';
-import type {Network} from '../../model/network/network.types.ts';
 import {addBond, removeBond} from '../../model/edit/bonds.ts';
 import {addCable, moveCable, removeCable} from '../../model/edit/cables.ts';
 import type {Edit} from './edit.types.ts';
@@ -37,7 +36,7 @@ type Editors = {
 	readonly [Kind in Edit['kind']]: (
 		spec: DesignSpec,
 		edit: Edit & {readonly kind: Kind},
-		network: Network,
+		design: Design,
 	) => string;
 };
 
@@ -51,7 +50,7 @@ const EDITORS: Editors = {
 	'add-server': (spec, {like}) => addServer(spec, like),
 	'add-switch': spec => `Added ${addSwitch(spec, {})}.`,
 	'add-qdevice': addQdevice,
-	'add-firewall': (spec, _edit, network) => {
+	'add-firewall': (spec, _edit, {network}) => {
 		const [first] = firewallsOf(spec);
 		return first === undefined ? addFirewall(spec, network) : addSecondFirewall(spec, first);
 	},
@@ -67,7 +66,7 @@ const EDITORS: Editors = {
 	connect,
 	'move-cable': moveCable,
 	'remove-cable': (spec, {cable}) => removeCable(spec, cable),
-	'add-link': (spec, _edit, network) => addLink(spec, network),
+	'add-link': (spec, _edit, {network}) => addLink(spec, network),
 	'add-bond': addBond,
 	'remove-bond': (spec, {bond}) => removeBond(spec, bond),
 	pair,
@@ -88,12 +87,13 @@ const WIRING_EDITS: ReadonlySet<Edit['kind']> = new Set([
 ]);
 
 /** @throws RingproofError (65) that names what is in the way */
-export function applyEdit({text: before, network, file}: Design, edit: Edit): Edited {
-	const editor = EDITORS[edit.kind] as (spec: DesignSpec, edit: Edit, network: Network) => string;
+export function applyEdit(design: Design, edit: Edit): Edited {
+	const {text: before, file} = design;
+	const editor = EDITORS[edit.kind] as (spec: DesignSpec, edit: Edit, design: Design) => string;
 	let note = '';
 	const text = editDesignData(before, spec => {
 		const unedited = copyOf(spec);
-		const run = (): string => editor(spec, edit, network);
+		const run = (): string => editor(spec, edit, design);
 		note = WIRING_EDITS.has(edit.kind) ? withControllersAsServers(spec, run) : run();
 		dropEmptySections(spec);
 		recountTitle(spec, unedited);

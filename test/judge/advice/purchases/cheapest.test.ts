@@ -81,6 +81,16 @@ test('an accepted risk is offered a free repair, and no purchase', t => {
 	t.is(rowAfter(HOME_WITH_CEPH_SWITCH, repair, 'switch:lan')?.cause, 'users');
 });
 
+test('a repair can be applied, in whichever order the requirements are written', t => {
+	for (const keys of [
+		'purpose: home-ha, profile: pve-current',
+		'profile: pve-current, purpose: home-ha',
+	]) {
+		const text = HOME_WITH_CEPH_SWITCH.replace('purpose: home-ha', keys);
+		t.is(rowAfter(text, ['second-ring-link:usb0'], 'switch:lan')?.cause, 'users');
+	}
+});
+
 const WITNESS_IN_ONE_CENTRE = init({
 	nodes: 2,
 	where: 'rooms',
