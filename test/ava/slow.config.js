@@ -1,4 +1,4 @@
-import unit from './unit.config.js';
+import base from './unit.config.js';
 
 const {ROOMS, isIn} = await import('../../build/test/rooms/rooms.js');
 const {SLOW_TITLES} = await import('../../build/test/rooms/slow.js');
@@ -12,9 +12,9 @@ const rooms = Object.keys(ROOMS).filter(
 
 // The unit tests that `npm test` leaves out, in the same rooms: see test/rooms/slow.ts.
 export default {
-	...unit,
+	...base,
 	files: rooms.map(name => `test/rooms/${name}.room.ts`),
-	environmentVariables: {...unit.environmentVariables, RINGPROOF_SLOW: 'true'},
+	environmentVariables: {...base.environmentVariables, RINGPROOF_SLOW: 'true'},
 	concurrency: 2,
 	timeout: '20m',
 };
