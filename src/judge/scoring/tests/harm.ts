@@ -109,10 +109,16 @@ function allowedSplitBrain({network, run, watched, claims}: Look): readonly Harm
 	];
 }
 
-function dataAtRisk({network, run, watched}: Look): readonly Harm[] {
+function dataAtRisk({network, run, watched, claims}: Look): readonly Harm[] {
 	const {guests, addresses} = downtimeOf(network, run);
+	const hasFailedIn = (address: string, {fromMs, toMs}: Span): boolean =>
+		(claims.get(`address:${address}`) ?? []).some(
+			({status, mark}) =>
+				status === 'fail' && mark !== null && fromMs <= mark.atMs && mark.atMs <= toMs,
+		);
 	const addressesTwice = addresses
 		.filter(({twice}) => clip(twice, watched).length > 0)
+		.filter(({name, twice}) => !twice.some(span => hasFailedIn(name, span)))
 		.map(({name}) => name);
 	const failed = failedStores(run.events.filter(({atMs}) => atMs >= watched.fromMs));
 	const replicas = guests.flatMap(({name, guest: {replication}, failovers}) =>
