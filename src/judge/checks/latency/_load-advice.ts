@@ -1,0 +1,74 @@
+/** What to do about bulk traffic that delays corosync. */
+import type {Ring} from '../../../model/network/cluster.types.ts';
+import type {Network, Requirement} from '../../../model/network/network.types.ts';
+import {isRented} from '../../../model/network/queries/rented.ts';
+import {isTunnel} from '../../../model/workload/traffic/channels.ts';
+import {
+	healthyRoundTrips,
+	isBurst,
+	linksInUse,
+	type LoadedRoundTrip,
+} from '../../../model/workload/traffic/round-trips.ts';
+import {isMet} from '../_requirements.ts';
+import {linkUse} from './_fallback.ts';
+import {misses} from './_loaded.ts';
+import {linkBudgets} from './_ranges.ts';
+
+const TEXT = {
+	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,
+	move: (kind: string) =>
+		`Limit that traffic with \`traffic.${kind}.limit\`, or move it to a network on another NIC with \`traffic.${kind}.over\`.`,
+	moveLimited: (kind: string) =>
+		`Move that traffic to a network on another NIC with \`traffic.${kind}.over\`, or give corosync a link of its own. ` +
+		'Its rate is capped already, but its bursts still fill the queue.',
+	lowerLimit: (kind: string) =>
+		`Lower \`traffic.${kind}.limit\` to well below the cable’s rate, or move that traffic to a network on another NIC with \`traffic.${kind}.over\`.`,
+	relieve: (kind: string) =>
+		'Give corosync a second link on cables of its own, ' +
+		`or ${kind === 'limited' ? 'lower the limits under `traffic`' : `set \`traffic.${kind}.limit\` below the cable’s rate`}.`,
+	offTheTunnel: (overlay: string) =>
+		`Take that traffic or corosync off tunnel ${overlay}. Faster NICs do not speed up a tunnel’s software.`,
+	separate: 'Give this corosync link a NIC and cables of its own, or make the shared ones faster.',
+	rentOthers: 'Rent servers that have a further NIC for corosync, or faster ports.',
+};
+
+export function remedyFor(
+	network: Network,
+	trip: LoadedRoundTrip | null,
+	limit: Requirement,
+): string {
+	const free = freeLink(network, limit);
+	return free === undefined || linksInUse(network).includes(free)
+		? trafficRemedy(network, trip)
+		: TEXT.prefer(free);
+}
+
+const ownNicRemedy = (network: Network): string =>
+	isRented(network) ? TEXT.rentOthers : TEXT.separate;
+
+export function trafficRemedy(network: Network, trip: LoadedRoundTrip | null): string {
+	const tunnel = trip?.queues.find(isTunnel);
+	if (tunnel !== undefined) {
+		return TEXT.offTheTunnel(tunnel.overlay);
+	}
+	const {kind, limitBps = null} = trip?.load.flows[0] ?? {};
+	if (trip === null || (kind !== 'migration' && kind !== 'replication' && kind !== 'backup')) {
+		return ownNicRemedy(network);
+	}
+	if (limitBps === null) {
+		return TEXT.move(kind);
+	}
+	return isBurst(trip) ? TEXT.moveLimited(kind) : TEXT.lowerLimit(kind);
+}
+
+export const unlimitedRemedy = ({load}: LoadedRoundTrip): string => TEXT.relieve(load.kind);
+
+/** A link that stays within the limit under every load. */
+export function freeLink(network: Network, limit: Requirement): Ring | undefined {
+	const links = [...healthyRoundTrips(network)];
+	const isUsable = (ring: Ring): boolean =>
+		linksInUse(network).includes(ring) ||
+		(linkUse(network, ring) === 'spare' &&
+			linkBudgets(network)(ring).every(({typicalMs}) => isMet(limit, typicalMs)));
+	return links.find(([ring, trip]) => isUsable(ring) && !misses(trip, limit))?.[0];
+}

@@ -1,0 +1,85 @@
+/** The round trips under load that `ring-under-load` judges, and how its result stores them. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {judgedLoadsOf, loadsOf} from '../../../model/workload/traffic/loads.ts';
+import {
+	isBurst,
+	linksInUse,
+	roundTripInUse,
+	slowest,
+	worstInUse,
+	worstRoundTrip,
+	type LoadedRoundTrip,
+} from '../../../model/workload/traffic/round-trips.ts';
+import type {CheckInput, CheckOutcome} from '../check.types.ts';
+import {roundedMs} from '../_words.ts';
+import {type LoadedFallback, loadedFallback} from './_fallback.ts';
+import {loadCause, slowestUnderLoad, type LoadedAnswer} from './_loaded.ts';
+import {switches} from '../_switches.ts';
+import {figures} from '../_figures.ts';
+
+export type LoadFigures = {
+	readonly trip: LoadedRoundTrip | null;
+	/** The round trip under traffic that does not count against this design, where that is slower. */
+	readonly undeclared: LoadedRoundTrip | null;
+	readonly observed: LoadedAnswer | null;
+	readonly fallback: LoadedFallback | null;
+};
+
+export function loadFiguresOf({network, runs}: CheckInput): LoadFigures {
+	const trip = roundTripInUse(network);
+	return {
+		trip,
+		undeclared: undeclaredOf(network, trip),
+		observed: slowestUnderLoad(runs, linksInUse(network)),
+		fallback: loadedFallback(network),
+	};
+}
+
+function undeclaredOf(network: Network, judged: LoadedRoundTrip | null): LoadFigures['undeclared'] {
+	const loads = loadsOf(network).filter(load => !judgedLoadsOf(network).includes(load));
+	const trips = linksInUse(network).map(ring =>
+		worstRoundTrip(network, {ring, loads, failure: null}),
+	);
+	const worst = slowest([judged, ...trips]);
+	return worst === judged ? null : worst;
+}
+
+/** Returns the worst round trip under sustained load. A burst drains within 100 ms, so it causes no token loss. */
+export function keptFull(network: Network, trip: LoadedRoundTrip): LoadedRoundTrip | null {
+	return isBurst(trip)
+		? worstInUse(network, {loads: judgedLoadsOf(network), withoutBursts: true})
+		: trip;
+}
+
+export function valuesOf({
+	trip: judged,
+	undeclared,
+	observed,
+	fallback,
+}: LoadFigures): CheckOutcome['values'] {
+	const trip = judged ?? undeclared;
+	return {
+		...(judged === null && undeclared !== null && {onlyUndeclared: true}),
+		...figures({rttMsMax: trip && roundedMs(trip.rttMs)}),
+		...(trip !== null && {
+			cause: loadCause(trip),
+			...(trip.failure !== null && switches({afterFailure: true})),
+			idleMs: roundedMs(trip.idleMs),
+			bufferBytes: trip.queues[0]?.queueBytes ?? null,
+		}),
+		...(undeclared !== null && {
+			undeclaredRttMsMax: roundedMs(undeclared.rttMs),
+			undeclaredKind: undeclared.load.kind,
+		}),
+		...(observed !== null && {
+			p50Ms: observed.p50Ms,
+			p99Ms: observed.p99Ms,
+			p99Evidence: observed.run.evidence,
+		}),
+		...(fallback !== null && {
+			fallbackLink: fallback.ring.linkNumber,
+			...figures({fallbackRttMsMax: roundedMs(fallback.trip.rttMs)}),
+			fallbackCause: loadCause(fallback.trip),
+		}),
+	};
+}

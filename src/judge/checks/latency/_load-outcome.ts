@@ -1,0 +1,201 @@
+/** Holds the round trips under load against the limits, and says whether a miss resets nodes. */
+import {bug} from '../../../core/errors.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {formatRoundTrips} from '../../../core/quantity-text.ts';
+import type {Ring} from '../../../model/network/cluster.types.ts';
+import type {Network, Requirement} from '../../../model/network/network.types.ts';
+import {hasRttGate, isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
+import {loadTitle} from '../../../model/workload/traffic/loads.ts';
+import {
+	isBurst,
+	worstInUse,
+	type LoadedRoundTrip,
+} from '../../../model/workload/traffic/round-trips.ts';
+import {lastingLoadsOf} from '../../../model/workload/traffic/short-jobs.ts';
+import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
+import type {CheckInput, CheckOutcome} from '../check.types.ts';
+import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {roundedMs} from '../_words.ts';
+import {certainP99Ms, designedRttMsMax, idlePairs} from './_latency.ts';
+import {loadCause, misses, resetsNodes, unlessSkewed, type LoadedAnswer} from './_loaded.ts';
+import {ringBudgets} from './_ranges.ts';
+import {crossesSlowMedium} from './_slow-medium.ts';
+import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {capital} from '../../../core/text.ts';
+import {asNote} from '../_breach.ts';
+import {switches} from '../_switches.ts';
+import {freeLink, remedyFor, trafficRemedy, unlimitedRemedy} from './_load-advice.ts';
+import {keptFull, type LoadFigures} from './_load-figures.ts';
+
+/** The figure with typical buffers, or that of a run if it is higher. The answer on latency has the range around it. */
+const typicalText = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
+	formatRoundTrips(Math.max(roundedMs(rttMs), seenMs));
+
+/** What a run showed of the judged load. A run takes the worst load, declared or not. */
+const seenMsOf = ({observed, undeclared}: Pick<LoadFigures, 'observed' | 'undeclared'>): number =>
+	undeclared === null ? (observed?.p99Ms ?? 0) : 0;
+
+export const RESET_TEXT = {
+	unlimited: (trip: LoadedRoundTrip) =>
+		`Corosync has no link to spare when ${loadCause(trip)}. If that bulk traffic drops its packets, watchdogs reset nodes.`,
+	watchdog: ' No corosync link stays within the limit, and watchdogs reset nodes that lose quorum.',
+};
+
+const TEXT = {
+	free: 'No bulk traffic fills a queue that corosync waits in.',
+	notJudged: (trip: LoadedRoundTrip) =>
+		`No declared traffic delays corosync. ${capital(loadTitle(trip.load))} is judged only if the design declares it.`,
+	slowAtRest: (limit: Requirement) =>
+		`Round trips are not ${limitText(limit)} even when idle, which the check ring-latency judges.`,
+	shared: (storage: string) => `${storage} shares corosync’s only link. `,
+	forecast: (trip: LoadedRoundTrip, seenMs: number) =>
+		`Round trips between ${trip.pair.join(' and ')} typically take ${typicalText(trip, seenMs)} when ${loadCause(trip)}`,
+	observed: ({p99Ms}: LoadedAnswer) =>
+		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
+	observedAtMost: ({p99Ms}: LoadedAnswer) =>
+		`In the run under load, 99 % took at most ${formatRoundTrips(p99Ms)}.`,
+	required: (limit: Requirement) => `; required: ${limitText(limit)}.`,
+	fallback: ({linkNumber, over}: Ring, trip: LoadedRoundTrip, limit: Requirement) =>
+		`If corosync falls back to link ${linkNumber} (${over}), ` +
+		`its round trips typically take ${typicalText(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
+};
+
+export function outcomeOf(
+	input: CheckInput,
+	{trip, undeclared, observed, fallback}: LoadFigures,
+): CheckOutcome {
+	const {network} = input;
+	const limits = requirementsFor(network, 'rtt');
+	const missed = limits.filter(limit => misses(trip, limit));
+	const unlimited = resetsNodes(network) ? unlimitedOnEveryLink(network) : null;
+	if (trip !== null && missed.length > 0) {
+		const seenMs = seenMsOf({observed: unlessSkewed(network, observed), undeclared});
+		const slow = tooSlow(network, {trip, seenMs}, missed);
+		return unlimited !== null && isBurst(trip)
+			? {...slow, reason: `${RESET_TEXT.unlimited(unlimited)} ${slow.reason}`}
+			: slow;
+	}
+	const idleMs = idleP99Ms(input);
+	const seen = limits.find(limit => isMet(limit, idleMs) && !isMet(limit, observed?.p99Ms ?? 0));
+	// A run takes the worst load, declared or not.
+	if (observed !== null && seen !== undefined && undeclared === null) {
+		const reason = `${TEXT.observed(observed)}${TEXT.required(seen)}`;
+		const remedy = remedyFor(network, trip, seen);
+		return {...failed(evidenceOf([observed.run]), {reason, remedy}), gate: isRttGate(seen)};
+	}
+	const spare = slowFallback(network, fallback, unlimited === null);
+	if (spare !== null) {
+		return spare;
+	}
+	return unlimited === null
+		? holds({trip, observed: unlessSkewed(network, observed), undeclared}, limits, atRestMs(input))
+		: {
+				...unknown(RESET_TEXT.unlimited(unlimited), unlimitedRemedy(unlimited)),
+				values: switches({unlimited: true}),
+			};
+}
+
+function holds(
+	{trip, observed, undeclared}: Omit<LoadFigures, 'fallback'>,
+	limits: readonly Requirement[],
+	idleMs: number,
+): CheckOutcome {
+	const [limit] = limits.toSorted((a, b) => a.value - b.value);
+	if (limit !== undefined && !isMet(limit, Math.max(idleMs, trip?.idleMs ?? 0))) {
+		return notApplicable(TEXT.slowAtRest(limit));
+	}
+	const free = undeclared === null ? TEXT.free : TEXT.notJudged(undeclared);
+	const forecast =
+		trip === null
+			? free
+			: `${TEXT.forecast(trip, seenMsOf({observed, undeclared}))}${limit === undefined ? '.' : TEXT.required(limit)}`;
+	return observed === null
+		? passed('static', forecast)
+		: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observedAtMost(observed)}`);
+}
+
+function tooSlow(
+	network: Network,
+	{trip, seenMs}: {readonly trip: LoadedRoundTrip; readonly seenMs: number},
+	missed: readonly Requirement[],
+): CheckOutcome {
+	const asked = missed.find(isRttGate);
+	const everywhere = missed.find(limit => freeLink(network, limit) === undefined);
+	const limit = asked ?? everywhere ?? missed[0] ?? bug('A round trip is too slow for no limit.');
+	const isFull =
+		asked === undefined &&
+		everywhere !== undefined &&
+		resetsNodes(network) &&
+		misses(keptFull(network, trip), everywhere);
+	const resets = isFull && staysFull(network, trip, everywhere);
+	const reason = `${sharedText(network, trip)}${TEXT.forecast(trip, seenMs)}${TEXT.required(limit)}${resets ? RESET_TEXT.watchdog : ''}`;
+	return {
+		...failed(
+			'static',
+			{reason, remedy: remedyFor(network, trip, limit)},
+			switches({resetsNodes: resets, ...(isFull !== resets && {isShortJob: true})}),
+		),
+		gate: asked !== undefined || (resets && network.requirements.survival.purpose !== 'home'),
+	};
+}
+
+/** Whether more than short jobs keep the link too slow. Those count too against an owner's limit, and where no bandwidth limit would help. */
+function staysFull(network: Network, trip: LoadedRoundTrip, limit: Requirement): boolean {
+	if (requirementsFor(network, 'rtt').some(isOwnersLimit) || crossesSlowMedium(network)) {
+		return true;
+	}
+	const loads = lastingLoadsOf(network);
+	return (
+		(loads.includes(trip.load) && !isBurst(trip)) ||
+		misses(worstInUse(network, {loads, withoutBursts: true}), limit)
+	);
+}
+
+/** Says that storage shares the only corosync link. That is the real flaw, while the latency figure may rest on a guessed buffer size. */
+function sharedText(network: Network, {load}: LoadedRoundTrip): string {
+	const isStorage = load.kind === 'disks' || load.kind === 'rebuild';
+	return isStorage && workingLinks(network).length === 1
+		? TEXT.shared(network.workload.ceph === null ? 'Storage traffic' : 'Ceph')
+		: '';
+}
+
+/** A spare link that is too slow even when idle is reported by spare-links. */
+function slowFallback(
+	network: Network,
+	fallback: LoadFigures['fallback'],
+	mayNote: boolean,
+): CheckOutcome | null {
+	if (fallback === null || !(mayNote || hasRttGate(network))) {
+		return null;
+	}
+	const {ring, trip} = fallback;
+	const missed = requirementsFor(network, 'rtt').find(
+		limit => isMet(limit, trip.idleMs) && misses(trip, limit),
+	);
+	if (missed === undefined) {
+		return null;
+	}
+	const slow = failed('static', {
+		reason: TEXT.fallback(ring, trip, missed),
+		remedy: trafficRemedy(network, trip),
+	});
+	return hasRttGate(network) ? slow : asNote(slow);
+}
+
+const atRestMs = (input: CheckInput): number =>
+	maxOf(
+		ringBudgets(input.network).map(({lowMs}) => lowMs),
+		idleP99Ms(input) || (designedRttMsMax(input.network) ?? 0),
+	);
+
+/** Where the host may have slowed the round trips, only their lower bound and the design's own delay count. */
+const idleP99Ms = (input: CheckInput): number =>
+	maxOf(
+		idlePairs(input).map(idle =>
+			idle.isSkewed
+				? Math.max(certainP99Ms(idle), designedRttMsMax(input.network) ?? 0)
+				: (idle.pair.p99Ms ?? 0),
+		),
+		0,
+	);
