@@ -5,6 +5,7 @@ import type {ReportInput} from '../../src/report/report.types.ts';
 import {downtimeSection} from '../../src/report/sections/details.ts';
 import {answerList, evidenceText} from '../../src/report/sheet/answers.ts';
 import {briefOf} from '../../src/report/sheet/brief.ts';
+import {effectText} from '../../src/report/sheet/effect.ts';
 import {priceSection, purchaseText} from '../../src/report/sheet/purchase.ts';
 import {gapsOf, whatIfTable} from '../../src/report/sheet/what-if.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';
@@ -107,6 +108,32 @@ test('a design that fails is headed by the reason', t => {
 		briefOf(check(shippedText('gallery/two-sites-10ms'))).meaning,
 		/^Round trips .* too slow/,
 	);
+});
+
+test('a lasting loss is told before guests that restart by themselves', t => {
+	const node = check(SAN).result.consequences.find(({part}) => part === 'node');
+	const beside = (aspect: 'addresses' | 'storage', text: string): string => {
+		const lost = {aspect, consequence: 'down', text, lastsMs: null} as const;
+		return effectText(node === undefined ? [] : [{...node, cells: [...node.cells, lost]}], 45);
+	};
+	t.regex(
+		beside('addresses', 'fw1 and fw2 both answer for 10.0.0.1'),
+		/^A shared address fails: fw1 and fw2 both answer for 10\.0\.0\.1\. 15 of 45 guests will restart/,
+	);
+	t.regex(beside('storage', ''), /^The shared storage stops\. 15 of 45 guests will restart/);
+});
+
+test('an address that makes a failure block is named, also beside guests that stay down', t => {
+	const firewall = check(SAN).result.consequences.find(({id}) => id.endsWith(':fw1'));
+	const text = 'two servers answered for 10.0.0.1 for 5 min';
+	const twice = {aspect: 'addresses', consequence: 'interrupted', text, lastsMs: 300_000} as const;
+	const effectIf = (status: 'violated' | 'accepted'): string =>
+		effectText(
+			firewall ? [{...firewall, status, cause: 'address', cells: [...firewall.cells, twice]}] : [],
+			45,
+		);
+	t.regex(effectIf('violated'), /two servers answered.* Users cannot reach/);
+	t.regex(effectIf('accepted'), /^Users cannot reach/);
 });
 
 test('the sheet says so where the storage’s pause is not known', t => {

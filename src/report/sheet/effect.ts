@@ -1,4 +1,4 @@
-/** What a failure means to the people who use the cluster, without the names of guests, stores or addresses. */
+/** What a failure means to the people who use the cluster, without the names of guests or stores. */
 import {maxOf} from '../../core/lists.ts';
 import {capital, oneOrMany} from '../../core/text.ts';
 import {severityOf} from '../../judge/impact/consequence.ts';
@@ -23,11 +23,18 @@ export function effectText(rows: readonly Row[], guests: number): string {
 	const stopsAll = cells.some(
 		cell => cell.aspect === 'guests' && cell.consequence === 'down' && cell.count === guests,
 	);
+	const stopsGuests = outages.length > 0 && (isDown(cells, 'guests') || isDown(cells, 'users'));
+	const address = blamedAddress(rows) ?? (stopsGuests ? undefined : downCell(cells, 'addresses'));
+	// Storage and addresses that stay down are graver than guests that come back by themselves.
 	const sentences = [
 		...(cells.some(({consequence}) => consequence === 'corrupts') ? ['Data can be damaged.'] : []),
+		...(!stopsGuests && isDown(cells, 'storage') ? ['The shared storage stops.'] : []),
+		...(address ? [`A shared address fails: ${address.gravest ?? address.text}.`] : []),
 		...outages,
 		...(lost === null ? [] : [`A restarted guest loses ${lost}.`]),
-		...(stopsAll && outages.length > 0 ? [] : clusterSentences(cells, outages.length > 0)),
+		...(isDown(cells, 'management') && !(stopsAll && outages.length > 0)
+			? ['No guest can be started or moved.']
+			: []),
 	];
 	if (sentences.length > 0) {
 		return sentences.join(' ');
@@ -92,19 +99,21 @@ function guestShare(cells: readonly Cell[], guests: number, all?: string): strin
 	return `${isSame ? '' : 'up to '}${most}${most === guests ? '' : ` of ${guests}`} guests`;
 }
 
-/** Describes the effects on the cluster itself. Lost storage or a lost address is mentioned only if no guest is affected. */
-function clusterSentences(cells: readonly Cell[], hitsGuests: boolean): readonly string[] {
-	const stops = (wanted: Aspect): boolean =>
-		cells.some(
-			({aspect, consequence}) =>
-				aspect === wanted && (consequence === 'down' || consequence === 'frozen'),
-		);
-	return [
-		!hitsGuests && stops('storage') && 'The shared storage stops.',
-		!hitsGuests && stops('addresses') && 'A shared address stops answering.',
-		stops('management') && 'No guest can be started or moved.',
-	].filter(sentence => sentence !== false);
-}
+const downCell = (cells: readonly Cell[], wanted: Aspect): Cell | undefined =>
+	cells.find(
+		({aspect, consequence}) =>
+			aspect === wanted && (consequence === 'down' || consequence === 'frozen'),
+	);
+
+const isDown = (cells: readonly Cell[], aspect: Aspect): boolean =>
+	downCell(cells, aspect) !== undefined;
+
+/** The harm to a shared address for which a failure misses the goal, whatever else happens to the guests. */
+const blamedAddress = (rows: readonly Row[]): Cell | undefined =>
+	rows
+		.filter(({status, cause}) => status === 'violated' && cause === 'address')
+		.flatMap(({cells}) => cells)
+		.find(cell => cell.aspect === 'addresses' && severityOf(cell) > 0);
 
 /** Describes a failure after which nothing stays down. */
 function briefEffect(cells: readonly Cell[], guests: number): string {
