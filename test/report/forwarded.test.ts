@@ -6,6 +6,7 @@ import {init} from '../../src/app/init/init.ts';
 import {NOT_SIMULATED} from '../../src/judge/scoring/next-steps.ts';
 import {documentMarkdown} from '../../src/report/document/markdown.ts';
 import {sheetBlocks} from '../../src/report/sheet/sheet.ts';
+import {asksForRoundTrip} from '../../src/report/summary/steps.ts';
 import {longUnless} from '../_support/long.ts';
 
 import {markdown} from '../../src/report/formats/markdown.ts';
@@ -42,6 +43,16 @@ for (const folder of [
 		});
 	}
 }
+
+test('a request for a ping keeps its way out of a likely miss of 2 ms', t => {
+	const {text} = init({nodes: 3, where: 'sites', places: ['Linz', 'Salzburg']});
+	const input = check(text);
+	const wayOut = /If replies are too slow.*/.exec(
+		input.result.nextSteps.find(asksForRoundTrip)?.text ?? '',
+	);
+	t.regex(wayOut?.[0] ?? '', /keep all nodes at one site/);
+	t.true(JSON.stringify(sheetBlocks(input)).includes(`pages say how. ${wayOut?.[0] ?? ''}`));
+});
 
 test('an open question is put in a buyer’s words, and the engineer keeps its command', async t => {
 	const answers = {

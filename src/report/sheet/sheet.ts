@@ -18,7 +18,7 @@ import {answerList, evidenceText, termsText} from './answers.ts';
 import {briefOf} from './brief.ts';
 
 import {priceSection, purchaseText} from './purchase.ts';
-import {stepBlocks} from './steps.ts';
+import {buyersStepBlocks} from './steps.ts';
 import {gapsOf, whatIfTable} from './what-if.ts';
 
 /** On paper, the gaps share out some of the room that the content leaves. */
@@ -36,7 +36,7 @@ export function sheetOf(input: ReportInput): Markup {
 ${GAP}${verdictMarkup(input)}
 <div id="basis">${blocksMarkup([text(decidingGuessText(input)), basisText(result), inLabSection(result)])}</div>
 ${GAP}<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
-${GAP}<div id="reasons">${blocksMarkup(stepBlocks(result))}</div>
+${GAP}<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
 ${GAP}${blocksMarkup([priceSection(network)])}
 <div id="assumed">${blocksMarkup([madeUpText(input), assumedText(input)])}</div>
 ${GAP}${pictureSection(input)}</div>`;
@@ -55,7 +55,7 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		basisText(result),
 		inLabSection(result),
 		section('What each failure does', ...whatIfBlocks(result)),
-		...stepBlocks(result),
+		...buyersStepBlocks(input),
 		priceSection(network),
 		madeUpText(input),
 		assumedText(input),

@@ -1,28 +1,40 @@
-/** The next steps on the report's first page. */
+/** The next steps on the report's first page, and in the terminal's details. */
+import {waysOutIn} from '../../judge/checks/latency/_way-out.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Blocks, List} from '../document/document.types.ts';
+import type {ReportInput} from '../report.types.ts';
 import {asksForRoundTrip, type ShownStep, shownSteps} from '../summary/steps.ts';
 
-export function stepBlocks(result: Result): Blocks {
+/** The steps as they are stored, with their commands and keys. */
+export const stepBlocks = (result: Result): Blocks => blocksOf(result, step => step);
+
+export const buyersStepBlocks = (input: ReportInput): Blocks =>
+	blocksOf(input.result, step => inBuyersWords(step, input));
+
+function blocksOf(result: Result, worded: (step: ShownStep) => ShownStep): Blocks {
 	const {needed, outcome, recommended, closing} = shownSteps(result);
-	const plain = (step: ShownStep): ShownStep => inBuyersWords(step, result);
 	return [
-		section('Needed', listOf(needed.map(plain)), ...outcome.map(text)),
-		section('Recommended', listOf(recommended.map(plain))),
+		section('Needed', listOf(needed.map(worded)), ...outcome.map(text)),
+		section('Recommended', listOf(recommended.map(worded))),
 		text(closing),
 	];
 }
 
-/** An open question is answered with a command or an edit of the design's file, and those are for the engineer. */
-function inBuyersWords(step: ShownStep, result: Result): ShownStep {
+/**
+ * An open question is answered with a command or an edit of the design's file, and those are for the engineer. What to do
+ * about round trips that are too slow is for the buyer, so it stays.
+ */
+function inBuyersWords(step: ShownStep, {result, network}: ReportInput): ShownStep {
 	const stored = result.nextSteps[step.number - 1];
 	if (stored?.kind !== 'question') {
 		return step;
 	}
+	const withWayOut = (question: string): string =>
+		[question, ...waysOutIn(stored.text, network)].join(' ');
 	return asksForRoundTrip(stored)
-		? {...step, text: FIND_OUT}
-		: {...step, text: `Open point: ${stored.why}`, why: null};
+		? {...step, text: withWayOut(FIND_OUT)}
+		: {...step, text: withWayOut(`Open point: ${stored.why}`), why: null};
 }
 
 const FIND_OUT = 'Find out the round trip between the nodes. The engineer’s pages say how.';

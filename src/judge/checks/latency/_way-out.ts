@@ -20,6 +20,14 @@ export const ifTooSlow = (network: Network): string => asCondition(belowLimit(ne
 
 export const ifNotBelowTwoMs = (network: Network): string => asCondition(belowTwoMs(network));
 
+/** Returns the advice above that follows a request for a ping in this text. */
+export function waysOutIn(request: string, network: Network): readonly string[] {
+	const ways = [ifTooSlow, ifNotBelowTwoMs, adviceForTwoMs].map(way => way(network));
+	const found = [...new Set(ways)].filter(way => request.includes(way));
+	// A condition can hold the plain advice word for word.
+	return found.filter(way => !found.some(other => other !== way && other.includes(way)));
+}
+
 const asAdvice = (network: Network, way: WayOut): string =>
 	'clause' in way ? `To meet ${goalText(network)}, ${way.clause}.` : way.sentences;
 
