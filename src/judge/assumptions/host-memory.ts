@@ -3,6 +3,7 @@ import {formatBytes} from '../../core/quantity-text.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES, zfsCacheBytes} from '../../model/network/assumptions.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Network, Server} from '../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
 import {
@@ -15,6 +16,10 @@ import {
 import {guestFates} from '../../model/workload/placement.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {guestsFitInMemory} from '../checks/configuration/guests-fit-in-memory.ts';
+import {tableFailuresOf} from '../impact/catalogue/failures.ts';
+import {forecastOf} from '../impact/cost.ts';
+import {costOf} from '../impact/evidence.ts';
+import {rowOf} from '../impact/row.ts';
 import {consequencesOf} from '../impact/table.ts';
 import type {Tipping} from './assumed.schema.ts';
 import {lastHolding} from './tipping.ts';
@@ -178,5 +183,18 @@ function isWorse(worse: Network, network: Network): boolean {
 	const flaws = (one: Network): number =>
 		(consequencesOf(one, []) ?? []).filter(({status}) => status === 'violated').length +
 		Number(guestsFitInMemory.judge({network: one, runs: []}).status === 'fail');
-	return flaws(worse) > flaws(network);
+	return missesServerFailure(worse, network) || flaws(worse) > flaws(network);
+}
+
+/** Whether `worse` does not survive the loss of a server that `network` survives. That is the usual case, and needs no whole table. */
+function missesServerFailure(worse: Network, network: Network): boolean {
+	const survived = new Set(
+		consequencesOf(network, [])?.flatMap(({id, status}) => (status === 'survived' ? id : [])),
+	);
+	const failures = tableFailuresOf(network).filter(
+		({id}) => isOfKind(id, 'server') && survived.has(id),
+	);
+	return (forecastOf(worse, failures) ?? []).some(
+		forecast => rowOf(worse, costOf(worse, forecast, [])).status === 'violated',
+	);
 }

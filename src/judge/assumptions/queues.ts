@@ -9,12 +9,11 @@ import type {Network, Requirement} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {isRttGate} from '../../model/network/rtt-gate.ts';
 import {isCable} from '../../model/workload/traffic/channels.ts';
-import {judgedLoadsOf} from '../../model/workload/traffic/loads.ts';
 import {
 	type LoadedRoundTrip,
 	resized,
 	roundTripInUse,
-	worstInUse,
+	worstWithSizes,
 } from '../../model/workload/traffic/round-trips.ts';
 import type {Sizes} from '../../model/workload/traffic/waits.ts';
 import {isMet, requirementsFor} from '../checks/_requirements.ts';
@@ -92,11 +91,6 @@ export const extremeSizes = (network: Network) => ({
 	smallest: sizes(network, SWITCH.range[0], SERVER.range[0]),
 	largest: sizes(network, SWITCH.range[1], SERVER.range[1]),
 });
-
-/** The worst round trip on the links in use with queues of other sizes. */
-export const worstWithSizes = onceEach((network: Network) =>
-	onceEach((sizeOf: Sizes) => worstInUse(network, {loads: judgedLoadsOf(network), sizeOf})),
-);
 
 const knownSizes = onceEach<Network, Map<string, Sizes>>(() => new Map());
 

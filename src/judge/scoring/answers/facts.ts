@@ -19,8 +19,9 @@ import {
 	roundTripInUse,
 	slowest,
 	worstRoundTrip,
+	worstWithSizes,
 } from '../../../model/workload/traffic/round-trips.ts';
-import {extremeSizes, worstWithSizes} from '../../assumptions/queues.ts';
+import {extremeSizes} from '../../assumptions/queues.ts';
 import {withSlowestTunnels} from '../../assumptions/tunnel-rate.ts';
 import {roundedMs} from '../../checks/_words.ts';
 import type {CheckInput} from '../../checks/check.types.ts';

@@ -53,19 +53,22 @@ const TIE_MS = 1e-6;
 
 /** Returns the slowest pair under the worst of these loads, or `null` if no load fills a queue that corosync waits in. */
 export function worstRoundTrip(network: Network, question: Question): LoadedRoundTrip | null {
+	return slowestIn(congestionsOf(network, question), question.sizeOf);
+}
+
+function congestionsOf(network: Network, question: Question): readonly Congestion[] {
 	const {failure, loads} = question;
 	const removal = failure === null ? NOTHING_REMOVED : removalOf([failure]);
 	if (loads.length === 0) {
-		return null;
+		return [];
 	}
 	const healthy = lanesOf(network, NOTHING_REMOVED);
-	const trips = lanesOf(network, removal).flatMap((lane, index) => {
+	return lanesOf(network, removal).flatMap((lane, index) => {
 		const before = failure === null ? undefined : healthy[index];
 		const asked =
 			before === undefined ? loads : changedLoads(network, question, {before, after: lane});
-		return asked.length === 0 ? [] : roundTripsIn(lane, {...question, loads: asked});
+		return asked.length === 0 ? [] : congestionsIn(lane, {...question, loads: asked});
 	});
-	return slowest(trips);
 }
 
 /** Returns the loads that a failure can make worse, because it moves their flows or corosync onto other cables. */
@@ -118,21 +121,31 @@ export const healthyRoundTrips = onceEach(
  */
 export function worstInUse(
 	network: Network,
-	question: Pick<Question, 'loads' | 'sizeOf' | 'withoutBursts'>,
+	question: Pick<Question, 'loads' | 'withoutBursts'>,
 ): LoadedRoundTrip | null {
+	return slowestIn(congestionsInUse(network, question));
+}
+
+function congestionsInUse(
+	network: Network,
+	question: Pick<Question, 'loads' | 'withoutBursts'>,
+): readonly Congestion[] {
 	const failures = question.loads.length === 0 ? [] : interchangeableDomains(network);
-	return slowest(
-		linksInUse(network).flatMap(ring =>
-			[[null], ...failures].map(([failure = null]) =>
-				worstRoundTrip(network, {...question, ring, failure}),
-			),
+	return linksInUse(network).flatMap(ring =>
+		[[null], ...failures].flatMap(([failure = null]) =>
+			congestionsOf(network, {...question, ring, failure}),
 		),
 	);
 }
 
-export const roundTripInUse = onceEach((network: Network) =>
-	worstInUse(network, {loads: judgedLoadsOf(network)}),
-);
+/** The worst round trip on the links in use under the judged loads, for any queue sizes. The same queues fill at every size. */
+export const worstWithSizes = onceEach((network: Network) => {
+	const congestions = congestionsInUse(network, {loads: judgedLoadsOf(network)});
+	return onceEach((sizeOf: Sizes) => slowestIn(congestions, sizeOf));
+});
+
+export const roundTripInUse = (network: Network): LoadedRoundTrip | null =>
+	worstWithSizes(network)(AS_DESIGNED);
 
 /** Recalculates a round trip for other queue sizes. */
 export function resized(trip: LoadedRoundTrip, sizeOf: Sizes): LoadedRoundTrip {
@@ -217,19 +230,35 @@ type RoutedPair = Pick<LoadedRoundTrip, 'pair' | 'idleMs'> & {
 	readonly channels: readonly RouteChannel[];
 };
 
-function roundTripsIn(lane: Lane, question: Question): readonly LoadedRoundTrip[] {
-	const {ring, loads, failure, sizeOf = AS_DESIGNED, withoutBursts = false} = question;
+/** The queues that one load fills in one lane, and the pairs of nodes that wait in them. */
+type Congestion = Pick<LoadedRoundTrip, 'load' | 'failure'> & {
+	readonly full: ReadonlyMap<RouteChannel, Wait>;
+	readonly delayed: readonly RoutedPair[];
+};
+
+function congestionsIn(lane: Lane, question: Question): readonly Congestion[] {
+	const {ring, loads, failure, withoutBursts = false} = question;
 	const crossing = knownPairsByChannel(lane)(ring);
 	return loads.flatMap(load => {
 		const full = waitsUnder(load, lane, {wanted: crossing, withoutBursts});
+		const pairs = new Set<RoutedPair>();
+		for (const channel of full.keys()) {
+			crossing.get(channel)?.forEach(pair => pairs.add(pair));
+		}
+		const delayed = [...pairs].sort((a, b) => a.place - b.place);
+		return delayed.length === 0 ? [] : {load, failure, full, delayed};
+	});
+}
+
+function slowestIn(
+	congestions: readonly Congestion[],
+	sizeOf = AS_DESIGNED,
+): LoadedRoundTrip | null {
+	let worst: LoadedRoundTrip | null = null;
+	for (const {load, failure, full, delayed} of congestions) {
 		const timesMs = new Map([...full].map(([channel, wait]) => [channel, waitMs(wait, sizeOf)]));
 		const waitIn = (channel: RouteChannel): number => timesMs.get(channel) ?? 0;
-		const delayed = new Set<RoutedPair>();
-		for (const channel of full.keys()) {
-			crossing.get(channel)?.forEach(pair => delayed.add(pair));
-		}
-		let worst: LoadedRoundTrip | null = null;
-		for (const {pair, idleMs, channels} of [...delayed].sort((a, b) => a.place - b.place)) {
+		for (const {pair, idleMs, channels} of delayed) {
 			const queuedMs = channels.reduce((total, channel) => total + waitIn(channel), 0);
 			if (queuedMs > 0 && idleMs + queuedMs > (worst?.rttMs ?? 0) + TIE_MS) {
 				const queues = channels.filter(one => full.has(one)).sort((a, b) => waitIn(b) - waitIn(a));
@@ -237,8 +266,8 @@ function roundTripsIn(lane: Lane, question: Question): readonly LoadedRoundTrip[
 				worst = {load, failure, pair, idleMs, rttMs: idleMs + queuedMs, queues, waits};
 			}
 		}
-		return worst ?? [];
-	});
+	}
+	return worst;
 }
 
 const knownPairsByChannel = onceEach((lane: Lane) =>
