@@ -15,6 +15,7 @@ const BENCHMARKS: readonly Program[] = [
 	['latency', 'build/test/bench/latency.js', 'live latency verdicts on drawn designs'],
 	['logs', 'build/test/bench/explain-logs.js', 'how often explain is right on recorded logs'],
 	['panel', 'build/test/bench/panel.js', 'the precision and speed of the patch panel'],
+	['shipped', 'build/test/bench/shipped.js', 'the time of check for each shipped design'],
 	['simulator', 'build/test/bench/simulator.js', 'the speed of the simulator'],
 ];
 

@@ -42,11 +42,14 @@ export function findRepairs(
 		const isFirst = found.size === 0 && finding.state !== 'accepted';
 		left.forecasts = Math.max(left.forecasts, isFirst ? FORECASTS_PER_FINDING : 0);
 		const rungMax = mayCost(finding, base) ? RUNGS.lastResort : RUNGS.free;
+		const shared = sharedFor(finding);
 		const variant =
-			sharedFor(finding) ??
-			findRepair(search, {finding, rungMax, isUrgent: isFirst || isFatal(finding)});
+			shared ?? findRepair(search, {finding, rungMax, isUrgent: isFirst || isFatal(finding)});
 		if (variant !== undefined) {
 			found.set(finding, variant);
+			if (shared === undefined) {
+				search.repairs.set(finding, variant);
+			}
 		}
 	}
 	return found;

@@ -4,10 +4,10 @@ import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import {isTooFar} from '../../judge/scoring/findings/too-far.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {rungOfSet, weightOfSet} from './effort.ts';
+import {isFree, rungOfSet, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
-import {leftOf, wantsRepair} from './repair-outcome.ts';
-import {type Search, searchFrom, type Variant} from './search.ts';
+import {isGoodEnough, leftOf, wantsRepair} from './repair-outcome.ts';
+import {addedTo, type Search, searchFrom, type Variant, withChanges} from './search.ts';
 import {slipStages} from './slip-stages.ts';
 import {type Blockers, type Planned, type Stage, stageOf, withoutSpare} from './stages.ts';
 
@@ -22,7 +22,8 @@ export const hasToSplit = ({design, judgement}: Variant): boolean =>
 
 /**
  * Corrects the slips, and then repairs the gravest blocker first. That can make the next repair dearer than the one that its
- * finding names, so a list that buys more than small parts is also tried with each of those repairs first.
+ * finding names, so a list that buys more than small parts is also tried with each of those repairs first. A setting that changes
+ * no failure's cost makes nothing dearer.
  */
 export function neededStages(search: Search, blockersOf: Blockers): readonly Stage[] {
 	const endOf = (stages: readonly Stage[]): Variant => stages.at(-1)?.after ?? search.base;
@@ -31,7 +32,10 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 	if (usual.length <= slips.length) {
 		return usual;
 	}
-	const hasChoice = usual.length > slips.length + 1 && rungOfSet(endOf(usual)) >= RUNGS.purchase;
+	const rivals = usual
+		.slice(slips.length)
+		.filter(({before, after}) => !hasSameCosts(before, after));
+	const hasChoice = rivals.length > 1 && rungOfSet(endOf(usual)) >= RUNGS.purchase;
 	const others = (hasChoice ? repairable(endOf(slips), blockersOf) : [])
 		.filter(({id}) => id !== usual[slips.length]?.finding.id)
 		.slice(0, OTHER_ORDERS_MAX)
@@ -102,6 +106,23 @@ const repairable = (variant: Variant, blockersOf: Blockers): readonly Finding[] 
 
 function stageFor(search: Search, before: Variant, finding: Finding): Stage | undefined {
 	const wanted = {finding, rungMax: RUNGS.lastResort, isUrgent: true};
-	const after = findRepair(searchFrom(before, search), wanted);
+	const after =
+		carriedOver(search, before, finding) ?? findRepair(searchFrom(before, search), wanted);
 	return after && stageOf(search, finding, [before, after]);
+}
+
+/** Whether the changes between two designs are free, and leave the cost of every failure as it was. */
+const hasSameCosts = (before: Variant, after: Variant): boolean =>
+	isFree(addedTo(before, after)) &&
+	JSON.stringify(before.judgement.consequences) === JSON.stringify(after.judgement.consequences);
+
+/** Failures that cost the same as in the search's base need the same repair, so that search is not repeated. */
+function carriedOver(search: Search, before: Variant, finding: Finding): Variant | undefined {
+	const {base, repairs} = search;
+	const isAlike = finding.cause !== undefined && hasSameCosts(base, before);
+	const twin = isAlike ? base.judgement.findings.find(({id}) => id === finding.id) : undefined;
+	const known = twin && repairs.get(twin);
+	const after =
+		known && withChanges(search, [...before.proposals, ...addedTo(base, known).proposals]);
+	return after && isGoodEnough(finding, before.judgement, after.judgement) ? after : undefined;
 }

@@ -2,23 +2,17 @@
  * The search for repairs, which all commands share. It makes a finding's repairs on copies of the design, the cheapest first,
  * and the forecast judges each copy. A repair that helps but is not enough is extended by another.
  */
-import {groupBy} from '../../core/group-by.ts';
-import {causesByFailure} from '../../judge/advice/_caused-losses.ts';
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
-
-import {checkItem, type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
+import {type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
-import {CHECKS} from '../../judge/checks/index.ts';
-import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
-import {outcomeOf} from '../../judge/scoring/ask.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {compiledEdit, editedSpec} from '../design/changed-design.ts';
 import {budgetFor} from './budget.ts';
 import {rungOfSet, weightOfSet} from './effort.ts';
+import {firstLook} from './first-look.ts';
 import {leftOf, sideEffectsOf} from './repair-outcome.ts';
-import {switchesOf} from '../../judge/checks/_switches.ts';
 
 /** A design with changes, and its judgement. */
 export type Variant = {
@@ -33,6 +27,8 @@ export type Search = {
 	/** The changed designs, by the data that the edits leave. */
 	readonly designs: Map<string, DesignAsWritten | null>;
 	readonly variants: Map<DesignAsWritten, Variant>;
+	/** The repair that each finding of the base got from a search of its own. */
+	readonly repairs: Map<Finding, Variant>;
 	readonly left: {forecasts: number; reserve: number};
 };
 
@@ -61,8 +57,6 @@ type Step = Pick<Variant, 'proposals'> & {
 const CHANGES_MAX = 5;
 /** One finding takes no more of the forecasts than this, so that the next ones get some. */
 export const FORECASTS_PER_FINDING = 5;
-/** Failures of one kind, such as the cables of equal nodes, mostly end alike. A first look takes only this many. */
-const FAILURES_OF_A_KIND_MAX = 4;
 /** A change that solves only a part of its problem is expected to need a second one of its size. */
 const PARTIAL_COST_FACTOR = 2;
 
@@ -73,6 +67,7 @@ export function searchFrom(base: Variant, earlier?: Search): Search {
 		base,
 		designs: earlier?.designs ?? new Map<string, DesignAsWritten | null>(),
 		variants: earlier?.variants ?? new Map<DesignAsWritten, Variant>(),
+		repairs: new Map(),
 		left: {forecasts, reserve: forecasts},
 	};
 }
@@ -141,17 +136,36 @@ function variantAfter(search: Search, step: Step): Variant | 'useless' | 'partia
 
 /** Forecasts a set of changes that begins with those of the base, outside the budget. Returns `undefined` if they do not fit. */
 export function withChanges(search: Search, proposals: readonly Proposal[]): Variant | undefined {
-	const design = proposals
-		.slice(search.base.proposals.length)
-		.reduce<DesignAsWritten | null>(
-			(changed, proposal) => changed && designAfter(search, changed, proposal),
-			search.base.design,
-		);
+	const design = designWith(search, proposals);
 	if (design === search.base.design) {
 		return search.base;
 	}
 	return design === null ? undefined : forecastOf(search, design, proposals);
 }
+
+/** Whether a first look shows that a set of changes leaves a problem of a blocker as it is in `before`. That saves a forecast. */
+export function leavesBlocker(
+	search: Search,
+	proposals: readonly Proposal[],
+	{finding, before}: {readonly finding: Finding; readonly before: Variant},
+): boolean {
+	const design = designWith(search, proposals);
+	return (
+		design !== null &&
+		!search.variants.has(design) &&
+		problemsOf(before.design.network, before.judgement, finding).some(
+			problem => firstLook({problem, isRequired: true}, design) === 'useless',
+		)
+	);
+}
+
+const designWith = (search: Search, proposals: readonly Proposal[]): DesignAsWritten | null =>
+	proposals
+		.slice(search.base.proposals.length)
+		.reduce<DesignAsWritten | null>(
+			(changed, proposal) => changed && designAfter(search, changed, proposal),
+			search.base.design,
+		);
 
 /** Returns `null` if the change does not fit the design, or leaves it as it is. */
 function designAfter(
@@ -186,39 +200,6 @@ function forecastOf(
 
 const idsOf = ({proposals}: Pick<Variant, 'proposals'>): string =>
 	String(proposals.map(({id}) => id));
-
-/** Judges a step by its one check or a few of its failures, which is much faster than a forecast. Cold starts and pairs need a full forecast. */
-function firstLook(
-	{problem, isRequired}: Step,
-	{network}: DesignAsWritten,
-): 'useless' | 'partial' | 'solved' {
-	const check = CHECKS.find(({id}) => id === problem.cause);
-	if (check !== undefined) {
-		const outcome = outcomeOf(check, {network, runs: []});
-		if (
-			outcome.status !== 'fail' ||
-			(switchesOf(outcome).isNote === true && switchesOf(problem).isNote !== true)
-		) {
-			return 'solved';
-		}
-		if (problem.items.includes(checkItem({...outcome, id: check.id}))) {
-			return 'useless';
-		}
-		return isRequired && !(outcome.gate ?? check.gate) ? 'solved' : 'partial';
-	}
-	const ids = problem.hits.flatMap(({id, after}) =>
-		after === null || isOfKind(id, 'together') ? [] : id,
-	);
-	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(alike =>
-		alike.slice(0, FAILURES_OF_A_KIND_MAX),
-	);
-	const causes = sample.length === 0 ? [] : causesByFailure(network, sample, isRequired).values();
-	const unsolved = [...causes].filter(left => left.some(cause => cause === problem.cause));
-	if (unsolved.length === 0) {
-		return 'solved';
-	}
-	return unsolved.length === sample.length ? 'useless' : 'partial';
-}
 
 /** The repairs for what a step has left of the finding, and for the harm that it has done. A step that did not help gets none. */
 function furtherSteps(

@@ -1,9 +1,9 @@
 /** The stages of a plan of repairs, and the ways in which a later one makes an earlier one needless. */
 import type {Proposal} from '../../judge/advice/_change.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import {isFree} from './effort.ts';
 import {leftOf, twinOf} from './repair-outcome.ts';
-import {addedTo, type Search, type Variant, withChanges} from './search.ts';
+import {addedTo, leavesBlocker, type Search, type Variant, withChanges} from './search.ts';
 
 /** The repair of one finding. It may take several changes. */
 export type Stage = {
@@ -45,15 +45,30 @@ function restaged(
 		if (after === undefined) {
 			return undefined;
 		}
-		stages.push(stageOf(search, twinOf(finding, before.judgement) ?? finding, [before, after]));
+		stages.push(stageOf(search, reasonFor(finding, [before, after]), [before, after]));
 	}
 	return stages;
 }
 
-/** Returns the test whether other changes leave no blocker that `reached` does not have. */
-function asGoodAs(search: Search, reached: Variant, blockersOf: Blockers) {
+/** A change may have been made for the harm of one that is now left out. Its reason is then what it removes without that one. */
+const reasonFor = (finding: Finding, [before, after]: readonly [Variant, Variant]): Finding =>
+	twinOf(finding, before.judgement) ??
+	toActOn(before.judgement).find(one => leftOf(one, after.judgement).length === 0) ??
+	finding;
+
+/** Returns the test whether other changes leave no blocker that these stages do not leave. */
+function asGoodAs(search: Search, stages: readonly Stage[], blockersOf: Blockers) {
+	const reached = stages.at(-1)?.after ?? search.base;
 	const left = new Set(blockersOf(reached).flatMap(({id, failures}) => [id, ...failures]));
+	const lifting = stages.filter(
+		({finding: {id, state, failures}}) =>
+			state === 'blocks' && [id, ...failures].every(one => !left.has(one)),
+	);
 	return (proposals: readonly Proposal[]): boolean => {
+		const missing = lifting.filter(stage => stage.proposals.some(one => !proposals.includes(one)));
+		if (missing.some(stage => leavesBlocker(search, proposals, stage))) {
+			return false;
+		}
 		const other = withChanges(search, proposals);
 		return (
 			other !== undefined &&
@@ -72,7 +87,7 @@ export function withoutSpare(
 	blockersOf: Blockers,
 ): readonly Stage[] {
 	const last = stages.at(-1)?.after ?? search.base;
-	const isEnough = asGoodAs(search, last, blockersOf);
+	const isEnough = asGoodAs(search, stages, blockersOf);
 	const spare = last.proposals
 		.slice(0, -1)
 		.filter(proposal => proposal.correctsSlip !== true)
@@ -93,17 +108,15 @@ export function withoutSpare(
 const correctsSlip = ({proposals}: Stage): boolean =>
 	proposals.some(one => one.correctsSlip === true);
 
-export type Planned = Readonly<Record<'needed' | 'recommended', readonly Stage[]>> & {
-	readonly unblocked: Variant;
-};
+export type Planned = Readonly<Record<'needed' | 'recommended', readonly Stage[]>>;
 
 /** Returns the needed stages with a free recommended one in place of one of them, if that lifts the same blockers. */
 export function withFreeSubstitute(
 	search: Search,
-	{needed, recommended, unblocked}: Planned,
+	{needed, recommended}: Planned,
 	blockersOf: Blockers,
 ): readonly Stage[] | undefined {
-	const isEnough = asGoodAs(search, unblocked, blockersOf);
+	const isEnough = asGoodAs(search, needed, blockersOf);
 	const choices = recommended
 		.filter(isFree)
 		.flatMap(({proposals}) =>

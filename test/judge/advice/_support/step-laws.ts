@@ -77,6 +77,7 @@ export function brokenLaws(text: string): readonly string[] {
 			.filter(({proposals}) => proposals.every(isNoSlip))
 			.some(hasLowerRung),
 		'no step has a stray space': nextSteps.every(step => !/\s[\s.,;:]|^\s|\s$/.test(step.text)),
+		'no reason breaks off': nextSteps.every(({why}) => !why.includes(', .')),
 		'nothing is bought for a free step': nextSteps.every(
 			({isFree, toBuy}) => !isFree || toBuy.length === 0,
 		),

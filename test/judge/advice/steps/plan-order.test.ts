@@ -6,6 +6,7 @@ import {withLiftingStages} from '../../../../src/app/advise/needed-stages.ts';
 import {nextStepsOf} from '../../../../src/app/advise/next-steps.ts';
 import {planRepairs} from '../../../../src/app/advise/plan-repairs.ts';
 import {plannedRepair} from '../../../../src/app/advise/planned-repair.ts';
+import {repairsOf} from '../../../../src/app/advise/remedies.ts';
 import {searchFrom, type Variant} from '../../../../src/app/advise/search.ts';
 import {check, init, openDesign} from '../../../../src/app/index.ts';
 import {isFatal, PLAIN} from '../../../../src/judge/scoring/findings/draft.ts';
@@ -14,10 +15,15 @@ import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
 
-function planOf(text: string) {
+function searchOf(text: string) {
 	const {network} = openDesign(text);
 	const judgement = judge({network, runs: []});
 	const search = searchFrom({design: {spec: specOf(text), network}, proposals: [], judgement});
+	return {network, judgement, search};
+}
+
+function planOf(text: string) {
+	const {network, judgement, search} = searchOf(text);
 	return {network, judgement, search, plan: planRepairs(judgement, search)};
 }
 
@@ -26,7 +32,7 @@ const PAIR = shippedText('openvpn-two-node');
 test('a recommended repair that lifts a blocker becomes a needed one', t => {
 	const {search, plan} = planOf(PAIR);
 	const blockersOf = ({judgement}: Variant) => toActOn(judgement).filter(isFatal);
-	const asWishes = {needed: [], recommended: plan.needed, unblocked: search.base};
+	const asWishes = {needed: [], recommended: plan.needed};
 	t.is(withLiftingStages(search, asWishes, blockersOf)?.length, 1);
 	t.is(withLiftingStages(search, plan, blockersOf), undefined);
 });
@@ -87,4 +93,44 @@ test('a finding’s fix has the earlier step without which its own does not work
 		'fencing:sbd',
 		'fencing:sbd-timeouts',
 	]);
+});
+
+const ONE_SWITCH = `
+schemaVersion: 1
+name: office
+servers:
+  pve1..3: {interfaces: {eno1: {address: 10.0.0.$n/24}}}
+switches: {lan: {}}
+cables:
+  pve1..3-lan: {ends: [pve$n.eno1, lan]}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: eno1}]}
+services:
+  web: {server: pve1, highlyAvailable: true, replication: {to: [pve2, pve3], every: 15min}}
+`;
+
+test('a blocker that has a repair is not searched again, which led to a longer and dearer list', t => {
+	const needed = check(ONE_SWITCH).result.nextSteps.filter(({need}) => need === 'needed');
+	t.deepEqual(
+		needed.map(({change}) => change),
+		['second-switch:lan'],
+	);
+});
+
+test('a free setting before a purchase costs no second search for the purchase (long)', t => {
+	const {judgement, search} = searchOf(shippedText('campus-san'));
+	repairsOf(judgement, search);
+	const known = new Set(search.variants.values());
+	const {unblocked} = planRepairs(judgement, search);
+	const needed = ['shared-disk:locks', 'second-switch:access+blades2+blades1'];
+	t.deepEqual(
+		unblocked.proposals.map(({id}) => id),
+		needed,
+	);
+	const others = [...search.variants.values()].filter(
+		variant =>
+			!known.has(variant) && needed.some((id, index) => variant.proposals[index]?.id !== id),
+	);
+	t.deepEqual(others, []);
 });

@@ -1,0 +1,45 @@
+/** Judges a change by one check or a few failures, which is much faster than a forecast. */
+import {groupBy} from '../../core/group-by.ts';
+import {causesByFailure} from '../../judge/advice/_caused-losses.ts';
+import type {DesignAsWritten} from '../../judge/advice/_change.ts';
+import {checkItem, type Flaw} from '../../judge/advice/_problems.ts';
+import {switchesOf} from '../../judge/checks/_switches.ts';
+import {CHECKS} from '../../judge/checks/index.ts';
+import {outcomeOf} from '../../judge/scoring/ask.ts';
+import {failureKind, isOfKind} from '../../model/network/failure-ids.ts';
+
+/** Failures of one kind, such as the cables of equal nodes, mostly end alike. A first look takes only this many. */
+const FAILURES_OF_A_KIND_MAX = 4;
+
+/** Says what a changed design has left of a problem. Cold starts and pairs need a full forecast, and count as solved until then. */
+export function firstLook(
+	{problem, isRequired}: {readonly problem: Flaw; readonly isRequired: boolean},
+	{network}: DesignAsWritten,
+): 'useless' | 'partial' | 'solved' {
+	const check = CHECKS.find(({id}) => id === problem.cause);
+	if (check !== undefined) {
+		const outcome = outcomeOf(check, {network, runs: []});
+		if (
+			outcome.status !== 'fail' ||
+			(switchesOf(outcome).isNote === true && switchesOf(problem).isNote !== true)
+		) {
+			return 'solved';
+		}
+		if (problem.items.includes(checkItem({...outcome, id: check.id}))) {
+			return 'useless';
+		}
+		return isRequired && !(outcome.gate ?? check.gate) ? 'solved' : 'partial';
+	}
+	const ids = problem.hits.flatMap(({id, after}) =>
+		after === null || isOfKind(id, 'together') ? [] : id,
+	);
+	const sample = [...groupBy([...new Set(ids)], id => failureKind({id})).values()].flatMap(alike =>
+		alike.slice(0, FAILURES_OF_A_KIND_MAX),
+	);
+	const causes = sample.length === 0 ? [] : causesByFailure(network, sample, isRequired).values();
+	const unsolved = [...causes].filter(left => left.some(cause => cause === problem.cause));
+	if (unsolved.length === 0) {
+		return 'solved';
+	}
+	return unsolved.length === sample.length ? 'useless' : 'partial';
+}
