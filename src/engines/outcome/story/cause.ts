@@ -149,7 +149,7 @@ function notMoved({network, situation: {idle, byHand}, guest}: Scene): string | 
 		.map(({name}) => name);
 	return names.length === 0 || (guest !== undefined && !names.includes(guest))
 		? null
-		: `Nothing restarts ${guestsText(network, names)}, which ${oneOrMany(names, 'is', 'are')} not highly available`;
+		: `No other node restarts ${guestsText(network, names)}, which ${oneOrMany(names, 'is', 'are')} not highly available`;
 }
 
 function disarmed({network, situation: {broken, workload, byHand}}: Scene): string | null {
