@@ -24,12 +24,9 @@ export function effectText(rows: readonly Row[], guests: number): string {
 		cell => cell.aspect === 'guests' && cell.consequence === 'down' && cell.count === guests,
 	);
 	const stopsGuests = outages.length > 0 && (isDown(cells, 'guests') || isDown(cells, 'users'));
-	const address = blamedAddress(rows) ?? (stopsGuests ? undefined : downCell(cells, 'addresses'));
-	// Storage and addresses that stay down are graver than guests that come back by themselves.
 	const sentences = [
 		...(cells.some(({consequence}) => consequence === 'corrupts') ? ['Data can be damaged.'] : []),
-		...(!stopsGuests && isDown(cells, 'storage') ? ['The shared storage stops.'] : []),
-		...(address ? [`A shared address fails: ${address.gravest ?? address.text}.`] : []),
+		...serviceSentences(rows, stopsGuests),
 		...outages,
 		...(lost === null ? [] : [`A restarted guest loses ${lost}.`]),
 		...(isDown(cells, 'management') && !(stopsAll && outages.length > 0)
@@ -107,6 +104,16 @@ const downCell = (cells: readonly Cell[], wanted: Aspect): Cell | undefined =>
 
 const isDown = (cells: readonly Cell[], aspect: Aspect): boolean =>
 	downCell(cells, aspect) !== undefined;
+
+/** Describes lost storage and a failed address. They are graver than guests that come back by themselves, but not than those that stay down. */
+function serviceSentences(rows: readonly Row[], stopsGuests: boolean): readonly string[] {
+	const cells = stopsGuests ? [] : rows.flatMap(row => row.cells);
+	const address = blamedAddress(rows) ?? downCell(cells, 'addresses');
+	return [
+		isDown(cells, 'storage') && 'The shared storage stops.',
+		address !== undefined && `A shared address fails: ${address.gravest ?? address.text}.`,
+	].filter(sentence => sentence !== false);
+}
 
 /** The harm to a shared address for which a failure misses the goal, whatever else happens to the guests. */
 const blamedAddress = (rows: readonly Row[]): Cell | undefined =>
