@@ -71,3 +71,20 @@ test('verdict, remedy and report are there, and the command on request', t => {
 	t.true(text.includes('x/report.html'));
 	t.true(terminalSummary(result, {...options, verbose: true}).includes(result.command));
 });
+
+test('the details refer to no page of the report, and give the ping itself', t => {
+	const options = {width: 500, colour: false, reportPath: null, verbose: true};
+	const step = {
+		need: 'needed',
+		kind: 'question',
+		text: 'Run `ping 10.0.0.2`. If replies are too slow, move node2.',
+		why: 'Round trips may be too slow.',
+		toBuy: [],
+		isFree: true,
+		drawback: null,
+		findings: ['ring-latency'],
+	} as const;
+	const text = terminalSummary({...result, nextSteps: [step]}, options);
+	t.regex(text, /1\. Run `?ping 10\.0\.0\.2`?\. If replies are too slow, move node2\./);
+	t.false(text.includes('engineer’s pages'));
+});
