@@ -2,6 +2,7 @@
  * The sections of a reference, for reading: keys that several mappings have stand once, in a table of their own, and what hardly
  * any design says is folded.
  */
+import {isDeepStrictEqual} from 'node:util';
 import {asSchema, groupedBy, keyRows, keyTable, table, type Schema} from './reference-page.ts';
 
 export type Mapping = {
@@ -35,7 +36,11 @@ export function referenceSections(root: Schema, common: ReadonlySet<string>): re
 	const shared = sharedKeys(mappings);
 	return [
 		`## The document\n\n${keyTable(document?.schema ?? {})}`,
-		...mappings.map(mapping => mappingSection(mapping, shared, common)),
+		...mappings.map(mapping => {
+			const first = mappings.find(other => hasSameKeys(other, mapping)) ?? mapping;
+			const section = mappingSection(mapping, shared, common);
+			return first === mapping || section === '' ? section : pointerSection(mapping, first);
+		}),
 		...shared.map(({title, properties}) => `## ${title}\n\n${foldedTable({properties}, common)}`),
 	].filter(text => text !== '');
 }
@@ -97,6 +102,17 @@ function sharedKeys(mappings: readonly Mapping[]): readonly SharedKeys[] {
 			// Without a name of their own they are no group that anybody would look for.
 			return title === undefined ? [] : [{title, properties: Object.fromEntries(entries)}];
 		});
+}
+
+const hasSameKeys = (a: Mapping, b: Mapping): boolean =>
+	isDeepStrictEqual(
+		[a.schema.properties, a.schema.required],
+		[b.schema.properties, b.schema.required],
+	);
+
+function pointerSection({path, schema}: Mapping, first: Mapping): string {
+	const link = `[\`${first.path}\`](#${first.path.toLowerCase().replaceAll(/\W/g, '')})`;
+	return `## \`${path}\`\n\n${schema.description ?? ''} It has the keys of ${link}.\n`;
 }
 
 function mappingSection(
