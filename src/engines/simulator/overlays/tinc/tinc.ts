@@ -22,7 +22,8 @@ import {after, type World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName} from '../tunnels.ts';
-import {nextHops, spanningTree} from './graph.ts';
+import {createBroadcastTree} from './broadcast-tree.ts';
+import {nextHops} from './graph.ts';
 import {accept, checkConnections, connectTo, dropAll} from './meta.ts';
 import {takeProbe} from './probes.ts';
 import {isHeard, straightKey} from './seal.ts';
@@ -57,6 +58,7 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 		}
 	}
 	const tinc: Tinc = {world, overlay, options, nodes};
+	const alongTree = createBroadcastTree(tinc);
 	const works = (id: DeviceId): boolean => {
 		const node = nodes.get(id);
 		return node?.socket !== undefined && node.socket !== null && !node.frozen;
@@ -73,11 +75,7 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 			},
 			neighbours: (from, kind) => {
 				const node = nodes.get(from);
-				return node === undefined
-					? []
-					: kind === 'unicast'
-						? straightTo(node)
-						: alongTree(node, overlay);
+				return node === undefined ? [] : kind === 'unicast' ? straightTo(node) : alongTree(node);
 			},
 		}),
 	);
@@ -100,13 +98,6 @@ function straightTo({id, edges, peers}: TincNode): readonly DeviceId[] {
 		const peer = peers.get(to);
 		return hop === to || (peer !== undefined && straightKey(peer) !== null) ? [to] : [];
 	});
-}
-
-function alongTree(node: TincNode, {members}: Overlay): readonly DeviceId[] {
-	const tree = spanningTree(node.edges, node.id);
-	return members
-		.map(({device}) => device)
-		.filter(to => tree.has(`${node.id} ${to}`) && isActive(node, to));
 }
 
 function start(tinc: Tinc, node: TincNode): void {

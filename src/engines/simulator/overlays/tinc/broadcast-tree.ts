@@ -1,0 +1,69 @@
+/**
+ * Chooses the tree that tinc's broadcasts take. A connection's weight is the time that its handshake took (tinc 1.0,
+ * protocol_auth.c, send_ack), so among connections of similar length the tree is a matter of chance. If it runs through a node
+ * that goes silent, the others lose each other's broadcasts until a ping times out.
+ *
+ * A lucky tree must not pass a test. So of the trees that tinc may have picked, the simulator takes the one that runs through
+ * the connections that are failing now.
+ */
+import type {DeviceId} from '../../../../core/ids.ts';
+import {isWayLossy, isWayOpen} from '../../net/way.ts';
+import {underlayRoute} from '../tunnels.ts';
+import {edgeKey, spanningTree, type Edge} from './graph.ts';
+import {changed, isActive} from './talk.ts';
+import type {Tinc, TincNode} from './tinc.types.ts';
+
+/**
+ * By how much the handshakes of two equal connections may differ. It is a guess that allows for a busy server; in the lab they
+ * take 5 to 7 ms.
+ */
+const CHANCE_MS = 50;
+
+/** The size of a small broadcast in its tunnel, such as a CARP advertisement. */
+const PACKET_BYTES = 128;
+
+/** Returns a function that lists the neighbours to which a node sends broadcasts now. */
+export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly DeviceId[] {
+	const {world, overlay} = tinc;
+	// Loss and a frozen daemon change no other route, but they change this tree.
+	world.linkWatchers.add(() => {
+		changed(tinc);
+	});
+	const headStarts = new Map<string, number>();
+	let {version} = world.fabric;
+	const unluckyWeight = (edge: Edge): number => {
+		const key = edgeKey(edge.from, edge.to);
+		const ms = headStarts.get(key) ?? headStartMs(tinc, edge);
+		headStarts.set(key, ms);
+		return edge.weight - ms;
+	};
+	return node => {
+		if (version !== world.fabric.version) {
+			version = world.fabric.version;
+			headStarts.clear();
+		}
+		const edges = new Map(
+			[...node.edges].map(([key, edge]) => [key, {...edge, weight: unluckyWeight(edge)}]),
+		);
+		const tree = spanningTree(edges, node.id);
+		return overlay.members
+			.map(({device}) => device)
+			.filter(to => tree.has(edgeKey(node.id, to)) && isActive(node, to));
+	};
+}
+
+/**
+ * How much lighter a connection counts: most if it is silent in this direction, and less if it loses packets. The lighter
+ * of its two edges decides its place in the tree.
+ */
+function headStartMs(tinc: Tinc, {from, to}: Edge): number {
+	const node = tinc.nodes.get(from);
+	if (node === undefined || node.frozen || !isActive(node, to)) {
+		return CHANCE_MS;
+	}
+	const route = underlayRoute(tinc, node.host.device, to);
+	if (!isWayOpen(route, PACKET_BYTES)) {
+		return CHANCE_MS;
+	}
+	return isWayLossy(route) ? CHANCE_MS / 2 : 0;
+}
