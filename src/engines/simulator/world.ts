@@ -20,6 +20,7 @@ import type {Switching} from './switching/switching.types.ts';
 export type World = {
 	readonly network: Network;
 	readonly profile: MachineProfile;
+	readonly seed: number;
 	readonly prng: Prng;
 	readonly queue: Happenings;
 	readonly fabric: Fabric;
@@ -63,6 +64,7 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 	const world: Omit<World, 'router' | 'switching'> = {
 		network,
 		profile: onTheClock(profile),
+		seed,
 		prng,
 		queue,
 		fabric: createFabric(network, prng.fork('wires')),

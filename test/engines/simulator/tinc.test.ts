@@ -183,3 +183,21 @@ test('A key that its successor has overtaken parts two members until their probe
 	}
 	t.fail('No delay of the relaying node let one key overtake the other');
 });
+
+test('Every second seed loses a route just after a ping, so that tinc notices it as late as it can', async t => {
+	const noticedMs = async (seed: number): Promise<number> => {
+		const simulation = simulate(shippedText('tinc-three-node'), {seed});
+		const {sim} = simulation;
+		await sim.up();
+		await sim.pass(20_000);
+		const [first, , third] = three(simulation);
+		const lostMs = sim.nowMs();
+		await sim.apply('lost', [{kind: 'part', servers: [first, third]}]);
+		await sim.pass(70_000);
+		const down = sim.history().find(({kind, atMs}) => kind === 'tunnel' && atMs > lostMs);
+		return (down?.atMs ?? Infinity) - lostMs;
+	};
+	const [longest, shorter] = [await noticedMs(2), await noticedMs(1)];
+	t.true(longest >= 60_000 && longest <= 66_000, `${longest} ms`);
+	t.true(shorter < 50_000, `${shorter} ms`);
+});

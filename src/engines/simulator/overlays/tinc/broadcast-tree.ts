@@ -7,8 +7,7 @@
  * the connections that are failing now.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
-import {isWayLossy, isWayOpen} from '../../net/way.ts';
-import {underlayRoute} from '../tunnels.ts';
+import {conditionOf} from './condition.ts';
 import {edgeKey, spanningTree, type Edge} from './graph.ts';
 import {changed, isActive} from './talk.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
@@ -19,8 +18,8 @@ import type {Tinc, TincNode} from './tinc.types.ts';
  */
 const CHANCE_MS = 50;
 
-/** The size of a small broadcast in its tunnel, such as a CARP advertisement. */
-const PACKET_BYTES = 128;
+/** How much lighter an edge counts. The lighter of a connection's two edges decides its place in the tree. */
+const HEAD_START_MS = {sound: 0, lossy: CHANCE_MS / 2, silent: CHANCE_MS};
 
 /** Returns a function that lists the neighbours to which a node sends broadcasts now. */
 export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly DeviceId[] {
@@ -33,7 +32,7 @@ export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly De
 	let {version} = world.fabric;
 	const unluckyWeight = (edge: Edge): number => {
 		const key = edgeKey(edge.from, edge.to);
-		const ms = headStarts.get(key) ?? headStartMs(tinc, edge);
+		const ms = headStarts.get(key) ?? HEAD_START_MS[conditionOf(tinc, edge.from, edge.to)];
 		headStarts.set(key, ms);
 		return edge.weight - ms;
 	};
@@ -50,20 +49,4 @@ export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly De
 			.map(({device}) => device)
 			.filter(to => tree.has(edgeKey(node.id, to)) && isActive(node, to));
 	};
-}
-
-/**
- * How much lighter a connection counts: most if it is silent in this direction, and less if it loses packets. The lighter
- * of its two edges decides its place in the tree.
- */
-function headStartMs(tinc: Tinc, {from, to}: Edge): number {
-	const node = tinc.nodes.get(from);
-	if (node === undefined || node.frozen || !isActive(node, to)) {
-		return CHANCE_MS;
-	}
-	const route = underlayRoute(tinc, node.host.device, to);
-	if (!isWayOpen(route, PACKET_BYTES)) {
-		return CHANCE_MS;
-	}
-	return isWayLossy(route) ? CHANCE_MS / 2 : 0;
 }

@@ -5,6 +5,7 @@ import {connect, type Connection, type ConnectionEvents} from '../../hosts/conne
 import {after} from '../../world.ts';
 import {recordTunnel} from '../daemon.ts';
 import {daemonName} from '../tunnels.ts';
+import {conditionOf} from './condition.ts';
 import {takeEdge, takeEdgeAway} from './edges.ts';
 import {edgeKey, type Edge} from './graph.ts';
 import {takeKey, takeKeyRequest} from './keys.ts';
@@ -90,6 +91,7 @@ function newMeta(connection: Connection, {peer, isOutgoing, nowMs}: Beginning): 
 		startMs: nowMs,
 		lastPingMs: nowMs,
 		pinged: false,
+		mayMovePing: true,
 	};
 }
 
@@ -119,6 +121,9 @@ export function checkConnections(tinc: Tinc, node: TincNode): void {
 		return;
 	}
 	for (const meta of [...node.connections]) {
+		if (tinc.failsAfterPing) {
+			movePing(tinc, node, meta);
+		}
 		const silentMs = wholeSecondsMs(world.nowMs) - wholeSecondsMs(meta.lastPingMs);
 		if (silentMs < options.pingTimeoutMs) {
 			continue;
@@ -130,6 +135,21 @@ export function checkConnections(tinc: Tinc, node: TincNode): void {
 			meta.lastPingMs = world.nowMs;
 			meta.connection.send({kind: 'ping'} satisfies MetaMessage);
 		}
+	}
+}
+
+/**
+ * If a connection has gone silent since the previous check, its last ping counts as answered at that check. This happens
+ * once, so that a flapping line is still pinged.
+ */
+function movePing(tinc: Tinc, {id}: TincNode, meta: Meta): void {
+	const {peer} = meta;
+	if (!meta.mayMovePing || meta.state !== 'active' || meta.pinged || peer === null) {
+		return;
+	}
+	if (conditionOf(tinc, id, peer) === 'silent' || conditionOf(tinc, peer, id) === 'silent') {
+		meta.mayMovePing = false;
+		meta.lastPingMs = Math.max(meta.lastPingMs, tinc.world.nowMs - tinc.options.pingTimeoutMs);
 	}
 }
 

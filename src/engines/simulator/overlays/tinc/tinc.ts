@@ -57,7 +57,10 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 			});
 		}
 	}
-	const tinc: Tinc = {world, overlay, options, nodes};
+	// A run's first fault comes soon after the start, so always at about the same point between two pings. A late ping makes the
+	// outage longest, but an early one slows the return after the repair. So the seeds take turns, and any two in a row try both.
+	const failsAfterPing = world.seed % 2 === 0;
+	const tinc: Tinc = {world, overlay, options, nodes, failsAfterPing};
 	const alongTree = createBroadcastTree(tinc);
 	const works = (id: DeviceId): boolean => {
 		const node = nodes.get(id);

@@ -13,6 +13,8 @@ export type Tinc = {
 	readonly overlay: Overlay;
 	readonly options: TincOptions;
 	readonly nodes: ReadonlyMap<DeviceId, TincNode>;
+	/** Whether a connection's first silence begins just after a ping in this run, which makes it last longest. */
+	readonly failsAfterPing: boolean;
 };
 
 export type TincNode = TunnelProcess & {
@@ -46,6 +48,8 @@ export type Meta = {
 	readonly startMs: number;
 	lastPingMs: number;
 	pinged: boolean;
+	/** Whether its ping is yet to be moved to just before a silence. */
+	mayMovePing: boolean;
 };
 
 /** What a node knows of another one that it reaches, for sending frames straight to it over UDP. */
