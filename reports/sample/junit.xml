@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="128" failures="2" errors="0" skipped="94" time="1.000">
+<testsuites name="ringproof: openvpn-two-node" tests="129" failures="2" errors="0" skipped="95" time="1.000">
 	<testsuite name="Questions" tests="3" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -412,7 +412,7 @@ samples: 2000</system-out>
 			<skipped message="Node IDs keep the token path short: All nodes are at one site, or the design names no sites."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Recovery" tests="21" failures="1" errors="0" skipped="17" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Recovery" tests="22" failures="1" errors="0" skipped="18" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -464,6 +464,9 @@ slowestMs: 120400</system-out>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="token-vs-tunnel-restart" time="0.000">
 			<skipped message="A risk that does not decide the verdict. Corosync times out before tunnels recover: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster."/>
+		</testcase>
+		<testcase classname="ringproof.Recovery" name="address-vs-tunnel" time="0.000">
+			<skipped message="Tunnels recover before a standby takes the address: No address is advertised by multicast through a tinc mesh."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="token-vs-watchdog" time="0.000">
 			<skipped message="Corosync re-forms before the watchdog fires: No watchdog resets nodes of this design."/>

@@ -12,6 +12,12 @@ export const RESET_CELLS: Caveat['cells'] = {guests: RESET, users: RESET};
 export const cableFailuresAt = (network: Network, port: PortRef): readonly string[] =>
 	plugsBelow(network, port).map(({cable}) => `${cable.kind}:${cable.id}`);
 
+/** The failures that make a port go silent: that of its server, and that of its cable if it has only one. */
+export function silencingFailures(network: Network, port: PortRef): readonly string[] {
+	const cables = cableFailuresAt(network, port);
+	return [`server:${port.device}`, ...(cables.length === 1 ? cables : [])];
+}
+
 /** A failure with all that are interchangeable with it, since checks try only one of them. */
 export const withAlike = (network: Network, failure: string): readonly string[] =>
 	interchangeableDomains(network)

@@ -69,6 +69,7 @@ import {tokenVsWatchdog} from './recovery/token-vs-watchdog.ts';
 import {tunnelsAreEncrypted} from './configuration/tunnels-are-encrypted.ts';
 import {fencingRace} from './recovery/fencing-race.ts';
 import {fencingReachesLostNodes} from './recovery/fencing-reaches-lost-nodes.ts';
+import {addressVsTunnel} from './recovery/address-vs-tunnel.ts';
 import {linksVsToken} from './recovery/links-vs-token.ts';
 import {firewallsTakeOver} from './redundancy/firewalls-take-over.ts';
 import {usersReachServices} from './reachability/users-reach-services.ts';
@@ -129,6 +130,7 @@ export const CHECKS: readonly Check[] = [
 	fencingRace,
 	comesTogetherAgain,
 	tokenVsTunnelRestart,
+	addressVsTunnel,
 	tokenVsWatchdog,
 	tokenAndConsensus,
 	qdeviceVsSbd,

@@ -3,6 +3,7 @@ import * as z from 'zod';
 /** The ids of all checks in alphabetical order, so that the compiler refuses a reference to one that does not exist. */
 export const CHECK_IDS = [
 	'address-held-once',
+	'address-vs-tunnel',
 	'arbiter-independence',
 	'backup-outside-cluster',
 	'bfd-is-heard',

@@ -122,6 +122,8 @@ export type TunnelNetwork<Options extends {readonly kind: string}> = Rarities & 
 	readonly members: readonly OverlayMember[];
 	/** Pairs of devices that keep a tunnel to each other: the star's spokes or the mesh's edges. */
 	readonly tunnels: readonly Tunnel[];
+	/** Whether broadcasts follow one spanning tree of the tunnels, and so may pass a third member where a direct tunnel exists. */
+	readonly broadcastsAlongTree?: true;
 	/** Members that pass frames from one of their tunnels on to another. */
 	readonly relays: readonly DeviceId[];
 	/** The inner subnet, such as `10.1.0.0/24`, or `null` if the ports only belong to bridges. */

@@ -140,6 +140,8 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 		return {
 			tunnels: connections(connectTo),
 			relays: members,
+			// The tree's weights are the times that the handshakes took (tinc 1.0 net_packet.c, broadcast_packet).
+			broadcastsAlongTree: true,
 			carriesMulticast: true,
 			encrypts: true,
 			// It takes frames for what they carry: a large IPv4 packet is cut in two, and one that forbids that is answered

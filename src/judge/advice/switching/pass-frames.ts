@@ -11,7 +11,7 @@ export const passFrames: Change = {
 	id: 'pass-frames',
 	propose: (design, {cause}) => [
 		...missingVlans(design),
-		...(cause === 'address-held-once' ? unicastVrrp(design) : []),
+		...(cause === 'address-held-once' || cause === 'address-vs-tunnel' ? unicastVrrp(design) : []),
 		...(cause === 'address-held-once' || design.network.cluster?.transport === 'udp'
 			? multicast(design)
 			: []),

@@ -3,12 +3,13 @@ import {groupBy} from '../../../core/group-by.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
+import {broadcastRelays} from '../../../model/network/queries/broadcast-relays.ts';
 import {distinctRingDetours} from '../../../model/network/queries/detours.ts';
 import {memberIds, overlayOf} from '../../../model/network/queries/lookup.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {Caveat} from '../check.types.ts';
-import {cableFailuresAt, RESET_CELLS, withAlike} from '../_caveats.ts';
+import {cableFailuresAt, RESET_CELLS, silencingFailures, withAlike} from '../_caveats.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
@@ -33,7 +34,7 @@ export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): C
 export function tunnelGaps(network: Network, msOf: (overlay: Overlay) => number): readonly Gap[] {
 	const overlays = workingLinks(network).flatMap(ring => overlayBeneath(network, ring) ?? []);
 	const nodes = new Set(memberIds(network));
-	return [...new Set(overlays)].map(overlay => {
+	const gaps = [...new Set(overlays)].map(overlay => {
 		const direct = overlay.tunnels.filter(({a, b}) => nodes.has(a) && nodes.has(b));
 		const isFullMesh = 2 * direct.length === nodes.size * (nodes.size - 1);
 		const tunnels = isFullMesh ? direct : overlay.tunnels;
@@ -43,6 +44,19 @@ export function tunnelGaps(network: Network, msOf: (overlay: Overlay) => number)
 			isSilent: false,
 		};
 	});
+	return [...gaps, ...multicastGaps(network, msOf)];
+}
+
+/** Corosync's multicast between two nodes may run through a third member of a mesh. */
+function multicastGaps(network: Network, msOf: (overlay: Overlay) => number): readonly Gap[] {
+	const rings = network.cluster?.transport === 'udp' ? workingLinks(network) : [];
+	return rings
+		.flatMap(({addresses}) => broadcastRelays(network, addresses))
+		.map(({overlay, relays}) => ({
+			failures: relays.flatMap(port => silencingFailures(network, port)),
+			ms: msOf(overlay),
+			isSilent: true,
+		}));
 }
 
 /** The failures that LACP, a spanning tree or routing covers in more than this time, while no other corosync link does. */

@@ -16,7 +16,7 @@ export type AddressDaemon = {
 };
 
 /** Advertisements that may be lost before a master counts as dead (RFC 3768, 6.1; UCarp's --deadratio). */
-const DEAD_RATIO = 3;
+export const DEAD_RATIO = 3;
 
 /** Both protocols divide a second in as many parts for those who should wait longer. */
 const PARTS = 256;
