@@ -1,6 +1,6 @@
 /** The forecast ticks no failure of a server that tinc's broadcasts may run through. */
 import test from 'ava';
-import {check} from '../../../src/app/index.ts';
+import {check, prove} from '../../../src/app/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
@@ -71,4 +71,25 @@ test('keepalived is repaired by unicast', t => {
 test('corosync’s multicast may run through any node, and its unicast through none', t => {
 	t.is(warnedOf(mesh({preset: 'proxmox-ve-5'}), 'management').length, 6);
 	t.deepEqual(warnedOf(mesh({}), 'management'), []);
+});
+
+test('the reason counts the third members of a large mesh', t => {
+	const large = mesh({})
+		.replaceAll('n1..3', 'n1..7')
+		.replace('n2, n3]', 'n2, n3, n4, n5, n6, n7]')
+		.replace(
+			'n3: 10.9.0.3',
+			'n3: 10.9.0.3, n4: 10.9.0.4, n5: 10.9.0.5, n6: 10.9.0.6, n7: 10.9.0.7',
+		);
+	t.regex(outcome('address-vs-tunnel', networkOf(large)).reason, /^If n3, n4, n5 or 2 more fails/);
+});
+
+test('a proof that sees two holders needs the repair of their cause (long)', async t => {
+	const {result} = await prove(mesh({address: KEEPALIVED}));
+	const needed = result.nextSteps.filter(({need}) => need === 'needed');
+	t.is(result.verdict, 'not-ready');
+	t.deepEqual(
+		needed.map(({change}) => change),
+		['pass-frames:unicast'],
+	);
 });

@@ -1,4 +1,4 @@
-import {joined} from '../../../core/text.ts';
+import {folded, joined} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {DEAD_RATIO} from '../../../model/cluster/vrrp/vrrp.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -15,7 +15,7 @@ const TEXT = {
 	noRelay: 'No address is advertised by multicast through a tinc mesh.',
 	inTime: 'tinc notices a silent member before a standby takes the address.',
 	gist: ({address, relays, silentMs}: Exposure) =>
-		`If ${joined([...new Set(relays.map(({device}) => device))], 'or')} fails, two servers may hold ${address.address} for up to ${formatDurationMs(silentMs)}.`,
+		`If ${joined(folded(relays.map(({device}) => device)), 'or')} fails, two servers may hold ${address.address} for up to ${formatDurationMs(silentMs)}.`,
 	why: ({overlay}: Exposure) =>
 		`The tinc mesh ${overlay.id} may send the advertisements through a third member until its pings time out.`,
 	remedy: ({address, overlay}: Exposure) =>
@@ -77,3 +77,9 @@ const exposuresOf = (network: Network): readonly Exposure[] =>
 
 const isTooLong = ({address, silentMs}: Exposure): boolean =>
 	silentMs > DEAD_RATIO * address.intervalMs;
+
+/** The failures after which a standby may take an address beside its holder. */
+export const failuresOfRelays = (network: Network): readonly string[] =>
+	exposuresOf(network)
+		.filter(isTooLong)
+		.flatMap(({relays}) => relays.flatMap(port => silencingFailures(network, port)));

@@ -11,6 +11,7 @@ import {type FindingDraft, graverFirst, isFatal, merged} from './draft.ts';
 import {findingOfCheck, isOfCheck, titleAsClause} from './read.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 import {figuresOf, idsIn} from '../../checks/_figures.ts';
+import {failuresOfRelays} from '../../checks/recovery/address-vs-tunnel.ts';
 
 type Facts = {
 	readonly network: Network;
@@ -89,6 +90,11 @@ const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 	['switching-vs-watchdog', resetsHealthyNodes],
 	['token-vs-tunnel-restart', slowFailover],
 	['switching-vs-token', slowFailover],
+	[
+		'address-vs-tunnel',
+		({cause, failures}, {network}) =>
+			cause === 'address' && failures.every(id => failuresOfRelays(network).includes(id)),
+	],
 	[
 		'ring-mtu',
 		({id}, facts) =>
