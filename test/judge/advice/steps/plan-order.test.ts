@@ -134,3 +134,14 @@ test('a free setting before a purchase costs no second search for the purchase (
 	);
 	t.deepEqual(others, []);
 });
+
+test('a change keeps a true reason if the change whose harm it undid is left out', t => {
+	const {judgement, search} = searchOf(ONE_SWITCH);
+	repairsOf(judgement, search);
+	// Known forecasts cost no budget, so a new search reaches the long list that has such changes.
+	const {needed} = planRepairs(judgement, searchFrom(search.base, search));
+	t.is(needed.length, 2);
+	for (const {finding, before} of needed) {
+		t.true(before.judgement.findings.includes(finding), finding.text);
+	}
+});
