@@ -32,3 +32,17 @@ test.serial(
 		);
 	},
 );
+
+test.serial(
+	'the handshakes do not cross on long lines, where nodes start within one delay',
+	async t => {
+		const design = await readFile(DESIGN, 'utf8');
+		const distant = design.replace('preset: routed', 'preset: routed, oneWayDelay: 100ms');
+		await using lab = await openLab(loadNetwork(distant, DESIGN));
+		// Crossed handshakes leave no session until their retry, and corosync takes less time than that to start.
+		for (const node of ['node1', 'node2']) {
+			const peers = await onDevice(lab, node, 'wg', 'show', 'wg0', 'latest-handshakes');
+			t.regex(peers, /^(\S+\t[1-9]\d*\n){2}$/);
+		}
+	},
+);

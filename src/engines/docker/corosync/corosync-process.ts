@@ -14,6 +14,7 @@ import {prepareDaemon, stopDaemon} from '../processes/node-daemons.ts';
 import {preparePacemaker} from '../pacemaker/process.ts';
 import {labClusterDaemons} from '../pacemaker/runs.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
+import {beginHandshakes} from '../tunnels/first-handshakes.ts';
 import {awaitFirstServing, isClientExcused, isDesignsDoing} from './serving.ts';
 
 /** The timeout for corosync's start. It usually forms its first membership after about 0.3 s. */
@@ -95,6 +96,8 @@ export async function startClusterOn(lab: Lab, devices: readonly DeviceId[]): Pr
 	const nodes = [...new Set([...newArbiter(lab), ...devices])].map(device => nodeOf(lab, device));
 	const placeOn = (daemon: DaemonName): readonly LabNode[] =>
 		nodes.filter(node => labClusterDaemons(lab.network, node.device.id).includes(daemon));
+	const running = devices.filter(device => canRun(nodeOf(lab, device)));
+	await beginHandshakes(lab, running);
 	for (const daemon of CLUSTER_DAEMONS) {
 		const starts = await inParallel(placeOn(daemon), CONTAINERS_AT_ONCE, async node => {
 			node.wanted.set(daemon, async () => {
