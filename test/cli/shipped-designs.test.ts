@@ -47,8 +47,8 @@ const EXPECTED: Readonly<
 	'reference-two-node-qdevice': ['ready', null],
 	// Two independent links, a bond for the guests, and a replica on every node.
 	'tap-overlay': ['ready', null],
-	// CARP asks nobody: parted from each other, both firewalls are the gateway.
-	'tinc-ovs-failover-address': ['not-ready', 'required-failures-survived'],
+	// Ceph fills corosync's tunnel, as in its original. The gateway keeps one holder when node3 is cut off, as it does in the lab.
+	'tinc-ovs-failover-address': ['not-ready', 'ring-under-load', 'required-failures-survived'],
 	// As its original, without what its packets' size costs.
 	'tinc-ovs-fitting-mtu': ['not-ready', 'ring-under-load'],
 	// Any one server may fail, as its owner saw; but Ceph fills the tunnel that corosync's only link takes, with watchdogs armed.

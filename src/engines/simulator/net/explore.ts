@@ -9,6 +9,7 @@ import type {GroupDomain, LayerTwo, Quest} from './explore.types.ts';
 import {endAt, isDead, isMemberUp} from './fabric.ts';
 import type {PortEnd} from './fabric.types.ts';
 import {OPEN_GATE, type Gate, type RouteNode} from './frames.ts';
+import {isWayOpen} from './way.ts';
 
 /** A point on the way, reached by a cable or a tunnel. */
 type Spot = {
@@ -35,11 +36,50 @@ type Exploration = {
 	readonly domain: GroupDomain;
 };
 
+const TUNNEL_END: RouteNode = {kind: 'arrival', place: -1};
+
+/** The smallest payload of an Ethernet frame. A tunnel that passes only such packets still closes a loop. */
+const SMALLEST_PACKET_BYTES = 46;
+
+const carriesFrames = (tunnel: RouteNode | null): boolean =>
+	isWayOpen(tunnel, SMALLEST_PACKET_BYTES);
+
 export function explore(net: LayerTwo, quest: Quest, soFar?: SoFar): FoundRoutes {
+	const found = walkRoutes(net, quest, {soFar});
+	if (found.loops.size === 0 || net.overlays.size === 0) {
+		return found;
+	}
+	// The ports of a dead tunnel stay up and keep forwarding, also once a spanning tree has opened the spare one. That is no loop.
+	const dead: (RouteNode | null)[] = [];
+	const isLostInTunnel = ({make}: Spot): boolean => {
+		const tunnel = make(TUNNEL_END);
+		const isLost = !carriesFrames(tunnel);
+		if (isLost) {
+			dead.push(tunnel);
+		}
+		return isLost;
+	};
+	const {route, ...rest} = walkRoutes(net, quest, {soFar, isLostInTunnel});
+	// A tunnel can return without a change of the topology, and the loop with it.
+	const gate: Gate = {delayMs: 0, passes: () => !dead.some(carriesFrames), counts: false};
+	return {...rest, route: route && {kind: 'gate', gate, next: [route]}};
+}
+
+type WalkOptions = Pick<Ground<PortEnd, Spot>, 'isLostInTunnel'> & {
+	readonly soFar?: SoFar | undefined;
+};
+
+/** Without `isLostInTunnel`, the walk crosses every tunnel, and the route loses the frames of the dead ones. */
+export function walkRoutes(
+	net: LayerTwo,
+	quest: Quest,
+	{soFar, ...tunnels}: WalkOptions = {},
+): FoundRoutes {
 	const domain: GroupDomain = {forgets: false, queriers: new Set()};
 	const exploration = {net, quest, landed: new Set([quest.start.key]), domain};
 	const spot = newSpot(next => next);
-	const loops = walkFrom(groundOf(exploration), {end: quest.start, spot}, soFar);
+	const ground = Object.assign(groundOf(exploration), tunnels);
+	const loops = walkFrom(ground, {end: quest.start, spot}, soFar);
 	// A frame that goes round for ever fills the domain, so that nothing else gets through.
 	return {route: loops.size > 0 ? null : build(exploration, spot), loops, domain};
 }

@@ -22,8 +22,8 @@ import {
 	routerTakes,
 } from '../../../model/network/queries/routes.ts';
 import {EXTREME_FLOWS} from './bond.ts';
-import {explore} from './explore.ts';
-import type {GroupDomain, LayerTwo} from './explore.types.ts';
+import {explore, walkRoutes, type FoundRoutes} from './explore.ts';
+import type {GroupDomain, LayerTwo, Quest} from './explore.types.ts';
 import {hopKey, isDropped, isParted, type Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
 import {BARE, type Around, type Gate, type RouteNode} from './frames.ts';
@@ -186,23 +186,23 @@ function createLoopFinder(net: LayerTwo): () => readonly DeviceId[] {
 	const nics = [...net.fabric.plugs.keys()]
 		.map(key => net.fabric.plugs.get(key)?.far)
 		.filter(end => end?.device.device.kind === 'server');
-	const find = (within: LayerTwo): readonly DeviceId[] => {
+	const find = (
+		within: LayerTwo,
+		walk: (net: LayerTwo, quest: Quest) => FoundRoutes,
+	): readonly DeviceId[] => {
 		const loops = nics.flatMap(start => {
 			const land = (): null => null;
 			return start === undefined
 				? []
-				: [
-						...explore(within, {start, kind: 'unicast', flow: '', around: BARE, land, to: null})
-							.loops,
-					];
+				: [...walk(within, {start, kind: 'unicast', flow: '', around: BARE, land, to: null}).loops];
 		});
 		return [...new Set(loops)].sort();
 	};
 	const unblocked = {...net, fabric: {...net.fabric, blockedPorts: new Set<string>()}};
 	let mayLoop: boolean | null = null;
 	return () => {
-		mayLoop ??= find(unblocked).length > 0;
-		return mayLoop ? find(net) : [];
+		mayLoop ??= find(unblocked, walkRoutes).length > 0;
+		return mayLoop ? find(net, explore) : [];
 	};
 }
 

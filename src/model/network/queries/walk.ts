@@ -43,6 +43,8 @@ export type Ground<End, Spot> = {
 	readonly cross: (out: End, from: Spot) => Reached<End, Spot> | null | undefined;
 	/** Crosses the overlay's tunnels that begin at this port. */
 	readonly tunnel: (overlay: OverlayId, out: End, from: Spot) => readonly Reached<End, Spot>[];
+	/** Whether a frame that was sent into a tunnel fails to reach this spot. The sender does not know, so no relay makes up for it. */
+	readonly isLostInTunnel?: (spot: Spot) => boolean;
 	/** Whether this member passes on what came out of one tunnel into its others. */
 	readonly relays: (overlay: OverlayId, member: End) => boolean;
 	/** Whether the frame is dropped at a member's own interface of an overlay. Its daemon still relays. */
@@ -162,7 +164,9 @@ function enterTunnels<End extends AtPort<End>, Spot>(
 	for (const reached of ground.tunnel(overlay, end, spot)) {
 		if (!isRelayed || !passed.has(keyOf(reached.end, 'to'))) {
 			passed.add(keyOf(reached.end, 'to'));
-			pending.push(tagged(reached, tag));
+			if (ground.isLostInTunnel?.(reached.spot) !== true) {
+				pending.push(tagged(reached, tag));
+			}
 		}
 	}
 }
