@@ -228,7 +228,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'lease-held-once': [fencing],
 	'services-run-once': [fencing, quorumOptions, witness],
 	'address-held-once': [passFrames],
-	'address-vs-tunnel': [passFrames],
+	'address-vs-tunnel': [passFrames, tunnelSettings],
 	'ring-latency': [rootPriority, linkPriority, rentNearby, farNodes, betterLines],
 	'packet-loss': [rootPriority, betterLines],
 	'ring-jitter': [betterLines],

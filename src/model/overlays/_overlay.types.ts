@@ -84,6 +84,8 @@ export type BetterSettings<Spec> = {
 	readonly costs: string;
 	readonly weakens: string;
 	readonly keys: Partial<Spec>;
+	/** What differs where a third member may relay the advertisements of CARP, which has no unicast. */
+	readonly forCarp?: Pick<BetterSettings<Spec>, 'isMissing' | 'title' | 'keys'>;
 };
 
 export type NamedMember = {

@@ -20,6 +20,7 @@ import {
 	routeCommands,
 } from './_common.ts';
 import type {
+	BetterSettings,
 	ConfigFile,
 	DaemonRequest,
 	MemberReference,
@@ -134,7 +135,7 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 		const connectTo = new Map(
 			members.map(device => [device, connectionsOf(spec, device, members)]),
 		);
-		const pingIntervalMs = parseDurationMs(spec.pingInterval ?? '60s') ?? 0;
+		const pingIntervalMs = pingIntervalMsOf(spec);
 		// A longer timeout is cut down to the interval (net_setup.c, setup_network).
 		const pingTimeoutMs = Math.min(parseDurationMs(spec.pingTimeout ?? '5s') ?? 0, pingIntervalMs);
 		return {
@@ -177,15 +178,28 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 		{
 			// With the default of 60 s and 5 s a mesh goes round a dead line only after 63 s (measured); with 2 s after 4 s.
 			id: 'tinc-ping',
-			isMissing: ({pingInterval}) => pingInterval !== '2s',
-			title: id => `Let ${id} notice a dead line within 6 s (PingInterval 2, PingTimeout 2).`,
+			...pingsEvery(2),
 			costs: 'Two lines in each tinc.conf.',
 			weakens: 'A connection that is silent for a few seconds is closed and reopened.',
-			keys: {pingInterval: '2s', pingTimeout: '2s'},
+			// A standby takes the address after three seconds.
+			forCarp: pingsEvery(1),
 		},
 	],
 	daemon,
 };
+
+function pingIntervalMsOf({pingInterval = '60s'}: TincSpec): number {
+	return parseDurationMs(pingInterval) ?? 0;
+}
+
+function pingsEvery(seconds: number): NonNullable<BetterSettings<TincSpec>['forCarp']> {
+	return {
+		isMissing: spec => pingIntervalMsOf(spec) > seconds * 1000,
+		title: id =>
+			`Let ${id} notice a dead line within ${3 * seconds} s (PingInterval ${seconds}, PingTimeout ${seconds}).`,
+		keys: {pingInterval: `${seconds}s`, pingTimeout: `${seconds}s`},
+	};
+}
 
 function connectReferences({connectTo = {}}: TincSpec): readonly MemberReference[] {
 	return Object.entries(connectTo).flatMap(([from, to]) => [

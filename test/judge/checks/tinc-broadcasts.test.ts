@@ -93,3 +93,12 @@ test('a proof that sees two holders needs the repair of their cause (long)', asy
 		['pass-frames:unicast'],
 	);
 });
+
+test('one step sets the pings that both ucarp and corosync need', t => {
+	const pingSteps = (text: string): readonly string[] =>
+		check(text).result.nextSteps.flatMap(step => /PingInterval.*?(\d)/.exec(step.text)?.[1] ?? []);
+	t.deepEqual(pingSteps(mesh({})), ['1']);
+	t.deepEqual(pingSteps(mesh({tinc: 'pingInterval: 2s'})), ['1']);
+	t.deepEqual(pingSteps(mesh({tinc: 'pingInterval: 1s'})), []);
+	t.deepEqual(pingSteps(mesh({address: `${KEEPALIVED}, unicast: true`})), ['2']);
+});

@@ -1,13 +1,16 @@
 /** Settings of a tunnel's own daemon, as its kind in `src/model/overlays` recommends them. */
 import {copyOf, set} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {broadcastRelays} from '../../../model/network/queries/broadcast-relays.ts';
 import {kindOf} from '../../../model/overlays/index.ts';
 import type {Change} from '../_change.ts';
 
 export const tunnelSettings: Change = {
 	id: 'tunnel-settings',
-	propose: ({spec}, {cause}) =>
+	propose: ({spec, network}, {cause}) =>
 		Object.entries(spec.overlays ?? {}).flatMap(([name, overlay]) =>
 			(kindOf(overlay).betterSettings ?? [])
+				.map(setting => (relaysCarp(network, name) ? {...setting, ...setting.forCarp} : setting))
 				.filter(({id, isMissing}) => isMissing(overlay) && helps(id, cause))
 				.map(({id, title, costs, weakens, keys}) => ({
 					id: `${id}:${name}`,
@@ -23,6 +26,13 @@ export const tunnelSettings: Change = {
 				})),
 		),
 };
+
+/** This asks the design and not the finding, so that no step undoes the timers of another. */
+const relaysCarp = (network: Network, name: string): boolean =>
+	network.workload.addresses
+		.filter(({kind}) => kind === 'ucarp')
+		.flatMap(({holders}) => broadcastRelays(network, holders))
+		.some(({overlay}) => overlay.id === name);
 
 /** Relaying joins members that do not reach each other; the other settings are timers. */
 const helps = (setting: string, cause: string): boolean =>
