@@ -45,3 +45,25 @@ test('without a spanning tree, the loop returns with the tunnel', async t => {
 		t.true(allSee(sim.history(), nodes, 1), name);
 	}
 });
+
+test('a tunnel that is bridged into its own underlay closes a loop', async t => {
+	const {sim, nodes} = simulate(`
+schemaVersion: 2
+name: self
+servers:
+  n1..3:
+    interfaces:
+      eth0: {}
+      br0: {kind: bridge, ports: [eth0, vx0], address: 10.1.0.$n/24}
+switches: {sw: {}}
+cables:
+  n1..3-sw: {ends: [n$n.eth0, sw]}
+overlays:
+  vpn: {kind: vxlan, vni: 42, members: [n1, n2, n3], underlay: br0, device: vx0}
+stack: {preset: corosync-3, corosync: {links: [{over: br0}]}}
+`);
+	await sim.up();
+	await sim.startCluster(nodes);
+	await sim.pass(30_000);
+	t.true(allSee(sim.history(), nodes, 1));
+});

@@ -5,11 +5,11 @@ import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {forgetsListeners} from '../../../model/network/queries/multicast-groups.ts';
 import {walkFrom, type Ground, type SoFar} from '../../../model/network/queries/walk.ts';
 import {sendingNics, takesFrom} from './bond.ts';
+import {withoutDeadTunnels} from './dead-tunnels.ts';
 import type {GroupDomain, LayerTwo, Quest} from './explore.types.ts';
 import {endAt, isDead, isMemberUp} from './fabric.ts';
 import type {PortEnd} from './fabric.types.ts';
 import {OPEN_GATE, type Gate, type RouteNode} from './frames.ts';
-import {isWayOpen} from './way.ts';
 
 /** A point on the way, reached by a cable or a tunnel. */
 type Spot = {
@@ -36,33 +36,15 @@ type Exploration = {
 	readonly domain: GroupDomain;
 };
 
-const TUNNEL_END: RouteNode = {kind: 'arrival', place: -1};
-
-/** The smallest payload of an Ethernet frame. A tunnel that passes only such packets still closes a loop. */
-const SMALLEST_PACKET_BYTES = 46;
-
-const carriesFrames = (tunnel: RouteNode | null): boolean =>
-	isWayOpen(tunnel, SMALLEST_PACKET_BYTES);
-
 export function explore(net: LayerTwo, quest: Quest, soFar?: SoFar): FoundRoutes {
 	const found = walkRoutes(net, quest, {soFar});
 	if (found.loops.size === 0 || net.overlays.size === 0) {
 		return found;
 	}
-	// The ports of a dead tunnel stay up and keep forwarding, also once a spanning tree has opened the spare one. That is no loop.
-	const dead: (RouteNode | null)[] = [];
-	const isLostInTunnel = ({make}: Spot): boolean => {
-		const tunnel = make(TUNNEL_END);
-		const isLost = !carriesFrames(tunnel);
-		if (isLost) {
-			dead.push(tunnel);
-		}
-		return isLost;
-	};
-	const {route, ...rest} = walkRoutes(net, quest, {soFar, isLostInTunnel});
-	// A tunnel can return without a change of the topology, and the loop with it.
-	const gate: Gate = {delayMs: 0, passes: () => !dead.some(carriesFrames), counts: false};
-	return {...rest, route: route && {kind: 'gate', gate, next: [route]}};
+	const again = withoutDeadTunnels(net.fabric, isDeadTunnel =>
+		walkRoutes(net, quest, {soFar, isLostInTunnel: ({make}) => isDeadTunnel(make)}),
+	);
+	return again ?? found;
 }
 
 type WalkOptions = Pick<Ground<PortEnd, Spot>, 'isLostInTunnel'> & {
