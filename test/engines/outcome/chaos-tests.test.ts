@@ -210,3 +210,10 @@ test('keys that the steps give no meaning are refused', async t => {
 		/`at` counts/,
 	);
 });
+
+test('the cause of a reboot’s downtime without HA is that no other node restarts the guests', async t => {
+	const design = CEPH_CLUSTER.replace('highlyAvailable: true', 'highlyAvailable: false');
+	const reboot = `steps: [{fault: node-restart, target: 'node:node2'}]\nexpect: {downtimeMax: 0s}`;
+	const {cause} = await tested(reboot, {design});
+	t.regex(cause ?? '', /No other node restarts the 4 guests of node2/);
+});
