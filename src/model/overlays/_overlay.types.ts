@@ -37,6 +37,8 @@ export type OverlayDefinition<
 	readonly resolve: (spec: SpecOf<Shape>, members: readonly DeviceId[]) => KindPart<Options>;
 	/** The kind of key or certificate that each member needs before its daemon's files can be written. */
 	readonly identity: TunnelIdentity['kind'] | 'none';
+	/** Whether either end begins a handshake with its first packet, and both fail if they cross. */
+	readonly handshakesCanCross?: true;
 	/** The kernel feature that the tunnel needs, if some kernels lack it. */
 	readonly kernel?: KernelPart;
 	/** The Debian packages of this kind, their systemd units, and the files that a unit expects at another path. */

@@ -48,6 +48,7 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 	shape,
 	madeBy: 'kernel',
 	identity: 'curve25519',
+	handshakesCanCross: true,
 	packaged: {packages: ['wireguard-tools']},
 	kernel: {
 		command: 'ip link add rpe type wireguard',

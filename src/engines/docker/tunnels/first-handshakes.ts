@@ -9,6 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {overlayOf} from '../../../model/network/queries/lookup.ts';
 import type {Path, PathQuestion} from '../../../model/network/queries/path.types.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
+import {kindOf} from '../../../model/overlays/index.ts';
 import {nodeOf, type Lab} from '../lab.ts';
 import {executeOwn} from '../processes/exec.ts';
 
@@ -46,7 +47,7 @@ function sessionsOn(network: Network, path: Path | null): readonly string[] {
 	return (path?.steps ?? [])
 		.filter(step => step.kind === 'tunnel')
 		.flatMap(({overlay, from, to, path: underlay}) =>
-			overlayOf(network, overlay).kind === 'wireguard'
+			kindOf(overlayOf(network, overlay)).handshakesCanCross === true
 				? [overlay, ...[from, to].sort()].join(' ')
 				: sessionsOn(network, underlay),
 		);
