@@ -126,7 +126,16 @@ test('a change after which users cannot be judged is no remedy for losing them (
 });
 
 test('harm that only a run shows does not get the repair of other harm in its failure (long)', async t => {
-	const {result} = await prove(RENTED);
-	const finding = toActOn(result).find(({cause}) => cause === 'address');
-	t.like(finding, {failures: ['uplink:uplink3'], repair: undefined, remedy: null});
+	// The advertisements run through node3, the root of a slow spanning tree. Two holders block unless the address is a gateway.
+	const slowTree = RENTED.replace('ports: [gre13, gre23],', '$& priority: 4096,')
+		.replaceAll('spanningTree: rstp', 'spanningTree: stp')
+		.replaceAll('gateway: gateway,', '');
+	const twoHolders = async (text: string) =>
+		toActOn((await prove(text)).result).find(({cause}) => cause === 'address');
+	const failures = ['server:node3', 'uplink:uplink3'];
+	t.like(await twoHolders(slowTree), {failures, repair: undefined, remedy: null});
+
+	const oneMonitor = slowTree.replace('monitors: [node1, node2, node3]', 'monitors: [node3]');
+	t.true(repairsOf(oneMonitor).includes('ceph-monitors'));
+	t.like(await twoHolders(oneMonitor), {failures, repair: undefined});
 });
