@@ -29,12 +29,15 @@ const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const EXIT_USAGE = 64;
 const EXIT_UNAVAILABLE = 69;
 
+/** Running the tool takes neither compiled tests nor checked types. */
+const TOOL_ONLY = {tests: false, types: false};
+
 /** What cannot work without: the right Node, the packages, the compiled tool. */
-async function provideTool() {
+async function provideTool(parts) {
 	const manifest = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'));
 	requireNode(process.versions.node, manifest.engines.node);
 	await installPackages(ROOT);
-	await build(ROOT);
+	await build(ROOT, parts);
 }
 
 /** Reports a step that cannot be done here, and returns whether it was done. */
@@ -88,7 +91,8 @@ async function main(argv) {
 		return EXIT_USAGE;
 	}
 	if (wanted.verb === 'test') return test(wanted, startMs);
-	if (!(await attempt(provideTool))) return EXIT_UNAVAILABLE;
+	const parts = {...TOOL_ONLY, bundles: wanted.verb !== 'start'};
+	if (!(await attempt(() => provideTool(parts)))) return EXIT_UNAVAILABLE;
 	if (wanted.verb === 'start') return start(wanted, startMs);
 	const hasLab = await provideFor([], wanted);
 	sayReady(startMs, hasLab);
@@ -138,6 +142,8 @@ async function start(wanted, startMs) {
 		if (simulatedExitCode >= EXIT_USAGE) return simulatedExitCode;
 		say('that was the simulator; next the live lab, which takes some minutes to set up once');
 	}
+	// The bundles make every later start quicker, but the first verdict does not wait for them.
+	if (!(await attempt(() => build(ROOT, TOOL_ONLY)))) return EXIT_UNAVAILABLE;
 	const hasLab = await provideFor(designsIn(proof), wanted);
 	if (hasLab || simulated === undefined) {
 		sayReady(startMs, hasLab);

@@ -1,14 +1,16 @@
 /**
  * Brings `build/` up to date. `npm run build`, set-up and every way to run a test come here, so a call that finds nothing to do
- * only lists the sources. Plain Node without dependencies, because set-up imports it before it has installed any.
+ * only lists the sources. esbuild writes the JavaScript, and the compiler only checks the types and writes their declarations.
+ * `--quick` leaves out the types and the bundles. Plain Node, because set-up imports it before it has installed any package.
  */
 import {createHash} from 'node:crypto';
-import {existsSync, mkdirSync, readFileSync, rmSync, utimesSync, writeFileSync} from 'node:fs';
+import {existsSync, mkdirSync, readFileSync, rmSync, writeFileSync} from 'node:fs';
 import {join, resolve} from 'node:path';
 import {setTimeout} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
 import {run, say, seconds, SetupError} from '../lab/setup/shell.mjs';
 import {filesIn, versionOf} from './source-files.mjs';
+import {transpile} from './transpile.mjs';
 
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 
@@ -21,6 +23,10 @@ export const GENERATED = {
 	'src/report/picture/icon-elements.ts': 'scripts/icons.mjs',
 };
 
+/** What scripts/town-table.ts writes, and the one file of `src` that shapes it. */
+const TOWNS = 'build/site/towns.txt';
+const TOWN_KEYS = 'src/model/network/places/name-key.ts';
+
 /** What scripts/bundle.mjs writes. */
 const BUNDLES = ['build/src/bundle', 'build/src/library'];
 
@@ -30,25 +36,36 @@ const BUNDLES = ['build/src/bundle', 'build/src/library'];
  */
 const NOT_PACKED = ['*.js.map', '/{app,engines,judge,model,operations,report}/**/*.js'];
 
+/** Holds the version of each source that was last transpiled. */
+const TRANSPILED_STAMP = 'build/.transpiled';
+
 /** Each holds the fingerprint of the sources that its step last succeeded with. */
-const BUILT_STAMP = 'build/.sources';
+const GENERATED_STAMP = 'build/.generated';
+const CHECKED_STAMP = 'build/.checked';
 const BUNDLED_STAMP = 'build/.bundled';
 
 const LOCK = 'build/.lock';
 const LOCK_POLL_MS = 200;
 
 /**
- * Builds if a source has changed since the last build. Of several calls at once, one builds and the others wait for it.
- * With `bundles: false` it only compiles, and removes bundles that are out of date.
+ * Does the steps whose sources have changed since they last succeeded. Of several calls at once, one builds and the others wait for it.
+ * The tool's JavaScript is always brought up to date. Each option that is false leaves out one more step: the JavaScript of the `tests`,
+ * the check of all `types` with their declarations, and the `bundles`. Bundles that are out of date are removed in any case.
  */
-export async function build(root = ROOT, {bundles = true} = {}) {
-	const isBuilt = sources => isCompiled(root, sources) && (!bundles || isBundled(root, sources));
-	if (isBuilt(sourcesOf(root))) return;
+export async function build(root = ROOT, {tests = true, types = true, bundles = true} = {}) {
+	const wanted = {tests, types, bundles};
+	if (stepsDue(root, sourcesOf(root), wanted).length === 0) return;
 	await lock(join(root, LOCK));
 	try {
+		const startMs = performance.now();
 		// The sources are listed before they are compiled, so an edit during the build leads to another one.
 		const sources = sourcesOf(root);
-		if (!isBuilt(sources)) await rebuild(root, sources, {bundles});
+		const steps = stepsDue(root, sources, wanted);
+		if (steps.length === 0) return;
+		say('compiling');
+		if (!isBundled(root, sources)) removeBundles(root);
+		for (const step of steps) await step(root, sources, wanted);
+		say(`compiled in ${seconds(startMs)}`);
 	} finally {
 		rmSync(join(root, LOCK), {force: true});
 	}
@@ -65,67 +82,122 @@ export async function buildOrExit(options) {
 	}
 }
 
-async function rebuild(root, {all, product}, {bundles}) {
-	const startMs = performance.now();
-	const node = async (what, script) => {
-		const {code, output} = await run(process.execPath, [script], {cwd: root});
-		if (code !== 0) throw new SetupError(`${what} failed`, {log: output.trimEnd()});
-	};
-	say('compiling');
-	rmSync(join(root, BUILT_STAMP), {force: true});
-	await Promise.all(Object.entries(GENERATED).map(([file, script]) => node(file, script)));
-	await node('compiling', 'node_modules/typescript/bin/tsc');
-	removeOrphans(root);
+function stepsDue(root, sources, {tests, types, bundles}) {
+	const holds = (stamp, fingerprint) => textOf(join(root, stamp)) === fingerprint;
+	const isGenerated =
+		holds(GENERATED_STAMP, sources.generators) &&
+		[TOWNS, ...Object.keys(GENERATED)].every(file => existsSync(join(root, file)));
+	const {changed, deleted} = changesOf(root, sources, {tests});
+	const hasStaleBundles = !isBundled(root, sources) && existsSync(join(root, BUNDLED_STAMP));
+	return [
+		!isGenerated && generate,
+		(!isGenerated || hasStaleBundles || changed.length + deleted.length > 0) && transpileChanges,
+		!isGenerated && deriveTowns,
+		types && !holds(CHECKED_STAMP, sources.all) && checkTypes,
+		bundles && !isBundled(root, sources) && bundle,
+	].filter(Boolean);
+}
+
+async function generate(root) {
+	rmSync(join(root, GENERATED_STAMP), {force: true});
+	await Promise.all(Object.entries(GENERATED).map(([file, script]) => node(root, file, script)));
+}
+
+async function transpileChanges(root, sources, {tests}) {
+	const {changed, deleted, versions} = changesOf(root, sources, {tests});
+	// Without its stamp, a build that fails or is killed from here on is followed by a whole one.
+	const stamp = join(root, TRANSPILED_STAMP);
+	const isFirst = !existsSync(stamp);
+	rmSync(stamp, {force: true});
+	if (isFirst || deleted.length > 0) removeOrphans(root);
+	await transpile(root, changed);
 	writeFileSync(join(root, 'build/src/.npmignore'), `${NOT_PACKED.join('\n')}\n`);
-	await node('the table of towns', 'build/scripts/town-table.js');
-	if (isBundled(root, {product})) {
-		markBundleCurrent(root);
-	} else {
-		for (const path of [BUNDLED_STAMP, ...BUNDLES])
-			rmSync(join(root, path), {recursive: true, force: true});
-		if (bundles) {
-			await node('bundling', 'scripts/bundle.mjs');
-			writeFileSync(join(root, BUNDLED_STAMP), product);
-		}
-	}
-	writeFileSync(join(root, BUILT_STAMP), all);
-	say(`compiled in ${seconds(startMs)}`);
+	writeFileSync(stamp, JSON.stringify(versions));
 }
 
-/** Returns the fingerprints of all that a build reads, and of that without the tests. */
+async function deriveTowns(root, {generators}) {
+	await node(root, 'the table of towns', 'build/scripts/town-table.js');
+	writeFileSync(join(root, GENERATED_STAMP), generators);
+}
+
+async function checkTypes(root, {all}) {
+	rmSync(join(root, CHECKED_STAMP), {force: true});
+	await node(root, 'checking the types', 'node_modules/typescript/bin/tsc');
+	writeFileSync(join(root, CHECKED_STAMP), all);
+}
+
+async function bundle(root, {product}) {
+	await node(root, 'bundling', 'scripts/bundle.mjs');
+	writeFileSync(join(root, BUNDLED_STAMP), product);
+}
+
+async function node(root, what, script) {
+	const {code, output} = await run(process.execPath, [script], {cwd: root});
+	if (code !== 0) throw new SetupError(`${what} failed`, {log: output.trimEnd()});
+}
+
+/** Returns the version of each file that a build reads, and the fingerprints of all, of all but the tests, and of what is generated from. */
 function sourcesOf(root) {
-	const isTest = path => path.startsWith('test/');
-	const sources = [...SETTINGS, ...filesIn(root, [...COMPILED_FOLDERS, 'scenarios'])]
+	const versions = [...SETTINGS, ...filesIn(root, [...COMPILED_FOLDERS, 'scenarios'])]
 		.filter(path => !(path in GENERATED) && (!isTest(path) || /\.(ts|json)$/.test(path)))
-		.map(path => `${path} ${versionOf(join(root, path))}`);
-	const hash = lines => createHash('sha256').update(lines.join('\n')).digest('hex');
-	return {all: hash(sources), product: hash(sources.filter(line => !isTest(line)))};
+		.map(path => [path, versionOf(join(root, path))]);
+	const fingerprintOf = counts =>
+		createHash('sha256')
+			.update(versions.filter(([path]) => counts(path)).join('\n'))
+			.digest('hex');
+	return {
+		versions,
+		settings: fingerprintOf(path => SETTINGS.includes(path) || path === 'scripts/transpile.mjs'),
+		generators: fingerprintOf(path => !/^(src|test)\//.test(path) || path === TOWN_KEYS),
+		product: fingerprintOf(path => !isTest(path)),
+		all: fingerprintOf(() => true),
+	};
 }
 
-function isCompiled(root, {all}) {
-	const hasTowns = existsSync(join(root, 'build/site/towns.txt'));
-	return textOf(join(root, BUILT_STAMP)) === all && hasTowns;
+/** Compares the TypeScript files with those that were last transpiled. `versions` is the stamp for when the changed ones are done. */
+function changesOf(root, sources, {tests}) {
+	const {exclude = []} = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8'));
+	const generated = Object.keys(GENERATED)
+		.filter(path => existsSync(join(root, path)))
+		.map(path => [path, versionOf(join(root, path))]);
+	const now = new Map(
+		[...sources.versions, ...generated]
+			.filter(([path]) => /(?<!\.d)\.ts$/.test(path))
+			.filter(([path]) => !exclude.some(folder => path.startsWith(`${folder}/`)))
+			.map(([path, version]) => [path, `${version} ${sources.settings.slice(0, 8)}`]),
+	);
+	const before = JSON.parse(textOf(join(root, TRANSPILED_STAMP)) || '{}');
+	const isWanted = path => tests || !isTest(path);
+	const paths = [...now.keys()];
+	return {
+		changed: paths.filter(path => isWanted(path) && before[path] !== now.get(path)),
+		deleted: Object.keys(before).filter(path => !now.has(path)),
+		versions: Object.fromEntries(
+			paths.map(path => [path, isWanted(path) ? now.get(path) : (before[path] ?? 'left out')]),
+		),
+	};
 }
+
+const isTest = path => path.startsWith('test/');
 
 function isBundled(root, {product}) {
 	const hasBundles = BUNDLES.every(folder => existsSync(join(root, folder)));
 	return textOf(join(root, BUNDLED_STAMP)) === product && hasBundles;
 }
 
-/** The command line passes over a bundle that is older than the last compilation, also one of tests alone. */
-function markBundleCurrent(root) {
-	const now = new Date();
-	for (const path of filesIn(root, BUNDLES)) utimesSync(join(root, path), now, now);
+function removeBundles(root) {
+	for (const path of [BUNDLED_STAMP, ...BUNDLES]) {
+		rmSync(join(root, path), {recursive: true, force: true});
+	}
 }
 
-/** The compiler keeps what it made of a file that has since been deleted or renamed, and a room would still run such a test. */
+/** Removes what was made of a file that has since been deleted or renamed. A room would still run such a test. */
 function removeOrphans(root) {
 	const folders = COMPILED_FOLDERS.map(folder => `build/${folder}`);
 	for (const path of filesIn(root, folders)) {
 		const stem = /^build\/(.+?)\.(?:js|js\.map|d\.ts)$/.exec(path)?.[1];
 		if (stem === undefined || BUNDLES.some(folder => path.startsWith(`${folder}/`))) continue;
-		const hasSource = ['ts', 'tsx'].some(type => existsSync(join(root, `${stem}.${type}`)));
-		if (!hasSource) rmSync(join(root, path));
+		if (!existsSync(join(root, `${stem}.ts`))) rmSync(join(root, path));
 	}
 }
 
@@ -166,5 +238,6 @@ function textOf(file) {
 }
 
 if (resolve(process.argv[1] ?? '') === fileURLToPath(import.meta.url)) {
-	await buildOrExit({bundles: !process.argv.includes('--no-bundles')});
+	const isQuick = process.argv.includes('--quick');
+	await buildOrExit({types: !isQuick, bundles: !isQuick && !process.argv.includes('--no-bundles')});
 }

@@ -1,4 +1,4 @@
-// Bundles the command line and the library after `tsc`. A checkout starts them as a package does: see src/core/files/entry-points.ts.
+// Bundles the command line and the library after the sources were transpiled. A checkout starts them as a package does: see src/core/files/entry-points.ts.
 import {rm} from 'node:fs/promises';
 import {join} from 'node:path';
 import {fileURLToPath} from 'node:url';

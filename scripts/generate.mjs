@@ -1,8 +1,9 @@
 // Writes every generated file of the repository anew. Run through `npm run generate`, which builds first.
-import {execFileSync, spawnSync} from 'node:child_process';
+import {spawnSync} from 'node:child_process';
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {dirname} from 'node:path';
 import {RingproofError} from '../build/src/core/errors.js';
+import {buildOrExit} from './build.mjs';
 import {REPORT_SCRIPT} from './report-script.mjs';
 
 /** Renders all files before it writes any, so that an error leaves them as they were. Returns whether one changed. */
@@ -22,7 +23,7 @@ async function write(files) {
 try {
 	// Pages are made by the compiled code, which has the report's new script only once that is compiled in.
 	if (await write([REPORT_SCRIPT])) {
-		execFileSync('node_modules/.bin/tsc', {stdio: 'inherit'});
+		await buildOrExit({types: false, bundles: false});
 		process.exitCode =
 			spawnSync(process.execPath, process.argv.slice(1), {stdio: 'inherit'}).status ?? 1;
 	} else {

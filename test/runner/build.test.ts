@@ -7,20 +7,22 @@ import test from 'ava';
 import {ownFolder} from '../_support/folder.ts';
 
 const {build, GENERATED} = (await import(pathToFileURL('scripts/build.mjs').href)) as {
-	build: (root: string, options?: {bundles: boolean}) => Promise<void>;
+	build: (root: string, options?: Record<string, boolean>) => Promise<void>;
 	GENERATED: Readonly<Record<string, string>>;
 };
 
 const compilerOptions = {
 	rootDir: '.',
 	outDir: 'build',
-	noEmitOnError: true,
+	declaration: true,
+	emitDeclarationOnly: true,
+	allowImportingTsExtensions: true,
 	lib: ['es5'],
 	types: [],
 };
 
 const CHECKOUT = {
-	...Object.fromEntries(Object.values(GENERATED).map(script => [script, ''])),
+	...Object.fromEntries(Object.entries(GENERATED).flatMap(files => files.map(file => [file, '']))),
 	'tsconfig.json': JSON.stringify({compilerOptions, include: ['src', 'test', 'scripts']}),
 	'package.json': '{"type": "module"}',
 	'scripts/town-table.ts': '',
@@ -67,6 +69,24 @@ test('a build follows edits and deletions, stays failed until it is repaired, an
 	t.false(existsSync(join(root, 'build/src/library')));
 	await build(root);
 	t.is(await read('bundled.log'), 'xxx');
+
+	// A quick build runs what has a wrong type, and the next whole one still finds it.
+	const quick = {tests: false, types: false, bundles: false};
+	await write('src/votes.ts', 'export const votes: string = 9;');
+	await write('test/new.test.ts', "import {votes} from '../src/votes.ts';\nexport {votes};");
+	await build(root, quick);
+	t.regex(await read('build/src/votes.js'), /votes = 9/);
+	t.false(existsSync(join(root, 'build/src/bundle')));
+	t.false(existsSync(join(root, 'build/test/new.test.js')));
+	await t.throwsAsync(build(root), {message: 'checking the types failed'});
+	t.regex(await read('build/test/new.test.js'), /from "..\/src\/votes.js"/);
+
+	await write('src/votes.ts', 'export const votes = ;');
+	await t.throwsAsync(build(root, quick), {message: 'compiling failed'});
+	await t.throwsAsync(build(root, quick));
+	await write('src/votes.ts', 'export const votes = 11;');
+	await build(root);
+	t.regex(await read('build/src/votes.js'), /votes = 11/);
 
 	await rm(join(root, 'node_modules'));
 	await t.notThrowsAsync(build(root));
