@@ -206,7 +206,7 @@ test('page 1 names the guess that decides the verdict, until the design answers 
 		return decidingGuessText({result, network: design.network}) ?? '';
 	};
 	t.regex(textOf(answers, true), /^The verdict rests on .*two controllers/);
-	t.regex(textOf(answers, false), /^The verdict may rest on .*two controllers/);
+	t.regex(textOf(answers, false), /^Confirm .*no other value was tried.*two controllers/);
 	t.notRegex(textOf({...answers, controllers: 'two'}, false), /controllers/);
 });
 

@@ -45,7 +45,7 @@ export type Figures = {
 	/** The failures that take every corosync link, and those that a weak spot makes harmful. Both are read with `idsIn`. */
 	readonly shared?: string;
 	readonly harmfulFailures?: string;
-	/** The raw space that Ceph needs, and what it has with one node down. */
+	/** The raw space that Ceph needs, and what it has after the worst loss of a node whose copies it rebuilds. */
 	readonly neededGiB?: number;
 	readonly thereGiB?: number;
 };

@@ -10,6 +10,9 @@ export function passed(evidence: Evidence, reason: string, values: Values = {}):
 	return {status: 'pass', evidence, reason, remedy: null, values};
 }
 
+/** Gives a pass the title of what was tested, where the check's own title would claim more. */
+export const titled = (title: string, outcome: CheckOutcome): CheckOutcome => ({...outcome, title});
+
 export function failed(
 	evidence: Evidence,
 	{

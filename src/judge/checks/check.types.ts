@@ -33,7 +33,7 @@ export type CheckOutcome = {
 	readonly remedy: string | null;
 	/** The end of the remedy: how to accept the risk instead. */
 	readonly acceptance?: string;
-	/** Overrides the check's failing title, where that is not true of this outcome. */
+	/** Overrides the check's title, where that is not true of this outcome. */
 	readonly title?: string;
 	/** Overrides the check's own `gate`, for example when a missed limit is only a risk. */
 	readonly gate?: boolean;

@@ -1,5 +1,6 @@
 /**
- * The figures of the latency answer as bars against the target. Each is solid up to its typical figure, and pale up to its high end:
+ * The figures of the latency answer as bars against the target. Each is solid up to its typical figure, and pale up to its high end.
+ * One without a high end has no typical figure, and is solid up to its low end.
  *
  *   Idle        █░░     ¦              0.06 to 0.6 ms
  *   Under load  ████████¦██░░░░░░░░░   0.9 to 4.8 ms
@@ -53,21 +54,23 @@ export function latencyBars(answer: LatencyAnswer | undefined): Markup | null {
 			highOf(bar) > endMs
 				? markup`<svg x="100%" overflow="visible"><path class="onward" d="M1 2l6 4l-6 4z"/></svg>`
 				: null;
-		return markup`<li><span>${bar.label}</span> <svg aria-hidden="true"><rect class="track" y="2" width="100%" height="8"/><rect class="pale" y="2" width="${at(highOf(bar))}" height="8"/><rect y="2" width="${at(bar.typicalMs)}" height="8"/>${arrow}<line x1="${target}" x2="${target}" y1="-1" y2="14"/></svg> <span>${formatRoundTrips(bar.lowMs, bar.highMs)}</span></li>`;
+		return markup`<li><span>${bar.label}</span> <svg aria-hidden="true"><rect class="track" y="2" width="100%" height="8"/><rect class="pale" y="2" width="${at(highOf(bar))}" height="8"/><rect y="2" width="${at(bar.highMs === null ? bar.lowMs : bar.typicalMs)}" height="8"/>${arrow}<line x1="${target}" x2="${target}" y1="-1" y2="14"/></svg> <span>${formatRoundTrips(bar.lowMs, bar.highMs)}</span></li>`;
 	});
-	const key = bars.some(bar => bar.typicalMs < highOf(bar)) ? 'solid: typical' : '';
+	const key = bars.some(bar => bar.typicalMs < (bar.highMs ?? 0)) ? 'solid: typical' : '';
 	return markup`<ul class="latency-bars">${rows}<li aria-hidden="true"><span></span><svg><text x="${target}" y="11" text-anchor="middle">${formatRoundTrips(TARGET_RTT_MS)}</text></svg><span class="key">${key}</span></li></ul>`;
 }
 
 /** Says what the bars that cross the target mean, or returns `null` if none does. */
 export function crossingText(answer: LatencyAnswer | undefined): string | null {
 	const crossing = (answer === undefined ? [] : barsOf(answer)).filter(
-		bar => bar.when !== null && highOf(bar) >= TARGET_RTT_MS,
+		bar => bar.when !== null && (bar.highMs ?? bar.lowMs) >= TARGET_RTT_MS,
 	);
 	if (answer === undefined || crossing.length === 0) {
 		return null;
 	}
-	const figures = crossing.map(({typicalMs, when}) => `${formatRoundTrips(typicalMs)} ${when}`);
+	const figures = crossing.map(
+		({typicalMs, highMs, when}) => `${formatRoundTrips(typicalMs, highMs && typicalMs)} ${when}`,
+	);
 	return [`Typically ${joined(figures)}.`, ...allowanceSentences(answer, crossing)].join(' ');
 }
 

@@ -4,6 +4,7 @@ import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {weightyGuesses} from '../../model/network/compile/answered.ts';
 import type {ReportInput} from '../report.types.ts';
+import {decidesVerdict} from '../../judge/assumptions/deciding.ts';
 
 /** The assumptions that are forecast at both ends, or at the unfavourable one. */
 const TRIED: Readonly<Record<string, string>> = {
@@ -40,11 +41,15 @@ export function dependenceText(
 	if (verdict === 'not-ready') {
 		return premisesText(assumed, findings.filter(isFatal));
 	}
-	const mattering = guessedText(
-		assumed.filter(({matters}) => matters !== undefined && matters.isNote !== true),
-	);
-	if (mattering !== null) {
-		return `${subject} depends on ${mattering}.`;
+	const open = assumed.filter(({matters}) => matters !== undefined && matters.isNote !== true);
+	const deciding = guessedText(open.filter(guess => decidesVerdict(guess, result)));
+	if (deciding !== null) {
+		return `${subject} depends on ${deciding}.`;
+	}
+	const others = guessedText(open);
+	if (others !== null) {
+		const checks = new Set(open.map(({matters}) => matters?.check));
+		return `${checks.size === 1 ? 'One finding depends' : 'Some findings depend'} on ${others}.`;
 	}
 	const harmless = names(
 		assumed.filter(({id}) => !decidingGuesses.some(({assumption}) => assumption === id)),
@@ -54,19 +59,24 @@ export function dependenceText(
 		: `${subject} does not depend on guessed ${joined(harmless, 'or')}.`;
 }
 
-/** Names the guesses of `init` that decide the verdict. Only its own run knows which do, so a later one names all that can. */
+/**
+ * Names the guesses of `init` that decide the verdict. Only its own run tries their other values, so a later one only asks to confirm
+ * them. Those values are the worse ones, and none of them would make a design ready.
+ */
 export function decidingGuessText({
-	result,
+	result: {decidingGuesses, verdict},
 	network,
 }: Pick<ReportInput, 'result' | 'network'>): string | null {
-	const {decidingGuesses} = result;
 	const texts = decidingGuesses?.map(({text}) => text) ?? weightyGuesses(network);
-	if (texts.length === 0) {
+	if (texts.length === 0 || verdict === 'not-ready') {
 		return null;
 	}
 	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];
-	const rests = decidingGuesses === undefined ? 'may rest' : 'rests';
-	return `The verdict ${rests} on ${guesses}, so confirm ${them} first: ${texts.join('; ')}.`;
+	const lead =
+		decidingGuesses === undefined
+			? `Confirm ${texts.length === 1 ? 'this guess' : 'these guesses'} first, since no other value was tried`
+			: `The verdict rests on ${guesses}, so confirm ${them} first`;
+	return `${lead}: ${texts.join('; ')}.`;
 }
 
 function premisesText(assumed: Assumed, blockers: Result['findings']): string | null {

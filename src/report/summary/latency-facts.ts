@@ -30,7 +30,8 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 function rangeText({lowMs, typicalMs, highMs}: Range): string {
 	const range = formatRoundTrips(lowMs, highMs);
 	const typical = formatRoundTrips(typicalMs);
-	return range === typical ? range : `${range}, typically ${typical}`;
+	// A range without an upper end has no typical figure, since what is unknown would count as nothing.
+	return range === typical || highMs === null ? range : `${range}, typically ${typical}`;
 }
 
 /** A failure can leave corosync a detour on its link, or bring it onto another link. */

@@ -5,18 +5,12 @@ import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {hostsOf} from '../../model/network/queries/guest-network.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
 import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import type {ReportInput} from '../report.types.ts';
-import {figuresIn} from '../../judge/checks/_figures.ts';
-
-const GIB = 2 ** 30;
+import {cephReserveBytes} from '../../judge/checks/storage/capacity-with-one-node-down.ts';
 
 /** Describes the guests and their total size, or returns `null` if the design has none. */
-export function workloadText({
-	network,
-	result,
-}: Pick<ReportInput, 'network' | 'result'>): string | null {
+export function workloadText({network}: Pick<ReportInput, 'network'>): string | null {
 	const {services} = network.workload;
 	if (services.length === 0) {
 		return null;
@@ -29,7 +23,7 @@ export function workloadText({
 		...(memoryBytes === 0 ? [] : [`${formatGiB(memoryBytes)} of memory`]),
 		...(diskBytes === 0 ? [] : [`${formatGiB(diskBytes)} of disks`]),
 	];
-	const reserves = [...memoryReserve(network, memoryBytes), ...cephReserve(result)];
+	const reserves = [...memoryReserve(network, memoryBytes), ...cephReserve(network)];
 	const onArrays = arrayReserves(network);
 	return [
 		`Workload: ${counted(services.length, 'guest')}${sizes.length === 0 ? '' : ` with ${joined(sizes)}`}.`,
@@ -53,11 +47,9 @@ function memoryReserve(network: Network, neededBytes: number): readonly string[]
 		: [reserveText(sum(usable) - maxOf(usable) - neededBytes, 'of memory')];
 }
 
-function cephReserve({checks}: Result): readonly string[] {
-	const {neededGiB, thereGiB} = figuresIn(checks, 'capacity-with-one-node-down');
-	return typeof neededGiB === 'number' && typeof thereGiB === 'number'
-		? [reserveText((thereGiB - neededGiB) * GIB, 'of raw space in Ceph')]
-		: [];
+function cephReserve(network: Network): readonly string[] {
+	const bytes = cephReserveBytes(network);
+	return bytes === null ? [] : [reserveText(bytes, 'of raw space in Ceph')];
 }
 
 function arrayReserves(network: Network): readonly string[] {

@@ -4,7 +4,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB} from '../../../model/workload/capacity.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
 import {
 	BACKFILL_FULL_RATIO,
 	NEARFULL_RATIO,
@@ -17,6 +17,7 @@ import {
 import {figures} from '../_figures.ts';
 
 const TEXT = {
+	onlyFits: 'Ceph has room for the guests’ disks',
 	noDisks: 'The design has no Ceph with disks.',
 	notRebuilt: 'Ceph has no spare node on which to rebuild lost copies.',
 	noSizes: 'The design gives the size of neither Ceph’s disks nor the guests’.',
@@ -81,9 +82,7 @@ export const capacityWithOneNodeDown: Check = {
 				? {...unknown(TEXT.sizeUnknown, TEXT.addSizes), gate: false}
 				: notApplicable(TEXT.notRebuilt);
 		}
-		const [tightest] = groups
-			.map(group => roomOf(network, group, disks))
-			.toSorted((a, b) => a.diskBytes - a.neededBytes - (b.diskBytes - b.neededBytes));
+		const tightest = tightestRoom(network, disks);
 		if (tightest === undefined) {
 			return notApplicable(TEXT.noDisks);
 		}
@@ -94,7 +93,30 @@ export const capacityWithOneNodeDown: Check = {
 	},
 };
 
+/**
+ * The raw space that guests can still take on the nodes that are left when the largest is down, or `null` without sizes. A node whose
+ * copies are not rebuilt takes its share of the free space with it.
+ */
+export function cephReserveBytes(network: Network): number | null {
+	const {ceph} = network.workload;
+	const disks = ceph && ceph.osdHosts.length > 0 ? disksOf(network, ceph) : null;
+	const room = disks && tightestRoom(network, disks);
+	if (!room) {
+		return null;
+	}
+	const freeBytes = room.diskBytes * FULL_RATIO - room.neededBytes;
+	return room.isRebuilt || freeBytes < 0
+		? freeBytes
+		: (freeBytes * (room.copies - 1)) / room.copies;
+}
+
+const tightestRoom = (network: Network, disks: ReadonlyMap<DeviceId, number>): Room | undefined =>
+	rebuildGroups(network)
+		.map(group => roomOf(network, group, disks))
+		.toSorted((a, b) => a.diskBytes - a.neededBytes - (b.diskBytes - b.neededBytes))[0];
+
 type Room = Pick<Figures, 'site' | 'isRebuilt'> & {
+	readonly copies: number;
 	readonly neededBytes: number;
 	readonly diskBytes: number;
 };
@@ -107,6 +129,7 @@ function roomOf(
 	const guests = workload.services.filter(({storage}) => storage === 'ceph');
 	return {
 		site: group.site,
+		copies: group.copies,
 		isRebuilt: group.spareHosts.length > 0,
 		neededBytes: group.copies * guests.reduce((sum, {diskBytes}) => sum + diskBytes, 0),
 		diskBytes: usableBytes(group, disks),
@@ -145,7 +168,9 @@ function judged({neededBytes, diskBytes, isRebuilt, site}: Room): CheckOutcome {
 		const reason = `${words}${TEXT.backfillFull(rebuiltGiB)}`;
 		return {...failed('static', {reason, remedy}, {...values, rebuiltGiB}), gate: false};
 	}
-	return passed('static', `${words}${isRebuilt ? '.' : TEXT.waits}`, values);
+	return isRebuilt
+		? passed('static', `${words}.`, values)
+		: titled(TEXT.onlyFits, passed('static', words + TEXT.waits, values));
 }
 
 /** The disk space of each OSD host, or `null` if one of them does not state it. */

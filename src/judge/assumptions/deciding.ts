@@ -1,0 +1,21 @@
+/** Whether a guess decides the verdict, and not only the answer of one check. */
+import {toActOn} from '../scoring/findings/read.ts';
+import type {Result} from '../scoring/result.types.ts';
+import type {Assumed} from './assumed.schema.ts';
+
+/** These checks block once they are known to fail. */
+const BLOCKING: ReadonlySet<string> = new Set([
+	'ring-latency',
+	'storage-latency',
+	'required-failures-survived',
+]);
+
+/** It does if its worse values block the design, or if its better ones leave nothing to decide. */
+export function decidesVerdict({matters}: Assumed, result: Pick<Result, 'findings'>): boolean {
+	return (
+		matters !== undefined &&
+		(matters.isDemanded ||
+			BLOCKING.has(matters.check) ||
+			toActOn(result).every(({id, unanswered}) => id === matters.check && unanswered === true))
+	);
+}
