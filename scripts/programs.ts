@@ -33,6 +33,7 @@ const TASKS: readonly Program[] = [
 	['accuracy', 'build/test/reality/write.js', 'writes docs/accuracy.md from the known cases'],
 	['agreement', 'build/test/judge/impact/agreement.js', 'compares forecast and simulator'],
 	['bare-debian', 'build/test/bare-debian/run.js', 'runs the README’s commands without tools'],
+	['declarations', 'build/test/released/declarations.js', 'lists changes of the published types'],
 	['differences', 'build/test/differences/run.js', 'compares the output of two builds'],
 	['docs-outputs', 'build/test/docs/refresh.js', 'renews the output that the manual quotes'],
 	['fidelity', 'build/test/fidelity/fidelity.js', 'compares simulator and live lab'],

@@ -17,13 +17,14 @@ import {availableParallelism, cpus, tmpdir} from 'node:os';
 import {join, resolve} from 'node:path';
 import {parseArgs} from 'node:util';
 import {companyDesign} from '../_support/company-design.ts';
+import {LAST_RELEASE} from '../released/_support/releases.ts';
 import {builtFolder} from './_support/built-folder.ts';
 import {exponentOf} from './_support/growth.ts';
 
 const {values: options} = parseArgs({
 	options: {
 		sizes: {type: 'string', default: '5x80,5x800,16x300,32x1000'},
-		old: {type: 'string', default: '0ed41ada'},
+		old: {type: 'string', default: LAST_RELEASE},
 		command: {type: 'string', default: 'prove'},
 		pairs: {type: 'string', default: '1'},
 		plain: {type: 'boolean', default: false},

@@ -10,10 +10,11 @@ import {mkdirSync, mkdtempSync, rmSync, symlinkSync} from 'node:fs';
 import {tmpdir} from 'node:os';
 import {join, resolve} from 'node:path';
 import {parseArgs} from 'node:util';
+import {LAST_RELEASE} from '../released/_support/releases.ts';
 import {builtFolder} from './_support/built-folder.ts';
 
 const {values: options} = parseArgs({
-	options: {old: {type: 'string', default: '0ed41ada'}, pairs: {type: 'string', default: '11'}},
+	options: {old: {type: 'string', default: LAST_RELEASE}, pairs: {type: 'string', default: '11'}},
 });
 
 /** The start of Node.js counts, as it does for a user. */

@@ -9,6 +9,7 @@ import {type Ran, ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 import {longUnless} from '../_support/long.ts';
 import {OWN_STEADY_STATE} from '../_support/own-scenarios.ts';
+import {LAST_RELEASE} from '../released/_support/releases.ts';
 
 const DESIGN = 'topology/openvpn-two-node.yaml';
 const CHEAP = ['--engine', 'simulator', '--scenario', OWN_STEADY_STATE, '--quiet'];
@@ -55,7 +56,7 @@ test('a baseline of an older version compares', async t => {
 const RELEASED = 'test/fixtures/released';
 
 for (const archive of readdirSync(RELEASED).filter(name => name.endsWith('.tar.gz'))) {
-	test(`against the runs in ${archive}, the same design passes and a worse one fails${longUnless(archive.includes('0ed41ada'))}`, async t => {
+	test(`against the runs in ${archive}, the same design passes and a worse one fails${longUnless(archive.includes(LAST_RELEASE))}`, async t => {
 		const folder = await ownFolder(t);
 		execFileSync('tar', ['xzf', join(RELEASED, archive), '-C', folder]);
 		const [design, alone] = [join(folder, 'now.yaml'), join(await ownFolder(t), 'baseline.json')];

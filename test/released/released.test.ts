@@ -13,22 +13,10 @@ import {ringproofHere} from '../_support/cli.ts';
 import {ownFolder} from '../_support/folder.ts';
 import {longUnless} from '../_support/long.ts';
 import {replay} from '../operations/acceptance/_support/replay.ts';
+import {LAST_RELEASE, RELEASES} from './_support/releases.ts';
 import {fieldsOf, surfaceOf} from './_support/surface.ts';
 
 const FIXTURES = 'test/fixtures/released';
-const RELEASES = [
-	'20e45ae',
-	'e38c4d5',
-	'3c70676',
-	'1dfc3c7e',
-	'0f920fd4',
-	'1997a222',
-	'd00a1ce6',
-	'eb541c97',
-	'8bab2050',
-	'd023355d',
-	'0ed41ada',
-];
 
 /** The releases that have `plan` and the acceptance test. */
 const WITH_PLANS = RELEASES.slice(RELEASES.indexOf('1dfc3c7e'));
@@ -77,10 +65,11 @@ const SAVED_RUNS = {
 	'run-8bab2050': 4,
 	'run-d023355d': 4,
 	'run-0ed41ada': 4,
+	'run-f2a37d37': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {
-	const isOldestOrNewest = name === 'run-1' || name === `run-${RELEASES.at(-1)}`;
+	const isOldestOrNewest = name === 'run-1' || name === `run-${LAST_RELEASE}`;
 	test(`the saved ${name} of version ${version} opens whole, renders, and is judged again${longUnless(isOldestOrNewest)}`, async t => {
 		const folder = join(await stored(t), name);
 		const {schemaVersion, ...written} = JSON.parse(read(folder, 'result.json')) as {
@@ -97,6 +86,25 @@ for (const [name, version] of Object.entries(SAVED_RUNS)) {
 		t.is((await ringproofHere(['recheck', folder])).exitCode, EXIT.notReady);
 	});
 }
+
+test('a saved test in version 2 opens whole, and its scenario still passes', async t => {
+	const folder = join(await stored(t), 'tested-f2a37d37');
+	const run = await readRun(folder);
+	t.like(run.result, JSON.parse(read(folder, 'result.json')) as object);
+	for (const format of REPORT_FORMATS) {
+		t.not(await format.render(run), '', format.id);
+	}
+	t.is((await ringproofHere(['recheck', folder])).exitCode, EXIT.ready);
+	const scenario = ['--scenario', join(folder, 'inputs/test-f2a37d37.yaml'), '--seed', '1'];
+	const options = ['--engine', 'simulator', '--out', await ownFolder(t)];
+	const again = await ringproofHere([
+		'prove',
+		join(folder, 'design.yaml'),
+		...scenario,
+		...options,
+	]);
+	t.is(again.exitCode, EXIT.ready, again.stdout);
+});
 
 test('released designs and scenarios load, and scenarios are found by their names', async t => {
 	const folder = await stored(t);

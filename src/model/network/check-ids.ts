@@ -101,11 +101,11 @@ type Source = {
 	readonly isRingproof: true;
 };
 
-type OtherId = 'isRingproof' extends keyof Source ? never : string & {};
+type OtherId = 'isRingproof' extends keyof Source ? never : string;
 
 /**
- * Ringproof's own source can name only the checks that exist. In users' programs an id is any string, so that they can look one up in a
- * map or a set, and an editor still offers the known ones.
+ * Ringproof's own source can name only the checks that exist. In users' programs an id is a plain string, so that they can look one up in a
+ * map or a set, and narrow it by comparing.
  */
 // oxlint-disable-next-line typescript/no-redundant-type-constituents -- It is `never` only here.
 export type CheckId = (typeof CHECK_IDS)[number] | OtherId;

@@ -1,0 +1,18 @@
+/** The commit of the newest release, with which the tasks and benchmarks compare a build. */
+export const LAST_RELEASE = 'f2a37d37';
+
+/** The commits that were released, the oldest first. Each has its files in test/fixtures/released. */
+export const RELEASES = [
+	'20e45ae',
+	'e38c4d5',
+	'3c70676',
+	'1dfc3c7e',
+	'0f920fd4',
+	'1997a222',
+	'd00a1ce6',
+	'eb541c97',
+	'8bab2050',
+	'd023355d',
+	'0ed41ada',
+	LAST_RELEASE,
+];
