@@ -236,7 +236,24 @@ test('daemons are installed, and start at boot from their packages’ paths', t 
 	t.regex(firewalls.read('fw1/etc/keepalived/keepalived.conf'), /priority 150/);
 	t.regex(firewalls.runbook, /apt install -y keepalived[^]*systemctl enable keepalived/);
 	t.regex(exported(gallery('full-mesh-ceph')).runbook, /openvswitch-switch[^]*apply\.sh network/);
-	t.regex(exported(gallery('routed-mesh-ceph')).runbook, /frr\.conf\.local/);
+});
+
+test('a node’s routing daemon is turned on in a file that Proxmox VE does not rewrite', t => {
+	for (const [protocol, daemon] of [
+		['openfabric', 'fabricd'],
+		['ospf', 'ospfd'],
+	]) {
+		const text = gallery('routed-mesh-ceph').replace(/protocol: \w+/, `protocol: ${protocol}`);
+		const {network, read, runbook} = exported(text);
+		for (const {device} of network.cluster?.members ?? []) {
+			t.regex(read(`${device}/etc/default/frr`), new RegExp(`^${daemon}=yes$`, 'm'));
+			t.regex(read(`${device}/apply.sh`), /routing \d+ \/etc\/default\/frr/);
+		}
+		t.regex(runbook, /frr-pythontools[^]*frr\.conf\.local/);
+		// Proxmox VE would change that line back, and restart FRR for it.
+		t.notRegex(runbook, /sed .*\/etc\/frr\/daemons/);
+		t.regex(exported(withPreset(text, 'corosync-3')).runbook, /sed .*\/etc\/frr\/daemons/);
+	}
 });
 
 test('a design’s texts stay text', t => {

@@ -6,12 +6,19 @@ import {routesIpv6, routingDaemon} from '../../../model/network/queries/routed-h
 import {userRoutes} from '../../../model/network/queries/user-routes.ts';
 import {accessOf} from '../../../model/network/queries/users.ts';
 import {isPrivateAddress, subnetOf} from '../../../model/network/subnet.ts';
-import {fileText, listed, when} from '../../procedures/blocks.ts';
+import {fileText, listed, runEach, when} from '../../procedures/blocks.ts';
 import {check, run} from '../../procedures/shell.ts';
 import {idsOf, isProxmoxNode, serversOf} from '../../procedures/servers.ts';
 import type {ExportContext, SetupStep} from '../export.types.ts';
 
 const FORWARDING = '/etc/sysctl.d/90-routing.conf';
+
+/**
+ * Once frr.conf.local exists, each "Apply Configuration" of Proxmox VE 9 turns fabricd and ospfd off in /etc/frr/daemons, and
+ * restarts FRR if that changed the file (pve-network, Frr.pm, set_daemon_status). FRR also starts the daemons that this file
+ * names (frrcommon.sh, load_old_config).
+ */
+const DAEMONS_OF_A_NODE = '/etc/default/frr';
 
 const SHOWN_AS = {fabricd: 'openfabric', ospfd: 'ip ospf', ospf6d: 'ipv6 ospf6'};
 
@@ -35,7 +42,11 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 			),
 			...new Set(routedBridges(network).flatMap(routed => masqueradeText(network, routed))),
 		],
-		packages: [{on: withFrr, names: ['frr']}],
+		packages: [
+			{on: withFrr, names: ['frr']},
+			// Without its frr-reload.py, Proxmox VE restarts FRR where it would reload it.
+			{on: nodes, names: ['frr-pythontools']},
+		],
 		files: [
 			...forwarding.map(server => ({
 				device: server.id,
@@ -56,11 +67,23 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 							text: lab.frrConf(routing, router),
 						},
 			),
+			...nodes.map(device => ({
+				device,
+				path: DAEMONS_OF_A_NODE,
+				set: 'routing',
+				text: fileText([
+					'# Keep this here, although FRR calls the file deprecated: Proxmox VE rewrites /etc/frr/daemons.',
+					`${daemon}=yes`,
+				]),
+			})),
 		],
 		commands: [
 			...run(idsOf(forwarding), ['sh apply.sh install routing', `sysctl -p ${FORWARDING}`]),
-			...run(withFrr, [
-				`sed -i 's/^${daemon}=no/${daemon}=yes/' /etc/frr/daemons`,
+			...runEach(withFrr, device => [
+				...when(
+					!nodes.includes(device),
+					`sed -i 's/^${daemon}=no/${daemon}=yes/' /etc/frr/daemons`,
+				),
 				'systemctl enable frr',
 				'systemctl restart frr',
 			]),
@@ -77,7 +100,7 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 					: `\`vtysh -c 'show ${SHOWN_AS[daemon]} neighbor'\` lists a neighbour on each cable of the mesh.`,
 				...when(
 					nodes.length > 0,
-					`After applying an SDN configuration, look at /etc/frr/daemons: \`${daemon}\` has to stay on.`,
+					`Keep ${DAEMONS_OF_A_NODE}, although FRR calls it deprecated. Without it, “Apply Configuration” in Proxmox VE 9 turns \`${daemon}\` off.`,
 				),
 			].join(' '),
 		),
