@@ -53,6 +53,8 @@ export type OverlayDefinition<
 	readonly notInLab?: {readonly why: string; readonly remedy: string};
 	/** The documentation of how the tunnel detects a failure. */
 	readonly manual?: {readonly title: string; readonly url: string};
+	/** The longest time from the end of a long outage to the next attempt to connect, if the daemon tries ever more rarely. */
+	readonly reconnectMsMax?: (network: Stack, options: Options) => number;
 	/** Settings that `ringproof advise` tries in its section. */
 	readonly betterSettings?: readonly BetterSettings<SpecOf<Shape>>[];
 	readonly daemon: (request: DaemonRequest<Options>) => TunnelDaemon;

@@ -4,6 +4,7 @@ import {bug} from '../../core/errors.ts';
 import type {
 	DaemonRequest,
 	OverlayDefinition,
+	Stack,
 	TunnelDaemon,
 	TunnelLog,
 	TunnelNetwork,
@@ -46,6 +47,13 @@ export function kindOf({kind}: {readonly kind: OverlayKind}): AnyKind {
 export function tunnelDaemon(request: DaemonRequest<OverlayOptions>): TunnelDaemon {
 	return kindOf(request.overlay).daemon(request);
 }
+
+/** The longest time for which a tunnel stays down after its peer is back, however long the peer was gone. */
+export const reconnectMsMax = (network: Stack, overlay: Overlay): number =>
+	Math.max(
+		overlay.recovery.restartOutageMsMax,
+		kindOf(overlay).reconnectMsMax?.(network, overlay.options) ?? 0,
+	);
 
 /** Whether a process keeps the tunnels, which can die on its own. */
 export const hasDaemon = (overlay: Pick<Overlay, 'kind'>): boolean =>

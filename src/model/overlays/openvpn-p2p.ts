@@ -20,6 +20,7 @@ import {
 	routeCommands,
 } from './_common.ts';
 import {OPENVPN_LOG, OPENVPN_MANUAL, OPENVPN_PACKAGE, OPENVPN_THROUGHPUT} from './_openvpn.ts';
+import {retryLines, retryPauseMaxKey, retryPauseMaxMsOf, retryPauseMs} from './_openvpn-retry.ts';
 import type {DaemonRequest, OverlayDefinition, SpecOf, TunnelDaemon} from './_overlay.types.ts';
 
 /** The port that is registered with IANA. */
@@ -38,6 +39,7 @@ const shape = {
 		})
 		.meta({description: 'OpenVPN’s `ping-restart`. Default: `60s`.'})
 		.optional(),
+	retryPauseMax: retryPauseMaxKey,
 };
 
 /** Two ends that name each other, without TLS, encryption or authentication. */
@@ -47,6 +49,8 @@ export type OpenvpnP2pOptions = {
 	readonly pingIntervalMs: number;
 	/** How long each end waits for a silent peer before it restarts. */
 	readonly pingRestartMs: ReadonlyMap<DeviceId, number>;
+	/** The longest pause of an end after a restart. */
+	readonly retryPauseMaxMs: number;
 };
 
 export const openvpnP2p: OverlayDefinition<'openvpn-p2p', typeof shape, OpenvpnP2pOptions> = {
@@ -94,9 +98,11 @@ export const openvpnP2p: OverlayDefinition<'openvpn-p2p', typeof shape, OpenvpnP
 				port: spec.port ?? DEFAULT_PORT,
 				pingIntervalMs: parseDurationMs(spec.ping ?? DEFAULT_PING) ?? 0,
 				pingRestartMs,
+				retryPauseMaxMs: retryPauseMaxMsOf(spec.retryPauseMax),
 			},
 		};
 	},
+	reconnectMsMax: (network, options) => retryPauseMs(network, options, Infinity),
 	daemon,
 };
 
@@ -135,6 +141,7 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 		'auth none',
 		`ping ${inSeconds(pingIntervalMs)}`,
 		`ping-restart ${inSeconds(pingRestartMs.get(device) ?? 0)}`,
+		...retryLines(overlay.options),
 		'persist-tun',
 		'script-security 2',
 		`up ${folder}/up.sh`,

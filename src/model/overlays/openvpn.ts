@@ -16,6 +16,7 @@ import {
 	routeCommands,
 } from './_common.ts';
 import {OPENVPN_LOG, OPENVPN_MANUAL, OPENVPN_PACKAGE, OPENVPN_THROUGHPUT} from './_openvpn.ts';
+import {retryLines, retryPauseMaxKey, retryPauseMaxMsOf, retryPauseMs} from './_openvpn-retry.ts';
 import type {
 	Bridges,
 	CertificateIdentity,
@@ -41,6 +42,9 @@ const DATA_PACKET_BYTES = 4 + 4 + 14;
 /** The port that is registered with IANA. */
 const DEFAULT_PORT = 1194;
 
+/** A client sends its first packet again after 2, 6, 14 and 30 s, and gives an attempt up after 60 s (`tls-timeout`, `hand-window`). */
+const ATTEMPT_SILENT_MS_MAX = 30_000;
+
 const shape = {
 	server: reference('The server that the tunnels end at.'),
 	clients: z
@@ -56,6 +60,7 @@ const shape = {
 		})
 		.meta({description: 'OpenVPN’s `keepalive`, in whole seconds. Default: `10s` and `120s`.'})
 		.optional(),
+	retryPauseMax: retryPauseMaxKey,
 	clientToClient: bool(
 		'OpenVPN’s `client-to-client`: whether the server relays between clients. Default: no.',
 	).optional(),
@@ -75,6 +80,8 @@ export type OpenvpnOptions = {
 	readonly keepaliveIntervalMs: number;
 	/** The client restarts after this; the server after twice as long (OpenVPN manual, --keepalive). */
 	readonly keepaliveTimeoutMs: number;
+	/** The longest pause of a client between two attempts to connect. */
+	readonly retryPauseMaxMs: number;
 	/** Whether the server relays between clients inside its own process. */
 	readonly clientToClient: boolean;
 	/** Whether the up-hook routes 224.0.0.0/4 over the tap. */
@@ -138,6 +145,8 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 			options,
 		};
 	},
+	reconnectMsMax: (network, options) =>
+		ATTEMPT_SILENT_MS_MAX + retryPauseMs(network, options, Infinity),
 	betterSettings: [
 		{
 			// Without it the clients of a star reach the server only, and corosync relays for nobody.
@@ -156,6 +165,15 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 			weakens: 'An outage of a few seconds now restarts the tunnels, where they used to wait.',
 			keys: {keepalive: {interval: '1s', timeout: '5s'}},
 		},
+		{
+			id: 'tunnel-retry',
+			isMissing: spec => resolveOptions(spec).retryPauseMaxMs > 5000,
+			title: id =>
+				`Let the clients of ${id} pause for only 1 s between attempts to connect (connect-retry 1 1).`,
+			costs: 'One line in each client’s configuration.',
+			weakens: 'The clients log more attempts while their server is down.',
+			keys: {retryPauseMax: '1s'},
+		},
 	],
 	daemon,
 };
@@ -169,6 +187,7 @@ function resolveOptions(spec: SpecOf<typeof shape>): OpenvpnOptions {
 		port: spec.port ?? DEFAULT_PORT,
 		keepaliveIntervalMs: parseDurationMs(interval) ?? 0,
 		keepaliveTimeoutMs: parseDurationMs(timeout) ?? 0,
+		retryPauseMaxMs: retryPauseMaxMsOf(spec.retryPauseMax),
 		clientToClient,
 		multicastRoute,
 		cipher,
@@ -289,6 +308,7 @@ function clientLines(options: OpenvpnOptions, server: OverlayMember): readonly s
 		`proto ${udpFor(server)}`,
 		`remote ${server.underlayAddress} ${options.port}`,
 		'resolv-retry infinite',
+		...retryLines(options),
 	];
 }
 

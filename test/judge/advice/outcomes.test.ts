@@ -1,7 +1,7 @@
 /** What each change of the catalogue is there for: the check that it turns, on a design that fails it. */
 import test from 'ava';
 import {CHANGES} from '../../../src/judge/advice/index.ts';
-import {kindOf, OVERLAYS} from '../../../src/model/overlays/index.ts';
+import {kindOf, OVERLAYS, reconnectMsMax} from '../../../src/model/overlays/index.ts';
 import {changeDesign, type ChangedDesign} from '../../../src/app/design/changed-design.ts';
 import {simulateCase} from '../../../src/judge/explore/cases/simulate.ts';
 import {effectsOfSteps} from '../../../src/engines/scenario/step-effects.ts';
@@ -206,11 +206,20 @@ test('tunnel-keepalive brings the members together sooner after the tunnels’ s
 	t.true(after < before / 2, `${after} ms instead of ${before} ms`);
 });
 
+test('tunnel-retry brings a tunnel back sooner after a long outage', t => {
+	const text = shippedText('openvpn-three-node-client-to-client');
+	const times = (network: Network) => network.overlays.map(one => reconnectMsMax(network, one));
+	t.deepEqual(times(networkOf(text)), [30_000 + 300_000]);
+	// What remains is the keepalive's timeout.
+	t.deepEqual(times(carriedOut(text, 'tunnel-retry:vpn').network), [120_000]);
+});
+
 test('every change of the catalogue has its outcome here', t => {
 	const tested = [
 		...[...TURNS.map(({id}) => id), ...CASES.map(([, , id]) => id)].map(id => id.split(':')[0]),
 		'smaller-coefficient',
 		'tunnel-keepalive',
+		'tunnel-retry',
 		// This one has its own in changes.test.ts, and the next four in causes.test.ts.
 		'knet-transport',
 		'move-link',

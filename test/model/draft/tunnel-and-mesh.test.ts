@@ -5,6 +5,7 @@ import {networkLacks} from '../../../src/engines/docker/lacks.ts';
 import {overlayBeneath} from '../../../src/judge/checks/_reach-causes.ts';
 import {losesQuorum} from '../../../src/judge/impact/consequence.ts';
 import {preferredOf} from '../../../src/model/network/queries/preferred-link.ts';
+import {reconnectMsMax} from '../../../src/model/overlays/index.ts';
 import {networkOf} from '../../_support/networks.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 
@@ -25,6 +26,7 @@ for (const vpn of KINDS) {
 			t.like(overlay, {kind: vpn, carriesMulticast: vpn !== 'wireguard'}, JSON.stringify(answers));
 			t.true((overlay?.innerMtuBytes ?? 0) + (overlay?.overheadBytes ?? 0) <= 1492);
 			t.true((overlay?.recovery.peerLossNoticedMsMax ?? 0) <= 10_000);
+			t.true(overlay !== undefined && reconnectMsMax(network, overlay) <= 31_000);
 			t.deepEqual(
 				networkLacks(network).filter(({isPartial}) => isPartial !== true),
 				[],

@@ -2,6 +2,7 @@ import {counted} from '../../../core/text.ts';
 import {isRecoveryCutShort, tunnelRecoveryMs} from '../../../engines/outcome/doubts/recovery.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {observationsOf} from '../../impact/observed/fault.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
@@ -15,12 +16,12 @@ const TEXT = {
 	apart: (tests: string, watchedMs: number) =>
 		`After the repair in ${tests}, the cluster did not re-form within ${formatDurationMs(watchedMs)}`,
 	tunnels: (longestMs: number) =>
-		`; a tunnel may need ${formatDurationMs(longestMs)} to recover after its peer restarts`,
+		`; a tunnel may need ${formatDurationMs(longestMs)} to recover once its peer is back`,
 	cutShort: (tests: string) => `The wait after the repair was too short to tell in ${tests}`,
 	waitLonger: 'Run these scenarios with `recovery: full`, or in the simulator.',
 	findCause:
 		'See in the timeline of these scenarios which node stays out, and which of its links stays down.',
-	remedy: 'Shorten the keepalive of the tunnels, or take corosync off them.',
+	remedy: 'Shorten the timers of the tunnels, or take corosync off them.',
 };
 
 export const comesTogetherAgain: Check = {
@@ -77,7 +78,10 @@ export const comesTogetherAgain: Check = {
 	},
 };
 
-function becauseOfTunnels({overlays}: Network): string {
-	const longestMs = Math.max(0, ...overlays.map(({recovery}) => recovery.restartOutageMsMax));
+function becauseOfTunnels(network: Network): string {
+	const longestMs = Math.max(
+		0,
+		...network.overlays.map(overlay => reconnectMsMax(network, overlay)),
+	);
 	return longestMs === 0 ? '' : TEXT.tunnels(longestMs);
 }

@@ -1,5 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
+import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
@@ -12,6 +13,8 @@ const TEXT = {
 	otherLink: 'Another corosync link needs no tunnel.',
 	figures: ({kind, id, ms}: {kind: string; id: string; ms: number}, reformMs: number) =>
 		`The ${kind} tunnel ${id} may need ${formatDurationMs(ms)} to recover from a failure; corosync times out after ${formatDurationMs(reformMs)}`,
+	afterLongOutage: (id: string, ms: number) =>
+		` After a long outage, ${id} may need ${formatDurationMs(ms)} to reconnect.`,
 	inTime: (ms: number) => `holds: ${formatDurationMs(ms)} to recover`,
 	late: 'Every tunnel failure will drop nodes from the cluster.',
 	gist: (id: string) => `Corosync times out before the tunnel ${id} recovers.`,
@@ -64,12 +67,16 @@ export const tokenVsTunnelRestart: Check = {
 			overlay: slowest.id,
 		};
 		const summary = TEXT.figures(slowest, reformMs);
+		const later = [...new Set(carriers)]
+			.filter(overlay => reconnectMsMax(network, overlay) > slowest.ms)
+			.map(overlay => TEXT.afterLongOutage(overlay.id, reconnectMsMax(network, overlay)))
+			.join('');
 		return slowest.ms <= reformMs
-			? passed('static', `${summary}.`, values)
+			? passed('static', `${summary}.${later}`, values)
 			: failed(
 					'static',
 					{
-						reason: `${summary}. ${TEXT.late}`,
+						reason: `${summary}. ${TEXT.late}${later}`,
 						gist: TEXT.gist(slowest.id),
 						remedy: TEXT.remedy(slowest.id),
 					},

@@ -5,7 +5,15 @@ import {baseName, countOf, firstOf, folderOf, valuesOf, type Option} from './_op
 import {maskBits} from './tunnel-script.ts';
 
 /** The options that a design can express, besides those that have a field of their own below. */
-const WANTED = ['keepalive', 'ping', 'ping-restart', 'client-to-client', 'cipher', 'data-ciphers'];
+const WANTED = [
+	'keepalive',
+	'ping',
+	'ping-restart',
+	'connect-retry',
+	'client-to-client',
+	'cipher',
+	'data-ciphers',
+];
 
 const SILENT =
 	/^(verb|mute|persist-(tun|key)|ca|cert|key|pkcs12|dh|secret|crl-verify|tls-\S+|remote-cert-tls|ns-cert-type|verify-x509-name|peer-fingerprint|user|group|log(-append)?|status(-version)?|resolv-retry|nobind|float|comp-lzo|compress|allow-compression|auth|auth-\S+|topology|push|ifconfig-pool(-persist)?|client-config-dir|ccd-exclusive|script-security|down|writepid|daemon|fast-io|sndbuf|rcvbuf|mssfix|fragment|ncp-\S+|data-ciphers-fallback|explicit-exit-notify|duplicate-cn|max-clients|management|pull|route\S*|reneg-sec|remote-random|setenv|up-restart|multihome|txqueuelen|mtu-disc|chroot|cd|engine|providers|iproute|inactive|hand-window|connect-\S+)$/;

@@ -1,6 +1,7 @@
 /** Imports the settings of an overlay that depend on its daemon, and reports those that a design cannot express. */
 import {listed} from '../../../core/text.ts';
 import type {OverlaySpec} from '../../../model/design/design.types.ts';
+import {DEFAULT_PAUSE_MAX_MS} from '../../../model/overlays/_openvpn-retry.ts';
 import {type End, isPeer} from '../cluster/tunnels.ts';
 import {countOf} from '../formats/_options.ts';
 import {minor, serious, type Notes} from '../../../model/draft/import-notes.ts';
@@ -108,7 +109,7 @@ function openvpn(vpn: Vpn, notes: Notes): OverlaySpec {
 	const cipher = cipherOf(vpn);
 	const found = ends.find(({config}) => config?.options.get('mode') === 'server');
 	if (found === undefined && ends.length === 2 && cipher === 'none') {
-		return openvpnP2p(vpn);
+		return openvpnP2p(vpn, notes);
 	}
 	const server = found === undefined ? 0 : ends.indexOf(found);
 	const names = membersOf(vpn);
@@ -118,6 +119,7 @@ function openvpn(vpn: Vpn, notes: Notes): OverlaySpec {
 		clients: names.filter((_, index) => index !== server),
 		...portOf({name, ends: ends.slice(server, server + 1)}),
 		...keepaliveOf(vpn),
+		...retryPauseOf(vpn, notes),
 		...(optionOf(vpn, 'client-to-client') !== null && {clientToClient: true}),
 		...(optionOf(vpn, 'multicast-route') !== null && {multicastRoute: true}),
 		...(cipher !== undefined && cipher !== 'AES-256-GCM' && {cipher}),
@@ -137,7 +139,32 @@ function keepaliveOf(vpn: Vpn) {
 	return interval === null || timeout === null ? {} : {keepalive: {interval, timeout}};
 }
 
-function openvpnP2p(vpn: Vpn): OverlaySpec {
+/** Reads `connect-retry FIRST [MAX]` of the ends that connect. The slowest counts, and one without a limit has OpenVPN's default. */
+function retryPauseOf({name, ends}: Vpn, notes: Notes) {
+	const limits = ends.flatMap(({node, config, it}) => {
+		if (config === null || config.options.get('mode') === 'server') {
+			return [];
+		}
+		const [first = null, max = null] = (config.options.get('connect-retry') ?? '')
+			.split(/\s+/)
+			.map(word => countOf(word));
+		if (first !== null && first > 1) {
+			minor(
+				notes,
+				`${node.name}: ${name} pauses for at least ${first} s between attempts to connect (\`connect-retry\`); a design only has the longest pause.`,
+				it.from,
+			);
+		}
+		// OpenVPN raises a limit that is below the first pause.
+		return [max === null ? DEFAULT_PAUSE_MAX_MS / 1000 : Math.max(1, first ?? 1, max)];
+	});
+	const longest = Math.max(...limits);
+	return limits.length === 0 || longest * 1000 === DEFAULT_PAUSE_MAX_MS
+		? {}
+		: {retryPauseMax: `${longest}s` as const};
+}
+
+function openvpnP2p(vpn: Vpn, notes: Notes): OverlaySpec {
 	const restarts = vpn.ends.flatMap(({node, config}) => {
 		const restart = seconds(config?.options.get('ping-restart'));
 		return restart === null ? [] : [[node.name, restart] as const];
@@ -149,6 +176,7 @@ function openvpnP2p(vpn: Vpn): OverlaySpec {
 		...portOf(vpn),
 		...(ping !== null && {ping}),
 		...(restarts.length > 0 && {pingRestart: Object.fromEntries(restarts)}),
+		...retryPauseOf(vpn, notes),
 	};
 }
 
