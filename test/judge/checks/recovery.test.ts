@@ -100,7 +100,7 @@ test('a quorum that was not back when the watching ended is neither good nor bad
 	t.is(outcome('outage-after-fault', network, [run]).status, 'unknown');
 	const together = outcome('comes-together-again', network, [run]);
 	t.is(together.status, 'fail');
-	tells(t, together.reason, ['2 min']);
+	tells(t, together.reason, ['5 min 30 s']);
 });
 
 test('nothing broken is nothing known', t => {

@@ -243,7 +243,9 @@ test('a node’s routing daemon is turned on in a file that Proxmox VE does not 
 		['openfabric', 'fabricd'],
 		['ospf', 'ospfd'],
 	]) {
-		const text = gallery('routed-mesh-ceph').replace(/protocol: \w+/, `protocol: ${protocol}`);
+		const text = gallery('routed-mesh-ceph')
+			.replace(/protocol: \w+/, `protocol: ${protocol}`)
+			.replaceAll(/ +hello.*\n/g, '');
 		const {network, read, runbook} = exported(text);
 		for (const {device} of network.cluster?.members ?? []) {
 			t.regex(read(`${device}/etc/default/frr`), new RegExp(`^${daemon}=yes$`, 'm'));
