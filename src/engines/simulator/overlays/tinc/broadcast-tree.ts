@@ -8,8 +8,8 @@
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {conditionOf} from './condition.ts';
-import {edgeKey, spanningTree, type Edge} from './graph.ts';
-import {changed, isActive} from './talk.ts';
+import {treeNeighbours, type Edge} from './graph.ts';
+import {changed} from './talk.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
 /**
@@ -31,7 +31,7 @@ export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly De
 	const headStarts = new Map<string, number>();
 	let {version} = world.fabric;
 	const unluckyWeight = (edge: Edge): number => {
-		const key = edgeKey(edge.from, edge.to);
+		const key = `${edge.from} ${edge.to}`;
 		const ms = headStarts.get(key) ?? HEAD_START_MS[conditionOf(tinc, edge.from, edge.to)];
 		headStarts.set(key, ms);
 		return edge.weight - ms;
@@ -41,12 +41,7 @@ export function createBroadcastTree(tinc: Tinc): (node: TincNode) => readonly De
 			version = world.fabric.version;
 			headStarts.clear();
 		}
-		const edges = new Map(
-			[...node.edges].map(([key, edge]) => [key, {...edge, weight: unluckyWeight(edge)}]),
-		);
-		const tree = spanningTree(edges, node.id);
-		return overlay.members
-			.map(({device}) => device)
-			.filter(to => tree.has(edgeKey(node.id, to)) && isActive(node, to));
+		const neighbours = treeNeighbours(node.graph, node.id, unluckyWeight);
+		return overlay.members.map(({device}) => device).filter(to => neighbours.has(to));
 	};
 }

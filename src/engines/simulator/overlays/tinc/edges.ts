@@ -1,44 +1,76 @@
-/** What a tinc node makes of the edges that it is told of (protocol_edge.c). */
-import {edgeKey, type Edge} from './graph.ts';
+/**
+ * What a tinc node makes of the edges that it is told of (protocol_edge.c).
+ *
+ * Every request bears a random number, which stays the same when it is passed on, and a node drops a request that it has seen
+ * (protocol.c, seen_request). Without that, the news that an edge has come and gone would chase each other round the mesh.
+ * Here the identity of the message stands for that number.
+ */
+import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
+import {addEdge, deleteEdge, edgeOf} from './graph.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
-import {tellAll} from './talk.ts';
-import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
+import {tell, tellAll} from './talk.ts';
+import type {EdgeRequest, Meta, Tinc, TincNode} from './tinc.types.ts';
 
-/** An edge of one's own that one does not have is contradicted; one that is known already goes no further. */
-export function takeEdge(
-	tinc: Tinc,
-	node: TincNode,
-	{meta, edge}: {readonly meta: Meta; readonly edge: Edge},
-): void {
-	const {from, to, weight} = edge;
-	const key = edgeKey(from, to);
-	const known = node.edges.get(key);
-	if (from === node.id) {
-		if (known === undefined) {
-			meta.connection.send({kind: 'del-edge', from, to} satisfies MetaMessage);
-		}
-	} else if (known?.weight !== weight) {
-		node.edges.set(key, edge);
-		tellAll(node, {kind: 'add-edge', edge}, meta);
-		updateReach(tinc, node);
+type Received<Kind> = {readonly meta: Meta; readonly message: EdgeRequest & {readonly kind: Kind}};
+
+/** A node corrects what is said about its own edges. An edge that it knows already goes no further. */
+export function takeEdge(tinc: Tinc, node: TincNode, {meta, message}: Received<'add-edge'>): void {
+	if (!isFirstSight(tinc, node, message)) {
+		return;
 	}
-}
-
-type Removal = {readonly meta: Meta; readonly message: MetaMessage & {kind: 'del-edge'}};
-
-export function takeEdgeAway(tinc: Tinc, node: TincNode, {meta, message}: Removal): void {
-	const {from, to} = message;
-	const key = edgeKey(from, to);
-	const edge = node.edges.get(key);
-	if (edge === undefined) {
+	const {edge} = message;
+	const {from, to, weight} = edge;
+	const known = edgeOf(node.graph, from, to);
+	if (known?.weight === weight) {
 		return;
 	}
 	if (from === node.id) {
-		meta.connection.send({kind: 'add-edge', edge} satisfies MetaMessage);
+		tell(
+			node,
+			meta,
+			known === undefined ? {kind: 'del-edge', from, to} : {kind: 'add-edge', edge: known},
+		);
+		return;
+	}
+	addEdge(node.graph, edge);
+	tellAll(node, message, meta);
+	updateReach(tinc, node, edge);
+}
+
+export function takeEdgeAway(
+	tinc: Tinc,
+	node: TincNode,
+	{meta, message}: Received<'del-edge'>,
+): void {
+	const edge = edgeOf(node.graph, message.from, message.to);
+	if (!isFirstSight(tinc, node, message) || edge === undefined) {
+		return;
+	}
+	if (edge.from === node.id) {
+		tell(node, meta, {kind: 'add-edge', edge});
 		return;
 	}
 	tellAll(node, message, meta);
-	node.edges.delete(key);
-	updateReach(tinc, node);
-	forgetEdgeFrom(node, to);
+	deleteEdge(node.graph, edge);
+	updateReach(tinc, node, edge);
+	forgetEdgeFrom(node, edge.to);
+}
+
+/** Remembers the request, and says whether it was new. */
+function isFirstSight({world}: Tinc, {pastRequests}: TincNode, request: EdgeRequest): boolean {
+	if (pastRequests.has(request)) {
+		return false;
+	}
+	pastRequests.set(request, world.nowMs);
+	return true;
+}
+
+/** A request is remembered for `PingInterval` (protocol.c, age_past_requests). */
+export function agePastRequests({world, options}: Tinc, {pastRequests}: TincNode): void {
+	for (const [request, seenMs] of pastRequests) {
+		if (wholeSecondsMs(seenMs) + options.pingIntervalMs > wholeSecondsMs(world.nowMs)) {
+			return;
+		}
+		pastRequests.delete(request);
+	}
 }

@@ -1,75 +1,106 @@
 /**
- * Calculates a tinc node's next hops (breadth first), and the connections that its broadcasts use (Kruskal's minimum
+ * The edges that a tinc node knows, its next hops (breadth first), and the connections that its broadcasts use (the minimum
  * spanning tree). An edge counts only if both directions are known.
  *
  * This follows tinc 1.0: graph.c, sssp_bfs and mst_kruskal; edge.c, edge_weight_compare.
  */
+import {bug} from '../../../../core/errors.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
 
-export type Edge = {readonly from: DeviceId; readonly to: DeviceId; readonly weight: number};
+export type Ends = {readonly from: DeviceId; readonly to: DeviceId};
+export type Edge = Ends & {readonly weight: number};
 
-/** The known edges, keyed by `edgeKey`. */
-export type Edges = ReadonlyMap<string, Edge>;
+export type Graph = {
+	/** The place of each member when they are sorted by name, as tinc keeps them. */
+	readonly places: ReadonlyMap<DeviceId, number>;
+	/** A row for each member, with its edges at the places of their other ends. */
+	readonly rows: readonly (Edge | undefined)[][];
+};
 
-export function edgeKey(from: DeviceId, to: DeviceId): string {
-	return `${from} ${to}`;
+export function createGraph(members: readonly DeviceId[]): Graph {
+	return {
+		places: new Map(members.toSorted().map((member, place) => [member, place])),
+		rows: members.map(() => members.map(() => undefined)),
+	};
+}
+
+const placeOf = ({places}: Graph, member: DeviceId): number =>
+	places.get(member) ?? bug(`${member} is no member of the mesh`);
+
+const rowOf = (graph: Graph, member: DeviceId): (Edge | undefined)[] =>
+	graph.rows[placeOf(graph, member)] ?? [];
+
+export function edgeOf(graph: Graph, from: DeviceId, to: DeviceId): Edge | undefined {
+	return rowOf(graph, from)[placeOf(graph, to)];
+}
+
+export function addEdge(graph: Graph, edge: Edge): void {
+	rowOf(graph, edge.from)[placeOf(graph, edge.to)] = edge;
+}
+
+export function deleteEdge(graph: Graph, {from, to}: Ends): void {
+	rowOf(graph, from)[placeOf(graph, to)] = undefined;
+}
+
+export function deleteAllEdges({rows}: Graph): void {
+	for (const row of rows) {
+		row.fill(undefined);
+	}
+}
+
+/** Returns the edges sorted by the names of their ends. */
+export function allEdges({rows}: Graph): Edge[] {
+	const edges: Edge[] = [];
+	for (const row of rows) {
+		for (const edge of row) {
+			if (edge !== undefined) {
+				edges.push(edge);
+			}
+		}
+	}
+	return edges;
+}
+
+export function hasReverse(graph: Graph, {from, to}: Ends): boolean {
+	return edgeOf(graph, to, from) !== undefined;
 }
 
 /** Returns the next hop to each reachable node, for frames that cannot be sent directly. */
-export function nextHops(edges: Edges, own: DeviceId): ReadonlyMap<DeviceId, DeviceId> {
+export function nextHops(graph: Graph, own: DeviceId): ReadonlyMap<DeviceId, DeviceId> {
 	const hops = new Map<DeviceId, DeviceId>();
 	const queue = [own];
 	for (const here of queue) {
-		for (const to of neighboursOf(edges, here)) {
-			if (to !== own && !hops.has(to)) {
-				hops.set(to, here === own ? to : (hops.get(here) ?? to));
-				queue.push(to);
+		if (queue.length === graph.rows.length) {
+			break;
+		}
+		for (const edge of rowOf(graph, here)) {
+			if (edge !== undefined && edge.to !== own && !hops.has(edge.to) && hasReverse(graph, edge)) {
+				hops.set(edge.to, hops.get(here) ?? edge.to);
+				queue.push(edge.to);
 			}
 		}
 	}
 	return hops;
 }
 
-/** Returns the spanning tree of the nodes that `own` reaches, as edge keys in both directions. */
-export function spanningTree(edges: Edges, own: DeviceId): ReadonlySet<string> {
-	const reachable = new Set([own, ...nextHops(edges, own).keys()]);
-	const ordered = [...edges.values()]
-		.filter(edge => reachable.has(edge.from) && isMutualIn(edges)(edge))
-		.sort(byWeight);
-	const [first] = ordered;
-	const tree = new Set<string>();
-	const reached = new Set(first === undefined ? [] : [first.from]);
-	for (let next = first; next !== undefined; next = ordered.find(joins(reached))) {
-		if (joins(reached)(next)) {
-			reached.add(next.from).add(next.to);
-			tree.add(edgeKey(next.from, next.to)).add(edgeKey(next.to, next.from));
+/** Returns the neighbours of `own` in the spanning tree of the nodes that it reaches. Among equal weights, the names decide. */
+export function treeNeighbours(
+	graph: Graph,
+	own: DeviceId,
+	weightOf: (edge: Edge) => number,
+): ReadonlySet<DeviceId> {
+	const ordered = allEdges(graph)
+		.filter(edge => hasReverse(graph, edge))
+		.map(edge => ({...edge, weight: weightOf(edge)}))
+		.sort((a, b) => a.weight - b.weight);
+	const reached = new Set([own]);
+	const joins = ({from, to}: Edge): boolean => reached.has(from) !== reached.has(to);
+	const neighbours = new Set<DeviceId>();
+	for (let next = ordered.find(joins); next !== undefined; next = ordered.find(joins)) {
+		reached.add(next.from).add(next.to);
+		if (next.from === own || next.to === own) {
+			neighbours.add(next.from === own ? next.to : next.from);
 		}
 	}
-	return tree;
-}
-
-const joins =
-	(reached: ReadonlySet<DeviceId>) =>
-	({from, to}: Edge): boolean =>
-		reached.has(from) !== reached.has(to);
-
-const isMutualIn =
-	(edges: Edges) =>
-	({from, to}: Edge): boolean =>
-		edges.has(edgeKey(to, from));
-
-/** Returns a node's neighbours sorted by name, as tinc keeps them. */
-function neighboursOf(edges: Edges, here: DeviceId): readonly DeviceId[] {
-	return [...edges.values()]
-		.filter(edge => edge.from === here && isMutualIn(edges)(edge))
-		.map(({to}) => to)
-		.sort(byName);
-}
-
-function byWeight(a: Edge, b: Edge): number {
-	return a.weight - b.weight || byName(a.from, b.from) || byName(a.to, b.to);
-}
-
-function byName(a: DeviceId, b: DeviceId): number {
-	return a < b ? -1 : a > b ? 1 : 0;
+	return neighbours;
 }

@@ -4,9 +4,9 @@
  * send_ans_key). Nobody says which of two that went different ways is the newer one: the later to arrive is taken for it.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
-import {after} from '../../world.ts';
 import {startProbing} from './probes.ts';
 import {changed, passOn} from './talk.ts';
+import {later} from './timers.ts';
 import type {MetaMessage, TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
 /** A key that does not come is asked for again after 10 s (net_packet.c, send_udppacket). */
@@ -16,19 +16,19 @@ const ASK_AGAIN_MS = 10_000;
 const FIRST_FRAME_MS = 5;
 
 /** As long as it has no key of the other one. */
-export function askForKeySoon(tinc: Tinc, node: TincNode, peer: TincPeer): void {
-	after(tinc.world, FIRST_FRAME_MS, () => {
-		askForKey(tinc, node, peer);
+export function askForKeySoon(node: TincNode, peer: TincPeer): void {
+	later(node, FIRST_FRAME_MS, () => {
+		askForKey(node, peer);
 	});
 }
 
-function askForKey(tinc: Tinc, node: TincNode, peer: TincPeer): void {
+function askForKey(node: TincNode, peer: TincPeer): void {
 	if (peer.gone || peer.key !== null) {
 		return;
 	}
 	passOn(node, {kind: 'ask-key', from: node.id, to: peer.id});
-	after(tinc.world, ASK_AGAIN_MS, () => {
-		askForKey(tinc, node, peer);
+	later(node, ASK_AGAIN_MS, () => {
+		askForKey(node, peer);
 	});
 }
 

@@ -2,20 +2,33 @@
 import type {DeviceId} from '../../../../core/ids.ts';
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
 import {connect, type Connection, type ConnectionEvents} from '../../hosts/connection.ts';
-import {after} from '../../world.ts';
 import {recordTunnel} from '../daemon.ts';
 import {daemonName} from '../tunnels.ts';
-import {conditionOf} from './condition.ts';
+import {conditionOf, failsArp} from './condition.ts';
 import {takeEdge, takeEdgeAway} from './edges.ts';
-import {edgeKey, type Edge} from './graph.ts';
+import {addEdge, allEdges, deleteAllEdges, deleteEdge, type Edge} from './graph.ts';
 import {takeKey, takeKeyRequest} from './keys.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
-import {activeWith, tellAll} from './talk.ts';
+import {changed, tell, tellAll} from './talk.ts';
+import {later} from './timers.ts';
 import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
 
 /** net_socket.c, retry_outgoing: each attempt waits 5 s longer than the one before, at most `maxtimeout`. */
 const RETRY_STEP_MS = 5000;
 const RETRY_MS_MAX = 900_000;
+
+/**
+ * An attempt is due at a whole second, and begins when the next packet wakes the daemon (net.c, main_loop). How soon that is, is a
+ * guess. Two attempts that cross close each other, and without this chance they would cross again every time.
+ */
+const WAKES_WITHIN_MS = 100;
+
+/**
+ * Linux trusts a silent neighbour for 30 s on average, waits 5 s, and asks three times, a second apart. After that, each attempt
+ * to connect fails after three such questions (arp(7): base_reachable_time, delay_first_probe_time, ucast_solicit, mcast_solicit).
+ */
+const NEIGHBOUR_TRUSTED_MS = 38_000;
+const ARP_FAILS_MS = 3000;
 
 /** ID, METAKEY, CHALLENGE, CHAL_REPLY and ACK of both ends, in three round trips. */
 const LAST_AUTH_STEP = 6;
@@ -25,7 +38,7 @@ const AUTH_STEP_MS = 2;
 /** Unless somebody has connected meanwhile, whose connection then counts as this node's own. */
 export function connectTo(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 	const {world, overlay, nodes} = tinc;
-	const present = activeWith(node, peer);
+	const present = node.active.get(peer);
 	const target = nodes.get(peer);
 	if (node.socket === null || target === undefined) {
 		return;
@@ -45,9 +58,9 @@ export function connectTo(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 				authenticate(tinc, node, {meta, step: 1});
 			}
 		},
-		message: message => {
+		message: segment => {
 			if (meta !== null) {
-				take(tinc, node, {meta, message: message as MetaMessage});
+				takeSegment(tinc, node, {meta, segment});
 			}
 		},
 		lost: () => {
@@ -59,6 +72,21 @@ export function connectTo(tinc: Tinc, node: TincNode, peer: DeviceId): void {
 	const connection = connect(node.socket, address, events);
 	meta = newMeta(connection, {peer, isOutgoing: true, nowMs: world.nowMs});
 	node.connections.add(meta);
+	awaitArpFailure(tinc, node, {meta, target});
+}
+
+type Attempt = {readonly meta: Meta; readonly target: TincNode};
+
+/** The kernel ends an attempt with "No route to host", unless `PingTimeout` has ended it before. */
+function awaitArpFailure(tinc: Tinc, node: TincNode, {meta, target}: Attempt): void {
+	const silentMs = tinc.world.nowMs - (node.lostMs.get(target.id) ?? -Infinity);
+	if (tinc.reportsUnreachable && silentMs >= NEIGHBOUR_TRUSTED_MS) {
+		later(node, ARP_FAILS_MS, () => {
+			if (meta.state === 'opening' && failsArp(tinc, node, target)) {
+				terminate(tinc, node, {meta, report: true});
+			}
+		});
+	}
 }
 
 export function accept(tinc: Tinc, node: TincNode, connection: Connection): ConnectionEvents {
@@ -67,8 +95,8 @@ export function accept(tinc: Tinc, node: TincNode, connection: Connection): Conn
 	node.connections.add(meta);
 	return {
 		connected: () => undefined,
-		message: message => {
-			take(tinc, node, {meta, message: message as MetaMessage});
+		message: segment => {
+			takeSegment(tinc, node, {meta, segment});
 		},
 		lost: () => {
 			terminate(tinc, node, {meta, report: true});
@@ -85,6 +113,7 @@ type Beginning = {
 function newMeta(connection: Connection, {peer, isOutgoing, nowMs}: Beginning): Meta {
 	return {
 		connection,
+		buffer: [],
 		peer,
 		isOutgoing,
 		state: 'opening',
@@ -107,19 +136,28 @@ export function dropAll(tinc: Tinc, node: TincNode): void {
 		peer.gone = true;
 	}
 	node.connections.clear();
-	node.edges.clear();
+	node.active.clear();
+	node.overdue.length = 0;
+	node.pastRequests.clear();
+	node.hops = new Map();
 	node.peers.clear();
 	node.backoffMs.clear();
-	node.keysFor.clear();
-	node.frameBytesMax.clear();
+	purge(tinc, node);
+}
+
+/** A node without any connection forgets all others, and so tells nobody their old edges later (net.c, build_fdset and purge). */
+function purge(tinc: Tinc, node: TincNode): void {
+	deleteAllEdges(node.graph);
+	if (node.keysFor.size > 0 || node.frameBytesMax.size > 0) {
+		node.keysFor.clear();
+		node.frameBytesMax.clear();
+		changed(tinc);
+	}
 }
 
 /** net.c, check_dead_connections: looked at once in every `PingTimeout`, in whole seconds. */
 export function checkConnections(tinc: Tinc, node: TincNode): void {
 	const {world, options} = tinc;
-	if (node.frozen) {
-		return;
-	}
 	for (const meta of [...node.connections]) {
 		if (tinc.failsAfterPing) {
 			movePing(tinc, node, meta);
@@ -133,7 +171,7 @@ export function checkConnections(tinc: Tinc, node: TincNode): void {
 		} else if (silentMs >= options.pingIntervalMs) {
 			meta.pinged = true;
 			meta.lastPingMs = world.nowMs;
-			meta.connection.send({kind: 'ping'} satisfies MetaMessage);
+			tell(node, meta, {kind: 'ping'});
 		}
 	}
 }
@@ -166,15 +204,21 @@ function terminate(tinc: Tinc, node: TincNode, {meta, report}: Ending): void {
 	meta.connection.close();
 	const {peer} = meta;
 	if (wasActive && peer !== null) {
+		node.active.delete(peer);
+		node.lostMs.set(peer, meta.lastPingMs);
 		recordTunnel(tinc, [node.id, peer], 'down');
+		const edge = {from: node.id, to: peer};
 		if (report) {
-			tellAll(node, {kind: 'del-edge', from: node.id, to: peer});
+			tellAll(node, {kind: 'del-edge', ...edge});
 		}
-		node.edges.delete(edgeKey(node.id, peer));
-		updateReach(tinc, node);
+		deleteEdge(node.graph, edge);
+		updateReach(tinc, node, edge);
 		if (report) {
 			forgetEdgeFrom(node, peer);
 		}
+	}
+	if (node.connections.size === 0) {
+		purge(tinc, node);
 	}
 	if (meta.isOutgoing && peer !== null) {
 		retry(tinc, node, peer);
@@ -182,13 +226,12 @@ function terminate(tinc: Tinc, node: TincNode, {meta, report}: Ending): void {
 }
 
 function retry(tinc: Tinc, node: TincNode, peer: DeviceId): void {
-	const {starts} = node;
 	const waitMs = Math.min((node.backoffMs.get(peer) ?? 0) + RETRY_STEP_MS, RETRY_MS_MAX);
 	node.backoffMs.set(peer, waitMs);
-	after(tinc.world, waitMs, () => {
-		if (node.starts === starts) {
-			connectTo(tinc, node, peer);
-		}
+	const {nowMs} = tinc.world;
+	const dueMs = wholeSecondsMs(nowMs) + waitMs + node.draws.next() * WAKES_WITHIN_MS;
+	later(node, dueMs - nowMs, () => {
+		connectTo(tinc, node, peer);
 	});
 }
 
@@ -197,12 +240,20 @@ type Step = {readonly meta: Meta; readonly step: number};
 /** Sends one step of the authentication when it has been worked out. */
 function authenticate(tinc: Tinc, node: TincNode, {meta, step}: Step): void {
 	const {world} = tinc;
-	after(world, AUTH_STEP_MS, () => {
+	later(node, AUTH_STEP_MS, () => {
 		if (meta.state === 'authenticating') {
 			const weight = Math.floor(world.nowMs - meta.startMs);
-			meta.connection.send({kind: 'auth', from: node.id, step, weight} satisfies MetaMessage);
+			tell(node, meta, {kind: 'auth', from: node.id, step, weight});
 		}
 	});
+}
+
+type Segment = {readonly meta: Meta; readonly segment: unknown};
+
+function takeSegment(tinc: Tinc, node: TincNode, {meta, segment}: Segment): void {
+	for (const message of segment as readonly MetaMessage[]) {
+		take(tinc, node, {meta, message});
+	}
 }
 
 type Received = {readonly meta: Meta; readonly message: MetaMessage};
@@ -216,7 +267,7 @@ function take(tinc: Tinc, node: TincNode, {meta, message}: Received): void {
 			takeAuth(tinc, node, {meta, message});
 			break;
 		case 'ping':
-			meta.connection.send({kind: 'pong'} satisfies MetaMessage);
+			tell(node, meta, {kind: 'pong'});
 			break;
 		case 'pong':
 			meta.pinged = false;
@@ -225,7 +276,7 @@ function take(tinc: Tinc, node: TincNode, {meta, message}: Received): void {
 			}
 			break;
 		case 'add-edge':
-			takeEdge(tinc, node, {meta, edge: message.edge});
+			takeEdge(tinc, node, {meta, message});
 			break;
 		case 'del-edge':
 			takeEdgeAway(tinc, node, {meta, message});
@@ -248,12 +299,7 @@ function takeAuth(tinc: Tinc, node: TincNode, {meta, message}: Authentication): 
 	if (step >= LAST_AUTH_STEP - 1) {
 		if (step < LAST_AUTH_STEP) {
 			const own = Math.floor(tinc.world.nowMs - meta.startMs);
-			meta.connection.send({
-				kind: 'auth',
-				from: node.id,
-				step: step + 1,
-				weight: own,
-			} satisfies MetaMessage);
+			tell(node, meta, {kind: 'auth', from: node.id, step: step + 1, weight: own});
 		}
 		activate(tinc, node, {meta, peer: from, weight});
 	} else {
@@ -265,18 +311,19 @@ type Activation = {readonly meta: Meta; readonly peer: DeviceId; readonly weight
 
 /** A second connection with the same node takes the place of the first. */
 function activate(tinc: Tinc, node: TincNode, {meta, peer, weight}: Activation): void {
-	const former = activeWith(node, peer);
+	const former = node.active.get(peer);
 	if (former !== undefined) {
 		terminate(tinc, node, {meta: former, report: false});
 	}
 	meta.state = 'active';
+	node.active.set(peer, meta);
 	recordTunnel(tinc, [node.id, peer], 'up');
-	for (const edge of node.edges.values()) {
-		meta.connection.send({kind: 'add-edge', edge} satisfies MetaMessage);
+	for (const edge of allEdges(node.graph)) {
+		tell(node, meta, {kind: 'add-edge', edge});
 	}
 	const own = Math.floor(tinc.world.nowMs - meta.startMs);
 	const edge: Edge = {from: node.id, to: peer, weight: Math.floor((weight + own) / 2)};
-	node.edges.set(edgeKey(edge.from, edge.to), edge);
+	addEdge(node.graph, edge);
 	tellAll(node, {kind: 'add-edge', edge});
-	updateReach(tinc, node);
+	updateReach(tinc, node, edge);
 }

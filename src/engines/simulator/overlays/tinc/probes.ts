@@ -8,7 +8,6 @@
  */
 import {quantised} from '../../clock.ts';
 import {launch, type Packet} from '../../net/frames.ts';
-import {after} from '../../world.ts';
 import {daemonName, daemonPassMs} from '../tunnels.ts';
 import {opens} from './seal.ts';
 import {
@@ -20,6 +19,7 @@ import {
 	underlayMtuBytes,
 } from './sizes.ts';
 import {changed} from './talk.ts';
+import {later} from './timers.ts';
 import type {TincPeer, UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
 const GIVE_UP_AFTER = 10;
@@ -41,7 +41,7 @@ export function startProbing(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 }
 
 function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
-	const {world, options} = tinc;
+	const {options} = tinc;
 	if (peer.gone) {
 		return;
 	}
@@ -55,7 +55,7 @@ function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 			: peer.probes === ASKING
 				? options.pingTimeoutMs
 				: BATCH_EVERY_MS;
-	after(world, waitMs, () => {
+	later(node, waitMs, () => {
 		probe(tinc, node, peer);
 	});
 }
@@ -129,7 +129,7 @@ type Message = {readonly to: TincPeer; readonly kind: UdpProbe['kind']; readonly
 function send(tinc: Tinc, node: TincNode, {to, kind, bytes}: Message): void {
 	const {world, overlay, nodes} = tinc;
 	const target = nodes.get(to.id);
-	if (target === undefined || to.key === null || node.frozen || node.socket === null) {
+	if (target === undefined || to.key === null || node.socket === null) {
 		return;
 	}
 	const packetBytes = sealedBytes(overlay, bytes);

@@ -1,15 +1,19 @@
 /** What follows when a node's edges have changed: whom it reaches now, and what it forgets of those that are gone. */
 import type {DeviceId} from '../../../../core/ids.ts';
-import {edgeKey, nextHops} from './graph.ts';
+import {deleteEdge, edgeOf, hasReverse, nextHops, type Ends} from './graph.ts';
 import {askForKeySoon, giveKey} from './keys.ts';
 import {FRAME_BYTES_MAX} from './sizes.ts';
 import {changed, isActive, tellAll} from './talk.ts';
 import type {Tinc, TincNode} from './tinc.types.ts';
 
-/** tinc's graph(): nodes that come into reach exchange keys, nodes that leave it are forgotten. */
-export function updateReach(tinc: Tinc, node: TincNode): void {
-	const hops = nextHops(node.edges, node.id);
-	for (const [id, peer] of [...node.peers]) {
+/** tinc's graph(), after an edge has come or gone: nodes that come into reach exchange keys, nodes that leave it are forgotten. */
+export function updateReach(tinc: Tinc, node: TincNode, edge: Ends): void {
+	if (!hasReverse(node.graph, edge)) {
+		return;
+	}
+	const hops = nextHops(node.graph, node.id);
+	node.hops = hops;
+	for (const [id, peer] of node.peers) {
 		if (!hops.has(id)) {
 			peer.gone = true;
 			node.peers.delete(id);
@@ -30,7 +34,7 @@ export function updateReach(tinc: Tinc, node: TincNode): void {
 			if (isActive(node, id)) {
 				giveKey(tinc, node, id);
 			}
-			askForKeySoon(tinc, node, peer);
+			askForKeySoon(node, peer);
 		}
 	}
 	changed(tinc);
@@ -38,7 +42,9 @@ export function updateReach(tinc: Tinc, node: TincNode): void {
 
 /** An edge that leads back from a node that is out of reach would never be taken back by its owner. */
 export function forgetEdgeFrom(node: TincNode, peer: DeviceId): void {
-	if (!node.peers.has(peer) && node.edges.delete(edgeKey(peer, node.id))) {
+	const edge = edgeOf(node.graph, peer, node.id);
+	if (edge !== undefined && !node.peers.has(peer)) {
+		deleteEdge(node.graph, edge);
 		tellAll(node, {kind: 'del-edge', from: peer, to: node.id});
 	}
 }

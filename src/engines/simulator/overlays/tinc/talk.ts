@@ -1,7 +1,10 @@
 /** What a tinc node says to others over its meta connections, and that frames take other ways from now on. */
 import type {DeviceId} from '../../../../core/ids.ts';
-import {nextHops} from './graph.ts';
+import {after} from '../../world.ts';
 import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
+
+/** A request about an edge takes about 50 bytes, and a TCP segment holds 1448. */
+const MESSAGES_PER_SEGMENT = 28;
 
 /** Ways that were worked out before are no longer the ones. */
 export function changed({world}: Tinc): void {
@@ -9,43 +12,43 @@ export function changed({world}: Tinc): void {
 }
 
 export function isActive(node: TincNode | undefined, peer: DeviceId): boolean {
-	return node !== undefined && activeWith(node, peer) !== undefined;
+	return node?.active.has(peer) === true;
 }
 
-export function activeWith({connections}: TincNode, peer: DeviceId): Meta | undefined {
-	for (const meta of connections) {
-		if (meta.state === 'active' && meta.peer === peer) {
-			return meta;
-		}
+/** Messages wait in the connection's buffer until the daemon has handled all that is due (meta.c, send_meta and flush_meta). */
+export function tell(node: TincNode, meta: Meta, message: MetaMessage): void {
+	const {world, unflushed} = node;
+	if (unflushed.length === 0) {
+		after(world, 0, () => {
+			unflushed.splice(0).forEach(flush);
+		});
 	}
-	return undefined;
+	if (meta.buffer.length === 0) {
+		unflushed.push(meta);
+	}
+	meta.buffer.push(message);
 }
 
-/** Over the connection with a neighbour. */
-function tell(
-	node: TincNode,
-	{to, message}: {readonly to: DeviceId; readonly message: MetaMessage},
-): void {
-	activeWith(node, to)?.connection.send(message);
+function flush({buffer, connection}: Meta): void {
+	while (buffer.length > 0) {
+		connection.send(buffer.splice(0, MESSAGES_PER_SEGMENT));
+	}
 }
 
 /** Over all connections but the one that it came from. */
-export function tellAll(
-	{connections}: TincNode,
-	message: MetaMessage,
-	source: Meta | null = null,
-): void {
-	for (const meta of connections) {
-		if (meta.state === 'active' && meta !== source) {
-			meta.connection.send(message);
+export function tellAll(node: TincNode, message: MetaMessage, source: Meta | null = null): void {
+	for (const meta of node.active.values()) {
+		if (meta !== source) {
+			tell(node, meta, message);
 		}
 	}
 }
 
 /** Hands a message on to the next hop towards a node; what cannot be handed on is lost. */
 export function passOn(node: TincNode, message: MetaMessage & {readonly to: DeviceId}): void {
-	const hop = nextHops(node.edges, node.id).get(message.to);
-	if (hop !== undefined) {
-		tell(node, {to: hop, message});
+	const hop = node.hops.get(message.to);
+	const meta = hop === undefined ? undefined : node.active.get(hop);
+	if (meta !== undefined) {
+		tell(node, meta, message);
 	}
 }

@@ -9,7 +9,7 @@
  * So after a cut frames find the way through a third node once both have noticed: the pings that the next hop is another
  * one, the probes that the straight way is dead.
  *
- * Source: tinc 1.0.36, net.c, net_socket.c, net_packet.c, graph.c, protocol_auth.c, protocol_edge.c, protocol_key.c. Not
+ * Source: tinc 1.0.36, meta.c, net.c, net_socket.c, net_packet.c, graph.c, protocol.c, protocol_auth.c, protocol_edge.c, protocol_key.c. Not
  * modelled: that frames larger than the largest probe answered so far take the connection, keys that expire after an hour,
  * and that a frame to an address from which nobody has heard for 600 s goes to all (MACExpire): it arrives either way.
  */
@@ -17,18 +17,20 @@ import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import type {TincOptions} from '../../../../model/overlays/tinc.ts';
 import {memberOf} from '../../../../model/overlays/_common.ts';
-import {closeSocket, openSocket, readOn} from '../../hosts/connection.ts';
-import {after, type World} from '../../world.ts';
+import {closeSocket, openSocket} from '../../hosts/connection.ts';
+import type {World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
 import type {SimulatedOverlay} from '../overlay.types.ts';
 import {connectTunnels, daemonName} from '../tunnels.ts';
 import {createBroadcastTree} from './broadcast-tree.ts';
-import {nextHops} from './graph.ts';
+import {agePastRequests} from './edges.ts';
+import {createGraph} from './graph.ts';
 import {accept, checkConnections, connectTo, dropAll} from './meta.ts';
 import {takeProbe} from './probes.ts';
 import {isHeard, straightKey} from './seal.ts';
 import {wholeBytesMax} from './sizes.ts';
 import {changed, isActive} from './talk.ts';
+import {catchUp, later} from './timers.ts';
 import type {UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
 /** From starting the daemon to listening: it reads its keys and opens the tap. */
@@ -40,6 +42,7 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 		const host = world.hosts.get(device);
 		if (host !== undefined) {
 			nodes.set(device, {
+				world,
 				id: device,
 				host,
 				member: memberOf(overlay, device),
@@ -47,9 +50,15 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 				socket: null,
 				frozen: false,
 				starts: 0,
-				edges: new Map(),
+				overdue: [],
+				graph: createGraph(overlay.members.map(member => member.device)),
+				hops: new Map(),
+				pastRequests: new Map(),
 				connections: new Set(),
+				active: new Map(),
+				unflushed: [],
 				backoffMs: new Map(),
+				lostMs: new Map(),
 				peers: new Map(),
 				keysMade: 0,
 				keysFor: new Map(),
@@ -60,7 +69,10 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 	// A run's first fault comes soon after the start, so always at about the same point between two pings. A late ping makes the
 	// outage longest, but an early one slows the return after the repair. So the seeds take turns, and any two in a row try both.
 	const failsAfterPing = world.seed % 2 === 0;
-	const tinc: Tinc = {world, overlay, options, nodes, failsAfterPing};
+	// Attempts to connect are over a minute apart after a long outage, and how long each one lasts decides when the last one comes.
+	// Linux reports a host that fails ARP, but firewalls often drop that report. So the seeds take turns at this too, in pairs.
+	const reportsUnreachable = Math.ceil(world.seed / 2) % 2 === 1;
+	const tinc: Tinc = {world, overlay, options, nodes, failsAfterPing, reportsUnreachable};
 	const alongTree = createBroadcastTree(tinc);
 	const works = (id: DeviceId): boolean => {
 		const node = nodes.get(id);
@@ -96,8 +108,8 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 }
 
 /** To whom the node itself sends frames: straight over UDP, or over the connection that they share. */
-function straightTo({id, edges, peers}: TincNode): readonly DeviceId[] {
-	return [...nextHops(edges, id)].flatMap(([to, hop]) => {
+function straightTo({hops, peers}: TincNode): readonly DeviceId[] {
+	return [...hops].flatMap(([to, hop]) => {
 		const peer = peers.get(to);
 		return hop === to || (peer !== undefined && straightKey(peer) !== null) ? [to] : [];
 	});
@@ -115,17 +127,12 @@ function start(tinc: Tinc, node: TincNode): void {
 		changed(tinc);
 	};
 	const thawed = (): void => {
-		if (node.socket !== null) {
-			readOn(node.socket);
-		}
+		catchUp(node);
 	};
-	const starts = startProcess(tinc, node, {ended, thawed});
+	startProcess(tinc, node, {ended, thawed});
 	// Two nodes that connect to each other in the same instant would each close the other's connection.
 	const spreadMs = node.draws.next() * world.profile.startSpreadMs;
-	after(world, START_MS + spreadMs, () => {
-		if (node.starts !== starts) {
-			return;
-		}
+	later(node, START_MS + spreadMs, () => {
 		listen(tinc, node);
 		world.journal.record({kind: 'daemon', node: node.id, daemon: name, state: 'ready'});
 		changed(tinc);
@@ -134,12 +141,11 @@ function start(tinc: Tinc, node: TincNode): void {
 			connectTo(tinc, node, peer);
 		}
 		const tick = (): void => {
-			if (node.starts === starts) {
-				checkConnections(tinc, node);
-				after(world, options.pingTimeoutMs, tick);
-			}
+			checkConnections(tinc, node);
+			agePastRequests(tinc, node);
+			later(node, options.pingTimeoutMs, tick);
 		};
-		after(world, options.pingTimeoutMs, tick);
+		later(node, options.pingTimeoutMs, tick);
 	});
 }
 

@@ -6,7 +6,7 @@ import type {TincOptions} from '../../../../model/overlays/tinc.ts';
 import type {Connection, Socket} from '../../hosts/connection.ts';
 import type {World} from '../../world.ts';
 import type {TunnelProcess} from '../daemon.ts';
-import type {Edge} from './graph.ts';
+import type {Edge, Graph} from './graph.ts';
 
 export type Tinc = {
 	readonly world: World;
@@ -15,19 +15,34 @@ export type Tinc = {
 	readonly nodes: ReadonlyMap<DeviceId, TincNode>;
 	/** Whether a connection's first silence begins just after a ping in this run, which makes it last longest. */
 	readonly failsAfterPing: boolean;
+	/** Whether the network reports a host that has stopped answering ARP in this run, so that an attempt to connect ends early. */
+	readonly reportsUnreachable: boolean;
 };
 
 export type TincNode = TunnelProcess & {
+	readonly world: World;
 	readonly id: DeviceId;
 	readonly member: OverlayMember;
 	readonly draws: Prng;
 	/** `null` while the daemon does not run. */
 	socket: Socket | null;
-	/** All that it has been told, its own included. */
-	readonly edges: Map<string, Edge>;
+	/** Timers that have run out while the daemon was frozen. */
+	readonly overdue: (() => void)[];
+	/** All edges that it has been told of, its own included. */
+	readonly graph: Graph;
+	/** The next hop to each node that it reaches. */
+	hops: ReadonlyMap<DeviceId, DeviceId>;
+	/** The requests that it has seen lately, with the time of the first sight, oldest first. */
+	readonly pastRequests: Map<EdgeRequest, number>;
 	readonly connections: Set<Meta>;
+	/** The connections that have been authenticated, by their peer. */
+	readonly active: Map<DeviceId, Meta>;
+	/** The connections with messages in their buffer. */
+	readonly unflushed: Meta[];
 	/** By the node that it connects to: how much the next attempt waits longer than 5 s. */
 	readonly backoffMs: Map<DeviceId, number>;
+	/** When it sent the last ping over a connection that it has lost since, by the peer. */
+	readonly lostMs: Map<DeviceId, number>;
 	readonly peers: Map<DeviceId, TincPeer>;
 	/** Counts the keys that it has made. */
 	keysMade: number;
@@ -40,6 +55,7 @@ export type TincNode = TunnelProcess & {
 /** A meta connection, as one end sees it. */
 export type Meta = {
 	readonly connection: Connection;
+	readonly buffer: MetaMessage[];
 	/** Known from the start on the side that connects. */
 	peer: DeviceId | null;
 	/** Whether this node tries again when it ends. */
@@ -68,11 +84,14 @@ export type TincPeer = {
 	gone: boolean;
 };
 
-/** What travels on a meta connection. */
+export type EdgeRequest =
+	| {readonly kind: 'add-edge'; readonly edge: Edge}
+	| {readonly kind: 'del-edge'; readonly from: DeviceId; readonly to: DeviceId};
+
+/** What travels on a meta connection, several to a segment. */
 export type MetaMessage =
 	| {readonly kind: 'auth'; readonly from: DeviceId; readonly step: number; readonly weight: number}
-	| {readonly kind: 'add-edge'; readonly edge: Edge}
-	| {readonly kind: 'del-edge'; readonly from: DeviceId; readonly to: DeviceId}
+	| EdgeRequest
 	| {readonly kind: 'ask-key'; readonly from: DeviceId; readonly to: DeviceId}
 	| {readonly kind: 'key'; readonly from: DeviceId; readonly to: DeviceId; readonly key: number}
 	| {readonly kind: 'ping' | 'pong'};
