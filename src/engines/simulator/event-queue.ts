@@ -10,6 +10,8 @@ import {bug} from '../../core/errors.ts';
 export type EventQueue<Item> = {
 	/** `rank`: after all that comes at the same time without one, whenever that is added, and in the order of the ranks. */
 	readonly push: (atMs: number, item: Item, rank?: number) => void;
+	/** The number of items that wait. */
+	readonly size: () => number;
 	/** The earliest time; Infinity when empty. */
 	readonly peekMs: () => number;
 	/** Takes the earliest item; the queue must not be empty. */
@@ -74,6 +76,7 @@ export function createEventQueue<Item>(): EventQueue<Item> {
 			nextOrder += 1;
 			count += 1;
 		},
+		size: () => count,
 		peekMs: () => {
 			fillTop(heap);
 			return heap.size > 0 ? (heap.times[0] ?? Infinity) : Infinity;

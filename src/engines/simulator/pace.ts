@@ -5,11 +5,14 @@
 import {EXIT, RingproofError} from '../../core/errors.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import type {Call, Frame, Happenings} from './net/frames.ts';
 
 export type Pace = {
 	readonly eventsMax: number;
 	sinceCount: number;
 	sinceMs: number;
+	/** A sample of the events since then, counted by their sender. Timers have none. */
+	readonly samples: Map<string | undefined, number>;
 	/** The JOIN messages that all nodes have processed. One event can deliver one to every node. */
 	joinCount: number;
 	joinsMax: number;
@@ -25,6 +28,12 @@ const WINDOW_MS = 30_000;
 const EVENTS_A_SECOND = 50_000;
 const EVENTS_A_SECOND_AND_PAIR = 100;
 
+/** A prime, so that the sample does not fall into step with a cycle of events. */
+const SAMPLE_EVERY = 1009;
+
+/** A flood of packets brings timers with it, so a sender is named even if it has only this share of the events. */
+const NAMED_SHARE_MIN = 0.1;
+
 export function createPace({cluster}: Network): Pace {
 	const pairCount = (cluster?.members.length ?? 0) ** 2;
 	const aSecond = EVENTS_A_SECOND + EVENTS_A_SECOND_AND_PAIR * pairCount;
@@ -32,16 +41,22 @@ export function createPace({cluster}: Network): Pace {
 		eventsMax: (aSecond * WINDOW_MS) / 1000,
 		sinceCount: 0,
 		sinceMs: 0,
+		samples: new Map(),
 		joinCount: 0,
 		joinsMax: Infinity,
 	};
 }
 
-/** Throws if the event rate is too high, or the JOIN messages too many. Call it after each event. */
-export function keepPace(
-	pace: Pace,
-	{eventCount, nowMs}: {readonly eventCount: number; readonly nowMs: number},
-): void {
+type Progress = {
+	readonly pace: Pace;
+	readonly queue: Happenings;
+	readonly eventCount: number;
+	readonly nowMs: number;
+};
+
+/** Throws if the events or the JOIN messages are too many. Call it after each event. */
+export function keepPace(progress: Progress, event: Frame | Call): void {
+	const {pace} = progress;
 	if (pace.joinCount > pace.joinsMax) {
 		throw new RingproofError(EXIT.inconclusive, [
 			{
@@ -51,22 +66,43 @@ export function keepPace(
 			},
 		]);
 	}
-	if (eventCount - pace.sinceCount < pace.eventsMax) {
+	if (progress.eventCount % SAMPLE_EVERY === 0) {
+		const {sender} = event.kind === 'frame' ? event.packet : event;
+		pace.samples.set(sender, (pace.samples.get(sender) ?? 0) + 1);
+		checkForFlood(progress);
+	}
+}
+
+/** Events that wait count too, because those that multiply would fill the memory before they are worked off. */
+function checkForFlood({pace, queue, eventCount, nowMs}: Progress): void {
+	const count = eventCount - pace.sinceCount + queue.size();
+	if (count < pace.eventsMax) {
 		return;
 	}
 	const passedMs = nowMs - pace.sinceMs;
+	const part = floodingPart(pace);
 	pace.sinceCount = eventCount;
 	pace.sinceMs = nowMs;
+	pace.samples.clear();
 	if (passedMs < WINDOW_MS) {
 		throw new RingproofError(EXIT.inconclusive, [
 			{
 				code: 'simulation-restless',
 				message:
-					`The simulation does not come to rest: it stands at ${formatDurationMs(nowMs)} of simulated time, ` +
-					`and its last ${pace.eventsMax} events took ${formatDurationMs(passedMs)} of it.`,
+					`The simulation does not come to rest, because ${part} flood it: it stands at ${formatDurationMs(nowMs)} of simulated time, ` +
+					`after more than ${pace.eventsMax.toLocaleString('en-US')} events in ${formatDurationMs(passedMs)}.`,
 				remedy:
 					'This is a bug in Ringproof; please report it with the design, the scenario and the seed.',
 			},
 		]);
 	}
+}
+
+function floodingPart({samples}: Pace): string {
+	const total = [...samples.values()].reduce((sum, count) => sum + count, 0);
+	const [sender, count = 0] =
+		[...samples].filter(([name]) => name !== undefined).sort((a, b) => b[1] - a[1])[0] ?? [];
+	return sender === undefined || count < total * NAMED_SHARE_MIN
+		? 'its own timers'
+		: `the packets of ${sender}`;
 }

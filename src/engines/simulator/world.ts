@@ -10,7 +10,7 @@ import {createEventQueue} from './event-queue.ts';
 import type {Host} from './hosts/host.ts';
 import {createSimulatedJournal, type SimulatedJournal} from './simulated-journal.ts';
 import {createFabric, type Fabric} from './net/fabric.ts';
-import {proceed, type Happenings} from './net/frames.ts';
+import {proceed, type Call, type Frame, type Happenings} from './net/frames.ts';
 import type {OverlayRouting} from './net/explore.types.ts';
 import type {RouteFinder} from './net/routes.ts';
 import {createPace, keepPace, type Pace} from './pace.ts';
@@ -100,15 +100,14 @@ export function run(world: World, untilMs: number, stop: () => boolean): 'stoppe
 			world.nowMs = Math.max(world.nowMs, untilMs);
 			return 'reached';
 		}
-		step(world, atMs);
-		keepPace(world.pace, world);
+		keepPace(world, step(world, atMs));
 		if (stop()) {
 			return 'stopped';
 		}
 	}
 }
 
-function step(world: World, atMs: number): void {
+function step(world: World, atMs: number): Frame | Call {
 	world.nowMs = Math.max(world.nowMs, atMs);
 	world.eventCount += 1;
 	const item = world.queue.pop();
@@ -117,6 +116,7 @@ function step(world: World, atMs: number): void {
 	} else {
 		item.call(atMs);
 	}
+	return item;
 }
 
 /** Does something after a while; durations are brought to the clock's grid. */

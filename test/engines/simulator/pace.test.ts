@@ -1,12 +1,14 @@
 /** The watch on the simulator itself. */
 import test from 'ava';
 import {prove, type MakeEngine} from '../../../src/app/prove/prove.ts';
-import {RingproofError} from '../../../src/core/errors.ts';
+import {EXIT, RingproofError} from '../../../src/core/errors.ts';
 import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
-import type {Call} from '../../../src/engines/simulator/net/frames.ts';
+import {launch, type Call, type Packet} from '../../../src/engines/simulator/net/frames.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
+import {after, type World} from '../../../src/engines/simulator/world.ts';
+import {exitCodeOf} from '../../../src/judge/scoring/verdict.ts';
 import {lanText, simulate, type Running} from './_support/lan.ts';
 
 /** Something in the model that calls itself again a hundred thousand times a second, until this time. */
@@ -32,8 +34,61 @@ test('work that does not come to rest ends with the simulated time at which it s
 	});
 	t.regex(
 		error.message,
-		/error\[simulation-restless\]: .* it stands at 15\.\d* s of simulated time/,
+		/error\[simulation-restless\]: .* its own timers flood it: it stands at 15\.\d* s of simulated time/,
 	);
+});
+
+/** Sends a packet of a tunnel's daemon that takes no time, and causes this many more. */
+function flood(world: World, copies: number): void {
+	const packet: Packet = {
+		sender: 'overlay:vpn',
+		packetBytes: 100,
+		multicast: false,
+		body: null,
+		arrive: () => {
+			for (let copy = 0; copy < copies; copy++) {
+				send();
+			}
+		},
+	};
+	const send = (): void => {
+		launch(world.queue, packet, {route: {kind: 'arrival', place: 0}, startMs: world.nowMs});
+	};
+	send();
+}
+
+test('a flood that stops the clock ends with the name of its sender, before it fills the memory', async t => {
+	for (const copies of [1, 50]) {
+		const {sim} = simulate(lanText({nodeCount: 2}));
+		await sim.up();
+		await sim.pass(1000);
+		flood(sim.world, copies);
+		const error = await t.throwsAsync(() => sim.pass(1000), {instanceOf: RingproofError});
+		t.regex(error.message, /the packets of overlay:vpn flood it: it stands at 1 s/);
+		t.true(sim.world.eventCount + sim.world.queue.size() < 1.1 * sim.world.pace.eventsMax);
+	}
+});
+
+test('a test whose simulation floods has no answer', async t => {
+	const engine: MakeEngine = options => {
+		const sim = createSimulator(options);
+		after(sim.world, 50_000, () => {
+			flood(sim.world, 1);
+		});
+		return sim;
+	};
+	const scenario = loadScenario(
+		'{schemaVersion: 1, name: own, title: Own, purpose: Waits., steps: [{expect: {quorate: members}}, {wait: 1min}]}',
+		'own.yaml',
+	);
+	const {result} = await prove(lanText({nodeCount: 3, oneWayDelayMs: 0.1}), {
+		scenario,
+		seed: 1,
+		engine,
+	});
+	t.is(result.tests?.[0]?.outcome, 'could-not-tell');
+	t.is(exitCodeOf(result.verdict, {strict: false}), EXIT.inconclusive);
+	t.regex(result.scenarios[0]?.reason ?? '', /packets of overlay:vpn/);
 });
 
 test('only the scenario in which it happened has no result', async t => {

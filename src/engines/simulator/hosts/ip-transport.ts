@@ -113,6 +113,7 @@ function peersOf({members, rings}: Cluster, nodeid: number): readonly Peer[] {
 function wrap(body: Datagram, cluster: Cluster, arrive: Arrive): Packet<Datagram> {
 	const overhead = HEADER_BYTES + (cluster.secauth ? SECAUTH_BYTES : 0);
 	return {
+		sender: 'corosync',
 		packetBytes: overhead + messageBytes(body.message),
 		multicast: body.multicast && cluster.transport === 'udp',
 		body,

@@ -88,7 +88,7 @@ export function createKnetLinks(node: Node, cluster: Cluster): KnetLinks {
 				// kronosnet's sockets forbid fragmentation (IP_PMTUDISC_PROBE, transport_common.c:322).
 				launch(
 					world.queue,
-					{packetBytes, multicast: false, isWhole: true, body, arrive},
+					{sender: 'corosync', packetBytes, multicast: false, isWhole: true, body, arrive},
 					{route: link.route, startMs},
 				);
 			}

@@ -17,6 +17,7 @@ export function createLoopback({
 	};
 	return (body, atMs) => {
 		const packet: Packet<Copy> = {
+			sender: 'corosync',
 			packetBytes: 0,
 			multicast: false,
 			body,

@@ -58,6 +58,7 @@ export function transmit(world: World, segment: TcpSegment, peer: Peer): void {
 		return;
 	}
 	const packet: Packet<TcpSegment> = {
+		sender: segment.from.service,
 		packetBytes: SEGMENT_BYTES,
 		multicast: false,
 		body: segment,

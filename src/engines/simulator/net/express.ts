@@ -59,6 +59,7 @@ export function createExpress(queue: Happenings, arrive: Arrive): Arrive {
 					arrive(each, body, atMs);
 				}
 			},
+			sender: 'corosync',
 		});
 	};
 }

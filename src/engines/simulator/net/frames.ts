@@ -67,6 +67,8 @@ export type PacketFacts = {
 };
 
 export type Packet<Body = unknown> = PacketFacts & {
+	/** The daemon or protocol, by which a flood is named. */
+	readonly sender: string;
 	readonly body: Body;
 	arrive(place: number, body: Body, atMs: number): void;
 };
@@ -81,7 +83,12 @@ export type Frame = {
 	readonly startMs: number;
 };
 
-export type Call = {readonly kind: 'call'; readonly call: (atMs: number) => void};
+export type Call = {
+	readonly kind: 'call';
+	readonly call: (atMs: number) => void;
+	/** Only a call that delivers packets has one. */
+	readonly sender?: string;
+};
 
 export type Happenings = EventQueue<Frame | Call>;
 

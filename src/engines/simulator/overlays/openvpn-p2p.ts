@@ -198,6 +198,7 @@ function ping({world, overlay, ends}: Tunnel, end: End): void {
 		return;
 	}
 	const packet: Packet = {
+		sender: daemonName(overlay),
 		packetBytes: PING_BYTES,
 		multicast: false,
 		body: null,

@@ -14,6 +14,7 @@ export function echo(
 		return;
 	}
 	const packet: Packet<null> = {
+		sender: 'the probes',
 		packetBytes,
 		multicast: false,
 		body: null,
@@ -24,6 +25,7 @@ export function echo(
 			}
 			const startMs = thereMs + world.profile.echoMs;
 			const answer: Packet<null> = {
+				sender: 'the probes',
 				packetBytes: answerBytes,
 				multicast: false,
 				body: null,

@@ -64,6 +64,7 @@ function speak(
 	}
 	const count = seq % BATCH === 0 && isFlawless(route, profile.shortcutRttMsMax / 2) ? BATCH : 1;
 	const packet: Packet<null> = {
+		sender: 'the probes',
 		packetBytes: PACKET_BYTES,
 		multicast: true,
 		body: null,

@@ -126,6 +126,7 @@ type Letter = {
 function send(world: World, {session, from, message}: Letter, startMs: number): void {
 	const to = session.nodes[from === 0 ? 1 : 0].machine;
 	const packet: Packet<BfdMessage> = {
+		sender: 'BFD',
 		packetBytes: BFD_BYTES,
 		multicast: false,
 		body: message,

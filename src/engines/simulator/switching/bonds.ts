@@ -196,6 +196,7 @@ type Letter = {
 function send(world: World, {link, from, message}: Letter, startMs: number): void {
 	const to = from === 'near' ? link.far : link.near;
 	const packet: Packet<Lacpdu> = {
+		sender: 'LACP',
 		packetBytes: LACPDU_BYTES,
 		multicast: false,
 		body: message,

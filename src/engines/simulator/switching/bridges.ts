@@ -162,6 +162,7 @@ function send(
 		return;
 	}
 	const packet: Packet<Bpdu> = {
+		sender: 'the spanning tree',
 		packetBytes: BPDU_BYTES,
 		multicast: false,
 		body: bpdu,

@@ -121,7 +121,7 @@ function sending(
 		const arrive = (): void => {
 			refused(body);
 		};
-		send(world, route, {packetBytes: RESET_BYTES, multicast: false, body, arrive});
+		send(world, route, {sender: name, packetBytes: RESET_BYTES, multicast: false, body, arrive});
 	};
 	const sourceOf = ({address, from}: Parameters<Process['unicast']>[0]): string =>
 		(from === undefined
@@ -154,13 +154,14 @@ function sending(
 					refuse(peer, sourceOf(to), body);
 				}
 			};
-			send(world, route, {packetBytes: bytes, multicast: false, body, arrive});
+			send(world, route, {sender: name, packetBytes: bytes, multicast: false, body, arrive});
 		},
 		multicast: (from, body, bytes) => {
 			const arrive: Packet['arrive'] = (device, sent, atMs) => {
 				hosts[device]?.listeners.get(name)?.(sent, atMs);
 			};
 			send(world, world.router.multicast(from), {
+				sender: name,
 				packetBytes: bytes,
 				multicast: true,
 				body,
@@ -170,15 +171,9 @@ function sending(
 	};
 }
 
-function send(
-	world: World,
-	route: RouteNode | null,
-	packet: Pick<Packet, 'packetBytes' | 'multicast' | 'body' | 'arrive'>,
-): void {
+function send(world: World, route: RouteNode | null, packet: Packet): void {
 	if (route !== null) {
-		const {packetBytes, multicast, body, arrive} = packet;
-		const sent: Packet = {packetBytes, multicast, body, arrive};
-		launch(world.queue, sent, {route, startMs: world.nowMs + world.profile.echoMs});
+		launch(world.queue, packet, {route, startMs: world.nowMs + world.profile.echoMs});
 	}
 }
 

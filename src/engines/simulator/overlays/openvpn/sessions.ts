@@ -158,6 +158,7 @@ function send({world, overlay, nodes}: Openvpn, node: Node, {to, kind, attempt}:
 		return;
 	}
 	const packet: Packet<Control> = {
+		sender: daemonName(overlay),
 		packetBytes: CONTROL_BYTES,
 		multicast: false,
 		body: {kind, from: node.host.server.id, attempt},

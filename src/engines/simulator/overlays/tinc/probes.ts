@@ -145,6 +145,7 @@ function send(tinc: Tinc, node: TincNode, {to, kind, bytes}: Message): void {
 	}
 	const {key} = to;
 	const packet: Packet<UdpProbe> = {
+		sender: daemonName(overlay),
 		packetBytes,
 		multicast: false,
 		isWhole: true,
