@@ -207,3 +207,59 @@ for (const [change, text, exitCode] of [
 		},
 	);
 }
+
+const withGuest = (isHa: boolean): string =>
+	`${NEAR}services: {db: {server: n2, highlyAvailable: ${isHa}, replication: {to: [n1, n3]}}}`;
+
+test.serial('log, JSON and JUnit give one reason for a failure that costs more', async t => {
+	const {root, prove} = await checkouts(
+		t,
+		{'d.yaml': withGuest(true)},
+		{'d.yaml': withGuest(false)},
+	);
+	const ran = await prove('after', ['--against=../before', '--out=runs']);
+	const {pipeline, checks} = JSON.parse(ran.stdout) as Result;
+	const id = 'required-failures-survived';
+	const reason = pipeline?.blockers.find(one => one.id === id)?.reason ?? '';
+	const saved = (name: string) => readFileSync(join(root, 'after/runs/latest', name), 'utf8');
+	t.is(checks.find(one => one.id === id)?.status, 'pass');
+	t.regex(reason, /\bdb is down/);
+	t.true(ran.stderr.includes(`worse: ${id}: ${reason}\n`), ran.stderr);
+	t.true(saved('junit.xml').includes(`<failure type="requirement-missed" message="${reason}">`));
+});
+
+const SECOND = dies('30s', 'n2');
+
+for (const [change, after, removed] of [
+	['deleted', {}, ['n2-dies']],
+	['switched off', {'chaos/b.yaml.off': SECOND}, ['n2-dies']],
+	['moved', {'chaos/c.yaml': SECOND}, undefined],
+	['edited', {'chaos/b.yaml': dies('40s', 'n3')}, undefined],
+] as const) {
+	test.serial(`a test that is ${change} is ${removed ? '' : 'not '}named as removed`, async t => {
+		const kept = {'d.yaml': NEAR, ...IN_TIME};
+		const {root, prove} = await checkouts(
+			t,
+			{...kept, 'chaos/b.yaml': SECOND},
+			{...kept, ...after},
+		);
+		const options = ['--scenario=chaos', '--seed=1'];
+		const ran = await prove('after', [...options, '--against=../before', '--out=runs']);
+		t.is(ran.exitCode, 0, ran.stderr);
+		t.deepEqual((JSON.parse(ran.stdout) as Result).pipeline?.removedTests, removed);
+		t.is(ran.stderr.includes('removed test: n2-dies'), removed !== undefined);
+		for (const name of removed === undefined ? [] : ['junit.xml', 'report.md']) {
+			t.regex(readFileSync(join(root, 'after/runs/latest', name), 'utf8'), /n2-dies/, name);
+		}
+	});
+}
+
+test.serial('a test that only a saved baseline has is named as removed', async t => {
+	const kept = {'d.yaml': NEAR, ...IN_TIME};
+	const {root, prove} = await checkouts(t, {...kept, 'chaos/b.yaml': SECOND}, kept);
+	const options = ['--scenario=chaos', '--seed=1'];
+	writeFileSync(join(root, 'after/baseline.json'), (await prove('before', options)).stdout);
+	const ran = await prove('after', [...options, '--baseline=baseline.json']);
+	t.is(ran.exitCode, 0, ran.stderr);
+	t.deepEqual((JSON.parse(ran.stdout) as Result).pipeline?.removedTests, ['n2-dies']);
+});

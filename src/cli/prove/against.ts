@@ -7,6 +7,7 @@ import {kindOf} from '../../core/files/read.ts';
 import type {ComparedSide} from '../../engines/interface/containers.ts';
 import {composeOf} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
+import type {PipelineOptions} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {readDesign} from '../runs/read-design.ts';
@@ -40,25 +41,28 @@ export async function requireOtherFolder(folder: string): Promise<void> {
 	}
 }
 
-/** Returns `undefined` if the folder has no design that can be proved. The run is then judged by itself. */
-export async function baselineIn(against: Against, change: Change): Promise<Result | undefined> {
+/** Returns no baseline if the folder has no design that can be proved. The run is then judged by itself. */
+export async function baselineIn(
+	against: Against,
+	change: Change,
+): Promise<Pick<PipelineOptions, 'baseline' | 'removedTests'>> {
 	const file = await counterpart(against.folder, change.design.file);
 	if (file === null) {
 		change.note(`${change.design.file} is new, so it is judged by itself.`);
-		return undefined;
+		return {};
 	}
 	const design = await unlessRefused(readDesign(file, against.maxRttMs));
+	const copies = await copiesIn(against.folder, change);
+	const earlier = design && {design, folder: against.folder, copies};
 	const result =
-		design === null
-			? null
-			: await proveEarlier(design, await pairsOf(design, against.folder, change), change);
+		earlier && (await proveEarlier(earlier.design, await pairsOf(earlier, change), change));
 	if (result === null) {
 		change.note(
 			`The earlier ${change.design.file} cannot be proved, so this one is judged by itself.`,
 		);
-		return undefined;
+		return {};
 	}
-	return result;
+	return {baseline: result, removedTests: removedAmong(copies, against.folder, change)};
 }
 
 /** Returns the same path in the other folder, or `null` if nothing is there. A path that leaves the working folder can lead back to itself. */
@@ -79,19 +83,48 @@ type Pair = {
 	readonly excuses: boolean;
 };
 
-async function pairsOf(design: Design, folder: string, change: Change): Promise<readonly Pair[]> {
+/** Reads the scenarios that the same names stand for in the other folder. */
+async function copiesIn(folder: string, {names}: Change): Promise<readonly ReadScenario[]> {
 	const copies: ReadScenario[] = [];
-	for (const name of change.names) {
+	for (const name of names) {
 		const path = await counterpart(folder, name);
 		copies.push(...((path === null ? null : await unlessRefused(readScenarios([path]))) ?? []));
 	}
+	return copies;
+}
+
+const isSameFile = (folder: string, copy: ReadScenario, changed: ReadScenario): boolean =>
+	relative(folder, copy.source ?? '') === relative('.', changed.source ?? '');
+
+/** Names the copies of which the change has neither the file, the text nor, in a new file, the name. */
+function removedAmong(
+	copies: readonly ReadScenario[],
+	folder: string,
+	{scenarios}: Change,
+): readonly string[] {
+	const added = scenarios.filter(one => !copies.some(copy => isSameFile(folder, copy, one)));
+	const isKept = (copy: ReadScenario): boolean =>
+		scenarios.some(one => one.text === copy.text || isSameFile(folder, copy, one)) ||
+		added.some(({name}) => name === copy.name);
+	return copies.filter(copy => !isKept(copy)).map(({name}) => name);
+}
+
+type Earlier = {
+	readonly design: Design;
+	readonly folder: string;
+	readonly copies: readonly ReadScenario[];
+};
+
+async function pairsOf(
+	{design, folder, copies}: Earlier,
+	change: Change,
+): Promise<readonly Pair[]> {
 	const pairs: Pair[] = [];
 	for (const changed of change.scenarios) {
 		// A file may be renamed, unless it starts services: in another place it would start other ones.
-		const isCopy = ({text, source = ''}: ReadScenario): boolean =>
-			text === changed.text &&
-			(changed.compose === undefined ||
-				relative(folder, source) === relative('.', changed.source ?? ''));
+		const isCopy = (copy: ReadScenario): boolean =>
+			copy.text === changed.text &&
+			(changed.compose === undefined || isSameFile(folder, copy, changed));
 		const earlier = changed.text === undefined ? changed : copies.find(isCopy);
 		const excuses =
 			earlier !== undefined && (await runsEarlierService({changed, earlier, design}, change));

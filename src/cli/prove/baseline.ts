@@ -96,15 +96,16 @@ export function tellRegressions(
 	result: Result,
 	terminal: Pick<Terminal, 'err'>,
 ): void {
-	const {blockers} = pipelineOf(result);
-	const before = new Map<string, string>(
-		baseline.checks.map(({id, status}) => [id, STATUS_WORDS[status]]),
-	);
-	for (const {id, status, reason} of regressionsOf(result, blockers)) {
-		const was = before.get(id) ?? STATUS_WORDS[status];
-		const change = was === STATUS_WORDS[status] ? '' : ` was ${was}, is ${STATUS_WORDS[status]}`;
+	const {blockers, removedTests = []} = pipelineOf(result);
+	const [before, now] = [statusWordsOf(baseline), statusWordsOf(result)];
+	for (const {id, reason} of regressionsOf(result, blockers)) {
+		// A check can be worse and keep its status, as when the failures that it allows cost more.
+		const [was, is] = [before.get(id), now.get(id)];
+		const change =
+			was === undefined || is === undefined || was === is ? '' : ` was ${was}, is ${is}`;
 		terminal.err(visibleText(`worse: ${id}${change}: ${reason}`));
 	}
+	removedTests.forEach(name => terminal.err(visibleText(`removed test: ${name}`)));
 	if (blockers.length === 0) {
 		const known = result.checks.filter(
 			({id, status}) => status === 'fail' && before.get(id) === STATUS_WORDS.fail,
@@ -114,6 +115,9 @@ export function tellRegressions(
 		);
 	}
 }
+
+const statusWordsOf = ({checks}: Result): ReadonlyMap<string, string> =>
+	new Map(checks.map(({id, status}) => [id, STATUS_WORDS[status]]));
 
 /** Prints what differs only because another build of Ringproof wrote the baseline. */
 export function tellNewKnowledge(

@@ -268,7 +268,7 @@ async function comparisonFor(
 	};
 	if (against !== undefined) {
 		const change = {...proved, names, scenarios, prove: proveAlike, note};
-		return {baseline: await baselineIn(against, change)};
+		return baselineIn(against, change);
 	}
 	const rejudged = await rejudge(baseline, proved, earlier => {
 		note('The baseline is from another build or other scenarios: proving its design again.');

@@ -34,17 +34,33 @@ export function howWorse(before: Row | undefined, after: Row): string | null {
 		}
 		// A forecast knows no failover pauses, and a cell without evidence was stored before stalls were counted.
 		const slower = old.evidence === cell.evidence && !lacksPauses ? howSlower(old, cell) : null;
-		return howGraver(old, cell, after.status) ?? lostCopies(old, cell) ?? slower ?? [];
+		const was = stateWords(old, before?.cells ?? []);
+		return howGraver({old, was}, cell, after.status) ?? lostCopies(old, cell) ?? slower ?? [];
 	});
 	return first;
 }
 
-function howGraver(old: Cell, cell: Cell, status: RowStatus): string | null {
+/** One aspect that a failure spares does not make the failure unnoticed, least of all if the running guests are cut off. */
+function stateWords({aspect, consequence}: Cell, cells: readonly Cell[]): string {
+	if (consequence !== 'unnoticed') {
+		return `was ${consequence}`;
+	}
+	const users = cells.find(cell => cell.aspect === 'users' && cell.consequence !== 'unnoticed');
+	return aspect === 'guests' && users !== undefined
+		? 'ran, but were unreachable'
+		: 'was unaffected';
+}
+
+function howGraver(
+	{old, was}: {readonly old: Cell; readonly was: string},
+	cell: Cell,
+	status: RowStatus,
+): string | null {
 	const {aspect, consequence, count = 0} = cell;
 	const {count: oldCount = count} = old;
 	if (consequence !== old.consequence) {
 		const isGraver = severityOf(cell) > severityOf(old) && consequence !== 'interrupted';
-		return isGraver ? `${aspect}: was ${old.consequence}, now ${consequence}` : null;
+		return isGraver ? `${aspect}: ${was}, now ${consequence}: ${cell.gravest ?? cell.text}` : null;
 	}
 	if (status === 'violated' && count > oldCount) {
 		return `${aspect}: ${count} ${consequence}, was ${oldCount}`;

@@ -53,6 +53,16 @@ export function lostTests(baseline: Result, result: Result): readonly Blocker[] 
 	});
 }
 
+/** Returns the names of the baseline's tests that the result lacks. A test that was only renamed has the same digest. */
+export function testsOnlyIn(baseline: Result, result: Result): readonly string[] {
+	const names = new Set(testsOf(result).map(({name}) => name));
+	const digests = new Set<string | undefined>(Object.values(result.inputs?.scenarios ?? {}));
+	const gone = testsOf(baseline).filter(
+		({name}) => !names.has(name) && !digests.has(baseline.inputs?.scenarios[name]),
+	);
+	return [...new Set(gone.map(({name}) => name))];
+}
+
 function whatIsLost(answered: readonly ClaimResult[], test: TestResult): string | null {
 	if (test.outcome === 'skipped') {
 		return answered.length === 0

@@ -20,6 +20,12 @@ export const pipelineSchema = z.object({
 		.array(findingSchema)
 		.optional()
 		.describe('Worse than in the baseline only because Ringproof changed. It fails nothing.'),
+	removedTests: z
+		.array(z.string())
+		.optional()
+		.describe(
+			'The names of the tests that the baseline has and this run lacks. They fail nothing.',
+		),
 });
 
 export type Pipeline = DeepReadonly<z.infer<typeof pipelineSchema>>;

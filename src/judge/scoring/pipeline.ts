@@ -2,7 +2,13 @@
 import {EXIT} from '../../core/errors.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {hasGrown} from './changes/of-checks.ts';
-import {lostTests, nothingRan, runsWithAnswers, unfinishedTests} from './pipeline-untried.ts';
+import {
+	lostTests,
+	nothingRan,
+	runsWithAnswers,
+	testsOnlyIn,
+	unfinishedTests,
+} from './pipeline-untried.ts';
 import {checkBlockers, judgementBlockers} from './pipeline-worse.ts';
 import type {Blocker, Pipeline} from './pipeline.schema.ts';
 import type {CheckResult, Result} from './result.types.ts';
@@ -22,6 +28,8 @@ export type PipelineOptions = {
 	readonly rejudged?: Result | null | undefined;
 	/** The names of the tests that start the user's services. `rejudged` ran today's services, so it excuses none of their failures. */
 	readonly serviceTests?: readonly string[];
+	/** The names of tests that were removed since the baseline, and that it has not run either. */
+	readonly removedTests?: readonly string[];
 };
 
 export const pipelineOf = (result: Result): Pipeline => result.pipeline ?? decide(result, {});
@@ -61,9 +69,13 @@ export const partsOfClaim = (result: Result, test: TestResult, claim: ClaimResul
 function decide(result: Result, options: PipelineOptions): Pipeline {
 	const {strict = false, baseline, rejudged} = options;
 	if (baseline !== undefined) {
-		return rejudged === undefined
-			? compared(result, allWorse(baseline, result))
-			: withRejudged(result, {...options, baseline, rejudged});
+		const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
+		return {
+			...(rejudged === undefined
+				? compared(result, allWorse(baseline, result))
+				: withRejudged(result, {...options, baseline, rejudged})),
+			...(removedTests.length > 0 && {removedTests}),
+		};
 	}
 	if (outcomeOf(result) !== null) {
 		return answer('test', [...unmetExpectations(result), ...unfinishedTests(result)]);

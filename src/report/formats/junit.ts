@@ -28,7 +28,9 @@ export const junit: ReportFormat = {
 
 function render(result: Result): string {
 	const own = outcomeOf(result) === null ? designSuites(result) : [regressionSuite(result)];
-	const suites = [...testSuites(result), ...own].filter(({cases}) => cases.length > 0);
+	const suites = [...testSuites(result), removedSuite(result), ...own].filter(
+		({cases}) => cases.length > 0,
+	);
 	const all = suites.flatMap(suite => suite.cases);
 	const document = markup`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="ringproof: ${result.design.name}" ${counts(all)} time="${seconds(result.durationMs)}">
@@ -42,6 +44,15 @@ function regressionSuite(result: Result): Suite {
 	const checks = new Set<string>(result.checks.map(({id}) => id));
 	const worse = pipelineOf(result).blockers.filter(one => checks.has(one.id) || isOfJudgement(one));
 	return {name: 'Worse than the baseline', cases: worse.map(blockerCase)};
+}
+
+function removedSuite(result: Result): Suite {
+	const {removedTests = []} = pipelineOf(result);
+	const message = 'The baseline has this test, and this run lacks it.';
+	return {
+		name: 'Removed since the baseline',
+		cases: removedTests.map(name => ({name, outcome: 'skipped', message})),
+	};
 }
 
 function designSuites(result: Result): readonly Suite[] {
@@ -76,12 +87,9 @@ function gatedCase(one: JunitCase, {blockers, rule}: Pipeline): JunitCase {
 	const own = blockers.filter(({id}) => id === one.name);
 	const [blocker] = own;
 	if (blocker !== undefined) {
-		const news = own.map(({reason}) => reason).filter(reason => !one.message.includes(reason));
-		return {
-			...one,
-			outcome: blockerCase(blocker).outcome,
-			message: [...news, one.message].join(' '),
-		};
+		const reasons = [...new Set(own.map(({reason}) => reason))].join(' ');
+		const message = one.message.includes(reasons) ? one.message : reasons;
+		return {...one, outcome: blockerCase(blocker).outcome, message};
 	}
 	return one.outcome === 'failure' || one.outcome === 'error'
 		? {...one, outcome: 'skipped', message: `${NOT_BLOCKING[rule]}. ${one.message}`}

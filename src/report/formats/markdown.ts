@@ -1,5 +1,7 @@
 /** GitHub-flavoured Markdown for a pull request's comment or a job's summary: the first page, the engineer's part, then the evidence folded. */
 import {capital} from '../../core/text.ts';
+import {pipelineOf} from '../../judge/scoring/pipeline.ts';
+import {pipelineWords} from '../pipeline-words.ts';
 import {dayAndMinute, scoreWords} from '../words.ts';
 import {section} from '../document/blocks.ts';
 import type {Document, Section} from '../document/document.types.ts';
@@ -32,14 +34,20 @@ export const markdown: ReportFormat = {
 	render: input => documentMarkdown(documentOf(input)),
 };
 
-/** A comparison with a baseline decides the job, so it follows the answer at once. */
+/** A comparison with a baseline decides the job, so it follows the answer at once, and comes before it if the job fails. */
 function documentOf(input: ReportInput): Document {
 	const {result} = input;
 	const whole = isTestReport(input) ? testDocument(input, false) : verdictDocument(input);
 	const comparison = baselineSection(result);
 	const [answer = null, ...rest] = whole.blocks;
-	const details = section('This design', ...rest);
-	return comparison === null ? whole : {...whole, blocks: [answer, comparison, details]};
+	if (comparison === null) {
+		return whole;
+	}
+	if (pipelineOf(result).exitCode === 0 || isTestReport(input)) {
+		return {...whole, blocks: [answer, comparison, section('This design', ...rest)]};
+	}
+	const title = `${pipelineWords(result) ?? ''}: ${result.design.title}`;
+	return {...whole, title, blocks: [comparison, section('This design', answer, ...rest)]};
 }
 
 function verdictDocument(input: ReportInput): Document {

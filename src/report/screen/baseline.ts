@@ -9,6 +9,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, commands, list, section, text} from '../document/blocks.ts';
 import type {Blocks, Item, Section} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
+import {removedTestsText} from '../pipeline-words.ts';
 import {type Regression, regressionsOf} from '../summary/regressions.ts';
 import {type Lines, type Screen, tinted} from './lines.ts';
 
@@ -26,7 +27,7 @@ export function baselineSection(result: Result): Section | null {
 	const {rule, blockers} = pipelineOf(result);
 	const [, words] = headlineOf(result);
 	const known = blockers.length === 0 ? text('What follows does not fail this run.') : null;
-	return rule === 'baseline' ? section(words, known, ...regressionsByCause(result)) : null;
+	return rule === 'baseline' ? section(words, known, ...changesSince(result)) : null;
 }
 
 export function baselineHeadline(result: Result, screen: Screen): Lines {
@@ -35,7 +36,12 @@ export function baselineHeadline(result: Result, screen: Screen): Lines {
 }
 
 export const regressionBlocks = (result: Result, screen: Screen): readonly Lines[] =>
-	blockLines(regressionsByCause(result), screen);
+	blockLines(changesSince(result), screen);
+
+function changesSince(result: Result): Blocks {
+	const removed = removedTestsText(result);
+	return [...regressionsByCause(result), ...(removed === null ? [] : [text(removed)])];
+}
 
 function regressionsByCause(result: Result): Blocks {
 	// Several checks can report the same finding. The first of them stands for the others.
@@ -80,8 +86,11 @@ function itemOf([first, ...others]: readonly [Regression, ...Regression[]], resu
 		const own = result.checks.find(one => one.id === other.id && one.status === other.status);
 		return `“${own?.title ?? other.reason}”`;
 	});
+	const notes = result.findings.filter(({state}) => state === 'note');
 	const remedies = new Set(
-		toActOn(result).flatMap(({checks, remedy}) => (checks.includes(id) ? (remedy ?? []) : [])),
+		[...toActOn(result), ...notes].flatMap(({checks, remedy}) =>
+			checks.includes(id) ? (remedy ?? []) : [],
+		),
 	);
 	return {
 		tone: status,

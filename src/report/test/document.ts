@@ -3,7 +3,7 @@ import {capital} from '../../core/text.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {outcomeOf, testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {REQUIREMENTS_KEY} from '../../judge/scoring/tests/schema.ts';
-import {pipelineWords} from '../pipeline-words.ts';
+import {pipelineWords, removedTestsText} from '../pipeline-words.ts';
 import {dayAndMinute} from '../words.ts';
 import {aside, section} from '../document/blocks.ts';
 import type {Document} from '../document/document.types.ts';
@@ -40,6 +40,7 @@ export function testDocument(input: ReportInput, isPage: boolean): Document {
 		meta: `${capital(extentText(result))} · ${dayAndMinute(startedAt)} · ${design.file}`,
 		blocks: [
 			{kind: 'answer', tone, word, text: `${summary}.${baseline}`},
+			isPage ? aside(removedTestsText(result)) : null,
 			aside(ONLY_A_TEST),
 			...tests.map(test => testSection(test, charts.get(test.worstRun)?.drawing)),
 			section('Notes', ...engine.notes.map(aside)),

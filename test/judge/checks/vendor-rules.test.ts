@@ -278,12 +278,16 @@ test('stretch mode without a third site, or with OSDs at it, is refused', t => {
 	}
 });
 
-test('a note says what to do, costs no points and stops no pipeline, but a risk does', t => {
+test('a note says what to do and costs no points, but a new one stops a pipeline, as a risk does', t => {
 	const sound = judged(book(AT_HOME));
 	const noted = judged(book(AT_HOME, UNEVEN));
 	t.truthy(noted.findings.find(({id}) => id === 'ceph-osds-even')?.remedy);
 	t.is(noted.score, sound.score);
-	t.deepEqual(checkBlockers(sound, noted), []);
+	t.deepEqual(
+		checkBlockers(sound, noted).map(({id, status}) => [id, status]),
+		[['ceph-osds-even', 'fail']],
+	);
+	t.deepEqual(checkBlockers(noted, noted), []);
 	t.true(checkBlockers(noted, judged(book(UNEVEN))).some(worse => worse.id === 'ceph-osds-even'));
 });
 

@@ -39,10 +39,13 @@ export function worseChecks(
 
 function hasWorseStatus(old: CheckResult | undefined, check: CheckResult): boolean {
 	const isNowMandatory = check.status === 'fail' && check.gate && old?.gate === false;
-	return isNowMandatory || distanceOf(check) > (old === undefined ? 0 : distanceOf(old));
+	const isNewFailure = check.status === 'fail' && old?.status === 'pass';
+	return (
+		isNowMandatory || isNewFailure || distanceOf(check) > (old === undefined ? 0 : distanceOf(old))
+	);
 }
 
-/** A failed check that is only a note stops no pipeline. */
+/** A failed check that is only a note is no worse than one that did not apply, as with a new spare link that is slow. */
 const distanceOf = (check: CheckResult): number =>
 	check.status === 'fail' && isNoted(check) ? 0 : DISTANCES[check.status];
 
