@@ -39,12 +39,21 @@ export type GuestInRun = Subject & {
 	readonly hung: readonly Span[];
 };
 
+export type StoreInRun = Subject & {
+	/** The servers that lost it: the spans in which each ran without it, and those in which it was off or frozen. */
+	readonly clients: readonly {
+		readonly node: DeviceId;
+		readonly blocked: readonly Span[];
+		readonly idle: readonly Span[];
+	}[];
+};
+
 type Downtime = {
 	/** The guests. HA guests are left out if the run had no HA manager. */
 	readonly guests: readonly GuestInRun[];
 	readonly addresses: readonly Subject[];
 	/** The stores that the engine ran. */
-	readonly stores: readonly Subject[];
+	readonly stores: readonly StoreInRun[];
 };
 
 export function downtimeOf(network: Network, run: ScenarioRun): Downtime {
@@ -127,6 +136,13 @@ const memoized = onceEach((network: Network) =>
 				name: store,
 				away: spansOf(`away ${store}`),
 				twice: [],
+				clients: network.devices
+					.map(({id: node}) => ({
+						node,
+						blocked: spansOf(blockedKey(store, node)),
+						idle: spansOf(spaced('off', node)),
+					}))
+					.filter(({blocked}) => blocked.length > 0),
 			})),
 		};
 	}),

@@ -7,7 +7,7 @@ import {onceEach} from '../../../core/once-each.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {addressTieAt, lastingTieAt, tieText} from '../../../model/network/queries/guest-address.ts';
-import {hostsOf, plugsBelow} from '../../../model/network/queries/guest-network.ts';
+import {hasLink, hostsOf, plugsBelow} from '../../../model/network/queries/guest-network.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
@@ -35,8 +35,29 @@ export function whyCutOff(
 	if (gotThrough === true) {
 		return null;
 	}
-	const why = whyUnreached(network, visitOf(running, situation))?.text ?? null;
-	return why ?? (gotThrough === false ? 'their packets get no answer' : null);
+	const why = whyUnreached(network, visitOf(running, situation));
+	if (why === null) {
+		return gotThrough === false ? 'their packets get no answer' : null;
+	}
+	const port = why.extent === 'all-users' ? silentPort(network, running, situation) : undefined;
+	return port === undefined ? why.text : `${port} of ${server} has a link, but no traffic passes`;
+}
+
+/** The paths count every cut as a lost link. This returns a guest's port that is cut off although its link is up. */
+function silentPort(
+	network: Network,
+	{guest, server}: RunningGuest,
+	{broken}: Situation,
+): string | undefined {
+	const unplugged = removal({
+		devices: broken.devices,
+		cables: broken.effects.flatMap(effect =>
+			effect.kind === 'cut' && effect.mode === 'no-carrier' ? effect.cable : [],
+		),
+	});
+	return accessOf(network, guest, server).attachments.find(
+		({port}) => !hasLink(network, port, removalIn(broken)) && hasLink(network, port, unplugged),
+	)?.port.port;
 }
 
 /** Names the users who are cut off while others get through, as in `users at room2`. It is `null` if that is all of them, or none. */

@@ -96,16 +96,21 @@ function cutOff({network, situation, guest}: Scene): string | null {
 	return why === null ? null : `Users did not reach ${guest ?? ''}: ${why}`;
 }
 
-function noQuorum({network: {cluster}, situation: {beliefs}, before}: Scene): string | null {
+function noQuorum(scene: Scene): string | null {
+	const {network, situation, before} = scene;
+	const [{cluster}, {beliefs}] = [network, situation];
 	const running = [...beliefs.values()].filter(({state}) => state === 'running');
 	if (cluster === null || running.some(({quorum}) => quorum !== 'no')) {
 		return null;
 	}
 	const largest = Math.max(0, ...running.map(({members}) => members.length));
 	const listed = before.findLast(event => event.kind === 'configs')?.nodes ?? cluster.members;
-	return largest === 0
-		? 'No node ran corosync'
-		: `No partition had quorum: the largest had ${largest} of ${listed.length} nodes`;
+	if (largest > 0) {
+		return `No partition had quorum: the largest had ${largest} of ${listed.length} nodes`;
+	}
+	// That corosync does not run on a node which was reset follows from the reset.
+	const reset = wasReset(scene);
+	return reset === null ? 'No node ran corosync' : `${reset}, and then no node ran corosync`;
 }
 
 function cephCopies({network, situation}: Scene): string | null {

@@ -6,6 +6,7 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
 import {causeOf, symptomOf} from '../../../engines/outcome/story/cause.ts';
+import type {FailedClaim} from '../../../engines/outcome/story/change.types.ts';
 import type {ClaimRow} from '../../../engines/outcome/expectations/claim-rows.ts';
 import {isMomentary} from '../../../engines/outcome/expectations/claims.ts';
 import {
@@ -60,7 +61,8 @@ export function explained(network: Network, {run, rows, harm}: Assessed): Explai
 	const untilMs = trouble === undefined ? gravest.symptom.atMs : Infinity;
 	return {
 		cause,
-		timeline: (failed ?? trouble) === undefined ? [] : timelineOf(network, run, untilMs),
+		timeline:
+			(failed ?? trouble) === undefined ? [] : timelineOf(network, run, {untilMs, failed: []}),
 	};
 }
 
@@ -91,13 +93,22 @@ function explainedRows(network: Network, run: ScenarioRun, rows: readonly ClaimR
 		.flatMap(({label, cause}) => (cause === null ? [] : {label, cause}))
 		.filter(({cause}, index, all) => !all.slice(0, index).some(one => one.cause.includes(cause)))
 		.slice(0, CAUSES_MAX);
+	const failed = rows.flatMap(failedClaimOf);
 	return {
 		cause:
 			causes.length > 1
 				? causes.map(({label, cause}) => `${capital(label)}: ${cause}`).join(' ')
 				: (causes[0]?.cause ?? null),
-		timeline: timelineOf(network, run, Math.max(...failures.map(({untilMs}) => untilMs))),
+		timeline: timelineOf(network, run, {
+			untilMs: Math.max(...failures.map(({untilMs}) => untilMs), ...failed.map(({atMs}) => atMs)),
+			failed,
+		}),
 	};
+}
+
+function failedClaimOf({worst}: ClaimRow): readonly FailedClaim[] {
+	const atMs = worst?.failedAtMs ?? worst?.mark?.atMs;
+	return worst === null || atMs === undefined ? [] : [{asked: worst.asked, atMs}];
 }
 
 function splitBrainFailed(network: Network, run: ScenarioRun): Failure {
@@ -191,7 +202,12 @@ function containerCause(network: Network, run: ScenarioRun, {atMs, text}: KeyEve
 const LIFE_LINES_MAX = 24;
 
 /** The key events, with every change of health, and every exit and restart that no fault asked for. */
-function timelineOf(network: Network, run: ScenarioRun, untilMs: number): TestResult['timeline'] {
+function timelineOf(
+	network: Network,
+	run: ScenarioRun,
+	shown: Parameters<typeof keyEvents>[2],
+): TestResult['timeline'] {
+	const {untilMs} = shown;
 	const beginMs = firstStepMs(network, run);
 	const exits = lifeEventsIn(run)
 		.filter(({state}) => state !== 'started' && state !== 'halted')
@@ -209,7 +225,7 @@ function timelineOf(network: Network, run: ScenarioRun, untilMs: number): TestRe
 		atMs,
 		text: `${lines.length - LIFE_LINES_MAX} more changes of containers, which the logs mark`,
 	}));
-	return [...lines.slice(0, LIFE_LINES_MAX), ...more, ...keyEvents(network, run, untilMs)].sort(
+	return [...lines.slice(0, LIFE_LINES_MAX), ...more, ...keyEvents(network, run, shown)].sort(
 		(a, b) => a.atMs - b.atMs,
 	);
 }

@@ -1,0 +1,110 @@
+/** What a run's timeline says about nodes: their quorum, their memberships, their resets and their configuration. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {lengthOf, union} from '../../interface/spans.ts';
+import {type NodeTimeline, runTimeline, type Span} from '../../interface/timeline.ts';
+import {HARM_MS} from '../thresholds.ts';
+import {nodesText} from '../words.ts';
+import type {Change, FailedClaim} from './change.types.ts';
+
+export function nodeChanges(
+	network: Network,
+	run: ScenarioRun,
+	failed: readonly FailedClaim[],
+): readonly Change[] {
+	const judgedAtMs = failed.flatMap(({asked, atMs}) => (asked.kind === 'quorate' ? atMs : []));
+	const countsMemberships = failed.some(({asked}) => asked.kind === 'memberships');
+	const quorum = runTimeline(network, run).nodes.flatMap(node => {
+		const changes = quorumChanges(node, judgedAtMs);
+		const memberships = run.events.flatMap(event =>
+			event.kind === 'membership' && event.node === node.node ? event.atMs : [],
+		);
+		const flaps = flapsAmong(network, memberships);
+		const isShown = (atMs: number): boolean =>
+			flaps.some(({fromMs, toMs}) => fromMs <= atMs && atMs <= toMs) ||
+			changes.some(change => atMs <= change.atMs && change.atMs - atMs <= HARM_MS.recount);
+		const own = {kind: 'nodes', name: node.node} as const;
+		return [
+			...flaps.flatMap(flap => flapChanges(network, node, flap)),
+			...changes,
+			...(countsMemberships ? memberships : [])
+				.filter(atMs => !isShown(atMs))
+				.map(atMs => ({...own, atMs, what: 'in a new membership'})),
+		];
+	});
+	const fences = run.events.flatMap((event): readonly Change[] => {
+		if (event.kind !== 'fence') {
+			return [];
+		}
+		const what = event.state === 'reset' ? `reset by ${resetterOf(network)}` : 'fenced';
+		return [{atMs: event.atMs, kind: 'nodes', name: event.node, what}];
+	});
+	const configs = run.events
+		.filter(event => event.kind === 'config')
+		.map(({atMs, node, text}): Change => ({atMs, kind: 'nodes', name: node, what: text}));
+	return [...quorum, ...fences, ...configs];
+}
+
+/** A ring that forms anew with the same members shows in nothing else. */
+export const lostTokens = ({events}: ScenarioRun): readonly Change[] =>
+	events
+		.filter(event => event.kind === 'token-lost')
+		.map(({atMs, node}) => ({atMs, kind: 'nodes', name: node, what: 'lost the token'}));
+
+type BeliefSpan = NodeTimeline['spans'][number];
+
+/**
+ * A state that is over in a moment gets no line, and neither does the count of votes, unless the test was judged in it. If
+ * such states follow each other for longer, the node has no lasting quorum, and that gets one.
+ */
+function quorumChanges({node, spans}: NodeTimeline, judgedAtMs: readonly number[]): Change[] {
+	const isJudged = ({fromMs, toMs}: Span): boolean =>
+		judgedAtMs.some(atMs => fromMs <= atMs && atMs < toMs);
+	const isLasting = (span: BeliefSpan): boolean =>
+		span.quorum !== 'counting' && (lengthOf(span) >= HARM_MS.outage || isJudged(span));
+	const unsteady = union(spans.filter(span => !isLasting(span) && isInMembership(span)))
+		.filter(span => lengthOf(span) >= HARM_MS.recount || isJudged(span))
+		.map(({fromMs}) => ({fromMs, what: 'without quorum while a membership forms'}));
+	const states = [
+		...spans.filter(isLasting).map(span => ({fromMs: span.fromMs, what: stateWords(span)})),
+		...unsteady,
+	].sort((a, b) => a.fromMs - b.fromMs);
+	return states.flatMap(({fromMs: atMs, what}, index) =>
+		index === 0 || what === null || what === states[index - 1]?.what
+			? []
+			: {atMs, kind: 'nodes', name: node, what},
+	);
+}
+
+const isInMembership = ({state, members}: BeliefSpan): boolean =>
+	state === 'running' && members.length > 0;
+
+const stateWords = (span: BeliefSpan): string | null =>
+	isInMembership(span)
+		? `${span.quorum === 'yes' ? 'quorate' : 'without quorum'} in a partition of ${span.members.length}`
+		: null;
+
+/** A failure and its repair cause fewer memberships in a row. */
+const FLAPPING_MEMBERSHIPS_MIN = 6;
+
+/** Returns the times in which each membership was followed by another before corosync's timers had run out twice. */
+function flapsAmong({cluster}: Network, timesMs: readonly number[]): readonly Span[] {
+	const {effectiveTokenMs = 0, consensusMs = 0} = cluster?.totem ?? {};
+	const gapMs = 2 * (effectiveTokenMs + consensusMs);
+	return union(timesMs.map(fromMs => ({fromMs, toMs: fromMs + gapMs})))
+		.map(({fromMs, toMs}) => timesMs.filter(atMs => fromMs <= atMs && atMs < toMs))
+		.filter(({length}) => length >= FLAPPING_MEMBERSHIPS_MIN)
+		.map(own => ({fromMs: Math.min(...own), toMs: Math.max(...own)}));
+}
+
+function flapChanges(network: Network, {node}: NodeTimeline, {fromMs, toMs}: Span): Change[] {
+	const change = (atMs: number, what: string): Change => ({
+		atMs,
+		kind: 'memberships',
+		name: node,
+		what,
+		text: names => `the membership of ${nodesText(network, names)} ${what}`,
+	});
+	return [change(fromMs, 'keeps changing'), change(toMs, 'stops changing')];
+}

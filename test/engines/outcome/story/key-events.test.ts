@@ -1,0 +1,88 @@
+/** The timeline of a failed test shows what its row names, and for whom. */
+import test from 'ava';
+import {CEPH_CLUSTER, chaosTest} from '../../../_support/chaos.ts';
+import {shippedText} from '../../../_support/networks.ts';
+
+async function told(design: string, body: object) {
+	const {timeline, cause, claims} = await chaosTest(design, body);
+	return {lines: timeline.map(({text}) => text), timeline, cause: cause ?? '', claims};
+}
+
+test('a membership that keeps changing is shown, with the time in which nobody has quorum', async t => {
+	const {lines} = await told(shippedText('tinc-three-node'), {
+		steps: [{fault: 'route-loss', target: ['node1', 'node2']}, {wait: '2min'}],
+		expect: {membershipsMax: 0},
+	});
+	t.true(lines.includes('the membership of all 3 nodes keeps changing'), lines.join('\n'));
+	t.true(lines.some(line => line.endsWith('without quorum while a membership forms')));
+});
+
+test('storage that comes back for some nodes names the one that it does not come back for', async t => {
+	const {lines} = await told(shippedText('gallery/company-san'), {
+		steps: [
+			{fault: 'cable-cut', target: 'cable:node1-iscsi1', mode: 'no-carrier'},
+			{wait: '1min'},
+			{fault: 'switch-hang', target: 'switch:switch2'},
+		],
+		expect: {storage: 'usable'},
+	});
+	t.deepEqual(
+		lines.filter(line => line.startsWith('iscsi')),
+		[
+			'iscsi:vms blocked for node1',
+			'iscsi:vms usable again',
+			'iscsi:vms blocked',
+			'iscsi:vms usable again, but not for node1',
+		],
+	);
+});
+
+test('an outage that begins as a stall begins so in the timeline too', async t => {
+	const cut = {fault: 'partition', target: ['node1']};
+	const {timeline, claims} = await told(CEPH_CLUSTER, {steps: [cut], expect: {downtimeMax: '1s'}});
+	const own = timeline.filter(({text}) => text.startsWith('the 4 guests of node1'));
+	t.deepEqual(
+		own.map(({text}) => text.replace('the 4 guests of node1 ', '')),
+		['waiting for storage', 'stopped', 'running again'],
+	);
+	t.is(
+		Math.round((own.at(-1)?.atMs ?? 0) - (own[0]?.atMs ?? 0)),
+		Math.round(claims[0]?.measured ?? 0),
+	);
+	t.false(
+		timeline.some(({text, atMs}) => text === 'ceph usable again' && atMs < (own[1]?.atMs ?? 0)),
+		'node1 has no storage until it is reset',
+	);
+});
+
+for (const [mode, why] of [
+	['silent', 'eth2 of node2 has a link, but no traffic passes'],
+	['no-carrier', 'node2 cannot reach office'],
+] as const) {
+	test(`users who are cut off by a ${mode} cut are in the timeline, because ${why}`, async t => {
+		const {lines, cause} = await told(CEPH_CLUSTER, {
+			steps: [{fault: 'cable-cut', target: 'cable:office2', mode}],
+			expect: {users: 'reached'},
+		});
+		t.true(cause.endsWith(`${why}.`), cause);
+		t.true(lines.includes('the 4 guests of node2 cut off from users'), lines.join('\n'));
+	});
+}
+
+test('a guest that runs in the wrong place is shown there', async t => {
+	const {lines, claims} = await told(CEPH_CLUSTER, {
+		steps: [{fault: 'node-kill', target: 'node:node1'}],
+		expect: {services: {vm1: 'node:node1'}},
+	});
+	const [place] = /node\d$/.exec(lines.find(line => line.startsWith('vm1 on')) ?? '') ?? [];
+	t.true(claims[0]?.found.includes(place ?? 'nowhere'), `${claims[0]?.found}\n${lines.join('\n')}`);
+});
+
+test('the resets are the cause when no node runs corosync after them', async t => {
+	const steps = ['ring', 'storage'].map(name => ({fault: 'switch-down', target: `switch:${name}`}));
+	const {cause} = await told(CEPH_CLUSTER, {
+		steps,
+		expect: {quorate: 'members', within: '90s'},
+	});
+	t.regex(cause, /The watchdog reset all 5 nodes after the loss of quorum, and then no node ran/);
+});
