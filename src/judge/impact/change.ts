@@ -20,10 +20,10 @@ export function howWorse(before: Row | undefined, after: Row): string | null {
 	if (RANKS[after.status] > RANKS[before?.status ?? 'survived']) {
 		return `${before === undefined ? 'new' : `was ${before.status}`}, now ${after.status}: ${after.reason ?? after.consequence}`;
 	}
-	const lacksPauses =
-		before?.cells.some(({aspect, unknown}) => aspect === 'storage' && unknown === true) === true;
+	const earlier = before?.cells ?? [];
+	const lacksPauses = earlier.some(({aspect, unknown}) => aspect === 'storage' && unknown === true);
 	const [first = null] = after.cells.flatMap(cell => {
-		const old = before?.cells.find(({aspect}) => aspect === cell.aspect);
+		const old = earlier.find(({aspect}) => aspect === cell.aspect);
 		// A loss that users suffer because guests stop is reported under the guests. An unknown cell cannot be compared.
 		if (
 			old === undefined ||
@@ -34,7 +34,7 @@ export function howWorse(before: Row | undefined, after: Row): string | null {
 		}
 		// A forecast knows no failover pauses, and a cell without evidence was stored before stalls were counted.
 		const slower = old.evidence === cell.evidence && !lacksPauses ? howSlower(old, cell) : null;
-		const was = stateWords(old, before?.cells ?? []);
+		const was = stateWords(old, earlier);
 		return howGraver({old, was}, cell, after.status) ?? lostCopies(old, cell) ?? slower ?? [];
 	});
 	return first;

@@ -253,7 +253,7 @@ function outOfMemory({network, run, repairMs, claims}: Look): readonly Harm[] {
 
 function othersDown(look: Look): readonly Harm[] {
 	const {guests, stores, addresses} = downtimeOf(look.network, look.run);
-	const outagesOf = (subjects: typeof stores, kind: Claim['kind']): readonly Outage[] =>
+	const outagesOf = (subjects: typeof addresses, kind: Claim['kind']): readonly Outage[] =>
 		subjects.flatMap(({name, away}) =>
 			clip(away, look.watched)
 				.filter(span => isLong(look, span) && !isMentioned(look, `${kind}:${name}`, span))

@@ -49,10 +49,7 @@ test('an outage that begins as a stall begins so in the timeline too', async t =
 		Math.round((own.at(-1)?.atMs ?? 0) - (own[0]?.atMs ?? 0)),
 		Math.round(claims[0]?.measured ?? 0),
 	);
-	t.false(
-		timeline.some(({text, atMs}) => text === 'ceph usable again' && atMs < (own[1]?.atMs ?? 0)),
-		'node1 has no storage until it is reset',
-	);
+	t.true(timeline.some(({text}) => text === 'ceph usable again, but not for node1'));
 });
 
 for (const [mode, why] of [
