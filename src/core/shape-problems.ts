@@ -205,6 +205,10 @@ function missingKey(issue: Issue, path: DocumentPath, placeOf: PlaceOf): Problem
 const formRemedy = (written: unknown, issue: Issue, hints: Hints): string =>
 	hints.otherKey?.(written, pathOf(issue)) ?? `Write ${issue.message}.`;
 
+/** The spelling of a wrong number, such as a version, does not show which one was meant. */
+const areNumbers = (words: readonly string[]): boolean =>
+	words.every(word => /^-?[\d.]+$/.test(word));
+
 function wrongValue(
 	issue: Issue,
 	where: {path: DocumentPath; written: unknown; placeOf: PlaceOf},
@@ -213,8 +217,13 @@ function wrongValue(
 	const {path, written, placeOf} = where;
 	const words = validWordsOf(issue);
 	if (words.length > 0) {
-		const message = `${capital(shown(path))} is ${preview(written)}, which is not a valid word here.`;
 		const word = plainText(written);
+		if (areNumbers([word, ...words])) {
+			const message = `${capital(shown(path))} is ${preview(written)}, which this release does not know.`;
+			const remedy = `Write ${issue.message}.`;
+			return located({code: 'unknown-value', message, remedy, word}, placeOf(path));
+		}
+		const message = `${capital(shown(path))} is ${preview(written)}, which is not a valid word here.`;
 		const remedy = remedyFor(word, {valid: words, label: 'Valid'}, hints);
 		const meant = meantWord(word, words, hints);
 		return located(

@@ -134,6 +134,18 @@ test('`check` knows a scenario, and holds it against a design beside it (long)',
 	t.regex((await ringproofHere(['prove', good])).stderr, /is a scenario, not a design/);
 });
 
+test('`check` takes a folder for its scenarios, and passes no design that it has not checked (long)', async t => {
+	const {folder, design} = await suite(t, `${KILL}expect: {reset: none}`, KILL);
+	const beside = await ringproofHere(['check', design, folder, '--quiet']);
+	t.is(beside.stdout.match(/[01]\.yaml: a valid scenario/g)?.length, 2);
+	t.is(beside.exitCode, (await ringproofHere(['check', design, '--quiet'])).exitCode);
+	const alone = await ringproofHere(['check', folder]);
+	t.is(alone.exitCode, 65);
+	t.regex(alone.stderr, /ringproof check \S+cluster\.yaml /);
+	await writeFile(join(folder, 'misspelt.yaml'), 'schemaVersion: 2\nstep: []\n');
+	t.regex((await ringproofHere(['check', design, folder])).stderr, /misspelt\.yaml:2/);
+});
+
 test('each JUnit suite has the outcome of its own test, and an annotation is a whole sentence (long)', async t => {
 	const {prove, read} = await suite(t, CASES[0][4], CASES[1][4]);
 	await prove();

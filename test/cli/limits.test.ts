@@ -1,4 +1,4 @@
-import {mkdir, truncate, writeFile} from 'node:fs/promises';
+import {mkdir, readFile, truncate, writeFile} from 'node:fs/promises';
 import {join} from 'node:path';
 import test from 'ava';
 import {COUNT_LIMITS} from '../../src/cli/runs/limits.ts';
@@ -306,5 +306,31 @@ test('threads that are no number are refused, wherever they are asked for', asyn
 		const {exitCode, stderr} = await ringproofHere(args);
 		t.is(exitCode, EXIT.usage);
 		t.regex(stderr, /from 0 to 256/);
+	}
+});
+
+test('a count of `init` that is out of range is told the true range', async t => {
+	for (const [flag, count, range] of [
+		['--nodes', '33', /from 2 to 32/],
+		['--nodes', '1', /from 2 to 32/],
+		['--guests', '0', /from 1 to/],
+		['--guest-cores', '0', /from 1 to/],
+		['--node-cores', '0', /from 1 to/],
+	] as const) {
+		const {exitCode, stderr} = await ringproofHere(['init', '--yes', flag, count]);
+		t.is(exitCode, EXIT.usage);
+		t.regex(stderr, range);
+	}
+});
+
+test('an unknown version is not corrected to an older one', async t => {
+	const file = join(await ownFolder(t), 'newer.yaml');
+	for (const source of [DESIGN, 'scenarios/node-crash.yaml']) {
+		const text = await readFile(source, 'utf8');
+		await writeFile(file, text.replace(/^schemaVersion: \d$/m, 'schemaVersion: 3'));
+		const {exitCode, stderr} = await ringproofHere(['check', file]);
+		t.is(exitCode, EXIT.invalidInput);
+		t.regex(stderr, /error\[unknown-value\].*Write 2, or 1 for/);
+		t.false(stderr.includes('schemaVersion: 1'));
 	}
 });

@@ -4,7 +4,7 @@ import {stableJson} from '../../core/stable-json.ts';
 import type {Nodelist, Member} from '../../operations/explain/reading/nodelist.ts';
 import {type Design, openDesign} from '../design/design.ts';
 
-/** Documentation addresses (RFC 5737 and beyond): nobody’s own. */
+/** Made-up private addresses, with one subnet for each link. */
 const address = (link: number, index: number): string =>
 	`10.${link}.${Math.floor(index / 250)}.${(index % 250) + 1}/16`;
 

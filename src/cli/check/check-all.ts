@@ -3,7 +3,7 @@ import {exitCodeOf} from '../../judge/scoring/verdict.ts';
 import {check} from '../../app/check/check.ts';
 import type {Design} from '../../app/design/design.ts';
 import {collecting} from '../../engines/scenario/plan.ts';
-import {checkPlacement, checkScenario, scenarioTextOf} from './check-scenario.ts';
+import {checkPlacement, checkScenario, sortedPaths} from './check-scenario.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {eachDesign} from '../several-designs.ts';
 import {tellReading} from '../text/progress.ts';
@@ -23,12 +23,7 @@ export async function checkAll(
 	}: CheckFlags,
 	terminal: Terminal,
 ): Promise<number> {
-	const texts = await Promise.all(files.map(scenarioTextOf));
-	const scenarios = files.flatMap((file, index) => {
-		const text = texts[index] ?? null;
-		return text === null ? [] : {file, text};
-	});
-	const designFiles = files.filter((_, index) => texts[index] === null);
+	const {designFiles, scenarios} = await sortedPaths(files);
 	const designs: Design[] = [];
 	const {exitCode, results} = await eachDesign(
 		designFiles,

@@ -2,24 +2,48 @@
 import {counted} from '../../core/text.ts';
 import type {Design} from '../../app/design/design.ts';
 import {shellLine} from '../../app/shell-line.ts';
-import {ifRefused, invalidInput} from '../../core/errors.ts';
-import {readInput} from '../../core/files/read.ts';
+import {ifRefused, invalid, invalidInput} from '../../core/errors.ts';
+import {kindOf, readInput} from '../../core/files/read.ts';
 import {visibleText} from '../../report/markup.ts';
 import {documentKind} from '../../engines/scenario/document-kind.ts';
 import {loadScenario} from '../../engines/scenario/load-scenario.ts';
 import {isTestScenario, planNamed} from '../../engines/scenario/plan-tests.ts';
+import {documentsIn, type YamlFile} from '../runs/read-scenario.ts';
 
-type ScenarioFile = {readonly file: string; readonly text: string};
+/**
+ * Sorts the named paths into designs and scenarios. A folder stands for its scenarios, as in `prove --scenario`.
+ * What cannot be read, and a folder without scenarios, are left to the reader of designs, which says why.
+ *
+ * @throws RingproofError (65) if a folder has a design and none is named, since exit code 0 would then seem to be its verdict
+ */
+export async function sortedPaths(
+	paths: readonly string[],
+): Promise<{readonly designFiles: readonly string[]; readonly scenarios: readonly YamlFile[]}> {
+	const found = await Promise.all(paths.map(documentsAt));
+	const designFiles = paths.filter((_, index) => found[index]?.scenarios.length === 0);
+	const [unnamed] = found.flatMap(({designs}) => designs);
+	if (designFiles.length === 0 && unnamed !== undefined) {
+		throw invalid(
+			'no-design',
+			`Only the scenarios of a folder are checked, and not a design such as ${unnamed}.`,
+			`Name the design too: \`${shellLine(['ringproof', 'check', unnamed, ...paths])}\`.`,
+		);
+	}
+	return {designFiles, scenarios: found.flatMap(({scenarios}) => scenarios)};
+}
 
-/** What cannot be read is left to the reader of designs, which says why. */
-export async function scenarioTextOf(file: string): Promise<string | null> {
-	const text = await readInput(file, 'design').catch(ifRefused(''));
+async function documentsAt(path: string): ReturnType<typeof documentsIn> {
+	if ((await kindOf(path).catch(ifRefused('file'))) === 'folder') {
+		return documentsIn(path);
+	}
+	const text = await readInput(path, 'design').catch(ifRefused(''));
 	// A large design is not parsed twice.
-	return text.includes('steps') && documentKind(text) === 'scenario' ? text : null;
+	const isScenario = text.includes('steps') && documentKind(text) === 'scenario';
+	return {scenarios: isScenario ? [{file: path, text}] : [], designs: []};
 }
 
 /** Compares `compose.place` with the compose file. Returns a line if it cannot. @throws RingproofError (65) */
-export async function checkPlacement({file, text}: ScenarioFile): Promise<readonly string[]> {
+export async function checkPlacement({file, text}: YamlFile): Promise<readonly string[]> {
 	const {compose, placeOf} = loadScenario(text, file);
 	if (compose === undefined) {
 		return [];
@@ -53,7 +77,7 @@ export async function checkPlacement({file, text}: ScenarioFile): Promise<readon
 
 /** One line for each design, or one about the file alone. @throws RingproofError (65) with every mistake */
 export function checkScenario(
-	{file, text}: ScenarioFile,
+	{file, text}: YamlFile,
 	designs: readonly Design[],
 ): readonly string[] {
 	const scenario = loadScenario(text, file);

@@ -17,7 +17,9 @@ export const check: CliCommand = (program, terminal) => {
 	program
 		.command('check')
 		.description('check a design file, without running anything')
-		.addArgument(designsArgument('design files; scenario files are validated against them'))
+		.addArgument(
+			designsArgument('design files; scenario files or folders are validated against them'),
+		)
 		.option('--json', 'print the result as JSON (an array for several designs)')
 		.addOption(maxRttOption())
 		.option('--strict', 'exit with 3 instead of 0 for "ready with risks"')

@@ -36,9 +36,6 @@ export async function initDesign(flags: InitFlags, terminal: Terminal): Promise<
 	if ((await kindOf(output)) !== 'missing') {
 		throw usage('usage', `\`${output}\` is there already.`, 'Name another file with `--output`.');
 	}
-	if (flags.nodes === 1) {
-		throw usage('usage', 'A cluster has at least two nodes.', 'Name 2 to 32 with `--nodes`.');
-	}
 	await offerImport(terminal);
 	const {draft, answers} = await asking(terminal, ask => firstDraft(flags, terminal, ask));
 	await writeWhole(output, draft.text);

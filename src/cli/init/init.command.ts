@@ -9,6 +9,7 @@ import {
 	isLimit,
 	isNetworkRate,
 	isTitle,
+	NODES,
 	PART_QUESTIONS,
 	PLACE_FORMS,
 	QUESTIONS,
@@ -82,7 +83,11 @@ export const init: CliCommand = (program, terminal) => {
 		.command('init')
 		.description('create a first design from a few answers, and check it')
 		.addOption(new Option('--like <design>', 'start from a design of the gallery').choices(GALLERY))
-		.option('--nodes <count>', 'number of nodes (2 to 32)', upTo(32));
+		.option(
+			'--nodes <count>',
+			`number of nodes (${NODES.min} to ${NODES.max})`,
+			upTo(NODES.max, NODES.min),
+		);
 	for (const [name, {text, choices}] of Object.entries({...QUESTIONS, ...PART_QUESTIONS})) {
 		command.addOption(
 			new Option(
@@ -112,14 +117,14 @@ export const init: CliCommand = (program, terminal) => {
 				YES_OR_NO,
 			),
 		)
-		.option('--node-cores <count>', 'cores of a node that you own', upTo(4096))
+		.option('--node-cores <count>', 'cores of a node that you own', upTo(4096, 1))
 		.option('--node-memory <size>', 'memory of a node that you own', size)
 		.option('--node-disk <size>', 'disk space for guests in a node that you own', size)
-		.option('--guests <count>', 'number of guests (default: one on each node)', upTo(GUESTS_MAX))
+		.option('--guests <count>', 'number of guests (default: one on each node)', upTo(GUESTS_MAX, 1))
 		.option(
 			'--guest-cores <count>',
 			`cores of a guest (default: ${GUEST_SIZE.guestCores})`,
-			upTo(256),
+			upTo(256, 1),
 		)
 		.option(
 			'--guest-memory <size>',

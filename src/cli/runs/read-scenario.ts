@@ -44,17 +44,27 @@ const isComposeFile = (file: string, text: string): boolean =>
 	(/^(services|include):/m.test(text) || /compose\.override\.ya?ml$/.test(file)) &&
 	!/^(steps|schemaVersion):/m.test(text);
 
-/** Designs and compose files may lie among them. Any other YAML file is read, so that a test with a misspelt key is not passed over. */
-async function scenariosIn(folder: string): Promise<readonly {file: string; text: string}[]> {
-	const found = [];
+export type YamlFile = {readonly file: string; readonly text: string};
+
+/** Designs and compose files may lie among the scenarios. Any other YAML file counts as one, so that a test with a misspelt key is not passed over. */
+export async function documentsIn(
+	folder: string,
+): Promise<{readonly scenarios: readonly YamlFile[]; readonly designs: readonly string[]}> {
+	const scenarios: YamlFile[] = [];
+	const designs: string[] = [];
 	const isOwn = (file: string): boolean =>
 		isYaml(file) && (isSavedInput(`${folder}/`) || !isSavedInput(file));
 	for (const file of (await filesAt(folder)).filter(isOwn)) {
 		const text = await readInput(file, 'scenario');
-		if (documentKind(text) !== 'design' && !isComposeFile(file, text)) {
-			found.push({file, text});
-		}
+		if (isComposeFile(file, text)) continue;
+		if (documentKind(text) === 'design') designs.push(file);
+		else scenarios.push({file, text});
 	}
+	return {scenarios, designs};
+}
+
+async function scenariosIn(folder: string): Promise<readonly YamlFile[]> {
+	const {scenarios: found} = await documentsIn(folder);
 	if (found.length === 0) {
 		throw usage(
 			'no-scenarios',
