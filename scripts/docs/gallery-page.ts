@@ -6,6 +6,7 @@ import {GALLERY, galleryPlace, type GalleryName} from '../../src/model/draft/gal
 import {missesTwoMs} from '../../src/judge/scoring/findings/read.ts';
 import {standingWords, VERDICT_WORDS} from '../../src/report/words.ts';
 import type {Verdict} from '../../src/judge/scoring/result.types.ts';
+import {publishedClustersSection} from './published-clusters.ts';
 
 export type GalleryEntry = {
 	readonly title: string;
@@ -27,7 +28,7 @@ Small designs for common kinds of clusters, each under 60 lines. Start from the 
 
 [The reference](design-reference.md) has all keys. The verdicts below are the simulator's.
 
-This page is generated from the designs' first lines: change them and run \`npm run generate\`.
+This list is generated from the designs' first lines: change them and run \`npm run generate\`.
 `;
 
 export async function galleryPage(): Promise<string> {
@@ -38,7 +39,7 @@ export async function galleryPage(): Promise<string> {
 		const link = `[${title}](../../${galleryPlace(name)})`;
 		return `- **${link}** (\`${name}\`)\n  ${about}\n  _${standingWords(standing)}_: ${why}\n`;
 	});
-	return `${INTRODUCTION}\n${items.join('')}`;
+	return `${INTRODUCTION}\n${items.join('')}\n${publishedClustersSection()}`;
 }
 
 export async function galleryEntry(name: GalleryName): Promise<GalleryEntry> {

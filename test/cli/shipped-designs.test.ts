@@ -1,9 +1,12 @@
 /** What a good engineer says of each shipped design once everything was tried: from the facts in its head. */
 import {readdirSync} from 'node:fs';
 import test from 'ava';
-import type {Verdict} from '../../src/judge/scoring/result.types.ts';
+import {PUBLISHED_CLUSTERS} from '../../scripts/docs/published-clusters.ts';
+import type {Result, Verdict} from '../../src/judge/scoring/result.types.ts';
 import {longUnless} from '../_support/long.ts';
+import {shippedText} from '../_support/networks.ts';
 import {shippedProof} from '../_support/shipped-proofs.ts';
+import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 const FOLDER = 'topology';
 
@@ -88,6 +91,26 @@ for (const [name, [expectedVerdict, expectedFailure, mended]] of Object.entries(
 			);
 		},
 	);
+}
+
+const blockingIn = ({findings}: Result): readonly string[] =>
+	findings.filter(({state}) => state === 'blocks').flatMap(({checks}) => checks);
+
+for (const {name, verdict, checks, assumption, variant} of PUBLISHED_CLUSTERS) {
+	test.serial(`the gallery’s row of ${name} says what its proofs say (long)`, async t => {
+		const stillBlocking = (result: Result) => checks.filter(id => blockingIn(result).includes(id));
+		const built = await shippedProof(t, `${FOLDER}/${name}.yaml`);
+		t.deepEqual([built.verdict, stillBlocking(built)], [verdict, checks]);
+		if (assumption !== null) {
+			const {result} = await proveWithoutAdvice(shippedText(name).replaceAll(...assumption.undo));
+			t.deepEqual(stillBlocking(result), [], 'without the assumption');
+		}
+		if (variant !== null) {
+			const repaired = await shippedProof(t, `${FOLDER}/${variant.name}.yaml`);
+			t.deepEqual([repaired.verdict, stillBlocking(repaired)], [variant.verdict, checks.slice(1)]);
+			t.true(variant.left === undefined || blockingIn(repaired).includes(variant.left.check));
+		}
+	});
 }
 
 test('the middle of a partial mesh is missed only when its pings go unanswered, and is missed then', async t => {
