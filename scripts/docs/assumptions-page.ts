@@ -92,15 +92,15 @@ export function assumptionsPage(): string {
 		),
 		section(
 			'Providers’ lines',
-			['preset', 'one-way delay', 'speed', 'guessed', 'source'],
+			['preset', 'one-way delay', 'speed', 'guessed'],
 			Object.entries(PROVIDER_PRESETS).map(([name, preset]) => [
 				`\`${name}\``,
 				formatDurationMs(preset.oneWayDelayMs),
 				formatRateBps(preset.rateBps),
 				preset.unverified.map(figure => FIGURES[figure]).join(', '),
-				preset.source,
 			]),
 		),
+		'The design reference has [their sources](design-reference.md#provider-presets).\n',
 		section(
 			'Failures and repairs, for the yearly downtime only',
 			['part', 'failures a year', 'hours to repair', 'typical values and their source'],

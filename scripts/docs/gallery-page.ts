@@ -26,10 +26,13 @@ Small designs for common kinds of clusters, each under 60 lines. Start from the 
     ringproof check cluster.yaml            # at once, from the design alone
     ringproof prove cluster.yaml            # breaks every part of it
 
-[The reference](design-reference.md) has all keys. The verdicts below are the simulator's.
+[The reference](design-reference.md) has all keys. The verdicts on this page are the simulator's. Prices and cable lengths are examples.
 
 This list is generated from the designs' first lines: change them and run \`npm run generate\`.
 `;
+
+/** What the designs say one by one, and the introduction says once. */
+const EXAMPLES = / The prices are examples\.( So are the lengths\.)?/;
 
 export async function galleryPage(): Promise<string> {
 	const entries = await Promise.all(
@@ -37,7 +40,7 @@ export async function galleryPage(): Promise<string> {
 	);
 	const items = entries.map(({name, entry: {title, about, why, ...standing}}) => {
 		const link = `[${title}](../../${galleryPlace(name)})`;
-		return `- **${link}** (\`${name}\`)\n  ${about}\n  _${standingWords(standing)}_: ${why}\n`;
+		return `- **${link}** (\`${name}\`)\n  ${about.replace(EXAMPLES, '')}\n  _${standingWords(standing)}_: ${why}\n`;
 	});
 	return `${INTRODUCTION}\n${items.join('')}\n${publishedClustersSection()}`;
 }

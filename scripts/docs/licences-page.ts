@@ -1,7 +1,7 @@
 /** docs/licences.md: what is installed from the package registry, and under which licence, from the lock file alone. */
 import {ownText} from '../../src/core/files/own.ts';
 
-type Locked = {readonly license?: string};
+type Locked = {readonly license?: string; readonly cpu?: readonly string[]};
 
 type Package = Locked & {readonly name: string};
 
@@ -39,6 +39,8 @@ export async function licencesPage(): Promise<string> {
 		'',
 		'## What the build and the tests install',
 		'',
+		'A name that ends in `*` stands for the builds of one program for all platforms.',
+		'',
 		...tableOf(all),
 		'',
 	].join('\n');
@@ -49,8 +51,11 @@ function tableOf(packages: readonly Package[]): readonly string[] {
 	const licences = [...new Set(packages.map(({license}) => license ?? NONE))].sort();
 	const rows = licences.map(licence => {
 		const members = packages.filter(({license}) => (license ?? NONE) === licence);
-		const names = members.map(({name}) => name);
+		const names = members.map(listedName);
 		return `| ${licence} | ${[...new Set(names)].sort().join(', ')} |`;
 	});
 	return ['| licence | packages |', '| --- | --- |', ...rows];
 }
+
+const listedName = ({name, cpu}: Package): string =>
+	cpu === undefined ? name : name.replace(/^(@[^/]+\/).+/, '$1*');

@@ -41,7 +41,7 @@ export const PUBLISHED_CLUSTERS: readonly PublishedCluster[] = [
 		reason: 'Ceph shares corosync’s only link, so nodes can be reset.',
 		checks: ['ring-and-storage'],
 		assumption: {
-			text: 'HA is on, and a rebuild fills the tunnel. Its builder reports no full link.',
+			text: 'A rebuild fills the tunnel while HA is on. Its builder reports no full link.',
 			undo: ['highlyAvailable: true', 'highlyAvailable: false'],
 		},
 		variant: null,
