@@ -38,6 +38,8 @@ export type GuestAbsence = {
 	readonly outages: readonly Span[];
 	/** Whether the guest ran again: before the repair if the cluster kept quorum, or else by the end of the run. */
 	readonly isBack: boolean;
+	/** Whether the fault took quorum until its repair, so that only the time after it is counted. */
+	readonly waitsForRepair: boolean;
 };
 
 export type Reset = {
@@ -87,6 +89,7 @@ function absence(
 		guest,
 		longestMs: outageWithin(away, {fromMs, toMs: timeline.toMs}).longestMs,
 		outages: clip(away, {fromMs, toMs: timeline.toMs}),
+		waitsForRepair: !keepsQuorum,
 		isBack: !away.some(gap => gap.fromMs <= askedMs && gap.toMs >= askedMs),
 	};
 }

@@ -3,6 +3,7 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {remedyText} from '../impact/remedies.ts';
+import {switches} from './_switches.ts';
 
 type Values = CheckOutcome['values'];
 
@@ -53,6 +54,19 @@ export function unknown(
 /** The outcome when the check does not apply to this kind of design. */
 export function notApplicable(reason: string): CheckOutcome {
 	return {status: 'not-applicable', evidence: 'static', reason, remedy: null, values: {}};
+}
+
+/** The outcome when the check applies, but what another check reports keeps it from testing anything. */
+export function untested<Outcome extends Pick<CheckOutcome, 'status' | 'reason' | 'values'>>(
+	outcome: Outcome,
+	because: string,
+): Outcome {
+	return {
+		...outcome,
+		status: 'not-applicable',
+		reason: `Not judged, because ${because}.`,
+		values: {...outcome.values, ...switches({isUntested: true})},
+	};
 }
 
 export const NO_CLUSTER = notApplicable('The design has no corosync cluster.');

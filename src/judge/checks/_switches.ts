@@ -31,6 +31,10 @@ type Switches = {
 	readonly isLoss?: boolean;
 	/** The root of the spanning tree decides a round trip. */
 	readonly changesLatency?: boolean;
+	/** It applies to the design, but another check reports what keeps it from being tested. */
+	readonly isUntested?: boolean;
+	/** The flaw lets a node without the others have quorum. */
+	readonly risksQuorum?: boolean;
 	/** The live lab cannot answer it. */
 	readonly simulatorOnly?: boolean;
 	/** Guests are unreachable on their own node, before anything fails. */

@@ -16,6 +16,7 @@ import type {LatencyAnswer} from './answers/schema.ts';
 import {type Finding, findingsByFailure, isOpen, type WithFindings} from './findings/read.ts';
 import {LINK_GAP} from './findings/of-gaps.ts';
 import {STATES} from './findings/schema.ts';
+import {hasCheck} from '../../model/network/check-ids.ts';
 
 type Found = Caveat & {readonly finding: Finding | undefined};
 
@@ -27,9 +28,9 @@ export function withCaveats(
 	rules: readonly Check[],
 ): readonly Row[] {
 	const found = [
+		...ofWholeCluster(judged),
 		...ofChecks(network, judged, rules),
 		...ofDetours(network, judged),
-		...ofMissingLink(judged),
 	].toSorted(
 		(a, b) => rankOf(a) - rankOf(b) || Object.keys(b.cells).length - Object.keys(a.cells).length,
 	);
@@ -81,15 +82,19 @@ function ofDetours(network: Network, {answers: {latency}}: Judged): readonly Fou
 	});
 }
 
-/** No row shows that quorum holds if the design lacks corosync's link. */
-function ofMissingLink({findings, consequences}: Judged): readonly Found[] {
-	const finding = findings.find(({id}) => id === LINK_GAP.id);
+/** No row shows that quorum holds if the cluster does not form, or if the design lacks corosync's link. */
+function ofWholeCluster({findings, consequences}: Judged): readonly Found[] {
+	const missing = findings.find(({id}) => id === LINK_GAP.id);
+	const unformed = findings.find(one => isOpen(one) && hasCheck(one.checks, 'cluster-forms'));
+	const finding = missing ?? unformed;
+	const management =
+		missing === undefined && unformed?.unanswered !== true ? 'no full cluster' : 'unknown';
 	return finding === undefined
 		? []
 		: [
 				{
 					failures: consequences.map(({id}) => id),
-					cells: {management: 'unknown'},
+					cells: {management},
 					cutsOffNodes: true,
 					finding,
 				},

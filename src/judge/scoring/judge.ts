@@ -25,6 +25,7 @@ import {judgeTests} from './tests/judge-tests.ts';
 import {trusted} from './trust.ts';
 import {withOpenQuestions} from './unconfirmed.ts';
 import {switchesOf} from '../checks/_switches.ts';
+import {withoutUntestedPasses} from './premises.ts';
 
 /** The part of a result that can be recalculated from the saved histories. */
 export type Judgement = Pick<
@@ -59,7 +60,10 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	const consequences = consequencesOf(network, runs) ?? [];
 	const assumed = assumedOf(network);
 	const results = withOpenQuestions(
-		checks.map(check => withGuesses(askCheck(check, input), assumed)),
+		withoutUntestedPasses(
+			checks.map(check => withGuesses(askCheck(check, input), assumed)),
+			network,
+		),
 		network,
 		consequences,
 	).map((result, index, all) => withTrueRemedy(withTrueTitle(result, checks[index]), all));

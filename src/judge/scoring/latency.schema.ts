@@ -14,6 +14,12 @@ export const latencySchema = z
 		from: z.string(),
 		to: z.string(),
 		...rangeFields,
+		own: z
+			.object({lowMs: z.number(), highMs: z.number().nullable()})
+			.describe(
+				'The range of this pair alone, where it is pinged or stated and other pairs have a different one.',
+			)
+			.optional(),
 		parts: z
 			.array(
 				z.object({

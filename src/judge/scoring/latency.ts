@@ -14,11 +14,14 @@ import {
 	restRange,
 	ringBudgets,
 	settlingText,
+	isOwnPing,
+	isPinged,
 } from '../checks/latency/_ranges.ts';
 import type {Latency} from './latency.schema.ts';
 import type {CheckResult} from './result.types.ts';
 import {missesTarget} from '../../model/network/two-ms.ts';
 import {figuresOf, figuresIn} from '../checks/_figures.ts';
+import {formatRoundTrips} from '../../core/quantity-text.ts';
 
 /** A run's excess over the design gets a part of its own from here on. Below, it is the time that a ping's bits take on the wire. */
 const EXCESS_MS_MIN = 0.05;
@@ -28,17 +31,25 @@ const bounded = (ms: number): number | null => (ms === Infinity ? null : rounded
 /** Returns `undefined` if no two nodes have a path to each other. */
 export function latencyOf(network: Network, checks: readonly CheckResult[]): Latency | undefined {
 	const budgets = ringBudgets(network);
-	const budget = slowestOf(budgets);
+	const budget = slowestOf(network, budgets);
 	const designedMs = designedRttMsMax(network);
 	if (budget === undefined || designedMs === null) {
 		return undefined;
 	}
-	const {typicalMs, certainMs, isInLab} = idleFigures(checks, designedMs);
+	const {typicalMs, certainMs, isInLab} = idleFigures(checks, {
+		designedMs,
+		arePinged: budgets.every(isPinged),
+	});
 	const isExact = budgets.every(isStated);
 	const figureMs = isExact ? typicalMs : certainMs;
 	const excess = excessParts(roundedMs(figureMs - designedMs), isInLab);
 	const counts = excess.length > 0 || isExact;
-	const {lowMs, highMs} = restRange(network, counts ? figureMs : Math.min(figureMs, designedMs));
+	const figure = {figureMs: counts ? figureMs : Math.min(figureMs, designedMs), isInLab};
+	const {lowMs, highMs} = restRange(network, figure);
+	const own = restRange(network, figure, [budget]);
+	const isApart =
+		(isPinged(budget) || isStated(budget)) &&
+		formatRoundTrips(own.lowMs, own.highMs) !== formatRoundTrips(lowMs, highMs);
 	const seenMs = isInLab ? typicalMs : 0;
 	return {
 		from: budget.from.device,
@@ -46,7 +57,11 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 		lowMs,
 		typicalMs: Math.min(highMs, Math.max(lowMs, typicalMs)),
 		highMs: bounded(Math.max(highMs, seenMs, unexplainedBoundMs(checks))),
-		parts: [...budget.parts.map(({id: _, ...part}) => part), ...excess],
+		...(isApart && {own: {lowMs: own.lowMs, highMs: bounded(own.highMs)}}),
+		parts: [
+			...budget.parts.map(({id: _, ...part}) => part),
+			...(isPinged(budget) && !isInLab ? [] : excess),
+		],
 		isMeasuredOnHardware: budget.parts.every(({kind}) => kind === 'ping' || kind === 'short-ping'),
 		assumesOneSite: assumesOneSite(network, budget),
 		highMsAfterFailure: bounded(maxOf([0, ...detourBudgets(network).map(highOf)])),
@@ -55,13 +70,17 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 	};
 }
 
-/** The p99 of a run, or else the forecast. `certainMs` leaves out what the lab's host may have added to it. */
-function idleFigures(checks: readonly CheckResult[], designedMs: number) {
-	const typicalMs = figuresIn(checks, 'latency-effects').p99Ms ?? designedMs;
-	const certainMs = Math.min(typicalMs, figuresIn(checks, 'ring-latency').p99MsMin ?? typicalMs);
+/** The p99 of a run, or else the forecast. The simulator does not overrule pings. `certainMs` leaves out what the lab's host may have added. */
+function idleFigures(
+	checks: readonly CheckResult[],
+	{designedMs, arePinged}: {readonly designedMs: number; readonly arePinged: boolean},
+) {
 	const isInLab = checks.some(
 		({id, evidence}) => id === 'latency-effects' && evidence === 'measured',
 	);
+	const runMs = arePinged && !isInLab ? null : figuresIn(checks, 'latency-effects').p99Ms;
+	const typicalMs = runMs ?? designedMs;
+	const certainMs = Math.min(typicalMs, figuresIn(checks, 'ring-latency').p99MsMin ?? typicalMs);
 	return {typicalMs, certainMs, isInLab};
 }
 
@@ -75,8 +94,9 @@ function unexplainedBoundMs(checks: readonly CheckResult[]): number {
 	return hostWasBusy === true && beyondCablesMs > 0 ? (p99Ms ?? 0) : 0;
 }
 
-/** Returns the pair that is certainly above the target, or else the one that can be the slowest. */
-function slowestOf(budgets: readonly PairBudget[]): PairBudget | undefined {
+/** Returns the pair that is certainly above the target, or else the one that can be the slowest. Of pairs that share a ping, it is the pinged one. */
+function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | undefined {
+	const budgets = [...all.filter(one => isOwnPing(network, one)), ...all];
 	const certain = largest(budgets, ({lowMs}) => lowMs);
 	return certain !== undefined && missesTarget(certain) ? certain : largest(budgets, highOf);
 }

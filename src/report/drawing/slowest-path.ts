@@ -17,6 +17,7 @@ import {latencyText} from '../words.ts';
 import {PART_COLOURS} from './slowest-path-style.ts';
 import {px, ticks} from './svg.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
+import {otherPairsClause, pairRange} from '../../judge/scoring/slowest-pair.ts';
 
 /** The room above the bar for the target's name, and beneath it for the axis. */
 const BAR_TOP = 15;
@@ -47,8 +48,10 @@ const BASIS_WORDS: Readonly<Record<Part['basis'], string>> = {
 	simulated: 'simulated',
 };
 
-export const slowestPathTitle = ({from, to, lowMs, highMs}: Latency): string =>
-	`The slowest path, ${from} – ${to}: ${formatRoundTrips(lowMs, highMs)} when idle`;
+export function slowestPathTitle(latency: Latency): string {
+	const {lowMs, highMs} = pairRange(latency);
+	return `The slowest path, ${latency.from} – ${latency.to}: ${formatRoundTrips(lowMs, highMs)} when idle${otherPairsClause(latency)}`;
+}
 
 /** Returns a part's name, its range, and where that comes from. */
 export const partCells = ({

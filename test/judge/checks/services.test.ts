@@ -87,7 +87,12 @@ test('runs that do not tell where guests are leave what hangs on them unknown', 
 });
 
 test('a power loss and a pulled cable cost a guest some minutes, and the watchdog resets who was cut off', async t => {
-	const network = networkOf(servicesText());
+	const network = networkOf(
+		servicesText().replace(
+			'profile: pve-2ms',
+			"$&, accept: {'switch:sw': A spare lies beside it.}",
+		),
+	);
 	const runs = await tried(network, ['node-crash', 'cable-cut']);
 	const {status, evidence, reason, values} = outcome('services-come-back', network, runs);
 	t.is(status, 'pass', reason);

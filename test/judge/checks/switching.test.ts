@@ -271,7 +271,10 @@ test('LACP over two switches asks for a stack or an MLAG pair', t => {
 	t.is(unmanaged.status, 'fail');
 	tells(t, unmanaged.reason, ['unmanaged', 'sw1']);
 	for (const key of ['mlag', 'stack']) {
-		const united = scattered.replaceAll('spanningTree: none', `${key}: core`);
+		const splittable = scattered.replaceAll('spanningTree: none', `${key}: core`);
+		t.like(judged(splittable, id), {status: 'fail', values: {isNote: true}});
+		tells(t, judged(splittable, id).reason, ['keepalive', 'trunk']);
+		const united = splittable.replaceAll(`${key}: core`, '$&, keepalive: true');
 		t.is(judged(united, id).status, 'pass');
 		t.is(judged(united, 'broadcast-loops').status, 'pass');
 	}

@@ -139,7 +139,7 @@ test('the ring’s MTU is told with the tunnel’s overhead', t => {
 		tunnelOverheadBytes: overhead,
 	});
 	const san = outcome('ring-mtu', shippedNetwork('campus-san'));
-	tells(t, san.reason, ['1500 bytes', '3']);
+	tells(t, san.reason, ['1500 bytes', 'link 0']);
 	t.deepEqual(san.values, {pair: 'hv1 and hv2', pathBytes: 1500, portBytes: 1500});
 	const [from, to] = [deviceId(A), deviceId(B)];
 	const probed = ran('steady', told => {

@@ -59,7 +59,7 @@ test('where the preferred link is dead, the answer is about the next one too', t
 test('a slow spare link is a note, and blocks only against a demanded limit', t => {
 	const slow = twoLinks({third: 'oneWayDelay: 4ms'});
 	t.deepEqual(slow.answers.latency?.idle, twoLinks().answers.latency?.idle);
-	t.like(slow.answers.latency, {state: 'yes', mark: 'pass'});
+	t.like(slow.answers.latency, {state: 'partly', mark: 'accepted'});
 	t.is(slow.findings.find(({id}) => id === 'spare-links')?.state, 'note');
 	const demanded = twoLinks({third: 'oneWayDelay: 1.2ms', rest: 'maxRtt: 2ms'});
 	t.like(demanded, {verdict: 'not-ready', answers: {latency: {mark: 'fail'}}});

@@ -2,6 +2,7 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {type Change, corosyncOf} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair} from '../_repair.ts';
+import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 
 /** The options that can give quorum to a minority. `expected_votes` can also deny it to a majority. */
 const TOO_EAGER = [
@@ -23,7 +24,8 @@ export const quorumOptions: Change = {
 	id: 'quorum-options',
 	propose(design, {cause}) {
 		const quorum = corosyncOf(design).quorum ?? {};
-		const suspects = SUSPECTS[cause] ?? TOO_EAGER;
+		const isLoop = cause === 'quorum-configuration' && mayFenceInLoop(design.network.cluster);
+		const suspects = SUSPECTS[isLoop ? 'wait-for-all' : cause] ?? TOO_EAGER;
 		const keys = suspects.filter(key => Object.hasOwn(quorum, key));
 		const weighted = Object.entries(design.spec.servers)
 			.filter(([, {votes = 1}]) => votes !== 1)

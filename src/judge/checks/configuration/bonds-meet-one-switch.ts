@@ -2,10 +2,17 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
 import type {Device, Network} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf, lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
-import {isAggregated, logicalSwitch, switchGroups} from '../../../model/network/queries/mlag.ts';
+import {
+	isAggregated,
+	logicalSwitch,
+	switchGroups,
+	type SwitchGroup,
+} from '../../../model/network/queries/mlag.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
-import {listed, counted} from '../../../core/text.ts';
+import {listed, counted, joined} from '../../../core/text.ts';
+import {asNote} from '../_breach.ts';
+import {switchesOf} from '../_switches.ts';
 
 const TEXT = {
 	none: 'No bond needs an aggregate on the switch.',
@@ -24,6 +31,12 @@ const TEXT = {
 		`The bond ${bond} asks for an aggregate on ${switches.join(' and ')}, which is unmanaged and cannot make one.`,
 	noPeerLink: (switches: readonly string[]) =>
 		`No cable joins ${switches.join(' and ')}, so they cannot act as one switch: a node that loses a NIC is cut off from the other.`,
+	splitTitle: 'One cable can split a pair of switches',
+	split: ({members, peerCables}: SwitchGroup) =>
+		`${joined(members)} have no keepalive, so if ${listed(peerCables)} fails, both stay active. ` +
+		'What bonds do then depends on the vendor; a pair that splits into two LACP ids is not modelled.',
+	bothActive: 'both switches stay active',
+	addKeepalive: 'Give the switches a keepalive path (`keepalive: true`), or a second peer cable.',
 	addPeerLink:
 		'Add the peer link or the stacking cables under `cables`: two of them, with one `lag`.',
 	more: (count: number) =>
@@ -43,11 +56,20 @@ export const bondsMeetOneSwitch: Check = {
 	source:
 		'IEEE 802.1AX-2014, 6.3.2: links are aggregated between one pair of systems; Linux, Documentation/networking/bonding.rst, 11.2 and 12.',
 	gate: false,
+	caveats: network => [
+		{
+			failures: splittablePairs(network).flatMap(({peerCables}) =>
+				peerCables.map(id => `cable:${id}`),
+			),
+			cells: {users: TEXT.bothActive},
+		},
+	],
 	judge({network}) {
 		const bonds = network.devices.flatMap(device => aggregatesOf(network, device));
 		const [spread] = network.devices.flatMap(device => spreadBondsOf(network, device));
 		const outcome = bonds.length === 0 ? notApplicable(TEXT.none) : judgeAggregates(network, bonds);
-		return spread === undefined || outcome.status === 'fail'
+		return spread === undefined ||
+			(outcome.status === 'fail' && switchesOf(outcome).isNote !== true)
 			? outcome
 			: failed('static', {
 					reason: TEXT.spread(spread.id, spread.switches),
@@ -73,6 +95,11 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 			values,
 		);
 	}
+	const [splittable] = splittablePairs(network);
+	if (worst === undefined && splittable !== undefined) {
+		const texts = {reason: TEXT.split(splittable), remedy: TEXT.addKeepalive};
+		return asNote({...failed('static', texts, values), title: TEXT.splitTitle});
+	}
 	if (worst === undefined) {
 		return passed('static', TEXT.met(bonds.length), values);
 	}
@@ -86,6 +113,13 @@ function judgeAggregates(network: Network, bonds: readonly Aggregate[]): CheckOu
 		gate: isFixed,
 	};
 }
+
+/** The pairs that one failed cable leaves with two active switches. */
+const splittablePairs = (network: Network): readonly SwitchGroup[] =>
+	switchGroups(network).filter(
+		({keepalive, peerCables, aggregates}) =>
+			!keepalive && peerCables.length === 1 && aggregates.length > 0,
+	);
 
 /** Lists the balance-tlb and balance-alb bonds that span several switches. They need no LAG, but send through all their NICs. */
 function spreadBondsOf(network: Network, {id, ports}: Device) {

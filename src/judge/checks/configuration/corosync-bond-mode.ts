@@ -10,7 +10,7 @@ import {switches, switchesOf} from '../_switches.ts';
 
 const TEXT = {
 	noBond: 'No corosync link runs over a bond.',
-	safe: 'No bond under corosync balances traffic without LACP.',
+	safe: 'No bond under corosync has a mode that Proxmox VE advises against.',
 	balancing: (mode: string, bonds: readonly string[]) =>
 		`The mode of ${listed(bonds)} is ${mode}. If a NIC stops sending but keeps its link, nodes reach different subsets of each other there`,
 	ifSilent: 'if silent, may be lost',

@@ -25,6 +25,7 @@ const TEXT = {
 		`Add memory to ${listed(servers)}, or run fewer or smaller guests and OSDs there.`,
 	unknown: (servers: readonly string[]) =>
 		`Guests would be restarted on ${listed(servers)}, whose memory the design does not give.`,
+	asFarAsStated: 'Memory is enough as far as the design states it',
 	addMemory: 'Add `resources: {memory: …}` to every node that may run guests.',
 };
 
@@ -64,12 +65,17 @@ export const guestsFitInMemory: Check = {
 		}
 		const unstated = failoverTargets(network).filter(server => !serverMemory(network).has(server));
 		const uncounted = services.filter(({memoryBytes}) => memoryBytes === 0).length;
+		const isComplete =
+			uncounted === 0 && services.every(({server}) => serverMemory(network).has(server));
 		return unstated.length > 0
 			? {
 					...unknown(TEXT.unknown(unstated), TEXT.addMemory),
 					values: switches({isAfterFailure: true}),
 				}
-			: passed('static', reason + TEXT.uncounted(uncounted), values);
+			: {
+					...passed('static', reason + TEXT.uncounted(uncounted), values),
+					...(!isComplete && {title: TEXT.asFarAsStated}),
+				};
 	},
 };
 

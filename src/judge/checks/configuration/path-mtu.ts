@@ -33,7 +33,7 @@ type PacketPath = {
 export const pathMtu: Check = {
 	id: 'path-mtu',
 	titles: {
-		pass: 'Tunnels and storage fit the path MTU',
+		pass: 'Full-size packets of tunnels and storage arrive',
 		fail: 'Tunnels or storage exceed the path MTU',
 	},
 	category: 'configuration',

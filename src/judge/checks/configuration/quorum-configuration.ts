@@ -4,6 +4,8 @@ import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {switches} from '../_switches.ts';
+import {mayFenceInLoop} from '../../../model/network/queries/fencing.ts';
 
 const TEXT = {
 	refused: (message: string) => `corosync refuses to start: ${message}`,
@@ -15,12 +17,19 @@ const TEXT = {
 		reason: `The QDevice does not start and gives no vote: ${message}`,
 		remedy: 'Give the QDevice one vote.',
 	}),
-	allEffective: 'Every quorum option takes effect.',
+	allEffective: 'Corosync neither refuses nor overrides any of them.',
 	changed: (messages: readonly string[]) =>
 		`corosync overrides the configuration: ${messages.join(' ')}`,
 	shrinks:
 		'`last_man_standing` lowers the votes needed for quorum as nodes leave. ' +
 		'Without `wait_for_all`, nodes that boot meanwhile can form a second cluster with quorum.',
+	loopTitle: 'Two nodes can fence each other in a loop',
+	loop:
+		'With `two_node` and without `wait_for_all`, a fenced node that boots while it is still cut off has quorum alone, and fences the survivor. ' +
+		'That fence loop needs fencing by reboot and a cluster that starts at boot, and was not simulated.',
+	loopGist:
+		'Without `wait_for_all`, a fenced node that boots while cut off can fence the survivor.',
+	stopLoop: 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.',
 	stopShrinking: 'Remove `last_man_standing`, or set `wait_for_all: 1` beside it.',
 	remedy: 'Remove the options that have no effect, or the ones that disable them.',
 };
@@ -28,13 +37,13 @@ const TEXT = {
 export const quorumConfiguration: Check = {
 	id: 'quorum-configuration',
 	titles: {
-		pass: 'All votequorum options take effect, and are safe together',
+		pass: 'All votequorum options take effect',
 		fail: 'Some votequorum options do not take effect, or are unsafe',
 	},
 	category: 'configuration',
 	source:
 		'corosync 3.1.7, exec/votequorum.c:1337-1537: options that exclude, imply or disable each other. ' +
-		'votequorum(5): last_man_standing needs wait_for_all in a high availability cluster.',
+		'votequorum(5): last_man_standing needs wait_for_all in a high availability cluster, and two_node turns it on.',
 	gate: false,
 	judge({network: {cluster}}) {
 		if (cluster === null) {
@@ -51,6 +60,13 @@ export const quorumConfiguration: Check = {
 		const refusal = deviceRefusal(cluster);
 		if (refusal !== null) {
 			return {...failed('static', refusal), gate: true};
+		}
+		if (mayFenceInLoop(cluster)) {
+			const texts = {reason: TEXT.loop, gist: TEXT.loopGist, remedy: TEXT.stopLoop};
+			return {
+				...failed('static', texts, {warnings: 1, ...switches({risksQuorum: true})}),
+				title: TEXT.loopTitle,
+			};
 		}
 		// Whoever sets two_node also chooses wait_for_all, so that warning is dropped.
 		const warnings = result.warnings.filter(({code}) => code !== 'two-node-implies-wait-for-all');

@@ -1,4 +1,3 @@
-import {counted} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {hasKnetMtu} from '../../../model/network/queries/release.ts';
@@ -8,7 +7,7 @@ import {framingOf} from '../../../model/cluster/knet/sizes.ts';
 import {knetTimers} from '../../../model/cluster/knet/timers.ts';
 import {preferredOf} from '../../../model/network/queries/preferred-link.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
 import {answersInPeace} from '../_probes.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {figures} from '../_figures.ts';
@@ -16,8 +15,11 @@ import {figures} from '../_figures.ts';
 const TEXT = {
 	nothingPassed: 'No packet passed between any two nodes.',
 	seeForms: 'See the check cluster-forms.',
-	passes: (bytes: number, pairs: number) =>
-		`Packets of ${bytes} bytes pass between ${counted(pairs, 'pair')}`,
+	passes: (bytes: number, linkNumber: number) =>
+		`Packets of ${bytes} bytes pass between the nodes on link ${linkNumber}`,
+	onlyPreferred: 'Full-size packets pass on the link that corosync prefers',
+	narrowSpare: ({linkNumber, pair, pathBytes}: HeardPair) =>
+		` On link ${linkNumber}, at most ${pathBytes} bytes pass between ${pair}.`,
 	lost: ({pair, pathBytes}: HeardPair, sender: string) =>
 		`At most ${pathBytes} bytes pass between ${pair}, but ${sender}`,
 	gist: ({pair, pathBytes}: HeardPair) =>
@@ -104,17 +106,22 @@ function judged(
 		...overheadOf(network),
 		...(lookMs === null ? {} : figures({discoveryMs: lookMs})),
 	};
-	return pathBytes >= port
-		? passed(evidence, `${TEXT.passes(port, heard.length)}${splitWords(network)}.`, values)
-		: failed(
-				evidence,
-				{
-					reason: `${TEXT.lost(narrowest, senderWords(network, port))}${refusalWords(network)}.${lookMs === null ? '' : TEXT.discovery(lookMs)}`,
-					gist: TEXT.gist(narrowest),
-					remedy: TEXT.remedy(pathBytes, hasKnetMtu(network)),
-				},
-				values,
-			);
+	if (pathBytes >= port) {
+		const reason = `${TEXT.passes(port, narrowest.linkNumber)}${splitWords(network)}.`;
+		const spare = heard.find(one => one.pathBytes < one.sentBytes);
+		return spare === undefined
+			? passed(evidence, reason, values)
+			: titled(TEXT.onlyPreferred, passed(evidence, reason + TEXT.narrowSpare(spare), values));
+	}
+	return failed(
+		evidence,
+		{
+			reason: `${TEXT.lost(narrowest, senderWords(network, port))}${refusalWords(network)}.${lookMs === null ? '' : TEXT.discovery(lookMs)}`,
+			gist: TEXT.gist(narrowest),
+			remedy: TEXT.remedy(pathBytes, hasKnetMtu(network)),
+		},
+		values,
+	);
 }
 
 function byDesign(network: Network): readonly PairMtu[] {

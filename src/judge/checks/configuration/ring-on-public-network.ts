@@ -9,7 +9,7 @@ import {failed, notApplicable, passed} from '../_outcome.ts';
 
 const TEXT = {
 	nothing: 'The design has neither a corosync cluster nor shared storage.',
-	encrypted: 'All cluster and storage traffic on public networks is encrypted.',
+	encrypted: 'Neither corosync nor shared storage crosses a public network unencrypted.',
 	exposed: (traffic: string, places: readonly string[]) =>
 		`${capital(traffic)} crosses a public network (${listed(places)}) unencrypted, where others can read and change it.`,
 	remedy: 'Move it to a private network or into an encrypted tunnel such as WireGuard.',

@@ -1,4 +1,4 @@
-import {counted, listed} from '../../../core/text.ts';
+import {counted, listed, oneOrMany} from '../../../core/text.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
@@ -7,7 +7,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {movedGuests, reachableHosts} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
 import {opening, addVote} from '../_words.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
@@ -48,11 +48,14 @@ function failoverOutcome(network: Network): CheckOutcome {
 	const values = {services: named.length, problems: problems.length};
 	const [first] = problems;
 	return first === undefined
-		? passed(
-				'static',
-				`${counted(named.length, 'HA guest')} can fail over to another node, ` +
-					`and ${isFenced ? 'the lost one is fenced first' : 'a watchdog fences the lost one'}.`,
-				values,
+		? titled(
+				'HA guests are set up to fail over, with fencing',
+				passed(
+					'static',
+					`${counted(named.length, 'HA guest')} may run on another node with ${oneOrMany(named, 'its disk', 'their disks')}, ` +
+						`and ${isFenced ? 'fencing is configured' : 'a watchdog fences a lost node'}.`,
+					values,
+				),
 			)
 		: {
 				...failed(

@@ -14,7 +14,7 @@ import {
 import {lastingLoadsOf} from '../../../model/workload/traffic/short-jobs.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import type {CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
 import {isMet, limitText, requirementsFor} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {certainP99Ms, designedRttMsMax, idlePairs} from './_latency.ts';
@@ -43,6 +43,7 @@ export const RESET_TEXT = {
 };
 
 const TEXT = {
+	onlyDeclared: 'Declared traffic keeps round trips within the limit',
 	free: 'No bulk traffic fills a queue that corosync waits in.',
 	notJudged: (trip: LoadedRoundTrip) =>
 		`No declared traffic delays corosync. ${capital(loadTitle(trip.load))} is judged only if the design declares it.`,
@@ -110,9 +111,11 @@ function holds(
 		trip === null
 			? free
 			: `${TEXT.forecast(trip, seenMsOf({observed, undeclared}))}${limit === undefined ? '.' : TEXT.required(limit)}`;
-	return observed === null
-		? passed('static', forecast)
-		: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observedAtMost(observed)}`);
+	const outcome =
+		observed === null
+			? passed('static', forecast)
+			: passed(evidenceOf([observed.run]), `${forecast} ${TEXT.observedAtMost(observed)}`);
+	return undeclared === null ? outcome : titled(TEXT.onlyDeclared, outcome);
 }
 
 function tooSlow(

@@ -5,7 +5,7 @@ import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {capital, counted} from '../../../core/text.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {type Budget, budgetOf} from '../../../model/network/delays/budget.ts';
-import type {DelayPart, DelayRange} from '../../../model/network/delays/delays.types.ts';
+import type {DelayPart, DelayRange, Ping} from '../../../model/network/delays/delays.types.ts';
 import {ADD_THE_LINK} from '../_words.ts';
 import {MISSING_LINK, withOpenPath} from '../../../model/network/delays/open-path.ts';
 import {crossingsOn} from '../../../model/network/delays/crossings.ts';
@@ -57,22 +57,41 @@ const jitterOf = ({parts}: Budget): number =>
 
 export const isStated = ({parts}: Budget): boolean => parts.every(({basis}) => basis === 'stated');
 
+/** Whether a ping measured the whole path. Other parts then only widen its range upwards. */
+export const isPinged = ({parts}: Budget): boolean =>
+	parts.some(({kind}) => kind === 'ping') &&
+	parts.every(({kind, typicalMs}) => kind === 'ping' || typicalMs === 0);
+
+/** A round trip at the typical delays, by the forecast or by a run. */
+type Figure = {readonly figureMs: number; readonly isInLab: boolean};
+
 /**
- * Returns the range in which the slowest pair's round trip lies. `figureMs` is that round trip at the typical delays, by the
- * forecast or by a run. Whatever a run shows beyond the forecast counts at both ends.
+ * Returns the range in which the slowest of these pairs' round trips lies. Whatever a run shows beyond the forecast counts at both ends,
+ * except that the simulator adds nothing to a ping: that has its time on the wires already.
  */
-export function restRange(network: Network, figureMs: number) {
-	const budgets = ringBudgets(network);
-	if (budgets.every(isStated)) {
+export function restRange(
+	network: Network,
+	{figureMs, isInLab}: Figure,
+	budgets = ringBudgets(network),
+) {
+	if (ringBudgets(network).every(isStated)) {
 		return {lowMs: figureMs, highMs: figureMs};
 	}
 	const beyondMs = figureMs - (designedRttMsMax(network) ?? figureMs);
-	const certainMs = maxOf(budgets.map(({lowMs}) => lowMs));
-	const withJitterMs = maxOf(budgets.map(budget => budget.lowMs + jitterOf(budget)));
+	const beyondOf = (budget: Budget): number => (isPinged(budget) && !isInLab ? 0 : beyondMs);
 	return {
-		lowMs: roundedMs(Math.max(certainMs, withJitterMs + beyondMs)),
-		highMs: roundedMs(maxOf(budgets.map(highOf)) + Math.max(0, beyondMs)),
+		lowMs: roundedMs(
+			maxOf(budgets.map(one => one.lowMs + Math.max(0, jitterOf(one) + beyondOf(one)))),
+		),
+		highMs: roundedMs(maxOf(budgets.map(one => highOf(one) + Math.max(0, beyondOf(one))))),
 	};
+}
+
+/** Whether a ping was taken between this very pair or names its sites, and does not only stand for it. */
+export function isOwnPing(network: Network, {from, to, pings}: PairBudget): boolean {
+	const isNamed = ({between}: Ping, {device}: PairBudget['from']): boolean =>
+		between.includes(device) || between.includes(deviceOf(network, device).site ?? '');
+	return pings.some(ping => isNamed(ping, from) && isNamed(ping, to));
 }
 
 /** Returns the part whose range is the widest. */

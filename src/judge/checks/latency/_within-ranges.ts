@@ -14,13 +14,17 @@ import {
 	restRange,
 	ringBudgets,
 	settlingText,
+	isPinged,
 } from './_ranges.ts';
 import {ifNotBelowTwoMs, ifTooSlow} from './_way-out.ts';
 import {switches} from '../_switches.ts';
+import {formatRoundTrips} from '../../../core/quantity-text.ts';
 
 const TEXT = {
 	range: (budget: PairBudget, limit: Requirement) =>
 		`Round trips between ${budget.from.device} and ${budget.to.device} take ${rangeText(budget)}; required: ${limitText(limit)}.`,
+	pinged: (title: string, lowMs: number, limit: Requirement) =>
+		`By ${title}, the ${limit.statistic} round trip is at least ${formatRoundTrips(lowMs)}; required: ${limitText(limit)}.`,
 	mostly: (title: string) => `Most of that comes from ${title}.`,
 };
 
@@ -44,11 +48,14 @@ export function certainMiss(network: Network, limits: readonly Requirement[]): C
 	const {limit, budget, lowMs} = miss;
 	const {title = ''} = largest(budget.parts, part => part.lowMs) ?? {};
 	const range = {...budget, highMs: budget.highMs === null ? null : Math.max(budget.highMs, lowMs)};
-	const cause = isOfSlowReplies(budget, limit) ? budget.slowReplies : TEXT.mostly(title);
+	const slowReplies = isOfSlowReplies(budget, limit) ? budget.slowReplies : null;
+	const sentences = isPinged(budget)
+		? [TEXT.pinged(title, lowMs, limit), slowReplies ?? []]
+		: [TEXT.range(range, limit), slowReplies ?? TEXT.mostly(title)];
 	return {
 		limit,
 		lowMs,
-		reason: `${TEXT.range(range, limit)} ${cause}`,
+		reason: sentences.flat().join(' '),
 		pair: `${budget.from.device} – ${budget.to.device}`,
 	};
 }
@@ -71,7 +78,7 @@ export function unlessOpen(
 	if (budget === undefined || outcome.status === 'unknown') {
 		return outcome;
 	}
-	const {lowMs, highMs} = restRange(network, figureMs);
+	const {lowMs, highMs} = restRange(network, {figureMs, isInLab: outcome.evidence === 'measured'});
 	const isFailed = outcome.status === 'fail';
 	const isMetAtHighEnd = (limit: Requirement): boolean => isMet(limit, highOf(budget));
 	const open = limits.find(limit =>

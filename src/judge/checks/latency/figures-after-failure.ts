@@ -18,11 +18,20 @@ import {isRttGate} from '../../../model/network/rtt-gate.ts';
 import {judgedRingDetours} from './_fallback.ts';
 import {switches} from '../_switches.ts';
 import {figures} from '../_figures.ts';
+import {sum} from '../../../core/lists.ts';
+import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 
 const TEXT = {
 	noDetours: 'No failure leaves another path that is slower or loses packets.',
-	holds: (count: number) =>
-		`${counted(count, 'path')} that traffic takes after a single failure stay within the limits.`,
+	holds: (ring: number, storage: number) =>
+		`After a single failure, ${[
+			...(ring === 0
+				? []
+				: [`corosync keeps its limits for latency and loss on ${counted(ring, 'detour')}`]),
+			...(storage === 0
+				? []
+				: [`storage keeps its limit for latency on ${counted(storage, 'detour')}`]),
+		].join(', and ')}.`,
 	slow: ({failure, title, from, to, rttMs}: Backup, limit: string) =>
 		`After ${failure.title} fails, ${title} typically has a round trip of ${formatRoundTrips(roundedMs(rttMs))} ` +
 		`between ${from.device} and ${to.device}; ${limit}.`,
@@ -47,7 +56,7 @@ type Backup = Detour & {
 export const figuresAfterFailure: Check = {
 	id: 'figures-after-failure',
 	titles: {
-		pass: 'Backup paths stay within the limits for latency and loss',
+		pass: 'Detours after a failure stay within the limits',
 		fail: 'A backup path is too slow or loses packets',
 	},
 	category: 'latency',
@@ -65,10 +74,13 @@ export const figuresAfterFailure: Check = {
 			(a, b) => Number(b.breaks) - Number(a.breaks),
 		);
 		if (worst === undefined) {
-			const count = [...ring, ...storage].reduce((sum, {alike}) => sum + alike, 0);
+			const count = countOf([...ring, ...storage]);
 			return count === 0
 				? notApplicable(TEXT.noDetours)
-				: passed('static', TEXT.holds(count), {paths: count, ...ringValues(ring)});
+				: passed('static', TEXT.holds(countOf(ring), countOf(storage)), {
+						paths: count,
+						...ringValues(ring),
+					});
 		}
 		const {backup, reason, breaks, isLoss = false} = worst;
 		const {failure, rttMs, lossRatio} = backup;
@@ -87,6 +99,8 @@ export const figuresAfterFailure: Check = {
 		};
 	},
 };
+
+const countOf = (backups: readonly Backup[]): number => sum(backups.map(({alike}) => alike));
 
 /** The check names the worst failure. Every other whose backup path misses a limit is marked too. */
 function caveatsOf(network: Network): readonly Caveat[] {
@@ -140,7 +154,14 @@ function backupsAmong(network: Network, detours: readonly Detour[]): readonly Ba
 		const {oneWayDelayMs, jitterMs, lossRatio} = pathFigures(network, detour.path);
 		const usual = pathFigures(network, detour.usual);
 		return oneWayDelayMs > usual.oneWayDelayMs || lossRatio > usual.lossRatio
-			? [{...detour, rttMs: 2 * oneWayDelayMs, rttMsMax: 2 * (oneWayDelayMs + jitterMs), lossRatio}]
+			? [
+					{
+						...detour,
+						rttMs: 2 * oneWayDelayMs,
+						rttMsMax: 2 * (oneWayDelayMs + jitterMs),
+						lossRatio: pathLoss(network, detour.path).ratio,
+					},
+				]
 			: [];
 	});
 }

@@ -1,6 +1,5 @@
 import {unorderedPairs} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
@@ -10,20 +9,31 @@ import {rampSteps} from './_ramps.ts';
 import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {figures} from '../_figures.ts';
+import {type PathLoss, pathLoss} from '../../../model/network/delays/path-loss.ts';
+import {whereOf} from '../../../model/network/delays/pinged.ts';
 
 const TEXT = {
 	loss: ({ratio, pair, samples}: Loss, limit: string) =>
 		`${percent(ratio)} of ${samples === null ? 'packets' : `${samples} round trips`} are lost between ${pair}; limit: ${limit}.`,
+	pinged: ({ratio}: Loss, {ping, isOwn}: NonNullable<Loss['source']>, limit: string) =>
+		`The ping ${whereOf(ping)} lost ${percent(ping.lossRatio)} of its packets` +
+		`${isOwn ? '' : `, so corosync may lose about ${percent(ratio)} on the same cables`}; limit: ${limit}.`,
 	ramp: (ratio: number) => ` In the ramp, memberships changed at ${percent(ratio)} on each cable.`,
 	remedy: 'Fix the lossy link: corosync tolerates latency far better than loss.',
 };
 
-type Loss = {readonly ratio: number; readonly pair: string; readonly samples: number | null};
+type Loss = Pick<PathLoss, 'ratio' | 'source'> & {
+	readonly pair: string;
+	readonly samples: number | null;
+	readonly evidence: CheckOutcome['evidence'];
+};
+
+type DesignedLoss = Loss & PathLoss & {readonly path: string; readonly nodes: readonly string[]};
 
 export const packetLoss: Check = {
 	id: 'packet-loss',
 	titles: {
-		pass: 'Packet loss on the corosync path is negligible',
+		pass: 'Packet loss on the corosync path is within the limit',
 		fail: 'The corosync path loses packets',
 	},
 	category: 'latency',
@@ -36,20 +46,14 @@ export const packetLoss: Check = {
 		if (input.network.cluster === null) {
 			return NO_CLUSTER;
 		}
-		const measured = fromProbes(input);
-		const worst = measured?.loss ?? fromDesign(input.network);
-		if (worst === null) {
-			return NO_PATH;
-		}
-		return judged(input, worst, measured?.evidence ?? 'static');
+		const isOwn = ({source}: Loss): number => Number(source?.isOwn === true);
+		const [worst] = lossesOf(input).toSorted((a, b) => b.ratio - a.ratio || isOwn(b) - isOwn(a));
+		return worst === undefined ? NO_PATH : judged(input, worst);
 	},
 };
 
-function judged(
-	{network, runs}: CheckInput,
-	worst: Loss,
-	evidence: CheckOutcome['evidence'],
-): CheckOutcome {
+function judged({network, runs}: CheckInput, worst: Loss): CheckOutcome {
+	const {source, evidence} = worst;
 	const requirement = lowestLimit(network, 'loss');
 	const isGood =
 		requirement === undefined ? worst.ratio < LOSS_RATIO_MAX : isMet(requirement, worst.ratio);
@@ -57,7 +61,8 @@ function judged(
 	const broken = rampSteps(network, runs, 'lossRatio').find(({broke}) => broke);
 	const ramp = broken === undefined ? '' : TEXT.ramp(broken.value);
 
-	const reason = `${TEXT.loss(worst, limit)}${ramp}`;
+	const reason =
+		(source === null ? TEXT.loss(worst, limit) : TEXT.pinged(worst, source, limit)) + ramp;
 	const values = {...figures({lossRatio: worst.ratio}), pair: worst.pair, samples: worst.samples};
 	return isGood
 		? passed(evidence, reason, values)
@@ -74,34 +79,47 @@ function judged(
 			};
 }
 
-function fromProbes({runs}: CheckInput): {loss: Loss; evidence: CheckOutcome['evidence']} | null {
+/** The runs answer for each pair, unless they only draw again what a ping has measured. */
+function lossesOf(input: CheckInput): readonly Loss[] {
+	const {network, runs} = input;
+	const pinged =
+		network.delays.statedLoss === undefined
+			? []
+			: fromDesign(network).filter(({hasPingedCables}) => hasPingedCables);
 	const answers = answersInPeace(runs, 'rtt').filter(({result}) => result.path.startsWith('ring:'));
-	const losses = answers
-		.flatMap(({result}) => result.pairs)
-		.filter(({sent, received}) => sent > 0 && received > 0)
-		.map(({from, to, sent, received}) => ({
-			ratio: (sent - received) / sent,
-			pair: `${from} and ${to}`,
-			samples: sent,
-		}))
-		.sort((a, b) => b.ratio - a.ratio);
-	const [loss] = losses;
-	return loss === undefined ? null : {loss, evidence: evidenceOf(answers.map(({run}) => run))};
+	const evidence = evidenceOf(answers.map(({run}) => run));
+	const probed = answers.flatMap(({result}) =>
+		result.pairs
+			.filter(({sent, received}) => sent > 0 && received > 0)
+			.filter(
+				({from, to}) =>
+					!pinged.some(
+						({path, nodes}) => path === result.path && nodes.includes(from) && nodes.includes(to),
+					),
+			)
+			.map(({from, to, sent, received}) => ({
+				ratio: (sent - received) / sent,
+				source: null,
+				pair: `${from} and ${to}`,
+				samples: sent,
+				evidence,
+			})),
+	);
+	return probed.length === 0 ? fromDesign(network) : [...probed, ...pinged];
 }
 
-/** Returns the worst packet loss between two nodes according to the design, counting both directions of a round trip. */
-function fromDesign(network: Network): Loss | null {
-	const losses = (network.cluster?.rings ?? []).flatMap(({addresses}) =>
-		unorderedPairs(addresses).flatMap(([from, to]) => {
+/** Returns the packet loss between each two nodes according to the design, counting both directions of a round trip. */
+function fromDesign(network: Network): readonly DesignedLoss[] {
+	return (network.cluster?.rings ?? []).flatMap(({addresses, linkNumber}) =>
+		unorderedPairs(addresses).flatMap(([from, to]): readonly DesignedLoss[] => {
 			const there = ringPath(network, {from, to});
 			const back = ringPath(network, {from: to, to: from});
 			if (there === null || back === null) {
 				return [];
 			}
-			const arriving = [there, back].map(path => 1 - pathFigures(network, path).lossRatio);
-			const ratio = 1 - arriving.reduce((product, share) => product * share, 1);
-			return [{ratio, pair: `${from.device} and ${to.device}`, samples: null}];
+			const nodes = [from.device, to.device];
+			const place = {path: `ring:${linkNumber}`, nodes, pair: nodes.join(' and ')};
+			return [{...pathLoss(network, there, back), ...place, samples: null, evidence: 'static'}];
 		}),
 	);
-	return losses.sort((a, b) => b.ratio - a.ratio)[0] ?? null;
 }

@@ -11,7 +11,7 @@ import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {RouteChannel} from '../../../model/workload/traffic/channels.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {evidenceOf, failed, NO_CLUSTER, notApplicable, passed, titled} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, joined, oneOrMany} from '../../../core/text.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
@@ -40,6 +40,7 @@ const TEXT = {
 		`Corosync prefers its link on ${over}, which it shares with ${storage}.`,
 	oneSegment: ({linkNumber, over}: Ring, storage: string) =>
 		`Link ${linkNumber} (${over}) is in one broadcast domain with ${storage}. Linux answers ARP on any NIC, so storage traffic may arrive on corosync’s.`,
+	oneOfSeveral: 'One of the links that corosync uses is free of storage traffic',
 	ownVlans: 'Give corosync and storage a VLAN each.',
 	prefer: ({linkNumber}: Ring) => `Give link ${linkNumber} the highest \`knet_link_priority\`.`,
 	whileFull: ({p50Ms}: Full) =>
@@ -111,13 +112,28 @@ function outcomeOf(input: CheckInput): CheckOutcome {
 		return blockingIfSlow(network, failed(evidence, {reason, remedy: TEXT.remedy}, values), full);
 	}
 	const link = used ?? firstApart(network, free) ?? first.ring;
+	const apart = passed(evidence, `${TEXT.free(link, titles)}${fullWords(full)}.`, values);
+	// Without a preferred link, corosync uses the shared ones too.
+	const usesShared = shares.some(share => share.shared.length > 0 && used === undefined);
+	return unlessOneSegment(
+		network,
+		{link, titles},
+		usesShared ? titled(TEXT.oneOfSeveral, apart) : apart,
+	);
+}
+
+function unlessOneSegment(
+	network: Network,
+	{link, titles}: {readonly link: Ring; readonly titles: string},
+	apart: CheckOutcome,
+): CheckOutcome {
 	return sharesSegmentWithStorage(network, link)
 		? failed(
 				'static',
 				{reason: TEXT.oneSegment(link, titles), remedy: TEXT.ownVlans},
-				{...values, ...switches({isOneSegment: true})},
+				{...apart.values, ...switches({isOneSegment: true})},
 			)
-		: passed(evidence, `${TEXT.free(link, titles)}${fullWords(full)}.`, values);
+		: apart;
 }
 
 /** Turns the risk of a shared link into a blocking failure if the link is too slow for Ceph. */

@@ -19,8 +19,11 @@ import {certainMiss, unlessOpen} from './_within-ranges.ts';
 import {evidenceOf, NO_PATH, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, limitText} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
-import {listed} from '../../../core/text.ts';
+import {listed, counted} from '../../../core/text.ts';
 import {figures, figuresOf} from '../_figures.ts';
+import {highOf, isPinged, largest, ringBudgets} from './_ranges.ts';
+import type {Ping} from '../../../model/network/delays/delays.types.ts';
+import {whereOf} from '../../../model/network/delays/pinged.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no round trips between nodes.',
@@ -35,6 +38,10 @@ const TEXT = {
 			worstMs > roundedMs(rttMs) ? `, at most ${formatDurationMs(worstMs)} with jitter` : '';
 		return `${adding} add ${formatDurationMs(rttMs)} round trip${jitter}`;
 	},
+	byPing: (ping: Ping) =>
+		ping.p99MsMax === null
+			? `The ping ${whereOf(ping)} took up to ${formatDurationMs(ping.slowestMs)} in ${counted(ping.replies, 'round trip')}`
+			: `By the ping ${whereOf(ping)}, 99 % of round trips take at most ${formatDurationMs(ping.p99MsMax)}`,
 	tooFew: ({received, sent, from, to}: RttPair) =>
 		`Only ${received} of ${sent} round trips between ${from} and ${to} came back; ${SAMPLES_MIN} are needed.`,
 	seeLoss: 'See the checks cluster-forms and packet-loss for the cause.',
@@ -77,7 +84,14 @@ export const ringLatency: Check = {
 function atTypicalDelays(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
 	const asked = idlePairs(input);
 	if (asked.length > 0) {
-		return fromProbes(input, requirements, asked);
+		const probed = fromProbes(input, requirements, asked);
+		const isCopy =
+			probed.evidence === 'simulated' &&
+			probed.status !== 'unknown' &&
+			ringBudgets(input.network).every(isPinged);
+		// The simulator only runs on what the pings measured, so they answer themselves.
+		const own = isCopy ? fromDesign(input.network, requirements) : probed;
+		return {...own, values: {...probed.values, ...own.values}};
 	}
 	const hasRun = input.runs.some(({status}) => status === 'completed');
 	const byDesign = fromDesign(input.network, requirements);
@@ -129,8 +143,14 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 		worstMs,
 		tunnelsBetween(network, slowest),
 	);
+	const widest = largest(ringBudgets(network), highOf);
+	const [ping] = widest !== undefined && isPinged(widest) ? widest.pings : [];
 	return missed === undefined
-		? passed('static', `${figure}; required: ${listOf(requirements)}.`, values)
+		? passed(
+				'static',
+				`${ping === undefined ? figure : TEXT.byPing(ping)}; required: ${listOf(requirements)}.`,
+				values,
+			)
 		: missedLimit(
 				network,
 				{limit: missed, rttMs: worstMs},

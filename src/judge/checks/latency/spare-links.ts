@@ -6,7 +6,7 @@ import {hasRttGate, isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed, unknown} from '../_outcome.ts';
 import {causeOf} from '../_reach-causes.ts';
-import {isMet, limitText, requirementsFor} from '../_requirements.ts';
+import {isMet, limitText, requirementsFor, lowestLimit} from '../_requirements.ts';
 import {fallbackLinks, linkUse} from './_fallback.ts';
 import {certainP99Ms, idlePairs} from './_latency.ts';
 import {
@@ -27,8 +27,9 @@ const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over
 const TEXT = {
 	noSpare: 'Corosync has no spare link.',
 	noCluster: 'Some nodes reach each other on no link, which the check cluster-forms reports.',
-	holds: (links: readonly Ring[]) =>
-		`Every node reaches every other on the spare ${listed(links.map(nameOf))}, within the limit.`,
+	holds: (links: readonly Ring[], limit: Requirement | undefined) =>
+		`Every node reaches every other on the spare ${listed(links.map(nameOf))}${limit === undefined ? '' : `, with idle round trips ${limitText(limit)}`}.`,
+	slowTitle: 'A spare corosync link is slower than the limit',
 	dead: (ring: Ring, nodes: readonly string[], isWhole: boolean) =>
 		`Corosync’s ${nameOf(ring)} ${isWhole ? 'connects no two nodes' : `does not reach ${listed(nodes)}`}, so it cannot take over.`,
 	connect: ({over}: Ring, nodes: readonly string[]) =>
@@ -63,7 +64,9 @@ export const spareLinks: Check = {
 			return notApplicable(TEXT.noCluster);
 		}
 		const flaws = unused.flatMap(ring => deadLink(network, ring) ?? slowLink(input, ring) ?? []);
-		return gravestWithAll(flaws) ?? passed('static', TEXT.holds(unused));
+		return (
+			gravestWithAll(flaws) ?? passed('static', TEXT.holds(unused, lowestLimit(network, 'rtt')))
+		);
 	},
 };
 
@@ -80,6 +83,7 @@ function gravestWithAll(flaws: readonly CheckOutcome[]): CheckOutcome | undefine
 	return (
 		gravest && {
 			...gravest,
+			...(gravest.status === 'fail' && !hasAny('isDead') && {title: TEXT.slowTitle}),
 			reason: sorted.map(({reason}) => reason).join(' '),
 			remedy: sorted.map(({remedy}) => remedy).join(' '),
 			values: {

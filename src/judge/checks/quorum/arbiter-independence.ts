@@ -7,7 +7,7 @@ import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED, type Removal, removalOf} from '../../../model/network/queries/removal.ts';
 import {singleFailures, wholeClusterDomains} from '../../impact/single-failures.ts';
 import {isQuorateAlone} from '../../impact/votes.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';
 import {figures} from '../_figures.ts';
@@ -16,6 +16,7 @@ const TEXT = {
 	noDevice: 'The design has no QDevice.',
 	independent: (device: string) =>
 		`${device} shares no failure domain with only some of the nodes.`,
+	withAll: 'The QDevice shares a failure domain only with the whole cluster',
 	shared: (device: string, domains: readonly FailureDomain[]) =>
 		`The QDevice ${device} shares ${listed(domains.map(({title}) => title))} with nodes, so one failure takes its vote with theirs.`,
 	behind: (device: string, {title}: FailureDomain) =>
@@ -57,7 +58,9 @@ export const arbiterIndependence: Check = {
 		}
 		const [place] = placesOnTheWay(network, cluster);
 		if (place === undefined) {
-			return passed('static', TEXT.independent(arbiter), values);
+			const outcome = passed('static', TEXT.independent(arbiter), values);
+			const isWithAll = wholeClusterDomains(network).some(({devices}) => devices.includes(host));
+			return isWithAll ? titled(TEXT.withAll, outcome) : outcome;
 		}
 		return failed(
 			'static',

@@ -1,22 +1,25 @@
 import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
 import {addVote} from '../_words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {forecastLosses} from '../../impact/cost.ts';
 import {removalBy} from '../../impact/forecast/damage.ts';
 import {partitionsOf} from '../../impact/votes.ts';
 import {asNote} from '../_breach.ts';
+import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
+import type {Cluster} from '../../../model/network/cluster.types.ts';
 
 const TEXT = {
 	oddTitle: 'A QDevice weakens a cluster with an odd number of votes',
 	oddWithDevice: (votes: number, deviceVotes: number) =>
 		`The QDevice adds ${deviceVotes} to an odd number of ${votes} node votes: while it is down, the cluster survives fewer node failures than without it.`,
-	pair: 'With `two_node` one vote is enough, and fencing decides which node survives.',
+	pairTitle: 'An even split is left to fencing',
+	pair: 'With `two_node` one vote is enough, so fencing has to decide which node survives.',
 	odd: (votes: number) => `${votes} votes cannot split evenly.`,
-	even: (votes: number) =>
-		`${votes} votes can split ${votes / 2} to ${votes / 2}, and quorum needs ${votes / 2 + 1}.`,
+	even: (votes: number, outcome: string) =>
+		`${votes} votes can split ${votes / 2} to ${votes / 2}, and ${outcome}.`,
 	removeDevice: 'Remove the QDevice (`pvecm qdevice remove`), or add a node.',
 };
 
@@ -44,16 +47,32 @@ export const evenVotes: Check = {
 			return {...failed('static', texts, values), title: TEXT.oddTitle};
 		}
 		if (cluster.quorum.twoNode && isFencedFirst(cluster)) {
-			return passed('static', TEXT.pair, values);
+			return titled(TEXT.pairTitle, passed('static', TEXT.pair, values));
 		}
 		const total = votes + deviceVotes;
 		if (total % 2 === 1) {
 			return passed('static', TEXT.odd(total), values);
 		}
-		const even = failed('static', {reason: TEXT.even(total), remedy: addVote(total)}, values);
+		const even = failed(
+			'static',
+			{reason: TEXT.even(total, splitOutcome(cluster, total)), remedy: addVote(total)},
+			values,
+		);
 		return isSplitByAFailure(network, total) ? even : asNote(even);
 	},
 };
+
+/** Says what votequorum makes of an even split, with the options that take effect. */
+function splitOutcome(cluster: Cluster, total: number): string {
+	const result = quorumConfigOf(cluster);
+	const {twoNode = false, tieBreaker, expectedVotes = total} = result.ok ? result.config : {};
+	if (twoNode && cluster.members.length === 2) {
+		return 'with `two_node` both sides keep quorum';
+	}
+	return tieBreaker !== undefined && tieBreaker.kind !== 'none'
+		? 'only the side with the tie breaker keeps quorum'
+		: `quorum needs ${Math.floor(Math.max(total, expectedVotes) / 2) + 1}`;
+}
 
 /** Whether a failure of the table costs quorum because it leaves half of the votes together. */
 function isSplitByAFailure(network: Network, total: number): boolean {

@@ -3,16 +3,17 @@ import {losesQuorum} from '../../impact/consequence.ts';
 import {withoutRepeatedKind} from '../../impact/failure-names.ts';
 import {consequencesOf, isCombination} from '../../impact/table.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {CANNOT_START, failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';
 import {testedText} from '../_words.ts';
 
 const TEXT = {
 	stopped: (lost: readonly string[], failures: number) =>
 		`${lost.length} of ${counted(failures, 'single failure')} ${oneOrMany(lost, 'stops', 'stop')} the cluster: ${listed(lost)}.`,
-	survived: (survived: number, failures: number, evidence: string) =>
-		`Quorum holds in ${survived} of ${counted(failures, 'single failure')}` +
-		`${survived < failures ? '; the rest affect no guest or are allowed' : ''}. ${evidence}`,
+	survived: (lost: readonly string[], failures: number, evidence: string) =>
+		`Quorum holds in ${failures - lost.length} of ${counted(failures, 'single failure')}` +
+		`${lost.length === 0 ? '' : `, and is lost with ${listed(lost)}`}. ${evidence}`,
+	lostWithoutHarm: 'Quorum is lost only where it is not required',
 	pairLost: (pair: string, required: string) =>
 		`The failure of ${pair} stops the cluster; required: ${required}.`,
 	addNodes: 'Add nodes, so that more than half of the votes remain after any two failures.',
@@ -64,10 +65,12 @@ export const quorumThroughEverySingleFailure: Check = {
 				values,
 			);
 		}
-		return passed(
+		const allowed = failures.filter(losesQuorum).map(withoutRepeatedKind);
+		const outcome = passed(
 			evidence,
-			TEXT.survived(values.survived, failures.length, testedText(failures)),
+			TEXT.survived(allowed, failures.length, testedText(failures)),
 			values,
 		);
+		return allowed.length === 0 ? outcome : titled(TEXT.lostWithoutHarm, outcome);
 	},
 };

@@ -28,7 +28,7 @@ const STORM_MS_MAX = 3 * 2000;
 export const broadcastLoopsKeptOpen: Check = {
 	id: 'broadcast-loops',
 	titles: {
-		pass: 'No layer-2 loops',
+		pass: 'No layer-2 loop floods the network',
 		fail: 'A layer-2 loop floods the network',
 	},
 	category: 'reachability',

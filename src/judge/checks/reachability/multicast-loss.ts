@@ -1,5 +1,4 @@
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {multicastHearers, ringPath} from '../../../model/network/queries/reach.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
@@ -7,6 +6,7 @@ import {answersInPeace} from '../_probes.ts';
 import {isMet, limitText, requirementsFor} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
+import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 
 const TEXT = {
 	notNeeded: 'Neither the design nor its transport needs multicast.',
@@ -41,7 +41,7 @@ export const multicastLoss: Check = {
 		if (network.cluster === null || line === undefined) {
 			return notApplicable(TEXT.notNeeded);
 		}
-		const {losses, evidence} = fromProbes(input) ?? fromDesign(network);
+		const {losses, evidence} = lossesOf(input);
 		const [worst] = [...losses].sort((a, b) => b.ratio - a.ratio);
 		return worst === undefined
 			? unknown(TEXT.notCounted, 'Run the scenario steady-state.')
@@ -67,6 +67,15 @@ function judged(
 				},
 				values,
 			);
+}
+
+/** A run only draws the loss of pings again, so it then counts only where nothing arrived. */
+function lossesOf(input: CheckInput): Found {
+	const probed = fromProbes(input);
+	const isRedrawn =
+		input.network.delays.statedLoss !== undefined &&
+		probed?.losses.every(({ratio}) => ratio < 1) === true;
+	return probed === null || isRedrawn ? fromDesign(input.network) : probed;
 }
 
 function fromProbes({runs}: CheckInput): Found | null {
@@ -98,7 +107,7 @@ function fromDesign(network: Network): Found {
 				.map(to => {
 					const path = hearers.has(to.device) ? ringPath(network, {from, to}) : null;
 					return {
-						ratio: path === null ? 1 : pathFigures(network, path).lossRatio,
+						ratio: path === null ? 1 : pathLoss(network, path).ratio,
 						pair: `from ${from.device} to ${to.device}`,
 						sent: null,
 					};

@@ -7,7 +7,7 @@ import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Check} from '../check.types.ts';
 import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
-import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
+import {evidenceOf, failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {switches} from '../_switches.ts';
 
 export const usersReachServices: Check = {
@@ -49,26 +49,30 @@ export const usersReachServices: Check = {
 		const evidence = (first === undefined ? visits : [first]).every(({isObserved}) => isObserved)
 			? packets.evidence
 			: 'static';
-		return first === undefined
-			? passed(
-					evidence,
-					`Users reach ${counted(new Set(visits.map(({name}) => name)).size, 'guest')} on every node that may run them.`,
-					values,
-				)
-			: failed(
-					evidence,
-					{
-						reason:
-							`Nobody reaches ${first.name} on ${first.place}, though nothing is broken: ` +
-							`${first.why ?? ''}.${
-								cutOff.length > 1
-									? ` In all, users are cut off in ${cutOff.length} of the ${visits.length} places where guests may run.`
-									: ''
-							}`,
-						remedy: `Connect the guest’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
-					},
-					values,
-				);
+		const tested = new Set(visits.map(({name}) => name)).size;
+		const reached = passed(
+			evidence,
+			`Users reach ${counted(tested, 'guest')} on every node that may run them.`,
+			values,
+		);
+		const title = 'Users reach the guests that name them';
+		if (first === undefined) {
+			return tested < network.workload.services.length ? titled(title, reached) : reached;
+		}
+		return failed(
+			evidence,
+			{
+				reason:
+					`Nobody reaches ${first.name} on ${first.place}, though nothing is broken: ` +
+					`${first.why ?? ''}.${
+						cutOff.length > 1
+							? ` In all, users are cut off in ${cutOff.length} of the ${visits.length} places where guests may run.`
+							: ''
+					}`,
+				remedy: `Connect the guest’s network on ${first.place} to its users or its gateway, or leave ${first.place} out of its \`group\`.`,
+			},
+			values,
+		);
 	},
 };
 

@@ -83,6 +83,8 @@ export function keepersOf(network: Network, ring: Ring): readonly Keeper[] {
 	].sort((a, b) => b.silentMs - a.silentMs);
 }
 
+export const COVERED_TITLE = 'Another corosync link covers a slow failover';
+
 export const ONE_BOND = 'Every corosync link runs over that bond.';
 
 /**

@@ -1,13 +1,14 @@
 import {coldStarts} from '../../impact/cold-start.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 
 const TEXT = {
 	none: 'No server of the design is a guest.',
 	starts: (machines: readonly string[]) =>
-		`After a power cut, ${listed(machines)} can start: no circular dependency is in the way.`,
+		`No circular dependency keeps ${listed(machines)} from starting after a power cut.`,
+	noCircle: 'No circular dependency blocks the start after a power cut',
 	stuck: (missing: string | null, why: string) =>
 		`After a power cut${missing === null ? '' : ` that ${missing} does not survive`}, ${why}.`,
 };
@@ -30,7 +31,7 @@ export const coldStartOrder: Check = {
 		const starts = coldStarts(network, runs);
 		const stuck = starts.find(({cause}) => cause === 'circular');
 		if (stuck === undefined) {
-			return passed('static', TEXT.starts(machines));
+			return titled(TEXT.noCircle, passed('static', TEXT.starts(machines)));
 		}
 		const {missing, forecast, seen} = stuck;
 		const reason = TEXT.stuck(missing, forecast ?? '');

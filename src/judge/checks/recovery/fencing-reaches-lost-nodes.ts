@@ -12,7 +12,7 @@ const TEXT = {
 	unpowered: ' A BMC loses power with its node and cannot confirm the fence.',
 	addPower:
 		'Give each node two power supplies on different feeds, or fence with sbd. If the fence device has its own power, set `independentPower: true`.',
-	reached: 'Every node that a single failure takes from the cluster can be fenced.',
+	reached: 'Every node that one of these failures takes from the cluster can be fenced.',
 	idle: (failures: readonly string[]) =>
 		`${TEXT.reached} Nobody can be fenced while one of these is down, so monitor them: ${listed(failures)}.`,
 };
@@ -20,7 +20,7 @@ const TEXT = {
 export const fencingReachesLostNodes: Check = {
 	id: 'fencing-reaches-lost-nodes',
 	titles: {
-		pass: 'Lost nodes can be fenced after any single failure',
+		pass: 'Lost nodes can be fenced after each failure in the table',
 		fail: 'After a single failure a lost node cannot be fenced',
 	},
 	category: 'recovery',

@@ -15,7 +15,8 @@ const TEXT = {
 	noLeases: 'No guest runs under a lease.',
 	untested: 'No scenario broke anything while guests ran under leases.',
 	moved: ({outageMs, run}: Outage, cases: number) =>
-		`Leased guests restarted in all ${counted(cases, 'case')}; the longest outage was ${formatDurationMs(outageMs)}, in ${testsText([run])}.`,
+		`In ${counted(cases, 'case')}, no leased guest stayed down while a node of its group reached the disk; ` +
+		`the longest outage was ${formatDurationMs(outageMs)}, in ${testsText([run])}.`,
 	left: (guests: readonly string[], tests: string) =>
 		`${listed(guests)} did not restart in ${tests}, though a node of the group could reach the disk.`,
 	remedy: 'Set `highlyAvailable: true` on the guest, and add a second node to its `group`.',

@@ -15,7 +15,7 @@ const TICK_MS = 200;
 export const linksVsToken: Check = {
 	id: 'links-vs-token',
 	titles: {
-		pass: 'Corosync link failover completes before the token is lost',
+		pass: 'A dead corosync link is noticed before the token is lost',
 		fail: 'Corosync link failover is slower than the token timeout',
 	},
 	category: 'recovery',

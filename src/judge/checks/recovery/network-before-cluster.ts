@@ -5,7 +5,8 @@ import {aloneReadyAfterMs, readyAfterMs} from './_switching.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 
 const TEXT = {
-	atOnce: 'Switch ports forward traffic as soon as the link is up.',
+	atOnce:
+		'Corosync has a link on which neither spanning tree nor LACP delays traffic after link-up.',
 	figures: (readyMs: number, consensusMs: number) =>
 		`Bonds and switches forward no traffic for ${formatDurationMs(readyMs)} after link-up; corosync’s consensus timeout is ${formatDurationMs(consensusMs)}`,
 	withoutPeer: (ms: number) =>
@@ -19,7 +20,7 @@ const TEXT = {
 export const networkBeforeCluster: Check = {
 	id: 'network-before-cluster',
 	titles: {
-		pass: 'The network forwards traffic before corosync starts at boot',
+		pass: 'The network forwards traffic before a booting node forms a cluster of its own',
 		fail: 'Corosync starts before the network forwards traffic',
 	},
 	category: 'recovery',

@@ -5,7 +5,7 @@ import {SAFE_WITHOUT_QUORUM_MS} from '../../../model/cluster/ha/times.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {observationsOf, type ObservedFault} from '../../impact/observed/fault.ts';
-import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
 import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';
 import {roundedMs, testsText} from '../_words.ts';
@@ -15,11 +15,12 @@ import {figures} from '../_figures.ts';
 const TEXT = {
 	noLimit: 'The design limits no time without quorum.',
 	untested: 'No scenario broke anything in a fully formed cluster.',
-	longest: ({run, regained}: ObservedFault, ms: number, required: string) =>
-		`In ${testsText([run])}, the cluster had no working quorum for ${formatDurationMs(ms)}` +
+	longest: ({run, regained, quorate}: ObservedFault, ms: number, required: string) =>
+		`In ${testsText([run])}, the cluster had no working quorum ${quorate.length > 0 ? 'for' : 'until the repair, and then for'} ${formatDurationMs(ms)}` +
 		`${regained ? '' : ', and none at its end'}; required: ${required}.`,
-	tested: (faults: number) =>
-		`${counted(faults, 'fault')} tested; for faults that remove quorum until repaired, only the time after the repair is counted.`,
+	tested: (faults: number, lasting: number) =>
+		`${counted(faults, 'fault')} tested${lasting === 0 ? '' : `; in ${lasting}, quorum is lost until the repair, and only the time after it counts`}.`,
+	afterRepair: 'Quorum returns within the limit, but only after the repair of some faults',
 	unfinished: (run: string, ms: number) =>
 		`Quorum had not returned ${formatDurationMs(ms)} after the fault in ${run}, when it ended.`,
 	mayReset: `From ${formatDurationMs(SAFE_WITHOUT_QUORUM_MS)} on, the watchdog can reset nodes with HA guests.`,
@@ -81,16 +82,19 @@ function judged(
 		return {...failed(evidence, risk, values), gate: false};
 	}
 	const unsure = outages.find(({observation}) => !observation.regained);
-	return unsure === undefined
-		? passed(evidence, `${reason} ${TEXT.tested(observations.length)}`, values)
-		: {
-				...unknown(
-					TEXT.unfinished(testsText([unsure.observation.run]), unsure.ms),
-					TEXT.watchLonger,
-					evidence,
-				),
-				values: switches({simulatorOnly: evidence === 'measured'}),
-			};
+	const lasting = observations.filter(({quorate}) => quorate.length === 0).length;
+	const inTime = passed(evidence, `${reason} ${TEXT.tested(observations.length, lasting)}`, values);
+	if (unsure === undefined) {
+		return lasting === 0 ? inTime : titled(TEXT.afterRepair, inTime);
+	}
+	return {
+		...unknown(
+			TEXT.unfinished(testsText([unsure.observation.run]), unsure.ms),
+			TEXT.watchLonger,
+			evidence,
+		),
+		values: switches({simulatorOnly: evidence === 'measured'}),
+	};
 }
 
 /**

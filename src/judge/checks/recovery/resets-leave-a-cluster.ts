@@ -1,7 +1,7 @@
 import {consequencesOf} from '../../impact/table.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import type {Check} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
+import {evidenceOf, failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {leftToSimulator, inWords, resets, type Reset, runsWithGuests} from '../_guests.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/outcome/words.ts';
@@ -11,7 +11,10 @@ import {testsText} from '../_words.ts';
 const TEXT = {
 	noWatchdog: 'Nothing resets nodes of this design.',
 	untested: 'No scenario tested the fencing.',
-	noReset: 'No single failure had a node reset.',
+	noReset: 'No single failure that was tested had a node reset.',
+	allowedTitle: 'No required failure resets nodes without a cluster left',
+	allowed: (resets: string) =>
+		`Fencing reset ${resets}, with no node left to take the guests over. That breaks no requirement.`,
 	useful: (resets: readonly string[]) =>
 		`Each time a node was reset, other nodes had quorum: ${listed(resets)}.`,
 	vain: (resets: string) =>
@@ -24,7 +27,7 @@ const TEXT = {
 export const resetsLeaveACluster: Check = {
 	id: 'resets-leave-a-cluster',
 	titles: {
-		pass: 'Fenced guests have a node to move to',
+		pass: 'Nodes are reset only while others have quorum',
 		fail: 'Fencing kills guests with no node left to run them',
 	},
 	category: 'recovery',
@@ -49,9 +52,8 @@ export const resetsLeaveACluster: Check = {
 		);
 		const vain = all.filter(({isOfUse, run}) => !isOfUse && !accepted.has(run.id));
 		const values = {resets: all.length, inVain: vain.length, nodes: inWords(vain).join(', ')};
-		const words = inWords(all);
 		return vain.length === 0
-			? passed(evidenceOf(seen), words.length === 0 ? TEXT.noReset : TEXT.useful(words), values)
+			? {...withoutRequiredHarm(network, all), evidence: evidenceOf(seen), values}
 			: failed(
 					evidenceOf(vain.map(({run}) => run)),
 					{
@@ -62,6 +64,14 @@ export const resetsLeaveACluster: Check = {
 				);
 	},
 };
+
+/** A failure that need not be survived may still reset every node. */
+function withoutRequiredHarm(network: Network, all: readonly Reset[]): CheckOutcome {
+	const allowed = all.filter(({isOfUse}) => !isOfUse);
+	return allowed.length > 0
+		? titled(TEXT.allowedTitle, passed('static', TEXT.allowed(resetsText(network, allowed))))
+		: passed('static', all.length === 0 ? TEXT.noReset : TEXT.useful(inWords(all)));
+}
 
 function remedyFor({cluster}: Network): string {
 	const disarm = cluster?.preset === 'proxmox-ve-9' ? TEXT.disarm : '';

@@ -14,11 +14,13 @@ import {figures} from '../_figures.ts';
 const TEXT = {
 	noLimit: 'The design limits no guest downtime.',
 	untested: 'No scenario showed where guests run.',
-	longest: ({guest, longestMs, run, isBack}: GuestAbsence, required: string) =>
-		`${guest} was down for ${formatDurationMs(longestMs)} in ${testsText([run])}${isBack ? '' : ' and did not restart'}; required: ${required}.`,
+	longest: ({guest, longestMs, run, isBack, waitsForRepair}: GuestAbsence, required: string) =>
+		`${guest} was down for ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
+		`in ${testsText([run])}${isBack ? '' : ' and did not restart'}; required: ${required}.`,
 	onlyIf: (required: string, condition: string) =>
 		`The guests’ downtime stays ${required} ${condition}.`,
 	state: (key: string) => `Time it on a node, and write it as \`${key}\`.`,
+	afterRepair: 'HA guests restart within the limit once the cluster has quorum',
 	withoutBoot: ' Guest boot time comes on top.',
 	remedy:
 		'HA manager timeouts are fixed. For faster failover, run a second instance elsewhere and move an address between them.',
@@ -59,7 +61,10 @@ export const serviceAwayAfterFault: Check = {
 		}
 		const condition = conditionOf(network, seen, requirement.value - bootMs);
 		return condition === undefined
-			? passed(evidence, reason, values)
+			? {
+					...passed(evidence, reason, values),
+					...(seen.some(({waitsForRepair}) => waitsForRepair) && {title: TEXT.afterRepair}),
+				}
 			: {
 					...unknown(
 						TEXT.onlyIf(limitText(requirement), condition.text),

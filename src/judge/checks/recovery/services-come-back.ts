@@ -2,7 +2,7 @@ import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckInput} from '../check.types.ts';
-import {evidenceOf, failed, notApplicable, passed} from '../_outcome.ts';
+import {evidenceOf, failed, notApplicable, passed, untested} from '../_outcome.ts';
 import {
 	leftToSimulator,
 	absences,
@@ -18,14 +18,21 @@ import {stopsMoreThanGuests} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {findingsOf} from '../../impact/findings.ts';
 import {consequencesOf, isCombination, lossesOf} from '../../impact/table.ts';
+import {titlesOf} from '../storage/_storage-outages.ts';
+import type {Loss} from '../../impact/consequence.types.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
 	untested: 'No scenario showed where guests run.',
 	stranded: (guests: string, tests: string) =>
 		`${opening(guests)} did not restart in ${tests}, though the cluster had quorum.`,
-	longest: ({guest, longestMs, run}: GuestAbsence, faults: number) =>
-		`The longest downtime was ${formatDurationMs(longestMs)} (${guest}, in ${testsText([run])}). ${counted(faults, 'fault')} tested`,
+	longest: ({guest, longestMs, run, waitsForRepair}: GuestAbsence, faults: number) =>
+		`The longest downtime was ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
+		`(${guest}, in ${testsText([run])}). ${counted(faults, 'fault')} tested`,
+	exceptions: (rows: readonly Row[]) =>
+		` They stay down if ${titlesOf(rows)} fails, which breaks no requirement.`,
+	losesMore: (rows: readonly Row[]) =>
+		`the table already shows that they stay down if ${titlesOf(rows)} fails`,
 	noWatchdog: 'no watchdog fired',
 	watchdogs: (resets: number, nodes: readonly string[]) =>
 		`watchdogs fired ${counted(resets, 'time')}, on ${listed(nodes)}`,
@@ -81,21 +88,39 @@ export const servicesComeBack: Check = {
 			);
 		}
 		const faults = new Set(seen.map(({run}) => run.id)).size;
-		const reason = `${TEXT.longest(longest, faults)}; ${watchdogsOf(fenced)}.`;
-		return passed(evidence, reason, values);
+		const lasting = rows.filter(
+			row => !isCombination(row) && haGuestsDown({network, runs}, row).length > 0,
+		);
+		const required = lasting.filter(({status}) => status === 'violated' || status === 'unclear');
+		const exceptions = lasting.length === 0 ? '' : TEXT.exceptions(lasting);
+		const outcome = passed(
+			evidence,
+			`${TEXT.longest(longest, faults)}; ${watchdogsOf(fenced)}.${exceptions}`,
+			values,
+		);
+		return required.length === 0 ? outcome : untested(outcome, TEXT.losesMore(required));
 	},
 };
 
 /** Whether a failure leaves HA guests down although quorum and storage survive. Other checks report the loss of those. */
-function keepsHaGuestsDown({network, runs}: CheckInput, row: Row): boolean {
+function keepsHaGuestsDown(input: CheckInput, row: Row): boolean {
 	const losesMore = row.cells.some(cell => cell.aspect !== 'users' && stopsMoreThanGuests(cell));
-	if (row.status !== 'violated' || isCombination(row) || losesMore) {
-		return false;
+	return (
+		row.status === 'violated' &&
+		!isCombination(row) &&
+		!losesMore &&
+		haGuestsDown(input, row).some(({excuse}) => excuse === 'none')
+	);
+}
+
+function haGuestsDown({network, runs}: CheckInput, row: Row): readonly Loss[] {
+	if (!row.cells.some(({aspect, consequence}) => aspect === 'guests' && consequence === 'down')) {
+		return [];
 	}
 	const moved = new Set(movedGuests(network).map(({name}) => name));
-	return lossesOf(network, runs, row.id).some(
-		({aspect, subject, consequence, excuse}) =>
-			aspect === 'guests' && consequence === 'down' && excuse === 'none' && moved.has(subject),
+	return lossesOf(network, runs, row.id).filter(
+		({aspect, subject, consequence}) =>
+			aspect === 'guests' && consequence === 'down' && moved.has(subject),
 	);
 }
 

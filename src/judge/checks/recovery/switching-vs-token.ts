@@ -1,10 +1,10 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, NO_CLUSTER, notApplicable, passed} from '../_outcome.ts';
+import {failed, NO_CLUSTER, notApplicable, passed, titled} from '../_outcome.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {failoverGaps, gapCaveat, timeoutMs} from './_gaps.ts';
-import {keepersOf, ONE_BOND, sharedBond} from './_switching.ts';
+import {keepersOf, ONE_BOND, sharedBond, COVERED_TITLE} from './_switching.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 
@@ -53,7 +53,8 @@ export const switchingVsToken: Check = {
 		const values = {...figures({silentMs}), carrierMs, tokenAndConsensusMs: reformMs};
 		const summary = TEXT.figures(title, silentMs, reformMs);
 		if (uncovered === undefined) {
-			return passed('static', `${summary}. ${TEXT.otherLink}`, values);
+			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
+			return silentMs <= reformMs ? covered : titled(COVERED_TITLE, covered);
 		}
 		return silentMs <= reformMs
 			? passed('static', `${summary}. ${costOf(cluster, silentMs)}`, values)

@@ -2,11 +2,11 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {safeOutageMs} from '../../../model/cluster/ha/times.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {failoverGaps, gapCaveat, tunnelGaps} from './_gaps.ts';
-import {keepersOf, ONE_BOND, sharedBond} from './_switching.ts';
+import {keepersOf, ONE_BOND, sharedBond, COVERED_TITLE} from './_switching.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 
@@ -61,7 +61,8 @@ export const switchingVsWatchdog: Check = {
 		const values = {...figures({mendsMs: mender.ms}), watchdogMs: safeMs};
 		const summary = TEXT.figures(mender, safeMs);
 		if (hasOtherLink && bond === undefined) {
-			return passed('static', `${summary}. ${TEXT.otherLink}`, values);
+			const covered = passed('static', `${summary}. ${TEXT.otherLink}`, values);
+			return mender.ms <= safeMs ? covered : titled(COVERED_TITLE, covered);
 		}
 		return mender.ms <= safeMs
 			? passed('static', `${summary}.`, values)

@@ -7,14 +7,15 @@ import {portKey} from '../../../model/network/queries/lookup.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
+import {CANNOT_START, failed, notApplicable, passed, titled} from '../_outcome.ts';
 import type {Failure} from '../../impact/catalogue/failure.types.ts';
 import {failuresOf, isSmallPart} from '../../impact/catalogue/failures.ts';
 
 const TEXT = {
 	onePath: 'No shared disk has several paths.',
+	apartTitle: 'No switch or cable carries every path to a shared disk',
 	apart: (disks: number) =>
-		`No switch, cable or other single component carries every path to ${counted(disks, 'shared disk')}.`,
+		`Each node keeps a path to ${counted(disks, 'shared disk')} if a switch or a cable fails.`,
 	shared: (disk: string, users: readonly string[], parts: readonly string[]) =>
 		`${listed(users)} can lose every path to ${disk} at once, by the failure of ${listed(parts)}.`,
 	oneSegment: (disk: string, users: readonly string[]) =>
@@ -73,7 +74,7 @@ export const diskPathsIndependent: Check = {
 			return failed('static', {reason, remedy: TEXT.ownVlans}, values);
 		}
 		return first === undefined
-			? passed('static', TEXT.apart(disks.length), values)
+			? titled(TEXT.apartTitle, passed('static', TEXT.apart(disks.length), values))
 			: failed(
 					'static',
 					{

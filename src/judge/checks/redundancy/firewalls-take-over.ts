@@ -32,7 +32,7 @@ const TEXT = {
 export const firewallsTakeOver: Check = {
 	id: 'firewalls-take-over',
 	titles: {
-		pass: 'The second firewall takes over user traffic',
+		pass: 'The second firewall is set up to take over user traffic',
 		fail: 'The second firewall may not take over user traffic',
 	},
 	category: 'redundancy',

@@ -17,7 +17,8 @@ import {figures} from '../_figures.ts';
 
 const TEXT = {
 	oneLink: 'Corosync has only one link, so one fault on it can cut nodes off.',
-	tooFew: 'Corosync has only one link, so one failed cable or switch can cut nodes off.',
+	tooFew: (parts: readonly string[]) =>
+		`Corosync has only one link, which depends on ${listed(parts)}.`,
 	oneSetting: (links: number) =>
 		`No single cable or switch interrupts corosync’s ${links === 1 ? 'only link' : counted(links, 'link')}, but one wrong address, VLAN or firewall rule does.`,
 	shared: (links: number, parts: readonly string[]) =>
@@ -30,7 +31,7 @@ const TEXT = {
 		`Corosync’s links share the ${port.over?.kind === 'bond' ? 'bond' : 'NIC'} ${port.name} of ${listed(nodes)}, so they are not independent.`,
 	ownNic: 'Move one of the links to a NIC and a switch of its own.',
 	independent: (links: number) =>
-		`The ${links} links have no NIC, bond, cable, switch, provider or tunnel in common.`,
+		`No single NIC, cable, switch, provider or tunnel takes ${links === 2 ? 'both' : `all ${links}`} links between two nodes.`,
 	oneSegment: (links: number) =>
 		`The ${links} links are in one broadcast domain. Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.`,
 	ownVlans: 'Give each link its own VLAN.',
@@ -68,7 +69,10 @@ export const redundantRingLinks: Check = {
 			return failed(
 				'static',
 				{
-					reason: shared.length > 0 ? TEXT.tooFew : TEXT.oneSetting(links),
+					reason:
+						shared.length > 0
+							? TEXT.tooFew(shared.map(withoutRepeatedKind))
+							: TEXT.oneSetting(links),
 					gist: TEXT.oneLink,
 					remedy: secondLinkAdvice(cluster),
 				},
@@ -103,7 +107,7 @@ export const redundantRingLinks: Check = {
 			return failed('static', {reason: TEXT.oneSegment(links), remedy: TEXT.ownVlans}, values);
 		}
 		return shared.length === 0
-			? passed('static', TEXT.independent(links), values)
+			? passed('static', TEXT.independent(working.length), values)
 			: failed(
 					'static',
 					{

@@ -4,7 +4,7 @@ import {findingsOf} from '../../impact/findings.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import type {Check} from '../check.types.ts';
-import {CANNOT_START, failed, passed, unknown} from '../_outcome.ts';
+import {CANNOT_START, failed, passed, unknown, titled} from '../_outcome.ts';
 import {causesValue, findingsText} from '../_remedies.ts';
 import {testedText} from '../_words.ts';
 import {acceptanceOf} from '../../impact/remedies.ts';
@@ -15,6 +15,7 @@ const TEXT = {
 		'Add the other nodes and the `stack` to the design, or import corosync.conf and the files of every node.',
 	survived: (rows: readonly Row[]) =>
 		`None of ${counted(rows.length, 'single failure')} costs more than the requirements allow. ${testedText(rows)}`,
+	withinRequirements: 'No failure costs more than the requirements allow',
 	runAgain: 'Run these scenarios again, with other seeds.',
 };
 
@@ -64,10 +65,14 @@ export const requiredFailuresSurvived: Check = {
 				values,
 			};
 		}
-		return passed(
+		const outcome = passed(
 			evidence,
 			TEXT.survived(rows.filter(({status}) => status !== 'accepted')),
 			values,
 		);
+		const isAboutGuests =
+			network.workload.services.length > 0 &&
+			!rows.some(row => row.status === 'survived' && row.consequence === 'down');
+		return isAboutGuests ? outcome : titled(TEXT.withinRequirements, outcome);
 	},
 };

@@ -3,13 +3,14 @@ import {controllersOf} from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
 import type {Check, CheckInput} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {lossesOf} from '../../impact/table.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
 
 const TEXT = {
 	noServices: 'No guest uses a shared disk.',
-	local: 'Guests use shared disks on their own node only.',
+	localTitle: 'No guest depends on a single target on another node',
+	local: 'Guests use shared disks with a single target on that node only.',
 	several: (arrays: readonly string[]) =>
 		'Every shared disk has a second ' +
 		`controller.${arrays.length === 0 ? '' : ` A failure of the chassis of ${joined(folded(arrays), 'or')} still stops its guests.`}`,
@@ -43,26 +44,23 @@ export const servicesOutliveTheirStorage: Check = {
 		const unmirrored = [...new Set(serving)]
 			.filter(({mirror}) => mirror === null)
 			.map(({name}) => name);
-		return alone.length === 0
-			? passed(
-					'static',
-					users.some(({disk}) => controllersOf(disk).length > 1)
-						? TEXT.several(unmirrored)
-						: TEXT.local,
-					values,
-				)
-			: failed(
-					'static',
-					{
-						reason: TEXT.alone(
-							[...new Set(alone.flatMap(({needed}) => needed))],
-							guestsText(network, lost),
-							lost.length,
-						),
-						remedy: TEXT.remedy,
-					},
-					values,
-				);
+		if (alone.length === 0) {
+			return users.every(({needed}) => needed.length === 0)
+				? passed('static', TEXT.several(unmirrored), values)
+				: titled(TEXT.localTitle, passed('static', TEXT.local, values));
+		}
+		return failed(
+			'static',
+			{
+				reason: TEXT.alone(
+					[...new Set(alone.flatMap(({needed}) => needed))],
+					guestsText(network, lost),
+					lost.length,
+				),
+				remedy: TEXT.remedy,
+			},
+			values,
+		);
 	},
 };
 

@@ -1,5 +1,5 @@
 import {counted} from '../../../core/text.ts';
-import {consequencesOf, isSinglePoint} from '../../impact/table.ts';
+import {consequencesOf, isSinglePoint, isCombination} from '../../impact/table.ts';
 import {findingsOf} from '../../impact/findings.ts';
 import {isOnlySite} from '../../impact/standing.ts';
 import {wholeClusterDomains} from '../../impact/single-failures.ts';
@@ -9,8 +9,8 @@ import {causesValue, findingsText} from '../_remedies.ts';
 
 const TEXT = {
 	none: (failures: number, site?: string) =>
-		`None of ${counted(failures, 'single failure')} affects more than the failed ` +
-		`component${site === undefined ? '' : `, except ${site}, which holds every node`}.`,
+		`None of ${counted(failures, 'single failure')} stops more than the failed ` +
+		`component and what runs on it${site === undefined ? '' : `, except ${site}, which holds every node`}.`,
 };
 
 export const singlePointsOfFailure: Check = {
@@ -43,7 +43,14 @@ export const singlePointsOfFailure: Check = {
 				.join(', '),
 		};
 		return single.length === 0
-			? passed(evidence, TEXT.none(rows.length, site?.title), values)
+			? passed(
+					evidence,
+					TEXT.none(
+						rows.filter(row => row.class !== 'cold-start' && !isCombination(row)).length,
+						site?.title,
+					),
+					values,
+				)
 			: failed(
 					evidence,
 					{reason: findingsText(findings)},

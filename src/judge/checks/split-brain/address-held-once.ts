@@ -17,7 +17,7 @@ const TEXT = {
 export const addressHeldOnce: Check = {
 	id: 'address-held-once',
 	titles: {
-		pass: 'Each moving address has one holder at a time',
+		pass: 'Each moving address has one holder while nothing has failed',
 		fail: 'Several servers hold the same address',
 	},
 	category: 'split-brain',

@@ -23,7 +23,7 @@ const TEXT = {
 		'Let only one side have quorum: use a QDevice in place of `two_node` or a lowered `expected_votes`.',
 	early: 'The others take over a lost node’s guests before its watchdog has reset it.',
 	waitLonger: 'Set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`.',
-	fencedFirst: 'A lost node is powered off before others start its guests.',
+	fencedFirst: 'Others start a lost node’s guests only after it has been fenced.',
 	byTimers: 'An isolated node is reset within 70 s; other nodes take its guests after 120 s.',
 	once: (scenarios: number) => `No guest ran on two nodes in ${counted(scenarios, 'scenario')}.`,
 	remedy: 'Enable fencing: give every node a watchdog, or a device that reliably powers it off.',

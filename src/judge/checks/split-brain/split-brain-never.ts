@@ -7,7 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {sharesAnything} from '../../impact/votes.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
+import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
 import {roundedMs, testsText} from '../_words.ts';
 import {sum} from '../../../core/lists.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
@@ -19,8 +19,9 @@ const TEXT = {
 		`In ${run}, ${groups.length} partitions had quorum at the same time for ${formatDurationMs(lengthMs)}: ${groups.join(' on one side, ')} on the other.`,
 	corrupts: 'Each side may start the other’s guests and write to the same data.',
 	losesChanges: 'What is changed on one side is lost when they meet again.',
+	fencedTitle: 'Fencing keeps two partitions from running the same guests',
 	fencedFirst:
-		'Two partitions can have quorum, but one node is powered off before the other starts anything.',
+		'Two partitions can have quorum, but one node is fenced before the other starts anything.',
 	noPartition: 'No partition leaves two sides with quorum.',
 	qdeviceTimers: 'Whether the QDevice can briefly vote for two sides depends on its timers.',
 	neverSeen: (scenarios: number) =>
@@ -93,7 +94,7 @@ function withoutOverlap({network}: CheckInput, runs: readonly ScenarioRun[]): Ch
 	const split = cluster === null ? null : possibleSplit(cluster);
 	if (split !== null) {
 		return isFencedFirst(cluster)
-			? passed(evidenceOf(runs), TEXT.fencedFirst, {overlaps: 0})
+			? titled(TEXT.fencedTitle, passed(evidenceOf(runs), TEXT.fencedFirst, {overlaps: 0}))
 			: failed('static', {reason: split, remedy: againstSplitBrain(cluster)}, {overlaps: 0});
 	}
 	if (runs.length === 0) {

@@ -1,6 +1,6 @@
 import {diskUsage, type DiskUsage, formatGiB} from '../../../model/workload/capacity.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
 
 const TEXT = {
@@ -10,6 +10,7 @@ const TEXT = {
 		`which has room for ${formatGiB(totalBytes ?? 0)}.`,
 	array: (name: string, {copyBytes, totalBytes}: DiskUsage) =>
 		`Guest disks need ${formatGiB(copyBytes)} on the array ${name}, which has room for ${formatGiB(totalBytes ?? 0)}.`,
+	asFarAsStated: 'Disk space is enough as far as the design states it',
 	full: ' Once they fill it, writes fail.',
 	unchecked: (servers: readonly string[]) =>
 		servers.length === 0 ? '' : ` Not checked, for lack of a \`disk\`: ${listed(servers)}.`,
@@ -45,7 +46,10 @@ export const disksFit: Check = {
 		const figures = array === undefined ? TEXT.figures(tightest) : TEXT.array(array, tightest);
 		if (over.length === 0) {
 			const unstated = namesOf(usage.filter(one => !stated.includes(one)));
-			return passed('static', figures + TEXT.unchecked(unstated), values);
+			const fits = passed('static', figures + TEXT.unchecked(unstated), values);
+			const isComplete =
+				unstated.length === 0 && network.workload.services.every(({diskBytes}) => diskBytes > 0);
+			return isComplete ? fits : titled(TEXT.asFarAsStated, fits);
 		}
 		const remedy = TEXT.remedy(namesOf(over));
 		// Local disks alone are often thin-provisioned, and no failover depends on them.

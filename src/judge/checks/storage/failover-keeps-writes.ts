@@ -3,12 +3,17 @@ import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {asNote} from '../_breach.ts';
 
 const TEXT = {
 	noDrbd: 'The design has no replicated DRBD resource.',
 	synchronous: 'DRBD confirms a write only when the other copies have received it.',
 	loses: (resources: readonly string[], guests: string) =>
 		`With protocol A, ${listed(resources)} confirms writes before another node has them: after a crash, ${guests} may restart without the last of them.`,
+	errorTitle: 'DRBD fails the guests’ writes when it loses quorum',
+	errors: (resources: readonly string[]) =>
+		`With \`on-no-quorum: io-error\` on ${listed(resources)}, even a short loss of DRBD’s quorum gives guests I/O errors, and they may need a restart.`,
+	suspend: 'Set `on-no-quorum: suspend-io`, so that writes wait until quorum is back.',
 	remedy: 'Set `protocol: C`, unless the copies are too far apart to wait for each other.',
 };
 
@@ -34,6 +39,16 @@ export const failoverKeepsWrites: Check = {
 			stores,
 			guests.length === 0 ? 'services' : guestsText(network, guests),
 		);
+		const failing = resources
+			.filter(
+				({quorum, onNoQuorum, store}) =>
+					quorum > 0 && onNoQuorum === 'io-error' && guestsOn(network.workload, store).length > 0,
+			)
+			.map(({store}) => store);
+		if (stores.length === 0 && failing.length > 0) {
+			const texts = {reason: TEXT.errors(failing), remedy: TEXT.suspend};
+			return asNote({...failed('static', texts, values), title: TEXT.errorTitle});
+		}
 		return stores.length === 0
 			? passed('static', TEXT.synchronous, values)
 			: failed('static', {reason, remedy: TEXT.remedy}, values);

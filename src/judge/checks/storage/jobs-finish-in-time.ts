@@ -6,7 +6,7 @@ import {jobsOf, type Job} from '../../../model/workload/traffic/jobs.ts';
 import {channelTitle} from '../../../model/workload/traffic/share.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {asNote} from '../_breach.ts';
-import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
+import {failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
 import {missingPathOutcome} from '../_missing-path.ts';
 import {jobValues} from './_job-figures.ts';
 
@@ -89,7 +89,7 @@ function judged(network: Network, jobs: readonly Job[]): CheckOutcome {
 	}
 	return repeated.length === 0
 		? notApplicable(TEXT.noJobs)
-		: passed('static', repeated.map(TEXT.takes).join(' '));
+		: inTime(repeated, repeated.map(TEXT.takes));
 }
 
 /** Judges a backup by its full copy. An incremental one sends no more, so the daily change matters only if the full copy takes too long. */
@@ -103,7 +103,16 @@ function byFullCopy(
 	}
 	return full.durationMs > everyMs
 		? unknown(TEXT.fullIsLate(full, everyMs), TEXT.addChanges)
-		: passed('static', [TEXT.fullFits(full, everyMs), ...others.map(TEXT.takes)].join(' '));
+		: inTime([full, ...others], [TEXT.fullFits(full, everyMs), ...others.map(TEXT.takes)]);
+}
+
+/** Only the network is timed, and only for the jobs whose size is known. */
+function inTime(jobs: readonly Job[], sentences: readonly string[]): CheckOutcome {
+	const kinds = [...new Set(jobs.map(({kind}) => `${kind}s`))];
+	return titled(
+		`The network is fast enough for the ${kinds.join(' and ')}`,
+		passed('static', sentences.join(' ')),
+	);
 }
 
 function readsUnchangedFiles({traffic: {backup}, workload}: Network): boolean {

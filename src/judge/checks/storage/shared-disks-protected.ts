@@ -5,7 +5,8 @@ import {isFenceOnlyDisk} from '../../../model/network/queries/fencing.ts';
 
 const TEXT = {
 	notShared: 'No disk is used by more than one node.',
-	locked: (disks: number) => `${counted(disks, 'shared disk')} protected by locks.`,
+	locked: (disks: number) =>
+		`On ${counted(disks, 'shared disk')}, locks, a file server or a single user keep two nodes from writing to the same blocks.`,
 	open: (disks: readonly string[]) =>
 		`Nothing stops two nodes from writing to the same blocks: ${listed(disks)}.`,
 	remedy:
@@ -15,7 +16,7 @@ const TEXT = {
 export const sharedDisksProtected: Check = {
 	id: 'shared-disks-protected',
 	titles: {
-		pass: 'Shared disks are protected by locks',
+		pass: 'Shared disks are protected against two writers',
 		fail: 'Nodes can overwrite each other on a shared disk',
 	},
 	category: 'storage',

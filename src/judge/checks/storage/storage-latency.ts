@@ -33,7 +33,7 @@ const TEXT = {
 export const storageLatency: Check = {
 	id: 'storage-latency',
 	titles: {
-		pass: 'Storage replicas are close enough to each other',
+		pass: 'Idle round trips of the storage are within the limit',
 		fail: 'Storage replicas are too far apart',
 	},
 	category: 'storage',

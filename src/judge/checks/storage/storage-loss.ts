@@ -1,11 +1,11 @@
 import type {Network} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Check} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {opening, percent} from '../_words.ts';
+import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',
@@ -22,7 +22,7 @@ type Lossy = StoragePath & {readonly lossRatio: number};
 export const storageLoss: Check = {
 	id: 'storage-loss',
 	titles: {
-		pass: 'Packet loss on the storage network is negligible',
+		pass: 'Packet loss on the storage network is within the limit',
 		fail: 'The storage network loses packets',
 	},
 	category: 'storage',
@@ -50,7 +50,7 @@ export const storageLoss: Check = {
 function worstPath(network: Network): Lossy | null {
 	const ways = storagePaths(network).map(way => ({
 		...way,
-		lossRatio: pathFigures(network, way.path).lossRatio,
+		lossRatio: pathLoss(network, way.path).ratio,
 	}));
 	return ways.sort((a, b) => b.lossRatio - a.lossRatio)[0] ?? null;
 }

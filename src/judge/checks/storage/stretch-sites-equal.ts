@@ -2,7 +2,7 @@ import {formatBytes} from '../../../core/quantity-text.ts';
 import {counted} from '../../../core/text.ts';
 import {type StretchSite, stretchSites} from '../../../model/workload/storage/_ceph-capacity.ts';
 import type {Check} from '../check.types.ts';
-import {failed, notApplicable, passed} from '../_outcome.ts';
+import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 
 const TEXT = {
 	notStretched: 'The design has no Ceph in stretch mode.',
@@ -10,6 +10,7 @@ const TEXT = {
 		`Ceph has ${sites.map(({site, diskBytes}) => `${formatBytes(diskBytes ?? 0)} at ${site}`).join(' and ')}.`,
 	counts: (sites: readonly StretchSite[]) =>
 		`Ceph has ${sites.map(({site, osds}) => `${counted(osds, 'OSD')} at ${site}`).join(' and ')}, of sizes that the design does not give.`,
+	sameCount: 'Both sites of the stretch cluster have the same number of OSDs',
 	refused: 'It refuses stretch mode unless both sites have the same CRUSH weight.',
 	refusedByReef:
 		'Ceph Reef refuses stretch mode unless both sites have the same CRUSH weight; Tentacle allows a tenth more.',
@@ -43,7 +44,9 @@ export const stretchSitesEqual: Check = {
 		const differenceRatio = Math.max(...weights) / Math.min(...weights) - 1;
 		const figures = isSized ? TEXT.sizes(sites) : TEXT.counts(sites);
 		if (differenceRatio <= ROUNDING_RATIO) {
-			return passed('static', figures);
+			return isSized
+				? passed('static', figures)
+				: titled(TEXT.sameCount, passed('static', figures));
 		}
 		const isAlwaysRefused = differenceRatio > DIFFERENCE_RATIO_MAX;
 		const reason = `${figures} ${isAlwaysRefused ? TEXT.refused : TEXT.refusedByReef}`;

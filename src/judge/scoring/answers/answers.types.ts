@@ -3,6 +3,7 @@ import type {Cell} from '../../impact/consequence.types.ts';
 import type {WithFindings} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
 import type {LatencyAnswer, LinkFigures, Range} from './schema.ts';
+import type {Ping} from '../../../model/network/delays/delays.types.ts';
 
 /** A result, or a judgement with its network's requirements. */
 export type Judged = WithFindings &
@@ -35,6 +36,12 @@ export type RoundTrips = {
 	readonly storage: string;
 	/** A sentence about slow replies in a ping, if there were any. */
 	readonly slowReplies: string | null;
+	/** What is known of the ping of the slowest pair, if one measured its whole path. */
+	readonly ping?: Pick<Ping, 'minMs' | 'usualMs'> & {
+		/** It was taken between that pair, and does not only stand for it. */
+		readonly isOwn: boolean;
+		readonly coversAllPairs: boolean;
+	};
 };
 
 export type Restarts = {

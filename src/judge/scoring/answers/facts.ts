@@ -1,5 +1,5 @@
 /** Collects the figures of the answers from the network and its runs. */
-import {maxOf} from '../../../core/lists.ts';
+import {maxOf, sum} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import {budgetOf} from '../../../model/network/delays/budget.ts';
 import type {DelayRange} from '../../../model/network/delays/delays.types.ts';
@@ -28,7 +28,15 @@ import type {CheckInput} from '../../checks/check.types.ts';
 import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
 import {fallbackLinks, judgedRingDetours, linkUse} from '../../checks/latency/_fallback.ts';
 import {hasHa, loadCause, slowestUnderLoad, unlessSkewed} from '../../checks/latency/_loaded.ts';
-import {highOf, largest, linkBudgets, ringBudgets} from '../../checks/latency/_ranges.ts';
+import {
+	highOf,
+	largest,
+	linkBudgets,
+	ringBudgets,
+	isOwnPing,
+	isPinged,
+	type PairBudget,
+} from '../../checks/latency/_ranges.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {cellsOf} from '../../impact/row.ts';
 import {lossesOf} from '../../impact/table.ts';
@@ -40,6 +48,8 @@ import {hasRttGate} from '../../../model/network/rtt-gate.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
 import {storedLoad} from './latency.ts';
+import {pathFigures} from '../../../model/network/queries/figures.ts';
+import {idlePairs} from '../../checks/latency/_latency.ts';
 
 export function answerFacts(
 	input: CheckInput,
@@ -88,7 +98,21 @@ function roundTripsOf(
 		})),
 		storage: storageName(network),
 		slowReplies: isUsuallyFast ? budget.slowReplies : null,
+		...(budget && pingFacts(network, budget)),
 	};
+}
+
+function pingFacts(network: Network, budget: PairBudget): Pick<RoundTrips, 'ping'> {
+	if (!isPinged(budget)) {
+		return {};
+	}
+	const ping = {
+		minMs: sum(budget.pings.map(({minMs}) => minMs)),
+		usualMs: sum(budget.pings.map(({usualMs}) => usualMs)),
+		isOwn: isOwnPing(network, budget),
+		coversAllPairs: ringBudgets(network).every(isPinged),
+	};
+	return {ping};
 }
 
 /** The range of the slowest of these paths. */
@@ -134,9 +158,19 @@ function figuresOf(network: Network, ring: Ring): Pick<LinkFigures, 'idle' | 'lo
 	if (budgets.length === 0) {
 		return {idle: null, loaded: null};
 	}
-	const idle = slowestOf(budgets);
+	const idle = withEnginesDelay(network, slowestOf(budgets), budgets);
 	const trips = {typical: typicalOn(network, ring), deepest: deepestOn(network, ring)};
 	return {idle, loaded: storedLoad(loadedRange(network, {idle, afterFailure: idle}, trips))};
+}
+
+/** A ping through a tunnel also sets the delays of the link beneath it, which has no ping of its own. The typical figure follows those. */
+function withEnginesDelay(network: Network, range: Range, budgets: readonly PairBudget[]): Range {
+	if (network.delays.pings.length === 0) {
+		return range;
+	}
+	const figures = budgets.map(({path}) => pathFigures(network, path));
+	const ms = maxOf(figures.map(({oneWayDelayMs, jitterMs}) => 2 * (oneWayDelayMs + jitterMs)));
+	return {...range, typicalMs: roundedMs(Math.min(highOf(range), Math.max(range.lowMs, ms)))};
 }
 
 const hasUndeclaredLoads = (network: Network): boolean =>
@@ -182,9 +216,20 @@ function loadedInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange
 					isAfterFailure: named.failure !== null,
 				};
 	// A run may be lucky with a bond's hash and tries no failure, so it can only raise the forecast.
-	const seenMs = unlessSkewed(network, slowestUnderLoad(runs, linksInUse(network)))?.p99Ms ?? 0;
+	const seenMs = seenUnderLoadMs({network, runs});
 	const raised = range === null || seenMs <= range.typicalMs ? range : raisedTo(seenMs, range);
 	return withHealthySender(network, raised);
+}
+
+/** The p99 of a run under load, or 0. A simulation that is no slower than when idle shows nothing beyond the pings that it runs on. */
+function seenUnderLoadMs(input: CheckInput): number {
+	const {network, runs} = input;
+	const seen = unlessSkewed(network, slowestUnderLoad(runs, linksInUse(network)));
+	const isCopy =
+		seen?.run.evidence === 'simulated' &&
+		ringBudgets(network).every(isPinged) &&
+		idlePairs(input).some(({pair}) => (pair.maxMs ?? 0) >= seen.p99Ms);
+	return isCopy ? 0 : (seen?.p99Ms ?? 0);
 }
 
 /** The slowest case may have a failure although the link is shared all the time. The same traffic is named before any other. */

@@ -5,15 +5,17 @@ import {highOf, largest} from '../../checks/latency/_ranges.ts';
 import type {Latency} from '../latency.schema.ts';
 import type {Judged} from './answers.types.ts';
 import {
-	basisText,
 	idleSentence,
 	isMissed,
 	type LatencyCase,
 	rangeText,
 	TARGET,
+	mayHaveMissedReplies,
+	pairBasisText,
 } from './latency-case.ts';
 import {TARGET_RTT_MS, missesTarget} from '../../../model/network/two-ms.ts';
 import {figuresIn} from '../../checks/_figures.ts';
+import {otherPairsClause, pairRange} from '../slowest-pair.ts';
 
 type Part = Latency['parts'][number];
 
@@ -29,13 +31,38 @@ export function idleSentences(found: LatencyCase): readonly string[] {
 	const doubt = finding?.unanswered === true ? ', and unknown whether within the limit' : '';
 	// Where no limit is missed, the limit says more than the cause.
 	const cause = trips.slowReplies ?? (finding === undefined ? null : slowPartSentence(judged));
-	const first = `${lead}${doubt}: ${figuresText(found)} (${basisText(judged)}).`;
+	const first = `${lead}${doubt}: ${sourcedFigures(found)}.`;
 	return cause === null ? [first] : [first, cause];
 }
 
 const figuresText = ({judged: {latency}, trips}: LatencyCase): string =>
-	rangeText(trips.idle) +
-	(latency === undefined ? '' : ` between ${latency.from} and ${latency.to}`);
+	latency === undefined
+		? rangeText(trips.idle)
+		: `${rangeText(pairRange(latency))} ${pairText(latency)}`;
+
+const pairText = ({from, to}: Latency): string => `between ${from} and ${to}`;
+
+/** The slowest pair's own figures with their source, and what other pairs may take. */
+function sourcedFigures(found: LatencyCase): string {
+	const {latency} = found.judged;
+	const figures =
+		latency === undefined || found.trips.ping === undefined
+			? figuresText(found)
+			: `${pingedText(found, pairRange(latency))} ${pairText(latency)}`;
+	return `${figures} (${pairBasisText(found)})${latency === undefined ? '' : otherPairsClause(latency)}`;
+}
+
+/** A range that begins this far above the usual reply does not stand for all replies. */
+const TAIL_FACTOR = 1.1;
+
+/** A ping's range is that of its p99. With too few replies, only its low end is the ping's own. */
+function pingedText(found: LatencyCase, range: ReturnType<typeof pairRange>): string {
+	const {minMs = 0, usualMs = 0} = found.trips.ping ?? {};
+	const isBound = range.highMs === null || mayHaveMissedReplies(found);
+	const isTail = range.lowMs > (isBound ? minMs : TAIL_FACTOR * usualMs);
+	const figures = isBound ? `at least ${formatRoundTrips(range.lowMs)}` : rangeText(range);
+	return isTail ? `slow replies take ${figures}` : figures;
+}
 
 /** A stated delay or a ping has no name that would tell the owner more. */
 function slowPartSentence({latency}: Judged): string | null {
@@ -52,7 +79,7 @@ function unknownSentences(found: LatencyCase): readonly string[] {
 	const parts = judged.latency?.parts ?? [];
 	const widest = largest(parts, widthOf);
 	if (trips.slowReplies !== null) {
-		return [`Unknown: ${figuresText(found)} (pinged).`, trips.slowReplies];
+		return [`Unknown: ${sourcedFigures(found)}.`, trips.slowReplies];
 	}
 	const isRangeFine = highOf(trips.idle) < Math.min(TARGET_RTT_MS, limit?.value ?? Infinity);
 	return widest === undefined || isRangeFine
@@ -68,7 +95,7 @@ function openRangeSentences(found: LatencyCase, parts: readonly Part[], widest: 
 		widest.highMs !== null &&
 		parts.every(({kind}) => kind !== 'short-ping')
 	) {
-		return [`Unknown: ${figures} (${basisText(found.judged)}).`];
+		return [`Unknown: ${sourcedFigures(found)}.`];
 	}
 	if (ping !== undefined && widest.kind !== 'route') {
 		// The range is that of all pairs, so its lower end can be another pair's ping.
@@ -90,7 +117,7 @@ function openRangeSentences(found: LatencyCase, parts: readonly Part[], widest: 
 	}
 	const wide = parts.filter(part => 2 * widthOf(part) >= widthOf(widest));
 	const titles = joined(wide.slice(0, 2).map(({title}) => title));
-	return [`Unknown: ${figures} (${basisText(found.judged)}), depending on ${titles}.`];
+	return [`Unknown: ${figures} (${pairBasisText(found)}), depending on ${titles}.`];
 }
 
 function whyUnconfirmed({checks}: Judged): string {

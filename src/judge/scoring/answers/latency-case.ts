@@ -39,25 +39,51 @@ export const isMissed = ({finding}: LatencyCase): boolean =>
 export const isUndecided = ({finding}: LatencyCase): boolean =>
 	finding?.state === 'blocks' && finding.unanswered === true;
 
-export const idleSentence = ({judged, trips}: LatencyCase): string =>
-	`Idle round trips take ${rangeText(trips.idle)} (${basisText(judged)}).`;
+export const idleSentence = (found: LatencyCase): string =>
+	`Idle round trips take ${rangeText(found.trips.idle)} (${basisText(found)}).`;
 
-/** Says what kind of figure an idle one is. Only a ping is a measurement, and it measures neither load nor a detour. */
-export function basisText({latency}: Judged, also?: 'under load' | 'after a failure'): string {
-	const bases = new Set(
-		latency?.parts.filter(({kind}) => kind !== 'short-ping').map(({basis}) => basis) ?? ['stated'],
-	);
-	const isOnly = (basis: string): boolean =>
-		[...bases].every(one => one === basis || one === 'simulated' || one === 'lab');
-	const own = ['pinged', 'stated'].find(isOnly) ?? 'estimated';
+/** Says what kind of figure the idle range of all pairs is. Only a ping is a measurement, and it measures neither load nor a detour. */
+export function basisText(found: LatencyCase, also?: 'under load' | 'after a failure'): string {
+	const {
+		judged: {latency},
+		trips: {ping},
+	} = found;
+	const basis = pairBasis(found);
+	const hasOthers = latency?.own !== undefined && ping?.coversAllPairs !== true;
+	if (basis !== 'estimated' && (hasOthers || mayHaveMissedReplies(found))) {
+		return withConditions(found, `partly ${basis}`);
+	}
 	const isMixed =
-		also !== undefined && (own === 'pinged' || (own === 'stated' && also === 'under load'));
-	return [
-		isMixed ? `${own} when idle, estimated ${also}` : own,
-		...(bases.has('lab') ? ['and slower in the lab than designed'] : []),
+		also !== undefined && (basis === 'pinged' || (basis === 'stated' && also === 'under load'));
+	return withConditions(found, isMixed ? `${basis} when idle, estimated ${also}` : basis);
+}
+
+/** The same for the slowest pair alone. */
+export const pairBasisText = (found: LatencyCase): string =>
+	withConditions(
+		found,
+		found.trips.ping?.isOwn === false ? 'from the ping of another pair' : pairBasis(found),
+	);
+
+function pairBasis({judged: {latency}}: LatencyCase): string {
+	const bases = (latency?.parts ?? [])
+		.filter(({kind}) => kind !== 'short-ping' && kind !== 'run')
+		.map(({basis}) => basis);
+	return ['stated', 'pinged'].find(own => bases.every(basis => basis === own)) ?? 'estimated';
+}
+
+/** Whether the high end of the slowest pair's range is no reply of its ping. */
+export const mayHaveMissedReplies = ({judged: {latency}}: LatencyCase): boolean =>
+	latency?.parts.some(({kind, highMs}) => kind === 'short-ping' && highMs !== 0) === true;
+
+const withConditions = ({judged: {latency}}: LatencyCase, basis: string): string =>
+	[
+		basis,
+		...(latency?.parts.some(part => part.basis === 'lab') === true
+			? ['and slower in the lab than designed']
+			: []),
 		...(latency?.assumesOneSite === true ? ['if the servers share a data centre'] : []),
 	].join(', ');
-}
 
 /** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
 export const sharesWithStorage = ({checks}: Judged): boolean =>

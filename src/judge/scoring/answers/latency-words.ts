@@ -48,12 +48,12 @@ export function latencySentences(found: LatencyCase): readonly (string | null)[]
 	return [...main, (isLimitNamed ? limitSentence(found, limit) : null) ?? spare];
 }
 
-function yesSentences({judged, trips}: LatencyCase): readonly string[] {
-	const {idle, loaded, afterFailure} = trips;
+function yesSentences(found: LatencyCase): readonly string[] {
+	const {idle, loaded, afterFailure} = found.trips;
 	const highMs = Math.max(...[idle, loaded ?? idle, afterFailure ?? idle].map(highOf));
 	const isDelayed = loaded !== null && loaded.cause !== null;
 	const hasDetour = highMs > highOf(idle) ? 'after a failure' : undefined;
-	const basis = basisText(judged, isDelayed ? 'under load' : hasDetour);
+	const basis = basisText(found, isDelayed ? 'under load' : hasDetour);
 	const figures = `${rangeText({lowMs: idle.lowMs, highMs})} (${basis})`;
 	return loaded === null
 		? [`Below ${TARGET}: ${figures}.`, 'The design has no traffic that could add load.']
@@ -80,7 +80,7 @@ function loadSentences(found: LatencyCase): readonly string[] {
 	const check = judged.checks.find(({id}) => id === finding?.id);
 	const isOneSegment = check !== undefined && switchesOf(check).isOneSegment === true;
 	return [
-		`Below ${TARGET} when idle: ${rangeText(idle)} (${basisText(judged)}).`,
+		`Below ${TARGET} when idle: ${rangeText(idle)} (${basisText(found)}).`,
 		isOneSegment
 			? `${sharerOf(found).sender.name} traffic may arrive on corosync’s NIC.`
 			: sharingSentence(found),
@@ -130,7 +130,7 @@ function blockingLoadSentence(found: LatencyCase): string {
 		trips: {idle, loaded},
 	} = found;
 	const {sender, when} = sharerOf(found);
-	const figures = `${rangeText(idle)} when idle (${basisText(judged)})`;
+	const figures = `${rangeText(idle)} when idle (${basisText(found)})`;
 	const opening = missesTarget(idle) ? `Not below ${TARGET}: ${figures}` : figures;
 	const subject = titleAsClause({title: sender.name});
 	const moment = loaded?.isAfterFailure === true ? ' after a failure' : '';
@@ -166,8 +166,8 @@ function failureSentences(found: LatencyCase): readonly string[] {
 			];
 }
 
-const activeSentence = ({judged, trips}: LatencyCase, opening: string): string =>
-	`${opening} ${rangeText(trips.idle)} when idle (${basisText(judged)}).`;
+const activeSentence = (found: LatencyCase, opening: string): string =>
+	`${opening} ${rangeText(found.trips.idle)} when idle (${basisText(found)}).`;
 
 /** The range of the fallback link with the largest high end. */
 const slowestFallback = ({links}: RoundTrips, when: 'idle' | 'loaded'): Range | undefined =>
@@ -197,7 +197,7 @@ function otherSentences(found: LatencyCase): readonly string[] {
 	return [...(finding === undefined ? [] : [say(finding)]), idleSentence(found)];
 }
 
-/** A spare link sets no mark, but an owner who counts on it has to know that it is slow. */
+/** An owner who counts on a spare link has to know that it is slow. */
 function spareSentence(trips: RoundTrips): string | null {
 	const idle = slowestFallback(trips, 'idle');
 	return idle !== undefined && mayMissTarget(idle) && highOf(idle) > highOf(trips.idle)
@@ -217,9 +217,15 @@ function limitSentence(
 		return `Proxmox VE asks for ${formatRoundTrips(limit.value)}, and tolerates about ${formatRoundTrips(toleratedMs)} in a cluster this small.`;
 	}
 	const isTarget = limit.value === TARGET_RTT_MS && finding === undefined;
-	return situation === 'none' || isTarget
-		? null
-		: ownerOfLimit(limit, trips.loaded?.typicalMs === limit.value);
+	if (situation === 'none' || isTarget) {
+		return null;
+	}
+	const strictest = ownerOfLimit(limit, trips.loaded?.typicalMs === limit.value);
+	// An owner's limit does not lift the platform's, so both are named.
+	const own = isOwnersLimit(limit) ? undefined : rttLimitsIn(judged).find(isOwnersLimit);
+	return own === undefined
+		? strictest
+		: `Your limit is ${formatRoundTrips(own.value)}, and ${strictest.replace(/^The limit/, 'the platform’s')}`;
 }
 
 /** Says whose limit it is. `isReached`: the figure before it equals the limit, which it has to stay below. */

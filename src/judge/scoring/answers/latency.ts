@@ -60,7 +60,8 @@ const strictest = (limits: readonly Requirement[]): Requirement | undefined =>
 const lacksPath = ({checks}: Judged): boolean =>
 	checks.some(
 		({id, values: {cause}}) =>
-			id === 'cluster-forms' && (cause === 'no-path' || cause === 'no-client-to-client'),
+			id === 'cluster-forms' &&
+			(cause === 'no-path' || cause === 'no-client-to-client' || cause === 'loop'),
 	);
 
 export const rangeOf = ({lowMs, typicalMs, highMs}: Range): Range => ({lowMs, typicalMs, highMs});
@@ -103,7 +104,7 @@ const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarge
 
 const misses = (range: Range | null): boolean => range !== null && !isBelowTarget(range.typicalMs);
 
-/** The ranges beside the idle one that a yes has to cover. A spare link sets no mark, because a slow one is better than none. */
+/** The ranges beside the idle one that a yes has to cover. A spare link need not meet the target, because a slow one is better than none. */
 const otherRanges = ({loaded, afterFailure}: RoundTrips) =>
 	[
 		['load', loaded],
@@ -149,10 +150,20 @@ function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
 		return 'idle';
 	}
 	const ranges = otherRanges(trips);
-	const [situation = sharesWithStorage(judged) ? 'load' : 'none'] =
+	const otherwise = hasSlowFallback(judged, trips) ? 'fallback' : 'none';
+	const [situation = sharesWithStorage(judged) ? 'load' : otherwise] =
 		ranges.find(([, range]) => misses(range)) ?? ranges.find(([, range]) => mayMiss(range)) ?? [];
 	return situation;
 }
+
+/** A fallback link that misses the limit itself is an exception to a yes, even as a note. */
+const hasSlowFallback = ({checks}: Judged, {links}: RoundTrips): boolean =>
+	checks.some(
+		check =>
+			check.id === 'spare-links' &&
+			check.status === 'fail' &&
+			switchesOf(check).isFallback === true,
+	) && links.some(({isFallback, idle}) => isFallback && idle !== null && missesTarget(idle));
 
 function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
 	const [id, situation = 'other'] = SITUATIONS.find(([check]) => checks.includes(check)) ?? [];

@@ -141,6 +141,15 @@ function denialSentence(judged: Judged, {lost, behind}: Found): string | null {
 		return `Split brain is possible: ${titleAsClause(split)}.`;
 	}
 	const open = findingsOn(judged, 'quorum').filter(one => isOpen(one) && one.unanswered !== true);
+	// What is wrong before anything fails comes before any failure.
+	const unreached = open.find(
+		one =>
+			isFatal(one) &&
+			judged.checks.some(({id, category}) => id === one.id && category === 'reachability'),
+	);
+	if (unreached !== undefined) {
+		return notAssured(unreached);
+	}
 	const denial = denialAmong(open) ?? (lost.length === 0 ? open[0] : undefined);
 	const isAsGrave = ({state, failures}: Finding): boolean =>
 		(state === 'blocks' || state === denial?.state) && lost.some(({id}) => failures.includes(id));

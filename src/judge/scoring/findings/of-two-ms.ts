@@ -15,6 +15,7 @@ import {adviceForTwoMs, ifNotBelowTwoMs, ifTooSlow} from '../../checks/latency/_
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
+import {otherPairsClause, pairRange} from '../slowest-pair.ts';
 
 const TARGET = `${TARGET_RTT_MS} ms`;
 
@@ -77,12 +78,16 @@ function withQuestion(
 	}));
 }
 
-function missDraft(network: Network, {from, to, lowMs, typicalMs, highMs}: Latency): FindingDraft {
+function missDraft(network: Network, latency: Latency): FindingDraft {
+	const {from, to, typicalMs, highMs} = latency;
+	const pair = pairRange(latency);
 	const draft = {
 		...PLAIN,
 		id: 'misses-2ms',
 		title: `Round trips are not below ${TARGET}`,
-		text: `Idle round trips between ${from} and ${to} take ${formatRoundTrips(lowMs, highMs)}, which is not below ${TARGET}.`,
+		text:
+			`Idle round trips between ${from} and ${to} take ${formatRoundTrips(pair.lowMs, pair.highMs)}, ` +
+			`which is not below ${TARGET}${otherPairsClause(latency)}.`,
 		questions: ['latency'],
 		missesTwoMs: true,
 		riskPoints: MISS_POINTS,

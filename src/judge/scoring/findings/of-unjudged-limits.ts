@@ -7,6 +7,7 @@ import type {CheckId} from '../../../model/network/check-ids.ts';
 import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
+import {switchesOf} from '../../checks/_switches.ts';
 
 /** Why a limit was not used, and what to do instead of removing it. */
 type Lack = {readonly why: string; readonly instead: string};
@@ -75,9 +76,8 @@ function lackOf(
 	}
 	const judge =
 		isRttGate(limit) && network.cluster === null ? GATE_WITHOUT_COROSYNC : JUDGES[limit.metric];
-	return results.some(({id, status}) => id === judge.check && status === 'not-applicable')
-		? judge
-		: null;
+	const check = results.find(({id}) => id === judge.check);
+	return check?.status === 'not-applicable' && switchesOf(check).isUntested !== true ? judge : null;
 }
 
 function lackForFailures(count: number, {requirements}: Network): Lack | null {

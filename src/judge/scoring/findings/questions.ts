@@ -55,7 +55,8 @@ const BLOCKING_CHECKS: ByCheck = {
 
 export function questionsOfCheck({id, category, gate, status, values}: CheckResult): Questions {
 	// A flaw beneath every corosync link leaves no way to keep quorum.
-	const risksQuorum = category === 'split-brain' || switchesOf({values}).isEveryLink === true;
+	const {isEveryLink, risksQuorum: isAtRisk} = switchesOf({values});
+	const risksQuorum = category === 'split-brain' || isEveryLink === true || isAtRisk === true;
 	const slowsFallback = id === 'spare-links' && switchesOf({values}).isFallback === true && gate;
 	const always =
 		slowsFallback || switchesOf({values}).changesLatency === true

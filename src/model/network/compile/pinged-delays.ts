@@ -27,7 +27,21 @@ export function withPingedDelays(network: Network, pings: readonly PingedPaths[]
 	const pinged = new Set(
 		beneath.flatMap(({paths}) => paths.flatMap(path => crossedBy(network, path))),
 	);
-	return fitted(fitted(network, beneath, new Set()), pings.filter(isTunnelled), pinged);
+	const {cables, overlays} = fitted(
+		fitted(network, beneath, new Set()),
+		pings.filter(isTunnelled),
+		pinged,
+	);
+	const statedLoss = network.cables.flatMap(({id, impairment: {aToB, bToA}}, index) => {
+		const now = cables[index]?.impairment;
+		const isSame = now?.aToB.lossRatio === aToB.lossRatio && now.bToA.lossRatio === bToA.lossRatio;
+		return isSame ? [] : [[id, {aToB: aToB.lossRatio, bToA: bToA.lossRatio}] as const];
+	});
+	const delays = {
+		...network.delays,
+		...(statedLoss.length > 0 && {statedLoss: Object.fromEntries(statedLoss)}),
+	};
+	return {...network, cables, overlays, delays};
 }
 
 const crossedBy = (network: Network, path: Path): readonly string[] => [

@@ -43,7 +43,7 @@ export function certainMs({lowMs, pings}: Budget, statistic: Requirement['statis
 	return statistic === 'p99' ? lowMs : lowMs - tailMs;
 }
 
-function pingsOn(network: Network, path: Path): readonly Ping[] {
+export function pingsOn(network: Network, path: Path): readonly Ping[] {
 	const ping = pingOn(network, path);
 	return ping === undefined
 		? path.steps.flatMap(step => (step.kind === 'tunnel' ? pingsOn(network, step.path) : []))

@@ -92,6 +92,8 @@ export type Delays = {
 	readonly tunnels: Readonly<Record<string, readonly DelayPart[]>>;
 	readonly pings: readonly Ping[];
 	readonly pingsSetAside: readonly PingSetAside[];
+	/** The loss that the design states for each cable to which pings have added theirs. */
+	readonly statedLoss?: Readonly<Record<string, Record<'aToB' | 'bToA', number>>>;
 	/** If a ping is too short to show spikes: the other pings, and what they alone make of each cable and overlay. */
 	readonly withoutShortPings?: {
 		readonly pings: readonly Ping[];

@@ -63,6 +63,16 @@ export function fenceAgentOf(
 	return cluster?.fencing?.agent ?? null;
 }
 
+/** Whether a fenced node of a pair has quorum alone after its boot, and so fences the survivor if it still cannot reach it. */
+export function mayFenceInLoop(cluster: Cluster | null): boolean {
+	const agent = fenceAgentOf(cluster);
+	const {twoNode, waitForAll, autoTieBreaker} = cluster?.quorum ?? {};
+	const isAloneEnough = twoNode === true && autoTieBreaker === false && waitForAll === false;
+	return (
+		isAloneEnough && cluster?.members.length === 2 && agent !== null && agent !== 'fence_watchdog'
+	);
+}
+
 /** Whether a lost node is off before anybody takes its guests. */
 export function isFencedFirst(cluster: Cluster | null): boolean {
 	const fencing = cluster?.fencing ?? null;

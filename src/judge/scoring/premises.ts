@@ -1,0 +1,125 @@
+/**
+ * What checks take for granted. Where that does not hold, a check that found no flaw has tested nothing, so its pass is withdrawn. It
+ * gets no finding, because another check reports the cause. A flaw that it did find stands.
+ */
+import type {CheckId} from '../../model/network/check-ids.ts';
+import {idleLimitsOf} from '../../model/network/default-limit.ts';
+import {lacksLinkInUse} from '../../model/network/delays/open-path.ts';
+import type {Network, Requirement} from '../../model/network/network.types.ts';
+import {unjoinedByAll} from '../../model/network/queries/unjoined-pairs.ts';
+import {detourBudgets} from '../assumptions/delays.ts';
+import {isMet, requirementsFor} from '../checks/_requirements.ts';
+import {storageBudgets, storageLimits} from '../checks/_storage-limit.ts';
+import {switchesOf} from '../checks/_switches.ts';
+import {decidingPart, highOf, type PairBudget, ringBudgets} from '../checks/latency/_ranges.ts';
+import type {CheckResult} from './result.types.ts';
+import {untested} from '../checks/_outcome.ts';
+
+type Facts = {
+	readonly network: Network;
+	readonly failed: (id: CheckId) => CheckResult | undefined;
+};
+
+/** Returns what is lacking as a clause, or `null` if the premise holds. */
+type Premise = (facts: Facts) => string | null;
+
+const clusterForms: Premise = ({network, failed}) => {
+	const formation = failed('cluster-forms');
+	if (formation !== undefined && Number(formation.values['formed'] ?? 0) === 0) {
+		return 'the cluster does not form';
+	}
+	return lacksLinkInUse(network) ? 'the design lacks the link that corosync uses' : null;
+};
+
+const allNodesMeet: Premise = ({network}) =>
+	unjoinedByAll(network, network.cluster?.rings ?? []).length > 0
+		? 'not all nodes reach each other'
+		: null;
+
+const distancesAreKnown: Premise = ({network}) => {
+	const part = ringBudgets(network)
+		.flatMap(({parts}) => parts)
+		.find(({kind, highMs}) => highMs === null && kind !== 'short-ping');
+	return part === undefined ? null : `the design does not state ${part.title}`;
+};
+
+/** Checks judge the typical delays, and only one of them asks about a range that reaches beyond the limit. */
+function withinLimits(
+	budgets: readonly PairBudget[],
+	limits: readonly Requirement[],
+): string | null {
+	const open = budgets.find(
+		budget =>
+			limits.some(limit => !isMet(limit, highOf(budget))) &&
+			decidingPart(budget)?.basis !== 'stated',
+	);
+	return open === undefined
+		? null
+		: `idle round trips between ${open.from.device} and ${open.to.device} may exceed the limit`;
+}
+
+const idleIsKnown: Premise = ({network}) =>
+	withinLimits(ringBudgets(network), idleLimitsOf(network.requirements));
+
+const linkIsFast: Premise = ({network}) =>
+	withinLimits(ringBudgets(network), requirementsFor(network, 'rtt'));
+
+const detoursAreKnown: Premise = ({network}) =>
+	withinLimits(detourBudgets(network), requirementsFor(network, 'rtt'));
+
+const storageIsKnown: Premise = ({network}) =>
+	withinLimits(storageBudgets(network), storageLimits(network));
+
+const multicastLasts: Premise = ({failed}) =>
+	failed('multicast-where-needed') === undefined ? null : 'multicast does not reach every node';
+
+const allVotesCount: Premise = ({failed}) =>
+	failed('qdevice-reachable') !== undefined || failed('quorum-configuration')?.gate === true
+		? 'not every vote is cast'
+		: null;
+
+const noFenceLoop: Premise = ({failed}) => {
+	const options = failed('quorum-configuration');
+	return options !== undefined && switchesOf(options).risksQuorum === true
+		? 'the fenced node can fence the other after its boot'
+		: null;
+};
+
+const PREMISES: Readonly<Partial<Record<CheckId, readonly Premise[]>>> = {
+	'required-failures-survived': [clusterForms],
+	'quorum-through-every-single-failure': [clusterForms],
+	'single-points-of-failure': [clusterForms],
+	'redundant-ring-links': [clusterForms],
+	'outage-after-fault': [clusterForms],
+	'service-away-after-fault': [clusterForms],
+	'services-come-back': [clusterForms],
+	'resets-leave-a-cluster': [clusterForms],
+	'fencing-reaches-lost-nodes': [clusterForms],
+	'comes-together-again': [clusterForms],
+	'fencing-race': [clusterForms, noFenceLoop],
+	'even-votes': [allVotesCount],
+	'multicast-loss': [allNodesMeet, multicastLasts],
+	'packet-loss': [allNodesMeet],
+	'ring-jitter': [allNodesMeet],
+	'ring-mtu': [allNodesMeet],
+	'ring-latency': [allNodesMeet, idleIsKnown],
+	'latency-effects': [allNodesMeet, distancesAreKnown],
+	'ring-under-load': [allNodesMeet, distancesAreKnown, linkIsFast],
+	'figures-after-failure': [allNodesMeet, distancesAreKnown, detoursAreKnown, storageIsKnown],
+	'storage-latency': [storageIsKnown],
+};
+
+export function withoutUntestedPasses(
+	results: readonly CheckResult[],
+	network: Network,
+): readonly CheckResult[] {
+	const facts: Facts = {
+		network,
+		failed: id => results.find(one => one.id === id && one.status === 'fail'),
+	};
+	return results.map(result => {
+		const premises = result.status === 'pass' ? (PREMISES[result.id] ?? []) : [];
+		const [lack] = premises.flatMap(premise => premise(facts) ?? []);
+		return lack === undefined ? result : untested(result, lack);
+	});
+}
