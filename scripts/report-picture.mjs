@@ -14,7 +14,7 @@ await page.setContent(html);
 await page.emulateMedia({media: 'print'});
 await page.addStyleTag({
 	content: `main { display: grid; grid-template-columns: 695px 695px; gap: 70px; width: max-content; padding: 30px; }
-		.appendix { margin: 0; } .details { contain: size; overflow: hidden; } .appendix:not(.details) { display: none; }`,
+		.engineer { margin: 0; contain: size; overflow: hidden; }`,
 });
 await page.locator('main').screenshot({path: pathOf('docs/report.png')});
 await browser.close();

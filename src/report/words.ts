@@ -94,18 +94,6 @@ export function checkTitle({title, status}: Pick<CheckResult, 'title' | 'status'
 	return status === 'unknown' ? doubtTitle(title) : title;
 }
 
-/** Counts checks by status, such as `12 pass, 3 fail, 1 unknown`. Counts of zero are left out. */
-export function statusCounts(checks: readonly {status: Status}[]): string {
-	const counts = (Object.keys(STATUS_WORDS) as Status[]).map(status => ({
-		status,
-		count: checks.filter(check => check.status === status).length,
-	}));
-	const words = counts
-		.filter(({count}) => count > 0)
-		.map(({status, count}) => `${String(count)} ${STATUS_WORDS[status]}`);
-	return words.length === 0 ? 'no checks' : words.join(', ');
-}
-
 /** Formats a category's score, or `–` if it has none. */
 export function scoreText(score: number | null): string {
 	return score === null ? '–' : String(Math.round(score));

@@ -98,7 +98,7 @@ test('the four results have both engines’ figures, and every caption follows i
 		t.true(screen.replaceAll(/\s+/g, ' ').includes(text), text);
 		t.true(firstPage.includes(text), text);
 	}
-	t.regex(page, /<svg[^>]*class="latency"[^]*?>in the lab<[^]*?>simulated<[^]*?<\/svg>/);
+	t.regex(page, /Idle round trips in the lab[^]*?>p99<[^]*?>corosync link 0</);
 	const data = /data-replay="([^"]*)"/.exec(page)?.[1]?.replaceAll('&quot;', '"') ?? '';
 	const {scenarios, first} = JSON.parse(data) as ReplayData;
 	t.regex(scenarios[first]?.title ?? '', /^Partition .*\(in the lab\)$/);

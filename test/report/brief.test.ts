@@ -2,7 +2,7 @@ import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
-import {downtimeSection} from '../../src/report/sections/details.ts';
+import {costsSection} from '../../src/report/sections/failures.ts';
 import {answerList, evidenceText} from '../../src/report/sheet/answers.ts';
 import {briefOf} from '../../src/report/sheet/brief.ts';
 import {effectText} from '../../src/report/sheet/effect.ts';
@@ -35,7 +35,7 @@ test('price and downtime say what they leave out', t => {
 		JSON.stringify(priceSection(network)),
 		/at least 900 EUR.*leaves out \d+ parts without a price/,
 	);
-	t.regex(JSON.stringify(downtimeSection(result)), / to .* or more\..*Not counted.*storage array/);
+	t.regex(JSON.stringify(costsSection(result)), / to .* or more\..*Not counted.*storage array/);
 });
 
 test('the sheet has the answers and marks of the terminal, and no key or command', t => {

@@ -175,7 +175,8 @@ test.serial('without scripts everything but the slider is there', async t => {
 	const text = await drawn.sample;
 	const {page} = await openPage(t, browser, {html: text, javaScriptEnabled: false});
 	t.false(await page.locator('.player').isVisible());
-	t.is(await page.locator('#scenarios .timeline').count(), 3);
+	// The third scenario is the steady state.
+	t.is(await page.locator('#scenarios .timeline').count(), 2);
 });
 
 test.serial('on a phone nothing is wider than the screen', async t => {

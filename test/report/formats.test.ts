@@ -121,7 +121,7 @@ test('markdown: reasons come before figures, each with its remedy', async t => {
 	const remedy = checks.find(({reason}) => reason === first)?.remedy ?? '';
 	t.true(text.includes(remedy));
 	t.true(text.indexOf(first) < text.lastIndexOf(remedy));
-	t.true(text.indexOf(remedy) < text.indexOf('## Evidence'));
+	t.true(text.indexOf(remedy) < text.indexOf('### Checks'));
 });
 
 test('the hostile text holds what the tests above look for', t => {

@@ -1,6 +1,6 @@
 /** The report on paper: how many sheets, how many bytes, and how small its smallest lettering is. */
 import {readdirSync} from 'node:fs';
-import test from 'ava';
+import test, {type ExecutionContext} from 'ava';
 import type {Browser, Page} from 'playwright-core';
 import {check} from '../../src/app/check/check.ts';
 import {compareResults} from '../../src/app/compare/compare.ts';
@@ -9,7 +9,9 @@ import {comparisonPage} from '../../src/report/comparison/page.ts';
 import {documentPage} from '../../src/report/document/html.ts';
 import {html} from '../../src/report/formats/html.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
-import {untoldIn} from './_support/told.ts';
+import {assumptionsOf} from '../../src/report/summary/coverage.ts';
+import {harmsOf} from '../../src/report/summary/harm.ts';
+import {letters, untoldIn} from './_support/told.ts';
 import {openPage, startBrowser, violations} from '../_support/browser.ts';
 import {companyDesign} from '../_support/company-design.ts';
 import {HOSTILE_TEXT} from '../_support/hostile.ts';
@@ -55,17 +57,19 @@ async function sheets(page: Page): Promise<number> {
 	return [...pdf.matchAll(/\/Type \/Page\b/g)].length;
 }
 
-const CASES: readonly (readonly [string, () => ReportInput | Promise<ReportInput>])[] = [
-	['3 nodes with many findings and assumptions', () => check(shippedText('campus-san'))],
-	['5 nodes', () => check(companyDesign(5, 80))],
-	['two sites', () => prove(shippedText('gallery/two-sites-10ms'))],
-	['16 nodes and 300 guests', () => large(16, 300)],
-	['32 nodes', () => large(32, 32)],
+const CASES: readonly (readonly [string, number, () => ReportInput | Promise<ReportInput>])[] = [
+	['3 nodes with many findings and assumptions', 5, () => check(shippedText('campus-san'))],
+	['5 nodes', 4, () => check(companyDesign(5, 80))],
+	['two sites', 4, () => prove(shippedText('gallery/two-sites-10ms'))],
+	['a SAN', 4, () => prove(shippedText('gallery/company-san'))],
+	['tunnels', 4, () => prove(shippedText('gallery/rented-wireguard'))],
+	['16 nodes and 300 guests', 5, () => large(16, 300)],
+	['32 nodes', 5, () => large(32, 32)],
 ];
 
-for (const [name, input] of CASES) {
+for (const [name, sheetsMax, input] of CASES) {
 	test.serial(
-		`${name}: one sheet to decide on, eight in all, under 2 MB, no text below 7 pt${longUnless(name === '5 nodes')}`,
+		`${name}: one sheet to decide on, ${sheetsMax} in all, under 2 MB, no text below 7 pt${longUnless(name === '5 nodes')}`,
 		async t => {
 			t.timeout(600_000);
 			const text = await html.render(await input());
@@ -77,13 +81,61 @@ for (const [name, input] of CASES) {
 			const all = await sheets(page);
 			// The picture alone may move to the second sheet.
 			await page.evaluate(
-				"document.querySelectorAll('.appendix, #plan').forEach(part => part.remove())",
+				"document.querySelectorAll('.engineer, #plan').forEach(part => part.remove())",
 			);
 			const decision = await sheets(page);
-			t.true(decision === 1 && decision < all && all <= 8, `${decision} of ${all}`);
+			t.true(decision === 1 && decision < all && all <= sheetsMax, `${decision} of ${all}`);
 		},
 	);
 }
+
+/** The letters and digits of the printed page. */
+async function printedLetters(t: ExecutionContext, input: ReportInput): Promise<string> {
+	const {page} = await openPage(t, browser, {html: await html.render(input), viewport: SHEET});
+	await page.emulateMedia({media: 'print'});
+	return letters(await page.locator('main').innerText());
+}
+
+test.serial(
+	'paper has every warning and assumption, and a passed check only from the lab (long)',
+	async t => {
+		t.timeout(600_000);
+		const input = await prove(shippedText('openvpn-two-node'));
+		const {findings, checks, scenarios} = input.result;
+		const warned = checks.filter(
+			({id, status}) =>
+				['fail', 'unknown'].includes(status) && !/single|required-failures/.test(id),
+		);
+		const wanted = [
+			...findings.map(({text}) => text),
+			...warned.map(({reason}) => reason),
+			...harmsOf(input.result).map(({text}) => text),
+			...assumptionsOf(input),
+		];
+		const printed = await printedLetters(t, input);
+		t.true(warned.length > 0);
+		t.deepEqual(
+			wanted.filter(text => !printed.includes(letters(text))),
+			[],
+		);
+
+		const passed = checks.filter(({status}) => status === 'pass');
+		const quiet = [...passed.map(({title}) => title), 'Steady state'];
+		t.deepEqual(
+			quiet.filter(title => printed.includes(letters(title))),
+			[],
+		);
+		t.true(printed.includes(letters(`Passed: ${passed.length}`)));
+		const inLab = <Part>(parts: readonly Part[]) =>
+			parts.map(part => ({...part, evidence: 'measured' as const}));
+		const result = {...input.result, checks: inLab(checks), scenarios: inLab(scenarios)};
+		const measured = await printedLetters(t, {...input, result});
+		t.deepEqual(
+			quiet.filter(title => !measured.includes(letters(title))),
+			[],
+		);
+	},
+);
 
 test.serial(
 	'each design of the gallery has all that its buyer needs on one sheet (long)',
@@ -94,7 +146,7 @@ test.serial(
 		for (const name of names) {
 			const input = check(shippedText(`gallery/${name}`));
 			const {page} = await openPage(t, browser, {html: await html.render(input), viewport: SHEET});
-			await page.evaluate("document.querySelectorAll('.appendix').forEach(part => part.remove())");
+			await page.evaluate("document.querySelectorAll('.engineer').forEach(part => part.remove())");
 			await page.emulateMedia({media: 'print'});
 			t.true(await page.locator('#plan svg.topology').isVisible(), name);
 			t.is(await sheets(page), 1, name);
@@ -140,7 +192,7 @@ test.serial(
 	async t => {
 		const input = await prove(shippedText('gallery/site-to-site-vpn'));
 		const {page} = await openPage(t, browser, {html: await html.render(input), viewport: SHEET});
-		await page.evaluate("document.querySelectorAll('.appendix').forEach(part => part.remove())");
+		await page.evaluate("document.querySelectorAll('.engineer').forEach(part => part.remove())");
 		await page.emulateMedia({media: 'print'});
 		t.is(await sheets(page), 1);
 		const picture = await page.locator('#plan svg.topology').boundingBox();
@@ -165,7 +217,7 @@ test.serial('a large picture shrinks to the room that the first sheet leaves (lo
 		html: await html.render(check(text)),
 		viewport: SHEET,
 	});
-	await page.evaluate("document.querySelectorAll('.appendix').forEach(part => part.remove())");
+	await page.evaluate("document.querySelectorAll('.engineer').forEach(part => part.remove())");
 	await page.emulateMedia({media: 'print'});
 	t.is(await sheets(page), 1);
 	const smallest = await page.evaluate<number>(smallestPt('#plan svg *'));

@@ -5,6 +5,7 @@ import {slowestPathDrawing} from '../../src/report/drawing/slowest-path.ts';
 import {html} from '../../src/report/formats/html.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import {loadedDesign} from '../_support/loaded-design.ts';
+import {shippedText} from '../_support/networks.ts';
 import {tells} from '../_support/tells.ts';
 
 const checked = check(loadedDesign({more: 'traffic: {backup: {to: pbs}}'}));
@@ -63,14 +64,18 @@ test('a part’s title stays text', t => {
 });
 
 test('the page draws the bar, Markdown has a row for each part, and an older result has neither', async t => {
-	const {latency, ...older} = checked.result;
+	const tunnelled = check(shippedText('tap-overlay'));
+	const {latency, ...older} = tunnelled.result;
 	const barsIn = (page: string): number => page.split('<div class="slowest-path">').length - 1;
 	const rowsIn = (text: string): number =>
 		text.match(/ ms +\| (?:estimated|stated) +\|$/gm)?.length ?? 0;
-	t.is(barsIn(await html.render(checked)), 1);
-	t.is(rowsIn(await markdown.render(checked)), latency?.parts.length ?? -1);
-	t.is(barsIn(await html.render({...checked, result: older})), 0);
-	t.is(rowsIn(await markdown.render({...checked, result: older})), 0);
+	t.is(barsIn(await html.render(tunnelled)), 1);
+	t.is(rowsIn(await markdown.render(tunnelled)), latency?.parts.length ?? -1);
+	t.is(barsIn(await html.render({...tunnelled, result: older})), 0);
+	t.is(rowsIn(await markdown.render({...tunnelled, result: older})), 0);
+	// A path of one part would only repeat the answer.
+	t.is(checked.result.latency?.parts.length, 1);
+	t.is(barsIn(await html.render(checked)), 0);
 });
 
 test('reports give each transfer its duration and its cable, and say that disks are left out', async t => {

@@ -154,22 +154,6 @@ test('an unknown check of an older result does not stand under its passing title
 	}
 });
 
-test('the latency chart has the healthy figure first, and the ramp apart from it', async t => {
-	const proof = await company;
-	const chart = /<svg class="latency".*?<\/svg>/s.exec(await html.render(proof))?.[0] ?? '';
-	const p99Ms = proof.result.checks.find(({id}) => id === 'ring-latency')?.values['p99Ms'];
-	const figures = [...chart.matchAll(/class="figure (\w+)"[^>]*>([^<]*)/g)].map(
-		([, tone, text]) => `${tone} ${text}`,
-	);
-	t.deepEqual(
-		figures.slice(0, 2),
-		Array.from({length: 2}, () => `within p99 ${String(p99Ms)} ms`),
-	);
-	// The design's own traffic comes before the ramp.
-	t.regex(figures[2] ?? '', /^injected up to [\d.]+ ms$/);
-	t.regex(figures[3] ?? '', /^injected broke \w+ \d{3,} ms$/);
-});
-
 test('the guests of a host are one band, which counts those that are down', t => {
 	const [a, b] = [deviceId('a'), deviceId('b')];
 	const guest = (name: string, backAtMs: number) => ({

@@ -62,6 +62,7 @@ export const ROOMS = {
 
 		'report/comparison',
 		'report/document',
+		'report/engineer',
 		'report/findings',
 		'report/first-screen',
 		'report/formats',

@@ -21,6 +21,12 @@ export const section = (title: string, ...blocks: Blocks): Section => ({
 	blocks,
 });
 
+/** A folded section whose title counts what it holds. On paper, only that count is left. */
+export const counter = (title: string, count: number, ...blocks: Blocks): Section => ({
+	...section(`${title}: ${count}`, ...blocks),
+	role: 'counted',
+});
+
 export const text = (words: string | null | undefined): Text => ({kind: 'text', text: words ?? ''});
 
 export const aside = (words: string | null | undefined): Text => ({...text(words), isAside: true});
@@ -87,6 +93,8 @@ export function shownItems({items, max = Infinity}: List): {
 		rest: items.length > max ? `and ${items.length - max} more` : null,
 	};
 }
+
+export const isFolded = (role: Section['role']): boolean => role === 'folded' || role === 'counted';
 
 /** The line above commands; empty: they need none. */
 export function commandsCaption({on}: Commands, isWayBack: boolean): string {

@@ -40,9 +40,9 @@ export type Section = {
 	readonly aside?: string | null | undefined;
 	/**
 	 * How the section is shown. A `step` is ticked off, a `way-back` is a rollback that must never look like a step, and
-	 * `folded` opens on demand.
+	 * `folded` opens on demand. So does `counted`, which also keeps its title on paper.
 	 */
-	readonly role?: 'step' | 'way-back' | 'folded' | undefined;
+	readonly role?: 'step' | 'way-back' | 'folded' | 'counted' | undefined;
 };
 
 export type Text = {
@@ -67,12 +67,10 @@ export type Item = {
 	readonly entry?: Entry | undefined;
 };
 
-/** In a page, the item opens to its evidence. The other writers leave that out. */
+/** In a page, the item opens to its evidence. The other writers leave that out, and so does the printed page. */
 export type Entry = {
 	readonly id: string;
 	readonly evidence: Blocks;
-	/** On paper an entry is closed, unless this says otherwise. */
-	readonly print?: 'open' | 'never' | undefined;
 };
 
 export type List = {

@@ -10,6 +10,7 @@ import {foldedLine} from './folded-line.ts';
 import {
 	colonAfter,
 	commandsCaption,
+	isFolded,
 	shownBlocks,
 	shownItems,
 	taggedText,
@@ -111,10 +112,10 @@ function sectionMarkup(
 ): Markup {
 	const isWayBack = role === 'way-back' || place.isWayBack;
 	const body = blocksMarkup(blocks, {level: place.level + 1, isWayBack});
-	const lead = {step: '☐ ', 'way-back': `${WAY_BACK_MARK} `, folded: ''};
+	const lead = {step: '☐ ', 'way-back': `${WAY_BACK_MARK} `, folded: '', counted: ''};
 	const heading = markup`${role === undefined ? null : lead[role]}${markOf(tone)}<bdi>${prose(title)}</bdi>${aside === null ? null : markup` <span class="aside">${aside}</span>`}`;
 	const attributes = markup`${id === undefined ? null : markup` id="${id}"`}${role === undefined ? null : markup` class="${role}"`}`;
-	return role === 'folded'
+	return isFolded(role)
 		? markup`<details${attributes}><summary>${heading}</summary>${body}</details>`
 		: markup`<section${attributes}><h${place.level}>${heading}</h${place.level}>\n${body}</section>`;
 }
@@ -148,10 +149,10 @@ function listMarkup(list: List, place: Place): Markup {
 	return markup`<${name} class="${isMarked ? 'items marked' : 'items'}"${start}>${entries}</${name}>${rest === null ? null : markup`<p class="aside">${capital(rest)}.</p>`}`;
 }
 
-function entryMarkup(item: Item, {id, evidence, print}: Entry, place: Place): Markup {
+function entryMarkup(item: Item, {id, evidence}: Entry, place: Place): Markup {
 	const {tone, label = '', tags = [], text} = item;
 	const words = markup`<strong><bdi>${prose(label)}</bdi></strong>${tags.map(tag => markup` <span class="tag">${tag}</span>`)} <span class="story" dir="auto">${prose(text)}</span>`;
-	return markup`<details class="entry${print === 'never' ? ' screen-only' : ''}" id="${id}"${print === 'open' ? markup` open="" data-printed=""` : null}><summary>${markOf(tone) ?? NO_MARK}<span>${words}</span></summary><div class="evidence">${blocksMarkup(evidence, place)}</div></details>`;
+	return markup`<details class="entry" id="${id}"><summary>${markOf(tone) ?? NO_MARK}<span>${words}</span></summary><div class="evidence">${blocksMarkup(evidence, place)}</div></details>`;
 }
 
 function tableMarkup({columns, rows, figures = []}: Table): Markup {

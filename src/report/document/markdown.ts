@@ -3,7 +3,7 @@ import {maxOf} from '../../core/lists.ts';
 import {escapeMarkdown} from '../../core/markdown.ts';
 import {visibleLine, visibleText} from '../../core/visible.ts';
 import {proseParts} from '../prose.ts';
-import {colonAfter, WAY_BACK_MARK} from './blocks.ts';
+import {colonAfter, isFolded, WAY_BACK_MARK} from './blocks.ts';
 import type {Document} from './document.types.ts';
 import {
 	markText,
@@ -64,7 +64,7 @@ function commandsText({lines, expected, caption}: Plain<'commands'>): string {
 function sectionText({title, blocks, tone, role}: Plain<'section'>, level: number): string {
 	const heading = markText(tone) + prose(title);
 	const body = blocksText(blocks, level + 1);
-	if (role === 'folded') {
+	if (isFolded(role)) {
 		return `<details><summary>${heading}</summary>\n\n${body}\n\n</details>`;
 	}
 	return role === 'way-back'

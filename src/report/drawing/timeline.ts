@@ -46,11 +46,7 @@ type History = RunTimeline & {
 };
 
 /** `id` keeps the hatching's id apart from those of other drawings on the page. */
-export function timelineDrawing(
-	timeline: History,
-	label: string,
-	id: string,
-): Markup & {readonly height: number} {
+export function timelineDrawing(timeline: History, label: string, id: string): Markup {
 	const {fromMs, toMs, faults, phases} = timeline;
 	const scale: Scale = atMs =>
 		GUTTER + ((atMs - fromMs) / Math.max(1, toMs - fromMs)) * TIME_AXIS.width;
@@ -63,7 +59,7 @@ export function timelineDrawing(
 	].flatMap(own => rowsOf(own, scale));
 	const height = top + rows.length * BAND_HEIGHT + 6;
 	const hatch = `${id}-hatch`;
-	const drawing = svg({width: SHEET_WIDTH, height, label, className: 'timeline'}, [
+	return svg({width: SHEET_WIDTH, height, label, className: 'timeline'}, [
 		hatching(hatch),
 		axis(timeline, scale, height),
 		...phases.map(phase => phaseMark(phase, scale, height)),
@@ -76,7 +72,6 @@ export function timelineDrawing(
 			}),
 		),
 	]);
-	return {...drawing, height};
 }
 
 export function hatching(id: string): Markup {

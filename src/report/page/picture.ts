@@ -1,9 +1,5 @@
 /** The topology with its legend. With scripts, it zooms and filters by network. */
-import {listed} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {section, text} from '../document/blocks.ts';
-import type {Section} from '../document/document.types.ts';
-import {legendOf} from '../picture/legend.ts';
 import type {LegendEntry, Rectangle, Risk} from '../picture/picture.types.ts';
 import {overviewOf, shapes, topologyDrawing, weakMarker} from '../drawing/topology.ts';
 import {type Markup, markup} from '../markup.ts';
@@ -53,12 +49,3 @@ const plainEntry = (entry: LegendEntry): LegendEntry => ({
 	name: entry.subnets.includes(entry.name) ? `network ${entry.index + 1}` : entry.name,
 	subnets: [],
 });
-
-/** The subnets that the legend leaves out, for the engineer. */
-export function subnetsSection({network}: ReportInput): Section {
-	const entries = legendOf(network).entries.filter(({subnets}) => subnets.length > 0);
-	return section(
-		'Subnets',
-		text(entries.map(entry => `${plainEntry(entry).name}: ${listed(entry.subnets)}`).join(' · ')),
-	);
-}

@@ -1,5 +1,6 @@
 /**
- * The HTML report on A4: one sheet to decide on, the engineer's pages, then the appendix with its evidence folded.
+ * The HTML report on A4: one sheet to decide on, then the engineer's pages, on which what is folded is only counted.
+ * The closing sections stay together, so that the last page is never nearly empty.
  * A narrow picture is usually a tall one, so its legend stands beside it.
  */
 import {LIGHT_COLOURS} from './colours.ts';
@@ -12,20 +13,20 @@ export const PRINT_STYLE = `@media print {
 	:root { color-scheme: light; ${LIGHT_COLOURS} --paper: #ffffff; }
 	body { font-size: 11px; line-height: 15px; -webkit-print-color-adjust: exact; print-color-adjust: exact; }
 	.frame { display: block; padding: 0; max-width: none; }
-	nav, .zoom, .skip, .to-replay, #replay, .screen-only.screen-only, .entry:not([data-printed]) > .evidence, .entry .facts, .entry > summary::after { display: none; }
-	.folded, .copyable button, #failure-details:not(:has(.entry:not(.screen-only))) { display: none; }
+	nav, .zoom, .skip, .to-replay, #replay, #logs, .evidence, .entry > summary::after { display: none; }
+	.folded, .counted > :not(summary), .copyable button { display: none; }
 	pre { break-inside: avoid; } .copyable pre { padding-right: .9rem; }
 	.fold-words::after { content: "\\\\\\A    "; } .fold-word::after { content: "\\\\\\A"; }
 	.fold-quoted::after { content: "'\\\\\\A'"; } .fold-comment::after { content: "\\A# "; }
 	h1 { font-size: 19px; margin-bottom: 2px; } .kicker { font-size: 10px; margin: 0 0 2px; }
-	h2 { font-size: 13px; margin: 13px 0 5px; padding-top: 6px; } h3 { font-size: 11px; margin: 9px 0 1px; } h2, h3, h4, .caption, .kicker, thead { break-after: avoid; }
+	h2 { font-size: 13px; margin: 13px 0 5px; padding-top: 6px; } h3 { font-size: 11px; margin: 9px 0 1px; } h2, h2 + .aside, h3, h4, .caption, .kicker, thead { break-after: avoid; }
 	p { margin-bottom: 4px; max-width: none; }
 	.aside, .meta, .legend, table, th, .entry, .facts { font-size: 10px; }
 	.tag { font-size: 9.5px; } code, pre, .mono { font-size: 9.5px; line-height: 1.2; }
 	.verdict-word { font-size: 24px; } .verdict { margin: 8px 0 9px; }
 	th, td { padding-top: 2.5px; padding-bottom: 2.5px; } .legend { margin-bottom: 0; gap: 3px 16px; }
-	tr, figure, .step, li, dd, .entry, #plan, #hardware, #latency, #repeat { break-inside: avoid; }
-	#repeat { break-before: avoid; }
+	tr, figure, .step, li, dd, .entry, #plan, #gravest, #repeat, .closing { break-inside: avoid; }
+	.scrolls + .aside, tbody tr:is(:nth-child(2), :last-child) { break-before: avoid; }
 	figure, .scrolls { overflow: visible; }
 	.sheet { display: flex; flex-direction: column; min-height: 268mm; } .gap { flex: 1; max-height: 18px; } #reasons:empty + .gap { display: none; }
 	.sheet h2, #what-if thead th { font-size: 11.5px; } .sheet h2 { margin: 7px 0 4px; } #what-if { margin: 5px 0 0; } #what-if tbody th { width: 40%; } #what-if td:last-child { min-width: 11.5em; }
@@ -39,7 +40,10 @@ export const PRINT_STYLE = `@media print {
 #plan .topology { position: absolute; inset: 0 0 auto; zoom: ${PRINT_SCALE.most}; max-height: 100%; }
 #plan.wide { flex-direction: column-reverse; }
 #plan.narrow .legend { flex: 1 1 200px; align-self: start; } #plan.narrow .legend li { flex-basis: 100%; }
-.appendix { margin: 24px 0 0; padding: 0; border: 0; }
-	.entry { line-height: 13px; } .entry > summary { padding: 2px 0; } .story { display: inline; } .evidence { padding-left: 0; }
+.engineer { margin: 24px 0 0; padding: 0; border: 0; line-height: 14px; } .engineer :is(table, .aside) { line-height: 13px; } .engineer table { margin-bottom: 5px; }
+	.engineer .slowest-path { margin: 4px 0; } .engineer .slowest-path :is(svg, i, .key) { display: none; } .engineer .slowest-path ul { grid-template-columns: minmax(0, auto) auto 1fr; margin: 0; }
+	#gravest .legend { column-gap: 10px; }
+	.entry { line-height: 13px; } .entry > summary { padding: 2px 0; } .story { display: inline; } .story::before { content: "– "; }
+	.counted { display: inline-block; margin-right: 1.6em; font-size: 10px; } .counted > summary { padding: 2px 0 0; list-style: none; }
 	a { color: inherit; text-decoration: none; }
 }`;

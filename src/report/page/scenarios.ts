@@ -10,94 +10,112 @@ import type {NodeSummary, ScenarioResult} from '../../judge/scoring/result.types
 import {containerBands} from '../drawing/container-bands.ts';
 import {commandMark, hatching, timelineDrawing} from '../drawing/timeline.ts';
 import {type Markup, markup} from '../markup.ts';
-import {drawing, facts, list} from '../document/blocks.ts';
-import type {Blocks, Item} from '../document/document.types.ts';
+import {drawing, facts, list, section} from '../document/blocks.ts';
+import type {Blocks, Item, Section} from '../document/document.types.ts';
 import {guestHistories} from '../replay-guests.ts';
 import type {ReportInput} from '../report.types.ts';
-import {scenarioItem} from '../sections/scenarios.ts';
-import {type MarkedScenario, markedScenarios, rankedIds} from '../summary/scenarios.ts';
+import {scenarioItem, type ScenarioItems} from '../sections/scenarios.ts';
+import {gravestRun, type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
 import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {anchor, replayLink} from './parts.ts';
 
 /** What the timelines may take of the page; the least telling scenarios go without. */
 const TIMELINE_CHARACTERS_MAX = 700_000;
-/** The limits that keep the printed appendix to six sheets. */
-const PRINTED = {scenarios: 40, timelines: 2, timelineHeight: 330};
 
 /** From this number on, scenarios with the same story share one row, which opens to show them. */
 const MERGED_MIN = 3;
 
-type Timeline = {readonly drawing: Markup; readonly isPrinted: boolean};
+/** The timeline of the gravest failure, which is the only one on paper. `ranked`: the runs with a history. */
+export function timelineSection(
+	{result, network}: ReportInput,
+	ranked: readonly ScenarioRun[],
+): Section | null {
+	const gravest = gravestRun(result);
+	const run = ranked.find(({id}) => id === gravest);
+	const scenario = markedScenarios(result).find(({id}) => id === gravest);
+	if (run === undefined || scenario === undefined) {
+		return null;
+	}
+	const caption = list([scenarioItem(scenario, result)]);
+	const chart = drawing(timelineFigure(network, run, 'gravest'));
+	return {...section('The gravest failure that was tested', caption, chart), id: 'gravest'};
+}
 
 /** `ranked`: the runs with a history, the most telling first. */
 export function scenarioEntries(
 	{result, network}: ReportInput,
 	ranked: readonly ScenarioRun[],
-): readonly Item[] {
-	const printed = new Set(rankedIds(result).slice(0, PRINTED.scenarios));
-	const timelines = timelinesOf(network, ranked);
+): ScenarioItems {
+	const steady = new Set(result.scenarios.filter(isSteady).map(({id}) => id));
+	const timelines = timelinesOf(
+		network,
+		ranked.filter(({id}) => !steady.has(id)),
+	);
 	const runs = new Map(ranked.map(run => [run.id, run]));
 	const entryOf = (scenario: MarkedScenario): Item => {
 		const {id} = scenario;
-		const timeline = timelines.get(id);
-		const closed = printed.has(id) ? undefined : 'never';
-		return {
-			...scenarioItem(scenario, result),
-			entry: {
-				id: anchor('scenario', id),
-				print: timeline?.isPrinted === true ? 'open' : closed,
-				evidence: [drawing(timeline?.drawing), ...evidenceOf(scenario, network, runs.get(id))],
-			},
-		};
+		const evidence = [drawing(timelines.get(id)), ...evidenceOf(scenario, network, runs.get(id))];
+		return {...scenarioItem(scenario, result), entry: {id: anchor('scenario', id), evidence}};
 	};
-	const isQuiet = ({id, tone, status, untrusted, happened}: MarkedScenario): boolean =>
+	const mergedEntry = (alike: readonly [MarkedScenario, ...MarkedScenario[]]): Item => ({
+		...scenarioItem(alike[0], result),
+		label: `${alike.length} scenarios, such as “${alike[0].title}”`,
+		entry: {id: anchor('alike', alike[0].id), evidence: [list(alike.map(entryOf))]},
+	});
+	return scenarios =>
+		[...groupBy(scenarios, likenessOf).values()].flatMap(alike =>
+			alike.length < MERGED_MIN ? alike.map(entryOf) : mergedEntry(alike),
+		);
+}
+
+/** Whether nothing was broken and every node was quorate, so that a timeline would show nothing. */
+const isSteady = ({faults, settled}: ScenarioResult): boolean =>
+	faults.length === 0 && settled.every(({quorate}) => quorate);
+
+/** Only harmless scenarios are ever alike. */
+function likenessOf(scenario: MarkedScenario): string | MarkedScenario {
+	const {tone, status, untrusted, evidence, happened} = scenario;
+	const isQuiet =
 		(tone === 'pass' || tone === null) &&
 		status === 'completed' &&
 		untrusted === null &&
-		happened !== null &&
-		timelines.get(id)?.isPrinted !== true;
-	const groups = groupBy(markedScenarios(result), one =>
-		isQuiet(one) ? JSON.stringify([one.tone, one.evidence, one.happened]) : one,
-	);
-	return [...groups.values()].flatMap((alike, index) =>
-		alike.length < MERGED_MIN
-			? alike.map(entryOf)
-			: {
-					...scenarioItem(alike[0], result),
-					label: `${alike.length} scenarios, such as “${alike[0].title}”`,
-					entry: {id: `alike-${index}`, evidence: [list(alike.map(entryOf))]},
-				},
-	);
+		happened !== null;
+	return isQuiet ? JSON.stringify([tone, evidence, happened]) : scenario;
 }
 
 export function timelinesOf(
 	network: Network,
 	ranked: readonly ScenarioRun[],
-): ReadonlyMap<string, Timeline> {
-	const timelines = new Map<string, Timeline>();
-	const hosts = new Map(network.workload.services.map(({name, server}) => [name, server]));
+): ReadonlyMap<string, Markup> {
+	const timelines = new Map<string, Markup>();
 	let left = TIMELINE_CHARACTERS_MAX;
 	for (const [index, run] of ranked.entries()) {
 		if (left <= 0) {
 			break;
 		}
-		const timeline = runTimeline(network, run);
-		const history = {
-			...timeline,
-			services: guestHistories(network, run, timeline),
-			hosts,
-			stores: downtimeOf(network, run).stores,
-			containers: containerBands(run, timeline),
-		};
-		const chart = timelineDrawing(history, `Timeline of ${run.title}`, `s${index}`);
-		left -= chart.markup.length;
-		const isPrinted = index < PRINTED.timelines && chart.height <= PRINTED.timelineHeight;
-		timelines.set(run.id, {
-			drawing: markup`<figure tabindex="0" role="group" aria-label="${run.title}">${chart}</figure>${legend(`s${index}-key`, {hasCluster: timeline.nodes.length + history.services.length + history.stores.length > 0, hasContainers: history.containers.length > 0})}`,
-			isPrinted,
-		});
+		const figure = timelineFigure(network, run, `s${index}`);
+		left -= figure.markup.length;
+		timelines.set(run.id, figure);
 	}
 	return timelines;
+}
+
+/** `id` keeps the ids within the drawing apart from those of the others. */
+function timelineFigure(network: Network, run: ScenarioRun, id: string): Markup {
+	const timeline = runTimeline(network, run);
+	const history = {
+		...timeline,
+		services: guestHistories(network, run, timeline),
+		hosts: new Map(network.workload.services.map(({name, server}) => [name, server])),
+		stores: downtimeOf(network, run).stores,
+		containers: containerBands(run, timeline),
+	};
+	const key = legend(`${id}-key`, {
+		hasCluster: timeline.nodes.length + history.services.length + history.stores.length > 0,
+		hasContainers: history.containers.length > 0,
+	});
+	const chart = timelineDrawing(history, `Timeline of ${run.title}`, id);
+	return markup`<figure tabindex="0" role="group" aria-label="${run.title}">${chart}</figure>${key}`;
 }
 
 function legend(

@@ -79,8 +79,8 @@ h4, h5 { font-size: 1em; font-weight: 620; margin: .8em 0 .3em; } .caption { mar
 th a, .items a { color: inherit; text-decoration-color: var(--line); text-underline-offset: .2em; }
 td:is(.note, .risk, .fail) { color: var(--tone); } td:is(.risk, .fail) { font-weight: 600; }
 td .to-replay { margin-left: .5em; color: var(--accent); }
-.appendix { margin-top: 4rem; padding-top: 1rem; border-top: 3px solid var(--ink); } .appendix > .kicker + section > h2:first-child { margin-top: 0; border: 0; }
-summary { cursor: pointer; padding: .35em 0; }
+.engineer { margin-top: 4rem; padding-top: 1rem; border-top: 3px solid var(--ink); } .engineer > .kicker + section > h2:first-child { margin-top: 0; border: 0; }
+summary { cursor: pointer; padding: .35em 0; } #latency table { margin-bottom: .4em; }
 .entry { border-bottom: 1px solid var(--line); font-size: .92em; }
 .entry > summary { display: flex; list-style: none; } .entry > summary::-webkit-details-marker { display: none; }
 .entry > summary > :last-child { flex: 1; min-width: 0; } .entry strong { font-weight: 600; }
@@ -117,11 +117,6 @@ svg .command { fill: var(--paper); stroke: var(--tone); stroke-width: 1.4; } svg
 .timeline .band-text { font-size: 11px; font-weight: 600; text-anchor: middle; pointer-events: none; }
 .timeline .on-quorate, .timeline .on-twice { fill: var(--on-quorate); } .timeline .on-down { fill: var(--soft); font-weight: 400; }
 .timeline .on-inquorate { fill: var(--on-hatch); paint-order: stroke; stroke: var(--hatch-a); stroke-width: 4px; stroke-linejoin: round; }
-.latency .whisker { stroke: var(--faint); stroke-width: 1.5; } .latency .bulk { fill: var(--bulk); }
-.latency .within { fill: var(--pass); } .latency .over { fill: var(--risk); } .latency .figure { font-weight: 600; }
-.latency .injected { fill: var(--soft); font-weight: 400; } .latency .step { fill: var(--paper); stroke: var(--soft); stroke-width: 1.4; }
-.latency .broke { stroke: var(--fail); stroke-width: 2.4; }
-.latency .limit { stroke: var(--ink); stroke-width: 1.2; stroke-dasharray: 5 3; } .latency .limit-name { font-weight: 600; }
 ${SLOWEST_PATH_STYLE}
 ${PICTURE_STYLE}
 .topology .box { fill: var(--box); stroke: var(--soft); stroke-width: 1.2; }
@@ -175,7 +170,7 @@ ${PICTURE_STYLE}
 @media screen and (max-width: 62rem) {
 	.frame { grid-template-columns: minmax(0, 1fr); padding: 1.2rem 1.1rem 3rem; }
 	nav { display: none; }
-	figure .timeline, figure .latency, .bands .timeline { min-width: 44rem; } td, th, li, p, h1, h3, summary { overflow-wrap: anywhere; }
+	figure .timeline, .bands .timeline { min-width: 44rem; } td, th, li, p, h1, h3, summary { overflow-wrap: anywhere; }
 	figure[tabindex], .strip { background: linear-gradient(var(--paper), var(--paper)) right / 1.5rem 100% no-repeat local, linear-gradient(to left, var(--edge), transparent) right / .8rem 100% no-repeat; }
 	.strip input { min-width: 35.6rem; margin-left: max(18.3%, 8rem); }
 	.word, .number, #costs td, #costs thead th { overflow-wrap: normal; }

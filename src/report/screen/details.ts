@@ -1,12 +1,15 @@
 /** What `--verbose` adds: the figures behind the answers, every failure, finding and check, and every scenario. */
 import {formatDurationMs} from '../../core/units.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {facts, section, text} from '../document/blocks.ts';
+import type {Section} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
-import {answerSections, harmSections} from '../sections/details.ts';
 import {checksSection} from '../sections/checks.ts';
-import {failuresSection} from '../sections/failures.ts';
+import {failuresSection, harmSections} from '../sections/failures.ts';
 import {findingSections} from '../sections/findings.ts';
+import {slowestPathBlocks} from '../sections/latency.ts';
 import {scenariosSection} from '../sections/scenarios.ts';
+import {answersOf} from '../summary/answers.ts';
 import {purposeText, readyForText, triedText} from '../summary/standing.ts';
 import {dimmed, type Lines, type Screen} from './lines.ts';
 import {stepBlocks} from '../sheet/steps.ts';
@@ -16,8 +19,8 @@ export function standingLines(result: Result, screen: Screen): Lines {
 	const {engine, seed, durationMs} = result;
 	const took = engine.kind === 'static' ? '' : `, seed ${seed}, ${formatDurationMs(durationMs)}`;
 	return [readyForText(result), purposeText(result), `${triedText(result)}${took}`]
-		.filter(text => text !== null)
-		.flatMap(text => dimmed(text, screen));
+		.filter(line => line !== null)
+		.flatMap(line => dimmed(line, screen));
 }
 
 export function detailBlocks(result: Result, screen: Screen): readonly Lines[] {
@@ -34,3 +37,13 @@ export function detailBlocks(result: Result, screen: Screen): readonly Lines[] {
 		screen,
 	);
 }
+
+const answerSections = (result: Result): readonly Section[] =>
+	answersOf(result).map(answer =>
+		section(
+			answer.question,
+			{...text(answer.text), tone: answer.tone},
+			...(answer.id === 'latency' ? slowestPathBlocks(result, false) : []),
+			facts(answer.facts),
+		),
+	);

@@ -1,38 +1,67 @@
 /** Every check that applies, with its figures and its source, and what was required. */
 import {groupBy} from '../../core/group-by.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {CATEGORY_WORDS, checkTitle, EVIDENCE_TAGS, statusCounts, valueEntries} from '../words.ts';
-import {aside, facts, list, section, table} from '../document/blocks.ts';
+import {CATEGORY_WORDS, checkTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
+import {aside, counter, facts, list, section, table} from '../document/blocks.ts';
 import type {Item, Section} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {checkTone} from '../summary/findings.ts';
 import {remedyBlock} from './findings.ts';
 
-const RULE =
-	'A mandatory check that fails makes the design not ready. Unknown never counts as passed.';
+/** These checks only sum up the table of failures. */
+const OF_THE_TABLE: readonly string[] = [
+	'required-failures-survived',
+	'single-points-of-failure',
+	'quorum-through-every-single-failure',
+	'storage-through-every-single-failure',
+] satisfies readonly CheckId[];
 
-const NONE_MANDATORY = 'No mandatory one fails.';
+type Place = 'listed' | 'told' | 'passed';
 
+/** Lists the checks that warn of something that no finding says, and those of a live lab. The others are counted, and unfold. */
 export function checksSection(result: Result): Section {
 	const {checks, requirements} = result;
 	const applicable = checks.filter(({status}) => status !== 'not-applicable');
-	const failed = checks.filter(({status}) => status === 'fail');
-	const isExcused = failed.length > 0 && failed.every(({gate}) => !gate);
+	const places = groupBy(applicable, check => placeOf(check, result));
+	const listOf = (own: readonly CheckResult[]) => list(own.map(one => checkItem(one, result)));
+	const [told, passed] = [places.get('told') ?? [], places.get('passed') ?? []];
+	const listed = places.get('listed') ?? [];
+	const categories = [...groupBy(passed, ({category}) => category)].map(([category, own]) =>
+		section(CATEGORY_WORDS[category], listOf(own)),
+	);
+	const hasListedPass = listed.some(({status}) => status === 'pass');
 	const required = (requirements?.lines ?? []).map(line => [`\`${line.text}\``, line.source]);
 	return {
 		...section(
 			'Checks',
-			aside(`${statusCounts(applicable)}. ${isExcused ? `${NONE_MANDATORY} ` : ''}${RULE}`),
-			...[...groupBy(applicable, ({category}) => category)].map(([category, own]) =>
-				section(CATEGORY_WORDS[category], list(own.map(check => checkItem(check, result)))),
-			),
+			listOf(listed.toSorted((a, b) => Number(a.status === 'pass') - Number(b.status === 'pass'))),
+			counter('Not passed, and among the findings', told.length, listOf(told)),
+			counter(hasListedPass ? 'Also passed' : 'Passed', passed.length, ...categories),
 			{
 				...section('Requirements', table(['Requirement', 'Source'], required)),
 				aside: requirements?.profile,
+				role: 'folded',
 			},
 		),
 		id: 'checks',
 	};
+}
+
+function placeOf(check: CheckResult, result: Result): Place {
+	if (check.status === 'pass') {
+		return check.evidence === 'measured' ? 'listed' : 'passed';
+	}
+	return isTold(check, result) ? 'told' : 'listed';
+}
+
+/** Whether a finding has the check's words, or tells the failures that the check sums up. */
+function isTold({id, status, reason}: CheckResult, {findings}: Result): boolean {
+	const isSum = status === 'fail' && OF_THE_TABLE.includes(id);
+	return findings.some(
+		({text, checks, failures}) =>
+			text.includes(reason) || (isSum && checks.includes(id) && failures.length > 0),
+	);
 }
 
 /** A finding has only a remedy that was tried. What a check advises in general stands here alone. */

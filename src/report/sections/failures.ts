@@ -1,13 +1,13 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
-import {nameRanges} from '../../core/name-ranges.ts';
-import {severityOf} from '../../judge/impact/consequence.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import {figuresIn} from '../../judge/checks/_figures.ts';
 import type {Cell} from '../../judge/impact/consequence.types.ts';
-import {withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {aside, facts, list, section, table} from '../document/blocks.ts';
-import type {Item, Section, TableRow} from '../document/document.types.ts';
+import {aside, list, section, table, text} from '../document/blocks.ts';
+import type {Section, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
 import type {Tone} from '../summary/answer.types.ts';
+import {countedText, downtimeText} from '../summary/downtime.ts';
 import {
 	ASPECT_WORDS,
 	cellText,
@@ -15,25 +15,45 @@ import {
 	failureTable,
 	keyOf,
 } from '../summary/failure-table.ts';
+import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
+import {runOfLine} from '../summary/scenarios.ts';
+
+/** The table, and beneath it what follows for a restart of the switches and for a whole year. */
+export function costsSection(result: Result): Section {
+	const {yearlyDowntime: downtime, checks} = result;
+	const failures = failuresSection(result);
+	const {safeOutageMs = 0} = figuresIn(checks, 'token-vs-watchdog');
+	const outage =
+		safeOutageMs <= 0
+			? null
+			: `If all corosync links are down for more than ${formatDurationMs(safeOutageMs)}, every node with HA guests can be reset.`;
+	const yearly = downtime && `${downtimeText(downtime)}. ${countedText(downtime)}`;
+	return {
+		...failures,
+		blocks: [...failures.blocks, text(outage), {...text(yearly), label: 'Downtime per year'}],
+	};
+}
 
 export function failuresSection(result: Result): Section {
 	const {aspects, lines} = failureTable(result);
 	const columns = ['Failure', ...aspects.map(aspect => ASPECT_WORDS[aspect]), 'Evidence'];
+	const rows = lines.map(line => rowOf(line, runOfLine(line, result)));
 	return {
-		...section('What each failure costs', table(columns, lines.map(rowOf)), aside(keyOf(lines))),
+		...section('What each failure costs', table(columns, rows), aside(keyOf(lines))),
 		id: 'costs',
 	};
 }
 
-function rowOf(line: FailureLine, index: number): TableRow {
-	const {title, tone, rows, cells, evidence, exceptions} = line;
-	const [scenario] = rows.flatMap(({runs}) => runs);
+function rowOf(line: FailureLine, scenario: string | undefined): TableRow {
+	const {title, tone, cells, evidence, exceptions} = line;
 	return {
 		tone,
 		cells: [title, ...cells.map(cellText), [evidence, exceptions].filter(Boolean).join('; ')],
-		link: `failure-${index}`,
 		colours: [...cells.map(cell => colourOf(cell, tone)), 'note'],
-		markup: scenario === undefined ? undefined : replayLink(scenario),
+		...(scenario !== undefined && {
+			link: anchor('scenario', scenario),
+			markup: replayLink(scenario),
+		}),
 	};
 }
 
@@ -47,38 +67,20 @@ function colourOf({consequence, caveat}: Cell, tone: Tone): Tone | null {
 	return consequence === 'interrupted' ? null : 'risk';
 }
 
-export function failureDetailsSection(result: Result): Section {
-	const titles = new Map(result.scenarios.map(({id, title}) => [id, title]));
-	const items = failureTable(result).lines.map((line, index) => detailItem(line, index, titles));
-	return {...section('Failures in detail', list(items)), id: 'failure-details'};
-}
-
-function detailItem(line: FailureLine, index: number, titles: ReadonlyMap<string, string>): Item {
-	const {title, tone, rows, cells, reason, evidence} = line;
-	const effects = cells
-		.filter(({text, origin}) => text !== '' && origin !== 'guests')
-		.sort((a, b) => severityOf(b) - severityOf(a));
-	const caveats = cells.flatMap(({caveat}) => caveat ?? []).toReversed();
-	const story = reason ?? [...new Set([...effects.map(({text}) => text), ...caveats])].join('; ');
-	const scenarios = [...new Set(rows.flatMap(({runs}) => runs))]
-		.filter(id => titles.has(id))
-		.map(id => ({label: titles.get(id), link: anchor('scenario', id), text: ''}));
-	return {
-		tone,
-		label: title,
-		tags: [evidence],
-		text: story || 'nothing is interrupted',
-		entry: {
-			id: `failure-${index}`,
-			// On paper, the table says enough of what is survived.
-			print: tone === 'pass' ? 'never' : undefined,
-			evidence: [
-				facts([
-					{label: 'Covers', text: nameRanges(rows.map(withoutRepeatedKind)).join(', ')},
-					...effects.map(({aspect, text}) => ({label: ASPECT_WORDS[aspect], text})),
-				]),
-				list(scenarios),
-			],
-		},
-	};
+/** What depends on timing, and what faults beyond the required ones do to any such cluster. */
+export function harmSections(result: Result): readonly Section[] {
+	const all = harmsByScenario(result);
+	const ran = new Set(result.scenarios.map(({id}) => id));
+	return (['timing', 'beyond'] as const).map(kind => {
+		const items = all
+			.filter(harm => harm.kind === kind)
+			.map(({tone, title, text: words, evidence, background, scenario}, index, own) => ({
+				tone,
+				label: title,
+				link: ran.has(scenario) ? anchor('scenario', scenario) : undefined,
+				text: `${words} (${evidence})`,
+				details: [aside(background === own[index - 1]?.background ? null : background)],
+			}));
+		return {...section(HARM_WORDS[kind], list(items)), id: `harm-${kind}`};
+	});
 }

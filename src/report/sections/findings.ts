@@ -1,7 +1,13 @@
 /** Every finding under its state, with its cost, its remedy and the way to accept it. */
 import {groupBy} from '../../core/group-by.ts';
+import {joined} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {type Finding, isOfCheck, withPurchase} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	isOfCheck,
+	riskLeftText,
+	withPurchase,
+} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {shownScore} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
@@ -53,28 +59,38 @@ export function findingItem(finding: Finding, assumed?: Result['assumed']): Item
 }
 
 function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): Item {
-	const {remedy, alternative, acceptance, accepted, scoreCost = 0} = finding;
+	const {alternative, acceptance, accepted, scoreCost = 0} = finding;
 	const item = findingItem(finding, result.assumed);
 	const cost = shownScore(result) === null ? null : scoreCostText(scoreCost);
-	const because =
-		accepted === undefined ? null : (accepted.because ?? `The ${accepted.by} allows it.`);
 	return {
 		...item,
 		text: cost === null ? item.text : `${item.text} (${cost})`,
 		details: [
-			remedyBlock(
-				remedy === null ? null : withPurchase(remedy, finding.toBuy),
-				fixLabel(finding, result),
-			),
+			remedyBlock(fixText(finding, result), fixLabel(finding, result)),
 			{
 				...aside(alternative && withPurchase(alternative.remedy, alternative.toBuy)),
 				label: 'Alternative',
 			},
 			aside(acceptance),
-			{...aside(because), label: 'Why'},
+			{...aside(accepted?.because), label: 'Why'},
 			logLinks(finding, result, runs),
 		],
 	};
+}
+
+/** A repair that consists of next steps only refers to them. They list what to buy. */
+function fixText({remedy, toBuy}: Finding, {nextSteps}: Result): string | null {
+	if (remedy === null) {
+		return null;
+	}
+	const steps = nextSteps.filter(step => step.kind === 'repair' && remedy.includes(step.text));
+	const rest = steps.reduce((left, step) => left.replace(step.text, ''), remedy).trim();
+	// All that may follow the instructions is the risk that they leave.
+	if (steps.length === 0 || (rest !== '' && !rest.startsWith(riskLeftText('')))) {
+		return withPurchase(remedy, toBuy);
+	}
+	const places = steps.map(step => `step ${nextSteps.indexOf(step) + 1} (${step.need})`);
+	return `See ${joined(places)} above. ${rest}`.trim();
 }
 
 /** A remedy beneath its finding or check. Advice that was not tried brings its own label. */

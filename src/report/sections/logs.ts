@@ -21,7 +21,7 @@ export function logsSection(runs: readonly ScenarioRun[]): Section {
 					{
 						label: run.title,
 						text: '',
-						entry: {id: anchor('logs', run.id), evidence: logBlocks(run), print: 'never'},
+						entry: {id: anchor('logs', run.id), evidence: logBlocks(run)},
 					},
 				],
 	);

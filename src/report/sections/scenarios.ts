@@ -1,29 +1,60 @@
 /** What was done to the network and what came of it. */
+import {groupBy} from '../../core/group-by.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {healthyRows, pairWords, pathWords} from '../latency.ts';
-import {EVIDENCE_TAGS, latencyText, quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
-import {aside, list, section, table} from '../document/blocks.ts';
+import {EVIDENCE_TAGS, quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
+import {aside, counter, list, section} from '../document/blocks.ts';
 import type {Item, Section} from '../document/document.types.ts';
-import type {ReportInput} from '../report.types.ts';
 import {type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
-import {triedText} from '../summary/standing.ts';
 
-/** Lists the scenarios. The HTML report passes its own `items`, which expand to show their timelines. */
+/** Makes the items of one list. Those of the HTML report open to their timelines. */
+export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly Item[];
+
+type Place = 'listed' | 'told' | 'uneventful';
+
+/** Lists the scenarios that nothing else tells, and those of a live lab. The others are counted, and unfold. */
 export function scenariosSection(
 	result: Result,
-	items: readonly Item[] = markedScenarios(result).map(one => scenarioItem(one, result)),
+	itemsOf: ScenarioItems = some => some.map(one => scenarioItem(one, result)),
 ): Section {
+	const places = groupBy(markedScenarios(result), one => placeOf(one, result));
+	const listed = places.get('listed') ?? [];
+	const folded = (place: Place, title: string): Section => {
+		const own = places.get(place) ?? [];
+		return counter(title, own.length, list(itemsOf(own)));
+	};
 	const skipped = result.scenarios
 		.filter(({status}) => status === 'not-applicable')
 		.map(({title, reason}) => ({label: title, text: reason ?? ''}));
-	const key = `${triedText(result)}. Those without a mark are not required failures.`;
 	return {
-		...section('Scenarios', aside(items.length === 0 ? null : key), list(items), {
-			...section(`${skipped.length} more do not apply to this design`, list(skipped)),
-			role: 'folded',
-		}),
+		...section(
+			'Scenarios',
+			aside(keyOf(listed)),
+			list(itemsOf(listed)),
+			folded('told', 'Covered by the failures above'),
+			folded('uneventful', 'Uneventful'),
+			counter('Not applicable to this design', skipped.length, list(skipped)),
+		),
 		id: 'scenarios',
 	};
+}
+
+function keyOf(listed: readonly MarkedScenario[]): string | null {
+	const {length} = listed.filter(({tone}) => tone === null);
+	const which = length === listed.length ? 'These' : 'Those without a mark';
+	return length === 0 ? null : `${which} are not required failures.`;
+}
+
+/** A scenario is uneventful if it went like one without a fault, and left every node quorate. */
+function placeOf(scenario: MarkedScenario, {scenarios}: Result): Place {
+	const {tone, status, evidence, untrusted, happened, settled} = scenario;
+	if (evidence === 'measured' || status !== 'completed' || untrusted !== null) {
+		return 'listed';
+	}
+	if (tone !== null) {
+		return 'told';
+	}
+	const isLikeSteady = scenarios.some(one => one.faults.length === 0 && one.happened === happened);
+	return isLikeSteady && settled.every(({quorate}) => quorate) ? 'uneventful' : 'listed';
 }
 
 export function scenarioItem(scenario: MarkedScenario, {engine}: Result): Item {
@@ -40,26 +71,4 @@ export function scenarioItem(scenario: MarkedScenario, {engine}: Result): Item {
 				? (happened ?? `quorate during the fault: ${quorateText(settled)}`)
 				: [SCENARIO_STATUS_WORDS[status], ...(reason === null ? [] : [reason])].join(': '),
 	};
-}
-
-export function probesSection({network, runs}: ReportInput): Section {
-	const healthy = healthyRows(network, runs);
-	const hasRealSpeed = healthy.some(({pair}) => pair.slowMotion?.realSpeed !== undefined);
-	const rows = healthy.map(row => {
-		const {p50Ms, p95Ms, p99Ms, maxMs, received, sent, slowMotion} = row.pair;
-		const atRealSpeed = hasRealSpeed ? [slowMotion?.realSpeed?.p50Ms ?? p50Ms] : [];
-		return [
-			pathWords(row.path),
-			pairWords(row),
-			...[p50Ms, p95Ms, p99Ms, maxMs, ...atRealSpeed].map(ms =>
-				ms === null ? '–' : latencyText(ms),
-			),
-			`${received} of ${sent}`,
-		];
-	});
-	const realSpeed = hasRealSpeed ? ['p50 at real speed'] : [];
-	return section(
-		'Round trips of the healthy network',
-		table(['Path', 'Pair', 'p50', 'p95', 'p99', 'max', ...realSpeed, 'Answers'], rows),
-	);
 }

@@ -5,6 +5,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, drawing, list} from '../document/blocks.ts';
 import type {List} from '../document/document.types.ts';
 import {crossingText, latencyBars} from '../drawing/latency-bars.ts';
+import type {QuestionAnswer} from '../summary/answer.types.ts';
 import {answersOf} from '../summary/answers.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
 
@@ -14,11 +15,19 @@ export function answerList(result: Result): List {
 		answersOf(result).map(({id, tone, question, text}) => ({
 			tone,
 			label: question,
-			link: `answer-${id}`,
+			link: sectionOf(id, result),
 			text,
 			details: id === 'latency' ? [bar, aside(crossingText(result.answers.latency))] : [],
 		})),
 	);
+}
+
+/** The engineer's section with the figures behind an answer. */
+function sectionOf(id: QuestionAnswer['id'], {answers, consequences}: Result): string {
+	if (id === 'latency') {
+		return answers.latency?.idle === null ? 'findings' : 'latency';
+	}
+	return consequences.length === 0 ? 'findings' : 'costs';
 }
 
 /** Explains the terms of the quorum question, or returns `null` if it is not asked. */

@@ -4,7 +4,6 @@ import type {DeviceId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
 import {asName, counted, joined, oneOrMany} from '../../core/text.ts';
 import {STACK_PRESETS} from '../../model/design/presets/stacks.ts';
-import {isMadeUp} from '../../model/network/compile/answered.ts';
 import {greatCircleKm} from '../../model/network/delays/distance.ts';
 import {LIGHT_MS_PER_KM} from '../../model/network/delays/table.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -50,8 +49,7 @@ export function purchaseText(network: Network): string {
 	const guests =
 		kinds.length === 0 ? '' : ` for ${joined(kinds)} (“${oneOrMany(services, 'guest', 'guests')}”)`;
 	const storage = stores.length === 0 ? '' : `, with storage on ${joined(stores)}`;
-	const madeUp = isMadeUp(network, 'guestCount') ? ' The number of guests is assumed.' : '';
-	return `A ${whole}${guests}${storage}.${madeUp}${sitesText(network)}${witnessText(network)}`;
+	return `A ${whole}${guests}${storage}.${sitesText(network)}${witnessText(network)}`;
 }
 
 /** Says how far apart the nodes are, if they stand at several sites: by their places, or else by the longest line between them. */

@@ -1,6 +1,4 @@
 /** The report's first page, for the buyer: the verdict with the three answers, what each failure does, the next steps, and what it costs. */
-import {joined} from '../../core/text.ts';
-import {isMadeUp} from '../../model/network/compile/answered.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks} from '../document/document.types.ts';
@@ -9,14 +7,12 @@ import {inLabSection} from '../in-lab.ts';
 import {type Markup, markup} from '../markup.ts';
 import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
-import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
-import {assumptionsOf} from '../summary/coverage.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {goalText, triedText} from '../summary/standing.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import {answerList, evidenceText, termsText} from './answers.ts';
 import {briefOf} from './brief.ts';
-
+import {guessBlocks} from './guesses.ts';
 import {priceSection, purchaseText} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
 import {gapsOf, whatIfTable} from './what-if.ts';
@@ -34,11 +30,10 @@ export function sheetOf(input: ReportInput): Markup {
 <p class="lead">${purchaseText(network)}</p>
 </header>
 ${GAP}${verdictMarkup(input)}
-<div id="basis">${blocksMarkup([text(decidingGuessText(input)), basisText(result), inLabSection(result)])}</div>
+<div id="basis">${blocksMarkup([...guessBlocks(input), basisText(result), inLabSection(result)])}</div>
 ${GAP}<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
 ${GAP}<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
 ${GAP}${blocksMarkup([priceSection(network)])}
-<div id="assumed">${blocksMarkup([madeUpText(input), assumedText(input)])}</div>
 ${GAP}${pictureSection(input)}</div>`;
 }
 
@@ -51,14 +46,12 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		text(purchaseText(network)),
 		text([meaning, goalText(result), caveat].filter(Boolean).join(' ')),
 		answerList(result),
-		text(decidingGuessText(input)),
+		...guessBlocks(input),
 		basisText(result),
 		inLabSection(result),
 		section('What each failure does', ...whatIfBlocks(result)),
 		...buyersStepBlocks(input),
 		priceSection(network),
-		madeUpText(input),
-		assumedText(input),
 	];
 }
 
@@ -83,30 +76,3 @@ const whatIfBlocks = (result: Result): Blocks => [
 		...gapsOf(result).map(gap => ({tone: 'unknown' as const, text: gap})),
 	]),
 ];
-
-const SIZES = [
-	['guestCount', 'the number of guests'],
-	['guestSize', 'the size of a guest'],
-	['nodeMemory', 'the RAM of a node'],
-] as const;
-
-/** Marks the sizes that `init` made up, since the page prints them like any others. */
-function madeUpText({network}: ReportInput): Block {
-	const madeUp = SIZES.flatMap(([size, words]) => (isMadeUp(network, size) ? words : []));
-	// The drafts of earlier releases do not record which cores and disks were given.
-	const areLeftOut = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
-	return text(
-		madeUp.length === 0
-			? null
-			: `Assumed, so check before you order: ${joined(madeUp)}. Cores and disks that nobody stated are ${areLeftOut ? 'left out' : 'sized to fit'}.`,
-	);
-}
-
-/** Says whether guesses matter. The guesses themselves and the design's open questions are written for an engineer, and are left out. */
-function assumedText(input: ReportInput): Block {
-	const sentences = [
-		dependenceText(input.result, 'The verdict'),
-		assumptionsOf(input).length > 0 && 'The engineer’s pages list what was assumed.',
-	];
-	return aside(sentences.filter(Boolean).join(' '));
-}

@@ -5,13 +5,11 @@ import {partName, failuresText} from '../../judge/impact/failure-names.ts';
 import {basisOf} from '../../judge/impact/users-summary.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report.types.ts';
-import {dependenceText} from './assumed.ts';
 
 /** Open questions of an import first, since they can turn the verdict. */
 export function assumptionsOf({network, result}: ReportInput): readonly string[] {
 	const {unconfirmed, requirements} = network;
 	return [
-		...[dependenceText(result, 'The verdict')].filter(text => text !== null),
 		...unconfirmed.filter(({confirmed}) => !confirmed).map(({text}) => `Unconfirmed: ${text}`),
 		// Newer results have these among their findings.
 		...Object.entries(result.hasRebuiltFindings === true ? requirements.survival.accepted : {}).map(
@@ -51,18 +49,16 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 }
 
 /** What this run could have tried and did not. */
-function gapsOf({consequences, scenarios, checks}: Result): readonly string[] {
+function gapsOf({consequences, scenarios}: Result): readonly string[] {
 	const forecast = groupBy(
 		consequences.filter(({evidence}) => evidence === 'static'),
 		partName,
 	);
 	const alike = new Set(scenarios.flatMap(({standsFor}) => standsFor)).size;
 	const broken = scenarios.filter(({status}) => status === 'failed');
-	const open = checks.filter(({status}) => status === 'unknown').length;
 	return [
 		broken.length > 0 &&
 			`${counted(broken.length, 'scenario')} that failed to run, the first being “${broken[0]?.title ?? ''}”.`,
-		open > 0 && `${counted(open, 'check')} without an answer.`,
 		forecast.size > 0 &&
 			`Only forecast: the failure of ${[...forecast.values()].map(rows => failuresText(rows, consequences)).join('; ')}.`,
 		alike > 0 &&

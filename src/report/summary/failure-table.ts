@@ -211,12 +211,6 @@ function meaningsOf(lines: readonly FailureLine[]): string {
 	].join(' ');
 }
 
-/** Says how much data guests lose when they start from a replica, or returns `null` if none does. */
-export function replicaText(lines: readonly FailureLine[]): string | null {
-	const lost = dataLostText(dataLostOf(lines.flatMap(({cells}) => cells)));
-	return lost === null ? null : `Guests that start from a replica lose ${lost}.`;
-}
-
 /** Returns the cells that show harm or are unknown. The users' cell is left out if it only repeats the guests' loss. */
 export function tellingCells(cells: readonly Cell[]): readonly Cell[] {
 	return cells.filter(

@@ -14,18 +14,46 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 		const ring = judged.checks.find(({id}) => id === 'ring-latency');
 		return [{label: 'Idle', text: ring?.reason ?? ''}];
 	}
-	const limits = allRttLimitsIn(judged).map(
-		({text, source}) => `${text} (${source.replace(/\.$/, '')})`,
-	);
 	const isPinged = judged.latency?.parts.some(({kind}) => kind === 'ping') === true;
 	return [
 		{label: 'Idle', text: rangeText(idle) + (isPinged ? '; a ping counts with its p99' : '')},
 		{label: 'One failure', text: failureText(answer)},
 		{label: 'Under load', text: loadedText(loaded)},
 		...(links.some(({use}) => use !== 'active') ? links.map(linkFact) : []),
-		{label: 'Required', text: limits.join('; ') || 'no limit'},
+		{label: 'Required', text: limitsText(judged)},
 	];
 }
+
+export const limitsText = (judged: Judged): string =>
+	allRttLimitsIn(judged)
+		.map(({text, source}) => `${text} (${source.replace(/\.$/, '')})`)
+		.join('; ') || 'no limit';
+
+/** A row for each link, and one for the active link's slowest detour: its name, and its round trips idle and under load. */
+export function linkRows(answer: LatencyAnswer): readonly (readonly string[])[] {
+	const {links, afterFailure: detour} = answer;
+	if (answer.idle === null) {
+		return [];
+	}
+	const cellsOf = ({idle, loaded}: Pick<LinkFigures, 'idle' | 'loaded'>): readonly string[] =>
+		idle === null ? ['no path', '–'] : [rangeText(idle), loadedText(loaded)];
+	const activeCount = links.filter(({use}) => use === 'active').length;
+	return [
+		// Early results do not list the active link.
+		...(activeCount === 0 ? [['The active one', ...cellsOf(answer)]] : []),
+		// The answer's own figures also hold what a run has added.
+		...links.map(link => [
+			linkName(link),
+			...cellsOf(link.use === 'active' && activeCount === 1 ? answer : link),
+		]),
+		...(typeof detour?.failure === 'string'
+			? [[`The active one, without ${detour.failure}`, rangeText(detour), '–']]
+			: []),
+	];
+}
+
+const linkName = ({link, over, use}: LinkFigures): string =>
+	`Link ${link}${over === '' ? '' : ` over ${over}`} (${use})`;
 
 function rangeText({lowMs, typicalMs, highMs}: Range): string {
 	const range = formatRoundTrips(lowMs, highMs);

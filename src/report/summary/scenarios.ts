@@ -1,8 +1,11 @@
 /** The scenarios that ran, each with the mark of what it showed. */
+import {maxOf} from '../../core/lists.ts';
+import {nameInId} from '../../model/network/failure-ids.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
-import {failureTable, isUsersLoss} from './failure-table.ts';
+import {type FailureLine, failureTable, isUsersLoss} from './failure-table.ts';
 import {harmsOf} from './harm.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */
@@ -10,13 +13,8 @@ export type MarkedScenario = ScenarioResult & {readonly tone: Tone | null};
 
 /** Returns the marked scenarios in the order in which they ran, without the skipped ones. */
 export function markedScenarios(result: Result): readonly MarkedScenario[] {
-	// A warning is about what the runs of a failure did not show, such as a cable that keeps its link.
-	const consequences = result.consequences.map(({warning: _, ...row}) => row);
 	const tones = new Map([
-		// The worst line comes last, so that it overwrites the others.
-		...failureTable({...result, consequences})
-			.lines.toReversed()
-			.flatMap(({tone, rows}) => rows.flatMap(({runs}) => runs.map(id => [id, tone] as const))),
+		...tonesInTable(result),
 		...harmsOf(result).map(({scenario, tone}) => [scenario, tone] as const),
 	]);
 	// A run's own story knows nothing of users, who may have lost the most.
@@ -39,6 +37,48 @@ export function markedScenarios(result: Result): readonly MarkedScenario[] {
 		}));
 }
 
+/** The table as its runs showed it. A warning is about what they did not show, such as a cable that keeps its link. */
+const testedLines = (result: Result): readonly FailureLine[] =>
+	failureTable({...result, consequences: result.consequences.map(({warning: _, ...row}) => row)})
+		.lines;
+
+/** Whether a run was aimed at the row's own part. The loss of a node also stands for that of its site, if it is alone there. */
+const isAimedAt = (row: Row, run: string): boolean => run.endsWith(`:${nameInId(row)}`);
+
+/** Gives each run the mark of the failure that it was aimed at, or else of the gravest one that it stands for. */
+function tonesInTable(result: Result): readonly (readonly [string, Tone])[] {
+	const marks = testedLines(result)
+		.toReversed()
+		.flatMap(({tone, rows}) => rows.flatMap(row => row.runs.map(run => ({row, run, tone}))));
+	// A later pair overwrites an earlier one.
+	return [...marks, ...marks.filter(({row, run}) => isAimedAt(row, run))].map(
+		({run, tone}) => [run, tone] as const,
+	);
+}
+
+/** The run behind a line of the table: that of its failure with the longest and widest harm. */
+export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | undefined {
+	const longestMs = ({cells}: Row): number =>
+		maxOf(
+			cells.map(({lastsMs}) => lastsMs ?? 0),
+			0,
+		);
+	const widest = ({cells}: Row): number =>
+		maxOf(
+			cells.map(({count}) => count ?? 0),
+			0,
+		);
+	return rows
+		.filter(({sameAs}) => sameAs === undefined)
+		.toSorted((a, b) => longestMs(b) - longestMs(a) || widest(b) - widest(a))
+		.flatMap(row => [...row.runs.filter(run => isAimedAt(row, run)), ...row.runs])
+		.find(run => scenarios.some(({id, status}) => id === run && status === 'completed'));
+}
+
+/** The run of the table's first line that was tested. */
+export const gravestRun = (result: Result): string | undefined =>
+	testedLines(result).flatMap(line => runOfLine(line, result) ?? [])[0];
+
 const GRAVEST_FIRST = ['fail', 'unknown', 'risk', 'accepted', 'note', null, 'pass'];
 
 export const gravestScenarios = (result: Result): readonly MarkedScenario[] =>
@@ -46,10 +86,9 @@ export const gravestScenarios = (result: Result): readonly MarkedScenario[] =>
 		(a, b) => GRAVEST_FIRST.indexOf(a.tone) - GRAVEST_FIRST.indexOf(b.tone),
 	);
 
-/** Orders the scenarios' ids by importance: the worst outage, the harm that the appendix lists, then by their marks. */
+/** Orders the scenarios' ids by importance: the gravest failure, the harm beyond the table, then by their marks. */
 export function rankedIds(result: Result): readonly string[] {
 	const ids = new Set(gravestScenarios(result).map(({id}) => id));
-	const worst = result.consequences.find(({id}) => id === result.worstOutage?.failure);
-	const named = [...(worst?.runs.slice(0, 1) ?? []), ...harmsOf(result).map(harm => harm.scenario)];
+	const named = [gravestRun(result) ?? [], harmsOf(result).map(harm => harm.scenario)].flat();
 	return [...new Set([...named.filter(id => ids.has(id)), ...ids])];
 }

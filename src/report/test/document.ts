@@ -42,7 +42,7 @@ export function testDocument(input: ReportInput, isPage: boolean): Document {
 			{kind: 'answer', tone, word, text: `${summary}.${baseline}`},
 			isPage ? aside(removedTestsText(result)) : null,
 			aside(ONLY_A_TEST),
-			...tests.map(test => testSection(test, charts.get(test.worstRun)?.drawing)),
+			...tests.map(test => testSection(test, charts.get(test.worstRun))),
 			section('Notes', ...engine.notes.map(aside)),
 			replaySection(network, replaysOf(network, ranked), ranked.length),
 			isPage ? logsSection(runs) : null,

@@ -4,7 +4,7 @@ import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 
-const letters = (text: string): string => text.replaceAll(/[^\p{L}\d]/gu, '').toLowerCase();
+export const letters = (text: string): string => text.replaceAll(/[^\p{L}\d]/gu, '').toLowerCase();
 
 /**
  * A finding is told by a step's reason, its line in the table, an answer, or its own words, and a blocker also by the step that

@@ -10,7 +10,7 @@ import {lengthOf, longestMsOf} from '../../interface/spans.ts';
 import {longestStall} from '../../interface/stalls.ts';
 import {isRecoveryCutShort} from '../doubts/recovery.ts';
 import {outagesOf} from '../harm/outages.ts';
-import {longestLossOfQuorum} from '../harm/quorum-loss.ts';
+import {longestLossOfQuorum, lossesOfQuorum} from '../harm/quorum-loss.ts';
 import {twoSidedQuorums} from '../harm/splits.ts';
 import {nodesText, resetText} from '../words.ts';
 import {resetNodes} from '../harm/incidents.ts';
@@ -70,9 +70,10 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 	const without = formatDurationMs(toMs - fromMs);
 	if (left.length === 0) {
 		return [
-			hadQuorum(timeline, run)
-				? 'no quorum until the repair'
-				: 'there was no quorum from the start',
+			intermittentQuorumText(timeline, steps) ??
+				(hadQuorum(timeline, run)
+					? 'no quorum until the repair'
+					: 'there was no quorum from the start'),
 		];
 	}
 	if (run.endedEarly === true && isUnnoticed(network, run, steps)) {
@@ -89,6 +90,27 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 			? 'some partition always had quorum'
 			: `${nodesText(network, kept)} kept quorum`,
 	];
+}
+
+/** Describes a cluster that formed a quorum after the last fault and lost it again, or returns `null` if it formed none. */
+function intermittentQuorumText({nodes, faults}: RunTimeline, steps: Span): string | null {
+	const faultMs = faults.findLast(({fromMs}) => fromMs < steps.toMs)?.fromMs ?? Infinity;
+	const hasFormed = nodes.some(({spans}) =>
+		spans.some(
+			span =>
+				isQuorate(span) &&
+				span.fromMs > faultMs &&
+				span.toMs <= steps.toMs &&
+				lengthOf(span) >= HARM_MS.recount,
+		),
+	);
+	if (!hasFormed) {
+		return null;
+	}
+	const last = lossesOfQuorum(nodes, steps).find(({toMs}) => toMs >= steps.toMs);
+	return last === undefined
+		? 'memberships with quorum kept changing until the repair'
+		: `quorum held at times, but not in the last ${formatDurationMs(lengthOf(last))} before the repair`;
 }
 
 /** Whether the steps ended so soon after a fault that the nodes still report the quorum that they had before it. */

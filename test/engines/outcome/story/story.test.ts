@@ -65,6 +65,23 @@ test('quorum that is lost in a run’s first instant was there before', t => {
 	t.regex(story(false), /from the start/);
 });
 
+test('a quorum that formed after the fault and was lost again is not called absent', t => {
+	const story = (hasFormed: boolean): string => {
+		const run = ran('reset', ({at}) => {
+			at(0).whole(NAMES);
+			at(1000).phase('faults', 'begin');
+			at(1000).fault('node-kill', 'start', []);
+			at(1000).device('c', 'killed');
+			for (const node of hasFormed ? ['a', 'b'] : []) at(4000).formed(node, [1, 2], true);
+			for (const node of ['a', 'b']) at(60_000).device(node, 'killed');
+			at(100_000).phase('faults', 'end');
+		});
+		return storyOf(network, run) ?? '';
+	};
+	t.regex(story(true), /^quorum held at times, but not in the last 40 s before the repair/);
+	t.regex(story(false), /^no quorum until the repair/);
+});
+
 test('what never came to its steps has no story', t => {
 	t.is(
 		storyOf(

@@ -1,0 +1,41 @@
+/** The engineer's part of a report, in the order of the page and of Markdown. Each fact has one section. */
+import {list, section} from '../document/blocks.ts';
+import type {Blocks, Section} from '../document/document.types.ts';
+import type {ReportInput} from '../report.types.ts';
+import {assumptionsOf, untestedOf} from '../summary/coverage.ts';
+import {testSections} from '../test/sections.ts';
+import {checksSection} from './checks.ts';
+import {costsSection, harmSections} from './failures.ts';
+import {findingsSection} from './findings.ts';
+import {hardwareSection} from './hardware.ts';
+import {latencySection} from './latency.ts';
+import {provenanceSection} from './provenance.ts';
+import {type ScenarioItems, scenariosSection} from './scenarios.ts';
+
+/** What only a page can show. */
+export type PageParts = {
+	readonly timeline: Section | null;
+	readonly scenarioItems: ScenarioItems;
+	/** The sections that follow the scenarios. */
+	readonly evidence: Blocks;
+};
+
+export function engineersSections(input: ReportInput, page?: PageParts): Blocks {
+	const {result, runs} = input;
+	return [
+		findingsSection(result, runs),
+		{...section('Expectations', ...testSections(result)), id: 'expectations'},
+		latencySection(input, {isPage: page !== undefined}),
+		costsSection(result),
+		page?.timeline ?? null,
+		...harmSections(result),
+		scenariosSection(result, page?.scenarioItems),
+		...(page?.evidence ?? []),
+		checksSection(result),
+		hardwareSection(input),
+		{...section('Assumed', list(assumptionsOf(input))), id: 'assumptions'},
+		{...section('Not tested', list(untestedOf(input))), id: 'limits'},
+		{...section('Notes on this run', list(result.engine.notes)), id: 'notes'},
+		provenanceSection(input),
+	];
+}

@@ -1,0 +1,36 @@
+/** What to order, the room that it leaves, and how long large transfers take on it. */
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {aside, section, table, text} from '../document/blocks.ts';
+import type {Blocks, Section, Table} from '../document/document.types.ts';
+import type {ReportInput} from '../report.types.ts';
+import {hardwareOf} from '../summary/hardware.ts';
+import {orderOf} from '../summary/order.ts';
+import {transfersOf, transferText} from '../summary/transfers.ts';
+import {workloadText} from '../summary/workload.ts';
+
+const TRANSFERS_NOTE =
+	'Forecast from cable rates alone, with full guest disks and one job at a time. Disk and CPU speeds are not modelled, and can only make a job slower.';
+
+export function hardwareSection(input: ReportInput): Section {
+	const {priceColumns, lines, total} = orderOf(hardwareOf(input.network));
+	const rows = lines.map(({count, item, names, detail, prices}) => [
+		names === '' ? item : `${item} (${names})`,
+		String(count),
+		detail,
+		...prices,
+	]);
+	const order: Table = {
+		...table(['Item', 'Qty', 'Specification', ...priceColumns], rows),
+		figures: ['Qty', ...priceColumns],
+	};
+	const blocks = [order, text(total), text(workloadText(input)), ...transferBlocks(input.result)];
+	return {...section('Hardware', ...blocks), id: 'hardware'};
+}
+
+/** Which speed to buy: how long the network needs for each large transfer, and what limits it. */
+function transferBlocks(result: Result): Blocks {
+	const rows = transfersOf(result).map(row => [row.title, transferText(row), row.limitedBy]);
+	return rows.length === 0
+		? []
+		: [table(['Transfer', 'Takes at least', 'Limited by'], rows), aside(TRANSFERS_NOTE)];
+}

@@ -1,0 +1,73 @@
+/** The round trips on each corosync link, what the slowest path consists of, and what a live lab measured. */
+import type {Latency} from '../../judge/scoring/latency.schema.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {aside, drawing, section, table, text} from '../document/blocks.ts';
+import type {Blocks, Section} from '../document/document.types.ts';
+import {partCells, slowestPathDrawing, slowestPathTitle} from '../drawing/slowest-path.ts';
+import {labRows, pairWords, pathWords} from '../latency.ts';
+import type {ReportInput} from '../report.types.ts';
+import {limitsText, linkRows} from '../summary/latency-facts.ts';
+import {latencyText} from '../words.ts';
+
+export function latencySection(input: ReportInput, {isPage}: {readonly isPage: boolean}): Section {
+	const {result} = input;
+	// The answer on the first page says all about a path of one part.
+	const parts = (result.latency?.parts.length ?? 0) > 1 ? slowestPathBlocks(result, isPage) : [];
+	return {
+		...section('Latency', ...linkBlocks(result), ...parts, labSection(input)),
+		id: 'latency',
+	};
+}
+
+function linkBlocks(result: Result): Blocks {
+	const {latency: answer} = result.answers;
+	const rows = answer === undefined ? [] : linkRows(answer);
+	if (rows.length === 0) {
+		return [];
+	}
+	return [
+		table(['Corosync link', 'Idle', 'Under load'], rows),
+		aside(
+			`Round trips of the slowest pair of nodes, ${sourceText(result.latency)}. Required: ${limitsText(result)}.`,
+		),
+	];
+}
+
+function sourceText(latency: Latency | undefined): string {
+	const has = (basis: string): boolean => latency?.parts.some(one => one.basis === basis) === true;
+	const pings = has('pinged') ? ' and its pings' : '';
+	const run = has('lab') || has('simulated') ? ', with what the run added to the active link' : '';
+	return `forecast from the design${pings}${run}`;
+}
+
+export function slowestPathBlocks({latency}: Result, isPage: boolean): Blocks {
+	if (latency === undefined) return [];
+	if (isPage) return [drawing(slowestPathDrawing(latency))];
+	return [
+		text(`${slowestPathTitle(latency)}.`),
+		table(['Part', 'Adds', 'Basis'], latency.parts.map(partCells)),
+	];
+}
+
+/** The simulator's probes only return the design's delays, so only those of the lab are listed. */
+function labSection({network, runs}: ReportInput): Section {
+	const measured = labRows(network, runs);
+	const hasRealSpeed = measured.some(({pair}) => pair.slowMotion?.realSpeed !== undefined);
+	const rows = measured.map(row => {
+		const {p50Ms, p95Ms, p99Ms, maxMs, received, sent, slowMotion} = row.pair;
+		const atRealSpeed = hasRealSpeed ? [slowMotion?.realSpeed?.p50Ms ?? p50Ms] : [];
+		return [
+			pathWords(row.path),
+			pairWords(row),
+			...[p50Ms, p95Ms, p99Ms, maxMs, ...atRealSpeed].map(ms =>
+				ms === null ? '–' : latencyText(ms),
+			),
+			`${received} of ${sent}`,
+		];
+	});
+	const realSpeed = hasRealSpeed ? ['p50 at real speed'] : [];
+	return section(
+		'Idle round trips in the lab, on emulated cables',
+		table(['Path', 'Pair', 'p50', 'p95', 'p99', 'max', ...realSpeed, 'Answers'], rows),
+	);
+}

@@ -1,0 +1,94 @@
+/** The engineer's part says each fact once, and accounts for everything that it folds. */
+import test from 'ava';
+import {check} from '../../src/app/check/check.ts';
+import {init} from '../../src/app/init/init.ts';
+import {prove} from '../../src/app/prove/prove.ts';
+import {shownBlocks} from '../../src/report/document/blocks.ts';
+import type {Blocks} from '../../src/report/document/document.types.ts';
+import {markdown} from '../../src/report/formats/markdown.ts';
+import {checksSection} from '../../src/report/sections/checks.ts';
+import {provenanceSection} from '../../src/report/sections/provenance.ts';
+import {scenariosSection} from '../../src/report/sections/scenarios.ts';
+import {failureTable} from '../../src/report/summary/failure-table.ts';
+import {linkRows} from '../../src/report/summary/latency-facts.ts';
+import {gravestRun, markedScenarios} from '../../src/report/summary/scenarios.ts';
+import {shippedText} from '../_support/networks.ts';
+
+/** Each node is alone at its site, so one run stands for the loss of both. */
+const THREE_SITES = init({
+	nodes: 3,
+	where: 'rented',
+	hoster: 'hetzner',
+	places: ['fsn1', 'nbg1', 'hel1'],
+	storage: 'zfs',
+	purpose: 'company',
+}).text;
+
+const proof = prove(THREE_SITES);
+
+/** The items that are listed, and those that a folded section's title counts. */
+function accountedFor(blocks: Blocks): number {
+	return shownBlocks(blocks).reduce((count, block) => {
+		if (block.kind === 'section' && block.role === 'counted') {
+			return count + Number(/\d+$/.exec(block.title)?.[0]);
+		}
+		return count + (block.kind === 'list' ? block.items.length : 0);
+	}, 0);
+}
+
+test('every scenario and every check is listed or counted (long)', async t => {
+	const {result} = await proof;
+	t.is(accountedFor(scenariosSection(result).blocks), result.scenarios.length);
+	t.is(
+		accountedFor(checksSection(result).blocks),
+		result.checks.filter(({status}) => status !== 'not-applicable').length,
+	);
+});
+
+test('a scenario has the mark of the failure that it was aimed at (long)', async t => {
+	const {result} = await proof;
+	const inTable = (failure: string) =>
+		failureTable(result).lines.find(({rows}) => rows.some(({id}) => id === failure))?.tone;
+	const ofRun = (run: string) => markedScenarios(result).find(({id}) => id === run)?.tone;
+	t.not(inTable('server:node1'), inTable('site:site1'));
+	t.is(ofRun('node-crash:node1'), inTable('server:node1'));
+	t.is(ofRun('site-down:site1'), inTable('site:site1'));
+	t.is(gravestRun(result), failureTable(result).lines[0]?.rows[0]?.runs[0]);
+});
+
+test('only the daemons of the design have a version (long)', async t => {
+	const input = await proof;
+	const shown = JSON.stringify(provenanceSection(input));
+	const names = ['corosync', 'kronosnet', 'ceph-mon', 'openvpn', 'ucarp'];
+	t.true(names.every(name => name in input.result.engine.versions));
+	t.deepEqual(
+		names.filter(name => shown.includes(`${name} model`)),
+		['corosync', 'kronosnet'],
+	);
+});
+
+test('an answer, a step and the weight of the guesses are each said once', async t => {
+	for (const design of [THREE_SITES, shippedText('openvpn-two-node'), shippedText('campus-san')]) {
+		const input = check(design);
+		const {answers, nextSteps} = input.result;
+		const page = (await markdown.render(input)).replaceAll('\\', '');
+		const sentences = [
+			...Object.values(answers).flatMap(answer => answer?.text ?? []),
+			...nextSteps.filter(({kind}) => kind === 'repair').map(({text}) => text),
+		];
+		t.deepEqual(
+			sentences.filter(sentence => page.split(sentence).length !== 2),
+			[],
+		);
+		t.true(page.split(/The verdict (?:does not depend|depends) on/).length <= 2);
+	}
+});
+
+test('each corosync link has a row, and so has the slowest detour', t => {
+	const {latency} = check(shippedText('gallery/two-rooms')).result.answers;
+	t.deepEqual(latency && linkRows(latency).map(([name]) => name), [
+		'Link 0 over eth0 (active)',
+		'Link 1 over eth1 (spare)',
+		'The active one, without cable room1-room2',
+	]);
+});
