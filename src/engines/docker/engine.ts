@@ -43,7 +43,7 @@ const WITHOUT_REAL_TIME =
 export function createDockerEngine(
 	options: EngineOptions,
 	run = newRunId(),
-	journal = openLiveJournal(),
+	journal = openLiveJournal(options.network.cluster),
 ): DockerEngine {
 	const session: Session = {
 		options: {...options, network: labNetwork(options.network)},

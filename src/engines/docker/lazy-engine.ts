@@ -8,7 +8,7 @@ import {newRunId} from './labels.ts';
 import {openLiveJournal} from './live-journal.ts';
 
 export function lazyDockerEngine(options: EngineOptions): DockerEngine {
-	const [run, journal] = [newRunId(), openLiveJournal()];
+	const [run, journal] = [newRunId(), openLiveJournal(options.network.cluster)];
 	let loading: Promise<DockerEngine> | undefined;
 	let real: DockerEngine | undefined;
 	const load = (): Promise<DockerEngine> =>

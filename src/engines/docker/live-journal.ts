@@ -1,6 +1,8 @@
 /** Records a live run's history on the lab's clock, and waits for conditions on it. */
 import type {Condition} from '../interface/engine.types.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
+import {watchStuckNodes} from '../interface/stuck-nodes.ts';
+import type {Cluster} from '../../model/network/cluster.types.ts';
 
 export type LiveJournal = {
 	/** Returns the milliseconds since the journal was opened, on a monotonic clock. */
@@ -29,7 +31,7 @@ const RECHECK_MS = 50;
  */
 const CLOCK_STEP_MS = 2;
 
-export function openLiveJournal(): LiveJournal {
+export function openLiveJournal(cluster: Cluster | null = null): LiveJournal {
 	const startMs = performance.now();
 	/** The wall-clock time at which the lab's clock was zero. */
 	let zeroUnixMs = Date.now();
@@ -43,6 +45,12 @@ export function openLiveJournal(): LiveJournal {
 			watcher();
 		}
 	};
+	const record: LiveJournal['record'] = (happening, atMs = nowMs()) => {
+		events.push({seq: events.length, atMs: rounded(atMs), ...happening});
+		watchStuck(happening);
+		wake();
+	};
+	const watchStuck = watchStuckNodes(cluster, {record, after});
 	const throwFailure = (): void => {
 		if (failure !== null) {
 			throw failure;
@@ -64,10 +72,7 @@ export function openLiveJournal(): LiveJournal {
 	};
 	return {
 		nowMs,
-		record: (happening, atMs = nowMs()) => {
-			events.push({seq: events.length, atMs: rounded(atMs), ...happening});
-			wake();
-		},
+		record,
 		// The stamp's age is the same on both clocks, however the wall clock was set in the meantime.
 		atUnixMs: unixMs => {
 			const beforeMs = nowMs();
@@ -99,6 +104,11 @@ export function openLiveJournal(): LiveJournal {
 			throwFailure();
 		},
 	};
+}
+
+/** Calls back later, without keeping the process alive for that. */
+function after(delayMs: number, call: () => void): void {
+	setTimeout(call, delayMs).unref();
 }
 
 /** Resolves at the next event, or when the time is over. */

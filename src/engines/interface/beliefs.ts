@@ -9,6 +9,8 @@ export type Belief = {
 	/** A node is `counting` while it is in a new membership whose votes it has not counted yet. */
 	readonly quorum: 'yes' | 'no' | 'counting';
 	readonly members: readonly number[];
+	/** It has no quorum until its next membership, whatever corosync reports. */
+	readonly isStuck?: true;
 };
 
 export const DOWN: Belief = {state: 'down', quorum: 'no', members: []};
@@ -87,7 +89,9 @@ function afterNodeEvent(belief: Belief, event: Happening): Belief {
 		return {state: 'running', quorum: 'counting', members: event.members};
 	}
 	if (event.kind === 'quorum') {
-		return {...belief, state: 'running', quorum: event.quorate ? 'yes' : 'no'};
+		return event.isStuck === true || belief.isStuck === true
+			? {...belief, state: 'running', quorum: 'no', isStuck: true}
+			: {...belief, state: 'running', quorum: event.quorate ? 'yes' : 'no'};
 	}
 	return belief;
 }
@@ -128,7 +132,7 @@ function afterDaemon(belief: Belief, state: DaemonState): Belief {
 
 /**
  * Updates a belief from the output of corosync-quorumtool. The output is ignored for a frozen node, which cannot
- * answer. It is also ignored while a node counts votes, because the tool then repeats the previous membership's
+ * answer. It is also ignored while a node counts votes or is stuck, because the tool then repeats the previous membership's
  * quorum.
  */
 function afterProbe(belief: Belief, nodes: readonly QuorumState[], node: DeviceId): Belief {
@@ -142,7 +146,7 @@ function afterProbe(belief: Belief, nodes: readonly QuorumState[], node: DeviceI
 	const isStale =
 		state.quorate &&
 		sameBelief(belief, {state: 'running', quorum: 'counting', members: state.members});
-	return isStale
+	return isStale || belief.isStuck === true
 		? belief
 		: {state: 'running', quorum: state.quorate ? 'yes' : 'no', members: state.members};
 }

@@ -81,7 +81,12 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 	 * same: after every membership (corosync logs `Members[n]` then) and when the device's vote changes. Between a
 	 * membership and this event the node is synchronising, and its earlier quorum says nothing about the new membership.
 	 */
-	z.object({...atNode('quorum'), quorate: z.boolean()}),
+	z.object({
+		...atNode('quorum'),
+		quorate: z.boolean(),
+		/** The node has long formed no membership. Its corosync still reports the old quorum, which no longer works. */
+		isStuck: z.literal(true).optional(),
+	}),
 	/** The node's token timer ran out ("A processor failed"). */
 	z.object({...atNode('token-lost')}),
 	z.object({...atNode('retransmit'), count: countSchema}),

@@ -2,6 +2,7 @@
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import {MESSAGE_INTERVAL_MS} from '../interface/ring-traffic.ts';
+import {formingSinceMs} from '../interface/stuck-nodes.ts';
 import {blocksMulticast} from '../outcome/faults/missed-targets.ts';
 import {stuckUntilMs} from '../outcome/doubts/retransmits.ts';
 import type {Agenda} from './agenda.ts';
@@ -83,7 +84,7 @@ async function untilQuiet(
 	const flapsFromMs = endsIfFlapping === true ? engine.nowMs() + quietMs + GUESTS_MS : Infinity;
 	for (;;) {
 		const nowMs = engine.nowMs();
-		const changedMs = lastChangeMs(quiet);
+		const changedMs = Math.max(lastChangeMs(quiet), formingMs(engine, quietMsOnceNoticed));
 		const noticedMs = changedMs + quietMsOnceNoticed;
 		const isNoticed =
 			noticedMs <= nowMs && (changedMs + quietMs <= nowMs || meshes.isAtRest(engine.history()));
@@ -150,6 +151,12 @@ function lastChangeMs({engine, agenda, meshes, usesMulticast}: Quiet): number {
 		// The token still goes round, so the ring notices nothing until it has a message to deliver.
 		block === undefined ? 0 : block.atMs + MESSAGE_INTERVAL_MS,
 	);
+}
+
+/** A node that lost its token and forms no membership logs nothing. It gets a second quiet time, within which it counts as stuck. */
+function formingMs({history, nowMs}: Engine, quietMs: number): number {
+	const lostMs = formingSinceMs(history(), nowMs() - 2 * quietMs);
+	return lostMs !== null && lostMs + quietMs <= nowMs() ? lostMs + quietMs : 0;
 }
 
 const startsMulticastBlock = (event: HistoryEvent): boolean =>

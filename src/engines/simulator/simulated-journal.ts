@@ -1,5 +1,7 @@
 /** The run's history on the simulator's clock. */
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
+import {watchStuckNodes} from '../interface/stuck-nodes.ts';
+import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Happenings} from './net/frames.ts';
 
 export type SimulatedJournal = {
@@ -11,10 +13,23 @@ export type SimulatedJournal = {
 	readonly history: () => readonly HistoryEvent[];
 };
 
-export function createSimulatedJournal(queue: Happenings, nowMs: () => number): SimulatedJournal {
+export function createSimulatedJournal(
+	queue: Happenings,
+	nowMs: () => number,
+	cluster: Cluster | null,
+): SimulatedJournal {
 	const events: HistoryEvent[] = [];
+	const watch = watchStuckNodes(cluster, {
+		record: happening => {
+			append(happening, nowMs());
+		},
+		after: (delayMs, call) => {
+			queue.push(nowMs() + delayMs, {kind: 'call', call});
+		},
+	});
 	const append = (happening: Happening, atMs: number): void => {
 		events.push({seq: events.length, atMs: rounded(atMs), ...happening});
+		watch(happening);
 	};
 	return {
 		record: (happening, atMs = nowMs(), isGone = () => false) => {

@@ -68,7 +68,7 @@ export function createWorld({network, seed, profile, ...make}: WorldOptions): Wo
 		prng,
 		queue,
 		fabric: createFabric(network, prng.fork('wires')),
-		journal: createSimulatedJournal(queue, () => world.nowMs),
+		journal: createSimulatedJournal(queue, () => world.nowMs, network.cluster),
 		hosts: new Map(),
 		overlays: new Map(),
 		effects: new Map(),
