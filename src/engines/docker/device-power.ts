@@ -132,7 +132,7 @@ export async function bootDevice(lab: Lab, node: LabNode): Promise<void> {
 		),
 	);
 	await configurePorts(lab, node);
-	if (firewalledBy(lab.active()).includes(id)) {
+	if (firewalledBy(lab.network, lab.active()).includes(id)) {
 		await setFirewall(lab, id, lab.active());
 	}
 	await forgetNeighbour(lab, node);

@@ -40,7 +40,7 @@ export async function enact(lab: Lab, change: EffectsChange): Promise<void> {
 			setCable(lab, cable, effectiveCable(lab.network, cable, change.after)),
 		),
 		...devicesOf(touched).map(device => enactDevice(lab, device, change)),
-		...firewalledBy(touched).map(server => setFirewall(lab, server, change.after)),
+		...firewalledBy(lab.network, touched).map(server => setFirewall(lab, server, change.after)),
 	]);
 	await filterTaps(lab, mutedTaps(lab.network, touched), change.after);
 	await updateMlag(lab);

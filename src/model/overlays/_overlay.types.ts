@@ -237,6 +237,8 @@ export type TunnelLog = {
 	readonly stopped: RegExp;
 	/** Returns the state that a log line reports for this end's tunnel to `peer`, or `null`. */
 	readonly read: (line: string, end: TunnelEnd) => 'up' | 'down' | null;
+	/** Names the connection that a line is about, for a daemon that can have several with one peer. */
+	readonly connectionIn?: (line: string) => string | undefined;
 };
 
 export type TunnelEnd = {readonly peer: DeviceId; readonly isServer: boolean};

@@ -90,6 +90,7 @@ const log: TunnelLog = {
 	down: DOWN,
 	started: /tincd \d\S* (?:\(.*\) )?starting/,
 	stopped: /Got (?:TERM|QUIT|Terminated) signal/,
+	connectionIn: line => /\((\S+ port \d+)\)/.exec(line)?.[1],
 	read: (line, {peer}) => {
 		const names = (pattern: RegExp): boolean =>
 			pattern.exec(line)?.slice(1).includes(tincName(peer)) === true;

@@ -72,3 +72,12 @@ test('A node of tinc names its peers in its own spelling, when a connection come
 		{peer: other, state: 'down'},
 	]);
 });
+
+test('tinc’s tunnel stays up when an attempt that came too late is closed', t => {
+	const reader = tunnelLogReader({...star, kind: 'tinc'}, server);
+	reader.read('Connection with spoke_1 (192.0.2.2 port 655) activated');
+	t.deepEqual(reader.read('Closing connection with spoke_1 (192.0.2.2 port 42173)'), []);
+	t.deepEqual(reader.read("spoke_1 (192.0.2.2 port 655) didn't respond to PING in 5 seconds"), [
+		{peer: client, state: 'down'},
+	]);
+});

@@ -4,11 +4,12 @@
  */
 import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {blockedPorts, droppedAddresses, partedPeers} from '../../interface/effective.ts';
+import {blockedPorts, droppedAddresses, mutedTaps, partedPeers} from '../../interface/effective.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 import {nodeOf, type Lab} from '../lab.ts';
+import {filteredInterface} from '../tunnels/tap-filter.ts';
 
 const TABLE = 'ringproof-routes';
 
@@ -63,15 +64,36 @@ export async function setFirewall(
 		script.join('; '),
 		...addresses,
 		...dropped,
+		...unheardHolders(lab.network, device, active),
 	]);
 }
 
 /** The servers that have rules for these effects. */
-export function firewalledBy(effects: readonly Effect[]): readonly DeviceId[] {
+export function firewalledBy(network: Network, effects: readonly Effect[]): readonly DeviceId[] {
 	const servers = effects.flatMap(effect =>
 		'servers' in effect ? effect.servers : effect.kind === 'block-port' ? effect.device : [],
 	);
-	return [...new Set(servers)];
+	const muted = mutedTaps(network, effects)
+		.map(({device}) => device)
+		.filter(device => unheardHolders(network, device, effects).length > 0);
+	return [...new Set([...servers, ...muted])];
+}
+
+/** The addresses of the ucarp peers that a server hears through a tap that drops multicast. libpcap reads them before the tap's filter does. */
+function unheardHolders(
+	network: Network,
+	device: DeviceId,
+	active: readonly Effect[],
+): readonly string[] {
+	const filtered = mutedTaps(network, active)
+		.filter(tap => tap.device === device)
+		.map(tap => filteredInterface(network, tap));
+	return network.workload.addresses
+		.filter(({kind}) => kind === 'ucarp')
+		.filter(({holders}) =>
+			holders.some(one => one.device === device && filtered.includes(one.port)),
+		)
+		.flatMap(({holders}) => holders.filter(one => one.device !== device).map(one => one.address));
 }
 
 /** Addresses outside tunnels. */

@@ -46,9 +46,9 @@ async function apply(
 	tap: PortRef,
 	{script, active}: {readonly script: string; readonly active: readonly Effect[]},
 ): Promise<void> {
-	const name = interfaceOf(lab.network, tap);
+	const name = filteredInterface(lab.network, tap);
 	const isMuted = mutedTaps(lab.network, active).some(
-		other => other.device === tap.device && interfaceOf(lab.network, other) === name,
+		other => other.device === tap.device && filteredInterface(lab.network, other) === name,
 	);
 	const table = `${TABLE}-${name}`;
 	const chains = ['ingress', 'egress'].flatMap(hook => [
@@ -65,7 +65,7 @@ async function apply(
 }
 
 /** Open vSwitch takes a port's frames past the kernel's hooks, so the filter sits on its bridge. */
-function interfaceOf(network: Network, tap: PortRef): string {
+export function filteredInterface(network: Network, tap: PortRef): string {
 	const master = lookupOf(network).masters.get(portKey(tap));
 	return master?.over?.kind === 'bridge' && master.over.implementation === 'openvswitch'
 		? master.name

@@ -31,8 +31,18 @@ export function tunnelLogReader(
 		up[state === 'up' ? 'add' : 'delete'](peer);
 		return [{peer, state}];
 	};
+	/** The connection that carries each tunnel. The end of another one, such as an attempt that came too late, changes nothing. */
+	const connections = new Map<DeviceId, string | undefined>();
+	const stateIn = (line: string, peer: DeviceId): 'up' | 'down' | null => {
+		const state = log?.read(line, {peer, isServer}) ?? null;
+		const connection = log?.connectionIn?.(line);
+		if (state === 'up') {
+			connections.set(peer, connection);
+		}
+		return connection === connections.get(peer) ? state : null;
+	};
 	return {
-		read: line => peers.flatMap(peer => change(peer, log?.read(line, {peer, isServer}) ?? null)),
+		read: line => peers.flatMap(peer => change(peer, stateIn(line, peer))),
 		end: () => peers.flatMap(peer => change(peer, 'down')),
 	};
 }

@@ -73,9 +73,11 @@ function watchAddress(lab: Lab, address: FloatingAddress, holder: AddressHolder)
 	};
 	return createObserver(nodeOf(lab, device), {
 		name: observerName(address),
-		command: ['ip', '-o', 'monitor', 'address', 'dev', holder.port],
+		// A filter by `dev` would miss a tap that is created anew.
+		command: ['ip', '-o', 'monitor', 'address'],
 		onLine: line => {
-			if (line.split(/\s+/).includes(wanted)) {
+			const words = line.split(/\s+/);
+			if (words.includes(wanted) && words.includes(holder.port)) {
 				say(!line.startsWith('Deleted'));
 			}
 		},
