@@ -4,6 +4,7 @@ import {check, prove} from '../../../src/app/index.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {outcome} from '../../_support/judged.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 const UCARP = 'kind: ucarp, holders: {n1: {advskew: 0}, n2: {advskew: 100}}';
 const KEEPALIVED = 'kind: keepalived, holders: {n1: {priority: 150}, n2: {priority: 100}}';
@@ -101,4 +102,16 @@ test('one step sets the pings that both ucarp and corosync need', t => {
 	t.deepEqual(pingSteps(mesh({tinc: 'pingInterval: 2s'})), ['1']);
 	t.deepEqual(pingSteps(mesh({tinc: 'pingInterval: 1s'})), []);
 	t.deepEqual(pingSteps(mesh({address: `${KEEPALIVED}, unicast: true`})), ['2']);
+});
+
+test('two holders of a gateway’s address that end by themselves are a risk (long)', async t => {
+	const design = mesh({address: KEEPALIVED}).replace(
+		'addresses:\n  vip',
+		'services: {web: {server: n1, network: tap0, users: sw, gateway: vip}}\naddresses:\n  vip',
+	);
+	const {result} = await proveWithoutAdvice(design, {seed: 2});
+	const found = result.checks.find(({id}) => id === 'address-held-once');
+	t.like(found, {status: 'fail', gate: false, evidence: 'simulated'});
+	t.true(Number(found?.values['twoHoldersMs']) > 10_000);
+	t.true(JSON.stringify(result.findings).includes('address-held-once'));
 });

@@ -1,6 +1,12 @@
 import type {Network} from '../../../model/network/network.types.ts';
-import {answerers} from '../../impact/addresses.ts';
-import type {Check} from '../check.types.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {outageWithin} from '../../../engines/outcome/harm/downtime.ts';
+import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
+import {answerers, isGateway} from '../../impact/addresses.ts';
+import {whoHeld} from '../../impact/observed/cost.ts';
+import {observationsOf} from '../../impact/observed/fault.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed, oneOrMany} from '../../../core/text.ts';
 
@@ -9,6 +15,11 @@ const TEXT = {
 	once: 'All holders of each address receive each other’s advertisements.',
 	twice: (holders: readonly string[], address: string) =>
 		`${listed(holders)} do not receive each other’s advertisements, so each of them holds ${address}.`,
+	twoGateways: (address: string, failure: string, forMs: number) =>
+		`Two servers held the gateway’s address ${address} for ${formatDurationMs(forMs)} in “${failure}”. Connections through it can break meanwhile.`,
+	twoGatewaysTitle: 'After a failure, two servers hold the gateway’s address for a while',
+	ownPath:
+		'Give the holders a path to each other that no other node’s failure interrupts, or let the network beneath them fail over within 3 s.',
 	sameVlan: 'Put all holders into one VLAN, and allow it on every switch and trunk between them.',
 	multicast: (devices: readonly string[]) =>
 		`${listed(devices)} ${oneOrMany(devices, 'drops', 'drop')} multicast: send the advertisements over a network that forwards it.`,
@@ -24,7 +35,7 @@ export const addressHeldOnce: Check = {
 	source:
 		'RFC 5798, 6.4.2: a VRRP backup that hears no advertisement takes the address, whether its master is dead or only not heard. CARP does the same.',
 	gate: true,
-	judge({network}) {
+	judge({network, runs}) {
 		const {addresses} = network.workload;
 		if (addresses.length === 0) {
 			return notApplicable(TEXT.noAddresses);
@@ -35,7 +46,7 @@ export const addressHeldOnce: Check = {
 		const [first] = twice;
 		const values = {addresses: addresses.length, heldTwice: twice.length};
 		return first === undefined
-			? passed('static', TEXT.once, values)
+			? (twoGateways(network, runs, values) ?? passed('static', TEXT.once, values))
 			: failed(
 					'static',
 					{
@@ -46,6 +57,40 @@ export const addressHeldOnce: Check = {
 				);
 	},
 };
+
+/**
+ * Two gateways with one address damage no data. If that ends by itself, the impact table counts only an interruption, which the
+ * requirements may allow. It is a risk all the same.
+ */
+function twoGateways(
+	network: Network,
+	runs: readonly ScenarioRun[],
+	values: CheckOutcome['values'],
+): CheckOutcome | null {
+	const gateways = network.workload.addresses.filter(address => isGateway(network, address));
+	const [worst] = gateways
+		.flatMap(address =>
+			observationsOf(network, runs)
+				.filter(({failures}) => failures.length > 0)
+				.map(seen => {
+					const within = {fromMs: seen.fault.fromMs, toMs: seen.endOfStepsMs};
+					const {twice} = whoHeld(network, address, seen);
+					return {address, run: seen.run, ...outageWithin(twice, within)};
+				}),
+		)
+		.filter(({longestMs, isOpen}) => !isOpen && longestMs > HARM_MS.noticed)
+		.sort((a, b) => b.longestMs - a.longestMs);
+	if (worst === undefined) {
+		return null;
+	}
+	const {address, run, longestMs} = worst;
+	const reason = TEXT.twoGateways(address.address, run.title, longestMs);
+	return {
+		...failed(run.evidence, {reason, remedy: TEXT.ownPath}, {...values, twoHoldersMs: longestMs}),
+		title: TEXT.twoGatewaysTitle,
+		gate: false,
+	};
+}
 
 function remedyFor({devices}: Network): string {
 	const deaf = devices.filter(device => device.kind !== 'server' && !device.carriesMulticast);

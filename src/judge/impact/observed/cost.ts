@@ -15,6 +15,7 @@ import type {Span} from '../../../engines/interface/timeline.ts';
 import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, toldUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import type {FloatingAddress} from '../../../model/network/workload.types.ts';
 import {movedGuests, resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {excuseOfUnreached, groupsOf, isGateway} from '../addresses.ts';
@@ -101,21 +102,9 @@ function lossesOfMovedGuests(
 }
 
 /** The losses of floating addresses. Two holders do harm only if some machine can reach both. */
-function addresses(
-	network: Network,
-	{run, removal, lasted}: ObservedFault,
-	within: Span,
-): readonly Loss[] {
+function addresses(network: Network, observation: ObservedFault, within: Span): readonly Loss[] {
 	return network.workload.addresses.flatMap((address): readonly Loss[] => {
-		// A holder that was repaired during the steps may have taken the address back.
-		const groups = groupsOf(network, address, lasted ? removal : NOTHING_REMOVED);
-		const reached = groups.filter(({isReached}) => isReached);
-		// Holders that still hear each other are on the network, so it is the address's only user that is cut off.
-		const core = groups.filter(({holders}) => holders.length > 1);
-		const heard = new Set<DeviceId>(
-			(reached.length > 0 ? reached : core).flatMap(({holders}) => holders),
-		);
-		const {away, twice} = addressDowntime(run, address.name, heard);
+		const {groups, away, twice} = whoHeld(network, address, observation);
 		const {longestMs: gapMs, isOpen} = outageWithin(away, within);
 		const doubled = outageWithin(twice, within);
 		const common = {aspect: 'addresses', subject: address.name, excuse: 'none'} as const;
@@ -145,6 +134,23 @@ function addresses(
 					},
 				];
 	});
+}
+
+/** When none and when two of the holders that users can reach held the address. */
+export function whoHeld(
+	network: Network,
+	address: FloatingAddress,
+	{run, removal, lasted}: ObservedFault,
+) {
+	// A holder that was repaired during the steps may have taken the address back.
+	const groups = groupsOf(network, address, lasted ? removal : NOTHING_REMOVED);
+	const reached = groups.filter(({isReached}) => isReached);
+	// Holders that still hear each other are on the network, so it is the address's only user that is cut off.
+	const core = groups.filter(({holders}) => holders.length > 1);
+	const heard = new Set<DeviceId>(
+		(reached.length > 0 ? reached : core).flatMap(({holders}) => holders),
+	);
+	return {groups, ...addressDowntime(run, address.name, heard)};
 }
 
 function harmOfTwoHolders(
