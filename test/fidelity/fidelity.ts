@@ -2,15 +2,18 @@
  * Random small designs and schedules of faults on the live lab and in the simulator, and how far they agree.
  *
  *   npm run task fidelity -- --random 60 --seed 1
+ *   npm run task fidelity -- --tunnels short --random 60 --labs 6
  *
  * Needs Docker and the node image, like a live lab. Exit code 0: all agree; 1: some do not, or could not be run; 64: usage.
  */
 import {join} from 'node:path';
 import {keepTried, runOnBoth} from '../contract/_support/both-engines.ts';
 import {compare} from '../contract/_support/comparison.ts';
+import {inLanes} from './_support/lanes.ts';
 import {readOptions, USAGE, type Options} from './_support/options.ts';
 import {rowsOf, tableText, troubleText, type Outcome} from './_support/table.ts';
 import {draw, type Draw} from './_support/trial.ts';
+import {compareTunnels} from './tunnels/compare-tunnels.ts';
 
 const EXIT_USAGE = 64;
 
@@ -35,24 +38,6 @@ async function runDraw(drawn: Draw, {keep}: Options): Promise<Outcome> {
 			error: error instanceof Error ? error.message : String(error),
 		};
 	}
-}
-
-/** The draws in their order, so many at a time, none begun after the limit. */
-async function runAll(options: Options): Promise<readonly Outcome[]> {
-	const deadlineMs = performance.now() + options.limitMs;
-	const outcomes: Outcome[] = [];
-	let next = options.from;
-	const lane = async (): Promise<void> => {
-		while (next < options.from + options.count && performance.now() < deadlineMs) {
-			const index = next;
-			next += 1;
-			const outcome = await runDraw(draw(options.seed, index), options);
-			outcomes.push(outcome);
-			process.stderr.write(`${lineOf(outcome)}\n`);
-		}
-	};
-	await Promise.all(Array.from({length: options.labs}, lane));
-	return outcomes.sort((a, b) => a.index - b.index);
 }
 
 function lineOf(outcome: Outcome): string {
@@ -85,7 +70,14 @@ async function main(args: readonly string[]): Promise<number> {
 		process.stderr.write(`${options.mistake}\n${USAGE}\n`);
 		return EXIT_USAGE;
 	}
-	const outcomes = await runAll(options);
+	if (options.tunnels !== null) {
+		return (await compareTunnels(options.tunnels, options)) ? 0 : 1;
+	}
+	const outcomes = await inLanes(options, async index => {
+		const outcome = await runDraw(draw(options.seed, index), options);
+		process.stderr.write(`${lineOf(outcome)}\n`);
+		return outcome;
+	});
 	process.stdout.write(`${report(outcomes, options)}\n`);
 	const agrees = (outcome: Outcome): boolean =>
 		'comparison' in outcome && outcome.comparison.disagreements.length === 0;

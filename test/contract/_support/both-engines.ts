@@ -67,7 +67,10 @@ export async function measureAgain(
 	};
 }
 
-async function runOn(engine: Engine, {network, plans}: Trial): Promise<readonly ScenarioRun[]> {
+export async function runOn(
+	engine: Engine,
+	{network, plans}: Trial,
+): Promise<readonly ScenarioRun[]> {
 	const lacks = (await engine.lacks()).filter(({isPartial}) => isPartial !== true);
 	if (lacks.length > 0) {
 		throw new Error(lacks.map(({what, why, remedy}) => `${what}: ${why} ${remedy}`).join('\n'));

@@ -1,10 +1,13 @@
 /** The words of the command line, understood or refused with a sentence. */
 import {parseArgs} from 'node:util';
+import type {Length} from '../tunnels/draw.ts';
 
 export type Options = {
 	/** Draws to run. */
 	readonly count: number;
 	readonly seed: number;
+	/** The length of the faults, if designs with tunnels are drawn. */
+	readonly tunnels: Length | null;
 	/** The first draw's index. */
 	readonly from: number;
 	/** Labs side by side. */
@@ -16,14 +19,16 @@ export type Options = {
 	readonly keep: string | null;
 };
 
-export const USAGE = `usage: npm run task fidelity -- --random N [--seed S] [--from K] [--labs L] [--minutes M] [--keep FOLDER] [--json]
+export const USAGE = `usage: npm run task fidelity -- --random N [--tunnels short|long] [--seed S] [--from K] [--labs L] [--minutes M] [--keep FOLDER] [--json]
 
   --random N     so many designs and schedules are drawn and run on the live lab and in the simulator
+  --tunnels L    draws clusters on tunnels and compares times, with faults of up to 70 s (short) or 15 min (long)
   --seed S       what the draws depend on; 1 when left out
   --from K       the first draw; a run that ended early is taken up again with it
   --labs L       labs side by side; 3 when left out
   --minutes M    no draw is begun after so long
-  --keep FOLDER  keeps design, scenario and both histories of every draw in disagreement
+  --keep FOLDER  keeps design, scenario and both histories of every draw in disagreement;
+                 with --tunnels it keeps every lab's run, and does not repeat one that it finds there
   --json         one JSON document on standard output`;
 
 export function readOptions(args: readonly string[]): Options | {readonly mistake: string} {
@@ -32,6 +37,7 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 			args: [...args],
 			options: {
 				random: {type: 'string'},
+				tunnels: {type: 'string'},
 				seed: {type: 'string', default: '1'},
 				from: {type: 'string', default: '1'},
 				labs: {type: 'string', default: '3'},
@@ -43,6 +49,7 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 		return {
 			count: wholeOf('--random', values.random ?? '', 1),
 			seed: wholeOf('--seed', values.seed, 0),
+			tunnels: lengthOf(values.tunnels),
 			from: wholeOf('--from', values.from, 1),
 			labs: wholeOf('--labs', values.labs, 1),
 			limitMs: 60_000 * wholeOf('--minutes', values.minutes, 1),
@@ -52,6 +59,13 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 	} catch (error) {
 		return {mistake: error instanceof Error ? error.message : String(error)};
 	}
+}
+
+function lengthOf(text: string | undefined): Length | null {
+	if (text !== undefined && text !== 'short' && text !== 'long') {
+		throw new Error(`--tunnels takes short or long, not "${text}".`);
+	}
+	return text ?? null;
 }
 
 function wholeOf(name: string, text: string, min: number): number {

@@ -3,7 +3,7 @@
  * timers. A message is handled as soon as the main loop is free, and what it causes happens when it has been handled.
  */
 import {createSync} from '../../../model/cluster/sync/sync.ts';
-import {sendLeave} from '../../../model/cluster/totem/gather.ts';
+import {enterGather, sendLeave} from '../../../model/cluster/totem/gather.ts';
 import type {TotemMessage} from '../../../model/cluster/totem/messages.ts';
 import {
 	createTotem,
@@ -102,12 +102,18 @@ function createTransport(options: TransportOptions, cluster: Cluster): Transport
 export type CorosyncProcesses = ReadonlyMap<DeviceId, Corosync>;
 
 /** Returns the callbacks through which a transport reaches its process. */
-function hooks(self: Self): Pick<TransportOptions, 'receive' | 'isFrozen' | 'reschedule'> {
+function hooks(self: Self): Omit<TransportOptions, 'world' | 'host' | 'nodeid' | 'processes'> {
 	return {
 		receive: (message, multicast, atMs) => {
 			receive(self(), {message, multicast}, atMs);
 		},
 		isFrozen: () => isFrozen(self()),
+		interfaceChanged: atMs => {
+			const corosync = self();
+			act(corosync, atMs, () => {
+				enterGather(corosync.totem, corosync.turn);
+			});
+		},
 		reschedule: () => {
 			reschedule(self());
 		},

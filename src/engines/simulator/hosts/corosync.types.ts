@@ -94,6 +94,8 @@ export type TransportOptions = {
 	/** Hands a message to totem when it has come through the network, or back from the node itself. */
 	readonly receive: (message: TotemMessage, multicast: boolean, atMs: number) => void;
 	readonly isFrozen: () => boolean;
+	/** The ring's interface has gone or come back, so totem looks for members anew. */
+	readonly interfaceChanged: (atMs: number) => void;
 	/** The transport's deadline may have moved forward. */
 	readonly reschedule: () => void;
 };

@@ -17,6 +17,10 @@ export type Host = {
 	corosyncListener: Listener | null;
 	/** The daemons that are frozen, so that their packets wait. */
 	readonly deaf: Set<PortOwner>;
+	/** The interfaces that its tunnels' daemons create, by name. One that does not exist now is `null`. */
+	readonly tunnelPorts: Map<string, TunnelPort | null>;
+	/** These are called whenever one of those is created or vanishes. */
+	readonly tunnelPortWatchers: Set<() => void>;
 	/** When a daemon here last joined the multicast group, with a report that switches hear. */
 	joinedGroupMs: number;
 	/** Stops the host's guests at a power loss, even if no daemon manages them any more. */
@@ -29,6 +33,15 @@ export type Host = {
 	powerCycles: number;
 	/** When Pacemaker last learnt that it had fenced this machine. */
 	fencedMs: number;
+};
+
+/** One life of a tunnel's interface. */
+export type TunnelPort = {
+	readonly hasMac: boolean;
+	/** The host's count of power losses when it was created. */
+	readonly powerCycles: number;
+	/** Its first ARP request tells every neighbour its MAC address. */
+	hasSentArp: boolean;
 };
 
 export type HostEnding = {
@@ -73,6 +86,8 @@ export function createHost(device: FabricDevice, server: Server): Host {
 		listeners: new Map(),
 		corosyncListener: null,
 		deaf: new Set(),
+		tunnelPorts: new Map(),
+		tunnelPortWatchers: new Set(),
 		disk: {ringSeq: 0, expectedVotes: 0, corosyncStarts: 0},
 		joinedGroupMs: -Infinity,
 		endGuests: () => undefined,

@@ -7,6 +7,7 @@
  * Both give the sender its own copy over a local socket.
  */
 import {bug} from '../../../core/errors.ts';
+import type {DeviceId} from '../../../core/ids.ts';
 import {messageBytes, type TotemMessage} from '../../../model/cluster/totem/messages.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {endAt} from '../net/fabric.ts';
@@ -16,6 +17,7 @@ import {isWayLossy, isWayOpen} from '../net/way.ts';
 import type {World} from '../world.ts';
 import type {Transport, TransportOptions} from './corosync.types.ts';
 import {createLoopback} from './loopback.ts';
+import {followRingInterface} from './ring-interface.ts';
 
 /** The sizes of the iPv4 and UDP headers, and what secauth adds (exec/totemcrypto.c: a salt and a hash). */
 const HEADER_BYTES = 28;
@@ -26,20 +28,23 @@ type Datagram = {
 	readonly multicast: boolean;
 };
 
-type Peer = {readonly nodeid: number; readonly address: string; active: boolean};
+type Peer = {
+	readonly nodeid: number;
+	readonly device: DeviceId;
+	readonly address: string;
+	active: boolean;
+};
 
 export function createIpTransport(options: TransportOptions, cluster: Cluster): Transport {
-	const {world, host, nodeid, receive} = options;
+	const {world, host, nodeid} = options;
 	const peers = peersOf(cluster, nodeid);
 	const from = ringEnd(cluster, host.device);
 	const routeTo = (address: string): RouteNode | null => world.router.unicast(host.device, address);
 	const arrive = arriveAtCorosync(world);
+	const own = followRingInterface(options, cluster);
+	const groupWay = (): RouteNode | null => (own.isBound() ? world.router.multicast(from) : null);
 
-	host.joinedGroupMs = world.nowMs;
-	host.corosyncListener = (body, atMs) => {
-		const {message, multicast} = body as Datagram;
-		receive(message, multicast, atMs);
-	};
+	listen(options, () => cluster.transport !== 'udp' || own.isBound());
 
 	const send = (route: RouteNode | null, body: Datagram, startMs: number): void => {
 		if (route !== null) {
@@ -48,25 +53,31 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 		}
 	};
 
+	const sendTo = ({device, address}: Peer, body: Datagram, atMs: number): void => {
+		if (own.sendsTo(device, atMs)) {
+			send(routeTo(address), body, atMs);
+		}
+	};
+
 	const loopBack = createLoopback(options);
 
 	const unicast = (to: number, message: TotemMessage, atMs: number): void => {
 		const body = {message, multicast: false};
 		const peer = peers.find(candidate => candidate.nodeid === to);
-		if (to === nodeid) {
+		if (peer !== undefined) {
+			sendTo(peer, body, atMs);
+		} else if (to === nodeid && own.exists()) {
 			loopBack(body, atMs);
-		} else if (peer !== undefined) {
-			send(routeTo(peer.address), body, atMs);
 		}
 	};
 
 	const multicast = (message: TotemMessage, flush: boolean, atMs: number): void => {
 		const body = {message, multicast: true};
 		if (cluster.transport === 'udp') {
-			send(world.router.multicast(from), body, atMs);
+			send(groupWay(), body, atMs);
 		} else {
 			for (const peer of peers.filter(({active}) => flush || active)) {
-				send(routeTo(peer.address), body, atMs);
+				sendTo(peer, body, atMs);
 			}
 		}
 		// The sender has its own ordered messages already.
@@ -78,14 +89,16 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 	return {
 		unicast,
 		multicast,
-		deadlineMs: () => Infinity,
-		expire: () => undefined,
+		deadlineMs: own.deadlineMs,
+		expire: own.expire,
 		membershipChanged: members => {
+			own.setAlone(members.length === 1);
 			for (const peer of peers) {
 				peer.active = members.includes(peer.nodeid);
 			}
 		},
 		tokenLost: atMs => {
+			own.rebind(atMs);
 			// corosync reopens its sockets, and so joins the group again (totemudp.c: timer_function_netif_check_timeout).
 			if (cluster.transport === 'udp' && peers.some(({active}) => active)) {
 				host.joinedGroupMs = atMs;
@@ -95,7 +108,17 @@ export function createIpTransport(options: TransportOptions, cluster: Cluster): 
 		reaches: (to, packetBytes) =>
 			peers.some(peer => peer.nodeid === to && isWayOpen(routeTo(peer.address), packetBytes)),
 		loses: to => peers.some(peer => peer.nodeid === to && isWayLossy(routeTo(peer.address))),
-		groupWay: () => world.router.multicast(from),
+		groupWay,
+	};
+}
+
+function listen({world, host, receive}: TransportOptions, hearsGroup: () => boolean): void {
+	host.joinedGroupMs = world.nowMs;
+	host.corosyncListener = (body, atMs) => {
+		const {message, multicast} = body as Datagram;
+		if (!multicast || hearsGroup()) {
+			receive(message, multicast, atMs);
+		}
 	};
 }
 
@@ -106,7 +129,7 @@ function peersOf({members, rings}: Cluster, nodeid: number): readonly Peer[] {
 			const found = rings[0]?.addresses.find(({device}) => device === member.device);
 			return found === undefined
 				? []
-				: [{nodeid: member.nodeid, address: found.address, active: true}];
+				: [{nodeid: member.nodeid, device: member.device, address: found.address, active: true}];
 		});
 }
 

@@ -3,6 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import {daemonStarted, promptDaemon} from '../hosts/daemons.ts';
 import type {Host} from '../hosts/host.ts';
+import {closeTunnelPort, openTunnelPort} from '../hosts/tunnel-ports.ts';
 import type {World} from '../world.ts';
 import {daemonName} from './tunnels.ts';
 
@@ -15,18 +16,26 @@ export type TunnelProcess = {
 	starts: number;
 };
 
+type ProcessOptions = {
+	readonly ended: () => void;
+	readonly thawed?: () => void;
+	readonly opensPortLater?: boolean;
+};
+
 /** Starts the daemon, and returns the value that `starts` has until it ends. */
 export function startProcess(
 	{world, overlay}: OverlayInWorld,
 	process: TunnelProcess,
-	{ended, thawed}: {readonly ended: () => void; readonly thawed?: () => void},
+	{ended, thawed, opensPortLater = false}: ProcessOptions,
 ): number {
 	process.starts += 1;
 	process.frozen = false;
+	(opensPortLater ? closeTunnelPort : openTunnelPort)(process.host, overlay);
 	const daemon = promptDaemon({
 		end: () => {
 			process.starts += 1;
 			ended();
+			closeTunnelPort(process.host, overlay);
 		},
 		setFrozen: isFrozen => {
 			process.frozen = isFrozen;

@@ -2,7 +2,7 @@
  * OpenVPN between two taps that name each other, without TLS: there is nothing to agree on, so frames pass while both
  * processes run.
  *
- *   waiting ──first packet of the peer──▶ up ──silence of `ping-restart`──▶ pause of 1 s, deaf ──▶ waiting
+ *   waiting ──first packet of the peer──▶ up ──silence of `ping-restart`──▶ a pause, deaf ──▶ waiting
  *
  * An end that waits restarts after the same silence, for ever. Sources: openvpn(8), --ping, --ping-restart,
  * --connect-retry; measured with OpenVPN 2.6.14: "Restart pause, 1 second(s)", and frames before "Initialization
@@ -12,6 +12,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Overlay, OverlayMember} from '../../../model/network/network.types.ts';
 import type {OpenvpnP2pOptions} from '../../../model/overlays/openvpn-p2p.ts';
 import {memberOf} from '../../../model/overlays/_common.ts';
+import {retryPauseMs} from '../../../model/overlays/_openvpn-retry.ts';
 import {quantised} from '../clock.ts';
 import type {Host} from '../hosts/host.ts';
 import {launch, type Packet} from '../net/frames.ts';
@@ -34,10 +35,13 @@ type End = TunnelProcess & {
 	/** An end is `deaf` during the pause of a restart. */
 	state: 'off' | 'deaf' | 'waiting' | 'up';
 	heardMs: number;
+	/** Its restarts since it last heard its peer. OpenVPN 2.5 pauses longer after several. */
+	restarts: number;
 };
 
 const START_MS = 50;
-const RESTART_PAUSE_MS = 1000;
+/** How often a frozen daemon is asked whether it runs again. */
+const FROZEN_LOOK_MS = 1000;
 /** The size of a ping, which is sixteen bytes plus the IP and UDP headers. */
 const PING_BYTES = 28 + 16;
 
@@ -90,6 +94,7 @@ function newEnd(overlay: Overlay, host: Host, peer: DeviceId): End {
 		state: 'off',
 		frozen: false,
 		heardMs: 0,
+		restarts: 0,
 		starts: 0,
 	};
 }
@@ -117,6 +122,7 @@ function start(tunnel: Tunnel, end: End): void {
 		move(tunnel, end, 'off');
 	};
 	const starts = startProcess(tunnel, end, {ended});
+	end.restarts = 0;
 	after(world, START_MS, () => {
 		if (end.starts !== starts) {
 			return;
@@ -142,6 +148,7 @@ function wait(tunnel: Tunnel, end: End): void {
 function hear(tunnel: Tunnel, end: End): void {
 	const {world, overlay} = tunnel;
 	end.heardMs = world.nowMs;
+	end.restarts = 0;
 	if (end.state === 'waiting') {
 		move(tunnel, end, 'up');
 		const node = end.member.device;
@@ -164,17 +171,21 @@ function watch(tunnel: Tunnel, end: End): void {
 	const {world, options} = tunnel;
 	const {starts} = end;
 	const limitMs = options.pingRestartMs.get(end.member.device) ?? Infinity;
-	const leftMs = end.heardMs + limitMs - world.nowMs;
-	after(world, leftMs > 0 ? leftMs : RESTART_PAUSE_MS, () => {
+	// A rest below the clock's resolution would never pass.
+	const leftMs = (): number => quantised(end.heardMs + limitMs - world.nowMs);
+	after(world, leftMs() > 0 ? leftMs() : FROZEN_LOOK_MS, () => {
 		if (end.starts !== starts) {
 			return;
 		}
-		if (end.heardMs + limitMs > world.nowMs || end.frozen) {
+		if (leftMs() > 0 || end.frozen) {
 			watch(tunnel, end);
 			return;
 		}
 		move(tunnel, end, 'deaf');
-		after(world, RESTART_PAUSE_MS, () => {
+		// The first attempt after a working tunnel is not counted.
+		const failures = Math.max(0, end.restarts - 1);
+		end.restarts += 1;
+		after(world, retryPauseMs(world.network, options, failures), () => {
 			if (end.starts === starts) {
 				wait(tunnel, end);
 				watch(tunnel, end);

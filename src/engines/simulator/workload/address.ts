@@ -18,6 +18,9 @@ import {addProcess, type DaemonLogic, type Process} from './process.ts';
 /** The time that keepalived or ucarp takes to start listening. */
 const START_MS = 100;
 
+/** A new master advertises first, and adds the address then. So a fault that waits for a holder does not lose that advertisement. The time is a guess. */
+const ADD_ADDRESS_MS = 5;
+
 /** IPv4 header and the protocol's packet: RFC 3768, 5; UCarp's struct carp_header. */
 const PACKET_BYTES = {keepalived: 40, ucarp: 56} as const;
 
@@ -67,7 +70,7 @@ function run(
 	process: Process,
 	{address, holder, say}: Part & {readonly say: (held: boolean) => void},
 ): DaemonLogic {
-	const {timers, multicast, unicast, world, host} = process;
+	const {timers, multicast, unicast, world} = process;
 	const from = world.fabric.endOf(holder);
 	const peers = address.holders.filter(({device}) => device !== holder.device);
 	const bytes = PACKET_BYTES[address.kind];
@@ -87,32 +90,19 @@ function run(
 			});
 		},
 		hold: () => {
-			say(true);
+			timers.arm('hold', ADD_ADDRESS_MS, () => {
+				say(true);
+			});
 		},
 		release: () => {
+			timers.cancel('hold');
 			say(false);
 		},
 	};
 	const daemon = createAddressDaemon(configOf(address, holder), sink);
 	handleAddress(daemon, {type: 'start'});
-	const health = {isLinked: true, isAnswered: true};
-	const tell = (change: Partial<typeof health>): void => {
-		const wasUp = health.isLinked && health.isAnswered;
-		Object.assign(health, change);
-		if (wasUp !== (health.isLinked && health.isAnswered)) {
-			handleAddress(daemon, {type: 'link', up: !wasUp});
-		}
-	};
-	watchLine(process, holder, isAnswered => {
-		tell({isAnswered});
-	});
-	const unwatch = watchLink(process, {
-		ends: holder.tracked.map(port => endAt(host.device, port)),
-		patience:
-			address.kind === 'ucarp' ? {linkedMs: address.intervalMs, unlinkedMs: UCARP_SLEEP_MS} : null,
-		changed: up => {
-			tell({isLinked: up});
-		},
+	const unwatch = watchHealth(process, {address, holder}, up => {
+		handleAddress(daemon, {type: 'link', up});
 	});
 	return {
 		receive: body => {
@@ -128,6 +118,50 @@ function run(
 				say(false);
 			}
 		},
+	};
+}
+
+/** Tells whenever the holder becomes fit or unfit to hold the address. What is returned ends that. */
+function watchHealth(
+	process: Process,
+	{address, holder}: Part,
+	changed: (isUp: boolean) => void,
+): () => void {
+	const {host} = process;
+	const health = {isLinked: true, isAnswered: true, hasPort: true};
+	const isUp = (): boolean => Object.values(health).every(Boolean);
+	const tell = (change: Partial<typeof health>): void => {
+		const wasUp = isUp();
+		Object.assign(health, change);
+		if (wasUp !== isUp()) {
+			changed(!wasUp);
+		}
+	};
+	watchLine(process, holder, isAnswered => {
+		tell({isAnswered});
+	});
+	// A tap takes its addresses along when it vanishes. keepalived then waits for a new one, and ucarp exits.
+	const followPort = (): void => {
+		const hasPort = host.tunnelPorts.get(holder.port) !== null;
+		if (!hasPort && health.hasPort && address.kind === 'ucarp' && host.device.powered) {
+			process.exit();
+		} else {
+			tell({hasPort});
+		}
+	};
+	tell({hasPort: host.tunnelPorts.get(holder.port) !== null});
+	host.tunnelPortWatchers.add(followPort);
+	const unwatchLink = watchLink(process, {
+		ends: holder.tracked.map(port => endAt(host.device, port)),
+		patience:
+			address.kind === 'ucarp' ? {linkedMs: address.intervalMs, unlinkedMs: UCARP_SLEEP_MS} : null,
+		changed: up => {
+			tell({isLinked: up});
+		},
+	});
+	return () => {
+		host.tunnelPortWatchers.delete(followPort);
+		unwatchLink();
 	};
 }
 

@@ -6,7 +6,7 @@ import {endAt} from '../net/fabric.ts';
 import type {PortEnd} from '../net/fabric.types.ts';
 import {launch, type Packet, type RouteNode} from '../net/frames.ts';
 import {after, type World} from '../world.ts';
-import {daemonStarted} from '../hosts/daemons.ts';
+import {daemonExited, daemonStarted} from '../hosts/daemons.ts';
 import type {Daemon, Host} from '../hosts/host.ts';
 import {createTimers, type Timers} from '../hosts/timers.ts';
 
@@ -29,6 +29,8 @@ export type Process = {
 	readonly host: Host;
 	readonly name: DaemonName;
 	readonly timers: Timers<string>;
+	/** Ends the daemon in order, of its own accord. */
+	readonly exit: () => void;
 	/** To the daemon of this name at this address; of the sender's own name if none is given. `from`: the port whose address sends. */
 	readonly unicast: (
 		to: {readonly address: string; readonly daemon?: DaemonName; readonly from?: PortRef},
@@ -104,7 +106,11 @@ function start(world: World, host: Host, {name, startMs, begin}: ProcessOptions)
 				machine?.refused?.(body);
 			}
 		};
-		machine = begin({world, host, name, timers, ...sending({world, host, name}, refused)});
+		const exit = (): void => {
+			end()?.stop();
+			daemonExited(world, host, {name, daemon});
+		};
+		machine = begin({world, host, name, timers, exit, ...sending({world, host, name}, refused)});
 		world.journal.record({kind: 'daemon', node: host.server.id, daemon: name, state: 'ready'});
 	});
 }

@@ -41,6 +41,7 @@ export function createOpenvpn(
 				frozen: false,
 				starts: 0,
 				ready: false,
+				failures: 0,
 			});
 		}
 	}
@@ -84,6 +85,7 @@ function start(openvpn: Openvpn, node: Node): void {
 	const {world, overlay} = openvpn;
 	const name = daemonName(overlay);
 	node.ready = false;
+	node.failures = 1;
 	const ended = (): void => {
 		node.running = false;
 		node.host.listeners.delete(name);
@@ -91,7 +93,9 @@ function start(openvpn: Openvpn, node: Node): void {
 			dropSession(openvpn, node, peer);
 		}
 	};
-	const starts = startProcess(openvpn, node, {ended});
+	// A client opens its tap only once the server has answered.
+	const opensPortLater = node.member.role !== 'server';
+	const starts = startProcess(openvpn, node, {ended, opensPortLater});
 	after(world, START_MS, () => {
 		if (node.starts !== starts) {
 			return;

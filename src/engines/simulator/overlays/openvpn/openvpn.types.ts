@@ -20,6 +20,8 @@ export type Node = TunnelProcess & {
 	running: boolean;
 	/** Whether this start has said that it works. */
 	ready: boolean;
+	/** A client's attempts since it was last connected, as OpenVPN counts them. */
+	failures: number;
 };
 
 /** One end's idea of a session. The ends belong together while both name the same attempt. */

@@ -1,13 +1,16 @@
 /**
  * The sessions of OpenVPN in server mode: how they begin, what keeps them, and how they end.
  *
- *   client   connecting ──hello, welcome, keys──▶ up ──silence of `timeout`──▶ waits 1 s ──▶ connecting
+ *   client   connecting ──hello, welcome, keys──▶ up ──silence of `timeout`──▶ pauses ──▶ connecting
+ *            connecting ──a minute without an answer──▶ pauses, longer from the fifth failure on ──▶ connecting
  *   server   no session ──hello──▶ half open ──keys──▶ up ──silence of 2 × `timeout`, or a new hello──▶ …
  *
  * Sources: openvpn(8), --keepalive, --tls-timeout, --hand-window, --connect-retry; up in 0.2 to 0.3 s as measured.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
+import {retryPauseMs} from '../../../../model/overlays/_openvpn-retry.ts';
 import {quantised} from '../../clock.ts';
+import {openTunnelPort} from '../../hosts/tunnel-ports.ts';
 import {launch, type Packet} from '../../net/frames.ts';
 import {after} from '../../world.ts';
 import {recordTunnel} from '../daemon.ts';
@@ -17,7 +20,8 @@ import type {Control, Node, Openvpn, OpenvpnSession} from './openvpn.types.ts';
 /** A client resends its first packet after 2 s, 4 s, 8 s …, and starts over when a minute has passed. */
 const RESEND_MS = 2000;
 const HANDSHAKE_LIMIT_MS = 60_000;
-const RECONNECT_MS = 1000;
+/** How often a frozen daemon is asked whether it runs again. */
+const FROZEN_LOOK_MS = 1000;
 /** The time from the server's first answer to exchanged keys: certificates, key exchange, the pushed options. */
 const HANDSHAKE_MS = 200;
 export const CONTROL_BYTES = 150;
@@ -50,19 +54,33 @@ export function connect(openvpn: Openvpn, node: Node): void {
 			return;
 		}
 		if (spentMs >= HANDSHAKE_LIMIT_MS) {
-			after(world, RECONNECT_MS, () => {
-				if (isCurrent()) {
-					connect(openvpn, node);
-				}
-			});
+			// The attempt is over, so an answer that comes during the pause is lost.
+			node.sessions.delete(server.device);
+			connectAfterPause(openvpn, node, {isCounted: true});
 			return;
 		}
 		send(openvpn, node, {to: server.device, kind: 'hello', attempt});
-		after(world, waitMs, () => {
+		after(world, Math.min(waitMs, HANDSHAKE_LIMIT_MS - spentMs), () => {
 			hello(waitMs * 2, spentMs + waitMs);
 		});
 	};
 	hello(RESEND_MS, 0);
+}
+
+/** The first attempt after a working tunnel is not counted. */
+function connectAfterPause(
+	openvpn: Openvpn,
+	node: Node,
+	{isCounted}: {readonly isCounted: boolean},
+): void {
+	const {world, options} = openvpn;
+	const {starts} = node;
+	after(world, retryPauseMs(world.network, options, node.failures), () => {
+		if (node.starts === starts) {
+			node.failures += isCounted ? 1 : 0;
+			connect(openvpn, node);
+		}
+	});
 }
 
 export function receive(openvpn: Openvpn, node: Node, control: Control): void {
@@ -87,6 +105,9 @@ export function receive(openvpn: Openvpn, node: Node, control: Control): void {
 			if (node.starts === starts && node.sessions.get(from) === session && !session.up) {
 				send(openvpn, node, {to: from, kind: 'keys', attempt});
 				raise(openvpn, node, session);
+				if (!node.ready) {
+					openTunnelPort(node.host, openvpn.overlay);
+				}
 				sayReady(openvpn, node);
 			}
 		});
@@ -97,6 +118,7 @@ export function receive(openvpn: Openvpn, node: Node, control: Control): void {
 
 function raise(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 	session.up = true;
+	node.failures = 0;
 	session.heardMs = openvpn.world.nowMs;
 	recordTunnel(openvpn, [node.host.server.id, session.peer], 'up');
 	watch(openvpn, node, session);
@@ -113,14 +135,12 @@ function watch(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 		}
 		const leftMs = session.heardMs + limitMs - world.nowMs;
 		if (leftMs > 0 || node.frozen) {
-			after(world, Math.max(leftMs, RECONNECT_MS), look);
+			after(world, Math.max(leftMs, FROZEN_LOOK_MS), look);
 			return;
 		}
 		dropSession(openvpn, node, session.peer);
 		if (!isServer) {
-			after(world, RECONNECT_MS, () => {
-				connect(openvpn, node);
-			});
+			connectAfterPause(openvpn, node, {isCounted: false});
 		}
 	};
 	after(world, limitMs, look);

@@ -1,0 +1,69 @@
+/** One draw on a tunnel: a design, and one timed fault that is followed by a rest. */
+import {createPrng, type Prng} from '../../../src/core/prng.ts';
+import {oneOf} from '../_support/draw-design.ts';
+import {drawTunnelDesign, type TunnelDesign} from './draw-design.ts';
+
+export type TunnelDraw = {
+	readonly title: string;
+	readonly designText: string;
+	readonly scenarioText: string;
+};
+
+export type Length = 'short' | 'long';
+
+const FAULT_SECONDS: Record<Length, readonly number[]> = {
+	short: [3, 8, 25, 40, 70],
+	long: [420, 600, 900],
+};
+
+/** A long rest outlasts OpenVPN's longest pause. */
+const REST_SECONDS: Record<Length, number> = {short: 60, long: 330};
+
+/** A draw depends only on its length, the seed and its index. */
+export function drawOnTunnel(length: Length, seed: number, index: number): TunnelDraw {
+	const prng = createPrng(seed, `${length} tunnel ${index}`);
+	const design = drawTunnelDesign(prng.fork('design'));
+	const fault = drawFault(prng.fork('fault'), design);
+	const seconds = oneOf(prng.fork('length'), FAULT_SECONDS[length]);
+	const scenario = [
+		'schemaVersion: 2',
+		'name: drawn',
+		'steps:',
+		`  - {fault: ${fault}, for: ${seconds}s}`,
+		`  - wait: ${seconds + REST_SECONDS[length]}s`,
+	];
+	return {
+		title: `${design.title}; ${fault} for ${seconds} s`,
+		designText: design.text,
+		scenarioText: `${scenario.join('\n')}\n`,
+	};
+}
+
+function drawFault(prng: Prng, {nodes, kind}: TunnelDesign): string {
+	const one = oneOf(prng, nodes);
+	const other = oneOf(
+		prng,
+		nodes.filter(node => node !== one),
+	);
+	const cable = `target: 'cable:${one}-public'`;
+	const ofEveryKind = [
+		`cable-cut, ${cable}`,
+		`cable-cut, ${cable}, mode: no-carrier`,
+		`cable-cut, ${cable}, direction: ${oneOf(prng, ['aToB', 'bToA'])}`,
+		`cable-flap, ${cable}, down: ${oneOf(prng, [1, 4])}s, up: 4s`,
+		`impairment, ${cable}, extraDelay: ${oneOf(prng, [20, 200, 600])}ms`,
+		`impairment, ${cable}, loss: ${oneOf(prng, [5, 15, 30])}%`,
+		`partition, target: [[${one}, ${other}]]`,
+		"provider-down, target: 'provider:public'",
+		`node-kill, target: ${one}`,
+		`node-freeze, target: ${one}`,
+		`daemon-kill, daemon: corosync, target: ${one}`,
+	];
+	// The fault `route-loss` does not affect Open vSwitch's tunnels.
+	const ofRoutes = kind === 'gre' ? [] : [`route-loss, target: [${one}, ${other}]`];
+	const ofMulticast = kind === 'wireguard' ? [] : [`multicast-block, target: 'node:${one}'`];
+	const ofDaemons = ['openvpn', 'openvpn-p2p', 'tinc'].includes(kind)
+		? ['kill', 'kill', 'freeze'].map(what => `daemon-${what}, daemon: overlay, target: ${one}`)
+		: [];
+	return oneOf(prng, [...ofEveryKind, ...ofRoutes, ...ofMulticast, ...ofDaemons]);
+}
