@@ -112,3 +112,19 @@ test('after a cut of 15 minutes, the seeds cover attempts that ARP ends early an
 		t.true(seconds >= leastS && seconds <= mostS, `seed ${seed}: ${seconds} s`);
 	}
 });
+
+test('with even seeds, the peers of a node that has restarted keep its old key for a whole ping interval', async t => {
+	const rejoinMsWith = async (seed: number): Promise<number> => {
+		const sim = await meshOf({nodes: 5, pingS: 60, timeoutS: 5}, seed);
+		await sim.startCluster(['n1', 'n2', 'n3', 'n4', 'n5'].map(deviceId));
+		await sim.pass(20_000);
+		const killedMs = sim.nowMs();
+		await sim.apply('off', [{kind: 'device', device: deviceId('n2'), action: 'kill'}]);
+		await sim.pass(10_000);
+		await sim.heal('off');
+		await sim.pass(80_000);
+		return (sim.history().findLast(({kind}) => kind === 'membership')?.atMs ?? NaN) - killedMs;
+	};
+	t.true((await rejoinMsWith(1)) < 45_000);
+	t.true((await rejoinMsWith(2)) > 60_000);
+});

@@ -40,11 +40,31 @@ export function startProbing(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	}
 }
 
+/**
+ * Lets the last probes count as answered just now, so that a straight way that dies now stays in use for longest. That also delays a
+ * node that has restarted, as its peers keep sending with its old key. A sleep is lengthened only once, so a flapping line is still probed.
+ */
+export function moveProbes({nodes, world}: Tinc): void {
+	for (const peer of [...nodes.values()].flatMap(({peers}) => [...peers.values()])) {
+		if (peer.probes === ASLEEP && isAnswered(peer)) {
+			peer.sleepsFromMs ??= world.nowMs;
+		}
+	}
+}
+
 function probe(tinc: Tinc, node: TincNode, peer: TincPeer): void {
 	const {options} = tinc;
 	if (peer.gone) {
 		return;
 	}
+	const asleepMs = (peer.sleepsFromMs ?? -Infinity) + options.pingIntervalMs - tinc.world.nowMs;
+	if (peer.probes === ASLEEP && quantised(asleepMs) > 0) {
+		later(node, asleepMs, () => {
+			probe(tinc, node, peer);
+		});
+		return;
+	}
+	peer.sleepsFromMs = undefined;
 	advance(tinc, node, peer);
 	if (peer.probes !== ASLEEP) {
 		sendBatch(tinc, node, peer);

@@ -26,7 +26,7 @@ import {createBroadcastTree} from './broadcast-tree.ts';
 import {agePastRequests} from './edges.ts';
 import {createGraph} from './graph.ts';
 import {accept, checkConnections, connectTo, dropAll} from './meta.ts';
-import {takeProbe} from './probes.ts';
+import {moveProbes, takeProbe} from './probes.ts';
 import {isHeard, straightKey} from './seal.ts';
 import {wholeBytesMax} from './sizes.ts';
 import {changed, isActive} from './talk.ts';
@@ -102,8 +102,12 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 	return {
 		allTunnelsUp: () =>
 			overlay.tunnels.every(({a, b}) => isActive(nodes.get(a), b) && isActive(nodes.get(b), a)),
-		// Every ping and probe is simulated, so there is nothing to catch up with.
-		hearEverybody: () => undefined,
+		// Every ping and probe is simulated, so only their worst timing is left to try.
+		hearEverybody: () => {
+			if (failsAfterPing) {
+				moveProbes(tinc);
+			}
+		},
 	};
 }
 

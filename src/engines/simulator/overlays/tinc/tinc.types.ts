@@ -80,6 +80,8 @@ export type TincPeer = {
 	/** tinc's `mtuprobes`. */
 	probes: number;
 	isProbing: boolean;
+	/** If set, its present sleep counts from this time. */
+	sleepsFromMs?: number | undefined;
 	/** Nothing that was planned for an earlier acquaintance happens. */
 	gone: boolean;
 };
