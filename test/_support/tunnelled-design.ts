@@ -37,3 +37,20 @@ services:
   vm1..3: {server: n1..3, storage: ceph, highlyAvailable: true, memory: 16GiB, disk: 300GB, network: vmbr0}
 requirements: {purpose: home-ha}
 `;
+
+/** The same over an underlay with jumbo frames. */
+export const jumboTunnel = (kind: string, mtuBytes: number): string =>
+	tunnelledDesign({kind})
+		.replace('mtu: 1400', `mtu: ${mtuBytes}`)
+		.replace('10.90.0.$n/24', '$&, mtu: 9000')
+		.replace('back: {}', 'back: {mtu: 9000}');
+
+/** The tunnel `vpn0` is a port of the bridge vmbr1, which has the addresses. `bridge` has further keys of it, like `overlay`. */
+export const bridgedTunnel = (kind: string, {overlay = '', bridge = ''} = {}): string =>
+	tunnelledDesign({kind, overlay: `, device: vpn0${overlay}`})
+		.replace(/subnet: .*n3: 10\.1\.0\.3\}, /, '')
+		.replace(
+			'eth1: {}',
+			`$&\n      vmbr1: {kind: bridge, ports: [vpn0], address: 10.1.0.$n/24${bridge}}`,
+		)
+		.replaceAll('over: vpn', 'over: vmbr1');

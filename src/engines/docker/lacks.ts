@@ -7,7 +7,7 @@ import type {SharedDisk} from '../../model/network/workload.types.ts';
 import {neededDaemons, runsPacemaker} from '../../model/network/queries/needed-daemons.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {leasedDisk} from '../../model/network/queries/leases.ts';
-import {kindOf} from '../../model/overlays/index.ts';
+import {kindOf, refusalOf} from '../../model/overlays/index.ts';
 import {type DockerClient, requireDocker} from './client.ts';
 import {FUSE, TUN} from './containers.ts';
 import {kernelLacks, missingFeatures} from './layer2/kernel-features.ts';
@@ -98,7 +98,9 @@ export function networkLacks(network: Network): readonly Lack[] {
 function tunnelLacks({overlays}: Network): readonly Lack[] {
 	return overlays.flatMap(overlay => {
 		const {kind, notInLab} = kindOf(overlay);
-		return notInLab === undefined ? [] : [{what: `the ${kind} network ${overlay.id}`, ...notInLab}];
+		const refused = refusalOf(overlays, overlay);
+		const lack = refused === null ? notInLab : {why: refused.reason, remedy: refused.remedy};
+		return lack === undefined ? [] : [{what: `the ${kind} network ${overlay.id}`, ...lack}];
 	});
 }
 

@@ -266,7 +266,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'qdevice-vs-sbd': [fencing],
 	'sbd-settings': [fencing, witness],
 	'bonds-meet-one-switch': [bondMode, mlagPair, secondTrunk],
-	'features-supported': [bondMode, storageKind],
+	'features-supported': [bondMode, storageKind, tunnelSettings],
 	'services-can-move': [guestDisks, fencing],
 	'ha-rules-valid': [haRules, anotherNode],
 	'path-mtu': [pathMtu],

@@ -48,6 +48,9 @@ export const OPENVPN_THROUGHPUT: Throughput = {
 		'and 660 Mbit/s in FreeBSD’s status report of mid-2022. All used a cipher.',
 };
 
+/** OpenVPN sets a tap's MTU only together with an address of its own `ifconfig`, so the hook of any other tap does. */
+export const mtuCommand = (mtuBytes: number): string => `ip link set "$dev" mtu ${mtuBytes}`;
+
 export const OPENVPN_MANUAL = {
 	title: 'openvpn(8): keepalive',
 	url: 'https://manpages.debian.org/bookworm/openvpn/openvpn.8.en.html',

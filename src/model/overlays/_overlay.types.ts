@@ -26,6 +26,8 @@ export type OverlayDefinition<
 	readonly bridge: 'possible' | 'openvswitch' | 'never';
 	/** The UDP port on which the daemons listen, or `null` if the protocol has no ports. */
 	readonly udpPort: (spec: SpecOf<Shape>) => number | null;
+	/** The number in each packet by which several tunnels of this kind can share one UDP port. */
+	readonly identifier?: (spec: SpecOf<Shape>) => number;
 	/** The prefix of the default interface name: `tap` gives `tap0`. */
 	readonly portPrefix: string;
 	/** The bytes that the tunnel adds to each packet, over IPv4 or IPv6. */
@@ -33,6 +35,8 @@ export type OverlayDefinition<
 	readonly innerMtuBytesDefault: number;
 	/** The default over IPv6, where that differs. */
 	readonly innerMtuBytesOverIpv6?: number;
+	/** The largest inner packet that its software carries, whatever the MTU is. */
+	readonly packetBytesMax?: number;
 	readonly throughput: Throughput;
 	readonly resolve: (spec: SpecOf<Shape>, members: readonly DeviceId[]) => KindPart<Options>;
 	/** The kind of key or certificate that each member needs before its daemon's files can be written. */
@@ -45,6 +49,8 @@ export type OverlayDefinition<
 	readonly packaged?: {
 		readonly packages: readonly string[];
 		readonly units?: (id: string) => readonly string[];
+		/** The units that need the underlay's address, but do not wait for the network. */
+		readonly earlyUnits?: (id: string) => readonly string[];
 		readonly moved?: (id: string) => Readonly<Record<string, string>>;
 	};
 	/** How the daemon logs the state of its tunnels. */
@@ -55,6 +61,18 @@ export type OverlayDefinition<
 	readonly manual?: {readonly title: string; readonly url: string};
 	/** The longest time from the end of a long outage to the next attempt to connect, if the daemon tries ever more rarely. */
 	readonly reconnectMsMax?: (network: Stack, options: Options) => number;
+	/** Returns why the tunnel does not come up with its settings, beside the `earlier` ones of its kind, or `null` if it does. */
+	readonly refusal?: (
+		overlay: TunnelNetwork<Options>,
+		earlier: readonly TunnelNetwork<Options>[],
+	) => TunnelFlaw | null;
+	/** Returns why a bridged guest is cut off when it moves from a client to the server, or `null` if it is not. */
+	readonly staleAddresses?: (
+		overlay: TunnelNetwork<Options>,
+		server: DeviceId,
+	) => TunnelFlaw | null;
+	/** Returns what whoever sets the tunnel up has to do by hand, in Markdown, or `null`. */
+	readonly setupNote?: (overlay: TunnelNetwork<Options>) => string | null;
 	/** Settings that `ringproof advise` tries in its section. */
 	readonly betterSettings?: readonly BetterSettings<SpecOf<Shape>>[];
 	readonly daemon: (request: DaemonRequest<Options>) => TunnelDaemon;
@@ -65,6 +83,8 @@ export type OverlayDefinition<
 		readonly me: OverlayMember;
 	}) => readonly string[];
 };
+
+export type TunnelFlaw = {readonly reason: string; readonly remedy: string};
 
 /** What can wait each time a packet passes a tunnel's software: typically, and at most. */
 export type TunnelQueue = {readonly bytes: number; readonly bytesMax: number};

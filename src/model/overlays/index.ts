@@ -6,6 +6,7 @@ import type {
 	OverlayDefinition,
 	Stack,
 	TunnelDaemon,
+	TunnelFlaw,
 	TunnelLog,
 	TunnelNetwork,
 } from './_overlay.types.ts';
@@ -54,6 +55,16 @@ export const reconnectMsMax = (network: Stack, overlay: Overlay): number =>
 		overlay.recovery.restartOutageMsMax,
 		kindOf(overlay).reconnectMsMax?.(network, overlay.options) ?? 0,
 	);
+
+/** The largest packet that a tunnel's software carries. It is below the MTU if that is more than the software can do. */
+export const carriedBytesMax = (overlay: Overlay): number =>
+	Math.min(overlay.innerMtuBytes, kindOf(overlay).packetBytesMax ?? Infinity);
+
+/** Returns why one of a design's overlays does not come up, or `null` if it does. */
+export function refusalOf(all: readonly Overlay[], overlay: Overlay): TunnelFlaw | null {
+	const earlier = all.slice(0, all.indexOf(overlay)).filter(({kind}) => kind === overlay.kind);
+	return kindOf(overlay).refusal?.(overlay, earlier) ?? null;
+}
 
 /** Whether a process keeps the tunnels, which can die on its own. */
 export const hasDaemon = (overlay: Pick<Overlay, 'kind'>): boolean =>

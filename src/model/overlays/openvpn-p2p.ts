@@ -19,7 +19,13 @@ import {
 	inSeconds,
 	routeCommands,
 } from './_common.ts';
-import {OPENVPN_LOG, OPENVPN_MANUAL, OPENVPN_PACKAGE, OPENVPN_THROUGHPUT} from './_openvpn.ts';
+import {
+	mtuCommand,
+	OPENVPN_LOG,
+	OPENVPN_MANUAL,
+	OPENVPN_PACKAGE,
+	OPENVPN_THROUGHPUT,
+} from './_openvpn.ts';
 import {retryLines, retryPauseMaxKey, retryPauseMaxMsOf, retryPauseMs} from './_openvpn-retry.ts';
 import type {DaemonRequest, OverlayDefinition, SpecOf, TunnelDaemon} from './_overlay.types.ts';
 
@@ -125,6 +131,7 @@ function daemon({network, overlay, device}: DaemonRequest<OpenvpnP2pOptions>): T
 	const hook = [
 		'#!/bin/sh',
 		'set -e',
+		mtuCommand(overlay.innerMtuBytes),
 		...(bridge === null ? ['ip link set "$dev" up'] : joinBridge(bridge, '$dev')),
 		...(address === null ? [] : [`ip address replace ${address} dev "$dev"`]),
 		...routeCommands(network, me),

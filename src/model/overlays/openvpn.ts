@@ -5,7 +5,7 @@ import {bug} from '../../core/errors.ts';
 import {isIpv6} from '../../core/address-family.ts';
 import {bool, duration, reference, udpPort} from '../../core/fields.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {parseDurationMs} from '../../core/units.ts';
+import {formatDurationMs, parseDurationMs} from '../../core/units.ts';
 import {
 	bridgeOf,
 	IP_HEADER_BYTES,
@@ -15,7 +15,13 @@ import {
 	inSeconds,
 	routeCommands,
 } from './_common.ts';
-import {OPENVPN_LOG, OPENVPN_MANUAL, OPENVPN_PACKAGE, OPENVPN_THROUGHPUT} from './_openvpn.ts';
+import {
+	mtuCommand,
+	OPENVPN_LOG,
+	OPENVPN_MANUAL,
+	OPENVPN_PACKAGE,
+	OPENVPN_THROUGHPUT,
+} from './_openvpn.ts';
 import {retryLines, retryPauseMaxKey, retryPauseMaxMsOf, retryPauseMs} from './_openvpn-retry.ts';
 import type {
 	Bridges,
@@ -147,6 +153,26 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 	},
 	reconnectMsMax: (network, options) =>
 		ATTEMPT_SILENT_MS_MAX + retryPauseMs(network, options, Infinity),
+	refusal: ({id, options}) =>
+		isRefused(options)
+			? {
+					reason:
+						`OpenVPN refuses the keepalive of ${id}, ${formatDurationMs(options.keepaliveIntervalMs)} and ` +
+						`${formatDurationMs(options.keepaliveTimeoutMs)}, so its server does not start.`,
+					remedy:
+						'Give `keepalive` an interval of at least 1 s, and a timeout of at least twice that.',
+				}
+			: null,
+	// The server learns MAC addresses from its clients and never from its own tap (multi.c, multi_learn_addr).
+	staleAddresses: ({id, options}, server) =>
+		options.clientToClient
+			? {
+					reason:
+						`A guest that migrates to ${server}, the OpenVPN server of ${id}, is cut off from the clients: ` +
+						'OpenVPN keeps its MAC address at the client that it left.',
+					remedy: `After such a migration, restart openvpn@${id} on the node that the guest left. A tinc mesh or a VXLAN follows a guest by itself.`,
+				}
+			: null,
 	betterSettings: [
 		{
 			// Without it the clients of a star reach the server only, and corosync relays for nobody.
@@ -159,7 +185,8 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 		},
 		{
 			id: 'tunnel-keepalive',
-			isMissing: spec => resolveOptions(spec).keepaliveTimeoutMs > 5000,
+			isMissing: spec =>
+				resolveOptions(spec).keepaliveTimeoutMs > 5000 || isRefused(resolveOptions(spec)),
 			title: id => `Let the tunnels of ${id} notice a lost session within 5 s (keepalive 1 5).`,
 			costs: 'One line in each configuration.',
 			weakens: 'An outage of a few seconds now restarts the tunnels, where they used to wait.',
@@ -185,13 +212,24 @@ function resolveOptions(spec: SpecOf<typeof shape>): OpenvpnOptions {
 	return {
 		kind: 'openvpn',
 		port: spec.port ?? DEFAULT_PORT,
-		keepaliveIntervalMs: parseDurationMs(interval) ?? 0,
-		keepaliveTimeoutMs: parseDurationMs(timeout) ?? 0,
+		keepaliveIntervalMs: inWholeSecondsMs(interval),
+		keepaliveTimeoutMs: inWholeSecondsMs(timeout),
 		retryPauseMaxMs: retryPauseMaxMsOf(spec.retryPauseMax),
 		clientToClient,
 		multicastRoute,
 		cipher,
 	};
+}
+
+/** Rounds a time as the configuration has it. One that would become 0 stays, so that the refusal can name it. */
+function inWholeSecondsMs(written: string): number {
+	const ms = parseDurationMs(written) ?? 0;
+	return ms < 500 ? ms : Math.round(ms / 1000) * 1000;
+}
+
+/** helper.c, helper_keepalive. */
+function isRefused({keepaliveIntervalMs, keepaliveTimeoutMs}: OpenvpnOptions): boolean {
+	return keepaliveIntervalMs < 1000 || keepaliveTimeoutMs < 2 * keepaliveIntervalMs;
 }
 
 /** No certificate authority: each end has a self-signed certificate and is told whom it may talk to. */
@@ -226,7 +264,7 @@ function upHook(network: Bridges, overlay: Openvpn, me: OverlayMember): string |
 	const bridge = bridgeOf(network, me);
 	const {multicastRoute} = overlay.options;
 	const lines = [
-		...(bridge === null ? [] : joinBridge(bridge, '$dev')),
+		...(bridge === null ? [] : [mtuCommand(overlay.innerMtuBytes), ...joinBridge(bridge, '$dev')]),
 		...routeCommands(network, me),
 		...(multicastRoute
 			? [

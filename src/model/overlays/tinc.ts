@@ -43,6 +43,9 @@ const PADDING_BYTES_MAX = 16;
 const PADDING_BYTES_MIN = 1;
 const DIGEST_BYTES = 4;
 
+/** 1500 bytes, an Ethernet header and a VLAN tag. Debian builds tinc without jumbo frames (net.h, MTU; debian/rules). */
+export const FRAME_BYTES_MAX = 1518;
+
 /** tinc's port, as registered with IANA. */
 const DEFAULT_PORT = 655;
 
@@ -105,7 +108,11 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 	shape,
 	madeBy: 'process',
 	identity: 'rsa',
-	packaged: {packages: ['tinc'], units: id => ['tinc', `tinc@${id}`]},
+	packaged: {
+		packages: ['tinc'],
+		units: id => ['tinc', `tinc@${id}`],
+		earlyUnits: id => [`tinc@${id}`],
+	},
 	log,
 	manual: {
 		title: 'tinc.conf(5): PingInterval, PingTimeout',
@@ -124,6 +131,7 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 		PADDING_BYTES_MAX +
 		DIGEST_BYTES,
 	innerMtuBytesDefault: 1500,
+	packetBytesMax: FRAME_BYTES_MAX - ETHERNET_HEADER_BYTES,
 	throughput: {
 		typicalBps: 690e6,
 		rangeBps: [200e6, 1e9],

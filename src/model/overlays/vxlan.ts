@@ -1,5 +1,6 @@
 /** VXLAN of the Linux kernel with a list of peers: every member floods to all others, and nobody passes frames on. */
 import * as z from 'zod';
+import {isIpv6} from '../../core/address-family.ts';
 import {udpPort} from '../../core/fields.ts';
 import {
 	backlogQueue,
@@ -15,7 +16,13 @@ import {
 	UDP_HEADER_BYTES,
 	routeCommands,
 } from './_common.ts';
-import type {DaemonRequest, OverlayDefinition, TunnelDaemon} from './_overlay.types.ts';
+import type {
+	DaemonRequest,
+	OverlayDefinition,
+	TunnelDaemon,
+	TunnelFlaw,
+	TunnelNetwork,
+} from './_overlay.types.ts';
 
 /** RFC 7348, section 5. */
 const VXLAN_HEADER_BYTES = 8;
@@ -30,6 +37,8 @@ const shape = {
 };
 
 type VxlanOptions = {readonly kind: 'vxlan'; readonly vni: number; readonly port: number};
+
+type Vxlan = TunnelNetwork<VxlanOptions>;
 
 export const vxlan: OverlayDefinition<'vxlan', typeof shape, VxlanOptions> = {
 	kind: 'vxlan',
@@ -46,6 +55,7 @@ export const vxlan: OverlayDefinition<'vxlan', typeof shape, VxlanOptions> = {
 	members: ({members}) => peersFrom('members', members),
 	bridge: 'possible',
 	udpPort: ({port}) => port ?? DEFAULT_PORT,
+	identifier: ({vni}) => vni,
 	portPrefix: 'vxlan',
 	overheadBytes: (_spec, underlayFamily) =>
 		IP_HEADER_BYTES[underlayFamily] + UDP_HEADER_BYTES + VXLAN_HEADER_BYTES + ETHERNET_HEADER_BYTES,
@@ -75,14 +85,40 @@ export const vxlan: OverlayDefinition<'vxlan', typeof shape, VxlanOptions> = {
 		},
 		options: {kind: 'vxlan', vni: spec.vni, port: spec.port ?? DEFAULT_PORT},
 	}),
+	refusal,
+	setupNote: ({id, members}) =>
+		members.some(({underlayAddress}) => isIpv6(underlayAddress))
+			? `The VXLAN ${id} runs over IPv6, which Debian 12’s ifupdown2 refuses. If \`ifreload\` reports an invalid \`vxlan-local-tunnelip\`, ` +
+				'replace the lines that begin with `vxlan` by `pre-up ip link add … type vxlan`, and an `up bridge fdb append …` for each peer.'
+			: null,
 	daemon,
 	stanza: ({overlay, me}) => [
 		`vxlan-id ${overlay.options.vni}`,
 		`vxlan-port ${overlay.options.port}`,
-		`vxlan-local-tunnelip ${me.underlayAddress}`,
+		// ifupdown2 reads both spellings. With hyphens, Proxmox VE refuses this line beside `vxlan-remoteip`.
+		`vxlan_local_tunnelip ${me.underlayAddress}`,
 		...peersOf(overlay, me.device).map(peer => `vxlan-remoteip ${peer.underlayAddress}`),
 	],
 };
+
+/** The kernel's VXLANs listen on all addresses of a family, so two underlays do not keep them apart (vxlan_config_validate). */
+function refusal({id, members, options}: Vxlan, earlier: readonly Vxlan[]): TunnelFlaw | null {
+	const {vni, port} = options;
+	for (const other of earlier.filter(one => one.options.vni === vni && one.options.port === port)) {
+		const both = members.find(({device, underlayAddress}) =>
+			other.members.some(
+				end => end.device === device && isIpv6(end.underlayAddress) === isIpv6(underlayAddress),
+			),
+		);
+		if (both !== undefined) {
+			return {
+				reason: `The kernel of ${both.device} refuses ${id}, because ${other.id} has the same vni ${vni} on port ${port}.`,
+				remedy: `Give ${id} another \`vni\`.`,
+			};
+		}
+	}
+	return null;
+}
 
 function daemon({network, overlay, device}: DaemonRequest<VxlanOptions>): TunnelDaemon {
 	const {vni, port} = overlay.options;

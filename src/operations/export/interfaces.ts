@@ -7,6 +7,7 @@ import type {Network, Port, Server} from '../../model/network/network.types.ts';
 import {routedKernel} from '../../model/network/queries/routed-hops.ts';
 import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {routeCommands} from '../../model/overlays/_common.ts';
+import {mainFileStanzas} from './tunnel-stanzas.ts';
 
 /** The line that includes the files of the tunnels and of Proxmox VE's SDN. */
 const INCLUDE = 'source /etc/network/interfaces.d/*\n';
@@ -19,7 +20,6 @@ export function interfacesText(
 	spec: ServerSpec | undefined,
 ): string {
 	const loopback = server.ports.find(({name}) => name === LOOPBACK);
-	// Tunnels' interfaces are made by their daemons.
 	const own = server.ports.filter(port => port.overlay === null && port !== loopback);
 	const stanzas = own.map(port =>
 		stanza(port, own, {
@@ -29,7 +29,7 @@ export function interfacesText(
 	);
 	const others = new Set([...(spec?.extraStanzas ?? []).map(text => `${text.trim()}\n`), INCLUDE]);
 	const first = written(['auto lo', 'iface lo inet loopback'], addressOptions(loopback));
-	return [first, ...stanzas, ...others].join('\n');
+	return [first, ...stanzas, ...mainFileStanzas(network, server), ...others].join('\n');
 }
 
 /** Returns the options of an interface that is part of a routed mesh, or leads to a static route's next hop. */

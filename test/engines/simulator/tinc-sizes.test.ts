@@ -3,6 +3,7 @@ import test from 'ava';
 import {FROM_TOKEN, knetTimers} from '../../../src/model/cluster/knet/timers.ts';
 import type {DeviceId} from '../../../src/core/ids.ts';
 import {shippedText} from '../../_support/networks.ts';
+import {jumboTunnel} from '../../_support/tunnelled-design.ts';
 import {allSee, simulate, type Running} from './_support/lan.ts';
 
 /** 91 blocks of 16 bytes fit an underlay of 1500, and 19 bytes in them are not of the packet; live the same. */
@@ -33,6 +34,13 @@ test('a mesh that has just come up passes a full packet, and none any more when 
 	t.deepEqual(await largest(run), [1500]);
 	await run.sim.pass(SIZE_FOUND_MS_MAX);
 	t.deepEqual(await largest(run), [FITTING_BYTES]);
+});
+
+test('a mesh passes no jumbo packet, although its underlay would', async t => {
+	const run = simulate(jumboTunnel('tinc', 8900));
+	await run.sim.up();
+	await run.sim.pass(SIZE_FOUND_MS_MAX);
+	t.deepEqual(await largest(run), [1518 - 14]);
 });
 
 /** For how long the first node stays out when its tinc comes back, `null`: no longer than it takes to form. */

@@ -10,6 +10,7 @@ import {judge} from '../../../src/judge/scoring/judge.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {greMeshText} from '../../_support/gre-mesh.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
+import {tunnelledDesign} from '../../_support/tunnelled-design.ts';
 import {CASES} from './_support/cases.ts';
 import {readFileSync} from 'node:fs';
 import {failuresOf} from '../../../src/judge/impact/catalogue/failures.ts';
@@ -204,6 +205,16 @@ test('tunnel-keepalive brings the members together sooner after the tunnels’ s
 	const before = await restoredMs(networkOf(text));
 	const after = await restoredMs(carriedOut(text, 'tunnel-keepalive:vpn').network);
 	t.true(after < before / 2, `${after} ms instead of ${before} ms`);
+});
+
+test('tunnel-keepalive replaces a keepalive that OpenVPN refuses', t => {
+	const text = tunnelledDesign({
+		kind: 'openvpn',
+		overlay: ', keepalive: {interval: 2s, timeout: 3s}',
+	});
+	const {network} = carriedOut(text, 'tunnel-keepalive:vpn');
+	t.is(statusOf(networkOf(text), 'features-supported'), 'fail');
+	t.is(statusOf(network, 'features-supported'), 'not-applicable');
 });
 
 test('tunnel-retry brings a tunnel back sooner after a long outage', t => {

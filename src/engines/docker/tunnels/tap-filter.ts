@@ -16,12 +16,43 @@ const RULES = [
 	'ip6 daddr ff00::/8 drop',
 ];
 
-/** Sets the rules `$1` for the interface `$2`. A kernel before 6.16 refuses them while that does not exist. */
-const APPLY = 'nft "$1" || ! ip link show dev "$2"';
+/**
+ * The same rules for tc, in classic BPF: opcode, jump if true, jump if false, operand. It stands in for the egress hook, which
+ * nft before 1.0.1 and kernels before 5.16 lack.
+ */
+const PROGRAM = [
+	'40 0 0 12', // Load the frame's type.
+	'21 0 3 2048', // If it is IPv4,
+	'48 0 0 30', // load the first byte of the destination,
+	'84 0 0 240', // and drop 224 to 239.
+	'21 8 9 224',
+	'21 0 8 34525', // If it is IPv6,
+	'48 0 0 38', // and the destination
+	'21 0 6 255', // begins with ff,
+	'48 0 0 20', // drop it unless it is ICMPv6
+	'21 0 3 58',
+	'48 0 0 54', // of a type
+	'53 0 1 133', // from 133
+	'37 0 1 137', // to 137.
+	'6 0 0 2', // Drop (TC_ACT_SHOT).
+	'6 0 0 0', // Pass (TC_ACT_OK).
+];
 
-/** Gives a daemon that has just started 10 s to create the interface `$2`. */
-const APPLY_AT_START =
-	'for try in $(seq 100); do nft "$1" 2>/dev/null && exit; sleep 0.1; done; nft "$1"';
+/** Runs the commands `$2` of nft for the interface `$1`, and then those for its egress, `$3`, if there are any. */
+const FILTER = `filter() {
+	nft "$2" || return
+	tc qdisc del dev "$1" clsact 2>/dev/null
+	[ -z "$3" ] || nft "$3" 2>/dev/null || {
+		tc qdisc add dev "$1" clsact &&
+			tc filter add dev "$1" egress bpf da bytecode '${[PROGRAM.length, ...PROGRAM].join(',')}'
+	}
+}`;
+
+/** tc, and a kernel before 6.16, refuse a filter while its interface does not exist. */
+const APPLY = `${FILTER}; filter "$@" || ! ip link show dev "$1"`;
+
+/** Gives a daemon that has just started 10 s to create the interface. */
+const APPLY_AT_START = `${FILTER}; for try in $(seq 100); do filter "$@" 2>/dev/null && exit; sleep 0.1; done; filter "$@"`;
 
 /** Makes these taps drop multicast or pass it, as the active effects say. A tap that is made later gets its rules from `filterNewTap`. */
 export async function filterTaps(
@@ -51,17 +82,18 @@ async function apply(
 		other => other.device === tap.device && filteredInterface(lab.network, other) === name,
 	);
 	const table = `${TABLE}-${name}`;
-	const chains = ['ingress', 'egress'].flatMap(hook => [
+	const chain = (hook: 'ingress' | 'egress'): readonly string[] => [
 		`add chain ${table} at-${hook} { type filter hook ${hook} device "${name}" priority 0; }`,
 		...RULES.map(rule => `add rule ${table} at-${hook} ${rule}`),
-	]);
+	];
 	const commands = [
 		`add table ${table}`,
 		`delete table ${table}`,
-		...(isMuted ? [`add table ${table}`, ...chains] : []),
+		...(isMuted ? [`add table ${table}`, ...chain('ingress')] : []),
 	];
+	const egress = isMuted ? chain('egress').join('; ') : '';
 	const {container} = nodeOf(lab, tap.device);
-	await executeOrThrow(container, ['sh', '-c', script, 'sh', commands.join('; '), name]);
+	await executeOrThrow(container, ['sh', '-c', script, 'sh', name, commands.join('; '), egress]);
 }
 
 /** Open vSwitch takes a port's frames past the kernel's hooks, so the filter sits on its bridge. */

@@ -1,7 +1,9 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {set} from '../../../model/edit/spec.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
+import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
 import {nicsBeneath, isSwitch} from '../cabling/_cabling.ts';
 import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
@@ -15,9 +17,24 @@ export const pathMtu: Change = withControllers({
 	id: 'path-mtu',
 	propose(design) {
 		const ways = narrowWays(design.network);
-		return ways.length === 0 ? [] : [...raise(design, ways), lower(design, ways)];
+		return [
+			...withoutJumboFrames(design),
+			...(ways.length === 0 ? [] : [...raise(design, ways), lower(design, ways)]),
+		];
 	},
 });
+
+/** Lowers the MTU of each tunnel whose software carries less. */
+const withoutJumboFrames = ({network}: DesignAsWritten): readonly Proposal[] =>
+	network.overlays
+		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
+		.map(({id}) =>
+			repair({
+				id: `path-mtu:tunnel:${id}`,
+				title: `Lower the MTU of ${id} to 1500.`,
+				change: draft => set(draft, {path: ['overlays', id, 'mtu'], value: 1500}),
+			}),
+		);
 
 type NarrowPaths = ReturnType<typeof narrowWays>;
 

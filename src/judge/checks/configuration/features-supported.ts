@@ -4,6 +4,7 @@ import type {Device} from '../../../model/network/network.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';
+import {refusedTunnels, staleAddresses} from './_tunnel-flaws.ts';
 
 const TEXT = {
 	nothing: 'The design uses nothing that its stack is known to lack.',
@@ -21,6 +22,7 @@ const TEXT = {
 		reason: `ucarp knows only IPv4, so nobody holds ${listed(names)}.`,
 		remedy: 'Use `kind: keepalived`.',
 	}),
+	staleTitle: 'A migration can cut a guest off from the other nodes',
 	gluster: {
 		reason:
 			'Proxmox VE 9 has no GlusterFS storage type: a volume has to be mounted by hand and used as a directory.',
@@ -36,9 +38,11 @@ export const featuresSupported: Check = {
 	},
 	category: 'configuration',
 	source:
-		'ifupdown2, addons/bond.py: the modes of Linux bonding. pve-storage 9.0.1 removed GlusterFS. corosync, exec/totemconfig.c: address families.',
+		'ifupdown2, addons/bond.py: the modes of Linux bonding. pve-storage 9.0.1 removed GlusterFS. corosync, exec/totemconfig.c: address families. ' +
+		'OpenVPN, helper.c and multi.c: keepalive and MAC addresses.',
 	gate: false,
-	judge({network: {devices, cluster, workload}}) {
+	judge({network}) {
+		const {devices, cluster, workload} = network;
 		const bonds = devices.filter(({kind}) => kind === 'server').flatMap(strayOvsBonds);
 		const lacksGluster = cluster?.preset === 'proxmox-ve-9' && workload.gluster.length > 0;
 		const unheld = workload.addresses.filter(
@@ -48,14 +52,20 @@ export const featuresSupported: Check = {
 			...(unheld.length > 0 ? [TEXT.ucarp(unheld.map(({name}) => name))] : []),
 			...(bonds.length > 0 ? [TEXT.bonds(bonds)] : []),
 			...(cluster !== null && mixesFamilies(cluster) ? [TEXT.families(cluster.transport)] : []),
+			...refusedTunnels(network),
 		];
-		const problems = [...blocking, ...(lacksGluster ? [TEXT.gluster] : [])];
+		const stale = staleAddresses(network);
+		const problems = [...blocking, ...(lacksGluster ? [TEXT.gluster] : []), ...stale];
 		if (problems.length === 0) {
 			return notApplicable(TEXT.nothing);
 		}
 		const reason = problems.map(problem => problem.reason).join(' ');
 		const remedy = problems.map(problem => problem.remedy).join(' ');
-		return {...failed('static', {reason, remedy}), gate: blocking.length > 0};
+		return {
+			...failed('static', {reason, remedy}),
+			gate: blocking.length > 0,
+			...(stale.length === problems.length && {title: TEXT.staleTitle}),
+		};
 	},
 };
 

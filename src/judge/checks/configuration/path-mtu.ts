@@ -1,11 +1,12 @@
 import {counted} from '../../../core/text.ts';
-import type {Network} from '../../../model/network/network.types.ts';
+import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {losesNoSize, pathFigures} from '../../../model/network/queries/figures.ts';
 import {packetSizes} from '../../impact/mtu.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {distinctStorageDetours, storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
+import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
@@ -18,6 +19,8 @@ const TEXT = {
 		`${title} sends packets of up to ${sentBytes} bytes, but at most ${passesBytes} pass: large packets are lost, small ones get through.`,
 	remedy: (bytes: number) =>
 		`Set the MTU at both ends to ${bytes}, or raise it on every cable and switch between them.`,
+	noJumboFrames: ({id, kind}: Overlay) =>
+		`Set the \`mtu\` of ${id} to 1500 or less: ${kind} carries no jumbo frames.`,
 };
 
 /** A path, with the size of the largest packet that is sent on it and of the largest that arrives whole. */
@@ -28,6 +31,7 @@ type PacketPath = {
 	/** Whether the sender fragments oversized packets, so that none is lost. */
 	readonly splits: boolean;
 	readonly carriesStorage: boolean;
+	readonly remedy?: string;
 };
 
 export const pathMtu: Check = {
@@ -43,7 +47,7 @@ export const pathMtu: Check = {
 	gate: true,
 	finds: ['mtu'],
 	judge({network}) {
-		const ways = [...tunnelWays(network), ...storageWays(network)];
+		const ways = [...jumboWays(network), ...tunnelWays(network), ...storageWays(network)];
 		if (ways.length === 0) {
 			return notApplicable(TEXT.nothing);
 		}
@@ -76,7 +80,7 @@ export const pathMtu: Check = {
 			'static',
 			{
 				reason: TEXT.lost(worst),
-				remedy: TEXT.remedy(passesBytes),
+				remedy: worst.remedy ?? TEXT.remedy(passesBytes),
 			},
 			{way: title, sentBytes, passesBytes, lost: lost.reduce((sum, {alike}) => sum + alike, 0)},
 		);
@@ -84,6 +88,19 @@ export const pathMtu: Check = {
 		return {...found, gate: lost.some(({carriesStorage}) => carriesStorage)};
 	},
 };
+
+/** Returns the tunnels whose MTU is more than their software carries. */
+const jumboWays = ({overlays}: Network): readonly PacketPath[] =>
+	overlays
+		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
+		.map(overlay => ({
+			title: `The interface of ${overlay.id}`,
+			sentBytes: overlay.innerMtuBytes,
+			passesBytes: carriedBytesMax(overlay),
+			splits: false,
+			carriesStorage: false,
+			remedy: TEXT.noJumboFrames(overlay),
+		}));
 
 /** Returns the underlay path of each tunnel, with the size of its largest packet after encapsulation. */
 function tunnelWays(network: Network): readonly PacketPath[] {

@@ -57,23 +57,32 @@ export function checkBridges(
 	}
 }
 
-/** Checks that no two overlays listen on the same address and port. It adds this overlay's to `taken`. */
+/** The identifiers of the overlays that listen on each address and port. `null` stands for one that shares its port with no other. */
+export type TakenPorts = Map<string, readonly (number | null)[]>;
+
+/** Checks that overlays on the same address and port have different identifiers. It adds this overlay's to `taken`. */
 export function checkListening(
 	compilation: Compilation,
 	{spec, rules, path}: RuledOverlay,
-	{members, taken}: {readonly members: readonly OverlayMember[]; readonly taken: Set<string>},
+	{members, taken}: {readonly members: readonly OverlayMember[]; readonly taken: TakenPorts},
 ): void {
 	const port = rules.udpPort(spec);
-	const clash = members.find(({underlayAddress}) => taken.has(`${underlayAddress} ${port}`));
+	const identifier = rules.identifier?.(spec) ?? null;
+	const takenAt = (address: string) => taken.get(`${address} ${port}`) ?? [];
+	const clash = members.find(({underlayAddress}) =>
+		takenAt(underlayAddress).some(
+			other => other === null || identifier === null || other === identifier,
+		),
+	);
 	if (port !== null && clash !== undefined) {
 		report(compilation, path, {
 			code: 'port-taken',
 			message: `Another overlay of \`${clash.device}\` already listens on ${clash.underlayAddress}, port ${port}.`,
-			remedy: 'Give one of them another `port`.',
+			remedy: `Give one of them another \`port\`${identifier !== null && takenAt(clash.underlayAddress).includes(identifier) ? ' or `vni`' : ''}.`,
 			part: 'key',
 		});
 	}
 	for (const {underlayAddress} of members) {
-		taken.add(`${underlayAddress} ${port}`);
+		taken.set(`${underlayAddress} ${port}`, [...takenAt(underlayAddress), identifier]);
 	}
 }

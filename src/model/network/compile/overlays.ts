@@ -13,14 +13,14 @@ import {hostAddress, writtenSubnet} from './addresses.ts';
 import {isKnown, isTold, own, report, type Compilation} from './compilation.ts';
 import type {DraftDevices, DraftPort, DraftServer} from './draft.types.ts';
 import {checkRate} from './impairment.ts';
-import {checkBridges, checkListening, checkReferences} from './overlay-rules.ts';
+import {checkBridges, checkListening, checkReferences, type TakenPorts} from './overlay-rules.ts';
 
 /** Adds one port to each member. An overlay may run over one that stands before it in the file. */
 export function compileOverlays(
 	compilation: Compilation,
 	devices: DraftDevices,
 ): readonly Overlay[] {
-	const taken = new Set<string>();
+	const taken: TakenPorts = new Map();
 	return Object.entries(compilation.spec.overlays ?? {}).flatMap(
 		([name, spec]) => compileOverlay(compilation, devices, {name, spec, taken}) ?? [],
 	);
@@ -40,7 +40,7 @@ type Named = {
 	readonly name: string;
 	readonly spec: OverlaySpec;
 	/** Addresses and ports that overlays before it listen on. */
-	readonly taken: Set<string>;
+	readonly taken: TakenPorts;
 };
 
 function compileOverlay(

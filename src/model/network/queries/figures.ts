@@ -3,6 +3,7 @@ import type {CableId} from '../../../core/ids.ts';
 import {minOf} from '../../../core/lists.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Impairment, Network, Overlay, PortRef} from '../network.types.ts';
+import {carriedBytesMax} from '../../overlays/index.ts';
 import {paddingOf, wholeBytesMax} from '../padding.ts';
 import {cableOf, overlayOf, portOf, namesBelow} from './lookup.ts';
 import type {Path, PathStep} from './path.types.ts';
@@ -133,7 +134,7 @@ function stepMtuBytes(network: Network, step: PathStep): number {
 	const underneath = pathMtuBytes(network, step.path);
 	const padding = paddingOf(overlay);
 	if (padding !== null) {
-		return Math.min(innerMtuBytes, wholeBytesMax(padding, underneath));
+		return Math.min(carriedBytesMax(overlay), wholeBytesMax(padding, underneath));
 	}
 	const isCarriedInPieces = splitsLargePackets && losesNoSize(network, step.path);
 	return isCarriedInPieces ? innerMtuBytes : Math.min(innerMtuBytes, underneath - overheadBytes);

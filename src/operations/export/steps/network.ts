@@ -22,6 +22,7 @@ import {
 } from '../../procedures/servers.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
 import {kindOf} from '../../../model/overlays/index.ts';
+import {portsUnknownToProxmox} from '../tunnel-stanzas.ts';
 import {isVps} from '../vps.ts';
 
 const ARP_FILE = '/etc/sysctl.d/90-arp.conf';
@@ -66,6 +67,7 @@ export function networkStep(context: ExportContext): SetupStep {
 			),
 			...rented.map(server => vpsText(network, server)),
 			...unmatched(network),
+			...unsavable(network),
 		],
 		packages: [
 			// Proxmox VE includes ifupdown2 from version 7 on.
@@ -182,6 +184,16 @@ function unmatched(network: Network): readonly string[] {
 			`The bonds of ${foreign} have a mode that only Open vSwitch knows, and will be refused: change the design.`,
 		),
 	];
+}
+
+function unsavable(network: Network): readonly string[] {
+	const nodes = serversOf(network).filter(node => portsUnknownToProxmox(network, node).length > 0);
+	const ports = nodes.flatMap(node => portsUnknownToProxmox(network, node));
+	return when(
+		nodes.length > 0,
+		`Proxmox VE’s web interface cannot save network changes on ${listed(idsOf(nodes))}, because it does not accept ${listed(ports)} as a port. ` +
+			'Edit /etc/network/interfaces there, and run `ifreload -a`.',
+	);
 }
 
 function filesOf({network, spec}: ExportContext, server: Server): readonly ServerFile[] {

@@ -9,7 +9,7 @@ import {isPrivateAddress, subnetOf} from '../../../model/network/subnet.ts';
 import {fileText, listed, runEach, when} from '../../procedures/blocks.ts';
 import {check, run} from '../../procedures/shell.ts';
 import {idsOf, isProxmoxNode, serversOf} from '../../procedures/servers.ts';
-import type {ExportContext, SetupStep} from '../export.types.ts';
+import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
 
 const FORWARDING = '/etc/sysctl.d/90-routing.conf';
 
@@ -21,6 +21,8 @@ const FORWARDING = '/etc/sysctl.d/90-routing.conf';
 const DAEMONS_OF_A_NODE = '/etc/default/frr';
 
 const SHOWN_AS = {fabricd: 'openfabric', ospfd: 'ip ospf', ospf6d: 'ipv6 ospf6'};
+
+type Daemon = keyof typeof SHOWN_AS;
 
 export function routingStep({network, lab}: ExportContext): SetupStep | null {
 	const {routing} = network;
@@ -67,15 +69,7 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 							text: lab.frrConf(routing, router),
 						},
 			),
-			...nodes.map(device => ({
-				device,
-				path: DAEMONS_OF_A_NODE,
-				set: 'routing',
-				text: fileText([
-					'# Keep this here, although FRR calls the file deprecated: Proxmox VE rewrites /etc/frr/daemons.',
-					`${daemon}=yes`,
-				]),
-			})),
+			...nodes.map(device => daemonsFile(device, daemon)),
 		],
 		commands: [
 			...run(idsOf(forwarding), ['sh apply.sh install routing', `sysctl -p ${FORWARDING}`]),
@@ -94,18 +88,29 @@ export function routingStep({network, lab}: ExportContext): SetupStep | null {
 			),
 		],
 		check: check(
-			[
-				withFrr.length === 0
-					? '`sysctl net.ipv4.ip_forward` shows 1.'
-					: `\`vtysh -c 'show ${SHOWN_AS[daemon]} neighbor'\` lists a neighbour on each cable of the mesh.`,
-				...when(
-					nodes.length > 0,
-					`Keep ${DAEMONS_OF_A_NODE}, although FRR calls it deprecated. Without it, “Apply Configuration” in Proxmox VE 9 turns \`${daemon}\` off.`,
-				),
-			].join(' '),
+			withFrr.length === 0 ? '`sysctl net.ipv4.ip_forward` shows 1.' : meshCheck(daemon, nodes),
 		),
 	};
 }
+
+const daemonsFile = (device: DeviceId, daemon: Daemon): ServerFile => ({
+	device,
+	path: DAEMONS_OF_A_NODE,
+	set: 'routing',
+	text: fileText([
+		'# Keep this here, although FRR calls the file deprecated: Proxmox VE rewrites /etc/frr/daemons.',
+		`${daemon}=yes`,
+	]),
+});
+
+const meshCheck = (daemon: Daemon, nodes: readonly DeviceId[]): string =>
+	[
+		`\`vtysh -c 'show ${SHOWN_AS[daemon]} neighbor'\` lists a neighbour on each cable of the mesh.`,
+		...when(
+			nodes.length > 0,
+			`Keep ${DAEMONS_OF_A_NODE}, although FRR calls it deprecated. Without it, “Apply Configuration” in Proxmox VE 9 can turn \`${daemon}\` off.`,
+		),
+	].join(' ');
 
 /** Returns the servers that forward packets: those that the design marks, and those between guests and their users. */
 const gatewaysOf = (network: Network): readonly DeviceId[] => [

@@ -1,18 +1,15 @@
-/** The runbook's step that creates the tunnels' keys and files, and starts them at boot before corosync. */
+/** The runbook's step that creates the tunnels' keys and files, and starts them at boot. */
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Network, Overlay, OverlayMember} from '../../../model/network/network.types.ts';
-import {bridgeOf, routeCommands} from '../../../model/overlays/_common.ts';
-import {isOpenVswitchPort, kindOf, tunnelDaemon} from '../../../model/overlays/index.ts';
-import {fileText, forEach, listed, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
+import type {Network, Overlay} from '../../../model/network/network.types.ts';
+import {kindOf, refusalOf, tunnelDaemon} from '../../../model/overlays/index.ts';
+import {forEach, listed, runEach, when, WORKSTATION} from '../../procedures/blocks.ts';
 import {check, run} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
 import {isRhel} from '../../procedures/servers.ts';
 import {placeholderIdentity} from '../placeholders.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
-import {memberIds} from '../../../model/network/queries/lookup.ts';
-
-/** How long corosync waits at boot for a tunnel whose peer may be down. */
-const WAIT_SECONDS = 60;
+import {bootOrderFiles} from '../boot-order.ts';
+import {isInMainFile, tunnelStanza} from '../tunnel-stanzas.ts';
 
 export function tunnelsStep({network}: ExportContext): SetupStep | null {
 	const {overlays} = network;
@@ -21,7 +18,7 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 	}
 	const files = [
 		...overlays.flatMap(overlay => overlayFiles(network, overlay)),
-		...memberIds(network).flatMap(device => corosyncOrder(network, device)),
+		...devicesIn(overlays).flatMap(device => bootOrderFiles(network, device)),
 	];
 	if (isRhel(network)) {
 		const left = `Set up ${listed(overlays.map(({id}) => id))} as the files in each server’s folder have them for Debian, and start them before corosync.`;
@@ -31,7 +28,13 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 	const keyed = devicesIn(overlays.filter(overlay => kindOf(overlay).identity !== 'none'));
 	return {
 		title: 'Tunnels',
-		left: overlays.filter(overlay => kindOf(overlay).notInLab !== undefined).map(vendorNote),
+		left: [
+			...overlays.filter(overlay => kindOf(overlay).notInLab !== undefined).map(vendorNote),
+			...overlays
+				.flatMap(overlay => refusalOf(overlays, overlay) ?? [])
+				.map(({reason, remedy}) => `${reason} ${remedy}`),
+			...overlays.flatMap(overlay => kindOf(overlay).setupNote?.(overlay) ?? []),
+		],
 		packages: overlays.map(overlay => ({
 			on: devicesIn([overlay]),
 			names: kindOf(overlay).packaged?.packages ?? [],
@@ -41,7 +44,7 @@ export function tunnelsStep({network}: ExportContext): SetupStep | null {
 			...keyCommands(keyed),
 			...runEach(devicesIn(later), device => [
 				'sh apply.sh install tunnels',
-				...when(corosyncOrder(network, device).length > 0, 'systemctl daemon-reload'),
+				...when(bootOrderFiles(network, device).length > 0, 'systemctl daemon-reload'),
 				...later.flatMap(overlay => startCommands(network, overlay, device)),
 			]),
 		],
@@ -100,38 +103,19 @@ function overlayFiles(network: Network, overlay: Overlay): readonly ServerFile[]
 	const moved = kindOf(overlay).packaged?.moved?.(overlay.id) ?? {};
 	return overlay.members.flatMap(member => {
 		const {device, port} = member;
-		const stanza = stanzaOf(network, overlay, member);
+		const stanza = isInMainFile(network, member) ? null : tunnelStanza(network, overlay, member);
+		const path = `/etc/network/interfaces.d/${port}`;
+		// A bridge needs its tap before the daemon starts.
+		const stanzaSet = kindOf(overlay).stanza === undefined ? 'network' : set;
 		return [
-			...daemonOf(network, overlay, device).files,
-			...(stanza === null ? [] : [{path: `/etc/network/interfaces.d/${port}`, text: stanza}]),
-		]
-			.map((file): ServerFile => ({...file, path: moved[file.path] ?? file.path, device, set}))
-			.concat(stanza === null ? bridgedTap(network, member) : []);
-	});
-}
-
-/**
- * Returns the stanza that creates a tap device for the daemon to attach to. ifupdown2 fails on a bridge whose port
- * does not exist.
- */
-function bridgedTap(network: Network, me: OverlayMember): readonly ServerFile[] {
-	const {device, port} = me;
-	const bridge = bridgeOf(network, me);
-	const text = fileText([
-		`auto ${port}`,
-		`iface ${port} inet manual`,
-		`\tpre-up ip link show ${port} >/dev/null 2>&1 || ip tuntap add ${port} mode tap`,
-		...when(
-			bridge?.implementation === 'openvswitch',
-			'\tovs_type OVSPort',
-			`\tovs_bridge ${bridge?.name ?? ''}`,
-		),
-	]);
-	return when(bridge !== null, {
-		device,
-		path: `/etc/network/interfaces.d/${port}`,
-		text,
-		set: 'network',
+			...daemonOf(network, overlay, device).files.map(file => ({
+				...file,
+				path: moved[file.path] ?? file.path,
+				device,
+				set,
+			})),
+			...(stanza === null ? [] : [{device, path, text: stanza, set: stanzaSet}]),
+		];
 	});
 }
 
@@ -143,25 +127,6 @@ function daemonOf(network: Network, overlay: Overlay, device: DeviceId) {
 		}),
 	);
 	return tunnelDaemon({network, overlay, device, secrets});
-}
-
-/** Returns a tunnel's stanza for /etc/network/interfaces.d, or `null` if a daemon creates the interface. */
-function stanzaOf({devices}: Network, overlay: Overlay, me: OverlayMember): string | null {
-	const {subnet, innerMtuBytes} = overlay;
-	const made = kindOf(overlay).stanza?.({network: {devices}, overlay, me});
-	if (made === undefined) {
-		return null;
-	}
-	const [, prefixLength = ''] = subnet?.split('/') ?? [];
-	const lines = [
-		...(me.address === null ? [] : [`address ${me.address}/${prefixLength}`]),
-		`${isOpenVswitchPort(overlay) ? 'ovs_mtu' : 'mtu'} ${innerMtuBytes}`,
-		...made,
-		...routeCommands({devices}, me).map(command => `up ${command}`),
-	];
-	const method = me.address === null ? 'manual' : 'static';
-	const head = [`auto ${me.port}`, `iface ${me.port} inet ${method}`];
-	return fileText([...head, ...lines.map(line => `\t${line}`)]);
 }
 
 function startCommands(network: Network, overlay: Overlay, device: DeviceId): readonly string[] {
@@ -176,33 +141,4 @@ function startCommands(network: Network, overlay: Overlay, device: DeviceId): re
 	return packaged?.units === undefined
 		? [daemonOf(network, overlay, device).command.join(' ')]
 		: [`systemctl enable --now ${packaged.units(overlay.id).join(' ')}`];
-}
-
-/**
- * Makes corosync wait for its tunnels' addresses at boot. It cannot start without them, and a tunnel's unit is active
- * before they exist.
- */
-function corosyncOrder(network: Network, device: DeviceId): readonly ServerFile[] {
-	const daemons = network.overlays.filter(
-		overlay => kindOf(overlay).stanza === undefined && devicesIn([overlay]).includes(device),
-	);
-	const units = daemons.flatMap(overlay => kindOf(overlay).packaged?.units?.(overlay.id) ?? []);
-	const waits = (network.cluster?.rings ?? [])
-		.flatMap(({addresses}) => addresses.filter(end => end.device === device))
-		.filter(end => daemons.some(({members}) => members.some(me => me.address === end.address)))
-		.map(
-			({address}) =>
-				`ExecStartPre=-/usr/bin/timeout ${WAIT_SECONDS} sh -c 'until ip -o address | grep -qF " ${address}/"; do sleep 1; done'`,
-		);
-	const lines = [
-		...when(units.length > 0, '[Unit]', `After=${units.map(unit => `${unit}.service`).join(' ')}`),
-		...when(waits.length > 0, '[Service]', ...waits),
-	];
-	const path = '/etc/systemd/system/corosync.service.d/tunnels.conf';
-	return when(lines.length > 0 && memberIds(network).includes(device), {
-		device,
-		path,
-		set: 'tunnels',
-		text: fileText(lines),
-	});
 }

@@ -6,11 +6,11 @@
 import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import {paddedBytes, paddingOf} from '../../../../model/network/padding.ts';
+import {FRAME_BYTES_MAX} from '../../../../model/overlays/tinc.ts';
 import {changed} from './talk.ts';
 import type {TincPeer, Tinc, TincNode} from './tinc.types.ts';
 
-/** 1500 bytes, an Ethernet header and a VLAN tag. */
-export const FRAME_BYTES_MAX = 1518;
+export {FRAME_BYTES_MAX};
 const ETHERNET_BYTES = 14;
 
 /** Whether frames can go straight to it: a probe of some size came back. */
