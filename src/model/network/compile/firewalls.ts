@@ -1,7 +1,9 @@
 /** Places the users of guests behind a declared firewall at the far end of that firewall's uplinks. */
 import {joined} from '../../../core/text.ts';
 import type {Network} from '../network.types.ts';
-import {attachmentAt, guestPortsOf, routersOf} from '../queries/guest-network.ts';
+import {type Attachment, attachmentAt, guestPortsOf, routersOf} from '../queries/guest-network.ts';
+import {deviceOf, portOf} from '../queries/lookup.ts';
+import {isRented} from '../queries/rented.ts';
 import {wayOutOf} from '../queries/routed-bridge.ts';
 import {gatewayName, statesUsers} from '../queries/users.ts';
 import type {Guest} from '../workload.types.ts';
@@ -46,8 +48,10 @@ function behindItsGateway(network: Network, guest: Guest): Guest {
 		return (own.length > 0 ? own : guestPortsOf(network, host).ports).slice(0, 1);
 	});
 	const named = guest.users?.gateway ?? null;
-	const way = ports
-		.map(port => attachmentAt(network, wayOutOf(network, port, []) ?? port))
+	const ways = ports.map(port => attachmentAt(network, wayOutOf(network, port, []) ?? port));
+	const own = ways.find(({port}) => port.device === guest.server);
+	const way = ways
+		.filter(other => named !== null || own === undefined || !isForeign(network, own, other))
 		.find(
 			({gateway}) =>
 				gateway !== null && (named === null || gatewayName(named) === gatewayName(gateway)),
@@ -57,4 +61,16 @@ function behindItsGateway(network: Network, guest: Guest): Guest {
 	}
 	const addressMovesMs = guest.users?.addressMovesMs ?? null;
 	return {...guest, users: {at: way.at, ports, gateway: way.gateway, addressMovesMs}};
+}
+
+/** Whether a guest's own node has another way out than this one: its hoster's router, or a network of its own at another place. */
+function isForeign(network: Network, own: Attachment, other: Attachment): boolean {
+	const placeOf = ({port: {device}}: Attachment): string =>
+		String([deviceOf(network, device).site, isRented(network, [device])]);
+	const networkOf = ({port}: Attachment): string =>
+		String([port.port, portOf(network, port).gateway]);
+	return (
+		own !== other &&
+		(own.at.length > 0 || (placeOf(own) !== placeOf(other) && networkOf(own) !== networkOf(other)))
+	);
 }
