@@ -1,5 +1,6 @@
 /** /etc/network/interfaces by itself, in the ways that people write it. */
 import test from 'ava';
+import {importFiles} from '../../../src/operations/import/import.ts';
 import {imported} from '../_support/reports.ts';
 
 const interfacesOf = (text: string) => {
@@ -65,4 +66,21 @@ iface vmbr0:1 inet static
 	t.is(made['bond0']?.mode, 'active-backup');
 	t.like(made['bond0.20'], {of: 'bond0', tag: 20, address: '10.20.0.1/24'});
 	t.like(made['vmbr0'], {address: '192.0.2.10/26', moreAddresses: ['198.51.100.1/24']});
+});
+
+test('a second default gateway is reported', t => {
+	const stanza = (index: number): string =>
+		`auto eth${index}\niface eth${index} inet static\n address 10.${index}.0.2/24\n gateway 10.${index}.0.1\n`;
+	const reportsOf = (text: string) =>
+		imported([{name: 'interfaces', text}]).findings.filter(one =>
+			one.text.includes('second default'),
+		);
+	t.regex(reportsOf(stanza(0) + stanza(1))[0]?.text ?? '', /10\.1\.0\.1 on eth1/);
+	t.deepEqual(reportsOf(stanza(0)), []);
+});
+
+test('files in a node’s folder are not sent to such a folder', t => {
+	const text = 'vrrp_instance A {\n interface eth0\n virtual_ipaddress {\n 10.0.0.50\n }\n}\n';
+	const {findings} = importFiles([{name: 'lb1/keepalived.conf', text}]);
+	t.regex(findings[0]?.text ?? '', /Add that node’s interfaces, in the same folder/);
 });

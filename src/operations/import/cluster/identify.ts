@@ -51,7 +51,7 @@ export function identify(
 		.map(([name]) => name);
 	for (const machine of nameless.filter(({facts}) => !hasInterfaces(facts))) {
 		if (only !== undefined && others.length === 0) add(only, machine);
-		else reportOrphan(machine, notes);
+		else reportOrphan(machine, configured, notes);
 	}
 	return new Map(
 		[...named].filter(
@@ -129,7 +129,7 @@ function guessName(
 			weight: 92,
 			text:
 				`Is ${facts.configured[0]?.from.file ?? source} of ${free.name}? ` +
-				'That is assumed, as no address shows it. Put each node’s files in a folder of its name.',
+				`That is assumed, as no address shows it. ${namingText(configured)}`,
 			path: ['servers', free.name],
 		});
 		return free.name;
@@ -145,9 +145,16 @@ function guessName(
 	);
 }
 
+/** A folder's name shows a node only if corosync.conf has a node of that name. */
+const namingText = (configured: readonly ConfiguredNode[]): string =>
+	configured.length === 0
+		? 'Add that node’s interfaces, in the same folder.'
+		: `Name each node’s folder as the cluster names the node: ${listed(configured.map(({name}) => name))}.`;
+
 /** Reports files that belong to one node when that node is unknown. Cluster-wide files need no node. */
 function reportOrphan(
 	{facts: {frr, tunnels, vrrp, neighbours, speeds, pings}}: MachineFiles,
+	configured: readonly ConfiguredNode[],
 	notes: Notes,
 ): void {
 	const files = new Set(
@@ -156,7 +163,7 @@ function reportOrphan(
 	if (files.size > 0) {
 		dropped(
 			notes,
-			`Nothing shows which node ${listed([...files])} came from. Put each node’s files in a folder of its name.`,
+			`Nothing shows which node ${listed([...files])} came from. ${namingText(configured)}`,
 			ANY_FAILURE,
 		);
 	}

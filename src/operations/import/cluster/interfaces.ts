@@ -42,7 +42,7 @@ export function combineInterfaces(node: string, facts: Facts, notes: Notes): rea
 				.map(({value}) => value.via);
 			return one === undefined ? [] : [wellFormed(node, withRoutes(one, routes), notes)];
 		});
-	const whole = withOneGateway(withoutInnerPorts(all)).map(it => ({
+	const whole = withOneGateway(node, withoutInnerPorts(all), notes).map(it => ({
 		...it,
 		// The kernel gives a bond's members its MTU.
 		mtu:
@@ -117,19 +117,26 @@ function withRoutes(it: Interface, routes: readonly string[]): Interface {
  * Keeps one gateway for each address family, because the kernel refuses a second default route of the same metric.
  * Further ones are kept as lines for the export.
  */
-const withOneGateway = (all: readonly Interface[]): readonly Interface[] =>
+const withOneGateway = (
+	node: string,
+	all: readonly Interface[],
+	notes: Notes,
+): readonly Interface[] =>
 	all.map((it, index) => {
 		const {gateway} = it;
-		const isSecond =
-			gateway !== null &&
-			all
-				.slice(0, index)
-				.some(
-					other => other.gateway !== null && addressBits(other.gateway) === addressBits(gateway),
-				);
-		return isSecond
-			? {...it, gateway: null, extraLines: [`gateway ${gateway}`, ...it.extraLines]}
-			: it;
+		const first = all
+			.slice(0, index)
+			.find(
+				other =>
+					other.gateway !== null && addressBits(other.gateway) === addressBits(gateway ?? ''),
+			);
+		if (gateway === null || first === undefined) return it;
+		minor(
+			notes,
+			`${node} has a second default gateway, ${gateway} on ${it.name}. The design uses only that of ${first.name}.`,
+			it.from,
+		);
+		return {...it, gateway: null, extraLines: [`gateway ${gateway}`, ...it.extraLines]};
 	});
 
 function reportDown(node: string, all: readonly Interface[], notes: Notes): void {
