@@ -1,7 +1,12 @@
 /** How the faults come about that no requirement asks for, and what helps against them. */
+import type {FaultEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {Network} from '../../model/network/network.types.ts';
+import type {Cable, Network} from '../../model/network/network.types.ts';
+import {plugsBelow} from '../../model/network/queries/guest-network.ts';
+import {cableOf, portOf} from '../../model/network/queries/lookup.ts';
+import {hasNodeWithoutRack} from '../../model/network/queries/rented.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
+import {findStore} from '../../model/workload/storage/index.ts';
 
 export type FaultBackground = {readonly how: string; readonly helps: string};
 
@@ -9,6 +14,7 @@ export type FaultBackground = {readonly how: string; readonly helps: string};
 export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBackground {
 	const fault = events.find(event => event.kind === 'fault');
 	return (
+		(fault && beyondLacp(network, fault)) ??
 		backgrounds(network).get(fault?.fault ?? '') ?? {
 			how: `The scenario injects it: ${fault?.title ?? 'see its steps'}. No requirement asks the cluster to survive it.`,
 			helps:
@@ -17,9 +23,51 @@ export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBack
 	);
 }
 
+const SILENT_FAULTS = new Set(['cable-cut', 'impairment', 'switch-hang']);
+
+/** LACP helps neither on a path to a shared disk, which multipath watches, nor on a provider's line. */
+function beyondLacp(network: Network, {fault, effects}: FaultEvent): FaultBackground | undefined {
+	const cables = effects.flatMap(effect => {
+		if (effect.kind === 'device') {
+			return network.cables.filter(({a, b}) => [a.device, b.device].includes(effect.device));
+		}
+		return 'cable' in effect ? cableOf(network, effect.cable) : [];
+	});
+	if (!SILENT_FAULTS.has(fault) || cables.length === 0) {
+		return undefined;
+	}
+	if (cables.every(({kind}) => kind === 'uplink')) {
+		return {
+			how: 'A fault in the provider’s network drops frames while the link stays up.',
+			helps: 'Monitor the loss between the nodes. If it happens, report it to the provider.',
+		};
+	}
+	return cables.every(cable => isMultipathCable(network, cable))
+		? {
+				how: 'A dirty fibre, a failing transceiver or a hung switch drops frames while the link stays up, so multipath leaves the path only after a timeout.',
+				helps:
+					'Watch the error counters of the storage ports, and use the timeouts that the array’s vendor recommends. If it happens, shut the port down.',
+			}
+		: undefined;
+}
+
+/** Whether the cable ends in an HBA, or in a NIC without a bond that is one of several paths to a disk. */
+function isMultipathCable(network: Network, {id, a, b}: Cable): boolean {
+	const paths = network.workload.sharedDisks
+		.filter(({multipath}) => multipath !== null)
+		.flatMap(({store}) => findStore(network, store)?.networks.flat() ?? [])
+		.map(end => plugsBelow(network, end))
+		.flatMap(plugs => (plugs.length === 1 ? plugs : []));
+	return (
+		[a, b].some(end => portOf(network, end).fabricAddress !== undefined) ||
+		paths.some(({cable}) => cable.id === id)
+	);
+}
+
 function backgrounds(network: Network): ReadonlyMap<string, FaultBackground> {
 	const links = workingLinks(network).length;
-	const addLink = links < 2 ? 'Add a second corosync link over other switches. ' : '';
+	const other = hasNodeWithoutRack(network) ? 'another network' : 'other switches';
+	const addLink = links < 2 ? `Add a second corosync link over ${other}. ` : '';
 	const allLinks = links < 2 ? '' : ' on every corosync link';
 	const pair = {
 		how: `A firewall rule or a duplicate address has to block just that pair${allLinks}; no cabling rules it out.`,

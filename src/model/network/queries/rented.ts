@@ -14,6 +14,16 @@ export function isRented(
 	);
 }
 
+/** Whether a node has no cable but its uplinks. Nobody can put a switch or a power strip of their own beside it. */
+export const hasNodeWithoutRack = (network: Network): boolean =>
+	memberIds(network).some(
+		node =>
+			isRented(network, [node]) &&
+			network.cables.every(
+				({kind, a, b}) => kind === 'uplink' || (a.device !== node && b.device !== node),
+			),
+	);
+
 /**
  * At Scaleway, a second NIC, if there is one, is not in use (its documentation, Understanding Elastic Metal networking).
  * A cloud server's NICs are virtual, and share those of its host.
