@@ -1,9 +1,11 @@
 /** Finds the lightest list of repairs that lifts a design's blockers. */
 import {RUNGS, weightOf} from '../../judge/advice/_purchase.ts';
+import {mayStayStretched} from '../../judge/checks/latency/_tolerance.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
+import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {isTooFar} from '../../judge/scoring/findings/too-far.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {isFree, rungOfSet, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
 import {isGoodEnough, leftOf, wantsRepair} from './repair-outcome.ts';
@@ -17,8 +19,12 @@ const NEEDED_MAX = 6;
 /** How many of the lesser blockers are each tried as the first one. */
 const OTHER_ORDERS_MAX = 2;
 
+/** A distance that misses only the 2 ms asks for no split. */
+export const asksForSplit = (finding: Finding, network: Network): boolean =>
+	isTooFar(finding, network) && !mayStayStretched(network);
+
 export const hasToSplit = ({design, judgement}: Variant): boolean =>
-	toActOn(judgement).some(finding => isTooFar(finding, design.network));
+	judgement.findings.some(finding => asksForSplit(finding, design.network));
 
 /**
  * Corrects the slips, and then repairs the gravest blocker first. That can make the next repair dearer than the one that its

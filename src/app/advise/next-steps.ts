@@ -5,6 +5,7 @@ import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
 import {adviceForTwoMs} from '../../judge/checks/latency/_way-out.ts';
+import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {
 	type Finding,
@@ -30,11 +31,13 @@ import {
 	leftOf,
 	needsManualStep,
 	sideEffectsOf,
+	twinOf,
 	wayOutFinding,
 } from './repair-outcome.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
 import {switchesOf} from '../../judge/checks/_switches.ts';
+import {riskThatMayBlock} from './may-block.ts';
 import {lostFailover} from './lost-failover.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
@@ -59,7 +62,13 @@ export function nextStepsOf(
 			? {network, judgement}
 			: {network: plan.whole.design.network, judgement: plan.whole.judgement};
 	const untried = (need: Need, isWanted: (finding: Finding) => boolean) =>
-		others.filter(isWanted).flatMap(finding => untriedStep({judgement, built}, finding, need));
+		others.filter(isWanted).flatMap(finding => {
+			const speaker = speakerFor(finding, others.filter(isWanted), built.judgement);
+			return untriedStep({judgement, built}, speaker, need).map(step => ({
+				...step,
+				findings: [finding.id],
+			}));
+		});
 	const split = pendingSplit(judgement.findings, network);
 	const isSplitStep = (finding: Finding, need: Need) =>
 		finding === split?.finding && need === split.need;
@@ -68,18 +77,40 @@ export function nextStepsOf(
 		split === undefined ? isWorthAStep(one, judgement) : isSplitStep(one, 'recommended'),
 	);
 	const steps = withoutRepeats([
-		...needed,
-		...asked,
+		...(split === undefined
+			? [...needed, ...asked]
+			: splitFirst([...needed, ...asked], split.finding)),
 		...fewRecommended(advised, recommended, judgement),
 	]);
 	return {
-		nextSteps: withWorkaround(steps, {network, judgement}),
+		nextSteps: withWorkaround(steps, {network, judgement}).map(step =>
+			withAssumption(step, judgement),
+		),
 		...(plan !== null &&
 			needed.length > 0 &&
 			asked.length === 0 &&
 			afterNeeded(judgement, plan, covered)),
 	};
 }
+
+/** The tried steps may leave a finding's failures with the cause of another finding. That one's advice then stands for both. */
+function speakerFor(finding: Finding, others: readonly Finding[], after: Judgement): Finding {
+	const twin = twinOf(finding, after);
+	const hasNewCause = twin?.cause !== undefined && twin.cause !== finding.cause;
+	const isSpeaker = (other: Finding): boolean =>
+		other.cause === twin?.cause && twinOf(other, after) === twin;
+	return (hasNewCause ? others.find(isSpeaker) : undefined) ?? finding;
+}
+
+/** The other needed steps keep the stretched cluster safe meanwhile. */
+const splitFirst = (steps: readonly NextStep[], {id}: Finding): readonly NextStep[] => [
+	...steps.filter(({reasonOf}) => reasonOf === id),
+	...steps
+		.filter(({reasonOf}) => reasonOf !== id)
+		.map(step =>
+			step.kind === 'question' ? step : {...step, text: `Until the cluster is split: ${step.text}`},
+		),
+];
 
 /**
  * A slip comes first. Free advice and questions go before the other tried steps, and other advice after them. The tried ones stay
@@ -117,9 +148,15 @@ function isWorthAStep(finding: Finding, judgement: Judgement): boolean {
 	const isGrave = (harm === 'data' || harm === 'every-guest') && finding.failures.length === 0;
 	return (
 		state === 'to-decide' &&
-		(isGrave || finding === wayOutFinding(judgement) || needsManualStep(finding, judgement))
+		(isGrave ||
+			isOfHostNames(finding) ||
+			finding === wayOutFinding(judgement) ||
+			needsManualStep(finding, judgement))
 	);
 }
+
+/** A wrong name breaks migration and replication without any failure, and a line in /etc/hosts corrects it. */
+const isOfHostNames = ({id}: Finding): boolean => id === 'resolved-names';
 
 function afterNeeded(
 	judgement: Judgement,
@@ -129,14 +166,13 @@ function afterNeeded(
 	const left = toActOn(unblocked.judgement);
 	const unrepaired = toActOn(judgement).find(one => one.state === 'blocks' && !covered.has(one.id));
 	const later = left.find(({state}) => state === 'blocks');
-	const blocker = unrepaired
-		? mainText(unrepaired, judgement)
-		: later
-			? mainText(later, unblocked.judgement)
-			: null;
+	const doubt = unrepaired ?? later ?? riskThatMayBlock(unblocked);
+	const judged = doubt === unrepaired ? judgement : unblocked.judgement;
+	const textOf = doubt?.state === 'blocks' ? mainText : gistOf;
 	return {
 		afterNeededSteps: {
-			blocker,
+			blocker: doubt === undefined ? null : textOf(doubt, judged),
+			...(doubt !== undefined && !isFatal(doubt) && {isUncertain: true}),
 			risks: left.filter(({state}) => state === 'to-decide').length,
 			...(missesTwoMs(unblocked.judgement) && {missesTwoMs: true}),
 		},
@@ -177,7 +213,7 @@ const isStillTrue = ({id, text}: Finding, {findings}: Judgement): boolean =>
 
 /** A further change of a repair may only undo a side effect of those before it. That is then its reason. */
 function sideEffectReason(
-	{finding, before, between}: Stage,
+	{finding, before, between, after}: Stage,
 	index: number,
 ): Pick<NextStep, 'why' | 'reasonOf'> | null {
 	const {judgement} = between[index - 1] ?? {};
@@ -187,7 +223,9 @@ function sideEffectReason(
 	) {
 		return null;
 	}
-	const [harm] = sideEffectsOf(before.judgement, judgement);
+	const harms = sideEffectsOf(before.judgement, judgement);
+	const next = (between[index] ?? after).judgement;
+	const harm = harms.find(one => !leftOf(one, next).some(({id}) => id === one.id)) ?? harms[0];
 	return harm === undefined ? null : {why: whyOf(harm, judgement), reasonOf: null};
 }
 
@@ -220,6 +258,17 @@ function withWorkaround(
 	return steps.map(step => (step === third && workaround !== null ? {...step, workaround} : step));
 }
 
+/** A step rests on what the design assumes for the check that is its reason. */
+function withAssumption(step: NextStep, {findings, assumed = []}: Judgement): NextStep {
+	const reason = findings.find(({id}) => id === step.reasonOf);
+	const texts = assumed.flatMap(({text, checks = []}) =>
+		checks.some(id => reason?.checks.includes(id) === true) ? text : [],
+	);
+	return texts.length === 0 || step.kind === 'question'
+		? step
+		: {...step, assumption: texts.join(' ')};
+}
+
 type Judged = {readonly network: Network; readonly judgement: Judgement};
 
 function untriedStep(
@@ -239,7 +288,7 @@ function untriedStep(
 		why,
 		reasonOf: id,
 		toBuy: finding.toBuy ?? [],
-		isFree: false,
+		isFree: isOfHostNames(finding),
 		drawback: null,
 		findings: [id],
 	};

@@ -22,6 +22,13 @@ export type Rung = (typeof RUNGS)[keyof typeof RUNGS];
 const THINGS = {
 	sites: {one: 'additional site', many: 'additional sites', weight: 6, rung: RUNGS.redesign},
 	servers: {one: 'server', many: 'servers', weight: 12, rung: RUNGS.redesign},
+	// The rent of the server that it replaces ends, so it weighs nothing.
+	replacements: {
+		one: 'rented server in place of a present one',
+		many: 'rented servers in place of present ones',
+		weight: 0,
+		rung: RUNGS.cables,
+	},
 	smallMachines: {one: 'small server', many: 'small servers', weight: 2, rung: RUNGS.smallParts},
 	switches: {one: 'switch', many: 'switches', weight: 3, rung: RUNGS.purchase},
 	// The repair sets the rung, since it knows whether the present switches are likely to do.
@@ -57,7 +64,13 @@ const THINGS = {
 	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, rung: RUNGS.purchase},
 	lines: {one: 'line between sites', many: 'lines between sites', weight: 4, rung: RUNGS.redesign},
 	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, rung: RUNGS.redesign},
-	feeds: {one: 'power feed or rack', many: 'power feeds or racks', weight: 2, rung: RUNGS.purchase},
+	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, rung: RUNGS.purchase},
+	routes: {
+		one: 'separate cable route',
+		many: 'separate cable routes',
+		weight: 2,
+		rung: RUNGS.purchase,
+	},
 	powerFeeds: {one: 'UPS or circuit', many: 'UPSs or circuits', weight: 2, rung: RUNGS.purchase},
 	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, rung: RUNGS.smallParts},
 	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, rung: RUNGS.purchase},

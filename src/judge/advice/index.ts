@@ -18,6 +18,7 @@ import {encryption} from './tunnels/encryption.ts';
 import {failoverAddress} from './routing/failover-address.ts';
 import {farNodes} from './votes/far-nodes.ts';
 import {fasterJobs} from './traffic/faster-jobs.ts';
+import {fasterNetwork} from './corosync/faster-network.ts';
 import {fencing} from './votes/fencing.ts';
 import {fittingMtu} from './corosync/fitting-mtu.ts';
 import {guestDisks} from './guests/guest-disks.ts';
@@ -229,7 +230,7 @@ const BY_CHECK: Readonly<Partial<Record<CheckId, readonly Change[]>>> = {
 	'services-run-once': [fencing, quorumOptions, witness],
 	'address-held-once': [passFrames],
 	'address-vs-tunnel': [passFrames, tunnelSettings],
-	'ring-latency': [rootPriority, linkPriority, rentNearby, farNodes, betterLines],
+	'ring-latency': [rootPriority, linkPriority, fasterNetwork, rentNearby, farNodes, betterLines],
 	'packet-loss': [rootPriority, betterLines],
 	'ring-jitter': [betterLines],
 	'figures-after-failure': [betterLines],

@@ -76,10 +76,9 @@ export const CANNOT_START = unknown(
 	'Fix `stack.corosync.quorum`.',
 );
 
-export const NO_PATH = unknown(
-	'No two nodes have a path to each other.',
-	'See the check cluster-forms.',
-);
+export const FORM_FIRST = 'First fix what keeps the cluster from forming.';
+
+export const NO_PATH = unknown('No two nodes have a path to each other.', FORM_FIRST);
 
 /** The weakest evidence of the runs that a claim rests on; `static` without any. */
 export function evidenceOf(runs: readonly ScenarioRun[]): Evidence {

@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {assumedOf} from '../assumptions/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
-import {RUN_PROVE} from '../checks/_outcome.ts';
+import {FORM_FIRST, RUN_PROVE} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {consequencesOf} from '../impact/table.ts';
 import {hasNothingToJudge} from '../impact/subjects.ts';
@@ -166,7 +166,7 @@ function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResu
 function withTrueRemedy(result: CheckResult, all: readonly CheckResult[]): CheckResult {
 	const isUnformed = all.some(({id, status}) => id === 'cluster-forms' && status === 'fail');
 	return isUnformed && result.status === 'unknown' && result.remedy === RUN_PROVE
-		? {...result, remedy: 'First fix what keeps the cluster from forming.'}
+		? {...result, remedy: FORM_FIRST}
 		: result;
 }
 

@@ -30,6 +30,10 @@ const nextStepSchema = z.object({
 		.nullable()
 		.describe('The part of `drawback` that the first screen shows, if not all.')
 		.optional(),
+	assumption: z
+		.string()
+		.describe('The assumption of the design that it rests on. Confirm that first.')
+		.optional(),
 	workaround: z.string().describe('What can be done by hand without this step.').optional(),
 	findings: z
 		.array(z.string())
@@ -63,6 +67,10 @@ export const nextStepFields = {
 				.string()
 				.nullable()
 				.describe('What still blocks or is open. null: the design is ready.'),
+			isUncertain: z
+				.literal(true)
+				.describe('The forecast cannot tell whether `blocker` makes the design not ready.')
+				.optional(),
 			risks: z.int().nonnegative(),
 			missesTwoMs: z.literal(true).describe('Round trips are still not below 2 ms.').optional(),
 		})

@@ -303,6 +303,8 @@ export type Requirements = {
 	readonly lines: readonly Requirement[];
 	/** The 2 ms of a version 2 design that states no profile and no limit. Unlike `lines`, it holds only for the idle link in use. */
 	readonly defaultLimit?: Requirement;
+	/** The owner has chosen the profile, and not only taken that of the preset. */
+	readonly statesProfile?: true;
 };
 
 /** The failures that the cluster must survive, and what each may cost. */

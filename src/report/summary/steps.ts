@@ -1,5 +1,5 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
-import {joined} from '../../core/text.ts';
+import {joined, oneOrMany} from '../../core/text.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {type Finding, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
@@ -7,7 +7,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
-import {isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
+import {countedRisks, isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
 
 export type ShownStep = {
@@ -66,10 +66,15 @@ export function shownSteps(result: Result): ShownSteps {
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
 		closing:
 			isSettled && result.named !== true && steps.every(({isFree}) => isFree)
-				? 'Nothing more to buy.'
+				? closingText(countedRisks(result).filter(one => removerOf(one) === undefined))
 				: null,
 	};
 }
+
+const closingText = (risksLeft: readonly Finding[]): string =>
+	risksLeft.length === 0
+		? 'Nothing more to buy.'
+		: `No purchase is needed, but ${oneOrMany(risksLeft, 'a risk remains', 'risks remain')} for you to decide.`;
 
 /** Several risks can open with the same question, which a step asks already. A risk always keeps its last sentence. */
 function withoutAsked(text: string, steps: readonly NextStep[]): string {
@@ -88,6 +93,7 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 	const label = kind === 'advice' ? NOT_SIMULATED : null;
 	const reasons = [
 		isReasonKnown(result, step, earlier) ? label : withoutAsked(why, earlier),
+		assumptionText(step),
 		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
 			`Also fixes${alsoRemoved.length > 1 ? ` ${alsoRemoved.length} risks` : ''}:`,
@@ -101,6 +107,15 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		drawback,
 		briefDrawback,
 	};
+}
+
+/** The assumption behind a blocker is quoted beneath the answers. */
+function assumptionText({need, assumption}: NextStep): string | null {
+	if (assumption === undefined) {
+		return null;
+	}
+	const request = 'This step rests on an assumption, so confirm that first';
+	return need === 'needed' ? `${request}.` : `${request}: ${assumption}`;
 }
 
 function isReasonKnown(result: Result, step: NextStep, earlier: readonly NextStep[]): boolean {
@@ -139,7 +154,10 @@ function outcomeOf({afterNeededSteps}: Result): readonly string[] {
 	if (afterNeededSteps === undefined) {
 		return [];
 	}
-	const {blocker, risks, missesTwoMs} = afterNeededSteps;
+	const {blocker, isUncertain, risks, missesTwoMs} = afterNeededSteps;
+	if (isUncertain === true) {
+		return [`That may not be enough, so prove it again: ${blocker}`];
+	}
 	if (blocker !== null) {
 		return [`That is not enough: ${blocker}`];
 	}

@@ -266,6 +266,8 @@ test('every change of the catalogue has its outcome here', t => {
 		// These two have theirs in meet-two-ms.test.ts.
 		'rent-nearby',
 		'ring-over-tunnel',
+		// This one has its outcome in no-harm.test.ts.
+		'faster-network',
 		// These six have theirs in way-out.test.ts.
 		'far-nodes',
 		'mirror-array',

@@ -40,6 +40,7 @@ const answering =
 			loaded: null,
 			links: [],
 			slowReplies: null,
+			beyondPlatform: null,
 			storage: 'Storage',
 		};
 		const {belowTarget, state} = latencyAnswer(judged, {...trips, ...own});

@@ -82,7 +82,9 @@ function forStorage(
 	const isSpareLink = !hasPrivate && hasKnet(spec) && network.cluster?.rings.length === 1;
 	const users = [...stores.map(storeText), ...(isSpareLink ? ['corosync’s spare link'] : [])];
 	const alternative =
-		stores.includes('ceph') && isProxmox(network) ? ' Or give up Ceph for ZFS replication.' : '';
+		stores.includes('ceph') && isProxmox(network)
+			? ' Or give up Ceph, and move its data to ZFS with replication.'
+			: '';
 	return repair({
 		id: 'private-network:storage',
 		formerIds: ['storage-network'],

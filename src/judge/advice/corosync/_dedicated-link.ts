@@ -8,6 +8,7 @@ import {devicesOf, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork, commonSpareNic, linksOf} from '../../../model/edit/switches.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
+import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {hasNoCable} from '../../checks/_lost-frames.ts';
 import {partsAdded, siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
 import {isDead} from '../_caused-losses.ts';
@@ -118,11 +119,11 @@ function wiringsOf(design: DesignAsWritten, {hits}: Flaw): readonly Wiring[] {
 		...(nodes.length === 2 && !isRented
 			? [{id: 'direct', words: `a direct cable between ${named(nodes)}`}]
 			: []),
-		...(other === undefined
+		...(other === undefined || hasNodeWithoutRack(network)
 			? []
 			: [{id: 'other-switch', words: asName(other), switchOf: () => other}]),
 		// Nobody can put a switch of their own between rented servers. They get the hoster's private network instead.
-		...(isRented && spec.switches === undefined ? [] : [newSwitch(spec, site)]),
+		...(hasNodeWithoutRack(network) ? [] : [newSwitch(spec, site)]),
 	];
 }
 

@@ -1,17 +1,10 @@
-import {maxOf} from '../../../core/lists.ts';
 import {linksOf} from '../../../model/edit/switches.ts';
-import type {Network, PortRef} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
-import {portOf} from '../../../model/network/queries/lookup.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import {type Change, commonPorts} from '../_change.ts';
 import {repair} from '../_repair.ts';
 import {figuresOf} from '../../checks/_figures.ts';
+import {DELAY_SHARE_MAX, delayMsOf} from '../../checks/latency/_faster-networks.ts';
 import {nicKeysBeneath} from '../cabling/_cabling.ts';
-
-/** A slow link moves only to a network with at most this share of its delay. Less than that is the same distance. */
-const DELAY_SHARE_MAX = 0.5;
 
 /** Moves a corosync link that is dead, too slow or on the NIC of another link to a network that every node has on other NICs. */
 export const moveLink: Change = {
@@ -51,13 +44,3 @@ export const moveLink: Change = {
 				];
 	},
 };
-
-/** The longest one-way delay from the first of these interfaces to the others, which is `Infinity` if one is out of reach. */
-function delayMsOf(network: Network, [first, ...others]: readonly PortRef[]): number {
-	const delays = others.map(end => {
-		const address = portOf(network, end).addresses[0]?.address ?? '';
-		const path = first === undefined ? null : pathTo(network, {from: first.device, address});
-		return path === null ? Infinity : pathFigures(network, path).oneWayDelayMs;
-	});
-	return maxOf(delays, 0);
-}

@@ -21,6 +21,7 @@ import {isProxmox} from '../../checks/_breach.ts';
 import {takeoverVotes} from '../../impact/takeover-votes.ts';
 import {named} from '../_repair.ts';
 import {strandedGuests} from '../routing/_stranded.ts';
+import {DATA_MOVES} from '../storage/_data-move.ts';
 import {STORAGE_ADVICE, witnessAdvice} from './_storage-advice.ts';
 
 /** The token timeout that corosync has had by default since version 3.1. */
@@ -134,8 +135,11 @@ function fencingAdvice({network: {cluster}, part}: Harm): string {
 	return `Add a way to fence that does not depend on ${part}, such as ${means}.`;
 }
 
-function anotherNodeAdvice({guests, part}: Harm): string {
+function anotherNodeAdvice({network, guests, part}: Harm): string {
 	const local = guests.filter(({storage}) => storage === 'local');
+	if (local.length > 0 && !isProxmox(network)) {
+		return `Keep the disks of ${namesOf(local)} on DRBD or on shared storage that survives the loss of ${part}. ${DATA_MOVES}`;
+	}
 	const node = `a node that survives the loss of ${part}`;
 	return local.length > 0
 		? `Keep a replica of ${namesOf(local)} on ${node}, and let each run on exactly the nodes that have its disk.`

@@ -4,6 +4,8 @@ import {arraysOf} from '../../../model/network/queries/arrays.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
+import {isProxmox} from '../../checks/_breach.ts';
+import {DATA_MOVES} from '../storage/_data-move.ts';
 import type {Harm} from './_harm.ts';
 import {named} from '../_repair.ts';
 
@@ -36,9 +38,13 @@ export function witnessAdvice({network, part, isLost}: Harm): string | null {
 	return isLost(witness) ? `Move the array’s witness ${witness} to ${place}.` : null;
 }
 
-function smallCephAdvice({workload: {ceph}}: Network): string | null {
+const localStorageText = (network: Network): string =>
+	isProxmox(network) ? 'local ZFS with replication' : 'DRBD';
+
+function smallCephAdvice(network: Network): string | null {
+	const {ceph} = network.workload;
 	return ceph !== null && ceph.osdHosts.length > 0 && ceph.osdHosts.length < CEPH_HOSTS_MIN
-		? 'Use ZFS replication in place of Ceph, or run OSDs and a monitor on at least three nodes.'
+		? `Run OSDs and a monitor on at least three nodes, or use ${localStorageText(network)} in place of Ceph. ${DATA_MOVES}`
 		: null;
 }
 
@@ -52,12 +58,11 @@ function monitorsAdvice({network, part, isLost}: Harm): string {
 
 function storageHostAdvice({network, rows, part, stores}: Harm): string | null {
 	const hosts = sharedStores(network).flatMap(({dataHosts}) => dataHosts);
+	const onNodes = localStorageText(network);
 	const guest = guestMachines(network).find(({machine}) => hosts.includes(machine));
 	if (guest !== undefined) {
-		return `Keep the guests’ disks on local ZFS with replication, or move ${guest.machine} to a server outside the cluster.`;
+		return `Keep the guests’ disks on ${onNodes}, or move ${guest.machine} to a server outside the cluster. ${DATA_MOVES}`;
 	}
-	const onNodes =
-		network.cluster?.preset.startsWith('proxmox') === true ? 'local ZFS with replication' : 'DRBD';
 	const arrays = arraysOf(network);
 	if (arrays.some(({mirror}) => mirror !== null)) {
 		return null;
@@ -65,14 +70,14 @@ function storageHostAdvice({network, rows, part, stores}: Harm): string | null {
 	// Every array has one chassis. Only an owner who demands that its loss is survived gets advice.
 	if (arrays.some(({controllers}) => controllers.length > 1)) {
 		return rows[0]?.status === 'violated'
-			? `Mirror the array to a second one, or keep the guests’ disks on Ceph or on ${onNodes}.`
+			? `Mirror the array to a second one, or keep the guests’ disks on Ceph or on ${onNodes}. ${DATA_MOVES}`
 			: null;
 	}
 	const redundant = isRented(network)
 		? 'the provider’s redundant storage'
 		: 'an array with two controllers';
 	return network.workload.sharedDisks.length > 0
-		? `Keep the guests’ disks on ${onNodes}, or use ${redundant}.`
+		? `Keep the guests’ disks on ${onNodes}, or use ${redundant}. ${DATA_MOVES}`
 		: `Keep a copy of ${stores}, and a majority of its votes, on servers that survive the loss of ${part}.`;
 }
 

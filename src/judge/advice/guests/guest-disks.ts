@@ -3,12 +3,14 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {nodesOf} from '../../../model/edit/spec.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {findStore, sharedStores} from '../../../model/workload/storage/index.ts';
+import {isProxmox} from '../../checks/_breach.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
 import {overWith, rewriteStorageOvers} from '../_over.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair, unique} from '../_repair.ts';
+import {drbdMirrors} from './_drbd-mirror.ts';
 import {nodesOfRivals} from './_replica-groups.ts';
 
 /** Gives other nodes a guest's disk so that it can fail over: by access to its store, by shared storage or by a replica. */
@@ -21,10 +23,13 @@ export const guestDisks: Change = {
 				? unique(hurt)
 				: design.network.workload.services.filter(({highlyAvailable}) => highlyAvailable);
 		const local = guests.filter(({storage}) => storage === 'local');
+		// Whoever replicates already has the tools for it.
+		const hasReplicas =
+			isProxmox(design.network) || local.every(({replication}) => replication !== null);
 		return [
 			...access(design, guests),
 			...onSharedStorage(design, local),
-			...replicas(design, local, problem),
+			...(hasReplicas ? replicas(design, local, problem) : drbdMirrors(design, local)),
 		];
 	},
 };
@@ -145,7 +150,10 @@ function replicas(
 					title: isNew
 						? `Replicate the disks of ${names} to another node with ZFS, and restrict each to the nodes that have its disk.`
 						: `Restrict each of ${names} to the nodes that have a replica of its disk, with a strict node rule.`,
-					...(isNew && {weakens: 'A failover loses what was written since the last replication.'}),
+					...(isNew && {
+						weakens:
+							'A failover loses what was written since the last replication. Data that is not on ZFS has to move there.',
+					}),
 					change(draft) {
 						for (const {guest, to} of plans) {
 							const entry = draft.services?.[guest.name];

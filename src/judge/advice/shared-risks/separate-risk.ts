@@ -34,7 +34,7 @@ export const separateRisk: Change = {
 		const spread = repair({
 			id: `separate-risk:${name}`,
 			title: titleOf(spec, name, groups),
-			purchase: {feeds: count - 1},
+			purchase: {[separationOf(spec, name).item]: count - 1},
 			change(draft) {
 				const risks = (draft.sharedRisks ??= {});
 				for (const [index, group] of groups.entries()) {
@@ -52,14 +52,23 @@ export const separateRisk: Change = {
 	},
 };
 
+/** What keeps the parts of a shared risk apart, and its name on the shopping list. */
+function separationOf(spec: DesignSpec, name: string) {
+	if (isPowerRisk(spec, name)) {
+		return {item: 'powerFeeds', preposition: 'on', place: 'power feed'} as const;
+	}
+	return (entryOf(spec.sharedRisks, name).devices ?? []).length === 0
+		? ({item: 'routes', preposition: 'in', place: 'route'} as const)
+		: ({item: 'racks', preposition: 'in', place: 'rack or room'} as const);
+}
+
 function titleOf(
 	spec: DesignSpec,
 	name: string,
 	[stays = [], second = [], third]: readonly (readonly string[])[],
 ): string {
-	const {devices = [], title = name} = entryOf(spec.sharedRisks, name);
-	const isPower = isPowerRisk(spec, name);
-	const place = devices.length === 0 ? 'route' : 'rack or room';
+	const {title = name} = entryOf(spec.sharedRisks, name);
+	const {preposition, place} = separationOf(spec, name);
 	const rest = third === undefined ? '' : `, and ${named(third)} to a third`;
-	return `Leave only ${named(stays)} ${isPower ? 'on' : 'in'} ${title}. Move ${named(second)} to a second ${isPower ? 'power feed' : place}${rest}.`;
+	return `Leave only ${named(stays)} ${preposition} ${title}. Move ${named(second)} to a second ${place}${rest}.`;
 }

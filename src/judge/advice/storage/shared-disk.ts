@@ -1,5 +1,6 @@
 import {writtenDisks} from '../../../model/design/storage.ts';
 import type {Change} from '../_change.ts';
+import {DATA_MOVES} from './_data-move.ts';
 import {named, repair} from '../_repair.ts';
 
 /** Locks on a disk that several servers write to, and requests that wait for a path instead of failing. */
@@ -23,6 +24,7 @@ export const sharedDisk: Change = {
 				title: isOpen
 					? `Put LVM with cluster locks on ${named(names)}.`
 					: `Set \`no_path_retry queue\` for ${named(names)} in multipath.conf.`,
+				weakens: isOpen ? `A new volume group erases the disk. ${DATA_MOVES}` : null,
 				change(draft) {
 					for (const {kind, name, disk} of writtenDisks(draft)) {
 						const multipath = {...('multipath' in disk && disk.multipath), no_path_retry: 'queue'};

@@ -5,6 +5,7 @@ import {linesAt} from '../../../model/edit/spec.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {partsAdded} from '../cabling/_cabling.ts';
 import type {Change} from '../_change.ts';
+import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
 import {named, repair, unique} from '../_repair.ts';
 
@@ -38,7 +39,7 @@ export const storageArray: Change = {
 				id: `storage-array:${first}`,
 				title: `Replace ${named(servers)} with an array that has two controllers, each cabled like ${first}.`,
 				purchase: {...partsAdded(spec, change), arrays: 1},
-				weakens: 'The array’s chassis remains a single point of failure.',
+				weakens: `The array’s chassis remains a single point of failure. ${DATA_MOVES}`,
 				change,
 			});
 		});

@@ -11,6 +11,7 @@ import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair} from '../_repair.ts';
@@ -107,7 +108,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Propo
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
 			`${over === undefined ? '' : ` over ${over}`}, and restrict it to the nodes that have its disk.`,
 		purchase: {pools: [...hosts].filter(host => !owners.includes(host)).length},
-		weakens: 'A failover loses what was written since the last replication, up to 15 minutes.',
+		weakens: `A failover loses what was written since the last replication, up to 15 minutes. ${DATA_MOVES}`,
 		change(draft) {
 			for (const [{name, server, highlyAvailable}, group] of groups) {
 				const guest = entryOf(draft.services, name);
@@ -140,7 +141,7 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Pro
 	}
 	if (network.workload.ceph !== null) {
 		const title = `Move the guests’ disks to Ceph, and remove ${namesOf(stores)}.`;
-		return [repair({id, title, change: move})];
+		return [repair({id, title, weakens: DATA_MOVES, change: move})];
 	}
 	const over = storagePort(design, stores);
 	if (over === undefined || slowestStorageBps(network) < CEPH_MIN.rateBps) {
@@ -151,7 +152,7 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Pro
 			id,
 			title: `Replace ${namesOf(stores)} with Ceph over ${over}, with ${OSDS_PER_NODE} OSDs on each node.`,
 			purchase: {osds: OSDS_PER_NODE * nodes.length},
-			weakens: 'Ceph takes memory on every node, and three times the space of the data.',
+			weakens: `Ceph takes memory on every node, and three times the space of the data. ${DATA_MOVES}`,
 			change(draft) {
 				move(draft);
 				addCeph(draft, nodes, over);

@@ -1,13 +1,14 @@
 import type {StackSpec} from '../../../model/design/design.types.ts';
-import {devicesOf, freeName} from '../../../model/edit/spec.ts';
+import {devicesOf, freeName, linesAt} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import type {Cluster, Fencing} from '../../../model/network/cluster.types.ts';
 import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {isDead} from '../_caused-losses.ts';
 import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
-import {repair} from '../_repair.ts';
+import {repair, unique} from '../_repair.ts';
 import {siteWithoutNodes} from '../../../model/edit/witness.ts';
 
 /** The watchdog timeout that crmsh sets with a QDevice, whose vote may take 30 s. */
@@ -70,17 +71,23 @@ function timeouts({qdevice}: Cluster, now: Fencing): readonly Proposal[] {
 					}),
 				];
 	}
+	const {keys, title, isFit} = watchdogTimeouts(qdevice, now);
+	return now.agent !== 'fence_watchdog' || isFit ? [] : [setting('sbd-timeouts', title, keys)];
+}
+
+function watchdogTimeouts(qdevice: Cluster['qdevice'], now: Fencing) {
 	const watchdogS = Math.max(
 		Math.ceil(now.watchdogMs / 1000),
 		qdevice === null ? 0 : WATCHDOG_BESIDE_QDEVICE_S,
 	);
-	const keys = {
-		SBD_WATCHDOG_TIMEOUT: `${watchdogS}s`,
-		'stonith-watchdog-timeout': `${2 * watchdogS}s`,
+	return {
+		keys: {
+			SBD_WATCHDOG_TIMEOUT: `${watchdogS}s`,
+			'stonith-watchdog-timeout': `${2 * watchdogS}s`,
+		},
+		title: `Set \`stonith-watchdog-timeout: ${2 * watchdogS}s\`, with \`SBD_WATCHDOG_TIMEOUT: ${watchdogS}s\`.`,
+		isFit: now.watchdogMs >= 1000 * watchdogS && now.assumedAfterMs >= 2 * now.watchdogMs,
 	};
-	const title = `Set \`stonith-watchdog-timeout: ${2 * watchdogS}s\`, with \`SBD_WATCHDOG_TIMEOUT: ${watchdogS}s\`.`;
-	const isFit = now.watchdogMs >= 1000 * watchdogS && now.assumedAfterMs >= 2 * now.watchdogMs;
-	return now.agent !== 'fence_watchdog' || isFit ? [] : [setting('sbd-timeouts', title, keys)];
 }
 
 function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): readonly Proposal[] {
@@ -107,32 +114,77 @@ function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): read
 
 function devices(design: DesignAsWritten, now: Fencing, {cause, hits}: Flaw): readonly Proposal[] {
 	const {spec, network} = design;
-	const sbd = setting(
-		'sbd',
-		'Fence with diskless sbd: every node resets itself by its hardware watchdog when it loses quorum.',
-		{
-			agent: 'fence_watchdog',
-			'stonith-enabled': undefined,
-			at: undefined,
-			independentPower: undefined,
-			disk: undefined,
-			pcmk_delay_base: undefined,
-		},
-	);
+	const {quorum, qdevice = null} = network.cluster ?? {};
 	const bySbd =
-		network.cluster?.quorum.twoNode === true || now.agent === 'fence_watchdog' ? [] : [sbd];
+		quorum?.twoNode === true || now.agent === 'fence_watchdog' ? [] : [disklessSbd(qdevice, now)];
 	if (now.agent === null) {
 		const enable = setting('stonith-enabled', 'Enable fencing: set `stonith-enabled: true`.', {
 			'stonith-enabled': true,
 		});
 		return spec.stack.fencing?.agent === undefined
-			? [...bySbd, managementSwitch(design)]
+			? [...bySbd, ...poweringOff(design, [managementSwitch(design)])]
 			: [enable];
 	}
 	if (cause === 'fencing-reaches-lost-nodes') {
-		return [...bySbd, switchedPdus(), managementSwitch(design)];
+		return [...bySbd, ...poweringOff(design, [switchedPdus(), managementSwitch(design)])];
 	}
-	return cause === 'unfenced' ? [...reachableDevice(design, now, hits), ...bySbd] : [];
+	return cause === 'unfenced'
+		? [...poweringOff(design, reachableDevice(design, now, hits)), ...bySbd]
+		: [];
+}
+
+/** The step has the settings without which sbd does harm. It follows Pacemaker's policy, and resets no node that ignores a lost quorum. */
+function disklessSbd(qdevice: Cluster['qdevice'], now: Fencing): Proposal {
+	const ignoresQuorum = now.withoutQuorum === 'ignore';
+	const {keys, title, isFit} = watchdogTimeouts(qdevice, now);
+	const sentences = [
+		'Fence with diskless sbd: every node resets itself by its hardware watchdog when it loses quorum.',
+		...(isFit ? [] : [title]),
+		...(ignoresQuorum ? ['Set `no-quorum-policy: stop`.'] : []),
+	];
+	return setting('sbd', sentences.join(' '), {
+		...(!isFit && keys),
+		...(ignoresQuorum && {'no-quorum-policy': 'stop'}),
+		agent: 'fence_watchdog',
+		'stonith-enabled': undefined,
+		at: undefined,
+		independentPower: undefined,
+		disk: undefined,
+		pcmk_delay_base: undefined,
+	});
+}
+
+/** Rented servers are powered off by their hoster, in place of these devices of the owner's. */
+const poweringOff = (design: DesignAsWritten, own: readonly Proposal[]): readonly Proposal[] =>
+	hasNodeWithoutRack(design.network) ? throughHoster(design) : own;
+
+/** Each node reaches the hoster's API by the routed network that it is plugged into. */
+function throughHoster({spec, network}: DesignAsWritten): readonly Proposal[] {
+	const members = memberIds(network);
+	const routed = network.devices.filter(({kind}) => kind === 'router').map(({id}) => id);
+	const places = members.flatMap(member => {
+		const ends = linesAt(spec, member).flatMap(line => line.ends);
+		const provider = routed.find(id => ends.includes(id));
+		return provider === undefined ? [] : [[member, provider] as const];
+	});
+	const [only, ...others] = unique(places.map(([, provider]) => provider));
+	if (places.length < members.length) {
+		return [];
+	}
+	return [
+		repair({
+			id: 'fencing:hoster',
+			title: 'Fence through the hoster’s API or remote management, which can power a server off.',
+			weakens: 'This needs a fence agent for your hoster.',
+			change(draft) {
+				Object.assign((draft.stack.fencing ??= {}), {
+					agent: 'fence_ipmilan',
+					at: others.length === 0 ? only : Object.fromEntries(places),
+					'stonith-enabled': undefined,
+				});
+			},
+		}),
+	];
 }
 
 function reachableDevice(

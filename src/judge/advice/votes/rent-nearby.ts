@@ -1,8 +1,9 @@
-import {asName, capital, counted, listed} from '../../../core/text.ts';
+import {asName, capital} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {copyOf, drop, entryOf} from '../../../model/edit/spec.ts';
 import {type RentedApart, rentingText} from '../../checks/latency/_rented-apart.ts';
 import type {Change} from '../_change.ts';
+import {repair} from '../_repair.ts';
 import {rentalMove} from './_rental-move.ts';
 
 /** Rents the far nodes where most nodes are. They stay in the cluster, and no further server is needed. */
@@ -13,14 +14,13 @@ export const rentNearby: Change = {
 		return apart === null
 			? []
 			: [
-					{
+					repair({
 						id: 'rent-nearby',
 						title: `${capital(rentingText(apart))}.`,
-						costs: `${counted(apart.far.length, 'rented server')} in place of ${listed(apart.far)}.`,
-						monthlyEur: null,
+						purchase: {replacements: apart.far.length},
 						weakens: `All nodes are then at one site, so keep backups outside ${asName(apart.site.title)}.`,
 						change: draft => move(draft, apart),
-					},
+					}),
 				];
 	},
 };

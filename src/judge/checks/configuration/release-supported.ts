@@ -9,6 +9,7 @@ const TEXT = {
 	ended: (version: number) =>
 		`Proxmox VE ${version} gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that.`,
 	remedy: `Install Proxmox VE ${CURRENT_VERSION} on a new cluster, and upgrade a running one.`,
+	leaveGluster: `Version ${CURRENT_VERSION} has no GlusterFS storage, so the data has to move off Gluster first.`,
 };
 
 export const releaseSupported: Check = {
@@ -25,8 +26,10 @@ export const releaseSupported: Check = {
 			return NOT_PROXMOX;
 		}
 		const version = Number(network.cluster?.preset.split('-').at(-1));
+		const hasGluster = network.workload.gluster.length > 0;
+		const remedy = hasGluster ? `${TEXT.remedy} ${TEXT.leaveGluster}` : TEXT.remedy;
 		return version < CURRENT_VERSION
-			? asNote(failed('static', {reason: TEXT.ended(version), remedy: TEXT.remedy}))
+			? asNote(failed('static', {reason: TEXT.ended(version), remedy}))
 			: passed('static', TEXT.supported);
 	},
 };

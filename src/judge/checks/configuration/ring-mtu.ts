@@ -7,14 +7,13 @@ import {framingOf} from '../../../model/cluster/knet/sizes.ts';
 import {knetTimers} from '../../../model/cluster/knet/timers.ts';
 import {preferredOf} from '../../../model/network/queries/preferred-link.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
-import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
+import {evidenceOf, failed, FORM_FIRST, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
 import {answersInPeace} from '../_probes.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
 import {figures} from '../_figures.ts';
 
 const TEXT = {
 	nothingPassed: 'No packet passed between any two nodes.',
-	seeForms: 'See the check cluster-forms.',
 	passes: (bytes: number, linkNumber: number) =>
 		`Packets of ${bytes} bytes pass between the nodes on link ${linkNumber}`,
 	onlyPreferred: 'Full-size packets pass on the link that corosync prefers',
@@ -95,7 +94,7 @@ function judged(
 		(a, b) => a.pathBytes - a.sentBytes - (b.pathBytes - b.sentBytes),
 	);
 	if (narrowest === undefined) {
-		return unknown(TEXT.nothingPassed, TEXT.seeForms, evidence);
+		return unknown(TEXT.nothingPassed, FORM_FIRST, evidence);
 	}
 	const {pair, sentBytes: port, pathBytes} = narrowest;
 	const lookMs = knetLookMs(network, narrowest);

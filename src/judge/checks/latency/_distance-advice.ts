@@ -18,6 +18,7 @@ import type {Path} from '../../../model/network/queries/path.types.ts';
 import {isOwnersLimit} from '../../../model/network/rtt-gate.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {requirementsFor} from '../_requirements.ts';
+import {fasterNetworks} from './_faster-networks.ts';
 import {largest, ringBudgets} from './_ranges.ts';
 import {rentedApart, rentingText} from './_rented-apart.ts';
 
@@ -75,7 +76,8 @@ export function blamedDistance(network: Network): Distance | null {
 				: delayMsOf(hop) >= LONG_LINE_MS && (from.site === null || to.site === null);
 		return leavesSite && makeshiftOf(network, cable) === undefined;
 	};
-	if (!isToBlame(hops, isLongDistance)) {
+	// Nodes that another network joins quickly are not far apart.
+	if (!isToBlame(hops, isLongDistance) || fasterNetworks(network).length > 0) {
 		return null;
 	}
 	const apart = rentedApart(network);

@@ -3,14 +3,17 @@ import {crossesInternet} from '../../../model/network/delays/crossings.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {blamedDistance, cableAdvice, distanceAdvice, goalText} from './_distance-advice.ts';
+import {fasterNetworks} from './_faster-networks.ts';
 import {largest, type PairBudget, ringBudgets} from './_ranges.ts';
 import {isAtHoster} from './_rented-apart.ts';
+import {mayStayStretched} from './_tolerance.ts';
 
 /** Either what to do as a clause, or whole sentences. */
 type WayOut = {readonly clause: string} | {readonly sentences: string};
 
 /** The advice where a limit is missed. */
-export const slowPathAdvice = (network: Network): string => asAdvice(network, belowLimit(network));
+export const slowPathAdvice = (network: Network): string =>
+	asAdvice(network, mayStayStretched(network) ? belowTwoMs(network) : belowLimit(network));
 
 /** The same where the platform allows the round trip. A stretched cluster then works, so nobody is told to give it up. */
 export const adviceForTwoMs = (network: Network): string => asAdvice(network, belowTwoMs(network));
@@ -68,6 +71,10 @@ function withinSite(network: Network): WayOut {
 }
 
 function shorterPathText(network: Network): string {
+	const [faster] = fasterNetworks(network);
+	if (faster !== undefined) {
+		return `run corosync over a network that is as fast as ${faster.port}, and carries no storage`;
+	}
 	const slowest = largest(ringBudgets(network), ({typicalMs}) => typicalMs);
 	const ofPath = slowest === undefined ? null : detourText(network, slowest);
 	const nearer = isAtHoster(network)

@@ -4,7 +4,7 @@ import {isDefaultLimit} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {CheckOutcome} from '../check.types.ts';
 import {isMet, limitText} from '../_requirements.ts';
-import {isBinding} from './_missed-limit.ts';
+import {isBinding} from './_tolerance.ts';
 import {
 	highOf,
 	isStated,

@@ -44,7 +44,7 @@ const TEXT = {
 			: `By the ping ${whereOf(ping)}, 99 % of round trips take at most ${formatDurationMs(ping.p99MsMax)}`,
 	tooFew: ({received, sent, from, to}: RttPair) =>
 		`Only ${received} of ${sent} round trips between ${from} and ${to} came back; ${SAMPLES_MIN} are needed.`,
-	seeLoss: 'See the checks cluster-forms and packet-loss for the cause.',
+	seeLoss: 'First fix what loses packets between these nodes, or keeps them apart.',
 	measured: ({received, from, to, p50Ms, maxMs}: RttPair, ms: number, statistic: string) =>
 		`Of ${received} round trips between ${from} and ${to}, ` +
 		`${statistic === 'max' ? 'all' : `${statistic.slice(1)} %`} take at most ${formatDurationMs(ms)} ` +

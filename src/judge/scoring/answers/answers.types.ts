@@ -36,6 +36,8 @@ export type RoundTrips = {
 	readonly storage: string;
 	/** A sentence about slow replies in a ping, if there were any. */
 	readonly slowReplies: string | null;
+	/** A clause that names the platform's own limit, if the design's limits allow idle round trips that may be beyond it. */
+	readonly beyondPlatform: string | null;
 	/** What is known of the ping of the slowest pair, if one measured its whole path. */
 	readonly ping?: Pick<Ping, 'minMs' | 'usualMs'> & {
 		/** It was taken between that pair, and does not only stand for it. */

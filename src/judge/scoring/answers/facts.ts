@@ -1,11 +1,12 @@
 /** Collects the figures of the answers from the network and its runs. */
 import {maxOf, sum} from '../../../core/lists.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
+import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import {budgetOf} from '../../../model/network/delays/budget.ts';
 import type {DelayRange} from '../../../model/network/delays/delays.types.ts';
 import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-
+import {beyondPlatformText} from '../../../model/network/platform-limit.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {judgedLoadsOf, type Load, loadsOf} from '../../../model/workload/traffic/loads.ts';
@@ -83,6 +84,7 @@ function roundTripsOf(
 	const loaded = loadedInUse(input, {idle, afterFailure});
 	const budget = ringBudgets(network).find(one => one.from.device === from && one.to.device === to);
 	const isUsuallyFast = budget?.pings.every(({usualMs}) => isBelowTarget(usualMs)) === true;
+	const limitsMs = idleLimitsOf(network.requirements).map(({value}) => value);
 	const isOnlyLinkInUse = (ring: Ring): boolean =>
 		linksInUse(network).every(other => other === ring);
 	return {
@@ -98,6 +100,7 @@ function roundTripsOf(
 		})),
 		storage: storageName(network),
 		slowReplies: isUsuallyFast ? budget.slowReplies : null,
+		beyondPlatform: beyondPlatformText(network, Math.min(highMs ?? typicalMs, ...limitsMs)),
 		...(budget && pingFacts(network, budget)),
 	};
 }

@@ -39,6 +39,9 @@ const SENTENCES: Readonly<Record<Situation, (found: LatencyCase) => readonly str
 export function latencySentences(found: LatencyCase): readonly (string | null)[] {
 	const {situation, limit} = found;
 	const main = SENTENCES[situation](found);
+	if (found.trips.beyondPlatform !== null) {
+		return [...main, beyondPlatformSentence(limit, found.trips.beyondPlatform)];
+	}
 	const spare = situation.endsWith('fallback') ? null : spareSentence(found.trips);
 	const hasRoom = main.length === 1 && situation !== 'load';
 	const isIdleMiss =
@@ -227,6 +230,12 @@ function limitSentence(
 		? strictest
 		: `Your limit is ${formatRoundTrips(own.value)}, and ${strictest.replace(/^The limit/, 'the platform’s')}`;
 }
+
+/** A laxer limit does not hide the platform's own. */
+const beyondPlatformSentence = (limit: Requirement | undefined, warning: string): string =>
+	limit === undefined
+		? `${warning}.`
+		: `${isOwnersLimit(limit) ? 'Your' : 'The'} limit is ${formatRoundTrips(limit.value)}, but ${warning}.`;
 
 /** Says whose limit it is. `isReached`: the figure before it equals the limit, which it has to stay below. */
 function ownerOfLimit(limit: Requirement, isReached: boolean): string {

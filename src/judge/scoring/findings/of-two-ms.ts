@@ -11,6 +11,7 @@ import {
 import {requirementsFor} from '../../checks/_requirements.ts';
 import {roundLimitMs} from '../../checks/_words.ts';
 import {designedRttMsMax} from '../../checks/latency/_latency.ts';
+import {withPlatformWarning} from '../../checks/latency/_missed-limit.ts';
 import {adviceForTwoMs, ifNotBelowTwoMs, ifTooSlow} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
@@ -92,6 +93,7 @@ function missDraft(network: Network, latency: Latency): FindingDraft {
 		missesTwoMs: true,
 		riskPoints: MISS_POINTS,
 	} as const;
+	const offer = `To accept this latency, set your own limit in \`requirements.lines\`, such as "rtt: p99 < ${roundLimitMs(highMs ?? typicalMs)}ms".`;
 	// An owner who accepts round trips beyond the platform's limit accepts those within it.
 	const because = network.requirements.survival.accepted[entryOfCheck('ring-latency')];
 	return because === undefined
@@ -99,7 +101,7 @@ function missDraft(network: Network, latency: Latency): FindingDraft {
 				...draft,
 				state: 'to-decide',
 				remedy: adviceForTwoMs(network),
-				acceptance: `To accept this latency, set your own limit in \`requirements.lines\`, such as "rtt: p99 < ${roundLimitMs(highMs ?? typicalMs)}ms".`,
+				acceptance: withPlatformWarning(offer, network, highMs ?? typicalMs),
 			}
 		: {...draft, state: 'accepted', accepted: {by: 'design', because}};
 }

@@ -29,6 +29,7 @@ function roundTripsOf(result: Judged): RoundTrips | null {
 			links: fallbackOf(result, idle),
 			storage: 'Storage',
 			slowReplies: null,
+			beyondPlatform: null,
 		}
 	);
 }

@@ -28,7 +28,12 @@ export function compileRequirements(
 		cluster !== null &&
 		requirements.profile === undefined &&
 		!all.some(replacesDefault);
-	return {profile, lines: all, ...(hasDefault && {defaultLimit: DEFAULT_LIMIT})};
+	return {
+		profile,
+		lines: all,
+		...(hasDefault && {defaultLimit: DEFAULT_LIMIT}),
+		...(requirements.profile !== undefined && {statesProfile: true}),
+	};
 }
 
 /** A platform that asks for 2 ms by itself needs no default. */

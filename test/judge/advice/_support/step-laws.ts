@@ -48,7 +48,7 @@ export function brokenLaws(text: string): readonly string[] {
 	const left = blockersIn(after(needed) ?? base.judgement);
 	const screen = terminalSummary(result, {width: 80, colour: false, reportPath: null});
 	const admits =
-		/No repair is known|That is not enough/.test(screen) ||
+		/No repair is known|That is not enough|That may not be enough/.test(screen) ||
 		nextSteps.some(({need, kind}) => need === 'needed' && kind !== 'repair');
 	const isSpare = (proposal: Proposal): boolean => {
 		const without = after(needed.filter(other => other !== proposal));

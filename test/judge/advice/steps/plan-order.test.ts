@@ -38,7 +38,7 @@ test('a recommended repair that lifts a blocker becomes a needed one', t => {
 });
 
 test('the design is called ready after the needed steps only if they leave no blocker', t => {
-	const {network, judgement, search, plan} = planOf(PAIR);
+	const {network, judgement, search, plan} = planOf(shippedText('openvpn-two-node-public-ring'));
 	t.is(nextStepsOf(network, judgement, plan).afterNeededSteps?.blocker, null);
 	const futile = {...plan, unblocked: search.base};
 	t.is(typeof nextStepsOf(network, judgement, futile).afterNeededSteps?.blocker, 'string');
@@ -91,7 +91,6 @@ test('a finding’s fix has the earlier step without which its own does not work
 	t.deepEqual(unfenced && plannedRepair(unfenced, plan, search)?.proposals.map(({id}) => id), [
 		'witness',
 		'fencing:sbd',
-		'fencing:sbd-timeouts',
 	]);
 });
 

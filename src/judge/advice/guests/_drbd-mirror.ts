@@ -1,0 +1,49 @@
+/** Only Proxmox VE starts a guest from a ZFS replica. Other clusters mirror local disks with DRBD. */
+import type {DesignSpec} from '../../../model/design/design.types.ts';
+import {freeName} from '../../../model/edit/spec.ts';
+import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import type {Guest} from '../../../model/network/workload.types.ts';
+import {commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {named, repair} from '../_repair.ts';
+import {DATA_MOVES} from '../storage/_data-move.ts';
+
+/** Each further copy costs a disk and the bandwidth of every write. Larger clusters use shared storage. */
+const COPIES_MAX = 3;
+
+/** Proposes a resource with a copy on every node. A network without a gateway is private, so that is preferred. */
+export function drbdMirrors(
+	design: DesignAsWritten,
+	guests: readonly Guest[],
+): readonly Proposal[] {
+	const {spec, network} = design;
+	const nodes = memberIds(network);
+	// Two copies have no majority, so only fencing keeps them from diverging.
+	const isPair = nodes.length === 2;
+	const isSafe = isPair ? isFencedFirst(network.cluster) : nodes.length === COPIES_MAX;
+	if (guests.length === 0 || !isSafe) {
+		return [];
+	}
+	const guard = isPair
+		? ({keys: {fencing: 'resource-and-stonith'}, text: 'fencing resource-and-stonith'} as const)
+		: ({keys: {quorum: 'majority'}, text: 'quorum majority'} as const);
+	const hasGateway = (port: string): number =>
+		Number(spec.servers[nodes[0] ?? '']?.interfaces[port]?.gateway !== undefined);
+	const ports = commonPorts(design).toSorted((a, b) => hasGateway(a) - hasGateway(b));
+	const names = named(guests.map(({name}) => name));
+	return ports.slice(0, 1).map(over =>
+		repair({
+			id: 'guest-disks:drbd',
+			title: `Mirror the disks of ${names} with DRBD over ${over}, with \`${guard.text}\`.`,
+			weakens: `Every write waits for the network. ${DATA_MOVES}`,
+			change(draft: DesignSpec) {
+				const resources = (draft.stack.drbd ??= {});
+				const resource = freeName('guests', Object.keys(resources));
+				resources[resource] = {nodes: [...nodes], over, ...guard.keys};
+				for (const {name} of guests) {
+					Object.assign(draft.services?.[name] ?? {}, {storage: `drbd:${resource}`});
+				}
+			},
+		}),
+	);
+}

@@ -1,0 +1,44 @@
+/** The other networks between the nodes on which corosync would be faster. */
+import {maxOf} from '../../../core/lists.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
+import {pathFigures} from '../../../model/network/queries/figures.ts';
+import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import {isBelowTarget} from '../../../model/network/two-ms.ts';
+import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
+
+/** A slow link moves only to a network with at most this share of its delay. Less than that is the same distance. */
+export const DELAY_SHARE_MAX = 0.5;
+
+/** Returns the interfaces of one name that join all nodes within 2 ms, and much faster than the link in use. */
+export function fasterNetworks(
+	network: Network,
+): readonly {readonly port: string; readonly ends: readonly PortRef[]}[] {
+	const nodes = memberIds(network);
+	const [names = [], ...others] = nodes.map(node =>
+		deviceOf(network, node).ports.flatMap(({name, addresses}) =>
+			addresses.length > 0 ? name : [],
+		),
+	);
+	const usedMs = maxOf(
+		linksInUse(network).map(({addresses}) => delayMsOf(network, addresses)),
+		0,
+	);
+	return names
+		.filter(name => others.every(own => own.includes(name)))
+		.map(port => ({port, ends: nodes.map(device => ({device, port}))}))
+		.filter(({ends}) => {
+			const delayMs = delayMsOf(network, ends);
+			return delayMs < DELAY_SHARE_MAX * usedMs && isBelowTarget(2 * delayMs);
+		});
+}
+
+/** The longest one-way delay from the first of these interfaces to the others, which is `Infinity` if one is out of reach. */
+export function delayMsOf(network: Network, [first, ...others]: readonly PortRef[]): number {
+	const delays = others.map(end => {
+		const address = portOf(network, end).addresses[0]?.address ?? '';
+		const path = first === undefined ? null : pathTo(network, {from: first.device, address});
+		return path === null ? Infinity : pathFigures(network, path).oneWayDelayMs;
+	});
+	return maxOf(delays, 0);
+}
