@@ -37,6 +37,8 @@ export type Socket = {
 type End = {
 	readonly id: number;
 	readonly peer: Peer;
+	/** The address that its own packets bear. */
+	readonly address: string;
 	events: ConnectionEvents;
 	state: 'opening' | 'open' | 'closed';
 	sentSeq: number;
@@ -110,10 +112,11 @@ function connectionOf(socket: Socket, end: End): Connection {
 	};
 }
 
-function createEnd({ends}: Socket, id: number, peer: Peer): End {
+function createEnd({world, host, ends}: Socket, id: number, peer: Peer): End {
 	const end: End = {
 		id,
 		peer,
+		address: world.router.sourceAddress(host.device, peer.address) ?? '',
 		events: DEAF,
 		state: 'opening',
 		sentSeq: 0,
@@ -149,7 +152,7 @@ function send(socket: Socket, end: End, message: unknown): void {
 	const numbered = {seq: end.sentSeq, message};
 	end.unconfirmed.push(numbered);
 	if (end.state === 'open') {
-		post(socket, end, {kind: 'data', ...numbered});
+		post(socket, end, dataOf(numbered));
 		if (end.unconfirmed.length === 1) {
 			sendAgain(socket, end, SEND_AGAIN_MS);
 		}
@@ -163,7 +166,7 @@ function sendAgain(socket: Socket, end: End, waitMs: number): void {
 	after(socket.world, waitMs, () => {
 		const [oldest] = end.unconfirmed;
 		if (end.timers === timers && end.state === 'open' && oldest !== undefined) {
-			post(socket, end, {kind: 'data', ...oldest});
+			post(socket, end, dataOf(oldest));
 			sendAgain(socket, end, Math.min(waitMs * 2, SEND_AGAIN_MS_MAX));
 		}
 	});
@@ -220,7 +223,7 @@ function takeOpen(socket: Socket, segment: TcpSegment): void {
 function takeOpened(socket: Socket, end: End): void {
 	end.state = 'open';
 	for (const numbered of end.unconfirmed) {
-		post(socket, end, {kind: 'data', ...numbered});
+		post(socket, end, dataOf(numbered));
 	}
 	if (end.unconfirmed.length > 0) {
 		sendAgain(socket, end, SEND_AGAIN_MS);
@@ -267,16 +270,24 @@ export function whenRunning({unread, isFrozen}: Socket, work: () => void): void 
 	}
 }
 
+const dataOf = ({seq, message}: Numbered) => ({kind: 'data', seq, message}) as const;
+
 function post(
 	{world, host, service}: Socket,
 	end: End,
-	content: Pick<TcpSegment, 'kind' | 'seq' | 'message'>,
+	{kind, seq, message}: Pick<TcpSegment, 'kind' | 'seq' | 'message'>,
 ): void {
-	const address = world.router.sourceAddress(host.device, end.peer.address) ?? '';
+	const {address} = end;
 	const natAddress =
 		service === 'corosync-qdevice'
 			? world.router.natAddress({from: end.peer.host.server.id, address})
 			: undefined;
-	const segment = {...content, connection: end.id, from: {host, service, address, natAddress}};
+	const segment = {
+		kind,
+		seq,
+		message,
+		connection: end.id,
+		from: {host, service, address, natAddress},
+	};
 	transmit(world, segment, end.peer);
 }

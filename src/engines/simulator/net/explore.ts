@@ -103,15 +103,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 			});
 			return isDead(wire) ? null : {end, spot: beyond(spot, make)};
 		},
-		tunnel: (id, {device}, spot) => {
-			const overlay = overlays.get(id);
-			return overlay === undefined || (kind !== 'unicast' && !overlay.carriesMulticast)
-				? []
-				: overlay.neighbours(device, kind).map(end => {
-						const ends = {from: device, to: end.device};
-						return {end, spot: beyond(spot, next => overlay.tunnel(ends, around, next))};
-					});
-		},
+		tunnel: tunnelCrosser(net, quest),
 		relays: (id, {device}) => overlays.get(id)?.relays(device) === true,
 		isMuteTap: ({key}) => kind === 'multicast' && fabric.mutedTaps.has(key),
 		nicOf: nicChooser(net, quest),
@@ -142,6 +134,26 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 				spot.landings.push(end);
 			}
 		},
+	};
+}
+
+function tunnelCrosser(
+	{fabric, overlays}: LayerTwo,
+	{kind, around}: Quest,
+): Ground<PortEnd, Spot>['tunnel'] {
+	return (id, {end: {device}, spot}, except) => {
+		fabric.tunnelsAsked += 1;
+		const overlay = overlays.get(id);
+		if (overlay === undefined || (kind !== 'unicast' && !overlay.carriesMulticast)) {
+			return [];
+		}
+		return overlay
+			.neighbours(device, kind)
+			.filter(end => !except.has(end.device.device.id))
+			.map(end => {
+				const ends = {from: device, to: end.device};
+				return {end, spot: beyond(spot, next => overlay.tunnel(ends, around, next))};
+			});
 	};
 }
 

@@ -54,6 +54,10 @@ export type Fabric = {
 	version: number;
 	/** How many of those changes concern the routes of one server only. */
 	changesAtLeaves: number;
+	/** How many of them concern only the routes through tunnels. */
+	changesInTunnels: number;
+	/** Grows whenever the search for a route has asked a tunnel, or may have. */
+	tunnelsAsked: number;
 	/** Grows whenever the settings of cables or the power of devices may have changed. */
 	settings: number;
 };
@@ -109,6 +113,8 @@ export function createFabric(network: Network, prng: Prng): Fabric {
 		endOf,
 		version: 0,
 		changesAtLeaves: 0,
+		changesInTunnels: 0,
+		tunnelsAsked: 0,
 		settings: 0,
 	};
 }

@@ -27,7 +27,7 @@ import type {GroupDomain, LayerTwo, Quest} from './explore.types.ts';
 import {hopKey, isDropped, isParted, type Fabric} from './fabric.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
 import {BARE, type Around, type Gate, type RouteNode} from './frames.ts';
-import {versionBetween} from './route-versions.ts';
+import {versionBetween, versionOnCables} from './route-versions.ts';
 import {type FindRoute, withSharedRoutes} from './shared-routes.ts';
 
 export type Travel = {
@@ -142,8 +142,11 @@ const betweenPorts = (net: LayerTwo, from: PortEnd, to: PortEnd): RouteNode | nu
 /** A server sends to the last holder whose announcement it can hear. */
 function createHolderFinder(net: LayerTwo, known: ReturnType<typeof createRouteCache>): HolderOf {
 	const {fabric} = net;
-	const hears = (to: PortEnd, from: PortEnd): boolean =>
-		known(`${from.key} to ${to.key}`, () => betweenPorts(net, from, to)) !== null;
+	const hears = (to: PortEnd, from: PortEnd): boolean => {
+		// The stored answer does not say whether it came through a tunnel.
+		fabric.tunnelsAsked += 1;
+		return known(`${from.key} to ${to.key}`, () => betweenPorts(net, from, to)) !== null;
+	};
 	return ({holders}, asking) => {
 		const present = fabric.gatewayHolders.filter(holder => holders.includes(holder));
 		return present.length === 1
@@ -228,6 +231,7 @@ function createRouteCache(
 
 type KnownRoute = {
 	readonly to: FabricDevice;
+	versionOf: typeof versionBetween;
 	version: number;
 	route: RouteNode | null;
 };
@@ -238,13 +242,19 @@ function createUnicastCache(fabric: Fabric, find: FindRoute): FindRoute {
 	return (from, address) => {
 		let known = bySender[from.index]?.get(address);
 		if (known === undefined) {
-			known = {to: fabric.owners.get(address)?.device ?? from, version: -1, route: null};
+			known = {
+				to: fabric.owners.get(address)?.device ?? from,
+				versionOf: versionBetween,
+				version: -1,
+				route: null,
+			};
 			bySender[from.index]?.set(address, known);
 		}
-		const version = versionBetween(fabric, from, known.to);
-		if (known.version !== version) {
+		if (known.version !== known.versionOf(fabric, from, known.to)) {
+			const {tunnelsAsked} = fabric;
 			known.route = find(from, address);
-			known.version = version;
+			known.versionOf = fabric.tunnelsAsked === tunnelsAsked ? versionOnCables : versionBetween;
+			known.version = known.versionOf(fabric, from, known.to);
 		}
 		return known.route;
 	};

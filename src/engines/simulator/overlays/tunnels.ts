@@ -1,15 +1,17 @@
 /** Builds the parts of routes that cross a tunnel, where each frame becomes a packet on the underlay. */
+import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
-import type {Overlay, OverlayMember} from '../../../model/network/network.types.ts';
+import type {Overlay} from '../../../model/network/network.types.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
-import {memberOf} from '../../../model/overlays/_common.ts';
 import {tunnelChannelsAt} from '../../../model/workload/traffic/tunnel-channels.ts';
 import type {OverlayRouting, Quest} from '../net/explore.types.ts';
 import type {FabricDevice, PortEnd} from '../net/fabric.types.ts';
-import type {Around, Gate, PacketFacts, RouteNode} from '../net/frames.ts';
+import type {Gate, PacketFacts, RouteNode} from '../net/frames.ts';
 import type {World} from '../world.ts';
 import {throughQueue} from './tunnel-wires.ts';
+import {createUnderlayRoutes} from './underlay-routes.ts';
 
 /** The current state of an overlay's tunnels, which is queried when a frame reaches one. */
 export type TunnelState = {
@@ -29,12 +31,8 @@ type Options = {
 	readonly neighbours?: (from: DeviceId, kind: Quest['kind']) => readonly DeviceId[];
 };
 
-/** The limit on the overhead of nested tunnels. It ends the recursion for a tunnel that would carry its own packets. */
-const EXTRA_BYTES_MAX = 1000;
-
-export function daemonName(overlay: Pick<Overlay, 'id'>): DaemonName {
-	return `overlay:${overlay.id}`;
-}
+/** It is the same string each time, which every packet of the daemon looks up. */
+export const daemonName = onceEach(({id}: Pick<Overlay, 'id'>): DaemonName => `overlay:${id}`);
 
 /** A round trip passes the software at each of the two ends twice. */
 export const daemonPassMs = ({addedRttMs}: Overlay): number => addedRttMs / 4;
@@ -52,7 +50,10 @@ export function underlayRoute(
 export function connectTunnels(options: Options): OverlayRouting {
 	const {world, overlay, state, neighbours = otherEnds(overlay)} = options;
 	const {fabric} = world;
-	const endOf = ({device, port}: OverlayMember): PortEnd => fabric.endOf({device, port});
+	const underlayRoutes = createUnderlayRoutes(world, overlay);
+	const ends = new Map(overlay.members.map(member => [member.device, fabric.endOf(member)]));
+	const endOf = (id: DeviceId): PortEnd =>
+		ends.get(id) ?? bug(`${id} is no member of ${overlay.id}.`);
 	const gate = (passes: (load: PacketFacts) => boolean, delayMs = daemonPassMs(overlay)): Gate => ({
 		delayMs,
 		passes: (_atMs, load) => passes(load),
@@ -60,8 +61,7 @@ export function connectTunnels(options: Options): OverlayRouting {
 	});
 	return {
 		carriesMulticast: overlay.carriesMulticast,
-		neighbours: ({device: {id}}, kind) =>
-			neighbours(id, kind).map(peer => endOf(memberOf(overlay, peer))),
+		neighbours: ({device: {id}}, kind) => neighbours(id, kind).map(endOf),
 		relays: ({device}) => overlay.relays.includes(device.id),
 		tunnel: ({from, to}, around, next) => {
 			const [a, b] = [from.device.id, to.device.id];
@@ -70,12 +70,7 @@ export function connectTunnels(options: Options): OverlayRouting {
 				gate: gate(() => state.receives(a, b)),
 				next: [throughQueue(world, tunnelChannelsAt(overlay, b).receiving, next)],
 			};
-			const outer = wrap(overlay, from, around);
-			const {address, via} = underlayQuestion(world.network, overlay, {from: a, to: b});
-			const way =
-				outer.extraBytes > EXTRA_BYTES_MAX
-					? null
-					: world.router.unicast(from, address, {around: outer, last, via});
+			const way = underlayRoutes({from, to}, around, last);
 			const takes = (load: PacketFacts): boolean =>
 				state.sends(a, b) &&
 				(!isUncuttable(load) ||
@@ -89,18 +84,6 @@ export function connectTunnels(options: Options): OverlayRouting {
 
 function otherEnds({tunnels}: Overlay): (from: DeviceId) => readonly DeviceId[] {
 	return from => tunnels.flatMap(({a, b}) => (a === from ? [b] : b === from ? [a] : []));
-}
-
-function wrap(overlay: Overlay, from: FabricDevice, around: Around): Around {
-	const {underlayPort} = memberOf(overlay, from.device.id);
-	const underlay = from.device.ports.find(({name}) => name === underlayPort);
-	return {
-		extraBytes: around.extraBytes + overlay.overheadBytes,
-		pieceBytesMax: Math.min(
-			around.pieceBytesMax + overlay.overheadBytes,
-			overlay.splitsLargePackets ? (underlay?.mtuBytes ?? Infinity) : Infinity,
-		),
-	};
 }
 
 /** Whether a packet must not be fragmented. Multicast packets are exempt. */

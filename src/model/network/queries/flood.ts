@@ -2,13 +2,11 @@
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
 import type {PortRef} from '../network.types.ts';
-import {memberOf} from '../../overlays/_common.ts';
 import {isMemberUp, membersInUse} from './bond-members.ts';
 import {floodedPorts, portsTowards} from './flooded-ports.ts';
 import {overlayOf, portKey, type NetworkEnd} from './lookup.ts';
-import {underlayQuestion} from './nat.ts';
-import type {Arrival, Path, PathStep} from './path.types.ts';
-import {tunnelName} from './removal.ts';
+import type {Arrival, PathStep} from './path.types.ts';
+import {stepThrough, tunnelsFrom} from './tunnel-steps.ts';
 import type {View} from './view.types.ts';
 import {walkFrom, type Ground, type Reached} from './walk.ts';
 
@@ -105,8 +103,10 @@ function groundOf(
 				? null
 				: reached(view, to, {from, step: {kind: 'cable', cable: cable.id, direction}});
 		},
-		tunnel: (id, {device}, from) =>
-			throughTunnels(view, {id, multicast, from, device: device.device.id}),
+		tunnel: (id, {end, spot: from}, except) =>
+			multicast && !overlayOf(network, id).carriesMulticast
+				? []
+				: throughTunnels(view, {id, from, device: end.device.device.id, except}),
 		relays: (id, {device}) =>
 			overlayOf(network, id).relays.includes(device.device.id) && !isMute(device.device.id),
 		nicOf: bond => membersInUse(view, bond).at(member)?.port.name ?? null,
@@ -149,44 +149,22 @@ function reached(
 
 type Entry = {
 	readonly id: OverlayId;
-	readonly multicast: boolean;
 	readonly from: Arrival;
 	readonly device: DeviceId;
+	readonly except: ReadonlySet<DeviceId>;
 };
 
 function throughTunnels(
 	view: View,
-	{id, multicast, from, device}: Entry,
+	{id, from, device, except}: Entry,
 ): readonly Reached<NetworkEnd, Arrival>[] {
-	const overlay = overlayOf(view.network, id);
-	if (multicast && !overlay.carriesMulticast) {
-		return [];
-	}
-	return overlay.tunnels.flatMap(tunnel => {
-		const {a, b} = tunnel;
-		const peer = a === device ? b : b === device ? a : null;
-		const isDown = view.removal.tunnels.has(tunnelName(id, tunnel));
-		const path = peer === null || isDown ? null : tunnelPath(view, id, {from: device, to: peer});
-		if (peer === null || path === null) {
-			return [];
+	const ends: Reached<NetworkEnd, Arrival>[] = [];
+	for (const tunnel of tunnelsFrom(overlayOf(view.network, id), device)) {
+		const step = except.has(tunnel.to.device) ? null : stepThrough(view, tunnel);
+		const end = step && reached(view, tunnel.to, {from, step});
+		if (end !== null) {
+			ends.push(end);
 		}
-		const port = {device: peer, port: memberOf(overlay, peer).port};
-		const step: PathStep = {kind: 'tunnel', overlay: id, from: device, to: peer, path};
-		return reached(view, port, {from, step}) ?? [];
-	});
-}
-
-/** A tunnel lives while its packets get through both ways; `null`: it is dead. */
-function tunnelPath(
-	{network, removal, pathOf}: View,
-	id: OverlayId,
-	{from, to}: {readonly from: DeviceId; readonly to: DeviceId},
-): Path | null {
-	if (removal.overlays.has(id) || removal.devices.has(from) || removal.devices.has(to)) {
-		return null;
 	}
-	const overlay = overlayOf(network, id);
-	const there = pathOf(underlayQuestion(network, overlay, {from, to}));
-	const back = pathOf(underlayQuestion(network, overlay, {from: to, to: from}));
-	return back === null ? null : there;
+	return ends;
 }

@@ -5,19 +5,48 @@
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Device, Network} from '../network.types.ts';
+import {virtualGateways} from './address-holders.ts';
 import {passesFramesOn} from './flooded-ports.ts';
 import {deviceOf, lookupOf, portKey} from './lookup.ts';
+import type {Removal} from './removal.ts';
 
-export const leavesOf = onceEach((network: Network) => {
-	const leaves = network.devices.filter(device => isLeaf(network, device));
-	return {
-		servers: new Set(leaves.map(({id}) => id)),
-		byCable: new Map<CableId, DeviceId>(
-			leaves.flatMap(({id, ports}) =>
-				ports.flatMap(({cable}) => (cable === null ? [] : [[cable, id] as const])),
-			),
+export const leavesOf = onceEach((network: Network) =>
+	withCables(
+		network.devices.filter(
+			device => device.ports.every(({overlay}) => overlay === null) && isLeaf(network, device),
 		),
-	};
+	),
+);
+
+/** The servers that are leaves of the cables. They may have tunnels, and relay between those. */
+const underlayLeavesOf = onceEach((network: Network) =>
+	withCables(network.devices.filter(device => isLeaf(network, device))),
+);
+
+/**
+ * Returns the servers whose failure or cables make up a removal, if all are leaves of the cables. Then every path that crosses
+ * neither a tunnel nor one of them stays as it is. Returns `null` for any other removal.
+ */
+export function underlayLeavesIn(network: Network, removal: Removal): ReadonlySet<DeviceId> | null {
+	const {servers, byCable} = underlayLeavesOf(network);
+	const cables = [...removal.cables, ...removal.oneWayCuts.keys()];
+	const hit = [...removal.devices, ...cables.map(cable => byCable.get(cable))];
+	const leaves = hit.flatMap(server =>
+		server !== undefined && servers.has(server) ? [server] : [],
+	);
+	// Which firewall holds a gateway's address may depend on tunnels and on multicast.
+	return leaves.length === hit.length && virtualGateways(network).size === 0
+		? new Set(leaves)
+		: null;
+}
+
+const withCables = (leaves: readonly Device[]) => ({
+	servers: new Set(leaves.map(({id}) => id)),
+	byCable: new Map<CableId, DeviceId>(
+		leaves.flatMap(({id, ports}) =>
+			ports.flatMap(({cable}) => (cable === null ? [] : [[cable, id] as const])),
+		),
+	),
 });
 
 function isLeaf(network: Network, device: Device): boolean {
@@ -27,13 +56,13 @@ function isLeaf(network: Network, device: Device): boolean {
 	const {plugs, masters} = lookupOf(network);
 	return (
 		(network.routing ?? null) === null &&
-		device.ports.every(({name, overlay, over}) => {
+		device.ports.every(({name, over}) => {
 			const far = plugs.get(portKey({device: device.id, port: name}))?.to;
 			const endsAtSwitch =
 				far === undefined ||
 				(deviceOf(network, far.device).kind !== 'server' && !masters.has(portKey(far)));
 			const speaksStp = over?.kind === 'bridge' && over.spanningTree !== 'none';
-			return overlay === null && endsAtSwitch && !speaksStp;
+			return endsAtSwitch && !speaksStp;
 		})
 	);
 }

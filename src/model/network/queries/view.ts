@@ -1,7 +1,10 @@
 /** Views are kept for the whole network, for the removal that is asked about at present, and for a few that concern all servers. */
-import type {DeviceId} from '../../../core/ids.ts';
+import type {DeviceId, OverlayId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../network.types.ts';
+import {entangledOverlays} from './entangled-overlays.ts';
 import {findPath} from './find-path.ts';
+import {underlayLeavesIn} from './leaves.ts';
 import {lookupOf} from './lookup.ts';
 import {mlagState} from './mlag.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
@@ -74,7 +77,7 @@ function settledView(network: Network, removal: Removal): View {
 	if (speaking.size === 0) {
 		return newView(network, removal, new Set());
 	}
-	const deaf: View = {...newView(network, removal, speaking), pathOf: () => null};
+	const deaf: View = {...newView(network, removal, speaking), underlayPath: () => null};
 	const onCables = newView(network, removal, treeBlockedPorts(deaf));
 	const hasTunnels = network.overlays.some(overlay =>
 		overlay.members.some(({device, port}) => speaking.has(`${device}.${port}`)),
@@ -82,25 +85,79 @@ function settledView(network: Network, removal: Removal): View {
 	if (!hasTunnels) {
 		return onCables;
 	}
-	const withTunnels: View = {...newView(network, removal, speaking), pathOf: onCables.pathOf};
+	const withTunnels: View = {
+		...newView(network, removal, speaking),
+		underlayPath: onCables.underlayPath,
+	};
 	return newView(network, removal, treeBlockedPorts(withTunnels));
 }
 
+/** Only tunnels make use of it. A spanning tree may move any path. */
+function likenessOf(network: Network, removal: Removal): View['like'] {
+	if (
+		removal === NOTHING_REMOVED ||
+		network.overlays.length === 0 ||
+		speakingPorts(network).size > 0
+	) {
+		return null;
+	}
+	const except = underlayLeavesIn(network, removal);
+	return except && {whole: viewOf(network, NOTHING_REMOVED), except};
+}
+
+/** How deeply the tunnels of entangled overlays may lie in each other. It is a guess; GRE in tinc is two deep. */
+const NESTING_MAX = 4;
+
+const entangledIn = onceEach((network: Network): ReadonlySet<OverlayId> =>
+	entangledOverlays(newView(network, NOTHING_REMOVED, new Set())),
+);
+
 function newView(network: Network, removal: Removal, blockedPorts: ReadonlySet<string>): View {
+	const like = likenessOf(network, removal);
+	const mlag = mlagState(network, {
+		isDown: device => removal.devices.has(device),
+		isCut: cable => removal.cables.has(cable) || removal.oneWayCuts.has(cable),
+	});
+	return nestedView({network, removal, blockedPorts, mlag, like, bonds: new Map()}, NESTING_MAX);
+}
+
+/** Returns the same view with other NICs in use in its bonds. */
+export function viewWithBonds(view: View, bonds: View['bonds']): View {
+	return nestedView({...view, bonds, like: null}, NESTING_MAX);
+}
+
+/**
+ * No tunnel carries itself. So the packets of an entangled overlay travel in a view of their own: first in one without any such
+ * tunnel, then in one with those that were found alive there, and so on, `depth` times.
+ */
+function nestedView(
+	state: Pick<View, 'network' | 'removal' | 'blockedPorts' | 'mlag' | 'bonds' | 'like'>,
+	depth: number,
+): View {
+	const {network, removal, blockedPorts, mlag, bonds, like} = state;
+	let beneath: View | undefined;
 	const view: View = {
 		network,
 		lookup: lookupOf(network),
 		removal,
-		mlag: mlagState(network, {
-			isDown: device => removal.devices.has(device),
-			isCut: cable => removal.cables.has(cable) || removal.oneWayCuts.has(cable),
-		}),
+		mlag,
 		blockedPorts,
-		bonds: new Map(),
+		bonds,
+		like,
 		paths: new Map(),
 		floods: new Map(),
 		searchedFrom: new Set(),
-		pathOf: question => findPath(view, question),
+		underlayPath: (overlay, question) => {
+			const entangled = entangledIn(network);
+			if (!entangled.has(overlay)) {
+				return findPath(view, question);
+			}
+			if (depth === 0) {
+				return null;
+			}
+			beneath ??= nestedView({...state, like: null}, Math.min(depth, entangled.size) - 1);
+			return beneath.underlayPath(overlay, question) ?? findPath(beneath, question);
+		},
 	};
 	return view;
 }

@@ -1,4 +1,5 @@
 /** A network with something out of order, and what has been found out about it so far. */
+import type {DeviceId, OverlayId} from '../../../core/ids.ts';
 import type {Network} from '../network.types.ts';
 import type {Course} from './legs.ts';
 import type {Lookup, NetworkEnd} from './lookup.ts';
@@ -19,6 +20,8 @@ export type View = {
 	readonly floods: Map<string, ReadonlyMap<string, Arrival>>;
 	/** The ports, as `device.port`, from which a frame to one server has been followed. */
 	readonly searchedFrom: Set<string>;
-	/** How a packet travels in this view; tunnels ask it for their own packets. */
-	readonly pathOf: (question: PathQuestion) => Path | null;
+	/** The whole network, if this one differs from it only at the given leaves of the cables. */
+	readonly like: {readonly whole: View; readonly except: ReadonlySet<DeviceId>} | null;
+	/** How the packets of an overlay's tunnels travel. */
+	readonly underlayPath: (overlay: OverlayId, question: PathQuestion) => Path | null;
 };

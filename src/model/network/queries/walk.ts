@@ -30,7 +30,7 @@ export type AtPort<End> = {
 
 /** The network that a frame walks through. `Spot` is the caller's own record of how the frame reached a device. */
 export type Ground<End, Spot> = {
-	readonly lookup: Pick<Lookup, 'masters' | 'vlanPorts'>;
+	readonly lookup: Pick<Lookup, 'masters' | 'overlays' | 'vlanPorts'>;
 	/** Ports that a spanning tree keeps from forwarding, as `device.port`. */
 	readonly blockedPorts: ReadonlySet<string>;
 	readonly isMulticast: boolean;
@@ -41,8 +41,12 @@ export type Ground<End, Spot> = {
 	readonly isMemberUp: (port: End) => boolean;
 	/** Crosses the cable at this port. Returns `null` if nothing gets through, and `undefined` if there is no cable. */
 	readonly cross: (out: End, from: Spot) => Reached<End, Spot> | null | undefined;
-	/** Crosses the overlay's tunnels that begin at this port. */
-	readonly tunnel: (overlay: OverlayId, out: End, from: Spot) => readonly Reached<End, Spot>[];
+	/** Crosses the overlay's tunnels that begin at this port, except those to the given members. */
+	readonly tunnel: (
+		overlay: OverlayId,
+		out: Reached<End, Spot>,
+		except: ReadonlySet<DeviceId>,
+	) => readonly Reached<End, Spot>[];
 	/** Whether a frame that was sent into a tunnel fails to reach this spot. The sender does not know, so no relay makes up for it. */
 	readonly isLostInTunnel?: (spot: Spot) => boolean;
 	/** Whether this member passes on what came out of one tunnel into its others. */
@@ -75,13 +79,21 @@ type Frame<End, Spot> = Reached<End, Spot> & {readonly tag: number};
 /** The state of a walk at the point where its frame leaves through a bond. */
 export type SoFar = {
 	readonly tag: number;
-	/** The bridges, bonds and overlay members that have forwarded the frame, for each VLAN. */
+	/** The bridges and bonds that have forwarded the frame, for each VLAN. */
 	readonly passed: ReadonlySet<string>;
+	/** By overlay and VLAN. */
+	readonly meshes: ReadonlyMap<string, Mesh>;
 };
+
+/** The members of an overlay that have sent the frame into their tunnels, and all that have it. */
+type Mesh = {readonly senders: Set<DeviceId>; readonly holders: Set<DeviceId>};
+
+const NOBODY: ReadonlySet<DeviceId> = new Set();
 
 type Walk<End, Spot> = {
 	readonly ground: Ground<End, Spot>;
 	readonly passed: Set<string>;
+	readonly meshes: Map<string, Mesh>;
 	/** The queue of frames, which grows during the walk. */
 	readonly pending: Frame<End, Spot>[];
 	readonly loops: Set<DeviceId>;
@@ -98,7 +110,11 @@ export function walkFrom<End extends AtPort<End>, Spot>(
 	soFar?: SoFar,
 ): ReadonlySet<DeviceId> {
 	const passed = new Set(soFar?.passed);
-	const walk: Walk<End, Spot> = {ground, passed, pending: [], loops: new Set()};
+	const meshes = new Map<string, Mesh>();
+	soFar?.meshes.forEach(({senders, holders}, key) => {
+		meshes.set(key, {senders: new Set(senders), holders: new Set(holders)});
+	});
+	const walk: Walk<End, Spot> = {ground, passed, meshes, pending: [], loops: new Set()};
 	leave(walk, tagged(start, soFar?.tag ?? 0));
 	for (const next of walk.pending) {
 		arrive(walk, next);
@@ -121,7 +137,7 @@ function leave<End extends AtPort<End>, Spot>(
 	}
 	const {over, overlay} = end.port;
 	if (overlay !== null) {
-		enterTunnels(walk, overlay, frame);
+		enterTunnels(walk, frame, {overlay, isRelayed: false});
 	} else if (over?.kind === 'vlan' && tag === 0) {
 		leave(walk, {end: beside(end, over.port), tag: over.tag, spot});
 	} else if (over?.kind === 'bond') {
@@ -136,10 +152,12 @@ function leaveBond<End extends AtPort<End>, Spot>(
 	{mode, ports}: BondPort,
 	{end, tag, spot}: Frame<End, Spot>,
 ): void {
-	const {ground, passed} = walk;
+	const {ground, passed, meshes} = walk;
 	// The other end treats the bond as one port, so it never sends the frame back into it.
 	passed.add(bondKey(end.key, tag));
-	for (const nic of mode === 'broadcast' ? ports : [ground.nicOf(end, spot, {tag, passed})]) {
+	for (const nic of mode === 'broadcast'
+		? ports
+		: [ground.nicOf(end, spot, {tag, passed, meshes})]) {
 		if (nic !== null) {
 			leave(walk, {end: beside(end, nic), tag, spot});
 		}
@@ -151,24 +169,36 @@ function leaveBond<End extends AtPort<End>, Spot>(
  * graph.c, mst_kruskal).
  */
 function enterTunnels<End extends AtPort<End>, Spot>(
-	{ground, passed, pending}: Walk<End, Spot>,
-	overlay: OverlayId,
-	{end, tag, spot, isRelayed = false}: Frame<End, Spot> & {readonly isRelayed?: boolean},
+	{ground, meshes, pending}: Walk<End, Spot>,
+	frame: Frame<End, Spot>,
+	{overlay, isRelayed}: {readonly overlay: OverlayId; readonly isRelayed: boolean},
 ): void {
-	const keyOf = (at: End, what: string): string =>
-		`${overlay} ${what} ${at.device.device.id} ${tag}`;
-	if (passed.has(keyOf(end, 'from')) || (!isRelayed && ground.isMuteTap?.(end) === true)) {
+	const {end, tag} = frame;
+	const {senders, holders} = meshOf(meshes, spaced(overlay, tag));
+	const member = end.device.device.id;
+	if (senders.has(member) || (!isRelayed && ground.isMuteTap?.(end) === true)) {
 		return;
 	}
-	passed.add(keyOf(end, 'from')).add(keyOf(end, 'to'));
-	for (const reached of ground.tunnel(overlay, end, spot)) {
-		if (!isRelayed || !passed.has(keyOf(reached.end, 'to'))) {
-			passed.add(keyOf(reached.end, 'to'));
-			if (ground.isLostInTunnel?.(reached.spot) !== true) {
-				pending.push(tagged(reached, tag));
-			}
+	senders.add(member);
+	holders.add(member);
+	if (isRelayed && holders.size === ground.lookup.overlays.get(overlay)?.members.length) {
+		return;
+	}
+	for (const reached of ground.tunnel(overlay, frame, isRelayed ? holders : NOBODY)) {
+		holders.add(reached.end.device.device.id);
+		if (ground.isLostInTunnel?.(reached.spot) !== true) {
+			pending.push(tagged(reached, tag));
 		}
 	}
+}
+
+function meshOf(meshes: Map<string, Mesh>, key: string): Mesh {
+	let mesh = meshes.get(key);
+	if (mesh === undefined) {
+		mesh = {senders: new Set(), holders: new Set()};
+		meshes.set(key, mesh);
+	}
+	return mesh;
 }
 
 function arrive<End extends AtPort<End>, Spot>(
@@ -181,7 +211,7 @@ function arrive<End extends AtPort<End>, Spot>(
 	if (device.kind === 'server') {
 		const {overlay} = end.port;
 		if (overlay !== null && ground.relays(overlay, end)) {
-			enterTunnels(walk, overlay, {...frame, isRelayed: true});
+			enterTunnels(walk, frame, {overlay, isRelayed: true});
 		}
 		if (overlay === null || ground.isMuteTap?.(end) !== true) {
 			rise(walk, frame);

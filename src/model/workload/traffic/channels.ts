@@ -2,7 +2,7 @@
  * The cables that flows cross in the forecast. A bond's hash picks one member for each flow, and nobody knows which in advance.
  * So routes are found once for each "lane": in lane 0 every bond uses its first member, in lane 1 its second, and so on.
  */
-import type {CableId} from '../../../core/ids.ts';
+import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Cable, Network} from '../../network/network.types.ts';
@@ -14,7 +14,7 @@ import type {PathStep} from '../../network/queries/path.types.ts';
 import {NOTHING_REMOVED, type CableDirection, type Removal} from '../../network/queries/removal.ts';
 import {isServerQueue} from '../../network/queries/server-queue.ts';
 import {queuesOf} from '../../network/queries/shared-queues.ts';
-import {viewOf} from '../../network/queries/view.ts';
+import {viewOf, viewWithBonds} from '../../network/queries/view.ts';
 import type {View} from '../../network/queries/view.types.ts';
 import type {Flow} from '../../network/traffic.types.ts';
 import {tunnelChannelsAt, type TunnelChannel} from './tunnel-channels.ts';
@@ -85,15 +85,7 @@ const lanesIn = onceEach((view: View): readonly Lane[] => {
 			const first = lane % Math.max(1, members.length);
 			return [key, [...members.slice(first), ...members.slice(0, first)]] as const;
 		});
-		const own: View = {
-			...view,
-			bonds: new Map(rotated),
-			paths: new Map(),
-			floods: new Map(),
-			searchedFrom: new Set(),
-			pathOf: question => findPath(own, question),
-		};
-		return laneIn(own, lane);
+		return laneIn(viewWithBonds(view, new Map(rotated)), lane);
 	});
 });
 
@@ -111,27 +103,36 @@ function laneIn(view: View, lane: number): Lane {
 }
 
 /** Reuses the route objects that a failure does not touch. It reuses none if spanning tree or tunnels may have moved any route. */
-function unchangedRoutes({network, removal, mlag, blockedPorts}: View, lane: number): Lane {
-	if (removal === NOTHING_REMOVED) {
+function unchangedRoutes(view: View, lane: number): Lane {
+	const {network, removal, mlag, blockedPorts} = view;
+	const lost = removal === NOTHING_REMOVED ? null : touchedCables(view);
+	if (lost === null) {
 		return () => null;
 	}
 	const whole = viewOf(network, NOTHING_REMOVED);
 	const healthy = lanesIn(whole)[lane];
 	const isTreeMoved = [...blockedPorts].some(port => !whole.blockedPorts.has(port));
-	if (healthy === undefined || isTreeMoved || mlag.isDualActive || network.overlays.length > 0) {
+	if (healthy === undefined || isTreeMoved || mlag.isDualActive) {
 		return () => null;
 	}
-	const lost = new Set([
-		...removal.cables,
-		...mlag.suspended,
-		...network.cables
-			.filter(({a, b}) => removal.devices.has(a.device) || removal.devices.has(b.device))
-			.map(({id}) => id),
-	]);
 	return ends => {
 		const route = healthy(ends);
 		return route?.cables.some(cable => lost.has(cable)) === false ? route : null;
 	};
+}
+
+/** Returns the cables whose routes a failure may change, or `null` if it may change any. */
+function touchedCables({network, removal, mlag, like}: View): ReadonlySet<CableId> | null {
+	const cablesOf = (devices: ReadonlySet<DeviceId>): readonly CableId[] =>
+		network.cables
+			.filter(({a, b}) => devices.has(a.device) || devices.has(b.device))
+			.map(({id}) => id);
+	if (network.overlays.length === 0) {
+		return new Set([...removal.cables, ...mlag.suspended, ...cablesOf(removal.devices)]);
+	}
+	// A tunnel also dies with its way back, which may take another cable of the same server.
+	const losesTunnels = removal.overlays.size + removal.tunnels.size > 0;
+	return like === null || losesTunnels ? null : new Set(cablesOf(like.except));
 }
 
 function findRoute(view: View, ends: FlowEnds): ChannelRoute | null {

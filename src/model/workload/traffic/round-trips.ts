@@ -77,9 +77,11 @@ function changedLoads(
 	{ring, loads}: Question,
 	{before, after}: {readonly before: Lane; readonly after: Lane},
 ): readonly Load[] {
+	// The flows that remain may fill the queue of a tunnel's software, which is on no cable. So with tunnels every load is tried again.
+	const hasTunnels = network.overlays.length > 0;
 	const hasMoved = (ends: FlowEnds): boolean => {
 		const route = after(ends);
-		return route !== null && route !== before(ends);
+		return route !== null && (hasTunnels || route !== before(ends));
 	};
 	if (pairsOf(ring).some(({there, back}) => hasMoved(there) || hasMoved(back))) {
 		return loads;

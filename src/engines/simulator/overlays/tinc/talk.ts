@@ -1,5 +1,6 @@
 /** What a tinc node says to others over its meta connections, and that frames take other ways from now on. */
 import type {DeviceId} from '../../../../core/ids.ts';
+import {noteChangeInTunnels} from '../../net/route-versions.ts';
 import {after} from '../../world.ts';
 import type {Meta, MetaMessage, Tinc, TincNode} from './tinc.types.ts';
 
@@ -8,7 +9,7 @@ const MESSAGES_PER_SEGMENT = 28;
 
 /** Ways that were worked out before are no longer the ones. */
 export function changed({world}: Tinc): void {
-	world.fabric.version += 1;
+	noteChangeInTunnels(world.fabric);
 }
 
 export function isActive(node: TincNode | undefined, peer: DeviceId): boolean {

@@ -16,7 +16,7 @@
 import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
 import type {TincOptions} from '../../../../model/overlays/tinc.ts';
-import {memberOf} from '../../../../model/overlays/_common.ts';
+import {memberOf, peersOf} from '../../../../model/overlays/_common.ts';
 import {closeSocket, openSocket} from '../../hosts/connection.ts';
 import type {World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
@@ -29,7 +29,7 @@ import {accept, checkConnections, connectTo, dropAll} from './meta.ts';
 import {moveProbes, takeProbe} from './probes.ts';
 import {isHeard, straightKey} from './seal.ts';
 import {wholeBytesMax} from './sizes.ts';
-import {changed, isActive} from './talk.ts';
+import {changed} from './talk.ts';
 import {catchUp, later} from './timers.ts';
 import type {UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 
@@ -99,9 +99,11 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 			start(tinc, node);
 		});
 	}
+	const peerCounts = [...nodes.values()].map(
+		node => [node, peersOf(overlay, node.id).length] as const,
+	);
 	return {
-		allTunnelsUp: () =>
-			overlay.tunnels.every(({a, b}) => isActive(nodes.get(a), b) && isActive(nodes.get(b), a)),
+		allTunnelsUp: () => peerCounts.every(([node, count]) => node.active.size === count),
 		// Every ping and probe is simulated, so only their worst timing is left to try.
 		hearEverybody: () => {
 			if (failsAfterPing) {
@@ -113,10 +115,14 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 
 /** To whom the node itself sends frames: straight over UDP, or over the connection that they share. */
 function straightTo({hops, peers}: TincNode): readonly DeviceId[] {
-	return [...hops].flatMap(([to, hop]) => {
-		const peer = peers.get(to);
-		return hop === to || (peer !== undefined && straightKey(peer) !== null) ? [to] : [];
+	const straight: DeviceId[] = [];
+	hops.forEach((hop, to) => {
+		const peer = hop === to ? undefined : peers.get(to);
+		if (hop === to || (peer !== undefined && straightKey(peer) !== null)) {
+			straight.push(to);
+		}
 	});
+	return straight;
 }
 
 function start(tinc: Tinc, node: TincNode): void {
