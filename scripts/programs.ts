@@ -17,6 +17,7 @@ const BENCHMARKS: readonly Program[] = [
 	['panel', 'build/test/bench/panel.js', 'the precision and speed of the patch panel'],
 	['shipped', 'build/test/bench/shipped.js', 'the time of check for each shipped design'],
 	['simulator', 'build/test/bench/simulator.js', 'the speed of the simulator'],
+	['tunnels', 'build/test/bench/tunnels.js', 'the time of prove and check, by kind of tunnel'],
 ];
 
 const RECORDERS: readonly Program[] = [

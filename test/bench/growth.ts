@@ -10,16 +10,15 @@
  *   npm run bench growth -- --plain                 servers without bonds, on two independent switches
  *   npm run bench growth -- --limit 600             seconds that one command may take; default 300
  */
-import {spawn} from 'node:child_process';
-import {once} from 'node:events';
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
 import {availableParallelism, cpus, tmpdir} from 'node:os';
-import {join, resolve} from 'node:path';
+import {join} from 'node:path';
 import {parseArgs} from 'node:util';
 import {companyDesign} from '../_support/company-design.ts';
 import {LAST_RELEASE} from '../released/_support/releases.ts';
 import {builtFolder} from './_support/built-folder.ts';
 import {exponentOf} from './_support/growth.ts';
+import {runCommand, type Figures} from './_support/run-command.ts';
 
 const {values: options} = parseArgs({
 	options: {
@@ -32,17 +31,7 @@ const {values: options} = parseArgs({
 	},
 });
 
-/** Worker threads count with their process. */
-const REPORT_USAGE = String.raw`data:text/javascript,import {writeSync} from 'node:fs';
-	process.on('exit', () => writeSync(2, '\nusage ' + JSON.stringify(process.resourceUsage())))`;
-
 type Size = {readonly nodes: number; readonly guests: number};
-type Figures = {
-	readonly wallS: number;
-	readonly cpuS: number;
-	readonly memoryMiB: number;
-	readonly silentS: number;
-};
 type Row = Size & {readonly build: string; readonly figures: Figures | null};
 
 const scratch = mkdtempSync(join(tmpdir(), 'ringproof-growth-'));
@@ -136,37 +125,11 @@ async function measure(folder: string, {nodes, guests}: Size): Promise<Figures |
 		join(scratch, 'company.yaml'),
 		(options.plain ? plainDesign : companyDesign)(nodes, guests),
 	);
-	const command = [
-		resolve(folder, 'build/src/cli/main.js'),
+	const words = [
 		options.command,
 		'company.yaml',
 		...(options.command === 'prove' ? ['--engine', 'simulator'] : []),
 		...(options.command === 'plan' ? ['--rolling', 'nodes'] : []),
 	];
-	const times = [performance.now()];
-	const child = spawn(process.execPath, ['--import', REPORT_USAGE, ...command], {
-		cwd: scratch,
-		stdio: ['ignore', 'ignore', 'pipe'],
-		timeout: 1000 * Number(options.limit),
-		killSignal: 'SIGKILL',
-	});
-	let log = '';
-	child.stderr.on('data', (chunk: Buffer) => {
-		log += chunk.toString();
-		times.push(performance.now());
-	});
-	await once(child, 'close');
-	if (child.killed) {
-		return null;
-	}
-	if (child.exitCode === null || child.exitCode > 2) {
-		throw new Error(`The command came to no verdict:\n${log}`);
-	}
-	const usage = JSON.parse(log.split('\nusage ').at(-1) ?? '') as NodeJS.ResourceUsage;
-	return {
-		wallS: (performance.now() - (times[0] ?? 0)) / 1000,
-		cpuS: (usage.userCPUTime + usage.systemCPUTime) / 1e6,
-		memoryMiB: usage.maxRSS / 1024,
-		silentS: Math.max(...times.map((ms, index) => ms - (times[index - 1] ?? ms))) / 1000,
-	};
+	return runCommand(words, {checkout: folder, cwd: scratch, limitS: Number(options.limit)});
 }
