@@ -37,35 +37,7 @@ import type {UdpProbe, Tinc, TincNode} from './tinc.types.ts';
 const START_MS = 50;
 
 export function createTinc(world: World, overlay: Overlay, options: TincOptions): SimulatedOverlay {
-	const nodes = new Map<DeviceId, TincNode>();
-	for (const {device} of overlay.members) {
-		const host = world.hosts.get(device);
-		if (host !== undefined) {
-			nodes.set(device, {
-				world,
-				id: device,
-				host,
-				member: memberOf(overlay, device),
-				draws: world.prng.fork(`tinc ${overlay.id} ${device}`),
-				socket: null,
-				frozen: false,
-				starts: 0,
-				overdue: [],
-				graph: createGraph(overlay.members.map(member => member.device)),
-				hops: new Map(),
-				pastRequests: new Map(),
-				connections: new Set(),
-				active: new Map(),
-				unflushed: [],
-				backoffMs: new Map(),
-				lostMs: new Map(),
-				peers: new Map(),
-				keysMade: 0,
-				keysFor: new Map(),
-				frameBytesMax: new Map(),
-			});
-		}
-	}
+	const nodes = createNodes(world, overlay);
 	// A run's first fault comes soon after the start, so always at about the same point between two pings. A late ping makes the
 	// outage longest, but an early one slows the return after the repair. So the seeds take turns, and any two in a row try both.
 	const failsAfterPing = world.seed % 2 === 0;
@@ -111,6 +83,39 @@ export function createTinc(world: World, overlay: Overlay, options: TincOptions)
 			}
 		},
 	};
+}
+
+function createNodes(world: World, overlay: Overlay): ReadonlyMap<DeviceId, TincNode> {
+	const nodes = new Map<DeviceId, TincNode>();
+	for (const {device} of overlay.members) {
+		const host = world.hosts.get(device);
+		if (host !== undefined) {
+			nodes.set(device, {
+				world,
+				id: device,
+				host,
+				member: memberOf(overlay, device),
+				draws: world.prng.fork(`tinc ${overlay.id} ${device}`),
+				socket: null,
+				frozen: false,
+				starts: 0,
+				overdue: [],
+				graph: createGraph(overlay.members.map(member => member.device)),
+				hops: new Map(),
+				pastRequests: new Map(),
+				connections: new Set(),
+				active: new Map(),
+				unflushed: [],
+				backoffMs: new Map(),
+				lostMs: new Map(),
+				peers: new Map(),
+				keysMade: 0,
+				keysFor: new Map(),
+				frameBytesMax: new Map(),
+			});
+		}
+	}
+	return nodes;
 }
 
 /** To whom the node itself sends frames: straight over UDP, or over the connection that they share. */
