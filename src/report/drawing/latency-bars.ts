@@ -69,7 +69,8 @@ export function crossingText(answer: LatencyAnswer | undefined): string | null {
 		return null;
 	}
 	const figures = crossing.map(
-		({typicalMs, highMs, when}) => `${formatRoundTrips(typicalMs, highMs && typicalMs)} ${when}`,
+		({lowMs, typicalMs, highMs, when}) =>
+			`${highMs === null ? formatRoundTrips(lowMs, null) : formatRoundTrips(typicalMs)} ${when}`,
 	);
 	return [`Typically ${joined(figures)}.`, ...allowanceSentences(answer, crossing)].join(' ');
 }

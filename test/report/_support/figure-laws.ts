@@ -16,6 +16,7 @@ import {crossingText} from '../../../src/report/drawing/latency-bars.ts';
 import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {latencyFacts} from '../../../src/report/summary/latency-facts.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
+import {isUnformed} from '../../../src/judge/scoring/answers/standing.ts';
 
 const breaches = (laws: Record<string, boolean>): string[] =>
 	Object.keys(laws).filter(law => laws[law] !== true);
@@ -100,7 +101,11 @@ export function tableBreaches(result: Result): string[] {
 			open.every(({checks}) => !checks.some(id => SLOW_RECOVERY.has(id))) ||
 			paths.length === 0 ||
 			paths.some(row => !ticked.includes(row)),
-		'a tunnel’s line shows its time to recover':
+		'quorum holds in no line if the cluster does not form':
+			!isUnformed(result) ||
+			lines.every(({tone, cells}) => tone !== 'pass' && !cells.includes('holds')),
+		'a tunnel’s line shows its time to recover in a cluster that forms':
+			isUnformed(result) ||
 			tunnelMs === 0 ||
 			tunnels.length === 0 ||
 			tunnels.some(({cells}) => cells.join().includes(formatDurationMs(tunnelMs))),
