@@ -197,3 +197,25 @@ test('an OSD without a cluster network raises no alarm', async t => {
 		'ceph-osd[4]: 2026-03-03 10:00:00.000000 7f0000000700 -1 Public network was set, but cluster network was not set';
 	t.like(await explainAlone([0, line]), {outage: null, unrest: null});
 });
+
+for (const [first, second, nodes] of [
+	['node1.log', 'node2.log', ['node1', 'node2']],
+	['node-1-messages.txt', 'node-2-messages.txt', ['node-1', 'node-2']],
+	['a/var/log/messages', 'b/var/log/messages', ['a', 'b']],
+	['a/node.log', 'b/node.log', ['a', 'b']],
+	['messages', 'messages.1', ['this-node']],
+	['pve/corosync.log', 'pve/messages-20260609', ['this-node']],
+	['node1.log', 'node1-corosync.log', ['this-node']],
+] as const) {
+	test(`${first} and ${second}, which both log as localhost, are ${nodes.join(' and ')}`, async t => {
+		const {logs, open} = await explainFiles({
+			[first]: [`Jun  9 14:00:00 localhost ${CRON}`, `Jun  9 14:02:00 localhost ${BOOT}`],
+			[second]: [`Jun  9 14:00:30 localhost ${CRON}`, `Jun  9 14:10:00 localhost ${CRON}`],
+		});
+		t.deepEqual(logs.members.map(({name}) => name).sort(), [...nodes]);
+		t.is(
+			open.some(line => line.includes('their paths name the nodes')),
+			nodes.length > 1,
+		);
+	});
+}

@@ -87,10 +87,14 @@ const NVME_KERNEL: readonly Rule[] = [
 /** DRBD 9 logs each change of state behind the name of its resource (drbd_state.c, print_state_change). */
 const DRBD_KERNEL: readonly Rule[] = [
 	{
-		// A peer that disconnects on purpose leads to `TearDown` instead.
+		// A peer that disconnects on purpose leads to `TearDown` instead. DRBD 8 has only one peer, and does not name it.
 		pattern:
-			/\b(?:drbd ([\w.-]+)|(drbd\d+):).{0,120}conn\( (?:Connected|Sync\w+) -> (?:NetworkFailure|Timeout|BrokenPipe) \)/,
-		sign: names => ({kind: 'replica-lost', what: names.join('')}),
+			/\b(?:drbd ([\w.-]+)(?:(?:\/\d+ drbd\d+)? ([\w.-]+)(?=:))?|(drbd\d+):).{0,120}(?:conn\( (?:Connected|Sync\w+) -> (?:NetworkFailure|Timeout|BrokenPipe) \)|PingAck did not arrive in time)/,
+		sign: ([resource = '', peer = '', device = '']) => ({
+			kind: 'replica-lost',
+			what: resource + device,
+			...(peer !== '' && {names: [peer]}),
+		}),
 	},
 	{
 		pattern:

@@ -19,6 +19,7 @@ export type ClusterLog = {
 	/** Whether the logs have times. Without them, lines stand for seconds. */
 	readonly isTimed: boolean;
 	readonly stack: Stack;
+	readonly localhosts: MergedLog['localhosts'];
 	/** Whether some of corosync's lines were not understood, for example because they are shortened. */
 	readonly isRingUnclear: boolean;
 	/** The longest time from a fault to the membership that follows from it: token and consensus timeout. */
@@ -51,6 +52,7 @@ export function clusterLogOf(merged: MergedLog, nodelist: Nodelist, {correct}: C
 		isTimed,
 		ofKind,
 		detectionMs,
+		localhosts: merged.localhosts,
 		stack: stackOf(merged.programs),
 		isRingUnclear: merged.programs.some(
 			({name, unknownCount = 0}) => name === 'corosync' && unknownCount > 0,

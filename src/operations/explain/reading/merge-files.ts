@@ -6,7 +6,7 @@ import {SINCE} from '../../../engines/logs/lines/line.types.ts';
 import {lineReader} from '../../../engines/logs/lines/read-line.ts';
 import {ids} from '../../../engines/logs/words/sign.types.ts';
 import {type FileLine, fileReader} from './file-reader.ts';
-import {hostOfFile, nameOf, UNNAMED} from './host-names.ts';
+import {hostOfFile, nameOf, namesOfLocalhosts, UNNAMED} from './host-names.ts';
 import type {MergedLog, Observation, BootSpan} from './observation.types.ts';
 import {type Timed, undoClockChanges} from './summer-time.ts';
 import {type Pulse, type Track, trackWriter, type TrackWriter} from './tracks.ts';
@@ -21,7 +21,8 @@ export type LogMerger = {
 
 type Writing = {
 	readonly tracks: TrackWriter[];
-	readonly nodeids: Map<string, number>;
+	/** The node id that a track's node has logged as its own. */
+	readonly nodeids: Map<TrackWriter, number>;
 	readonly peerNames: Map<number, string>;
 	/** What is left to do when all files have been read. */
 	readonly atEnd: (() => void)[];
@@ -77,7 +78,7 @@ function readerOf(writing: Writing, file: string, nowUnixMs: number): (line: str
 			writing.zoneMinutes ??= zoneMinutes;
 			track.add(line, isMarked);
 			isMarked = false;
-			learnNames(writing, line);
+			learnNames(writing, track, line);
 			writing.programs.add(file, line);
 		},
 	});
@@ -100,7 +101,11 @@ function hostFollower(): (host: string | null) => string | null {
 	};
 }
 
-function learnNames({nodeids, peerNames}: Writing, {signs, logged}: FileLine): void {
+function learnNames(
+	{nodeids, peerNames}: Writing,
+	track: TrackWriter,
+	{signs, logged}: FileLine,
+): void {
 	for (const {kind, what = '', nodes = [], names = []} of signs) {
 		if (kind === 'peer-name') {
 			nodes.forEach((id, index) => peerNames.set(id, nameOf(names[index] ?? '')));
@@ -109,7 +114,7 @@ function learnNames({nodeids, peerNames}: Writing, {signs, logged}: FileLine): v
 			const own = what.split(',').filter(member => ids(member)[1] === logged.pid);
 			const [id] = own.length === 1 ? ids(own[0]) : [];
 			if (id !== undefined) {
-				nodeids.set(nameOf(logged.host), id);
+				nodeids.set(track, id);
 			}
 		}
 	}
@@ -127,7 +132,8 @@ function mergeTracks({
 	const all = writers.map(writer => writer.finish());
 	const telling = all.filter(({observations}) => observations.length > 0);
 	const since = SINCE.find(one => (telling.length > 0 ? telling : all).some(t => t.since === one));
-	const nodeOf = nodeNamer(all);
+	const localhosts = namesOfLocalhosts(filesOfLocalhost(all));
+	const nodeOf = nodeNamer(all, localhosts);
 	all.forEach(track => {
 		const node = nodeOf(track);
 		track.observations.forEach(observation => (observation.node = node));
@@ -145,7 +151,13 @@ function mergeTracks({
 	const byNode = [...groupBy(tracks, nodeOf)].map(([node, own]) => nodeLogOf(node, own));
 	const others = all.filter(track => track.since !== since);
 	return {
-		nodeids,
+		nodeids: new Map(
+			writers.flatMap((writer, index) => {
+				const [id, track] = [nodeids.get(writer), all[index]];
+				return id === undefined || track === undefined ? [] : [[nodeOf(track), id] as const];
+			}),
+		),
+		localhosts: [...new Set(localhosts.values())].sort(),
 		peerNames,
 		lineCount,
 		zoneMinutes,
@@ -161,16 +173,26 @@ function mergeTracks({
 	};
 }
 
-function nodeNamer(all: readonly Track[]): (track: Track) => string {
-	const hostsOf = (tracks: readonly Track[]) => [
-		...new Set(tracks.flatMap(({host}) => host ?? [])),
-	];
+const hostsOf = (tracks: readonly Track[]): readonly string[] => [
+	...new Set(tracks.flatMap(({host}) => host ?? [])),
+];
+
+const filesOfLocalhost = (all: readonly Track[]): readonly string[] =>
+	[...groupBy(all, ({file}) => file)].flatMap(([file, own]) =>
+		hostsOf(own).join() === UNNAMED ? file : [],
+	);
+
+function nodeNamer(
+	all: readonly Track[],
+	localhosts: ReadonlyMap<string, string>,
+): (track: Track) => string {
+	const inAll = [...new Set(all.flatMap(({host, file}) => localhosts.get(file) ?? host ?? []))];
 	return ({host, file}) => {
 		const inFile = hostsOf(all.filter(one => one.file === file));
 		// A file that begins with a boot has lines of `localhost` before the node knows its name.
 		return host === UNNAMED && inFile.length === 2
 			? (inFile.find(name => name !== UNNAMED) ?? host)
-			: (host ?? hostOfFile(file, {inAll: hostsOf(all), inFile}));
+			: (localhosts.get(file) ?? host ?? hostOfFile(file, {inAll, inFile}));
 	};
 }
 

@@ -83,13 +83,16 @@ function withSilent(
 		isAllNamed &&= name !== undefined;
 		all.set(name === undefined || all.has(name) ? `node-${id}` : name, id);
 	}
-	// Without corosync’s lines no node id is known, and members are those that run or are named by cluster daemons.
+	// Without corosync’s lines no node id is known, and members are those that run or are named by cluster daemons, or else by DRBD.
 	const daemons = bootSpans.filter(
 		({sources}) => sources.has('corosync') || sources.has('cluster') || sources.has('ha'),
 	);
 	const rest =
 		daemons.length + all.size === 0
-			? heard
+			? [
+					...heard,
+					...observations.flatMap(({kind, names = []}) => (kind === 'replica-lost' ? names : [])),
+				]
 			: [...daemons.map(({node}) => node), ...namesOf(observations)];
 	for (const name of isAllNamed ? rest : []) {
 		all.set(name, all.get(name) ?? maxOf(all.values(), 0) + 1);

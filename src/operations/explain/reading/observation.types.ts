@@ -40,6 +40,8 @@ export type MergedLog = {
 	readonly nodeids: ReadonlyMap<string, number>;
 	/** The nodes' names by node id, including nodes whose log is missing. */
 	readonly peerNames: ReadonlyMap<number, string>;
+	/** The nodes that all log as `localhost`, and are named after their files. */
+	readonly localhosts: readonly string[];
 	readonly lineCount: number;
 	readonly programs: readonly LoggedProgram[];
 	/** The origin of the times, or `null` if no line has a time or a meaning. */

@@ -33,6 +33,7 @@ export function renamed(
 			...merged,
 			nodeids: new Map([...merged.nodeids].map(([name, id]) => [nameOf(name), id])),
 			peerNames: new Map([...merged.peerNames].map(([id, name]) => [id, nameOf(name)])),
+			localhosts: merged.localhosts.map(nameOf),
 			programs: merged.programs.map(program => ({
 				...program,
 				name: textOf(program.name),

@@ -149,7 +149,8 @@ const WORDS: ReadonlyMap<LogEventKind, Describe> = new Map<LogEventKind, Describ
 	],
 	[
 		'replica-lost',
-		({node, what = ''}) => `DRBD on ${node} lost its connection to a peer of ${what}`,
+		({node, what = ''}, names) =>
+			`DRBD on ${node} lost its connection to a peer of ${what}${names === '' ? '' : `, ${names}`}`,
 	],
 	['storage-split', ({node, what}) => `DRBD on ${node} found a split brain of ${what ?? 'a disk'}`],
 	['port-up', ({node, what}) => `the network port ${what ?? ''} of ${node} has its link again`],

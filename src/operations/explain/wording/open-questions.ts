@@ -55,6 +55,11 @@ export function openQuestions(
 	const isOpen = about?.first?.cause === null;
 	const open = [
 		...(isOpen ? ['These lines show the first sign, not what was behind it.'] : []),
+		...(log.localhosts.length === 0
+			? []
+			: [
+					`Several files say \`localhost\`, so their paths name the nodes: ${named(log.localhosts)}. If that is wrong, name each file after its node.`,
+				]),
 		...gaps.map(({text}) => text),
 		...unnoticedPortLines(ports, log),
 		...firstOfEach(unplaced, ({kind}) => kind)

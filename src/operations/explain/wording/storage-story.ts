@@ -13,6 +13,7 @@ import {type Interruption, isOfPath, isProbed} from '../timeline/storage-interru
 import {isLocal, storageCauseOf} from '../weighing/storage-cause.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
 import {describe, entriesOf, opening, stepOf} from './describe.ts';
+import {drbdRemedy, peerLossOf} from './drbd-peers.ts';
 import {remedyFor} from './remedies.ts';
 import {lostStorageClause} from './storage-names.ts';
 
@@ -38,21 +39,23 @@ export function storageStory(
 		first,
 		runnersUp: [],
 		chain: steps.map(line => stepOf(log, line)),
-		nextTime: ownRemedy(first, incident) ?? remedyFor(first, {...log, stack}),
+		nextTime: ownRemedy(first, incident, log) ?? remedyFor(first, {...log, stack}),
 		besides: [],
 		timeline: entriesOf(log, lines),
 	};
 }
 
-function ownRemedy({cause}: FirstCause, incident: StorageIncident): readonly string[] | undefined {
+function ownRemedy(
+	{cause}: FirstCause,
+	incident: StorageIncident,
+	log: ClusterLog,
+): readonly string[] | undefined {
 	if (cause === 'port-down') return [CHECK_THE_PORT];
-	return cause === 'storage-away' && leadOf(incident).first.detail === 'drbd'
-		? [CHECK_DRBD]
+	const lead = leadOf(incident);
+	return cause === 'storage-away' && lead.first.detail === 'drbd'
+		? [drbdRemedy(lead, log)]
 		: undefined;
 }
-
-const CHECK_DRBD =
-	'`drbdadm status` shows which peers are missing. Two replicas need a diskless third node to keep quorum when one fails.';
 
 const CHECK_THE_PORT =
 	'Look at that port’s cable, transceiver and switch port; the switch’s own log says which end dropped the link.';
@@ -93,6 +96,7 @@ function firstCauseOf(
 		};
 	}
 	const isStated = !isLocal(lead);
+	const lostPeers = peerLossOf(lead, log);
 	const nodes = [
 		...new Set(
 			incident.interruptions
@@ -101,13 +105,13 @@ function firstCauseOf(
 		),
 	].sort();
 	return {
-		atMs: lead.fromMs,
-		quote: lead.first.quote,
+		atMs: lostPeers?.first.atMs ?? lead.fromMs,
+		quote: (lostPeers ?? lead).first.quote,
 		cause: isStated ? lead.first.kind : null,
 		certainty: isStated ? 'sure' : 'cannot-tell',
 		pattern: null,
 		nodes,
-		text: `${opening(log, clause)}.`,
+		text: `${opening(log, lostPeers === null ? clause : `${lostPeers.clause}; then ${clause}`)}.`,
 		where: isStated ? placeText(lead, nodes) : null,
 	};
 }
