@@ -49,7 +49,7 @@ const MAY_IMPORT = {
 	docker: 'files overlays network workload interface logs',
 	faults: 'overlays network workload interface',
 	outcome: 'network workload interface',
-	scenario: 'network cluster workload interface outcome faults',
+	scenario: 'overlays network cluster workload interface outcome faults',
 
 	impact: 'overlays design network cluster workload interface outcome',
 	checks: 'overlays network cluster workload interface outcome impact',

@@ -7,6 +7,7 @@ import {partitionsAfter} from '../../engines/interface/partitions.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {MOMENTS} from '../../engines/interface/stored-words.ts';
 import {placementSchema} from '../../engines/scenario/commands/command.schema.ts';
+import {recoveryMs} from '../../engines/scenario/patience.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {checkedAsync, hasKeys, made, type Signature, warn} from '../arguments.ts';
 import {report} from '../report/report.ts';
@@ -170,8 +171,8 @@ function faultMembers(test: LabTest, member: Member): Pick<RunningLab, 'inject' 
 				await scenario.heal(faults.ids());
 			}
 			await judgeWatched(test);
-			const {recoveryLimitMs} = scenario.patience();
-			return lab.isBroken() || (await lab.waitForWhole(recoveryLimitMs)) === 'met';
+			const limitMs = recoveryMs(lab, scenario.patience());
+			return lab.isBroken() || (await lab.waitForWhole(limitMs)) === 'met';
 		}),
 	};
 }

@@ -98,7 +98,7 @@ async function askCommands(awaited: Awaited): Promise<void> {
 	const settle = async (faults: readonly string[]): Promise<void> => {
 		await lab.waitForQuiet(
 			{...patience, untilMs: lab.lastMomentMs(faults)},
-			patience.settleLimitMs,
+			lab.timersLeftMs() + patience.settleLimitMs,
 		);
 	};
 	const isAskedOnce = expectation.withinMs === null && ways.includes('until-met');
@@ -227,7 +227,7 @@ async function measureLateness({lab, patience}: Awaited, holds: Holds): Promise<
 	await lab.release();
 	const outcome = await lab.waitFor(
 		{title: EXPECTED, holds},
-		lab.temporaryMs() + patience.settleLimitMs,
+		lab.temporaryMs() + lab.timersLeftMs() + patience.settleLimitMs,
 	);
 	lab.engine.record({kind: 'waited', condition: WAITED.ranOn, outcome});
 }

@@ -26,6 +26,7 @@ import type {ClusterFiles} from './config/cluster-files.ts';
 import {watchMeshes} from './mesh-rest.ts';
 import type {Quietness} from './patience.ts';
 import {untilSettled, type QuietWait} from './quiet.ts';
+import {watchTimers} from './timers/index.ts';
 
 export type Job = RunningCommand & {
 	/** When its process existed. A busy Docker daemon takes seconds for that, in which the job has not been silent. */
@@ -63,8 +64,12 @@ export type ScenarioLab = Agenda & {
 	 * returns at once.
 	 */
 	readonly waitForEveryVote: (limitMs: number) => Promise<'met' | 'limit'>;
-	/** Waits until nothing has happened for the quiet time, and no guest is waiting for a failover. */
+	/** Waits until the timers have run out, nothing has happened for the quiet time, and no guest is waiting for a failover. */
 	readonly waitForQuiet: (quietness: QuietWait, limitMs: number) => Promise<'met' | 'limit'>;
+	/** Returns when the last timer that a fault has started runs out, or when it did. */
+	readonly timersEndMs: () => number;
+	/** Returns the time until then, which a wait has to add to a limit of its own. */
+	readonly timersLeftMs: () => number;
 	/** Tests the condition of `waitForQuiet` without waiting or recording anything. */
 	readonly isQuiet: (quietness: Quietness) => Promise<boolean>;
 };
@@ -97,7 +102,9 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const awaitWrites = watchWrites(engine, agenda, network);
 	const usesMulticast = network.cluster?.transport === 'udp';
 	const meshes = watchMeshes(network);
-	const quiet = {awaitWrites, engine, agenda, guestsAtRest, meshes, usesMulticast};
+	const timers = watchTimers(network, {movesGuests});
+	const timersEndMs = (): number => timers(engine.history());
+	const quiet = {awaitWrites, engine, agenda, guestsAtRest, meshes, timersEndMs, usesMulticast};
 	const waited = (condition: string, outcome: 'met' | 'limit'): 'met' | 'limit' => {
 		engine.record({kind: 'waited', condition, outcome});
 		return outcome;
@@ -138,6 +145,8 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		},
 		waitForQuiet: async (quietness, limitMs) =>
 			waited(WAITED.settled, await untilSettled(quiet, quietness, limitMs)),
+		timersEndMs,
+		timersLeftMs: () => Math.max(0, timersEndMs() - engine.nowMs()),
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
 	return lab;

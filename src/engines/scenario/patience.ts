@@ -2,6 +2,7 @@
 import type {CableId} from '../../core/ids.ts';
 import {maxOf} from '../../core/lists.ts';
 import {tunnelRecoveryMs} from '../outcome/doubts/recovery.ts';
+import {knetTimers} from '../../model/cluster/knet/timers.ts';
 import {carrierDelayMs, slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -9,9 +10,11 @@ import {leasedDisk, type LeasedDisk} from '../../model/network/queries/leases.ts
 import {cableOf, deviceOf, lookupOf, portKey} from '../../model/network/queries/lookup.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {LACP_BACK_MS, LACP_TIMEOUT_MS} from './timers/bonds.ts';
+import {SPANNING_TREE_MS} from './timers/spanning-tree.ts';
 
 export type Quietness = {
-	/** The time without events after which a cluster counts as settled, because all its timers have expired. */
+	/** The time without events after which a cluster counts as settled, once the timers of `timers` have run out. */
 	readonly quietMs: number;
 	/** The quiet time once every mesh has noticed its lost peers, so that no mesh ping has to time out. */
 	readonly quietMsOnceNoticed: number;
@@ -69,7 +72,11 @@ export function patienceFor(
 	const guestsMs = movesGuests ? GUESTS_MS : 0;
 	const workloadMs = workloadReactionMs(network);
 	const quietAfterMs = (noticedMs: number): number =>
-		Math.max(noticedMs + reformMs + qdeviceMs, longestSilenceMs(network)) + MARGIN_MS;
+		Math.max(
+			noticedMs + reformMs + qdeviceMs,
+			longestSilenceMs(network),
+			corosyncSilenceMs(cluster),
+		) + MARGIN_MS;
 	const quietMs = quietAfterMs(meshRoutesMs(network));
 	const formMs =
 		Math.max(2 * reformMs + qdeviceMs, 2 * workloadMs) +
@@ -90,6 +97,21 @@ export function patienceFor(
 		recoveryLimitMs: formMs + Math.max(tunnelsMs, keyMs, mountsMs),
 		everyVoteLimitMs: quietMs,
 	};
+}
+
+type Repaired = {readonly network: Network; readonly timersLeftMs: () => number};
+
+/** The longest wait for a full membership after a repair. A tunnel may be in a long pause between two attempts to connect. */
+export const recoveryMs = ({timersLeftMs}: Repaired, patience: Patience): number =>
+	Math.max(patience.recoveryLimitMs, timersLeftMs() + patience.formLimitMs);
+
+/** The same where time is dear. A wait that outlasts the tunnels' keepalives counts as an answer, so it has to outlast their pauses too. */
+export function briefRecoveryMs(
+	{network, timersLeftMs}: Repaired,
+	{formLimitMs}: Patience,
+): number {
+	const tunnelsMs = tunnelRecoveryMs(network);
+	return formLimitMs + (tunnelsMs > 0 && tunnelsMs <= formLimitMs ? timersLeftMs() : 0);
 }
 
 /** The time that storage, addresses and leases need to react to a fault. */
@@ -151,16 +173,23 @@ function reformationMs({totem}: Cluster): number {
 }
 
 /**
- * The time that LACP takes to recover. After a timeout, a port sends every 30 s at either rate, and waits 2 s to
- * aggregate (IEEE 802.1AX).
+ * The longest of corosync's timers that a design can set beyond its token: knet's for giving up a link and for taking it
+ * back, and the window after which `last_man_standing` lowers the expected votes.
  */
-const LACP_BACK_MS = 32_000;
-
-/**
- * The time that spanning tree takes to recover: max age plus twice the forward delay (IEEE 802.1D). RSTP uses the same
- * timers if its handshake fails.
- */
-const SPANNING_TREE_BACK_MS = 50_000;
+function corosyncSilenceMs(cluster: Cluster | null): number {
+	if (cluster === null) {
+		return 0;
+	}
+	const {transport, rings, totem, quorum} = cluster;
+	const linksMs = (transport === 'knet' ? rings : []).map(({heartbeat}) => {
+		const {pingIntervalMs, pingTimeoutMs, pongCount} = knetTimers(
+			heartbeat,
+			totem.effectiveTokenMs,
+		);
+		return Math.max(pingTimeoutMs + pingIntervalMs, (pongCount + 1) * pingIntervalMs);
+	});
+	return Math.max(...linksMs, quorum.lastManStanding ? quorum.lastManStandingWindowMs : 0);
+}
 
 /** The time from a repair until the layers below corosync forward traffic again. */
 function linksBackMs(network: Network): number {
@@ -169,7 +198,7 @@ function linksBackMs(network: Network): number {
 
 /** The time from a failure that keeps the link up until traffic takes another path: LACP waits for three missed packets. */
 export function silentFailoverMs(network: Network): number {
-	return lowerLayersMs(network, {slow: 90_000, fast: 3000});
+	return lowerLayersMs(network, LACP_TIMEOUT_MS);
 }
 
 /**
@@ -202,5 +231,5 @@ function lowerLayersMs(
 		});
 	const hasTree = layers.some(layer => 'spanningTree' in layer && layer.spanningTree !== 'none');
 	const routesMs = routing && routing.protocol !== 'static' ? routing.deadMs : 0;
-	return maxOf(bondsMs, 0) + (hasTree ? SPANNING_TREE_BACK_MS : 0) + routesMs;
+	return maxOf(bondsMs, 0) + (hasTree ? SPANNING_TREE_MS : 0) + routesMs;
 }

@@ -14,6 +14,8 @@ type Quiet = {
 	readonly agenda: Agenda;
 	readonly guestsAtRest: Condition;
 	readonly meshes: MeshWatch;
+	/** When the last timer that a fault has started runs out, or did. */
+	readonly timersEndMs: () => number;
 	/** Whether corosync sends its messages by multicast. */
 	readonly usesMulticast: boolean;
 	/** Waits for Ceph's blocked writes, and tells whether any went on. */
@@ -25,17 +27,23 @@ export type QuietWait = Quietness & {
 	readonly endsIfFlapping?: boolean;
 	/** Whether it also waits for Ceph's blocked writes. By default it does so together with `endsIfFlapping`. */
 	readonly awaitsWrites?: boolean;
-	/** Whether the limit only starts once a stuck ring has stopped retransmitting. By default it does so together with `endsIfFlapping`. */
+	/**
+	 * Whether the limit only starts once the timers have run out and a stuck ring has stopped retransmitting. By default it
+	 * does so together with `endsIfFlapping`.
+	 */
 	readonly outlastsRetransmits?: boolean;
+	/** Whether the timers that a fault has started are left out. */
+	readonly ignoresTimers?: boolean;
 	/** The time at which the wait ends in any case. */
 	readonly untilMs?: number;
 };
 
 export async function untilSettled(
-	quiet: Quiet,
+	watched: Quiet,
 	wait: QuietWait,
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
+	const quiet = wait.ignoresTimers === true ? {...watched, timersEndMs: () => 0} : watched;
 	const outcome = await untilUnstuck(quiet, wait, limitMs);
 	const goesOn =
 		(wait.awaitsWrites ?? wait.endsIfFlapping) === true &&
@@ -58,10 +66,18 @@ async function untilUnstuck(
 	const outlasts = (wait.outlastsRetransmits ?? wait.endsIfFlapping) === true && limitMs > 0;
 	const untilMs = Math.min(nowMs() + STUCK_MS_MAX, wait.untilMs ?? Infinity);
 	for (;;) {
-		const begin = history().length;
-		const outcome = await untilQuiet(quiet, wait, cutLimitMs(quiet, wait, limitMs));
+		const [begin, beginMs] = [history().length, nowMs()];
+		const timersMs = outlasts ? Math.max(0, quiet.timersEndMs() - beginMs) : 0;
+		const outcome = await untilQuiet(quiet, wait, cutLimitMs(quiet, wait, timersMs + limitMs));
 		const events = history().slice(begin);
-		if (outcome === 'met' || !outlasts || nowMs() >= untilMs || stuckUntilMs(events) === null) {
+		if (outcome === 'met' || !outlasts || nowMs() >= untilMs) {
+			return outcome;
+		}
+		// A timer has started meanwhile, as when a node that was reset has booted.
+		if (quiet.timersEndMs() > beginMs + timersMs && !isFlapping(quiet.engine, 0)) {
+			continue;
+		}
+		if (stuckUntilMs(events) === null) {
 			return outcome;
 		}
 		if (events.some(({kind}) => kind === 'membership')) {
@@ -75,7 +91,11 @@ async function untilQuiet(
 	{quietMs, quietMsOnceNoticed, endsIfFlapping}: QuietWait,
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
-	const {engine, agenda, guestsAtRest, meshes} = quiet;
+	const {engine, agenda, guestsAtRest, meshes, timersEndMs} = quiet;
+	const timersRest: Condition = {
+		title: 'the timers that the fault has started',
+		holds: (_history, nowMs) => timersEndMs() <= nowMs,
+	};
 	const meshesRest: Condition = {
 		title: 'every mesh has noticed who is gone',
 		holds: meshes.isAtRest,
@@ -85,11 +105,12 @@ async function untilQuiet(
 	for (;;) {
 		const nowMs = engine.nowMs();
 		const changedMs = Math.max(lastChangeMs(quiet), formingMs(engine, quietMsOnceNoticed));
-		const noticedMs = changedMs + quietMsOnceNoticed;
+		const timersMs = timersEndMs();
+		const noticedMs = Math.max(changedMs, timersMs) + quietMsOnceNoticed;
 		const isNoticed =
 			noticedMs <= nowMs && (changedMs + quietMs <= nowMs || meshes.isAtRest(engine.history()));
 		// A guest that has not moved by this time is no longer waited for.
-		const guestsMs = changedMs + GUESTS_MS;
+		const guestsMs = Math.max(changedMs, timersMs) + GUESTS_MS;
 		if (isNoticed && (guestsMs <= nowMs || guestsAtRest.holds(engine.history(), nowMs))) {
 			return 'met';
 		}
@@ -98,7 +119,9 @@ async function untilQuiet(
 		}
 		// The time is rounded up, because a wait below the clock's resolution would never advance it.
 		const untilMs = (ms: number): number => Math.ceil(Math.min(ms, deadlineMs) - nowMs);
-		if (isNoticed) {
+		if (timersMs > nowMs) {
+			await agenda.waitFor(timersRest, untilMs(timersMs));
+		} else if (isNoticed) {
 			await agenda.waitFor(guestsAtRest, untilMs(guestsMs));
 		} else if (noticedMs <= nowMs) {
 			await agenda.waitFor(meshesRest, untilMs(changedMs + quietMs));

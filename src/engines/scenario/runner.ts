@@ -31,7 +31,7 @@ import {AS_WRITTEN, fileRules} from './driver/version-1.ts';
 import {versionTwoRules} from './driver/version-2.ts';
 import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
-import {type Patience, patienceFor} from './patience.ts';
+import {briefRecoveryMs, type Patience, patienceFor, recoveryMs} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {warmUp} from './warm-up.ts';
 
@@ -316,12 +316,12 @@ async function settle(
 	}
 	// The simulator always waits for the full recovery, because simulated minutes are cheap.
 	const isFull = plan.recovery === 'full' || lab.engine.kind === 'simulator';
-	const limitMs = isFull ? patience.recoveryLimitMs : patience.formLimitMs;
+	const limitMs = isFull ? recoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
 	const outcome = await lab.waitForWhole(limitMs);
 	if (outcome === 'met') {
 		const quietMs = patience.wholeQuietMs;
 		const quiet = await lab.waitForQuiet(
-			{quietMs, quietMsOnceNoticed: quietMs},
+			{quietMs, quietMsOnceNoticed: quietMs, ignoresTimers: true},
 			patience.settleLimitMs,
 		);
 		// This wait comes last, because a message that was in flight when the nodes joined can withdraw the vote for a

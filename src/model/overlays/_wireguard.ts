@@ -9,6 +9,14 @@ export const wireguardOverheadBytes = (
 	underlayFamily: keyof typeof IP_HEADER_BYTES,
 ): number => IP_HEADER_BYTES[underlayFamily] + UDP_HEADER_BYTES + WIREGUARD_BYTES;
 
+/** A session is renewed after 120 s and ends after 180 s, and a handshake is repeated every 5 s (the WireGuard paper, 6.1 to 6.4). */
+export const WIREGUARD_TIMES = {
+	rekeyAfterMs: 120_000,
+	rejectAfterMs: 180_000,
+	rekeyTimeoutMs: 5000,
+	rekeyJitterMs: 334,
+};
+
 export const WIREGUARD_TRAITS = {
 	relays: [],
 	carriesMulticast: false,

@@ -131,7 +131,7 @@ async function runWait(
 		}
 		return;
 	}
-	await lab.waitForWhole(allMs - brokenMs);
+	await lab.waitForWhole(allMs - brokenMs + (limitMs === null ? lab.timersLeftMs() : 0));
 	// This gives the recovery an earlier timestamp than the end of the steps.
 	await lab.pass(1);
 }

@@ -79,6 +79,8 @@ export async function hasReactedTo(
 ): Promise<boolean> {
 	const failoverMs = Math.min(patience.settleLimitMs, patience.quietMs + GUESTS_MS);
 	const nowMs = lab.engine.nowMs();
-	const hadTime = nowMs - changedMs >= failoverMs && !isRetransmitting(lab.engine.history(), nowMs);
+	const hadTime =
+		nowMs - Math.max(changedMs, lab.timersEndMs()) >= failoverMs &&
+		!isRetransmitting(lab.engine.history(), nowMs);
 	return hadTime || lab.isQuiet(patience);
 }

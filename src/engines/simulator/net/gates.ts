@@ -4,16 +4,11 @@
  */
 import type {Network} from '../../../model/network/network.types.ts';
 import {sendingMtuBytes} from '../../../model/network/queries/figures.ts';
+import {GROUP_MEMBERSHIP_MS} from '../../../model/network/queries/multicast-groups.ts';
 import type {World} from '../world.ts';
 import type {Gates, GroupDomain} from './explore.types.ts';
 import type {FabricDevice, PortEnd} from './fabric.types.ts';
 import {wireBytes, type Gate} from './frames.ts';
-
-/**
- * How long a snooping switch remembers a group member without a querier. This is the default group membership interval
- * of RFC 2236 (2 × 125 s + 10 s).
- */
-const GROUP_MEMBERSHIP_MS = 260_000;
 
 export function createGates(world: World): Gates {
 	const gates = new Map<FabricDevice, Gate>();

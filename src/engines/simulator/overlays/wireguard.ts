@@ -12,16 +12,14 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Prng} from '../../../core/prng.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
+import {WIREGUARD_TIMES} from '../../../model/overlays/_wireguard.ts';
 import {isWayOpen} from '../net/way.ts';
 import {after, type World} from '../world.ts';
 import type {SimulatedOverlay} from './overlay.types.ts';
 import {createStateless} from './stateless.ts';
 import {daemonName, underlayRoute} from './tunnels.ts';
 
-const REKEY_AFTER_MS = 120_000;
-const REJECT_AFTER_MS = 180_000;
-const REKEY_TIMEOUT_MS = 5000;
-const REKEY_JITTER_MS = 334;
+const {rekeyAfterMs, rejectAfterMs, rekeyTimeoutMs, rekeyJitterMs} = WIREGUARD_TIMES;
 /** IP and UDP headers around the first message of a handshake (the paper, 5.4.2). */
 const HANDSHAKE_BYTES = 28 + 148;
 
@@ -108,7 +106,7 @@ function ask(tunnels: Tunnels, session: Session, id: DeviceId): void {
 			});
 		} else {
 			const passedMs = (asked - 1) * NEIGHBOUR_ASKED_MS;
-			const againMs = REKEY_TIMEOUT_MS + session.draws.next() * REKEY_JITTER_MS - passedMs;
+			const againMs = rekeyTimeoutMs + session.draws.next() * rekeyJitterMs - passedMs;
 			after(world, againMs, () => {
 				attempt();
 			});
@@ -130,14 +128,14 @@ function agree(tunnels: Tunnels, session: Session, asker: DeviceId): void {
 			}
 		});
 	};
-	later(REKEY_AFTER_MS, () => {
+	later(rekeyAfterMs, () => {
 		ask(tunnels, session, asker);
 	});
-	later(REJECT_AFTER_MS, () => {
+	later(rejectAfterMs, () => {
 		session.isValid = false;
 		for (const id of session.ends) {
 			// The other end has asked since it heard nothing more, at times of its own.
-			later(session.draws.next() * REKEY_TIMEOUT_MS, () => {
+			later(session.draws.next() * rekeyTimeoutMs, () => {
 				ask(tunnels, session, id);
 			});
 		}

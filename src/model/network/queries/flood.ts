@@ -33,7 +33,7 @@ type Flood = {
 	readonly member: 0 | -1;
 	/** Leaves out the servers that pass nothing on, except this one. `null` leaves out all, which still finds loops. */
 	readonly towards?: DeviceId | null | undefined;
-	readonly onFlood?: (entry: NetworkEnd) => void;
+	readonly onFlood?: Ground<NetworkEnd, Arrival>['onFlood'];
 };
 
 export function floodBy(view: View, start: PortRef, flood: Flood): ReadonlyMap<string, Arrival> {

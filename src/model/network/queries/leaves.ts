@@ -62,7 +62,8 @@ function isLeaf(network: Network, device: Device): boolean {
 				far === undefined ||
 				(deviceOf(network, far.device).kind !== 'server' && !masters.has(portKey(far)));
 			const speaksStp = over?.kind === 'bridge' && over.spanningTree !== 'none';
-			return endsAtSwitch && !speaksStp;
+			const isQuerier = over?.kind === 'bridge' && over.igmpQuerier;
+			return endsAtSwitch && !speaksStp && !isQuerier;
 		})
 	);
 }

@@ -3,6 +3,7 @@ import type {Cluster, Ring} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {devicesOf, stepsOf} from './arrival.ts';
 import {portKey} from './lookup.ts';
+import {hasLostQuerier} from './multicast-groups.ts';
 import {hearersOf, pathTo} from './path.ts';
 import type {Arrival, Path} from './path.types.ts';
 import type {Removal} from './removal.ts';
@@ -29,7 +30,9 @@ export function messageRoute(
 	const {multicastBlockedAt} = removal;
 	const group = hearersOf(network, from, {removal, multicast: true}).get(portKey(to));
 	const isMuted = multicastBlockedAt.has(from.device) || multicastBlockedAt.has(to.device);
-	return group === undefined || isMuted ? null : {path, group};
+	return group === undefined || isMuted || hasLostQuerier(network, to, removal)
+		? null
+		: {path, group};
 }
 
 export function needsOfMessages(network: Network, {path, group}: MessageRoute): readonly Need[] {

@@ -1,11 +1,14 @@
 /** Bridges that look into multicast and forget who listens. */
 import type {DeviceId} from '../../../core/ids.ts';
-import type {BridgePort} from '../layer2.types.ts';
+import {onceEach} from '../../../core/once-each.ts';
 import type {Ring} from '../cluster.types.ts';
-import type {Device, Network, PortRef, Segment, Switch} from '../network.types.ts';
+import type {Device, Network, PortRef, Segment} from '../network.types.ts';
+import {floodBy} from './flood.ts';
 import {deviceOf, portKey, portOf} from './lookup.ts';
-
-export type Snooper = Pick<Switch | BridgePort, 'implementation' | 'igmpSnooping' | 'igmpQuerier'>;
+import {NOTHING_REMOVED, type Removal} from './removal.ts';
+import {viewOf} from './view.ts';
+import type {View} from './view.types.ts';
+import type {Snooper} from './walk.ts';
 
 /**
  * Where nobody asks for listeners, a switch that snoops forgets one 260 s after its last report (RFC 2236, 8.4), as does Open
@@ -17,6 +20,54 @@ export function forgetsListeners(
 	{igmpSnooping, implementation}: Snooper,
 ): boolean {
 	return igmpSnooping && (kind === 'switch' || implementation === 'openvswitch');
+}
+
+/** How long such a switch remembers a listener: the default group membership interval of RFC 2236 (2 × 125 s + 10 s). */
+export const GROUP_MEMBERSHIP_MS = 260_000;
+
+/** Whether corosync sends multicast, and a querier keeps a bridge from forgetting who listens. */
+export const canLoseQuerier = onceEach(
+	(network: Network): boolean =>
+		network.cluster?.transport === 'udp' &&
+		network.segments.some(segment => {
+			const bridges = bridgesOf(network, segment);
+			return (
+				bridges.some(({settings}) => settings.igmpQuerier) &&
+				bridges.some(({device, settings}) => forgetsListeners(deviceOf(network, device), settings))
+			);
+		}),
+);
+
+/** Whether this port has a querier in the intact network, and is left with bridges that will forget it. */
+export function hasLostQuerier(network: Network, port: PortRef, removal: Removal): boolean {
+	return (
+		removal !== NOTHING_REMOVED &&
+		canLoseQuerier(network) &&
+		isForgotten(viewOf(network, removal), port) &&
+		!isForgotten(viewOf(network, NOTHING_REMOVED), port)
+	);
+}
+
+function isForgotten(view: View, port: PortRef): boolean {
+	const known = forgottenIn(view);
+	const answer = known.get(portKey(port)) ?? lacksQuerier(view, port);
+	known.set(portKey(port), answer);
+	return answer;
+}
+
+const forgottenIn = onceEach<View, Map<string, boolean>>(() => new Map());
+
+function lacksQuerier(view: View, port: PortRef): boolean {
+	const met = {forgets: false, asks: false};
+	floodBy(view, port, {
+		multicast: true,
+		member: 0,
+		onFlood: ({device}, bridge) => {
+			met.forgets ||= bridge !== null && forgetsListeners(device.device, bridge);
+			met.asks ||= bridge?.igmpQuerier === true;
+		},
+	});
+	return met.forgets && !met.asks;
 }
 
 /** Returns the bridges in the ring's broadcast domains that forget multicast listeners. There are none if a querier runs. */

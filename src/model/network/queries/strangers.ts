@@ -9,6 +9,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {messageRoute, needsOfMessages, type RingEnd} from './messages.ts';
+import {canLoseQuerier} from './multicast-groups.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {onlyTakesAway} from './steady.ts';
 import {hitBy, type Need} from './ways.ts';
@@ -56,7 +57,8 @@ function strangePairs(network: Network, whole: Whole, removal: Removal): readonl
 		return whole.strangers;
 	}
 	const reachesAll = whole.strangers.length === 0;
-	if (!onlyTakesAway(network, removal, {reachesAll})) {
+	// Messages need their querier, though it may be on none of their ways.
+	if (canLoseQuerier(network) || !onlyTakesAway(network, removal, {reachesAll})) {
 		return parted(network, whole, {pairs: whole.pairs, removal, hits: null});
 	}
 	const hits = hitBy(network, removal);

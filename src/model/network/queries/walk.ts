@@ -13,12 +13,13 @@
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
-import type {BondPort} from '../layer2.types.ts';
-import type {Device, Port} from '../network.types.ts';
+import type {BondPort, BridgePort} from '../layer2.types.ts';
+import type {Device, Port, Switch} from '../network.types.ts';
 import {tagOutside, vlanInside} from '../vlan.ts';
 import type {Lookup} from './lookup.ts';
 import type {MlagState} from './mlag.ts';
-import type {Snooper} from './multicast-groups.ts';
+
+export type Snooper = Pick<Switch | BridgePort, 'implementation' | 'igmpSnooping' | 'igmpQuerier'>;
 
 /** A port, with access to the other ports of its device. */
 export type AtPort<End> = {

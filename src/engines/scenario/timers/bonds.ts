@@ -1,0 +1,56 @@
+/** A bond gives up a dead NIC after LACP's timeout or its `downdelay`, and takes a repaired one back once LACP has agreed. */
+import type {CableId} from '../../../core/ids.ts';
+import {LACP_TIMES} from '../../../model/cluster/layer2/times.ts';
+import {carrierDelayMs, slowerLacpRate} from '../../../model/network/bond-timing.ts';
+import type {BondPort} from '../../../model/network/layer2.types.ts';
+import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {byDamage, type CableCondition, cableCondition} from './damage.ts';
+import type {Countdown, Timer} from './timer.types.ts';
+
+const {fastMs, slowMs, missed, aggregateWaitMs} = LACP_TIMES;
+
+/** The silence after which LACP gives up a cable. */
+export const LACP_TIMEOUT_MS = {slow: missed * slowMs, fast: missed * fastMs};
+
+/** After a timeout, a port sends at the slow rate whatever its setting is. */
+export const LACP_BACK_MS = slowMs + aggregateWaitMs;
+
+/** A port whose link comes up sends at once. */
+const LACP_LINKED_MS = fastMs + aggregateWaitMs;
+
+export const bonds: Timer = network => {
+	const nics = network.devices.flatMap(({id, ports}) =>
+		ports.flatMap(({name, over: bond}) =>
+			bond?.kind === 'bond' ? cablesBeneath(network, id, name).map(cable => ({bond, cable})) : [],
+		),
+	);
+	const timed = nics.filter(({bond}) => bond.lacpRate !== null || carrierDelayMs(bond) > 0);
+	if (timed.length === 0) {
+		return null;
+	}
+	return byDamage(damage => [
+		...timed.flatMap(nic => countdownsOf(nic, cableCondition(network, damage, nic.cable))),
+		...[...damage.mlagDelaysMs].map(([device, delayMs]): Countdown => [
+			`${device} has booted`,
+			delayMs + LACP_LINKED_MS,
+		]),
+	]);
+};
+
+function countdownsOf(
+	{bond, cable}: {readonly bond: BondPort; readonly cable: CableId},
+	condition: CableCondition,
+): readonly Countdown[] {
+	const rate = slowerLacpRate(bond);
+	if (rate === null) {
+		const delayMs = carrierDelayMs(bond);
+		return condition === 'unlinked' && delayMs < Infinity
+			? [[`${cable} has no link`, delayMs]]
+			: [];
+	}
+	const hearing: Countdown =
+		condition === 'silent'
+			? [`${cable} is silent`, LACP_TIMEOUT_MS[rate]]
+			: [`${cable} is not silent`, LACP_BACK_MS];
+	return condition === 'unlinked' ? [hearing] : [hearing, [`${cable} has a link`, LACP_LINKED_MS]];
+}

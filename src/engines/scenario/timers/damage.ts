@@ -1,0 +1,101 @@
+/** What is broken at a moment of a run, as far as it can start a timer. */
+import type {CableId, DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
+import {type Removal, removal} from '../../../model/network/queries/removal.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import {effectiveCable} from '../../interface/effective.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+
+export type Damage = {
+	/** The effects of the active faults, by their id. */
+	readonly faults: ReadonlyMap<string, readonly Effect[]>;
+	/** The devices that do not run, whether by a fault or by their watchdog. */
+	readonly idle: ReadonlyMap<DeviceId, 'off' | 'frozen'>;
+	/** The switches that have announced for how long they keep their MLAG ports down after their boot. */
+	readonly mlagDelaysMs: ReadonlyMap<string, number>;
+};
+
+export const NO_DAMAGE: Damage = {faults: new Map(), idle: new Map(), mlagDelaysMs: new Map()};
+
+/** Returns the same object if the event changes nothing. */
+export function damageAfter(damage: Damage, event: HistoryEvent): Damage {
+	if (event.kind === 'fault') {
+		const effects = event.action === 'start' ? event.effects : null;
+		return {...damage, faults: replaced(damage.faults, event.id, effects)};
+	}
+	if (event.kind === 'device' && (event.state !== 'running' || damage.idle.has(event.device))) {
+		const state = event.state === 'running' ? null : event.state === 'frozen' ? 'frozen' : 'off';
+		return {
+			...damage,
+			idle: replaced(damage.idle, event.device, state),
+			mlagDelaysMs: replaced(damage.mlagDelaysMs, event.device, null),
+		};
+	}
+	if (event.kind === 'note' && event.topic === 'mlag-delay') {
+		const {device, delayMs} = event.values;
+		return {
+			...damage,
+			mlagDelaysMs: replaced(damage.mlagDelaysMs, String(device), Number(delayMs)),
+		};
+	}
+	return damage;
+}
+
+function replaced<Key, Value>(
+	map: ReadonlyMap<Key, Value>,
+	key: Key,
+	value: Value | null,
+): ReadonlyMap<Key, Value> {
+	const others = [...map].filter(([other]) => other !== key);
+	return new Map(value === null ? others : [...others, [key, value]]);
+}
+
+export const effectsOf = onceEach(({faults}: Damage): readonly Effect[] =>
+	[...faults.values()].flat(),
+);
+
+export const isOff = ({idle}: Damage, device: DeviceId): boolean => idle.get(device) === 'off';
+
+/** A `silent` cable keeps its link, and loses every frame in at least one direction. */
+export type CableCondition = 'open' | 'silent' | 'unlinked';
+
+export function cableCondition(network: Network, damage: Damage, id: CableId): CableCondition {
+	const cable = cableOf(network, id);
+	const {carrier, aToB, bToA} = effectiveCable(network, cable, effectsOf(damage));
+	if (!carrier || isOff(damage, cable.a.device) || isOff(damage, cable.b.device)) {
+		return 'unlinked';
+	}
+	return [aToB, bToA].some(({cut, lossRatio}) => cut || lossRatio === 1) ? 'silent' : 'open';
+}
+
+/** The parts that pass no frames, or no multicast. A frozen device is not among them, because its kernel forwards. */
+export const removalBy = onceEach((damage: Damage): Removal => {
+	const effects = effectsOf(damage);
+	const cuts = effects.flatMap(effect =>
+		effect.kind === 'cut' || (effect.kind === 'impair' && effect.settings.lossRatio === 1)
+			? effect
+			: [],
+	);
+	const isWhole = ({cable, direction}: (typeof cuts)[number]): boolean =>
+		direction === 'both' || cuts.some(one => one.cable === cable && one.direction !== direction);
+	return removal({
+		devices: [...damage.idle.keys()].filter(device => isOff(damage, device)),
+		cables: cuts.filter(isWhole).map(({cable}) => cable),
+		oneWayCuts: cuts.flatMap(cut =>
+			cut.direction === 'both' || isWhole(cut) ? [] : [[cut.cable, cut.direction] as const],
+		),
+		multicastBlockedAt: effects.flatMap(effect =>
+			effect.kind === 'block-multicast' && effect.overlay === undefined ? effect.device : [],
+		),
+	});
+});
+
+/** Makes a timer's list of a function of the damage alone, which is worked out once for each. */
+export function byDamage<List>(
+	listOf: (damage: Damage) => List,
+): (now: {readonly damage: Damage}) => List {
+	const known = onceEach(listOf);
+	return ({damage}) => known(damage);
+}

@@ -1,0 +1,118 @@
+/**
+ * The timers that run out long after the fault that starts them, without an event meanwhile. A cluster has not settled
+ * while one runs. They are read from the design and the history, so they are the same in both engines.
+ *
+ * The other timers of the models:
+ *
+ *   totem, knet, votequorum, QDevice, storage, VRRP, leases   make up the quiet time, in patience.ts
+ *   the HA manager's locks                                    are awaited while a guest has no place, in quiet.ts
+ *   a mesh's pings                                            are awaited until it has noticed who is gone, in mesh-rest.ts
+ *   Ceph's grace for an OSD                                   is awaited while writes block, in ceph-writes.ts
+ *   Ceph's ten minutes until it marks an OSD out              is not awaited: a rebuild of hours follows
+ *   the boot of a node that was reset                         is not awaited: its time is a guess
+ *   iSCSI's replacement timeout                               is not awaited: a blocked disk only turns into a failed one
+ *   MAC ageing and ARP                                        delay nothing, because members and virtual IPs announce themselves
+ */
+import {maxOf} from '../../../core/lists.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import {bonds} from './bonds.ts';
+import {damageAfter, NO_DAMAGE} from './damage.ts';
+import {multicastGroups} from './multicast-groups.ts';
+import {followQuorumLosses} from './quorum-losses.ts';
+import {routes} from './routes.ts';
+import {spanningTree} from './spanning-tree.ts';
+import type {Circumstances, Countdown, Timer} from './timer.types.ts';
+import {followTunnelReports} from './tunnel-reports.ts';
+import {tunnels} from './tunnels.ts';
+import {watchdogs} from './watchdogs.ts';
+
+const TIMERS: readonly Timer[] = [multicastGroups, bonds, spanningTree, routes, tunnels, watchdogs];
+
+/**
+ * Returns a function that says when the last timer of the present scenario runs out, or when it did. That is 0 if none was
+ * started. Each call reads only the new events.
+ */
+export function watchTimers(
+	network: Network,
+	{movesGuests}: {readonly movesGuests: boolean},
+): (history: readonly HistoryEvent[]) => number {
+	const timers = TIMERS.filter(timer => movesGuests || timer !== watchdogs).flatMap(
+		timer => timer(network) ?? [],
+	);
+	if (timers.length === 0) {
+		return () => 0;
+	}
+	const [reports, losses] = [followTunnelReports(), followQuorumLosses()];
+	let now: Circumstances = {
+		damage: NO_DAMAGE,
+		tunnels: reports,
+		withoutQuorum: losses.nodes,
+		nowMs: 0,
+	};
+	const countdowns = (): readonly Countdown[] => timers.flatMap(timer => timer(now));
+	const clock = clockOf(countdowns());
+	// A mesh reports hundreds of connections at once, so reports in a row are looked at together.
+	let hasNews = false;
+	const catchUp = (): void => {
+		if (hasNews) {
+			clock.update(countdowns(), now.nowMs);
+		}
+		hasNews = false;
+	};
+	const see = (event: HistoryEvent): void => {
+		const damage = damageAfter(now.damage, event);
+		if (
+			event.atMs > now.nowMs + TOGETHER_MS ||
+			damage !== now.damage ||
+			event.kind === 'scenario'
+		) {
+			catchUp();
+		}
+		if (event.kind === 'scenario') {
+			clock.forget();
+		} else if (event.kind === 'tunnel') {
+			reports.see(event);
+		}
+		if (losses.see(event) || event.kind === 'tunnel' || damage !== now.damage) {
+			now = {...now, damage, nowMs: event.atMs};
+			hasNews = true;
+		}
+	};
+	let next = 0;
+	return history => {
+		history.slice(next).forEach(see);
+		next = history.length;
+		catchUp();
+		return clock.endMs();
+	};
+}
+
+const TOGETHER_MS = 100;
+
+type Clock = {
+	/** Starts the timers of new states, and cancels those of states that have ended. */
+	readonly update: (countdowns: readonly Countdown[], nowMs: number) => void;
+	/** Drops all timers, so that no scenario waits for those of an earlier one. */
+	readonly forget: () => void;
+	readonly endMs: () => number;
+};
+
+/** The states of the intact network have always been so, and start no timer. */
+function clockOf(intact: readonly Countdown[]): Clock {
+	let endsMs = new Map(intact.map(([state]) => [state, 0]));
+	let endedMs = 0;
+	return {
+		update: (countdowns, nowMs) => {
+			const before = endsMs;
+			endsMs = new Map(countdowns.map(([state, ms]) => [state, before.get(state) ?? nowMs + ms]));
+			const gone = [...before].filter(([state]) => !endsMs.has(state));
+			endedMs = maxOf([endedMs, ...gone.map(([, endMs]) => Math.min(endMs, nowMs))]);
+		},
+		forget: () => {
+			endsMs = new Map([...endsMs.keys()].map(state => [state, 0]));
+			endedMs = 0;
+		},
+		endMs: () => maxOf([endedMs, ...endsMs.values()]),
+	};
+}

@@ -1,0 +1,86 @@
+/**
+ * The timers of tunnels. A keepalive that runs out on a dead path changes nothing that the cluster sees, and is not waited
+ * for. What counts is a tunnel that could work and does not yet, or that still works in one direction and soon will not.
+ */
+import type {DeviceId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network, Overlay, Tunnel} from '../../../model/network/network.types.ts';
+import {underlayQuestion} from '../../../model/network/queries/nat.ts';
+import {tunnelName} from '../../../model/network/queries/removal.ts';
+import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
+import {memberOf} from '../../../model/overlays/_common.ts';
+import {WIREGUARD_TIMES} from '../../../model/overlays/_wireguard.ts';
+import {reconnectMsMax} from '../../../model/overlays/index.ts';
+import {droppedAddresses, effectiveDaemon, partedPeers} from '../../interface/effective.ts';
+import {type Damage, effectsOf, removalBy} from './damage.ts';
+import type {Circumstances, Countdown, Timer} from './timer.types.ts';
+
+/** The longest that one attempt to connect takes (OpenVPN's `hand-window`). */
+const ATTEMPT_MS = 60_000;
+
+export const tunnels: Timer = network => {
+	const timed = network.overlays.filter(overlay => sessionMs(overlay) > 0);
+	if (timed.length === 0) {
+		return null;
+	}
+	return now =>
+		timed.flatMap(overlay =>
+			overlay.tunnels.flatMap(tunnel => countdownsOf({network, overlay, tunnel}, now)),
+		);
+};
+
+/** How long a session outlives its path. It is 0 for a tunnel without state. */
+const sessionMs = ({kind, recovery}: Overlay): number =>
+	kind === 'wireguard' ? WIREGUARD_TIMES.rejectAfterMs : recovery.peerLossNoticedMsMax;
+
+/** tinc waits 5 s longer after each failed attempt, up to its `MaxTimeout`. */
+const TINC_PAUSE_MS_MAX = 900_000;
+
+const pauseMsMax = (network: Network, overlay: Overlay): number =>
+	overlay.kind === 'tinc' ? TINC_PAUSE_MS_MAX : reconnectMsMax(network, overlay);
+
+type Place = {readonly network: Network; readonly overlay: Overlay; readonly tunnel: Tunnel};
+
+function countdownsOf(place: Place, {damage, tunnels: reports, nowMs}: Circumstances): Countdown[] {
+	const {network, overlay, tunnel} = place;
+	const name = tunnelName(overlay.id, tunnel);
+	const downSinceMs = reports.downSinceMs(overlay.id, tunnel);
+	// WireGuard reports nothing, so it may be between two handshakes whenever its path is back.
+	const isMute = overlay.kind === 'wireguard';
+	// Of all that a tunnel carries, only the adverts of a virtual IP need no answer.
+	const mayUseOneWay =
+		network.workload.addresses.length > 0 && removalBy(damage).oneWayCuts.size > 0;
+	const directions = downSinceMs !== null || isMute || mayUseOneWay ? openWays(place, damage) : 0;
+	if (directions === 1 && mayUseOneWay) {
+		return [[`${name} passes one way`, sessionMs(overlay)]];
+	}
+	if (directions === 2 && isMute) {
+		return [[`${name} has a path`, WIREGUARD_TIMES.rekeyTimeoutMs + WIREGUARD_TIMES.rekeyJitterMs]];
+	}
+	if (directions === 2 && downSinceMs !== null) {
+		// The pause between attempts grows with each failure, so it is never longer than the outage so far.
+		const pauseMs = Math.min(nowMs - downSinceMs, pauseMsMax(network, overlay));
+		return [[`${name} can reconnect`, sessionMs(overlay) + pauseMs + ATTEMPT_MS]];
+	}
+	return [];
+}
+
+/** Returns in how many directions the tunnel's own packets get through. */
+function openWays({network, overlay, tunnel: {a, b}}: Place, damage: Damage): number {
+	const effects = effectsOf(damage);
+	const runs = (device: DeviceId): boolean =>
+		!damage.idle.has(device) &&
+		effectiveDaemon({device, daemon: `overlay:${overlay.id}`}, effects) === 'running';
+	if (!runs(a) || !runs(b) || partedPeers(a, effects).includes(b)) {
+		return 0;
+	}
+	const reaches = reachIn(network)(damage);
+	const isOpen = (from: DeviceId, to: DeviceId): boolean =>
+		!droppedAddresses(network, from, effects).includes(memberOf(overlay, to).underlayAddress) &&
+		reaches(underlayQuestion(network, overlay, {from, to}));
+	return Number(isOpen(a, b)) + Number(isOpen(b, a));
+}
+
+const reachIn = onceEach((network: Network) =>
+	onceEach((damage: Damage) => stillReaches(network, removalBy(damage))),
+);
