@@ -18,6 +18,8 @@ import {cableName, deviceCard} from '../../src/studio/story/card.ts';
 import {foldLines} from '../../src/studio/story/fold-lines.ts';
 import {headlineOf} from '../../src/studio/story/headline.ts';
 import {createNarrator} from '../../src/studio/story/narrator.ts';
+import {CEPH_CLUSTER} from '../_support/chaos.ts';
+import {networkOf} from '../_support/networks.ts';
 
 const FILE = 'src/studio/designs/three-servers.yaml';
 const network = loadNetwork(readFileSync(FILE, 'utf8'), FILE);
@@ -79,6 +81,22 @@ test('what was clicked is a scenario that `prove` takes', t => {
 			['heal', 31_000],
 		],
 	);
+});
+
+test('the story tells of a second link only if that still works', async t => {
+	const twoLinks = networkOf(CEPH_CLUSTER);
+	const tellsOfSpare = async (...cables: readonly string[]): Promise<boolean> => {
+		const play = await openPlay({network: twoLinks, seed: 1});
+		for (const id of cables) {
+			await play.act({fault: 'cable-cut', target: `cable:${id}`, id});
+		}
+		await play.pass(15_000);
+		const narrator = createNarrator(twoLinks);
+		const story = play.eventsFrom(0).flatMap(event => narrator.see(event));
+		return story.some(({source}) => source === 'links');
+	};
+	t.true(await tellsOfSpare('ring1'));
+	t.false(await tellsOfSpare('ring1', 'storage1'));
 });
 
 test('a server that is cut off is reset, and its guests run elsewhere; the story says so in this order', async t => {

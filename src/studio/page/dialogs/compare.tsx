@@ -6,7 +6,8 @@ import {gallery} from '../examples.ts';
 import {exampleText} from '../openers.ts';
 import {Paragraph} from '../prose.tsx';
 import {opened} from '../store.ts';
-import {current} from '../work/history.ts';
+import {DRAFT_IN_THE_WAY} from '../work/editing.ts';
+import {current, draft} from '../work/history.ts';
 import {savedWorks} from '../work/saved.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 
@@ -44,7 +45,11 @@ export function Compare({onClose}: DialogProps) {
 				<span>Design B</span>
 				{opened.value?.network.title}, as it is now
 			</p>
-			{other !== undefined && <Comparison key={chosen} other={other} />}
+			{draft.value === null ? (
+				other !== undefined && <Comparison key={chosen} other={other} />
+			) : (
+				<Paragraph class="comparison fail" role="alert" text={DRAFT_IN_THE_WAY} />
+			)}
 		</Dialog>
 	);
 }

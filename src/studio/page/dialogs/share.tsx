@@ -6,6 +6,7 @@ import {hasLab} from '../live.ts';
 import {pictureFile} from '../picture/picture-file.ts';
 import {allClicks, nowMs, sent, stage} from '../store.ts';
 import {download} from '../work/download.ts';
+import {draft} from '../work/history.ts';
 import {fragmentOf} from '../work/link.ts';
 import {Dialog, type DialogProps} from './dialog.tsx';
 
@@ -18,6 +19,11 @@ export function Share({onClose}: DialogProps) {
 	const clicks = allClicks.value;
 	return (
 		<Dialog title="Share" onClose={onClose}>
+			{draft.value !== null && (
+				<p class="fail" role="alert">
+					The YAML has a mistake. The link and the files hold the design as it was before that.
+				</p>
+			)}
 			<Link design={design} />
 			<h3>Download</h3>
 			<div class="row">
@@ -32,7 +38,11 @@ export function Share({onClose}: DialogProps) {
 				>
 					Picture (SVG)
 				</button>
-				<button type="button" onClick={() => void downloadOrder(network)}>
+				<button
+					type="button"
+					disabled={draft.value !== null}
+					onClick={() => void downloadOrder(network)}
+				>
 					List to order from (CSV)
 				</button>
 				<button

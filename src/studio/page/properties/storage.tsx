@@ -2,6 +2,7 @@
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {networksOf} from '../../../model/edit/spec.ts';
 import {storeNames} from '../../../model/design/storage.ts';
+import {opened} from '../store.ts';
 import {
 	Action,
 	asNumber,
@@ -117,7 +118,7 @@ function Ceph({spec: {stack}}: Props) {
 			<TextField
 				title="size"
 				isNumber
-				placeholder="3"
+				placeholder={String(opened.value?.network.workload.ceph?.size ?? '')}
 				value={String(size)}
 				toEdit={setOne(['stack', 'ceph', 'size'], asNumber)}
 			/>

@@ -7,6 +7,7 @@ import {repairTradeOffTexts} from '../../../report/summary/trade-off.ts';
 import {Prose} from '../prose.tsx';
 import {opened} from '../store.ts';
 import {applyText} from '../work/editing.ts';
+import {draft} from '../work/history.ts';
 import {advised, ask, work} from './judging.ts';
 
 export function Advised() {
@@ -16,7 +17,7 @@ export function Advised() {
 			<button
 				type="button"
 				class="primary"
-				disabled={work.value !== null}
+				disabled={work.value !== null || draft.value !== null}
 				onClick={() => ask('advise')}
 			>
 				Find what would help

@@ -4,16 +4,20 @@ import type {Tone} from '../../../report/summary/answer.types.ts';
 import type {Assessment} from '../../play/assessment.ts';
 import {Prose} from '../prose.tsx';
 import {showTab} from '../show-tab.ts';
-import {isForecastOld, stage} from '../store.ts';
+import {isForecastOld, problems, stage} from '../store.ts';
+import {draft} from '../work/history.ts';
 import {ask, assessment, cancel, proved, work} from './judging.ts';
 
 export function VerdictBar() {
-	const now = assessment.value;
+	const hasMistake = problems.value.length > 0;
+	const now = hasMistake ? null : assessment.value;
 	const isOld = proved.value === null && isForecastOld.value;
 	return (
 		<div class="standing" aria-busy={isOld}>
 			<section class="verdict" aria-label="Verdict">
-				{now === null ? (
+				{hasMistake ? (
+					<Tile tone="unknown" label="No verdict" text="The YAML has a mistake" tab="yaml" />
+				) : now === null ? (
 					<Tile tone="unknown" label="Verdict" text="Checking …" />
 				) : (
 					<Tile {...verdictTile(now)} />
@@ -29,7 +33,12 @@ export function VerdictBar() {
 	);
 }
 
-type TileProps = {readonly tone: Tone; readonly label: string; readonly text: string};
+type TileProps = {
+	readonly tone: Tone;
+	readonly label: string;
+	readonly text: string;
+	readonly tab?: 'findings' | 'yaml';
+};
 
 function verdictTile({result: {verdict, score, engine}, verdict: text}: Assessment): TileProps {
 	return {
@@ -42,9 +51,9 @@ function verdictTile({result: {verdict, score, engine}, verdict: text}: Assessme
 	};
 }
 
-function Tile({tone, label, text}: TileProps) {
+function Tile({tone, label, text, tab = 'findings'}: TileProps) {
 	return (
-		<button type="button" class={`tile ${tone}`} onClick={() => showTab('findings')}>
+		<button type="button" class={`tile ${tone}`} onClick={() => showTab(tab)}>
 			<span class="badge" aria-hidden="true">
 				{TONE_MARKS[tone]}
 			</span>
@@ -59,6 +68,7 @@ function Tile({tone, label, text}: TileProps) {
 /** The page can begin a test by itself at any moment, so Report keeps its place then. A click on its way must not land on Stop. */
 function Asking() {
 	const now = work.value;
+	const lacksDesign = stage.value === null || draft.value !== null;
 	return (
 		<div class="asking">
 			{now !== null && (
@@ -70,7 +80,7 @@ function Asking() {
 			{now === null && proved.value === null && (
 				<button
 					type="button"
-					disabled={stage.value === null}
+					disabled={lacksDesign}
 					title="Run every failure in the simulator"
 					onClick={() => ask('prove')}
 				>
@@ -82,7 +92,7 @@ function Asking() {
 					key="report"
 					type="button"
 					class="primary"
-					disabled={stage.value === null}
+					disabled={lacksDesign}
 					title="Test the design and download its report"
 					onClick={() => ask('report')}
 				>

@@ -4,8 +4,8 @@ import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
 import type {QuestionAnswer} from '../../../report/summary/answer.types.ts';
 import {CheckField, setTo} from '../properties/fields.tsx';
 import {Paragraph, Prose} from '../prose.tsx';
-import {isForecastOld, type Stage} from '../store.ts';
-import {edit} from '../work/editing.ts';
+import {isForecastOld, problems, type Stage} from '../store.ts';
+import {DRAFT_IN_THE_WAY, edit} from '../work/editing.ts';
 import {AcceptRisk} from './accept-risk.tsx';
 import {Advised, purchaseText} from './advised.tsx';
 import {assessment, proved} from './judging.ts';
@@ -18,6 +18,9 @@ import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/find
 import {Steps} from './steps.tsx';
 
 export function Findings({network}: Stage) {
+	if (problems.value.length > 0) {
+		return <p class="hint">{DRAFT_IN_THE_WAY}</p>;
+	}
 	if (assessment.value === null) {
 		return <p class="hint">Checking …</p>;
 	}

@@ -7,7 +7,7 @@ import type {ProverReply, ProverRequest} from '../../play/messages.types.ts';
 import {complain, forecast, isForecastOld, isReplay, stage, tab} from '../store.ts';
 import {download} from '../work/download.ts';
 import {inTurn} from '../work/editing.ts';
-import {current} from '../work/history.ts';
+import {current, draft} from '../work/history.ts';
 
 type Work = {
 	readonly what: ProverRequest['kind'];
@@ -40,6 +40,13 @@ effect(() => {
 		cancel();
 		proved.value = null;
 		advised.value = null;
+	}
+});
+
+// While text is typed or has a mistake, the stage holds an earlier design, and nobody gets that one's report.
+effect(() => {
+	if (draft.value !== null && work.value?.isUnasked === false) {
+		cancel();
 	}
 });
 

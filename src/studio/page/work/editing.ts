@@ -58,7 +58,7 @@ export async function createCluster(answers: Partial<Answers>): Promise<string |
 }
 
 /** A change made elsewhere would be lost when the typed text becomes valid. */
-const DRAFT_IN_THE_WAY = 'The YAML has a mistake. Fix or discard it first, under YAML.';
+export const DRAFT_IN_THE_WAY = 'The YAML has a mistake. Fix or discard it first, under YAML.';
 
 /** Replaces the whole text of the open design. */
 export function applyText(text: string): void {
