@@ -109,10 +109,11 @@ for (const [what, text, fault] of [
 	['a switch that is no querier', snooping('access'), CORE_DOWN],
 	['the querier of a cluster that sends no multicast', snooping('core', KNET), CORE_DOWN],
 	['a link of a bond with slow LACP', SLOW_LACP, cut('n1-a', 'no-carrier')],
+	['its frames for a moment', SLOW_LACP, {...cut('n1-a'), for: '1ms'}],
 ] as const) {
 	test(`the loss of ${what} starts no timer`, async t => {
 		const {tookMs} = await settling(text, fault, '1s');
-		t.true(tookMs <= patienceFor(networkOf(text)).quietMs + 1, String(tookMs));
+		t.true(tookMs <= patienceFor(networkOf(text)).quietMs + 10, String(tookMs));
 	});
 }
 

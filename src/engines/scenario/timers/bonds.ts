@@ -28,19 +28,29 @@ export const bonds: Timer = network => {
 	if (timed.length === 0) {
 		return null;
 	}
-	return byDamage(damage => [
-		...timed.flatMap(nic => countdownsOf(nic, cableCondition(network, damage, nic.cable))),
-		...[...damage.mlagDelaysMs].map(([device, delayMs]): Countdown => [
-			`${device} has booted`,
-			delayMs + LACP_LINKED_MS,
-		]),
-	]);
+	const conditions = byDamage(damage =>
+		timed.map(nic => ({...nic, condition: cableCondition(network, damage, nic.cable)})),
+	);
+	let silentSinceMs = new Map<CableId, number>();
+	return now => {
+		const before = silentSinceMs;
+		const sinceMs = (cable: CableId): number => before.get(cable) ?? now.nowMs;
+		const silent = conditions(now).filter(({condition}) => condition === 'silent');
+		silentSinceMs = new Map(silent.map(({cable}) => [cable, sinceMs(cable)]));
+		return [
+			...conditions(now).flatMap(nic => countdownsOf(nic, now.nowMs - sinceMs(nic.cable))),
+			...[...now.damage.mlagDelaysMs].map(([device, delayMs]): Countdown => [
+				`${device} has booted`,
+				delayMs + LACP_LINKED_MS,
+			]),
+		];
+	};
 };
 
-function countdownsOf(
-	{bond, cable}: {readonly bond: BondPort; readonly cable: CableId},
-	condition: CableCondition,
-): readonly Countdown[] {
+type Nic = {readonly bond: BondPort; readonly cable: CableId; readonly condition: CableCondition};
+
+/** `silentMs` is how long the cable has been silent up to now. */
+function countdownsOf({bond, cable, condition}: Nic, silentMs: number): readonly Countdown[] {
 	const rate = slowerLacpRate(bond);
 	if (rate === null) {
 		const delayMs = carrierDelayMs(bond);
@@ -48,9 +58,11 @@ function countdownsOf(
 			? [[`${cable} has no link`, delayMs]]
 			: [];
 	}
+	// The last message before the silence may have been one period old.
+	const mayHaveTimedOut = silentMs >= (LACP_TIMEOUT_MS[rate] * (missed - 1)) / missed;
 	const hearing: Countdown =
 		condition === 'silent'
 			? [`${cable} is silent`, LACP_TIMEOUT_MS[rate]]
-			: [`${cable} is not silent`, LACP_BACK_MS];
+			: [`${cable} is not silent`, mayHaveTimedOut ? LACP_BACK_MS : 0];
 	return condition === 'unlinked' ? [hearing] : [hearing, [`${cable} has a link`, LACP_LINKED_MS]];
 }
