@@ -350,3 +350,20 @@ test.serial('a finding is repaired by its button', async t => {
 	t.notRegex(await page.getByRole('dialog').innerText(), /--all/);
 	t.deepEqual(incidents, []);
 });
+
+test.serial('while the YAML has a mistake, there is no verdict and no report (long)', async t => {
+	const {page, incidents} = await visit(t, browser, site);
+	await showTab(page, 'YAML');
+	await page.getByLabel('The design, in YAML').press('Control+End');
+	await page.keyboard.type('\ntraffic: 5');
+	await button(page, /The YAML has a mistake/).waitFor();
+	t.true(await button(page, 'Report').isDisabled());
+	t.is(await page.getByRole('region', {name: 'Answers'}).getByRole('button').count(), 0);
+	await button(page, 'Share').click();
+	t.true(await button(page, 'List to order from (CSV)').isDisabled());
+	await button(page, 'Close').click();
+	await button(page, 'Discard what was typed').click();
+	await page.getByRole('region', {name: 'Answers'}).getByRole('button').first().waitFor();
+	t.true(await button(page, 'Report').isEnabled());
+	t.deepEqual(incidents, []);
+});

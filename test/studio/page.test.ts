@@ -73,23 +73,6 @@ test.serial('a design with a mistake goes from the start page to the editor (lon
 	t.deepEqual(incidents, []);
 });
 
-test.serial('while the YAML has a mistake, there is no verdict and no report (long)', async t => {
-	const {page, incidents} = await visit(t, browser, site);
-	await showTab(page, 'YAML');
-	await page.getByLabel('The design, in YAML').press('Control+End');
-	await page.keyboard.type('\ntraffic: 5');
-	await sees(page, /The YAML has a mistake/);
-	t.true(await button(page, 'Report').isDisabled());
-	t.is(await page.getByRole('region', {name: 'Answers'}).getByRole('button').count(), 0);
-	await button(page, 'Share').click();
-	t.true(await button(page, 'List to order from (CSV)').isDisabled());
-	await button(page, 'Close').click();
-	await button(page, 'Discard what was typed').click();
-	await sees(page, /Does quorum hold/);
-	t.true(await button(page, 'Report').isEnabled());
-	t.deepEqual(incidents, []);
-});
-
 test.serial(
 	'three findings with one repair make one step, and each can be accepted (long)',
 	async t => {

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {type Belief, followBeliefs, isWhole} from '../interface/beliefs.ts';
 import type {RunningCommand} from '../interface/containers.ts';
-import type {Engine} from '../interface/engine.types.ts';
+import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import {followGuestsByHand, type GuestsByHand} from '../interface/guests-by-hand.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
@@ -87,17 +87,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		(network.cluster === null || isWhole(listedOnly(lab, beliefs.read(history)))) &&
 		isWorkloadWhole(network, workload.read(history), unwatched) &&
 		(!movesGuests || areGuestsHome(network, workload.read(history)));
-	const stoppedIn = followStopped(network);
-	const guestsAtRest = {
-		title: 'every guest runs where there is quorum',
-		holds: (history: readonly HistoryEvent[]): boolean =>
-			!movesGuests ||
-			areGuestsSettled(
-				network,
-				{...workload.read(history), stopped: stoppedIn(history)},
-				beliefs.read(history),
-			),
-	};
+	const guestsAtRest = guestsRest(network, {movesGuests, workload, beliefs});
 	const agenda = createAgenda(engine);
 	const awaitWrites = watchWrites(engine, agenda, network);
 	const usesMulticast = network.cluster?.transport === 'udp';
@@ -150,6 +140,26 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
 	return lab;
+}
+
+type Followed = {
+	readonly movesGuests: boolean;
+	readonly workload: ReturnType<typeof followWorkload>;
+	readonly beliefs: ReturnType<typeof followBeliefs>;
+};
+
+function guestsRest(network: Network, {movesGuests, workload, beliefs}: Followed): Condition {
+	const stoppedIn = followStopped(network);
+	return {
+		title: 'every guest runs where there is quorum',
+		holds: history =>
+			!movesGuests ||
+			areGuestsSettled(
+				network,
+				{...workload.read(history), stopped: stoppedIn(history)},
+				beliefs.read(history),
+			),
+	};
 }
 
 function areGuestsAsDesigned(

@@ -57,13 +57,16 @@ const cutLimitMs = ({engine}: Quiet, {untilMs = Infinity}: QuietWait, limitMs: n
 /** The longest wait for a stuck ring to fall apart or recover. With corosync 3 and its default timers, that takes minutes. */
 const STUCK_MS_MAX = 15 * 60_000;
 
+const isPatient = (wait: QuietWait): boolean =>
+	(wait.outlastsRetransmits ?? wait.endsIfFlapping) === true;
+
 async function untilUnstuck(
 	quiet: Quiet,
 	wait: QuietWait,
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
 	const {history, nowMs} = quiet.engine;
-	const outlasts = (wait.outlastsRetransmits ?? wait.endsIfFlapping) === true && limitMs > 0;
+	const outlasts = isPatient(wait) && limitMs > 0;
 	const untilMs = Math.min(nowMs() + STUCK_MS_MAX, wait.untilMs ?? Infinity);
 	for (;;) {
 		const [begin, beginMs] = [history().length, nowMs()];
@@ -88,9 +91,10 @@ async function untilUnstuck(
 
 async function untilQuiet(
 	quiet: Quiet,
-	{quietMs, quietMsOnceNoticed, endsIfFlapping}: QuietWait,
+	wait: QuietWait,
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
+	const {quietMs, quietMsOnceNoticed} = wait;
 	const {engine, agenda, guestsAtRest, meshes, timersEndMs} = quiet;
 	const timersRest: Condition = {
 		title: 'the timers that the fault has started',
@@ -101,7 +105,7 @@ async function untilQuiet(
 		holds: meshes.isAtRest,
 	};
 	const deadlineMs = engine.nowMs() + limitMs;
-	const flapsFromMs = endsIfFlapping === true ? engine.nowMs() + quietMs + GUESTS_MS : Infinity;
+	const flapsFromMs = engine.nowMs() + flappingAfterMs(wait);
 	for (;;) {
 		const nowMs = engine.nowMs();
 		const changedMs = Math.max(lastChangeMs(quiet), formingMs(engine, quietMsOnceNoticed));
@@ -130,6 +134,9 @@ async function untilQuiet(
 		}
 	}
 }
+
+const flappingAfterMs = ({endsIfFlapping, quietMs}: QuietWait): number =>
+	endsIfFlapping === true ? quietMs + GUESTS_MS : Infinity;
 
 /** The number of memberships above which a node is flapping. One failure with its resets and reboots causes only a handful. */
 const MEMBERSHIPS_MAX = 12;

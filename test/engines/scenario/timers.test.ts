@@ -117,12 +117,14 @@ for (const [what, text, fault] of [
 	});
 }
 
-test('the forecast loses quorum with the only querier, and with the way to it', async t => {
-	const lostWith = async (text: string) =>
-		(await check(text)).result.consequences
-			.filter(({id, consequence}) => /core|trunk/.test(id) && consequence !== 'unnoticed')
+test('the forecast loses quorum with the only querier, and with the way to it', t => {
+	const lostWith = (text: string) =>
+		check(text)
+			.result.consequences.filter(
+				({id, consequence}) => /core|trunk/.test(id) && consequence !== 'unnoticed',
+			)
 			.map(({id}) => id)
 			.sort();
-	t.deepEqual(await lostWith(snooping('core')), ['cable:trunk', 'switch:core']);
-	t.deepEqual(await lostWith(snooping('access')), []);
+	t.deepEqual(lostWith(snooping('core')), ['cable:trunk', 'switch:core']);
+	t.deepEqual(lostWith(snooping('access')), []);
 });

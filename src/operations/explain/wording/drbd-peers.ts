@@ -34,5 +34,10 @@ export function drbdRemedy(loss: Interruption, log: ClusterLog): string {
 		return `${loss.first.node} lost ${named(together)} together, so look at what they share: its own load and NICs, and the replication network.`;
 	}
 	const hasSeveralPeers = peersIn(peerLines(loss, log, -Infinity)).length > 1;
-	return `\`drbdadm status\` shows which peers are missing.${hasSeveralPeers ? '' : ' If the resource has only two replicas, a diskless third node keeps quorum when one fails.'}`;
+	return hasSeveralPeers ? CHECK_PEERS : `${CHECK_PEERS} ${THIRD_NODE}`;
 }
+
+const CHECK_PEERS = '`drbdadm status` shows which peers are missing.';
+
+const THIRD_NODE =
+	'If the resource has only two replicas, a diskless third node keeps quorum when one fails.';
