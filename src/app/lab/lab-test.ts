@@ -5,7 +5,7 @@ import type {Expectation} from '../../engines/interface/expectation.types.ts';
 import type {ProbeResult} from '../../engines/interface/probe.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {judgeExpectations} from '../../engines/outcome/expectations/judge-expectations.ts';
-import {cutShortWords} from '../../engines/outcome/expectations/keeps-holding.ts';
+import {cutShortWords} from '../../engines/outcome/expectations/kept-answer.ts';
 import {SPLIT_BRAIN_KEY} from '../../engines/outcome/harm/split-brains.ts';
 import type {OpenScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
 import {HARM_KEY, WHOLE_RUN} from '../../judge/scoring/tests/assess-run.ts';

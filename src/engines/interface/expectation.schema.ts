@@ -44,7 +44,7 @@ export const claimBodySchema = z.discriminatedUnion('kind', [
 	z.object({kind: z.enum(['links', 'mtu'])}),
 	// Since the first step, no two partitions had quorum, no guest ran twice, and no copies diverged.
 	z.object({kind: z.literal('split-brain')}),
-	// The 99th percentile between any two running nodes, on any corosync link that answers.
+	// The 99th percentile between any two running nodes, on any corosync link that is not cut.
 	z.object({kind: z.literal('round-trip'), rttMsMax: z.number().nonnegative()}),
 ]);
 

@@ -15,6 +15,11 @@ export type Temporary = {
 	readonly isBoot: boolean;
 };
 
+type Look = () => Promise<void>;
+
+/** A QDevice casts its vote every few seconds, so no loss of it is much shorter than this. */
+const LOOK_EVERY_MS = 2000;
+
 export type Agenda = Keeping & {
 	/** Starts a fault. If `forMs` is `null`, the fault lasts until it is healed. */
 	readonly start: (fault: PlannedFault, forMs: number | null) => Promise<void>;
@@ -46,6 +51,8 @@ export type Agenda = Keeping & {
 	readonly endedAtMs: () => number;
 	/** Records that a step has just made a change, which the history will show only a moment later. */
 	readonly noteEnacted: () => void;
+	/** Sets what looks at the cluster during all waits, and at each fault's last moment. `null` stops that. */
+	readonly observe: (look: Look | null) => void;
 	readonly waitFor: (
 		condition: Parameters<Engine['waitFor']>[0],
 		limitMs: number,
@@ -81,7 +88,7 @@ export function createAgenda(engine: Engine): Agenda {
 		}
 	};
 
-	const {inPieces, passUntil} = waiting(engine, active, advance);
+	const {inPieces, passUntil, observe} = waiting(engine, active, advance);
 
 	return {
 		...timesLeft(active, engine),
@@ -99,6 +106,7 @@ export function createAgenda(engine: Engine): Agenda {
 		enactedAfter: beganAtMs => enactedMs.find(atMs => atMs >= beganAtMs) ?? beganAtMs,
 		endedAtMs: () => endedAtMs,
 		noteEnacted,
+		observe,
 		healAll: async () => {
 			for (const {fault} of [...active.values()].filter(isFault).reverse()) {
 				await heal(fault.id);
@@ -121,6 +129,9 @@ function waiting(
 	active: ReadonlyMap<string, Active>,
 	advance: (due: Active) => Promise<void>,
 ) {
+	let look: Look | null = null;
+	const observe = (given: Look | null): void => void (look = given);
+
 	/** Runs `work` until it returns `met` or the time is up. It interrupts the work whenever a fault is due to end. */
 	const inPieces = async (
 		untilMs: number,
@@ -129,8 +140,14 @@ function waiting(
 		for (;;) {
 			const due = soonest(active);
 			const dueMs = dueAtMs(due);
-			if ((await work(Math.max(0, Math.min(untilMs, dueMs) - engine.nowMs()))) === 'met') {
+			const leftMs = Math.max(0, Math.min(untilMs, dueMs) - engine.nowMs());
+			const lengthMs = look === null ? leftMs : Math.min(leftMs, LOOK_EVERY_MS);
+			if ((await work(lengthMs)) === 'met') {
 				return 'met';
+			}
+			await (lengthMs > 0 ? look?.() : undefined);
+			if (lengthMs < leftMs) {
+				continue;
 			}
 			if (due === undefined || dueMs > untilMs) {
 				return 'limit';
@@ -148,7 +165,7 @@ function waiting(
 			return 'limit';
 		});
 	};
-	return {inPieces, passUntil};
+	return {inPieces, passUntil, observe};
 }
 
 /** Puts a fault's effects in force and takes them back, with the events for both. */

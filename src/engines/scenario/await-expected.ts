@@ -4,16 +4,18 @@ import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ProbeResult} from '../interface/probe.types.ts';
 import {WAITED} from '../interface/stored-words.ts';
-import {contradiction, isMomentary} from '../outcome/expectations/claims.ts';
+import {contradiction, describesOutage, isMomentary} from '../outcome/expectations/claims.ts';
 import {isObservable} from '../outcome/expectations/judge-expectations.ts';
 import {isReset} from '../outcome/harm/incidents.ts';
 import {followSituation} from '../outcome/situation.ts';
 import type {Temporary} from './agenda.ts';
 import {awaitCommands} from './commands/await-commands.ts';
+import {hasReactedTo} from './driver/watch.ts';
 import type {ScenarioLab} from './lab.ts';
 import {
 	faultsToKeep,
 	isAwaited,
+	passLastMoment,
 	passUnder,
 	temporaryFaultsOf,
 	untilInForce,
@@ -25,6 +27,8 @@ import type {Patience} from './patience.ts';
 type Waiting = {
 	/** When the last step changed something. */
 	readonly sinceMs: number;
+	/** The same without flaps and slight impairments. */
+	readonly steadySinceMs?: number | undefined;
 	readonly patience: Patience;
 	/** The id of a ramp's last value, if the ramp has ended right before the expectation. */
 	readonly followsRamp?: string | undefined;
@@ -61,7 +65,7 @@ export async function awaitExpected(
 	await askCommands(awaited);
 	const holds = whetherAllHold(lab, expectation);
 	if (isOfCluster) {
-		await (withinMs === null ? untilSettled(awaited) : untilMet(awaited, {withinMs, holds}));
+		await (withinMs === null ? untilSettled(awaited, holds) : untilMet(awaited, {withinMs, holds}));
 		await untilInForce(lab, kept);
 	}
 	recordMoment(awaited, about);
@@ -155,10 +159,37 @@ async function awaitTemporary(
 	}
 }
 
-/** Without `within`: waits until the cluster has settled, so that a passing state is not taken for the answer. */
-async function untilSettled({lab, expectation, patience, kept}: Awaited): Promise<void> {
-	const {claims} = expectation;
+/**
+ * Without `within`: waits until the cluster has settled, so that a passing state is not taken for the answer. A flap counts as down, so
+ * its pause does not end the time that another change needs, or an outage that is expected.
+ */
+async function untilSettled(awaited: Awaited, holds: Holds): Promise<void> {
+	const {lab, expectation, patience, kept, sinceMs, steadySinceMs} = awaited;
+	const expectsOutage = expectation.claims.some(claim =>
+		claim.kind === 'reset' ? claim.nodes.length > 0 : describesOutage(lab.network, claim),
+	);
+	const isReacting = async (): Promise<boolean> => {
+		const changedMs = expectsOutage && !holds(lab.engine.history()) ? sinceMs : steadySinceMs;
+		return changedMs !== undefined && !(await hasReactedTo(lab, {patience, changedMs}));
+	};
 	await awaitTemporary(lab, kept, one => isAwaited(lab, one, expectation));
+	while (
+		(await untilQuietUnder(awaited)) === 'limit' &&
+		lab.comesAgain(kept) &&
+		(await isReacting())
+	) {
+		await passLastMoment(lab, kept);
+	}
+}
+
+/** Waits until the cluster has settled, but not beyond the next moment at which a kept fault ends or pauses. */
+async function untilQuietUnder({
+	lab,
+	expectation,
+	patience,
+	kept,
+}: Awaited): Promise<'met' | 'limit'> {
+	const {claims} = expectation;
 	await untilInForce(lab, kept);
 	const untilMs = lab.lastMomentMs(kept) - measuringMs(lab, claims);
 	const resets = whetherReset(expectation);
@@ -170,7 +201,7 @@ async function untilSettled({lab, expectation, patience, kept}: Awaited): Promis
 	}
 	// Ceph is quiet while it waits for a lost OSD, and that pause would pass for lost storage.
 	const awaitsWrites = claims.some(claim => 'at' in claim);
-	await lab.waitForQuiet(
+	return lab.waitForQuiet(
 		{...patience, awaitsWrites, outlastsRetransmits: true, untilMs},
 		patience.settleLimitMs,
 	);
@@ -216,8 +247,7 @@ async function untilMet(
 			return;
 		}
 		if (engine.nowMs() >= untilMs) {
-			await lab.release();
-			lab.keep(kept);
+			await passLastMoment(lab, kept);
 		}
 	}
 }

@@ -22,6 +22,8 @@ export type Active = {
 export type Keeping = {
 	/** Returns when the first of these faults is due to end or to pause. */
 	readonly lastMomentMs: (ids: readonly string[]) => number;
+	/** Whether that moment only begins a pause, after which the fault is in force again for its whole time. */
+	readonly comesAgain: (ids: readonly string[]) => boolean;
 	/** Keeps these faults in force beyond their time, in place of any that were kept before. */
 	readonly keep: (ids: readonly string[]) => void;
 	/** Makes a fault due to end now, and keeps it. */
@@ -48,11 +50,18 @@ export function keeping(
 	{nowMs}: Engine,
 	passUntil: (untilMs: number) => Promise<void>,
 ): Keeping {
+	const entriesOf = (ids: readonly string[]) => ids.flatMap(id => active.get(id) ?? []);
+	const lastMomentMs = (ids: readonly string[]) => Math.min(...entriesOf(ids).map(lastMomentOf));
 	const kept = () => [...active.values()].filter(({keptUntilMs = 0}) => keptUntilMs > 0);
 	const keep = (ids: readonly string[]): void =>
 		active.forEach((entry, id) => (entry.keptUntilMs = ids.includes(id) ? Infinity : 0));
 	return {
-		lastMomentMs: ids => Math.min(...ids.flatMap(id => active.get(id) ?? []).map(lastMomentOf)),
+		lastMomentMs,
+		comesAgain: ids =>
+			Number.isFinite(lastMomentMs(ids)) &&
+			entriesOf(ids)
+				.filter(entry => lastMomentOf(entry) === lastMomentMs(ids))
+				.every(hasAnotherTurn),
 		keep,
 		keepOverdue: id => {
 			keep([id]);
@@ -67,6 +76,11 @@ export function keeping(
 		},
 		releaseAfter: durationMs => kept().forEach(entry => (entry.keptUntilMs = nowMs() + durationMs)),
 	};
+}
+
+function hasAnotherTurn(entry: Active): boolean {
+	const {onMs = Infinity, offMs = Infinity} = entry.fault.rhythm ?? {};
+	return Math.floor(lastMomentOf(entry) + offMs + onMs) <= entry.healAtMs;
 }
 
 function lastMomentOf({fault, appliedAs, healAtMs, turnAtMs}: Active): number {

@@ -1,7 +1,7 @@
 /** What an expectation waits for before it is judged: boots and restarts, and the faults that are about to end. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Claim, Expectation} from '../interface/expectation.types.ts';
-import {describesOutage} from '../outcome/expectations/first-breaks.ts';
+import {describesOutage} from '../outcome/expectations/claims.ts';
 import type {Temporary} from './agenda.ts';
 import type {ScenarioLab} from './lab.ts';
 
@@ -94,4 +94,11 @@ export async function untilInForce(lab: ScenarioLab, kept: readonly string[]): P
 	if (pauseMs > 0) {
 		await passUnder(lab, kept, Math.ceil(pauseMs));
 	}
+}
+
+/** Goes on to the last moment of these faults, and lets the first of them pause or end. */
+export async function passLastMoment(lab: ScenarioLab, kept: readonly string[]): Promise<void> {
+	await passUnder(lab, kept, Infinity);
+	await lab.release();
+	lab.keep(kept);
 }

@@ -2,8 +2,10 @@
 import type {Claim} from '../interface/expectation.types.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
+import {lostLink} from '../outcome/expectations/config-answers.ts';
 import {isMeasured, measuredAnswer} from '../outcome/expectations/measured-answers.ts';
-import {catchUp, survey} from './config/cluster-files.ts';
+import {catchUp, nodesLackingVotes, survey} from './config/cluster-files.ts';
+import {clusterIn} from './config/config-file.ts';
 import type {ScenarioLab} from './lab.ts';
 import {plannedProbes} from './planned-probes.ts';
 
@@ -32,6 +34,26 @@ async function surveyFor(
 	}
 	await catchUp(files);
 	return [await survey(files)];
+}
+
+/** No daemon logs that the QDevice's vote is gone. So this asks for it while `links` is watched, and records a survey if it is missing. */
+export function voteObserver(
+	{engine, files}: ScenarioLab,
+	claims: readonly Claim[],
+): (() => Promise<void>) | null {
+	const hasQdevice = files !== null && clusterIn(files.shared).qdevice !== null;
+	if (!hasQdevice || claims.every(({kind}) => kind !== 'links')) {
+		return null;
+	}
+	return async () => {
+		const last = engine
+			.history()
+			.findLast(({kind}) => kind === 'configs' || kind === 'expectation');
+		const isKnown = last !== undefined && lostLink(last) !== null;
+		if (!isKnown && (await nodesLackingVotes(files)).length > 0) {
+			engine.record(await survey(files));
+		}
+	};
 }
 
 /** Measures and records. */

@@ -174,6 +174,7 @@ async function perform(
 		});
 	} finally {
 		session.condition = 'unclear';
+		lab.observe(null);
 		await inPhase(lab, 'heal', async () => {
 			// The repair does not bring back a node that was removed from the cluster.
 			if (lab.files !== null) {

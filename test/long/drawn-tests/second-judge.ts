@@ -204,6 +204,13 @@ function failsUnderFaults(run: Run, {index, nodes, least}: Asked): boolean {
 	}
 	const own = active.flatMap(step => faultEvents(run, step['id']));
 	const ends = own.filter(({action}) => action === 'heal').map(one => events.indexOf(one));
+	// Beside another change, or for an outage, a flap may be judged at the end of any of its appearances.
+	const mayGoOn =
+		nodes.length < members.length || steps.slice(0, index).filter(isChange).length > 1;
+	if (mayGoOn && active.some(step => String(step['fault']).includes('flap'))) {
+		const states = quorums(run);
+		return [...ends, least.to].every(end => end <= at || states[end - 1] !== wanted);
+	}
 	const last = Math.min(least.to, ...ends.filter(end => end > at));
 	// What held because nobody had noticed a short fault has to hold until the cluster has.
 	const isUnnoticed = own.some(

@@ -159,15 +159,14 @@ export function unlessServerQuorumIsLost(
 	}
 	const needed = storesBehind(network, claim, answer);
 	const faultSeq = events.find(({kind}) => kind === 'fault')?.seq ?? Infinity;
-	const sinceFault = events.filter(({seq}) => seq > faultSeq);
+	const watch = one.span.watchOf(claim);
+	const covered = 'at' in claim ? watch : [...events.filter(({seq}) => seq > faultSeq), ...watch];
 	const volume = volumes.find(({name, bricks}) => {
 		const store = `gluster:${name}`;
-		const views =
-			'at' in claim
-				? [...(situationOf(one).workload.stores.get(store)?.values() ?? [])]
-				: sinceFault
-						.filter(event => event.kind === 'storage')
-						.filter(event => event.store === store);
+		const views = [
+			...(('at' in claim ? situationOf(one).workload.stores.get(store) : null)?.values() ?? []),
+			...covered.filter(event => event.kind === 'storage').filter(event => event.store === store),
+		];
 		return (
 			needed.includes(store) &&
 			views.some(({state, members}) => state === 'available' && 2 * members.length <= bricks.length)

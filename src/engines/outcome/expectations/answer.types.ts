@@ -12,8 +12,6 @@ export type ClaimAnswer = {
 	readonly measured?: number;
 	/** Whether the claim is true now, but was false at some time after the first fault. */
 	readonly wasInterrupted?: boolean;
-	/** Since when a state that passes has been true. */
-	readonly trueSinceMs?: number;
 	/** Whether the claim was true at its moment, and false later. */
 	readonly hasHeld?: boolean;
 	/** Until when a state that passes has kept holding. */
@@ -26,6 +24,8 @@ export type ClaimAnswer = {
 	readonly needsSimulator?: true;
 	/** Whether the claim's guest is down. */
 	readonly isDown?: boolean;
+	/** Whether the claim is false only because its guest does not fit into its node. */
+	readonly lacksMemory?: boolean;
 	/** The users who do not reach the claim's guest, if others do. */
 	readonly someUsers?: string | null | undefined;
 	/** How long after the last change the claim was still false. */
@@ -50,8 +50,20 @@ export type Case = {
 	readonly events: readonly HistoryEvent[];
 	/** The events from the mark up to the next expectation. */
 	readonly later: readonly HistoryEvent[];
-	/** When a `heal` step ended the time that a limit covers. */
-	readonly healedMs?: number | undefined;
+	readonly span: CoveredSpan;
+};
+
+export type CoveredSpan = {
+	/** The events that limits count up to the mark. */
+	readonly before: readonly HistoryEvent[];
+	/** The events after the mark that a limit covers, or through which a state has to last. */
+	readonly watchOf: (claim: Claim) => readonly HistoryEvent[];
+	/** Whether a `heal` step ended the watch. An outage that lasts until then has no length of its own. */
+	readonly endsInHeal: boolean;
+	/** Whether a state has to last even if it came true only after the last change. */
+	readonly watchesLateStates: boolean;
+	/** Whether a state that has merely held so far passes only once the cluster has settled. */
+	readonly needsSettling: boolean;
 };
 
 /** What a claim needs that is measured once. */
@@ -65,6 +77,6 @@ export type JudgedClaim = ClaimAnswer & {
 	readonly place: Expectation['place'];
 	readonly expectation: Expectation;
 	readonly asked: Claim;
-	/** The event that marks the moment, or `null` if the run did not get that far. */
+	/** The mark, at the time up to which the answer accounts for harm. It is `null` if the run did not get that far. */
 	readonly mark: Mark | null;
 };

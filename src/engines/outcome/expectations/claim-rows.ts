@@ -8,10 +8,10 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {JudgedClaim} from './answer.types.ts';
-import {isMomentary, type Placed} from './claims.ts';
+import {isCounted, isMomentary, type Placed} from './claims.ts';
 import {judgedAfterWords, judgedWhileWords} from '../faults/fault-words.ts';
 import {withinWords} from './judge-expectations.ts';
-import {cutShortWords, isCounted} from './keeps-holding.ts';
+import {cutShortWords} from './kept-answer.ts';
 import {missingDanger, missingPart} from './missing-parts.ts';
 import {lengthText} from '../harm/outages.ts';
 import {assumedWords, whoseUsers} from '../harm/reach.ts';
@@ -208,7 +208,7 @@ function placedWords(
 	if (never.every(({isDown}) => isDown === true)) {
 		return were(never, 'down') + watchedWords(worst);
 	}
-	if (asked.kind === 'users') {
+	if (asked.kind === 'users' && worst.lacksMemory !== true) {
 		return were(never, asked.at === 'none' ? well : gone) + forWhom(never) + watchedWords(worst);
 	}
 	const others = new Set(never.map(({found}) => found)).size - 1;
@@ -226,7 +226,7 @@ const alwaysWords = (answers: readonly JudgedClaim[]): string =>
 		: 'all the time';
 
 function watchedWords({watchedMs, expectation: {withinMs}}: JudgedClaim): string {
-	return watchedMs === undefined || withinMs === null
+	return watchedMs === undefined || withinMs === null || watchedMs + 1 < withinMs
 		? ''
 		: ` even after ${formatDurationMs(watchedMs)}`;
 }

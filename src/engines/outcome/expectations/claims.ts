@@ -7,6 +7,7 @@ import type {Claim} from '../../interface/expectation.types.ts';
 import {disjointGroups} from '../../interface/quorum-time.ts';
 import {storesOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {oneOrMany} from '../../../core/text.ts';
@@ -23,6 +24,34 @@ export type MomentaryClaim = Extract<
 
 export function isMomentary(claim: Claim): claim is MomentaryClaim {
 	return ['quorate', 'service', 'address', 'storage', 'users'].includes(claim.kind);
+}
+
+const LIMITS = [
+	'reset',
+	'memberships',
+	'without-quorum',
+	'downtime',
+	'stall',
+	'split-brain',
+] as const;
+
+/** A limit, which is about all the time since the first step. */
+export type CountedClaim = Extract<Claim, {kind: (typeof LIMITS)[number]}>;
+
+export const isCounted = (claim: Claim): claim is CountedClaim =>
+	LIMITS.some(kind => kind === claim.kind);
+
+/** Whether a claim is about a state in which something works. */
+export const expectsHealth = (claim: Claim): boolean =>
+	claim.kind === 'quorate'
+		? claim.nodes.length > 0
+		: claim.kind === 'links' || ('at' in claim && claim.at !== 'none');
+
+/** Whether a claim names nodes that are left, so that the end of a fault can make it false. */
+export function describesOutage(network: Network, claim: Claim): boolean {
+	return claim.kind === 'quorate'
+		? claim.nodes.length < memberIds(network).length
+		: 'at' in claim && claim.at !== 'any';
 }
 
 /** Describes how the situation contradicts the claim, or returns `null` if the claim holds. */

@@ -47,27 +47,32 @@ export function linksAnswer({later}: Measurement): ClaimAnswer {
 	if (survey === undefined) {
 		return NOT_ASKED;
 	}
-	const silent = survey.nodes.filter(({running}) => running === null).map(({node}) => node);
-	if (silent.length > 0) {
-		return {status: 'fail', found: `corosync did not run on ${named(silent)}`};
+	const found = lostLink(survey);
+	return found === null
+		? {status: 'pass', found: 'every link connected every pair of nodes'}
+		: {status: 'fail', found};
+}
+
+/** Says how an event contradicts `links: connected`. Only a survey shows the QDevice's vote. */
+export function lostLink(event: HistoryEvent): string | null {
+	if (event.kind === 'knet-link' && event.state === 'down') {
+		return `link ${event.link} of ${event.node} went down`;
 	}
-	for (const {node, running} of survey.nodes) {
+	const nodes = event.kind === 'configs' ? event.nodes : [];
+	const silent = nodes.filter(({running}) => running === null).map(({node}) => node);
+	if (silent.length > 0) {
+		return `corosync did not run on ${named(silent)}`;
+	}
+	for (const {node, running} of nodes) {
 		const [first] = running?.missing ?? [];
 		const peers =
 			running?.missing.filter(({link}) => link === first?.link).map(({peer}) => peer) ?? [];
 		if (first !== undefined) {
-			return {
-				status: 'fail',
-				found: `link ${first.link} did not connect ${node} to ${named(peers, 'or')}`,
-			};
+			return `link ${first.link} did not connect ${node} to ${named(peers, 'or')}`;
 		}
 	}
-	const lacking = survey.nodes
-		.filter(({running}) => running?.lacksQdevice === true)
-		.map(({node}) => node);
-	return lacking.length > 0
-		? {status: 'fail', found: `the QDevice did not vote for ${named(lacking)}`}
-		: {status: 'pass', found: 'every link connected every pair of nodes'};
+	const lacking = nodes.filter(({running}) => running?.lacksQdevice === true).map(({node}) => node);
+	return lacking.length > 0 ? `the QDevice did not vote for ${named(lacking)}` : null;
 }
 
 export type ConfigTrouble = Pick<ConfigChange, 'state' | 'text'> & {

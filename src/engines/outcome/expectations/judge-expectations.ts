@@ -7,13 +7,14 @@ import {recordsGuests} from '../../interface/guest-spans.ts';
 import {inOrder} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests, guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import type {ClaimAnswer, Case, JudgedClaim} from './answer.types.ts';
-import {claimWords, isMomentary} from './claims.ts';
+import type {ClaimAnswer, Case, JudgedClaim, Mark} from './answer.types.ts';
+import {claimWords, isCounted, isMomentary, type MomentaryClaim} from './claims.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
-import {unlessCommandIsMissing} from './command-answer.ts';
-import {laterAnswers, unlessCutShort} from './keeps-holding.ts';
-import {isMeasured, unlessMeasuredLate} from './measured-answers.ts';
-import {momentaryAnswers} from './momentary-answers.ts';
+import {commandAnswer, unlessCommandIsMissing} from './command-answer.ts';
+import {limitAnswer} from './limit-answers.ts';
+import {isMeasured, timelyAnswer} from './measured-answers.ts';
+import {coveredSpan} from './span.ts';
+import {stateAnswers} from './state-answers.ts';
 import {unlessStoreIsLeftOut} from '../doubts/left-out-stores.ts';
 import {withUnpartedStores} from '../faults/partition-sides.ts';
 import {unlessRetransmitting} from '../doubts/retransmits.ts';
@@ -22,8 +23,6 @@ import {
 	unlessServerQuorumIsLost,
 	unlessStallIsTooShort,
 } from '../doubts/unwatched-storage.ts';
-import {runningAnswer} from './running-answers.ts';
-import {timeInVersionOne, timeUnderFaults} from './watched-time.ts';
 
 const NOT_REACHED: ClaimAnswer = {status: 'unknown', found: 'the scenario did not get that far'};
 
@@ -35,8 +34,7 @@ const NO_HA_MANAGER: ClaimAnswer = {
 
 /** A pass needs evidence, and this is where it is asked for. Each of these may take a pass back, or add what it does not show. */
 const RESERVATIONS = [
-	unlessCutShort,
-	unlessMeasuredLate,
+	unlessStoreIsLeftOut,
 	unlessCommandIsMissing,
 	unlessStorageIsImpaired,
 	unlessCephIsUnwatched,
@@ -64,27 +62,17 @@ function judgeOne(
 	const {moment, place, claims} = expectation;
 	const found = caseOf(network, run, expectation);
 	const hasHaManager = recordsGuests(run);
-	const momentary = found && momentaryAnswers(claims.filter(isMomentary), found);
-	const answerOf = (claim: Claim): ClaimAnswer => {
-		if (found === null) {
-			return NOT_REACHED;
-		}
+	const states = found && stateAnswers(claims.filter(isMomentary), found);
+	const judged = (claim: Claim, one: Case): Pick<JudgedClaim, 'mark'> & ClaimAnswer => {
 		if (!isObservable(network, claim, hasHaManager)) {
-			return NO_HA_MANAGER;
+			return {mark: one.mark, ...NO_HA_MANAGER};
 		}
-		const answer = isMomentary(claim)
-			? (momentary?.get(claim) ?? NOT_REACHED)
-			: runningAnswer(claim, found);
-		return unlessStoreIsLeftOut(answer, claim, found);
-	};
-	const answers = new Map(claims.map(claim => [claim, answerOf(claim)]));
-	const timeOf = expectation.isAboutActiveFaults === true ? timeUnderFaults : timeInVersionOne;
-	const later = found && laterAnswers(found, answers, timeOf(found));
-	const finalAnswer = (claim: Claim): ClaimAnswer => {
-		const answer = later?.get(claim) ?? answers.get(claim) ?? NOT_REACHED;
-		return found === null
-			? answer
-			: RESERVATIONS.reduce((soFar, reserve) => reserve(soFar, claim, found), answer);
+		const answer = isMomentary(claim) ? (states?.get(claim) ?? NOT_REACHED) : answerOf(claim, one);
+		const marked = {mark: markOf(claim, answer, one), ...answer};
+		return {
+			mark: marked.mark,
+			...RESERVATIONS.reduce<ClaimAnswer>((soFar, reserve) => reserve(soFar, claim, one), marked),
+		};
 	};
 	return claims.map(asked => ({
 		moment,
@@ -92,9 +80,23 @@ function judgeOne(
 		place,
 		expectation,
 		asked,
-		mark: found?.mark ?? null,
-		...finalAnswer(asked),
+		...(found === null ? {mark: null, ...NOT_REACHED} : judged(asked, found)),
 	}));
+}
+
+function answerOf(claim: Exclude<Claim, MomentaryClaim>, one: Case): ClaimAnswer {
+	if (isCounted(claim)) {
+		return limitAnswer(claim, one);
+	}
+	return isMeasured(claim) ? timelyAnswer(claim, one) : commandAnswer(claim, one);
+}
+
+/** A limit accounts for the harm up to the end of its watch, and so does a state that has not kept holding. */
+function markOf(claim: Claim, {hasHeld = false}: ClaimAnswer, {mark, span}: Case): Mark {
+	const watch = hasHeld || isCounted(claim) ? span.watchOf(claim) : [];
+	const ended = new Set(watch.flatMap(event => (event.kind === 'fault' ? event.id : [])));
+	const unended = (mark.unended ?? []).filter(id => !hasHeld && !ended.has(id));
+	return {...mark, atMs: (watch.at(-1) ?? mark).atMs, unended};
 }
 
 function caseOf(network: Network, run: ScenarioRun, expectation: Expectation): Case | null {
@@ -106,9 +108,11 @@ function caseOf(network: Network, run: ScenarioRun, expectation: Expectation): C
 	if (mark?.kind !== 'expectation') {
 		return null;
 	}
-	const next = all.findIndex(({kind}, position) => position > index && kind === 'expectation');
-	const later = all.slice(index + 1, next === -1 ? undefined : next);
-	return {network, run, expectation, mark, events: all.slice(0, index), later};
+	const [events, after] = [all.slice(0, index), all.slice(index + 1)];
+	const next = after.findIndex(({kind}) => kind === 'expectation');
+	const later = next === -1 ? after : after.slice(0, next);
+	const span = coveredSpan({run, expectation, mark, events, after});
+	return {network, run, expectation, mark, events, later, span};
 }
 
 /** Returns a suffix such as ", within 3 min" if the time limit applies to this claim. */

@@ -2,7 +2,8 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer, Measurement} from './answer.types.ts';
-import {configAnswer, linksAnswer} from './config-answers.ts';
+import {configAnswer, linksAnswer, lostLink} from './config-answers.ts';
+import {keptAnswer} from './kept-answer.ts';
 import {mtuAnswer} from './mtu-answer.ts';
 import {roundTripAnswer} from './round-trip-answer.ts';
 
@@ -25,26 +26,32 @@ export function measuredAnswer(claim: MeasuredClaim, one: Measurement): ClaimAns
 }
 
 /** An earlier step may have lasted beyond the deadline. The measurement then shows the deadline only if nothing has changed since. */
-export function unlessMeasuredLate(
-	answer: ClaimAnswer,
-	claim: Claim,
-	{expectation, mark, events}: Case,
-): ClaimAnswer {
-	const {withinMs} = expectation;
-	if (withinMs === null || answer.status !== 'pass' || !isMeasured(claim)) {
+export function timelyAnswer(claim: MeasuredClaim, one: Case): ClaimAnswer {
+	const {expectation, mark, events, span} = one;
+	const answer = measuredAnswer(claim, one);
+	const deadlineMs = mark.sinceMs + (expectation.withinMs ?? Infinity);
+	const late = events.filter(({atMs}) => atMs > deadlineMs);
+	if (answer.status !== 'pass') {
 		return answer;
 	}
-	const late = events.filter(({atMs}) => atMs > mark.sinceMs + withinMs);
-	const link = late.findLast(event => event.kind === 'knet-link' && event.state === 'up');
-	if (claim.kind === 'links' && link !== undefined) {
-		const found = `the last link was back only after ${formatDurationMs(link.atMs - mark.sinceMs)}`;
-		return {status: 'fail', found, failedAtMs: mark.sinceMs + withinMs};
+	if (claim.kind !== 'links') {
+		return late.some(({kind}) => kind === 'fault') ? MEASURED_LATE : answer;
 	}
-	return claim.kind !== 'links' && late.some(({kind}) => kind === 'fault')
-		? {
-				status: 'unknown',
-				found:
-					'it was measured after its deadline, and a fault had ended in between; expect it in an earlier step',
-			}
-		: answer;
+	const link = late.findLast(event => event.kind === 'knet-link' && event.state === 'up');
+	if (link !== undefined) {
+		const found = `the last link was back only after ${formatDurationMs(link.atMs - mark.sinceMs)}`;
+		return {status: 'fail', found, failedAtMs: deadlineMs};
+	}
+	const watch = span.watchOf(claim);
+	const [loss] = watch.flatMap(event => {
+		const why = lostLink(event);
+		return why === null ? [] : {fromMs: event.atMs, why};
+	});
+	return keptAnswer(answer, one, {claim, loss});
 }
+
+const MEASURED_LATE: ClaimAnswer = {
+	status: 'unknown',
+	found:
+		'it was measured after its deadline, and a fault had ended in between; expect it in an earlier step',
+};

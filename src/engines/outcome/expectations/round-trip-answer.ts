@@ -1,17 +1,24 @@
 /** Judges `roundTripMax` by the probes that follow its expectation. */
 import type {DeviceId} from '../../../core/ids.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import {removal} from '../../../model/network/queries/removal.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {MISSED_TUNNEL_QUEUE} from '../../interface/busyness.ts';
-import type {RttPair} from '../../interface/probe.types.ts';
+import {pathEnds} from '../../interface/probe-ends.ts';
+import type {ProbePath, RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
 import type {Measurement, ClaimAnswer} from './answer.types.ts';
 import {realSpeedText} from '../story/real-speed-text.ts';
-import {situationAfter} from '../situation.ts';
+import {isSlight, losesAll} from '../doubts/crippled.ts';
+import {type Situation, situationAfter} from '../situation.ts';
 
 export function roundTripAnswer(
 	rttMsMax: number,
 	{network, events, later}: Measurement,
 ): ClaimAnswer {
-	const {idle} = situationAfter(network, events);
+	const {idle, broken} = situationAfter(network, events);
 	const probes = later.flatMap(event =>
 		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
 	);
@@ -26,6 +33,12 @@ export function roundTripAnswer(
 	const silent = pairs.find(pair => !connected.has(between(pair)));
 	if (silent !== undefined) {
 		return {status: 'fail', found: `${between(silent)} got no answer from each other`};
+	}
+	const unanswered = pairs.filter(({p99Ms}) => p99Ms === null);
+	const impaired = unanswered.find(impairedPaths(network, broken));
+	if (impaired !== undefined) {
+		const found = `the impairment made every round trip between ${between(impaired)}${linkText(impaired)} too slow for an answer, or lost it`;
+		return {status: 'fail', found};
 	}
 	const [slowest] = answered.sort((a, b) => b.p99Ms - a.p99Ms);
 	if (slowest === undefined) {
@@ -43,13 +56,34 @@ export function roundTripAnswer(
 			needsSimulator: true,
 		};
 	}
-	const dead = pairs.find(({p99Ms}) => p99Ms === null);
+	const [dead] = unanswered;
 	const deadText = dead === undefined ? '' : `; ${between(dead)} got no answer${linkText(dead)}`;
 	const remarks = tunnelText(slowest) + realSpeedClause(slowest) + deadText;
 	return {
 		status: slowest.p99Ms <= rttMsMax ? 'pass' : 'fail',
 		found: `the p99 round trip was ${p99Text(slowest)}, between ${between(slowest)}${linkText(slowest)}${remarks}`,
 		measured: slowest.p99Ms,
+	};
+}
+
+/** A link that is cut is left out. Returns whether a pair still has its path, and that leads through a heavy impairment. */
+function impairedPaths(network: Network, {effects, devices}: Situation['broken']) {
+	const cut = effects.flatMap(effect =>
+		effect.kind === 'cut' || (effect.kind === 'impair' && losesAll(effect)) ? effect.cable : [],
+	);
+	const heavy = effects.flatMap(effect =>
+		effect.kind === 'impair' && !isSlight({effects: [effect]}) ? effect.cable : [],
+	);
+	const left = removal({devices, cables: cut});
+	return ({from, to, path}: RttPair & {readonly path: ProbePath}): boolean => {
+		const ends = pathEnds(network, path).filter(({device}) => device === from || device === to);
+		return ends.some(({device, port, address}) => {
+			const way = pathTo(network, {from: device === from ? to : from, address}, left);
+			// A bond may use any of its NICs.
+			const cables =
+				way === null ? [] : [...cablesOf(way), ...cablesBeneath(network, device, port)];
+			return cables.some(cable => heavy.includes(cable) && !cut.includes(cable));
+		});
 	};
 }
 

@@ -4,9 +4,9 @@ import {MOMENTS} from '../../interface/stored-words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {endedBefore} from '../faults/fault-words.ts';
 import type {JudgedClaim} from './answer.types.ts';
+import {isCounted} from './claims.ts';
 import {judgeExpectations} from './judge-expectations.ts';
-import {isCounted} from './keeps-holding.ts';
-import {isEarlyEnd} from './watched-time.ts';
+import {isEarlyEnd} from './span.ts';
 
 export function versionNote(network: Network, run: ScenarioRun): string | null {
 	const {expectations = [], test} = run;

@@ -13,7 +13,7 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, type Visit, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {crippledBy} from '../doubts/crippled.ts';
+import {crippledBy, losesAll} from '../doubts/crippled.ts';
 import type {Situation} from '../situation.ts';
 import {named} from '../words.ts';
 
@@ -116,9 +116,14 @@ export function doubtAbout(
 		const {a, b} = cableOf(network, effect.cable);
 		return own.includes(effect.cable) || ![a, b].some(end => hostsOf(network).includes(end.device));
 	};
-	return situation.broken.effects.filter(keepsLinksUp).some(isOnTheWay)
-		? 'the fault keeps links up, and no packets of users were sent to see whether they get around it'
-		: null;
+	const obstacle = situation.broken.effects.filter(keepsLinksUp).find(isOnTheWay);
+	const how = obstacle?.kind === 'impair' ? crippledBy(obstacle) : null;
+	if (obstacle?.kind === 'impair' && how !== null) {
+		return `the cable ${obstacle.cable} ${how}, and no packets of users were sent to see whether they get through`;
+	}
+	return obstacle === undefined
+		? null
+		: 'the fault keeps links up, and no packets of users were sent to see whether they get around it';
 }
 
 /** Returns a remark if the location of these guests' users is assumed, and otherwise an empty string. */
@@ -138,8 +143,9 @@ function keepsLinksUp(effect: Effect): boolean {
 		return effect.mode === 'silent' || effect.direction !== 'both';
 	}
 	if (effect.kind === 'impair') {
-		const {lossRatio = 0, corruptRatio = 0, mtuBytes} = effect.settings;
-		return lossRatio + corruptRatio > 0 || mtuBytes !== undefined || crippledBy(effect) !== null;
+		return (
+			losesAll(effect) || effect.settings.mtuBytes !== undefined || crippledBy(effect) !== null
+		);
 	}
 	return effect.kind === 'daemon'
 		? effect.daemon.startsWith('overlay:')

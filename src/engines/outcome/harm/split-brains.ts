@@ -4,10 +4,11 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {recordsGuests} from '../../interface/guest-spans.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {clip, lengthOf, longestMsOf} from '../../interface/spans.ts';
 import type {Span} from '../../interface/timeline.ts';
-import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
+import type {ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from './downtime.ts';
 import {divergedStores} from './incidents.ts';
 import {lastingSplits, twoSidedQuorums} from './splits.ts';
@@ -86,13 +87,17 @@ export const splitBrainFailure = (found: readonly SplitBrain[]) =>
 	}) as const;
 
 /** Judges `splitBrain: none`. A split brain may show late, so the faults so far are watched until the next one begins. */
-export function splitBrainAnswer(fromMs: number, {network, run, mark}: Case): ClaimAnswer {
+export function splitBrainAnswer(
+	network: Network,
+	run: ScenarioRun,
+	{fromMs, end}: {readonly fromMs: number; readonly end: HistoryEvent},
+): ClaimAnswer {
 	const next = run.events.find(
 		event =>
 			event.kind === 'fault' &&
 			event.action === 'start' &&
-			event.seq > mark.seq &&
-			event.atMs >= mark.atMs,
+			event.seq > end.seq &&
+			event.atMs >= end.atMs,
 	);
 	const within = {fromMs, toMs: next?.atMs ?? Infinity};
 	const found = splitBrainsIn(network, run, within);

@@ -204,17 +204,23 @@ export function noteUnlisted(files: ClusterFiles, started: readonly DeviceId[]):
 	}
 }
 
-export async function survey({
+/** The nodes that do not count all votes, if the shared file has a QDevice. */
+export async function nodesLackingVotes({
 	engine,
 	shared,
-	local,
-	onNodes,
-}: ClusterFiles): Promise<ConfigSurvey> {
+}: ClusterFiles): Promise<readonly DeviceId[]> {
+	const {members, qdevice} = clusterIn(shared);
+	const allVotes = sum([...members, qdevice].map(voter => voter?.votes ?? 0));
+	const probe = qdevice === null ? null : await engine.probe({kind: 'quorum'});
+	return probe?.kind === 'quorum'
+		? probe.nodes.flatMap(({node, totalVotes}) => (totalVotes === allVotes ? [] : node))
+		: [];
+}
+
+export async function survey(files: ClusterFiles): Promise<ConfigSurvey> {
+	const {shared, local, onNodes} = files;
 	const wanted = clusterIn(shared);
-	const allVotes = sum([...wanted.members, wanted.qdevice].map(voter => voter?.votes ?? 0));
-	const probe = wanted.qdevice === null ? null : await engine.probe({kind: 'quorum'});
-	const lacking =
-		probe?.kind === 'quorum' ? probe.nodes.filter(({totalVotes}) => totalVotes !== allVotes) : [];
+	const lacking = await nodesLackingVotes(files);
 	const nodes = wanted.members.map(async ({device: node}) => {
 		const file = local.get(node) ?? shared;
 		const config = await onNodes.ask(node);
@@ -235,7 +241,7 @@ export async function survey({
 				version: config.version,
 				tokenMs: config.tokenMs,
 				hasRefused: config.hasRefused,
-				lacksQdevice: lacking.some(one => one.node === node),
+				lacksQdevice: lacking.includes(node),
 				missing,
 			},
 		};

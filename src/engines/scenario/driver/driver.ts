@@ -4,6 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {ProbeResult} from '../../interface/probe.types.ts';
+import {isSlight} from '../../outcome/doubts/crippled.ts';
 import {catchUp} from '../config/cluster-files.ts';
 import type {ScenarioLab} from '../lab.ts';
 import type {Patience} from '../patience.ts';
@@ -50,12 +51,20 @@ export function createDriver(options: DriverOptions): Driver {
 	const {engine} = lab;
 	const beginMs = engine.nowMs();
 	let changedMs = beginMs;
+	let steadyMs: number | undefined;
 	let hasWaited = true;
 	const lastChangeMs = (): number =>
 		rules.countsFromEnds ? Math.max(changedMs, lab.endedAtMs()) : changedMs;
 	const hasReacted = async (): Promise<boolean> =>
 		hasWaited || hasReactedTo(lab, {patience: patience(), changedMs: lastChangeMs()});
 	const watch = createWatch(lab, hasReacted);
+
+	const noteChange = (step: PlannedStep, atMs: number): void => {
+		changedMs = atMs;
+		if (step.kind !== 'fault' || (step.fault.rhythm === undefined && !isSlight(step.fault))) {
+			steadyMs = atMs;
+		}
+	};
 
 	const pass = (durationMs: number): Promise<void> =>
 		watch.awaitsSettling() ? passWatching(lab, patience(), durationMs) : lab.pass(durationMs);
@@ -76,10 +85,11 @@ export function createDriver(options: DriverOptions): Driver {
 		await watch.see(step);
 		await onStep?.(step);
 		const stepMs = engine.nowMs();
-		const context = {lab, patience: patience(), started, pass, changedMs: lastChangeMs()};
+		const times = {changedMs: lastChangeMs(), steadyMs};
+		const context = {lab, patience: patience(), started, pass, ...times};
 		const results = await runStep(step, context);
 		if (STEP_KINDS[step.kind].isChange) {
-			changedMs = step.kind === 'ramp' ? engine.nowMs() : stepMs;
+			noteChange(step, step.kind === 'ramp' ? engine.nowMs() : stepMs);
 		}
 		hasWaited = waitsInFull(step, lab) || (hasWaited && !needsReaction(step, lab));
 		return results;

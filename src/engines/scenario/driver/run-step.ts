@@ -16,6 +16,8 @@ type StepContext = {
 	readonly started: Set<DeviceId>;
 	/** When the last step changed something. */
 	readonly changedMs: number;
+	/** The same without flaps and slight impairments. */
+	readonly steadyMs: number | undefined;
 	readonly pass: (durationMs: number) => Promise<void>;
 };
 
@@ -45,6 +47,7 @@ export async function runStep(
 		case 'expect':
 			return awaitExpected(lab, step.expectation, {
 				sinceMs: changedMs,
+				steadySinceMs: context.steadyMs,
 				patience,
 				followsRamp: step.followsRamp,
 			});

@@ -1,9 +1,9 @@
 /**
  * Translates version 1 into the driver's explicit steps. In that version a step's neighbours decide what is waited for, and all such
- * rules are in this file. They stay as they were released. `timeInVersionOne` is their counterpart in the judge.
+ * rules are in this file. They stay as they were released. `inVersionOne` in `span.ts` is their counterpart in the judge.
  */
 import type {Network} from '../../../model/network/network.types.ts';
-import {isCounted} from '../../outcome/expectations/keeps-holding.ts';
+import {isCounted} from '../../outcome/expectations/claims.ts';
 import {endsProcess} from '../../outcome/faults/fault-words.ts';
 import type {ScenarioLab} from '../lab.ts';
 import type {PlannedFault, PlannedStep} from '../plan.types.ts';

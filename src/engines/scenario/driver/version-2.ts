@@ -3,7 +3,7 @@
  *
  * 1. A fault lasts as long as the test says, or else until the cluster has reacted. That is this file.
  * 2. An expectation is about the faults that are active at its step. `await-expected.ts` finds its moment.
- * 3. A limit covers those faults to their end, or to the next change. `outcome/expectations/watched-time.ts` reads that from the history.
+ * 3. A limit covers those faults to their end, or to the next change. `outcome/expectations/span.ts` reads that from the history.
  */
 import {endsProcess} from '../../outcome/faults/fault-words.ts';
 import type {ScenarioLab} from '../lab.ts';

@@ -4,6 +4,7 @@ import type {Happening} from '../../interface/history.types.ts';
 import {WAITED} from '../../interface/stored-words.ts';
 import {isRetransmitting} from '../../outcome/doubts/retransmits.ts';
 import type {ScenarioLab} from '../lab.ts';
+import {voteObserver} from '../measurements.ts';
 import {GUESTS_MS, type Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {STEP_KINDS} from './step-kinds.ts';
@@ -28,9 +29,18 @@ export type Watch = {
 };
 
 /** `hasReacted` says whether the cluster has had its time since the last change. */
-export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boolean>): Watch {
+export function createWatch(lab: ScenarioLab, hasReacted: () => Promise<boolean>): Watch {
 	let open: readonly Expectation[] = [];
 	let paused: readonly Expectation[] = [];
+	const setOpen = (expectations: readonly Expectation[]): void => {
+		[open, paused] = [expectations, []];
+		lab.observe(
+			voteObserver(
+				lab,
+				open.flatMap(({claims}) => claims),
+			),
+		);
+	};
 	const awaitsSettling = (): boolean => open.some(one => one.isAboutActiveFaults === true);
 	const ending: Watch['ending'] = async () => {
 		if (open.length === 0) {
@@ -41,8 +51,8 @@ export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boo
 		return [{kind: 'waited', condition, outcome: 'met', covers}];
 	};
 	const end = async (): Promise<void> => {
-		(await ending()).forEach(event => engine.record(event));
-		[open, paused] = [[], []];
+		(await ending()).forEach(event => lab.engine.record(event));
+		setOpen([]);
 	};
 	return {
 		open: () => open,
@@ -50,7 +60,7 @@ export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boo
 		awaitsSettling,
 		see: async step => {
 			if (step.kind === 'expect') {
-				open = [...open, step.expectation];
+				setOpen([...open, step.expectation]);
 			} else if (STEP_KINDS[step.kind].isChange) {
 				const goesOn = step.kind === 'heal' && awaitsSettling() && !(await hasReacted());
 				await (goesOn ? null : end());
@@ -63,9 +73,7 @@ export function createWatch({engine}: ScenarioLab, hasReacted: () => Promise<boo
 			await end();
 			paused = expectations;
 		},
-		resume: () => {
-			[open, paused] = [[...paused, ...open], []];
-		},
+		resume: () => setOpen([...paused, ...open]),
 		dropPaused: () => {
 			paused = [];
 		},

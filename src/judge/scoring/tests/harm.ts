@@ -244,9 +244,9 @@ function usersCutOff(look: Look): readonly Harm[] {
 
 function outOfMemory({network, run, repairMs, claims}: Look): readonly Harm[] {
 	const before = inOrder(run.events).filter(({atMs}) => atMs < repairMs);
-	const told = new Set([...claims.values()].flat().map(({found}) => found));
+	const told = [...claims.values()].flat().map(({found}) => found);
 	return memoryShortages(network, situationAfter(network, before))
-		.filter(({text}) => !told.has(text))
+		.filter(({text}) => !told.some(found => found.endsWith(text)))
 		.slice(0, 1)
 		.map(({text}) => ({kind: 'guests', text, symptom: {atMs: repairMs, about: 'other'}}));
 }

@@ -1,15 +1,15 @@
-/** Judges claims about the whole time since the first step, and claims that need a measurement. */
+/** Judges the limits, which are about the whole time from the first step to the end of their watch. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {quorateSpans} from '../../interface/quorum-time.ts';
 import {clip, complement, lengthOf} from '../../interface/spans.ts';
-import {runTimeline, type Span, aroundPhase} from '../../interface/timeline.ts';
+import {runTimeline, type Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
+import type {CountedClaim} from './claims.ts';
 import {type LimitedOutage, unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
-import type {MomentaryClaim} from './claims.ts';
-import {commandAnswer} from './command-answer.ts';
+import {cutShort} from './kept-answer.ts';
 import {downSpans, downtimeOf, hasStoppedIn} from '../harm/downtime.ts';
 import {
 	unlessFasterWouldHold,
@@ -18,7 +18,6 @@ import {
 	waitBehindOutage,
 } from '../doubts/faster-times.ts';
 import {unlessBootIsLeftOut} from '../doubts/guest-boot.ts';
-import {isMeasured, measuredAnswer} from './measured-answers.ts';
 import {lengthText} from '../harm/outages.ts';
 import {longestLossOfQuorum} from '../harm/quorum-loss.ts';
 import {splitBrainAnswer} from '../harm/split-brains.ts';
@@ -27,10 +26,27 @@ import {isReset, resetNodes} from '../harm/incidents.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {slowestMs, timeMs} from '../../../model/network/times.ts';
 
-export function runningAnswer(claim: Exclude<Claim, MomentaryClaim>, one: Case): ClaimAnswer {
-	if (isMeasured(claim)) {
-		return measuredAnswer(claim, one);
-	}
+/** An expectation, with the part of the history that one of its limits covers. */
+type Covered = Case & {
+	readonly counted: readonly HistoryEvent[];
+	/** The last of those events. */
+	readonly end: HistoryEvent;
+	/** The time in which outages count. An outage that has begun by the end counts in full, up to a `heal` or the repair. */
+	readonly watched: Span;
+};
+
+export function limitAnswer(claim: CountedClaim, one: Case): ClaimAnswer {
+	const answer = countedAnswer(claim, one);
+	return answer.status === 'pass' ? {...answer, ...cutShort(one, claim)} : answer;
+}
+
+function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
+	const {network, run, mark, span} = given;
+	const counted = [...span.before, mark, ...span.watchOf(claim)];
+	const [begin = mark, end = mark] = [counted[0], counted.at(-1)];
+	const {repairMs, toMs: runEndMs} = runTimeline(network, run);
+	const toMs = span.endsInHeal ? end.atMs : end.atMs <= repairMs ? repairMs : runEndMs;
+	const one = {...given, counted, end, watched: {fromMs: begin.atMs, toMs}};
 	switch (claim.kind) {
 		case 'reset':
 			return resetAnswer(claim.nodes, one);
@@ -42,9 +58,7 @@ export function runningAnswer(claim: Exclude<Claim, MomentaryClaim>, one: Case):
 		case 'stall':
 			return guestsAnswer(claim, one);
 		case 'split-brain':
-			return splitBrainAnswer(watchedSpan(one).fromMs, one);
-		case 'command':
-			return commandAnswer(claim, one);
+			return splitBrainAnswer(network, run, {fromMs: begin.atMs, end});
 	}
 }
 
@@ -67,26 +81,28 @@ function withAnyTime(
 		: unlessTimeIsAssumed(answer, one, outages);
 }
 
-function resetAnswer(wanted: readonly DeviceId[], one: Case): ClaimAnswer {
-	const resets = sinceFirstStep(one).filter(isReset);
+/** An expected reset is due at the expectation's moment. */
+function resetAnswer(wanted: readonly DeviceId[], one: Covered): ClaimAnswer {
+	const due = resetNodes(one.span.before);
+	const isMissing = wanted.some(node => !due.includes(node));
+	const resets = one.counted.filter(isReset);
 	const nodes = resetNodes(resets);
 	const unwanted = resets.filter(({node}) => !wanted.includes(node));
+	const isLate = isMissing && wanted.every(node => nodes.includes(node));
 	const answer = {
-		status: statusOf(nodes.length === wanted.length && nodes.every(node => wanted.includes(node))),
-		found: `${named(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset`,
+		status: statusOf(!isMissing && unwanted.length === 0),
+		found: `${named(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset${isLate ? ', but too late' : ''}`,
 		failedAtMs: (unwanted[0] ?? one.mark).atMs,
 	};
-	return wanted.every(node => nodes.includes(node))
-		? unlessFasterWouldHold(
-				answer,
-				unwanted.map(({atMs}) => waitBehindHarm(one, atMs)),
-			)
-		: answer;
+	return unlessFasterWouldHold(
+		answer,
+		isMissing ? [] : unwanted.map(({atMs}) => waitBehindHarm(one, atMs)),
+	);
 }
 
-function membershipAnswer(countMax: number, one: Case): ClaimAnswer {
+function membershipAnswer(countMax: number, one: Covered): ClaimAnswer {
 	const counts = new Map<string, Map<string, number>>();
-	for (const event of sinceFirstStep(one)) {
+	for (const event of one.counted) {
 		if (event.kind === 'membership') {
 			const rings = counts.get(event.node) ?? new Map<string, number>();
 			counts.set(
@@ -101,6 +117,7 @@ function membershipAnswer(countMax: number, one: Case): ClaimAnswer {
 		status: statusOf(measured <= countMax),
 		found: most === undefined ? 'there was none' : `${most[0]} went through ${measured}`,
 		measured,
+		failedAtMs: [...(most?.[1].values() ?? [])][countMax] ?? one.mark.atMs,
 	};
 	const blamed = [...counts.values()]
 		.filter(({size}) => size > countMax)
@@ -109,25 +126,27 @@ function membershipAnswer(countMax: number, one: Case): ClaimAnswer {
 }
 
 /** Whether the time that a limit covers ended before the cluster had settled, so that an outage might have ended by itself. */
-const isCutOff = ({run, healedMs}: Case): boolean =>
-	run.endedEarly === true && healedMs === undefined;
+const isCutOff = ({run, span}: Case): boolean => run.endedEarly === true && !span.endsInHeal;
+
+/** The cause of an outage that does not end is best seen at the expectation's moment, if it had begun by then. */
+const openAtMs = ({fromMs}: Span, {mark, end}: Covered): number =>
+	fromMs <= mark.atMs ? mark.atMs : end.atMs;
 
 /** An outage counts in full, as a guest's does. */
-function quorumAnswer(durationMsMax: number, one: Case): ClaimAnswer {
-	const {network, run, mark} = one;
+function quorumAnswer(durationMsMax: number, one: Covered): ClaimAnswer {
+	const {network, run, end, watched} = one;
 	const timeline = runTimeline(network, run);
-	const watched = watchedSpan(one);
 	const last = complement(quorateSpans(timeline), watched).find(
-		span => hadBegun(span, one) && mark.atMs <= span.toMs,
+		span => hadBegun(span, one) && end.atMs <= span.toMs,
 	);
 	if (last?.toMs === watched.toMs && lengthOf(last) >= HARM_MS.outage) {
 		return {
 			status: isCutOff(one) && lengthOf(last) <= durationMsMax ? 'unknown' : 'fail',
 			found: `no node had quorum for ${formatDurationMs(lengthOf(last))}, and it had not come back`,
-			failedAtMs: mark.atMs,
+			failedAtMs: openAtMs(last, one),
 		};
 	}
-	const longest = longestLossOfQuorum(timeline.nodes, {...watched, toMs: last?.toMs ?? mark.atMs});
+	const longest = longestLossOfQuorum(timeline.nodes, {...watched, toMs: last?.toMs ?? end.atMs});
 	const measured = lengthOf(longest);
 	const answer = {
 		status: statusOf(measured <= durationMsMax),
@@ -150,10 +169,9 @@ const GUEST_WORDS = {
 	stall: {none: 'no disk stalled', some: 'stalled for'},
 };
 
-/** The outages that began before the expectation, the longest first. */
-function guestOutages(kind: 'downtime' | 'stall', one: Case) {
-	const {network, run} = one;
-	const watched = watchedSpan(one);
+/** The outages that began within the span, the longest first. */
+function guestOutages(kind: 'downtime' | 'stall', one: Covered) {
+	const {network, run, watched} = one;
 	const isCounted = ({fromMs}: Span): boolean =>
 		one.expectation.since === undefined || fromMs >= watched.fromMs;
 	const bootMs = timeMs(network, 'guest-boot');
@@ -178,15 +196,14 @@ function guestOutages(kind: 'downtime' | 'stall', one: Case) {
 }
 
 /**
- * Judges a limit on guests' downtime or stalls. An outage counts in full, even if it goes on after the expectation. If
+ * Judges a limit on guests' downtime or stalls. An outage counts in full, even if it goes on after the span. If
  * only the repair ends it, its length is unknown.
  */
 function guestsAnswer(
 	{kind, durationMsMax}: Extract<Claim, {kind: 'downtime' | 'stall'}>,
-	one: Case,
+	one: Covered,
 ): ClaimAnswer {
-	const {network, mark} = one;
-	const watched = watchedSpan(one);
+	const {network, watched} = one;
 	const outages = guestOutages(kind, one);
 	const [longest] = outages;
 	if (longest === undefined) {
@@ -203,7 +220,7 @@ function guestsAnswer(
 		return {
 			status: isCutShort ? 'unknown' : 'fail',
 			found: `${told(open)} and had not come back`,
-			failedAtMs: mark.atMs,
+			failedAtMs: openAtMs(open[0].span, one),
 		};
 	}
 	const tooLong = outages.filter(({longestMs}) => longestMs > durationMsMax);
@@ -227,48 +244,14 @@ function guestsAnswer(
 	return kind === 'downtime' ? unlessBootIsLeftOut(timed, one, limited) : timed;
 }
 
-/** Whether an outage began before the expectation. The next step starts at the same simulated instant, so the order decides. */
-function hadBegun({fromMs}: Span, {run, mark, events}: Case): boolean {
-	if (fromMs !== mark.atMs) {
-		return fromMs < mark.atMs;
+/** Whether an outage began before the end of the span. The next step starts at the same simulated instant, so the order decides. */
+function hadBegun({fromMs}: Span, {run, end, counted}: Covered): boolean {
+	if (fromMs !== end.atMs) {
+		return fromMs < end.atMs;
 	}
 	const isChange = (event: HistoryEvent): boolean =>
 		event.atMs === fromMs &&
 		((event.kind === 'daemon' && event.state !== 'started') ||
 			(event.kind === 'fault' && event.action === 'start'));
-	return events.some(isChange) || !run.events.some(isChange);
-}
-
-/** The time in which outages count. It ends with the repair, unless the expectation comes after that. */
-function watchedSpan(one: Case): Span {
-	const {network, run, mark} = one;
-	const {repairMs, toMs: endMs} = runTimeline(network, run);
-	return {
-		fromMs: (sinceFirstStep(one)[0] ?? mark).atMs,
-		toMs: one.healedMs ?? (mark.atMs <= repairMs ? repairMs : endMs),
-	};
-}
-
-/**
- * Returns the events that an expectation covers. If targets are taken in turn, a turn begins at the last expectation
- * of the previous turn.
- */
-function sinceFirstStep({run, events, expectation: {turn, since}}: Case): readonly HistoryEvent[] {
-	const turns = new Map(run.expectations?.map(one => [one.moment, one.turn]));
-	// A step `run` is judged like an expectation, but it is no `expect`.
-	const runSteps = new Set(
-		run.expectations
-			?.filter(({claims}) => claims.some(claim => 'way' in claim && claim.way === 'once'))
-			.map(({moment}) => moment),
-	);
-	const lastTurn = events.findLast(
-		event => turn !== undefined && event.kind === 'expectation' && turns.get(event.moment) !== turn,
-	);
-	const begin =
-		lastTurn ??
-		events.find(
-			event => since !== undefined && event.kind === 'expectation' && !runSteps.has(event.moment),
-		) ??
-		aroundPhase(run.events, 'faults').during[0];
-	return events.filter(({seq}) => seq >= (begin?.seq ?? 0));
+	return counted.some(isChange) || !run.events.some(isChange);
 }

@@ -1,0 +1,52 @@
+/** A state can be true before the cluster has noticed a fault, or before the fault has done its harm. So it has to last through its watch. */
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Claim} from '../../interface/expectation.types.ts';
+import type {Case, ClaimAnswer} from './answer.types.ts';
+import {describesOutage} from './claims.ts';
+import {isEarlyEnd, isSettling} from './span.ts';
+
+/** When and why a state stopped being true. */
+export type Loss = {readonly fromMs: number; readonly why: string};
+
+/** Completes the answer to a state that was true in time. */
+export function keptAnswer(
+	answer: ClaimAnswer,
+	one: Case,
+	{claim, loss}: {readonly claim: Claim; readonly loss: Loss | undefined},
+): ClaimAnswer {
+	const {measured = 0} = answer;
+	if (loss !== undefined) {
+		const held = formatDurationMs(loss.fromMs - one.mark.sinceMs - measured);
+		const found = `it held for only ${held}, and then ${loss.why}`;
+		return {status: 'fail', found, failedAtMs: loss.fromMs, hasHeld: true};
+	}
+	const {cutShortMs} = measured === 0 ? cutShort(one, claim) : {};
+	if (cutShortMs !== undefined && one.span.needsSettling) {
+		const found = `${cutShortWords(cutShortMs)}; give the next change a later time, or none`;
+		return {status: 'unknown', found};
+	}
+	const end = describesOutage(one.network, claim) ? undefined : one.span.watchOf(claim).at(-1);
+	return {
+		...answer,
+		...(cutShortMs !== undefined && {cutShortMs}),
+		...(end !== undefined && {heldUntilMs: end.atMs}),
+	};
+}
+
+/** Says how long a claim was watched, if the cluster never settled from the last change to the end of that time. */
+export function cutShort(
+	{mark, events, span}: Case,
+	claim: Claim,
+): Pick<ClaimAnswer, 'cutShortMs'> {
+	const watch = span.watchOf(claim);
+	const last = watch.at(-1);
+	return last !== undefined &&
+		isEarlyEnd(last) &&
+		![...events, ...watch].some(event => event.atMs > mark.sinceMs && isSettling(event))
+		? {cutShortMs: last.atMs - mark.sinceMs}
+		: {};
+}
+
+/** The note on a pass that the cluster had too little time to contradict. */
+export const cutShortWords = (cutShortMs: number): string =>
+	`it was watched for only ${formatDurationMs(cutShortMs)}, and the cluster had not settled by then`;

@@ -1,0 +1,145 @@
+/**
+ * The span of a history that an expectation covers. It goes by the order of events, because many share an instant. No other part of
+ * the judge knows the version of a test.
+ *
+ *     first step ──── before ──── moment ──── watch ──── next change
+ */
+import type {Claim, Expectation} from '../../interface/expectation.types.ts';
+import type {FaultEvent, HistoryEvent} from '../../interface/history.types.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {MOMENTS, WAITED} from '../../interface/stored-words.ts';
+import {aroundPhase} from '../../interface/timeline.ts';
+import {isSlight} from '../doubts/crippled.ts';
+import {stepIdOf} from '../faults/fault-words.ts';
+import type {CoveredSpan, Mark} from './answer.types.ts';
+import {expectsHealth, isCounted} from './claims.ts';
+
+type Events = readonly HistoryEvent[];
+
+/** An expectation, with its history split at its mark. */
+type Marked = {
+	readonly run: ScenarioRun;
+	readonly expectation: Expectation;
+	readonly mark: Mark;
+	readonly events: Events;
+	readonly after: Events;
+};
+
+export function coveredSpan(one: Marked): CoveredSpan {
+	const watchOf = one.expectation.isAboutActiveFaults === true ? underFaults : inVersionOne;
+	const beginSeq = beginOf(one)?.seq ?? 0;
+	return {before: one.events.filter(({seq}) => seq >= beginSeq), ...watchOf(one)};
+}
+
+/** Limits count from the first step. If targets are taken in turn, a turn begins at the last expectation of the previous turn. */
+function beginOf({run, events, expectation: {turn, since}}: Marked): HistoryEvent | undefined {
+	const marks = events.filter(event => event.kind === 'expectation');
+	const expectationAt = ({moment}: Mark) => run.expectations?.find(one => one.moment === moment);
+	// A step `run` is judged like an expectation, but it is no `expect`.
+	const isRunStep = (mark: Mark): boolean =>
+		expectationAt(mark)?.claims.some(claim => 'way' in claim && claim.way === 'once') === true;
+	return (
+		marks.findLast(mark => turn !== undefined && expectationAt(mark)?.turn !== turn) ??
+		marks.find(mark => since !== undefined && !isRunStep(mark)) ??
+		aroundPhase(run.events, 'faults').during[0]
+	);
+}
+
+type Watch = Omit<CoveredSpan, 'before'>;
+
+/** Version 2: everything is watched until the next change. A state is watched beyond its faults only if the cluster had not settled under them. */
+function underFaults(one: Marked): Watch {
+	const {watch, rest} = aroundWatchEnd(one);
+	const lastEnd = watch.findLastIndex(({kind}) => kind === 'fault');
+	const upToEnd = [...one.events, ...watch.slice(0, lastEnd + 1)];
+	const lastStart = upToEnd.findLastIndex(
+		event => event.kind === 'fault' && event.action === 'start',
+	);
+	const hadShown =
+		lastEnd !== -1 &&
+		faultsInForce(upToEnd).length === 0 &&
+		upToEnd.slice(lastStart).some(isSettling);
+	const states = hadShown ? watch.slice(0, lastEnd + 1) : watch;
+	// That something is down is a passing state, which a failover may end. But no harmless fault may catch it on its way.
+	const isHurried =
+		one.expectation.withinMs === null &&
+		faultsInForce(one.events).some(
+			fault => one.mark.about?.includes(fault.id) === true && isSlight(fault),
+		);
+	const next = rest.find(({kind}) => kind === 'fault' || kind === 'phase');
+	return {
+		watchOf: claim => (isCounted(claim) ? watch : expectsHealth(claim) || isHurried ? states : []),
+		endsInHeal: next?.kind === 'fault' && next.action === 'heal' && !isEarlyEnd(watch.at(-1)),
+		watchesLateStates: true,
+		needsSettling: true,
+	};
+}
+
+/**
+ * Version 1: the last expectations are watched while any fault lasts. Earlier ones are watched only for what held from the start of
+ * their `within`, and until a fault ends. Nothing is watched after a later expectation of the same subject.
+ */
+function inVersionOne(one: Marked): Watch {
+	const {watch, rest} = aroundWatchEnd(one);
+	const isLast = !rest.some(
+		event =>
+			event.kind === 'expectation' &&
+			event.moment !== MOMENTS.afterRepair &&
+			event.moment !== MOMENTS.inBackground,
+	);
+	// A fault that comes and goes ends with the last of its events.
+	const ends = new Map(
+		watch.flatMap((event, index) => (event.kind === 'fault' ? [[stepIdOf(event), index]] : [])),
+	);
+	const untilFirstEnd =
+		one.expectation.withinMs === null ? [] : watch.slice(0, Math.min(...ends.values()));
+	const isOver = ends.size > 0 && faultsInForce([...one.events, ...watch]).length === 0;
+	const untilLastEnd = isOver ? watch.slice(0, Math.max(...ends.values())) : watch;
+	const [states, limits] = isLast ? [untilLastEnd, watch] : [untilFirstEnd, untilFirstEnd];
+	const moments = new Set(
+		limits.flatMap(event => (event.kind === 'expectation' ? event.moment : [])),
+	);
+	const later = (one.run.expectations ?? []).filter(({moment}) => moments.has(moment));
+	const replaced = new Set(later.flatMap(({claims}) => claims.map(subjectOf)));
+	const watchOf = (claim: Claim): Events =>
+		isCounted(claim) ? limits : expectsHealth(claim) ? states : [];
+	return {
+		watchOf: claim => (replaced.has(subjectOf(claim)) ? [] : watchOf(claim)),
+		endsInHeal: false,
+		watchesLateStates: isLast,
+		needsSettling: false,
+	};
+}
+
+const subjectOf = (claim: Claim): string =>
+	'name' in claim ? `${claim.kind} ${claim.name}` : claim.kind;
+
+/** Splits the events after the mark where the watch ends. Older runs record that end only after `within`, and name no moments. */
+function aroundWatchEnd({after, mark, expectation}: Marked): {
+	readonly watch: Events;
+	readonly rest: Events;
+} {
+	const named = after.findLastIndex(
+		event => event.kind === 'waited' && event.covers?.includes(mark.moment) === true,
+	);
+	const isUnnamedEnd = (event: HistoryEvent): boolean =>
+		event.kind === 'waited' &&
+		(event.condition === WAITED.nextChange || event.condition === WAITED.earlyChange) &&
+		event.covers === undefined;
+	const end = named === -1 && expectation.withinMs !== null ? after.findIndex(isUnnamedEnd) : named;
+	return {watch: after.slice(0, end + 1), rest: after.slice(end + 1)};
+}
+
+export const isSettling = (event: HistoryEvent): boolean =>
+	event.kind === 'waited' && event.condition === WAITED.settled && event.outcome === 'met';
+
+export const isEarlyEnd = (event: HistoryEvent | undefined): boolean =>
+	event?.kind === 'waited' && event.condition === WAITED.earlyChange;
+
+/** The start events of the faults that are in force after these events. */
+export function faultsInForce(events: Events): readonly FaultEvent[] {
+	const latest = new Map(
+		events.flatMap(event => (event.kind === 'fault' ? [[event.id, event]] : [])),
+	);
+	return [...latest.values()].filter(({action}) => action === 'start');
+}

@@ -1,0 +1,185 @@
+/** Judges states. A state has to come true within its limit, be true at its moment, and stay true through its watch. */
+import {bug} from '../../../core/errors.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import type {Span} from '../../interface/timeline.ts';
+import {timeMs} from '../../../model/network/times.ts';
+import {clip, lengthOf} from '../../interface/spans.ts';
+import {WAITED} from '../../interface/stored-words.ts';
+import type {ClaimAnswer, Case} from './answer.types.ts';
+import {unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
+import {expectsHealth, type MomentaryClaim} from './claims.ts';
+import {downtimeOf, stopsOf} from '../harm/downtime.ts';
+import {
+	unlessFasterWouldHold,
+	waitBehindHarm,
+	waitBehindOutage,
+	waitBehindState,
+} from '../doubts/faster-times.ts';
+import {unlessBootIsLeftOut} from '../doubts/guest-boot.ts';
+import {HARM_MS} from '../thresholds.ts';
+import {firstLoss} from './first-loss.ts';
+import {keptAnswer} from './kept-answer.ts';
+import {type Gap, gapsIn, type Stretch, stretchesOf} from './truth.ts';
+
+export function stateAnswers(
+	claims: readonly MomentaryClaim[],
+	one: Case,
+): ReadonlyMap<MomentaryClaim, ClaimAnswer> {
+	const {network, events, mark, later, span} = one;
+	// After a missed deadline the run goes on, to measure how long the recovery takes.
+	const ranOn = later.slice(0, later.findIndex(endsLateWait) + 1);
+	const after = claims
+		.map(span.watchOf)
+		.reduce((longest, watch) => (watch.length > longest.length ? watch : longest), ranOn);
+	const all = stretchesOf(network, claims, [...events, mark, ...after]);
+	return new Map(
+		[...all].map(([claim, stretches]) => [claim, stateAnswer({...one, claim, stretches, ranOn})]),
+	);
+}
+
+type State = Case & {
+	readonly claim: MomentaryClaim;
+	readonly stretches: readonly Stretch[];
+	readonly ranOn: readonly HistoryEvent[];
+};
+
+function stateAnswer(state: State): ClaimAnswer {
+	const {claim, stretches, events, span} = state;
+	const moment = events.length;
+	const then = stretches.find(({to}) => moment < to) ?? bug('A history has a last stretch');
+	if (then.status !== 'true') {
+		return then.status === 'false' ? missed(state, then) : {status: 'unknown', found: then.why};
+	}
+	const lastGap = gapsUpTo(state, moment).at(-1) ?? bug('A history begins with a gap');
+	const answer = confirmed(state, met(state, then, lastGap.toMs));
+	if (answer.status !== 'pass' || (answer.measured !== 0 && !span.watchesLateStates)) {
+		return answer;
+	}
+	const loss = firstLoss(state, {claim, stretches, since: lastGap.to});
+	const end = moment + span.watchOf(claim).length;
+	const doubt = stretches.find(
+		({status, from}) => status === 'unknown' && moment < from && from <= end,
+	);
+	return loss === undefined && doubt !== undefined
+		? {status: 'unknown', found: doubt.why}
+		: keptAnswer(answer, state, {claim, loss});
+}
+
+/** Answers a claim that is true at its moment, and has been since this time. */
+function met(state: State, {moveMs = 0}: Stretch, sinceMs: number): ClaimAnswer {
+	const {
+		claim,
+		events,
+		mark,
+		expectation: {withinMs},
+	} = state;
+	const ownMs = tookMs(state, sinceMs);
+	const measured = ownMs === 0 ? 0 : ownMs + moveMs;
+	const found =
+		measured === 0 ? 'it was so all the time' : `that took ${formatDurationMs(measured)}`;
+	const wasInterrupted = sinceMs > firstFaultMs(events) || mayHaveMissed(claim, events);
+	return withinMs !== null && measured > withinMs
+		? {status: 'fail', found, measured, failedAtMs: mark.sinceMs + withinMs}
+		: {status: 'pass', found, measured, wasInterrupted};
+}
+
+/** Answers a claim that is false at its moment. */
+function missed(state: State, then: Stretch): ClaimAnswer {
+	const {stretches, events, mark, ranOn} = state;
+	const {why: found, isDown = false, lacksMemory = false, someUsers} = then;
+	const end = events.length + ranOn.length;
+	const {fromMs = -Infinity, to = Infinity, toMs = 0} = gapsUpTo(state, end).at(-1) ?? {};
+	// The row gives the reason at the moment, so it must not say that this lasted longer than it did.
+	const other = stretches.find(
+		one => one.from > then.from && one.why !== found && lengthOf(one) >= HARM_MS.outage,
+	);
+	const untilMs = Math.min((ranOn.at(-1) ?? mark).atMs, other?.fromMs ?? Infinity);
+	const figure = to <= end ? {measured: tookMs(state, toMs)} : {watchedMs: untilMs - mark.sinceMs};
+	const answer = {
+		status: 'fail',
+		found,
+		failedAtMs: mark.atMs,
+		isDown,
+		lacksMemory,
+		someUsers,
+		...figure,
+	} as const;
+	return state.expectation.withinMs === null
+		? unlessFasterWouldHold(answer, [
+				waitBehindState(state, {heldUntilMs: fromMs, atMs: mark.atMs}),
+			])
+		: confirmed(state, answer);
+}
+
+/** The times in which the claim was false, and that had begun by a position. Something counts as down only once that is known. */
+function gapsUpTo({claim, stretches}: State, position: number): readonly Gap[] {
+	const isMissed = ({status}: Stretch): boolean =>
+		expectsHealth(claim) ? status === 'false' : status !== 'true';
+	return gapsIn(stretches.filter(isMissed)).filter(({from}) => from <= position);
+}
+
+const firstFaultMs = (events: readonly HistoryEvent[]): number =>
+	events.find(({kind}) => kind === 'fault')?.atMs ?? Infinity;
+
+/** The paths do not show whether users got through a fault that kept its links up. */
+const mayHaveMissed = ({kind}: MomentaryClaim, events: readonly HistoryEvent[]): boolean =>
+	kind === 'users' && events.some(event => event.kind === 'fault' && event.action === 'heal');
+
+const endsLateWait = (event: HistoryEvent): boolean =>
+	event.kind === 'waited' && event.condition === WAITED.ranOn;
+
+/** The time that a fault may take to affect its own target. */
+const AT_ONCE_MS = 1;
+
+/** How long after the last change a claim held, if it came true at this time. */
+function tookMs(state: State, toMs: number): number {
+	const ms = readyMs(state, {fromMs: firstFaultMs(state.events), toMs}) - state.mark.sinceMs;
+	return ms < AT_ONCE_MS ? 0 : ms;
+}
+
+/** Returns the end of the span, or of the stated boot of a guest that stopped in it. */
+function readyMs({network, run, claim}: State, within: Span): number {
+	const bootMs = timeMs(network, 'guest-boot');
+	if (bootMs === 0 || (claim.kind !== 'service' && claim.kind !== 'users') || claim.at === 'none') {
+		return within.toMs;
+	}
+	const guest = downtimeOf(network, run).guests.find(({name}) => name === claim.name);
+	const stop = (guest === undefined ? [] : stopsOf(guest)).findLast(
+		span =>
+			within.fromMs <= span.fromMs &&
+			span.fromMs <= within.toMs &&
+			lengthOf(span) >= HARM_MS.outage,
+	);
+	return Math.max(within.toMs, Math.min(stop?.toMs ?? -Infinity, within.toMs) + bootMs);
+}
+
+/** The limit `within` counts from the last change, so only a boot or a fence that ends after that change bears on it. */
+function confirmed(state: State, answer: ClaimAnswer): ClaimAnswer {
+	const {claim, mark, events, ranOn} = state;
+	const {withinMs} = state.expectation;
+	const {measured = 0} = answer;
+	if (withinMs === null || measured === 0) {
+		return answer;
+	}
+	const outage = {
+		span: {fromMs: mark.sinceMs, toMs: mark.sinceMs + measured},
+		spareMs: withinMs - measured,
+		...((claim.kind === 'service' || claim.kind === 'users') && {guest: claim.name}),
+	};
+	const gaps = gapsUpTo(state, events.length + ranOn.length);
+	if (answer.status === 'fail') {
+		const heldUntilMs = Math.max(...gaps.map(({fromMs}) => fromMs));
+		const took = {...answer, found: `that took ${formatDurationMs(measured)}`};
+		const wait = waitBehindOutage(state, outage) ?? waitBehindHarm(state, heldUntilMs);
+		const open = unlessFasterWouldHold(took, [wait]);
+		return open === took ? answer : open;
+	}
+	// A claim that held while a machine was still booting has not waited for it.
+	const waiting = clip(gaps, outage.span).map(span => ({...outage, span}));
+	const timed = unlessTimeIsAssumed(answer, state, waiting);
+	// A guest runs from its start on, so only a limit that is itself shorter than a boot is in doubt.
+	return 'at' in claim && claim.at !== 'none'
+		? unlessBootIsLeftOut(timed, state, [{...outage, spareMs: withinMs}])
+		: timed;
+}

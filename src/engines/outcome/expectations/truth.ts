@@ -1,0 +1,150 @@
+/** Says where in a history a state, such as `quorate` or `services`, is true, false or unknown. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {isQuorate} from '../../interface/beliefs.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import type {Span} from '../../interface/timeline.ts';
+import {concernsWorkload} from '../../interface/workload-state.ts';
+import {type MemoryShortage, memoryShortages} from '../harm/memory.ts';
+import {addressMoveMs, doubtAbout, someUsers, whyCutOff} from '../harm/reach.ts';
+import {followSituation, type Situation} from '../situation.ts';
+import type {ClaimAnswer} from './answer.types.ts';
+import {
+	contradiction,
+	expectsHealth,
+	type MomentaryClaim,
+	type Placed,
+	runningGuest,
+} from './claims.ts';
+
+type Truth = Pick<ClaimAnswer, 'isDown' | 'someUsers' | 'lacksMemory'> & {
+	readonly status: 'true' | 'false' | 'unknown';
+	/** Why it is false or unknown. */
+	readonly why: string;
+	/** Whether it is false only because more works than it says, or works elsewhere, as after a repair. */
+	readonly mayBeRecovery?: boolean;
+	/** The time that a guest's address takes to follow it to its node. */
+	readonly moveMs?: number;
+};
+
+/** A part of the history with one truth. It lasts from the event at the position `from` up to the one at `to`. */
+export type Stretch = Truth & Span & {readonly from: number; readonly to: number};
+
+const UNSEEN: Stretch = {
+	status: 'false',
+	why: 'nothing was seen',
+	from: -1,
+	to: Infinity,
+	fromMs: -Infinity,
+	toMs: Infinity,
+};
+
+/** Divides the history for each claim. The last stretch has no end. */
+export function stretchesOf(
+	network: Network,
+	claims: readonly MomentaryClaim[],
+	history: readonly HistoryEvent[],
+): ReadonlyMap<MomentaryClaim, readonly Stretch[]> {
+	const situation = followSituation(network);
+	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
+	const isOfGuests = claims.some(isOfGuest);
+	let shortages: readonly MemoryShortage[] = [];
+	for (const [position, event] of claims.length === 0 ? [] : history.entries()) {
+		const now = situation.see(event);
+		const known = JSON.stringify(shortages);
+		shortages = isOfGuests && concernsGuests(event) ? memoryShortages(network, now) : shortages;
+		const areAllDue = position === 0 || JSON.stringify(shortages) !== known;
+		for (const [claim, stretches] of all) {
+			if (areAllDue || mayChange(claim, event)) {
+				const truth = truthOf(network, claim, {now, shortages});
+				extend(stretches, {...UNSEEN, ...truth, from: position, fromMs: event.atMs});
+			}
+		}
+	}
+	return all;
+}
+
+const FIELDS = ['status', 'why', 'isDown', 'someUsers', 'mayBeRecovery', 'moveMs'] as const;
+
+function extend(stretches: Stretch[], next: Stretch): void {
+	const last = stretches.at(-1) ?? UNSEEN;
+	if (FIELDS.some(field => next[field] !== last[field])) {
+		stretches.splice(-1, 1, {...last, to: next.from, toMs: next.fromMs}, next);
+	}
+}
+
+function truthOf(
+	network: Network,
+	claim: MomentaryClaim,
+	{now, shortages}: {readonly now: Situation; readonly shortages: readonly MemoryShortage[]},
+): Truth {
+	const {doubt = null, ...facts} = isOfGuest(claim) ? guestFacts(network, claim, now) : {};
+	if (doubt !== null) {
+		return {status: 'unknown', why: doubt};
+	}
+	const against = contradiction(network, claim, now);
+	if (against !== null) {
+		return {
+			...facts,
+			status: 'false',
+			why: against,
+			mayBeRecovery: stillWorks(network, claim, now),
+		};
+	}
+	const shortage = shortages.find(
+		({guests}) => isOfGuest(claim) && expectsHealth(claim) && guests.includes(claim.name),
+	);
+	return shortage === undefined
+		? {...facts, status: 'true', why: ''}
+		: {status: 'false', why: shortage.text, lacksMemory: true};
+}
+
+const isOfGuest = (claim: MomentaryClaim): claim is Placed & {kind: 'service' | 'users'} =>
+	claim.kind === 'service' || claim.kind === 'users';
+
+/** `doubt` says why it is unknown whether users reach the guest. */
+function guestFacts(
+	network: Network,
+	{kind, name}: Placed,
+	now: Situation,
+): Partial<Truth> & {readonly doubt?: string | null} {
+	const guest = runningGuest(network, name, now);
+	if (guest === null || kind !== 'users') {
+		return {isDown: guest === null};
+	}
+	return whyCutOff(network, guest, now) === null
+		? {doubt: doubtAbout(network, guest, now), moveMs: addressMoveMs(network, guest)}
+		: {someUsers: someUsers(network, guest, now)};
+}
+
+/** Whether everything works that the claim wants to, wherever that is. */
+function stillWorks(network: Network, claim: MomentaryClaim, now: Situation): boolean {
+	if (claim.kind === 'quorate') {
+		return claim.nodes.every(node => isQuorate(now.beliefs.get(node)));
+	}
+	return !expectsHealth(claim) || contradiction(network, {...claim, at: 'any'}, now) === null;
+}
+
+const concernsGuests = (event: HistoryEvent): boolean =>
+	concernsWorkload(event) || ['fault', 'quorum', 'probe'].includes(event.kind);
+
+/** Whether an event can affect a claim. This filter avoids checking every guest after every event. */
+function mayChange(claim: MomentaryClaim, event: HistoryEvent): boolean {
+	if (claim.kind === 'quorate') {
+		return true;
+	}
+	return event.kind === 'holder' && event.of.startsWith('service:')
+		? event.of === `service:${claim.name}`
+		: concernsGuests(event);
+}
+
+export type Gap = Pick<Stretch, 'from' | 'to' | 'fromMs' | 'toMs'>;
+
+/** Joins those of some stretches that follow each other. */
+export function gapsIn(stretches: readonly Stretch[]): readonly Gap[] {
+	const gaps: Gap[] = [];
+	for (const {from, to, fromMs, toMs} of stretches) {
+		const open = gaps.at(-1)?.to === from ? gaps.pop() : undefined;
+		gaps.push({from, fromMs, ...open, to, toMs});
+	}
+	return gaps;
+}
