@@ -98,11 +98,12 @@ for (const [timer, text, fault] of [
 }
 
 test('a cluster that loses its querier has not settled before its groups expire', async t => {
-	const {failed} = await chaosTest(snooping('core'), {
+	const {failed, happened} = await chaosTest(snooping('core'), {
 		steps: [CORE_DOWN],
 		expect: {quorate: 'members'},
 	});
 	t.deepEqual(failed, ['quorate']);
+	t.regex(happened ?? '', /kept changing/);
 });
 
 for (const [what, text, fault] of [

@@ -1,5 +1,7 @@
 /** What a run's timeline says about nodes: their quorum, their memberships, their resets and their configuration. */
+import type {DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {lengthOf, union} from '../../interface/spans.ts';
@@ -17,9 +19,7 @@ export function nodeChanges(
 	const countsMemberships = failed.some(({asked}) => asked.kind === 'memberships');
 	const quorum = runTimeline(network, run).nodes.flatMap(node => {
 		const changes = quorumChanges(node, judgedAtMs);
-		const memberships = run.events.flatMap(event =>
-			event.kind === 'membership' && event.node === node.node ? event.atMs : [],
-		);
+		const memberships = membershipTimes(run, node.node);
 		const flaps = flapsAmong(network, memberships);
 		const isShown = (atMs: number): boolean =>
 			flaps.some(({fromMs, toMs}) => fromMs <= atMs && atMs <= toMs) ||
@@ -88,15 +88,30 @@ const stateWords = (span: BeliefSpan): string | null =>
 /** A failure and its repair cause fewer memberships in a row. */
 const FLAPPING_MEMBERSHIPS_MIN = 6;
 
-/** Returns the times in which each membership was followed by another before corosync's timers had run out twice. */
-function flapsAmong({cluster}: Network, timesMs: readonly number[]): readonly Span[] {
-	const {effectiveTokenMs = 0, consensusMs = 0} = cluster?.totem ?? {};
-	const gapMs = 2 * (effectiveTokenMs + consensusMs);
+/** Memberships are in a row if each follows before corosync's timers have run out twice. */
+const flapGapMs = ({cluster}: Network): number =>
+	cluster === null ? 0 : 2 * (cluster.totem.effectiveTokenMs + cluster.totem.consensusMs);
+
+function flapsAmong(network: Network, timesMs: readonly number[]): readonly Span[] {
+	const gapMs = flapGapMs(network);
 	return union(timesMs.map(fromMs => ({fromMs, toMs: fromMs + gapMs})))
 		.map(({fromMs, toMs}) => timesMs.filter(atMs => fromMs <= atMs && atMs < toMs))
 		.filter(({length}) => length >= FLAPPING_MEMBERSHIPS_MIN)
 		.map(own => ({fromMs: Math.min(...own), toMs: Math.max(...own)}));
 }
+
+/** Whether some node's membership was still changing all the time at this moment. */
+export function isFlappingAt(network: Network, run: ScenarioRun, atMs: number): boolean {
+	return memberIds(network).some(node =>
+		flapsAmong(
+			network,
+			membershipTimes(run, node).filter(ms => ms < atMs),
+		).some(({toMs}) => atMs - toMs < flapGapMs(network)),
+	);
+}
+
+const membershipTimes = ({events}: ScenarioRun, node: DeviceId): readonly number[] =>
+	events.flatMap(event => (event.kind === 'membership' && event.node === node ? event.atMs : []));
 
 function flapChanges(network: Network, {node}: NodeTimeline, {fromMs, toMs}: Span): Change[] {
 	const change = (atMs: number, what: string): Change => ({

@@ -13,6 +13,7 @@ import {outagesOf} from '../harm/outages.ts';
 import {longestLossOfQuorum, lossesOfQuorum} from '../harm/quorum-loss.ts';
 import {twoSidedQuorums} from '../harm/splits.ts';
 import {nodesText, resetText} from '../words.ts';
+import {isFlappingAt} from './node-changes.ts';
 import {resetNodes} from '../harm/incidents.ts';
 import {HARM_MS} from '../thresholds.ts';
 
@@ -76,8 +77,11 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 					: 'there was no quorum from the start'),
 		];
 	}
+	const loss = toMs > fromMs ? [`${without} without quorum`] : [];
+	if (isFlappingAt(network, run, steps.toMs)) {
+		return [KEPT_CHANGING, ...loss];
+	}
 	if (run.endedEarly === true && isUnnoticed(network, run, steps)) {
-		const loss = toMs > fromMs ? [`${without} without quorum`] : [];
 		return [...loss, 'corosync had no time to notice the last fault'];
 	}
 	if (toMs > fromMs) {
@@ -91,6 +95,8 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 			: `${nodesText(network, kept)} kept quorum`,
 	];
 }
+
+const KEPT_CHANGING = 'memberships with quorum kept changing until the repair';
 
 /** Describes a cluster that formed a quorum after the last fault and lost it again, or returns `null` if it formed none. */
 function intermittentQuorumText({nodes, faults}: RunTimeline, steps: Span): string | null {
@@ -109,7 +115,7 @@ function intermittentQuorumText({nodes, faults}: RunTimeline, steps: Span): stri
 	}
 	const last = lossesOfQuorum(nodes, steps).find(({toMs}) => toMs >= steps.toMs);
 	return last === undefined
-		? 'memberships with quorum kept changing until the repair'
+		? KEPT_CHANGING
 		: `quorum held at times, but not in the last ${formatDurationMs(lengthOf(last))} before the repair`;
 }
 
