@@ -26,7 +26,7 @@ test('each server gets its address on the loopback, FRR’s file, and forwarding
 	t.regex(files.get('pve1/etc/frr/frr.conf') ?? '', /interface eth2\n ip router openfabric 1\n/);
 	t.regex(files.get('pve1/etc/sysctl.d/90-routing.conf') ?? '', /ip_forward = 1/);
 	const runbook = files.get('RUNBOOK.md') ?? '';
-	t.regex(runbook, /fabricd=yes/);
+	t.regex(files.get('pve1/etc/default/frr') ?? '', /^fabricd=yes$/m);
 	t.regex(runbook, /pveceph init --network 10\.15\.15\.0\/24 /);
 });
 
@@ -46,7 +46,7 @@ test('OSPF’s interfaces without an address borrow the loopback’s', t => {
 		files.get('pve1/etc/network/interfaces') ?? '',
 		/iface eth1 inet static\n\tmtu 9000\n\taddress 10\.15\.15\.1\/32\n/,
 	);
-	t.regex(files.get('RUNBOOK.md') ?? '', /ospfd=yes/);
+	t.regex(files.get('pve1/etc/default/frr') ?? '', /^ospfd=yes$/m);
 });
 
 for (const protocol of ['openfabric', 'ospf', 'static'] as const) {
