@@ -24,7 +24,8 @@ const THREE_SITES = init({
 	purpose: 'company',
 }).text;
 
-const proof = prove(THREE_SITES);
+let proved: ReturnType<typeof prove> | undefined;
+const proof = () => (proved ??= prove(THREE_SITES));
 
 /** The items that are listed, and those that a folded section's title counts. */
 function accountedFor(blocks: Blocks): number {
@@ -37,7 +38,7 @@ function accountedFor(blocks: Blocks): number {
 }
 
 test('every scenario and every check is listed or counted (long)', async t => {
-	const {result} = await proof;
+	const {result} = await proof();
 	t.is(accountedFor(scenariosSection(result).blocks), result.scenarios.length);
 	t.is(
 		accountedFor(checksSection(result).blocks),
@@ -46,18 +47,29 @@ test('every scenario and every check is listed or counted (long)', async t => {
 });
 
 test('a scenario has the mark of the failure that it was aimed at (long)', async t => {
-	const {result} = await proof;
+	const {result} = await proof();
 	const inTable = (failure: string) =>
 		failureTable(result).lines.find(({rows}) => rows.some(({id}) => id === failure))?.tone;
 	const ofRun = (run: string) => markedScenarios(result).find(({id}) => id === run)?.tone;
 	t.not(inTable('server:node1'), inTable('site:site1'));
 	t.is(ofRun('node-crash:node1'), inTable('server:node1'));
 	t.is(ofRun('site-down:site1'), inTable('site:site1'));
-	t.is(gravestRun(result), failureTable(result).lines[0]?.rows[0]?.runs[0]);
+});
+
+test('the timeline shows the failure that stops all guests, even if it is accepted (long)', async t => {
+	const {result} = await proof();
+	const findings = result.findings.map(finding =>
+		finding.failures.includes('provider:public')
+			? {...finding, state: 'accepted' as const}
+			: finding,
+	);
+	const accepted = {...result, findings};
+	t.not(failureTable(accepted).lines[0]?.rows[0]?.id, 'provider:public');
+	t.is(gravestRun(accepted), 'provider-down:public');
 });
 
 test('only the daemons of the design have a version (long)', async t => {
-	const input = await proof;
+	const input = await proof();
 	const shown = JSON.stringify(provenanceSection(input));
 	const names = ['corosync', 'kronosnet', 'ceph-mon', 'openvpn', 'ucarp'];
 	t.true(names.every(name => name in input.result.engine.versions));
@@ -67,7 +79,7 @@ test('only the daemons of the design have a version (long)', async t => {
 	);
 });
 
-test('an answer, a step and the weight of the guesses are each said once', async t => {
+test('an answer, a step and the weight of the guesses are each said once (long)', async t => {
 	for (const design of [THREE_SITES, shippedText('openvpn-two-node'), shippedText('campus-san')]) {
 		const input = check(design);
 		const {answers, nextSteps} = input.result;

@@ -42,7 +42,7 @@ export const PRINT_STYLE = `@media print {
 #plan.narrow .legend { flex: 1 1 200px; align-self: start; } #plan.narrow .legend li { flex-basis: 100%; }
 .engineer { margin: 24px 0 0; padding: 0; border: 0; line-height: 14px; } .engineer :is(table, .aside) { line-height: 13px; } .engineer table { margin-bottom: 5px; }
 	.engineer .slowest-path { margin: 4px 0; } .engineer .slowest-path :is(svg, i, .key) { display: none; } .engineer .slowest-path ul { grid-template-columns: minmax(0, auto) auto 1fr; margin: 0; }
-	#gravest .legend { column-gap: 10px; }
+	#gravest .legend { column-gap: 8px; } #gravest .legend svg { width: 12px; }
 	.entry { line-height: 13px; } .entry > summary { padding: 2px 0; } .story { display: inline; } .story::before { content: "– "; }
 	.counted { display: inline-block; margin-right: 1.6em; font-size: 10px; } .counted > summary { padding: 2px 0 0; list-style: none; }
 	a { color: inherit; text-decoration: none; }

@@ -30,14 +30,19 @@ export function checksSection(result: Result): Section {
 	const categories = [...groupBy(passed, ({category}) => category)].map(([category, own]) =>
 		section(CATEGORY_WORDS[category], listOf(own)),
 	);
-	const hasListedPass = listed.some(({status}) => status === 'pass');
+	const passedInLab = listed.filter(({status}) => status === 'pass');
+	const warnings = listed.filter(({status}) => status !== 'pass');
+	const addsToFindings =
+		warnings.length > 0 &&
+		warnings.every(({id}) => result.findings.some(finding => finding.checks.includes(id)));
 	const required = (requirements?.lines ?? []).map(line => [`\`${line.text}\``, line.source]);
 	return {
 		...section(
 			'Checks',
-			listOf(listed.toSorted((a, b) => Number(a.status === 'pass') - Number(b.status === 'pass'))),
+			aside(addsToFindings ? 'Each warning here belongs to a finding above.' : null),
+			listOf([...warnings, ...passedInLab]),
 			counter('Not passed, and among the findings', told.length, listOf(told)),
-			counter(hasListedPass ? 'Also passed' : 'Passed', passed.length, ...categories),
+			counter(passedInLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...categories),
 			{
 				...section('Requirements', table(['Requirement', 'Source'], required)),
 				aside: requirements?.profile,

@@ -7,6 +7,7 @@ import {foldRows} from '../../judge/impact/fold.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {joined} from '../../core/text.ts';
 import {
 	type Finding,
 	findingsByFailure,
@@ -103,7 +104,6 @@ function lineOf(
 ): FailureLine {
 	const [first] = rows;
 	const cells = worstCells(rows);
-	const isWarningForecast = first.warning !== undefined && first.evidence !== 'static';
 	return {
 		title: failuresText(rows, all),
 		...standing,
@@ -114,15 +114,22 @@ function lineOf(
 				? first.reason
 				: `${withoutRepeatedKind(first)}: ${first.reason}`,
 		evidence: EVIDENCE_TAGS[first.evidence],
-		exceptions: cells
-			.flatMap(({aspect, evidence = first.evidence, unknown, origin}) =>
-				evidence === first.evidence || unknown === true || origin === 'guests'
-					? []
-					: `${ASPECT_WORDS[aspect].toLowerCase()} ${EVIDENCE_TAGS[evidence]}`,
-			)
-			.concat(isWarningForecast ? [`warning ${EVIDENCE_TAGS.static}`] : [])
-			.join(', '),
+		exceptions: exceptionsText(first, cells),
 	};
+}
+
+function exceptionsText({evidence: ofRow, warning}: Row, cells: readonly Cell[]): string {
+	const others = [
+		...cells.flatMap(({aspect, evidence = ofRow, unknown, origin}) =>
+			unknown === true || origin === 'guests'
+				? []
+				: {name: ASPECT_WORDS[aspect].toLowerCase(), evidence},
+		),
+		...(warning === undefined ? [] : [{name: 'warning', evidence: 'static' as const}]),
+	].filter(({evidence}) => evidence !== ofRow);
+	return [...groupBy(others, ({evidence}) => evidence)]
+		.map(([evidence, own]) => `${joined(own.map(({name}) => name))} ${EVIDENCE_TAGS[evidence]}`)
+		.join(', ');
 }
 
 /** Returns the worst cell of each aspect. A cell from another failure than that of the guests says which, as its figure may differ from theirs. */

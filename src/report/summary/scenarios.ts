@@ -1,7 +1,8 @@
 /** The scenarios that ran, each with the mark of what it showed. */
 import {maxOf} from '../../core/lists.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
+import {severityOf} from '../../judge/impact/consequence.ts';
+import type {Cell, Row} from '../../judge/impact/consequence.types.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
@@ -56,28 +57,37 @@ function tonesInTable(result: Result): readonly (readonly [string, Tone])[] {
 	);
 }
 
+const mostOf = (
+	rows: readonly Row[],
+	figureOf: (cell: Cell) => number | null | undefined,
+): number =>
+	maxOf(
+		rows.flatMap(({cells}) => cells.map(cell => figureOf(cell) ?? 0)),
+		0,
+	);
+
+const widthOf = (rows: readonly Row[]): number => mostOf(rows, ({count}) => count);
+
 /** The run behind a line of the table: that of its failure with the longest and widest harm. */
 export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | undefined {
-	const longestMs = ({cells}: Row): number =>
-		maxOf(
-			cells.map(({lastsMs}) => lastsMs ?? 0),
-			0,
-		);
-	const widest = ({cells}: Row): number =>
-		maxOf(
-			cells.map(({count}) => count ?? 0),
-			0,
-		);
+	const longestMs = (row: Row): number => mostOf([row], ({lastsMs}) => lastsMs);
 	return rows
 		.filter(({sameAs}) => sameAs === undefined)
-		.toSorted((a, b) => longestMs(b) - longestMs(a) || widest(b) - widest(a))
+		.toSorted((a, b) => longestMs(b) - longestMs(a) || widthOf([b]) - widthOf([a]))
 		.flatMap(row => [...row.runs.filter(run => isAimedAt(row, run)), ...row.runs])
 		.find(run => scenarios.some(({id, status}) => id === run && status === 'completed'));
 }
 
-/** The run of the table's first line that was tested. */
-export const gravestRun = (result: Result): string | undefined =>
-	testedLines(result).flatMap(line => runOfLine(line, result) ?? [])[0];
+/** The run of the gravest failure that was tested: one that blocks, and otherwise the one with the worst and widest harm, even if that is accepted. */
+export function gravestRun(result: Result): string | undefined {
+	const lines = testedLines(result).toSorted(
+		(a, b) =>
+			Number(b.tone === 'fail') - Number(a.tone === 'fail') ||
+			mostOf(b.rows, severityOf) - mostOf(a.rows, severityOf) ||
+			widthOf(b.rows) - widthOf(a.rows),
+	);
+	return lines.flatMap(line => runOfLine(line, result) ?? [])[0];
+}
 
 const GRAVEST_FIRST = ['fail', 'unknown', 'risk', 'accepted', 'note', null, 'pass'];
 
