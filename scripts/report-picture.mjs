@@ -14,7 +14,7 @@ await page.setContent(html);
 await page.emulateMedia({media: 'print'});
 await page.addStyleTag({
 	content: `main { display: grid; grid-template-columns: 695px 695px; gap: 70px; width: max-content; padding: 30px; }
-		.engineer { margin: 0; contain: size; overflow: hidden; }`,
+		.engineer { margin: 0; contain: size; overflow: hidden; } #gravest ~ * { display: none; }`,
 });
 await page.locator('main').screenshot({path: pathOf('docs/report.png')});
 await browser.close();

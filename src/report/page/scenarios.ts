@@ -25,7 +25,7 @@ const TIMELINE_CHARACTERS_MAX = 700_000;
 /** From this number on, scenarios with the same story share one row, which opens to show them. */
 const MERGED_MIN = 3;
 
-/** The timeline of the gravest failure, which is the only one on paper. `ranked`: the runs with a history. */
+/** The timeline of the table's gravest failure, which is the only one on paper. `ranked`: the runs with a history. */
 export function timelineSection(
 	{result, network}: ReportInput,
 	ranked: readonly ScenarioRun[],
@@ -38,7 +38,10 @@ export function timelineSection(
 	}
 	const caption = list([scenarioItem(scenario, result)]);
 	const chart = drawing(timelineFigure(network, run, 'gravest'));
-	return {...section('The gravest failure that was tested', caption, chart), id: 'gravest'};
+	return {
+		...section('The gravest of these failures that was tested', caption, chart),
+		id: 'gravest',
+	};
 }
 
 /** `ranked`: the runs with a history, the most telling first. */

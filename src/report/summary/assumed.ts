@@ -1,10 +1,10 @@
 /** What a result assumed, and whether its answer depends on that. */
-import {joined} from '../../core/text.ts';
+import {joined, oneOrMany} from '../../core/text.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {weightyGuesses} from '../../model/network/compile/answered.ts';
 import type {ReportInput} from '../report.types.ts';
-import {decidesVerdict} from '../../judge/assumptions/deciding.ts';
+import {decidesVerdict} from '../../judge/scoring/deciding-guess.ts';
 
 /** The assumptions that are forecast at both ends, or at the unfavourable one. */
 const TRIED: Readonly<Record<string, string>> = {
@@ -49,7 +49,7 @@ export function dependenceText(
 	const others = guessedText(open);
 	if (others !== null) {
 		const checks = new Set(open.map(({matters}) => matters?.check));
-		return `${checks.size === 1 ? 'One finding depends' : 'Some findings depend'} on ${others}.`;
+		return `${oneOrMany(checks.size, 'One finding depends', 'Some findings depend')} on ${others}.`;
 	}
 	const harmless = names(
 		assumed.filter(({id}) => !decidingGuesses.some(({assumption}) => assumption === id)),
@@ -74,7 +74,7 @@ export function decidingGuessText({
 	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];
 	const lead =
 		decidingGuesses === undefined
-			? `Confirm ${texts.length === 1 ? 'this guess' : 'these guesses'} first, since no other value was tried`
+			? `Confirm ${oneOrMany(texts, 'this guess', 'these guesses')} first, since no other value was tried`
 			: `The verdict rests on ${guesses}, so confirm ${them} first`;
 	return `${lead}: ${texts.join('; ')}.`;
 }

@@ -1,7 +1,7 @@
 /** Whether a guess decides the verdict, and not only the answer of one check. */
-import {toActOn} from '../scoring/findings/read.ts';
-import type {Result} from '../scoring/result.types.ts';
-import type {Assumed} from './assumed.schema.ts';
+import {toActOn} from './findings/read.ts';
+import type {Result} from './result.types.ts';
+import type {Assumed} from '../assumptions/assumed.schema.ts';
 
 /** These checks block once they are known to fail. */
 const BLOCKING: ReadonlySet<string> = new Set([
