@@ -40,103 +40,138 @@ export function canExchange(
 	a: readonly Group[],
 	b: readonly Group[],
 ): boolean {
-	let choices = 1;
-	for (let choice = 0; choice < choices; choice += 1) {
-		const attempt: Attempt = {around, partners: new Map(), tasks: [], choice, choices: null};
-		addTasks(attempt, a, b);
-		if (complete(attempt)) {
-			return true;
-		}
-		choices = attempt.choices ?? 1;
+	const attempt: Attempt = {
+		around,
+		partners: new Int32Array(around.length).fill(NOBODY),
+		paired: [],
+		tasks: [],
+		marks: new Int32Array(around.length),
+		round: 0,
+	};
+	addTasks(attempt, a, b);
+	const open = settleAll(attempt);
+	if (open?.[0] === undefined) {
+		return open !== null;
 	}
-	return false;
+	const certainCount = attempt.paired.length;
+	return open[0].b.some(choice => {
+		for (const vertex of attempt.paired.splice(certainCount)) {
+			attempt.partners[vertex] = NOBODY;
+		}
+		return complete(attempt, open, choice);
+	});
 }
+
+const NOBODY = -1;
 
 /** Two groups of neighbours that have to become each other. */
 type Task = {readonly a: readonly number[]; readonly b: readonly number[]};
 
+const DONE: Task = {a: [], b: []};
+
+/** It has typed arrays, because a mesh of 32 nodes takes millions of tasks. */
 type Attempt = {
 	readonly around: ColouredGraph['around'];
 	/** Both ways; who stays is its own partner. */
-	readonly partners: Map<number, number>;
+	readonly partners: Int32Array;
+	/** Those with a partner, in the order in which they got it. */
+	readonly paired: number[];
 	/** Grows with everybody who moves. */
 	readonly tasks: Task[];
-	/** Which partner to take where several are equal for the first time, and how many there were. */
-	readonly choice: number;
-	choices: number | null;
+	/** The second group of the present task: `round` while a member is free, and its negative once it is taken. */
+	readonly marks: Int32Array;
+	round: number;
 };
 
 function addTasks({tasks}: Attempt, a: readonly Group[], b: readonly Group[]): void {
 	a.forEach(({members}, index) => tasks.push({a: members, b: b[index]?.members ?? []}));
 }
 
-function complete(attempt: Attempt): boolean {
-	// What leaves a choice waits until nothing else is left to do, which may have made it by then.
-	let open: Task[] = [];
-	for (;;) {
-		for (const task of attempt.tasks) {
-			const rest = settle(attempt, task);
-			if (rest === null) {
-				return false;
-			}
-			if (rest.a.length > 0) {
-				open.push(rest);
-			}
-		}
-		const [next] = open;
-		attempt.tasks.length = 0;
-		if (next === undefined) {
-			return true;
-		}
-		choose(attempt, next);
+/** Gives the first open vertex this partner, and each later one the first that is free. */
+function complete(attempt: Attempt, first: readonly Task[], choice: number): boolean {
+	let open: readonly Task[] | null = first;
+	while (open?.[0] !== undefined) {
+		const {a, b} = open[0];
+		pair(attempt, a[0] ?? NOBODY, open === first ? choice : (b[0] ?? NOBODY));
 		attempt.tasks.push(...open);
-		open = [];
+		open = settleAll(attempt);
 	}
+	return open !== null;
+}
+
+/** Does all tasks, and returns those that leave a choice, or `null` where no exchange is possible. */
+function settleAll(attempt: Attempt): readonly Task[] | null {
+	let open: Task[] | null = [];
+	for (const task of attempt.tasks) {
+		const rest =
+			task.a.length === 1 && task.b.length === 1
+				? settleLast(attempt, task)
+				: settle(attempt, task);
+		if (rest === null) {
+			open = null;
+			break;
+		}
+		if (rest.a.length > 0) {
+			open.push(rest);
+		}
+	}
+	attempt.tasks.length = 0;
+	return open;
 }
 
 /** Pairs those of whom it is clear; gives the others, or `null` where no exchange is possible. */
 function settle(attempt: Attempt, {a, b}: Task): Task | null {
-	const {partners} = attempt;
-	const there = new Set(b);
-	const free = new Set(b);
+	const {partners, marks} = attempt;
+	attempt.round += 1;
+	const free = attempt.round;
+	for (const other of b) {
+		marks[other] = free;
+	}
 	const left: number[] = [];
 	for (const one of a) {
-		const partner = partners.get(one) ?? (there.has(one) ? one : undefined);
-		if (partner === undefined) {
+		const stays = partners[one] === NOBODY && Math.abs(marks[one] ?? 0) === free;
+		const partner = stays ? one : (partners[one] ?? NOBODY);
+		if (partner === NOBODY) {
 			left.push(one);
-		} else if (!free.delete(partner) || !pair(attempt, one, partner)) {
+		} else if (marks[partner] === free && pair(attempt, one, partner)) {
+			marks[partner] = -free;
+		} else {
 			return null;
 		}
 	}
-	const rest = {a: left, b: [...free]};
-	if (rest.a.length !== rest.b.length || rest.b.some(other => partners.has(other))) {
+	return restOf(attempt, {a: left, b});
+}
+
+/** Leaves out the members of the second group that are taken. */
+function restOf(attempt: Attempt, {a, b: all}: Task): Task | null {
+	const {partners, marks, round} = attempt;
+	const b: number[] = [];
+	for (const other of all) {
+		if (marks[other] === round) {
+			marks[other] = -round;
+			b.push(other);
+		}
+	}
+	if (a.length !== b.length || b.some(other => partners[other] !== NOBODY)) {
 		return null;
 	}
-	return rest.a.length === 1 ? settleLast(attempt, rest) : rest;
+	return a.length === 1 ? settleLast(attempt, {a, b}) : {a, b};
 }
 
-function settleLast(attempt: Attempt, {a: [one = -1], b: [other = -1]}: Task): Task | null {
-	return pair(attempt, one, other) ? {a: [], b: []} : null;
-}
-
-function choose(attempt: Attempt, {a: [one], b}: Task): void {
-	const isFirst = attempt.choices === null;
-	attempt.choices ??= b.length;
-	const other = b[isFirst ? attempt.choice : 0];
-	if (one !== undefined && other !== undefined) {
-		pair(attempt, one, other);
-	}
+function settleLast(attempt: Attempt, {a, b}: Task): Task | null {
+	return pair(attempt, a[0] ?? NOBODY, b[0] ?? NOBODY) ? DONE : null;
 }
 
 /** `false`: one of them has another partner already. */
 function pair(attempt: Attempt, one: number, other: number): boolean {
 	const {partners, around} = attempt;
-	if (!partners.has(one) && !partners.has(other)) {
-		partners.set(one, other);
-		partners.set(other, one);
+	if (partners[one] === NOBODY && partners[other] === NOBODY) {
+		partners[one] = other;
+		partners[other] = one;
+		attempt.paired.push(one, other);
 		if (one !== other) {
 			addTasks(attempt, around[one] ?? [], around[other] ?? []);
 		}
 	}
-	return partners.get(one) === other;
+	return partners[one] === other;
 }
