@@ -53,7 +53,7 @@ function drawFault(prng: Prng, {nodes, kind}: TunnelDesign): string {
 		`cable-flap, ${cable}, down: ${oneOf(prng, [1, 4])}s, up: 4s`,
 		`impairment, ${cable}, extraDelay: ${oneOf(prng, [20, 200, 600])}ms`,
 		`impairment, ${cable}, loss: ${oneOf(prng, [5, 15, 30])}%`,
-		`partition, target: [[${one}, ${other}]]`,
+		`partition, target: [[${one}]]`,
 		"provider-down, target: 'provider:public'",
 		`node-kill, target: ${one}`,
 		`node-freeze, target: ${one}`,

@@ -128,7 +128,7 @@ function watchHealth(
 	changed: (isUp: boolean) => void,
 ): () => void {
 	const {host} = process;
-	const health = {isLinked: true, isAnswered: true, hasPort: true};
+	const health = {isLinked: true, isAnswered: true, hasPort: true, hasBridgePort: true};
 	const isUp = (): boolean => Object.values(health).every(Boolean);
 	const tell = (change: Partial<typeof health>): void => {
 		const wasUp = isUp();
@@ -146,7 +146,7 @@ function watchHealth(
 		if (!hasPort && health.hasPort && address.kind === 'ucarp' && host.device.powered) {
 			process.exit();
 		} else {
-			tell({hasPort});
+			tell({hasPort, hasBridgePort: !isEmptyBridge(host, holder.port)});
 		}
 	};
 	tell({hasPort: host.tunnelPorts.get(holder.port) !== null});
@@ -163,6 +163,17 @@ function watchHealth(
 		host.tunnelPortWatchers.delete(followPort);
 		unwatchLink();
 	};
+}
+
+/** A Linux bridge loses its carrier with its last port (net/bridge/br_stp.c, br_port_state_selection). */
+function isEmptyBridge({device, tunnelPorts}: Host, name: string): boolean {
+	const {over} = endAt(device, name).port;
+	return (
+		over?.kind === 'bridge' &&
+		over.implementation !== 'openvswitch' &&
+		over.ports.length > 0 &&
+		over.ports.every(port => tunnelPorts.get(port) === null)
+	);
 }
 
 /** Pings the holder's line, if it does, and tells whenever enough pings in a row agree. */

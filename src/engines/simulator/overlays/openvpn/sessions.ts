@@ -128,14 +128,14 @@ function raise(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 function watch(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 	const {world, options} = openvpn;
 	const isServer = node.member.role === 'server';
-	const limitMs = options.keepaliveTimeoutMs * (isServer ? 2 : 1);
+	const limitMs = options.keepaliveTimeoutMs * (isServer ? 2 : 1) + roundingMs(openvpn, session);
 	const look = (): void => {
 		if (node.sessions.get(session.peer) !== session) {
 			return;
 		}
-		const leftMs = session.heardMs + limitMs - world.nowMs;
+		const leftMs = quantised(session.heardMs + limitMs - world.nowMs);
 		if (leftMs > 0 || node.frozen) {
-			after(world, Math.max(leftMs, FROZEN_LOOK_MS), look);
+			after(world, leftMs > 0 ? leftMs : FROZEN_LOOK_MS, look);
 			return;
 		}
 		dropSession(openvpn, node, session.peer);
@@ -144,6 +144,17 @@ function watch(openvpn: Openvpn, node: Node, session: OpenvpnSession): void {
 		}
 	};
 	after(world, limitMs, look);
+}
+
+/**
+ * OpenVPN's timers count whole seconds (interval.c), so a timeout comes up to a second early or late. That decides whether a client's
+ * next packet falls before or after a repair, and the one after it can be 30 s away. Even seeds are early, and odd ones late.
+ */
+function roundingMs({world, overlay, options}: Openvpn, {attempt}: OpenvpnSession): number {
+	const share = world.prng.fork(`${daemonName(overlay)} attempt ${attempt}`).next();
+	// The cluster's packets keep a real session alive between two pings.
+	const earlyMsMax = Math.min(1000, (options.keepaliveTimeoutMs - options.keepaliveIntervalMs) / 2);
+	return quantised(share * (world.seed % 2 === 0 ? -earlyMsMax : 1000));
 }
 
 /** Sends a ping over every session, as often as `keepalive` says. */
