@@ -65,7 +65,7 @@ export function contradiction(
 			return quorumInstead(claim.nodes, situation);
 		case 'service':
 			return holdersInstead(claim, guestHosts(network, claim.name, situation), {
-				held: `${claim.name} keeps running`,
+				held: `${claim.name} runs on`,
 				free: `${claim.name} does not run`,
 			});
 		case 'address':
