@@ -235,7 +235,7 @@ test('resets that the purpose allows are not said to have left a cluster', async
 	const allowed = await proved('home-ha');
 	t.like(named(allowed, 'resets-leave-a-cluster'), {status: 'pass'});
 	t.regex(named(allowed, 'resets-leave-a-cluster')?.reason ?? '', /no node left/);
-	t.regex(named(allowed, 'services-come-back')?.reason ?? '', /stay down if switch sw fails/);
+	t.regex(named(allowed, 'services-come-back')?.reason ?? '', /stay down if switch .?sw.? fails/);
 	t.is(named(await proved('company-ha'), 'services-come-back')?.status, 'not-applicable');
 });
 

@@ -85,12 +85,9 @@ function atTypicalDelays(input: CheckInput, requirements: readonly Requirement[]
 	const asked = idlePairs(input);
 	if (asked.length > 0) {
 		const probed = fromProbes(input, requirements, asked);
-		const isCopy =
-			probed.evidence === 'simulated' &&
-			probed.status !== 'unknown' &&
-			ringBudgets(input.network).every(isPinged);
-		// The simulator only runs on what the pings measured, so they answer themselves.
-		const own = isCopy ? fromDesign(input.network, requirements) : probed;
+		const own = onlyRepeatsPings(input.network, probed)
+			? fromDesign(input.network, requirements)
+			: probed;
 		return {...own, values: {...probed.values, ...own.values}};
 	}
 	const hasRun = input.runs.some(({status}) => status === 'completed');
@@ -99,6 +96,18 @@ function atTypicalDelays(input: CheckInput, requirements: readonly Requirement[]
 	return !hasRun || byDesign.status === 'fail'
 		? byDesign
 		: unknown(TEXT.notMeasured, 'Run the scenario steady-state.');
+}
+
+/** The simulator only runs on what the pings measured. So they answer themselves, unless it finds a pair without a ping too slow. */
+function onlyRepeatsPings(network: Network, {evidence, status}: CheckOutcome): boolean {
+	const budgets = ringBudgets(network);
+	const deciding = status === 'pass' ? [largest(budgets, highOf) ?? []].flat() : budgets;
+	return (
+		evidence === 'simulated' &&
+		status !== 'unknown' &&
+		deciding.length > 0 &&
+		deciding.every(isPinged)
+	);
 }
 
 /** A limit is missed for certain if the low ends of the ranges miss it. If only the typical delays do, the answer is open. */

@@ -13,8 +13,9 @@ const TEXT = {
 	nothing: 'Nothing to judge: no two servers form a cluster, or share storage or an address.',
 	describe:
 		'Add the other nodes and the `stack` to the design, or import corosync.conf and the files of every node.',
-	survived: (rows: readonly Row[]) =>
-		`None of ${counted(rows.length, 'single failure')} costs more than the requirements allow. ${testedText(rows)}`,
+	survived: (rows: readonly Row[], others: number) =>
+		`None of ${counted(rows.length, 'single failure')} costs more than the requirements allow. ${testedText(rows)}` +
+		(others === 0 ? '' : ` The requirements set no limit for ${counted(others, 'other failure')}.`),
 	withinRequirements: 'No failure costs more than the requirements allow',
 	runAgain: 'Run these scenarios again, with other seeds.',
 };
@@ -67,7 +68,10 @@ export const requiredFailuresSurvived: Check = {
 		}
 		const outcome = passed(
 			evidence,
-			TEXT.survived(rows.filter(({status}) => status !== 'accepted')),
+			TEXT.survived(
+				rows.filter(({status}) => status !== 'accepted'),
+				accepted.length,
+			),
 			values,
 		);
 		const isAboutGuests =

@@ -3,6 +3,7 @@ import type {Row} from '../../impact/consequence.types.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import type {CheckInput} from '../check.types.ts';
 import {joined, folded} from '../../../core/text.ts';
+import {withoutRepeatedKind} from '../../impact/failure-names.ts';
 
 export type StorageOutages = {
 	readonly all: readonly Row[];
@@ -33,4 +34,4 @@ export function storageOutages(
 }
 
 export const titlesOf = (rows: readonly Row[]): string =>
-	joined(folded(rows.map(({title}) => title)), 'or');
+	joined(folded(rows.map(withoutRepeatedKind)), 'or');
