@@ -26,6 +26,7 @@ import {changeStandby, changeTargetRoles} from './pacemaker/standby.ts';
 import {changePlugs, type EffectsChange} from './panel/swapped-plugs.ts';
 import {setCable} from './panel/wiring.ts';
 import {updateTraffic} from './traffic/flows.ts';
+import {setLostRoutes} from './tunnels/lost-routes.ts';
 import {filterTaps} from './tunnels/tap-filter.ts';
 import {changeNoout} from './workload/ceph-osds.ts';
 
@@ -43,6 +44,7 @@ export async function enact(lab: Lab, change: EffectsChange): Promise<void> {
 		...firewalledBy(lab.network, touched).map(server => setFirewall(lab, server, change.after)),
 	]);
 	await filterTaps(lab, mutedTaps(lab.network, touched), change.after);
+	await setLostRoutes(lab, {touched, active: change.after});
 	await updateMlag(lab);
 	await setMtus(lab, touched, change.after);
 	await Promise.all(touched.map(effect => enactRequest(lab, effect, change.after)));

@@ -8,7 +8,8 @@ export const interfaceDown = defineFault({
 	kind: 'interface-down',
 	title: 'Interface taken down at',
 	description:
-		'Somebody takes an interface of a server down (`ip link set … down`, `ifdown`): the NICs beneath it lose their links, at both ends.',
+		'Somebody takes an interface of a server down (`ip link set … down`, `ifdown`): the NICs beneath it lose their links, at both ends. ' +
+		'An OpenVPN client on it has no route, and backs off.',
 	accepts: ['node'],
 	params: z.strictObject({
 		interface: z
@@ -20,13 +21,17 @@ export const interfaceDown = defineFault({
 	details: params => [params.interface],
 	start: ({network, targets, params}) =>
 		targets.flatMap(({devices, selector}) => {
-			const cables = devices.flatMap(device => cablesBeneath(network, device, params.interface));
-			if (cables.length === 0) {
+			const effects = devices.flatMap(device => {
+				const takenDown = {device, port: params.interface};
+				const beneath = cuts(cablesBeneath(network, device, params.interface), 'no-carrier');
+				return beneath.map(cut => ({...cut, takenDown}));
+			});
+			if (effects.length === 0) {
 				throw notRealisable(
 					`"${selector}" has no interface \`${params.interface}\` with a cable beneath it.`,
 					'Name a NIC, a bond or a bridge; the NIC beneath a VLAN goes down with all of its VLANs.',
 				);
 			}
-			return cuts(cables, 'no-carrier');
+			return effects;
 		}),
 });

@@ -90,6 +90,8 @@ export const effectSchema = z.discriminatedUnion('kind', [
 		cable: cableSchema,
 		direction: directionSchema,
 		mode: z.enum(['silent', 'no-carrier']),
+		/** The cable is cut because this interface was taken down, which also removes its routes. */
+		takenDown: z.object({device: deviceSchema, port: z.string()}).optional(),
 	}),
 	/** The named settings are in force instead of the design's; others keep their value. */
 	z.object({

@@ -18,6 +18,7 @@ import type {
 	Network,
 	Port,
 	PortRef,
+	OverlayMember,
 } from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
 import {
@@ -126,6 +127,18 @@ export function mutedTaps({overlays}: Network, effects: readonly Effect[]): read
 			.map(({device, port}) => ({device, port})),
 	);
 }
+
+/** Whether the interface that a tunnel's member sends through was taken down, so that its kernel refuses to send. */
+export const hasNoRoute = (
+	{device, underlayPort}: OverlayMember,
+	active: readonly Effect[],
+): boolean =>
+	active.some(
+		effect =>
+			effect.kind === 'cut' &&
+			effect.takenDown?.device === device &&
+			effect.takenDown.port === underlayPort,
+	);
 
 /** Returns the servers that a `part` effect separates from this one. */
 export function partedPeers(device: DeviceId, active: readonly Effect[]): readonly DeviceId[] {

@@ -228,7 +228,7 @@ function inWholeSecondsMs(written: string): number {
 }
 
 /** helper.c, helper_keepalive. */
-function isRefused({keepaliveIntervalMs, keepaliveTimeoutMs}: OpenvpnOptions): boolean {
+export function isRefused({keepaliveIntervalMs, keepaliveTimeoutMs}: OpenvpnOptions): boolean {
 	return keepaliveIntervalMs < 1000 || keepaliveTimeoutMs < 2 * keepaliveIntervalMs;
 }
 

@@ -46,6 +46,21 @@ test('after a cut of 15 minutes a client waits out its pause, unless the design 
 	t.true((await rejoinAfterLongCut(`${SHORT_KEEPALIVE} retryPauseMax: 1s,`)) < 35);
 });
 
+test('a client without a route fails at once, and so backs off within a minute', async t => {
+	const down = {fault: 'interface-down', target: 'node2', interface: 'eth0', for: '80s'};
+	const test = {steps: [down, {wait: '150s'}], expect: NO_SPLIT};
+	const {events} = await chaosTest(star({keys: SHORT_KEEPALIVE}), test);
+	// 5 s of silence, six pauses of 1 s, and then 2, 4, 8, 16, 32 and 64 s.
+	t.true(timesOf(events, NODES).rejoin > 5 + 6 + 126 - 80 - 1);
+});
+
+test('no tunnel comes up with a keepalive that OpenVPN refuses', async t => {
+	const design = star({keys: 'keepalive: {interval: 0s, timeout: 5s},'});
+	const {events} = await chaosTest(design, {steps: [{wait: '10s'}], expect: NO_SPLIT});
+	t.true(events.some(({kind}) => kind === 'membership'));
+	t.false(events.some(({kind}) => kind === 'tunnel'));
+});
+
 const stuckNodes = (events: readonly HistoryEvent[]): readonly string[] =>
 	events.flatMap(event => (event.kind === 'quorum' && event.isStuck === true ? event.node : []));
 

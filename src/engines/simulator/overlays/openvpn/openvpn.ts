@@ -1,7 +1,7 @@
 /** OpenVPN in server mode over tap devices: its daemons, and whom each end takes for connected. */
 import type {DeviceId} from '../../../../core/ids.ts';
 import type {Overlay} from '../../../../model/network/network.types.ts';
-import type {OpenvpnOptions} from '../../../../model/overlays/openvpn.ts';
+import {isRefused, type OpenvpnOptions} from '../../../../model/overlays/openvpn.ts';
 import {isWayOpen} from '../../net/way.ts';
 import {after, type World} from '../../world.ts';
 import {startProcess} from '../daemon.ts';
@@ -97,7 +97,8 @@ function start(openvpn: Openvpn, node: Node): void {
 	const opensPortLater = node.member.role !== 'server';
 	const starts = startProcess(openvpn, node, {ended, opensPortLater});
 	after(world, START_MS, () => {
-		if (node.starts !== starts) {
+		// A server that refuses its settings never listens, and pushes none to its clients.
+		if (node.starts !== starts || isRefused(openvpn.options)) {
 			return;
 		}
 		node.running = true;

@@ -9,10 +9,11 @@
  */
 import type {DeviceId} from '../../../../core/ids.ts';
 import {retryPauseMs} from '../../../../model/overlays/_openvpn-retry.ts';
+import {hasNoRoute} from '../../../interface/effective.ts';
 import {quantised} from '../../clock.ts';
 import {openTunnelPort} from '../../hosts/tunnel-ports.ts';
 import {launch, type Packet} from '../../net/frames.ts';
-import {after} from '../../world.ts';
+import {activeEffects, after} from '../../world.ts';
 import {recordTunnel} from '../daemon.ts';
 import {daemonName, daemonPassMs, underlayRoute} from '../tunnels.ts';
 import type {Control, Node, Openvpn, OpenvpnSession} from './openvpn.types.ts';
@@ -53,7 +54,8 @@ export function connect(openvpn: Openvpn, node: Node): void {
 		if (!isCurrent()) {
 			return;
 		}
-		if (spentMs >= HANDSHAKE_LIMIT_MS) {
+		// Without a route, OpenVPN gives an attempt up at once (forward.c, "Network unreachable, restarting").
+		if (spentMs >= HANDSHAKE_LIMIT_MS || hasNoRoute(node.member, activeEffects(world))) {
 			// The attempt is over, so an answer that comes during the pause is lost.
 			node.sessions.delete(server.device);
 			connectAfterPause(openvpn, node, {isCounted: true});
