@@ -1,5 +1,6 @@
 /** The other networks between the nodes on which corosync would be faster. */
 import {maxOf} from '../../../core/lists.ts';
+import {onceEach} from '../../../core/once-each.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
@@ -11,9 +12,7 @@ import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 export const DELAY_SHARE_MAX = 0.5;
 
 /** Returns the interfaces of one name that join all nodes within 2 ms, and much faster than the link in use. */
-export function fasterNetworks(
-	network: Network,
-): readonly {readonly port: string; readonly ends: readonly PortRef[]}[] {
+export const fasterNetworks = onceEach((network: Network) => {
 	const nodes = memberIds(network);
 	const [names = [], ...others] = nodes.map(node =>
 		deviceOf(network, node).ports.flatMap(({name, addresses}) =>
@@ -31,7 +30,7 @@ export function fasterNetworks(
 			const delayMs = delayMsOf(network, ends);
 			return delayMs < DELAY_SHARE_MAX * usedMs && isBelowTarget(2 * delayMs);
 		});
-}
+});
 
 /** The longest one-way delay from the first of these interfaces to the others, which is `Infinity` if one is out of reach. */
 export function delayMsOf(network: Network, [first, ...others]: readonly PortRef[]): number {
