@@ -23,7 +23,7 @@ const WINDOW_MS = 30_000;
 
 /**
  * The limit on events per simulated second. Probes and a loaded ring make about 10,000, and each pair of nodes that
- * look for each other makes 20.
+ * look for each other makes 20. The start of 32 nodes in a tinc mesh takes 500,000 events, a ninth of its limit for 30 s.
  */
 const EVENTS_A_SECOND = 50_000;
 const EVENTS_A_SECOND_AND_PAIR = 100;

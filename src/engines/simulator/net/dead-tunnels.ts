@@ -2,12 +2,17 @@
  * The ports of a dead tunnel stay up and keep forwarding, also once a spanning tree has opened the spare one. That looks like a
  * loop and is none, so a walk that finds a loop is repeated without the tunnels that carry no frames.
  */
+import {onceEach} from '../../../core/once-each.ts';
 import type {Fabric} from './fabric.ts';
 import type {Gate, RouteNode} from './frames.ts';
 import {isWayOpen} from './way.ts';
 
-/** Builds the route through a tunnel to what comes behind it. Returns `null` if the underlay has no path. */
-type TunnelRoute = (next: RouteNode) => RouteNode | null;
+type Tunnel = {
+	/** Names the tunnel and its direction. */
+	readonly key: string;
+	/** Builds the route through it to what comes behind it. Returns `null` if the underlay has no path. */
+	readonly make: (next: RouteNode) => RouteNode | null;
+};
 
 type Routed = {readonly route: RouteNode | null};
 
@@ -19,13 +24,16 @@ const SMALLEST_PACKET_BYTES = 46;
 /** For each network, the search for a tunnel's underlay that is running now. */
 const searches = new WeakMap<Fabric, {hasMetLoop: boolean}>();
 
+/** The version of the network in which each tunnel's search last met a loop. Every walk through a looping mesh asks for all its tunnels. */
+const loopsMet = onceEach<Fabric, Map<string, number>>(() => new Map());
+
 /**
  * Repeats a walk that found a loop. Returns `null` if that walk is itself the search for a tunnel's underlay. Such a tunnel counts
  * as alive, because it may be bridged into the network that carries it, and then causes the storm that it suffers from.
  */
 export function withoutDeadTunnels<Found extends Routed>(
 	fabric: Fabric,
-	walk: (isDead: (tunnel: TunnelRoute) => boolean) => Found,
+	walk: (isDead: (tunnel: Tunnel) => boolean) => Found,
 ): Found | null {
 	const running = searches.get(fabric);
 	if (running !== undefined) {
@@ -33,12 +41,19 @@ export function withoutDeadTunnels<Found extends Routed>(
 		return null;
 	}
 	const dead: (RouteNode | null)[] = [];
-	const found = walk(tunnel => {
+	const found = walk(({key, make}) => {
+		if (loopsMet(fabric).get(key) === fabric.version) {
+			return false;
+		}
 		const search = {hasMetLoop: false};
 		searches.set(fabric, search);
-		const route = tunnel(TUNNEL_END);
+		const route = make(TUNNEL_END);
 		searches.delete(fabric);
-		const isDead = !search.hasMetLoop && !carriesFrames(route);
+		if (search.hasMetLoop) {
+			loopsMet(fabric).set(key, fabric.version);
+			return false;
+		}
+		const isDead = !carriesFrames(route);
 		if (isDead) {
 			dead.push(route);
 		}

@@ -1,5 +1,6 @@
 /** Finds the routes of frames through the simulated network. They are valid until its topology changes. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {keyJoiner} from '../../../core/key-joiner.ts';
 import {floodedPorts, portsTowards} from '../../../model/network/queries/flooded-ports.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {forgetsListeners} from '../../../model/network/queries/multicast-groups.ts';
@@ -36,13 +37,19 @@ type Exploration = {
 	readonly domain: GroupDomain;
 };
 
+const spaced = keyJoiner(' ');
+
 export function explore(net: LayerTwo, quest: Quest, soFar?: SoFar): FoundRoutes {
 	const found = walkRoutes(net, quest, {soFar});
 	if (found.loops.size === 0 || net.overlays.size === 0) {
 		return found;
 	}
 	const again = withoutDeadTunnels(net.fabric, isDeadTunnel =>
-		walkRoutes(net, quest, {soFar, isLostInTunnel: ({make}) => isDeadTunnel(make)}),
+		walkRoutes(net, quest, {
+			soFar,
+			isLostInTunnel: ({end, spot}, from) =>
+				isDeadTunnel({key: spaced(from.key, end.key), make: spot.make}),
+		}),
 	);
 	return again ?? found;
 }

@@ -9,7 +9,7 @@ import {tunnelName} from './removal.ts';
 import type {View} from './view.types.ts';
 
 /** A tunnel as one of its ends sees it. */
-export type OutgoingTunnel = {
+type OutgoingTunnel = {
 	readonly overlay: Overlay;
 	readonly name: string;
 	readonly from: DeviceId;

@@ -48,8 +48,8 @@ export type Ground<End, Spot> = {
 		out: Reached<End, Spot>,
 		except: ReadonlySet<DeviceId>,
 	) => readonly Reached<End, Spot>[];
-	/** Whether a frame that was sent into a tunnel fails to reach this spot. The sender does not know, so no relay makes up for it. */
-	readonly isLostInTunnel?: (spot: Spot) => boolean;
+	/** Whether a frame that was sent into a tunnel fails to reach its other end. The sender does not know, so no relay makes up for it. */
+	readonly isLostInTunnel?: (reached: Reached<End, Spot>, from: End) => boolean;
 	/** Whether this member passes on what came out of one tunnel into its others. */
 	readonly relays: (overlay: OverlayId, member: End) => boolean;
 	/** Whether the frame is dropped at a member's own interface of an overlay. Its daemon still relays. */
@@ -187,7 +187,7 @@ function enterTunnels<End extends AtPort<End>, Spot>(
 	}
 	for (const reached of ground.tunnel(overlay, frame, isRelayed ? holders : NOBODY)) {
 		holders.add(reached.end.device.device.id);
-		if (ground.isLostInTunnel?.(reached.spot) !== true) {
+		if (ground.isLostInTunnel?.(reached, end) !== true) {
 			pending.push(tagged(reached, tag));
 		}
 	}

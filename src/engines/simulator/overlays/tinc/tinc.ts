@@ -9,8 +9,9 @@
  * So after a cut frames find the way through a third node once both have noticed: the pings that the next hop is another
  * one, the probes that the straight way is dead.
  *
- * Source: tinc 1.0.36, meta.c, net.c, net_socket.c, net_packet.c, graph.c, protocol.c, protocol_auth.c, protocol_edge.c, protocol_key.c. Not
- * modelled: that frames larger than the largest probe answered so far take the connection, keys that expire after an hour,
+ * Source: tinc 1.0.36, meta.c, net.c, net_socket.c, net_packet.c, graph.c, protocol.c, protocol_auth.c, protocol_edge.c,
+ * protocol_key.c. Not modelled: that frames larger than the largest probe answered so far take the connection, keys that expire
+ * after an hour, the limit of ten accepted connections a second, the sleep after a hundred contradicted edges,
  * and that a frame to an address from which nobody has heard for 600 s goes to all (MACExpire): it arrives either way.
  */
 import type {DeviceId} from '../../../../core/ids.ts';
