@@ -28,7 +28,7 @@ export function firstLoss(one: Case, {claim, stretches, since}: Kept): Loss | un
 	const moment = events.length;
 	const end = moment + watch.length;
 	const causes = describesOutage(network, claim) ? causesOf(events, since) : [];
-	const {lastMoments, lastOfAny} = endsOf(one, {watch, causes});
+	const {lastMoments, lastOfAny} = causes.length === 0 ? NO_ENDS : endsOf(one, {watch, causes});
 	const [owedUntil = end] = lastMoments;
 	const covers = ({from, to}: Gap, position: number): boolean => from <= position && position < to;
 	const falseOnes = stretches.filter(({status, from}) => status === 'false' && from > moment);
@@ -60,6 +60,8 @@ function causesOf(events: readonly HistoryEvent[], since: number): readonly stri
 const graveFaults = (events: readonly HistoryEvent[]): readonly string[] =>
 	faultsInForce(events).flatMap(fault => (isSlight(fault) ? [] : stepIdOf(fault)));
 
+const NO_ENDS = {lastMoments: [], lastOfAny: 0};
+
 /** Returns the positions at which all causes are in force for the last time before one ends, and the last at which any fault is. */
 function endsOf(
 	{events}: Case,
@@ -69,7 +71,7 @@ function endsOf(
 	const missing = new Set<string>();
 	const lastMoments: number[] = [];
 	let lastOfAny = events.length;
-	for (const [index, event] of causes.length === 0 ? [] : watch.entries()) {
+	for (const [index, event] of watch.entries()) {
 		const position = events.length + index;
 		lastOfAny = inForce.size > 0 ? position : lastOfAny;
 		if (event.kind === 'fault') {

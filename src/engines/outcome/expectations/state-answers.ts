@@ -32,7 +32,7 @@ export function stateAnswers(
 	const after = claims
 		.map(span.watchOf)
 		.reduce((longest, watch) => (watch.length > longest.length ? watch : longest), ranOn);
-	const all = stretchesOf(network, claims, [...events, mark, ...after]);
+	const all = stretchesOf(network, claims, claims.length === 0 ? [] : [...events, mark, ...after]);
 	return new Map(
 		[...all].map(([claim, stretches]) => [claim, stateAnswer({...one, claim, stretches, ranOn})]),
 	);

@@ -38,7 +38,7 @@ const UNSEEN: Stretch = {
 	toMs: Infinity,
 };
 
-/** Divides the history for each claim. The last stretch has no end. */
+/** Divides the history from its first step on, for each claim. The last stretch has no end. */
 export function stretchesOf(
 	network: Network,
 	claims: readonly MomentaryClaim[],
@@ -48,15 +48,22 @@ export function stretchesOf(
 	const all = new Map(claims.map(claim => [claim, [UNSEEN]]));
 	const isOfGuests = claims.some(isOfGuest);
 	let shortages: readonly MemoryShortage[] = [];
-	for (const [position, event] of claims.length === 0 ? [] : history.entries()) {
+	const begin = Math.max(
+		0,
+		history.findIndex(event => event.kind === 'phase' && event.phase === 'faults'),
+	);
+	situation.read(history.slice(0, begin));
+	for (const [position, event] of [...history.entries()].slice(begin)) {
 		const now = situation.see(event);
 		const known = JSON.stringify(shortages);
-		shortages = isOfGuests && concernsGuests(event) ? memoryShortages(network, now) : shortages;
-		const areAllDue = position === 0 || JSON.stringify(shortages) !== known;
+		shortages =
+			isOfGuests && (position === begin || concernsGuests(event))
+				? memoryShortages(network, now)
+				: shortages;
+		const areAllDue = position === begin || JSON.stringify(shortages) !== known;
 		for (const [claim, stretches] of all) {
 			if (areAllDue || mayChange(claim, event)) {
-				const truth = truthOf(network, claim, {now, shortages});
-				extend(stretches, {...UNSEEN, ...truth, from: position, fromMs: event.atMs});
+				extend(stretches, truthOf(network, claim, {now, shortages}), [position, event.atMs]);
 			}
 		}
 	}
@@ -65,10 +72,14 @@ export function stretchesOf(
 
 const FIELDS = ['status', 'why', 'isDown', 'someUsers', 'mayBeRecovery', 'moveMs'] as const;
 
-function extend(stretches: Stretch[], next: Stretch): void {
+function extend(
+	stretches: Stretch[],
+	truth: Truth,
+	[from, fromMs]: readonly [number, number],
+): void {
 	const last = stretches.at(-1) ?? UNSEEN;
-	if (FIELDS.some(field => next[field] !== last[field])) {
-		stretches.splice(-1, 1, {...last, to: next.from, toMs: next.fromMs}, next);
+	if (FIELDS.some(field => truth[field] !== last[field])) {
+		stretches.splice(-1, 1, {...last, to: from, toMs: fromMs}, {...UNSEEN, ...truth, from, fromMs});
 	}
 }
 
@@ -77,9 +88,9 @@ function truthOf(
 	claim: MomentaryClaim,
 	{now, shortages}: {readonly now: Situation; readonly shortages: readonly MemoryShortage[]},
 ): Truth {
-	const {doubt = null, ...facts} = isOfGuest(claim) ? guestFacts(network, claim, now) : {};
-	if (doubt !== null) {
-		return {status: 'unknown', why: doubt};
+	const facts = isOfGuest(claim) ? guestFacts(network, claim, now) : {};
+	if (typeof facts.doubt === 'string') {
+		return {status: 'unknown', why: facts.doubt};
 	}
 	const against = contradiction(network, claim, now);
 	if (against !== null) {
@@ -94,7 +105,7 @@ function truthOf(
 		({guests}) => isOfGuest(claim) && expectsHealth(claim) && guests.includes(claim.name),
 	);
 	return shortage === undefined
-		? {...facts, status: 'true', why: ''}
+		? {status: 'true', why: '', moveMs: facts.moveMs ?? 0}
 		: {status: 'false', why: shortage.text, lacksMemory: true};
 }
 
