@@ -60,8 +60,8 @@ test('a slow detour and a slow fallback link get bars of their own', t => {
 	]);
 });
 
-test('a range without an end goes on, and an answer without figures has no bars', t => {
-	t.deepEqual(drawn({idle: range(1, null), loaded: null}), [['Idle', 1, 'goes on']]);
+test('a range without an end is solid up to its low end and goes on, and an answer without figures has no bars', t => {
+	t.deepEqual(drawn({idle: range(1, null), loaded: null}), [['Idle', 0.1, 'goes on']]);
 	t.is(latencyBars(ANSWER), null);
 });
 
