@@ -262,11 +262,16 @@ function ringCables(network: Network, linkNumber: number): readonly Target[] {
 	return targetsOfKind(network, 'cable').filter(target => wanted.has(target.name));
 }
 
-function cablesBeneath(network: Network, {device, port: name}: PortRef): readonly string[] {
+/** `above` are the ports on the way down. A tunnel that is bridged into its own underlay leads back to one of them. */
+function cablesBeneath(
+	network: Network,
+	{device, port: name}: PortRef,
+	above: readonly string[] = [],
+): readonly string[] {
 	const port = network.devices
 		.find(({id}) => id === device)
 		?.ports.find(candidate => candidate.name === name);
-	if (port === undefined) {
+	if (port === undefined || above.includes(name)) {
 		return [];
 	}
 	const {cable, over, overlay} = port;
@@ -276,6 +281,6 @@ function cablesBeneath(network: Network, {device, port: name}: PortRef): readonl
 	const below = [...namesBelow(over), ...(underlay === undefined ? [] : [underlay])];
 	return [
 		...(cable === null ? [] : [cable]),
-		...below.flatMap(next => cablesBeneath(network, {device, port: next})),
+		...below.flatMap(next => cablesBeneath(network, {device, port: next}, [...above, name])),
 	];
 }

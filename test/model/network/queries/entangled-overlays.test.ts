@@ -4,7 +4,7 @@ import {deviceId} from '../../../../src/core/ids.ts';
 import {broadcastLoops, hearersOf, pathTo} from '../../../../src/model/network/queries/path.ts';
 import {NOTHING_REMOVED} from '../../../../src/model/network/queries/removal.ts';
 import {networkOf} from '../../../_support/networks.ts';
-import {withoutAdvice} from '../../../_support/without-advice.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../../_support/without-advice.ts';
 
 /** Servers on one switch, whose bridge has their NIC and these taps. */
 const bridged = (nodes: number, taps: string, overlays: readonly string[]): string => `
@@ -45,6 +45,11 @@ for (const [name, design] of Object.entries(LOOPS)) {
 		t.is(withoutAdvice(design).verdict, 'not-ready');
 	});
 }
+
+test('the default suite comes to a verdict on a mesh in the bridge beneath', async t => {
+	const {result} = await proveWithoutAdvice(bridged(3, 'tap1', [vxlan(3, 1)]));
+	t.is(result.verdict, 'not-ready');
+});
 
 test('a tap in the bridge of its underlay is no loop between routed sites, whatever is asked first', t => {
 	const design = `
