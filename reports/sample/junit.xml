@@ -11,7 +11,7 @@
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
 			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping of 0.79 ms had too few replies to rule out spikes.
-  Idle: 0.62 to 2.44 ms, typically 0.94 ms; a ping counts with its p99
+  Idle: 0.62 to 2.44 ms, typically 0.955 ms; a ping counts with its p99
   One failure: no remaining path is slower
   Under load: not tested: the design has no guest or storage traffic
   Required: rtt: p99 &lt; 2ms (pve-docs, pvecm, until 2022-02: latency below 2 ms)"/>
@@ -40,7 +40,7 @@
 			<skipped message="Blocks: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="token-vs-tunnel-restart" time="0.000">
-			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Raise the token to 10 s."/>
+			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Raise the token to 10 s."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="failures:to-decide:partition" time="0.000">
 			<skipped message="To decide: If uplink1 or uplink2 fails, no partition has quorum (corosync connects no two nodes), so no guest can be started, moved or changed. The result is similar for the provider network “hoster”, openvpn server of vpn on serveur1 and tunnel serveur1–serveur2 of “vpn”. Remedy: Rent a private network with a NIC of its own in each server, and let corosync prefer it."/>
@@ -88,9 +88,9 @@ Source: Linux, Documentation/networking/ip-sysctl.rst, arp_ignore: by default a 
 			<skipped message="BFD failures trigger failover: No tunnel of the design uses BFD."/>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="quorum-configuration" time="0.000">
-			<system-out>All votequorum options take effect, and are safe together: Every quorum option takes effect.
+			<system-out>All votequorum options take effect: Corosync neither refuses nor overrides any of them.
 Evidence: forecast
-Source: corosync 3.1.7, exec/votequorum.c:1337-1537: options that exclude, imply or disable each other. votequorum(5): last_man_standing needs wait_for_all in a high availability cluster.
+Source: corosync 3.1.7, exec/votequorum.c:1337-1537: options that exclude, imply or disable each other. votequorum(5): last_man_standing needs wait_for_all in a high availability cluster, and two_node turns it on.
 warnings: 0</system-out>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="token-vs-stalls" time="0.000">
@@ -122,7 +122,7 @@ tokenMsMin: 1000</system-out>
 			<skipped message="The hoster accepts the MAC addresses of all guests: No guest is bridged to a network that limits MAC addresses."/>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="ring-mtu" time="0.000">
-			<system-out>Full-size packets pass between nodes: Packets of 1500 bytes pass between 2 pairs; the tunnel vpn adds 66 bytes and fragments larger packets.
+			<system-out>Full-size packets pass between nodes: Packets of 1500 bytes pass between the nodes on link 0; the tunnel vpn adds 66 bytes and fragments larger packets.
 Evidence: simulated
 Source: RFC 1191; corosync’s netmtu is 1500 for udp, kronosnet looks for the path’s MTU every 30 s: until then large packets are lost while small ones pass.
 pair: serveur1 and serveur2
@@ -131,7 +131,7 @@ portBytes: 1500
 tunnelOverheadBytes: 66</system-out>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="path-mtu" time="0.000">
-			<system-out>Tunnels and storage fit the path MTU: Full-size packets pass on 1 path; larger packets are fragmented by 1 tunnel, at the cost of a second packet.
+			<system-out>Full-size packets of tunnels and storage arrive: Full-size packets pass on 1 path; larger packets are fragmented by 1 tunnel, at the cost of a second packet.
 Evidence: forecast
 Source: RFC 1191 and 4821: where nobody answers that a packet was too large, it vanishes while small ones pass. Overhead of tunnels: 24 to 80 bytes (their own documentation).
 split: 1
@@ -141,7 +141,7 @@ ways: 1</system-out>
 			<skipped message="A risk that does not decide the verdict. Corosync shares its NIC with other traffic: Corosync’s link 0 (vpn) shares its NICs with guests. Proxmox VE recommends a NIC of its own."/>
 		</testcase>
 		<testcase classname="ringproof.Configuration" name="ring-on-public-network" time="0.000">
-			<system-out>Cluster and storage traffic is not exposed on a public network: All cluster and storage traffic on public networks is encrypted.
+			<system-out>Cluster and storage traffic is not exposed on a public network: Neither corosync nor shared storage crosses a public network unencrypted.
 Evidence: forecast
 Source: pve-docs, pvecm: a dedicated network for corosync. corosync.conf(5): without secauth messages are neither encrypted nor authenticated. Ceph, Gluster and iSCSI do not encrypt data by default.
 encrypted: true
@@ -197,7 +197,7 @@ packets: 200
 pair: from serveur1 to serveur2</system-out>
 		</testcase>
 		<testcase classname="ringproof.Reachability" name="broadcast-loops" time="0.000">
-			<skipped message="No layer-2 loops: The design has no bridges or switches."/>
+			<skipped message="No layer-2 loop floods the network: The design has no bridges or switches."/>
 		</testcase>
 		<testcase classname="ringproof.Reachability" name="users-reach-services" time="0.000">
 			<skipped message="Users reach every guest wherever it may run: No guest of the design says where its users are."/>
@@ -216,10 +216,10 @@ pair: from serveur1 to serveur2</system-out>
 			<skipped message="Every server reaches its storage: The design has no shared storage."/>
 		</testcase>
 		<testcase classname="ringproof.Storage" name="storage-latency" time="0.000">
-			<skipped message="Storage replicas are close enough to each other: No write waits for the network."/>
+			<skipped message="Idle round trips of the storage are within the limit: No write waits for the network."/>
 		</testcase>
 		<testcase classname="ringproof.Storage" name="storage-loss" time="0.000">
-			<skipped message="Packet loss on the storage network is negligible: No storage traffic crosses the network."/>
+			<skipped message="Packet loss on the storage network is within the limit: No storage traffic crosses the network."/>
 		</testcase>
 		<testcase classname="ringproof.Storage" name="storage-rate" time="0.000">
 			<skipped message="The storage network is fast enough to rebuild a disk: No replicated storage crosses a cable of a known rate."/>
@@ -243,7 +243,7 @@ pair: from serveur1 to serveur2</system-out>
 			<skipped message="Shared storage survives every required failure: The design has no shared storage."/>
 		</testcase>
 		<testcase classname="ringproof.Storage" name="shared-disks-protected" time="0.000">
-			<skipped message="Shared disks are protected by locks: No disk is used by more than one node."/>
+			<skipped message="Shared disks are protected against two writers: No disk is used by more than one node."/>
 		</testcase>
 		<testcase classname="ringproof.Storage" name="capacity-with-one-node-down" time="0.000">
 			<skipped message="Ceph has room for a lost disk or node: The design has no Ceph with disks."/>
@@ -290,10 +290,10 @@ violated: server:serveur1, server:serveur2, cold-start:serveur1, cold-start:serv
 			<skipped message="A risk that does not decide the verdict. Single points of failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. If uplink1 or uplink2 fails, no partition has quorum (corosync connects no two nodes), so no guest can be started, moved or changed. The result is similar for the provider network “hoster”, openvpn server of vpn on serveur1 and tunnel serveur1–serveur2 of “vpn”."/>
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="redundant-ring-links" time="0.000">
-			<skipped message="A risk that does not decide the verdict. Corosync has no second independent link: Corosync has only one link, so one failed cable or switch can cut nodes off."/>
+			<skipped message="A risk that does not decide the verdict. Corosync has no second independent link: Corosync has only one link, which depends on uplink1, uplink2, the provider network “hoster” and openvpn server of vpn on serveur1."/>
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="firewalls-take-over" time="0.000">
-			<skipped message="The second firewall takes over user traffic: No guest relies on a pair of firewalls."/>
+			<skipped message="The second firewall is set up to take over user traffic: No guest relies on a pair of firewalls."/>
 		</testcase>
 		<testcase classname="ringproof.Redundancy" name="services-outlive-their-storage" time="0.000">
 			<skipped message="Shared disks survive the loss of a target: No guest uses a shared disk."/>
@@ -350,7 +350,7 @@ scenarios: 15</system-out>
 			<skipped message="HA guests run on one node at a time: The cluster moves no guests of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Split brain" name="address-held-once" time="0.000">
-			<skipped message="Each moving address has one holder at a time: The design has no moving addresses."/>
+			<skipped message="Each moving address has one holder while nothing has failed: The design has no moving addresses."/>
 		</testcase>
 	</testsuite>
 	<testsuite name="Latency" tests="10" failures="0" errors="0" skipped="8" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
@@ -386,7 +386,7 @@ tunnelMsMin: 0.04
 wholeUpToRttMs: 600.2</system-out>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="packet-loss" time="0.000">
-			<system-out>Packet loss on the corosync path is negligible: 0 % of 2000 round trips are lost between serveur1 and serveur2; limit: below 0.5 %.
+			<system-out>Packet loss on the corosync path is within the limit: 0 % of 2000 round trips are lost between serveur1 and serveur2; limit: below 0.5 %.
 Evidence: simulated
 Source: Run in the lab with corosync 3.1.7, three nodes, token 1000: 0.5 % loss on each uplink makes an ordered write take 101 ms, 1 % 199 ms with membership changes, 5 % 995 ms.
 lossRatio: 0
@@ -397,7 +397,7 @@ samples: 2000</system-out>
 			<skipped message="Jitter is within the limit: The design limits no jitter."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="figures-after-failure" time="0.000">
-			<skipped message="Backup paths stay within the limits for latency and loss: No failure leaves another path that is slower or loses packets."/>
+			<skipped message="Detours after a failure stay within the limits: No failure leaves another path that is slower or loses packets."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="ring-under-load" time="0.000">
 			<skipped message="Round trips stay within the limit under load: The design has no guests or storage whose traffic crosses a cable."/>
@@ -422,19 +422,19 @@ samples: 2000</system-out>
 			<property name="score" value="14.5"/>
 		</properties>
 		<testcase classname="ringproof.Recovery" name="outage-after-fault" time="0.000">
-			<failure type="requirement-missed" message="Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min; required: below 50 s.">Remedy: Shorten the keepalive of vpn, or take corosync off that tunnel.
+			<failure type="requirement-missed" message="Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s.">Remedy: Shorten the keepalive of vpn, or take corosync off that tunnel.
 Evidence: simulated
 Source: Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.
 limitMs: 50000
-longestMs: 120400
-outageMs node-crash:serveur1: 116100
-outageMs node-crash:serveur2: 993.6
+longestMs: 122000
+outageMs node-crash:serveur1: 116800
+outageMs node-crash:serveur2: 2082
 outageMs provider-down:hoster: 340
 outageMs servers-apart: 340
 outageMs uplink-down:uplink1: 340
 outageMs uplink-down:uplink2: 340
-outageMs vpn-daemon-restarts: 120400
-outageMs vpn-server-dies: 116100</failure>
+outageMs vpn-daemon-restarts: 122000
+outageMs vpn-server-dies: 116800</failure>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="service-away-after-fault" time="0.000">
 			<skipped message="HA guests restart within the limit: The design limits no guest downtime."/>
@@ -446,24 +446,24 @@ outageMs vpn-server-dies: 116100</failure>
 			<skipped message="Nodes can be evacuated for a reboot: No scenario shut a node down in maintenance mode or under the `migrate` policy."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="resets-leave-a-cluster" time="0.000">
-			<skipped message="Fenced guests have a node to move to: Nothing resets nodes of this design."/>
+			<skipped message="Nodes are reset only while others have quorum: Nothing resets nodes of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="fencing-reaches-lost-nodes" time="0.000">
-			<skipped message="Lost nodes can be fenced after any single failure: No fence device has to be reached in this design."/>
+			<skipped message="Lost nodes can be fenced after each failure in the table: No fence device has to be reached in this design."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="fencing-race" time="0.000">
 			<skipped message="One of two nodes survives when they lose contact: Only two nodes with `two_node` can fence each other at the same time."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="comes-together-again" time="0.000">
-			<system-out>The cluster re-forms after every repair: The cluster re-formed after each of 9 repairs, within 2 min.
+			<system-out>The cluster re-forms after every repair: The cluster re-formed after each of 9 repairs, within 2 min 1 s.
 Evidence: simulated
 Source: Liveness: once every fault has ended, only the cluster’s own timers may keep its nodes apart.
 notWhole: 
 repairs: 9
-slowestMs: 120400</system-out>
+slowestMs: 121000</system-out>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="token-vs-tunnel-restart" time="0.000">
-			<skipped message="A risk that does not decide the verdict. Corosync times out before tunnels recover: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster."/>
+			<skipped message="A risk that does not decide the verdict. Corosync times out before tunnels recover: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="address-vs-tunnel" time="0.000">
 			<skipped message="Tunnels recover before a standby takes the address: No address is advertised by multicast through a tinc mesh."/>
@@ -488,7 +488,7 @@ tokenAndConsensusMs: 2200</system-out>
 			<skipped message="Guests that the cluster depends on can start after a power cut: No server of the design is a guest."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="links-vs-token" time="0.000">
-			<skipped message="Corosync link failover completes before the token is lost: There is no second link that would take over."/>
+			<skipped message="A dead corosync link is noticed before the token is lost: There is no second link that would take over."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="repaired-cable-used" time="0.000">
 			<skipped message="OpenFabric uses a repaired cable within seconds: No nodes route for each other with OpenFabric."/>
@@ -500,7 +500,7 @@ tokenAndConsensusMs: 2200</system-out>
 			<skipped message="The network fails over before the watchdog fires: No watchdog resets nodes of this design."/>
 		</testcase>
 		<testcase classname="ringproof.Recovery" name="network-before-cluster" time="0.000">
-			<system-out>The network forwards traffic before corosync starts at boot: Switch ports forward traffic as soon as the link is up.
+			<system-out>The network forwards traffic before a booting node forms a cluster of its own: Corosync has a link on which neither spanning tree nor LACP delays traffic after link-up.
 Evidence: forecast
 Source: IEEE 802.1AX, 6.4.15 (2 s before a cable is attached), 802.1D (twice 15 s with STP, 3 s behind a port of RSTP), against consensus: a corosync that hears nobody for so long forms a ring of its own (totemsrp.c, memb_consensus_timeout).
 readyMs: 0</system-out>
@@ -512,7 +512,7 @@ readyMs: 0</system-out>
 			<skipped message="Hung I/O fails before the watchdog fires: No watchdog guards leases on a shared disk."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Scenarios" tests="28" failures="0" errors="0" skipped="13" time="510.487" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Scenarios" tests="28" failures="0" errors="0" skipped="13" time="515.950" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -592,16 +592,16 @@ Outage of the provider hoster</system-out>
 		<testcase classname="ringproof.Scenarios" name="arbiter-dies: Failure of the quorum device" time="0.000">
 			<skipped message="The scenario is about a QDevice; the design has none."/>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="node-crash:serveur1: Power loss of one node: serveur1" time="123.308">
-			<system-out>no quorum until the repair; all joined again 1 min 56 s after the repair
+		<testcase classname="ringproof.Scenarios" name="node-crash:serveur1: Power loss of one node: serveur1" time="124.035">
+			<system-out>no quorum until the repair; all joined again 1 min 57 s after the repair
 Power loss of serveur1</system-out>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="node-crash:serveur2: Power loss of one node: serveur2" time="8.229">
-			<system-out>no quorum until the repair; all joined again 994 ms after the repair
+		<testcase classname="ringproof.Scenarios" name="node-crash:serveur2: Power loss of one node: serveur2" time="9.317">
+			<system-out>no quorum until the repair; all joined again 2.08 s after the repair
 Power loss of serveur2</system-out>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="site-down:dc: Power loss of one site: dc" time="6.200">
-			<system-out>no quorum until the repair; all joined again 998 ms after the repair
+		<testcase classname="ringproof.Scenarios" name="site-down:dc: Power loss of one site: dc" time="7.286">
+			<system-out>no quorum until the repair; all joined again 2.09 s after the repair
 Power loss of the site dc</system-out>
 		</testcase>
 		<testcase classname="ringproof.Scenarios" name="shared-risk-strikes: Failure of a shared component" time="0.000">
@@ -620,12 +620,12 @@ Power loss of the site dc</system-out>
 			<system-out>both nodes quorate again after 326 ms without quorum
 Multicast blocked at hoster</system-out>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="vpn-server-dies: Failure of the VPN server’s machine" time="123.308">
-			<system-out>no quorum until the repair; all joined again 1 min 56 s after the repair
+		<testcase classname="ringproof.Scenarios" name="vpn-server-dies: Failure of the VPN server’s machine" time="124.035">
+			<system-out>no quorum until the repair; all joined again 1 min 57 s after the repair
 Power loss of serveur1</system-out>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="vpn-daemon-restarts: Restart of the VPN server’s daemon" time="123.352">
-			<system-out>no quorum until the repair; all joined again 1 min 56 s after the repair
+		<testcase classname="ringproof.Scenarios" name="vpn-daemon-restarts: Restart of the VPN server’s daemon" time="125.187">
+			<system-out>both nodes quorate again after 1 min 59 s without quorum; cluster stalled for 2 min 2 s
 Restart of a daemon at vpn</system-out>
 		</testcase>
 	</testsuite>
