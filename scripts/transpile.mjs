@@ -1,6 +1,6 @@
 /** Writes the JavaScript of each TypeScript file to the same place below `build/`. It checks no types, and so takes a tenth of the compiler's time. */
-import {mkdirSync, writeFileSync} from 'node:fs';
-import {dirname} from 'node:path';
+import {existsSync, mkdirSync, realpathSync, writeFileSync} from 'node:fs';
+import {dirname, join, relative} from 'node:path';
 import {SetupError} from '../lab/setup/shell.mjs';
 
 /** A relative import of a TypeScript file, as esbuild prints it: a statement at the start of a line, or a call of `import`. */
@@ -14,7 +14,7 @@ export async function transpile(root, files) {
 	const {build, formatMessages} = await import('esbuild');
 	try {
 		const {outputFiles} = await build({
-			absWorkingDir: root,
+			absWorkingDir: realpathSync(root),
 			entryPoints: files,
 			outbase: '.',
 			outdir: 'build',
@@ -27,14 +27,19 @@ export async function transpile(root, files) {
 		});
 		for (const {path, text} of outputFiles) {
 			mkdirSync(dirname(path), {recursive: true});
-			writeFileSync(
-				path,
-				path.endsWith('.js') ? text.replace(TYPESCRIPT_IMPORT, '$1"$2.js"') : text,
-			);
+			const folder = join(root, relative(join(realpathSync(root), 'build'), dirname(path)));
+			writeFileSync(path, path.endsWith('.js') ? withCompiledImports(text, folder) : text);
 		}
 	} catch (error) {
 		if (!Array.isArray(error.errors)) throw error;
 		const messages = await formatMessages(error.errors, {kind: 'error'});
 		throw new SetupError('compiling failed', {log: messages.join('').trimEnd()});
 	}
+}
+
+/** Text in a string may look like an import too, so only that of a file which exists beside the source in `folder` is rewritten. */
+function withCompiledImports(text, folder) {
+	return text.replace(TYPESCRIPT_IMPORT, (written, start, stem) =>
+		existsSync(join(folder, `${stem}.ts`)) ? `${start}"${stem}.js"` : written,
+	);
 }
