@@ -7,6 +7,8 @@ type Switches = {
 	readonly isNote?: boolean;
 	/** What is unknown matters only once something has failed. */
 	readonly isAfterFailure?: boolean;
+	/** Round trips miss the limit even when idle, so only the loss of packets under load is open. */
+	readonly isSlowAtRest?: boolean;
 	/** The slowest round trip under load needs a failure. */
 	readonly afterFailure?: boolean;
 	/** It joins no other finding. */

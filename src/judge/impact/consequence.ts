@@ -35,6 +35,18 @@ export function isWorse(loss: Loss, other: Loss): boolean {
 		: severityOf(loss) > severityOf(other);
 }
 
+/** How a failure's cost compares with that of `other`, in every column of the table and in whether nodes are reset. */
+export function comparedCost(row: Row, other: Row): 'similar' | 'milder' | 'different' {
+	const gaps = [
+		...row.cells.map((cell, index) => severityOf(cell) - severityOf(other.cells[index] ?? cell)),
+		Number(row.resetsNodes === true) - Number(other.resetsNodes === true),
+	];
+	if (gaps.some(gap => gap > 0)) {
+		return 'different';
+	}
+	return gaps.some(gap => gap < 0) ? 'milder' : 'similar';
+}
+
 /** Whether the failure costs quorum. The pause while corosync forms a new membership does not count. */
 export const losesQuorum = ({cells}: Row): boolean =>
 	cells.some(({aspect, consequence}) => aspect === 'management' && consequence !== 'unnoticed');

@@ -59,6 +59,8 @@ export type Loss = {
 	readonly lacksReporters?: true;
 	/** Marks a loss of the users in a failure that stops their router, which is a guest. */
 	readonly byRouter?: true | undefined;
+	/** Marks the loss of a guest that is the others' gateway. What they lose is told first. */
+	readonly isGateway?: true | undefined;
 	/** Whether no engine models the cause, such as a lack of memory, so that no run can disprove the loss. */
 	readonly forecastOnly?: true;
 	/** The evidence of the run that showed the loss. It is absent for a forecast. */

@@ -2,7 +2,7 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
-import {severityOf, stopsMoreThanGuests} from './consequence.ts';
+import {comparedCost, severityOf, stopsMoreThanGuests} from './consequence.ts';
 import type {Cause, Row} from './consequence.types.ts';
 import {failuresText, inSentence, partName, withoutEchoingDaemons} from './failure-names.ts';
 import {failureKind, partInId, wholeOf} from '../../model/network/failure-ids.ts';
@@ -11,7 +11,7 @@ export type RowFinding = {
 	readonly cause: Cause;
 	/** The rows with this cause, the worst first. */
 	readonly rows: readonly [Row, ...Row[]];
-	/** The finding in one or two sentences. */
+	/** The finding in a few sentences. */
 	readonly text: string;
 };
 
@@ -47,18 +47,24 @@ function findingText([first, ...others]: RowFinding['rows'], all: readonly Row[]
 	const isSame = (row: Row): boolean =>
 		!isPair(row) && familyOf(row) === familyOf(first) && costText(row) === cost;
 	const named: RowFinding['rows'] = [first, ...rest.filter(isSame)];
-	const also = [
-		...groupBy(
-			rest.filter(row => !isSame(row)),
-			familyOf,
-		).values(),
-	].map(family => alsoText(family, {named, all}));
+	const unnamed = groupBy(
+		rest.filter(row => !isSame(row)),
+		row => comparedCost(row, first),
+	);
+	const compared = (['similar', 'milder'] as const).flatMap(relation => {
+		const families = [...groupBy(unnamed.get(relation) ?? [], familyOf).values()];
+		const also = families.map(family => alsoText(family, {named, all}));
+		return also.length === 0 ? [] : `The result is ${relation} for ${joined(also)}.`;
+	});
+	// A failure that is worse in some respect gets a sentence of its own.
+	const different = unnamed.get('different');
+	const own = different === undefined ? [] : [findingText(different, all)];
 	const subject = inSentence(failuresText(named, all));
 	const opening =
 		first.class === 'cold-start'
 			? `In a ${subject}`
 			: `If ${subject} fail${isPair(first) ? 's at the same time' : 's'}`;
-	return `${opening}, ${cost}.${also.length === 0 ? '' : ` The result is similar for ${joined(also)}.`}`;
+	return [`${opening}, ${cost}.`, ...compared, ...own].join(' ');
 }
 
 const isPair = (row: Row): boolean => failureKind(row) === 'together';

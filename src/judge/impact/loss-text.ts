@@ -20,7 +20,10 @@ const lossesText = (network: Network, losses: readonly Loss[]): string =>
 export function lossClauses(network: Network, losses: readonly Loss[]): readonly string[] {
 	const lengthOf = ({lastsMs}: Loss): number => lastsMs ?? Number.MAX_SAFE_INTEGER;
 	const sorted = losses.toSorted(
-		(a, b) => severityOf(b) - severityOf(a) || lengthOf(b) - lengthOf(a),
+		(a, b) =>
+			severityOf(b) - severityOf(a) ||
+			lengthOf(b) - lengthOf(a) ||
+			Number(a.isGateway === true) - Number(b.isGateway === true),
 	);
 	// A run sees only that a store is gone; the count of its copies says why.
 	const explained = new Set(losses.filter(({cause}) => cause === 'copies').map(({store}) => store));

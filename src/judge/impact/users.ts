@@ -7,7 +7,7 @@ import {
 	addressTieAt,
 	lastingTieAt,
 } from '../../model/network/queries/guest-address.ts';
-import {hostsOf} from '../../model/network/queries/guest-network.ts';
+import {hostsOf, routersOf} from '../../model/network/queries/guest-network.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
 import {isRented} from '../../model/network/queries/rented.ts';
@@ -123,6 +123,8 @@ type Cut = {readonly why: Unreached; readonly removal: Removal};
 export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cut): Loss {
 	const {name} = guest;
 	const who = why.extent === 'some-users' ? 'some users do not reach' : 'nobody reaches';
+	const asGateway = why.namesGateway === true ? gatewayWords(network, guest, removal) : null;
+	const {text, plural} = asGateway ?? why;
 	return {
 		aspect: 'users',
 		consequence: 'down',
@@ -132,11 +134,26 @@ export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cu
 			why.extent === 'all-users' && needsNoGuess(guest, why)
 				? excuseOfServer(network, guest, removal)
 				: 'never-promised',
-		text: `${who} ${name}: ${why.text}`,
-		plural: why.plural,
+		text: `${who} ${name}: ${text}`,
+		plural,
+		...(asGateway !== null && {isGateway: true}),
 		cause: 'users',
 		...(why.extent === 'users-down' && {origin: 'users'}),
 	};
+}
+
+/** Returns the reason for a guest that is the gateway itself, and so is not behind it. For any other guest it returns `null`. */
+function gatewayWords(
+	network: Network,
+	{machine, users}: Guest,
+	removal: Removal,
+): Pick<Unreached, 'text' | 'plural'> | null {
+	const gateway = users?.gateway ?? null;
+	if (machine === null || gateway === null || !routersOf(network, gateway).includes(machine)) {
+		return null;
+	}
+	const state = removal.devices.has(machine) ? 'down' : 'cut off';
+	return {text: `it is ${machine}, which is ${state}`, plural: `are ${state}`};
 }
 
 /** Excuses the loss if only the guest's node, or that of its router VM, is cut off from the users. No more is required than if that node had died. */

@@ -158,8 +158,9 @@ function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResu
 		return result;
 	}
 	const {pass, afterFailure = pass} = check.titles;
-	const claim = switchesOf(result).isAfterFailure === true ? afterFailure : pass;
-	return {...result, title: doubtTitle(claim)};
+	const {isAfterFailure, isSlowAtRest} = switchesOf(result);
+	const claim = isAfterFailure === true ? afterFailure : pass;
+	return {...result, title: doubtTitle(isSlowAtRest === true ? result.title : claim)};
 }
 
 /** Replaces the advice to run `prove` if the cluster does not form, because no run would help. */

@@ -6,7 +6,9 @@ import {detourBudgets} from '../assumptions/delays.ts';
 import {roundedMs} from '../checks/_words.ts';
 import {designedRttMsMax} from '../checks/latency/_latency.ts';
 import {
+	countedFigure,
 	decidingText,
+	EXCESS_MS_MIN,
 	highOf,
 	isStated,
 	largest,
@@ -22,9 +24,6 @@ import type {CheckResult} from './result.types.ts';
 import {missesTarget} from '../../model/network/two-ms.ts';
 import {figuresOf, figuresIn} from '../checks/_figures.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
-
-/** A run's excess over the design gets a part of its own from here on. Below, it is the time that a ping's bits take on the wire. */
-const EXCESS_MS_MIN = 0.05;
 
 const bounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
 
@@ -43,8 +42,7 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 	const isExact = budgets.every(isStated);
 	const figureMs = isExact ? typicalMs : certainMs;
 	const excess = excessParts(roundedMs(figureMs - designedMs), isInLab);
-	const counts = excess.length > 0 || isExact;
-	const figure = {figureMs: counts ? figureMs : Math.min(figureMs, designedMs), isInLab};
+	const figure = isExact ? {figureMs, isInLab} : countedFigure(network, {figureMs, isInLab});
 	const {lowMs, highMs} = restRange(network, figure);
 	const own = restRange(network, figure, [budget]);
 	const isApart =
@@ -98,7 +96,15 @@ function unexplainedBoundMs(checks: readonly CheckResult[]): number {
 function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | undefined {
 	const budgets = [...all.filter(one => isOwnPing(network, one)), ...all];
 	const certain = largest(budgets, ({lowMs}) => lowMs);
-	return certain !== undefined && missesTarget(certain) ? certain : largest(budgets, highOf);
+	if (certain === undefined || missesTarget(certain)) {
+		return certain;
+	}
+	// Short pings leave several pairs with the same high end. Their replies then say which is slower.
+	const highestMs = maxOf(budgets.map(highOf));
+	return largest(
+		budgets.filter(one => highOf(one) === highestMs),
+		({lowMs}) => roundedMs(lowMs),
+	);
 }
 
 function excessParts(ms: number, isInLab: boolean): Latency['parts'] {

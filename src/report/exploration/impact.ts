@@ -4,6 +4,7 @@ import {nameRanges} from '../../core/name-ranges.ts';
 import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {named} from '../../engines/outcome/words.ts';
 import {idsCombinedIn} from '../../model/network/failure-ids.ts';
+import {comparedCost} from '../../judge/impact/consequence.ts';
 import {foldRows} from '../../judge/impact/fold.ts';
 import {MINUTES_A_YEAR} from '../../judge/impact/yearly-downtime.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
@@ -54,7 +55,9 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 		const [first] = points;
 		const alike = points.filter(point => costWords(point, false) === costWords(first, false));
 		const others = points.filter(point => !alike.includes(point));
-		const also = others.length === 0 ? '' : ` The result is similar for ${named(namesOf(others))}.`;
+		const also = [...groupBy(others, point => relationOf(point, first, exploration))]
+			.map(([relation, own]) => ` The result is ${relation} for ${named(namesOf(own))}.`)
+			.join('');
 		return {
 			tone: toneOf(first),
 			label: named(namesOf(alike), 'or'),
@@ -63,6 +66,17 @@ export function weakPointsBlock(exploration: Exploration, max: number): Block | 
 		};
 	});
 	return section('Single points of failure', ...gravestFirst(items, {max, noun: 'finding'}));
+}
+
+/** Compares two weak points by their rows of the impact table, or else by their events. */
+function relationOf(point: WeakPoint, first: WeakPoint, {consequences = []}: Exploration): string {
+	const [row, other] = [point, first].map(({element}) =>
+		consequences.find(({id}) => id === element),
+	);
+	if (row !== undefined && other !== undefined) {
+		return comparedCost(row, other);
+	}
+	return eventWords(point.events) === eventWords(first.events) ? 'similar' : 'different';
 }
 
 /** A remedy that an earlier finding of the same list has is not repeated. */

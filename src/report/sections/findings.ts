@@ -59,9 +59,9 @@ export function findingItem(finding: Finding, assumed?: Result['assumed']): Item
 }
 
 function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[]): Item {
-	const {alternative, acceptance, accepted, scoreCost = 0} = finding;
+	const {alternative, acceptance, accepted} = finding;
 	const item = findingItem(finding, result.assumed);
-	const cost = shownScore(result) === null ? null : scoreCostText(scoreCost);
+	const cost = shownScore(result) === null ? null : scoreCostText(finding, result);
 	return {
 		...item,
 		text: cost === null ? item.text : `${item.text} (${cost})`,

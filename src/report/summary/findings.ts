@@ -1,4 +1,5 @@
 /** The findings in the words that every format uses. */
+import {sum} from '../../core/lists.ts';
 import {counted} from '../../core/text.ts';
 import {
 	type Finding,
@@ -89,9 +90,21 @@ export function fixLabel({id, repair}: Finding, {nextSteps}: Pick<Result, 'nextS
 	return isPlanned || repair === undefined ? 'Fix' : 'Optional fix';
 }
 
-/** Formats a cost such as `−9 points`, or returns `null` if it rounds to zero. */
-export function scoreCostText(scoreCost: number): string | null {
-	// Halves are rounded down here, because the score rounds them up.
-	const points = Math.ceil(scoreCost - 0.5);
+/**
+ * Formats a finding's cost such as `−9 points`, or returns `null` if it rounds to zero. The costs with the largest fractions are
+ * rounded up and the others down, so that they add up to what the score lacks.
+ */
+export function scoreCostText(
+	{id, scoreCost = 0}: Finding,
+	{findings, score}: Pick<Result, 'findings' | 'score'>,
+): string | null {
+	const fractionOf = ({scoreCost: cost = 0}: Finding): number => cost % 1;
+	const whole = sum(findings.map(({scoreCost: cost = 0}) => Math.floor(cost)));
+	const isRoundedUp = findings
+		.filter(one => fractionOf(one) > 0)
+		.toSorted((a, b) => fractionOf(b) - fractionOf(a))
+		.slice(0, Math.max(0, 100 - Math.round(score) - whole))
+		.some(one => one.id === id);
+	const points = Math.floor(scoreCost) + Number(isRoundedUp);
 	return points === 0 ? null : `−${counted(points, 'point')}`;
 }

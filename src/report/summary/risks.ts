@@ -42,7 +42,11 @@ export function isToldAbove(finding: Finding, {answers: {latency}}: Result): boo
 /** A risk's line. The sizes of buffers are left to the details. */
 export function riskText(finding: Finding, result: Result): string {
 	const cause = result.answers.latency?.loaded?.cause ?? null;
-	return finding.id === 'ring-under-load' && finding.unanswered === true && cause !== null
+	const hasGist = result.checks.some(({id, gist}) => id === finding.id && gist !== undefined);
+	return finding.id === 'ring-under-load' &&
+		finding.unanswered === true &&
+		cause !== null &&
+		!hasGist
 		? `Round trips may exceed the limit when ${cause}.`
 		: gistOf(finding, result);
 }

@@ -44,6 +44,8 @@ export const RESET_TEXT = {
 
 const TEXT = {
 	onlyDeclared: 'Declared traffic keeps round trips within the limit',
+	keepsPackets: 'Corosync’s packets get through under load',
+	mayLosePackets: (trip: LoadedRoundTrip) => `Corosync may lose packets when ${loadCause(trip)}.`,
 	free: 'No bulk traffic fills a queue that corosync waits in.',
 	notJudged: (trip: LoadedRoundTrip) =>
 		`No declared traffic delays corosync. ${capital(loadTitle(trip.load))} is judged only if the design declares it.`,
@@ -89,23 +91,36 @@ export function outcomeOf(
 	if (spare !== null) {
 		return spare;
 	}
-	return unlimited === null
-		? holds({trip, observed: unlessSkewed(network, observed), undeclared}, limits, atRestMs(input))
-		: {
-				...unknown(RESET_TEXT.unlimited(unlimited), unlimitedRemedy(unlimited)),
-				values: switches({unlimited: true}),
-			};
+	const missedAtRest = limitMissedAtRest(input, trip);
+	if (unlimited !== null) {
+		return mayDropPackets(unlimited, missedAtRest !== undefined);
+	}
+	return missedAtRest === undefined
+		? holds({trip, observed: unlessSkewed(network, observed), undeclared}, limits)
+		: notApplicable(TEXT.slowAtRest(missedAtRest));
+}
+
+/** Returns the strictest limit, if even idle round trips miss it. */
+function limitMissedAtRest(input: CheckInput, trip: LoadFigures['trip']): Requirement | undefined {
+	const restMs = Math.max(atRestMs(input), trip?.idleMs ?? 0);
+	const [limit] = requirementsFor(input.network, 'rtt').toSorted((a, b) => a.value - b.value);
+	return limit === undefined || isMet(limit, restMs) ? undefined : limit;
+}
+
+/** Where even idle round trips miss the limit, the limit is no open question. The loss of packets still is. */
+function mayDropPackets(trip: LoadedRoundTrip, isSlowAtRest: boolean): CheckOutcome {
+	return {
+		...unknown(RESET_TEXT.unlimited(trip), unlimitedRemedy(trip)),
+		...(isSlowAtRest && {title: TEXT.keepsPackets, gist: TEXT.mayLosePackets(trip)}),
+		values: switches({unlimited: true, ...(isSlowAtRest && {isSlowAtRest})}),
+	};
 }
 
 function holds(
 	{trip, observed, undeclared}: Omit<LoadFigures, 'fallback'>,
 	limits: readonly Requirement[],
-	idleMs: number,
 ): CheckOutcome {
 	const [limit] = limits.toSorted((a, b) => a.value - b.value);
-	if (limit !== undefined && !isMet(limit, Math.max(idleMs, trip?.idleMs ?? 0))) {
-		return notApplicable(TEXT.slowAtRest(limit));
-	}
 	const free = undeclared === null ? TEXT.free : TEXT.notJudged(undeclared);
 	const forecast =
 		trip === null

@@ -63,7 +63,17 @@ export const isPinged = ({parts}: Budget): boolean =>
 	parts.every(({kind, typicalMs}) => kind === 'ping' || typicalMs === 0);
 
 /** A round trip at the typical delays, by the forecast or by a run. */
-type Figure = {readonly figureMs: number; readonly isInLab: boolean};
+export type Figure = {readonly figureMs: number; readonly isInLab: boolean};
+
+/** A run's excess over the design counts from here on. Below, it is the time that a ping's bits take on the wire. */
+export const EXCESS_MS_MIN = 0.05;
+
+/** Returns the figure without an excess that is too small to count. */
+export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Figure {
+	const designedMs = designedRttMsMax(network) ?? figureMs;
+	const counts = roundedMs(figureMs - designedMs) >= EXCESS_MS_MIN;
+	return {figureMs: counts ? figureMs : Math.min(figureMs, designedMs), isInLab};
+}
 
 /**
  * Returns the range in which the slowest of these pairs' round trips lies. Whatever a run shows beyond the forecast counts at both ends,

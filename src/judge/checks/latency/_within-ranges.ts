@@ -6,6 +6,8 @@ import type {CheckOutcome} from '../check.types.ts';
 import {isMet, limitText} from '../_requirements.ts';
 import {isBinding} from './_tolerance.ts';
 import {
+	countedFigure,
+	type Figure,
 	highOf,
 	isStated,
 	largest,
@@ -36,7 +38,11 @@ export type CertainMiss = {
 };
 
 /** Returns the limit that a pair misses at the low end of every range, unless the design states that pair's delays. */
-export function certainMiss(network: Network, limits: readonly Requirement[]): CertainMiss | null {
+export function certainMiss(
+	network: Network,
+	limits: readonly Requirement[],
+	figure: Figure,
+): CertainMiss | null {
 	const [miss] = limits.flatMap(limit => {
 		const budget = largest(ringBudgets(network), one => certainMs(one, limit.statistic));
 		const lowMs = budget === undefined ? 0 : certainMs(budget, limit.statistic);
@@ -47,7 +53,9 @@ export function certainMiss(network: Network, limits: readonly Requirement[]): C
 	}
 	const {limit, budget, lowMs} = miss;
 	const {title = ''} = largest(budget.parts, part => part.lowMs) ?? {};
-	const range = {...budget, highMs: budget.highMs === null ? null : Math.max(budget.highMs, lowMs)};
+	const shown = restRange(network, countedFigure(network, figure), [budget]);
+	const highMs = budget.highMs === null ? null : Math.max(shown.highMs, lowMs);
+	const range = {...budget, lowMs: shown.lowMs, highMs};
 	const slowReplies = isOfSlowReplies(budget, limit) ? budget.slowReplies : null;
 	const sentences = isPinged(budget)
 		? [TEXT.pinged(title, lowMs, limit), slowReplies ?? []]

@@ -8,6 +8,7 @@ import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {
+	designedRttMsMax,
 	type IdlePair,
 	idlePairs,
 	slowestPairs,
@@ -116,11 +117,14 @@ function withinRanges(
 	limits: readonly Requirement[],
 	typical: CheckOutcome,
 ): CheckOutcome {
-	const miss = certainMiss(network, limits);
 	const {values} = typical;
 	const {p99Ms, p99MsMin, rttMsMax} = figuresOf(typical);
 	// A run gives a p99 and the forecast a longest round trip. An outcome without an answer may have neither.
 	const typicalMs = p99Ms ?? rttMsMax ?? null;
+	const miss = certainMiss(network, limits, {
+		figureMs: p99MsMin ?? p99Ms ?? designedRttMsMax(network) ?? 0,
+		isInLab: typical.evidence === 'measured',
+	});
 	if (miss === null) {
 		// A pass already holds at the lab's upper bound. Only what the host cannot have caused comes on top of the ranges.
 		const figureMs = typical.status === 'pass' ? (p99MsMin ?? typicalMs) : typicalMs;

@@ -89,6 +89,8 @@ export type Unreached = {
 	readonly extent: 'all-users' | 'some-users' | 'users-down';
 	/** The guest's bridge has no link, so nobody reaches it, wherever its users are. */
 	readonly hasNoLink?: true;
+	/** The reason speaks of the guest's gateway. */
+	readonly namesGateway?: true;
 	/** With `some-users`, where those are who do not get there. */
 	readonly missed?: readonly DeviceId[];
 };
@@ -192,10 +194,8 @@ function reasonOn(
 		gateway.kind === 'server' ? [gateway.device] : routersOf(network, gateway.address, visit);
 	const inside = routers.filter(router => hears(network, {from: router, port, removal}));
 	if (inside.length === 0) {
-		return cutOff(
-			`${server} cannot reach its gateway ${name}`,
-			`cannot reach their gateway ${name}`,
-		);
+		const text = `${server} cannot reach its gateway ${name}`;
+		return {...cutOff(text, `cannot reach their gateway ${name}`), namesGateway: true};
 	}
 	const who = gateway.kind === 'server' ? 'is its gateway' : 'holds its gateway’s address';
 	const reasons = inside.map(router =>
@@ -208,7 +208,8 @@ function reasonOn(
 			],
 		}),
 	);
-	return reasons.find(why => why !== null) ?? null;
+	const why = reasons.find(one => one !== null);
+	return why === undefined ? null : {...why, namesGateway: true};
 }
 
 type At = Pick<Call, 'port' | 'removal'>;

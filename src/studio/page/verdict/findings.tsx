@@ -85,7 +85,7 @@ function Entry({network, result, finding}: EntryProps) {
 	const {remedy, repair, toBuy, alternative, failures} = finding;
 	return (
 		<li class={`is-${findingTone(finding)}`}>
-			<Found {...finding} />
+			<Found finding={finding} result={result} />
 			{remedy !== null && (
 				<p class="remedy">
 					{repair !== undefined && `${fixLabel(finding, result)}: `}
@@ -111,11 +111,11 @@ function Entry({network, result, finding}: EntryProps) {
 }
 
 /** Shows one finding. Of an accepted risk, the title is enough. */
-function Found(finding: Finding) {
-	const {state, title, text, evidence, scoreCost = 0} = finding;
+function Found({finding, result}: Pick<EntryProps, 'finding' | 'result'>) {
+	const {state, title, text, evidence} = finding;
 	const tone = findingTone(finding);
 	// The score of a forecast says little.
-	const cost = proved.value === null ? null : scoreCostText(scoreCost);
+	const cost = proved.value === null ? null : scoreCostText(finding, result);
 	return (
 		<>
 			<h3>

@@ -1,0 +1,93 @@
+/** The sentences of findings agree with the table, the latency and the score beside them. */
+import {readFileSync} from 'node:fs';
+import test from 'ava';
+import {sum} from '../../../src/core/lists.ts';
+import {formatRoundTrips} from '../../../src/core/quantity-text.ts';
+import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {findingsOf} from '../../../src/judge/impact/findings.ts';
+import type {Result} from '../../../src/judge/scoring/result.types.ts';
+import {scoreCostText} from '../../../src/report/summary/findings.ts';
+import {riskText} from '../../../src/report/summary/risks.ts';
+import {loadedDesign} from '../../_support/loaded-design.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
+
+const owners = (name: string): string =>
+	readFileSync(`test/fixtures/reality/owners/${name}.yaml`, 'utf8');
+
+const OVER_DSL = owners('r05-hetzner-and-home-wireguard');
+const overDsl = withoutAdvice(OVER_DSL);
+const behindFirewall = withoutAdvice(owners('r02-hetzner-two-vswitches-pfsense'));
+
+const textAbout = ({findings}: Result, failure: string): string =>
+	findings.find(({failures}) => failures.includes(failure))?.text ?? '';
+
+test('a failure that leaves the users their guests is milder, and not similar', t => {
+	t.regex(
+		textAbout(overDsl, 'server:router'),
+		/is similar for cable home-lan and uplink [^.]*\. The result is milder for tunnel [^.]*\.$/,
+	);
+});
+
+test('a failure that is worse in one respect gets a sentence of its own', t => {
+	const rows = overDsl.consequences
+		.filter(({id}) => id === 'server:router' || id === 'cable:home-lan')
+		.map(row => (row.id === 'cable:home-lan' ? {...row, resetsNodes: true as const} : row))
+		.toSorted((a, b) => b.id.localeCompare(a.id));
+	const [finding] = findingsOf(rows, overDsl.consequences);
+	t.regex(
+		finding?.text ?? '',
+		/^If server “router” fails, [^.]*\. If cable home-lan fails, [^.]*\.$/,
+	);
+});
+
+test('a guest that is the firewall is not behind itself', t => {
+	t.regex(
+		textAbout(behindFirewall, 'server:pfsense'),
+		/fails, app2 and app3 cannot reach their gateway pfsense; nobody reaches firewall: it is pfsense, which is down\./,
+	);
+});
+
+test('of pairs with the same high end, the slowest has the slowest ping', t => {
+	t.like(behindFirewall.latency, {from: 'node1', to: 'node3', lowMs: 0.552, own: undefined});
+});
+
+test('a missed limit names the range of the result, with what the run added', async t => {
+	const {result} = await proveWithoutAdvice(OVER_DSL, {scenarios: [findScenario('steady-state')]});
+	const {lowMs = 0, highMs = null} = result.latency ?? {};
+	t.true(lowMs > (overDsl.latency?.lowMs ?? Infinity));
+	t.regex(
+		result.checks.find(({id}) => id === 'ring-latency')?.reason ?? '',
+		new RegExp(`take ${formatRoundTrips(lowMs, highMs)};`),
+	);
+});
+
+test('the limit under load is an open question only if idle round trips meet it', t => {
+	const wordsAt = (delay: string) => {
+		const result = withoutAdvice(
+			loadedDesign({
+				guest: 'highlyAvailable: true',
+				more: 'traffic: {migration: {over: eth1}, backup: {to: pbs}}',
+			}).replace(
+				'n$n.eth0, sw1]',
+				`n$n.eth0, sw1], queue: 10kB, serverQueue: 10kB, oneWayDelay: ${delay}`,
+			),
+		);
+		const open = result.findings.filter(({id}) => id === 'ring-under-load');
+		return open.map(one => `${one.title}. ${riskText(one, result)}`).join('');
+	};
+	t.regex(
+		wordsAt('0.1ms'),
+		/^Unknown whether round trips stay within .* may exceed the limit when/,
+	);
+	t.regex(
+		wordsAt('9ms'),
+		/^Unknown whether corosync’s packets get through .* may lose packets when/,
+	);
+});
+
+test('the listed deductions add up to what the score lacks', t => {
+	for (const result of [overDsl, behindFirewall]) {
+		const points = result.findings.map(one => /\d+/.exec(scoreCostText(one, result) ?? '0')?.[0]);
+		t.is(sum(points.map(Number)), 100 - Math.round(result.score));
+	}
+});
