@@ -37,6 +37,8 @@ type Switches = {
 	readonly isUntested?: boolean;
 	/** The flaw lets a node without the others have quorum. */
 	readonly risksQuorum?: boolean;
+	/** A node that has lost all others may keep quorum, and is then not reset. */
+	readonly oneNodeCanKeepQuorum?: boolean;
 	/** The live lab cannot answer it. */
 	readonly simulatorOnly?: boolean;
 	/** Guests are unreachable on their own node, before anything fails. */

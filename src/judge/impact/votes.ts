@@ -59,7 +59,18 @@ export function isQuorateAfterBoot(cluster: Cluster, members: readonly DeviceId[
 }
 
 /** Whether some members, cut off from the others and from any QDevice, keep quorum. */
-export function isQuorateAlone(cluster: Cluster, members: readonly DeviceId[]): boolean {
+export const isQuorateAlone = (cluster: Cluster, members: readonly DeviceId[]): boolean =>
+	keepsQuorum(cluster, members, false);
+
+/** Whether a node that is cut off from all others can keep quorum, by its own votes or with the QDevice's. */
+export const oneNodeCanKeepQuorum = (cluster: Cluster): boolean =>
+	cluster.members.some(({device}) => keepsQuorum(cluster, [device], hasVotingDevice(cluster)));
+
+function keepsQuorum(
+	cluster: Cluster,
+	members: readonly DeviceId[],
+	deviceCasts: boolean,
+): boolean {
 	const result = quorumConfigOf(cluster);
 	if (!result.ok) {
 		return false;
@@ -69,10 +80,8 @@ export function isQuorateAlone(cluster: Cluster, members: readonly DeviceId[]): 
 		.filter(({device}) => members.includes(device))
 		.map(({nodeid}) => nodeid);
 	const whole = wholeCluster(config, cluster.qdevice !== null);
-	return afterWindow(
-		config,
-		afterLoss(config, whole, {members: new Set(nodeids), deviceCasts: false}),
-	).quorate;
+	return afterWindow(config, afterLoss(config, whole, {members: new Set(nodeids), deviceCasts}))
+		.quorate;
 }
 
 /** Whether a node has died, so that its guests may need to start elsewhere. */

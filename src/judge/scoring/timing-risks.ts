@@ -1,6 +1,7 @@
 /** What it means for the verdict that a scenario fails with some seeds only. */
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
+import {testsText} from '../checks/_words.ts';
 import {sum} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -52,19 +53,23 @@ export function withFrequency(
 	outcome: CheckOutcome,
 	{network, runs}: CheckInput,
 ): CheckOutcome {
+	const fails = (run: ScenarioRun): boolean => harmOf(network, run, [check]) !== null;
 	const culprits =
-		outcome.status === 'fail'
-			? runs.filter(run => dependsOnSeed(run) && harmOf(network, run, [check]) !== null)
-			: [];
+		outcome.status === 'fail' ? runs.filter(run => dependsOnSeed(run) && fails(run)) : [];
 	if (culprits.length === 0) {
 		return outcome;
 	}
 	const failed = sum(culprits.map(({seeds}) => seeds?.failed.length ?? 0));
 	const tried = sum(culprits.map(({seeds}) => seeds?.tried.length ?? 0));
+	// Where several tests fail, the reason may be about another one than the count.
+	const frequency =
+		runs.filter(fails).length === 1
+			? `This depends on timing, and happened in ${failed} of ${tried} runs.`
+			: `Depending on timing, ${testsText(culprits)} failed in ${failed} of ${tried} runs.`;
 	return {
 		...outcome,
 		gate: failsGate(check, {network, runs: runs.filter(run => !isRare(network, run))}),
-		reason: `${outcome.reason} This depends on timing, and happened in ${failed} of ${tried} runs.`,
+		reason: `${outcome.reason} ${frequency}`,
 	};
 }
 

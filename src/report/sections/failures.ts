@@ -1,6 +1,5 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
-import {formatDurationMs} from '../../core/units.ts';
-import {figuresIn} from '../../judge/checks/_figures.ts';
+import {safeOutageText} from '../../judge/checks/recovery/token-vs-watchdog.ts';
 import type {Cell} from '../../judge/impact/consequence.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, table, text} from '../document/blocks.ts';
@@ -22,11 +21,8 @@ import {runOfLine} from '../summary/scenarios.ts';
 export function costsSection(result: Result): Section {
 	const {yearlyDowntime: downtime, checks} = result;
 	const failures = failuresSection(result);
-	const {safeOutageMs = 0} = figuresIn(checks, 'token-vs-watchdog');
-	const outage =
-		safeOutageMs <= 0
-			? null
-			: `If all corosync links are down for more than ${formatDurationMs(safeOutageMs)}, every node with HA guests can be reset.`;
+	const watchdog = checks.find(({id}) => id === 'token-vs-watchdog');
+	const outage = watchdog === undefined ? null : safeOutageText(watchdog);
 	const yearly = downtime && `${downtimeText(downtime)}. ${countedText(downtime)}`;
 	return {
 		...failures,

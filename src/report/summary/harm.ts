@@ -33,7 +33,7 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 				kind: 'timing',
 				tone: dataAtRisk || 2 * failed >= tried ? 'fail' : 'risk',
 				title: scenarioTitle({id: scenario, title}, result.scenarios),
-				text: `in ${failed} of ${tried} runs, ${text}`,
+				text: `in ${failed} of ${tried} runs, ${text.replace(/^In /, 'in ')}`,
 				evidence: EVIDENCE_TAGS.simulated,
 				background: '',
 				scenario,

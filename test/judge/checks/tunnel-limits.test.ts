@@ -46,6 +46,7 @@ test('tinc loses packets above 1504 bytes on a path that would carry them', t =>
 		status: 'fail',
 		values: {sentBytes: 8900, passesBytes: 1504},
 	});
+	t.notRegex(judged('ring-mtu', jumboTunnel('tinc', 8900))?.reason ?? '', /fragments/);
 	t.like(judged('ring-mtu', jumboTunnel('tinc', 8900)), {
 		status: 'fail',
 		values: {pathBytes: 1504},

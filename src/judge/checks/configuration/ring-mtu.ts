@@ -6,6 +6,7 @@ import {discoveryMs} from '../../../model/cluster/knet/discovery-time.ts';
 import {framingOf} from '../../../model/cluster/knet/sizes.ts';
 import {knetTimers} from '../../../model/cluster/knet/timers.ts';
 import {preferredOf} from '../../../model/network/queries/preferred-link.ts';
+import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, FORM_FIRST, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
 import {answersInPeace} from '../_probes.ts';
@@ -23,6 +24,9 @@ const TEXT = {
 		`At most ${pathBytes} bytes pass between ${pair}, but ${sender}`,
 	gist: ({pair, pathBytes}: HeardPair) =>
 		`Packets above ${pathBytes} bytes are lost between ${pair}.`,
+	tooLarge: 'Full-size packets do not fit corosync’s tunnel',
+	tooLargeGist: ({pathBytes}: HeardPair, {id}: Overlay) =>
+		`Packets above ${pathBytes} bytes do not fit the tunnel ${id}.`,
 	knetMtu: (bytes: number) => `knet_mtu lets corosync send up to ${bytes}`,
 	interfaces: (bytes: number) => `the interfaces send up to ${bytes}`,
 	discovery: (lookMs: number) =>
@@ -112,15 +116,24 @@ function judged(
 			? passed(evidence, reason, values)
 			: titled(TEXT.onlyPreferred, passed(evidence, reason + TEXT.narrowSpare(spare), values));
 	}
-	return failed(
-		evidence,
-		{
-			reason: `${TEXT.lost(narrowest, senderWords(network, port))}${refusalWords(network)}.${lookMs === null ? '' : TEXT.discovery(lookMs)}`,
-			gist: TEXT.gist(narrowest),
-			remedy: TEXT.remedy(pathBytes, hasKnetMtu(network)),
-		},
-		values,
-	);
+	const {title, ...words} = tooNarrowWords(network, narrowest, lookMs);
+	const outcome = failed(evidence, words, values);
+	return title === undefined ? outcome : titled(title, outcome);
+}
+
+function tooNarrowWords(network: Network, narrowest: HeardPair, lookMs: number | null) {
+	const tunnel = refusingTunnel(network, narrowest);
+	const limit = TEXT.lost(narrowest, senderWords(network, narrowest.sentBytes));
+	const discovery = lookMs === null ? '' : TEXT.discovery(lookMs);
+	const remedy = TEXT.remedy(narrowest.pathBytes, hasKnetMtu(network));
+	return tunnel === undefined
+		? {title: undefined, reason: `${limit}.${discovery}`, gist: TEXT.gist(narrowest), remedy}
+		: {
+				title: TEXT.tooLarge,
+				reason: `${limit}${TEXT.refuses(tunnel)}.${discovery}`,
+				gist: TEXT.tooLargeGist(narrowest, tunnel),
+				remedy,
+			};
 }
 
 function byDesign(network: Network): readonly PairMtu[] {
@@ -178,7 +191,14 @@ function splitWords(network: Network): string {
 	return overlay?.splitsLargePackets === true ? TEXT.splits(overlay) : '';
 }
 
-function refusalWords(network: Network): string {
-	const overlay = ringOverlay(network);
-	return overlay?.honoursDontFragment === true ? TEXT.refuses(overlay) : '';
+/** Returns the link's tunnel if it fragments or refuses what is too large. Packets beyond what its software carries are just lost. */
+function refusingTunnel(
+	network: Network,
+	{linkNumber, sentBytes: bytes}: HeardPair,
+): Overlay | undefined {
+	const ring = network.cluster?.rings.find(one => one.linkNumber === linkNumber);
+	const overlay = ring && overlayBeneath(network, ring);
+	return overlay?.honoursDontFragment === true && bytes <= carriedBytesMax(overlay)
+		? overlay
+		: undefined;
 }

@@ -11,8 +11,8 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import type {Caveat} from '../check.types.ts';
 import {cableFailuresAt, RESET_CELLS, silencingFailures, withAlike} from '../_caveats.ts';
 import {overlayBeneath} from '../_reach-causes.ts';
-import {isCoveredByAnotherLink} from '../_shared-parts.ts';
-import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
+import type {Keeper} from './_switching.ts';
+import {uncoveredKeepers} from './_uncovered.ts';
 
 type Gap = {
 	readonly failures: readonly string[];
@@ -61,12 +61,15 @@ function multicastGaps(network: Network, msOf: (overlay: Overlay) => number): re
 
 /** The failures that LACP, a spanning tree or routing covers in more than this time, while no other corosync link does. */
 export function failoverGaps(network: Network, limitMs: number): readonly Gap[] {
-	const keepers = isCoveredByAnotherLink(network)
-		? sharedBonds(network)
-		: workingLinks(network).flatMap(ring => keepersOf(network, ring));
-	const slow = keepers.filter(({silentMs}) => silentMs > limitMs);
+	const slow = uncoveredKeepers(network).filter(({silentMs}) => silentMs > limitMs);
 	return [...groupBy(slow, ({silentMs}) => silentMs)].map(([ms, alike]) => ({
-		failures: coveredBy(network, alike),
+		failures: [
+			...coveredBy(
+				network,
+				alike.filter(({switches}) => switches === undefined),
+			),
+			...new Set(alike.flatMap(({switches = []}) => switches.map(id => `switch:${id}`))),
+		],
 		ms,
 		isSilent: true,
 	}));

@@ -85,14 +85,10 @@ export function keepersOf(network: Network, ring: Ring): readonly Keeper[] {
 
 export const COVERED_TITLE = 'Another corosync link covers a slow failover';
 
-export const ONE_BOND = 'Every corosync link runs over that bond.';
-
 /**
- * The slowest bond that carries every corosync link, as when the links are VLANs on it. The default hash puts them all on one
+ * The bonds that carry every corosync link, as when the links are VLANs on one. The default hash puts them all on one
  * of its cables, so no link covers for another while that cable is silent.
  */
-export const sharedBond = (network: Network): Keeper | undefined => sharedBonds(network)[0];
-
 export function sharedBonds(network: Network): readonly Keeper[] {
 	const [first = [], ...others] = workingLinks(network).map(ring => keepersOf(network, ring));
 	return first.filter(

@@ -2,9 +2,9 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, notApplicable, passed, titled} from '../_outcome.ts';
-import {isCoveredByAnotherLink} from '../_shared-parts.ts';
 import {failoverGaps, gapCaveat, timeoutMs} from './_gaps.ts';
-import {keepersOf, ONE_BOND, sharedBond, COVERED_TITLE} from './_switching.ts';
+import {keepersOf, COVERED_TITLE} from './_switching.ts';
+import {uncoveredKeepers, whyUncovered} from './_uncovered.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {figures} from '../_figures.ts';
 
@@ -16,6 +16,7 @@ const TEXT = {
 	unnoticed: 'Corosync does not notice.',
 	tokenLost: 'The token is lost, but all nodes rejoin.',
 	late: 'Nodes behind the cable drop out of the cluster.',
+	lateBySwitch: 'Nodes can then drop out of the cluster.',
 };
 
 export const switchingVsToken: Check = {
@@ -46,8 +47,7 @@ export const switchingVsToken: Check = {
 		if (slowest === undefined) {
 			return notApplicable(TEXT.noFailover);
 		}
-		const hasOtherLink = isCoveredByAnotherLink(network);
-		const uncovered = hasOtherLink ? sharedBond(network) : slowest;
+		const [uncovered] = uncoveredKeepers(network);
 		const {title, silentMs, carrierMs, remedy} = uncovered ?? slowest;
 		const reformMs = timeoutMs(cluster);
 		const values = {...figures({silentMs}), carrierMs, tokenAndConsensusMs: reformMs};
@@ -61,7 +61,7 @@ export const switchingVsToken: Check = {
 			: failed(
 					'static',
 					{
-						reason: `${summary}. ${hasOtherLink ? `${ONE_BOND} ` : ''}${TEXT.late}`,
+						reason: `${summary}. ${whyUncovered(network, uncovered)}${uncovered.switches === undefined ? TEXT.late : TEXT.lateBySwitch}`,
 						remedy: `${remedy}.`,
 					},
 					values,

@@ -1,9 +1,11 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import {SAFE_STALL_MS, safeOutageMs} from '../../../model/cluster/ha/times.ts';
-import type {Check} from '../check.types.ts';
+import {oneNodeCanKeepQuorum} from '../../impact/votes.ts';
+import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {reformMsOf, reformRemedy, reformText} from './_reform.ts';
-import {figures} from '../_figures.ts';
+import {figures, figuresOf} from '../_figures.ts';
+import {switches, switchesOf} from '../_switches.ts';
 
 /** Proxmox VE's limit for token and consensus together in a cluster with HA. */
 const LIMIT_MS = 45_000;
@@ -11,9 +13,9 @@ const LIMIT_MS = 45_000;
 const TEXT = {
 	noWatchdog: 'No watchdog resets nodes of this design.',
 	limit: `the watchdog allows less than ${formatDurationMs(LIMIT_MS)}`,
-	outage: (safeMs: number) =>
-		`All corosync links may be down together for ${formatDurationMs(safeMs)} at most; ` +
-		'longer, as when their only switch restarts, can reset every node with HA guests.',
+	outage: (safeMs: number, hasException: boolean) =>
+		`If all corosync links are down for more than ${formatDurationMs(safeMs)}, every node with HA guests can be reset` +
+		`${hasException ? ', unless it keeps quorum without the other nodes' : ''}.`,
 	noMargin: (repeatedMs: number) =>
 		`One late answer means a second consensus round, ${formatDurationMs(repeatedMs)} in total, and every node is reset.`,
 	late: 'Healthy nodes can be reset while the cluster re-forms.',
@@ -42,6 +44,7 @@ export const tokenVsWatchdog: Check = {
 			tokenAndConsensusMs: reformMs,
 			watchdogMs: LIMIT_MS,
 			...figures({safeOutageMs: safeMs}),
+			...(oneNodeCanKeepQuorum(cluster) && switches({oneNodeCanKeepQuorum: true})),
 		};
 		const summary = `${reformText(cluster)}; ${TEXT.limit}`;
 		if (reformMs >= LIMIT_MS) {
@@ -52,6 +55,14 @@ export const tokenVsWatchdog: Check = {
 		const reason = `${summary}. ${TEXT.noMargin(repeatedMs)}`;
 		return repeatedMs >= SAFE_STALL_MS
 			? {...failed('static', {reason, remedy}, values), gate: false}
-			: passed('static', `${summary}. ${TEXT.outage(safeMs)}`, values);
+			: passed('static', `${summary}. ${safeOutageText({values}) ?? ''}`.trim(), values);
 	},
 };
+
+/** Says how long corosync's links may be down, from this check's outcome. It is `null` if that states no such time. */
+export function safeOutageText(outcome: Pick<CheckOutcome, 'values'>): string | null {
+	const {safeOutageMs: safeMs = 0} = figuresOf(outcome);
+	return safeMs <= 0
+		? null
+		: TEXT.outage(safeMs, switchesOf(outcome).oneNodeCanKeepQuorum === true);
+}

@@ -1,4 +1,4 @@
-import {counted, listed} from '../../../core/text.ts';
+import {listed} from '../../../core/text.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import {withoutRepeatedKind} from '../../impact/failure-names.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
@@ -19,8 +19,8 @@ const TEXT = {
 	oneLink: 'Corosync has only one link, so one fault on it can cut nodes off.',
 	tooFew: (parts: readonly string[]) =>
 		`Corosync has only one link, which depends on ${listed(parts)}.`,
-	oneSetting: (links: number) =>
-		`No single cable or switch interrupts corosync’s ${links === 1 ? 'only link' : counted(links, 'link')}, but one wrong address, VLAN or firewall rule does.`,
+	oneSetting:
+		'Corosync’s only link has a path around each cable and switch, but none around a wrong address, VLAN or firewall rule.',
 	shared: (links: number, parts: readonly string[]) =>
 		`${links === 2 ? 'Both' : `All ${links}`} corosync links depend on ${listed(parts)}.`,
 	oneWorks: (links: number) => `Only one of corosync’s ${links} links connects all nodes.`,
@@ -70,9 +70,7 @@ export const redundantRingLinks: Check = {
 				'static',
 				{
 					reason:
-						shared.length > 0
-							? TEXT.tooFew(shared.map(withoutRepeatedKind))
-							: TEXT.oneSetting(links),
+						shared.length > 0 ? TEXT.tooFew(shared.map(withoutRepeatedKind)) : TEXT.oneSetting,
 					gist: TEXT.oneLink,
 					remedy: secondLinkAdvice(cluster),
 				},

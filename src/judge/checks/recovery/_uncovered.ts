@@ -1,0 +1,81 @@
+/** The failovers that corosync has to wait for, because no other link carries it meanwhile. */
+import type {DeviceId} from '../../../core/ids.ts';
+import {asName, joined} from '../../../core/text.ts';
+import type {Ring} from '../../../model/network/cluster.types.ts';
+import type {Cable, Network} from '../../../model/network/network.types.ts';
+import {plugsBelow} from '../../../model/network/queries/guest-network.ts';
+import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
+import {mastersOf} from '../../../model/network/queries/masters.ts';
+import {ringPaths} from '../../../model/network/queries/reach.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
+import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {isCoveredByAnotherLink} from '../_shared-parts.ts';
+import {type Keeper, keepersOf, sharedBonds} from './_switching.ts';
+
+export type Uncovered = Keeper & {
+	/** Set if another link covers for each of the bond's cables, but not for these switches at their ends. */
+	readonly switches?: readonly DeviceId[];
+};
+
+/** The slowest comes first, and among equals the one for which a silent cable is enough. */
+export function uncoveredKeepers(network: Network): readonly Uncovered[] {
+	if (isCoveredByAnotherLink(network)) {
+		return sharedBonds(network);
+	}
+	const links = workingLinks(network);
+	const needsSwitch = ({switches}: Uncovered): number => Number(switches !== undefined);
+	return links
+		.flatMap(ring => {
+			const others = links.filter(link => link !== ring).map(link => partsOf(network, link));
+			return keepersOf(network, ring).flatMap(keeper => uncovered(network, keeper, others) ?? []);
+		})
+		.sort((a, b) => b.silentMs - a.silentMs || needsSwitch(a) - needsSwitch(b));
+}
+
+/** Names the switches of which one has to hang, as in `switch core1 or core2`. */
+export const switchesText = (switches: readonly DeviceId[]): string =>
+	`switch ${joined(switches.map(asName), 'or')}`;
+
+/** Says why corosync's other links do not help. It is empty if the findings on those links say so. */
+export function whyUncovered(network: Network, {switches}: Pick<Uncovered, 'switches'>): string {
+	if (switches !== undefined) {
+		return `Another corosync link covers for that bond’s cables, but not if ${switchesText(switches)} hangs with its ports up. `;
+	}
+	return isCoveredByAnotherLink(network) ? 'Every corosync link runs over that bond. ' : '';
+}
+
+type Parts = {readonly cables: ReadonlySet<Cable>; readonly devices: ReadonlySet<DeviceId>};
+
+/** What a link's packets may cross. A bond may put them on any of its cables. */
+function partsOf(network: Network, ring: Ring): Parts {
+	const onPaths = [...new Set(ringPaths(network, [ring]).flatMap(cablesOf))].map(id =>
+		cableOf(network, id),
+	);
+	const bonded = onPaths
+		.flatMap(({a, b}) => [a, b])
+		.flatMap(end =>
+			mastersOf(network, end)
+				.filter(({over}) => over?.kind === 'bond')
+				.flatMap(({name}) => plugsBelow(network, {device: end.device, port: name})),
+		);
+	const cables = [...onPaths, ...bonded.map(({cable}) => cable)];
+	return {
+		cables: new Set(cables),
+		devices: new Set(cables.flatMap(({a, b}) => [a.device, b.device])),
+	};
+}
+
+/** LACP covers a bond's cables and the switches at their ends. That matters only for those which all other links cross too. */
+function uncovered(network: Network, keeper: Keeper, others: readonly Parts[]): Uncovered | null {
+	const plugs = keeper.covers.flatMap(part => ('overlay' in part ? [] : plugsBelow(network, part)));
+	if (
+		keeper.isBond !== true ||
+		plugs.some(({cable}) => others.every(({cables}) => cables.has(cable)))
+	) {
+		return keeper;
+	}
+	const switches = [...new Set(plugs.map(({to}) => to.device))].filter(
+		id => deviceOf(network, id).kind === 'switch' && others.every(({devices}) => devices.has(id)),
+	);
+	return switches.length === 0 ? null : {...keeper, switches};
+}
