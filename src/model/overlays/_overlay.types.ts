@@ -22,6 +22,10 @@ export type OverlayDefinition<
 	readonly references?: (spec: SpecOf<Shape>) => readonly MemberReference[];
 	/** The software that runs the tunnel. Only a `process` can die on its own. */
 	readonly madeBy: 'process' | 'kernel' | 'openvswitch';
+	/** For a kind that reports nothing of its sessions: how long one outlives its path, and the longest wait for the next handshake. */
+	readonly silentSessions?: {readonly lifeMs: number; readonly handshakeMs: number};
+	/** The longest pause between two attempts to connect, if that grows with the outage and no key limits it. */
+	readonly growingPauseMsMax?: number;
 	/** Whether the tunnel's ports may, must or cannot belong to bridges. */
 	readonly bridge: 'possible' | 'openvswitch' | 'never';
 	/** The UDP port on which the daemons listen, or `null` if the protocol has no ports. */

@@ -107,6 +107,8 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 	description: 'A tinc network.',
 	shape,
 	madeBy: 'process',
+	// It waits 5 s longer after each failed attempt, up to its `MaxTimeout`.
+	growingPauseMsMax: 900_000,
 	identity: 'rsa',
 	packaged: {
 		packages: ['tinc'],

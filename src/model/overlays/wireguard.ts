@@ -24,7 +24,7 @@ import type {
 	TunnelDaemon,
 	TunnelSecrets,
 } from './_overlay.types.ts';
-import {WIREGUARD_TRAITS, wireguardOverheadBytes} from './_wireguard.ts';
+import {WIREGUARD_TRAITS, wireguardOverheadBytes, WIREGUARD_TIMES} from './_wireguard.ts';
 
 /** The port that is registered with IANA. */
 const DEFAULT_PORT = 51_820;
@@ -47,6 +47,10 @@ export const wireguard: OverlayDefinition<'wireguard', typeof shape, WireguardOp
 	description: 'A WireGuard network.',
 	shape,
 	madeBy: 'kernel',
+	silentSessions: {
+		lifeMs: WIREGUARD_TIMES.rejectAfterMs,
+		handshakeMs: WIREGUARD_TIMES.rekeyTimeoutMs + WIREGUARD_TIMES.rekeyJitterMs,
+	},
 	identity: 'curve25519',
 	handshakesCanCross: true,
 	packaged: {packages: ['wireguard-tools']},

@@ -1,7 +1,6 @@
 /** Where the figures come from, and the command that repeats the run. */
 import {formatDurationMs} from '../../core/units.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import type {FloatingAddress} from '../../model/network/workload.types.ts';
+import {daemonsIn} from '../../model/network/queries/daemons-in.ts';
 import {EVIDENCE_MEANINGS, valueEntries} from '../words.ts';
 import {commands, facts, list, section} from '../document/blocks.ts';
 import type {Section} from '../document/document.types.ts';
@@ -37,27 +36,6 @@ export function provenanceSection({result, network, runs}: ReportInput): Section
 			{...section('Notes from the lab', list(notes, NOTES_MAX)), role: 'folded'},
 		),
 		id: 'repeat',
-	};
-}
-
-/** Whether the design has each of the daemons that an engine lists a version of. */
-function daemonsIn({cluster, overlays, workload}: Network): Readonly<Record<string, boolean>> {
-	const hasTunnel = (name: string): boolean =>
-		overlays.some(({options}) => options.kind.startsWith(name));
-	const hasAddress = (kind: FloatingAddress['kind']): boolean =>
-		workload.addresses.some(address => address.kind === kind);
-	return {
-		corosync: cluster !== null,
-		kronosnet: cluster?.transport === 'knet',
-		'corosync-qdevice': (cluster?.qdevice ?? null) !== null,
-		openvpn: hasTunnel('openvpn'),
-		tinc: hasTunnel('tinc'),
-		'ceph-mon': workload.ceph !== null,
-		'ceph-osd': workload.ceph !== null,
-		glusterfs: workload.gluster.length > 0,
-		'glusterfs-server': workload.gluster.length > 0,
-		keepalived: hasAddress('keepalived'),
-		ucarp: hasAddress('ucarp'),
 	};
 }
 

@@ -20,9 +20,9 @@ export async function setLostRoutes(
 		const {pid, frozen} = nodeOf(lab, device);
 		return pid !== null && !frozen;
 	};
-	for (const {members} of lab.network.overlays.filter(({kind}) => kind === 'openvpn')) {
+	for (const {members} of lab.network.overlays) {
 		const server = members.find(({role}) => role === 'server');
-		const clients = members.filter(one => one !== server && hasNoRoute(one, touched));
+		const clients = members.filter(one => one.role === 'client' && hasNoRoute(one, touched));
 		for (const client of clients.filter(({device}) => runs(device))) {
 			const script = hasNoRoute(client, active) ? SCRIPT.lose : SCRIPT.restore;
 			const {container} = nodeOf(lab, client.device);

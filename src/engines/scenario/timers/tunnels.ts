@@ -9,8 +9,7 @@ import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
 import {memberOf} from '../../../model/overlays/_common.ts';
-import {WIREGUARD_TIMES} from '../../../model/overlays/_wireguard.ts';
-import {reconnectMsMax} from '../../../model/overlays/index.ts';
+import {kindOf, reconnectMsMax} from '../../../model/overlays/index.ts';
 import {droppedAddresses, effectiveDaemon, partedPeers} from '../../interface/effective.ts';
 import {type Damage, effectsOf, removalBy} from './damage.ts';
 import type {Circumstances, Countdown, Timer} from './timer.types.ts';
@@ -30,14 +29,11 @@ export const tunnels: Timer = network => {
 };
 
 /** How long a session outlives its path. It is 0 for a tunnel without state. */
-const sessionMs = ({kind, recovery}: Overlay): number =>
-	kind === 'wireguard' ? WIREGUARD_TIMES.rejectAfterMs : recovery.peerLossNoticedMsMax;
-
-/** tinc waits 5 s longer after each failed attempt, up to its `MaxTimeout`. */
-const TINC_PAUSE_MS_MAX = 900_000;
+const sessionMs = (overlay: Overlay): number =>
+	kindOf(overlay).silentSessions?.lifeMs ?? overlay.recovery.peerLossNoticedMsMax;
 
 const pauseMsMax = (network: Network, overlay: Overlay): number =>
-	overlay.kind === 'tinc' ? TINC_PAUSE_MS_MAX : reconnectMsMax(network, overlay);
+	kindOf(overlay).growingPauseMsMax ?? reconnectMsMax(network, overlay);
 
 type Place = {readonly network: Network; readonly overlay: Overlay; readonly tunnel: Tunnel};
 
@@ -46,7 +42,8 @@ function countdownsOf(place: Place, {damage, tunnels: reports, nowMs}: Circumsta
 	const name = tunnelName(overlay.id, tunnel);
 	const downSinceMs = reports.downSinceMs(overlay.id, tunnel);
 	// WireGuard reports nothing, so it may be between two handshakes whenever its path is back.
-	const isMute = overlay.kind === 'wireguard';
+	const {silentSessions} = kindOf(overlay);
+	const isMute = silentSessions !== undefined;
 	// Of all that a tunnel carries, only the adverts of a virtual IP need no answer.
 	const mayUseOneWay =
 		network.workload.addresses.length > 0 && removalBy(damage).oneWayCuts.size > 0;
@@ -55,7 +52,7 @@ function countdownsOf(place: Place, {damage, tunnels: reports, nowMs}: Circumsta
 		return [[`${name} passes one way`, sessionMs(overlay)]];
 	}
 	if (directions === 2 && isMute) {
-		return [[`${name} has a path`, WIREGUARD_TIMES.rekeyTimeoutMs + WIREGUARD_TIMES.rekeyJitterMs]];
+		return [[`${name} has a path`, silentSessions.handshakeMs]];
 	}
 	if (directions === 2 && downSinceMs !== null) {
 		// The pause between attempts grows with each failure, so it is never longer than the outage so far.
