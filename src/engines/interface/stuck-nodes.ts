@@ -25,17 +25,19 @@ export function watchStuckNodes(
 	const {see} = followBeliefs(members.map(({device}) => device));
 	/** The loss of the token since which each node has formed no membership. */
 	const losses = new Map<DeviceId, Happening>();
+	const rings = new Map<DeviceId, string>();
 	return event => {
 		const beliefs = see(event);
 		const ended = endsForming(event);
 		if (ended !== null) losses.delete(ended);
+		if (event.kind === 'membership') {
+			rings.set(event.node, `${event.ringId.representative} ${event.ringId.seq}`);
+		}
 		if (event.kind !== 'token-lost') return;
-		// Only the first member to time out need log the loss.
-		const nodeid = members.find(({device}) => device === event.node)?.nodeid ?? 0;
+		// Only the first member to time out need log the loss. Its log may be read after the others' next membership.
+		const ring = rings.get(event.node);
 		for (const [node, belief] of beliefs) {
-			if (belief.state !== 'running' || !belief.members.includes(nodeid) || losses.has(node)) {
-				continue;
-			}
+			if (belief.state !== 'running' || rings.get(node) !== ring || losses.has(node)) continue;
 			losses.set(node, event);
 			after(ROUNDS_MAX * (totem.effectiveTokenMs + totem.consensusMs), () => {
 				if (losses.get(node) === event && beliefs.get(node)?.quorum !== 'no') {

@@ -10,12 +10,12 @@ import {lanText} from '../simulator/_support/lan.ts';
 const {cluster} = networkOf(lanText({nodeCount: 3}));
 const [n1, n2, n3] = [deviceId('n1'), deviceId('n2'), deviceId('n3')];
 
-const joined = (node: typeof n1, members: number[]): readonly Happening[] => [
-	{kind: 'membership', node, members, ringId: {representative: 1, seq: 4}},
+const joined = (node: typeof n1, members: number[], seq = 8): readonly Happening[] => [
+	{kind: 'membership', node, members, ringId: {representative: 1, seq}},
 	{kind: 'quorum', node, quorate: true},
 ];
 
-const FORMED = [n1, n2, n3].flatMap(node => joined(node, [1, 2, 3]));
+const FORMED = [n1, n2, n3].flatMap(node => joined(node, [1, 2, 3], 4));
 
 /** What is recorded once all time has passed after these events. */
 function recordedAfter(events: readonly Happening[]): readonly Happening[] {
@@ -39,6 +39,15 @@ test('of a ring that lost its token, the running members without a new membershi
 	t.deepEqual(
 		recordedAfter([lost, {kind: 'device', device: n3, state: 'killed'}, ...joined(n1, [1])]),
 		[{...stuck, node: n2}],
+	);
+});
+
+test('a lost token that is read after the others’ next membership makes nobody stuck', t => {
+	const all = [1, 2, 3];
+	const late: Happening = {kind: 'token-lost', node: n3};
+	t.deepEqual(
+		recordedAfter([...joined(n1, all), ...joined(n2, all), late, ...joined(n3, all)]),
+		[],
 	);
 });
 

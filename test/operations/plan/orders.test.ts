@@ -39,8 +39,12 @@ test('the second switch of an MLAG pair waits until the first carries its ports 
 	const planned = await plan(three, {rolling: 'switches'});
 	t.is(planned.answer, 'yes');
 	t.is(titlesOf(planned).filter(title => title === 'Disarm HA').length, 1);
+	// The expectation after that wait has to go too, because it waits for the ports by itself.
 	const hasty = JSON.parse(
-		JSON.stringify(planned).replaceAll('"wait":"5min"', '"wait":"1min"'),
+		JSON.stringify(planned).replaceAll(
+			/\{"wait":"5min"\},\{"expect":\{[^}]*\}\}/g,
+			'{"wait":"1min"}',
+		),
 	) as Plan;
 	t.regex((await proved(three, hasty)).why, /stalled for/);
 });

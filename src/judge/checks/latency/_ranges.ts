@@ -68,6 +68,13 @@ export type Figure = {readonly figureMs: number; readonly isInLab: boolean};
 /** A run's excess over the design counts from here on. Below, it is the time that a ping's bits take on the wire. */
 export const EXCESS_MS_MIN = 0.05;
 
+/** The most that a simulated probe's bits take on slow lines, which is a guess. A larger excess has another cause, such as a detour. */
+const WIRE_TIME_MS_MAX = 1;
+
+/** Whether a simulated round trip exceeds the design's by no more than its time on the wires. */
+export const addsOnlyWireTime = (network: Network, figureMs: number): boolean =>
+	figureMs - (designedRttMsMax(network) ?? figureMs) < WIRE_TIME_MS_MAX;
+
 /** Returns the figure without an excess that is too small to count. */
 export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Figure {
 	const designedMs = designedRttMsMax(network) ?? figureMs;
@@ -77,7 +84,7 @@ export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Fi
 
 /**
  * Returns the range in which the slowest of these pairs' round trips lies. Whatever a run shows beyond the forecast counts at both ends,
- * except that the simulator adds nothing to a ping: that has its time on the wires already.
+ * except for the simulator's time on the wires, which a ping has already.
  */
 export function restRange(
 	network: Network,
@@ -88,7 +95,8 @@ export function restRange(
 		return {lowMs: figureMs, highMs: figureMs};
 	}
 	const beyondMs = figureMs - (designedRttMsMax(network) ?? figureMs);
-	const beyondOf = (budget: Budget): number => (isPinged(budget) && !isInLab ? 0 : beyondMs);
+	const isWireTime = !isInLab && addsOnlyWireTime(network, figureMs);
+	const beyondOf = (budget: Budget): number => (isPinged(budget) && isWireTime ? 0 : beyondMs);
 	return {
 		lowMs: roundedMs(
 			maxOf(budgets.map(one => one.lowMs + Math.max(0, jitterOf(one) + beyondOf(one)))),

@@ -22,7 +22,7 @@ import {isMet, limitText} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
 import {figures, figuresOf} from '../_figures.ts';
-import {highOf, isPinged, largest, ringBudgets} from './_ranges.ts';
+import {addsOnlyWireTime, highOf, isPinged, largest, ringBudgets} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {whereOf} from '../../../model/network/delays/pinged.ts';
 
@@ -99,13 +99,15 @@ function atTypicalDelays(input: CheckInput, requirements: readonly Requirement[]
 		: unknown(TEXT.notMeasured, 'Run the scenario steady-state.');
 }
 
-/** The simulator only runs on what the pings measured. So they answer themselves, unless it finds a pair without a ping too slow. */
-function onlyRepeatsPings(network: Network, {evidence, status}: CheckOutcome): boolean {
+/** The simulator only runs on what the pings measured. So they answer themselves, unless it finds a longer path, or a pair without a ping too slow. */
+function onlyRepeatsPings(network: Network, probed: CheckOutcome): boolean {
+	const {evidence, status} = probed;
 	const budgets = ringBudgets(network);
 	const deciding = status === 'pass' ? [largest(budgets, highOf) ?? []].flat() : budgets;
 	return (
 		evidence === 'simulated' &&
 		status !== 'unknown' &&
+		addsOnlyWireTime(network, figuresOf(probed).p99Ms ?? 0) &&
 		deciding.length > 0 &&
 		deciding.every(isPinged)
 	);
