@@ -19,6 +19,7 @@ import {needsLab, roundsOf, USAGE} from '../test/runner/rounds.mjs';
 import {announce, labChanges} from './setup/announce.mjs';
 import {designsIn, inSimulator, splitArguments, withDefaultDesign} from './setup/arguments.mjs';
 import {provideDockerDaemon} from './setup/docker-daemon.mjs';
+import {installFirstPackages} from './setup/first-packages.mjs';
 import {refuseHypervisor} from './setup/hypervisor.mjs';
 import {hasNodeImage} from './setup/image.mjs';
 import {installPackages, requireNode} from './setup/packages.mjs';
@@ -33,10 +34,10 @@ const EXIT_UNAVAILABLE = 69;
 const TOOL_ONLY = {tests: false, types: false};
 
 /** What cannot work without: the right Node, the packages, the compiled tool. */
-async function provideTool(parts) {
+async function provideTool(parts, install = installPackages) {
 	const manifest = JSON.parse(await readFile(join(ROOT, 'package.json'), 'utf8'));
 	requireNode(process.versions.node, manifest.engines.node);
-	await installPackages(ROOT);
+	await install(ROOT);
 	await build(ROOT, parts);
 }
 
@@ -91,9 +92,8 @@ async function main(argv) {
 		return EXIT_USAGE;
 	}
 	if (wanted.verb === 'test') return test(wanted, startMs);
-	const parts = {...TOOL_ONLY, bundles: wanted.verb !== 'start'};
-	if (!(await attempt(() => provideTool(parts)))) return EXIT_UNAVAILABLE;
 	if (wanted.verb === 'start') return start(wanted, startMs);
+	if (!(await attempt(() => provideTool(TOOL_ONLY)))) return EXIT_UNAVAILABLE;
 	const hasLab = await provideFor([], wanted);
 	sayReady(startMs, hasLab);
 	return hasLab ? 0 : EXIT_UNAVAILABLE;
@@ -138,12 +138,14 @@ async function start(wanted, startMs) {
 	const simulated = inSimulator(proof);
 	let simulatedExitCode;
 	if (simulated !== undefined && !(await hasNodeImage({daemons: 'tunnels'}))) {
+		// The first verdict waits neither for the bundles nor for most packages.
+		const provideFirst = () => provideTool({...TOOL_ONLY, bundles: false}, installFirstPackages);
+		if (!(await attempt(provideFirst))) return EXIT_UNAVAILABLE;
 		simulatedExitCode = await ringproof(['prove', ...simulated]);
 		if (simulatedExitCode >= EXIT_USAGE) return simulatedExitCode;
 		say('that was the simulator; next the live lab, which takes some minutes to set up once');
 	}
-	// The bundles make every later start quicker, but the first verdict does not wait for them.
-	if (!(await attempt(() => build(ROOT, TOOL_ONLY)))) return EXIT_UNAVAILABLE;
+	if (!(await attempt(() => provideTool(TOOL_ONLY)))) return EXIT_UNAVAILABLE;
 	const hasLab = await provideFor(designsIn(proof), wanted);
 	if (hasLab || simulated === undefined) {
 		sayReady(startMs, hasLab);
