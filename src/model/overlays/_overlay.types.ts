@@ -22,6 +22,8 @@ export type OverlayDefinition<
 	readonly references?: (spec: SpecOf<Shape>) => readonly MemberReference[];
 	/** The software that runs the tunnel. Only a `process` can die on its own. */
 	readonly madeBy: 'process' | 'kernel' | 'openvswitch';
+	/** Whether the lab starts its members one after the other, because daemons that start at once disturb each other. */
+	readonly startsInTurn?: true;
 	/** For a kind that reports nothing of its sessions: how long one outlives its path, and the longest wait for the next handshake. */
 	readonly silentSessions?: {readonly lifeMs: number; readonly handshakeMs: number};
 	/** The longest pause between two attempts to connect, if that grows with the outage and no key limits it. */

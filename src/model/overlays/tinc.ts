@@ -107,6 +107,8 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 	description: 'A tinc network.',
 	shape,
 	madeBy: 'process',
+	// Connections that cross close each other, and a key that was on its way then replaces a newer one.
+	startsInTurn: true,
 	// It waits 5 s longer after each failed attempt, up to its `MaxTimeout`.
 	growingPauseMsMax: 900_000,
 	identity: 'rsa',

@@ -22,6 +22,9 @@ import {tunnelLogReader} from './tunnel-log.ts';
  */
 const TUNNELS_UP_MS_MAX = 15_000;
 
+/** How long the next member waits for one that does not connect. A connection takes three round trips. */
+const TURN_MS_MAX = 500;
+
 /** How long a boot waits for an overlay's address before it starts the daemons that bind to it. */
 const PORT_READY_MS_MAX = 10_000;
 
@@ -88,15 +91,48 @@ async function startOverlay(lab: Lab, overlay: Overlay): Promise<void> {
 				await moveAddresses(lab, node, overlay);
 			};
 			node.wanted.set(overlayDaemon(overlay), start);
-			return {isServer: role === 'server', start};
+			return {device, isServer: role === 'server', start};
 		}),
 	);
+	if (kindOf(overlay).startsInTurn === true) {
+		await startInTurn(lab, overlay, starts);
+		return;
+	}
 	const begin = (isServer: boolean): Promise<unknown> =>
 		Promise.all(starts.filter(one => one.isServer === isServer).map(({start}) => start()));
 	await begin(true);
 	await awaitServers(lab, overlay);
 	await begin(false);
 }
+
+type MemberStart = {readonly device: DeviceId; readonly start: () => Promise<void>};
+
+/** Starts each member when the one before it has joined the mesh, as real servers never start within one millisecond. */
+async function startInTurn(
+	lab: Lab,
+	overlay: Overlay,
+	starts: readonly MemberStart[],
+): Promise<void> {
+	const started = new Set<DeviceId>();
+	for (const {device, start} of starts) {
+		await start();
+		started.add(device);
+		const tunnels = overlay.tunnels.filter(({a, b}) => started.has(a) && started.has(b));
+		const network = {...lab.network, overlays: [{...overlay, tunnels}]};
+		const holds = (history: readonly HistoryEvent[]): boolean =>
+			isReady(history, overlay, device) && areTunnelsUp(network, history);
+		await lab.journal.waitFor({title: `${device} has joined ${overlay.id}`, holds}, TURN_MS_MAX);
+	}
+}
+
+const isReady = (history: readonly HistoryEvent[], overlay: Overlay, node: DeviceId): boolean =>
+	history.some(
+		event =>
+			event.kind === 'daemon' &&
+			event.node === node &&
+			event.daemon === overlayDaemon(overlay) &&
+			event.state === 'ready',
+	);
 
 /** If Open vSwitch tunnels run over this overlay, puts its port into a bridge, which takes over the address. */
 async function moveAddresses(lab: Lab, node: LabNode, overlay: Overlay): Promise<void> {
@@ -112,20 +148,10 @@ async function moveAddresses(lab: Lab, node: LabNode, overlay: Overlay): Promise
 /** Waits until an overlay's servers listen. A client that connects too early retries only after seconds. */
 async function awaitServers(lab: Lab, overlay: Overlay): Promise<void> {
 	const servers = overlay.members.filter(({role}) => role === 'server').map(({device}) => device);
-	const daemon = overlayDaemon(overlay);
 	await lab.journal.waitFor(
 		{
 			title: `the servers of ${overlay.id} accept clients`,
-			holds: history =>
-				servers.every(node =>
-					history.some(
-						event =>
-							event.kind === 'daemon' &&
-							event.node === node &&
-							event.daemon === daemon &&
-							event.state === 'ready',
-					),
-				),
+			holds: history => servers.every(node => isReady(history, overlay, node)),
 		},
 		TUNNELS_UP_MS_MAX,
 	);
@@ -181,16 +207,16 @@ async function makePort(lab: Lab, node: LabNode, {overlay, daemon}: TunnelStart)
 		return;
 	}
 	const name = overlayDaemon(overlay);
-	let isReady = false;
+	let hasPort = false;
 	await runDaemon(lab, node, {
 		daemon: name,
 		command: port.byProcess,
 		program: overlay.id,
 		onLine: line => {
-			isReady ||= readyPattern.test(line);
+			hasPort ||= readyPattern.test(line);
 		},
 	});
-	await awaitServing(lab, node, {name, question: () => isReady});
+	await awaitServing(lab, node, {name, question: () => hasPort});
 }
 
 /** For each kind of tunnel that some kernels lack, says whether the kernel made it or which program did. */
