@@ -3,7 +3,11 @@ import type {Network} from '../network.types.ts';
 import type {FloatingAddress} from '../workload.types.ts';
 
 /** Whether the design has each of the daemons that an engine lists a version of. */
-export function daemonsIn({cluster, overlays, workload}: Network): Readonly<Record<string, boolean>> {
+export function daemonsIn({
+	cluster,
+	overlays,
+	workload,
+}: Network): Readonly<Record<string, boolean>> {
 	const tunnels = OVERLAYS.flatMap(({log}) => log ?? []).map(
 		log =>
 			[log.title.toLowerCase(), overlays.some(overlay => kindOf(overlay).log === log)] as const,
