@@ -6,11 +6,17 @@ import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
-import {addressDesign} from '../../_support/workload-designs.ts';
+import {addressDesign, workloadDesign} from '../../_support/workload-designs.ts';
 import {downtimeOf} from '../../../src/engines/outcome/harm/downtime.ts';
 import {longestMsOf} from '../../../src/engines/interface/spans.ts';
 
 const KINDS = ['keepalived', 'ucarp'] as const;
+
+/**
+ * The last advertisement came up to 1 s before the fault. keepalived then waits for 3 s and its skew. ucarp reads that
+ * advertisement up to 1 s late, and waits for three of its own intervals of 1.39 s.
+ */
+const TAKEOVER_MS = {keepalived: [2000, 4000], ucarp: [3100, 5200]} as const;
 
 function simulated(kind: (typeof KINDS)[number]): Simulator {
 	const network = loadNetwork(addressDesign(kind), 'test.yaml');
@@ -46,7 +52,7 @@ for (const kind of KINDS) {
 		t.deepEqual(holders(await settled(kind)), ['a']);
 	});
 
-	test(`${kind}: the other takes over within four intervals of a power loss`, async t => {
+	test(`${kind}: the other takes over after a power loss, as late as the real one`, async t => {
 		const sim = await settled(kind);
 		const killedMs = sim.nowMs();
 		await sim.apply('dark', [power('a', 'kill')]);
@@ -55,9 +61,9 @@ for (const kind of KINDS) {
 		const taken = sim
 			.history()
 			.find(event => event.kind === 'holder' && event.node === 'b' && event.atMs > killedMs);
-		// The last advertisement came up to 1 s before; then 3 s and the skew have to pass.
 		const waitedMs = (taken?.atMs ?? Infinity) - killedMs;
-		t.true(waitedMs > 2000 && waitedMs < 4000, `${waitedMs}`);
+		const [leastMs, mostMs] = TAKEOVER_MS[kind];
+		t.true(waitedMs > leastMs && waitedMs < mostMs, `${waitedMs}`);
 	});
 
 	test(`${kind}: both hold it while no multicast passes, and one after that`, async t => {
@@ -116,3 +122,34 @@ test('scenarios run on a design without corosync: only holders that are cut apar
 	t.true((await longestMs('steady-state')) < 1500);
 	t.true((await longestMs('servers-apart')) > 3000);
 });
+
+/** The median and the longest of ten takeovers by the real ucarp 1.5.2 behind a silent cable, by the `advskew` of both holders. */
+const UCARP_IN_THE_LAB_MS = [
+	{advskew: 0, medianMs: 2810, longestMs: 3060},
+	{advskew: 20, medianMs: 3360, longestMs: 4050},
+	{advskew: 100, medianMs: 3960, longestMs: 4930},
+	{advskew: 200, medianMs: 4900, longestMs: 5980},
+];
+
+for (const {advskew, medianMs, longestMs} of UCARP_IN_THE_LAB_MS) {
+	test(`ucarp with an advskew of ${advskew} takes over as late as in the lab`, async t => {
+		const holder = `{advskew: ${advskew}}`;
+		const vip = `{kind: ucarp, address: 10.0.0.100/24, over: eth0, holders: {a: ${holder}, b: ${holder}}}`;
+		const design = workloadDesign({servers: ['a', 'b'], rest: [`addresses: {vip: ${vip}}`]});
+		const network = loadNetwork(design, 'test.yaml');
+		const takeoverMs = async (seed: number): Promise<number> => {
+			const sim = createSimulator({network, seed, onProgress: () => undefined});
+			await sim.up();
+			await sim.pass(12_000 + seed * 370);
+			const killedMs = sim.nowMs();
+			await sim.apply('dark', [power(holders(sim)[0] ?? 'nobody', 'kill')]);
+			await sim.pass(10_000);
+			const taken = sim.history().findLast(event => event.kind === 'holder' && event.held);
+			return (taken?.atMs ?? Infinity) - killedMs;
+		};
+		const times = await Promise.all(Array.from({length: 41}, (_, seed) => takeoverMs(seed)));
+		times.sort((a, b) => a - b);
+		t.true(Math.abs((times[20] ?? 0) - medianMs) < 500, times.join(' '));
+		t.true(Math.max(...times) > longestMs - 300, times.join(' '));
+	});
+}

@@ -48,9 +48,14 @@ function started(config: AddressConfig) {
 }
 
 test('a backup waits three intervals and its skew', t => {
-	// RFC 3768: 3 × 1 s + (256 − 100) / 256 s; UCarp: 3 × 1 s + 100 / 256 s.
+	// RFC 3768: 3 × 1 s + (256 − 100) / 256 s.
 	t.is(masterDownMs(VRRP), 3000 + (156 * 1000) / 256);
-	t.is(masterDownMs({...CARP, advskew: 100}), 3000 + (100 * 1000) / 256);
+});
+
+test('UCarp notices its timeout only at the end of one of its own intervals', t => {
+	t.is(masterDownMs(CARP), 3000);
+	t.is(masterDownMs({...CARP, advskew: 128}), 3 * 1500);
+	t.is(masterDownMs({...CARP, advskew: 255}), 3 * (1000 + (255 * 1000) / 256));
 });
 
 test('CARP’s skew also stretches its advertisements, VRRP’s does not', t => {

@@ -29,6 +29,9 @@ const PING_BYTES = 84;
 /** How long UCarp sleeps between two looks at a NIC without a link (src/carp.c: docarp; src/ucarp.h). */
 const UCARP_SLEEP_MS = 10_000;
 
+/** libpcap hands packets over in batches, and UCarp asks for one each second (src/ucarp.h, CAPTURE_TIMEOUT). */
+const UCARP_BATCH_MS = 1000;
+
 type Part = {readonly address: FloatingAddress; readonly holder: AddressHolder};
 
 export function addAddressDaemon(world: World, host: Host, part: Part): void {
@@ -104,10 +107,11 @@ function run(
 	const unwatch = watchHealth(process, {address, holder}, up => {
 		handleAddress(daemon, {type: 'link', up});
 	});
+	const hear = (body: unknown): void => {
+		handleAddress(daemon, {type: 'advertisement', advertisement: body as Advertisement});
+	};
 	return {
-		receive: body => {
-			handleAddress(daemon, {type: 'advertisement', advertisement: body as Advertisement});
-		},
+		receive: address.kind === 'ucarp' ? inBatches(process, hear) : hear,
 		stop: () => {
 			unwatch();
 			handleAddress(daemon, {type: 'stop'});
@@ -118,6 +122,21 @@ function run(
 				say(false);
 			}
 		},
+	};
+}
+
+/** Holds each packet back until its batch ends. The seed decides at which point of a second that is. */
+function inBatches(
+	{world, host, name, timers}: Process,
+	hear: (body: unknown) => void,
+): (body: unknown) => void {
+	const phaseMs = world.prng.fork(`${host.server.id} ${name}`).below(UCARP_BATCH_MS);
+	const batch: unknown[] = [];
+	return body => {
+		batch.push(body);
+		timers.arm('batch', UCARP_BATCH_MS - ((world.nowMs + phaseMs) % UCARP_BATCH_MS), () => {
+			batch.splice(0).forEach(hear);
+		});
 	};
 }
 

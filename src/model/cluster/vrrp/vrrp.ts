@@ -25,9 +25,11 @@ export function createAddressDaemon(config: AddressConfig, sink: AddressSink): A
 	return {config, sink, state: 'stopped'};
 }
 
-/** How long a backup waits for an advertisement before it takes the address. */
+/** How long a backup waits for an advertisement before it takes the address. UCarp looks at its clock only once in each of its own intervals (docarp). */
 export function masterDownMs(config: AddressConfig): number {
-	return DEAD_RATIO * config.intervalMs + skewMs(config);
+	const timeoutMs = DEAD_RATIO * config.intervalMs + skewMs(config);
+	const everyMs = advertisementIntervalMs(config);
+	return config.protocol === 'vrrp' ? timeoutMs : Math.ceil(timeoutMs / everyMs) * everyMs;
 }
 
 /** Returns the time between two advertisements of a master. */
