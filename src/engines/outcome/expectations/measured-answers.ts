@@ -5,7 +5,7 @@ import type {Case, ClaimAnswer, Measurement} from './answer.types.ts';
 import {configAnswer, linksAnswer, lostLink} from './config-answers.ts';
 import {keptAnswer} from './kept-answer.ts';
 import {mtuAnswer} from './mtu-answer.ts';
-import {roundTripAnswer} from './round-trip-answer.ts';
+import {roundTripAnswer, unlessLinkReturnsImpaired} from './round-trip-answer.ts';
 
 export type MeasuredClaim = Extract<Claim, {kind: 'config' | 'links' | 'mtu' | 'round-trip'}>;
 
@@ -34,15 +34,18 @@ export function timelyAnswer(claim: MeasuredClaim, one: Case): ClaimAnswer {
 	if (answer.status !== 'pass') {
 		return answer;
 	}
+	if (claim.kind !== 'links' && late.some(({kind}) => kind === 'fault')) {
+		return MEASURED_LATE;
+	}
+	const watch = span.watchOf(claim);
 	if (claim.kind !== 'links') {
-		return late.some(({kind}) => kind === 'fault') ? MEASURED_LATE : answer;
+		return claim.kind === 'round-trip' ? unlessLinkReturnsImpaired(answer, one, watch) : answer;
 	}
 	const link = late.findLast(event => event.kind === 'knet-link' && event.state === 'up');
 	if (link !== undefined) {
 		const found = `the last link was back only after ${formatDurationMs(link.atMs - mark.sinceMs)}`;
 		return {status: 'fail', found, failedAtMs: deadlineMs};
 	}
-	const watch = span.watchOf(claim);
 	const [loss] = watch.flatMap(event => {
 		const why = lostLink(event);
 		return why === null ? [] : {fromMs: event.atMs, why};

@@ -6,28 +6,22 @@ import {pathTo} from '../../../model/network/queries/path.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {MISSED_TUNNEL_QUEUE} from '../../interface/busyness.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import type {ProbePath, RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
 import type {Measurement, ClaimAnswer} from './answer.types.ts';
 import {realSpeedText} from '../story/real-speed-text.ts';
 import {isSlight, losesAll} from '../doubts/crippled.ts';
-import {type Situation, situationAfter} from '../situation.ts';
+import {followSituation, type Situation, situationAfter} from '../situation.ts';
 
 export function roundTripAnswer(
 	rttMsMax: number,
 	{network, events, later}: Measurement,
 ): ClaimAnswer {
 	const {idle, broken} = situationAfter(network, events);
-	const probes = later.flatMap(event =>
-		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
-	);
-	// The first probe of each path is this expectation's; later ones belong to other steps.
-	const pairs = probes
-		.filter((probe, index) => probes.findIndex(({path}) => path === probe.path) === index)
-		.flatMap(({path, pairs: own}) => own.map(pair => ({...pair, path})))
-		.filter(({from, to}) => !idle.has(from) && !idle.has(to));
-	const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
+	const pairs = probedPairs(later).filter(({from, to}) => !idle.has(from) && !idle.has(to));
 	const answered = pairs.flatMap(({p99Ms, ...pair}) => (p99Ms === null ? [] : {...pair, p99Ms}));
 	const connected = new Set(answered.map(between));
 	const silent = pairs.find(pair => !connected.has(between(pair)));
@@ -35,7 +29,7 @@ export function roundTripAnswer(
 		return {status: 'fail', found: `${between(silent)} got no answer from each other`};
 	}
 	const unanswered = pairs.filter(({p99Ms}) => p99Ms === null);
-	const impaired = unanswered.find(impairedPaths(network, broken));
+	const impaired = unanswered.find(impairedPaths(network, broken, isHeavy));
 	if (impaired !== undefined) {
 		const found = `the impairment made every round trip between ${between(impaired)}${linkText(impaired)} too slow for an answer, or lost it`;
 		return {status: 'fail', found};
@@ -66,13 +60,55 @@ export function roundTripAnswer(
 	};
 }
 
-/** A link that is cut is left out. Returns whether a pair still has its path, and that leads through a heavy impairment. */
-function impairedPaths(network: Network, {effects, devices}: Situation['broken']) {
+/** A link that was down at the measurement may come back while an impairment lasts, as under a flap. Nothing shows its round trips then. */
+export function unlessLinkReturnsImpaired(
+	answer: ClaimAnswer,
+	{network, events, later}: Measurement,
+	watch: readonly HistoryEvent[],
+): ClaimAnswer {
+	const unanswered = probedPairs(later).filter(({p99Ms}) => p99Ms === null);
+	if (unanswered.length === 0) {
+		return answer;
+	}
+	const situation = followSituation(network);
+	situation.read(events);
+	// Faults that end together leave no time between them.
+	const states = new Map(watch.map(event => [event.atMs, situation.see(event).broken]));
+	const [back] = [...new Set(states.values())].flatMap(broken =>
+		unanswered.filter(impairedPaths(network, broken, () => true)),
+	);
+	if (back === undefined) {
+		return answer;
+	}
+	const found = `${between(back)} had no path${linkText(back)} when it was measured, and got an impaired one later; expect it while that link is up`;
+	return {status: 'unknown', found};
+}
+
+/** The first probe of each path is this expectation's; later ones belong to other steps. */
+function probedPairs(later: Measurement['later']) {
+	const probes = later.flatMap(event =>
+		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
+	);
+	return probes
+		.filter((probe, index) => probes.findIndex(({path}) => path === probe.path) === index)
+		.flatMap(({path, pairs}) => pairs.map(pair => ({...pair, path})));
+}
+
+const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
+
+const isHeavy = (effect: Effect): boolean => !isSlight({effects: [effect]});
+
+/** A link that is cut is left out. Returns whether a pair still has its path, and that leads through an impairment that counts. */
+function impairedPaths(
+	network: Network,
+	{effects, devices}: Situation['broken'],
+	counts: (impairment: Effect) => boolean,
+) {
 	const cut = effects.flatMap(effect =>
 		effect.kind === 'cut' || (effect.kind === 'impair' && losesAll(effect)) ? effect.cable : [],
 	);
-	const heavy = effects.flatMap(effect =>
-		effect.kind === 'impair' && !isSlight({effects: [effect]}) ? effect.cable : [],
+	const impaired = effects.flatMap(effect =>
+		effect.kind === 'impair' && counts(effect) ? effect.cable : [],
 	);
 	const left = removal({devices, cables: cut});
 	return ({from, to, path}: RttPair & {readonly path: ProbePath}): boolean => {
@@ -82,7 +118,7 @@ function impairedPaths(network: Network, {effects, devices}: Situation['broken']
 			// A bond may use any of its NICs.
 			const cables =
 				way === null ? [] : [...cablesOf(way), ...cablesBeneath(network, device, port)];
-			return cables.some(cable => heavy.includes(cable) && !cut.includes(cable));
+			return cables.some(cable => impaired.includes(cable) && !cut.includes(cable));
 		});
 	};
 }

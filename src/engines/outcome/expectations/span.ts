@@ -67,8 +67,10 @@ function underFaults(one: Marked): Watch {
 			fault => one.mark.about?.includes(fault.id) === true && isSlight(fault),
 		);
 	const next = rest.find(({kind}) => kind === 'fault' || kind === 'phase');
+	const hasToLast = (claim: Claim): boolean =>
+		expectsHealth(claim) || claim.kind === 'round-trip' || isHurried;
 	return {
-		watchOf: claim => (isCounted(claim) ? watch : expectsHealth(claim) || isHurried ? states : []),
+		watchOf: claim => (isCounted(claim) ? watch : hasToLast(claim) ? states : []),
 		endsInHeal: next?.kind === 'fault' && next.action === 'heal' && !isEarlyEnd(watch.at(-1)),
 		watchesLateStates: true,
 		needsSettling: true,

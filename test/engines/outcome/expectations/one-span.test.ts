@@ -116,6 +116,19 @@ const CASES: readonly (readonly [
 			[impair(cable, {delay: '2s'}), {...IDLE, target: `cable:${cable}`}, expect(FAST)],
 			'passed',
 		],
+		...[FLAP, {...IDLE, for: '2min'}].map((cut): (typeof CASES)[number] => [
+			`${cable} is slow whenever its ${cut.fault} lets it work`,
+			TUNNEL,
+			[impair(cable, {extraDelay: '10ms'}), {...cut, target: `cable:${cable}`}, expect(FAST)],
+			'could-not-tell',
+			/got an impaired one later/,
+		]),
+		[
+			`${cable} flaps, and is fast`,
+			TUNNEL,
+			[{...FLAP, target: `cable:${cable}`}, expect(FAST)],
+			'passed',
+		],
 	]),
 	['users get through slight loss', CEPH, [impair('office1', {loss: '1%'}), REACHED], 'passed'],
 	[
