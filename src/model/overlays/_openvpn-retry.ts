@@ -20,7 +20,10 @@ export const retryPauseMaxKey = wholeSeconds(
 	'The longest pause between two attempts to connect: the second argument of OpenVPN’s `connect-retry`. Default: `300s`.',
 ).optional();
 
-type Retries = {readonly kind: 'openvpn' | 'openvpn-p2p'; readonly retryPauseMaxMs: number};
+/** Options that a program for 0.7.0 has built or stored have no `retryPauseMaxMs`. */
+type Retries = {readonly kind: 'openvpn' | 'openvpn-p2p'; readonly retryPauseMaxMs?: number};
+
+const pauseMaxMs = ({retryPauseMaxMs = DEFAULT_PAUSE_MAX_MS}: Retries): number => retryPauseMaxMs;
 
 export const retryPauseMaxMsOf = (written: string | undefined): number =>
 	parseDurationMs(written ?? '') ?? DEFAULT_PAUSE_MAX_MS;
@@ -34,12 +37,12 @@ export function retryPauseMs({cluster}: Stack, options: Retries, failures: numbe
 	const firstMs = isBefore26 && isDefault(options) ? FIRST_PAUSE_BEFORE_2_6_MS : FIRST_PAUSE_MS;
 	const backsOff = isBefore26 || options.kind === 'openvpn';
 	const doublings = backsOff ? Math.max(0, failures - FAILURES_BEFORE_DOUBLING) : 0;
-	return Math.min(firstMs * 2 ** Math.min(doublings, DOUBLINGS_MAX), options.retryPauseMaxMs);
+	return Math.min(firstMs * 2 ** Math.min(doublings, DOUBLINGS_MAX), pauseMaxMs(options));
 }
 
 export const retryLines = (options: Retries): readonly string[] =>
 	isDefault(options)
 		? []
-		: [`connect-retry ${inSeconds(FIRST_PAUSE_MS)} ${inSeconds(options.retryPauseMaxMs)}`];
+		: [`connect-retry ${inSeconds(FIRST_PAUSE_MS)} ${inSeconds(pauseMaxMs(options))}`];
 
-const isDefault = ({retryPauseMaxMs}: Retries): boolean => retryPauseMaxMs === DEFAULT_PAUSE_MAX_MS;
+const isDefault = (options: Retries): boolean => pauseMaxMs(options) === DEFAULT_PAUSE_MAX_MS;

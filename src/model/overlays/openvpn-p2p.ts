@@ -56,7 +56,7 @@ export type OpenvpnP2pOptions = {
 	/** How long each end waits for a silent peer before it restarts. */
 	readonly pingRestartMs: ReadonlyMap<DeviceId, number>;
 	/** The longest pause of an end after a restart. */
-	readonly retryPauseMaxMs: number;
+	readonly retryPauseMaxMs?: number;
 };
 
 export const openvpnP2p: OverlayDefinition<'openvpn-p2p', typeof shape, OpenvpnP2pOptions> = {

@@ -87,7 +87,7 @@ export type OpenvpnOptions = {
 	/** The client restarts after this; the server after twice as long (OpenVPN manual, --keepalive). */
 	readonly keepaliveTimeoutMs: number;
 	/** The longest pause of a client between two attempts to connect. */
-	readonly retryPauseMaxMs: number;
+	readonly retryPauseMaxMs?: number;
 	/** Whether the server relays between clients inside its own process. */
 	readonly clientToClient: boolean;
 	/** Whether the up-hook routes 224.0.0.0/4 over the tap. */
@@ -194,7 +194,7 @@ export const openvpn: OverlayDefinition<'openvpn', typeof shape, OpenvpnOptions>
 		},
 		{
 			id: 'tunnel-retry',
-			isMissing: spec => resolveOptions(spec).retryPauseMaxMs > 5000,
+			isMissing: spec => retryPauseMaxMsOf(spec.retryPauseMax) > 5000,
 			title: id =>
 				`Let the clients of ${id} pause for only 1 s between attempts to connect (connect-retry 1 1).`,
 			costs: 'One line in each client’s configuration.',
