@@ -8,11 +8,16 @@ import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {gapCaveat, timeoutMs, tunnelGaps} from './_gaps.ts';
 import {figures} from '../_figures.ts';
 
+const recoveryText = (ms: number): string =>
+	ms === 0
+		? 'has no timeout of its own to wait for after a failure'
+		: `may need ${formatDurationMs(ms)} to recover from a failure`;
+
 const TEXT = {
 	noTunnel: 'Corosync uses no tunnel.',
 	otherLink: 'Another corosync link needs no tunnel.',
 	figures: ({kind, id, ms}: {kind: string; id: string; ms: number}, reformMs: number) =>
-		`The ${kind} tunnel ${id} may need ${formatDurationMs(ms)} to recover from a failure; corosync times out after ${formatDurationMs(reformMs)}`,
+		`The ${kind} tunnel ${id} ${recoveryText(ms)}; corosync times out after ${formatDurationMs(reformMs)}`,
 	afterLongOutage: (id: string, ms: number) =>
 		` After a long outage, ${id} may need ${formatDurationMs(ms)} to reconnect.`,
 	inTime: (ms: number) => `holds: ${formatDurationMs(ms)} to recover`,
