@@ -145,7 +145,8 @@ export function formatDurationMs(durationMs: number): string {
 	if (durationMs === 0) {
 		return '0 ms';
 	}
-	const [unit, size] = units.find(([, unitMs]) => Math.abs(durationMs) >= unitMs) ?? ['µs', 0.001];
+	const roundedMs = Math.abs(Number(durationMs.toPrecision(3)));
+	const [unit, size] = units.find(([, unitMs]) => roundedMs >= unitMs) ?? ['µs', 0.001];
 	return `${String(Number((durationMs / size).toPrecision(3)))} ${unit}`;
 }
 

@@ -51,6 +51,8 @@ test('what is no quantity is none', t => {
 test('a reader gets three significant digits in the largest unit that fits', t => {
 	t.is(formatDurationMs(0), '0 ms');
 	t.is(formatDurationMs(0.25), '250 µs');
+	t.is(formatDurationMs(0.9999), '1 ms');
+	t.is(formatDurationMs(999.9), '1 s');
 	t.is(formatDurationMs(6875), '6.88 s');
 	t.is(formatDurationMs(65_000), '1 min 5 s');
 });

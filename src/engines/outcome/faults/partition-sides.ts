@@ -74,14 +74,14 @@ const partedBy = onceEach((network: Network) =>
 	}),
 );
 
-/** Sentences such as `Sides: pve1..2 | pve3..4` and `Still connected: eth1, which ceph uses`. */
+/** Sentences such as `Sides: pve1..2 | pve3..4` and `Still connected: eth1, used by the storage ceph`. */
 export function sideSentences(network: Network, effects: readonly Effect[]): readonly string[] {
 	const {sides, between, ports, stores} = partedBy(network)(effects);
 	if (sides.length === 0) {
 		return ['All nodes still reach each other'];
 	}
 	const shown = sides.map(side => nameRanges(side).join(', ')).join(' | ');
-	const storage = stores.length === 0 ? '' : `, and so ${named(stores)}`;
+	const storage = stores.length === 0 ? '' : `, used by the storage ${named(stores)}`;
 	return [
 		`Sides: ${shown}${between.length === 0 ? '' : `, and each still reaches ${named(between)}`}`,
 		ports.length === 0
