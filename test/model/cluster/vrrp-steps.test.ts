@@ -14,7 +14,9 @@ const CARP: AddressConfig = {...VRRP, protocol: 'carp'};
 const VRRP_SKEW_MS = ((256 - 100) * 1000) / 256;
 const CARP_SKEW_MS = (50 * 1000) / 256;
 const VRRP_DOWN_MS = 3000 + VRRP_SKEW_MS;
-const CARP_DOWN_MS = 3000 + CARP_SKEW_MS;
+
+/** UCarp looks at its clock once in each of its own intervals. */
+const CARP_DOWN_MS = 3 * (1000 + CARP_SKEW_MS);
 
 /** A daemon that has started, and in order all that it does from then on. */
 function oneDaemon(config: AddressConfig) {
