@@ -113,7 +113,8 @@ const GROUPS = {
 		{
 			title: 'long draws',
 			command: bin('ava', '--tap', '--config', 'test/ava/long.config.js'),
-			limitMinutes: 75,
+			// Beside all the labs, they take 74 minutes on two cores.
+			limitMinutes: 150,
 			givesWay: true,
 			tap: true,
 		},
