@@ -113,8 +113,7 @@ const GROUPS = {
 		{
 			title: 'long draws',
 			command: bin('ava', '--tap', '--config', 'test/ava/long.config.js'),
-			// Beside all the labs, they take 74 minutes on two cores.
-			limitMinutes: 150,
+			limitMinutes: 75,
 			givesWay: true,
 			tap: true,
 		},
