@@ -156,5 +156,6 @@ test.serial(
 		t.false(await isReached(3));
 		await notingInconclusive(t, lab.expect({quorate: 'members', splitBrain: 'none'}));
 		t.regex(await lab.report(), /node1-wan/);
+		await notingInconclusive(t, lab.stop());
 	},
 );

@@ -63,8 +63,9 @@ export function busySigns(
 	const signs = hostSigns(network, events);
 	// A measurement in slow motion has its own bounds, which hold however busy the host was.
 	const hasBounds = probes.length > 0 && probes.every(isSlowMotion);
+	const mayQueue = signs.length === 0 ? roundTripsOf(besideUsersContainers(events)).flat() : [];
 	return [
-		...doubtSigns(probes.flat(), signs.length === 0 && hasUsersContainers(events)),
+		...doubtSigns(probes.flat(), new Set(mayQueue)),
 		...signs.filter(({spoils}) => spoils === 'behaviour' || !hasBounds),
 	];
 }
@@ -83,8 +84,14 @@ export const hostSigns = (
 	...starvationSigns(events),
 ];
 
+/** The events since the first of a user's containers was attached. Their traffic cannot have delayed an earlier probe. */
+export function besideUsersContainers(events: readonly HistoryEvent[]): readonly HistoryEvent[] {
+	const first = events.findIndex(event => event.kind === 'note' && event.topic === 'container');
+	return first === -1 ? [] : events.slice(first);
+}
+
 export const hasUsersContainers = (events: readonly HistoryEvent[]): boolean =>
-	events.some(event => event.kind === 'note' && event.topic === 'container');
+	besideUsersContainers(events).length > 0;
 
 /** Whether the host may have raised these round trips of the run so much that they are no result. */
 export function areSkewed(
@@ -96,9 +103,14 @@ export function areSkewed(
 }
 
 /** Beside a user's own traffic on a quiet host, a delay that no cable explains is a queue and no sign. */
-function doubtSigns(pairs: readonly RttPair[], expectsQueue: boolean): readonly BusySign[] {
+function doubtSigns(
+	pairs: readonly RttPair[],
+	mayQueue: ReadonlySet<RttPair>,
+): readonly BusySign[] {
 	const isUnexplained = (pair: RttPair): boolean => beyondCablesMs(pair) > hostDoubtMs(pair) / 2;
-	const doubtful = pairs.filter(pair => isDoubtful(pair) && !(expectsQueue && isUnexplained(pair)));
+	const doubtful = pairs.filter(
+		pair => isDoubtful(pair) && !(mayQueue.has(pair) && isUnexplained(pair)),
+	);
 	if (doubtful.length === 0) {
 		return [];
 	}

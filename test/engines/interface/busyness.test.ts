@@ -1,6 +1,7 @@
 import test from 'ava';
+import {deviceId} from '../../../src/core/ids.ts';
 import {busySigns} from '../../../src/engines/interface/busyness.ts';
-import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
+import type {Happening, HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import {shippedNetwork} from '../../_support/networks.ts';
 
 // Token 1000 and two members: the effective token is 1000 ms.
@@ -95,4 +96,21 @@ test('a switch that lost its real time spoils the round trips, although panel an
 		signs.map(({spoils}) => spoils),
 		['times'],
 	);
+});
+
+test('a delay that no cable explains is a queue only if a user’s container was there before it', t => {
+	const cables = {p50Ms: 0.2, p95Ms: 0.2, p99Ms: 0.2, maxMs: 0.2};
+	const beyondCables = {p50Ms: 0, p99Ms: 7.8, isCertain: false};
+	const slowMotion = {factor: 20, labMs: 0.1, tunnelMs: 0, atLeast: cables, beyondCables};
+	const figures = {...cables, sent: 200, received: 200, minMs: 0.2, p99Ms: 8, maxMs: 8};
+	const pairs = [{from: deviceId('serveur1'), to: deviceId('serveur2'), ...figures, slowMotion}];
+	const probe: Happening = {kind: 'probe', result: {kind: 'rtt', path: 'underlay', pairs}};
+	const attached: Happening = {kind: 'note', topic: 'container', text: '', values: {}};
+	const spoiledBy = (...happenings: readonly Happening[]) => {
+		const events = happenings.map((happening, seq) => ({seq, atMs: seq, ...happening}));
+		return busySigns(network, {evidence: 'measured', events}).map(({spoils}) => spoils);
+	};
+	t.deepEqual(spoiledBy(probe), ['times']);
+	t.deepEqual(spoiledBy(probe, attached), ['times']);
+	t.deepEqual(spoiledBy(attached, probe), []);
 });

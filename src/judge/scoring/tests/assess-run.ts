@@ -3,8 +3,8 @@ import {counted} from '../../../core/text.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {
+	besideUsersContainers,
 	busySigns,
-	hasUsersContainers,
 	hostSigns,
 	stallOf,
 } from '../../../engines/interface/busyness.ts';
@@ -175,12 +175,13 @@ function unlessQueueIsHidden(
 	run: ScenarioRun,
 	claims: readonly JudgedClaim[],
 ): readonly JudgedClaim[] {
-	if (!hasUsersContainers(run.events)) {
+	const beside = new Set(besideUsersContainers(run.events));
+	if (beside.size === 0) {
 		return claims;
 	}
 	const atWorst = judgeExpectations(network, {
 		...run,
-		events: run.events.map(event => withPairs(event, withRealTail)),
+		events: run.events.map(event => (beside.has(event) ? withPairs(event, withRealTail) : event)),
 	});
 	return claims.map((claim, index) => {
 		const {status, measured = 0} = atWorst[index] ?? claim;

@@ -215,23 +215,36 @@ test('round trips fail if more than one in a hundred is lost, also at real speed
 	);
 });
 
-test('round trips that were slow at real speed do not pass beside a service, although a stall could explain them', t => {
-	const statusWith = (p95Ms: number) => {
-		const figures = {
-			sent: 200,
-			received: 200,
-			minMs: 0.6,
-			p50Ms: 0.6,
-			p95Ms: 0.7,
-			p99Ms: 0.8,
-			maxMs: 0.8,
-		};
-		const realSpeed = {...figures, p95Ms, p99Ms: 13, maxMs: 13};
-		const slowMotion = {factor: 50, labMs: 0.1, tunnelMs: 0, atLeast: figures, realSpeed};
-		const pairs = [{from: node1, to: node2, ...figures, slowMotion}];
-		const attached: Happening = {kind: 'note', topic: 'container', text: '', values: {}};
-		const probe: Happening = {kind: 'probe', result: {kind: 'rtt', path: 'underlay', pairs}};
-		return judged('steps: [{expect: {roundTripMax: 2ms}}]', [attached], [probe])?.claims[0]?.status;
+const ATTACHED: Happening = {kind: 'note', topic: 'container', text: '', values: {}};
+
+/** Round trips that are fast in slow motion, and of which a twentieth took this long at real speed. */
+function probeWithTail(p95Ms: number): Happening {
+	const figures = {
+		sent: 200,
+		received: 200,
+		minMs: 0.6,
+		p50Ms: 0.6,
+		p95Ms: 0.7,
+		p99Ms: 0.8,
+		maxMs: 0.8,
 	};
-	t.deepEqual([1, 9.5].map(statusWith), ['pass', 'unknown']);
+	const realSpeed = {...figures, p95Ms, p99Ms: 13, maxMs: 13};
+	const slowMotion = {factor: 50, labMs: 0.1, tunnelMs: 0, atLeast: figures, realSpeed};
+	const pairs = [{from: node1, to: node2, ...figures, slowMotion}];
+	return {kind: 'probe', result: {kind: 'rtt', path: 'underlay', pairs}};
+}
+
+const statusOfLimit = (before: readonly Happening[], after: readonly Happening[]) =>
+	judged('steps: [{expect: {roundTripMax: 2ms}}]', before, after)?.claims[0]?.status;
+
+test('round trips that were slow at real speed do not pass beside a service, although a stall could explain them', t => {
+	t.is(statusOfLimit([ATTACHED], [probeWithTail(1)]), 'pass');
+	t.is(statusOfLimit([ATTACHED], [probeWithTail(9.5)]), 'unknown');
+	t.is(statusOfLimit([], [ATTACHED, probeWithTail(9.5)]), 'unknown');
+	t.is(statusOfLimit([ATTACHED], [probeWithTail(9.5), ATTACHED]), 'unknown');
+});
+
+test('a service that is attached after a measurement does not change its answer', t => {
+	t.is(statusOfLimit([], [probeWithTail(3.7)]), 'pass');
+	t.is(statusOfLimit([], [probeWithTail(3.7), ATTACHED]), 'pass');
 });
