@@ -15,7 +15,7 @@ const DESIGN = workloadDesign({
 	rest: [
 		'addresses:',
 		'  vrrp: {kind: keepalived, address: 10.0.0.100/24, over: eth0, holders: {a: {priority: 150}, b: {}}}',
-		'  carp: {kind: ucarp, address: 10.0.0.101/24, over: eth0, holders: {a: {}, b: {advskew: 100}}}',
+		'  carp: {kind: ucarp, address: 10.0.0.101/24, over: eth0, holders: {b: {advskew: 100}, a: {}}}',
 	],
 });
 
@@ -54,6 +54,18 @@ async function heldBy(
 	}
 	return true;
 }
+
+test.serial(
+	'the better server starts first, so that a slow start does not cost it the address',
+	t => {
+		const started = t.context.engine
+			.history()
+			.flatMap(event =>
+				event.kind === 'daemon' && event.daemon === 'address:carp' ? event.node : [],
+			);
+		t.deepEqual(started, ['a', 'b']);
+	},
+);
 
 test.serial(
 	'the better server holds the address, and the other one after a power loss',

@@ -120,12 +120,13 @@ async function serves(
 }
 
 /** The question for a daemon that has none of its own. One whose descriptors are hidden has got as far as changing its user. */
-export const hasSocket = (name: string): Words => [
+export const hasSocket = (name: string, count = 1): Words => [
 	'sh',
 	'-c',
-	'read -r pid <"$1"; test -d /proc/$pid && { ! open=$(ls -l /proc/$pid/fd/) || echo "$open" | grep -q socket:; }',
+	'read -r pid <"$1"; test -d /proc/$pid && { ! open=$(ls -l /proc/$pid/fd/) || test "$(echo "$open" | grep -c socket:)" -ge "$2"; }',
 	'sh',
 	pidFileOf(name),
+	String(count),
 ];
 
 const LAST_LINES = 8;

@@ -1,6 +1,7 @@
 /** Runs keepalived and ucarp, and asks the kernel which node has the address. */
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {rankedHolders} from '../../../model/network/queries/address-holders.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
 import {pidFileOf} from '../processes/pid-file.ts';
 import type {Words} from '../processes/exec.ts';
@@ -14,10 +15,11 @@ import {BEHIND_FIREWALL} from '../routing/firewall.ts';
 import {addressCommand, addressFiles} from './address-files.ts';
 import {createObserver} from './observer.ts';
 
+/** The preferred holder starts first, because ucarp never takes the address from one that was quicker. */
 export async function startAddress(lab: Lab, address: FloatingAddress): Promise<void> {
-	await Promise.all(
-		address.holders.map(holder => startHolder(lab, address, asWired(lab.network, holder))),
-	);
+	for (const holder of rankedHolders(address)) {
+		await startHolder(lab, address, asWired(lab.network, holder));
+	}
 }
 
 /** Maps a holder's ports to the lab's interfaces. A NIC that carries Open vSwitch tunnels has its addresses on a bridge. */
@@ -54,7 +56,8 @@ async function startHolder(
 	await start();
 	// keepalived writes its own pid file once it has read its configuration.
 	const hasParent: Words = ['test', '-s', `${pidFileOf(daemon)}.parent`];
-	const question = address.kind === 'keepalived' ? hasParent : hasSocket(daemon);
+	// ucarp opens its second socket once its timer runs (src/carp.c: docarp).
+	const question = address.kind === 'keepalived' ? hasParent : hasSocket(daemon, 2);
 	await awaitServing(lab, node, {name: daemon, question});
 }
 
