@@ -6,6 +6,7 @@ import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator, type Simulator} from '../../../src/engines/simulator/simulator.ts';
+import {rankedHolders} from '../../../src/model/network/queries/address-holders.ts';
 import {addressDesign, workloadDesign} from '../../_support/workload-designs.ts';
 import {downtimeOf} from '../../../src/engines/outcome/harm/downtime.ts';
 import {longestMsOf} from '../../../src/engines/interface/spans.ts';
@@ -50,6 +51,20 @@ const power = (name: string, action: 'kill' | 'stop'): Effect => ({
 for (const kind of KINDS) {
 	test(`${kind}: the better server holds the address`, async t => {
 		t.deepEqual(holders(await settled(kind)), ['a']);
+	});
+
+	test(`${kind}: between equals the own address decides, and \`address-holder\` follows it`, async t => {
+		const winner = {keepalived: 'c', ucarp: 'a'}[kind];
+		for (const order of ['a: {}, b: {}, c: {}', 'b: {}, c: {}, a: {}', 'c: {}, a: {}, b: {}']) {
+			const vip = `{kind: ${kind}, address: 10.0.0.100/24, over: eth0, holders: {${order}}}`;
+			const design = workloadDesign({servers: ['a', 'b', 'c'], rest: [`addresses: {vip: ${vip}}`]});
+			const network = loadNetwork(design, 'test.yaml');
+			const sim = createSimulator({network, seed: 1, onProgress: () => undefined});
+			await sim.up();
+			await sim.pass(10_000);
+			t.deepEqual(holders(sim), [winner], order);
+			t.like(network.workload.addresses.flatMap(rankedHolders), [{device: winner}], order);
+		}
 	});
 
 	test(`${kind}: the other takes over after a power loss, as late as the real one`, async t => {

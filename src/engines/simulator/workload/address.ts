@@ -6,7 +6,7 @@ import type {
 	Advertisement,
 } from '../../../model/cluster/vrrp/vrrp.types.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
-import {virtualGateways} from '../../../model/network/queries/address-holders.ts';
+import {tieBreakOf, virtualGateways} from '../../../model/network/queries/address-holders.ts';
 import {probedPorts} from '../../../model/network/queries/probed-port.ts';
 import type {Host} from '../hosts/host.ts';
 import {endAt, isLinked} from '../net/fabric.ts';
@@ -257,14 +257,6 @@ function configOf(address: FloatingAddress, holder: AddressHolder): AddressConfi
 		intervalMs: address.intervalMs,
 		priority: holder.priority,
 		advskew: holder.advskew,
-		tieBreak: asNumber(holder.address),
+		tieBreak: tieBreakOf(holder),
 	};
-}
-
-/** An IPv4 address as one number, so that the larger one is the larger number; IPv6 compares by its last group. */
-function asNumber(address: string): number {
-	const parts = address.includes('.')
-		? address.split('.').map(Number)
-		: [Number.parseInt(address.split(':').at(-1) ?? '0', 16) || 0];
-	return parts.reduce((sum, part) => sum * 256 + part, 0);
 }

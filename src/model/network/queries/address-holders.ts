@@ -1,4 +1,5 @@
 /** Which machine holds a virtual IP, and so forwards the packets of those that have it as their gateway. */
+import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network, PortRef} from '../network.types.ts';
@@ -11,11 +12,24 @@ import type {Removal} from './removal.ts';
 /** Returns the holder that answers a port's ARP requests for the address, if any does. */
 export type HolderOf = (address: FloatingAddress, asking: PortRef) => AddressHolder | undefined;
 
-/** The preferred one first. keepalived: the highest priority; ucarp: the lowest skew; between equals the order of the design. */
+/**
+ * The preferred one first. keepalived: the highest priority, and between equals the highest address (RFC 3768, 6.4.3).
+ * ucarp: the lowest skew, and then the lowest address (src/carp.c: packethandler).
+ */
 export const rankedHolders = ({kind, holders}: FloatingAddress): readonly AddressHolder[] =>
 	holders.toSorted((a, b) =>
-		kind === 'keepalived' ? b.priority - a.priority : a.advskew - b.advskew,
+		kind === 'keepalived'
+			? b.priority - a.priority || tieBreakOf(b) - tieBreakOf(a)
+			: a.advskew - b.advskew || tieBreakOf(a) - tieBreakOf(b),
 	);
+
+/** A holder's own IPv4 address as one number. Of an IPv6 address it is the last group. */
+export function tieBreakOf({address}: AddressHolder): number {
+	const parts = isIpv6(address)
+		? [Number.parseInt(address.split(':').at(-1) ?? '0', 16) || 0]
+		: address.split('.').map(Number);
+	return parts.reduce((sum, part) => sum * 256 + part, 0);
+}
 
 export const preferredHolder: HolderOf = address => rankedHolders(address)[0];
 
