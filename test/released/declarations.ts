@@ -1,25 +1,19 @@
-/**
- * Lists how the published declarations differ from those of the last release. Exits with 1 if one has gained an `any`.
- *
- *   npm run task declarations                       builds the last release first
- *   npm run task declarations -- --old 0ed41ada     beside another revision, or the folder of a built checkout
- */
-import {parseArgs} from 'node:util';
-import {builtFolder} from '../bench/_support/built-folder.ts';
+/** `npm run task declarations`: lists how the published declarations differ from the last release's, and fails if they are not as frozen. */
 import {differences} from '../differences/output.ts';
-import {gainingAny, publishedDeclarations} from './_support/declarations.ts';
+import {publishedDeclarations} from './_support/declarations.ts';
+import {breaches, pinnedDeclarations} from './_support/frozen.ts';
 import {LAST_RELEASE} from './_support/releases.ts';
 
-const {values: options} = parseArgs({options: {old: {type: 'string', default: LAST_RELEASE}}});
-const before = publishedDeclarations(builtFolder(options.old));
+const before = pinnedDeclarations(LAST_RELEASE);
 const after = publishedDeclarations('.');
 
 const patches = differences(before, after);
-const gained = gainingAny(before, after);
+const broken = breaches(before, after);
 const lines = [
 	...patches,
-	`${patches.length} of ${after.size} declarations differ from ${options.old}`,
-	gained.length === 0 ? 'None has gained an `any`' : `Gained an \`any\`: ${gained.join(', ')}`,
+	`${patches.length} of ${after.size} declarations differ from ${LAST_RELEASE}`,
+	broken.length === 0 ? 'They have only gained exports or optional members.' : 'Not allowed:',
+	...broken.map(breach => `  ${breach}`),
 ];
 process.stdout.write(`${lines.join('\n')}\n`);
-process.exitCode = gained.length > 0 ? 1 : 0;
+process.exitCode = broken.length > 0 ? 1 : 0;

@@ -66,6 +66,7 @@ const SAVED_RUNS = {
 	'run-d023355d': 4,
 	'run-0ed41ada': 4,
 	'run-f2a37d37': 4,
+	'run-6214bcc8': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {

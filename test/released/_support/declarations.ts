@@ -18,7 +18,7 @@ type Module = {
 	readonly exported: readonly string[];
 };
 
-const STRING = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/g;
+export const STRING = /"(?:[^"\\\n]|\\.)*"|'(?:[^'\\\n]|\\.)*'/g;
 const STRING_OR_COMMENT = new RegExp(String.raw`${STRING.source}|/\*[^]*?\*/`, 'g');
 const DECLARATION =
 	/^(export )?(?:declare )?(?:abstract )?(?:type|interface|const|function|class) ([\w$]+)/;

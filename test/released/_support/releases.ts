@@ -1,5 +1,5 @@
 /** The commit of the newest release, with which the tasks and benchmarks compare a build. */
-export const LAST_RELEASE = 'f2a37d37';
+export const LAST_RELEASE = '6214bcc8';
 
 /** The commits that were released, the oldest first. Each has its files in test/fixtures/released. */
 export const RELEASES = [
@@ -14,5 +14,6 @@ export const RELEASES = [
 	'8bab2050',
 	'd023355d',
 	'0ed41ada',
+	'f2a37d37',
 	LAST_RELEASE,
 ];
