@@ -2,7 +2,7 @@
  * Reads a YAML file that a person wrote into plain values and remembers where each of them stands. The file may come
  * from anybody, so size, nesting and aliases are limited, and no key can reach an object's prototype.
  */
-import {Composer, LineCounter, Parser, type CST, type Document} from 'yaml';
+import {Composer, Lexer, LineCounter, Parser, type CST, type Document} from 'yaml';
 import {bug, invalidInput, type Place, type Problem} from './errors.ts';
 import {cleanPasted} from './pasted.ts';
 import type {PlaceOf} from './places.ts';
@@ -68,7 +68,11 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 		const {line, col} = lineCounter.linePos(offset);
 		return {file, line: Math.max(line, 1), column: Math.max(col, 1)};
 	};
-	const tokens = [...new Parser(lineCounter.addNewLine).parse(text)];
+	const tokens = tokensOf(text, lineCounter, open => {
+		// The first two are the document and its value, which both have the depth 0.
+		const tooDeep = open[limits.depth + 2];
+		if (tooDeep !== undefined) throw nestedTooDeep(limits.depth, placeAt(tooDeep.offset));
+	});
 	refuseDeepNesting(tokens, limits.depth, placeAt);
 	// Duplicate keys are checked later, because the composer would compare every pair of keys.
 	const composer = new Composer({prettyErrors: false, logLevel: 'silent', uniqueKeys: false});
@@ -91,6 +95,28 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 /** The longest parser message. Some quote a word of the file, which can have any length. */
 const MESSAGE_MAX = 160;
 
+/** Stops at the first value that is nested too deep, because the parser is slow on thousands of open brackets. */
+function tokensOf(
+	text: string,
+	lineCounter: LineCounter,
+	refuseDeep: (openValues: readonly CST.Token[]) => void,
+): CST.Token[] {
+	const parser = new Parser(lineCounter.addNewLine);
+	const tokens: CST.Token[] = [];
+	lineCounter.addNewLine(0);
+	for (const lexeme of new Lexer().lex(text)) {
+		tokens.push(...parser.next(lexeme));
+		refuseDeep(parser.stack);
+	}
+	return [...tokens, ...parser.end()];
+}
+
+function nestedTooDeep(depthMax: number, place: Place): Error {
+	const message = `Values are nested more than ${depthMax} deep here.`;
+	const remedy = 'A design needs fewer than ten levels.';
+	return invalidInput([{code: 'nested-too-deep', message, remedy, place}]);
+}
+
 /** The composer recurses, so depth is measured before it runs, without recursion. */
 function refuseDeepNesting(
 	tokens: readonly CST.Token[],
@@ -101,14 +127,7 @@ function refuseDeepNesting(
 	for (let next = pending.pop(); next !== undefined; next = pending.pop()) {
 		const {token, depth} = next;
 		if (depth > depthMax) {
-			throw invalidInput([
-				{
-					code: 'nested-too-deep',
-					message: `Values are nested more than ${depthMax} deep here.`,
-					remedy: 'A design needs fewer than ten levels.',
-					place: placeAt('offset' in token ? token.offset : 0),
-				},
-			]);
+			throw nestedTooDeep(depthMax, placeAt(token.offset));
 		}
 		if ('items' in token) {
 			for (const item of token.items) {
