@@ -23,19 +23,28 @@ const UNIT_TESTS_PER_TURN = 2;
 const TAKES_SECONDS = /\b(?:advise|chaos|check|explore|prove)\(| \(long\)|_support\/long\.ts/;
 /** A file's own tests come after the changed tests, and before all others that import it. */
 const OWN_TEST_DISTANCE = 0.5;
+/** The other tests of the folder that mirrors the file's follow at once, by however many imports they reach it. */
+const MIRRORED_DISTANCE = 0.75;
 
 /** Returns the tests to run in order, and the nearest ones of the long suites. */
 export function relatedTests(changed, usersOf = readUsers()) {
 	const tests = [...distances(usersOf, changed)]
 		.filter(([file]) => file.endsWith('.test.ts') && existsSync(file))
-		.map(([file, distance]) => ({
+		.map(([file, imports]) => ({
 			file,
-			distance: isOwnTest(file, changed) ? Math.min(distance, OWN_TEST_DISTANCE) : distance,
+			imports,
+			distance: Math.min(imports, distanceByName(file, changed)),
 			isSlow: TAKES_SECONDS.test(readFileSync(file, 'utf8')),
 			isLong: LONG_SUITE.test(file) || needsBundles(file),
 			likeness: likeness(file, changed),
 		}))
-		.sort((a, b) => a.distance - b.distance || a.isSlow - b.isSlow || b.likeness - a.likeness);
+		.sort(
+			(a, b) =>
+				a.distance - b.distance ||
+				a.imports - b.imports ||
+				a.isSlow - b.isSlow ||
+				b.likeness - a.likeness,
+		);
 	const isDirect = ({distance}) => distance <= 1;
 	const quick = tests.filter(test => !test.isLong && (isDirect(test) || !SLOW.test(test.file)));
 	const long = tests.filter(test => test.isLong && isDirect(test));
@@ -52,6 +61,20 @@ export function distances(usersOf, changed) {
 		}
 	}
 	return found;
+}
+
+function distanceByName(test, changed) {
+	if (isOwnTest(test, changed)) return OWN_TEST_DISTANCE;
+	const folder = posix.dirname(test);
+	return changed.some(file => mirrorOf(file) === folder) ? MIRRORED_DISTANCE : Infinity;
+}
+
+/** The folder of `test` that mirrors a source's folder, or else the nearest one above it. */
+function mirrorOf(file) {
+	if (!file.startsWith('src/')) return undefined;
+	let folder = posix.dirname(file).replace(/^src/, 'test');
+	while (!existsSync(folder)) folder = posix.dirname(folder);
+	return folder;
 }
 
 /** Whether a test is named after a changed file or its folder, or guards the registry that the file is in. */

@@ -60,8 +60,17 @@ test('of equally near tests the quick one comes first, and one that needs the bu
 	});
 });
 
-test('a change of the verdict reaches the command line, the manual and the known cases at once', t => {
-	const folders = firstFor('src/judge/scoring/judge.ts').map(file => file.split('/')[1]);
+test('the tests of the mirrored folder come first, however far they are by imports', t => {
+	const first = firstFor('src/engines/outcome/expectations/first-loss.ts');
+	t.true(first.includes('test/engines/outcome/expectations/one-span.test.ts'));
+	t.regex(first[0] ?? '', /^test\/engines\/outcome\/expectations\//);
+});
+
+test('after its own tests, a change of the verdict reaches the command line, the manual and the known cases', t => {
+	const folders = relatedTests(['src/judge/scoring/judge.ts'], users)
+		.files.filter(file => !/^test\/(judge\/scoring|runner)\//.test(file))
+		.slice(0, 6)
+		.map(file => file.split('/')[1]);
 	t.deepEqual(
 		['cli', 'docs', 'reality'].filter(folder => !folders.includes(folder)),
 		[],
