@@ -29,9 +29,12 @@ import {missingTools, provideTestTool} from './setup/test-tools.mjs';
 const ROOT = fileURLToPath(new URL('..', import.meta.url));
 const EXIT_USAGE = 64;
 const EXIT_UNAVAILABLE = 69;
+const EXIT_INTERRUPTED = 130;
 
 /** Running the tool takes neither compiled tests nor checked types. */
 const TOOL_ONLY = {tests: false, types: false};
+
+let isHandedOver = false;
 
 /** What cannot work without: the right Node, the packages, the compiled tool. */
 async function provideTool(parts, install = installPackages) {
@@ -68,18 +71,35 @@ function ringproof(args) {
 async function provideFor(designs, {install, onHypervisor}) {
 	const options = [install ? [] : '--no-install', onHypervisor ? '--on-hypervisor' : []].flat();
 	const stdio = ['inherit', process.stderr, 'inherit'];
-	return (await handOver('build/src/cli/main.js', ['setup', ...options, ...designs], stdio)) === 0;
+	const exitCode = await handOver(
+		'build/src/cli/main.js',
+		['setup', ...options, ...designs],
+		stdio,
+	);
+	if (exitCode === EXIT_INTERRUPTED) interrupt();
+	return exitCode === 0;
 }
 
 /** Runs a Node script in this terminal and gives its exit code. */
 function handOver(script, args, stdio = 'inherit') {
 	return new Promise(done => {
 		const child = spawn(process.execPath, [join(ROOT, script), ...args], {stdio});
-		// A terminal sends Ctrl-C to both; the child cleans up and decides the exit code.
-		process.on('SIGINT', () => undefined);
-		process.on('SIGTERM', () => child.kill('SIGTERM'));
-		child.on('exit', (code, signal) => done(code ?? 128 + constants.signals[signal]));
+		const passOn = () => child.kill('SIGTERM');
+		isHandedOver = true;
+		process.on('SIGTERM', passOn);
+		child.on('exit', (code, signal) => {
+			isHandedOver = false;
+			process.off('SIGTERM', passOn);
+			done(code ?? 128 + constants.signals[signal]);
+		});
 	});
+}
+
+/** A terminal sends Ctrl-C to the children too. One that has the terminal cleans up, and decides the exit code. */
+function interrupt() {
+	if (isHandedOver) return;
+	say('interrupted; run the same command again to finish the installation');
+	process.exit(EXIT_INTERRUPTED);
 }
 
 async function main(argv) {
@@ -141,6 +161,8 @@ async function start(wanted, startMs) {
 		// The first verdict waits neither for the bundles nor for most packages.
 		const provideFirst = () => provideTool({...TOOL_ONLY, bundles: false}, installFirstPackages);
 		if (!(await attempt(provideFirst))) return EXIT_UNAVAILABLE;
+		// All packages are installed next, and Windows replaces no program that is running.
+		await (await import('esbuild')).stop();
 		simulatedExitCode = await ringproof(['prove', ...simulated]);
 		if (simulatedExitCode >= EXIT_USAGE) return simulatedExitCode;
 		say('that was the simulator; next the live lab, which takes some minutes to set up once');
@@ -157,4 +179,5 @@ async function start(wanted, startMs) {
 	return simulatedExitCode;
 }
 
+process.on('SIGINT', interrupt);
 process.exitCode = await main(process.argv.slice(2));

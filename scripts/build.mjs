@@ -8,6 +8,7 @@ import {existsSync, mkdirSync, readFileSync, rmSync, writeFileSync} from 'node:f
 import {join, resolve} from 'node:path';
 import {setTimeout} from 'node:timers/promises';
 import {fileURLToPath} from 'node:url';
+import {finishInstallation} from '../lab/setup/first-packages.mjs';
 import {run, say, seconds, SetupError} from '../lab/setup/shell.mjs';
 import {filesIn, versionOf} from './source-files.mjs';
 import {transpile} from './transpile.mjs';
@@ -44,6 +45,9 @@ const GENERATED_STAMP = 'build/.generated';
 const CHECKED_STAMP = 'build/.checked';
 const BUNDLED_STAMP = 'build/.bundled';
 
+/** The compiler's memory of what it has checked and written, as `tsconfig.json` names it. */
+const COMPILER_STATE = 'build/.tsbuildinfo';
+
 const LOCK = 'build/.lock';
 const LOCK_POLL_MS = 200;
 
@@ -71,9 +75,10 @@ export async function build(root = ROOT, {tests = true, types = true, bundles = 
 	}
 }
 
-/** Builds, or ends the process with the compiler's errors. */
+/** Builds, after it has installed what a set-up that ended early has left out. Ends the process if either fails. */
 export async function buildOrExit(options) {
 	try {
+		await finishInstallation(ROOT);
 		await build(ROOT, options);
 	} catch (error) {
 		if (!(error instanceof SetupError)) throw error;
@@ -88,12 +93,13 @@ function stepsDue(root, sources, {tests, types, bundles}) {
 		holds(GENERATED_STAMP, sources.generators) &&
 		[TOWNS, ...Object.keys(GENERATED)].every(file => existsSync(join(root, file)));
 	const {changed, deleted} = changesOf(root, sources, {tests});
-	const hasStaleBundles = !isBundled(root, sources) && existsSync(join(root, BUNDLED_STAMP));
+	const hasStaleBundles =
+		!isBundled(root, sources) && BUNDLES.some(folder => existsSync(join(root, folder)));
 	return [
 		!isGenerated && generate,
 		(!isGenerated || hasStaleBundles || changed.length + deleted.length > 0) && transpileChanges,
 		!isGenerated && deriveTowns,
-		types && !holds(CHECKED_STAMP, sources.all) && checkTypes,
+		types && !(holds(CHECKED_STAMP, sources.all) && hasDeclarations(root, sources)) && checkTypes,
 		bundles && !isBundled(root, sources) && bundle,
 	].filter(Boolean);
 }
@@ -120,10 +126,21 @@ async function deriveTowns(root, {generators}) {
 	writeFileSync(join(root, GENERATED_STAMP), generators);
 }
 
-async function checkTypes(root, {all}) {
+async function checkTypes(root, sources) {
+	const compile = () => node(root, 'checking the types', 'node_modules/typescript/bin/tsc');
 	rmSync(join(root, CHECKED_STAMP), {force: true});
-	await node(root, 'checking the types', 'node_modules/typescript/bin/tsc');
-	writeFileSync(join(root, CHECKED_STAMP), all);
+	await compile();
+	// The compiler does not write a declaration twice, even if it was removed while its source was away.
+	if (!hasDeclarations(root, sources)) {
+		rmSync(join(root, COMPILER_STATE), {force: true});
+		await compile();
+	}
+	writeFileSync(join(root, CHECKED_STAMP), sources.all);
+}
+
+function hasDeclarations(root, sources) {
+	const declarationOf = path => join(root, 'build', path.replace(/\.ts$/, '.d.ts'));
+	return [...typeScriptOf(root, sources).keys()].every(path => existsSync(declarationOf(path)));
 }
 
 async function bundle(root, {product}) {
@@ -154,18 +171,23 @@ function sourcesOf(root) {
 	};
 }
 
-/** Compares the TypeScript files with those that were last transpiled. `versions` is the stamp for when the changed ones are done. */
-function changesOf(root, sources, {tests}) {
+/** Returns the version of each TypeScript file that is compiled. */
+function typeScriptOf(root, sources) {
 	const {exclude = []} = JSON.parse(readFileSync(join(root, 'tsconfig.json'), 'utf8'));
 	const generated = Object.keys(GENERATED)
 		.filter(path => existsSync(join(root, path)))
 		.map(path => [path, versionOf(join(root, path))]);
-	const now = new Map(
+	return new Map(
 		[...sources.versions, ...generated]
 			.filter(([path]) => /(?<!\.d)\.ts$/.test(path))
 			.filter(([path]) => !exclude.some(folder => path.startsWith(`${folder}/`)))
 			.map(([path, version]) => [path, `${version} ${sources.settings.slice(0, 8)}`]),
 	);
+}
+
+/** Compares the TypeScript files with those that were last transpiled. `versions` is the stamp for when the changed ones are done. */
+function changesOf(root, sources, {tests}) {
+	const now = typeScriptOf(root, sources);
 	const before = JSON.parse(textOf(join(root, TRANSPILED_STAMP)) || '{}');
 	const isWanted = path => tests || !isTest(path);
 	const paths = [...now.keys()];

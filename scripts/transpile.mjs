@@ -1,6 +1,6 @@
 /** Writes the JavaScript of each TypeScript file to the same place below `build/`. It checks no types, and so takes a tenth of the compiler's time. */
-import {existsSync, mkdirSync, realpathSync, writeFileSync} from 'node:fs';
-import {dirname, join, relative} from 'node:path';
+import {mkdirSync, realpathSync, writeFileSync} from 'node:fs';
+import {dirname, relative} from 'node:path';
 import {SetupError} from '../lab/setup/shell.mjs';
 
 /** A relative import of a TypeScript file, as esbuild prints it: a statement at the start of a line, or a call of `import`. */
@@ -12,9 +12,10 @@ export async function transpile(root, files) {
 	if (files.length === 0) return;
 	// Set-up imports this module before it has installed any package.
 	const {build, formatMessages} = await import('esbuild');
+	const absWorkingDir = realpathSync(root);
 	try {
-		const {outputFiles} = await build({
-			absWorkingDir: realpathSync(root),
+		const {outputFiles, metafile} = await build({
+			absWorkingDir,
 			entryPoints: files,
 			outbase: '.',
 			outdir: 'build',
@@ -23,12 +24,13 @@ export async function transpile(root, files) {
 			sourcemap: true,
 			sourcesContent: false,
 			write: false,
+			metafile: true,
 			logLevel: 'silent',
 		});
 		for (const {path, text} of outputFiles) {
 			mkdirSync(dirname(path), {recursive: true});
-			const folder = join(root, relative(join(realpathSync(root), 'build'), dirname(path)));
-			writeFileSync(path, path.endsWith('.js') ? withCompiledImports(text, folder) : text);
+			const {imports} = metafile.outputs[relative(absWorkingDir, path).replaceAll('\\', '/')];
+			writeFileSync(path, path.endsWith('.js') ? withCompiledImports(text, imports) : text);
 		}
 	} catch (error) {
 		if (!Array.isArray(error.errors)) throw error;
@@ -37,9 +39,9 @@ export async function transpile(root, files) {
 	}
 }
 
-/** Text in a string may look like an import too, so only that of a file which exists beside the source in `folder` is rewritten. */
-function withCompiledImports(text, folder) {
+/** Text in a string may look like an import too, so only the `imports` that esbuild has parsed are rewritten. */
+function withCompiledImports(text, imports) {
 	return text.replace(TYPESCRIPT_IMPORT, (written, start, stem) =>
-		existsSync(join(folder, `${stem}.ts`)) ? `${start}"${stem}.js"` : written,
+		imports.some(({path}) => path === `${stem}.ts`) ? `${start}"${stem}.js"` : written,
 	);
 }

@@ -39,6 +39,12 @@ export async function installFirstPackages(root) {
 	await rm(folder, {recursive: true});
 }
 
+/** Installs all packages where only the first ones are there, or where npm did not get to its end. Any other checkout is left alone. */
+export async function finishInstallation(root) {
+	const proofs = ['node_modules/.package-lock.json', 'node_modules/typescript'];
+	if (!proofs.every(path => existsSync(join(root, path)))) await installPackages(root);
+}
+
 /** Cuts a lock file down to the first packages and all that they depend on. */
 export function lockOf({lockfileVersion, packages}) {
 	const paths = new Set(FIRST_PACKAGES.map(name => `node_modules/${name}`));

@@ -21,7 +21,7 @@ export class SetupError extends Error {
 
 /**
  * Runs a command and collects what it prints. Never throws: a command that cannot be started has code 127, one that
- * was ended at a time limit has code null.
+ * was ended by a signal, as at a time limit, has code null.
  *
  * @param {string} command
  * @param {string[]} args
@@ -99,9 +99,12 @@ export async function must(what, [command, ...args], options) {
 		run(command, args, {...options, onOutput}),
 	);
 	if (code !== 0) {
-		throw new SetupError(`${what} failed (${command} ended with ${code ?? 'a time limit'})`, {
-			log: lastLines(output, 40),
-		});
+		throw new SetupError(
+			`${what} failed (${command} ended with ${code ?? 'a signal or a time limit'})`,
+			{
+				log: lastLines(output, 40),
+			},
+		);
 	}
 	return output;
 }

@@ -1,6 +1,6 @@
 /** The build in a small checkout, with the real compiler. */
 import {existsSync, readdirSync} from 'node:fs';
-import {mkdir, readFile, rm, symlink, writeFile} from 'node:fs/promises';
+import {mkdir, readFile, rename, rm, symlink, writeFile} from 'node:fs/promises';
 import {dirname, join, resolve} from 'node:path';
 import {pathToFileURL} from 'node:url';
 import test from 'ava';
@@ -15,6 +15,8 @@ const compilerOptions = {
 	rootDir: '.',
 	outDir: 'build',
 	declaration: true,
+	incremental: true,
+	tsBuildInfoFile: 'build/.tsbuildinfo',
 	emitDeclarationOnly: true,
 	allowImportingTsExtensions: true,
 	lib: ['es5'],
@@ -87,6 +89,23 @@ test('a build follows edits and deletions, stays failed until it is repaired, an
 	await write('src/votes.ts', 'export const votes = 11;');
 	await build(root);
 	t.regex(await read('build/src/votes.js'), /votes = 11/);
+
+	// A source that was away during a quick build gets its declaration back, although its text and its time are the same.
+	await rename(join(root, 'src/votes.ts'), join(root, 'aside'));
+	await build(root, quick);
+	await rename(join(root, 'aside'), join(root, 'src/votes.ts'));
+	await build(root);
+	t.regex(await read('build/src/votes.d.ts'), /votes = 11/);
+
+	// An import may be written before its file. A text that only looks like one stays as it is.
+	await write(
+		'src/early.ts',
+		'import "./late.ts";\nexport const text = `${1}\nimport "./votes.ts"`;',
+	);
+	await build(root, quick);
+	await write('src/late.ts', 'export {};');
+	await build(root);
+	t.regex(await read('build/src/early.js'), /^import ".\/late.js";[^]*^import ".\/votes.ts"/m);
 
 	await rm(join(root, 'node_modules'));
 	await t.notThrowsAsync(build(root));

@@ -6,6 +6,7 @@ import {
 	type Problem,
 	RingproofError,
 } from '../../core/errors.ts';
+import {unfinishedInstallation} from '../../core/files/installation.ts';
 import {withoutSecrets} from '../../core/secrets.ts';
 import {visibleLine} from '../../core/visible.ts';
 import {visibleText} from '../../report/markup.ts';
@@ -16,9 +17,10 @@ const PROBLEMS_MAX = 50;
 
 /** Prints the error on standard error and returns its exit code. */
 export function tellFailure(error: unknown, terminal: Terminal): ExitCode {
-	if (error instanceof RingproofError) {
-		tellProblems(error.problems, terminal);
-		return error.exitCode;
+	const known = error instanceof RingproofError ? error : unfinishedInstallation(error);
+	if (known !== undefined) {
+		tellProblems(known.problems, terminal);
+		return known.exitCode;
 	}
 	const message = error instanceof Error ? error.message : String(error);
 	terminal.err(`internal error: ${visibleText(message)}`);
