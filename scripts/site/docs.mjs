@@ -27,6 +27,7 @@ const MOVED = {
 	'live-labs': 'engines.html#the-live-lab',
 	names: 'networks.html#host-names',
 	overlays: 'tunnels.html',
+	questions: 'two-sites.html#how-far-apart-may-the-sites-be',
 	reports: 'results.html#reports',
 	scale: 'explore.html#one-search-on-many-machines',
 	simulator: 'engines.html#the-simulator',

@@ -1,14 +1,42 @@
-/** docs/accuracy.md: the regression suite, and each case in which the tool is wrong. */
+/** docs/accuracy.md: the methods behind docs/evidence.md, the regression suite, and each case in which the tool is wrong. */
 import {designCases, type DesignCase, incidents} from './cases.ts';
 import {statementId} from './judge-incident.ts';
 import type {Known} from './known.ts';
 
 export const PAGE = 'docs/accuracy.md';
 
-const INTRODUCTION = `# Regression cases
+const INTRODUCTION = `# Methods and regression cases
+
+## Methods
+
+[The evidence](evidence.md) scored 0.8.0, except for the samples below. A figure stays until a newer sample of its kind replaces it, even if its misses have been fixed.
+Written tests got their expected result before any run.
+
+- **Up to 0.7.0:** the tests over tinc, the random scenarios (\`test/long/drawn-tests.test.ts\` with \`DRAWS=500\`), the library tests, those in version 1, and the 38 excerpts.
+- **Up to 0.5.0:** the 32 varied designs, whose screens two models read without the manual; the scripted mistakes and slips; the 61 ready designs; and the designs on switches (\`npm run task fidelity -- --random 64\`), which have two to four nodes and no storage.
+- **Up to 0.3.0:** vpn-bench's 12 means for three nodes, none of them on OpenVPN; the published pings, of which 41 were new; the compose files, four of them on stand-in images; the 2 ms in a lab (\`npm run bench latency\`); \`plan --stop\`; and the 12 whole logs.
+- **0.1.0:** the other logs, \`plan\`, \`audit\`, the exported designs, the guests' places, the 500 random designs (\`npm run task agreement\`), TCP load (\`npm run task fidelity-load\`), and Linux 6.1 (\`npm run record kernel\` or \`storage\`).
+
+A fault on tunnels (\`npm run task fidelity -- --tunnels short\` or \`long\`) runs once in the lab, and with five seeds in the simulator. The two agree unless
+a time of the lab lies outside the seeds' range by more than a quarter and 5 s. Robustness is from the tasks \`mutation\`, \`fuzz\` and \`soak\`, on earlier releases.
+Speed is the processor time for a cluster with Ceph, from one run of \`npm run bench growth\` on two cores with Node.js 20.
+
+These times were compared singly:
+
+| case | live | simulated |
+| --- | --- | --- |
+| Ceph blocks writes after a power loss | 24 to 32 s | 25 to 39 s |
+| the same with 2 hosts and default reporters | over 1022 s | 902 s |
+| Pacemaker restarts the guest of an isolated node | 12.1 s | 9.5 s |
+| OpenFabric after a lost link | 0.1 to 2.1 s | 0.1 to 1.1 s |
+| ucarp takes over, with an \`advskew\` of 100 | 2.6 to 4.9 s | 2.9 to 4.7 s |
+| tinc reroutes, with default timers | 53 s, 63 s | 5 to 70 s |
+| WireGuard returns after a cut of 190 s | 2 of 20 after more than 9 s | up to 5.4 s |
+
+## Regression cases
 
 The rules were fitted to the model-written, model-labelled cases in \`test/fixtures/reality\`, so these figures only show that nothing
-broke. [Evidence](evidence.md) has the first tries. \`npm run task accuracy\` runs the cases and generates this page.
+broke. \`npm run task accuracy\` runs the cases and generates this page.
 
 - A flawed design counts when it is refused, not ready or inconclusive, and the error or a check that did not pass names the flaw.
   Where a case says so, a named risk is enough.
