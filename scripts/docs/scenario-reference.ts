@@ -76,8 +76,12 @@ function commonKeys(): Schema {
 
 function faultSection({kind, description, accepts, params}: Fault): string {
 	const targets = accepts.map(word => `\`${word}\``).join(', ');
-	const own = Object.keys(params.shape).length === 0 ? '' : `\n${keyTable(jsonSchema(params))}`;
-	return `### \`fault: ${kind}\`\n\n${description} Takes: ${targets}.\n${own}`;
+	const opening = `### \`fault: ${kind}\`\n\n${description} Takes: ${targets}.`;
+	if (Object.keys(params.shape).length === 0) return `${opening}\n`;
+	const keys = keyTable(jsonSchema(params));
+	const first = FAULTS.find(other => keyTable(jsonSchema(other.params)) === keys)?.kind ?? kind;
+	if (first === kind) return `${opening}\n\n${keys}`;
+	return `${opening} It has the keys of [\`${first}\`](#fault-${first}).\n`;
 }
 
 function otherSection(schema: z.ZodType): string {
@@ -126,15 +130,12 @@ function predictedBy(scenario: string): string {
 
 function suiteTable(): string {
 	const rows = [...DEFAULT_SUITE, ...FURTHER_SCENARIOS].map(name => {
-		const {title, purpose} = findScenario(name);
+		const {title} = findScenario(name);
 		const inSuite = (DEFAULT_SUITE as readonly string[]).includes(name) ? 'yes' : predictedBy(name);
-		return [`\`${name}\``, inSuite, title, purpose];
+		return [`\`${name}\``, inSuite, title];
 	});
-	return section(
-		'Shipped scenarios',
-		['name', 'in the default suite', 'what happens', 'what for'],
-		rows,
-	);
+	const list = section('Shipped scenarios', ['name', 'in the default suite', 'what happens'], rows);
+	return `${list}\nEach is a file in [\`scenarios\`](../../scenarios/), with its purpose and its steps.\n`;
 }
 
 function jsonSchema(schema: z.ZodType): Schema {
