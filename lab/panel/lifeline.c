@@ -36,6 +36,7 @@ static const char *lab_name;
 static atomic_bool stays;
 static _Atomic nanos stall;
 static _Atomic nanos stalled_at;
+static _Atomic nanos looked_at;
 static pthread_mutex_t lock = PTHREAD_MUTEX_INITIALIZER;
 static struct guarded *guarded;
 
@@ -66,7 +67,7 @@ static bool file_holds(pid_t pid, const char *name, const char *bytes, size_t le
 }
 
 /* The name comes first because reading the arguments of a process that hangs would hang too. */
-static bool is_device(pid_t pid)
+bool lifeline_is_device(pid_t pid)
 {
 	char words[sizeof LAUNCHER + LAB_NAME_BYTES];
 	int length = snprintf(words, sizeof words, "%s%c%s", LAUNCHER, 0, lab_name);
@@ -84,7 +85,7 @@ static void end_devices(void)
 		pid_t pid = atoi(entry->d_name);
 		int pid_fd = pid > 0 ? (int)syscall(SYS_pidfd_open, pid, 0) : -1;
 		if (pid_fd >= 0) {
-			if (is_device(pid)) {
+			if (lifeline_is_device(pid)) {
 				end_process(pid, pid_fd);
 			}
 			close(pid_fd);
@@ -112,7 +113,8 @@ static bool watch_input(void)
 {
 	struct pollfd input = {.fd = stays ? -1 : STDIN_FILENO, .events = POLLIN};
 	char ignored[256];
-	nanos due = clock_monotonic() + LOOK;
+	looked_at = clock_monotonic();
+	nanos due = looked_at + LOOK;
 	int ready = poll(&input, 1, LOOK_MS);
 	nanos now = clock_monotonic();
 	/* Real-time processes leave others 50 ms of each second, so no single wait is long: late looks add up. */
@@ -139,6 +141,7 @@ bool lifeline_start(const char *lab)
 {
 	pthread_t thread;
 	lab_name = lab;
+	looked_at = clock_monotonic();
 	errno = pthread_create(&thread, NULL, watch, NULL);
 	return errno == 0 && pthread_detach(thread) == 0;
 }
@@ -184,4 +187,11 @@ void lifeline_stay(void)
 nanos lifeline_stall(void)
 {
 	return clock_monotonic() - stalled_at < STALL_KEPT ? stall : 0;
+}
+
+nanos lifeline_starvation(void)
+{
+	nanos due = looked_at + LOOK;
+	nanos now = clock_monotonic();
+	return lifeline_stall() + (now > due ? now - due : 0);
 }

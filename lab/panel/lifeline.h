@@ -24,4 +24,10 @@ void lifeline_stay(void);
 /* For how long the watching thread, which has no real-time priority, hardly ran, if that was in the last two seconds. */
 nanos lifeline_stall(void);
 
+/* The same with the wait that is still going on, for a caller that runs while that thread does not. */
+nanos lifeline_starvation(void);
+
+/* Whether this is the first process of one of the lab's devices. */
+bool lifeline_is_device(pid_t pid);
+
 #endif

@@ -10,6 +10,7 @@
 #include "live.h"
 
 #include "lifeline.h"
+#include "overload.h"
 #include "tap.h"
 
 #include <errno.h>
@@ -251,6 +252,11 @@ static bool start(struct live *live, const struct options *options, struct failu
 		return false;
 	}
 	realtime_enter(&live->realtime, options->realtime);
+	/* The thread inherits the control group in which real time was granted. */
+	if (options->lab && live->realtime.fifo && !overload_start()) {
+		return fail(failure, "no-threads", "The helper threads cannot be started: %s.",
+			strerror(errno));
+	}
 	return true;
 }
 

@@ -22,21 +22,21 @@
 
 #define NOTE(text, ...) snprintf(text, sizeof text, __VA_ARGS__)
 
-static bool request_fifo(void)
+static bool request_fifo(int priority)
 {
-	struct sched_param parameters = {.sched_priority = PRIORITY};
+	struct sched_param parameters = {.sched_priority = priority};
 	return sched_setscheduler(0, SCHED_FIFO, &parameters) == 0;
 }
 
 static void enter_fifo(struct realtime *realtime)
 {
-	realtime->fifo = request_fifo();
+	realtime->fifo = request_fifo(PRIORITY);
 	if (realtime->fifo) {
 		NOTE(realtime->fifo_note, "granted");
 		return;
 	}
 	int refused = errno;
-	if (refused == EPERM && cgroup_join_root_cpu((pid_t)syscall(SYS_gettid)) && request_fifo()) {
+	if (refused == EPERM && cgroup_join_root_cpu((pid_t)syscall(SYS_gettid)) && request_fifo(PRIORITY)) {
 		realtime->fifo = true;
 		NOTE(realtime->fifo_note, "granted in the root cpu control group");
 		return;
@@ -44,6 +44,11 @@ static void enter_fifo(struct realtime *realtime)
 	NOTE(realtime->fifo_note,
 		"refused: %s; needs SYS_NICE outside a user namespace, and a real-time budget in the cpu control group",
 		strerror(refused));
+}
+
+bool realtime_enter_above_relay(void)
+{
+	return request_fifo(PRIORITY + 1);
 }
 
 int realtime_lend(pid_t pid)

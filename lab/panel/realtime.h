@@ -25,4 +25,7 @@ int realtime_lend(pid_t pid);
 
 void realtime_write(const struct realtime *realtime, struct out *out, const char *key);
 
+/* For a further thread of a panel that has real-time scheduling: it then comes before the thread that relays frames. */
+bool realtime_enter_above_relay(void);
+
 #endif

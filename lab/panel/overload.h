@@ -1,0 +1,13 @@
+/*
+ * Keeps a lab from taking all processors at real-time priority. The host's other processes would stand still, among them the lab's
+ * owner and the Docker daemon, and nobody could end the lab.
+ */
+#ifndef RINGPROOF_OVERLOAD_H
+#define RINGPROOF_OVERLOAD_H
+
+#include <stdbool.h>
+
+/* Starts the thread that makes the lab's processes ordinary ones for some seconds, whenever ordinary ones starve because of them. */
+bool overload_start(void);
+
+#endif
