@@ -4,6 +4,7 @@ import {requireAble, wholeLack} from '../app/lacks.ts';
 import type {MakeEngine, ProveOptions} from '../app/prove/prove.ts';
 import {EXIT, isFailure, RingproofError} from '../core/errors.ts';
 import {storesLeftOut} from '../engines/docker/lab-network.ts';
+import {ENGINES_DISAGREE, LAB_TOO_LARGE} from '../engines/docker/self-check/codes.ts';
 import type {EngineKind} from '../engines/interface/engine.types.ts';
 import type {Network} from '../model/network/network.types.ts';
 import type {Guard} from './interruption.ts';
@@ -43,13 +44,19 @@ export async function onChosenEngines<Result>(
 		return await work(chosen);
 	} catch (error) {
 		const mayFallBack = demand.choice === 'auto' && !demand.guard.signal.aborted;
-		if (!mayFallBack || !(error instanceof RingproofError) || !startFailures.has(error)) {
+		if (!mayFallBack || !(error instanceof RingproofError) || !leavesItToSimulator(error)) {
 			throw error;
 		}
 		const why = error.problems.map(({message, remedy = ''}) => `${message} ${remedy}`.trim());
 		const note = `Simulated, because the live lab did not start: ${why.join(' ')}`;
 		return work({kinds: ['simulator'], notes: [note]});
 	}
+}
+
+/** A lab that contradicts the simulator may have found a flaw, so the simulator must not answer in its place. */
+function leavesItToSimulator(error: RingproofError): boolean {
+	const has = (wanted: string): boolean => error.problems.some(({code}) => code === wanted);
+	return has(LAB_TOO_LARGE) || (startFailures.has(error) && !has(ENGINES_DISAGREE));
 }
 
 /** Chooses the engines without running anything. Throws with all that a requested engine lacks for the network (exit code 69). */

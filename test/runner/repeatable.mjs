@@ -26,6 +26,7 @@ export const REPEATABLE = [
 			'contract/ceph',
 			'contract/pacemaker',
 			'live/ceph',
+			'live/company',
 			'live/gluster',
 			'live/gluster-leases',
 			'live/iscsi',

@@ -4,8 +4,10 @@ import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
-import {NEVER_FORMED} from '../../engines/scenario/runner.ts';
+import {isSkippedAsNotUp} from '../../engines/scenario/not-up.ts';
+import {isTest} from '../../judge/scoring/tests/assess-run.ts';
 import {distrustOf} from '../../judge/scoring/trust.ts';
+import {hasCertainFailure, takesFailureBack} from './certain-failure.ts';
 import {runPlanned, type PlannedWork, type Ran} from './run-planned.ts';
 
 export type MeasuredAgain = Ran & {
@@ -23,10 +25,7 @@ type Request = {
 /** After so many second runs that stalled as well, the host is taken to stay overloaded. */
 const STALLED_AGAIN_MAX = 2;
 
-/**
- * A scenario that is skewed again stays as it was, and so does one in which data diverged, a container crashed or stayed unhealthy, or a command
- * gave a wrong answer: no later run takes that back.
- */
+/** A scenario that is skewed again stays as it was, and so does one with a failure that the host's load does not explain. */
 export async function measureAgain(
 	first: Ran,
 	{work, freshEngine, includesTimes}: Request,
@@ -35,7 +34,9 @@ export async function measureAgain(
 	const hasStalled = (run: ScenarioRun): boolean => stallOf(network, run) !== null;
 	const isSpoilt = (run: ScenarioRun): boolean =>
 		includesTimes ? distrustOf(network, run) !== null : hasStalled(run);
-	const spoilt = first.runs.filter(run => isSpoilt(run) && !hasDiverged(run)).map(({id}) => id);
+	const spoilt = first.runs
+		.filter(run => isSpoilt(run) && !hasCertainFailure(network, run))
+		.map(({id}) => id);
 	if (spoilt.length === 0) {
 		return {...first, notes: []};
 	}
@@ -44,7 +45,7 @@ export async function measureAgain(
 		text: `Running ${spoilt.join(', ')} once more, alone: the host was busy.`,
 	});
 	// A lab whose cluster did not form skips its other scenarios.
-	const skipped = first.runs.filter(({reason}) => reason === NEVER_FORMED).map(({id}) => id);
+	const skipped = first.runs.filter(isSkippedAsNotUp).map(({id}) => id);
 	const again = plans.filter(({id}) => spoilt.includes(id) || skipped.includes(id));
 	const second: ScenarioRun[] = [];
 	function* queue(): Generator<PlannedRun> {
@@ -60,9 +61,14 @@ export async function measureAgain(
 		queue: queue(),
 		onRun: run => second.push(run),
 	}).catch(ignoreUnavailable);
-	const good = new Map(
-		second.filter(run => run.events.length > 0 && !isSpoilt(run)).map(run => [run.id, run]),
-	);
+	const mayReplace = (run: ScenarioRun): boolean =>
+		run.events.length > 0 &&
+		!isSpoilt(run) &&
+		!first.runs.some(
+			earlier =>
+				earlier.id === run.id && !isTest(earlier) && takesFailureBack(network, [earlier, run]),
+		);
+	const good = new Map(second.filter(mayReplace).map(run => [run.id, run]));
 	return {
 		...first,
 		runs: first.runs.map(run => good.get(run.id) ?? run),
@@ -75,15 +81,6 @@ export async function measureAgain(
 					],
 	};
 }
-
-const hasDiverged = ({events}: ScenarioRun): boolean =>
-	events.some(
-		event =>
-			(event.kind === 'storage' && event.state === 'split-brain') ||
-			(event.kind === 'container' && event.state === 'crashed') ||
-			(event.kind === 'health' && event.afterRepair !== undefined && !event.isHealthy) ||
-			(event.kind === 'command' && !event.isMet && !event.isLate),
-	);
 
 /** A second lab that fails does not undo the first proof. */
 function ignoreUnavailable(error: unknown): void {

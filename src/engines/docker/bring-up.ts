@@ -4,7 +4,6 @@ import type {Network} from '../../model/network/network.types.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {diskServer} from '../../model/network/queries/disk-server.ts';
 import {userRoutes} from '../../model/network/queries/user-routes.ts';
-import {serversWithStrictArp} from '../../model/network/queries/shared-segments.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {addCable, shareNicQueues} from './panel/wiring.ts';
 import {capturesOf, type Captures} from './panel/captures.ts';
@@ -21,7 +20,7 @@ import {mountsVolumes} from './lab-network.ts';
 import {missingFeatures} from './layer2/kernel-features.ts';
 import {neededFeatures} from './layer2/lacks.ts';
 import {updateMlag} from './layer2/mlag-control.ts';
-import {hasUserSpacePorts, usesOpenVswitch} from './layer2/server-steps.ts';
+import {hasStrictArp} from './layer2/server-steps.ts';
 import {awaitBonds, awaitSpanningTrees} from './layer2/settled.ts';
 import {latenessOf} from './panel/lateness.ts';
 import {machineLoad} from './machine-load.ts';
@@ -31,6 +30,8 @@ import {CONTAINERS_AT_ONCE, inParallel} from './parallel.ts';
 import {beginStartUp, endStartUp} from './processes/start-up.ts';
 import {realTimeBy} from './panel/real-time.ts';
 import {labClusterDaemons} from './pacemaker/runs.ts';
+import {watchCapacity} from './self-check/capacity.ts';
+import {checkPaths} from './self-check/check-paths.ts';
 import {surveyMachine, type Survey} from './survey.ts';
 import {FULL_SCALE} from './traffic/scale.ts';
 import {watchContainers} from './watch.ts';
@@ -42,6 +43,10 @@ export type LiveLab = Lab & {
 	readonly captures: Captures;
 	readonly image: string;
 	readonly survey: Survey;
+	/** Resolves when every path that the forecast has carries packets. That can be seconds after the bring-up, which does not wait for it. */
+	pathsWork: Promise<void>;
+	/** To be called when the lab is ready for its first fault. Until then, one that is too large for its host is ended. */
+	endCapacityWatch: () => void;
 	/** Closes the connections to the lab. Its panel then stops the containers, unless it was told to stay. */
 	readonly close: () => void;
 };
@@ -94,12 +99,24 @@ export async function bringUp(options: BringUpOptions): Promise<LiveLab> {
 		onProgress(`starting ${network.devices.length} containers`);
 		lab = await assemble(options, {identity, survey, panel});
 		beginStartUp(lab);
-		await wireAndStart(lab, onProgress);
+		lab.endCapacityWatch = watchCapacity(lab);
+		await unlessLabFails(lab, wireAndStart(lab, onProgress));
 		endStartUp(lab);
 		return lab;
 	} catch (error) {
 		(lab?.close ?? panel.release)();
 		throw error;
+	}
+}
+
+/** Rejects as soon as the lab has failed, which a command that waits in a container would not notice. */
+async function unlessLabFails({journal}: Lab, work: Promise<void>): Promise<void> {
+	let isOver = false;
+	const over = {title: 'the bring-up is over', holds: () => isOver, isTimed: true} as const;
+	try {
+		await Promise.race([work, journal.waitFor(over, Infinity)]);
+	} finally {
+		isOver = true;
 	}
 }
 
@@ -144,7 +161,10 @@ async function assemble(
 		load: machineLoad(machine),
 		traffic: {scale: FULL_SCALE, connections: [], isOpen: true},
 		captures: capturesOf(panel, captures),
+		pathsWork: Promise.resolve(),
+		endCapacityWatch: () => undefined,
 		close: () => {
+			lab.endCapacityWatch();
 			lab.traffic.isOpen = false;
 			watch.stop();
 			lab.load.stop();
@@ -178,11 +198,16 @@ async function wireAndStart(lab: LiveLab, onProgress: (text: string) => void): P
 	if (needsTunnels(network)) {
 		await tunnels;
 	}
-	await Promise.all([tunnels, startWorkload(lab)]);
+	const workload = startWorkload(lab);
+	const {ofCorosync, ofAll} = checkPaths({lab, onProgress}, {tunnels, workload});
+	lab.pathsWork = ofAll;
+	ofAll.catch(lab.journal.fail);
+	await Promise.all([tunnels, workload]);
 	if (network.cluster !== null) {
 		await configureCluster(lab, network.cluster);
 		await issueCertificates(lab, network.cluster);
 	}
+	await ofCorosync;
 }
 
 async function startTunnels(lab: LiveLab): Promise<void> {
@@ -242,10 +267,8 @@ async function createNodes(
 					identity,
 					routes: runsFrr(network, device.id),
 					managesGuests: labClusterDaemons(network, device.id).includes('pacemaker'),
-					sharesNics:
-						serversWithStrictArp(network).has(device.id) ||
-						usesOpenVswitch(network, device) ||
-						hasUserSpacePorts(device),
+					// A switch's ports are plugged anew when cables are swapped, and forget their own settings then.
+					sharesNics: device.kind === 'switch' || hasStrictArp(network, device),
 					isGateway: gateways.has(device.id),
 				}),
 			),

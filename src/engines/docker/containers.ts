@@ -86,10 +86,7 @@ export const NODE_MEMORY_BYTES_MAX = 2 * 2 ** 30;
 
 export type DeviceSpecOptions = {
 	readonly identity: RunIdentity;
-	/**
-	 * Whether each interface answers ARP only for its own addresses. That is needed if the export sets it, or if the
-	 * kernel still sees the NICs of Open vSwitch or of a user-space driver.
-	 */
+	/** Whether each interface answers ARP only for its own addresses. */
 	readonly sharesNics: boolean;
 	/** Whether the server routes between guests and their users. */
 	readonly isGateway?: boolean;

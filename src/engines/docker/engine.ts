@@ -77,6 +77,7 @@ export function createDockerEngine(
 		noteHostLoad: () => noteHostLoad(session),
 		lacks: () => findLacks(client, options.network),
 		up: () => up(session),
+		untilPathsWork: () => lab().pathsWork,
 		startCluster: nodes => startClusterOn(lab(), nodes),
 		stopCluster: nodes => stopClusterOn(lab(), nodes),
 		corosyncFiles: liveCorosyncFiles(lab),
@@ -201,7 +202,12 @@ async function downAfter(session: Session): Promise<void> {
 async function changeFaults(session: Session, edit: () => void): Promise<void> {
 	const before = activeEffects(session);
 	edit();
-	await enact(liveLab(session), {before, after: activeEffects(session)});
+	const after = activeEffects(session);
+	const lab = liveLab(session);
+	// A fault would silence a path that is still being checked.
+	await lab.pathsWork;
+	lab.endCapacityWatch();
+	await enact(lab, {before, after});
 }
 
 /** Changes the faults unless the lab has ended. A reset server may finish its boot after that. */
@@ -237,6 +243,9 @@ function followBringUp(session: Session, edge: 'begin' | 'end'): void {
 	const {live} = session;
 	if (live !== null && !session.isStarted) {
 		session.isStarted = edge === 'end';
+		if (session.isStarted) {
+			live.endCapacityWatch();
+		}
 		(edge === 'begin' ? beginStartUp : endStartUp)(live);
 	}
 }

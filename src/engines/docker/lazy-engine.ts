@@ -42,6 +42,7 @@ export function lazyDockerEngine(options: EngineOptions): DockerEngine {
 		noteHostLoad: () => real?.noteHostLoad(),
 		lacks: later(engine => engine.lacks),
 		up: later(engine => engine.up),
+		untilPathsWork: later(engine => async () => engine.untilPathsWork?.()),
 		startCluster: later(engine => engine.startCluster),
 		stopCluster: later(engine => engine.stopCluster),
 		corosyncFiles: {

@@ -38,6 +38,8 @@ export type Engine = {
 	readonly lacks: () => Promise<readonly Lack[]>;
 	/** Creates the devices, cables and overlays, and gives the tunnels time to connect. It starts no cluster daemon. */
 	readonly up: () => Promise<void>;
+	/** After `up`, a live lab goes on checking its paths. This waits for the end of that, and fails if one stays silent. */
+	readonly untilPathsWork?: () => Promise<void>;
 	/** Starts the cluster's daemons on these nodes (and qnetd on the arbiter) from a clean state, as at boot. */
 	readonly startCluster: (nodes: readonly DeviceId[]) => Promise<void>;
 	/** Stops the cluster on these nodes in an orderly way, and discards their state. */

@@ -11,7 +11,6 @@
  */
 import {EXIT, RingproofError} from '../../core/errors.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {formatDurationMs} from '../../core/units.ts';
 import type {Composed} from '../interface/containers.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import type {Engine} from '../interface/engine.types.ts';
@@ -31,6 +30,7 @@ import {AS_WRITTEN, fileRules} from './driver/version-1.ts';
 import {versionTwoRules} from './driver/version-2.ts';
 import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
+import {notUpReason, skippedReason} from './not-up.ts';
 import {briefRecoveryMs, type Patience, patienceFor, recoveryMs} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {warmUp} from './warm-up.ts';
@@ -150,8 +150,7 @@ async function perform(
 	// A cluster that did not form before the first fault will not form after the repair either.
 	const mayBeWhole = session.condition === 'whole' || started.size < listedMembers(lab).length;
 	if (session.condition !== 'whole' && needsWhole(plan, lab)) {
-		const limit = formatDurationMs(patience.formLimitMs);
-		return {reason: `The cluster did not form before the first fault, within ${limit}.`};
+		return {reason: notUpReason(lab, patience.formLimitMs)};
 	}
 	let endedEarly = false;
 	// If the steps leave nothing to repair, the time for the recovery counts from their end.
@@ -216,6 +215,7 @@ async function checkServices(plan: PlannedRun, session: Session, sinceMs: number
 async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId>> {
 	const {lab} = session;
 	const nodes = await bringUp(plan, session);
+	await lab.engine.untilPathsWork?.();
 	if (plan.compose !== undefined) {
 		lab.announce('starting your services');
 	}
@@ -362,10 +362,8 @@ async function inPhase<T>({engine}: ScenarioLab, phase: Phase, work: () => Promi
 	}
 }
 
-export const NEVER_FORMED = 'Skipped: the cluster never formed.';
-
 function nothingToBreak(plan: PlannedRun, {failedStarts, lab}: Session): string | null {
-	return failedStarts >= FAILED_STARTS_MAX && needsWhole(plan, lab) ? NEVER_FORMED : null;
+	return failedStarts >= FAILED_STARTS_MAX && needsWhole(plan, lab) ? skippedReason(lab) : null;
 }
 
 /** Whether a fault is meant to hit the whole cluster while it runs. */

@@ -22,7 +22,7 @@ export type StorageGap = {
 
 export const storageGaps = onceEach((network: Network): readonly StorageGap[] =>
 	sharedStores(network).flatMap(store =>
-		[...store.traffic, otherEndsOf(store), ...sideTrafficOf(store)].flatMap(traffic => {
+		trafficOf(store).flatMap(traffic => {
 			const pairs = unjoinedEnds(network, traffic);
 			const pair = oddPair(pairs);
 			const ends = [...new Set([...traffic.tos, ...traffic.froms])];
@@ -32,6 +32,13 @@ export const storageGaps = onceEach((network: Network): readonly StorageGap[] =>
 );
 
 type Traffic = Pick<StorageTraffic, 'froms' | 'tos' | 'needsOnePeer'>;
+
+/** Returns all sets of a store's ends that have to exchange packets. */
+export const trafficOf = (store: Store): readonly Traffic[] => [
+	...store.traffic,
+	otherEndsOf(store),
+	...sideTrafficOf(store),
+];
 
 function unjoinedEnds(network: Network, {froms, tos, needsOnePeer}: Traffic): readonly EndPair[] {
 	const pairs = froms.flatMap(from => tos.map((to): EndPair => [from, to]));

@@ -5,6 +5,7 @@ import {USUAL_MIIMON_MS} from '../../model/network/bond-timing.ts';
 import type {BondPort, BridgePort, PortStack, PortVlans} from '../../model/network/layer2.types.ts';
 import type {Network, Port, Server} from '../../model/network/network.types.ts';
 import {routedKernel} from '../../model/network/queries/routed-hops.ts';
+import {serversWithStrictArp} from '../../model/network/queries/shared-segments.ts';
 import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {routeCommands} from '../../model/overlays/_common.ts';
 import {mainFileStanzas} from './tunnel-stanzas.ts';
@@ -35,7 +36,8 @@ export function interfacesText(
 /** Returns the options of an interface that is part of a routed mesh, or leads to a static route's next hop. */
 function routedOptions(network: Network, server: Server, {name}: Port): readonly string[] {
 	const own = network.routing?.servers.find(({device}) => device === server.id)?.address ?? '';
-	const {borrowing, fixed} = routedKernel(network, server);
+	const hasStrictArp = serversWithStrictArp(network).has(server.id);
+	const {borrowing, fixed} = routedKernel(network, server, hasStrictArp);
 	return [
 		...(borrowing.includes(name) ? [`address ${own}/${addressBits(own)}`] : []),
 		...fixed

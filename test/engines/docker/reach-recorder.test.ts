@@ -10,7 +10,7 @@ const ROUTE = {node: deviceId('pve1'), service: 'shop'};
 function answeredRoute() {
 	let nowMs = 1000;
 	const journal = {...openLiveJournal(), nowMs: () => nowMs};
-	const recorder = reachRecorder(journal, ROUTE);
+	const recorder = reachRecorder(journal, {node: ROUTE.node, services: [ROUTE.service]});
 	recorder.onStart();
 	recorder.onAnswer(nowMs);
 	return {

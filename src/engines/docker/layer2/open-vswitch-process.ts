@@ -48,6 +48,7 @@ export async function startSwitching(lab: Lab, node: LabNode): Promise<void> {
 			command: VSWITCHD,
 			reader,
 			onEvent: onPortChange,
+			isOfDesign: device.kind === 'server',
 		});
 		const question = ['test', '-s', '/run/openvswitch/ovs-vswitchd.pid'] as const;
 		await awaitServing(lab, node, {name: 'ovs-vswitchd', question});

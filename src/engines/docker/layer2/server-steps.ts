@@ -10,6 +10,7 @@
 import type {BridgePort, PortStack} from '../../../model/network/layer2.types.ts';
 import type {Device, Network, Overlay, Port, Server} from '../../../model/network/network.types.ts';
 import {namesBelow} from '../../../model/network/queries/lookup.ts';
+import {serversWithStrictArp} from '../../../model/network/queries/shared-segments.ts';
 import {isOpenVswitchPort} from '../../../model/overlays/index.ts';
 import type {MissingFeatures} from './kernel-features.ts';
 import {kernelBond, linuxBridge} from './linux-bridge.ts';
@@ -48,15 +49,12 @@ export function usesOpenVswitch(network: Network, device: Network['devices'][num
 				(device.ports.some(isOvsBridge) || tunnelNics(network, device).length > 0);
 }
 
-/** Whether a user-space bond or VLAN filter may use one of the device's NICs. The kernel then sees that NIC's frames too. */
-export function hasUserSpacePorts({ports}: Device): boolean {
-	const bridged = ports.flatMap(({over}) => (over?.kind === 'bridge' ? over.ports : []));
-	return ports.some(
-		({over, vlans}) =>
-			over?.kind === 'bond' ||
-			vlans !== null ||
-			(over?.kind === 'vlan' && bridged.includes(over.port)),
-	);
+/**
+ * Whether the device answers ARP only on the interface that has the address. The export sets that where the design needs it. The
+ * lab also needs it beside Open vSwitch in user space, because the kernel still sees the frames of its ports.
+ */
+export function hasStrictArp(network: Network, device: Device): boolean {
+	return serversWithStrictArp(network).has(device.id) || usesOpenVswitch(network, device);
 }
 
 /** Returns the bonds, bridges and VLANs in the order of creation, each after the ports that it is built on. */

@@ -47,6 +47,7 @@ export function userSpaceBond(
 	];
 	return [
 		...tapDevice(own),
+		...ports.map(withoutArp),
 		{tool: 'rp-bond', words: [...options, MODES[mode], own.name, ...ports]},
 	];
 }
@@ -78,9 +79,13 @@ export function userSpaceFilter(
 	];
 	return [
 		...tapDevice({...port, name}),
+		withoutArp(port.name),
 		{tool: 'rp-vlan', words: ['port', name, port.name, ...vlans]},
 	];
 }
+
+/** The kernel still sees the frames of a port that a process has taken over, and would answer ARP with that port's MAC address. */
+const withoutArp = (port: string): ToolCall => ip('link', 'set', 'dev', port, 'arp', 'off');
 
 const tapDevice = ({name, mac, mtuBytes}: Interface): readonly ToolCall[] => [
 	ip('tuntap', 'add', 'dev', name, 'mode', 'tap'),

@@ -107,7 +107,7 @@ function watchAgents(lab: Lab, node: LabNode): ReturnType<typeof createObserver>
 		const change = {kind: 'holder', node: id, of: `service:${name}`, held: isHeld} as const;
 		recordStampedChange(journal, change, atMs);
 	};
-	return createObserver(node, {
+	return createObserver(lab, node, {
 		name: 'watch-pacemaker',
 		command: FOLLOW,
 		onLine: line => {

@@ -1,12 +1,16 @@
 /** What answers the probes of other nodes. */
-import type {StackEnd} from '../../../model/network/workload.types.ts';
+import type {DeviceId} from '../../../core/ids.ts';
 import {startDaemon} from '../processes/daemons.ts';
 import {canRun, nodeOf, type Lab} from '../lab.ts';
 import {CONTAINERS_AT_ONCE, inParallel} from '../parallel.ts';
 
 /** Each node answers probes from the first one on until its container ends. */
-export async function startResponders(lab: Lab, ends: readonly StackEnd[]): Promise<void> {
-	await inParallel(ends, CONTAINERS_AT_ONCE, async ({device}) => {
+export async function startResponders(
+	lab: Lab,
+	ends: readonly {readonly device: DeviceId}[],
+): Promise<void> {
+	const devices = [...new Set(ends.map(({device}) => device))];
+	await inParallel(devices, CONTAINERS_AT_ONCE, async device => {
 		const node = nodeOf(lab, device);
 		if (!canRun(node) || node.responder !== null) {
 			return;

@@ -4,7 +4,8 @@ import type {Stamped} from '../corosync/corosync-log.ts';
 import type {Words} from './exec.ts';
 import type {Lab, LabNode} from '../lab.ts';
 import {awaitSubscription} from './netlink-monitor.ts';
-import {logRecorder} from '../records.ts';
+import {lastLogLines, logRecorder} from '../records.ts';
+import {watchInstrument} from './instruments.ts';
 import {watchStart} from './start-up.ts';
 
 export type Followed = {
@@ -14,12 +15,14 @@ export type Followed = {
 	readonly reader: (line: string) => Stamped | null;
 	/** Called after each event is in the history. */
 	readonly onEvent?: (lab: Lab) => void;
+	/** Whether the real server runs it too. Any other process is the lab's own, and its end breaks the lab. */
+	readonly isOfDesign?: boolean;
 };
 
 export async function follow(
 	lab: Lab,
 	node: LabNode,
-	{name, command, reader, onEvent}: Followed,
+	{name, command, reader, onEvent, isOfDesign = false}: Followed,
 ): Promise<void> {
 	const {journal} = lab;
 	const record = logRecorder(lab, node, name);
@@ -37,6 +40,10 @@ export async function follow(
 		},
 	});
 	watchStart(lab, node, {run, programs: [name], isExpectedEnd: () => false});
+	if (!isOfDesign) {
+		watchInstrument(lab, node, {run, lastLine: () => lastLogLines(node, [name], 1).join('')});
+		return;
+	}
 	void run.ended.then(exitCode => {
 		if (!node.ending) {
 			journal.record({

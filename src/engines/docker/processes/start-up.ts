@@ -48,7 +48,8 @@ export function endStartUp(lab: Lab): void {
 	}
 }
 
-const CONTAINER_GONE = -1;
+/** The exit code of a process whose container died first. */
+export const CONTAINER_GONE = -1;
 
 /** Follows a daemon that has just been started. */
 export function watchStart(lab: Lab, node: LabNode, started: Started): void {

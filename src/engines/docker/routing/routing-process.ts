@@ -1,10 +1,10 @@
-/** Runs FRR's two daemons on a routing server, and follows the routes that they install. */
+/** Runs FRR's daemons on a routing server, and follows the routes that they install. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {neighbourHops, routingDaemon} from '../../../model/network/queries/routed-hops.ts';
 import type {Routing, RoutingServer} from '../../../model/network/routing.types.ts';
-import {executeOrThrow, type Words} from '../processes/exec.ts';
+import {executeOrThrow, executeOwn, type Words} from '../processes/exec.ts';
 import {putFiles} from '../files.ts';
 import {follow, followMonitor} from '../processes/followed-process.ts';
 import {awaitServing} from '../processes/start-up.ts';
@@ -28,6 +28,8 @@ const CONFIGURE: Words = [...AS_FRR, 'vtysh', '-f', CONFIG];
 
 /** FRR's daemons are ready within a second. */
 const READY_MS_MAX = 20_000;
+
+const HAS_MANAGER: Words = ['test', '-x', '/usr/lib/frr/mgmtd'];
 
 const ROUTE_MONITOR: Words = ['ip', '-tshort', 'monitor', 'route'];
 
@@ -67,9 +69,11 @@ export async function startRouting(lab: Lab, node: LabNode): Promise<void> {
 	await executeOrThrow(node.container, CLEAR);
 	// zebra installs the routing daemon's routes in the kernel.
 	const router = routingDaemon(frr.routing);
-	for (const name of ['zebra', router]) {
+	// From FRR 9 on there is mgmtd, without which zebra keeps a tenth of a processor busy with attempts to connect to it.
+	const hasManager = (await executeOwn(node.container, HAS_MANAGER)).exitCode === 0;
+	for (const name of [...(hasManager ? ['mgmtd'] : []), 'zebra', router]) {
 		const command = [`/usr/lib/frr/${name}`, '--log', 'stdout', '--log-level', 'info'] as const;
-		await follow(lab, node, {name, command, reader: () => null});
+		await follow(lab, node, {name, command, reader: () => null, isOfDesign: true});
 		const question: Words = [...AS_FRR, 'test', '-S', `/run/frr/${name}.vty`];
 		await awaitServing(lab, node, {name, question, limitMs: READY_MS_MAX});
 	}

@@ -1,9 +1,11 @@
 /** One flow as a TCP connection between two iperf3 processes. */
 import type {DeviceId} from '../../../core/ids.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 import type {Flow} from '../../../model/network/traffic.types.ts';
 import {canRun, nodeOf, type Lab} from '../lab.ts';
 import {startDaemon, type DaemonRun} from '../processes/daemons.ts';
 import {execute, type Words} from '../processes/exec.ts';
+import {spareAddress} from '../spare-addresses.ts';
 import type {FlowConnection, Received} from './traffic.types.ts';
 
 type Options = {
@@ -32,7 +34,7 @@ export function connect(lab: Lab, flow: Flow, options: Options): FlowConnection 
 			};
 		}
 	};
-	const {receiver, sender} = endsOf(flow, options);
+	const {receiver, sender} = endsOf(lab.network, flow, options);
 	const stops = [
 		keepRunning(lab, {...receiver, name: `flow-${options.index}-receiver`, onLine}),
 		keepRunning(lab, {...sender, name: `flow-${options.index}-sender`, onLine: () => undefined}),
@@ -54,11 +56,13 @@ type End = {
 };
 
 function endsOf(
+	network: Network,
 	{from, to, address}: Flow,
 	{index, limitBps}: Options,
 ): Record<'sender' | 'receiver', End> {
 	const port = ['--port', String(FIRST_PORT + index)];
-	const [fromAddress, toAddress] = [borrowedAddress(2 * index), borrowedAddress(2 * index + 1)];
+	const fromAddress = spareAddress(network, 'flows', 2 * index);
+	const toAddress = spareAddress(network, 'flows', 2 * index + 1);
 	const borrow = (verb: string, own: string, name: string): readonly Words[] =>
 		address === null ? [['ip', 'address', verb, `${own}/31`, 'dev', name]] : [];
 	// The kernel hands over 64 kB at once, which would overflow a scaled buffer.
@@ -118,10 +122,6 @@ function endsOf(
 }
 
 const GSO_SEGMENTS_DEFAULT = 65_535;
-
-/** From the range for benchmarks (RFC 2544), whose first half the users’ probes take. */
-const borrowedAddress = (index: number): string =>
-	`198.19.${Math.floor(index / 256)}.${index % 256}`;
 
 const RESTART_MS = 400;
 

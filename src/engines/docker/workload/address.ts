@@ -74,7 +74,7 @@ function watchAddress(lab: Lab, address: FloatingAddress, holder: AddressHolder)
 			lab.journal.record({kind: 'holder', node: device, of: `address:${address.name}`, held});
 		}
 	};
-	return createObserver(nodeOf(lab, device), {
+	return createObserver(lab, nodeOf(lab, device), {
 		name: observerName(address),
 		// A filter by `dev` would miss a tap that is created anew.
 		command: ['ip', '-o', 'monitor', 'address'],

@@ -147,9 +147,10 @@ async function administer(lab: Lab, node: LabNode, words: readonly string[]): Pr
 
 type Writes = {readonly blocked: boolean; readonly up: readonly number[]; readonly unixMs: number};
 
-async function startClient({journal}: Lab, pool: CephPool, node: LabNode): Promise<void> {
+async function startClient(lab: Lab, pool: CephPool, node: LabNode): Promise<void> {
+	const {journal} = lab;
 	const event = {kind: 'storage', node: node.device.id, store: CEPH_POOL} as const;
-	const observer = createObserver(node, {
+	const observer = createObserver(lab, node, {
 		name: 'ceph-client',
 		// The client writes twice as many objects as placement groups, so that most groups get writes.
 		command: ['python3', CLIENT, CONF, POOL, String(2 * placementGroups(pool))],

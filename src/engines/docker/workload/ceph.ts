@@ -119,7 +119,7 @@ function watchMonitor(lab: Lab, node: LabNode, ceph: Ceph): Observer {
 			lab.journal.record({kind: 'storage', node: node.device.id, store: 'ceph', state, members});
 		}
 	};
-	return createObserver(node, {
+	return createObserver(lab, node, {
 		name: 'watch-ceph-mon',
 		command: ['python3', OBSERVER, MONITOR_SOCKET],
 		onLine: line => {

@@ -233,7 +233,7 @@ function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
 			atMs,
 		);
 	};
-	return createObserver(node, {
+	return createObserver(lab, node, {
 		name: `watch-${volume.name}`,
 		command: ['python3', OBSERVER, volume.name, mountOf(volume), String(volume.bricks.length)],
 		onLine: line => {

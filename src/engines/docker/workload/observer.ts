@@ -1,7 +1,8 @@
 /** A process in a node that looks at what a daemon does there, and lives as long as the node does. */
 import {startDaemon, type DaemonRun} from '../processes/daemons.ts';
 import type {Words} from '../processes/exec.ts';
-import type {LabNode} from '../lab.ts';
+import {watchInstrument} from '../processes/instruments.ts';
+import type {Lab, LabNode} from '../lab.ts';
 
 export type Observer = {
 	/** Runs from now on, if it does not already. */
@@ -17,15 +18,21 @@ export type ObserverOptions = {
 	readonly onEnd: () => void;
 };
 
-export function createObserver(node: LabNode, options: ObserverOptions): Observer {
+export function createObserver(lab: Lab, node: LabNode, options: ObserverOptions): Observer {
 	let running: DaemonRun | null = null;
 	return {
 		start: async () => {
 			if (running !== null) {
 				return;
 			}
-			const run = await startDaemon(node.container, options);
+			let lastLine = '';
+			const onLine = (line: string): void => {
+				lastLine = line;
+				options.onLine(line);
+			};
+			const run = await startDaemon(node.container, {...options, onLine});
 			running = run;
+			watchInstrument(lab, node, {run, lastLine: () => lastLine});
 			void run.ended.then(() => {
 				running = null;
 				options.onEnd();

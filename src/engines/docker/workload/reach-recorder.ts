@@ -1,4 +1,4 @@
-/** Turns the answers to a guest's probes, and the silences between them, into `reach` events. */
+/** Turns the answers to a path's probes, and the silences between them, into `reach` events for each of its guests. */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {LiveJournal} from '../live-journal.ts';
 import {recordStampedChange} from '../../interface/stamped-change.ts';
@@ -22,7 +22,7 @@ export type ReachRecorder = {
 
 export function reachRecorder(
 	journal: Pick<LiveJournal, 'history' | 'record' | 'nowMs'>,
-	route: {readonly node: DeviceId; readonly service: string},
+	{node, services}: {readonly node: DeviceId; readonly services: readonly string[]},
 ): ReachRecorder {
 	let reached: boolean | null = null;
 	let answeredMs = 0;
@@ -30,7 +30,9 @@ export function reachRecorder(
 	const say = (isReached: boolean, atMs: number): void => {
 		if (isReached !== reached) {
 			reached = isReached;
-			recordStampedChange(journal, {kind: 'reach', ...route, reached}, atMs);
+			for (const service of services) {
+				recordStampedChange(journal, {kind: 'reach', node, service, reached}, atMs);
+			}
 		}
 	};
 	const sayCutOff = (): void => say(false, answeredMs + PROBE_INTERVAL_MS);

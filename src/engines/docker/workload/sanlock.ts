@@ -122,7 +122,7 @@ function watchHost(lab: Lab, leased: LeasedDisk, {node, hostId}: Part): Observer
 			.filter(({hosts}) => hosts.includes(device.id))
 			.map(({name, home, offset}) => ({name, offset, isHome: home === device.id})),
 	};
-	return createObserver(node, {
+	return createObserver(lab, node, {
 		name: 'watch-sanlock',
 		command: ['python3', OBSERVER, JSON.stringify(config)],
 		onLine: line => {

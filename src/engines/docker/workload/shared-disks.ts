@@ -226,7 +226,7 @@ function watchDisk(
 		);
 	};
 	const offset = String(BLOCKS_FROM_BYTES + index * BLOCK_BYTES);
-	return createObserver(node, {
+	return createObserver(lab, node, {
 		name: `watch-${fileOf(disk)}`,
 		command: ['python3', OBSERVER, offset, ...paths.map((_, path) => diskPathOf(disk, path))],
 		onLine: line => {

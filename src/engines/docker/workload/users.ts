@@ -1,37 +1,35 @@
 /**
  * Measures with real packets whether users reach a guest. On each node that may run the guest, a process takes the
- * place of its NIC and probes the users' side four times a second. Both ends use addresses from the test range
- * 198.18.0.0/15 (RFC 2544), so that a design need not name any.
+ * place of its NIC and probes the users' side four times a second. Both ends have addresses of the lab's own, so that a
+ * design need not name any.
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
-import {
-	userRoutes,
-	type UserRouter,
-	type UserRoute,
-} from '../../../model/network/queries/user-routes.ts';
+import type {UserRouter} from '../../../model/network/queries/user-routes.ts';
 import {executeOrThrow} from '../processes/exec.ts';
 import {addressedInterface} from '../layer2/server-steps.ts';
 import {ip, setupScript} from '../layer2/steps.ts';
 import type {ToolCall} from '../layer2/steps.types.ts';
 import {SWITCH_BRIDGE} from '../layer2/switch-steps.ts';
 import {nodeOf, type Lab} from '../lab.ts';
+import {spareAddress} from '../spare-addresses.ts';
 import {createObserver, type Observer} from './observer.ts';
 import {PROBE_INTERVAL_MS, reachRecorder} from './reach-recorder.ts';
+import {type UserPath, userPaths} from './user-paths.ts';
 
 /** The port of these probes, which differs from that of the short-lived ones. */
 const PORT = '5497';
 
-/** The number of probes to send, which lasts about three days. */
-const PROBE_COUNT = '1000000';
+/** The most probes that rp-probe sends, which last about a month. */
+const PROBE_COUNT = '10000000';
 
 const RESPOND = ['rp-probe', 'respond', '--port', PORT] as const;
 
 export async function startUsers(lab: Lab): Promise<void> {
-	const ways = userRoutes(lab.network).map((way, index) => ({
+	const ways = userPaths(lab.network).map((way, index) => ({
 		way,
-		addresses: testAddresses(index),
+		addresses: testAddresses(lab.network, index),
 	}));
 	const devices = new Set(ways.flatMap(({way}) => devicesOn(way)));
 	await Promise.all(
@@ -40,7 +38,7 @@ export async function startUsers(lab: Lab): Promise<void> {
 			const script = userScript(lab.network, device, ways);
 			const observers = [
 				...(ways.some(({way}) => way.users.some(port => port.device === device))
-					? [createObserver(node, {...ANSWERS, command: RESPOND})]
+					? [createObserver(lab, node, {...ANSWERS, command: RESPOND})]
 					: []),
 				...ways.filter(({way}) => way.guest.device === device).map(way => watchRoute(lab, way)),
 			];
@@ -59,18 +57,15 @@ const ANSWERS = {name: 'users', onLine: () => undefined, onEnd: () => undefined}
 
 type Addresses = {readonly guest: string; readonly users: string};
 
-type AddressedRoute = {readonly way: UserRoute; readonly addresses: Addresses};
+type AddressedRoute = {readonly way: UserPath; readonly addresses: Addresses};
 
 /** Returns the two test addresses of a route, from its own block of four. */
-function testAddresses(index: number): Addresses {
-	const at = (offset: number): string => {
-		const number = 4 * index + offset;
-		return `198.${18 + (number >> 16)}.${(number >> 8) & 255}.${number & 255}`;
-	};
+function testAddresses(network: Network, index: number): Addresses {
+	const at = (offset: number): string => spareAddress(network, 'users', 4 * index + offset);
 	return {guest: at(1), users: at(2)};
 }
 
-const devicesOn = ({guest, users, gateway}: UserRoute): readonly DeviceId[] =>
+const devicesOn = ({guest, users, gateway}: UserPath): readonly DeviceId[] =>
 	[guest, ...users, ...(gateway?.routers ?? []).map(({inside}) => inside)].map(port => port.device);
 
 /** Returns the script that sets up a device's addresses, routes and NAT for the users' probes. */
@@ -170,14 +165,14 @@ function interfaceOf(network: Network, ref: PortRef): string {
 	}
 }
 
-/** Records whether one route works. */
+/** Records for each of its guests whether one path works. */
 function watchRoute(lab: Lab, {way, addresses}: AddressedRoute): Observer {
 	const {journal} = lab;
-	const {service, guest} = way;
-	const recorder = reachRecorder(journal, {node: guest.device, service});
+	const {services, guest} = way;
+	const recorder = reachRecorder(journal, {node: guest.device, services});
 	let timer: NodeJS.Timeout | undefined;
-	const prober = createObserver(nodeOf(lab, guest.device), {
-		name: `users-${service}`,
+	const prober = createObserver(lab, nodeOf(lab, guest.device), {
+		name: `users-${services[0]}`,
 		command: [
 			...(['rp-probe', 'ping', '--samples', '--port', PORT, '--count', PROBE_COUNT] as const),
 			'--interval-us',

@@ -108,6 +108,7 @@ export async function openScenario(given: Engine, options: ScenarioOptions): Pro
 	engine.record({kind: 'scenario', scenario: NAME, state: 'begin'});
 	engine.record({kind: 'phase', phase: 'bring-up', state: 'begin'});
 	await options.bringUp(lab, patience);
+	await engine.untilPathsWork?.();
 	engine.record({kind: 'phase', phase: 'bring-up', state: 'end'});
 	engine.record({kind: 'phase', phase: 'faults', state: 'begin'});
 	const testRules = options.schemaVersion === 2 ? versionTwoRules : libraryRules;

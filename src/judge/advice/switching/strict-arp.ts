@@ -4,6 +4,9 @@ import type {Change} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {switchesBeneath} from '../cabling/_cabling.ts';
 
+const FOR_MESH =
+	'First add each node’s loopback address to its mesh NICs too, or the routed mesh stops working.';
+
 /** An unmanaged switch has no VLANs to keep subnets apart, so each NIC answers ARP only for its own addresses (ip-sysctl.rst of Linux). */
 export const strictArp: Change = {
 	id: 'strict-arp',
@@ -16,10 +19,12 @@ export const strictArp: Change = {
 		if (!switchesBeneath(design, unique(ports)).some(isUnmanaged)) {
 			return [];
 		}
+		const hasMesh = design.network.routing?.servers.some(({device}) => servers.includes(device));
+		const title = `Set the sysctls \`arp_ignore = 1\` and \`arp_announce = 2\` on ${named(servers)}, so that each network stays on its own NIC.`;
 		return [
 			repair({
 				id: 'strict-arp',
-				title: `Set the sysctls \`arp_ignore = 1\` and \`arp_announce = 2\` on ${named(servers)}, so that each network stays on its own NIC.`,
+				title: hasMesh === true ? `${title} ${FOR_MESH}` : title,
 				change(draft) {
 					for (const server of servers) {
 						entryOf(draft.servers, server).strictArp = true;

@@ -72,32 +72,34 @@ export function routingDaemon(routing: Routing): 'fabricd' | 'ospfd' | 'ospf6d' 
 /** What a server's kernel is told beforehand, where no daemon finds it out. */
 type RoutedKernel = {
 	/**
-	 * Interfaces without an address that borrow the loopback's. OSPF needs one to speak over IPv4, and a fixed route over IPv6
-	 * needs a neighbour that answers for it on that cable.
+	 * Interfaces that borrow the loopback's address. OSPF needs one to speak over IPv4. Neighbours that ask for that address on a
+	 * cable get no answer without it, over IPv6 and where `arp_ignore` is set.
 	 */
 	readonly borrowing: readonly string[];
 	/** Routes that somebody writes down: each neighbour's address, and the interface that leads there. */
 	readonly fixed: readonly {readonly address: string; readonly port: string}[];
 };
 
+/** `hasStrictArp`: the server answers ARP only on the interface that has the address. */
 export function routedKernel(
 	network: Network,
 	{id, ports}: Pick<Device, 'id' | 'ports'>,
+	hasStrictArp: boolean,
 ): RoutedKernel {
 	const {routing} = network;
 	const own = routing?.servers.find(({device}) => device === id);
 	if (!routing || own === undefined) {
 		return {borrowing: [], fixed: []};
 	}
-	const bare = ports.filter(
-		({name, addresses}) => own.ports.includes(name) && addresses.length === 0,
-	);
+	const meshPorts = ports.filter(({name}) => own.ports.includes(name));
+	const bare = meshPorts.filter(({addresses}) => addresses.length === 0);
+	// A fixed route has no next hop, so its neighbour is asked for the loopback's address whatever its NIC has.
+	const borrowers = isIpv6(own.address)
+		? {openfabric: [], ospf: [], static: meshPorts}
+		: {openfabric: hasStrictArp ? bare : [], ospf: bare, static: hasStrictArp ? meshPorts : []};
 	const others = routing.protocol === 'static' ? routing.servers.filter(to => to !== own) : [];
 	return {
-		borrowing:
-			routing.protocol === (isIpv6(own.address) ? 'static' : 'ospf')
-				? bare.map(({name}) => name)
-				: [],
+		borrowing: borrowers[routing.protocol].map(({name}) => name),
 		fixed: others.flatMap(to => {
 			const [hop] = hopsBetween(network, {from: own, to}, () => true) ?? [];
 			return hop === undefined ? [] : [{address: to.address, port: hop.from.port}];

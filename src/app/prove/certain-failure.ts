@@ -1,0 +1,32 @@
+/** The failures of a run on a busy host that no later run may take back. The judge has already allowed for the host's load in them. */
+import type {HistoryEvent} from '../../engines/interface/history.types.ts';
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {splitBrainsIn} from '../../engines/outcome/harm/split-brains.ts';
+import {judge} from '../../judge/scoring/judge.ts';
+import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
+import type {Network} from '../../model/network/network.types.ts';
+
+export function hasCertainFailure(network: Network, run: ScenarioRun): boolean {
+	return (
+		run.events.some(isLastingDamage) ||
+		splitBrainsIn(network, run, {fromMs: 0, toMs: Infinity}).some(({isCertain}) => isCertain) ||
+		assessRun(network, run).rows.some(({status}) => status === 'fail')
+	);
+}
+
+/** A container crashed or stayed unhealthy, or a command gave a wrong answer. */
+const isLastingDamage = (event: HistoryEvent): boolean =>
+	(event.kind === 'container' && event.state === 'crashed') ||
+	(event.kind === 'health' && event.afterRepair !== undefined && !event.isHealthy) ||
+	(event.kind === 'command' && !event.isMet && !event.isLate);
+
+/** Whether a check fails with the first run of a scenario, and not with the second. */
+export function takesFailureBack(
+	network: Network,
+	[first, second]: readonly [ScenarioRun, ScenarioRun],
+): boolean {
+	const failedWith = (run: ScenarioRun): readonly string[] =>
+		judge({network, runs: [run]}).checks.flatMap(({id, status}) => (status === 'fail' ? id : []));
+	const stillFailed = failedWith(second);
+	return failedWith(first).some(id => !stillFailed.includes(id));
+}
