@@ -29,7 +29,8 @@ type Share = {
 	readonly simulated: readonly ScenarioRun[];
 	/** The evidence of the proof as a whole. A quick proof is mostly simulated, and claims no more than that. */
 	readonly evidence: Engine['evidence'];
-	readonly notes: readonly string[];
+	/** Returns the notes on who ran what, once the lab's runs are known. */
+	readonly notesOn: (measured: readonly ScenarioRun[]) => readonly string[];
 };
 
 /** Decides which plans of the default suite the engine runs, and simulates what it leaves open. */
@@ -38,7 +39,7 @@ export async function shareWork(
 	work: PlannedWork,
 	request: Request,
 ): Promise<Share> {
-	const whole = {inLab: work.plans, simulated: [], evidence: engine.evidence, notes: []};
+	const whole = {inLab: work.plans, simulated: [], evidence: engine.evidence, notesOn: () => []};
 	if (engine.kind !== 'docker' || request.scenarios !== undefined) {
 		return whole;
 	}
@@ -54,13 +55,25 @@ export async function shareWork(
 	const what = joined([...parts, 'the scenarios that the lab does not run']);
 	const runs = await simulated({...work, plans}, {...request, what});
 	const inLab = quickPlans(network, plans, runs);
-	const measured = inLab.filter(({refusal}) => refusal === null).map(({id}) => id);
 	return {
 		inLab,
 		simulated: besideLab(runs, inLab, hasGaps),
 		evidence: 'simulated',
-		notes: [`The real daemons ran ${joined(measured)}. The other scenarios were simulated.`],
+		notesOn: measured => [whoRanWhat(inLab, measured)],
 	};
+}
+
+function whoRanWhat(plans: PlannedWork['plans'], measured: readonly ScenarioRun[]): string {
+	const planned = plans.filter(({refusal}) => refusal === null).map(({id}) => id);
+	const ran = planned.filter(id =>
+		measured.some(run => run.id === id && run.status === 'completed'),
+	);
+	const missed = planned.filter(id => !ran.includes(id));
+	return [
+		`The real daemons ran ${ran.length === 0 ? 'no scenario to its end' : joined(ran)}.`,
+		...(missed.length === 0 ? [] : [`The lab could not run ${joined(missed)}.`]),
+		'The other scenarios were simulated.',
+	].join(' ');
 }
 
 /** Keeps the simulated runs that add something to the lab's. The impact table uses them only for what no measured run shows. */

@@ -117,12 +117,12 @@ export async function runInLabs(
 	if (ran.status === 'rejected' || ended.some(({status}) => status === 'rejected')) {
 		throw failure.signal.reason;
 	}
+	// Only a run that had the host to itself shows whether the host was quiet.
+	const steady = runs.filter(({tags}) => tags.includes('steady'));
 	return {
 		...ran.value,
 		runs: plans.flatMap(({id}) => runs.find(run => run.id === id) ?? []),
-		isWorthAgain: runs
-			.filter(({tags}) => tags.includes('steady'))
-			.every(run => distrustOf(network, run) === null),
+		isWorthAgain: steady.length > 0 && steady.every(run => distrustOf(network, run) === null),
 	};
 }
 

@@ -200,14 +200,14 @@ async function inSimulator(engine: Engine, work: PlannedWork, request: Request):
 
 async function inLab(engine: Engine, all: PlannedWork, request: Request): Promise<Outcome> {
 	const {seed, scenarios, captures, hasRoom, engineWith} = request;
-	const {inLab: plans, simulated, evidence, notes} = await shareWork(engine, all, request);
+	const {inLab: plans, simulated, evidence, notesOn} = await shareWork(engine, all, request);
 	const work = {...all, plans};
 	// A packet capture needs all scenarios to run in one lab.
 	const labs = captures.length > 0 ? 1 : request.labs;
 	const freshEngine = (): Promise<Engine> => engineWith(seed);
 	const ran = await measure(engine, {work, labs, freshEngine, hasRoom}, request);
 	const {runs, labFiles} = separateLabFiles(ran.runs);
-	const common = {...ran, labFiles, evidence, notes: [...notes, ...ran.notes]};
+	const common = {...ran, labFiles, evidence, notes: [...notesOn(runs), ...ran.notes]};
 	if (scenarios === undefined) {
 		return {
 			...common,

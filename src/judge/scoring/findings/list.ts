@@ -8,7 +8,7 @@ import {withAcceptedChecks} from './accepted-checks.ts';
 import {type FindingDraft, graverFirst, PLAIN} from './draft.ts';
 import {withCausesFirst} from './explained.ts';
 import {withHarm} from './harm.ts';
-import {whatDidNotComeUp} from './not-up.ts';
+import {deadLabDrafts, whatDidNotComeUp} from './not-up.ts';
 import {withChecks} from './of-checks.ts';
 import {delayDrafts} from './of-delays.ts';
 import {multicastDrafts} from './of-dependencies.ts';
@@ -53,6 +53,7 @@ export function listFindings(
 	const rulesOut = ({id}: FindingDraft): number => Number(id === tooFar?.id);
 	const all = [
 		...withAcceptedChecks(found, results, network.requirements.survival.accepted),
+		...deadLabDrafts(input),
 		...strayAssumptionNotes(network),
 		...unjudgedLimitDrafts(network, results),
 		...gapDrafts(network, rows),

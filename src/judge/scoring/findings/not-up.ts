@@ -1,25 +1,19 @@
 /** Says what did not come up, where that kept the failures from being tested. */
 import {listed} from '../../../core/text.ts';
+import {partsNotUp} from '../../../engines/interface/parts-not-up.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
-import {degradedParts, followWorkload} from '../../../engines/interface/workload-state.ts';
-import {storeText} from '../../../model/workload/store-text.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
-import type {FindingDraft} from './draft.ts';
+import {type FindingDraft, PLAIN} from './draft.ts';
 
 export type NotUp = Pick<FindingDraft, 'id' | 'title' | 'text' | 'remedy'>;
 
 /** Returns `null` if a single failure was tested, or if storage, addresses and leases came up. */
 export function whatDidNotComeUp({network, runs}: CheckInput): NotUp | null {
-	const stuck = runs.find(
-		({status, events}) =>
-			status === 'failed' &&
-			events.every(({kind}) => kind !== 'fault') &&
-			events.some(event => event.kind === 'waited' && event.outcome === 'limit'),
-	);
+	const stuck = runs.find(isStuck);
 	if (stuck === undefined || runs.some(hasBrokenAPart)) {
 		return null;
 	}
-	const parts = degradedParts(network, followWorkload().read(stuck.events)).map(partText);
+	const parts = partsNotUp(network, stuck.events);
 	return parts.length === 0
 		? null
 		: {
@@ -30,10 +24,46 @@ export function whatDidNotComeUp({network, runs}: CheckInput): NotUp | null {
 			};
 }
 
+/**
+ * The finding for a live lab that ran no fault, because it lacked what came up in the simulator. The simulated runs answer every
+ * check then, and must not pass in the lab's name.
+ */
+export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraft[] {
+	const measured = runs.filter(({evidence}) => evidence === 'measured');
+	const stuck = measured.find(isStuck);
+	const others = runs.filter(run => !measured.includes(run));
+	if (stuck === undefined || measured.some(hasRunAFault) || !others.some(hasBrokenAPart)) {
+		return [];
+	}
+	// A lab cannot run some of these kinds of storage, and then never reports on them.
+	const leftOut = [...network.workload.drbd, ...network.workload.sharedDisks]
+		.map(({store}) => store)
+		.filter(
+			store => !stuck.events.some(event => event.kind === 'storage' && event.store === store),
+		);
+	const parts = partsNotUp(network, stuck.events, leftOut);
+	const what = parts.length === 0 ? 'the cluster' : listed(parts);
+	return [
+		{
+			...PLAIN,
+			id: 'not-up',
+			state: 'blocks',
+			unanswered: true,
+			evidence: 'measured',
+			title: 'The live lab ran no fault',
+			text: `The two engines disagree: ${what} came up in the simulator, but not in the live lab. So the lab ran no fault.`,
+			remedy: `Run it again on a quiet host. If that fails too, read the logs of the scenario ${stuck.id}, and report them with the design.`,
+		},
+	];
+}
+
+const isStuck = ({status, events}: ScenarioRun): boolean =>
+	status === 'failed' &&
+	events.every(({kind}) => kind !== 'fault') &&
+	events.some(event => event.kind === 'waited' && event.outcome === 'limit');
+
 const hasBrokenAPart = ({status, tags}: ScenarioRun): boolean =>
 	status === 'completed' && tags.includes('single-failure');
 
-function partText(name: string): string {
-	const [, kind, own] = /^(address|lease):(.*)/.exec(name) ?? [];
-	return kind === undefined ? storeText(name) : `the ${kind} ${own ?? ''}`;
-}
+const hasRunAFault = (run: ScenarioRun): boolean =>
+	hasBrokenAPart(run) || (run.status === 'completed' && run.tags.includes('partition'));
