@@ -3,6 +3,7 @@
  *
  *   npm run task fidelity -- --random 60 --seed 1
  *   npm run task fidelity -- --tunnels short --random 60 --labs 6
+ *   npm run task fidelity -- --storage short --random 40 --labs 4
  *
  * Needs Docker and the node image, like a live lab. Exit code 0: all agree; 1: some do not, or could not be run; 64: usage.
  */
@@ -13,7 +14,9 @@ import {inLanes} from './_support/lanes.ts';
 import {readOptions, USAGE, type Options} from './_support/options.ts';
 import {rowsOf, tableText, troubleText, type Outcome} from './_support/table.ts';
 import {draw, type Draw} from './_support/trial.ts';
-import {compareTunnels} from './tunnels/compare-tunnels.ts';
+import {STORAGE} from './storage/draw.ts';
+import {compareTimes} from './timed/compare.ts';
+import {TUNNELS} from './tunnels/draw.ts';
 
 const EXIT_USAGE = 64;
 
@@ -71,7 +74,10 @@ async function main(args: readonly string[]): Promise<number> {
 		return EXIT_USAGE;
 	}
 	if (options.tunnels !== null) {
-		return (await compareTunnels(options.tunnels, options)) ? 0 : 1;
+		return (await compareTimes(TUNNELS, options.tunnels, options)) ? 0 : 1;
+	}
+	if (options.storage !== null) {
+		return (await compareTimes(STORAGE, options.storage, options)) ? 0 : 1;
 	}
 	const outcomes = await inLanes(options, async index => {
 		const outcome = await runDraw(draw(options.seed, index), options);

@@ -1,6 +1,6 @@
 /** The words of the command line, understood or refused with a sentence. */
 import {parseArgs} from 'node:util';
-import type {Length} from '../tunnels/draw.ts';
+import type {Length} from '../timed/timed.types.ts';
 
 export type Options = {
 	/** Draws to run. */
@@ -8,6 +8,8 @@ export type Options = {
 	readonly seed: number;
 	/** The length of the faults, if designs with tunnels are drawn. */
 	readonly tunnels: Length | null;
+	/** The length of the faults, if designs with storage are drawn. */
+	readonly storage: Length | null;
 	/** The first draw's index. */
 	readonly from: number;
 	/** Labs side by side. */
@@ -19,16 +21,17 @@ export type Options = {
 	readonly keep: string | null;
 };
 
-export const USAGE = `usage: npm run task fidelity -- --random N [--tunnels short|long] [--seed S] [--from K] [--labs L] [--minutes M] [--keep FOLDER] [--json]
+export const USAGE = `usage: npm run task fidelity -- --random N [--tunnels short|long | --storage short|long] [--seed S] [--from K] [--labs L] [--minutes M] [--keep FOLDER] [--json]
 
   --random N     so many designs and schedules are drawn and run on the live lab and in the simulator
   --tunnels L    draws clusters on tunnels and compares times, with faults of up to 70 s (short) or 15 min (long)
+  --storage L    draws Ceph, Gluster, iSCSI or sanlock and compares times, with faults of up to 100 s (short) or 15 min (long)
   --seed S       what the draws depend on; 1 when left out
   --from K       the first draw; a run that ended early is taken up again with it
   --labs L       labs side by side; 3 when left out
   --minutes M    no draw is begun after so long
   --keep FOLDER  keeps design, scenario and both histories of every draw in disagreement;
-                 with --tunnels it keeps every lab's run, and does not repeat one that it finds there
+                 with --tunnels or --storage it keeps every lab's run, and does not repeat one that it finds there
   --json         one JSON document on standard output`;
 
 export function readOptions(args: readonly string[]): Options | {readonly mistake: string} {
@@ -38,6 +41,7 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 			options: {
 				random: {type: 'string'},
 				tunnels: {type: 'string'},
+				storage: {type: 'string'},
 				seed: {type: 'string', default: '1'},
 				from: {type: 'string', default: '1'},
 				labs: {type: 'string', default: '3'},
@@ -46,10 +50,14 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 				json: {type: 'boolean', default: false},
 			},
 		});
+		if (values.tunnels !== undefined && values.storage !== undefined) {
+			return {mistake: 'Give --tunnels or --storage, but not both.'};
+		}
 		return {
 			count: wholeOf('--random', values.random ?? '', 1),
 			seed: wholeOf('--seed', values.seed, 0),
-			tunnels: lengthOf(values.tunnels),
+			tunnels: lengthOf('--tunnels', values.tunnels),
+			storage: lengthOf('--storage', values.storage),
 			from: wholeOf('--from', values.from, 1),
 			labs: wholeOf('--labs', values.labs, 1),
 			limitMs: 60_000 * wholeOf('--minutes', values.minutes, 1),
@@ -61,9 +69,9 @@ export function readOptions(args: readonly string[]): Options | {readonly mistak
 	}
 }
 
-function lengthOf(text: string | undefined): Length | null {
+function lengthOf(name: string, text: string | undefined): Length | null {
 	if (text !== undefined && text !== 'short' && text !== 'long') {
-		throw new Error(`--tunnels takes short or long, not "${text}".`);
+		throw new Error(`${name} takes short or long, not "${text}".`);
 	}
 	return text ?? null;
 }

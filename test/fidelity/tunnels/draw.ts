@@ -1,15 +1,10 @@
 /** One draw on a tunnel: a design, and one timed fault that is followed by a rest. */
 import {createPrng, type Prng} from '../../../src/core/prng.ts';
 import {oneOf} from '../_support/draw-design.ts';
+import {withFault} from '../timed/fault.ts';
+import type {Length, Subject} from '../timed/timed.types.ts';
 import {drawTunnelDesign, type TunnelDesign} from './draw-design.ts';
-
-export type TunnelDraw = {
-	readonly title: string;
-	readonly designText: string;
-	readonly scenarioText: string;
-};
-
-export type Length = 'short' | 'long';
+import {timesOf} from './times.ts';
 
 const FAULT_SECONDS: Record<Length, readonly number[]> = {
 	short: [3, 8, 25, 40, 70],
@@ -19,25 +14,19 @@ const FAULT_SECONDS: Record<Length, readonly number[]> = {
 /** A long rest outlasts OpenVPN's longest pause. */
 const REST_SECONDS: Record<Length, number> = {short: 60, long: 330};
 
-/** A draw depends only on its length, the seed and its index. */
-export function drawOnTunnel(length: Length, seed: number, index: number): TunnelDraw {
-	const prng = createPrng(seed, `${length} tunnel ${index}`);
-	const design = drawTunnelDesign(prng.fork('design'));
-	const fault = drawFault(prng.fork('fault'), design);
-	const seconds = oneOf(prng.fork('length'), FAULT_SECONDS[length]);
-	const scenario = [
-		'schemaVersion: 2',
-		'name: drawn',
-		'steps:',
-		`  - {fault: ${fault}, for: ${seconds}s}`,
-		`  - wait: ${seconds + REST_SECONDS[length]}s`,
-	];
-	return {
-		title: `${design.title}; ${fault} for ${seconds} s`,
-		designText: design.text,
-		scenarioText: `${scenario.join('\n')}\n`,
-	};
-}
+export const TUNNELS: Subject = {
+	name: 'tunnels',
+	draw(length, seed, index) {
+		const prng = createPrng(seed, `${length} tunnel ${index}`);
+		const design = drawTunnelDesign(prng.fork('design'));
+		return withFault(design, {
+			fault: drawFault(prng.fork('fault'), design),
+			seconds: oneOf(prng.fork('length'), FAULT_SECONDS[length]),
+			restSeconds: REST_SECONDS[length],
+		});
+	},
+	timesOf: (events, {cluster}) => timesOf(events, cluster?.members.map(({device}) => device) ?? []),
+};
 
 function drawFault(prng: Prng, {nodes, kind}: TunnelDesign): string {
 	const one = oneOf(prng, nodes);

@@ -4,24 +4,25 @@
  */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
+import {gradeOf, timesText} from '../timed/grade.ts';
+import type {TimedDraw, Times} from '../timed/timed.types.ts';
+import {simulatedTimes} from '../timed/trial.ts';
 import {TUNNEL_KINDS} from './draw-design.ts';
-import {drawOnTunnel, type TunnelDraw} from './draw.ts';
-import {gradeOf, type Times, timesText} from './times.ts';
-import {simulatedTimes} from './trial.ts';
+import {TUNNELS} from './draw.ts';
 
 const RECORDED = JSON.parse(
 	readFileSync('test/fixtures/tunnel-labs.json', 'utf8'),
-) as readonly (TunnelDraw & {readonly lab: Times})[];
+) as readonly (TimedDraw & {readonly lab: Times})[];
 
 for (const {lab, ...drawn} of RECORDED) {
 	test(`the simulator agrees with the lab on ${drawn.title} (long)`, async t => {
-		const seeds = await simulatedTimes(drawn);
+		const seeds = await simulatedTimes(TUNNELS, drawn);
 		t.is(gradeOf(lab, seeds), 'agrees', timesText(lab, seeds));
 	});
 }
 
 test('the draws and the recorded labs have every kind of tunnel', t => {
-	const drawn = Array.from({length: 60}, (_, index) => drawOnTunnel('short', 1, index + 1));
+	const drawn = Array.from({length: 60}, (_, index) => TUNNELS.draw('short', 1, index + 1));
 	for (const draws of [drawn, RECORDED]) {
 		const isMissing = (kind: string): boolean =>
 			!draws.some(({designText}) => designText.includes(`kind: ${kind},`));

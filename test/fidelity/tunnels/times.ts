@@ -1,57 +1,19 @@
-/** Reads from a raw history how long its one fault did harm, and grades the simulator's times against the lab's. */
+/** Reads from a raw history how long its one fault did harm. */
 import {subjectOf} from '../../../src/engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
-
-const MEASURES = ['no quorum', 'nodes out', 'rejoin', 'two holders', 'no holder'] as const;
+import {momentsOf} from '../timed/fault.ts';
 
 /**
  * In seconds: without quorum anywhere, the nodes' mean without their own, from the repair until all are members again, and with
  * two holders of the virtual IP or none.
  */
-export type Times = Readonly<Record<(typeof MEASURES)[number], number>>;
-
-export type Grade = 'agrees' | 'too hopeful' | 'too gloomy';
-
-/** The lab clearly differs if it lies outside the range of the simulator's seeds by a quarter and five seconds. */
-const MARGIN = {ratio: 0.25, seconds: 5};
-
-export function gradeOf(lab: Times, seeds: readonly Times[]): Grade {
-	const ranges = MEASURES.map(measure => ({real: lab[measure], ...rangeOf(seeds, measure)}));
-	if (ranges.some(({real, high}) => real > high * (1 + MARGIN.ratio) + MARGIN.seconds)) {
-		return 'too hopeful';
-	}
-	return ranges.some(({real, low}) => real < low * (1 - MARGIN.ratio) - MARGIN.seconds)
-		? 'too gloomy'
-		: 'agrees';
-}
-
-/** The lab's times, each with the simulator's range in brackets. Those that are zero in both are left out. */
-export function timesText(lab: Times, seeds: readonly Times[]): string {
-	return MEASURES.flatMap(measure => {
-		const {low, high} = rangeOf(seeds, measure);
-		const [real, from, to] = [lab[measure], low, high].map(Math.round);
-		return real === 0 && to === 0 ? [] : `${measure} ${real} s (${from} to ${to})`;
-	}).join(', ');
-}
-
-function rangeOf(seeds: readonly Times[], measure: keyof Times) {
-	const values = seeds.map(times => times[measure]);
-	return {low: Math.min(...values), high: Math.max(...values)};
-}
+type Times = Readonly<
+	Record<'no quorum' | 'nodes out' | 'rejoin' | 'two holders' | 'no holder', number>
+>;
 
 /** Counts from the start of the fault to the end of the steps. A node that is off or frozen has no quorum, and holds nothing. */
 export function timesOf(events: readonly HistoryEvent[], nodes: readonly string[]): Times {
-	const lastAtMsOf = (isIt: (event: HistoryEvent) => boolean): number => {
-		const found = events.findLast(isIt);
-		if (found === undefined) throw new Error('The history has no fault, or its steps did not end.');
-		return found.atMs;
-	};
-	// A flap starts and ends many times.
-	const startMs = events.find(({kind}) => kind === 'fault')?.atMs ?? 0;
-	const repairMs = lastAtMsOf(({kind}) => kind === 'fault');
-	const endMs = lastAtMsOf(
-		one => one.kind === 'phase' && one.phase === 'faults' && one.state === 'end',
-	);
+	const {startMs, repairMs, endMs} = momentsOf(events);
 	const hasAddress = events.some(event => event.kind === 'holder');
 	const states = new Map(nodes.map(node => [node, {...AT_FIRST}]));
 	const times = {'no quorum': 0, 'nodes out': 0, rejoin: 0, 'two holders': 0, 'no holder': 0};

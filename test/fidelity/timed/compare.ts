@@ -1,15 +1,15 @@
-/** `npm run task fidelity -- --tunnels short`: runs each draw in the lab, and then grades the simulator's times against the lab's. */
+/** `npm run task fidelity` with `--tunnels` or `--storage`: runs each draw in the lab, and then grades the simulator's times against the lab's. */
 import {existsSync, mkdirSync, readFileSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
 import {createDockerEngine} from '../../../src/engines/docker/engine.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
 import {inLanes} from '../_support/lanes.ts';
 import type {Options} from '../_support/options.ts';
-import {drawOnTunnel, type Length, type TunnelDraw} from './draw.ts';
-import {type Grade, gradeOf, type Times, timesText} from './times.ts';
+import {type Grade, gradeOf, timesText} from './grade.ts';
+import type {Length, Subject, TimedDraw, Times} from './timed.types.ts';
 import {runDraw, simulatedTimes, timesIn} from './trial.ts';
 
-type Graded = TunnelDraw & {
+type Graded = TimedDraw & {
 	readonly index: number;
 	readonly grade: Grade | 'did not run';
 	readonly details: string;
@@ -17,10 +17,14 @@ type Graded = TunnelDraw & {
 };
 
 /** Prints a line for each draw and their sum, and returns whether all agree. */
-export async function compareTunnels(length: Length, options: Options): Promise<boolean> {
+export async function compareTimes(
+	subject: Subject,
+	length: Length,
+	options: Options,
+): Promise<boolean> {
 	const measured = await inLanes(options, async index => {
-		const drawn = drawOnTunnel(length, options.seed, index);
-		const name = `${length}-${options.seed}-${index}`;
+		const drawn = subject.draw(length, options.seed, index);
+		const name = `${subject.name}-${length}-${options.seed}-${index}`;
 		const folder = options.keep === null ? null : join(options.keep, name);
 		const run = await inLab(drawn, folder).catch((error: unknown) => String(error));
 		process.stderr.write(`${index} has ended in the lab\n`);
@@ -29,14 +33,14 @@ export async function compareTunnels(length: Length, options: Options): Promise<
 	// A simulation keeps this process from reading the labs' logs, so none runs beside them.
 	const graded: Graded[] = [];
 	for (const {index, drawn, run} of measured) {
-		graded.push({...drawn, index, ...(await grade(drawn, run))});
+		graded.push({...drawn, index, ...(await grade(subject, drawn, run))});
 	}
 	process.stdout.write(`${options.json ? JSON.stringify(graded) : textOf(graded)}\n`);
 	return graded.length > 0 && graded.every(one => one.grade === 'agrees');
 }
 
 /** A run that the folder already has is not repeated, so a change to the simulator is graded within seconds. */
-async function inLab(drawn: TunnelDraw, folder: string | null): Promise<ScenarioRun> {
+async function inLab(drawn: TimedDraw, folder: string | null): Promise<ScenarioRun> {
 	if (folder === null) return runDraw(drawn, createDockerEngine, 1);
 	const inputs = Object.entries({'design.yaml': drawn.designText, 'test.yaml': drawn.scenarioText});
 	const read = (name: string): string => readFileSync(join(folder, name), 'utf8');
@@ -51,13 +55,14 @@ async function inLab(drawn: TunnelDraw, folder: string | null): Promise<Scenario
 }
 
 async function grade(
-	drawn: TunnelDraw,
+	subject: Subject,
+	drawn: TimedDraw,
 	run: ScenarioRun | string,
 ): Promise<Pick<Graded, 'grade' | 'details' | 'lab'>> {
 	if (typeof run === 'string') return {grade: 'did not run', details: `in the lab: ${run}`};
 	try {
-		const lab = timesIn(drawn, run);
-		const seeds = await simulatedTimes(drawn);
+		const lab = timesIn(subject, drawn, run);
+		const seeds = await simulatedTimes(subject, drawn);
 		return {grade: gradeOf(lab, seeds), details: timesText(lab, seeds) || 'no harm', lab};
 	} catch (error) {
 		return {grade: 'did not run', details: String(error)};

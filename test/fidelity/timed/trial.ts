@@ -1,4 +1,4 @@
-/** Runs a draw on a tunnel in one engine. */
+/** Runs a draw in one engine. */
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import type {Engine, EngineOptions} from '../../../src/engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
@@ -6,13 +6,12 @@ import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {runOn} from '../../contract/_support/both-engines.ts';
-import type {TunnelDraw} from './draw.ts';
-import {type Times, timesOf} from './times.ts';
+import type {Subject, TimedDraw, Times} from './timed.types.ts';
 
 const SEEDS = [1, 2, 3, 4, 5];
 
 export async function runDraw(
-	{designText, scenarioText}: TunnelDraw,
+	{designText, scenarioText}: TimedDraw,
 	createEngine: (options: EngineOptions) => Engine,
 	seed: number,
 ): Promise<ScenarioRun> {
@@ -24,14 +23,18 @@ export async function runDraw(
 	return run;
 }
 
-export function timesIn({designText}: TunnelDraw, {events}: ScenarioRun): Times {
-	const {cluster} = loadNetwork(designText, 'design.yaml');
-	return timesOf(events, cluster?.members.map(({device}) => device) ?? []);
+export function timesIn(subject: Subject, {designText}: TimedDraw, {events}: ScenarioRun): Times {
+	return subject.timesOf(events, loadNetwork(designText, 'design.yaml'));
 }
 
 /** The simulator's times, one for each seed. */
-export async function simulatedTimes(drawn: TunnelDraw): Promise<readonly Times[]> {
+export async function simulatedTimes(
+	subject: Subject,
+	drawn: TimedDraw,
+): Promise<readonly Times[]> {
 	const times = [];
-	for (const seed of SEEDS) times.push(timesIn(drawn, await runDraw(drawn, createSimulator, seed)));
+	for (const seed of SEEDS) {
+		times.push(timesIn(subject, drawn, await runDraw(drawn, createSimulator, seed)));
+	}
 	return times;
 }
