@@ -1,4 +1,4 @@
-/** The drop-ins that let daemons start at boot although their address is on a tunnel that another daemon has yet to make. */
+/** The drop-ins that let daemons start at boot although their address is on an interface that another unit has yet to make. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Network, Overlay, PortRef} from '../../model/network/network.types.ts';
 import {memberIds, overlayOf, portOf} from '../../model/network/queries/lookup.ts';
@@ -9,6 +9,9 @@ import type {ServerFile} from './export.types.ts';
 
 /** How long corosync waits at boot for a tunnel whose peer may be down. */
 const WAIT_SECONDS = 60;
+
+/** Debian's ifupdown2 is not ordered before network-online.target, so that target can be reached before a bond or a bridge exists. */
+const AFTER_IFUPDOWN = 'After=networking.service';
 
 /** The lines of a unit's sections `[Unit]` and `[Service]`. */
 type DropIn = {
@@ -25,7 +28,6 @@ export function bootOrderFiles(network: Network, device: DeviceId): readonly Ser
 		...overlays.flatMap(afterNetwork),
 		...when(memberIds(network).includes(device), corosync(network, device, overlays)),
 		...ceph(network, device),
-		keepalived(network, device),
 	];
 	return dropIns
 		.filter(({unit, service = []}) => unit.length + service.length > 0)
@@ -65,7 +67,7 @@ function after(overlays: readonly Overlay[]): readonly string[] {
 const afterNetwork = (overlay: Overlay): readonly DropIn[] =>
 	(kindOf(overlay).packaged?.earlyUnits?.(overlay.id) ?? []).map(name => ({
 		name,
-		unit: ['Wants=network-online.target', 'After=network-online.target'],
+		unit: ['Wants=network-online.target', 'After=network-online.target', AFTER_IFUPDOWN],
 	}));
 
 /**
@@ -110,15 +112,8 @@ function ceph(network: Network, device: DeviceId): readonly DropIn[] {
 	].map(name => ({name, unit}));
 }
 
-/** keepalived exits if an interface of its configuration does not exist, and its unit does not restart it. */
-function keepalived(network: Network, device: DeviceId): DropIn {
-	const makers = network.workload.addresses
-		.filter(({kind}) => kind === 'keepalived')
-		.flatMap(({holders}) => holders.filter(holder => holder.device === device))
-		.flatMap(holder => makersOf(network, holder));
-	return {
-		name: 'keepalived',
-		unit: after(makers),
-		service: when(makers.length > 0, 'Restart=always', 'RestartSec=5'),
-	};
-}
+/** The lines that start a unit after those that make these interfaces. */
+export const afterInterfaces = (network: Network, ports: readonly PortRef[]): readonly string[] => [
+	AFTER_IFUPDOWN,
+	...after(ports.flatMap(port => makersOf(network, port))),
+];

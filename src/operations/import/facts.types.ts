@@ -321,6 +321,9 @@ export type VrrpInstance = {
 	readonly routerId: number | null;
 	readonly priority: number | null;
 	readonly intervalSeconds: number;
+	readonly version: number;
+	/** `PASS` or `AH`, or `null` if keepalived uses no authentication. */
+	readonly authType: string | null;
 	readonly addresses: readonly {readonly address: string; readonly device: string | null}[];
 	readonly isUnicast: boolean;
 	readonly tracked: readonly string[];

@@ -90,22 +90,24 @@ export function scheduleOf(everyMs: number): string {
 	return minutes < 24 * 60 ? `*/${Math.floor(minutes / 60)}:00` : '00:00';
 }
 
-/** Returns a systemd unit that starts once the network is up, and again after a failure. */
+type UnitLines = {readonly unit?: readonly string[]; readonly service: readonly string[]};
+
+/** Returns a systemd unit that starts once the network is up, with further lines for `[Unit]` and `[Service]`. */
 export const serviceUnit = (
 	description: string,
 	command: string,
-	...more: readonly string[]
+	{unit = [], service}: UnitLines,
 ): string =>
 	fileText([
 		'[Unit]',
 		`Description=${description}`,
 		'Wants=network-online.target',
 		'After=network-online.target',
+		...unit,
 		'',
 		'[Service]',
 		`ExecStart=${command}`,
-		'Restart=on-failure',
-		...more,
+		...service,
 		'',
 		'[Install]',
 		'WantedBy=multi-user.target',

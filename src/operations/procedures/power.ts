@@ -89,7 +89,7 @@ export function serversOff(network: Network, halt: Halt): Bracket {
 
 /**
  * The command that stops Gluster's bricks. glusterd.service leaves its bricks running (`KillMode=process`), so at a
- * shutdown they outlive the network. Their clients then wait for `network.ping-timeout`, 42 s by default, which is
+ * shutdown they outlive the network. Their clients then wait for up to twice `network.ping-timeout`, 84 s by default, which is
  * longer than a guest's disk waits.
  */
 export const END_BRICKS = '(pkill -x glusterfsd; sleep 5)';

@@ -52,6 +52,11 @@ test('a backup waits three intervals and its skew', t => {
 	t.is(masterDownMs(VRRP), 3000 + (156 * 1000) / 256);
 });
 
+test('in VRRP version 3, the skew is a share of the interval', t => {
+	t.is(masterDownMs({...VRRP, intervalMs: 100}), 300 + (156 * 100) / 256);
+	t.is(masterDownMs({...VRRP, intervalMs: 2000}), 6000 + (156 * 1000) / 256);
+});
+
 test('UCarp notices its timeout only at the end of one of its own intervals', t => {
 	t.is(masterDownMs(CARP), 3000);
 	t.is(masterDownMs({...CARP, advskew: 128}), 3 * 1500);

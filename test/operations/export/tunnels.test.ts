@@ -1,10 +1,14 @@
 /** What the export does so that tunnels behave at boot, and under Proxmox VE's own tools, as they did in the proof. */
 import test from 'ava';
 import {bridgedTunnel, tunnelledDesign} from '../../_support/tunnelled-design.ts';
+import {addressDesign} from '../../_support/workload-designs.ts';
 import {exported} from '../_support/runbook.ts';
 
 const dropIn = (node: string, unit: string): string =>
 	`${node}/etc/systemd/system/${unit}.service.d/tunnels.conf`;
+
+const keepalivedDropIn = (node: string): string =>
+	`${node}/etc/systemd/system/keepalived.service.d/interfaces.conf`;
 
 const CEPH = ['ceph-mon@', 'ceph-mgr@', 'ceph-osd@'];
 
@@ -34,8 +38,19 @@ test('tinc waits for the address that it binds to, and keepalived for its tap', 
 		'addresses: {gateway: {kind: keepalived, address: 10.1.0.9/24, over: tap0, holders: {n1: {}, n2: {}}}}';
 	const {read} = exported(tunnelledDesign().replace('stack:', `${address}\n$&`));
 	t.regex(read(dropIn('n1', 'tinc@vpn')), /^After=network-online\.target$/m);
-	t.regex(read(dropIn('n1', 'keepalived')), /^After=.*tinc@vpn[^]*^Restart=always$/m);
-	t.is(read(dropIn('n3', 'keepalived')), '');
+	t.regex(read(keepalivedDropIn('n1')), /^After=.*tinc@vpn[^]*^Restart=always$/m);
+	t.is(read(keepalivedDropIn('n3')), '');
+});
+
+test('without a tunnel too, the daemon of a virtual IP starts after the interfaces, and again after any exit', t => {
+	for (const [kind, path] of [
+		['keepalived', keepalivedDropIn('a')],
+		['ucarp', 'a/etc/systemd/system/ucarp-vip.service'],
+	] as const) {
+		const {read, runbook} = exported(addressDesign(kind));
+		t.regex(read(path), /^After=networking\.service$[^]*^Restart=always\nRestartSec=5$/m);
+		t.regex(runbook, /install addresses\nsystemctl daemon-reload\n/);
+	}
 });
 
 test('a node’s own file has the stanza of each tunnel in a Linux bridge, with its MTU', t => {

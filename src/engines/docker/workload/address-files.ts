@@ -1,5 +1,6 @@
 /** The files and the command of keepalived and ucarp, for the lab and for `export`, which also runs in a browser. */
 import type {DaemonName} from '../../interface/effect.types.ts';
+import {vrrpVersionFor} from '../../../model/cluster/vrrp/vrrp.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
 import type {Words} from '../processes/exec.ts';
 import {pidFileOf} from '../processes/pid-file.ts';
@@ -52,7 +53,6 @@ export function addressCommand(
 	];
 }
 
-/** Writes keepalived.conf. VRRP version 2 allows only whole seconds (keepalived.conf(5), advert_int). */
 function keepalivedConf(
 	{name, address, prefixLength, routerId, intervalMs, unicast, holders}: FloatingAddress,
 	{device, port, address: own, priority, tracked, probe}: AddressHolder,
@@ -76,7 +76,7 @@ function keepalivedConf(
 					'}',
 				]),
 		'vrrp_instance ' + name + ' {',
-		`  version ${intervalMs % 1000 === 0 ? 2 : 3}`,
+		`  version ${vrrpVersionFor(intervalMs)}`,
 		'  state BACKUP',
 		`  interface ${port}`,
 		`  virtual_router_id ${routerId}`,

@@ -28,7 +28,7 @@ const AREA_BYTES = 1024 * 1024;
 
 /**
  * sanlock's command line. SANLOCK_PRIVILEGED=0 (README.dev) keeps it from raising its resource limits, which a
- * container forbids. `-w 0` turns off wdmd.
+ * container forbids. `-w 0` turns off wdmd, and `-e` gives the host a fixed name, as the runbook does.
  */
 const COMMAND = [
 	'env',

@@ -7,6 +7,8 @@
  * has not done so for as long as the owner's watchdog needs to reset it. That nobody takes it earlier is what keeps two
  * from running one guest; there is no vote, and hosts need not reach each other.
  *
+ * A host has a fixed name, as in the live lab and the runbook. With a new name, it would first wait out its own old lease after a crash.
+ *
  * sanlock itself neither joins again nor asks for a lease a second time: that is the work of whoever runs the guests.
  * Here, and in the live lab, every host tries again after a second or two.
  */

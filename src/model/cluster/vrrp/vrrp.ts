@@ -59,9 +59,15 @@ export function handleAddress(daemon: AddressDaemon, input: AddressInput): void 
 	}
 }
 
-/** RFC 3768, 6.1: skew time; keepalived keeps the second also for other intervals (VRRP version 2). */
-function skewMs({protocol, priority, advskew}: AddressConfig): number {
-	return ((protocol === 'vrrp' ? PARTS - priority : advskew) * 1000) / PARTS;
+/** VRRP version 2 allows only whole seconds (keepalived.conf(5), advert_int). */
+export const vrrpVersionFor = (intervalMs: number): 2 | 3 => (intervalMs % 1000 === 0 ? 2 : 3);
+
+/** The skew is a share of a second, but in VRRP version 3 a share of the interval (keepalived, vrrp.h, VRRP_TIMER_SKEW_CALC). */
+function skewMs({protocol, priority, advskew, intervalMs}: AddressConfig): number {
+	if (protocol === 'carp') {
+		return (advskew * 1000) / PARTS;
+	}
+	return ((PARTS - priority) * (vrrpVersionFor(intervalMs) === 3 ? intervalMs : 1000)) / PARTS;
 }
 
 function lead(daemon: AddressDaemon): void {

@@ -2,15 +2,26 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {type FirewallPair, firewallPairs} from '../../../model/network/queries/firewall-pairs.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
-import {listed, runEach, serviceUnit, when} from '../../procedures/blocks.ts';
+import {fileText, listed, runEach, serviceUnit, when} from '../../procedures/blocks.ts';
 import {check} from '../../procedures/shell.ts';
-import type {ExportContext, LabConfigs, ServerFile, SetupStep} from '../export.types.ts';
+import {afterInterfaces} from '../boot-order.ts';
+import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
 
 type Held = {readonly address: FloatingAddress; readonly holder: AddressHolder};
 
 const SET = 'addresses';
 
-export function virtualIpsStep({network, lab}: ExportContext): SetupStep | null {
+/**
+ * Both daemons exit if their interface is missing, and ucarp also exits, without an error, when it goes down (carp.c, docarp).
+ * With this pause, systemd never reaches its limit of five starts in 10 s.
+ */
+const KEEP_RUNNING = ['Restart=always', 'RestartSec=5'];
+
+/** ucarp's key has 20 bytes, and it counts the final zero (carp.c). */
+const UCARP_PASSWORD_LENGTH_MAX = 19;
+
+export function virtualIpsStep(context: ExportContext): SetupStep | null {
+	const {network} = context;
 	const {addresses} = network.workload;
 	const all = addresses.flatMap(address => address.holders.map(holder => ({address, holder})));
 	if (all.length === 0) {
@@ -26,14 +37,14 @@ export function virtualIpsStep({network, lab}: ExportContext): SetupStep | null 
 				.filter(({kind}) => kind === 'ucarp')
 				.map(
 					({name, holders}) =>
-						`Write one password of at most 20 characters into \`private/PASSWORD-OF-${name}\` on ${listed(holders.map(({device}) => device))}.`,
+						`Write one password of at most ${UCARP_PASSWORD_LENGTH_MAX} characters into \`private/PASSWORD-OF-${name}\` on ${listed(holders.map(({device}) => device))}.`,
 				),
 			...firewallPairs(network).flatMap(firewallsLeft),
 		],
 		packages: all.map(({address, holder}) => ({on: [holder.device], names: [address.kind]})),
 		files: devices.flatMap(device => [
-			...keepalivedFile(lab, device, held(device, 'keepalived')),
-			...held(device, 'ucarp').flatMap(one => ucarpFiles(lab, one)),
+			...keepalivedFiles(context, device, held(device, 'keepalived')),
+			...held(device, 'ucarp').flatMap(one => ucarpFiles(context, one)),
 		]),
 		commands: runEach(devices, device => {
 			const units = [
@@ -42,6 +53,7 @@ export function virtualIpsStep({network, lab}: ExportContext): SetupStep | null 
 			].join(' ');
 			return [
 				`sh apply.sh install ${SET}`,
+				'systemctl daemon-reload',
 				`systemctl enable ${units}`,
 				`systemctl restart ${units}`,
 			];
@@ -72,24 +84,36 @@ function firewallsLeft({
 	];
 }
 
-function keepalivedFile(
-	lab: LabConfigs,
+function keepalivedFiles(
+	{network, lab}: ExportContext,
 	device: DeviceId,
 	held: readonly Held[],
 ): readonly ServerFile[] {
 	const text = held
 		.flatMap(({address, holder}) => lab.addressFiles(address, holder).map(({content}) => content))
 		.join('\n');
-	return when(held.length > 0, {device, path: '/etc/keepalived/keepalived.conf', text, set: SET});
+	const ports = held.flatMap(({holder}) => [
+		holder,
+		...holder.tracked.map(port => ({device, port})),
+	]);
+	const dropIn = ['[Unit]', ...afterInterfaces(network, ports), '[Service]', ...KEEP_RUNNING];
+	return when(
+		held.length > 0,
+		{path: '/etc/keepalived/keepalived.conf', text},
+		{path: '/etc/systemd/system/keepalived.service.d/interfaces.conf', text: fileText(dropIn)},
+	).map(file => ({...file, device, set: SET}));
 }
 
-function ucarpFiles(lab: LabConfigs, {address, holder}: Held): readonly ServerFile[] {
+function ucarpFiles({network, lab}: ExportContext, {address, holder}: Held): readonly ServerFile[] {
 	const {name} = address;
 	const password = `/etc/ringproof/${name}.password`;
 	const command = lab
 		.addressCommand(address, holder)
 		.map(word => (word.startsWith('--pass=') ? `--passfile=${password}` : word));
-	const unit = serviceUnit(`Virtual IP ${name}`, `/usr/sbin/${command.join(' ')}`);
+	const unit = serviceUnit(`Virtual IP ${name}`, `/usr/sbin/${command.join(' ')}`, {
+		unit: afterInterfaces(network, [holder]),
+		service: KEEP_RUNNING,
+	});
 	return [
 		...lab.addressFiles(address, holder).map(({path, content: text, mode}) => ({path, text, mode})),
 		{path: password, text: `<PASSWORD-OF-${name}>\n`, mode: 0o600},

@@ -76,7 +76,9 @@ export function retryFiles(device: DeviceId, {set, connect, tests}: Retry): read
 		return [];
 	}
 	const script = `/usr/local/sbin/${set}-retry`;
-	const unit = serviceUnit(`Connect ${set} paths until all are there`, script, 'RestartSec=10');
+	const unit = serviceUnit(`Connect ${set} paths until all are there`, script, {
+		service: ['Restart=on-failure', 'RestartSec=10'],
+	});
 	return [
 		{
 			path: script,

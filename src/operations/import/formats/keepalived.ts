@@ -81,10 +81,38 @@ function pingedThrough(script: string, top: readonly Block[]): readonly string[]
 	return at !== -1 && /\bping$/.test(command[1] ?? '') ? command.slice(at + 1, at + 2) : [];
 }
 
-function instanceOf({words, lines, blocks}: Block, top: readonly Block[]): VrrpInstance {
-	const word = (key: string): string | null => lines.find(([name]) => name === key)?.[1] ?? null;
-	const within = (key: string): readonly (readonly string[])[] =>
-		blocks.filter(block => block.words[0] === key).flatMap(block => block.lines);
+const wordIn = (lines: Block['lines'], key: string): string | null =>
+	lines.find(([name]) => name === key)?.[1] ?? null;
+
+const linesIn = (blocks: readonly Block[], key: string): Block['lines'] =>
+	blocks.filter(block => block.words[0] === key).flatMap(block => block.lines);
+
+/** IPv6 defaults to version 3, and keepalived ignores the authentication in version 3, in strict mode and without a password (vrrp.c, vrrp_complete_instance). */
+function protocolOf(
+	{lines, blocks}: Block,
+	top: readonly Block[],
+): Pick<VrrpInstance, 'version' | 'authType'> {
+	const globals = linesIn(top, 'global_defs');
+	const [[address = ''] = []] = linesIn(blocks, 'virtual_ipaddress');
+	const usual = address.includes(':') ? 3 : (countOf(wordIn(globals, 'vrrp_version')) ?? 2);
+	const version = countOf(wordIn(lines, 'version')) ?? usual;
+	const authentication = linesIn(blocks, 'authentication');
+	const isIgnored =
+		version === 3 ||
+		globals.some(([key]) => key === 'vrrp_strict') ||
+		!authentication.flat().includes('auth_pass');
+	return {version, authType: isIgnored ? null : authTypeIn(authentication)};
+}
+
+/** Only the known types are returned, so that no word of a password can be. */
+function authTypeIn(lines: Block['lines']): string | null {
+	return ['PASS', 'AH'].find(type => type === wordIn(lines, 'auth_type')) ?? null;
+}
+
+function instanceOf(block: Block, top: readonly Block[]): VrrpInstance {
+	const {words, lines, blocks} = block;
+	const word = (key: string): string | null => wordIn(lines, key);
+	const within = (key: string): Block['lines'] => linesIn(blocks, key);
 	const interval = Number(word('advert_int') ?? 1);
 	return {
 		name: words[1] ?? 'vrrp',
@@ -92,6 +120,7 @@ function instanceOf({words, lines, blocks}: Block, top: readonly Block[]): VrrpI
 		routerId: countOf(word('virtual_router_id')),
 		priority: countOf(word('priority')),
 		intervalSeconds: interval > 0 ? interval : 1,
+		...protocolOf(block, top),
 		addresses: within('virtual_ipaddress').flatMap(([address, ...rest]) =>
 			address === undefined
 				? []

@@ -31,9 +31,8 @@ export function addressesOf(nodes: readonly Node[], notes: Notes): Pick<DesignSp
 	return {addresses: Object.fromEntries(made)};
 }
 
-/** Identifies a virtual router by its id and its first address. */
-const keyOf = ({vrrp: {routerId, addresses}}: Holder): string =>
-	`${routerId} ${bare(addresses[0]?.address ?? '')}`;
+/** Identifies a virtual IP by its first address, so that holders with different router ids are compared too. */
+const keyOf = ({vrrp: {addresses}}: Holder): string => bare(addresses[0]?.address ?? '');
 
 function freeName({name, routerId}: VrrpInstance, taken: ReadonlyMap<string, unknown>): string {
 	const clean = plainName(name);
@@ -96,18 +95,30 @@ function withPrefix(address: string, {node, vrrp}: Holder): string {
 	return `${address}/${own?.prefixLength ?? addressBits(address)}`;
 }
 
+/** The settings that holders must share, because keepalived drops an advertisement that differs (vrrp.c, vrrp_check_packet). */
+const SHARED_SETTINGS: Readonly<Record<string, (vrrp: VrrpInstance) => string | number | null>> = {
+	virtual_router_id: ({routerId}) => routerId,
+	version: ({version}) => version,
+	// In version 3, a backup adopts the master's interval, and there is no authentication.
+	advert_int: ({version, intervalSeconds}) => (version === 2 ? intervalSeconds : null),
+	auth_type: ({version, authType}) => (version === 2 ? (authType ?? 'not set') : null),
+	unicast_peer: ({isUnicast}) => (isUnicast ? 'set' : 'not set'),
+};
+
 /** Reports holders whose settings disagree. They would both become master, or ignore each other. */
 function compare(group: Holders, notes: Notes): void {
-	const [first] = group;
-	for (const {node, vrrp, from} of group.slice(1)) {
-		if (vrrp.intervalSeconds !== first.vrrp.intervalSeconds) {
-			serious(
-				notes,
-				`${vrrp.name}: \`advert_int\` is ${vrrp.intervalSeconds} on ` +
-					`${node.name} and ${first.vrrp.intervalSeconds} on ${first.node.name}. ` +
-					'VRRP version 2 drops such advertisements, and both take the address.',
-				from,
-			);
+	const [first, ...others] = group;
+	for (const {node, vrrp, from} of others) {
+		for (const [key, valueOf] of Object.entries(SHARED_SETTINGS)) {
+			const [own, firsts] = [valueOf(vrrp), valueOf(first.vrrp)];
+			if (own !== null && firsts !== null && own !== firsts) {
+				serious(
+					notes,
+					`${vrrp.name}: \`${key}\` is ${own} on ${node.name} and ${firsts} on ${first.node.name}. ` +
+						'keepalived drops such advertisements, and both take the address. The design assumes that you make them equal.',
+					from,
+				);
+			}
 		}
 	}
 	const priorities = group.map(({vrrp}) => vrrp.priority ?? 100);
