@@ -10,6 +10,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Broken} from './ceph/paths.ts';
 import {type CephViews, withCephViews} from './ceph/views.ts';
+import {followFailedWrites} from './harm/guest-places.ts';
 
 export type Situation = {
 	readonly beliefs: ReadonlyMap<DeviceId, Belief>;
@@ -19,6 +20,8 @@ export type Situation = {
 	/** The nodes that were off and have not had quorum since. */
 	readonly awaitingQuorum: ReadonlySet<DeviceId>;
 	readonly byHand: GuestsByHand;
+	/** The guests that have had a write fail since their start, each with its node. */
+	readonly failedWrites: ReadonlyMap<string, DeviceId>;
 	/** The active effects and the idle devices. The object is kept until either changes, because it is the key of the path cache. */
 	readonly broken: Broken;
 	/** The nodes that count as able to use Ceph, although neither a report nor the paths prove it. */
@@ -39,6 +42,7 @@ export function followSituation(network: Network): {
 	let broken = brokenOf(network, [], []);
 	const seeGuests = followGuestsByHand(network);
 	let byHand: GuestsByHand = {stopped: new Set(), hosts: new Map()};
+	const writes = followFailedWrites(network);
 	let next = 0;
 	let seen: CephViews | null = null;
 	const now = (): Situation => {
@@ -49,6 +53,7 @@ export function followSituation(network: Network): {
 			idle,
 			awaitingQuorum,
 			byHand,
+			failedWrites: writes.failed,
 			broken,
 			unprovenCephUsers: seen.unproven,
 		};
@@ -64,7 +69,7 @@ export function followSituation(network: Network): {
 		}
 		byHand = seeGuests(event);
 		noteBoots(awaitingQuorum, event, beliefs.see(event));
-		workload.see(event);
+		writes.see(event, {workload: workload.see(event), byHand, awaitingQuorum});
 		seen = mayChangeStores(event) ? null : seen;
 	};
 	return {

@@ -9,9 +9,9 @@ import {storesOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {commandWords} from './command-answer.ts';
+import {startedOn} from '../harm/guest-places.ts';
 import {type RunningGuest, whyCutOff} from '../harm/reach.ts';
 import type {Situation} from '../situation.ts';
 import {named} from '../words.ts';
@@ -66,7 +66,7 @@ export function contradiction(
 		case 'service':
 			return holdersInstead(claim, guestHosts(network, claim.name, situation), {
 				held: `${claim.name} runs on`,
-				free: `${claim.name} does not run`,
+				free: whyNotRunning(claim.name, situation),
 			});
 		case 'address':
 			return holdersInstead(claim, holdersOf(`address:${claim.name}`, situation), {
@@ -135,7 +135,7 @@ function holdersInstead(
 	return isRight ? null : `${words.held} ${named(holders)}`;
 }
 
-/** Returns the nodes on which a guest works. It does not while its disk does not answer, or while its node has booted without quorum. */
+/** Returns the nodes on which a guest works. It does not while its disk does not answer, after a failed write, or while its node has booted without quorum. */
 export function guestHosts(
 	network: Network,
 	name: string,
@@ -145,21 +145,20 @@ export function guestHosts(
 	if (guest === undefined) {
 		return [];
 	}
-	const isMoved = network.cluster !== null && guest.highlyAvailable;
-	const {stopped, hosts: migrated} = situation.byHand;
-	const byHand = stopped.has(name) ? [] : [migrated.get(name) ?? guest.server];
-	const hasStarted = (host: DeviceId): boolean =>
-		!situation.awaitingQuorum.has(host) || !needsQuorumToStart(network, guest);
-	const isLeased =
-		situation.workload.holders.has(`lease:${name}`) && !stopped.has(name) && !migrated.has(name);
-	const unmanaged = isLeased ? holdersOf(`lease:${name}`, situation) : byHand.filter(hasStarted);
-	const hosts = isMoved ? holdersOf(`service:${name}`, situation) : unmanaged;
+	const {workload, idle, failedWrites} = situation;
 	// A local disk has no views, and neither has a store that the engine leaves out.
-	const views = situation.workload.stores.get(guest.storage);
-	return hosts.filter(
-		host =>
-			!situation.idle.has(host) && (views === undefined || views.get(host)?.state === 'available'),
+	const views = workload.stores.get(guest.storage);
+	const hasDisk = (host: DeviceId): boolean =>
+		views === undefined || views.get(host)?.state === 'available';
+	return startedOn(network, guest, situation).filter(
+		host => !idle.has(host) && hasDisk(host) && failedWrites.get(name) !== host,
 	);
+}
+
+function whyNotRunning(name: string, {failedWrites}: Situation): string {
+	return failedWrites.has(name)
+		? `${name}’s writes have failed, so its file system is read-only until it is restarted`
+		: `${name} does not run`;
 }
 
 /** A guest with its current node, or `null` if it does not run. */
@@ -176,7 +175,7 @@ export function runningGuest(
 function usersInstead(network: Network, {name, at}: Placed, situation: Situation): string | null {
 	const guest = runningGuest(network, name, situation);
 	if (guest === null) {
-		return at === 'none' ? null : `${name} does not run`;
+		return at === 'none' ? null : whyNotRunning(name, situation);
 	}
 	const why = whyCutOff(network, guest, situation);
 	if (at === 'none') {

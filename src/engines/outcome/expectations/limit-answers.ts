@@ -5,7 +5,7 @@ import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {quorateSpans} from '../../interface/quorum-time.ts';
 import {clip, complement, lengthOf} from '../../interface/spans.ts';
-import {runTimeline, type Span} from '../../interface/timeline.ts';
+import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import type {CountedClaim} from './claims.ts';
 import {type LimitedOutage, unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
@@ -22,7 +22,8 @@ import {lengthText} from '../harm/outages.ts';
 import {longestLossOfQuorum} from '../harm/quorum-loss.ts';
 import {splitBrainAnswer} from '../harm/split-brains.ts';
 import {guestsText, named} from '../words.ts';
-import {isReset, resetNodes} from '../harm/incidents.ts';
+import {failedStores, isReset, resetNodes} from '../harm/incidents.ts';
+import {situationAfter} from '../situation.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {slowestMs, timeMs} from '../../../model/network/times.ts';
 
@@ -55,6 +56,7 @@ function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
 		case 'without-quorum':
 			return quorumAnswer(claim.durationMsMax, one);
 		case 'downtime':
+			return unlessWritesFailed(guestsAnswer(claim, one), one);
 		case 'stall':
 			return guestsAnswer(claim, one);
 		case 'split-brain':
@@ -242,6 +244,17 @@ function guestsAnswer(
 	}));
 	const timed = withAnyTime(answer, one, limited);
 	return kind === 'downtime' ? unlessBootIsLeftOut(timed, one, limited) : timed;
+}
+
+/** The return of a disk does not end the outage of a guest whose writes have failed. */
+function unlessWritesFailed(answer: ClaimAnswer, {network, run, end}: Covered): ClaimAnswer {
+	if (answer.status === 'fail' || failedStores(run.events).length === 0) {
+		return answer;
+	}
+	const events = inOrder(run.events).filter(({atMs}) => atMs <= end.atMs);
+	const names = [...situationAfter(network, events).failedWrites.keys()];
+	const found = `the writes of ${guestsText(network, names)} failed, and no restart followed`;
+	return names.length === 0 ? answer : {status: 'fail', found, failedAtMs: end.atMs};
 }
 
 /** Whether an outage began before the end of the span. The next step starts at the same simulated instant, so the order decides. */

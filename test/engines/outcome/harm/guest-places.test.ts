@@ -1,0 +1,31 @@
+/** A guest whose writes have failed works again only after a restart. */
+import test from 'ava';
+import {chaosTest} from '../../../_support/chaos.ts';
+import {diskDesign} from '../../../_support/workload-designs.ts';
+
+/** Writes fail 10 s and the replacement timeout after the cut. */
+const DESIGN = `${diskDesign('replacement_timeout: 15').replace('leases', 'single-user')}
+services: {vm: {server: a, storage: 'iscsi:lun'}}
+times: {serverBoot: 10s, guestBoot: 5s}`;
+
+const afterCut = (length: string, expect: object, ...steps: readonly object[]) =>
+	chaosTest(DESIGN, {
+		steps: [{fault: 'cable-cut', target: 'cable:c-san', for: length}, {wait: '90s'}, ...steps],
+		expect,
+	});
+
+const LIMITS = {services: 'running', downtimeMax: '5min'};
+
+test('a guest rides out a cut that ends before its writes fail', async t => {
+	t.deepEqual((await afterCut('12s', LIMITS)).failed, []);
+});
+
+test('after failed writes a guest neither runs nor ends its downtime, although its disk is back', async t => {
+	const {failed} = await afterCut('40s', {...LIMITS, storage: 'usable'});
+	t.deepEqual(failed.toSorted(), ['downtimeMax', 'services']);
+});
+
+test('a reboot of its node restarts the guest', async t => {
+	const reboot = [{fault: 'node-kill', target: 'a', for: '5s'}, {wait: '60s'}];
+	t.deepEqual((await afterCut('40s', LIMITS, ...reboot)).failed, []);
+});
