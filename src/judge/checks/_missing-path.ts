@@ -54,7 +54,8 @@ export function missingPathOutcome(network: Network, check: CheckId): CheckOutco
 	};
 }
 
-const isNeeded = ({guests}: MissingPath): boolean => guests.length > 0;
+const isNeeded = ({guests, isNeededWithoutGuests = false}: MissingPath): boolean =>
+	guests.length > 0 || isNeededWithoutGuests;
 
 function consequenceText({use, guests}: MissingPath): string {
 	const consequence = CONSEQUENCES[use];

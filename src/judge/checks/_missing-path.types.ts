@@ -17,4 +17,6 @@ export type MissingPath = {
 	readonly remedy: string;
 	/** The guests that are certain to need the path. */
 	readonly guests: readonly Guest[];
+	/** Whether it is certain to be needed, although the design has no guests. */
+	readonly isNeededWithoutGuests?: boolean;
 };

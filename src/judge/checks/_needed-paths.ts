@@ -10,7 +10,12 @@ import {possibleHosts} from '../../model/network/queries/moved-guests.ts';
 import {routeOf} from '../../model/network/queries/routes.ts';
 import {unjoinedByAll, unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
 import type {EndPair, Guest, StackEnd} from '../../model/network/workload.types.ts';
-import {lacksPathToDisk, oddPair, storageGaps} from '../../model/workload/storage-gaps.ts';
+import {
+	lacksPathToDisk,
+	oddPair,
+	storageGaps,
+	usersAsBuilt,
+} from '../../model/workload/storage-gaps.ts';
 import {guestsOn} from '../../model/workload/storage/kind.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import {guestsByNode} from '../../model/workload/traffic/flows.ts';
@@ -86,6 +91,9 @@ function ofStorage(network: Network): readonly MissingPath[] {
 		guests: guestsOn(network.workload, store.name).filter(guest =>
 			possibleHosts(guest).some(host => lacksPathToDisk(network, guest, host)),
 		),
+		// A design without guests is judged by its storage.
+		isNeededWithoutGuests:
+			network.workload.services.length === 0 && usersAsBuilt(network)(store).size === 0,
 	}));
 }
 

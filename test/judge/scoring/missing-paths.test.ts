@@ -158,3 +158,21 @@ test('no design is better without a cable, a VLAN or an address', t => {
 	);
 	t.true(tries.every(({tried}) => tried > 0));
 });
+
+test('without guests, a store that no server can use blocks, and one that some can use does not', t => {
+	const stateWith = (clients: string) =>
+		pathFindings(`schemaVersion: 2
+name: outside
+servers:
+  s1..3: {interfaces: {eth0: {address: 10.5.0.$n/24}}}
+  client: {interfaces: {eth0: {address: 10.6.0.9/24}}}
+switches: {lan: {}, other: {}}
+cables:
+  s1..3-lan: {ends: [s$n.eth0, lan]}
+  client-other: {ends: [client.eth0, other]}
+stack:
+  preset: none
+  gluster: {over: eth0, volumes: {data: {bricks: [s1..3], clients: [${clients}]}}}
+`).map(({state}) => state);
+	t.deepEqual(['client', 'client, s1'].map(stateWith), [['blocks'], ['to-decide']]);
+});
