@@ -85,9 +85,7 @@ export function patienceFor(
 		START_MS;
 	const tunnelsMs = tunnelRecoveryMs(network);
 	const keyMs = Math.max(0, ...network.overlays.map(({lateStartMsMax}) => lateStartMsMax));
-	const mountsMs = network.workload.sharedDisks.some(({protection}) => protection === 'files')
-		? MOUNTS_MS
-		: 0;
+	const mountsMs = waitsForTcp(network) ? MOUNTS_MS : 0;
 	return {
 		quietMs,
 		quietMsOnceNoticed: quietAfterMs(0),
@@ -113,6 +111,10 @@ export function briefRecoveryMs(
 	const tunnelsMs = tunnelRecoveryMs(network);
 	return formLimitMs + (tunnelsMs > 0 && tunnelsMs <= formLimitMs ? timersLeftMs() : 0);
 }
+
+/** Whether storage keeps its TCP connections through an outage, and so notices a repair only at their next retransmission. */
+const waitsForTcp = ({workload: {ceph, gluster, sharedDisks}}: Network): boolean =>
+	ceph !== null || gluster.length > 0 || sharedDisks.some(({protection}) => protection === 'files');
 
 /** The time that storage, addresses and leases need to react to a fault. */
 function workloadReactionMs(network: Network): number {

@@ -22,23 +22,37 @@ services:
   vm: {server: n1, storage: ceph, disk: ${guestDisk}}
 `;
 
-async function afterSecondLoss(text: string, apartMs: number): Promise<string | undefined> {
+async function afterSecondLoss(
+	text: string,
+	apartMs: number,
+	waitMs = 2 * MINUTE,
+): Promise<string | undefined> {
 	const {sim} = simulate(text);
 	await sim.up();
 	await sim.pass(MINUTE);
 	await sim.apply('first', [{kind: 'device', device: deviceId('n5'), action: 'kill'}]);
 	await sim.pass(apartMs);
 	await sim.apply('second', [{kind: 'device', device: deviceId('n4'), action: 'kill'}]);
-	await sim.pass(2 * MINUTE);
+	await sim.pass(waitMs);
 	return followWorkload().read(sim.history()).stores.get(CEPH_POOL)?.get(deviceId('n1'))?.state;
 }
 
 test('a second host may fail once the first one’s copies are rebuilt, and not before', async t => {
 	// 10 min until the host is out, then 37.5 GB a cable, which take 5 min 14 s.
-	t.is(await afterSecondLoss(fiveHosts('250GB'), 15 * MINUTE), 'blocked');
+	t.is(await afterSecondLoss(fiveHosts('250GB'), 13 * MINUTE), 'blocked');
 	t.is(await afterSecondLoss(fiveHosts('250GB'), 16.5 * MINUTE), 'available');
 });
 
 test('nothing is rebuilt on hosts that have no room', async t => {
 	t.is(await afterSecondLoss(fiveHosts('25GB', '20GB'), 16.5 * MINUTE), 'blocked');
+});
+
+test('two hosts that fail together block writes until Ceph has rebuilt from the last copy', async t => {
+	t.is(await afterSecondLoss(fiveHosts('25GB'), 0, 9 * MINUTE), 'blocked');
+	t.is(await afterSecondLoss(fiveHosts('25GB'), 0, 13 * MINUTE), 'available');
+});
+
+test('nothing is rebuilt once an object has lost all its copies', async t => {
+	const twoCopies = fiveHosts('25GB').replace('osds:', 'size: 2, min_size: 1, osds:');
+	t.is(await afterSecondLoss(twoCopies, 0, 13 * MINUTE), 'blocked');
 });

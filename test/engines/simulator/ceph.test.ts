@@ -22,6 +22,8 @@ test('an isolated monitor is out of the quorum of the others, and comes back', a
 	t.deepEqual(says(sim), ['', 'bc', 'bc']);
 	await sim.heal('cut');
 	await sim.pass(5000);
+	t.deepEqual(says(sim), ['', 'bc', 'bc'], 'TCP last tried after 26 s, and waits as long again');
+	await sim.pass(30_000);
 	t.deepEqual(says(sim), ['abc', 'abc', 'abc']);
 });
 
@@ -46,6 +48,6 @@ test('of two sites that lose each other one stays in quorum with the tiebreaker'
 	await sim.pass(60_000);
 	t.is(sim.history().length, before);
 	await sim.heal('parted');
-	await sim.pass(5000);
+	await sim.pass(40_000);
 	t.deepEqual(says(sim), ['abc', 'abc', 'abc']);
 });

@@ -62,11 +62,12 @@ test('with an arbiter the side that sees it writes', async t => {
 	t.deepEqual(says(sim), ['available abc', 'available abc']);
 });
 
-test('writes stand still for the ping timeout after a silent cut', async t => {
+test('writes stand still for one to two ping timeouts after a silent cut', async t => {
 	const sim = await storageUp(glusterDesign(false).replace('ping-timeout: 2', 'ping-timeout: 20'));
 	await cutOff(sim, 'a');
+	await sim.pass(9000);
 	t.deepEqual(says(sim), ['blocked ab', 'blocked ab']);
-	await sim.pass(15_000);
+	await sim.pass(22_000);
 	t.deepEqual(says(sim), ['available a', 'available b']);
 });
 

@@ -8,7 +8,7 @@ import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
 import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {outcome} from '../../_support/judged.ts';
-import {leasesDesign} from '../../_support/workload-designs.ts';
+import {glusterLeasesDesign, leasesDesign} from '../../_support/workload-designs.ts';
 
 /** The shortest operation, so that nobody waits longer than has to be: a lease moves after 68 s. */
 const IO_S = 1;
@@ -34,6 +34,18 @@ test('a replacement timeout that outlasts the watchdog costs the server', t => {
 	t.is(judgeWith('replacement_timeout: 99').status, 'pass');
 	t.is(judgeWith('replacement_timeout: 100').status, 'fail');
 	t.is(judgeWith('initiator: libiscsi').status, 'pass');
+});
+
+test('twice Gluster’s ping timeout has to end before the watchdog fires', t => {
+	const judgeWith = (seconds: number) => {
+		const text = glusterLeasesDesign(true)
+			.replace('ping-timeout: 2', `ping-timeout: ${seconds}`)
+			.replace('io_timeout: 2', 'io_timeout: 10');
+		return outcome('hung-storage-vs-watchdog', loadNetwork(text, 'test.yaml'));
+	};
+	t.like(judgeWith(55), {status: 'fail', values: {letsGoMs: 110_000, resetMs: 110_000}});
+	t.regex(judgeWith(55).remedy ?? '', /at most 54 s/);
+	t.is(judgeWith(54).status, 'pass');
 });
 
 test('leases without a watchdog are no protection', t => {

@@ -3,6 +3,7 @@
  * what gets lost is sent again after 0.2 s, 0.4 s, 0.8 s …, and an end that has gone is noticed only when the network
  * still says so. Nothing else breaks a connection: daemons have their own heartbeats for a silent network.
  */
+import {backedOffMs, RETRANSMIT_MS, SYN_RETRANSMIT_MS} from '../../../model/cluster/tcp.ts';
 import {after, type World} from '../world.ts';
 import type {Host, PortOwner} from './host.ts';
 import {NOTHING, refuse, transmit, type Numbered, type Peer, type TcpSegment} from './segments.ts';
@@ -50,11 +51,6 @@ type End = {
 	timers: number;
 };
 
-/** Linux: the first packet again after 1 s; data after 0.2 s at least (TCP_RTO_MIN); twice as long each time. */
-const OPEN_AGAIN_MS = 1000;
-const SEND_AGAIN_MS = 200;
-const SEND_AGAIN_MS_MAX = 120_000;
-
 const DEAF: ConnectionEvents = {
 	connected: () => undefined,
 	message: () => undefined,
@@ -74,7 +70,7 @@ export function connect(socket: Socket, peer: Peer, events: ConnectionEvents): C
 	world.connections += 1;
 	const end = createEnd(socket, world.connections, peer);
 	end.events = events;
-	openAgain(socket, end, OPEN_AGAIN_MS);
+	openAgain(socket, end, SYN_RETRANSMIT_MS);
 	return connectionOf(socket, end);
 }
 
@@ -154,7 +150,7 @@ function send(socket: Socket, end: End, message: unknown): void {
 	if (end.state === 'open') {
 		post(socket, end, dataOf(numbered));
 		if (end.unconfirmed.length === 1) {
-			sendAgain(socket, end, SEND_AGAIN_MS);
+			sendAgain(socket, end, RETRANSMIT_MS);
 		}
 	}
 }
@@ -167,7 +163,7 @@ function sendAgain(socket: Socket, end: End, waitMs: number): void {
 		const [oldest] = end.unconfirmed;
 		if (end.timers === timers && end.state === 'open' && oldest !== undefined) {
 			post(socket, end, dataOf(oldest));
-			sendAgain(socket, end, Math.min(waitMs * 2, SEND_AGAIN_MS_MAX));
+			sendAgain(socket, end, backedOffMs(waitMs));
 		}
 	});
 }
@@ -226,7 +222,7 @@ function takeOpened(socket: Socket, end: End): void {
 		post(socket, end, dataOf(numbered));
 	}
 	if (end.unconfirmed.length > 0) {
-		sendAgain(socket, end, SEND_AGAIN_MS);
+		sendAgain(socket, end, RETRANSMIT_MS);
 	}
 	whenRunning(socket, () => {
 		end.events.connected();
@@ -258,7 +254,7 @@ function takeConfirm(socket: Socket, end: End, seq: number): void {
 	if (end.unconfirmed.length === 0) {
 		end.timers += 1;
 	} else if (end.unconfirmed.length < before) {
-		sendAgain(socket, end, SEND_AGAIN_MS);
+		sendAgain(socket, end, RETRANSMIT_MS);
 	}
 }
 

@@ -14,6 +14,12 @@ const REACHABLE_MS = 30_000;
 const FIRST_PROBE_DELAY_MS = 5000;
 const PROBING_MS = 3000;
 
+/** How long an entry stays reachable after it was last confirmed. */
+export const drawReachableMs = (prng: Prng): number => REACHABLE_MS * (0.5 + prng.next());
+
+/** The time from the first packet that uses a stale entry until that has failed. */
+export const STALE_TO_FAILED_MS = FIRST_PROBE_DELAY_MS + PROBING_MS;
+
 export type ArpCache = {readonly entries: Map<Host, ArpEntry>; readonly prng: Prng};
 
 type ArpEntry = {
@@ -49,9 +55,9 @@ export function resolves({entries, prng}: ArpCache, {peer, port, atMs}: Packet):
 
 /** Whether a packet for a peer whose interface has been replaced, or is gone, still goes to the old address. */
 function isStillUsed(entry: ArpEntry, atMs: number, prng: Prng): boolean {
-	entry.reachableUntilMs ??= reachableUntilMs(entry, REACHABLE_MS * (0.5 + prng.next()));
+	entry.reachableUntilMs ??= reachableUntilMs(entry, drawReachableMs(prng));
 	if (atMs >= entry.reachableUntilMs - FIRST_PROBE_DELAY_MS) {
-		entry.failsAtMs ??= Math.max(atMs, entry.reachableUntilMs) + FIRST_PROBE_DELAY_MS + PROBING_MS;
+		entry.failsAtMs ??= Math.max(atMs, entry.reachableUntilMs) + STALE_TO_FAILED_MS;
 	}
 	return atMs < (entry.failsAtMs ?? Infinity);
 }

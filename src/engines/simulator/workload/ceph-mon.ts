@@ -1,4 +1,5 @@
 /** ceph-mon: which monitors are in quorum. */
+import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {createMonitor, handleMonitor} from '../../../model/cluster/ceph-mon/monitor.ts';
 import type {MonitorMessage, MonitorSink} from '../../../model/cluster/ceph-mon/monitor.types.ts';
@@ -7,13 +8,11 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {harmOfLeader} from '../../../model/workload/storage/_ceph-election.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
+import {openStream} from './ceph-streams.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
 
 /** From starting the daemon to its first probe; rocksdb opens its files in that time. */
 const START_MS = 500;
-
-/** A small message of Ceph's protocol with its headers. */
-const MESSAGE_BYTES = 400;
 
 const QUORUM_TIMERS = ['probe', 'election', 'lease-renewal', 'lease-loss', 'lease-ack'] as const;
 
@@ -33,7 +32,9 @@ export function addMonitor(world: World, host: Host, part: Part): void {
 
 function run(process: Process, part: Part): DaemonLogic {
 	const {ceph, rank} = part;
-	const {timers, unicast, world, host} = process;
+	const {timers, world, host} = process;
+	const own = ceph.monitors[rank] ?? bug(`Ceph has no monitor of rank ${rank}`);
+	const streams = ceph.monitors.map(peer => openStream(process, own, peer));
 	const say = (quorum: readonly number[]): void => {
 		world.journal.record({
 			kind: 'storage',
@@ -45,10 +46,7 @@ function run(process: Process, part: Part): DaemonLogic {
 	};
 	const sink: MonitorSink = {
 		send: (to, message) => {
-			const address = ceph.monitors[to]?.address;
-			if (address !== undefined) {
-				unicast({address}, message, MESSAGE_BYTES);
-			}
+			streams[to]?.send(message);
 		},
 		setTimer: (timer, delayMs) => {
 			timers.arm(timer, delayMs, () => {
@@ -78,7 +76,9 @@ function run(process: Process, part: Part): DaemonLogic {
 	};
 	return {
 		receive: body => {
-			handleMonitor(monitor, {type: 'message', message: body as MonitorMessage});
+			const message = body as MonitorMessage;
+			streams[message.from]?.noteHeard();
+			handleMonitor(monitor, {type: 'message', message});
 		},
 		stop: end,
 		killed: end,

@@ -7,7 +7,6 @@ import {
 	blockedClients,
 	createPool,
 	flappingHosts,
-	type Pair,
 	type Pool,
 	type Surroundings,
 } from '../../../model/cluster/ceph-osd/pool.ts';
@@ -18,8 +17,9 @@ import {shortageOf} from '../../../model/network/queries/ceph-copies.ts';
 import {CEPH_POOL, type CephPool} from '../../../model/network/queries/ceph-pool.ts';
 import {daemonExited} from '../hosts/daemons.ts';
 import type {Host} from '../hosts/host.ts';
-import {isWayOpen} from '../net/way.ts';
-import {activeEffects, after, type World, hostOf} from '../world.ts';
+import {after, type World, hostOf} from '../world.ts';
+import type {TcpEnd} from './backoff.ts';
+import {watchCephNetwork} from './ceph-paths.ts';
 import {createRebuilds} from './ceph-rebuild.ts';
 import {addProcess} from './process.ts';
 
@@ -28,21 +28,16 @@ const STEP_MS = 500;
 /** The time from starting the daemon to its boot message. */
 const START_MS = 1000;
 
-/** The size of a small message of Ceph's protocol with its headers. */
-const MESSAGE_BYTES = 400;
-
 /** The kinds of event that can change a path or a daemon without any change to a cable. */
 const CHANGES = new Set<HistoryEvent['kind']>(['fault', 'device', 'daemon', 'tunnel', 'route']);
-
-type End = {readonly host: Host; readonly address: string};
 
 type Cluster = {
 	readonly world: World;
 	readonly config: CephPool;
 	/** The ends on the public network, with the OSD hosts first. */
-	readonly fronts: readonly End[];
-	readonly backs: readonly End[];
-	readonly monitors: readonly End[];
+	readonly fronts: readonly TcpEnd[];
+	readonly backs: readonly TcpEnd[];
+	readonly monitors: readonly TcpEnd[];
 	/** The quorum that each monitor is in. */
 	readonly quorums: Map<DeviceId, readonly DeviceId[]>;
 	/** The daemons that stopped cleanly and so closed their connections, as keys such as `pve1 ceph-osd`. */
@@ -53,7 +48,7 @@ type Cluster = {
 
 export function addPool(world: World, config: CephPool): void {
 	const {osds, clients, ceph} = config;
-	const endOf = (device: DeviceId, address: string): End => ({
+	const endOf = (device: DeviceId, address: string): TcpEnd => ({
 		host: hostOf(world, device),
 		address,
 	});
@@ -92,7 +87,7 @@ function run(cluster: Cluster): void {
 	let isAtRest = false;
 	const rebuilds = createRebuilds(world, config.ceph);
 	let up: readonly DeviceId[] = [];
-	let isWritable = false;
+	let canRebuild = false;
 	const step = (): void => {
 		const around = look();
 		if (around !== last || !isAtRest) {
@@ -104,15 +99,18 @@ function run(cluster: Cluster): void {
 				.map(({device}) => device);
 			const hasCopies = (host: DeviceId): boolean => up.includes(host) || rebuilds.isRebuilt(host);
 			const isShort = shortageOf(config.layout, hasCopies) !== null;
-			const blocked = isShort ? 'all' : blockedClients(pool, around, world.nowMs);
+			const waiting = blockedClients(pool, around, world.nowMs);
+			const blocked = isShort ? 'all' : waiting;
 			report(blocked, up);
-			isWritable = blocked !== 'all';
+			// One copy is enough to rebuild from (osd_allow_recovery_below_min_size).
+			const hasEveryObject = shortageOf({...config.layout, minSize: 1}, hasCopies) === null;
+			canRebuild = around.canCommit && waiting !== 'all' && hasEveryObject;
 			isAtRest =
 				blocked !== 'all' &&
 				blocked.size === 0 &&
 				pool.osds.every(osd => osd.huntsAtMs === null && osd.reportsAtMs.size === 0);
 		}
-		if (rebuilds.advance(up, isWritable)) {
+		if (rebuilds.advance(up, canRebuild)) {
 			isAtRest = false;
 		}
 		after(world, STEP_MS, step);
@@ -183,10 +181,11 @@ function reporter({world, fronts}: Cluster) {
 function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 	const {world, quorums, stopped} = cluster;
 	let [seen, version] = [0, -1];
+	const pathsAfter = watchPaths(cluster);
 	let paths: Paths | null = null;
 	let around: Surroundings | null = null;
 	world.linkWatchers.add(() => {
-		paths = null;
+		version = -1;
 	});
 	return () => {
 		const news = world.journal.history().slice(seen);
@@ -201,15 +200,11 @@ function watch(cluster: Cluster, pool: Pool): () => Surroundings {
 				forgetFlapping(cluster, pool);
 			}
 		}
-		if (
-			paths === null ||
-			version !== world.fabric.version ||
-			news.some(({kind}) => CHANGES.has(kind))
-		) {
-			version = world.fabric.version;
-			paths = pathsOf(cluster);
-			around = null;
-		}
+		const hasChanged = version !== world.fabric.version || news.some(({kind}) => CHANGES.has(kind));
+		version = world.fabric.version;
+		const before = paths;
+		paths = pathsAfter(hasChanged);
+		around = paths === before ? around : null;
 		around ??= surroundingsOf(cluster, paths);
 		return around;
 	};
@@ -220,14 +215,14 @@ type Paths = Pick<Surroundings, 'apart'> & {
 };
 
 function surroundingsOf({backs, monitors, quorums, stopped}: Cluster, paths: Paths): Surroundings {
-	const quorumOf = ({host}: End): readonly DeviceId[] =>
+	const quorumOf = ({host}: TcpEnd): readonly DeviceId[] =>
 		isRunning(host) ? (quorums.get(host.server.id) ?? []) : [];
 	const isWhole = (quorum: readonly DeviceId[]): boolean =>
 		quorum.length > 0 &&
 		monitors.every(
 			end => !quorum.includes(end.host.server.id) || quorumOf(end).length === quorum.length,
 		);
-	const stateOf = ({host}: End): Surroundings['osds'][number] => {
+	const stateOf = ({host}: TcpEnd): Surroundings['osds'][number] => {
 		if (isRunning(host)) {
 			return host.listeners.has('ceph-osd') ? 'runs' : 'ended';
 		}
@@ -250,51 +245,38 @@ function surroundingsOf({backs, monitors, quorums, stopped}: Cluster, paths: Pat
 	};
 }
 
-function pathsOf({world, config, fronts, backs, monitors}: Cluster): Paths {
+/** Returns a function that gives the paths. It gives the same object until the network changes, or a retransmission gets through. */
+function watchPaths({
+	world,
+	config,
+	fronts,
+	backs,
+	monitors,
+}: Cluster): (hasChanged: boolean) => Paths {
 	const all = [...fronts, ...monitors.filter(({host}) => fronts.every(end => end.host !== host))];
 	const places = monitors.map(({host}) => all.findIndex(end => end.host === host));
-	const front = pairsApart(world, all);
-	const back =
-		config.ceph.clusterNetwork.length === 0
-			? front.filter(pair => pair.every(host => host < backs.length))
-			: pairsApart(world, backs);
-	const keys = new Set(front.map(([from, to]) => from * all.length + to));
-	return {
-		apart: {front, back},
-		reachesMonitor: (host, rank) => !keys.has(host * all.length + (places[rank] ?? 0)),
+	const publicNetwork = watchCephNetwork(world, all, 'ceph public');
+	const clusterNetwork =
+		config.ceph.clusterNetwork.length === 0 ? null : watchCephNetwork(world, backs, 'ceph cluster');
+	const networks = clusterNetwork === null ? [publicNetwork] : [publicNetwork, clusterNetwork];
+	const pathsNow = (): Paths => {
+		const front = publicNetwork.apart();
+		const back =
+			clusterNetwork?.apart() ?? front.filter(pair => pair.every(host => host < backs.length));
+		const keys = new Set(front.map(([from, to]) => from * all.length + to));
+		return {
+			apart: {front, back},
+			reachesMonitor: (host, rank) => !keys.has(host * all.length + (places[rank] ?? 0)),
+		};
 	};
-}
-
-/**
- * Returns the pairs of hosts that cannot reach each other. If each reaches the next, all are connected, unless a fault
- * affects single pairs by address or by a bond's hash.
- */
-function pairsApart(world: World, ends: readonly End[]): readonly Pair[] {
-	const running = [...ends.entries()].filter(([, {host}]) => isRunning(host));
-	const reaches = (from: End, to: End): boolean =>
-		from === to || isWayOpen(world.router.unicast(from.host.device, to.address), MESSAGE_BYTES);
-	const picksPairs = activeEffects(world).some(
-		effect =>
-			'servers' in effect ||
-			effect.kind === 'swap' ||
-			effect.kind === 'impair' ||
-			(effect.kind === 'cut' && effect.mode === 'silent'),
-	);
-	if (
-		!picksPairs &&
-		running.every(([, end], place) => reaches(running.at(place - 1)?.[1] ?? end, end))
-	) {
-		return [];
-	}
-	return running.flatMap(([one, from], place) =>
-		running
-			.slice(place + 1)
-			.filter(([, to]) => !reaches(from, to) || !reaches(to, from))
-			.flatMap(([other]): Pair[] => [
-				[one, other],
-				[other, one],
-			]),
-	);
+	let paths = pathsNow();
+	return hasChanged => {
+		for (const network of networks) {
+			if (hasChanged) network.look();
+			if (network.retransmit() || hasChanged) paths = pathsNow();
+		}
+		return paths;
+	};
 }
 
 const isRunning = ({device, frozen}: Host): boolean => device.powered && !frozen;

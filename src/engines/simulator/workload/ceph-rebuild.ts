@@ -22,8 +22,8 @@ type Lost = {
 };
 
 export type Rebuilds = {
-	/** Call it at every step, with the hosts that are up and whether the pool takes writes. `true`: a rebuild has just ended. */
-	readonly advance: (up: readonly DeviceId[], isWritable: boolean) => boolean;
+	/** Call it at every step, with the hosts that are up and whether Ceph can mark a host out and copy its data. `true`: a rebuild has just ended. */
+	readonly advance: (up: readonly DeviceId[], canRebuild: boolean) => boolean;
 	/** Whether the host is down, and all its copies exist again elsewhere. */
 	readonly isRebuilt: (host: DeviceId) => boolean;
 };
@@ -32,7 +32,7 @@ export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
 	const lost = new Map<DeviceId, Lost>();
 	const isRebuilt = (host: DeviceId): boolean => (lost.get(host)?.leftBytes ?? Infinity) <= 0;
 	let lastMs = world.nowMs;
-	const advance: Rebuilds['advance'] = (up, isWritable) => {
+	const advance: Rebuilds['advance'] = (up, canRebuild) => {
 		const elapsedMs = world.nowMs - lastMs;
 		lastMs = world.nowMs;
 		if (lost.size === 0 && up.length === ceph.osdHosts.length) {
@@ -50,7 +50,7 @@ export function createRebuilds(world: World, ceph: Ceph): Rebuilds {
 				([device, {rebuild}]) =>
 					!isRebuilt(device) && (rebuild !== undefined || !hasNoout(world, device)),
 			) ?? [];
-		if (host === undefined || oldest === undefined || !isWritable) {
+		if (host === undefined || oldest === undefined || !canRebuild) {
 			setOwnFlows(world, []);
 			return false;
 		}

@@ -2,9 +2,16 @@
 import {isSplitBrain, mayWrite, mendable, type Blames} from '../../../model/cluster/gluster/afr.ts';
 import type {GlusterVolume, StackEnd} from '../../../model/network/workload.types.ts';
 import type {Host} from '../hosts/host.ts';
-import type {World} from '../world.ts';
+import {hostOf, type World} from '../world.ts';
 import {mayBeWrittenApart} from '../../../model/workload/storage/gluster.ts';
 import {MESSAGE_BYTES, type BrickAnswer, type BrickRequest} from './gluster-brick.ts';
+import {
+	advanceConnection,
+	beginsToOpen,
+	type BrickConnection,
+	createConnection,
+	markConnected,
+} from './gluster-connection.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
 import {PATIENCE_MS, storeVoice, type StoreVoice, WRITE_INTERVAL_MS} from './store-voice.ts';
 
@@ -21,10 +28,7 @@ const NONE: readonly number[] = [];
 const NOBODY: ReadonlySet<number> = new Set();
 const NO_BLAMES: Blames = new Map();
 
-type Link = {
-	connected: boolean;
-	/** When the oldest unanswered request was sent. */
-	waitingSinceMs: number | null;
+type Link = BrickConnection & {
 	lastWrite?: Wish;
 	/** The newest request that it answered. */
 	answered: number;
@@ -36,6 +40,8 @@ type Client = {
 	readonly volume: GlusterVolume;
 	readonly own: StackEnd;
 	readonly links: readonly Link[];
+	/** A real mount is old when a fault comes, so the seed decides how long ago it last pinged its bricks. */
+	readonly pingAgeMs: number;
 	/** The connected bricks. The set is replaced whenever it changes. */
 	reached: ReadonlySet<number>;
 	number: number;
@@ -84,14 +90,21 @@ export function addGlusterClient(
 }
 
 function createClient(process: Process, volume: GlusterVolume, own: StackEnd): Client {
-	const links = volume.bricks.map((): Link => {
-		return {connected: false, waitingSinceMs: null, answered: 0, blamed: NOBODY};
+	const {world, host} = process;
+	const prng = world.prng.fork(`${process.name} ${own.device} ${world.nowMs}`);
+	const links = volume.bricks.map(({device, address}): Link => {
+		const [from, to] = [
+			{host, address: own.address},
+			{host: hostOf(world, device), address},
+		];
+		return {...createConnection({world, from, to, prng}), answered: 0, blamed: NOBODY};
 	});
 	return {
 		process,
 		volume,
 		own,
 		links,
+		pingAgeMs: prng.below(volume.pingTimeoutMs),
 		reached: NOBODY,
 		number: 0,
 		requests: [],
@@ -105,14 +118,14 @@ function run(client: Client, unmount: () => void): DaemonLogic {
 	const {process, links} = client;
 	const beat = (): void => {
 		process.timers.arm('write', WRITE_INTERVAL_MS, beat);
-		giveUp(client);
+		followTimers(client);
 		judge(client);
 		write(client);
 	};
 	const reconnect = (): void => {
 		process.timers.arm('reconnect', RECONNECT_MS, reconnect);
-		links.forEach(({connected}, brick) => {
-			if (!connected) {
+		links.forEach((link, brick) => {
+			if (beginsToOpen(link)) {
 				ask(client, brick, {kind: 'hello'});
 			}
 		});
@@ -188,7 +201,7 @@ function hear(client: Client, {brick, number, blamed}: BrickAnswer): void {
 		return;
 	}
 	if (!link.connected) {
-		link.connected = true;
+		markConnected(link, client.pingAgeMs);
 		client.reached = reachedBy(client);
 	}
 	link.answered = Math.max(link.answered, number);
@@ -196,6 +209,7 @@ function hear(client: Client, {brick, number, blamed}: BrickAnswer): void {
 	if (link.answered === client.number) {
 		client.voice.noteWrite(link.waitingSinceMs ?? Infinity);
 		link.waitingSinceMs = null;
+		link.lost = null;
 	}
 	finishRequests(client);
 }
@@ -204,6 +218,7 @@ function disconnect(client: Client, brick: number): void {
 	const link = client.links[brick];
 	if (link !== undefined) {
 		link.connected = false;
+		link.opening = null;
 		client.voice.noteWrite(link.waitingSinceMs ?? Infinity);
 		link.waitingSinceMs = null;
 		client.reached = reachedBy(client);
@@ -211,16 +226,15 @@ function disconnect(client: Client, brick: number): void {
 	}
 }
 
-/** Disconnects each brick that has not answered within network.ping-timeout, so that writes continue without it. */
-function giveUp(client: Client): void {
-	const {process, volume} = client;
-	client.links.forEach(({waitingSinceMs, lastWrite}, brick) => {
-		const waitedMs = process.world.nowMs - (waitingSinceMs ?? Infinity);
-		if (waitedMs >= volume.pingTimeoutMs) {
+/** Sends again what is lost, and drops a brick that has not answered its ping, so that writes continue without it. */
+function followTimers(client: Client): void {
+	client.links.forEach((link, brick) => {
+		const action = advanceConnection(link, client.volume.pingTimeoutMs);
+		if (action === 'drops') {
 			disconnect(client, brick);
-		} else if (waitingSinceMs !== null && lastWrite !== undefined) {
-			// TCP retransmits what is not acknowledged.
-			ask(client, brick, lastWrite);
+		} else if (action !== null) {
+			const lost = action === 'repeats-request' ? link.lastWrite : undefined;
+			ask(client, brick, lost ?? {kind: 'hello'});
 		}
 	});
 }

@@ -59,7 +59,7 @@ export function addGuestMachines(context: Context): GuestMachines {
 			const host = hostOf(context, machine);
 			const isDiskThere = host !== undefined && (guest.storage === 'local' || hasDisk(guest, host));
 			machine.diskSeenMs = isDiskThere ? world.nowMs : machine.diskSeenMs;
-			// A guest rides out a storage failover, such as Gluster's ping timeout of 42 s, and hangs after a longer one.
+			// A guest rides out a storage failover within its disk timeout, and hangs after a longer one.
 			const ridesOut =
 				world.nowMs - (machine.diskSeenMs ?? world.nowMs) <
 				timeMs(world.network, 'guest-disk-timeout');

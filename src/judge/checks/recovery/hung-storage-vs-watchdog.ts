@@ -1,3 +1,4 @@
+import {pingTimeoutBelowMs, stallMsMax} from '../../../model/cluster/gluster/ping.ts';
 import {SESSION_TIMING} from '../../../model/cluster/iscsi/timing.ts';
 import {
 	renewalFailMs,
@@ -58,11 +59,12 @@ function iscsiRemedy(noPathWaitMs: number, limitMs: number): string {
 const resetAfterMs = (ioTimeoutMs: number): number =>
 	renewalFailMs(ioTimeoutMs) - renewalMs(ioTimeoutMs) + WATCHDOG_MS - WATCHDOG_TEST_MS;
 
-/** Judges a Gluster volume, whose clients fail their requests to a silent brick after `network.ping-timeout`. */
-function onGluster({name, pingTimeoutMs: letsGoMs}: GlusterVolume, resetMs: number): CheckOutcome {
+/** Judges a Gluster volume, whose clients fail their requests to a silent brick after up to twice `network.ping-timeout`. */
+function onGluster({name, pingTimeoutMs}: GlusterVolume, resetMs: number): CheckOutcome {
+	const letsGoMs = stallMsMax(pingTimeoutMs);
 	const values = {letsGoMs, resetMs};
 	const figures = TEXT.figures(name, letsGoMs, resetMs);
-	const remedy = `Set \`network.ping-timeout\` of the volume ${name} below ${String(resetMs / 1000)} s.`;
+	const remedy = `Set \`network.ping-timeout\` of the volume ${name} to at most ${String(pingTimeoutBelowMs(resetMs) / 1000)} s. A client waits for up to twice that.`;
 	return letsGoMs < resetMs
 		? passed('static', `${figures}.`, values)
 		: failed('static', {reason: `${figures}. ${TEXT.late}.`, remedy}, values);

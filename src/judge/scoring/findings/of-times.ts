@@ -1,8 +1,11 @@
 /** Reports what holds with a time's typical value, but not at the unfavourable end of its range. */
 import {formatDurationMs} from '../../../core/units.ts';
+import {pingTimeoutBelowMs, stallMsMax} from '../../../model/cluster/gluster/ping.ts';
+import {hostDeadMs} from '../../../model/cluster/sanlock/timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {arraysServing} from '../../../model/network/queries/arrays.ts';
 import {slowestMs, TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
+import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import {networkBeforeCluster} from '../../checks/recovery/network-before-cluster.ts';
 import {serviceAwayAfterFault} from '../../checks/recovery/service-away-after-fault.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -19,6 +22,7 @@ export function timeDrafts(
 		...(restart === undefined ? [] : guestBootDrafts(network, restart)),
 		...(passed(networkBeforeCluster.id) === undefined ? [] : edgePortDrafts(network)),
 		...diskTimeoutDrafts(network),
+		...hostNameDrafts(network),
 	];
 }
 
@@ -66,18 +70,66 @@ function edgePortDrafts(network: Network): readonly FindingDraft[] {
 	];
 }
 
-/** Holds an array's stated takeover against the guests' disk timeout. `assumptions/takeover.ts` judges a guessed takeover. */
-function diskTimeoutDrafts(network: Network): readonly FindingDraft[] {
-	const {workload, guesses, times} = network;
-	const [slowest] = workload.sharedDisks
-		.filter(({store}) => workload.services.some(({storage}) => storage === store))
+/** Nobody is asked for the names, because the runbook has them set (sanlock 3.8: main.c, setup_host_name; delta_lease.c). */
+function hostNameDrafts({workload: {sanlock}}: Network): readonly FindingDraft[] {
+	if (sanlock === null) {
+		return [];
+	}
+	return [
+		{
+			...PLAIN,
+			id: 'time:sanlock-host-name',
+			state: 'note',
+			title: 'sanlock needs fixed host names',
+			text:
+				'Set `our_host_name` in sanlock.conf on each host. ' +
+				`Otherwise a host that has crashed may wait ${formatDurationMs(hostDeadMs(sanlock.ioTimeoutMs))} longer for its own old lease.`,
+		},
+	];
+}
+
+type Pause = {
+	readonly pauseMs: number;
+	readonly title: string;
+	/** What pauses I/O, with the words that come before the time. */
+	readonly cause: string;
+	/** How to keep the pause below a limit, if a setting can. */
+	readonly shorten?: (limitMs: number) => string;
+};
+
+/** The stated takeovers of arrays. `assumptions/takeover.ts` judges a guessed one. */
+function takeovers({workload, guesses}: Network): readonly Pause[] {
+	return workload.sharedDisks
+		.filter(({store}) => guestsOn(workload, store).length > 0)
 		.flatMap(disk => arraysServing(workload, disk))
 		.filter(({name}) => !guesses.takeover.includes(name))
 		.map(({title, takeoverMs, mirror}) => ({
-			title,
 			pauseMs: Math.max(takeoverMs, mirror?.takeoverMs ?? 0),
-		}))
-		.sort((a, b) => b.pauseMs - a.pauseMs);
+			title: 'A takeover may outlast the guests’ disk timeout',
+			cause: `A takeover in ${title} pauses I/O for`,
+		}));
+}
+
+function brickLosses({workload}: Network): readonly Pause[] {
+	return workload.gluster
+		.filter(
+			({name, bricks}) => bricks.length > 1 && guestsOn(workload, `gluster:${name}`).length > 0,
+		)
+		.map(({name, pingTimeoutMs}) => ({
+			pauseMs: stallMsMax(pingTimeoutMs),
+			title: 'The loss of a Gluster brick may outlast the guests’ disk timeout',
+			cause: `A silent brick pauses I/O to the volume ${name} for up to`,
+			shorten: limitMs =>
+				`Set \`network.ping-timeout\` of the volume to at most ${pingTimeoutBelowMs(limitMs) / 1000} s.`,
+		}));
+}
+
+/** Holds the longest pause of the guests' storage against their disk timeout. */
+function diskTimeoutDrafts(network: Network): readonly FindingDraft[] {
+	const {times} = network;
+	const [slowest] = [...takeovers(network), ...brickLosses(network)].sort(
+		(a, b) => b.pauseMs - a.pauseMs,
+	);
 	const statedMs = times?.['guest-disk-timeout'];
 	const shortestMs = statedMs ?? TIME_ASSUMPTIONS['guest-disk-timeout'].range[0];
 	if (slowest === undefined || slowest.pauseMs <= shortestMs) {
@@ -88,17 +140,21 @@ function diskTimeoutDrafts(network: Network): readonly FindingDraft[] {
 		statedMs === undefined
 			? `is often ${formatDurationMs(shortestMs)} or ${formatDurationMs(timeoutMs)}`
 			: `is ${formatDurationMs(statedMs)}`;
+	const longer = `the disk timeout in the guests above ${formatDurationMs(slowest.pauseMs)}, and write it as \`times.guestDiskTimeout\`.`;
 	return [
 		{
 			...PLAIN,
 			id: 'time:guest-disk-timeout',
 			state: slowest.pauseMs > timeoutMs ? 'to-decide' : 'note',
 			...(statedMs === undefined && {unanswered: true}),
-			title: 'A takeover may outlast the guests’ disk timeout',
+			title: slowest.title,
 			text:
-				`A takeover in ${slowest.title} pauses I/O for ${formatDurationMs(slowest.pauseMs)}. ` +
+				`${slowest.cause} ${formatDurationMs(slowest.pauseMs)}. ` +
 				`Guests get I/O errors after their disk timeout, which ${timeout}.`,
-			remedy: `Set the disk timeout in the guests above ${formatDurationMs(slowest.pauseMs)}, and write it as \`times.guestDiskTimeout\`.`,
+			remedy:
+				slowest.shorten === undefined
+					? `Set ${longer}`
+					: `${slowest.shorten(shortestMs)} Or set ${longer}`,
 		},
 	];
 }

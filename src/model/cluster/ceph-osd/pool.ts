@@ -26,7 +26,7 @@ import {
 export type Surroundings = {
 	/** `ended`: it said so, or its host refuses connections. `silent`: no power, or frozen. */
 	readonly osds: readonly ('runs' | 'ended' | 'silent')[];
-	/** Pairs of running hosts between which packets do not get there and back, in both orders. */
+	/** Pairs of powered hosts between which packets do not get there and back, in both orders. */
 	readonly apart: Readonly<Record<'front' | 'back', readonly Pair[]>>;
 	/** A map needs every monitor of the quorum, so none is made between the loss of one and the next election. */
 	readonly canCommit: boolean;

@@ -9,6 +9,7 @@
  * While it recovers, requests stand still: nobody above learns anything. That is why the replacement timeout decides
  * whether a program with a request under way can be ended (open-iscsi’s README, 8.1.3).
  */
+import {backedOffMs, RETRANSMIT_MS} from '../tcp.ts';
 import type {
 	Completion,
 	InitiatorConfig,
@@ -35,10 +36,6 @@ export type Initiator = {
 };
 
 const timingOf = ({config}: Initiator) => SESSION_TIMING[config.kind];
-
-/** Until a request is sent again. Linux: TCP_RTO_MIN, and the doubling of RFC 6298, 5.5, up to TCP_RTO_MAX. */
-const RETRANSMIT_MS = 200;
-const RETRANSMIT_MS_MAX = 120_000;
 
 export function createInitiator(config: InitiatorConfig, sink: InitiatorSink): Initiator {
 	return {
@@ -146,7 +143,7 @@ function expire(initiator: Initiator, timer: InitiatorTimer): void {
 			ask(initiator);
 			break;
 		case 'retransmit':
-			initiator.retransmitMs = Math.min(2 * initiator.retransmitMs, RETRANSMIT_MS_MAX);
+			initiator.retransmitMs = backedOffMs(initiator.retransmitMs);
 			sendAll(initiator);
 			break;
 		case 'login':

@@ -62,10 +62,13 @@ export const cephSchema = z
 
 const glusterOptions = z
 	.strictObject({
-		'network.ping-timeout': whole('Seconds until a client drops a silent brick. Default: 42.', {
-			min: 1,
-			max: 1013,
-		}).optional(),
+		'network.ping-timeout': whole(
+			'In seconds. A client drops a silent brick after one to two such timeouts. Default: 42.',
+			{
+				min: 1,
+				max: 1013,
+			},
+		).optional(),
 		'network.frame-timeout': whole(
 			'Seconds until a request without an answer fails. Default: 1800.',
 			{min: 1, max: 86_400},

@@ -1,5 +1,6 @@
 /** A replicated Gluster volume: each client decides by the bricks that it reaches whether it may write. */
 import {mayWrite} from '../../cluster/gluster/afr.ts';
+import {stallMsMax} from '../../cluster/gluster/ping.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {GlusterVolume} from '../../network/workload.types.ts';
 import {
@@ -50,9 +51,9 @@ export const gluster: StorageKind<GlusterVolume> = {
 				? 'copies of a volume remember which writes the others missed'
 				: undefined,
 			blocksForever: false,
-			// A client drops a brick after at most two ping timeouts. It logs that, and each step that follows.
-			reactionMs: 2 * pingTimeoutMs + 10_000,
-			silenceMs: Math.max(2 * pingTimeoutMs, 8000),
+			// A client logs that it has dropped a brick, and each step that follows.
+			reactionMs: stallMsMax(pingTimeoutMs) + 10_000,
+			silenceMs: Math.max(stallMsMax(pingTimeoutMs), 8000),
 			memoryBytes: new Map(),
 			availability: () => state => availability(volume, state),
 		};

@@ -1,0 +1,101 @@
+/** Which hosts of one of Ceph's networks cannot talk: those without a path, and those whose TCP has yet to find that it is back. */
+import type {Pair} from '../../../model/cluster/ceph-osd/pool.ts';
+import {activeEffects, type World} from '../world.ts';
+import {
+	type Backoff,
+	carriesTcp,
+	hasRetransmitted,
+	reaches,
+	startBackoff,
+	type TcpEnd,
+} from './backoff.ts';
+
+export type CephNetwork = {
+	/** Call it after each change of the network or of a host's power. */
+	readonly look: () => void;
+	/** Lets TCP retransmit, and returns whether that has reached a peer. */
+	readonly retransmit: () => boolean;
+	/** The pairs of powered hosts that cannot talk, in both orders. */
+	readonly apart: () => readonly Pair[];
+};
+
+type Silence = {
+	readonly pair: Pair;
+	hasPath: boolean;
+	/** One for each direction that still waits. Hosts that had no connection have none, and connect as soon as they can. */
+	backoffs: readonly Backoff[];
+};
+
+export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: string): CephNetwork {
+	const prng = world.prng.fork(name);
+	const silences = new Map<number, Silence>();
+	/** Each host's count of power losses at the last look, or `null` if it was off. */
+	let lives: readonly (number | null)[] = [];
+	const backoffsOf = (pair: Pair): readonly Backoff[] =>
+		[pair, pair.toReversed()].flatMap(order => {
+			const [from, to] = order.map(index => ends[index]);
+			// The OSDs keep opening connections for their heartbeats.
+			return from && to ? startBackoff({world, from, to, prng}, world.nowMs, true) : [];
+		});
+	const forgetEnded = (): boolean => {
+		const ended = [...silences].filter(([, one]) => one.hasPath && one.backoffs.length === 0);
+		ended.forEach(([key]) => silences.delete(key));
+		return ended.length > 0;
+	};
+	return {
+		look: () => {
+			const before = lives;
+			lives = ends.map(({host}) => (host.device.powered ? host.powerCycles : null));
+			const hasKeptRunning = (pair: Pair): boolean =>
+				pair.every(index => lives[index] !== null && lives[index] === before[index]);
+			for (const silence of silences.values()) {
+				silence.hasPath = true;
+				silence.backoffs = hasKeptRunning(silence.pair) ? silence.backoffs : [];
+			}
+			for (const pair of pairsWithoutPath(world, ends)) {
+				const key = pair[0] * ends.length + pair[1];
+				const backoffs =
+					silences.get(key)?.backoffs ?? (hasKeptRunning(pair) ? backoffsOf(pair) : []);
+				silences.set(key, {pair, hasPath: false, backoffs});
+			}
+			forgetEnded();
+		},
+		retransmit: () => {
+			for (const silence of silences.values()) {
+				silence.backoffs = silence.backoffs.filter(
+					one => !(hasRetransmitted(one) && silence.hasPath),
+				);
+			}
+			return silences.size > 0 && forgetEnded();
+		},
+		apart: () =>
+			[...silences.values()].flatMap(({pair: [one, other]}): Pair[] => [
+				[one, other],
+				[other, one],
+			]),
+	};
+}
+
+/** If each host reaches the next, all are connected, unless a fault affects single pairs by address or by a bond's hash. */
+function pairsWithoutPath(world: World, ends: readonly TcpEnd[]): readonly Pair[] {
+	const powered = [...ends.entries()].filter(([, {host}]) => host.device.powered);
+	const picksPairs = activeEffects(world).some(
+		effect =>
+			'servers' in effect ||
+			effect.kind === 'swap' ||
+			effect.kind === 'impair' ||
+			(effect.kind === 'cut' && effect.mode === 'silent'),
+	);
+	if (
+		!picksPairs &&
+		powered.every(([, end], place) => reaches(world, powered.at(place - 1)?.[1] ?? end, end))
+	) {
+		return [];
+	}
+	return powered.flatMap(([one, from], place) =>
+		powered
+			.slice(place + 1)
+			.filter(([, to]) => !carriesTcp(world, from, to))
+			.map(([other]): Pair => [one, other]),
+	);
+}

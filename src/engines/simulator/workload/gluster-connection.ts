@@ -1,0 +1,78 @@
+/** A client's TCP connection to one brick: when it sends again, when it is dropped, and when it is opened anew. */
+import {dropsAtMs} from '../../../model/cluster/gluster/ping.ts';
+import {SYN_RETRIES} from '../../../model/cluster/tcp.ts';
+import {
+	type Backoff,
+	hasArpFailed,
+	hasRetransmitted,
+	startBackoff,
+	startOpening,
+	type TcpPath,
+} from './backoff.ts';
+
+export type BrickConnection = {
+	readonly path: TcpPath;
+	connected: boolean;
+	/** When the oldest unanswered request was sent. */
+	waitingSinceMs: number | null;
+	/** A time at which the brick answered a ping. */
+	pingedMs: number;
+	/** The retransmissions of the last request that was lost. */
+	lost: Backoff | null;
+	/** The attempt to connect that is under way. */
+	opening: {readonly backoff: Backoff; retries: number} | null;
+};
+
+export const createConnection = (path: TcpPath): BrickConnection => ({
+	path,
+	connected: false,
+	waitingSinceMs: null,
+	pingedMs: 0,
+	lost: null,
+	opening: null,
+});
+
+/** `pingAgeMs` says how long ago the last ping was answered. */
+export function markConnected(connection: BrickConnection, pingAgeMs: number): void {
+	connection.connected = true;
+	connection.pingedMs = connection.path.world.nowMs - pingAgeMs;
+	connection.lost = null;
+	connection.opening = null;
+}
+
+/** Begins an attempt to connect, unless one is under way (rpc/rpc-transport/socket/src/socket.c, socket_connect). */
+export function beginsToOpen(connection: BrickConnection): boolean {
+	const {path, connected, opening, lost} = connection;
+	if (connected || opening !== null) {
+		return false;
+	}
+	connection.opening = {backoff: startOpening(path, lost), retries: 0};
+	return true;
+}
+
+/** Returns what the connection's timers have done since the last call. */
+export function advanceConnection(
+	connection: BrickConnection,
+	pingTimeoutMs: number,
+): 'drops' | 'repeats-request' | 'repeats-opening' | null {
+	const {path, opening, waitingSinceMs: sinceMs, pingedMs} = connection;
+	const {nowMs} = path.world;
+	if (opening !== null) {
+		if (!hasRetransmitted(opening.backoff)) {
+			return null;
+		}
+		opening.retries += 1;
+		if (opening.retries > SYN_RETRIES || hasArpFailed(opening.backoff)) {
+			connection.opening = null;
+		}
+		return connection.opening === null ? null : 'repeats-opening';
+	}
+	if (sinceMs === null) {
+		return null;
+	}
+	if (nowMs >= dropsAtMs(pingTimeoutMs, {sinceMs, pingedMs})) {
+		return 'drops';
+	}
+	connection.lost ??= startBackoff(path, sinceMs);
+	return hasRetransmitted(connection.lost) ? 'repeats-request' : null;
+}
