@@ -54,6 +54,14 @@ test('a client without a route fails at once, and so backs off within a minute',
 	t.true(timesOf(events, NODES).rejoin > 5 + 6 + 126 - 80 - 1);
 });
 
+test('a thawed client reads its old packets, and so waits out its timeout although the server has dropped it', async t => {
+	const steps = [{fault: 'node-freeze', target: 'node3', for: '25s'}, {wait: '70s'}];
+	const design = star({keys: 'keepalive: {interval: 2s, timeout: 10s},'});
+	const {events} = await chaosTest(design, {steps, expect: NO_SPLIT});
+	const inLabSeconds = 13;
+	t.true(Math.abs(timesOf(events, NODES).rejoin - inLabSeconds) < 3);
+});
+
 test('no tunnel comes up with a keepalive that OpenVPN refuses', async t => {
 	const design = star({keys: 'keepalive: {interval: 0s, timeout: 5s},'});
 	const {events} = await chaosTest(design, {steps: [{wait: '10s'}], expect: NO_SPLIT});

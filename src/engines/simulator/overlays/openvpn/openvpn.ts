@@ -93,9 +93,15 @@ function start(openvpn: Openvpn, node: Node): void {
 			dropSession(openvpn, node, peer);
 		}
 	};
+	// A thawed daemon first reads what its socket has kept. That restarts its timeout, even if the peer has dropped the session since.
+	const unreadPings = new Map<DeviceId, Control>();
+	const thawed = (): void => {
+		unreadPings.forEach(ping => receive(openvpn, node, ping));
+		unreadPings.clear();
+	};
 	// A client opens its tap only once the server has answered.
 	const opensPortLater = node.member.role !== 'server';
-	const starts = startProcess(openvpn, node, {ended, opensPortLater});
+	const starts = startProcess(openvpn, node, {ended, thawed, opensPortLater});
 	after(world, START_MS, () => {
 		// A server that refuses its settings never listens, and pushes none to its clients.
 		if (node.starts !== starts || isRefused(openvpn.options)) {
@@ -103,8 +109,11 @@ function start(openvpn: Openvpn, node: Node): void {
 		}
 		node.running = true;
 		node.host.listeners.set(name, body => {
+			const control = body as Control;
 			if (works(node)) {
-				receive(openvpn, node, body as Control);
+				receive(openvpn, node, control);
+			} else if (control.kind === 'ping') {
+				unreadPings.set(control.from, control);
 			}
 		});
 		if (node.member.role === 'server') {
