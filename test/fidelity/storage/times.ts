@@ -9,7 +9,7 @@ import type {Times} from '../timed/timed.types.ts';
  */
 export function storageTimes(events: readonly HistoryEvent[]): Times {
 	const {startMs, repairMs, endMs} = momentsOf(events);
-	const hit = events.find(event => event.kind === 'fault')?.targets.join(' ') ?? '';
+	const hit = events.find(event => event.kind === 'fault')?.targets?.join(' ') ?? '';
 	const waits = waitsIn(events, endMs).filter(({toMs}) => toMs > startMs);
 	const stallsMs = waits
 		.filter(({node}) => !hit.includes(node))

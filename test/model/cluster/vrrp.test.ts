@@ -53,7 +53,7 @@ test('a backup waits three intervals and its skew', t => {
 });
 
 test('in VRRP version 3, the skew is a share of the interval', t => {
-	t.is(masterDownMs({...VRRP, intervalMs: 100}), 300 + (156 * 100) / 256);
+	t.is(masterDownMs({...VRRP, version: 3, intervalMs: 100}), 300 + (156 * 100) / 256);
 	t.is(masterDownMs({...VRRP, intervalMs: 2000}), 6000 + (156 * 1000) / 256);
 });
 

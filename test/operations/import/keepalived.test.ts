@@ -20,7 +20,9 @@ const filesOf = (node: string, id: number, {global = '', instance = ''}: Setting
 	},
 	{
 		name: `${node}/keepalived.conf`,
-		text: `global_defs {\n${global}\n}\nvrrp_instance web {\n${instance}\ninterface eth0\nvirtual_router_id 7\npriority ${100 + id}\nvirtual_ipaddress {\n10.1.0.100/24\n}\n}\n`,
+		text:
+			`global_defs {\n${global}\n}\nvrrp_instance web {\n${instance}\n` +
+			`interface eth0\nvirtual_router_id 7\npriority ${100 + id}\nvirtual_ipaddress {\n10.1.0.100/24\n}\n}\n`,
 	},
 ];
 

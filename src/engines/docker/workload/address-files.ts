@@ -1,6 +1,6 @@
 /** The files and the command of keepalived and ucarp, for the lab and for `export`, which also runs in a browser. */
 import type {DaemonName} from '../../interface/effect.types.ts';
-import {vrrpVersionFor} from '../../../model/cluster/vrrp/vrrp.ts';
+import {vrrpVersionFor} from '../../../model/network/queries/address-holders.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
 import type {Words} from '../processes/exec.ts';
 import {pidFileOf} from '../processes/pid-file.ts';

@@ -6,7 +6,11 @@ import type {
 	Advertisement,
 } from '../../../model/cluster/vrrp/vrrp.types.ts';
 import type {AddressHolder, FloatingAddress} from '../../../model/network/workload.types.ts';
-import {tieBreakOf, virtualGateways} from '../../../model/network/queries/address-holders.ts';
+import {
+	tieBreakOf,
+	virtualGateways,
+	vrrpVersionFor,
+} from '../../../model/network/queries/address-holders.ts';
 import {probedPorts} from '../../../model/network/queries/probed-port.ts';
 import type {Host} from '../hosts/host.ts';
 import {endAt, isLinked} from '../net/fabric.ts';
@@ -254,6 +258,7 @@ function watchLink({world, timers}: Process, {ends, patience, changed}: LinkWatc
 function configOf(address: FloatingAddress, holder: AddressHolder): AddressConfig {
 	return {
 		protocol: address.kind === 'keepalived' ? 'vrrp' : 'carp',
+		version: vrrpVersionFor(address.intervalMs),
 		intervalMs: address.intervalMs,
 		priority: holder.priority,
 		advskew: holder.advskew,

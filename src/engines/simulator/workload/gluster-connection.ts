@@ -1,6 +1,6 @@
 /** A client's TCP connection to one brick: when it sends again, when it is dropped, and when it is opened anew. */
-import {dropsAtMs} from '../../../model/cluster/gluster/ping.ts';
 import {SYN_RETRIES} from '../../../model/cluster/tcp.ts';
+import {stallMsMax} from '../../../model/workload/storage/gluster.ts';
 import {
 	type Backoff,
 	hasArpFailed,
@@ -70,7 +70,8 @@ export function advanceConnection(
 	if (sinceMs === null) {
 		return null;
 	}
-	if (nowMs >= dropsAtMs(pingTimeoutMs, {sinceMs, pingedMs})) {
+	const pingAgeMs = (sinceMs - pingedMs) % pingTimeoutMs;
+	if (nowMs - sinceMs >= stallMsMax(pingTimeoutMs) - pingAgeMs) {
 		return 'drops';
 	}
 	connection.lost ??= startBackoff(path, sinceMs);

@@ -1,4 +1,3 @@
-import {pingTimeoutBelowMs, stallMsMax} from '../../../model/cluster/gluster/ping.ts';
 import {SESSION_TIMING} from '../../../model/cluster/iscsi/timing.ts';
 import {
 	renewalFailMs,
@@ -9,6 +8,7 @@ import {
 import {formatDurationMs} from '../../../core/units.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import type {GlusterVolume, SharedDisk} from '../../../model/network/workload.types.ts';
+import {pingTimeoutSecondsBelow, stallMsMax} from '../../../model/workload/storage/gluster.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
@@ -21,6 +21,8 @@ const TEXT = {
 		`I/O to ${disk} waits forever once no path is left (\`${setting}\`), and no signal ends a process meanwhile: the watchdog resets the node.`,
 	retry: 'Set `no_path_retry` to `fail` or to a few checks.',
 	nvme: 'Set `ctrl_loss_tmo` to a few times the reconnect delay of 10 s.',
+	pingTimeout: (volume: string, seconds: number) =>
+		`Set \`network.ping-timeout\` of the volume ${volume} to at most ${seconds} s. A client waits for up to twice that.`,
 	late: 'Until then hung processes cannot be killed, and the node is reset',
 	remedy: (limitMs: number) =>
 		`Set \`node.session.timeo.replacement_timeout\` below ${formatDurationMs(limitMs)} (5 to 15 s with multipath).`,
@@ -64,7 +66,7 @@ function onGluster({name, pingTimeoutMs}: GlusterVolume, resetMs: number): Check
 	const letsGoMs = stallMsMax(pingTimeoutMs);
 	const values = {letsGoMs, resetMs};
 	const figures = TEXT.figures(name, letsGoMs, resetMs);
-	const remedy = `Set \`network.ping-timeout\` of the volume ${name} to at most ${String(pingTimeoutBelowMs(resetMs) / 1000)} s. A client waits for up to twice that.`;
+	const remedy = TEXT.pingTimeout(name, pingTimeoutSecondsBelow(resetMs));
 	return letsGoMs < resetMs
 		? passed('static', `${figures}.`, values)
 		: failed('static', {reason: `${figures}. ${TEXT.late}.`, remedy}, values);

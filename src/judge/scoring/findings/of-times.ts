@@ -1,10 +1,9 @@
 /** Reports what holds with a time's typical value, but not at the unfavourable end of its range. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {pingTimeoutBelowMs, stallMsMax} from '../../../model/cluster/gluster/ping.ts';
-import {hostDeadMs} from '../../../model/cluster/sanlock/timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {arraysServing} from '../../../model/network/queries/arrays.ts';
 import {slowestMs, TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
+import {pingTimeoutSecondsBelow, stallMsMax} from '../../../model/workload/storage/gluster.ts';
 import {guestsOn} from '../../../model/workload/storage/kind.ts';
 import {networkBeforeCluster} from '../../checks/recovery/network-before-cluster.ts';
 import {serviceAwayAfterFault} from '../../checks/recovery/service-away-after-fault.ts';
@@ -83,7 +82,7 @@ function hostNameDrafts({workload: {sanlock}}: Network): readonly FindingDraft[]
 			title: 'sanlock needs fixed host names',
 			text:
 				'Set `our_host_name` in sanlock.conf on each host. ' +
-				`Otherwise a host that has crashed may wait ${formatDurationMs(hostDeadMs(sanlock.ioTimeoutMs))} longer for its own old lease.`,
+				'Otherwise a host that has crashed first waits out its own old lease, which takes 140 s by default.',
 		},
 	];
 }
@@ -120,7 +119,7 @@ function brickLosses({workload}: Network): readonly Pause[] {
 			title: 'The loss of a Gluster brick may outlast the guests’ disk timeout',
 			cause: `A silent brick pauses I/O to the volume ${name} for up to`,
 			shorten: limitMs =>
-				`Set \`network.ping-timeout\` of the volume to at most ${pingTimeoutBelowMs(limitMs) / 1000} s.`,
+				`Set \`network.ping-timeout\` of the volume to at most ${pingTimeoutSecondsBelow(limitMs)} s.`,
 		}));
 }
 

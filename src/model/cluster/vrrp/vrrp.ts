@@ -59,15 +59,12 @@ export function handleAddress(daemon: AddressDaemon, input: AddressInput): void 
 	}
 }
 
-/** VRRP version 2 allows only whole seconds (keepalived.conf(5), advert_int). */
-export const vrrpVersionFor = (intervalMs: number): 2 | 3 => (intervalMs % 1000 === 0 ? 2 : 3);
-
 /** The skew is a share of a second, but in VRRP version 3 a share of the interval (keepalived, vrrp.h, VRRP_TIMER_SKEW_CALC). */
-function skewMs({protocol, priority, advskew, intervalMs}: AddressConfig): number {
+function skewMs({protocol, priority, version, advskew, intervalMs}: AddressConfig): number {
 	if (protocol === 'carp') {
 		return (advskew * 1000) / PARTS;
 	}
-	return ((PARTS - priority) * (vrrpVersionFor(intervalMs) === 3 ? intervalMs : 1000)) / PARTS;
+	return ((PARTS - priority) * (version === 3 ? intervalMs : 1000)) / PARTS;
 }
 
 function lead(daemon: AddressDaemon): void {

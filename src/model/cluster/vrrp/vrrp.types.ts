@@ -3,6 +3,8 @@
 export type AddressConfig = {
 	/** `vrrp`: keepalived; `carp`: ucarp without its option --preempt. */
 	readonly protocol: 'vrrp' | 'carp';
+	/** VRRP's version, which is 2 unless it is given. */
+	readonly version?: 2 | 3;
 	/** VRRP's advertisement interval, CARP's advbase. */
 	readonly intervalMs: number;
 	/** VRRP: the highest wins. */

@@ -85,3 +85,6 @@ function isTrackedUp(network: Network, port: PortRef, {cables, devices}: Removal
 		)
 	);
 }
+
+/** VRRP version 2 allows only whole seconds (keepalived.conf(5), advert_int). */
+export const vrrpVersionFor = (intervalMs: number): 2 | 3 => (intervalMs % 1000 === 0 ? 2 : 3);

@@ -1,6 +1,5 @@
 /** A replicated Gluster volume: each client decides by the bricks that it reaches whether it may write. */
 import {mayWrite} from '../../cluster/gluster/afr.ts';
-import {stallMsMax} from '../../cluster/gluster/ping.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {GlusterVolume} from '../../network/workload.types.ts';
 import {
@@ -59,6 +58,16 @@ export const gluster: StorageKind<GlusterVolume> = {
 		};
 	},
 };
+
+/**
+ * The longest wait for a silent brick. A client pings one `network.ping-timeout` after the last ping's answer, and waits as long again
+ * for this one's (rpc/rpc-lib/src/rpc-clnt-ping.c).
+ */
+export const stallMsMax = (pingTimeoutMs: number): number => 2 * pingTimeoutMs;
+
+/** The longest ping timeout that keeps a stall below the limit, in the whole seconds that Gluster takes. */
+export const pingTimeoutSecondsBelow = (stallMs: number): number =>
+	Math.max(1, Math.ceil(stallMs / stallMsMax(1000)) - 1);
 
 /** Whether two disjoint sets of bricks can each satisfy the volume's quorum. */
 export function mayBeWrittenApart({bricks, quorum}: GlusterVolume): boolean {

@@ -37,7 +37,8 @@ export function virtualIpsStep(context: ExportContext): SetupStep | null {
 				.filter(({kind}) => kind === 'ucarp')
 				.map(
 					({name, holders}) =>
-						`Write one password of at most ${UCARP_PASSWORD_LENGTH_MAX} characters into \`private/PASSWORD-OF-${name}\` on ${listed(holders.map(({device}) => device))}.`,
+						`Write one password of at most ${UCARP_PASSWORD_LENGTH_MAX} characters ` +
+						`into \`private/PASSWORD-OF-${name}\` on ${listed(holders.map(({device}) => device))}.`,
 				),
 			...firewallPairs(network).flatMap(firewallsLeft),
 		],

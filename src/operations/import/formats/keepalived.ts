@@ -1,4 +1,5 @@
 /** Reads the VRRP instances of keepalived.conf(5). The passwords under `authentication` are never read. */
+import {isIpv6} from '../../../core/address-family.ts';
 import type {Excerpt, Format, Origin, VrrpInstance} from '../facts.types.ts';
 import {originOf, unread, wordsOf, writtenLines} from './_lines.ts';
 import {countOf} from './_options.ts';
@@ -87,14 +88,17 @@ const wordIn = (lines: Block['lines'], key: string): string | null =>
 const linesIn = (blocks: readonly Block[], key: string): Block['lines'] =>
 	blocks.filter(block => block.words[0] === key).flatMap(block => block.lines);
 
-/** IPv6 defaults to version 3, and keepalived ignores the authentication in version 3, in strict mode and without a password (vrrp.c, vrrp_complete_instance). */
+/**
+ * IPv6 defaults to version 3. keepalived ignores the authentication in version 3, in strict mode and without a password
+ * (vrrp.c, vrrp_complete_instance).
+ */
 function protocolOf(
 	{lines, blocks}: Block,
 	top: readonly Block[],
 ): Pick<VrrpInstance, 'version' | 'authType'> {
 	const globals = linesIn(top, 'global_defs');
 	const [[address = ''] = []] = linesIn(blocks, 'virtual_ipaddress');
-	const usual = address.includes(':') ? 3 : (countOf(wordIn(globals, 'vrrp_version')) ?? 2);
+	const usual = isIpv6(address) ? 3 : (countOf(wordIn(globals, 'vrrp_version')) ?? 2);
 	const version = countOf(wordIn(lines, 'version')) ?? usual;
 	const authentication = linesIn(blocks, 'authentication');
 	const isIgnored =

@@ -96,20 +96,20 @@ function withPrefix(address: string, {node, vrrp}: Holder): string {
 }
 
 /** The settings that holders must share, because keepalived drops an advertisement that differs (vrrp.c, vrrp_check_packet). */
-const SHARED_SETTINGS: Readonly<Record<string, (vrrp: VrrpInstance) => string | number | null>> = {
-	virtual_router_id: ({routerId}) => routerId,
-	version: ({version}) => version,
+const SHARED_SETTINGS = new Map<string, (vrrp: VrrpInstance) => string | number | null>([
+	['virtual_router_id', ({routerId}) => routerId],
+	['version', ({version}) => version],
 	// In version 3, a backup adopts the master's interval, and there is no authentication.
-	advert_int: ({version, intervalSeconds}) => (version === 2 ? intervalSeconds : null),
-	auth_type: ({version, authType}) => (version === 2 ? (authType ?? 'not set') : null),
-	unicast_peer: ({isUnicast}) => (isUnicast ? 'set' : 'not set'),
-};
+	['advert_int', ({version, intervalSeconds}) => (version === 2 ? intervalSeconds : null)],
+	['auth_type', ({version, authType}) => (version === 2 ? (authType ?? 'not set') : null)],
+	['unicast_peer', ({isUnicast}) => (isUnicast ? 'set' : 'not set')],
+]);
 
 /** Reports holders whose settings disagree. They would both become master, or ignore each other. */
 function compare(group: Holders, notes: Notes): void {
 	const [first, ...others] = group;
 	for (const {node, vrrp, from} of others) {
-		for (const [key, valueOf] of Object.entries(SHARED_SETTINGS)) {
+		for (const [key, valueOf] of SHARED_SETTINGS) {
 			const [own, firsts] = [valueOf(vrrp), valueOf(first.vrrp)];
 			if (own !== null && firsts !== null && own !== firsts) {
 				serious(
