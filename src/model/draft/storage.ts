@@ -55,7 +55,9 @@ export function storageOf(
 			const bricks = hasArbiterBrick(answers)
 				? [...here.slice(0, 1), ...there.slice(0, 1), 'arbiter']
 				: names.slice(0, 3);
-			const disks = {bricks, clients: names, ...(bricks.length === 3 && {arbiter: true})};
+			// A lost brick stalls writes for up to twice this, which has to stay below the guests' disk timeout of 30 s or more.
+			const options = {'network.ping-timeout': 10};
+			const disks = {bricks, clients: names, ...(bricks.length === 3 && {arbiter: true}), options};
 			return {
 				stack: {preset: 'proxmox-ve-8', gluster: {over, volumes: {disks}}},
 				disk: 'gluster:disks',

@@ -59,8 +59,13 @@ export function startOpening(path: TcpPath, before: Backoff | null): Backoff {
 /** Whether TCP has sent the segment again since the last call. */
 export function hasRetransmitted(backoff: Backoff): boolean {
 	const {path, entry} = backoff;
-	const {world, prng} = path;
+	const {world, from, to, prng} = path;
 	const isDue = world.nowMs >= backoff.dueMs;
+	// A frozen host's sockets keep what arrives, even for its tunnel. It answers that when it thaws, and the waits begin anew.
+	if (isDue && (from.host.frozen || to.host.frozen)) {
+		backoff.waitMs = RETRANSMIT_MS;
+		backoff.dueMs = world.nowMs + RETRANSMIT_MS;
+	}
 	while (world.nowMs >= backoff.dueMs) {
 		if (backoff.dueMs >= entry.staleMs) {
 			entry.failedMs ??= backoff.dueMs + STALE_TO_FAILED_MS;

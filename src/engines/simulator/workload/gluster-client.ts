@@ -10,6 +10,7 @@ import {
 	beginsToOpen,
 	type BrickConnection,
 	createConnection,
+	drawDropMs,
 	markConnected,
 } from './gluster-connection.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
@@ -40,8 +41,7 @@ type Client = {
 	readonly volume: GlusterVolume;
 	readonly own: StackEnd;
 	readonly links: readonly Link[];
-	/** A real mount is old when a fault comes, so the seed decides how long ago it last pinged its bricks. */
-	readonly pingAgeMs: number;
+	readonly dropsAfterMs: number;
 	/** The connected bricks. The set is replaced whenever it changes. */
 	reached: ReadonlySet<number>;
 	number: number;
@@ -104,7 +104,7 @@ function createClient(process: Process, volume: GlusterVolume, own: StackEnd): C
 		volume,
 		own,
 		links,
-		pingAgeMs: prng.below(volume.pingTimeoutMs),
+		dropsAfterMs: drawDropMs(volume.pingTimeoutMs, world.seed, prng),
 		reached: NOBODY,
 		number: 0,
 		requests: [],
@@ -201,7 +201,7 @@ function hear(client: Client, {brick, number, blamed}: BrickAnswer): void {
 		return;
 	}
 	if (!link.connected) {
-		markConnected(link, client.pingAgeMs);
+		markConnected(link);
 		client.reached = reachedBy(client);
 	}
 	link.answered = Math.max(link.answered, number);
@@ -229,7 +229,7 @@ function disconnect(client: Client, brick: number): void {
 /** Sends again what is lost, and drops a brick that has not answered its ping, so that writes continue without it. */
 function followTimers(client: Client): void {
 	client.links.forEach((link, brick) => {
-		const action = advanceConnection(link, client.volume.pingTimeoutMs);
+		const action = advanceConnection(link, client.dropsAfterMs);
 		if (action === 'drops') {
 			disconnect(client, brick);
 		} else if (action !== null) {

@@ -1,4 +1,5 @@
 /** A client's TCP connection to one brick: when it sends again, when it is dropped, and when it is opened anew. */
+import type {Prng} from '../../../core/prng.ts';
 import {SYN_RETRIES} from '../../../model/cluster/tcp.ts';
 import {stallMsMax} from '../../../model/workload/storage/gluster.ts';
 import {
@@ -15,8 +16,6 @@ export type BrickConnection = {
 	connected: boolean;
 	/** When the oldest unanswered request was sent. */
 	waitingSinceMs: number | null;
-	/** A time at which the brick answered a ping. */
-	pingedMs: number;
 	/** The retransmissions of the last request that was lost. */
 	lost: Backoff | null;
 	/** The attempt to connect that is under way. */
@@ -27,17 +26,22 @@ export const createConnection = (path: TcpPath): BrickConnection => ({
 	path,
 	connected: false,
 	waitingSinceMs: null,
-	pingedMs: 0,
 	lost: null,
 	opening: null,
 });
 
-/** `pingAgeMs` says how long ago the last ping was answered. */
-export function markConnected(connection: BrickConnection, pingAgeMs: number): void {
+export function markConnected(connection: BrickConnection): void {
 	connection.connected = true;
-	connection.pingedMs = connection.path.world.nowMs - pingAgeMs;
 	connection.lost = null;
 	connection.opening = null;
+}
+
+/**
+ * How long a request to a silent brick waits. That depends on when the client last pinged, which a real mount's age leaves to chance.
+ * With an odd seed it has just done so, which is the longest wait.
+ */
+export function drawDropMs(pingTimeoutMs: number, seed: number, prng: Prng): number {
+	return stallMsMax(pingTimeoutMs) - (seed % 2 === 0 ? prng.below(pingTimeoutMs) : 0);
 }
 
 /** Begins an attempt to connect, unless one is under way (rpc/rpc-transport/socket/src/socket.c, socket_connect). */
@@ -53,9 +57,9 @@ export function beginsToOpen(connection: BrickConnection): boolean {
 /** Returns what the connection's timers have done since the last call. */
 export function advanceConnection(
 	connection: BrickConnection,
-	pingTimeoutMs: number,
+	dropsAfterMs: number,
 ): 'drops' | 'repeats-request' | 'repeats-opening' | null {
-	const {path, opening, waitingSinceMs: sinceMs, pingedMs} = connection;
+	const {path, opening, waitingSinceMs: sinceMs} = connection;
 	const {nowMs} = path.world;
 	if (opening !== null) {
 		if (!hasRetransmitted(opening.backoff)) {
@@ -70,8 +74,7 @@ export function advanceConnection(
 	if (sinceMs === null) {
 		return null;
 	}
-	const pingAgeMs = (sinceMs - pingedMs) % pingTimeoutMs;
-	if (nowMs - sinceMs >= stallMsMax(pingTimeoutMs) - pingAgeMs) {
+	if (nowMs - sinceMs >= dropsAfterMs) {
 		return 'drops';
 	}
 	connection.lost ??= startBackoff(path, sinceMs);
