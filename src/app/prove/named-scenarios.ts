@@ -13,9 +13,20 @@ type Named = {
 
 /** `undefined`: none was named, so the default suite runs. */
 export function namedScenarios({scenarios, scenario}: Named): readonly Scenario[] | undefined {
-	return scenario === undefined
-		? scenarios
-		: [...(scenarios ?? []), ...[scenario].flat().map(loaded)];
+	const all =
+		scenario === undefined ? scenarios : [...(scenarios ?? []), ...[scenario].flat().map(loaded)];
+	return all && withOwnSources(all);
+}
+
+/** A test is known by its source. Texts have no file, and all get the same name for one, so the later ones are numbered. */
+function withOwnSources(scenarios: readonly Scenario[]): readonly Scenario[] {
+	return scenarios.map((one, index) => {
+		const {source} = one;
+		const {length} = scenarios.slice(0, index).filter(other => other.source === source);
+		return source === undefined || length === 0 || one.isShipped === true
+			? one
+			: {...one, source: source.replace(/(?=\.\w+$|$)/, `-${length + 1}`)};
+	});
 }
 
 /** Every YAML mapping has a colon, and no shipped name does. */

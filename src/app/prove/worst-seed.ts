@@ -5,6 +5,8 @@ import {jobsOf, type RunJob} from '../../engines/scenario/isolated.ts';
 import {isTestScenario, planNamed} from '../../engines/scenario/plan-tests.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {outcomeOfRuns, worstRun} from '../../judge/scoring/tests/judge-tests.ts';
+import {slowerLacpRate} from '../../model/network/bond-timing.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {type PlannedWork, reportRun} from './run-planned.ts';
 
 /** Eight seeds miss a failure of every second run once in 256 times. */
@@ -14,7 +16,17 @@ const SEEDS_MAX = 8;
  * The work that one test may take for further seeds, in simulated seconds times devices. It is one to three seconds of a processor.
  * Work is counted instead of time, so that every machine gives the same result.
  */
-const WORK_MAX = 15_000;
+export const WORK_MAX = 15_000;
+
+export const workOf = ({devices}: Network, runs: readonly ScenarioRun[]): number =>
+	(devices.length * sum(runs.map(({durationMs}) => durationMs))) / 1000;
+
+/** Only even seeds meet the slow timers of LACP and of tunnels at their worst moment. */
+const hasSlowTimer = ({devices, overlays}: Network): boolean =>
+	overlays.length > 0 ||
+	devices.some(({ports}) =>
+		ports.some(({over}) => over?.kind === 'bond' && slowerLacpRate(over) === 'slow'),
+	);
 
 type Trial = {
 	readonly work: Pick<PlannedWork, 'network' | 'signal' | 'onProgress'>;
@@ -49,8 +61,9 @@ async function worstOfSeeds(
 	if (outcomeOfRuns(network, first) === 'failed') {
 		return first;
 	}
-	const work = (network.devices.length * sum(first.map(({durationMs}) => durationMs))) / 1000;
-	const count = Math.min(SEEDS_MAX, 1 + Math.floor(WORK_MAX / work));
+	const work = workOf(network, first);
+	const countMin = hasSlowTimer(network) ? 2 : 1;
+	const count = Math.min(SEEDS_MAX, Math.max(countMin, 1 + Math.floor(WORK_MAX / work)));
 	const tries = new Map([[seed, first]]);
 	for (let other = seed + 1; other < seed + count; other += 1) {
 		signal?.throwIfAborted();

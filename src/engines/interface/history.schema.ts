@@ -178,7 +178,13 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 			}),
 		),
 	}),
-	z.object({...when, kind: z.literal('probe'), result: probeResultSchema}),
+	z.object({
+		...when,
+		kind: z.literal('probe'),
+		result: probeResultSchema,
+		/** The moments of the expectations whose measurement this repeats. */
+		repeats: z.array(z.string().max(300)).optional(),
+	}),
 	/** One of the user's containers has started or exited. */
 	z.object({
 		...atNode('container'),
@@ -239,6 +245,12 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 		moment: z.string().max(300),
 		/** The time of the last change before the expectation. Its `within` counts from here. */
 		sinceMs: z.number(),
+		/** The `seq` from which its limits count. Runs of 0.8.0 and earlier record neither this nor the deadline. */
+		startSeq: z.int().nonnegative().optional(),
+		/** When its `within` ends. Its watch ends at the last event `waited` that covers it. */
+		deadlineMs: z.number().optional(),
+		/** When a vote was last seen to be missing, or 0, if the run has followed the votes. */
+		lackedVoteMs: z.number().optional(),
 		/** The ids of faults that end by themselves and had not ended yet. */
 		unended: z.array(z.string()).optional(),
 		/** The ids of such faults that were active at the expectation's step. */

@@ -16,3 +16,6 @@ export const HARM_MS = {
 	/** Linux gives a SCSI command 30 s (SD_TIMEOUT). A guest sits out a shorter stall. */
 	diskTimeout: 30_000,
 } as const;
+
+/** How often the driver asks for the QDevice's vote. It is cast every few seconds, so no loss of it is much shorter than this. */
+export const LOOK_EVERY_MS = 2000;

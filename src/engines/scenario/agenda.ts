@@ -2,6 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {effectiveDevice} from '../interface/effective.ts';
 import type {Engine} from '../interface/engine.types.ts';
+import {LOOK_EVERY_MS} from '../outcome/thresholds.ts';
 import {type Active, dueAtMs, type Keeping, keeping} from './due-times.ts';
 import type {PlannedFault} from './plan.types.ts';
 
@@ -16,9 +17,6 @@ export type Temporary = {
 };
 
 type Look = () => Promise<void>;
-
-/** A QDevice casts its vote every few seconds, so no loss of it is much shorter than this. */
-const LOOK_EVERY_MS = 2000;
 
 export type Agenda = Keeping & {
 	/** Starts a fault. If `forMs` is `null`, the fault lasts until it is healed. */

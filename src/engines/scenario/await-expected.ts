@@ -4,7 +4,12 @@ import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {ProbeResult} from '../interface/probe.types.ts';
 import {WAITED} from '../interface/stored-words.ts';
-import {contradiction, describesOutage, isMomentary} from '../outcome/expectations/claims.ts';
+import {
+	contradiction,
+	describesOutage,
+	isMomentary,
+	isRunStep,
+} from '../outcome/expectations/claims.ts';
 import {isObservable} from '../outcome/expectations/judge-expectations.ts';
 import {isReset} from '../outcome/harm/incidents.ts';
 import {followSituation} from '../outcome/situation.ts';
@@ -32,6 +37,8 @@ type Waiting = {
 	readonly patience: Patience;
 	/** The id of a ramp's last value, if the ramp has ended right before the expectation. */
 	readonly followsRamp?: string | undefined;
+	/** The `seq` at which the present turn began, if targets are taken in turn. */
+	readonly turnSeq?: number | undefined;
 };
 
 /** An expectation whose step has been reached. */
@@ -77,10 +84,9 @@ export async function awaitExpected(
 	return results;
 }
 
-function recordMoment(
-	{lab, expectation: {moment, claims}, sinceMs}: Awaited,
-	about: readonly string[],
-): void {
+function recordMoment(awaited: Awaited, about: readonly string[]): void {
+	const {lab, expectation, sinceMs} = awaited;
+	const {moment, claims, withinMs} = expectation;
 	const unended = lab.temporary().map(({fault}) => fault.id);
 	// A step `run` and a job have their own time, which says nothing about a fault's.
 	const hasOwnTime = claims.some(claim => claim.kind === 'command' && claim.way !== 'until-met');
@@ -88,9 +94,32 @@ function recordMoment(
 		kind: 'expectation',
 		moment,
 		sinceMs,
+		startSeq: startSeqOf(awaited),
+		...(withinMs !== null && {deadlineMs: sinceMs + withinMs}),
+		...(lab.lackedVoteMs !== undefined && {lackedVoteMs: lab.lackedVoteMs}),
 		...(unended.length > 0 && {unended}),
 		...(about.length > 0 && !hasOwnTime && {about}),
 	});
+}
+
+/** Limits count from the first step or from the turn, or with `since` from the first expectation after that. */
+function startSeqOf({lab, expectation, turnSeq}: Awaited): number {
+	const history = lab.engine.history();
+	const steps = history.findLast(
+		event => event.kind === 'phase' && event.phase === 'faults' && event.state === 'begin',
+	);
+	const beginSeq = turnSeq ?? steps?.seq ?? 0;
+	if (expectation.since === undefined) {
+		return beginSeq;
+	}
+	const reached = new Map([...lab.reached.values()].map(one => [one.moment, one]));
+	const first = history.find(
+		event =>
+			event.seq >= beginSeq &&
+			event.kind === 'expectation' &&
+			!isRunStep(reached.get(event.moment)),
+	);
+	return first?.seq ?? beginSeq;
 }
 
 async function askCommands(awaited: Awaited): Promise<void> {

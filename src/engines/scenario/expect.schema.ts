@@ -93,7 +93,8 @@ export const expectSchema = z.strictObject({
 		'The longest time for which any running guest waited for its disk since the first step.',
 	).optional(),
 	roundTripMax: durationMs(
-		'The 99th percentile of 200 round trips at this moment, between any two running nodes, on each uncut corosync link. A lost one counts as too slow.',
+		'The 99th percentile of 200 round trips, at this moment and once the cluster has settled, between any two running nodes, on each uncut corosync link. ' +
+			'A lost one counts as too slow.',
 	).optional(),
 	since: z
 		.literal('first-expect', {error: '`first-expect`'})

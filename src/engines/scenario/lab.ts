@@ -26,6 +26,7 @@ import type {ClusterFiles} from './config/cluster-files.ts';
 import {watchMeshes} from './mesh-rest.ts';
 import type {Quietness} from './patience.ts';
 import {untilSettled, type QuietWait} from './quiet.ts';
+import {watchBoots} from './timers/boots.ts';
 import {watchTimers} from './timers/index.ts';
 
 export type Job = RunningCommand & {
@@ -39,6 +40,10 @@ export type ScenarioLab = Agenda & {
 	readonly members: readonly DeviceId[];
 	/** The changed configuration files, or `null` if every node has the design's corosync.conf. */
 	files: ClusterFiles | null;
+	/** Whether the cluster has settled only once the nodes that were reset have booted. A verdict counts them as lost until the repair. */
+	awaitsResetNodes: boolean;
+	/** When a vote was last seen to be missing, or 0. It is not set unless the run follows the votes for a deadline of `links`. */
+	lackedVoteMs?: number | undefined;
 	/** The commands in the background, by their id and container. */
 	readonly jobs: Map<string, Job>;
 	/** The planned expectations that have been reached, with `others` as it was then. */
@@ -93,7 +98,9 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const usesMulticast = network.cluster?.transport === 'udp';
 	const meshes = watchMeshes(network);
 	const timers = watchTimers(network, {movesGuests});
-	const timersEndMs = (): number => timers(engine.history());
+	const boots = watchBoots(network);
+	const timersEndMs = (): number =>
+		Math.max(timers(engine.history()), lab.awaitsResetNodes ? boots(engine.history()) : 0);
 	const quiet = {awaitWrites, engine, agenda, guestsAtRest, meshes, timersEndMs, usesMulticast};
 	const waited = (condition: string, outcome: 'met' | 'limit'): 'met' | 'limit' => {
 		engine.record({kind: 'waited', condition, outcome});
@@ -102,6 +109,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 	const lab: ScenarioLab = {
 		...agenda,
 		files: null,
+		awaitsResetNodes: true,
 		jobs: new Map(),
 		reached: new Map(),
 		announce: () => undefined,

@@ -1,9 +1,10 @@
 /** Takes the measurements that some claims need. The history has round trips and configurations only on request. */
-import type {Claim} from '../interface/expectation.types.ts';
+import type {Claim, Expectation} from '../interface/expectation.types.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {lostLink} from '../outcome/expectations/config-answers.ts';
 import {isMeasured, measuredAnswer} from '../outcome/expectations/measured-answers.ts';
+import {isSettling} from '../outcome/expectations/span.ts';
 import {catchUp, nodesLackingVotes, survey} from './config/cluster-files.ts';
 import {clusterIn} from './config/config-file.ts';
 import type {ScenarioLab} from './lab.ts';
@@ -36,21 +37,29 @@ async function surveyFor(
 	return [await survey(files)];
 }
 
-/** No daemon logs that the QDevice's vote is gone. So this asks for it while `links` is watched, and records a survey if it is missing. */
+/**
+ * No daemon logs that the QDevice's vote is gone or back. So this asks for it while `links` is watched, and records a survey if it is
+ * missing. If a later deadline depends on the vote, it asks all the time.
+ */
 export function voteObserver(
-	{engine, files}: ScenarioLab,
+	lab: ScenarioLab,
 	claims: readonly Claim[],
 ): (() => Promise<void>) | null {
+	const {engine, files} = lab;
 	const hasQdevice = files !== null && clusterIn(files.shared).qdevice !== null;
-	if (!hasQdevice || claims.every(({kind}) => kind !== 'links')) {
+	const isWatched = claims.some(({kind}) => kind === 'links');
+	if (!hasQdevice || (!isWatched && lab.lackedVoteMs === undefined)) {
 		return null;
 	}
 	return async () => {
+		if ((await nodesLackingVotes(files)).length === 0) {
+			return;
+		}
+		lab.lackedVoteMs = lab.lackedVoteMs === undefined ? undefined : engine.nowMs();
 		const last = engine
 			.history()
 			.findLast(({kind}) => kind === 'configs' || kind === 'expectation');
-		const isKnown = last !== undefined && lostLink(last) !== null;
-		if (!isKnown && (await nodesLackingVotes(files)).length > 0) {
+		if (isWatched && (last === undefined || lostLink(last) === null)) {
 			engine.record(await survey(files));
 		}
 	};
@@ -67,6 +76,47 @@ export async function measure(
 	}
 	(await surveyFor(lab, claims)).forEach(event => lab.engine.record(event));
 	return results;
+}
+
+/**
+ * A round trip has to keep holding, and only a probe shows it. So this measures again for the watched expectations of version 2, once
+ * the cluster has settled. It does not if that would delay a fault's own times, or last beyond `untilMs`.
+ */
+export async function repeatRoundTrips(
+	lab: ScenarioLab,
+	watched: readonly Expectation[],
+	untilMs = Infinity,
+): Promise<void> {
+	const {engine} = lab;
+	const due = watched.filter(one => one.isAboutActiveFaults === true && isOutdated(lab, one));
+	const claims = due.flatMap(one => one.claims);
+	const temporary = lab.temporary();
+	const spareMs = Math.min(
+		Math.min(untilMs, lab.lastMomentMs(temporary.map(({fault}) => fault.id))) - engine.nowMs(),
+		...temporary.flatMap(({pauseMs}) => (pauseMs > 0 ? pauseMs : [])),
+	);
+	for (const probe of measuringMs(lab, claims) <= spareMs ? probesFor(lab, claims) : []) {
+		const result = await engine.probe(probe);
+		engine.record({kind: 'probe', result, repeats: due.map(({moment}) => moment)});
+	}
+}
+
+/** Whether round trips were last measured before the cluster had settled, or under other faults than those that are left. */
+function isOutdated(lab: ScenarioLab, {moment, claims}: Expectation): boolean {
+	if (claims.every(({kind}) => kind !== 'round-trip')) {
+		return false;
+	}
+	const history = lab.engine.history();
+	const measured = history.findLastIndex(event =>
+		event.kind === 'probe'
+			? event.repeats?.includes(moment) === true
+			: event.kind === 'expectation' && event.moment === moment,
+	);
+	const lastFault = history.findLastIndex(({kind}) => kind === 'fault');
+	const before = history
+		.slice(0, measured)
+		.findLast(event => event.kind === 'fault' || isSettling(event));
+	return before?.kind === 'fault' || (lastFault > measured && lab.isBroken());
 }
 
 /**

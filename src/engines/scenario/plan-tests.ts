@@ -120,8 +120,16 @@ function inTurn(
 	if (last === undefined) {
 		return plans;
 	}
-	const steps = turns.flatMap(plan => plan.steps.map(step => forTurn(step, targetOf(plan) ?? '')));
+	const steps = turns.flatMap(plan =>
+		withBegin(plan.steps).map(step => forTurn(step, targetOf(plan) ?? '')),
+	);
 	return [{...last, id: name, title, tags, steps}, ...plans.filter(plan => !turns.includes(plan))];
+}
+
+/** A wait at the top of a turn is for the recovery from the turn before it. */
+function withBegin(steps: readonly PlannedStep[]): readonly PlannedStep[] {
+	const first = steps.find(({kind}) => kind !== 'wait');
+	return steps.map(step => (step === first ? {...step, beginsTurn: true} : step));
 }
 
 /** Gives a step's faults and expectations names that are unique to this turn. */

@@ -43,6 +43,8 @@ export type PlannedRun = {
 export type PlannedStep = {
 	readonly atMs: number | null;
 	readonly afterMs: number;
+	/** Set for the step from which the limits of a turn count. */
+	readonly beginsTurn?: true;
 } & PlannedAction;
 
 export type PlannedAction =

@@ -31,6 +31,7 @@ import {versionTwoRules} from './driver/version-2.ts';
 import {type ScenarioLab, createLab, listedMembers} from './lab.ts';
 import {hasLostLink} from './lost-links.ts';
 import {notUpReason, skippedReason} from './not-up.ts';
+import {voteObserver} from './measurements.ts';
 import {briefRecoveryMs, type Patience, patienceFor, recoveryMs} from './patience.ts';
 import type {PlannedRun, PlannedStep} from './plan.types.ts';
 import {warmUp} from './warm-up.ts';
@@ -119,6 +120,7 @@ export async function runOne(
 		}
 		throw error;
 	});
+	session.lab.observe(null);
 	// Every run gets new containers and volumes.
 	if (session.services !== undefined) {
 		session.lab.announce('removing your services');
@@ -143,6 +145,8 @@ async function perform(
 	signal: AbortSignal | undefined,
 ): Promise<Ending> {
 	const {lab} = session;
+	lab.awaitsResetNodes = isJudged(plan);
+	lab.lackedVoteMs = expectationsOf(plan).some(timesLinks) ? 0 : undefined;
 	await lab.probe({kind: 'quorum'});
 	lab.retellWorkload();
 	const started = await inPhase(lab, 'bring-up', () => prepare(plan, session));
@@ -173,7 +177,7 @@ async function perform(
 		});
 	} finally {
 		session.condition = 'unclear';
-		lab.observe(null);
+		lab.observe(voteObserver(lab, []));
 		await inPhase(lab, 'heal', async () => {
 			// The repair does not bring back a node that was removed from the cluster.
 			if (lab.files !== null) {
@@ -230,13 +234,18 @@ async function prepare(plan: PlannedRun, session: Session): Promise<Set<DeviceId
 const isHarmless = (step: PlannedStep): boolean =>
 	!STEP_KINDS[step.kind].mayHarm || (step.kind === 'fault' && step.fault.fault === 'load');
 
+const timesLinks = ({withinMs, claims}: Expectation): boolean =>
+	withinMs !== null && claims.some(({kind}) => kind === 'links');
+
+const isJudged = (plan: PlannedRun): boolean =>
+	plan.test?.failsOnHarm === true || expectationsOf(plan).length > 0;
+
 /** In version 1, a scenario without expectations runs as it is written, and says if it ended early. */
 function rulesOf(plan: PlannedRun, lab: ScenarioLab): TimeRules {
 	if (plan.schemaVersion === 2) {
 		return versionTwoRules(lab);
 	}
-	const isJudged = plan.test?.failsOnHarm === true || expectationsOf(plan).length > 0;
-	return isJudged ? fileRules(checkOfJobs(plan.steps) !== undefined) : AS_WRITTEN;
+	return isJudged(plan) ? fileRules(checkOfJobs(plan.steps) !== undefined) : AS_WRITTEN;
 }
 
 /** Whether all nodes are off, so that nothing can react any more. */

@@ -17,6 +17,7 @@ import type {Ha} from './ha/ha.types.ts';
 import type {Corosync} from './hosts/corosync.types.ts';
 import type {SimulatedOverlay} from './overlays/overlay.types.ts';
 import {daemonName} from './overlays/tunnels.ts';
+import {speakBeforeChange} from './switching/bonds.ts';
 import {isSwitchingSettled, noticeLinks} from './switching/switching.ts';
 import {run, type World, hostOf} from './world.ts';
 import type {GuestMachines} from './workload/guest-machines.ts';
@@ -93,6 +94,7 @@ export function changeNetwork({world, overlays}: Session, change: () => void): v
 	for (const overlay of overlays) {
 		overlay.hearEverybody();
 	}
+	speakBeforeChange(world);
 	change();
 	settleEndings(world);
 }

@@ -3,7 +3,9 @@ import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import type {HistoryEvent} from '../../../src/engines/interface/history.types.ts';
 import {WAITED} from '../../../src/engines/interface/stored-words.ts';
+import {isReset} from '../../../src/engines/outcome/harm/incidents.ts';
 import {patienceFor} from '../../../src/engines/scenario/patience.ts';
+import {watchTimers} from '../../../src/engines/scenario/timers/index.ts';
 import {chaosTest} from '../../_support/chaos.ts';
 import {networkOf, shippedText} from '../../_support/networks.ts';
 
@@ -128,4 +130,17 @@ test('the forecast loses quorum with the only querier, and with the way to it', 
 			.sort();
 	t.deepEqual(lostWith(snooping('core')), ['cable:trunk', 'switch:core']);
 	t.deepEqual(lostWith(snooping('access')), []);
+});
+
+test('the timer of a node without quorum lasts until its watchdog has reset it', async t => {
+	const steps = [cut('n3-lan'), {wait: '2min'}];
+	const {events} = await chaosTest(WITH_HA, {steps, expect: {reset: 'n3'}});
+	const reset = events.findIndex(isReset);
+	const endMs = watchTimers(networkOf(WITH_HA), {movesGuests: true})(
+		events.slice(
+			0,
+			events.findLastIndex((one, index) => index < reset && one.kind === 'quorum') + 1,
+		),
+	);
+	t.true(endMs >= (events[reset]?.atMs ?? Infinity));
 });

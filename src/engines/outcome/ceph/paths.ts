@@ -10,7 +10,7 @@ import {questionFrom} from '../../../model/network/queries/routes.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import type {EndPair, StackEnd} from '../../../model/network/workload.types.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import {crippledBy} from '../doubts/crippled.ts';
+import {cripplingBy, NEEDED_BYTES} from '../doubts/crippled.ts';
 
 /** The active effects, and the devices that are off or frozen. */
 export type Broken = {readonly effects: readonly Effect[]; readonly devices: readonly DeviceId[]};
@@ -43,7 +43,7 @@ const memoized = onceEach((network: Network) =>
 
 function pathsUnder(network: Network, {effects, devices}: Broken): CephPaths {
 	const dead = new Set(effects.flatMap(deadCables));
-	const crippled = new Set(effects.flatMap(crippledCables));
+	const crippled = new Set(crippledCables(network, effects));
 	const unplugged = effects.flatMap(effect =>
 		effect.kind === 'cut' && effect.mode === 'no-carrier' ? effect.cable : [],
 	);
@@ -101,11 +101,12 @@ function deadCables(effect: Effect): readonly CableId[] {
 }
 
 /** The cables that pass the monitors' small messages, and may still stall writes. */
-function crippledCables(effect: Effect): readonly CableId[] {
-	if (effect.kind === 'swap') {
-		return effect.cables;
-	}
-	return effect.kind === 'impair' && crippledBy(effect) !== null ? [effect.cable] : [];
+function crippledCables(network: Network, effects: readonly Effect[]): readonly CableId[] {
+	const {impaired, along} = cripplingBy(network, effects, NEEDED_BYTES.disk);
+	return [
+		...effects.flatMap(effect => (effect.kind === 'swap' ? effect.cables : [])),
+		...impaired.filter(cable => along([cable]) !== null),
+	];
 }
 
 /** A tunnel may be relayed around a lost route, but not around a firewall rule for the addresses in it. */

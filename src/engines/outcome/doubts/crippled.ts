@@ -1,6 +1,12 @@
 /** Grades impairments: from those that do nothing to the cluster, to those that may stall TCP although some packets still pass. */
-import type {Impairment} from '../../../model/network/network.types.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import type {CableId} from '../../../core/ids.ts';
+import {maxOf, sum} from '../../../core/lists.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
+import type {Impairment, Network} from '../../../model/network/network.types.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
 import type {Effect} from '../../interface/effect.types.ts';
+import {effectiveCable} from '../../interface/effective.ts';
 
 /** Both limits are guesses. */
 const LOSS_RATIO_MIN = 0.1;
@@ -9,19 +15,66 @@ const ONE_WAY_DELAY_MS_MIN = 1000;
 type Impair = Effect & {readonly kind: 'impair'};
 
 /** Whether an impairment is as good as a cut. */
-export const losesAll = ({settings}: Impair): boolean =>
+export const losesAll = ({settings}: Pick<Impair, 'settings'>): boolean =>
 	settings.lossRatio === 1 || settings.corruptRatio === 1;
 
-/** Says what the cable does to packets, or returns `null` if TCP gets through it, or nothing does. */
-export function crippledBy(effect: Impair): string | null {
-	const {lossRatio, oneWayDelayMs} = costOf(effect);
-	if (losesAll(effect)) {
-		return null;
-	}
-	if (lossRatio >= LOSS_RATIO_MIN) {
-		return 'loses many packets';
-	}
-	return oneWayDelayMs >= ONE_WAY_DELAY_MS_MIN ? 'delays packets by a second or more' : null;
+/** What has to get through within that time: TCP's first window for a user (RFC 6928), and one large write for a disk. */
+export const NEEDED_BYTES = {user: 10 * 1460, disk: 2 ** 20};
+
+export type Crippling = {
+	/** The cables that faults impair. */
+	readonly impaired: readonly CableId[];
+	/** Says what these cables together do to packets that cross them all, or returns `null` if TCP gets through, or nothing does. */
+	readonly along: (cables: readonly CableId[]) => string | null;
+};
+
+/** Grades what is in force on the impaired cables, however many faults it takes to write that. */
+export function cripplingBy(
+	network: Network,
+	effects: readonly Effect[],
+	neededBytes: number,
+): Crippling {
+	const impairments = effects.filter(effect => effect.kind === 'impair');
+	const costs = new Map(
+		[...groupBy(impairments, ({cable}) => cable)].map(([id, own]) => {
+			const {aToB, bToA} = effectiveCable(network, cableOf(network, id), own);
+			const ways = [aToB, bToA].map(settings => costOf({settings}));
+			const isThrottled = own.some(({settings}) => settings.rateBps !== undefined);
+			const rateBps = Math.min(aToB.rateBps ?? Infinity, bToA.rateBps ?? Infinity);
+			return [
+				id,
+				{
+					isDead: [aToB, bToA].some(settings => losesAll({settings})),
+					lossRatio: maxOf(ways.map(way => way.lossRatio)),
+					oneWayDelayMs: maxOf(ways.map(way => way.oneWayDelayMs)),
+					sendingMs: isThrottled ? (8000 * neededBytes) / rateBps : 0,
+				},
+			];
+		}),
+	);
+	const along = (cables: readonly CableId[]): string | null => {
+		const ids = [...new Set(cables)].filter(id => costs.has(id));
+		const own = ids.flatMap(id => costs.get(id) ?? []);
+		const say = (one: string, many: string): string =>
+			oneOrMany(
+				ids,
+				`the cable ${joined(ids)} ${one}`,
+				`the cables ${joined(ids)} together ${many}`,
+			);
+		if (own.some(({isDead}) => isDead)) {
+			return null;
+		}
+		if (own.reduce((lost, {lossRatio}) => lost + (1 - lost) * lossRatio, 0) >= LOSS_RATIO_MIN) {
+			return say('loses many packets', 'lose many packets');
+		}
+		if (sum(own.map(({oneWayDelayMs}) => oneWayDelayMs)) >= ONE_WAY_DELAY_MS_MIN) {
+			return say('delays packets by a second or more', 'delay packets by a second or more');
+		}
+		return own.some(({sendingMs}) => sendingMs >= ONE_WAY_DELAY_MS_MIN)
+			? say('has a very low rate', 'have a very low rate')
+			: null;
+	};
+	return {impaired: [...costs.keys()], along};
 }
 
 /** Below these, an impairment takes no node, link or store away. Both are guesses, far inside the timers of corosync and Ceph. */
@@ -42,7 +95,7 @@ export const isSlight = ({effects}: {readonly effects: readonly Effect[]}): bool
 		);
 	});
 
-function costOf({settings, extraDelay}: Impair) {
+function costOf({settings, extraDelay}: Pick<Impair, 'settings' | 'extraDelay'>) {
 	const {lossRatio = 0, corruptRatio = 0, burstLoss, oneWayDelayMs = 0, jitterMs = 0} = settings;
 	return {
 		lossRatio: lossRatio + corruptRatio + meanLossRatio(burstLoss ?? null),

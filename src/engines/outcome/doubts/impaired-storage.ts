@@ -16,7 +16,7 @@ import {runTimeline} from '../../interface/timeline.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {storesBehind} from './left-out-stores.ts';
 import {mtuGap} from '../expectations/mtu-answer.ts';
-import {crippledBy} from './crippled.ts';
+import {cripplingBy, NEEDED_BYTES} from './crippled.ts';
 
 export function unlessStorageIsImpaired(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
 	if (
@@ -41,18 +41,33 @@ const EVER = {hasEnded: true};
 
 const doubtsOf = onceEach(({network, run, mark}: Case) =>
 	onceEach(({hasEnded}: typeof NOW) => {
-		const effects = runTimeline(network, run)
-			.faults.filter(({fromMs, toMs}) => fromMs <= mark.atMs && (hasEnded || toMs >= mark.atMs))
-			.flatMap(fault => fault.effects);
+		const faults = runTimeline(network, run).faults.filter(
+			({fromMs, toMs}) => fromMs <= mark.atMs && (hasEnded || toMs >= mark.atMs),
+		);
+		// Impairments add up or replace each other only while they overlap.
+		const timesMs = new Set(
+			faults.flatMap(({fromMs, toMs}) => [fromMs, Math.min(toMs, mark.atMs)]),
+		);
+		const states = (hasEnded ? [...timesMs] : [])
+			.map(atMs => faults.filter(({fromMs, toMs}) => fromMs <= atMs && atMs < toMs))
+			.concat([faults.filter(({toMs}) => toMs >= mark.atMs)])
+			.map(inForce => inForce.flatMap(fault => fault.effects));
+		const effects = faults.flatMap(fault => fault.effects);
 		return sharedStores(network).flatMap(store => {
-			const obstacle = obstacleOf(network, store, effects);
+			const obstacle = obstacleOf(network, store, {effects, states});
 			const found = `${obstacle}, which can stall ${store.name}, but the simulator sends no writes of guests`;
 			return obstacle === null ? [] : {store: store.name, found};
 		});
 	}),
 );
 
-function obstacleOf(network: Network, store: Store, effects: readonly Effect[]): string | null {
+type Faults = {
+	readonly effects: readonly Effect[];
+	/** The effects that were in force together. */
+	readonly states: readonly (readonly Effect[])[];
+};
+
+function obstacleOf(network: Network, store: Store, {effects, states}: Faults): string | null {
 	const hosts = new Set(guestsOn(network.workload, store.name).flatMap(possibleHosts));
 	const ends = [
 		...store.traffic.flatMap(({froms, tos}) => [...froms, ...tos]),
@@ -64,18 +79,20 @@ function obstacleOf(network: Network, store: Store, effects: readonly Effect[]):
 	if (gap !== null) {
 		return `the cable ${gap.cable} passes only ${gap.bytes} of ${gap.sentBytes} bytes`;
 	}
-	const crippling = effects
-		.filter(effect => effect.kind === 'impair')
-		.filter(effect => crippledBy(effect) !== null);
-	if (crippling.length === 0) {
+	if (effects.every(({kind}) => kind !== 'impair')) {
 		return null;
 	}
+	const paths = storagePaths(network).flatMap(({to, path}) =>
+		addresses.has(to.address) ? [cablesOf(path)] : [],
+	);
 	const cables = new Set([
-		...storagePaths(network).flatMap(({to, path}) =>
-			addresses.has(to.address) ? cablesOf(path) : [],
-		),
+		...paths.flat(),
 		...ends.flatMap(({device, port}) => cablesBeneath(network, device, port)),
 	]);
-	const effect = crippling.find(({cable}) => cables.has(cable));
-	return effect === undefined ? null : `the cable ${effect.cable} ${crippledBy(effect) ?? ''}`;
+	const [obstacle = null] = states.flatMap(state => {
+		const {impaired, along} = cripplingBy(network, state, NEEDED_BYTES.disk);
+		const alone = impaired.filter(cable => cables.has(cable)).map(cable => [cable]);
+		return (alone.length > 1 ? [...alone, ...paths] : alone).flatMap(way => along(way) ?? []);
+	});
+	return obstacle;
 }

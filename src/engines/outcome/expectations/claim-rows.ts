@@ -9,6 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {JudgedClaim} from './answer.types.ts';
 import {isCounted, isMomentary, type Placed} from './claims.ts';
+import {recordsDeadline} from './deadline.ts';
 import {judgedAfterWords, judgedWhileWords} from '../faults/fault-words.ts';
 import {withinWords} from './judge-expectations.ts';
 import {cutShortWords} from './kept-answer.ts';
@@ -48,7 +49,7 @@ export function claimRows(
 		return written.toSorted(inFileOrder).map(({key, text, place: own}): ClaimRow => {
 			const group = byKey.get(key) ?? [];
 			const [first] = group;
-			const within = first && expectation.written ? withinWords(expectation, first.asked) : '';
+			const within = first && expectation.written ? deadlineWords(first) : '';
 			return {
 				moment: turn === null ? moment : moment.slice(0, -` for ${turn}`.length),
 				turn,
@@ -59,6 +60,14 @@ export function claimRows(
 			};
 		});
 	});
+}
+
+/** Of the limits, only a reset that is expected has something to wait for. */
+function deadlineWords(answer: JudgedClaim): string {
+	const {asked, expectation} = answer;
+	return asked.kind === 'reset' && asked.nodes.length > 0 && recordsDeadline(answer)
+		? `, within ${formatDurationMs(expectation.withinMs ?? 0)}`
+		: withinWords(expectation, asked);
 }
 
 type Placeable = Pick<ClaimRow, 'place'>;

@@ -3,7 +3,7 @@ import {isQuorate} from '../../interface/beliefs.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import type {Claim} from '../../interface/expectation.types.ts';
+import type {Claim, Expectation} from '../../interface/expectation.types.ts';
 import {disjointGroups} from '../../interface/quorum-time.ts';
 import {storesOf} from '../../interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -40,6 +40,10 @@ export type CountedClaim = Extract<Claim, {kind: (typeof LIMITS)[number]}>;
 
 export const isCounted = (claim: Claim): claim is CountedClaim =>
 	LIMITS.some(kind => kind === claim.kind);
+
+/** A step `run` is judged like an expectation, but it is no `expect`. */
+export const isRunStep = (expectation: Expectation | undefined): boolean =>
+	expectation?.claims.some(claim => claim.kind === 'command' && claim.way === 'once') === true;
 
 /** Whether a claim is about a state in which something works. */
 export const expectsHealth = (claim: Claim): boolean =>

@@ -5,7 +5,7 @@ import {isSlight} from '../doubts/crippled.ts';
 import {stepIdOf} from '../faults/fault-words.ts';
 import {HARM_MS} from '../thresholds.ts';
 import type {Case} from './answer.types.ts';
-import {describesOutage, type MomentaryClaim} from './claims.ts';
+import {describesOutage, expectsHealth, type MomentaryClaim} from './claims.ts';
 import type {Loss} from './kept-answer.ts';
 import {faultsInForce} from './span.ts';
 import {type Gap, gapsIn, type Stretch} from './truth.ts';
@@ -13,8 +13,6 @@ import {type Gap, gapsIn, type Stretch} from './truth.ts';
 type Kept = {
 	readonly claim: MomentaryClaim;
 	readonly stretches: readonly Stretch[];
-	/** The position from which the claim had been true at its moment. */
-	readonly since: number;
 };
 
 /**
@@ -22,12 +20,14 @@ type Kept = {
  * From then on it is asked only at the last moments at which they are all in force again, and what it needs has to keep working while
  * other faults last.
  */
-export function firstLoss(one: Case, {claim, stretches, since}: Kept): Loss | undefined {
+export function firstLoss(one: Case, {claim, stretches}: Kept): Loss | undefined {
 	const {network, events, span} = one;
 	const watch = span.watchOf(claim);
 	const moment = events.length;
 	const end = moment + watch.length;
-	const causes = describesOutage(network, claim) ? causesOf(events, since) : [];
+	const causes = describesOutage(network, claim)
+		? causesOf(events, cameAboutAt({claim, stretches}, moment))
+		: [];
 	const {lastMoments, lastOfAny} = causes.length === 0 ? NO_ENDS : endsOf(one, {watch, causes});
 	const [owedUntil = end] = lastMoments;
 	const covers = ({from, to}: Gap, position: number): boolean => from <= position && position < to;
@@ -46,6 +46,24 @@ export function firstLoss(one: Case, {claim, stretches, since}: Kept): Loss | un
 		.filter(({from}) => loss !== undefined && covers(loss, from) && from <= end)
 		.sort((a, b) => lengthOf(b) - lengthOf(a));
 	return loss && longest && {fromMs: loss.fromMs, why: longest.why};
+}
+
+/**
+ * The position at which a state came about. A mere interruption, such as a stall of the guest's disk, brings nothing about: the guest is
+ * then where it was before. Storage has no place to come from.
+ */
+function cameAboutAt({claim, stretches}: Kept, moment: number): number {
+	const missed = stretches.filter(
+		({status, from}) =>
+			from <= moment && (expectsHealth(claim) ? status === 'false' : status !== 'true'),
+	);
+	const wasElsewhere = ({from, to}: Gap): boolean =>
+		missed.some(one => one.mayBeRecovery === true && from <= one.from && one.from < to);
+	const gaps = gapsIn(missed);
+	const last = gaps.findLast(
+		gap => claim.kind === 'storage' || !expectsHealth(claim) || wasElsewhere(gap),
+	);
+	return (last ?? gaps[0])?.to ?? 0;
 }
 
 /** The faults in force that may have brought about what came true at a position. */

@@ -9,6 +9,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests, guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {ClaimAnswer, Case, JudgedClaim, Mark} from './answer.types.ts';
 import {claimWords, isCounted, isMomentary, type MomentaryClaim} from './claims.ts';
+import {withComingRebuild} from '../doubts/coming-rebuild.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
 import {commandAnswer, unlessCommandIsMissing} from './command-answer.ts';
 import {limitAnswer} from './limit-answers.ts';
@@ -42,6 +43,7 @@ const RESERVATIONS = [
 	unlessStallIsTooShort,
 	unlessRetransmitting,
 	withUnpartedStores,
+	withComingRebuild,
 ];
 
 export function judgeExpectations(network: Network, run: ScenarioRun): readonly JudgedClaim[] {

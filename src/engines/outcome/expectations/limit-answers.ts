@@ -9,6 +9,7 @@ import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import type {CountedClaim} from './claims.ts';
 import {type LimitedOutage, unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
+import {recordsDeadline, unlessLate} from './deadline.ts';
 import {cutShort} from './kept-answer.ts';
 import {downSpans, downtimeOf, hasStoppedIn} from '../harm/downtime.ts';
 import {
@@ -83,7 +84,7 @@ function withAnyTime(
 		: unlessTimeIsAssumed(answer, one, outages);
 }
 
-/** An expected reset is due at the expectation's moment. */
+/** An expected reset is due at the expectation's moment, or at its deadline if that is earlier. */
 function resetAnswer(wanted: readonly DeviceId[], one: Covered): ClaimAnswer {
 	const due = resetNodes(one.span.before);
 	const isMissing = wanted.some(node => !due.includes(node));
@@ -96,8 +97,13 @@ function resetAnswer(wanted: readonly DeviceId[], one: Covered): ClaimAnswer {
 		found: `${named(nodes)} ${nodes.length > 1 ? 'were' : 'was'} reset${isLate ? ', but too late' : ''}`,
 		failedAtMs: (unwanted[0] ?? one.mark).atMs,
 	};
+	const arrivals = (recordsDeadline(one) ? wanted : []).map(node => {
+		const {atMs = -Infinity} = resets.find(reset => reset.node === node) ?? {};
+		const afterMs = Math.max(0, atMs - one.mark.sinceMs);
+		return {atMs, late: {found: `${node} was reset only after ${formatDurationMs(afterMs)}`}};
+	});
 	return unlessFasterWouldHold(
-		answer,
+		unlessLate(answer, one, arrivals),
 		isMissing ? [] : unwanted.map(({atMs}) => waitBehindHarm(one, atMs)),
 	);
 }

@@ -1,11 +1,15 @@
-/** Judges the claims that are measured once, right after their expectation's moment. */
+/** Judges the claims that are measured right after their expectation's moment. */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
+import {LOOK_EVERY_MS} from '../thresholds.ts';
 import type {Case, ClaimAnswer, Measurement} from './answer.types.ts';
 import {configAnswer, linksAnswer, lostLink} from './config-answers.ts';
+import {type Arrival, recordsDeadline, unlessLate} from './deadline.ts';
 import {keptAnswer} from './kept-answer.ts';
 import {mtuAnswer} from './mtu-answer.ts';
-import {roundTripAnswer, unlessLinkReturnsImpaired} from './round-trip-answer.ts';
+import {keptRoundTrips} from './kept-round-trips.ts';
+import {roundTripAnswer} from './round-trip-answer.ts';
 
 export type MeasuredClaim = Extract<Claim, {kind: 'config' | 'links' | 'mtu' | 'round-trip'}>;
 
@@ -25,36 +29,70 @@ export function measuredAnswer(claim: MeasuredClaim, one: Measurement): ClaimAns
 	}
 }
 
-/** An earlier step may have lasted beyond the deadline. The measurement then shows the deadline only if nothing has changed since. */
+/** Judges a measurement together with its deadline and its watch. */
 export function timelyAnswer(claim: MeasuredClaim, one: Case): ClaimAnswer {
-	const {expectation, mark, events, span} = one;
-	const answer = measuredAnswer(claim, one);
-	const deadlineMs = mark.sinceMs + (expectation.withinMs ?? Infinity);
-	const late = events.filter(({atMs}) => atMs > deadlineMs);
-	if (answer.status !== 'pass') {
+	const answer = unlessLate(measuredAnswer(claim, one), one, arrivalsOf(claim, one));
+	if (answer.status !== 'pass' || claim.kind === 'config' || claim.kind === 'mtu') {
 		return answer;
 	}
-	if (claim.kind !== 'links' && late.some(({kind}) => kind === 'fault')) {
-		return MEASURED_LATE;
+	if (claim.kind === 'round-trip') {
+		return keptRoundTrips(answer, one, claim);
 	}
-	const watch = span.watchOf(claim);
-	if (claim.kind !== 'links') {
-		return claim.kind === 'round-trip' ? unlessLinkReturnsImpaired(answer, one, watch) : answer;
-	}
-	const link = late.findLast(event => event.kind === 'knet-link' && event.state === 'up');
-	if (link !== undefined) {
-		const found = `the last link was back only after ${formatDurationMs(link.atMs - mark.sinceMs)}`;
-		return {status: 'fail', found, failedAtMs: deadlineMs};
-	}
-	const [loss] = watch.flatMap(event => {
+	const [loss] = one.span.watchOf(claim).flatMap(event => {
 		const why = lostLink(event);
 		return why === null ? [] : {fromMs: event.atMs, why};
 	});
 	return keptAnswer(answer, one, {claim, loss});
 }
 
-const MEASURED_LATE: ClaimAnswer = {
-	status: 'unknown',
-	found:
-		'it was measured after its deadline, and a fault had ended in between; expect it in an earlier step',
-};
+/** A measurement shows only the time since the last event that bears on it. */
+function arrivalsOf(claim: MeasuredClaim, one: Case): readonly Arrival[] {
+	const last = (isWanted: (event: HistoryEvent) => boolean): number =>
+		one.events.findLast(isWanted)?.atMs ?? -Infinity;
+	const linkMs = last(event => event.kind === 'knet-link' && event.state === 'up');
+	const faultMs = last(({kind}) => kind === 'fault');
+	if (claim.kind === 'links') {
+		return [backAt(one, linkMs, 'the last link'), ...votesOf(one, faultMs)];
+	}
+	const clusterMs =
+		claim.kind === 'config'
+			? Math.max(
+					linkMs,
+					last(({kind}) => kind === 'quorum'),
+				)
+			: linkMs;
+	return [
+		unseenBefore(faultMs, 'a fault had ended in between'),
+		...(claim.kind !== 'mtu' && recordsDeadline(one)
+			? [unseenBefore(clusterMs, 'the cluster had changed in between')]
+			: []),
+	];
+}
+
+/** No daemon logs the QDevice's vote. A scenario's file follows it all along, and a test in JavaScript sees it only at this step. */
+function votesOf(one: Case, faultMs: number): readonly Arrival[] {
+	const {network, mark} = one;
+	if (!recordsDeadline(one) || (network.cluster?.qdevice ?? null) === null) {
+		return [];
+	}
+	const why = 'nothing shows when the QDevice’s vote was back';
+	const {lackedVoteMs} = mark;
+	if (lackedVoteMs !== undefined) {
+		const seenMs = lackedVoteMs === 0 ? 0 : Math.min(lackedVoteMs + LOOK_EVERY_MS, mark.atMs);
+		return [backAt(one, lackedVoteMs, 'the last vote'), unseenBefore(seenMs, why)];
+	}
+	return faultMs === -Infinity ? [] : [unseenBefore(mark.atMs - MEASURING_MS, why)];
+}
+
+/** A lab that measures at the deadline may be done this much later. It is a guess. */
+const MEASURING_MS = 10_000;
+
+function backAt({mark}: Case, atMs: number, what: string): Arrival {
+	const after = formatDurationMs(Math.max(0, atMs - mark.sinceMs));
+	return {atMs, late: {found: `${what} was back only after ${after}`}};
+}
+
+function unseenBefore(atMs: number, why: string): Arrival {
+	const found = `it was measured after its deadline, and ${why}; expect it in an earlier step`;
+	return {atMs, late: {found}, isUncertain: true};
+}

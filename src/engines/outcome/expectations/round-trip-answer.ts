@@ -1,20 +1,20 @@
 /** Judges `roundTripMax` by the probes that follow its expectation. */
-import type {DeviceId} from '../../../core/ids.ts';
+import type {CableId, DeviceId} from '../../../core/ids.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
+import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {MISSED_TUNNEL_QUEUE} from '../../interface/busyness.ts';
 import type {Effect} from '../../interface/effect.types.ts';
-import type {HistoryEvent} from '../../interface/history.types.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
 import type {ProbePath, RttPair} from '../../interface/probe.types.ts';
 import {atLeast, isDoubtful} from '../../interface/round-trip-bounds.ts';
 import type {Measurement, ClaimAnswer} from './answer.types.ts';
 import {realSpeedText} from '../story/real-speed-text.ts';
 import {isSlight, losesAll} from '../doubts/crippled.ts';
-import {followSituation, type Situation, situationAfter} from '../situation.ts';
+import {type Situation, situationAfter} from '../situation.ts';
 
 export function roundTripAnswer(
 	rttMsMax: number,
@@ -29,7 +29,8 @@ export function roundTripAnswer(
 		return {status: 'fail', found: `${between(silent)} got no answer from each other`};
 	}
 	const unanswered = pairs.filter(({p99Ms}) => p99Ms === null);
-	const impaired = unanswered.find(impairedPaths(network, broken, isHeavy));
+	const impairedOn = impairedCables(network, broken, isHeavy);
+	const impaired = unanswered.find(pair => impairedOn(pair).length > 0);
 	if (impaired !== undefined) {
 		const found = `the impairment made every round trip between ${between(impaired)}${linkText(impaired)} too slow for an answer, or lost it`;
 		return {status: 'fail', found};
@@ -60,32 +61,8 @@ export function roundTripAnswer(
 	};
 }
 
-/** A link that was down at the measurement may come back while an impairment lasts, as under a flap. Nothing shows its round trips then. */
-export function unlessLinkReturnsImpaired(
-	answer: ClaimAnswer,
-	{network, events, later}: Measurement,
-	watch: readonly HistoryEvent[],
-): ClaimAnswer {
-	const unanswered = probedPairs(later).filter(({p99Ms}) => p99Ms === null);
-	if (unanswered.length === 0) {
-		return answer;
-	}
-	const situation = followSituation(network);
-	situation.read(events);
-	// Faults that end together leave no time between them.
-	const states = new Map(watch.map(event => [event.atMs, situation.see(event).broken]));
-	const [back] = [...new Set(states.values())].flatMap(broken =>
-		unanswered.filter(impairedPaths(network, broken, () => true)),
-	);
-	if (back === undefined) {
-		return answer;
-	}
-	const found = `${between(back)} had no path${linkText(back)} when it was measured, and got an impaired one later; expect it while that link is up`;
-	return {status: 'unknown', found};
-}
-
 /** The first probe of each path is this expectation's; later ones belong to other steps. */
-function probedPairs(later: Measurement['later']) {
+export function probedPairs(later: Measurement['later']) {
 	const probes = later.flatMap(event =>
 		event.kind === 'probe' && event.result.kind === 'rtt' ? event.result : [],
 	);
@@ -94,12 +71,12 @@ function probedPairs(later: Measurement['later']) {
 		.flatMap(({path, pairs}) => pairs.map(pair => ({...pair, path})));
 }
 
-const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
+export const between = ({from, to}: {from: DeviceId; to: DeviceId}): string => `${from} and ${to}`;
 
 const isHeavy = (effect: Effect): boolean => !isSlight({effects: [effect]});
 
-/** A link that is cut is left out. Returns whether a pair still has its path, and that leads through an impairment that counts. */
-function impairedPaths(
+/** Returns a function that lists the cables with an impairment that counts on a pair's path. A link that is cut has none. */
+export function impairedCables(
 	network: Network,
 	{effects, devices}: Situation['broken'],
 	counts: (impairment: Effect) => boolean,
@@ -107,18 +84,22 @@ function impairedPaths(
 	const cut = effects.flatMap(effect =>
 		effect.kind === 'cut' || (effect.kind === 'impair' && losesAll(effect)) ? effect.cable : [],
 	);
+	const isUp = (id: CableId): boolean => {
+		const {a, b} = cableOf(network, id);
+		return !cut.includes(id) && !devices.includes(a.device) && !devices.includes(b.device);
+	};
 	const impaired = effects.flatMap(effect =>
-		effect.kind === 'impair' && counts(effect) ? effect.cable : [],
+		effect.kind === 'impair' && counts(effect) && isUp(effect.cable) ? effect.cable : [],
 	);
 	const left = removal({devices, cables: cut});
-	return ({from, to, path}: RttPair & {readonly path: ProbePath}): boolean => {
+	return ({from, to, path}: RttPair & {readonly path: ProbePath}): readonly CableId[] => {
 		const ends = pathEnds(network, path).filter(({device}) => device === from || device === to);
-		return ends.some(({device, port, address}) => {
+		return (impaired.length === 0 ? [] : ends).flatMap(({device, port, address}) => {
 			const way = pathTo(network, {from: device === from ? to : from, address}, left);
 			// A bond may use any of its NICs.
 			const cables =
 				way === null ? [] : [...cablesOf(way), ...cablesBeneath(network, device, port)];
-			return cables.some(cable => impaired.includes(cable) && !cut.includes(cable));
+			return cables.filter(cable => impaired.includes(cable));
 		});
 	};
 }
@@ -140,7 +121,7 @@ function worstLoss<Pair extends RttPair>(pairs: readonly Pair[]) {
 		.sort((a, b) => b.lost / b.sent - a.lost / a.sent)[0];
 }
 
-const linkText = ({path}: {readonly path: string}): string =>
+export const linkText = ({path}: {readonly path: string}): string =>
 	path.startsWith('ring:') ? ` on link ${path.slice(5)}` : '';
 
 const msText = (ms: number | null): string => `${Number((ms ?? 0).toPrecision(3))} ms`;

@@ -12,7 +12,7 @@ import {aroundPhase} from '../../interface/timeline.ts';
 import {isSlight} from '../doubts/crippled.ts';
 import {stepIdOf} from '../faults/fault-words.ts';
 import type {CoveredSpan, Mark} from './answer.types.ts';
-import {expectsHealth, isCounted} from './claims.ts';
+import {expectsHealth, isCounted, isRunStep} from './claims.ts';
 
 type Events = readonly HistoryEvent[];
 
@@ -27,20 +27,21 @@ type Marked = {
 
 export function coveredSpan(one: Marked): CoveredSpan {
 	const watchOf = one.expectation.isAboutActiveFaults === true ? underFaults : inVersionOne;
-	const beginSeq = beginOf(one)?.seq ?? 0;
+	const beginSeq = one.mark.startSeq ?? beginInOlderRun(one)?.seq ?? 0;
 	return {before: one.events.filter(({seq}) => seq >= beginSeq), ...watchOf(one)};
 }
 
-/** Limits count from the first step. If targets are taken in turn, a turn begins at the last expectation of the previous turn. */
-function beginOf({run, events, expectation: {turn, since}}: Marked): HistoryEvent | undefined {
+/** Where the driver has not recorded the start, a turn begins at the last expectation of the previous turn. */
+function beginInOlderRun({
+	run,
+	events,
+	expectation: {turn, since},
+}: Marked): HistoryEvent | undefined {
 	const marks = events.filter(event => event.kind === 'expectation');
 	const expectationAt = ({moment}: Mark) => run.expectations?.find(one => one.moment === moment);
-	// A step `run` is judged like an expectation, but it is no `expect`.
-	const isRunStep = (mark: Mark): boolean =>
-		expectationAt(mark)?.claims.some(claim => 'way' in claim && claim.way === 'once') === true;
 	return (
 		marks.findLast(mark => turn !== undefined && expectationAt(mark)?.turn !== turn) ??
-		marks.find(mark => since !== undefined && !isRunStep(mark)) ??
+		marks.find(mark => since !== undefined && !isRunStep(expectationAt(mark))) ??
 		aroundPhase(run.events, 'faults').during[0]
 	);
 }

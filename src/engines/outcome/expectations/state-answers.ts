@@ -9,6 +9,7 @@ import {WAITED} from '../../interface/stored-words.ts';
 import type {ClaimAnswer, Case} from './answer.types.ts';
 import {unlessTimeIsAssumed} from '../doubts/assumed-times.ts';
 import {expectsHealth, type MomentaryClaim} from './claims.ts';
+import {unlessLate} from './deadline.ts';
 import {downtimeOf, stopsOf} from '../harm/downtime.ts';
 import {
 	unlessFasterWouldHold,
@@ -56,7 +57,7 @@ function stateAnswer(state: State): ClaimAnswer {
 	if (answer.status !== 'pass' || (answer.measured !== 0 && !span.watchesLateStates)) {
 		return answer;
 	}
-	const loss = firstLoss(state, {claim, stretches, since: lastGap.to});
+	const loss = firstLoss(state, {claim, stretches});
 	const end = moment + span.watchOf(claim).length;
 	const doubt = stretches.find(
 		({status, from}) => status === 'unknown' && moment < from && from <= end,
@@ -68,20 +69,15 @@ function stateAnswer(state: State): ClaimAnswer {
 
 /** Answers a claim that is true at its moment, and has been since this time. */
 function met(state: State, {moveMs = 0}: Stretch, sinceMs: number): ClaimAnswer {
-	const {
-		claim,
-		events,
-		mark,
-		expectation: {withinMs},
-	} = state;
+	const {claim, events, mark} = state;
 	const ownMs = tookMs(state, sinceMs);
 	const measured = ownMs === 0 ? 0 : ownMs + moveMs;
 	const found =
 		measured === 0 ? 'it was so all the time' : `that took ${formatDurationMs(measured)}`;
 	const wasInterrupted = sinceMs > firstFaultMs(events) || mayHaveMissed(claim, events);
-	return withinMs !== null && measured > withinMs
-		? {status: 'fail', found, measured, failedAtMs: mark.sinceMs + withinMs}
-		: {status: 'pass', found, measured, wasInterrupted};
+	return unlessLate({status: 'pass', found, measured, wasInterrupted}, state, [
+		{atMs: mark.sinceMs + measured, late: {found, measured}},
+	]);
 }
 
 /** Answers a claim that is false at its moment. */

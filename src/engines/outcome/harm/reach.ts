@@ -2,7 +2,7 @@
  * Decides whether users reach a guest at a moment of a run. It uses measured packets if there are any, and otherwise
  * the remaining paths.
  */
-import type {DeviceId} from '../../../core/ids.ts';
+import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -13,7 +13,7 @@ import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
 import {accessOf, type Visit, whyUnreached} from '../../../model/network/queries/users.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {crippledBy, losesAll} from '../doubts/crippled.ts';
+import {cripplingBy, losesAll, NEEDED_BYTES} from '../doubts/crippled.ts';
 import type {Situation} from '../situation.ts';
 import {named} from '../words.ts';
 
@@ -109,22 +109,31 @@ export function doubtAbout(
 		return 'the design does not say which network the guests are on; give them `users`';
 	}
 	const own = attachments.flatMap(({port}) => plugsBelow(network, port)).map(({cable}) => cable.id);
-	const isOnTheWay = (effect: Effect): boolean => {
-		if (!('cable' in effect)) {
-			return true;
-		}
-		const {a, b} = cableOf(network, effect.cable);
-		return own.includes(effect.cable) || ![a, b].some(end => hostsOf(network).includes(end.device));
+	const isShared = (id: CableId): boolean => {
+		const {a, b} = cableOf(network, id);
+		return ![a, b].some(end => hostsOf(network).includes(end.device));
 	};
-	const obstacle = situation.broken.effects.filter(keepsLinksUp).find(isOnTheWay);
-	const how = obstacle?.kind === 'impair' ? crippledBy(obstacle) : null;
-	if (obstacle?.kind === 'impair' && how !== null) {
-		return `the cable ${obstacle.cable} ${how}, and no packets of users were sent to see whether they get through`;
+	const {effects} = situation.broken;
+	const {impaired, along} = cripplingOfUsers(network)(situation.broken);
+	// The users' packets cross one of the node's cables, and may cross any that belongs to no node.
+	const [near, far] = [impaired.filter(id => own.includes(id)), impaired.filter(isShared)];
+	const [how] = [
+		...[...near, ...far].map(id => [id]),
+		...near.flatMap(id => far.map(other => [id, other])),
+	].flatMap(way => along(way) ?? []);
+	if (how !== undefined) {
+		return `${how}, and no packets of users were sent to see whether they get through`;
 	}
-	return obstacle === undefined
-		? null
-		: 'the fault keeps links up, and no packets of users were sent to see whether they get around it';
+	const isOnTheWay = (effect: Effect): boolean =>
+		!('cable' in effect) || own.includes(effect.cable) || isShared(effect.cable);
+	return effects.filter(keepsLinksUp).some(isOnTheWay)
+		? 'the fault keeps links up, and no packets of users were sent to see whether they get around it'
+		: null;
 }
+
+const cripplingOfUsers = onceEach((network: Network) =>
+	onceEach(({effects}: Situation['broken']) => cripplingBy(network, effects, NEEDED_BYTES.user)),
+);
 
 /** Returns a remark if the location of these guests' users is assumed, and otherwise an empty string. */
 export function assumedWords(network: Network, guests: readonly string[]): string {
@@ -143,9 +152,7 @@ function keepsLinksUp(effect: Effect): boolean {
 		return effect.mode === 'silent' || effect.direction !== 'both';
 	}
 	if (effect.kind === 'impair') {
-		return (
-			losesAll(effect) || effect.settings.mtuBytes !== undefined || crippledBy(effect) !== null
-		);
+		return losesAll(effect) || effect.settings.mtuBytes !== undefined;
 	}
 	return effect.kind === 'daemon'
 		? effect.daemon.startsWith('overlay:')

@@ -7,6 +7,7 @@ import type {ProbeResult} from '../../interface/probe.types.ts';
 import {isSlight} from '../../outcome/doubts/crippled.ts';
 import {catchUp} from '../config/cluster-files.ts';
 import type {ScenarioLab} from '../lab.ts';
+import {repeatRoundTrips} from '../measurements.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
 import {runStep} from './run-step.ts';
@@ -52,6 +53,7 @@ export function createDriver(options: DriverOptions): Driver {
 	const beginMs = engine.nowMs();
 	let changedMs = beginMs;
 	let steadyMs: number | undefined;
+	let turnSeq: number | undefined;
 	let hasWaited = true;
 	const lastChangeMs = (): number =>
 		rules.countsFromEnds ? Math.max(changedMs, lab.endedAtMs()) : changedMs;
@@ -67,30 +69,25 @@ export function createDriver(options: DriverOptions): Driver {
 	};
 
 	const pass = (durationMs: number): Promise<void> =>
-		watch.awaitsSettling() ? passWatching(lab, patience(), durationMs) : lab.pass(durationMs);
+		watch.awaitsSettling()
+			? passWatching(lab, {patience: patience(), watch}, durationMs)
+			: lab.pass(durationMs);
 
 	const perform = async (step: PlannedStep): Promise<readonly ProbeResult[]> => {
 		signal?.throwIfAborted();
 		watch.resume();
-		const delayMs = step.atMs === null ? step.afterMs : beginMs + step.atMs - engine.nowMs();
-		if (delayMs > 0 || !onlyLooks(step)) {
-			await lab.release();
-		}
-		if (delayMs > 0) {
-			await pass(delayMs);
-		}
-		if (lab.files !== null) {
-			await catchUp(lab.files);
-		}
+		await untilDue(step, {lab, beginMs, pass});
 		await watch.see(step);
 		await onStep?.(step);
 		const stepMs = engine.nowMs();
-		const times = {changedMs: lastChangeMs(), steadyMs};
+		turnSeq = step.beginsTurn ? nextSeq(lab) : turnSeq;
+		const times = {changedMs: lastChangeMs(), steadyMs, turnSeq};
 		const context = {lab, patience: patience(), started, pass, ...times};
 		const results = await runStep(step, context);
 		if (STEP_KINDS[step.kind].isChange) {
 			noteChange(step, step.kind === 'ramp' ? engine.nowMs() : stepMs);
 		}
+		await (awaitsQuiet(step) ? repeatRoundTrips(lab, watch.open()) : null);
 		hasWaited = waitsInFull(step, lab) || (hasWaited && !needsReaction(step, lab));
 		return results;
 	};
@@ -120,15 +117,41 @@ export function createDriver(options: DriverOptions): Driver {
 	};
 }
 
+type Timing = {
+	readonly lab: ScenarioLab;
+	/** When the steps began. */
+	readonly beginMs: number;
+	readonly pass: (durationMs: number) => Promise<void>;
+};
+
+/** Lets the time pass that a step's `at` or `after` asks for. */
+async function untilDue(step: PlannedStep, {lab, beginMs, pass}: Timing): Promise<void> {
+	const delayMs = step.atMs === null ? step.afterMs : beginMs + step.atMs - lab.engine.nowMs();
+	if (delayMs > 0 || !onlyLooks(step)) {
+		await lab.release();
+	}
+	if (delayMs > 0) {
+		await pass(delayMs);
+	}
+	if (lab.files !== null) {
+		await catchUp(lab.files);
+	}
+}
+
+const nextSeq = ({engine}: ScenarioLab): number => (engine.history().at(-1)?.seq ?? -1) + 1;
+
+const awaitsQuiet = (step: PlannedStep): boolean =>
+	step.kind === 'wait' && (step.until === 'settled' || step.until === 'reacted');
+
 /** The history has to show whether the cluster settled under a fault, even if that happens in the middle of a stated time. */
 async function passWatching(
 	lab: ScenarioLab,
-	patience: Patience,
+	{patience, watch}: {readonly patience: Patience; readonly watch: Watch},
 	durationMs: number,
 ): Promise<void> {
 	const untilMs = lab.engine.nowMs() + durationMs;
-	if (durationMs > 0) {
-		await lab.waitForQuiet({...patience, untilMs}, durationMs);
+	if (durationMs > 0 && (await lab.waitForQuiet({...patience, untilMs}, durationMs)) === 'met') {
+		await repeatRoundTrips(lab, watch.open(), untilMs);
 	}
 	await lab.pass(Math.max(0, untilMs - lab.engine.nowMs()));
 }

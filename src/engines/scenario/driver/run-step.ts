@@ -18,6 +18,8 @@ type StepContext = {
 	readonly changedMs: number;
 	/** The same without flaps and slight impairments. */
 	readonly steadyMs: number | undefined;
+	/** The `seq` at which the present turn began. */
+	readonly turnSeq: number | undefined;
 	readonly pass: (durationMs: number) => Promise<void>;
 };
 
@@ -50,6 +52,7 @@ export async function runStep(
 				steadySinceMs: context.steadyMs,
 				patience,
 				followsRamp: step.followsRamp,
+				turnSeq: context.turnSeq,
 			});
 		case 'cluster':
 			await runCluster(step, context);

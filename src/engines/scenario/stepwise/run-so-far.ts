@@ -33,10 +33,18 @@ export function closedHistory(
 		...history.slice(toSeq),
 		...at(nowMs, {kind: 'phase', phase: 'settle', state: 'end'}),
 	];
-	return [
+	return renumbered([
 		...history.slice(0, fromSeq),
 		...at(fromMs, {kind: 'phase', phase: 'faults', state: 'end'}),
 		...(repair === null ? [] : afterSteps()),
 		...at(nowMs, {kind: 'scenario', scenario, state: 'end'}),
-	].map((event, seq) => ({...event, seq}));
+	]);
 }
+
+/** The added events move the later ones, and with them the event at which an expectation starts. */
+const renumbered = (events: readonly HistoryEvent[]): readonly HistoryEvent[] =>
+	events.map((event, seq) =>
+		event.kind === 'expectation' && event.startSeq !== undefined
+			? {...event, seq, startSeq: events.findIndex(one => one.seq === event.startSeq)}
+			: {...event, seq},
+	);

@@ -12,7 +12,7 @@ import {
 } from '../../../engines/interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {resetterOf} from '../../../model/network/queries/moved-guests.ts';
-import type {JudgedClaim} from '../../../engines/outcome/expectations/answer.types.ts';
+import type {JudgedClaim, Mark} from '../../../engines/outcome/expectations/answer.types.ts';
 import type {Symptom} from '../../../engines/outcome/story/cause.ts';
 import {
 	configTroubles,
@@ -352,15 +352,18 @@ function isMentioned({claims, run}: Look, subject: string, span: Span): boolean 
 /** Whether a claim about all the time up to its moment limits this span. Time without quorum is counted only up to there. */
 function isLimited({claims, repairMs, run}: Look, kind: Claim['kind'], span: Span): boolean {
 	const neededMs = kind === 'without-quorum' ? Math.min(span.toMs, repairMs) : span.fromMs;
-	const isCounted = ({since}: JudgedClaim['expectation']): boolean =>
-		since === undefined ||
-		run.events.some(event => event.kind === 'expectation' && event.atMs <= span.fromMs);
+	const isCounted = ({since}: JudgedClaim['expectation'], {startSeq = 0}: Mark): boolean => {
+		const start = run.events.find(
+			({seq, kind: own}) => seq >= startSeq && (since === undefined || own === 'expectation'),
+		);
+		return start !== undefined && start.atMs <= (since === undefined ? span.toMs : span.fromMs);
+	};
 	return (claims.get(kind) ?? []).some(
 		({mark, status, expectation}) =>
 			mark !== null &&
 			span.fromMs <= mark.atMs &&
 			(status === 'fail' || neededMs <= mark.atMs) &&
-			isCounted(expectation),
+			isCounted(expectation, mark),
 	);
 }
 

@@ -57,7 +57,8 @@ function noTime({events, evidence}: ScenarioRun): Premise | null {
 
 /** A shipped scenario that waits for the cluster under its fault asks just that, so a start after the repair comes too late. */
 function neverFormed(network: Network, run: ScenarioRun): Premise | null {
-	if (run.status !== 'completed') {
+	// A lab that was not up in time for the first fault may itself be to blame.
+	if (run.status !== 'completed' && run.evidence === 'measured') {
 		return null;
 	}
 	const events = inOrder(run.events);

@@ -99,6 +99,14 @@ export function expireLacp(end: LacpEnd, nowMs: number): void {
 	settle(end, nowMs);
 }
 
+/** Moves the moment of a slow sender's message to now, as if it had just arrived. */
+export function beginSlowPeriod(sender: LacpEnd, receiver: LacpEnd, nowMs: number): void {
+	if (!receiver.fast && receiver.status === 'current') {
+		sender.txDueMs = nowMs + LACP_TIMES.slowMs;
+		receiver.rxDueMs = nowMs + LACP_TIMES.missed * LACP_TIMES.slowMs;
+	}
+}
+
 /** When time alone changes something next. */
 export function lacpDeadlineMs({attachDueMs, txDueMs, rxDueMs}: LacpEnd): number {
 	return Math.min(attachDueMs, txDueMs, rxDueMs);

@@ -120,9 +120,20 @@ const CASES: readonly (readonly [
 			`${cable} is slow whenever its ${cut.fault} lets it work`,
 			TUNNEL,
 			[impair(cable, {extraDelay: '10ms'}), {...cut, target: `cable:${cable}`}, expect(FAST)],
+			'failed',
+			/held at first/,
+		]),
+		[
+			`${cable} is slow for too short a time to be measured`,
+			TUNNEL,
+			[
+				impair(cable, {extraDelay: '10ms', for: '121s'}),
+				{...IDLE, target: `cable:${cable}`, for: '2min'},
+				expect(FAST),
+			],
 			'could-not-tell',
 			/got an impaired one later/,
-		]),
+		],
 		[
 			`${cable} flaps, and is fast`,
 			TUNNEL,

@@ -1,0 +1,31 @@
+/** Enforces `within`. The judge of each key says only since when its claim is known to be true. */
+import type {Case, ClaimAnswer} from './answer.types.ts';
+
+export type Arrival = {
+	readonly atMs: number;
+	/** What to say if that is too late. */
+	readonly late: Pick<ClaimAnswer, 'found' | 'measured'>;
+	/** Set if the claim may have been true earlier, when nobody looked. */
+	readonly isUncertain?: true;
+};
+
+/** Takes a pass back if it came after the deadline. An earlier step may have lasted beyond that, so the expectation's moment says nothing. */
+export function unlessLate(
+	answer: ClaimAnswer,
+	{mark, expectation}: Pick<Case, 'mark' | 'expectation'>,
+	arrivals: readonly Arrival[],
+): ClaimAnswer {
+	const {deadlineMs = mark.sinceMs + (expectation.withinMs ?? Infinity)} = mark;
+	const tooLate = arrivals.filter(({atMs}) => answer.status === 'pass' && atMs > deadlineMs);
+	const deciding = tooLate.find(({isUncertain}) => isUncertain !== true) ?? tooLate[0];
+	if (deciding === undefined) {
+		return answer;
+	}
+	return deciding.isUncertain === true
+		? {status: 'unknown', ...deciding.late}
+		: {status: 'fail', ...deciding.late, failedAtMs: deadlineMs};
+}
+
+/** A stored run without a recorded deadline keeps its reading, in which only states, knet's links and the end of a fault could be late. */
+export const recordsDeadline = ({mark}: {readonly mark: Case['mark'] | null}): boolean =>
+	mark?.deadlineMs !== undefined;
