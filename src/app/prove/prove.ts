@@ -240,7 +240,7 @@ const likelyLabs = ({labs, hasRoom}: LabsRequest): number =>
 	hasRoom === undefined || labs <= 2 ? labs : (labs + 2) / 2;
 
 /** Plans the runs. Scenarios that the user names are run as they are written. */
-function plansFor(
+export function plansFor(
 	network: Design['network'],
 	wanted: {
 		readonly scenarios: ProveOptions['scenarios'] | undefined;

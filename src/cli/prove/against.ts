@@ -1,6 +1,7 @@
 /** Handles `--against`: makes a baseline from the same files in another folder, such as a checkout of the target branch. */
 import {join, relative} from 'node:path';
 import type {Design} from '../../app/design/design.ts';
+import type {EarlierDesign} from '../../app/prove/baseline-seeds.ts';
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import {realPlace} from '../../core/files/place.ts';
 import {kindOf} from '../../core/files/read.ts';
@@ -45,7 +46,9 @@ export async function requireOtherFolder(folder: string): Promise<void> {
 export async function baselineIn(
 	against: Against,
 	change: Change,
-): Promise<Pick<PipelineOptions, 'baseline' | 'removedTests'>> {
+): Promise<
+	Pick<PipelineOptions, 'baseline' | 'removedTests'> & {readonly earlier?: EarlierDesign}
+> {
 	const file = await counterpart(against.folder, change.design.file);
 	if (file === null) {
 		change.note(`${change.design.file} is new, so it is judged by itself.`);
@@ -53,16 +56,22 @@ export async function baselineIn(
 	}
 	const design = await unlessRefused(readDesign(file, against.maxRttMs));
 	const copies = await copiesIn(against.folder, change);
-	const earlier = design && {design, folder: against.folder, copies};
-	const result =
-		earlier && (await proveEarlier(earlier.design, await pairsOf(earlier, change), change));
-	if (result === null) {
+	const pairs =
+		design === null ? [] : await pairsOf({design, folder: against.folder, copies}, change);
+	const result = design && (await proveEarlier(design, pairs, change));
+	if (design === null || result === null) {
 		change.note(
 			`The earlier ${change.design.file} cannot be proved, so this one is judged by itself.`,
 		);
 		return {};
 	}
-	return {baseline: result, removedTests: removedAmong(copies, against.folder, change)};
+	const edited = new Set(pairs.flatMap(({changed, excuses}) => (excuses ? [] : changed.name)));
+	const sameTests = new Set(change.scenarios.flatMap(({name}) => (edited.has(name) ? [] : name)));
+	return {
+		baseline: result,
+		removedTests: removedAmong(copies, against.folder, change),
+		earlier: {design, result, sameTests},
+	};
 }
 
 /** Returns the same path in the other folder, or `null` if nothing is there. A path that leaves the working folder can lead back to itself. */

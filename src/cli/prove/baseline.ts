@@ -3,6 +3,7 @@ import {createHash} from 'node:crypto';
 import {dirname, join} from 'node:path';
 import {shellLine} from '../../app/shell-line.ts';
 import {type Design, openDesign} from '../../app/design/design.ts';
+import type {EarlierDesign} from '../../app/prove/baseline-seeds.ts';
 import {EXIT, isFailure} from '../../core/errors.ts';
 import {buildDigest} from '../../core/files/own.ts';
 import {readInput} from '../../core/files/read.ts';
@@ -13,6 +14,7 @@ import {STATUS_WORDS} from '../../report/words.ts';
 import {scenarioOfRun} from '../../judge/scoring/pipeline-worse.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {oneOrMany} from '../../core/text.ts';
 import type {ReadScenario} from '../runs/read-scenario.ts';
 import type {Terminal} from '../text/terminal.ts';
@@ -37,7 +39,7 @@ export function inputsOf(
  */
 export async function rejudge(
 	baseline: Baseline | undefined,
-	{design, result}: {readonly design: Design; readonly result: Result},
+	{design, result}: Proved,
 	prove: (design: Design) => Promise<Result>,
 ): Promise<Result | null | undefined> {
 	if (baseline === undefined || isComparable(baseline.result, result)) {
@@ -48,20 +50,44 @@ export async function rejudge(
 	if (isSame && maxRttMs === rttGateMs(design.network)) {
 		return result;
 	}
+	return unlessUnavailable(async () => {
+		const earlier = await designOf(baseline, {design, result});
+		return earlier && prove(earlier);
+	});
+}
+
+type Proved = {readonly design: Design; readonly result: Result};
+
+async function designOf(baseline: Baseline, {design, result}: Proved): Promise<Design | null> {
+	const isSame = baseline.result.design.sha256 === result.design.sha256;
+	const text = isSame ? design.text : await designTextOf(baseline);
+	const earlier = text === null ? null : openDesign(text, design.file);
+	return earlier && {...earlier, network: withRttGate(earlier.network, rttGateMs(baseline.result))};
+}
+
+/** Returns `null` if the file is missing, or today's scenarios do not fit the earlier design. */
+export async function unlessUnavailable<Value>(work: () => Promise<Value>): Promise<Value | null> {
 	try {
-		const text = isSame ? design.text : await designTextOf(baseline);
-		if (text === null) {
-			return null;
-		}
-		const earlier = openDesign(text, design.file);
-		return await prove({...earlier, network: withRttGate(earlier.network, maxRttMs)});
+		return await work();
 	} catch (error) {
-		// The file is missing, or today's scenarios do not fit the earlier design.
 		if (isFailure(error, EXIT.invalidInput, EXIT.usage)) {
 			return null;
 		}
 		throw error;
 	}
+}
+
+/** The baseline's design with its result by today's rules, or `undefined` if it is unavailable. */
+export async function earlierOf(
+	baseline: Baseline,
+	proved: Proved,
+	rejudged: Result | undefined,
+): Promise<EarlierDesign | undefined> {
+	const design = await unlessUnavailable(() => designOf(baseline, proved));
+	const [old, now] = [baseline.result.inputs?.scenarios, proved.result.inputs?.scenarios];
+	const names = testsOf(proved.result).map(({name}) => name);
+	const sameTests = new Set(names.filter(name => old?.[name] === now?.[name]));
+	return design === null ? undefined : {design, result: rejudged ?? baseline.result, sameTests};
 }
 
 /** What a lab finds beyond a simulated baseline counts as worse, so other scenarios matter only on the same engine. */

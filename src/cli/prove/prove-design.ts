@@ -1,5 +1,6 @@
 /** Proves one design on the requested engines, and saves each proof in its own folder. */
 import {join} from 'node:path';
+import {compareBySeeds, type EarlierDesign} from '../../app/prove/baseline-seeds.ts';
 import {hasTests, type ProveOptions, proveCommand, prove} from '../../app/prove/prove.ts';
 import type {Broken} from '../../app/prove/run-planned.ts';
 import type {Design} from '../../app/design/design.ts';
@@ -11,7 +12,7 @@ import {requireWritable} from '../../core/files/write.ts';
 import {type PipelineOptions, withPipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {type Against, baselineIn, onSide} from './against.ts';
-import {type Baseline, inputsOf, rejudge} from './baseline.ts';
+import {type Baseline, earlierOf, inputsOf, rejudge, unlessUnavailable} from './baseline.ts';
 import {brokenJudge} from './broken-run.ts';
 import {estimateText, forecastText, simulateFirst} from './first-answer.ts';
 import {
@@ -245,8 +246,16 @@ async function proveAndKeep(
 		progress.note(`The capture of ${cable} was full: ${missedFrames} frames more.`);
 	}
 	const found = {...run.result, inputs: inputsOf(design, options.scenarios)};
-	const comparison = await comparisonFor({design, result: found}, options, wanted);
-	const result = withPipeline(found, {strict, ...comparison});
+	const {earlier, ...comparison} = await comparisonFor({design, result: found}, options, wanted);
+	const sampled =
+		earlier &&
+		(await unlessUnavailable(() => compareBySeeds({...run, result: found}, earlier, options)));
+	sampled?.notes.forEach(note => progress.note(note));
+	const engine = {...found.engine, notes: [...found.engine.notes, ...(sampled?.notes ?? [])]};
+	const result = withPipeline(
+		{...found, engine},
+		{strict, ...comparison, bySeeds: sampled ?? undefined},
+	);
 	progress.begin('writing the reports');
 	const folder = await keepRun({...run, result}, out, {
 		captures,
@@ -261,7 +270,7 @@ async function comparisonFor(
 	proved: {readonly design: Design; readonly result: Result},
 	{scenarios = [], ...options}: ProveOptions,
 	{baseline, against, scenarios: names, progress: {note}}: DesignProof,
-): Promise<PipelineOptions> {
+): Promise<PipelineOptions & {readonly earlier?: EarlierDesign | undefined}> {
 	const proveAlike = async (earlier: Design, chosen = scenarios): Promise<Result> => {
 		const named = chosen.length === 0 ? {} : {scenarios: chosen};
 		return (await prove(earlier, {...options, ...named, captures: []})).result;
@@ -275,5 +284,7 @@ async function comparisonFor(
 		return proveAlike(earlier);
 	});
 	const serviceTests = scenarios.flatMap(({name, compose}) => (compose === undefined ? [] : name));
-	return {baseline: baseline?.result, rejudged, serviceTests};
+	const earlier =
+		baseline && rejudged !== null ? await earlierOf(baseline, proved, rejudged) : undefined;
+	return {baseline: baseline?.result, rejudged, serviceTests, earlier};
 }

@@ -2,8 +2,9 @@
 import {oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {severityOf} from './consequence.ts';
-import type {Cell, Row, RowStatus} from './consequence.types.ts';
+import type {Aspect, Cell, Row, RowStatus} from './consequence.types.ts';
 import {dataLostText} from './loss-text.ts';
+import {ASPECTS} from './row.schema.ts';
 
 const RANKS: Readonly<Record<RowStatus, number>> = {
 	survived: 0,
@@ -15,30 +16,51 @@ const RANKS: Readonly<Record<RowStatus, number>> = {
 /** An outage counts as longer only if it more than doubles and grows by this much. HA recovery takes 110 to 200 s, depending on the seed. */
 const LONGER_MS = 20_000;
 
-/** Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. */
-export function howWorse(before: Row | undefined, after: Row): string | null {
-	if (RANKS[after.status] > RANKS[before?.status ?? 'survived']) {
-		return `${before === undefined ? 'new' : `was ${before.status}`}, now ${after.status}: ${after.reason ?? after.consequence}`;
-	}
+/**
+ * Says briefly how a row got worse, or returns `null` if it did not. A new failure counts unless it is survived. It sees only the worst
+ * guest of each cell, and serves for results that have no more.
+ */
+export const howWorse = (before: Row | undefined, after: Row): string | null =>
+	worseStatus(before, after) ?? worseCell(before, after, ASPECTS);
+
+export function worseStatus(before: Row | undefined, after: Row): string | null {
+	return RANKS[after.status] > RANKS[before?.status ?? 'survived']
+		? `${before === undefined ? 'new' : `was ${before.status}`}, now ${after.status}: ${after.reason ?? after.consequence}`
+		: null;
+}
+
+export function worseCell(
+	before: Row | undefined,
+	after: Row,
+	aspects: readonly Aspect[],
+): string | null {
 	const earlier = before?.cells ?? [];
-	const lacksPauses = earlier.some(({aspect, unknown}) => aspect === 'storage' && unknown === true);
 	const [first = null] = after.cells.flatMap(cell => {
 		const old = earlier.find(({aspect}) => aspect === cell.aspect);
 		// A loss that users suffer because guests stop is reported under the guests. An unknown cell cannot be compared.
 		if (
 			old === undefined ||
+			!aspects.includes(cell.aspect) ||
 			cell.origin === 'guests' ||
 			(old.unknown === true && old.aspect === 'users')
 		) {
 			return [];
 		}
 		// A forecast knows no failover pauses, and a cell without evidence was stored before stalls were counted.
-		const slower = old.evidence === cell.evidence && !lacksPauses ? howSlower(old, cell) : null;
+		const isTimedAlike = old.evidence === cell.evidence && !lacksPauses(earlier);
+		const slower = isTimedAlike ? howSlower(old, cell) : null;
 		const was = stateWords(old, earlier);
-		return howGraver({old, was}, cell, after.status) ?? lostCopies(old, cell) ?? slower ?? [];
+		return (
+			howGraver({old, was}, cell, after.status) ??
+			lostCopies(old, cell) ??
+			(slower === null ? [] : `${cell.aspect}: ${slower}`)
+		);
 	});
 	return first;
 }
+
+export const lacksPauses = (cells: readonly Cell[]): boolean =>
+	cells.some(({aspect, unknown}) => aspect === 'storage' && unknown === true);
 
 /** One aspect that a failure spares does not make the failure unnoticed, least of all if the running guests are cut off. */
 function stateWords({aspect, consequence}: Cell, cells: readonly Cell[]): string {
@@ -77,7 +99,10 @@ function moreDataLost(old: Cell, cell: Cell): string | null {
 		: null;
 }
 
-const dataLostMsOf = ({dataLostMs = 0, dataLostUnbounded}: Cell): number =>
+export const dataLostMsOf = ({
+	dataLostMs = 0,
+	dataLostUnbounded,
+}: Pick<Cell, 'dataLostMs' | 'dataLostUnbounded'>): number =>
 	dataLostUnbounded === true ? Infinity : dataLostMs;
 
 /** Reports guests that had a replica or shared disks, and now have their only copy on their node. A new guest does not count. */
@@ -96,12 +121,14 @@ function lostCopies(old: Cell, cell: Cell): string | null {
 		: null;
 }
 
-function howSlower(old: Cell, cell: Cell): string | null {
+type Outage = Pick<Cell, 'consequence' | 'lastsMs'>;
+
+export function howSlower(old: Outage, cell: Outage): string | null {
 	const [wasMs, nowMs] = [old.lastsMs ?? 0, cell.lastsMs ?? 0];
 	const wasEndless = old.lastsMs === null && old.consequence !== 'unnoticed';
 	return !wasEndless &&
 		severityOf(cell) >= severityOf(old) &&
 		nowMs > Math.max(2 * wasMs, wasMs + LONGER_MS)
-		? `${cell.aspect}: out for ${formatDurationMs(nowMs)}, was ${formatDurationMs(wasMs)}`
+		? `out for ${formatDurationMs(nowMs)}, was ${formatDurationMs(wasMs)}`
 		: null;
 }

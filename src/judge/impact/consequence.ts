@@ -1,5 +1,5 @@
 /** Compares what failures cost, and says which losses have an excuse. */
-import type {Cell, Consequence, Excuse, Loss, Row} from './consequence.types.ts';
+import type {Cell, Consequence, Excuse, Loss, Row, Share} from './consequence.types.ts';
 import {CONSEQUENCES} from './row.schema.ts';
 
 export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
@@ -35,13 +35,35 @@ export function isWorse(loss: Loss, other: Loss): boolean {
 		: severityOf(loss) > severityOf(other);
 }
 
+/** The longest restart among the guests of a cell in which others stay down. */
+export function restartsBeside({consequence, shares = []}: Cell): Share | undefined {
+	return shares
+		.filter(({restarts}) => restarts === true && consequence === 'down')
+		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0))[0];
+}
+
+/** What a failure does to the data of the guests that it stops: some lose their last writes, some have their only copy on the failed part. */
+export function dataFateOf({cells}: Row): {
+	readonly losesWrites: boolean;
+	readonly lacksCopy: boolean;
+} {
+	const {dataLostMs, dataLostUnbounded, disks} =
+		cells.find(({aspect}) => aspect === 'guests') ?? {};
+	return {
+		losesWrites: (dataLostMs ?? dataLostUnbounded) !== undefined,
+		lacksCopy: (disks?.withoutCopy ?? 0) > 0,
+	};
+}
+
 /** How a failure's cost compares with that of `other`, in every column of the table and in whether nodes are reset. */
 export function comparedCost(row: Row, other: Row): 'similar' | 'milder' | 'different' {
 	const gaps = [
 		...row.cells.map((cell, index) => severityOf(cell) - severityOf(other.cells[index] ?? cell)),
 		Number(row.resetsNodes === true) - Number(other.resetsNodes === true),
 	];
-	if (gaps.some(gap => gap > 0)) {
+	// A sentence about the writes that a replica lacks says nothing of a guest that has no replica.
+	const [own, others] = [dataFateOf(row), dataFateOf(other)];
+	if (gaps.some(gap => gap > 0) || (others.losesWrites && own.lacksCopy && !others.lacksCopy)) {
 		return 'different';
 	}
 	return gaps.some(gap => gap < 0) ? 'milder' : 'similar';

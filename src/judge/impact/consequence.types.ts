@@ -2,7 +2,15 @@
 import type * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
-import type {ASPECTS, CAUSES, cellSchema, CONSEQUENCES, ORIGINS, rowSchema} from './row.schema.ts';
+import type {
+	ASPECTS,
+	CAUSES,
+	cellSchema,
+	CONSEQUENCES,
+	ORIGINS,
+	rowSchema,
+	subjectsSchema,
+} from './row.schema.ts';
 
 /**
  * How grave a loss is. `unnoticed`: nobody notices. `frozen`: everything keeps running, but nothing can be started, moved or
@@ -73,6 +81,12 @@ export type Loss = {
 export type LossOrigin = (typeof ORIGINS)[number];
 
 export type Cell = DeepReadonly<z.infer<typeof cellSchema>>;
+
+/** What a failure costs each of some guests, stores or addresses. */
+export type Share = NonNullable<Cell['shares']>[number];
+
+/** What the failures of a design can harm. */
+export type Subjects = DeepReadonly<z.infer<typeof subjectsSchema>>;
 
 /**
  * The verdict on a row. `survived`: the cost is within the requirements. `accepted`: the harm lasts, and the owner accepts it.

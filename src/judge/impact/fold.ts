@@ -1,4 +1,5 @@
 /** Rows that say the same of things of one kind, as one: twelve cables that nobody would miss are one line. */
+import {dataFateOf, restartsBeside} from './consequence.ts';
 import type {Row} from './consequence.types.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 
@@ -16,7 +17,10 @@ export function foldRows(rows: readonly Row[]): readonly FoldedRow[] {
 	const folded = new Map<string, {kind: string; rows: [Row, ...Row[]]}>();
 	for (const row of rows) {
 		const kind = failureKind(row);
-		const costs = row.cells.map(({consequence, caveat = ''}) => consequence + caveat);
+		const costs = row.cells.map(
+			cell => `${cell.consequence}${cell.caveat ?? ''} ${restartsBeside(cell) !== undefined}`,
+		);
+		const {losesWrites, lacksCopy} = dataFateOf(row);
 		const key = [
 			kind,
 			row.part,
@@ -24,6 +28,8 @@ export function foldRows(rows: readonly Row[]): readonly FoldedRow[] {
 			row.status,
 			row.reason === null,
 			row.evidence,
+			losesWrites,
+			losesWrites && lacksCopy,
 			...costs,
 		].join(' ');
 		const known = folded.get(key);

@@ -50,6 +50,30 @@ export const evidenceSchema = z
 
 export const costSchema = z.enum(CONSEQUENCES);
 
+const shareSchema = z.object({
+	names: z.array(z.string()),
+	consequence: costSchema,
+	lastsMs: z.number().nonnegative().nullable(),
+	restarts: z.literal(true).describe('These guests boot again.').optional(),
+	dataLostMs: z.number().positive().optional(),
+	dataLostUnbounded: z.literal(true).optional(),
+	evidence: evidenceSchema,
+	violates: z.literal(true).describe('The requirements do not allow this cost.').optional(),
+});
+
+export const subjectsSchema = z.object({
+	guests: z.array(
+		z.object({
+			name: z.string(),
+			server: z.string(),
+			disks: z.enum(['shared', 'replicated', 'local']),
+			isReached: z.boolean().describe('It is known how users reach it while nothing is broken.'),
+		}),
+	),
+	storage: z.array(z.string()),
+	addresses: z.array(z.string()),
+});
+
 export const cellSchema = z.object({
 	aspect: z.enum(ASPECTS),
 	consequence: costSchema,
@@ -81,6 +105,12 @@ export const cellSchema = z.object({
 		.describe('Of an interruption: guests boot again, or only pause.')
 		.optional(),
 	count: z.int().positive().describe('How many guests, stores or addresses it hits.').optional(),
+	shares: z
+		.array(shareSchema)
+		.describe(
+			'What it costs each guest, store or address that it hits, with those of one cost together. Of users: only what they lose beyond their guests.',
+		)
+		.optional(),
 	evidence: evidenceSchema.optional(),
 	origin: z
 		.enum(ORIGINS)

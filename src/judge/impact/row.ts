@@ -8,6 +8,7 @@ import {allowedMs, allowsManualTakeover, demandFor, leftToPeople, beyondDemand} 
 import type {Cost} from './evidence.ts';
 import {causeOf, dataLostOf, lossClauses, worstFirst} from './loss-text.ts';
 import {ASPECTS} from './row.schema.ts';
+import {sharesOf} from './shares.ts';
 import {withGuestLosses} from './users.ts';
 import {basisOf} from './users-summary.ts';
 import {partOf} from './catalogue/classes.ts';
@@ -34,7 +35,7 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		demand,
 		status,
 		consequence: worstOf(found),
-		cells: cellsOf(network, found, cost.covered),
+		cells: withShares(network, cellsOf(network, found, cost.covered), judged),
 		evidence: cost.evidence,
 		runs: cost.runs,
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
@@ -77,6 +78,18 @@ export function cellsOf(
 			...originOf(worst),
 			...(isUnknown && {unknown: true as const}),
 		};
+	});
+}
+
+function withShares(
+	network: Network,
+	cells: readonly Cell[],
+	{found, wrong}: Judged,
+): readonly Cell[] {
+	const violating = new Set(wrong);
+	return cells.map(cell => {
+		const own = found.filter(({aspect}) => aspect === cell.aspect && aspect !== 'management');
+		return own.length === 0 ? cell : {...cell, shares: sharesOf(network, own, violating)};
 	});
 }
 

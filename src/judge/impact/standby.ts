@@ -16,10 +16,13 @@ export function withoutStandbys(network: Network, losses: readonly Loss[]): read
 		({aspect, consequence}) =>
 			(aspect === 'guests' || aspect === 'users') && consequence === 'down',
 	);
-	return down.every(({subject, excuse}) => standbys.has(subject) && excuse === 'never-promised')
+	return down.every(loss => isStoppedStandby(network, loss))
 		? losses.filter(loss => !down.includes(loss))
 		: losses;
 }
+
+export const isStoppedStandby = (network: Network, {subject, consequence, excuse}: Loss): boolean =>
+	consequence === 'down' && excuse === 'never-promised' && standbysOf(network).has(subject);
 
 const standbysOf = onceEach((network: Network): ReadonlySet<string> => {
 	const machines = network.workload.addresses

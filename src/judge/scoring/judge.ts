@@ -5,6 +5,7 @@ import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {FORM_FIRST, RUN_PROVE} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {consequencesOf} from '../impact/table.ts';
+import {subjectsOf} from '../impact/shares.ts';
 import {hasNothingToJudge} from '../impact/subjects.ts';
 import {otherHarmOf, worstOutageOf} from '../impact/summary.ts';
 import {usersSummaryOf} from '../impact/users-summary.ts';
@@ -79,6 +80,8 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	const judged = {
 		...scoreOf(findings, results, hasNothingToJudge(network)),
 		consequences,
+		// `Judgement` is a published type and stays as it is. Results have this field too.
+		subjects: subjectsOf(network),
 		users: usersSummaryOf(network, consequences),
 		otherHarm: otherHarmOf(network, runs, consequences),
 		timingRisks: timingRisksOf(input),

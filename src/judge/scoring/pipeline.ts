@@ -1,7 +1,9 @@
 /** Decides whether a run fails its pipeline, and why. Exit code, JUnit, SARIF, annotations and badge all read this. */
 import {EXIT} from '../../core/errors.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
+import type {BySeeds} from './changes/by-chance.ts';
 import {hasGrown} from './changes/of-checks.ts';
+import {earlierGuests} from './changes/same-guests.ts';
 import {
 	lostTests,
 	nothingRan,
@@ -30,6 +32,7 @@ export type PipelineOptions = {
 	readonly serviceTests?: readonly string[];
 	/** The names of tests that were removed since the baseline, and that it has not run either. */
 	readonly removedTests?: readonly string[];
+	readonly bySeeds?: BySeeds | undefined;
 };
 
 export const pipelineOf = (result: Result): Pipeline => result.pipeline ?? decide(result, {});
@@ -67,12 +70,12 @@ export const partsOfClaim = (result: Result, test: TestResult, claim: ClaimResul
 	);
 
 function decide(result: Result, options: PipelineOptions): Pipeline {
-	const {strict = false, baseline, rejudged} = options;
+	const {strict = false, baseline, rejudged, bySeeds} = options;
 	if (baseline !== undefined) {
 		const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
 		return {
 			...(rejudged === undefined
-				? compared(result, allWorse(baseline, result))
+				? compared(result, allWorse(baseline, result, bySeeds))
 				: withRejudged(result, {...options, baseline, rejudged})),
 			...(removedTests.length > 0 && {removedTests}),
 		};
@@ -110,15 +113,16 @@ function compared(result: Result, worse: readonly Blocker[]): Pipeline {
 type Rejudged = PipelineOptions & {readonly baseline: Result; readonly rejudged: Result | null};
 
 /** Compares with a baseline from another build or other scenarios. Both designs are judged alike, so no other difference is due to an edit. */
-function withRejudged(result: Result, {baseline, rejudged, serviceTests = []}: Rejudged): Pipeline {
-	const found = regressions(baseline, result);
+function withRejudged(result: Result, options: Rejudged): Pipeline {
+	const {baseline, rejudged, serviceTests = [], bySeeds} = options;
+	const found = regressions(baseline, result, bySeeds);
 	const ofServices = testsOf(result).filter(({name}) => serviceTests.includes(name));
 	const mayBeEdited = expectationIds(result, [...editedTests(baseline, result), ...ofServices]);
 	const known = new Set([...baseline.checks, ...expectationsOf(result)].map(({id}) => id));
 	const worse =
 		rejudged === null
 			? found.filter(({id}) => known.has(id) && !isDueToNewRule(id, baseline, result))
-			: allWorse(rejudged, result);
+			: allWorse(rejudged, result, bySeeds);
 	const ids = new Set(worse.map(({id}) => id));
 	const others = found.filter(({id}) => !ids.has(id));
 	const isUpdated = baseline.inputs === undefined || baseline.inputs.build !== result.inputs?.build;
@@ -166,21 +170,39 @@ function editedTests(baseline: Result, result: Result): readonly TestResult[] {
 }
 
 /** All that is worse than in a baseline which was judged by the same rules. */
-function allWorse(baseline: Result, result: Result): readonly Blocker[] {
-	const found = [...regressions(baseline, result), ...lostTests(baseline, result)];
-	return [...found, ...judgementBlockers(baseline, result, found)];
+function allWorse(baseline: Result, result: Result, bySeeds?: BySeeds): readonly Blocker[] {
+	const found = [...regressions(baseline, result, bySeeds), ...lostTests(baseline, result)];
+	return [...found, ...judgementBlockers(baseline, bySeeds?.steady ?? result, found)];
 }
 
-function regressions(baseline: Result, result: Result): readonly Blocker[] {
-	const before = new Map(expectationsOf(baseline).map(({id, status}) => [id, status]));
+type Part = ReturnType<typeof expectationsOf>[number];
+
+/** Returns a function that gives an expectation's status in the baseline, where its guest may have had another name. */
+export function statusesIn(baseline: Result, result: Result): (one: Part) => string | undefined {
+	const parts = expectationsOf(baseline);
+	const byId = new Map(parts.map(({id, status}) => [id, status]));
+	const keyOf = ({run, moment, key}: Part, guest = ''): string => [run, moment, key, guest].join();
+	const byGuest = new Map(parts.map(one => [keyOf(one, one.guest), one.status]));
+	return one => {
+		const old =
+			one.guest === undefined ? undefined : earlierGuests(baseline, result).get(one.guest);
+		const isRenamed = old !== undefined && old.name !== one.guest;
+		return isRenamed ? byGuest.get(keyOf(one, old.name)) : byId.get(one.id);
+	};
+}
+
+function regressions(baseline: Result, result: Result, bySeeds?: BySeeds): readonly Blocker[] {
+	const statusBefore = statusesIn(baseline, result);
 	const ran = new Set(
 		result.scenarios.flatMap(({id, status}) => (status === 'completed' ? id : [])),
 	);
 	const withAnswers = runsWithAnswers(result);
-	const isExcused = ({id, run, status}: ReturnType<typeof expectationsOf>[number]): boolean =>
-		status === 'fail'
-			? before.get(id) === 'fail'
-			: ran.has(run) && withAnswers.has(run) && ['fail', 'unknown'].includes(before.get(id) ?? '');
+	const isExcused = (one: Part): boolean => {
+		const isWorse = bySeeds?.isWorse.get(one.id);
+		const was = statusBefore(one);
+		const isKnown = isWorse === undefined ? was === 'fail' || was === one.status : !isWorse;
+		return isKnown && (one.status === 'fail' || (ran.has(one.run) && withAnswers.has(one.run)));
+	};
 	// A baseline from before shipped scenarios were tests has no answers for them. Its checks and failures are compared instead.
 	const shipped = new Set(
 		expectationsOf(result).flatMap(({key, run}) => (key === REQUIREMENTS_KEY ? run : [])),
@@ -192,7 +214,7 @@ function regressions(baseline: Result, result: Result): readonly Blocker[] {
 				? []
 				: blockerOf({...one, reason: one.found}),
 		),
-		...checkBlockers(baseline, result),
+		...checkBlockers(baseline, bySeeds?.steady ?? result),
 	];
 }
 

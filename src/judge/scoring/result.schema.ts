@@ -1,6 +1,6 @@
 /** The schema of the result document, for reading saved runs and for the published JSON Schema. */
 import {assumedSchema} from '../assumptions/assumed.schema.ts';
-import {evidenceSchema, rowSchema} from '../impact/row.schema.ts';
+import {evidenceSchema, rowSchema, subjectsSchema} from '../impact/row.schema.ts';
 import {impactFields} from './impact.schema.ts';
 import * as z from 'zod';
 import {checkIdSchema} from '../../model/network/check-ids.ts';
@@ -61,6 +61,7 @@ const expectationSchema = z.object({
 		.describe('When it had to be true: after a step, after all, or after the repair.'),
 	claim: z.string(),
 	key: z.string().optional().describe('The written expectation in `tests` that it is a part of.'),
+	guest: z.string().optional().describe('The guest that it is about.'),
 	status: z.enum(['pass', 'fail', 'unknown']),
 	found: z.string().describe('What was the case.'),
 	place: z
@@ -168,6 +169,9 @@ export const resultSchema = z
 			.describe('The release that saved it had no findings, so these only repeat its `reasons`.')
 			.optional(),
 		consequences: z.array(rowSchema).describe('Each single failure and what it costs the owner.'),
+		subjects: subjectsSchema
+			.describe('The guests, stores and addresses that `consequences` is about.')
+			.optional(),
 		...nextStepFields,
 		...impactFields,
 		...purchaseFields,

@@ -2,7 +2,7 @@
  * What a cluster does depends on timing: when a token was last seen, who asked first. Runs that fail a mandatory check, or
  * pass close to a limit, are repeated with other seeds. A failing run is never replaced by a passing one.
  */
-import type {CheckInput} from '../checks/check.types.ts';
+import type {Check, CheckInput} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {limitUsed} from '../impact/margin.ts';
@@ -63,11 +63,9 @@ function worthRepeating(input: CheckInput): readonly ScenarioRun[] {
 	return [...failing, ...close.slice(0, CLOSE_RUNS_MAX).map(({run}) => run)];
 }
 
-function worstTry(
-	input: CheckInput,
-	tries: readonly {readonly seed: number; readonly run: ScenarioRun}[],
-): ScenarioRun | undefined {
-	const checks = CHECKS.filter(
+/** The checks that another seed can fail. */
+export function checksOfSeeds(input: CheckInput): readonly Check[] {
+	return CHECKS.filter(
 		check =>
 			(check.gate &&
 				(check.readsTable === true ||
@@ -75,6 +73,13 @@ function worstTry(
 					outcomeOf(check, input).evidence !== 'static')) ||
 			failsGate(check, input),
 	);
+}
+
+function worstTry(
+	input: CheckInput,
+	tries: readonly {readonly seed: number; readonly run: ScenarioRun}[],
+): ScenarioRun | undefined {
+	const checks = checksOfSeeds(input);
 	const failed = tries
 		.map(one => ({...one, harm: harmOf(input.network, one.run, checks)}))
 		.filter(({harm}) => harm !== null)

@@ -1,6 +1,6 @@
 /** The table of what fails and what that costs, in the words that every format uses. */
 import {dataLostOf, dataLostText} from '../../judge/impact/loss-text.ts';
-import {severityOf} from '../../judge/impact/consequence.ts';
+import {restartsBeside, severityOf} from '../../judge/impact/consequence.ts';
 import type {Aspect, Cell, Consequence, Row} from '../../judge/impact/consequence.types.ts';
 import {failuresText, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
 import {foldRows} from '../../judge/impact/fold.ts';
@@ -152,7 +152,8 @@ function worstCells(rows: readonly [Row, ...Row[]]): readonly Cell[] {
 /** Merges two cells into the longer one, preferring a known duration to an unknown one. */
 function worstCell(one: Cell, other: Cell): Cell {
 	const longer = (other.lastsMs ?? 0) > (one.lastsMs ?? 0) ? other : one;
-	return {...longer, ...dataLostOf([one, other])};
+	const shares = [...(one.shares ?? []), ...(other.shares ?? [])];
+	return {...longer, ...dataLostOf([one, other]), ...(shares.length > 0 && {shares})};
 }
 
 /** The finding that gives each row its mark: its own, or a graver one that warns of its failure. */
@@ -182,13 +183,26 @@ export function cellText(cell: Cell): string {
 	const lost = dataLostText(cell);
 	const word =
 		cell.consequence === 'unnoticed' ? harmlessText(cell) : CONSEQUENCE_WORDS[cell.consequence];
-	const effect = cell.consequence === 'interrupted' ? interruptionText(cell) : word;
+	const effect =
+		cell.consequence === 'interrupted' ? interruptionText(cell) : withRestarts(word, cell);
 	return [
 		...(cell.consequence === 'unnoticed' && cell.caveat !== undefined ? [] : [effect]),
 		...(cell.caveat === undefined ? [] : [cell.caveat]),
-		...(lost === null ? [] : [`${lost} lost`]),
+		...(lost === null ? [] : [`${lost} lost`, ...withoutReplica(cell)]),
 	].join('; ');
 }
+
+/** Guests that stay down do not speak for those that restart. */
+function withRestarts(word: string, cell: Cell): string {
+	const restarted = restartsBeside(cell);
+	return restarted === undefined
+		? word
+		: `some ${word}, others ${interruptionText({...cell, ...restarted})}`;
+}
+
+/** A replica's limit on lost data does not hold for a guest that has none. */
+const withoutReplica = ({disks}: Cell): readonly string[] =>
+	(disks?.withoutCopy ?? 0) > 0 ? ['some have no replica'] : [];
 
 /** Words a cell without lasting harm. It may mention a short pause, which only a run can show. */
 function harmlessText({aspect, lastsMs, unknown, evidence}: Cell): string {

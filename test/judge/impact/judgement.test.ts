@@ -179,8 +179,8 @@ requirements: {purpose: home}
 		checkBlockers(before, after)
 			.map(({reason}) => reason)
 			.join();
-	t.regex(reasons(both, none), /2 guests have no copy on another node any more/);
-	t.regex(reasons(both, one), /1 guest has no copy on another node any more/);
+	t.regex(reasons(both, none), /\(files and mail: no copy on another node any more/);
+	t.regex(reasons(both, one), /\(mail: no copy on another node any more/);
 	t.notRegex(reasons(none, both), /cost more/);
 });
 

@@ -1,17 +1,19 @@
 /** Says what changed between two judgements. A baseline, advice and `compare` add only their tolerance, or the price. */
 import {onceEach} from '../../../core/once-each.ts';
-import {howWorse} from '../../impact/change.ts';
-import type {Row} from '../../impact/consequence.types.ts';
 import type {Judgement} from '../judge.ts';
-import type {Verdict} from '../result.types.ts';
+import type {Result, Verdict} from '../result.types.ts';
 import {type AnswerChange, answerChanges} from './of-answers.ts';
 import {type WorseCheck, worseChecks} from './of-checks.ts';
+import {type CostlierFailure, costlierFailures} from './of-failures.ts';
 import {type GraverFinding, graverFindings} from './of-findings.ts';
+
+export type {CostlierFailure};
 
 export type Compared = Pick<
 	Judgement,
 	'verdict' | 'answers' | 'findings' | 'reasons' | 'checks' | 'consequences'
->;
+> &
+	Pick<Result, 'subjects'>;
 
 /** What is worse afterwards. For what is better, swap the two judgements. */
 export type Changes = {
@@ -21,13 +23,6 @@ export type Changes = {
 	readonly findings: readonly GraverFinding[];
 	readonly checks: readonly WorseCheck[];
 	readonly failures: readonly CostlierFailure[];
-};
-
-export type CostlierFailure = {
-	readonly row: Row;
-	/** The earlier row, unless the part is new. */
-	readonly old: Row | undefined;
-	readonly how: string;
 };
 
 /** The verdicts, from the readiest to the least ready. */
@@ -45,16 +40,7 @@ const known = onceEach((before: Compared) =>
 			return worseChecks(before.checks, after.checks);
 		},
 		get failures() {
-			return costlierFailures(before.consequences, after.consequences);
+			return costlierFailures(before, after);
 		},
 	})),
 );
-
-function costlierFailures(before: readonly Row[], after: readonly Row[]): CostlierFailure[] {
-	const rows = new Map(before.map(row => [row.id, row]));
-	return after.flatMap(row => {
-		const old = rows.get(row.id);
-		const how = howWorse(old, row);
-		return how === null ? [] : {row, old, how};
-	});
-}

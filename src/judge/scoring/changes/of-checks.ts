@@ -40,6 +40,10 @@ export function worseChecks(
 function hasWorseStatus(old: CheckResult | undefined, check: CheckResult): boolean {
 	const isNowMandatory = check.status === 'fail' && check.gate && old?.gate === false;
 	const isNewFailure = check.status === 'fail' && old?.status === 'pass';
+	// A check that did not apply has lost no answer, and one that is only noted leaves the verdict as it is.
+	if (old?.status === 'not-applicable' && isNoted(check)) {
+		return false;
+	}
 	return (
 		isNowMandatory || isNewFailure || distanceOf(check) > (old === undefined ? 0 : distanceOf(old))
 	);

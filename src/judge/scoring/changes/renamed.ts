@@ -8,10 +8,15 @@ import type {Compared} from './changes.ts';
 export function withRenamedParts<Judged extends Compared>(before: Judged, after: Compared): Judged {
 	const gone = rowsOnlyIn(before, after);
 	const newIds = new Map<string, string>();
-	for (const row of rowsOnlyIn(after, before)) {
-		const twin = gone.find(old => !newIds.has(old.id) && costsTheSame(old, row));
-		if (twin !== undefined) {
-			newIds.set(twin.id, row.id);
+	const added = rowsOnlyIn(after, before);
+	// Of several parts that cost the same, a part is most likely the one that hit the same guests.
+	for (const fits of [hitsTheSame, costsTheSame]) {
+		const paired = new Set(newIds.values());
+		for (const row of added.filter(({id}) => !paired.has(id))) {
+			const twin = gone.find(old => !newIds.has(old.id) && fits(old, row));
+			if (twin !== undefined) {
+				newIds.set(twin.id, row.id);
+			}
 		}
 	}
 	const renamed = (id: string): string => newIds.get(id) ?? id;
@@ -33,6 +38,17 @@ const costsTheSame = (old: Row, row: Row): boolean =>
 	old.cause === row.cause &&
 	harmOf(old) === harmOf(row) &&
 	howWorse(old, row) === null;
+
+const hitsTheSame = (old: Row, row: Row): boolean =>
+	costsTheSame(old, row) && victimsOf(old) === victimsOf(row);
+
+const victimsOf = ({cells}: Row): string =>
+	cells
+		.flatMap(({shares = []}) => shares)
+		.filter(({consequence, restarts}) => restarts === true || consequence === 'down')
+		.flatMap(({names}) => names)
+		.sort()
+		.join();
 
 /** A short pause differs from run to run, and is left to `howWorse`. */
 const harmOf = ({cells}: Row): string =>

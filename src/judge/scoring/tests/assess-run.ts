@@ -89,17 +89,25 @@ const memoized = onceEach((network: Network) =>
 		];
 		return {
 			run,
-			expectations: [...answers.map(one => ({...one, key: one.asked.key})), ...furtherRows].map(
-				({moment, claim, status, found, place, key}) => {
-					return {moment, claim, status, found, place, ...(key !== undefined && {key})};
-				},
-			),
+			expectations: [
+				...answers.map(one => ({...partOf({...one, key: one.asked.key}), ...guestOf(one)})),
+				...furtherRows.map(partOf),
+			],
 			rows: [...ownRows(run, claimRows(network, run, answers)), ...furtherRows],
 			harm,
 			unwatched: isBlind && !isFilledIn ? UNWATCHED : null,
 		};
 	}),
 );
+
+type Part = Assessed['expectations'][number];
+
+function partOf({moment, claim, status, found, place, key}: Part): Part {
+	return {moment, claim, status, found, place, ...(key !== undefined && {key})};
+}
+
+const guestOf = ({asked}: JudgedClaim): Pick<Part, 'guest'> =>
+	asked.kind === 'service' || asked.kind === 'users' ? {guest: asked.name} : {};
 
 /** Whether a lab ran the scenario without the HA manager that the design's guests have. */
 export const isBlindToGuests = (network: Network, run: ScenarioRun): boolean =>

@@ -1,0 +1,92 @@
+/** Finds the failures that cost more than they did. Each guest is compared with itself, so that no other guest can hide its loss. */
+import {groupBy} from '../../../core/group-by.ts';
+import {named} from '../../../engines/outcome/words.ts';
+import {howWorse, worseCell, worseStatus} from '../../impact/change.ts';
+import type {Aspect, Row} from '../../impact/consequence.types.ts';
+import type {Result} from '../result.types.ts';
+import {earlierGuests, guestsOf} from './same-guests.ts';
+import {howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
+
+export type CostlierFailure = {
+	readonly row: Row;
+	/** The earlier row, unless the part is new. */
+	readonly old: Row | undefined;
+	readonly how: string;
+};
+
+type Judged = Pick<Result, 'consequences' | 'subjects'>;
+
+export function costlierFailures(before: Judged, after: Judged): readonly CostlierFailure[] {
+	const {rows} = tableOf(before.consequences);
+	const pairs = before.subjects && after.subjects && pairsOf(before, after);
+	return after.consequences.flatMap(row => {
+		const old = rows.get(row.id);
+		// A cold start keeps all guests down alike.
+		const how =
+			pairs === undefined || row.class === 'cold-start'
+				? howWorse(old, row)
+				: howWorseForAny(old, row, pairs);
+		return how === null ? [] : {row, old, how};
+	});
+}
+
+/** A subject in one aspect. It has no `old` if it is new. */
+type Pair = {readonly aspect: Aspect; readonly old: Subject | undefined; readonly now: Subject};
+
+function pairsOf(before: Judged, after: Judged): readonly Pair[] {
+	const earlier = earlierGuests(before, after);
+	const guests = guestsOf(after);
+	return [
+		...(['guests', 'users'] as const).flatMap(aspect =>
+			guests.map(now => ({aspect, old: earlier.get(now.name), now})),
+		),
+		...(['storage', 'addresses'] as const).flatMap(aspect =>
+			(after.subjects?.[aspect] ?? [])
+				.filter(name => before.subjects?.[aspect].includes(name) === true)
+				.map(name => ({
+					aspect,
+					old: {name, table: tableOf(before.consequences)},
+					now: {name, table: tableOf(after.consequences)},
+				})),
+		),
+	];
+}
+
+function howWorseForAny(old: Row | undefined, row: Row, pairs: readonly Pair[]): string | null {
+	const hit = pairs.filter(({aspect, now}) => shareOf(row, aspect, now.name) !== undefined);
+	// A new guest may suffer what the owner accepts. Whether any other does more than before shows below.
+	const isAcceptedForNewGuest =
+		row.status === 'accepted' && old?.demand === 'accept' && hit.some(one => one.old === undefined);
+	return (
+		(isAcceptedForNewGuest ? null : worseStatus(old, row)) ??
+		worseSubjects(row, hit) ??
+		worseCell(old, row, ['storage', 'addresses', 'management'])
+	);
+}
+
+/** Names the subjects that are worse off in the first way that is found, and counts the others. */
+function worseSubjects(row: Row, hit: readonly Pair[]): string | null {
+	const worse = hit.flatMap(pair => {
+		const how = howWorseFor(row, pair);
+		return how === null ? [] : {...pair, how};
+	});
+	const [alike] = groupBy(worse, ({aspect, how}) => `${aspect} ${how}`).values();
+	if (alike === undefined) {
+		return null;
+	}
+	const [{aspect, how}] = alike;
+	const names = alike.map(({old, now}) =>
+		old === undefined || old.name === now.name ? now.name : `${now.name} in place of ${old.name}`,
+	);
+	const more = new Set(worse.map(({now}) => now.name)).size - alike.length;
+	return `${aspect === 'users' ? 'users of ' : ''}${named(names)}: ${how}${more > 0 ? `, and ${more} more worse off` : ''}`;
+}
+
+/** A new guest had no cost to compare with. It counts only where the requirements do not allow its loss. */
+function howWorseFor(row: Row, {aspect, old, now}: Pair): string | null {
+	if (old !== undefined) {
+		return howCostlier(old, now, {row, aspect});
+	}
+	const share = shareOf(row, aspect, now.name);
+	return share?.violates === true ? `new, and ${share.consequence}, which is not allowed` : null;
+}
