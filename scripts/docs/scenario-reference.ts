@@ -32,7 +32,7 @@ expect: {services: running, within: 4min}
 A run has four phases: the cluster forms, the steps run in order, everything still broken is repaired, and the cluster gets the
 time to re-form that its own timers need. A step does one thing: it starts or ends a fault, ramps one through several values,
 waits, probes, runs a command in one of your containers, states an expectation, edits corosync.conf, or starts or stops the cluster's daemons.
-[Three rules](../guide/chaos-tests.md#three-rules-of-time) say how long faults last, and when expectations are judged.
+[The rules of time](time.md) say how long faults last, and when expectations are judged.
 
 Keys in **bold** are required. Values are written like this: ${quantities}. For completion in your editor, begin with
 \`# yaml-language-server: $schema=./scenario.schema.json\`; \`ringproof schema scenario\` prints that file.
@@ -41,7 +41,7 @@ This page is generated: change the code and run \`npm run generate\`.
 `;
 
 const EXPECTING = `What has to be true after the last step (\`expect\`), after the repair (\`expectAfterRepair\`), or between steps (a step
-\`expect\`). The cluster first gets the time to settle, or the time in \`within\`. Such a scenario is a
+\`expect\`). Such a scenario is a
 [chaos test](ci.md#a-chaos-test): it passes or fails.`;
 
 export function scenarioReference(): string {
