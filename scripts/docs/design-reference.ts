@@ -10,16 +10,9 @@ import {GALLERY, type GalleryName, galleryPlace} from '../../src/model/draft/gal
 import {quantitiesIn, section} from './reference-page.ts';
 import {referenceSections} from './shared-keys.ts';
 
-const EXAMPLE = 'three-mini-pcs';
+const introduction = (quantities: string): string => `# Design files
 
-const introduction = (example: string, quantities: string): string => `# Design files
-
-One YAML file describes a cluster's network:
-
-\`\`\`yaml
-${example}\`\`\`
-
-The guide explains [a design key by key](../guide/first-design.md), and [the gallery](gallery.md) has more designs to start from.
+One YAML file describes a cluster's network. The guide explains [a design key by key](../guide/first-design.md), and [the gallery](gallery.md) has designs to start from.
 
 - Keys in **bold** are required. Rarely used ones are folded: click on their names.
 - Values are written like this: ${quantities}.
@@ -41,9 +34,9 @@ export async function designReference(): Promise<string> {
 		target: 'draft-7',
 	});
 	const texts = await Promise.all(GALLERY.map(galleryText));
-	const example = (await galleryText(EXAMPLE)).replace(/^(#.*\n)+/, '');
+
 	return [
-		introduction(example, quantitiesIn(root)),
+		introduction(quantitiesIn(root)),
 		...referenceSections(root, keysIn(texts)),
 		stackTable(),
 		providerTable(),

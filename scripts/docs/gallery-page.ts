@@ -10,8 +10,6 @@ import {publishedClustersSection} from './published-clusters.ts';
 
 export type GalleryEntry = {
 	readonly title: string;
-	/** What it is, in one sentence. */
-	readonly about: string;
 	readonly verdict: Verdict;
 	readonly missesTwoMs: boolean;
 	/** Why that is its verdict, in one sentence. */
@@ -31,16 +29,13 @@ Small designs for common kinds of clusters, each under 60 lines. Start from the 
 This list is generated from the designs' first lines: change them and run \`npm run generate\`.
 `;
 
-/** What the designs say one by one, and the introduction says once. */
-const EXAMPLES = / The prices are examples\.( So are the lengths\.)?/;
-
 export async function galleryPage(): Promise<string> {
 	const entries = await Promise.all(
 		GALLERY.map(async name => ({name, entry: await galleryEntry(name)})),
 	);
-	const items = entries.map(({name, entry: {title, about, why, ...standing}}) => {
+	const items = entries.map(({name, entry: {title, why, ...standing}}) => {
 		const link = `[${title}](../../${galleryPlace(name)})`;
-		return `- **${link}** (\`${name}\`)\n  ${about.replace(EXAMPLES, '')}\n  _${standingWords(standing)}_: ${why}\n`;
+		return `- **${link}** (\`${name}\`)\n  _${standingWords(standing)}_: ${why}\n`;
 	});
 	return `${INTRODUCTION}\n${items.join('')}\n${publishedClustersSection()}`;
 }
@@ -53,7 +48,7 @@ export async function galleryEntry(name: GalleryName): Promise<GalleryEntry> {
 
 /** From the comment at the top: a paragraph on what it is, and one that starts with the verdict. The forecast adds whether it misses 2 ms. */
 export function galleryComment(text: string, file: string): Omit<GalleryEntry, 'title'> {
-	const [, about = '', judged = ''] = (/^(#.*\n)+/.exec(text)?.[0] ?? '')
+	const [, , judged = ''] = (/^(#.*\n)+/.exec(text)?.[0] ?? '')
 		.split(/^#\n/m)
 		.map(paragraph => paragraph.replace(/^# /gm, '').trim().replace(/\s+/g, ' '));
 	const [, verdict = '', why = ''] = /^([a-z-]+): (.+)$/.exec(judged) ?? [];
@@ -61,7 +56,7 @@ export function galleryComment(text: string, file: string): Omit<GalleryEntry, '
 		throw new Error(`${file} does not say its verdict in the second paragraph of its comment.`);
 	}
 	const misses = verdict === 'ready-with-risks' && missesTwoMs(check(text, {file}).result);
-	return {about, verdict, missesTwoMs: misses, why};
+	return {verdict, missesTwoMs: misses, why};
 }
 
 const isVerdict = (word: string): word is Verdict => Object.hasOwn(VERDICT_WORDS, word);
