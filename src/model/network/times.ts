@@ -76,7 +76,7 @@ export const TIME_ASSUMPTIONS = {
 		typical: 60_000,
 		range: [30_000, 180_000],
 		source:
-			'VMware’s storage guide asks for at least 60 s in Windows guests. The ends are estimates. Pauses of arrays and of Gluster are judged against it.',
+			'VMware’s storage guide asks for at least 60 s in Windows guests. The ends are estimates. A file server’s takeover is judged against it.',
 		howToFind: 'Read `/sys/block/DISK/device/timeout`, or `TimeOutValue` in Windows.',
 		key: 'times.guestDiskTimeout',
 	},
