@@ -7,8 +7,6 @@ import {type WorseCheck, worseChecks} from './of-checks.ts';
 import {type CostlierFailure, costlierFailures} from './of-failures.ts';
 import {type GraverFinding, graverFindings} from './of-findings.ts';
 
-export type {CostlierFailure};
-
 export type Compared = Pick<
 	Judgement,
 	'verdict' | 'answers' | 'findings' | 'reasons' | 'checks' | 'consequences'
