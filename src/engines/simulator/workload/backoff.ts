@@ -42,10 +42,9 @@ const TIMER_SLACK_RATIO = 1 / 8;
 /** The size of a small message with its headers. */
 const SEGMENT_BYTES = 400;
 
-/** Starts the retransmissions of a segment that was lost. `hasOtherTraffic`: other packets keep going to the same peer. */
-export function startBackoff(path: TcpPath, lostMs: number, hasOtherTraffic = false): Backoff {
-	const staleMs = lostMs + drawReachableMs(path.prng);
-	const entry = {staleMs, failedMs: hasOtherTraffic ? staleMs + STALE_TO_FAILED_MS : null};
+/** Starts the retransmissions of a segment that was lost. */
+export function startBackoff(path: TcpPath, lostMs: number): Backoff {
+	const entry = {staleMs: lostMs + drawReachableMs(path.prng), failedMs: null};
 	return {path, entry, waitMs: RETRANSMIT_MS, dueMs: lostMs + RETRANSMIT_MS};
 }
 

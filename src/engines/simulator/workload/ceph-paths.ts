@@ -34,8 +34,7 @@ export function watchCephNetwork(world: World, ends: readonly TcpEnd[], name: st
 	const backoffsOf = (pair: Pair): readonly Backoff[] =>
 		[pair, pair.toReversed()].flatMap(order => {
 			const [from, to] = order.map(index => ends[index]);
-			// The OSDs keep opening connections for their heartbeats.
-			return from && to ? startBackoff({world, from, to, prng}, world.nowMs, true) : [];
+			return from && to ? startBackoff({world, from, to, prng}, world.nowMs) : [];
 		});
 	const forgetEnded = (): boolean => {
 		const ended = [...silences].filter(([, one]) => one.hasPath && one.backoffs.length === 0);
