@@ -11,7 +11,7 @@
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
 			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping of 0.79 ms had too few replies to rule out spikes.
-  Idle: 0.62 to 2.44 ms, typically 0.955 ms; a ping counts with its p99
+  Idle: 0.62 to 2.44 ms; a ping counts with its p99
   One failure: no remaining path is slower
   Under load: not tested: the design has no guest or storage traffic
   Required: rtt: p99 &lt; 2ms (pve-docs, pvecm, until 2022-02: latency below 2 ms)"/>
@@ -40,10 +40,10 @@
 			<skipped message="Blocks: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="token-vs-tunnel-restart" time="0.000">
-			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Raise the token to 10 s."/>
+			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together. With that, raise the token to 10 s."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="failures:to-decide:partition" time="0.000">
-			<skipped message="To decide: If uplink1 or uplink2 fails, no partition has quorum (corosync connects no two nodes), so no guest can be started, moved or changed. The result is similar for the provider network “hoster”, openvpn server of vpn on serveur1 and tunnel serveur1–serveur2 of “vpn”. Remedy: Rent a private network with a NIC of its own in each server, and let corosync prefer it."/>
+			<skipped message="To decide: If uplink1 or uplink2 fails, no partition has quorum (corosync connects no two nodes), so no guest can be started, moved or changed. The result is similar for the provider network “hoster”, openvpn server of vpn on serveur1 and tunnel serveur1–serveur2 of “vpn”."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="failures:to-decide:votes" time="0.000">
 			<skipped message="To decide: If corosync on serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>

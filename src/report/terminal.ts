@@ -27,6 +27,7 @@ import {
 import {answersOf} from './summary/answers.ts';
 import {dependenceText} from './summary/assumed.ts';
 import {verdictText} from './summary/findings.ts';
+import {otherPingsText, pingRequest} from './summary/pings.ts';
 import {purposeText, readyForText, triedText} from './summary/standing.ts';
 import {testBlocks, testHeadline, testOverview, testScreen} from './test/terminal.ts';
 import {inLabLines} from './in-lab.ts';
@@ -120,7 +121,11 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 	const answers =
 		result.named === true
 			? own
-			: [...answerLines(result, screen), ...dependenceLines(result, screen)];
+			: [
+					...answerLines(result, screen),
+					...pingLines(result, screen),
+					...dependenceLines(result, screen),
+				];
 	const upper =
 		result.named === true
 			? [...tests, own, head]
@@ -179,6 +184,9 @@ function answerLines(result: Result, screen: Screen): Lines {
 		return [tinted(tone, screen)(TONE_MARKS[tone]) + first.slice(1), ...rest];
 	});
 }
+
+const pingLines = (result: Result, screen: Screen): Lines =>
+	[otherPingsText(result), pingRequest(result)].flatMap(text => dimmed(text ?? '', screen));
 
 /** Names the guesses that can turn the verdict, unless a step or a risk does, and the assumption that a blocker rests on. */
 function dependenceLines(result: Result, screen: Screen): Lines {

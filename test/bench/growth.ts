@@ -8,6 +8,7 @@
  *   npm run bench growth -- --command explore       check, prove (in the simulator), explore, advise or plan (rolling); default prove
  *   npm run bench growth -- --pairs 5               the means of so many runs of each build, taken in turn
  *   npm run bench growth -- --plain                 servers without bonds, on two independent switches
+ *   npm run bench growth -- --flawed                guests that need twice the memory, so that `prove` also simulates a repair
  *   npm run bench growth -- --limit 600             seconds that one command may take; default 300
  */
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -27,6 +28,7 @@ const {values: options} = parseArgs({
 		command: {type: 'string', default: 'prove'},
 		pairs: {type: 'string', default: '1'},
 		plain: {type: 'boolean', default: false},
+		flawed: {type: 'boolean', default: false},
 		limit: {type: 'string', default: '300'},
 	},
 });
@@ -121,9 +123,10 @@ function plainDesign(nodes: number, guests: number): string {
 
 /** `null`: not done within the limit. */
 async function measure(folder: string, {nodes, guests}: Size): Promise<Figures | null> {
+	const design = (options.plain ? plainDesign : companyDesign)(nodes, guests);
 	writeFileSync(
 		join(scratch, 'company.yaml'),
-		(options.plain ? plainDesign : companyDesign)(nodes, guests),
+		options.flawed ? design.replaceAll('memory: 8GB', 'memory: 16GB') : design,
 	);
 	const words = [
 		options.command,

@@ -37,6 +37,8 @@ export type TriedSet = {
 	readonly tradeOff?: TradeOff;
 	/** The failover that these changes give up. */
 	readonly lostFailover?: string;
+	/** The other failures that cost more with these changes, and the risks that they add. */
+	readonly harm?: string;
 	/** Why the yearly downtime is higher with these changes. It is missing unless the downtime rises. */
 	readonly downtimeReason?: string;
 };
@@ -70,12 +72,12 @@ export type Advice = {
 	readonly score: number;
 	/** Set if only the forecast judged the unchanged design, which happens for a large cluster that it finds not ready. */
 	readonly evidence?: 'static';
-	/** Up to three sets that turn the verdict in the simulator, first the result's next steps. */
+	/** Up to three sets that turn the verdict in the simulator, first the result's next steps, unless only those do harm. */
 	readonly turning: readonly TriedSet[];
 	/** If no set makes the design ready, the one that leaves the fewest problems, provided that any helps. */
 	readonly nearest: TriedSet | null;
 	readonly unrepaired: readonly Unrepaired[];
-	/** For a design that is ready, the sets that remove a risk in the simulator, first the result's next steps. */
+	/** For a design that is ready, the sets that remove a risk in the simulator, first the result's next steps, unless only those do harm. */
 	readonly improving: readonly TriedSet[];
 	/** What is left to decide after the chosen set, or in a ready design for which there is none. */
 	readonly risksLeft?: readonly RiskLeft[];

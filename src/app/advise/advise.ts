@@ -2,11 +2,12 @@
 import {workAlone} from '../../judge/explore/run/alone.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
-import {byEffort, includes, unbeatenFirst} from './effort.ts';
+import {byEffort, harmlessFirst, includes, unbeatenFirst} from './effort.ts';
 import {lineDiff} from './line-diff.ts';
 import {shellLine} from '../shell-line.ts';
 import {risksLeftIn, triedSetOf, unrepairedOf} from './tried-set.ts';
-import {type Candidate, isReady, type ProvenRepairs, proveRepairs, turns} from './prove-repairs.ts';
+import {isReady} from './proofs.ts';
+import {type Candidate, type ProvenRepairs, proveRepairs, turns} from './prove-repairs.ts';
 import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {spoiledAnswers} from './repair-outcome.ts';
@@ -51,7 +52,7 @@ export async function advise(
 	const turning = turningSets(tried);
 	const {base, candidates} = tried;
 	const improving = isReady(base)
-		? [...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))]
+		? harmlessFirst([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))], base)
 		: [];
 	const {changedText, risksLeft} = afterChoice([...turning, ...improving], base, options.choose);
 
@@ -91,7 +92,7 @@ function commandFor({file, network}: Design, seed: number): string {
 
 /**
  * Returns the sets that make the design ready: first the next steps, then by effort. Other sets are dropped if a subset is
- * enough.
+ * enough. Those that do no harm go first.
  */
 function turningSets({base, first: [lead], candidates}: ProvenRepairs): readonly Candidate[] {
 	const ready = isReady(base) ? [] : candidates.filter(set => set !== lead && turns(set, base));
@@ -101,7 +102,8 @@ function turningSets({base, first: [lead], candidates}: ProvenRepairs): readonly
 				!ready.some(other => other.proposals.length < set.proposals.length && includes(set, other)),
 		)
 		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score);
-	return [...(lead === undefined || isReady(base) ? [] : [lead]), ...unbeatenFirst(others)];
+	const all = [...(lead === undefined || isReady(base) ? [] : [lead]), ...unbeatenFirst(others)];
+	return harmlessFirst(all, base);
 }
 
 /** Reports what stays unrepaired after the set with the fewest problems, or in the design itself if no set helps. */

@@ -11,6 +11,7 @@ import {
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {worsenedAnswers} from './answer-changes.ts';
+import {isHarmful} from './harm.ts';
 
 type Changes = {readonly proposals: readonly Proposal[]};
 type RepairSet = Changes & {readonly judgement: Judgement};
@@ -74,6 +75,21 @@ function beats(set: RepairSet, other: RepairSet): boolean {
 export function unbeatenFirst<Set extends RepairSet>(sets: readonly Set[]): readonly Set[] {
 	const first = sets.find(set => !sets.some(other => beats(other, set)));
 	return first === undefined ? sets : [first, ...unbeatenFirst(sets.filter(set => set !== first))];
+}
+
+/** Moves the sets that do no harm ahead of those that do. A redesign keeps its place, and so does a set that another beats. */
+export function harmlessFirst<Set extends RepairSet>(
+	sets: readonly Set[],
+	base: RepairSet,
+): readonly Set[] {
+	const isHarmless = ({judgement}: Set): boolean => !isHarmful(base.judgement, judgement);
+	const goesFirst = (set: Set, index: number): boolean =>
+		isHarmless(set) &&
+		sets
+			.slice(0, index)
+			.every(other => isHarmless(other) || (rungOfSet(set) < RUNGS.redesign && !beats(other, set)));
+	const first = sets.filter((set, index) => goesFirst(set, index));
+	return [...first, ...sets.filter(set => !first.includes(set))];
 }
 
 /** A second choice may cost twice as much as a set that is ready, plus a server and a switch, so that a setting has alternatives. */

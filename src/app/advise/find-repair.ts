@@ -4,7 +4,8 @@ import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import type {FindingId} from '../../judge/scoring/findings/schema.ts';
-import {cheaperSetFirst, isFree} from './effort.ts';
+import {cheaperSetFirst, isFree, rungOfSet} from './effort.ts';
+import {isHarmful} from './harm.ts';
 import {isGoodEnough, isRepaired, makesSmaller} from './repair-outcome.ts';
 import {addedTo, FORECASTS_PER_FINDING, type Search, tryRepairs, type Variant} from './search.ts';
 
@@ -64,7 +65,7 @@ type Wanted = {
 
 /**
  * Returns the cheapest repair that removes the finding, or else the first that makes it smaller. Nothing is bought for a risk that
- * a free repair makes smaller.
+ * a free repair makes smaller. A blocker's repair that does harm gives way to one on the same rung that does none.
  */
 export function findRepair(
 	search: Search,
@@ -72,17 +73,32 @@ export function findRepair(
 ): Variant | undefined {
 	const {base} = search;
 	let partial: Variant | undefined;
+	let harmful: Variant | undefined;
 	const isMet = ({judgement}: Variant): boolean => isGoodEnough(finding, base.judgement, judgement);
+	const highestRung = (): number => {
+		if (harmful !== undefined) {
+			return rungOfSet(addedTo(base, harmful));
+		}
+		return partial && isFree(addedTo(base, partial)) ? RUNGS.free : rungMax;
+	};
 	for (const variant of tryRepairs(search, {
 		finding,
 		isMet,
-		rungMax: () => (partial && isFree(addedTo(base, partial)) ? RUNGS.free : rungMax),
-		mayUseReserve: () => isUrgent && partial === undefined,
+		rungMax: highestRung,
+		mayUseReserve: () => isUrgent && (harmful ?? partial) === undefined,
 	})) {
-		if (isMet(variant)) {
+		if (!isMet(variant)) {
+			partial ??= makesSmaller(finding, base.judgement, variant.judgement) ? variant : undefined;
+		} else if (isFatal(finding) && isAvoidablyHarmful(base, variant)) {
+			harmful ??= variant;
+		} else {
 			return variant;
 		}
-		partial ??= makesSmaller(finding, base.judgement, variant.judgement) ? variant : undefined;
 	}
-	return partial;
+	return harmful ?? partial;
 }
+
+/** Redesigns, such as two kinds of storage, differ in much more than their harm. */
+const isAvoidablyHarmful = (base: Variant, variant: Variant): boolean =>
+	rungOfSet(addedTo(base, variant)) < RUNGS.redesign &&
+	isHarmful(base.judgement, variant.judgement);

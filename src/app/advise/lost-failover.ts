@@ -6,6 +6,7 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 
 type LostFailover = {
 	readonly text: string;
+	readonly rows: readonly Row[];
 	/** Whether only nodes' cables are concerned. Any second corosync link does that, so it is no reason against one. */
 	readonly isOfCables: boolean;
 };
@@ -27,5 +28,5 @@ export function lostFailover(
 	const text = isOfCables
 		? 'A node whose main cable breaks then keeps quorum, so HA does not move its guests.'
 		: `If ${partsText(stuck, all)} fails, guests then no longer restart by themselves.`;
-	return {text, isOfCables};
+	return {text, rows: stuck, isOfCables};
 }

@@ -1,10 +1,11 @@
 /** Writes a plan of repairs as `nextSteps`, together with the open questions and the advice that no forecast can try. */
-import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
+import {formerIdsOf} from '../../judge/advice/_change.ts';
 import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {shoppingList} from '../../judge/advice/_purchase.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
 import {adviceForTwoMs} from '../../judge/checks/latency/_way-out.ts';
+import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {
@@ -37,8 +38,7 @@ import {
 import {groupBy} from '../../core/group-by.ts';
 import {isGuess} from '../../report/summary/findings.ts';
 import {switchesOf} from '../../judge/checks/_switches.ts';
-import {riskThatMayBlock} from './may-block.ts';
-import {lostFailover} from './lost-failover.ts';
+import {drawbacksOf} from './drawbacks.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 
 type Need = NextStep['need'];
@@ -50,8 +50,9 @@ export function nextStepsOf(
 	plan: RepairPlan | null,
 ): Pick<Result, 'nextSteps' | 'afterNeededSteps'> {
 	const tried = (need: Need) =>
-		(plan?.[need] ?? []).flatMap(stage => stepsOf(stage, need, judgement));
-	const [needed, recommended] = [tried('needed'), tried('recommended')];
+		plan?.[need].flatMap(stage => stepsOf(stage, plan, judgement)) ?? [];
+	const needed = withProvenLifts(tried('needed'), judgement, plan?.proof?.after);
+	const recommended = tried('recommended');
 	const covered = new Set([...needed, ...recommended].flatMap(({findings}) => findings));
 	const others = judgement.findings.filter(
 		({id, waitsFor}) => id !== UNTESTED && waitsFor === undefined && !covered.has(id),
@@ -91,6 +92,22 @@ export function nextStepsOf(
 			asked.length === 0 &&
 			afterNeeded(judgement, plan, covered)),
 	};
+}
+
+/** A blocker that only runs show is unknown to the forecast. If the proof of the steps no longer has it, the last of them stands for it. */
+function withProvenLifts(
+	needed: readonly NextStep[],
+	judgement: Judgement,
+	proof: Judgement | undefined,
+): readonly NextStep[] {
+	const blocks = ({state}: Finding): boolean => state === 'blocks';
+	const lifted = toActOn(judgement)
+		.filter(one => proof !== undefined && blocks(one) && !leftOf(one, proof).some(blocks))
+		.filter(({id}) => needed.every(({findings}) => !findings.includes(id)))
+		.map(({id}) => id);
+	return needed.map(step =>
+		step === needed.at(-1) ? {...step, findings: [...step.findings, ...lifted]} : step,
+	);
 }
 
 /** The tried steps may leave a finding's failures with the cause of another finding. That one's advice then stands for both. */
@@ -160,26 +177,29 @@ const isOfHostNames = ({id}: Finding): boolean => id === 'resolved-names';
 
 function afterNeeded(
 	judgement: Judgement,
-	{unblocked}: RepairPlan,
+	{unblocked, proof}: RepairPlan,
 	covered: ReadonlySet<string>,
 ): Pick<Judgement, 'afterNeededSteps'> {
-	const left = toActOn(unblocked.judgement);
+	const after = proof?.after ?? unblocked.judgement;
+	const left = toActOn(after);
 	const unrepaired = toActOn(judgement).find(one => one.state === 'blocks' && !covered.has(one.id));
-	const later = left.find(({state}) => state === 'blocks');
-	const doubt = unrepaired ?? later ?? riskThatMayBlock(unblocked);
-	const judged = doubt === unrepaired ? judgement : unblocked.judgement;
-	const textOf = doubt?.state === 'blocks' ? mainText : gistOf;
+	// That nothing was run blocks a proof, but no forecast.
+	const open = [...left, ...(proof === undefined ? [] : after.findings)];
+	const blocker = unrepaired ?? open.find(({state}) => state === 'blocks');
 	return {
 		afterNeededSteps: {
-			blocker: doubt === undefined ? null : textOf(doubt, judged),
-			...(doubt !== undefined && !isFatal(doubt) && {isUncertain: true}),
+			blocker: blocker === undefined ? null : mainText(blocker, unrepaired ? judgement : after),
+			...(blocker !== undefined && !isFatal(blocker) && {isUncertain: true}),
 			risks: left.filter(({state}) => state === 'to-decide').length,
-			...(missesTwoMs(unblocked.judgement) && {missesTwoMs: true}),
+			...(missesTwoMs(after) && {missesTwoMs: true}),
+			...(isLatencyUnknown(after) && {isLatencyUnknown: true}),
+			evidence: proof === undefined ? 'static' : 'simulated',
 		},
 	};
 }
 
-function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextStep[] {
+function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly NextStep[] {
+	const need = plan.needed.includes(stage) ? 'needed' : 'recommended';
 	const {finding, proposals, before} = stage;
 	const own = judgement.findings.filter(one => lifts(stage, one));
 	const shown = own.find(one => isMadeFor(stage, one));
@@ -198,7 +218,7 @@ function stepsOf(stage: Stage, need: Need, judgement: Judgement): readonly NextS
 		...(sideEffectReason(stage, index) ?? reason),
 		toBuy: shoppingList(proposal.purchase ?? {}),
 		isFree: isFree({proposals: [proposal]}),
-		...drawbacksOf(proposal, index === proposals.length - 1 ? stage : null),
+		...drawbacksOf(proposal, stage, plan),
 		findings: own.map(({id}) => id),
 		removes: own.filter(one => isRemovedBy(index, one)).map(({id}) => id),
 		kind: 'repair',
@@ -227,18 +247,6 @@ function sideEffectReason(
 	const next = (between[index] ?? after).judgement;
 	const harm = harms.find(one => !leftOf(one, next).some(({id}) => id === one.id)) ?? harms[0];
 	return harm === undefined ? null : {why: whyOf(harm, judgement), reasonOf: null};
-}
-
-/** The change's own drawback, and the failover that the stage gives up. */
-function drawbacksOf(
-	{weakens}: Proposal,
-	stage: Stage | null,
-): Pick<NextStep, 'drawback' | 'briefDrawback'> {
-	const lost = stage && lostFailover(stage.before.judgement, stage.after.judgement);
-	return {
-		drawback: [weakens, lost?.text].filter(Boolean).join(' ') || null,
-		...(lost?.isOfCables === true && {briefDrawback: weakens}),
-	};
 }
 
 /** Adds the takeover by hand to the step that gives a pair its third vote, unless it is a step already. */

@@ -32,28 +32,40 @@ export type RepairPlan = {
 	/** The design after the needed stages, and after all of them. */
 	readonly unblocked: Variant;
 	readonly whole: Variant;
+	/** The simulator's judgements of the unchanged design and of `unblocked`, if the needed stages were simulated. */
+	readonly proof?: Readonly<Record<'before' | 'after', Judgement>>;
 };
 
 /** `judgement` is the forecast of the search's base, or a proof of it. A proof decides what blocks. */
 export function planRepairs(judgement: Judgement, search: Search): RepairPlan {
 	const blockersOf = blockersBy(judgement, search.base.judgement);
-	const planAfter = (needed: readonly Stage[]): RepairPlan => {
-		const unblocked = needed.at(-1)?.after ?? search.base;
-		const isOpen =
-			blockersOf(unblocked).length > 0 ||
-			toActOn(judgement).some(one => one.state === 'blocks' && !twinOf(one, search.base.judgement));
-		const keptPlaces = keptPlacesFor(judgement, unblocked.judgement);
-		const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - keptPlaces;
-		const wishes = recommendedStages(searchFrom(unblocked, search), {countMax, mayBuy: !isOpen});
-		const recommended = withoutNeedless(search, wishes);
-		return {needed, recommended, unblocked, whole: recommended.at(-1)?.after ?? unblocked};
+	const isRunOnly = (one: Finding): boolean =>
+		one.state === 'blocks' && !twinOf(one, search.base.judgement);
+	const planFor = (needed: readonly Stage[]): RepairPlan => {
+		const left = blockersOf(needed.at(-1)?.after ?? search.base);
+		const mayBuy = left.length === 0 && !toActOn(judgement).some(isRunOnly);
+		return planAfter(search, needed, {judgement, mayBuy});
 	};
-	const first = planAfter(neededStages(search, blockersOf));
+	const first = planFor(neededStages(search, blockersOf));
 	const promoted = withLiftingStages(search, first, blockersOf);
-	const plan = promoted === undefined ? first : planAfter(promoted);
+	const plan = promoted === undefined ? first : planFor(promoted);
 	const simpler = withFreeSubstitute(search, plan, blockersOf);
-	const other = simpler && planAfter(simpler);
+	const other = simpler && planFor(simpler);
 	return other !== undefined && weightOfSet(other.whole) < weightOfSet(plan.whole) ? other : plan;
+}
+
+/** Completes the needed stages with the recommended ones. */
+export function planAfter(
+	search: Search,
+	needed: readonly Stage[],
+	{judgement, mayBuy}: {readonly judgement: Judgement; readonly mayBuy: boolean},
+): RepairPlan {
+	const unblocked = needed.at(-1)?.after ?? search.base;
+	const keptPlaces = keptPlacesFor(judgement, unblocked.judgement);
+	const countMax = hasToSplit(unblocked) ? 0 : RECOMMENDED_MAX - keptPlaces;
+	const wishes = recommendedStages(searchFrom(unblocked, search), {countMax, mayBuy});
+	const recommended = withoutNeedless(search, wishes);
+	return {needed, recommended, unblocked, whole: recommended.at(-1)?.after ?? unblocked};
 }
 
 /** A manual takeover, or the ping that settles the latency, keeps a place in the list. */
@@ -70,7 +82,7 @@ function keptPlacesFor(judgement: Judgement, unblocked: Judgement): number {
 }
 
 /** Returns the test for what still blocks in a forecast. That includes a risk which the runs have shown to block. */
-function blockersBy(judgement: Judgement, forecast: Judgement): Blockers {
+export function blockersBy(judgement: Judgement, forecast: Judgement): Blockers {
 	const shown = toActOn(judgement).filter(isFatal);
 	const twins = shown.flatMap(finding => twinOf(finding, forecast) ?? []);
 	const proven = new Set(twins.filter(({state}) => state !== 'blocks').map(({id}) => id));

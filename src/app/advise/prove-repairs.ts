@@ -6,15 +6,16 @@ import {blockingProblems, type Flaw} from '../../judge/advice/_problems.ts';
 import type {WorkerPool} from '../../judge/explore/run/worker-pool.types.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
-import {judge, type Judgement} from '../../judge/scoring/judge.ts';
-import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
+import {judge} from '../../judge/scoring/judge.ts';
+import {isSimulated} from '../../engines/simulator/lacks.ts';
 import {specOf} from '../../model/design/load-design.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {withProposals} from '../design/changed-design.ts';
 import type {Design} from '../design/design.ts';
 import {type Budget, budgetFor} from './budget.ts';
 import {includes, isOutOfProportion, isWaste} from './effort.ts';
 import {findRepair, findRepairs} from './find-repair.ts';
+import {isReady, type Prover, proverFor} from './proofs.ts';
+import {provePlan} from './prove-plan.ts';
 import {repairsOf} from './remedies.ts';
 import {
 	isRepaired,
@@ -60,11 +61,9 @@ type Work = Request & {
 	readonly budget: Budget;
 	/** The search from the unchanged design, whose maps hold all forecasts. */
 	readonly search: Search;
+	readonly prove: Prover;
 	readonly proven: Candidate[];
 };
-
-export const isReady = ({judgement: {verdict}}: Variant): boolean =>
-	verdict === 'ready' || verdict === 'ready-with-risks';
 
 /** Whether a set makes the design ready, and no answer worse. */
 export const turns = (set: Variant, base: Variant): boolean =>
@@ -76,12 +75,15 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const forecast = {design, proposals: [], judgement: judge({network, runs: []})};
 	const isRefused = blockersOf(forecast).length > 0;
 	const budget = budgetFor(network);
-	const work: Work = {...request, budget, search: searchFrom(forecast), proven: []};
+	const simulate = (changed: Network) => request.pool.ask({kind: 'prove', network: changed});
+	const [search, prove] = [searchFrom(forecast), proverFor(request.design, simulate)];
+	const work: Work = {...request, budget, search, prove, proven: []};
 	const base =
-		isRefused && !budget.provesRefused
+		(isRefused && !budget.provesRefused) || !isSimulated(network)
 			? candidateOf(forecast, null)
-			: candidateOf({...forecast, judgement: await proofOf(request.pool, network)}, text);
-	const plan = planAroundSplit(base.judgement, work.search);
+			: candidateOf({...forecast, judgement: await simulate(network)}, text);
+	const before = base.judgement;
+	const plan = await provePlan(planAroundSplit(before, search), {before, search, prove});
 	// The forecast's findings come first, since those that only runs show often follow from them.
 	const first = await (isReady(base)
 		? againstRisks(work, base, plan)
@@ -247,26 +249,11 @@ function optionalPurchase(search: Search, shown: Finding): Variant | undefined {
 		: undefined;
 }
 
-/** Proves the sets in the simulator, using exactly the design text that will be offered. */
 async function proveAll(work: Work, sets: readonly Variant[]): Promise<readonly Candidate[]> {
-	const proofs = sets.map(async ({design: {spec}, proposals}): Promise<readonly Candidate[]> => {
-		const changed = withProposals(work.design, proposals);
-		if (changed === null) {
-			return [];
-		}
-		const {text, network} = changed;
-		const judgement = await proofOf(work.pool, network);
-		return [candidateOf({design: {spec, network}, proposals, judgement}, text)];
-	});
-	const proven = (await Promise.all(proofs)).flat();
+	const proofs = await Promise.all(sets.map(set => work.prove(set)));
+	const proven = proofs.flatMap(proof => (proof === null ? [] : candidateOf(proof, proof.text)));
 	work.proven.push(...proven);
 	return proven;
-}
-
-/** No scenario can run where corosync refuses its configuration. */
-async function proofOf(pool: WorkerPool, network: Network): Promise<Judgement> {
-	const starts = network.cluster === null || quorumConfigOf(network.cluster).ok;
-	return starts ? pool.ask({kind: 'prove', network}) : judge({network, runs: []});
 }
 
 const candidateOf = (variant: Variant, text: string | null): Candidate => ({

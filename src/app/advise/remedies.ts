@@ -31,6 +31,8 @@ import {needlessHaAdvice} from './needless-ha.ts';
 import {nextStepsOf} from './next-steps.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import {plannedRepair} from './planned-repair.ts';
+import {proverFor, type Simulate} from './proofs.ts';
+import {provePlan} from './prove-plan.ts';
 import {acceptedIn, leftOf, needsManualStep, twinOf, wantsRepair} from './repair-outcome.ts';
 import {type Search, searchFrom, type Variant} from './search.ts';
 import type {Design} from '../design/design.ts';
@@ -38,18 +40,85 @@ import type {Design} from '../design/design.ts';
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
 const MEMBERS_MAX = 32;
 
+type Advised = Judgement & Pick<Result, 'nextSteps'>;
+
+/** The outcome of the search for repairs. */
+type Searched = {
+	readonly search: Search;
+	readonly repairs: ReturnType<typeof repairsOf>;
+	readonly plan: RepairPlan;
+};
+
+/** The steps are only forecast. */
 export function withRemedies(
+	design: Pick<Design, 'text' | 'network'>,
+	judgement: Judgement,
+): Advised {
+	return withSearched(design.network, judgement, searchRepairs(design, judgement));
+}
+
+/** The same for a proof of the whole design, whose needed steps are simulated too. */
+export async function withProvenRemedies(
+	design: Design,
+	judgement: Judgement,
+	simulate: Simulate,
+): Promise<Advised> {
+	const searched = searchRepairs(design, judgement);
+	const before =
+		searched === null || searched.plan.needed.length === 0
+			? null
+			: await asSimulated(judgement, () => simulate(design.network));
+	if (searched === null || before === null) {
+		return withSearched(design.network, judgement, searched);
+	}
+	const request = {before, search: searched.search, prove: proverFor(design, simulate)};
+	const plan = await provePlan(searched.plan, request);
+	return withSearched(design.network, judgement, {...searched, plan});
+}
+
+/** Returns the simulator's proof, or `null` if it lacks a blocker that a live lab found. It then cannot confirm a repair. */
+async function asSimulated(
+	judgement: Judgement,
+	simulate: () => Promise<Judgement>,
+): Promise<Judgement | null> {
+	if (judgement.scenarios.every(({evidence}) => evidence !== 'measured')) {
+		return judgement;
+	}
+	const simulated = await simulate();
+	const blocks = ({state}: Finding): boolean => state === 'blocks';
+	return toActOn(judgement).every(one => !blocks(one) || leftOf(one, simulated).some(blocks))
+		? simulated
+		: null;
+}
+
+function searchRepairs(
 	{text, network}: Pick<Design, 'text' | 'network'>,
 	judgement: Judgement,
-): Judgement & Pick<Result, 'nextSteps'> {
+): Searched | null {
 	const isSmall = (network.cluster?.members.length ?? 0) <= MEMBERS_MAX;
 	const isWanted = isSmall && toRepair(judgement).length > 0;
 	// A saved run may hold a design that only an earlier version could read.
 	const spec = isWanted ? draftDesign(text, 'design.yaml').spec : null;
-	const forecast =
-		spec === null || judgement.scenarios.length === 0 ? judgement : judge({network, runs: []});
-	const search = spec && searchFrom({design: {spec, network}, proposals: [], judgement: forecast});
-	const {plan = null, fixes} = search === null ? {} : fixesOf(judgement, search);
+	if (spec === null) {
+		return null;
+	}
+	const forecast = judgement.scenarios.length === 0 ? judgement : judge({network, runs: []});
+	return searchedBy(
+		searchFrom({design: {spec, network}, proposals: [], judgement: forecast}),
+		judgement,
+	);
+}
+
+const searchedBy = (search: Search, judgement: Judgement): Searched => ({
+	search,
+	repairs: repairsOf(judgement, search),
+	plan: planAroundSplit(judgement, search),
+});
+
+function withSearched(network: Network, judgement: Judgement, searched: Searched | null): Advised {
+	const plan = searched?.plan ?? null;
+	const forecast = searched?.search.base.judgement ?? judgement;
+	const fixes = searched && fixesOf(judgement, searched);
 	const open = new Set(toActOn(judgement));
 	const advised = judgement.findings.map(finding => {
 		const fix = isOtherHarm(finding, forecast) ? undefined : fixes?.get(finding);
@@ -78,13 +147,11 @@ type Fix = {
 	readonly alternative: Variant | undefined;
 };
 
-/** Returns the plan, and for each finding the step that lifts it, or else a repair of its own. */
+/** Returns for each finding the step that lifts it, or else a repair of its own. */
 function fixesOf(
 	judgement: Judgement,
-	search: Search,
-): {readonly plan: RepairPlan; readonly fixes: ReadonlyMap<Finding, Fix>} {
-	const repairs = repairsOf(judgement, search);
-	const plan = planAroundSplit(judgement, search);
+	{search, repairs, plan}: Searched,
+): ReadonlyMap<Finding, Fix> {
 	const open = new Set(toActOn(judgement));
 	const fixes = new Map<Finding, Fix>();
 	for (const finding of judgement.findings) {
@@ -101,7 +168,7 @@ function fixesOf(
 		search.base.design.network,
 		found.flatMap(variant => (variant === undefined ? [] : [variant.proposals])),
 	);
-	return {plan, fixes};
+	return fixes;
 }
 
 const isIn = ({proposals}: Variant, change: string): boolean =>
@@ -138,8 +205,8 @@ export function changesOfRepair(
 		lastFound.get(network)?.find(changes => String(changes.map(({id}) => id)) === String(ids));
 	if (find() === undefined) {
 		const judgement = judge({network, runs: []});
-		const design = {spec: specOf(text), network};
-		fixesOf(judgement, searchFrom({design, proposals: [], judgement}));
+		const search = searchFrom({design: {spec: specOf(text), network}, proposals: [], judgement});
+		fixesOf(judgement, searchedBy(search, judgement));
 	}
 	return find();
 }

@@ -11,6 +11,7 @@ import {scoreGain} from '../../judge/scoring/score.ts';
 import {compiledEdit, editedSpec} from '../design/changed-design.ts';
 import {budgetFor} from './budget.ts';
 import {rungOfSet, weightOfSet} from './effort.ts';
+import {escapesProof} from './escapes-proof.ts';
 import {firstLook} from './first-look.ts';
 import {leftOf, sideEffectsOf} from './repair-outcome.ts';
 
@@ -167,7 +168,7 @@ const designWith = (search: Search, proposals: readonly Proposal[]): DesignAsWri
 			search.base.design,
 		);
 
-/** Returns `null` if the change does not fit the design, or leaves it as it is. */
+/** Returns `null` if the change does not fit the design, leaves it as it is, or leads to one that cannot be proven. */
 function designAfter(
 	{designs}: Search,
 	parent: DesignAsWritten,
@@ -180,7 +181,7 @@ function designAfter(
 	}
 	const design = (designs.has(key) ? designs.get(key) : compiledEdit(parent, draft)) ?? null;
 	designs.set(key, design);
-	return design;
+	return design === null || escapesProof(parent.network, design.network) ? null : design;
 }
 
 function forecastOf(

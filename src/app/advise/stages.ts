@@ -88,22 +88,28 @@ export function withoutSpare(
 ): readonly Stage[] {
 	const last = stages.at(-1)?.after ?? search.base;
 	const isEnough = asGoodAs(search, stages, blockersOf);
-	const spare = last.proposals
-		.slice(0, -1)
+	const spare = addedTo(search.base, last)
+		.proposals.slice(0, -1)
 		.filter(proposal => proposal.correctsSlip !== true)
 		.find(proposal => isEnough(last.proposals.filter(other => other !== proposal)));
-	const kept =
-		spare &&
-		restaged(
-			search,
-			search.base,
-			stages.map(({finding, proposals}) => ({
-				finding,
-				proposals: proposals.filter(one => one !== spare),
-			})),
-		);
+	const kept = spare && withoutChange(search, stages, spare);
 	return kept === undefined ? stages : withoutSpare(search, kept, blockersOf);
 }
+
+/** Returns `undefined` if the other changes do not fit without this one. */
+export const withoutChange = (
+	search: Search,
+	stages: readonly Stage[],
+	change: Proposal,
+): readonly Stage[] | undefined =>
+	restaged(
+		search,
+		search.base,
+		stages.map(({finding, proposals}) => ({
+			finding,
+			proposals: proposals.filter(one => one !== change),
+		})),
+	);
 
 const correctsSlip = ({proposals}: Stage): boolean =>
 	proposals.some(one => one.correctsSlip === true);

@@ -6,9 +6,11 @@ import {slowPathAdvice} from '../../judge/checks/latency/_way-out.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
 import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
+import {harmBetween, harmText} from './harm.ts';
 import {whyDowntimeRises} from './longer-outage.ts';
 import {lostFailover} from './lost-failover.ts';
-import {type Candidate, isReady} from './prove-repairs.ts';
+import {isReady} from './proofs.ts';
+import type {Candidate} from './prove-repairs.ts';
 import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {countedRisks} from '../../report/summary/risks.ts';
@@ -25,6 +27,10 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 			.map(({id}) => id);
 	const downtimeReason = text === null ? undefined : whyDowntimeRises(base, candidate);
 	const lost = text === null ? null : lostFailover(base.judgement, judgement);
+	const harm =
+		text === null
+			? null
+			: harmText(harmBetween(base.judgement, judgement, lost?.rows ?? []), judgement);
 	return {
 		changes: proposals.map(({id, formerIds = [], title, costs, monthlyEur, weakens}) => ({
 			id,
@@ -53,6 +59,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		tradeOff: repairTradeOff(candidate, base),
 		...(downtimeReason !== undefined && {downtimeReason}),
 		...(lost !== null && {lostFailover: lost.text}),
+		...(harm !== null && {harm}),
 		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
 	};
 }

@@ -6,7 +6,8 @@ import {hardwareOf} from '../../report/summary/hardware.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {RESULT_SCHEMA_VERSION} from '../../judge/scoring/result.schema.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {withRemedies} from '../advise/remedies.ts';
+import type {Simulate} from '../advise/proofs.ts';
+import {withProvenRemedies, withRemedies} from '../advise/remedies.ts';
 import type {Design} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
@@ -23,11 +24,26 @@ export type Found = {
 	readonly command: string;
 };
 
+/** The next steps are only forecast. */
 export function conclude(found: Found): ReportInput {
 	const {design, runs} = found;
-	const {text, network} = design;
-	const result = resultOf(found, withRemedies(design, judge({network, runs})));
-	return {result, network, runs, designText: text, exploration: null};
+	return inputOf(found, withRemedies(design, judge({network: design.network, runs})));
+}
+
+/** Simulates the needed steps too. Named scenarios do not judge the whole design, so their steps stay a forecast. */
+export async function concludeProof(found: Found, simulate: Simulate): Promise<ReportInput> {
+	const {design, runs, named} = found;
+	if (named === true) {
+		return conclude(found);
+	}
+	const judgement = judge({network: design.network, runs});
+	return inputOf(found, await withProvenRemedies(design, judgement, simulate));
+}
+
+function inputOf(found: Found, judgement: ReturnType<typeof withRemedies>): ReportInput {
+	const {text: designText, network} = found.design;
+	const result = resultOf(found, judgement);
+	return {result, network, runs: found.runs, designText, exploration: null};
 }
 
 /** Adds to a judgement what was judged, and how. */

@@ -14,7 +14,7 @@ import {predictedHarm} from '../../judge/scoring/predicted-harm.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {type Clock, platformClock} from '../clock.ts';
 import {composeNotes} from './compose-notes.ts';
-import {conclude} from './conclude.ts';
+import {conclude, concludeProof, type Found} from './conclude.ts';
 import {withFailedChecks} from './failed-checks.ts';
 import {fillInTests, shareWork} from './fill-in.ts';
 import {keepingFinished} from './interrupted.ts';
@@ -28,6 +28,7 @@ import {designFor} from './patched-design.ts';
 import type {Broken, PlannedWork} from './run-planned.ts';
 import {shellLine} from '../shell-line.ts';
 import {simulate} from './simulate.ts';
+import {stepSimulator} from './simulate-steps.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {requireAble, standInNotes} from '../lacks.ts';
 import type {WorkOptions} from '../work-options.types.ts';
@@ -97,12 +98,16 @@ const DEFAULTS = {
 
 /** @throws RingproofError with every mistake of the text (65), or with what the engine lacks or failed with (69) */
 export function prove(source: string | Design, options: ProveOptions = {}): Promise<Proof> {
-	return proveWith(conclude, source, options);
+	return proveWith(concludeProof, source, options);
 }
+
+/** The same without simulating the needed steps, for a result whose steps nobody is shown. */
+export const proveForVerdict = (source: string | Design, options: ProveOptions): Promise<Proof> =>
+	proveWith(conclude, source, options);
 
 /** The same with another way to judge the runs, such as one that searches for no repairs. */
 export async function proveWith(
-	concludeFrom: typeof conclude,
+	concludeFrom: typeof conclude | typeof concludeProof,
 	source: string | Design,
 	options: ProveOptions,
 ): Promise<Proof> {
@@ -146,7 +151,7 @@ export async function proveWith(
 		engineWith,
 	};
 	const ran = await (kind === 'simulator' ? inSimulator : inLab)(engine, work, request);
-	const concluded = concludeFrom({
+	const found: Found = {
 		design,
 		runs: ran.runs.map(run => withReplay(asHealthTest(run, plans), design.file)),
 		engine: {
@@ -162,7 +167,8 @@ export async function proveWith(
 		durationMs: clock() - startedAtMs,
 		command:
 			options.command ?? proveCommand(design.file, {...options, kind, every, ...named(scenarios)}),
-	});
+	};
+	const concluded = await concludeFrom(found, stepSimulator({...settings, seed}));
 	return {
 		...concluded,
 		...(ran.ofLab && {result: {...concluded.result, ...(await ran.ofLab(concluded.result))}}),

@@ -1,6 +1,7 @@
 /** Judges a saved run again. The verdict stays the same unless the checks have changed. */
 import type {ReportInput} from '../../report/report.types.ts';
-import {judge} from '../../judge/scoring/judge.ts';
+import {judge, type Judgement} from '../../judge/scoring/judge.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import {withRemedies} from '../advise/remedies.ts';
 import {differences} from '../prove/differences.ts';
@@ -14,6 +15,25 @@ export function recheck(kept: ReportInput): Rechecked {
 	const {network, runs} = kept;
 	const judgement = withRemedies({text: kept.designText, network}, judge({network, runs}));
 	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;
-	const result = withPipeline({...saved, ...judgement}, {});
+	const result = withPipeline({...saved, ...judgement, ...provenSteps(kept.result, judgement)}, {});
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
+}
+
+/** A saved run has no histories of its repaired design. So steps that were simulated are kept for as long as the findings stay the same. */
+function provenSteps(saved: Result, {findings, checks}: Judgement): Partial<Result> {
+	const {nextSteps, afterNeededSteps} = saved;
+	const textsOf = (all: Result['findings']): string =>
+		JSON.stringify(all.map(({id, state, text}) => [id, state, text]));
+	if (afterNeededSteps?.evidence !== 'simulated' || textsOf(saved.findings) !== textsOf(findings)) {
+		return {};
+	}
+	const remedies = new Map(saved.checks.map(({id, remedy}) => [id, remedy]));
+	return {
+		nextSteps,
+		afterNeededSteps,
+		findings: saved.findings,
+		checks: checks.map(check =>
+			check.status === 'fail' ? {...check, remedy: remedies.get(check.id) ?? check.remedy} : check,
+		),
+	};
 }

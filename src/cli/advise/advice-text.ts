@@ -1,5 +1,7 @@
 /** Renders advice as text: the sets of repairs that make the design ready, or why there are none. */
 import {counted, oneOrMany} from '../../core/text.ts';
+import {CHECKS} from '../../judge/checks/index.ts';
+import {titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {scoreText, standingWords, VERDICT_TONES} from '../../report/words.ts';
 import {aside, commands, list, section, text} from '../../report/document/blocks.ts';
 import type {Blocks, Document, Section} from '../../report/document/document.types.ts';
@@ -100,7 +102,8 @@ function risksSection({risksLeft = []}: Advice, chosen: number | null): Section 
 }
 
 function setSection(name: string, set: TriedSet): Section {
-	const {changes, mends, breaks, tradeOff, downtimeReason, lostFailover} = set;
+	const {changes, mends, breaks, tradeOff, downtimeReason, lostFailover, harm} = set;
+	const drawback = [lostFailover, harm].filter(Boolean).join(' ');
 	return section(
 		`${name}: ${standingOf(set)}`,
 		list(
@@ -112,10 +115,16 @@ function setSection(name: string, set: TriedSet): Section {
 		...[
 			`To buy: ${purchasesOf(set)}`,
 			...repairTradeOffTexts(tradeOff),
-			lostFailover === undefined ? null : `Drawback: ${lostFailover}`,
+			drawback === '' ? null : `Drawback: ${drawback}`,
 			downtimeReason ?? null,
-			mends.length === 0 ? null : `Fixes: ${mends.join(', ')}`,
-			breaks.length === 0 ? null : `New findings: ${breaks.join(', ')}`,
+			mends.length === 0 ? null : `Fixes: ${flawsText(mends)}`,
+			breaks.length === 0 ? null : `New findings: ${flawsText(breaks)}`,
 		].map(text),
 	);
 }
+
+/** Names checks by what is wrong where they fail. */
+const flawsText = (ids: readonly string[]): string =>
+	`${CHECKS.filter(({id}) => ids.includes(id))
+		.map(({titles}) => titleAsClause({title: titles.fail}))
+		.join('; ')}.`;

@@ -1,6 +1,6 @@
 /** The answers that come before the final one: the forecast's, and the simulator's before a live lab starts. */
 import type {Design} from '../../app/design/design.ts';
-import {prove, type ProveOptions} from '../../app/prove/prove.ts';
+import {proveForVerdict, type ProveOptions} from '../../app/prove/prove.ts';
 import {ifRefused} from '../../core/errors.ts';
 import {STATUS_WORDS} from '../../report/words.ts';
 import {visibleText} from '../../report/markup.ts';
@@ -25,7 +25,7 @@ export async function simulateFirst(
 	design: Design,
 	options: Pick<ProveOptions, 'scenarios' | 'seed' | 'seeds' | 'every' | 'workers' | 'onProgress'>,
 ): Promise<Result | null> {
-	return prove(design, options).then(({result}) => result, ifRefused(null));
+	return proveForVerdict(design, options).then(({result}) => result, ifRefused(null));
 }
 
 export function tellFirstAnswer(result: Result, terminal: Pick<Terminal, 'err'>): void {

@@ -1,7 +1,13 @@
 /** Proves one design on the requested engines, and saves each proof in its own folder. */
 import {join} from 'node:path';
 import {compareBySeeds, type EarlierDesign} from '../../app/prove/baseline-seeds.ts';
-import {hasTests, type ProveOptions, proveCommand, prove} from '../../app/prove/prove.ts';
+import {
+	hasTests,
+	type ProveOptions,
+	proveCommand,
+	prove,
+	proveForVerdict,
+} from '../../app/prove/prove.ts';
 import type {Broken} from '../../app/prove/run-planned.ts';
 import type {Design} from '../../app/design/design.ts';
 import {bug, usage} from '../../core/errors.ts';
@@ -273,7 +279,7 @@ async function comparisonFor(
 ): Promise<PipelineOptions & {readonly earlier?: EarlierDesign | undefined}> {
 	const proveAlike = async (earlier: Design, chosen = scenarios): Promise<Result> => {
 		const named = chosen.length === 0 ? {} : {scenarios: chosen};
-		return (await prove(earlier, {...options, ...named, captures: []})).result;
+		return (await proveForVerdict(earlier, {...options, ...named, captures: []})).result;
 	};
 	if (against !== undefined) {
 		const change = {...proved, names, scenarios, prove: proveAlike, note};

@@ -15,6 +15,10 @@ export function findLacks(network: Network, captures: readonly CableId[] = []): 
 	];
 }
 
+/** Whether the simulator runs this network at all. */
+export const isSimulated = (network: Network): boolean =>
+	findLacks(network).every(({isPartial}) => isPartial === true);
+
 function packets(captures: readonly CableId[]): readonly Lack[] {
 	if (captures.length === 0) {
 		return [];
@@ -35,8 +39,9 @@ function redundantRings({cluster}: Network): readonly Lack[] {
 	return [
 		{
 			what: `the second ring of the transport \`${cluster.transport}\``,
-			why: 'The redundant ring protocol of corosync 2 is not modelled; only the first ring is used.',
-			remedy: 'Use the transport `knet`, or judge this design on the live lab alone.',
+			why: 'The redundant ring protocol of corosync 2 is not modelled, and the live lab’s corosync 3 does not have it.',
+			remedy:
+				'`ringproof check` forecasts both rings. To test the failures, remove the second link, or use a stack with corosync 3 and `knet`.',
 		},
 	];
 }

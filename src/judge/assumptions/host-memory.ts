@@ -105,13 +105,17 @@ export function osdMemoryTipping(network: Network): Tipping | null {
 		return null;
 	}
 	const changesAt = Math.floor(fittingGib * GIB);
+	const lead =
+		shortages(network, judgedLosses(network)) === 0
+			? 'The guests fit, also after a failure, only if an OSD takes at most'
+			: 'Even fewer guests fit if an OSD takes more than';
 	return {
 		check: guestsFitInMemory.id,
 		isDemanded: false,
 		changesAt,
 		...afterFailure(at(highestOsdBytes / GIB)),
 		text:
-			`The guests fit, also after a failure, only if an OSD takes at most ${formatGiB(changesAt)} of memory. ` +
+			`${lead} ${formatGiB(changesAt)} of memory. ` +
 			`Proxmox recommends ${formatGiB(highestOsdBytes)}.`,
 		question: 'Add memory, or write what each OSD gets as `stack.ceph.osd_memory_target`.',
 	};

@@ -4,13 +4,14 @@ import {isOfStack} from '../../model/network/failure-ids.ts';
 import {removalBy} from './forecast/damage.ts';
 import {type SurvivingState, type SurvivingStates, standings} from './forecast/standing.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
+import {awaitsFence, fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
+import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
 import {excusedIf} from './consequence.ts';
 import type {Loss} from './consequence.types.ts';
+import {fencedInSplit, WAITS_FOR_FENCE} from './fenced.ts';
 import {type After, guestLosses, resetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts';
@@ -215,8 +216,12 @@ function managementLosses(
 	} as const;
 	const reset = resetNodes(network, {standing, removal});
 	if (outcome === 'split') {
-		return splitLoss(network, {reset, quorate}).map(loss => ({
+		// The engines run Pacemaker only for HA guests, so without any, no run shows its fencing.
+		const isUnrun = awaitsFence(network.cluster) && movedGuests(network).length === 0;
+		const fenced = isUnrun ? fencedInSplit(network, {standing, removal}) : reset;
+		return splitLoss(network, {reset: fenced, quorate}).map(loss => ({
 			...common,
+			...(isUnrun && {forecastOnly: true as const}),
 			cause: 'split-brain',
 			...loss,
 		}));
@@ -261,7 +266,10 @@ function splitLoss(
 	if (isFencedFirst(network.cluster) && reset.size > 0) {
 		const isAnyLeft = [...quorate].some(member => !reset.has(member));
 		const text = `${[...reset].join(' and ')} ${network.cluster?.fencing?.agent === 'fence_ipmilan' ? 'fence each other' : 'are both reset by sbd'}`;
-		return isAnyLeft ? [] : [{excuse: 'none', consequence: 'frozen', text}];
+		return isAnyLeft ? [] : [{excuse: 'none', consequence: 'frozen', text, resetsNodes: true}];
+	}
+	if (awaitsFence(network.cluster)) {
+		return [WAITS_FOR_FENCE];
 	}
 	if (!sharesAnything(network)) {
 		const text = 'two partitions have quorum at once: what is changed on one of them is lost later';

@@ -4,9 +4,11 @@ import {confirmationMs} from '../../engines/interface/fence-device.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
+	awaitsFence,
 	fenceAgentOf,
 	fenceDeviceOf,
 	fencersOf,
+	ignoresQuorum,
 	isNeverConfirmed,
 } from '../../model/network/queries/fencing.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
@@ -30,9 +32,7 @@ export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId>
 	}
 	const running = memberIds({cluster}).filter(id => powered.has(id));
 	if (outcome === 'split') {
-		return new Set(
-			running.filter(id => isResetBySbd(network, id, lost) || isShotFirst(network, id, lost)),
-		);
+		return fencedInSplit(network, lost);
 	}
 	const isByItself = cluster.fencing?.withoutQuorum === 'suicide';
 	return new Set(
@@ -43,6 +43,22 @@ export function fencedNodes(network: Network, lost: Lost): ReadonlySet<DeviceId>
 		),
 	);
 }
+
+/** Returns the nodes that are reset where two sides have quorum, once Pacemaker has something to run. */
+export const fencedInSplit = (network: Network, lost: Lost): ReadonlySet<DeviceId> =>
+	new Set(
+		memberIds(network)
+			.filter(id => lost.standing.powered.has(id))
+			.filter(id => isResetBySbd(network, id, lost) || isShotFirst(network, id, lost)),
+	);
+
+/** What two sides with quorum lose if neither can fence the other. */
+export const WAITS_FOR_FENCE = {
+	excuse: 'never-promised',
+	consequence: 'frozen',
+	cause: 'partition',
+	text: 'both sides keep quorum, but neither can fence the other',
+} as const;
 
 /**
  * Whether sbd resets a node, which survives only with its disk or with quorum (sbd-inquisitor.c). With `two_node`, quorum
@@ -93,9 +109,14 @@ export function isKnownOff(network: Network, id: DeviceId, lost: Lost): boolean 
 	return (
 		!isNeverConfirmed(fencing) &&
 		!isBmcDead(network, id, lost) &&
-		hasQuorateFencer(network, id, lost)
+		(hasQuorateFencer(network, id, lost) || mayFenceWithoutQuorum(network, id, lost))
 	);
 }
+
+const mayFenceWithoutQuorum = (network: Network, id: DeviceId, {removal}: Lost): boolean =>
+	ignoresQuorum(network.cluster) &&
+	awaitsFence(network.cluster) &&
+	fencersOf(network, id, removal).length > 0;
 
 export function isBmcDead({cluster}: Network, id: DeviceId, {unpowered}: Lost): boolean {
 	return unpowered?.has(id) === true && fenceDeviceOf(cluster, id)?.sharesPower === true;

@@ -91,13 +91,14 @@ function alsoText(
 }
 
 /** Describes a row's cost in words that follow "If pve1 fails,". */
-function costText({reason, cells, class: kind, cause}: Row): string {
+function costText({reason, cells, class: kind, cause, isQuorumIgnored}: Row): string {
 	const stopped = cells.filter(stopsMoreThanGuests).toReversed();
 	const own = cells.filter(cell => cell.origin === 'users' || cell.aspect === 'guests');
 	const told = stopped.length > 0 ? stopped : own.filter(cell => cell.text !== '').slice(0, 1);
 	const text = reason ?? told.map(cell => cell.text).join('; ');
 	const cluster = cells.find(({aspect}) => aspect === 'management');
-	return cluster?.consequence === 'frozen' && cluster.text === text && cause !== 'split-brain'
+	const goesOn = cause === 'split-brain' || isQuorumIgnored === true;
+	return cluster?.consequence === 'frozen' && cluster.text === text && !goesOn
 		? `${text}, so no guest can be started${kind === 'cold-start' ? '' : ', moved or changed'}`
 		: text;
 }

@@ -3,6 +3,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestFates} from '../../model/workload/placement.ts';
@@ -76,7 +77,7 @@ export function fatesAfter(
 	const unfenced = unfencedNodes(network, lost, reset);
 	return guestFates(network, {
 		isUp,
-		isQuorate: server => quorate?.has(server) !== false,
+		isQuorate: server => quorate?.has(server) !== false || ignoresQuorum(network.cluster),
 		isFenced: server => !unfenced.includes(server),
 		canUse: (store, server) => users.get(store)?.has(server) === true,
 		outdated,

@@ -151,6 +151,10 @@ export const rowSchema = z.object({
 		.literal(true)
 		.describe('Running nodes are reset because all have lost quorum.')
 		.optional(),
+	isQuorumIgnored: z
+		.literal(true)
+		.describe('Pacemaker goes on even if this failure costs quorum.')
+		.optional(),
 	lacksReporters: z
 		.literal(true)
 		.describe('Ceph has enough copies left, but too few hosts to get the lost OSDs marked down.')

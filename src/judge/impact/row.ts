@@ -1,4 +1,5 @@
 /** Decides whether a failure is survived, by comparing its cost with the requirements. No other module does this. */
+import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {whyNoOsds} from '../../model/network/queries/ceph-pool.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
@@ -42,6 +43,7 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		reason: reasonOf(network, status, judged),
 		...(forecast.losses.some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
 		...(forecast.losses.some(({lacksReporters}) => lacksReporters) && {lacksReporters: true}),
+		...(ignoresQuorum(network.cluster) && {isQuorumIgnored: true}),
 		...(isManual && {resumesByHand: true}),
 		...(cause && {cause}),
 	};

@@ -77,11 +77,16 @@ export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 }
 
 /** Whether users lose their guests until somebody acts, or for longer than is allowed. */
-export function stopsUsers({status}: Pick<Row, 'status'>, {consequence}: Cell): boolean {
+export function stopsUsers(
+	{status, cause, isQuorumIgnored}: Pick<Row, 'status' | 'cause' | 'isQuorumIgnored'>,
+	{consequence}: Cell,
+): boolean {
+	// Such a row blocks for its lost quorum, however soon the guests are back.
+	const isOfQuorum = isQuorumIgnored === true && cause === 'votes';
 	return (
 		consequence === 'down' ||
 		consequence === 'corrupts' ||
-		(consequence === 'interrupted' && status === 'violated')
+		(consequence === 'interrupted' && status === 'violated' && !isOfQuorum)
 	);
 }
 

@@ -63,7 +63,10 @@ function ofChecks(network: Network, judged: Judged, rules: readonly Check[]): re
 }
 
 /** The detours that alone take round trips beyond the target. They need miss no limit, so only the answer on latency may tell of them. */
-function ofDetours(network: Network, {answers: {latency}}: Judged): readonly Found[] {
+function ofDetours(network: Network, {answers: {latency}, findings}: Judged): readonly Found[] {
+	const finding = findings.find(
+		one => one.id === latency?.about && hasCheck(one.checks, 'figures-after-failure'),
+	);
 	const {idle = null, afterFailure = null} = latency ?? {};
 	if (
 		idle === null ||
@@ -77,7 +80,7 @@ function ofDetours(network: Network, {answers: {latency}}: Judged): readonly Fou
 		const range = slowestOf([idle, ...own]);
 		const management = `holds; round trips ${formatRoundTrips(range.lowMs, range.highMs)}`;
 		return mayMissTarget(range)
-			? {failures: withAlike(network, id), cells: {management}, finding: undefined}
+			? {failures: withAlike(network, id), cells: {management}, finding}
 			: [];
 	});
 }

@@ -12,6 +12,7 @@ import {usersSummaryOf} from '../impact/users-summary.ts';
 import {yearlyDowntimeOf} from '../impact/yearly-downtime.ts';
 import {decideAnswers} from './answers/decide.ts';
 import {answerFacts} from './answers/facts.ts';
+import {storageLatencyAnswer} from './answers/storage-latency.ts';
 import {outcomeOf} from './ask.ts';
 import {withGuesses} from './assumed.ts';
 import {withCaveats} from './caveats.ts';
@@ -50,6 +51,7 @@ export type Judgement = Pick<
 	| 'assumed'
 	| 'latency'
 	| 'answers'
+	| 'storageLatency'
 	| 'afterNeededSteps'
 > &
 	Partial<Pick<Result, 'nextSteps'>>;
@@ -96,7 +98,12 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	};
 	const facts = answerFacts(input, consequences, latency);
 	const answers = decideAnswers({...judged, requirements: network.requirements}, facts);
-	return {...judged, consequences: withCaveats(network, {...judged, answers}, checks), answers};
+	return {
+		...judged,
+		consequences: withCaveats(network, {...judged, answers}, checks),
+		answers,
+		...(network.cluster === null && {storageLatency: storageLatencyAnswer(network, judged)}),
+	};
 }
 
 /** Answers the checks that rest on delays, without any run. */

@@ -35,6 +35,10 @@ export const latencySchema = z
 				}),
 			)
 			.describe('What the slowest path is made of.'),
+		otherPings: z
+			.array(z.object({between: z.array(z.string()), usualMs: z.number()}))
+			.describe('The pings that were used for other pairs, where this pair has none.')
+			.optional(),
 		isMeasuredOnHardware: z.boolean().describe('Whether pings cover the whole of that path.'),
 		assumesOneSite: z
 			.boolean()

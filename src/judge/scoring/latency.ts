@@ -60,12 +60,22 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 			...budget.parts.map(({id: _, ...part}) => part),
 			...(isPinged(budget) && !isInLab ? [] : excess),
 		],
+		...otherPingsOf(budget, budgets),
 		isMeasuredOnHardware: budget.parts.every(({kind}) => kind === 'ping' || kind === 'short-ping'),
 		assumesOneSite: assumesOneSite(network, budget),
 		highMsAfterFailure: bounded(maxOf([0, ...detourBudgets(network).map(highOf)])),
 		deciding: decidingText(budget),
 		settling: settlingText(network, budget),
 	};
+}
+
+function otherPingsOf(
+	slowest: PairBudget,
+	all: readonly PairBudget[],
+): Pick<Latency, 'otherPings'> {
+	const used = slowest.pings.length > 0 ? [] : [...new Set(all.flatMap(({pings}) => pings))];
+	const otherPings = used.map(({between, usualMs}) => ({between, usualMs: roundedMs(usualMs)}));
+	return otherPings.length === 0 ? {} : {otherPings};
 }
 
 /** The p99 of a run, or else the forecast. The simulator does not overrule pings. `certainMs` leaves out what the lab's host may have added. */

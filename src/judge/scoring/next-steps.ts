@@ -69,14 +69,22 @@ export const nextStepFields = {
 				.describe('What still blocks or is open. null: the design is ready.'),
 			isUncertain: z
 				.literal(true)
-				.describe('The forecast cannot tell whether `blocker` makes the design not ready.')
+				.describe('It is open whether `blocker` makes the design not ready.')
 				.optional(),
 			risks: z.int().nonnegative(),
 			missesTwoMs: z.literal(true).describe('Round trips are still not below 2 ms.').optional(),
+			isLatencyUnknown: z
+				.literal(true)
+				.describe('Nothing shows then that round trips are below 2 ms.')
+				.optional(),
+			evidence: z
+				.enum(['static', 'simulated'])
+				.describe(
+					'Whether the changed design was simulated. Without this field, it was only forecast.',
+				)
+				.optional(),
 		})
-		.describe(
-			'The forecast for the design after its needed steps. It is missing unless all of them were tried.',
-		)
+		.describe('The design after its needed steps. It is missing unless all of them were tried.')
 		.optional(),
 };
 

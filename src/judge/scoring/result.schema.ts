@@ -5,7 +5,7 @@ import {impactFields} from './impact.schema.ts';
 import * as z from 'zod';
 import {checkIdSchema} from '../../model/network/check-ids.ts';
 import {findingSchema} from './findings/schema.ts';
-import {answersSchema} from './answers/schema.ts';
+import {answersSchema, storageLatencySchema} from './answers/schema.ts';
 import {inLabSchema} from './in-lab/schema.ts';
 import {nextStepFields} from './next-steps.ts';
 import {latencySchema} from './latency.schema.ts';
@@ -158,6 +158,7 @@ export const resultSchema = z
 			.optional()
 			.describe('Lets `--baseline` tell a changed design from an update of Ringproof.'),
 		answers: answersSchema.optional(),
+		storageLatency: storageLatencySchema.optional(),
 		inLab: inLabSchema.optional(),
 		reasons: z.array(z.string()).describe('What decided the verdict, most important first.'),
 		findings: z

@@ -6,7 +6,7 @@ import {byWeight, writeDesign} from './write.ts';
 import {type Answers, flagOf} from './answers.types.ts';
 import {withGuestSize} from './guest-size.ts';
 import {guestsOf, nodeResources} from './guests.ts';
-import {isTunnelOnly, isUnmanaged, qdeviceHost} from './machines.ts';
+import {isTunnelOnly, isUnmanaged, monitorBesideNodes, qdeviceHost} from './machines.ts';
 import {obstacleOf} from './obstacle.ts';
 import {portUsesText} from './port-plan.ts';
 import {fastestPort} from './ports.ts';
@@ -156,9 +156,19 @@ const QDEVICES = {
 	backup: 'That is a daemon on the backup server, whose vote breaks the tie.',
 } as const;
 
-function qdeviceText({nodes, thirdMachine}: Answers, host: keyof typeof QDEVICES): string {
-	const where = QDEVICES[host === 'arbiter' && thirdMachine === 'yes' ? 'own' : host];
-	return `It adds a QDevice, because ${nodes} nodes can split into equal halves. ${where}`;
+const THIRD_PLACE =
+	'It has to stand in a third place, apart from all nodes, and be reached from each of their places directly.';
+
+function qdeviceText(answers: Answers, host: keyof typeof QDEVICES): string {
+	const {nodes, thirdMachine, where} = answers;
+	return [
+		`It adds a QDevice, because ${nodes} nodes can split into equal halves.`,
+		QDEVICES[host === 'arbiter' && thirdMachine === 'yes' ? 'own' : host],
+		host === 'arbiter' && (where === 'rooms' || where === 'sites') && THIRD_PLACE,
+		monitorBesideNodes(answers) !== null && 'That machine runs a Ceph monitor too.',
+	]
+		.filter(Boolean)
+		.join(' ');
 }
 
 const withOption = (question: Unanswered): Question => ({

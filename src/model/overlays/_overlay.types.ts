@@ -43,6 +43,8 @@ export type OverlayDefinition<
 	readonly innerMtuBytesOverIpv6?: number;
 	/** The largest inner packet that its software carries, whatever the MTU is. */
 	readonly packetBytesMax?: number;
+	/** The largest outer packet, for a kind that splits at a size of its own. It gets the overhead over this underlay. */
+	readonly pieceBytesMax?: (overheadBytes: number) => number;
 	readonly throughput: Throughput;
 	readonly resolve: (spec: SpecOf<Shape>, members: readonly DeviceId[]) => KindPart<Options>;
 	/** The kind of key or certificate that each member needs before its daemon's files can be written. */

@@ -60,6 +60,10 @@ export const reconnectMsMax = (network: Stack, overlay: Overlay): number =>
 export const carriedBytesMax = (overlay: Overlay): number =>
 	Math.min(overlay.innerMtuBytes, kindOf(overlay).packetBytesMax ?? Infinity);
 
+/** The largest packet that a tunnel's software sends beneath it, where it splits larger ones by itself. */
+export const pieceBytesMax = (overlay: Overlay): number =>
+	kindOf(overlay).pieceBytesMax?.(overlay.overheadBytes) ?? Infinity;
+
 /** Returns why one of a design's overlays does not come up, or `null` if it does. */
 export function refusalOf(all: readonly Overlay[], overlay: Overlay): TunnelFlaw | null {
 	const earlier = all.slice(0, all.indexOf(overlay)).filter(({kind}) => kind === overlay.kind);

@@ -10,6 +10,9 @@ import {relayDelay, relayDelayMs} from './_peers.ts';
  */
 const PACKET_HEADER_BYTES = 28 + 8 + 2;
 
+/** ZeroTier splits its packets at this UDP payload (ZT_DEFAULT_PHYSMTU in include/ZeroTierOne.h). */
+const PAYLOAD_BYTES_MAX = 1432;
+
 const DEFAULT_PORT = 9993;
 /** The default for the number of recipients of a multicast frame (controller/DB.cpp). */
 const DEFAULT_MULTICAST_LIMIT = 32;
@@ -49,6 +52,7 @@ export const zerotier: OverlayDefinition<'zerotier', typeof shape, ZerotierOptio
 		IP_HEADER_BYTES[underlayFamily] + UDP_HEADER_BYTES + PACKET_HEADER_BYTES,
 	// This is ZT_DEFAULT_MTU.
 	innerMtuBytesDefault: 2800,
+	pieceBytesMax: overheadBytes => overheadBytes - PACKET_HEADER_BYTES + PAYLOAD_BYTES_MAX,
 	throughput: {
 		typicalBps: 1.63e9,
 		rangeBps: [200e6, 2e9],

@@ -7,6 +7,7 @@ import type {List} from '../document/document.types.ts';
 import {crossingText, latencyBars} from '../drawing/latency-bars.ts';
 import type {QuestionAnswer} from '../summary/answer.types.ts';
 import {answersOf} from '../summary/answers.ts';
+import {otherPingsText} from '../summary/pings.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
 
 export function answerList(result: Result): List {
@@ -25,7 +26,7 @@ export function answerList(result: Result): List {
 /** The engineer's section with the figures behind an answer. */
 function sectionOf(id: QuestionAnswer['id'], {answers, consequences}: Result): string {
 	if (id === 'latency') {
-		return answers.latency?.idle === null ? 'findings' : 'latency';
+		return (answers.latency?.idle ?? null) === null ? 'findings' : 'latency';
 	}
 	return consequences.length === 0 ? 'findings' : 'costs';
 }
@@ -38,10 +39,17 @@ export const termsText = (result: Result): string | null =>
 
 /** Says whether the answers are forecast, simulated or run in the lab, and what was measured on hardware. */
 export function evidenceText(result: Result): string {
-	const isPinged = result.latency?.parts.some(({basis}) => basis === 'pinged') === true;
-	const hardware = isPinged
-		? 'Only the ping was measured on hardware.'
-		: 'Nothing was measured on hardware.';
+	const {latency, storageLatency} = result;
+	const isPinged =
+		latency?.otherPings !== undefined ||
+		latency?.parts.some(({basis}) => basis === 'pinged') === true ||
+		storageLatency?.isPinged === true;
+	const hardware = [
+		isPinged ? 'Only the ping was measured on hardware.' : 'Nothing was measured on hardware.',
+		otherPingsText(result),
+	]
+		.filter(Boolean)
+		.join(' ');
 	return `The answers are ${originText(result)}. ${hardware}`;
 }
 

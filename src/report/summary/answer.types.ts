@@ -19,4 +19,4 @@ export type QuestionAnswer = {
 };
 
 /** A result, or a judgement with its network's requirements. */
-export type Judged = Decided & Pick<Result, 'answers'>;
+export type Judged = Decided & Pick<Result, 'answers' | 'storageLatency'>;

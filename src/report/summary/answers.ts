@@ -13,8 +13,10 @@ const QUESTIONS = {
 
 export function answersOf(judged: Judged): readonly QuestionAnswer[] {
 	const {latency, quorum, guests} = judged.answers;
+	const {storageLatency} = judged;
 	return [
 		latency && shown('latency', latency, latencyFacts(judged, latency)),
+		storageLatency && shown('latency', storageLatency, []),
 		quorum && shown('quorum', quorum, quorumFacts(judged, quorum)),
 		guests && shown('users', guests, guestFacts(judged)),
 	].filter(answer => answer !== undefined);

@@ -61,14 +61,14 @@ export function dependenceText(
 
 /**
  * Names the guesses of `init` that decide the verdict. Only its own run tries their other values, so a later one only asks to confirm
- * them. Those values are the worse ones, and none of them would make a design ready.
+ * them. Those values are the worse ones, so they matter only for a design that is ready, or will be after its steps.
  */
 export function decidingGuessText({
-	result: {decidingGuesses, verdict},
+	result: {decidingGuesses, verdict, afterNeededSteps},
 	network,
 }: Pick<ReportInput, 'result' | 'network'>): string | null {
 	const texts = decidingGuesses?.map(({text}) => text) ?? weightyGuesses(network);
-	if (texts.length === 0 || verdict === 'not-ready') {
+	if (texts.length === 0 || (verdict === 'not-ready' && afterNeededSteps?.blocker !== null)) {
 		return null;
 	}
 	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];

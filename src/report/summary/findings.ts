@@ -10,6 +10,8 @@ import {
 	type WithFindings,
 } from '../../judge/scoring/findings/read.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
+import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
+import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import {type VerdictFacts, standingWords} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 
@@ -48,7 +50,9 @@ export function checkTone(check: CheckResult, result?: WithFindings): Tone {
 	return gate ? 'fail' : isNoted(check) ? 'note' : 'risk';
 }
 
-type WithVerdict = WithFindings & Pick<Result, 'verdict'>;
+type WithVerdict = WithFindings &
+	Pick<Result, 'verdict'> &
+	Partial<Pick<Result, 'answers' | 'storageLatency' | 'named'>>;
 
 export const standingOf = (result: WithVerdict): Required<VerdictFacts> => ({
 	verdict: result.verdict,
@@ -58,10 +62,21 @@ export const standingOf = (result: WithVerdict): Required<VerdictFacts> => ({
 
 /** The verdict for a title or a badge. These follow the exit code, so a forecast without a flaw is `Inconclusive`. */
 export const verdictWords = (result: WithVerdict): string =>
-	standingWords({...standingOf(result), isUntested: false});
+	standingWords({...standingOf(result), isUntested: false}) +
+	(foundNoFlaw(result) ? '' : doubtClause(result));
 
 /** Words the verdict with its count, such as `Ready, with 2 risks` or `No flaw found so far`. */
-export function verdictText(result: WithVerdict): string {
+export const verdictText = (result: WithVerdict): string =>
+	countedVerdict(result) + doubtClause(result);
+
+/** Good news must not hide that nobody knows whether round trips are below 2 ms. */
+function doubtClause(result: WithVerdict): string {
+	const isGoodNews = result.verdict.startsWith('ready') || foundNoFlaw(result);
+	const isOpen = isLatencyUnknown(result) && !missesTwoMs(result) && result.named !== true;
+	return isGoodNews && isOpen ? `; ${TARGET_RTT_MS} ms not shown` : '';
+}
+
+function countedVerdict(result: WithVerdict): string {
 	const {length} = toActOn(result);
 	const standing = standingOf(result);
 	const words = standingWords(standing);

@@ -16,7 +16,7 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 	}
 	const isPinged = judged.latency?.parts.some(({kind}) => kind === 'ping') === true;
 	return [
-		{label: 'Idle', text: rangeText(idle) + (isPinged ? '; a ping counts with its p99' : '')},
+		{label: 'Idle', text: isPinged ? pingedText(idle) : rangeText(idle)},
 		{label: 'One failure', text: failureText(answer)},
 		{label: 'Under load', text: loadedText(loaded)},
 		...(links.some(({use}) => use !== 'active') ? links.map(linkFact) : []),
@@ -61,6 +61,10 @@ function rangeText({lowMs, typicalMs, highMs}: Range): string {
 	// A range without an upper end has no typical figure, since what is unknown would count as nothing.
 	return range === typical || highMs === null ? range : `${range}, typically ${typical}`;
 }
+
+/** The typical figure of a pinged path is its p99, which is not what a reply typically takes. */
+const pingedText = ({lowMs, highMs}: Range): string =>
+	`${formatRoundTrips(lowMs, highMs)}; a ping counts with its p99`;
 
 /** A failure can leave corosync a detour on its link, or bring it onto another link. */
 function failureText(answer: LatencyAnswer): string {

@@ -9,7 +9,7 @@ import {
 	othersPause,
 	roughTime,
 } from '../../judge/impact/interruption-text.ts';
-import {splitsQuorum} from '../../judge/scoring/answers/quorum.ts';
+import {splitsQuorum, waitsForFence} from '../../judge/scoring/answers/quorum.ts';
 
 /** What the table's last column is about: the guests, or in a design without any, its storage or its shared addresses. */
 export type Subject = {readonly aspect: Aspect; readonly title: string; readonly guests: number};
@@ -34,6 +34,9 @@ export function quorumEffect(rows: readonly Row[]): string {
 	}
 	if (lost.some(splitsQuorum)) {
 		return 'split brain';
+	}
+	if (lost.every(waitsForFence)) {
+		return 'split, no takeover';
 	}
 	return lost.some(({resetsNodes}) => resetsNodes) ? 'lost, nodes reset' : 'lost';
 }

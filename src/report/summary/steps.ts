@@ -150,23 +150,28 @@ function benefitText(result: Result, {need, drawback, findings}: NextStep): stri
 		: null;
 }
 
-function outcomeOf({afterNeededSteps}: Result): readonly string[] {
-	if (afterNeededSteps === undefined) {
+function outcomeOf({afterNeededSteps: after, engine}: Result): readonly string[] {
+	if (after === undefined) {
 		return [];
 	}
-	const {blocker, isUncertain, risks, missesTwoMs} = afterNeededSteps;
-	if (isUncertain === true) {
-		return [`That may not be enough, so prove it again: ${blocker}`];
+	if (after.isUncertain === true) {
+		return [`That may not be enough, so prove it again: ${after.blocker}`];
 	}
-	if (blocker !== null) {
-		return [`That is not enough: ${blocker}`];
+	if (after.blocker !== null) {
+		return [`That is not enough: ${after.blocker}`];
 	}
-	if (missesTwoMs === true) {
-		return [`Then it is ready, but misses ${TARGET_RTT_MS} ms.`];
+	if (after.evidence === 'simulated') {
+		const risks = after.risks === 0 ? '' : ', and the other risks are yours to decide';
+		return [`Then it is ready${twoMsClause(after) ?? risks}.`];
 	}
-	return [
-		risks === 0
-			? 'Then it is ready.'
-			: 'Then it is ready, and the other risks are yours to decide.',
-	];
+	const caveat =
+		engine.kind === 'static' ? '' : ' The steps were only forecast, so prove it again.';
+	return [`Then it has no fatal flaw by the forecast${twoMsClause(after) ?? ''}.${caveat}`];
+}
+
+function twoMsClause(after: NonNullable<Result['afterNeededSteps']>): string | null {
+	if (after.missesTwoMs === true) {
+		return `, but misses ${TARGET_RTT_MS} ms`;
+	}
+	return after.isLatencyUnknown === true ? `, but ${TARGET_RTT_MS} ms is not shown` : null;
 }

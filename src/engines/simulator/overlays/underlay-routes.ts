@@ -1,6 +1,7 @@
 /** The routes of a tunnel's packets. A mesh changes its mind far more often than the cables beneath do, so those routes are kept. */
 import type {Overlay} from '../../../model/network/network.types.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
+import {pieceBytesMax} from '../../../model/overlays/index.ts';
 import {memberOf} from '../../../model/overlays/_common.ts';
 import type {FabricDevice} from '../net/fabric.types.ts';
 import {BARE, type Around, type RouteNode} from '../net/frames.ts';
@@ -71,6 +72,7 @@ function wrap(overlay: Overlay, from: FabricDevice, around: Around): Around {
 		pieceBytesMax: Math.min(
 			around.pieceBytesMax + overlay.overheadBytes,
 			overlay.splitsLargePackets ? (underlay?.mtuBytes ?? Infinity) : Infinity,
+			pieceBytesMax(overlay),
 		),
 	};
 }

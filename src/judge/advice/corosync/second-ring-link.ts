@@ -9,6 +9,7 @@ import {lookupOf, memberIds, portOf, segmentAt} from '../../../model/network/que
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
 import {dedicatedLinks} from './_dedicated-link.ts';
 import {hasKnet, preferLink, speakKnet} from './_knet.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
@@ -28,6 +29,9 @@ export const secondRingLink: Change = {
 		const isNeeded = problem.hits.length > 0;
 		const needsKnet = lacksKnet(design);
 		if (cluster === null || (!isNeeded && needsKnet) || cluster.rings.length > LINKS_MAX) {
+			return [];
+		}
+		if (lacksTunnel(design.network)) {
 			return [];
 		}
 		const used = cluster.rings.flatMap(({addresses}) => addresses.map(({port}) => port));

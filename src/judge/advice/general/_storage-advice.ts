@@ -63,6 +63,9 @@ function storageHostAdvice({network, rows, part, stores}: Harm): string | null {
 	if (guest !== undefined) {
 		return `Keep the guests’ disks on ${onNodes}, or move ${guest.machine} to a server outside the cluster. ${DATA_MOVES}`;
 	}
+	if (network.workload.gluster.some(({bricks}) => bricks.length === 2)) {
+		return `Give ${stores} an arbiter brick on a third server, and set \`cluster.quorum-type auto\`.`;
+	}
 	const arrays = arraysOf(network);
 	if (arrays.some(({mirror}) => mirror !== null)) {
 		return null;

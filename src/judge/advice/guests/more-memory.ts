@@ -8,6 +8,8 @@ import type {Change} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
 const GIB = 2 ** 30;
+const MODULE_GIB = 32;
+const HEADROOM = 1.1;
 
 /** Gives each node enough memory for its own guests and for those that a failover brings to it. */
 export const moreMemory: Change = {
@@ -17,7 +19,9 @@ export const moreMemory: Change = {
 		const needs = [ownLoads(network), ...loadsAfter(network, hits)]
 			.flatMap(loads => [...loads])
 			.filter(([server, bytes]) => bytes > (memory.get(server)?.totalBytes ?? Infinity));
-		const sizeGiB = orderableGiB(Math.max(0, ...needs.map(([, bytes]) => bytes)));
+		const needGiB = Math.ceil(Math.max(0, ...needs.map(([, bytes]) => bytes / GIB)));
+		const sizeGiB = orderableGiB(needGiB);
+		const need = sizeGiB > needGiB ? `; a node needs ${needGiB} GiB` : '';
 		const lacking = new Set(needs.map(([server]) => server));
 		const sizes = new Set([...lacking].map(server => memory.get(server)?.totalBytes));
 		// Where the HA manager puts a guest depends on what else runs, so equal nodes stay equal.
@@ -35,7 +39,7 @@ export const moreMemory: Change = {
 			: [
 					repair({
 						id: `more-memory:${sizeGiB}GiB`,
-						title: `Raise the memory to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}.`,
+						title: `Raise the memory to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}${need}.`,
 						purchase: {memoryGiB},
 						change: draft =>
 							servers.forEach(([server]) =>
@@ -89,8 +93,9 @@ function loadsAfter(
 		});
 }
 
-/** 2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB. */
-function orderableGiB(bytes: number): number {
-	const power = 2 ** Math.max(1, Math.floor(Math.log2(Math.max(1, bytes / GIB))));
-	return [power, 1.5 * power].find(size => size * GIB >= bytes) ?? 2 * power;
+/** 2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB, or fewer modules of 32 GiB if those leave some room for the guessed overhead. */
+function orderableGiB(needGiB: number): number {
+	const power = 2 ** Math.max(1, Math.floor(Math.log2(Math.max(1, needGiB))));
+	const usualGiB = [power, 1.5 * power].find(size => size >= needGiB) ?? 2 * power;
+	return Math.min(usualGiB, MODULE_GIB * Math.ceil((HEADROOM * needGiB) / MODULE_GIB));
 }

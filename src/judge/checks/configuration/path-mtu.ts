@@ -6,7 +6,7 @@ import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {distinctStorageDetours, storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
-import {carriedBytesMax} from '../../../model/overlays/index.ts';
+import {carriedBytesMax, pieceBytesMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 
@@ -112,7 +112,10 @@ function tunnelWays(network: Network): readonly PacketPath[] {
 				: [
 						{
 							title: `The tunnel of ${overlay.id} from ${a} to ${b}`,
-							sentBytes: overlay.innerMtuBytes + overlay.overheadBytes,
+							sentBytes: Math.min(
+								overlay.innerMtuBytes + overlay.overheadBytes,
+								pieceBytesMax(overlay),
+							),
 							passesBytes: pathFigures(network, path).mtuBytes,
 							splits: overlay.splitsLargePackets && losesNoSize(network, path),
 							carriesStorage: false,

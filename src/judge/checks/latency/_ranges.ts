@@ -9,7 +9,7 @@ import type {DelayPart, DelayRange, Ping} from '../../../model/network/delays/de
 import {ADD_THE_LINK} from '../_words.ts';
 import {MISSING_LINK, withOpenPath} from '../../../model/network/delays/open-path.ts';
 import {crossingsOn} from '../../../model/network/delays/crossings.ts';
-import {settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
+import {type SettlingPing, settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
@@ -138,7 +138,7 @@ export function decidingText(budget: Budget): string {
 /** Says what settles an open round trip: a key of the design where one is missing, and the ping that is enough. */
 export function settlingText(network: Network, budget: PairBudget): string {
 	const {from, to} = budget;
-	const found = settlingPingOf(network, budget);
+	const found = pingFor(network, budget);
 	const part = decidingPart(budget);
 	if (part === MISSING_LINK) {
 		return ADD_THE_LINK;
@@ -154,6 +154,28 @@ export function settlingText(network: Network, budget: PairBudget): string {
 	}
 	const ping = `\`${found.command}\` on ${found.on}, and give its output to \`${found.reader}\``;
 	return lacksKey ? `Give ${keys}, or run ${ping}.` : pingText(network, budget, ping);
+}
+
+const pingFor = (network: Network, budget: PairBudget): SettlingPing | null =>
+	settlingPingOf(network, budget) ?? pingOverSameLines(network, budget);
+
+/** No ping takes a detour while nothing has failed, but another corosync link may cross the same lines between the sites. */
+function pingOverSameLines(network: Network, {from, to, path}: PairBudget): SettlingPing | null {
+	const linesOf = (one: Path): string =>
+		String(
+			crossingsOn(network, one)
+				.flatMap(({cables}) => cables.map(({id}) => id))
+				.sort(),
+		);
+	const lines = linesOf(path);
+	const [ping = null] = (lines === '' ? [] : (network.cluster?.rings ?? []))
+		.flatMap(ring => linkBudgets(network)(ring))
+		.filter(other =>
+			[from, to].every(({device}) => [other.from.device, other.to.device].includes(device)),
+		)
+		.filter(other => other.pings.length === 0 && linesOf(other.path) === lines)
+		.flatMap(other => settlingPingOf(network, other) ?? []);
+	return ping;
 }
 
 const pingText = (network: Network, budget: PairBudget, ping: string): string =>

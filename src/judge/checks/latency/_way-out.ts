@@ -1,5 +1,8 @@
 /** What would make idle round trips fast enough, or that nothing at these places can. Every miss has such a sentence. */
 import {crossesInternet} from '../../../model/network/delays/crossings.ts';
+import {pingOn} from '../../../model/network/delays/pinged.ts';
+import {settlingPingOf} from '../../../model/network/delays/settling-ping.ts';
+import {overlayOf} from '../../../model/network/queries/lookup.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {blamedDistance, cableAdvice, distanceAdvice, goalText} from './_distance-advice.ts';
@@ -60,14 +63,32 @@ function belowTwoMs(network: Network): WayOut {
 	return {
 		clause: isAtHoster(network)
 			? 'rent the nodes at one site, or at sites in one town'
-			: `keep all nodes at one site, or get a faster line between ${where ?? 'them'}`,
+			: `keep all nodes ${network.sites.length > 1 ? 'at one site' : 'close together'}, or get a faster line between ${where ?? 'them'}`,
 	};
 }
 
 function withinSite(network: Network): WayOut {
-	const hasSlowReplies = ringBudgets(network).some(({slowReplies}) => slowReplies !== null);
-	const sentences = cableAdvice(network) ?? (hasSlowReplies ? SLOW_REPLIES_ADVICE : null);
+	const spiky = ringBudgets(network).find(({slowReplies}) => slowReplies !== null);
+	const sentences =
+		cableAdvice(network) ??
+		(spiky === undefined ? null : (pingBeneathText(network, spiky) ?? SLOW_REPLIES_ADVICE));
 	return sentences === null ? {clause: shorterPathText(network)} : {sentences};
+}
+
+/** A ping through a tunnel does not show whether the tunnel delays its slow replies, or the network beneath it. */
+function pingBeneathText(network: Network, {from, to, path}: PairBudget): string | null {
+	const [tunnel, ...others] = path.steps.filter(step => step.kind === 'tunnel');
+	if (tunnel === undefined || others.length > 0 || pingOn(network, tunnel.path) !== undefined) {
+		return null;
+	}
+	const {members} = overlayOf(network, tunnel.overlay);
+	const address = members.find(({device}) => device === to.device)?.underlayAddress ?? '';
+	const ping = settlingPingOf(network, {from, to: {...to, address}, path: tunnel.path});
+	return (
+		ping &&
+		'Find out whether the tunnel or the network beneath it delays the slow replies. ' +
+			`Run \`${ping.command}\` on ${ping.on}, and give its output to \`${ping.reader}\`.`
+	);
 }
 
 function shorterPathText(network: Network): string {
@@ -93,7 +114,9 @@ function detourText(network: Network, {path, parts, pings}: PairBudget): string 
 		return 'give each pair of nodes a direct tunnel, so that none is relayed';
 	}
 	const isTunnelSlowest = largest(parts, ({typicalMs}) => typicalMs)?.kind === 'tunnel';
-	return isTunnelSlowest || (tunnels > 0 && pings.length > 0)
-		? 'run corosync beside the tunnel, or the tunnel on faster machines'
-		: null;
+	const beside = 'run corosync beside the tunnel, or the tunnel on faster machines';
+	if (tunnels > 0 && pings.length > 0) {
+		return `ping beneath the tunnel too; if that is fast, ${beside}`;
+	}
+	return isTunnelSlowest ? beside : null;
 }

@@ -6,6 +6,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {startsOf, type Start} from './_formation.ts';
 import {CANNOT_START, evidenceOf, failed, NO_CLUSTER, passed} from '../_outcome.ts';
+import {ADD_A_TUNNEL, lacksTunnel} from '../_missing-tunnel.ts';
 import {unusedTunnelAdvice} from '../_unused-tunnel.ts';
 import {causeOf, type ReachCause} from '../_reach-causes.ts';
 import {roundedMs} from '../_words.ts';
@@ -119,6 +120,6 @@ function explain(network: Network): Readonly<Record<'cause' | 'reason' | 'remedy
 		: {
 				cause: cause.kind,
 				reason: cause.sentence,
-				remedy: unusedTunnelAdvice(network) ?? cause.remedy,
+				remedy: lacksTunnel(network) ? ADD_A_TUNNEL : (unusedTunnelAdvice(network) ?? cause.remedy),
 			};
 }

@@ -7,6 +7,7 @@ import type {Check} from '../check.types.ts';
 import {observationsOf} from '../../impact/observed/fault.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
 import {roundedMs, testsText} from '../_words.ts';
+import {tunnelWithGroup} from './_lost-group.ts';
 import {switches} from '../_switches.ts';
 
 const TEXT = {
@@ -17,6 +18,9 @@ const TEXT = {
 		`After the repair in ${tests}, the cluster did not re-form within ${formatDurationMs(watchedMs)}`,
 	tunnels: (longestMs: number) =>
 		`; a tunnel may need ${formatDurationMs(longestMs)} to recover once its peer is back`,
+	lostGroup: (id: string) =>
+		`If ${id} restarts before the token times out, corosync does not join its multicast group on the new interface.`,
+	useUnicast: 'Set `transport: udpu`, or keep the token shorter than a restart of the tunnel.',
 	cutShort: (tests: string) => `The wait after the repair was too short to tell in ${tests}`,
 	waitLonger: 'Run these scenarios with `recovery: full`, or in the simulator.',
 	findCause:
@@ -64,13 +68,16 @@ export const comesTogetherAgain: Check = {
 			};
 		}
 		const watchedMs = Math.min(...apart.map(({timeline, fault}) => timeline.toMs - fault.toMs));
+		const reason = TEXT.apart(testsText(apart.map(({run}) => run)), watchedMs);
+		const tunnel = tunnelWithGroup(network);
+		if (tunnel !== undefined && watchedMs > reconnectMsMax(network, tunnel)) {
+			const texts = {reason: `${reason}. ${TEXT.lostGroup(tunnel.id)}`, remedy: TEXT.useUnicast};
+			return failed(evidence, texts, values);
+		}
 		return failed(
 			evidence,
 			{
-				reason: `${TEXT.apart(
-					testsText(apart.map(({run}) => run)),
-					watchedMs,
-				)}${becauseOfTunnels(network)}.`,
+				reason: `${reason}${becauseOfTunnels(network)}.`,
 				remedy: tunnelRecoveryMs(network) > 0 ? TEXT.remedy : TEXT.findCause,
 			},
 			values,

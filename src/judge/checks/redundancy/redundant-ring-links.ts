@@ -9,6 +9,7 @@ import {isRented} from '../../../model/network/queries/rented.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {Check} from '../check.types.ts';
+import {inSentence} from '../../impact/failure-names.ts';
 import {asNote} from '../_breach.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';
@@ -18,11 +19,11 @@ import {figures} from '../_figures.ts';
 const TEXT = {
 	oneLink: 'Corosync has only one link, so one fault on it can cut nodes off.',
 	tooFew: (parts: readonly string[]) =>
-		`Corosync has only one link, which depends on ${listed(parts)}.`,
+		`Corosync has only one link, which depends on ${listed(parts.map(inSentence))}.`,
 	oneSetting:
 		'Corosync’s only link has a path around each cable and switch, but none around a wrong address, VLAN or firewall rule.',
 	shared: (links: number, parts: readonly string[]) =>
-		`${links === 2 ? 'Both' : `All ${links}`} corosync links depend on ${listed(parts)}.`,
+		`${links === 2 ? 'Both' : `All ${links}`} corosync links depend on ${listed(parts.map(inSentence))}.`,
 	oneWorks: (links: number) => `Only one of corosync’s ${links} links connects all nodes.`,
 	samePort: (links: number, {port, nodes}: SharedPort) =>
 		`${links === 2 ? 'Both' : `All ${links}`} corosync links use the ${port.over?.kind === 'bond' ? 'bond' : 'NIC'} ${port.name} of ${listed(nodes)}, ` +

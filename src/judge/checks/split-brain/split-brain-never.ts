@@ -4,7 +4,7 @@ import type {Overlap} from '../../../engines/interface/quorum-time.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {awaitsFence, isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {sharesAnything} from '../../impact/votes.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
@@ -47,7 +47,7 @@ export const splitBrainNever: Check = {
 			return NO_CLUSTER;
 		}
 		const runs = input.runs.filter(({events}) => events.length > 0);
-		const overlaps = overlapsIn(input.network, runs);
+		const overlaps = awaitsFence(cluster) ? [] : overlapsIn(input.network, runs);
 		const [worst] = overlaps;
 		const found =
 			worst === undefined
@@ -115,7 +115,7 @@ function namesOf(cluster: Cluster | null, nodeids: readonly number[]): readonly 
 function againstSplitBrain(cluster: Cluster | null): string {
 	if (cluster?.quorum.twoNode === true) {
 		return isFencedFirst(cluster)
-			? 'Add a QDevice in place of `two_node`, or give one node a head start in fencing (`pcmk_delay_base`) and corosync a second link.'
+			? 'Add a QDevice in place of `two_node`: a watchdog alone cannot tell which side has to stop.'
 			: 'Disable two_node: add a third vote, or fencing that reliably reaches the other node.';
 	}
 	if (

@@ -3,9 +3,15 @@ import {withOtherSeeds} from '../../scoring/seeds.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {planRuns} from '../../../engines/scenario/plan.ts';
-import {jobsOf, repeater} from '../../../engines/scenario/isolated.ts';
+import {
+	jobsOf,
+	repeater,
+	type RunJob,
+	type ScenarioJob,
+} from '../../../engines/scenario/isolated.ts';
 import {judge, type Judgement} from '../../scoring/judge.ts';
-import {createSimulator} from '../../../engines/simulator/simulator.ts';
+import {isSimulated} from '../../../engines/simulator/lacks.ts';
+import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import {type GuestOutage, guestOutagesOf} from '../../impact/guest-outages.ts';
 import {costsOf} from '../../impact/table.ts';
 import {loadDefaultSuite} from '../../../engines/scenario/suite.ts';
@@ -22,20 +28,39 @@ export function proofFrom(network: Network, runs: readonly ScenarioRun[]): Proof
 }
 
 export async function proveNetwork(network: Network, seed: number): Promise<ProofForSearch> {
-	const engine = createSimulator({network, seed, onProgress: () => undefined});
-	if ((await engine.lacks()).some(({isPartial}) => isPartial !== true)) {
-		// What the simulator cannot do is no reason against a design: the checks that need runs stay unknown.
-		return proofFrom(network, []);
+	return proofFrom(network, await runSuite(network, {seed, run: simulatorFor(network)}));
+}
+
+type SuiteOptions = {
+	readonly seed: number;
+	/** Gets all scenarios at once if `isParallel` is set, and else one after the other. */
+	readonly run: RunJob;
+	readonly isParallel?: boolean;
+	readonly every?: boolean;
+};
+
+/** Runs nothing where corosync refuses its configuration, or the simulator lacks a feature. The checks that need runs then stay unknown. */
+export async function runSuite(
+	network: Network,
+	{seed, run, isParallel = false, every = false}: SuiteOptions,
+): Promise<readonly ScenarioRun[]> {
+	const starts = network.cluster === null || quorumConfigOf(network.cluster).ok;
+	if (!starts || !isSimulated(network)) {
+		return [];
 	}
+	const each = every ? 'every' : 'one-of-each-kind';
 	const jobs = jobsOf(
-		planRuns(loadDefaultSuite(predictedHarm(network)), {network, seed, each: 'one-of-each-kind'}),
+		planRuns(loadDefaultSuite(predictedHarm(network)), {network, seed, each}),
 		seed,
 	);
-	const run = simulatorFor(network);
+	const runs = isParallel ? await Promise.all(jobs.map(job => run(job))) : await inTurn(jobs, run);
+	return withOtherSeeds({network, runs}, {seed, rerun: repeater(jobs, run)});
+}
+
+async function inTurn(jobs: readonly ScenarioJob[], run: RunJob): Promise<readonly ScenarioRun[]> {
 	const runs: ScenarioRun[] = [];
 	for (const job of jobs) {
 		runs.push(await run(job));
 	}
-	const rerun = repeater(jobs, run);
-	return proofFrom(network, await withOtherSeeds({network, runs}, {seed, rerun}));
+	return runs;
 }

@@ -21,6 +21,8 @@ import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {excuseOfUnreached, groupsOf, isGateway} from '../addresses.ts';
 import {excusedIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
+import {awaitsFence} from '../../../model/network/queries/fencing.ts';
+import {WAITS_FOR_FENCE} from '../fenced.ts';
 import {fromReplica, isCutOffAlone} from '../guests.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
@@ -165,6 +167,21 @@ function harmOfTwoHolders(
 		: {consequence: 'interrupted', lastsMs: longestMs};
 }
 
+/** What it costs that two sides had quorum. Without HA guests, no engine runs the Pacemaker that would fence one. */
+function splitLosses(
+	network: Network,
+	lastsMs: number,
+): readonly (Pick<Loss, 'consequence' | 'text' | 'lastsMs'> & Partial<Loss>)[] {
+	if (awaitsFence(network.cluster)) {
+		return movedGuests(network).length === 0 ? [] : [{...WAITS_FOR_FENCE, lastsMs: null}];
+	}
+	const text = `two partitions had quorum at once for ${formatDurationMs(lastsMs)}`;
+	const split = {cause: 'split-brain', text, lastsMs} as const;
+	return sharesAnything(network)
+		? [{...split, consequence: 'corrupts'}]
+		: [{...split, consequence: 'frozen', excuse: 'never-promised'}];
+}
+
 function management(network: Network, observation: ObservedFault, within: Span): readonly Loss[] {
 	const {timeline, settled, quorate, fault, domain} = observation;
 	if (timeline.nodes.length === 0) {
@@ -178,19 +195,7 @@ function management(network: Network, observation: ObservedFault, within: Span):
 	} as const;
 	const apartMs = longestMsOf(lastingSplits(network, observation.run, within));
 	if (apartMs > 0) {
-		const text = `two partitions had quorum at once for ${formatDurationMs(apartMs)}`;
-		return sharesAnything(network)
-			? [{...common, consequence: 'corrupts', cause: 'split-brain', text, lastsMs: apartMs}]
-			: [
-					{
-						...common,
-						excuse: 'never-promised',
-						consequence: 'frozen',
-						cause: 'split-brain',
-						text,
-						lastsMs: apartMs,
-					},
-				];
+		return splitLosses(network, apartMs).map(loss => ({...common, ...loss}));
 	}
 	// Storage that keeps electing also runs the wait into its timeout.
 	const hasChanged = timeline.nodes.some(({spans}) => clip(spans, within).length > 1);

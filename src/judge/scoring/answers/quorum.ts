@@ -3,6 +3,7 @@ import {hasCheck} from '../../../model/network/check-ids.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';
+import {WAITS_FOR_FENCE} from '../../impact/fenced.ts';
 import {isFatal} from '../findings/draft.ts';
 import {LINK_GAP} from '../findings/of-gaps.ts';
 import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';
@@ -156,8 +157,12 @@ function denialSentence(judged: Judged, {lost, behind}: Found): string | null {
 	return denial === undefined || open.some(isAsGrave) ? null : notAssured(denial);
 }
 
-/** Whether both sides of a partition keep quorum. */
-export const splitsQuorum = (row: Row): boolean => row.cause === 'split-brain' && losesQuorum(row);
+/** Whether both sides of a partition keep quorum, and go on running. */
+export const splitsQuorum = (row: Row): boolean =>
+	row.cause === 'split-brain' && losesQuorum(row) && row.resetsNodes !== true;
+
+export const waitsForFence = ({cells}: Row): boolean =>
+	cells.some(({aspect, text}) => aspect === 'management' && text === WAITS_FOR_FENCE.text);
 
 function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
 	const {consequences: all} = judged;
@@ -170,7 +175,7 @@ function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
 	if (parts.length === 0) {
 		const start = `a ${failuresText([first, ...others], all)}`;
 		return tolerated === null
-			? `Not reached in ${start}.`
+			? `No quorum in ${start}.`
 			: `Survives any single failure, but not ${start}${tolerated}.`;
 	}
 	const names = decidingParts(parts, all, lost);
@@ -179,6 +184,12 @@ function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
 	}
 	if (parts.every(splitsQuorum)) {
 		return `Both sides keep quorum if ${names} fails.`;
+	}
+	if (parts.every(waitsForFence)) {
+		return `Both sides keep quorum if ${names} fails, but neither can fence the other and take over.`;
+	}
+	if (parts.every(({isQuorumIgnored}) => isQuorumIgnored === true)) {
+		return `Lost if ${names} fails, which Pacemaker is set to ignore.`;
 	}
 	const nodes = all.filter(({part}) => part === 'node');
 	const needed = nodes.filter(row => parts.includes(row) && row.cause === 'votes');

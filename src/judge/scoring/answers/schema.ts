@@ -107,6 +107,18 @@ export const answersSchema = z
 	})
 	.describe('The three answers. Latency and quorum are asked of a corosync cluster only.');
 
+export const storageLatencySchema = z
+	.object({
+		...answer,
+		isPinged: z.literal(true).describe('A ping was used for one of its paths.').optional(),
+		settling: z
+			.string()
+			.describe('The ping, or the key of the design, that settles an unknown answer.')
+			.optional(),
+	})
+	.describe('Without corosync: is the round trip that the storage’s writes wait for below 2 ms?');
+
+export type StorageLatency = DeepReadonly<z.infer<typeof storageLatencySchema>>;
 export type Answers = DeepReadonly<z.infer<typeof answersSchema>>;
 export type LatencyAnswer = NonNullable<Answers['latency']>;
 export type QuorumAnswer = NonNullable<Answers['quorum']>;

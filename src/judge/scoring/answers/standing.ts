@@ -12,6 +12,7 @@ import {
 	type WithFindings,
 } from '../findings/read.ts';
 import {STATES} from '../findings/schema.ts';
+import type {Result} from '../result.types.ts';
 import type {Answer} from './schema.ts';
 
 type Question = Finding['questions'][number];
@@ -28,6 +29,13 @@ export const findingsOn = (judged: WithFindings, question: Question): readonly F
 
 export const isUnformed = ({checks}: Pick<WithFindings, 'checks'>): boolean =>
 	checks.some(({id, status}) => id === 'cluster-forms' && status === 'fail');
+
+/** Whether nothing shows on which side of 2 ms the round trips lie. */
+export const isLatencyUnknown = ({
+	answers,
+	storageLatency,
+}: Partial<Pick<Result, 'answers' | 'storageLatency'>>): boolean =>
+	(answers?.latency ?? storageLatency)?.state === 'unknown';
 
 /**
  * Decides an answer by the first line that applies. `state` is what its figures and failures give by themselves.

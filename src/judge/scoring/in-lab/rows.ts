@@ -35,13 +35,23 @@ export function labRows(network: Network, inLab: LabRuns, context: Context): rea
 		];
 		return {
 			id,
-			text: sentences.filter(Boolean).join(' '),
+			text: rowText(network, {id, seen}, sentences.filter(Boolean).join(' ')),
 			run: run.id,
 			labMs: figureOf(seen),
 			simulatedMs: isAlike ? figureOf(modelled) : null,
 		};
 	});
 }
+
+const NO_MULTICAST = 'Not needed: this corosync sends none.';
+
+/** Blocking multicast tests nothing where none is sent. A cluster that did not form is reported all the same. */
+const rowText = (
+	{cluster}: Network,
+	{id, seen}: {readonly id: LabRow['id']; readonly seen: Seen},
+	text: string,
+): string =>
+	id === 'multicast' && cluster?.transport !== 'udp' && seen.ms !== null ? NO_MULTICAST : text;
 
 function assumptionsText({tunnelMs = 0}: Seen, context: Context): string {
 	const ofTunnel = tunnelMs > 0 ? [`${millisecondsText(tunnelMs)} for the tunnel`] : [];

@@ -68,6 +68,10 @@ const ANSWERED: readonly (readonly [question: RegExp, isAnswered: (asked: Asked)
 		/^How long are the cables between the rooms\? (\S+) is assumed/,
 		({spec, assumed}) => (spec.cables?.['line1']?.length ?? assumed) !== assumed,
 	],
+	[
+		/^How many disks does each node give to Ceph\? Two/,
+		({network}) => network.workload.ceph?.osdHosts.every(({osds}) => osds !== 2) === true,
+	],
 	[/^What joins the two sites\? A fibre/, ({spec}) => spec.cables?.['line1'] === undefined],
 	[
 		/^Does plain Ethernet reach every node/,

@@ -97,19 +97,28 @@ function purposeOf(
 	}
 	const siteOf = new Map(devices.map(({id, site}) => [id, site]));
 	const sites = new Set(cluster?.members.map(({device}) => siteOf.get(device) ?? null));
-	const isHa = isHaManaged(cluster);
+	const isHa = isHaManaged(spec, cluster);
 	if (sites.size > 1) {
 		return isHa
 			? {purpose: 'two-sites-ha', why: 'HA guests run at several sites'}
 			: {purpose: 'two-sites', why: 'nodes are at several sites'};
 	}
 	return isHa
-		? {purpose: 'company-ha', why: 'guests are HA-managed'}
+		? {purpose: 'company-ha', why: whyHa(spec)}
 		: {purpose: 'company', why: 'guests are not HA-managed'};
 }
 
-const isHaManaged = (cluster: Cluster | null): boolean =>
-	cluster?.haFencing === true || fenceAgentOf(cluster) !== null;
+/** Pacemaker moves its guests even where it fences nobody. */
+function isHaManaged({services = {}}: Compilation['spec'], cluster: Cluster | null): boolean {
+	const hasHaGuests = Object.values(services).some(({highlyAvailable}) => highlyAvailable === true);
+	const isPacemaker = (cluster?.fencing ?? null) !== null;
+	return (
+		cluster?.haFencing === true || fenceAgentOf(cluster) !== null || (isPacemaker && hasHaGuests)
+	);
+}
+
+const whyHa = ({services = {}}: Compilation['spec']): string =>
+	Object.keys(services).length === 0 ? 'the cluster fences its nodes' : 'guests are HA-managed';
 
 function checkAccepted(compilation: Compilation, failureDomains: readonly FailureDomain[]): void {
 	const known = failureDomains.map(({id}) => id);

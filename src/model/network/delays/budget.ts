@@ -1,13 +1,23 @@
 /** Splits a round trip into its parts, each with its range and with what that rests on. */
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf, sum} from '../../../core/lists.ts';
-import {oneOrMany} from '../../../core/text.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
 import type {Network, Requirement} from '../network.types.ts';
 import type {Path} from '../queries/path.types.ts';
+import {isBelowTarget} from '../two-ms.ts';
 import {type Hop, hopsOf, ownCrossings} from './crossings.ts';
 import type {DelayPart, DelayRange, Ping} from './delays.types.ts';
 import {distanceParts, lightMsOn, lightParts} from './distance-parts.ts';
-import {pingOn, pingRange, setAsideOn, slowRepliesText, topMs, whereOf} from './pinged.ts';
+import {
+	pingOn,
+	pingRange,
+	pingsAlong,
+	setAsideOn,
+	slowRepliesText,
+	topMs,
+	tunnelsOf,
+	whereOf,
+} from './pinged.ts';
 import {totalOf} from './ranges.ts';
 
 export type Budget = DelayRange & {
@@ -22,11 +32,12 @@ export type Budget = DelayRange & {
 export function budgetOf(network: Network, there: Path, back: Path = there): Budget {
 	const out = partsOn(network, there);
 	const both = [...out, ...(back === there ? out : partsOn(network, back))];
-	const parts = [...groupBy(both, ({id}) => id).values()].map(same => ({
+	const own = [...groupBy(both, ({id}) => id).values()].map(same => ({
 		...same[0],
 		...totalOf(same, 1 / 2),
 	}));
 	const pings = pingsOn(network, there);
+	const parts = pings.length > 0 ? own : [...own, ...slowPingParts(network, there, own)];
 	const [slowReplies = null] = pings.flatMap(ping => slowRepliesText(ping) ?? []);
 	return {...totalOf(parts), parts, pings, slowReplies};
 }
@@ -136,3 +147,26 @@ function setAsideParts(pings: readonly Ping[], {highMs}: DelayRange): readonly D
 			]
 		: [];
 }
+
+const SLOW_PING = 'slow-ping-through-tunnel';
+
+/** A slow ping through a tunnel does not say whether the tunnel or its cables were slow. So other paths on those cables may be as slow. */
+function slowPingParts(
+	network: Network,
+	path: Path,
+	own: readonly DelayPart[],
+): readonly DelayPart[] {
+	const [ping] = pingsAlong(network, path, network.delays.pings)
+		.filter(one => !isBelowTarget(topMs(one)) && tunnelsOf(one).length > 0)
+		.toSorted((a, b) => topMs(b) - topMs(a));
+	const slowerMs = ping === undefined ? 0 : topMs(ping) - (totalOf(own).highMs ?? Infinity);
+	if (ping === undefined || slowerMs <= 0) {
+		return [];
+	}
+	const title = `what slowed the ping through ${joined(tunnelsOf(ping))} on the same cables`;
+	const range = {lowMs: 0, typicalMs: 0, highMs: slowerMs};
+	return [{id: SLOW_PING, kind: 'short-ping', title, basis: 'unknown', ...range}];
+}
+
+/** Whether a path has no ping, and a slow one through a tunnel has crossed its cables. */
+export const sharesSlowPing = ({parts}: Budget): boolean => parts.some(({id}) => id === SLOW_PING);

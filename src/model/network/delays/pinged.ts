@@ -34,6 +34,13 @@ export const setAsideOn = (network: Network, path: Path): readonly Ping[] =>
  * or a tunnel, that is what the ping measured, and the cables within a site may be others.
  */
 function standingFor(network: Network, path: Path, pings: readonly Ping[]): readonly Ping[] {
+	return pingsAlong(network, path, pings).filter(({makeUps}) =>
+		makeUps.includes(makeUpOf(network, path)),
+	);
+}
+
+/** Returns the pings between a path's ends that crossed its cables, whichever tunnel they took. */
+export function pingsAlong(network: Network, path: Path, pings: readonly Ping[]): readonly Ping[] {
 	if (pings.length === 0) {
 		return [];
 	}
@@ -43,11 +50,10 @@ function standingFor(network: Network, path: Path, pings: readonly Ping[]): read
 	const all = hops.map(({cable}) => cable);
 	const isLocal = lines.length === 0 && overlaysOn(network, path).length === 0;
 	const needed = isLocal ? all : [...lines, ...all.filter(({kind}) => kind === 'uplink')];
-	const makeUp = makeUpOf(network, path);
-	return pings.filter(({ends: [first, second], isOfSites, makeUps, cables}) => {
+	return pings.filter(({ends: [first, second], isOfSites, cables}) => {
 		const [a, b] = devices.map(device => (isOfSites ? device?.site : device?.id));
 		const hasEnds = (a === first && b === second) || (a === second && b === first);
-		return hasEnds && makeUps.includes(makeUp) && needed.every(({id}) => cables.includes(id));
+		return hasEnds && needed.every(({id}) => cables.includes(id));
 	});
 }
 
@@ -95,6 +101,10 @@ export function peculiaritiesOf({delays}: Network, hops: readonly Hop[]): readon
 		])
 		.sort();
 }
+
+/** Returns the tunnels that a ping went through. */
+export const tunnelsOf = ({makeUps: [makeUp = '[[]]']}: Ping): readonly string[] =>
+	(JSON.parse(makeUp) as [tunnels: string[]])[0];
 
 /** Returns the slowest round trip that counts: the bound for the p99, or else the slowest reply. */
 export const topMs = ({p99MsMax, slowestMs}: Ping): number => p99MsMax ?? slowestMs;

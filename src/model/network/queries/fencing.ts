@@ -81,6 +81,16 @@ export function isFencedFirst(cluster: Cluster | null): boolean {
 		: fenceAgentOf(cluster) !== null;
 }
 
+/** Whether Pacemaker takes nothing over until a device confirms the fence. Two sides with quorum are then no split brain. */
+export function awaitsFence(cluster: Cluster | null): boolean {
+	const agent = fenceAgentOf(cluster);
+	return agent !== null && agent !== 'fence_watchdog';
+}
+
+/** Whether Pacemaker goes on without quorum (`no-quorum-policy: ignore`). */
+export const ignoresQuorum = (cluster: Cluster | null): boolean =>
+	cluster?.fencing?.withoutQuorum === 'ignore';
+
 /** Whether a frame from any of the place's ports gets to any of the member's. */
 function reaches(
 	network: Network,

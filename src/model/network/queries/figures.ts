@@ -3,7 +3,7 @@ import type {CableId} from '../../../core/ids.ts';
 import {minOf} from '../../../core/lists.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Impairment, Network, Overlay, PortRef} from '../network.types.ts';
-import {carriedBytesMax} from '../../overlays/index.ts';
+import {pieceBytesMax, carriedBytesMax} from '../../overlays/index.ts';
 import {paddingOf, wholeBytesMax} from '../padding.ts';
 import {cableOf, overlayOf, portOf, namesBelow} from './lookup.ts';
 import type {Path, PathStep} from './path.types.ts';
@@ -136,7 +136,8 @@ function stepMtuBytes(network: Network, step: PathStep): number {
 	if (padding !== null) {
 		return Math.min(carriedBytesMax(overlay), wholeBytesMax(padding, underneath));
 	}
-	const isCarriedInPieces = splitsLargePackets && losesNoSize(network, step.path);
+	const isCarriedInPieces =
+		splitsLargePackets && (pieceBytesMax(overlay) <= underneath || losesNoSize(network, step.path));
 	return isCarriedInPieces ? innerMtuBytes : Math.min(innerMtuBytes, underneath - overheadBytes);
 }
 

@@ -22,6 +22,7 @@ import {deviceOf, portKey, portRefsOf} from './lookup.ts';
 import {hearersOf} from './path.ts';
 import type {Removal} from './removal.ts';
 import {wayOutOf} from './routed-bridge.ts';
+import {isRoutedThroughTunnel} from './routed-users.ts';
 import {viewOf} from './view.ts';
 
 /** How the guest is reached on one server. */
@@ -201,7 +202,8 @@ function reasonOn(
 	const reasons = inside.map(router =>
 		missedPlaces(network, places, {
 			reaches: from =>
-				portRefsOf(network, router).some(own => hears(network, {from, port: own, removal})),
+				portRefsOf(network, router).some(own => hears(network, {from, port: own, removal})) ||
+				isRoutedBy(network, router, {from, port, removal}),
 			words: names => [
 				`${router} ${who} and cannot reach ${names}`,
 				`are behind ${router}, which cannot reach ${names}`,
@@ -214,9 +216,18 @@ function reasonOn(
 
 type At = Pick<Call, 'port' | 'removal'>;
 
+/** Whether users behind a tunnel get to this router's port in the guest's network. */
+const isRoutedBy = (network: Network, router: DeviceId, {from, port, removal}: Call): boolean =>
+	network.overlays.length > 0 &&
+	portRefsOf(network, router)
+		.filter(own => hearersOf(network, port, {removal, multicast: false}).has(portKey(own)))
+		.some(inside => isRoutedThroughTunnel(network, {place: from, inside, removal}));
+
 const missedFrom = (network: Network, places: readonly DeviceId[], at: At): Unreached | null =>
 	missedPlaces(network, places, {
-		reaches: from => hears(network, {...at, from}),
+		reaches: from =>
+			hears(network, {...at, from}) ||
+			isRoutedThroughTunnel(network, {place: from, inside: at.port, removal: at.removal}),
 		words: names => [`${at.port.device} cannot reach ${names}`, `cannot reach ${names}`],
 	});
 

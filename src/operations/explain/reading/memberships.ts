@@ -23,7 +23,10 @@ export function withMembers(own: readonly Observation[]): readonly Observation[]
 	return own.flatMap((observation, index) => {
 		members = STARTS.has(observation.kind) ? null : members;
 		if (observation.kind === 'membership') {
-			const complete = completed(observation, listOf(own, index), members);
+			const complete: Observation = {
+				...completed(observation, listOf(own, index), members),
+				...unknownChange(observation, members),
+			};
 			members = complete.nodes ?? members;
 			return logsSync && isStuck(own, index)
 				? [complete, {...complete, kind: 'sync-stuck'}]
@@ -85,6 +88,12 @@ function isStuck(own: readonly Observation[], index: number): boolean {
 	);
 	return isWaiting && (next?.atMs ?? later.at(-1)?.lastMs ?? atMs) - atMs > SYNC_MS_MAX;
 }
+
+const unknownChange = (
+	{left}: Observation,
+	before: Members | null,
+): Pick<Observation, 'isChangeUnknown'> =>
+	left === undefined && before === null ? {isChangeUnknown: true} : {};
 
 function completed(
 	observation: Observation,

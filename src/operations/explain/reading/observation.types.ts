@@ -13,6 +13,8 @@ export type Observation = LogEvent & {
 	readonly lastMs: number;
 	readonly count: number;
 	readonly quote: Quote;
+	/** Set for a membership whose line names no change, and before which the log has no other. */
+	readonly isChangeUnknown?: true;
 };
 
 /** What all files together hold of one boot of one node. */

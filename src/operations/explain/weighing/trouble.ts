@@ -31,7 +31,13 @@ export type Trouble = Span & {
 type Say = (times: string, list: readonly Observation[]) => string;
 
 const SAID: ReadonlyMap<LogEventKind, Say> = new Map<LogEventKind, Say>([
-	['membership', times => `A new membership of the same members was formed ${times}.`],
+	[
+		'membership',
+		(times, list) =>
+			list.some(({isChangeUnknown}) => isChangeUnknown)
+				? `A new membership was formed ${times}. The log does not show who left or joined.`
+				: `A new membership of the same members was formed ${times}.`,
+	],
 	['link-down', times => `Links of corosync went down ${times}.`],
 	['ring-faulty', times => `A ring of corosync was marked as faulty ${times}.`],
 	['retransmit', times => `Lost messages were asked for again ${times}.`],
@@ -146,7 +152,8 @@ export function troubleIn(
 	if (atMs === undefined) {
 		return null;
 	}
-	const said = [...groupBy(troubles, ({kind}) => kind)].flatMap(
+	const told = [...troubles, ...strayRetransmitsNear(troubles, log)];
+	const said = [...groupBy(told, ({kind}) => kind)].flatMap(
 		([kind, list]) => SAID.get(kind)?.(often(kind, list), list) ?? [],
 	);
 	return {
@@ -166,6 +173,23 @@ export function troubleIn(
 			atMs,
 		),
 	};
+}
+
+const STRAY_NEAR_MS = 600_000;
+
+/** Retransmits that trickle in decide nothing. Several of them around other trouble are still worth telling. */
+function strayRetransmitsNear(
+	troubles: readonly Observation[],
+	log: ClusterLog,
+): readonly Observation[] {
+	const [first] = troubles;
+	if (first === undefined || troubles.some(({kind}) => kind === 'retransmit')) {
+		return [];
+	}
+	const near = log
+		.ofKind('retransmit')
+		.filter(({what, atMs}) => what !== AT_A_JOIN && Math.abs(atMs - first.atMs) <= STRAY_NEAR_MS);
+	return near.length > 1 ? near : [];
 }
 
 /** Works out which nodes lost contact with which when links first went down. */

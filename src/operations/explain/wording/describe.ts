@@ -210,12 +210,12 @@ const WORDS: ReadonlyMap<LogEventKind, Describe> = new Map<LogEventKind, Describ
 	],
 	[
 		'membership',
-		({node, left = [], joined = []}, names) =>
+		({node, left = [], joined = [], isChangeUnknown}, names) =>
 			left.length > 0
 				? `${node} formed a membership without ${names}`
 				: joined.length > 0
 					? `${names} joined ${node}`
-					: `${node} formed the same membership again`,
+					: `${node} formed ${isChangeUnknown === true ? 'a new membership' : 'the same membership again'}`,
 	],
 	['went-silent', ({node}, names) => `${names} left ${node} without notice`],
 	[

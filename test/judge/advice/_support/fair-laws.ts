@@ -23,7 +23,7 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 	const repairs = [...needed, ...recommended].filter(
 		({number}) => result.nextSteps[number - 1]?.kind === 'repair',
 	);
-	const promise = outcome.find(text => text.startsWith('Then it is ready'));
+	const promise = outcome.find(text => text.startsWith('Then it '));
 	return {
 		'no purchase displaces a free step': !purchases.some(displacesFreeStep),
 		'a home buys nothing for an allowed failure':
@@ -52,8 +52,9 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 					({id}) => index >= 0 && hasFinding(upTo(index), id) && !hasFinding(upTo(index + 1), id),
 				);
 		}),
-		'“Then it is ready” says if 2 ms are missed':
-			promise === undefined || promise.includes('2 ms') === missesTwoMs(plan.unblocked.judgement),
+		'the outcome of the steps says if 2 ms are missed':
+			promise === undefined ||
+			promise.includes('misses 2 ms') === missesTwoMs(plan.unblocked.judgement),
 	};
 }
 

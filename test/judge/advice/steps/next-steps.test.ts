@@ -167,16 +167,14 @@ test('without HA, nothing is bought for a second corosync link', t => {
 
 test('the screen says where to stop', t => {
 	tells(t, screenOf(owner('h06')), ['Nothing more to buy.']);
-	tells(t, screenOf(owner('r09')), ['Then it is ready, and the other risks are yours to decide.']);
-	tells(t, screenOf(owner('n12')), ['That may not be enough', 'Packets above 1450 bytes']);
-	const fitting = owner('n12').replace('corosync: {', '$&totem: {knet_mtu: 1450}, ');
-	tells(t, screenOf(fitting), ['Then it is ready, but misses 2 ms.']);
+	tells(t, screenOf(owner('r09')), ['Then it has no fatal flaw by the forecast']);
+	tells(t, screenOf(owner('n12')), ['by the forecast, but misses 2 ms.']);
 	tells(t, screenOf(shippedText('gallery/company')), ['Nothing more to buy.']);
 	t.notRegex(screenOf(owner('h09')), /Nothing more to buy/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
 	tells(t, risky, ['No purchase is needed, but', 'for you to decide']);
 	t.notRegex(risky, /Nothing more to buy/);
-	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|Then it is ready/);
+	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|no fatal flaw/);
 });
 
 test('a forecast whose only risk is what it has not tested says so', t => {

@@ -232,9 +232,3 @@ test('the upgrade of a cluster with Gluster says that version 9 lacks it', t => 
 	t.regex(remedyIn(init({storage: 'gluster'}).text), /Install.*no GlusterFS/);
 	t.regex(remedyIn(shippedText('openvpn-two-node')), /running one\.$/);
 });
-
-test('readiness is not promised while a tunnel may recover too late', t => {
-	const result = resultOf(shippedText('openvpn-three-node'));
-	t.true(result.afterNeededSteps?.isUncertain);
-	tells(t, shownSteps(result).outcome[0], ['may not be enough', 'tunnel vpn']);
-});

@@ -1,0 +1,72 @@
+/** The harm that repairs do on the way: failures that cost more, and risks that are new. Both judgements are forecasts, or both proofs. */
+import {formatDurationMs} from '../../core/units.ts';
+import {severityOf} from '../../judge/impact/consequence.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
+import {partsText} from '../../judge/impact/failure-names.ts';
+import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import {changesBetween} from '../../judge/scoring/changes/changes.ts';
+import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
+import {lostFailover} from './lost-failover.ts';
+
+/** A failure's row afterwards, with the one before. */
+type Costlier = Row & {readonly old: Row};
+
+export type Harm = {readonly failures: readonly Costlier[]; readonly findings: readonly Finding[]};
+
+/**
+ * `told` are the failures whose higher cost has its own words already. A cluster that does not start or form has nothing to
+ * spoil: a repair only brings its other risks to light.
+ */
+export function harmBetween(before: Judgement, after: Judgement, told: readonly Row[]): Harm {
+	if (isUnformed(before) || before.consequences.length === 0) {
+		return {failures: [], findings: []};
+	}
+	const changes = changesBetween(before, after);
+	const toldIds = new Set(told.map(({id}) => id));
+	const failures = changes.failures.flatMap(({row, old}) =>
+		old === undefined || toldIds.has(row.id) ? [] : {...row, old},
+	);
+	const costlier = new Set([...toldIds, ...failures.map(({id}) => id)]);
+	const findings = changes.findings.flatMap(({finding, isNewHarm}) => {
+		const isTold = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
+		return isNewHarm && !isTold ? finding : [];
+	});
+	return {failures, findings};
+}
+
+/** Whether repairs do harm that speaks against them. The failover that any second corosync link gives up does not. */
+export function isHarmful(before: Judgement, after: Judgement): boolean {
+	const lost = lostFailover(before, after);
+	const {failures, findings} = harmBetween(
+		before,
+		after,
+		lost?.isOfCables === true ? lost.rows : [],
+	);
+	return failures.length + findings.length > 0;
+}
+
+/** Words the harm as a drawback, or returns `null` if there is none. */
+export function harmText({failures, findings}: Harm, after: Judgement): string | null {
+	const [worst] = failures.toSorted((a, b) => severityOf(b) - severityOf(a));
+	const sentences = [
+		worst &&
+			`A failure of ${partsText(failures, after.consequences)} then costs more: ${costText(worst)}.`,
+		...findings.map(finding => `New risk: ${gistOf(finding, after)}`),
+	];
+	return sentences.filter(Boolean).join(' ') || null;
+}
+
+/** Names what has become graver, or else what takes longer. */
+function costText({reason, cells, old}: Costlier): string {
+	const pairs = cells
+		.toSorted((a, b) => severityOf(b) - severityOf(a))
+		.map(cell => ({cell, was: old.cells.find(({aspect}) => aspect === cell.aspect) ?? cell}));
+	const graver = pairs.find(({cell, was}) => severityOf(cell) > severityOf(was))?.cell;
+	const slower = pairs.find(({cell, was}) => (cell.lastsMs ?? 0) > 2 * (was.lastsMs ?? Infinity));
+	if (graver === undefined && slower !== undefined) {
+		const [now, was] = [slower.cell, slower.was].map(({lastsMs}) => formatDurationMs(lastsMs ?? 0));
+		return `the outage lasts ${now} instead of ${was}`;
+	}
+	return graver?.gravest ?? graver?.text ?? reason ?? pairs[0]?.cell.text ?? '';
+}

@@ -1,0 +1,20 @@
+/** The change from multicast to `udpu`. */
+import {set} from '../../../model/edit/spec.ts';
+import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
+import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {repair} from '../_repair.ts';
+import {hasKnet} from './_knet.ts';
+
+/** corosync 2 has no knet, and its `udpu` sends each message to every node instead of to a multicast group. */
+export const toUnicast = ({spec, network}: DesignAsWritten): readonly Proposal[] =>
+	network.cluster?.transport !== 'udp' || hasKnet(spec) || isVersionGuessed(network)
+		? []
+		: [
+				repair({
+					id: 'unicast-transport',
+					title:
+						'Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together.',
+					change: draft =>
+						set(draft, {path: ['stack', 'corosync', 'totem', 'transport'], value: 'udpu'}),
+				}),
+			];

@@ -1,0 +1,94 @@
+/** The laws of the steps that `prove` and `advise` share. Each is tried by a proof of the changed design's text. */
+import {planAroundSplit} from '../../../../src/app/advise/after-split.ts';
+import {nextStepsOf} from '../../../../src/app/advise/next-steps.ts';
+import {isReady, type ProvenSet, proverFor} from '../../../../src/app/advise/proofs.ts';
+import {provePlan} from '../../../../src/app/advise/prove-plan.ts';
+import {searchFrom} from '../../../../src/app/advise/search.ts';
+import {withProposals} from '../../../../src/app/design/changed-design.ts';
+import {type Design, openDesign} from '../../../../src/app/design/design.ts';
+import type {Proposal} from '../../../../src/judge/advice/_change.ts';
+import {ringBudgets} from '../../../../src/judge/checks/latency/_ranges.ts';
+import {proveNetwork} from '../../../../src/judge/explore/run/prove-network.ts';
+import {isUnformed} from '../../../../src/judge/scoring/answers/standing.ts';
+import {changesBetween} from '../../../../src/judge/scoring/changes/changes.ts';
+import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
+import {gistOf, isOfCheck} from '../../../../src/judge/scoring/findings/read.ts';
+import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';
+import type {NextStep} from '../../../../src/judge/scoring/next-steps.ts';
+import {specOf} from '../../../../src/model/design/load-design.ts';
+import {sharesSlowPing} from '../../../../src/model/network/delays/budget.ts';
+import type {Network} from '../../../../src/model/network/network.types.ts';
+
+/** Returns the steps of a design, and one line for each law that they break. */
+export async function provenSteps(text: string, {withRecommended = false} = {}) {
+	const design = openDesign(text);
+	const {network} = design;
+	const forecast = judge({network, runs: []});
+	const base = {design: {spec: specOf(text), network}, proposals: [], judgement: forecast};
+	const search = searchFrom(base);
+	const prove = proverFor(design, changed => proveNetwork(changed, 1));
+	const before = await proveNetwork(network, 1);
+	const plan = await provePlan(planAroundSplit(before, search), {before, search, prove});
+	const {nextSteps, afterNeededSteps} = nextStepsOf(network, before, plan);
+	const proofOf = (proposals: readonly Proposal[]) => prove({...base, proposals});
+	const broken: string[] = [];
+
+	const sets = new Set([plan.unblocked, ...(withRecommended ? [plan.whole] : [])]);
+	for (const {proposals} of [...sets].filter(set => set.proposals.length > 0)) {
+		const after = await proofOf(proposals);
+		const steps = nextSteps.filter(({change}) => proposals.some(({id}) => id === change));
+		if (after === null) {
+			broken.push('the repaired design cannot be proven');
+		} else {
+			broken.push(...untoldHarm(before, after.judgement, steps));
+			broken.push(...(escapesPing(network, after.design.network) ? ['a step escapes a ping'] : []));
+		}
+	}
+	if (afterNeededSteps?.blocker === null) {
+		broken.push(...(await brokenPromises(design, plan.unblocked.proposals, proofOf)));
+	}
+	return {verdict: before.verdict, nextSteps, afterNeededSteps, broken};
+}
+
+/** The needed steps make the design ready, and no fewer do. What the forecast refuses is not simulated, which bounds the cost. */
+async function brokenPromises(
+	design: Design,
+	needed: readonly Proposal[],
+	proofOf: (proposals: readonly Proposal[]) => Promise<ProvenSet | null>,
+): Promise<readonly string[]> {
+	const isReadyWith = async (proposals: readonly Proposal[]): Promise<boolean> => {
+		const proof = await proofOf(proposals);
+		return proof !== null && isReady(proof);
+	};
+	const broken = (await isReadyWith(needed)) ? [] : ['the steps do not make it ready'];
+	for (const spare of needed.length > 1 ? needed : []) {
+		const others = needed.filter(other => other !== spare);
+		const changed = withProposals(design, others);
+		const isOpen = changed && !judge({network: changed.network, runs: []}).findings.some(isFatal);
+		if (isOpen === true && (await isReadyWith(others))) {
+			broken.push(`${spare.id} is not needed`);
+		}
+	}
+	return broken;
+}
+
+const escapesPing = (before: Network, after: Network): boolean =>
+	ringBudgets(after).some(sharesSlowPing) && !ringBudgets(before).some(sharesSlowPing);
+
+function untoldHarm(before: Judgement, after: Judgement, steps: readonly NextStep[]): string[] {
+	if (isUnformed(before) || before.consequences.length === 0) {
+		return [];
+	}
+	const told = steps.map(({drawback}) => drawback).join(' ');
+	const isCostTold = /costs more|no longer restart|does not move its guests/.test(told);
+	const {failures, findings} = changesBetween(before, after);
+	return [
+		...failures.flatMap(({row, old, how}) =>
+			old === undefined || isCostTold ? [] : `${row.id} costs more: ${how}`,
+		),
+		...findings.flatMap(({finding, isNewHarm}) => {
+			const isTold = told.includes(gistOf(finding, after)) || (!isOfCheck(finding) && isCostTold);
+			return isNewHarm && finding.state !== 'blocks' && !isTold ? `${finding.id} is new` : [];
+		}),
+	];
+}
