@@ -10,6 +10,7 @@ const BENCHMARKS: readonly Program[] = [
 	['explain', 'build/test/bench/explain.js', 'how often explain finds a simulated failure'],
 	['explore', 'build/test/bench/explore.js', 'the speed of explore'],
 	['growth', 'build/test/bench/growth.js', 'the time of whole commands, by cluster size'],
+	['guests', 'build/test/bench/guests.js', 'the time of a live proof, by number of guests'],
 	['import', 'build/test/bench/import.js', 'the time that importing the library takes'],
 	['lab', 'build/test/bench/lab.js', 'the time and memory of live labs'],
 	['latency', 'build/test/bench/latency.js', 'live latency verdicts on drawn designs'],

@@ -106,3 +106,28 @@ test.serial(
 		t.true(await isHeldBy('fw1'));
 	},
 );
+
+const OVER_A_TAP = `
+schemaVersion: 2
+name: users-on-a-tap
+servers:
+  host: {interfaces: {eth0: {address: 10.9.0.1/24}, vmbr1: {kind: bridge, ports: [tap0], address: 10.1.0.1/24}}}
+  office: {role: bystander, interfaces: {eth0: {address: 10.9.0.2/24}}}
+cables: {line: {ends: [host.eth0, office.eth0]}}
+overlays:
+  vpn: {kind: tinc, members: [host, office], underlay: eth0, device: tap0, subnet: 10.1.0.0/24, addresses: {office: 10.1.0.2}}
+stack: {preset: none}
+services: {wiki: {server: host, users: office, network: vmbr1}}
+`;
+
+test.serial('users on a tap are back when its daemon has made it anew', async t => {
+	const network = networkOf(OVER_A_TAP);
+	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	await engine.up();
+	t.true(await comesToBe({engine}, 'wiki', 'reached'));
+	const device = deviceId('office');
+	await engine.apply('crash', [{kind: 'daemon', device, daemon: 'overlay:vpn', action: 'kill'}]);
+	t.true(await comesToBe({engine}, 'wiki', 'cut off'));
+	await engine.heal('crash');
+	t.true(await comesToBe({engine}, 'wiki', 'reached'));
+});

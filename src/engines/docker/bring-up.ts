@@ -38,6 +38,7 @@ import {watchContainers} from './watch.ts';
 import {BACKING} from './workload/shared-disks.ts';
 import {awaitRoutes, runsFrr} from './routing/routing-process.ts';
 import {startWorkload} from './workload/start.ts';
+import {portsOn, userPaths} from './workload/user-paths.ts';
 
 export type LiveLab = Lab & {
 	readonly captures: Captures;
@@ -218,13 +219,15 @@ async function startTunnels(lab: LiveLab): Promise<void> {
 	}
 }
 
-/** Whether storage or a virtual IP may depend on a tunnel, because its path is routed or its interface is not a plain NIC. */
-function needsTunnels({devices, workload}: Network): boolean {
+/** Whether storage, a virtual IP or a user may depend on a tunnel, because its path is routed or its interface is not a plain NIC. */
+function needsTunnels(network: Network): boolean {
+	const {devices, workload} = network;
 	const {addresses, services} = workload;
 	const ends = [
 		...sharedStores({workload}).flatMap(({networks}) => networks.flat()),
 		...addresses.flatMap(({holders}) => holders),
 		...services.flatMap(({users}) => users?.ports ?? []),
+		...userPaths(network).flatMap(portsOn),
 	];
 	const isRouted = devices.some(device => device.kind === 'server' && device.forwards);
 	return (

@@ -1,7 +1,7 @@
 /** Guests on one bridge with the same users and gateway send their packets along one path, so one probe answers for all of them. */
 import {groupBy} from '../../../core/group-by.ts';
 import {onceEach} from '../../../core/once-each.ts';
-import type {Network} from '../../../model/network/network.types.ts';
+import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {userRoutes, type UserRoute} from '../../../model/network/queries/user-routes.ts';
 
 export type UserPath = Omit<UserRoute, 'service'> & {
@@ -18,3 +18,10 @@ export const userPaths = onceEach((network: Network): readonly UserPath[] => {
 		services: [service, ...others.map(other => other.service)],
 	}));
 });
+
+/** Returns the interfaces on which a path's probe needs an address or a route. */
+export const portsOn = ({guest, users, gateway}: UserPath): readonly PortRef[] => [
+	guest,
+	...users,
+	...(gateway?.routers ?? []).flatMap(({inside, outside}) => [inside, outside]),
+];

@@ -7,16 +7,16 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import type {UserRouter} from '../../../model/network/queries/user-routes.ts';
-import {executeOrThrow} from '../processes/exec.ts';
+import {execute, executeOrThrow} from '../processes/exec.ts';
 import {addressedInterface} from '../layer2/server-steps.ts';
 import {ip, setupScript} from '../layer2/steps.ts';
 import type {ToolCall} from '../layer2/steps.types.ts';
 import {SWITCH_BRIDGE} from '../layer2/switch-steps.ts';
-import {nodeOf, type Lab} from '../lab.ts';
+import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
 import {spareAddress} from '../spare-addresses.ts';
 import {createObserver, type Observer} from './observer.ts';
 import {PROBE_INTERVAL_MS, reachRecorder} from './reach-recorder.ts';
-import {type UserPath, userPaths} from './user-paths.ts';
+import {portsOn, type UserPath, userPaths} from './user-paths.ts';
 
 /** The port of these probes, which differs from that of the short-lived ones. */
 const PORT = '5497';
@@ -31,12 +31,16 @@ export async function startUsers(lab: Lab): Promise<void> {
 		way,
 		addresses: testAddresses(lab.network, index),
 	}));
-	const devices = new Set(ways.flatMap(({way}) => devicesOn(way)));
+	const ports = ways.flatMap(({way}) => portsOn(way));
+	const taps = ports.filter(port => portOf(lab.network, port).overlay !== null);
+	const devices = new Set(ports.map(({device}) => device));
 	await Promise.all(
 		[...devices].map(async device => {
 			const node = nodeOf(lab, device);
 			const script = userScript(lab.network, device, ways);
+			const ownTaps = taps.filter(tap => tap.device === device);
 			const observers = [
+				...(ownTaps.length > 0 ? [restoreOnTaps(lab, node, {taps: ownTaps, script})] : []),
 				...(ways.some(({way}) => way.users.some(port => port.device === device))
 					? [createObserver(lab, node, {...ANSWERS, command: RESPOND})]
 					: []),
@@ -65,8 +69,25 @@ function testAddresses(network: Network, index: number): Addresses {
 	return {guest: at(1), users: at(2)};
 }
 
-const devicesOn = ({guest, users, gateway}: UserPath): readonly DeviceId[] =>
-	[guest, ...users, ...(gateway?.routers ?? []).map(({inside}) => inside)].map(port => port.device);
+/** A tunnel's interface vanishes with its daemon, and takes the probes' addresses and routes along. This sets them again when it is back. */
+function restoreOnTaps(
+	lab: Lab,
+	node: LabNode,
+	{taps, script}: {readonly taps: readonly PortRef[]; readonly script: string},
+): Observer {
+	return createObserver(lab, node, {
+		name: 'users-taps',
+		command: ['ip', '-o', 'monitor', 'link'],
+		onLine: line => {
+			const [, name] = /^\d+: ([^:@]+)\S* <[^>]*\bUP\b/.exec(line) ?? [];
+			if (canRun(node) && taps.some(({port}) => port === name)) {
+				// The script fails while another tap is missing, and runs again when that one is back.
+				execute(node.container, ['sh', '-c', script]).catch(() => undefined);
+			}
+		},
+		onEnd: () => undefined,
+	});
+}
 
 /** Returns the script that sets up a device's addresses, routes and NAT for the users' probes. */
 function userScript(network: Network, device: DeviceId, ways: readonly AddressedRoute[]): string {
