@@ -2,6 +2,7 @@
 import test from 'ava';
 import type {MakeEngine} from '../../src/app/prove/prove.ts';
 import {hasCertainFailure, takesFailureBack} from '../../src/app/prove/certain-failure.ts';
+import {crashNotes} from '../../src/app/prove/crash-notes.ts';
 import {deviceId} from '../../src/core/ids.ts';
 import {memberIds} from '../../src/model/network/queries/lookup.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
@@ -110,6 +111,26 @@ test('diverged copies and two partitions with quorum are never taken back', t =>
 	t.true(hasCertainFailure(network, {...sound, events: [...sound.events, diverged]}));
 	t.true(takesFailureBack(network, [split, sound]));
 	t.false(takesFailureBack(network, [sound, sound]));
+});
+
+test('a daemon that crashes after the bring-up is named', t => {
+	const exit = (exitCode: number, atMs: number) =>
+		({
+			kind: 'note',
+			topic: 'daemon-exited',
+			text: 'ended',
+			values: {node: 'a2', daemon: 'corosync', exitCode},
+			seq: atMs,
+			atMs,
+		}) as const;
+	const run = ran('cut', ({at}) => {
+		at(1000).phase('faults', 'begin');
+		at(9000).phase('faults', 'end');
+	});
+	const events = [exit(139, 0), ...run.events, exit(8, 9100), exit(134, 9200)];
+	const notes = crashNotes([{...run, evidence: 'measured', events}]);
+	t.is(notes.length, 1);
+	t.regex(notes.join(''), /corosync on a2 died of signal 6/);
 });
 
 const WITH_CEPH = `${BONDED}  ceph: {over: bond0, monitors: [a1..3], osds: {a1..3: 2}}

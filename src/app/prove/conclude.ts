@@ -10,6 +10,7 @@ import type {Simulate} from '../advise/proofs.ts';
 import {withProvenRemedies, withRemedies} from '../advise/remedies.ts';
 import type {Design} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';
+import {crashNotes} from './crash-notes.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 
@@ -69,7 +70,7 @@ export function resultOf(
 		engine: {
 			...engine,
 			versions: {...engine.versions, ...serviceImages(runs)},
-			notes: [...engine.notes, ...scaleNotes(runs), ...trustNotes(judgement.scenarios)],
+			notes: [...engine.notes, ...crashNotes(runs), ...scaleNotes(runs), ...trustNotes(judgement.scenarios)],
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
 		...judgement,
