@@ -70,7 +70,12 @@ export function resultOf(
 		engine: {
 			...engine,
 			versions: {...engine.versions, ...serviceImages(runs)},
-			notes: [...engine.notes, ...crashNotes(runs), ...scaleNotes(runs), ...trustNotes(judgement.scenarios)],
+			notes: [
+				...engine.notes,
+				...crashNotes(runs),
+				...scaleNotes(runs),
+				...trustNotes(judgement.scenarios),
+			],
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
 		...judgement,
