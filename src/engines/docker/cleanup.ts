@@ -2,7 +2,7 @@
 import {setTimeout} from 'node:timers/promises';
 import type {ContainerInfo} from 'dockerode';
 import {unavailable} from '../../core/errors.ts';
-import {dockerInfo, unlessGone, type DockerClient} from './client.ts';
+import {dockerInfo, statusOf, unlessGone, type DockerClient} from './client.ts';
 import {CONFINED, createContainer, helperName, labels, type RunIdentity} from './containers.ts';
 import {LABEL, NOBODY} from './labels.ts';
 
@@ -168,14 +168,33 @@ export async function removeLab(client: DockerClient, run: string): Promise<numb
 			containers
 				.filter(container => turnOf(container) === turn)
 				.map(({Id: id}) => {
+					const isFirstTry = !removed.has(id);
 					removed.add(id);
-					return unlessGone(client.getContainer(id).remove({force: true, v: true}));
+					return removeContainer(client, id, isFirstTry);
 				}),
 		);
 	}
 	throw unavailable('lab-not-removed', `Docker still lists containers of the run ${run}.`, {
 		remedy: `Run \`ringproof down ${run}\` again when Docker is well.`,
 	});
+}
+
+/**
+ * A busy Docker daemon may write a container's state into its folder while it deletes that folder, and then fails with "directory not
+ * empty". The container stays in the list, and a second removal succeeds.
+ */
+async function removeContainer(
+	client: DockerClient,
+	id: string,
+	isFirstTry: boolean,
+): Promise<void> {
+	try {
+		await unlessGone(client.getContainer(id).remove({force: true, v: true}));
+	} catch (error) {
+		if (!isFirstTry || statusOf(error) !== 500) {
+			throw error;
+		}
+	}
 }
 
 /** Removes the named volumes that Compose has made for a lab. */

@@ -1,7 +1,10 @@
 import test from 'ava';
 import {deviceId} from '../../../src/core/ids.ts';
 import {openLiveJournal} from '../../../src/engines/docker/live-journal.ts';
-import {reachRecorder} from '../../../src/engines/docker/workload/reach-recorder.ts';
+import {
+	answeredUnixMs,
+	reachRecorder,
+} from '../../../src/engines/docker/workload/reach-recorder.ts';
 import {inOrder} from '../../../src/engines/interface/timeline.ts';
 
 const ROUTE = {node: deviceId('pve1'), service: 'shop'};
@@ -71,4 +74,11 @@ test('a silence that began before a scenario opened outlasts the state that the 
 	journal.record({kind: 'reach', ...ROUTE, service: 'wiki', reached: true}, 2100);
 	lookAt(2500, 2750);
 	t.deepEqual(told(), ['1000 reached', '2000 reached', '2000 cut off', '2100 reached']);
+});
+
+test('a probe that waited for the repair counts from its answer', t => {
+	t.is(
+		answeredUnixMs('{"kind":"sample","seq":7,"sentUnixMs":105602.5,"rttUs":1250000.0}'),
+		106_852.5,
+	);
 });

@@ -13,12 +13,21 @@ const SILENCE_MS_MAX = 1500;
 
 export type ReachRecorder = {
 	readonly onStart: () => void;
-	/** An answer counts from when its probe was sent, so reading it late does not change any time. */
-	readonly onAnswer: (sentMs: number) => void;
+	/** An answer counts from when it arrived in the node, so reading it late does not change any time. */
+	readonly onAnswer: (atMs: number) => void;
 	/** To be called once in every interval. */
 	readonly lookForSilence: () => void;
 	readonly onEnd: () => void;
 };
+
+/**
+ * Returns when the answer in a line of rp-probe arrived. Its probe may be seconds older, because the kernel keeps packets while it
+ * asks for a neighbour. Counted from then, an outage would end before its repair.
+ */
+export function answeredUnixMs(line: string): number {
+	const {sentUnixMs, rttUs} = JSON.parse(line) as {sentUnixMs: number; rttUs: number};
+	return sentUnixMs + rttUs / 1000;
+}
 
 export function reachRecorder(
 	journal: Pick<LiveJournal, 'history' | 'record' | 'nowMs'>,
@@ -41,14 +50,14 @@ export function reachRecorder(
 			answeredMs = journal.nowMs();
 			wasSilentBefore = false;
 		},
-		onAnswer: sentMs => {
+		onAnswer: atMs => {
 			// An outage can begin and end while this process is held up.
-			if (reached === true && sentMs - answeredMs > SILENCE_MS_MAX) {
+			if (reached === true && atMs - answeredMs > SILENCE_MS_MAX) {
 				sayCutOff();
 			}
-			answeredMs = sentMs;
+			answeredMs = atMs;
 			wasSilentBefore = false;
-			say(true, sentMs);
+			say(true, atMs);
 		},
 		// After this process was held up, its timers run before it reads the answers that wait. So a silence takes two looks.
 		lookForSilence: () => {

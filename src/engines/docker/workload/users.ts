@@ -15,7 +15,7 @@ import {SWITCH_BRIDGE} from '../layer2/switch-steps.ts';
 import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
 import {spareAddress} from '../spare-addresses.ts';
 import {createObserver, type Observer} from './observer.ts';
-import {PROBE_INTERVAL_MS, reachRecorder} from './reach-recorder.ts';
+import {answeredUnixMs, PROBE_INTERVAL_MS, reachRecorder} from './reach-recorder.ts';
 import {portsOn, type UserPath, userPaths} from './user-paths.ts';
 
 /** The port of these probes, which differs from that of the short-lived ones. */
@@ -205,8 +205,7 @@ function watchRoute(lab: Lab, {way, addresses}: AddressedRoute): Observer {
 		],
 		onLine: line => {
 			if (line.startsWith('{')) {
-				const {sentUnixMs} = JSON.parse(line) as {sentUnixMs: number};
-				recorder.onAnswer(journal.atUnixMs(sentUnixMs));
+				recorder.onAnswer(journal.atUnixMs(answeredUnixMs(line)));
 			}
 		},
 		onEnd: () => {
