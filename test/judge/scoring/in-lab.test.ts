@@ -7,6 +7,7 @@ import {labRows} from '../../../src/judge/scoring/in-lab/rows.ts';
 import {labRunsOf} from '../../../src/judge/scoring/in-lab/runs.ts';
 import {ran} from '../../_support/history.ts';
 import {TWO_HALLS} from '../../_support/two-halls.ts';
+import {pacemakerText} from '../../engines/simulator/_support/pacemaker.ts';
 
 const {network} = openDesign(TWO_HALLS);
 const NODES = ['e1', 'e2', 'w1', 'w2'];
@@ -70,4 +71,19 @@ test('what the lab did not finish is not shown as a result', t => {
 		labMs: null,
 		text: 'Not run: the cluster did not form.',
 	});
+});
+
+test('two sides with quorum are no split brain where Pacemaker waits for a fence', t => {
+	const fenced = openDesign(pacemakerText()).network;
+	const run = ran('servers-apart', ({at}) => {
+		at(0).whole(['n1', 'n2', 'n3']);
+		at(1000).phase('faults', 'begin');
+		at(1000).fault('split', 'start', []);
+		at(5000).formed('n1', [1], true);
+		at(5000).formed('n2', [2, 3], true);
+		at(5000).formed('n3', [2, 3], true);
+		at(30_000).phase('faults', 'end');
+	});
+	const rows = labRows(fenced, labRunsOf(fenced, [run]), {simulated: []});
+	t.regex(rows.find(({id}) => id === 'partition')?.text ?? '', /^Left to fencing: both sides/);
 });

@@ -14,6 +14,7 @@ import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {awaitsFence} from '../../../model/network/queries/fencing.ts';
 import {idlePairs} from '../../checks/latency/_latency.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {cutCablesOf} from './runs.ts';
@@ -166,7 +167,8 @@ function partition(network: Network, run: ScenarioRun): Seen {
 		return {lead: 'Unknown', clause: 'the cluster did not split', ms: null};
 	}
 	if (lastingSplits(network, run).length > 0 || others.length === 0) {
-		return {lead: 'Split brain', clause: 'both sides kept quorum', ms: null};
+		const lead = awaitsFence(network.cluster) ? 'Left to fencing' : 'Split brain';
+		return {lead, clause: 'both sides kept quorum', ms: null};
 	}
 	const overlapMs = longestMsOf(clip(splitBrainSpans(timeline), span));
 	const isBrief = overlapMs >= HARM_MS.outage;
