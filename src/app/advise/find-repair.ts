@@ -91,7 +91,7 @@ export function findRepair(
 			partial ??= makesSmaller(finding, base.judgement, variant.judgement) ? variant : undefined;
 		} else if (isFatal(finding) && isAvoidablyHarmful(base, variant)) {
 			harmful ??= variant;
-		} else {
+		} else if (harmful === undefined || !hasDrawback(base, variant)) {
 			return variant;
 		}
 	}
@@ -102,3 +102,7 @@ export function findRepair(
 const isAvoidablyHarmful = (base: Variant, variant: Variant): boolean =>
 	rungOfSet(addedTo(base, variant)) < RUNGS.redesign &&
 	isHarmful(base.judgement, variant.judgement);
+
+/** A repair that states a drawback, such as taking a node out, is no harmless substitute. */
+const hasDrawback = (base: Variant, variant: Variant): boolean =>
+	addedTo(base, variant).proposals.some(({weakens}) => weakens !== null);
