@@ -51,7 +51,6 @@ export type Judgement = Pick<
 	| 'assumed'
 	| 'latency'
 	| 'answers'
-	| 'storageLatency'
 	| 'afterNeededSteps'
 > &
 	Partial<Pick<Result, 'nextSteps'>>;

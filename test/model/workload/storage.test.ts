@@ -80,7 +80,8 @@ test('an arbiter keeps two bricks that lose each other from diverging', async t 
 	await sim.pass(60_000);
 	t.true(states().includes('blocked'));
 	await sim.heal('apart');
-	await sim.pass(20_000);
+	// TCP has backed off during the cut, and may wait as long again.
+	await sim.pass(80_000);
 	t.false(states().includes('split-brain'));
 	const views = followWorkload().read(sim.history()).stores.get('gluster:v')?.values() ?? [];
 	t.deepEqual(

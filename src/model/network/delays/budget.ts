@@ -157,7 +157,7 @@ function slowPingParts(
 	own: readonly DelayPart[],
 ): readonly DelayPart[] {
 	const [ping] = pingsAlong(network, path, network.delays.pings)
-		.filter(one => !isBelowTarget(topMs(one)) && tunnelsOf(one).length > 0)
+		.filter(one => !isBelowTarget(topMs(one)) && isThroughDirectTunnel(network, one))
 		.toSorted((a, b) => topMs(b) - topMs(a));
 	const slowerMs = ping === undefined ? 0 : topMs(ping) - (totalOf(own).highMs ?? Infinity);
 	if (ping === undefined || slowerMs <= 0) {
@@ -166,6 +166,12 @@ function slowPingParts(
 	const title = `what slowed the ping through ${joined(tunnelsOf(ping))} on the same cables`;
 	const range = {lowMs: 0, typicalMs: 0, highMs: slowerMs};
 	return [{id: SLOW_PING, kind: 'short-ping', title, basis: 'unknown', ...range}];
+}
+
+/** A relay that the design states explains a slow ping by itself. */
+function isThroughDirectTunnel({overlays}: Network, ping: Ping): boolean {
+	const tunnels = overlays.filter(({id}) => tunnelsOf(ping).includes(id));
+	return tunnels.length > 0 && tunnels.every(({relayDelayMs}) => relayDelayMs === 0);
 }
 
 /** Whether a path has no ping, and a slow one through a tunnel has crossed its cables. */

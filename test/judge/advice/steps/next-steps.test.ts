@@ -65,7 +65,12 @@ for (const [id, what, steps] of [
 	],
 	['r04', 'the usual Hetzner cluster needs nothing', []],
 	['r05', 'a pair over DSL is split, and buys nothing', ['needed advice']],
-	['r09', 'an idle public NIC becomes corosync’s link', ['needed second-ring-link:vmbr0']],
+	[
+		'r09',
+		'an idle public NIC becomes corosync’s link',
+		// The question is whether its guests outlast two of Gluster's default ping timeouts.
+		['needed second-ring-link:vmbr0', 'recommended question'],
+	],
 ] as const) {
 	test(what, t => {
 		t.deepEqual(changesOf(owner(id)), [...steps]);
