@@ -29,6 +29,9 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'model/network/queries/disk-paths.ts': 'iscsi',
 	'model/network/queries/leases.ts': 'gluster',
 	'engines/simulator/lacks.ts': 'gluster',
+	'engines/scenario/patience.ts': 'gluster',
+	'judge/advice/general/_storage-advice.ts': 'gluster',
+	'judge/scoring/findings/of-times.ts': 'gluster',
 	'studio/story/stores.ts': 'gluster',
 	// The kinds that the studio can add.
 	'studio/edit/storage.ts': 'gluster iscsi nfs',

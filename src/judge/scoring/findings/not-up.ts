@@ -2,6 +2,7 @@
 import {listed} from '../../../core/text.ts';
 import {partsNotUp} from '../../../engines/interface/parts-not-up.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {storesOf} from '../../../engines/interface/workload-state.ts';
 import type {CheckInput} from '../../checks/check.types.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 
@@ -35,9 +36,10 @@ export function deadLabDrafts({network, runs}: CheckInput): readonly FindingDraf
 	if (stuck === undefined || measured.some(hasRunAFault) || !others.some(hasBrokenAPart)) {
 		return [];
 	}
-	// A lab cannot run some of these kinds of storage, and then never reports on them.
-	const leftOut = [...network.workload.drbd, ...network.workload.sharedDisks]
+	// A lab never reports on storage that it cannot run. It always runs Ceph, which is silent until a monitor has started.
+	const leftOut = storesOf(network)
 		.map(({store}) => store)
+		.filter(store => store !== 'ceph')
 		.filter(
 			store => !stuck.events.some(event => event.kind === 'storage' && event.store === store),
 		);
