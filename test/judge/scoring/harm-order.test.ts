@@ -30,7 +30,7 @@ test('two nodes that fence each other are never hidden', t => {
 	);
 	const race = toActOn(result).find(({checks}) => checks.includes('fencing-race'));
 	t.truthy(race?.harm);
-	tells(t, screenOf(result), ['fence each other', 'Split brain is possible']);
+	tells(t, screenOf(result), ['fence each other', 'neither can fence the other']);
 });
 
 test('a cluster that needs multicast is told so, and udpu ends that (long)', t => {
