@@ -14,7 +14,7 @@ type Options = Pick<WorkOptions, 'workers' | 'onProgress'> & {
 
 export function stepSimulator({seed, every, workers, signal, onProgress}: Options): Simulate {
 	return async network => {
-		await using pool = workers?.({network, seed});
+		const pool = workers?.({network, seed});
 		const runJob: RunJob = pool?.ask ?? simulatorFor(network);
 		const run: RunJob = async job => {
 			const done = await runJob(job);
@@ -22,7 +22,11 @@ export function stepSimulator({seed, every, workers, signal, onProgress}: Option
 			onProgress?.({kind: 'waiting', text: `testing the needed steps: ${job.plan.title}`});
 			return done;
 		};
-		const runs = await runSuite(network, {seed, run, every, isParallel: pool !== undefined});
-		return judge({network, runs});
+		try {
+			const runs = await runSuite(network, {seed, run, every, isParallel: pool !== undefined});
+			return judge({network, runs});
+		} finally {
+			await pool?.[Symbol.asyncDispose]();
+		}
 	};
 }

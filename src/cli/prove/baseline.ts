@@ -86,7 +86,11 @@ export async function earlierOf(
 	const design = await unlessUnavailable(() => designOf(baseline, proved));
 	const [old, now] = [baseline.result.inputs?.scenarios, proved.result.inputs?.scenarios];
 	const names = testsOf(proved.result).map(({name}) => name);
-	const sameTests = new Set(names.filter(name => old?.[name] === now?.[name]));
+	// A test that the baseline never ran is new, whatever the earlier design would do in it.
+	const ranBefore = new Set(baseline.result.scenarios.map(({scenario}) => scenario));
+	const sameTests = new Set(
+		names.filter(name => ranBefore.has(name) && old?.[name] === now?.[name]),
+	);
 	return design === null ? undefined : {design, result: rejudged ?? baseline.result, sameTests};
 }
 

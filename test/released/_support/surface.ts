@@ -19,6 +19,8 @@ const jsonCommands = (out: string): readonly (readonly [string, ...string[]])[] 
 	['check', ONE_SWITCH],
 	['prove', ONE_SWITCH, '--engine', 'simulator', '--scenario', 'node-crash', '--out', out],
 	['explore', ONE_SWITCH, '--depth', '1', '--simulate', 'none', '--workers', '1', '--out', out],
+	// Only here is it uncertain whether the needed steps are enough.
+	['check', 'test/fixtures/released/open-question.yaml'],
 	['compare', DESIGN, DESIGN, '--static'],
 	['advise', DESIGN, '--workers', '1'],
 	// Its repair changes a server, which brings further fields.
