@@ -87,7 +87,7 @@ export async function earlierOf(
 	const [old, now] = [baseline.result.inputs?.scenarios, proved.result.inputs?.scenarios];
 	const names = testsOf(proved.result).map(({name}) => name);
 	// A test that the baseline never ran is new, whatever the earlier design would do in it.
-	const ranBefore = new Set(baseline.result.scenarios.map(({scenario}) => scenario));
+	const ranBefore = new Set(baseline.result.scenarios.map(({id}) => scenarioOfRun(id)));
 	const sameTests = new Set(
 		names.filter(name => ranBefore.has(name) && old?.[name] === now?.[name]),
 	);
