@@ -38,7 +38,9 @@ test.serial('WireGuard without a keepalive opens only when the end behind NAT se
 		...overlay,
 		options: {...overlay.options, persistentKeepaliveMs: null},
 	}));
-	await using lab = await openLab({...network, overlays});
+	// With the QDevice, the lab's check of its paths would rightly find that this tunnel is silent.
+	const cluster = network.cluster && {...network.cluster, qdevice: null};
+	await using lab = await openLab({...network, overlays, cluster});
 	t.false(await pings(lab, 'pve1', '100.64.0.3'));
 	t.true(await pings(lab, 'vote', '100.64.0.1'));
 	t.true(await pings(lab, 'pve1', '100.64.0.3'));

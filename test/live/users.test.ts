@@ -27,7 +27,8 @@ services:
   wiki: {server: host, users: sw, network: vmbr0}
 `;
 
-const WAIT_MS_MAX = 40_000;
+/** A new tap has a new MAC address, and its neighbour's old ARP entry may last for almost a minute. */
+const WAIT_MS_MAX = 120_000;
 
 test.before(async t => {
 	const network = networkOf(DESIGN);

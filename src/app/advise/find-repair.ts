@@ -6,6 +6,7 @@ import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import type {FindingId} from '../../judge/scoring/findings/schema.ts';
 import {cheaperSetFirst, isFree, rungOfSet} from './effort.ts';
 import {isHarmful} from './harm.ts';
+import {lostFailover} from './lost-failover.ts';
 import {isGoodEnough, isRepaired, makesSmaller} from './repair-outcome.ts';
 import {addedTo, FORECASTS_PER_FINDING, type Search, tryRepairs, type Variant} from './search.ts';
 
@@ -103,6 +104,7 @@ const isAvoidablyHarmful = (base: Variant, variant: Variant): boolean =>
 	rungOfSet(addedTo(base, variant)) < RUNGS.redesign &&
 	isHarmful(base.judgement, variant.judgement);
 
-/** A repair that states a drawback, such as taking a node out, is no harmless substitute. */
+/** A repair with a drawback, such as taking a node out or giving up a failover, is no harmless substitute. */
 const hasDrawback = (base: Variant, variant: Variant): boolean =>
-	addedTo(base, variant).proposals.some(({weakens}) => weakens !== null);
+	addedTo(base, variant).proposals.some(({weakens}) => weakens !== null) ||
+	lostFailover(base.judgement, variant.judgement) !== null;
