@@ -66,6 +66,27 @@ test('a row for several servers shows the worst time, wherever that server stand
 	}
 });
 
+test('the example of a row for many cables is the one whose pause the row shows', async t => {
+	const {consequences} = (await company).result;
+	const cables = consequences.filter(({id}) => /^cable:.*-ceph/.test(id));
+	const [first] = cables;
+	const slowest = cables.at(-1);
+	const rows = consequences.map(row => {
+		const lastsMs = row === slowest ? 3000 : null;
+		return cables.includes(row)
+			? {
+					...first,
+					id: row.id,
+					evidence: 'measured',
+					cells: first.cells.map(cell => ({...cell, lastsMs})),
+				}
+			: row;
+	});
+	const {lines} = failureTable({findings: [], checks: [], consequences: rows});
+	const line = lines.find(one => one.rows.some(({id}) => id === slowest.id));
+	t.true(line.title.endsWith(`(such as ${slowest.id.slice('cable:'.length)})`), line.title);
+});
+
 test('a tick never stands beside what stays down or frozen', t => {
 	const {result} = check(shippedText('gallery/three-mini-pcs'));
 	const rows = terminalSummary(result, SCREEN)

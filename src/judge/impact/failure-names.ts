@@ -32,7 +32,11 @@ export function kindName(kind: string, count: number): string {
 }
 
 /** Names failures of one kind among `all`: `node pve1 or pve2`, `any of the 16 nodes`, `corosync on any of 5 nodes`. */
-export function failuresText(rows: readonly [Named, ...Named[]], all: readonly Named[]): string {
+export function failuresText(
+	rows: readonly [Named, ...Named[]],
+	all: readonly Named[],
+	example = rows[0],
+): string {
 	const [first] = rows;
 	if (rows.length === 1) {
 		return withoutRepeatedKind(first);
@@ -53,7 +57,7 @@ export function failuresText(rows: readonly [Named, ...Named[]], all: readonly N
 		return `${any} of the ${rows.length} ${things}`;
 	}
 	const ranges = nameRanges(names);
-	return `${any} of ${rows.length} ${things} (${ranges.length === 1 ? ranges.join('') : `such as ${names[0] ?? ''}`})`;
+	return `${any} of ${rows.length} ${things} (${ranges.length === 1 ? ranges.join('') : `such as ${names[rows.indexOf(example)] ?? ''}`})`;
 }
 
 /** Drops a daemon's failure if its server's failure is listed too, and costs no less in any respect. */

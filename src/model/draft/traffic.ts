@@ -25,7 +25,7 @@ export function trafficOf(
 		...assumed('backup', backup),
 	];
 	if (limits.length > 0) {
-		const text = `Will you set a bandwidth limit of ${joined(limits)}? That is assumed, so that no job fills the cables that corosync uses.`;
+		const text = `Will you set a bandwidth limit of ${joined(limits)}? That is assumed, to leave room for corosync on its cables.`;
 		questions.push({weight: 2, text, path: ['traffic']});
 	}
 	return {

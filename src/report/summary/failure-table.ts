@@ -7,6 +7,7 @@ import {foldRows} from '../../judge/impact/fold.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {sum} from '../../core/lists.ts';
 import {joined} from '../../core/text.ts';
 import {
 	type Finding,
@@ -105,7 +106,7 @@ function lineOf(
 	const [first] = rows;
 	const cells = worstCells(rows);
 	return {
-		title: failuresText(rows, all),
+		title: failuresText(rows, all, exampleOf(rows)),
 		...standing,
 		rows,
 		cells,
@@ -116,6 +117,13 @@ function lineOf(
 		evidence: EVIDENCE_TAGS[first.evidence],
 		exceptions: exceptionsText(first, cells),
 	};
+}
+
+/** A line shows the longest pause of any of its rows, so its example is the part whose failure pauses longest. */
+function exampleOf(rows: readonly [Row, ...Row[]]): Row {
+	const pausesMs = ({cells}: Row): number =>
+		sum(cells.map(({aspect, lastsMs}) => (aspect === 'management' ? 0 : (lastsMs ?? 0))));
+	return rows.reduce((longest, row) => (pausesMs(row) > pausesMs(longest) ? row : longest));
 }
 
 function exceptionsText({evidence: ofRow, warning}: Row, cells: readonly Cell[]): string {

@@ -85,7 +85,8 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 		return [...loss, 'corosync had no time to notice the last fault'];
 	}
 	if (toMs > fromMs) {
-		return [`${nodesText(network, left)} quorate again after ${without} without quorum`];
+		const back = nodesText(network, quorateAfterGap(timeline, {fromMs: toMs, toMs: steps.toMs}));
+		return [`${back} quorate again after ${without} without quorum`];
 	}
 	// A node that was reset or cut off, and is back by the end, did not keep quorum.
 	const kept = left.filter(node => keptQuorum(timeline, node, steps));
@@ -94,6 +95,15 @@ function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly 
 			? 'some partition always had quorum'
 			: `${nodesText(network, kept)} kept quorum`,
 	];
+}
+
+/** The nodes that have quorum once a gap has ended. One that only a later repair brings back was without quorum for longer. */
+function quorateAfterGap(timeline: RunTimeline, rest: Span): readonly DeviceId[] {
+	const changesMs = timeline.faults
+		.flatMap(({fromMs, toMs}) => [fromMs, toMs])
+		.filter(atMs => atMs > rest.fromMs);
+	const first = quorateAt(timeline, Math.min(rest.toMs, ...changesMs));
+	return first.length > 0 ? first : quorateAt(timeline, rest.toMs);
 }
 
 const KEPT_CHANGING = 'memberships with quorum kept changing until the repair';

@@ -102,7 +102,7 @@ function run(cluster: Cluster): void {
 			const waiting = blockedClients(pool, around, world.nowMs);
 			const blocked = isShort ? 'all' : waiting;
 			report(blocked, up);
-			// One copy is enough to rebuild from (osd_allow_recovery_below_min_size).
+			// One copy is enough to rebuild from (PeeringState::recoverable, with osd_allow_recovery_below_min_size on by default).
 			const hasEveryObject = shortageOf({...config.layout, minSize: 1}, hasCopies) === null;
 			canRebuild = around.canCommit && waiting !== 'all' && hasEveryObject;
 			isAtRest =

@@ -106,7 +106,7 @@ function openRangeSentences(found: LatencyCase, parts: readonly Part[], widest: 
 				]
 			: [
 					`Unknown: ${figures}.`,
-					`Your ping of ${formatRoundTrips(ping.typicalMs)} had too few replies to rule out spikes.`,
+					`Your ping, typically ${formatRoundTrips(ping.typicalMs)}, had too few replies to rule out spikes.`,
 				];
 	}
 	if (widest.highMs === null) {

@@ -123,3 +123,23 @@ test('no node kept quorum through a fault that corosync had no time to notice', 
 	t.notRegex(await happened(), /kept quorum/);
 	t.regex(await happened({wait: '1min'}), /kept quorum/);
 });
+
+test('a node that only the repair brings back is not among those that were quorate again after the gap', t => {
+	const run = ran('partition', ({at}) => {
+		at(0).whole(NAMES);
+		at(1000).phase('faults', 'begin');
+		at(1000).fault('partition', 'start', []);
+		at(4000).formed('c', [3], false);
+		for (const node of ['a', 'b']) {
+			at(4000).membership(node, [1, 2]);
+			at(6000).quorum(node, true);
+		}
+		at(30_000).fault('partition', 'heal', []);
+		for (const node of NAMES) {
+			at(33_000).formed(node, [1, 2, 3], true);
+		}
+		at(40_000).phase('faults', 'end');
+		at(50_000).phase('settle', 'end');
+	});
+	t.regex(storyOf(network, run), /^a and b quorate again after 2 s without quorum/);
+});
