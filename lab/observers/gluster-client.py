@@ -1,8 +1,12 @@
-"""Writes to a file of a mounted Gluster volume twice a second, and prints what comes of it whenever that changes.
+"""Writes to a mounted Gluster volume twice a second, and prints what comes of it whenever that changes.
 
 Arguments: the volume, its mount point, the number of its bricks. Which bricks are connected is the client's own word, in
-the directory .meta of the mount. Whatever touches the mount can stand still for as long as the volume's ping-timeout, so
-one thread writes, another one asks for the connections, and the main one watches both.
+the directory .meta of the mount.
+
+Each client writes a file of its own, as a guest does, and one that all share, in which a split brain shows. Only errors count
+in the shared file: a client that falls silent keeps its lock on it for about 40 s, and no other node's guest waits for that.
+Whatever touches the mount can stand still, so each file has a thread, another one asks for the connections, and the main
+one watches them.
 """
 
 import errno
@@ -21,13 +25,11 @@ PATIENCE_S = 2
 # After this long with a file in split brain the writer goes on with another.
 NEW_FILE_S = 5
 
-result = "blocked"
 bricks = []
-began_s = time.monotonic()
 
 
-def newest():
-    numbers = [re.fullmatch(r"ringproof-(\d+)", name) for name in os.listdir(MOUNT)]
+def newest(prefix):
+    numbers = [re.fullmatch(re.escape(prefix) + r"-(\d+)", name) for name in os.listdir(MOUNT)]
     return max([int(match.group(1)) for match in numbers if match] or [0])
 
 
@@ -48,25 +50,47 @@ def is_split():
     return any(int(count) > 0 for count in counts)
 
 
-def keep_writing():
-    global result, began_s
-    number = 0
-    while True:
-        began_s = time.monotonic()
+class Writer:
+    """Appends to the newest of the files whose names begin with the prefix."""
+
+    def __init__(self, prefix, is_shared):
+        self.prefix, self.is_shared = prefix, is_shared
+        self.number = None
+        self.result = "blocked"
+        self.began_s = time.monotonic()
+        self.has_error = False
+        threading.Thread(target=self.keep_writing, daemon=True).start()
+
+    def keep_writing(self):
+        while True:
+            self.began_s, self.has_error = time.monotonic(), False
+            try:
+                self.write_once()
+            except subprocess.TimeoutExpired:
+                self.result = "blocked"
+            time.sleep(INTERVAL_S)
+
+    def write_once(self):
         try:
-            number = max(number, newest())
-            write(f"{MOUNT}/ringproof-{number}")
-            result = "available"
+            if self.is_shared or self.number is None:
+                self.number = max(self.number or 0, newest(self.prefix))
+            write(f"{MOUNT}/{self.prefix}-{self.number}")
+            self.result = "available"
         except OSError as error:
+            self.has_error = True
             if error.errno == errno.EIO and is_split():
-                result = "split-brain"
+                self.result = "split-brain"
                 time.sleep(NEW_FILE_S)
-                number += 1
+                self.number = (self.number or 0) + 1
             else:
-                result = "blocked"
-        except subprocess.TimeoutExpired:
-            result = "blocked"
-        time.sleep(INTERVAL_S)
+                self.result = "blocked"
+
+    def waited_s(self):
+        return time.monotonic() - self.began_s
+
+    def keeps_failing(self):
+        """An old error no longer counts once the next write only waits."""
+        return self.result == "blocked" and (self.has_error or self.waited_s() <= PATIENCE_S)
 
 
 def connected(brick):
@@ -85,14 +109,16 @@ def keep_asking():
         time.sleep(INTERVAL_S / 2)
 
 
-threading.Thread(target=keep_writing, daemon=True).start()
+own = Writer(f"guest-on-{os.uname().nodename}", is_shared=False)
+shared = Writer("ringproof", is_shared=True)
 threading.Thread(target=keep_asking, daemon=True).start()
 last = None
 while True:
-    state = result
-    waited_s = time.monotonic() - began_s
+    state, waited_s = own.result, own.waited_s()
     is_held_up = state == "available" and waited_s > PATIENCE_S
-    if is_held_up:
+    if shared.result == "split-brain":
+        state, is_held_up = "split-brain", False
+    elif is_held_up or (state == "available" and shared.keeps_failing()):
         state = "blocked"
     now = {"state": state, "bricks": bricks}
     if now != last:

@@ -7,7 +7,7 @@ import {cableId, deviceId} from '../../src/core/ids.ts';
 import {createDockerEngine} from '../../src/engines/docker/engine.ts';
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {followWorkload, isWorkloadWhole} from '../../src/engines/interface/workload-state.ts';
-import {glusterDesign} from '../_support/workload-designs.ts';
+import {glusterDesign, workloadDesign} from '../_support/workload-designs.ts';
 import {onDevice} from './_support/on-device.ts';
 
 /** Far beyond the ping-timeout of 2 s and the 3 s between two tries to connect. */
@@ -39,6 +39,35 @@ test.serial('two bricks without quorum: both sides write, and then nobody can re
 		history.some(event => event.kind === 'storage' && event.state === 'split-brain');
 	t.is(await engine.waitFor({title: 'split brain', holds: split}, WAIT_MS_MAX), 'met');
 	t.true(await says('available ab', 'available ab'));
+});
+
+test.serial('a client that falls silent holds up no other node’s writes', async t => {
+	const design = workloadDesign({
+		servers: ['a', 'b', 'c', 'd'],
+		stack: ['gluster: {over: eth0, volumes: {vms: {bricks: [a, b, c], clients: [a, b, c, d]}}}'],
+	});
+	const network = loadNetwork(design, 'gluster.yaml');
+	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	const workload = followWorkload();
+	const isWhole = (history: readonly HistoryEvent[]): boolean =>
+		isWorkloadWhole(network, workload.read(history));
+	await engine.up();
+	t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
+	const before = engine.history().length;
+
+	// A client keeps its lock on a file for a second after a write, unless another one asks for it.
+	const keepsLock = 'while :; do echo d; done >>/mnt/vms/ringproof-0';
+	await onDevice({engine}, 'd', 'sh', '-c', `setsid sh -c '${keepsLock}' >/dev/null 2>&1 &`);
+	await engine.waitFor({title: 'the lock', holds: () => false}, 1000);
+	await engine.apply('cut', [
+		{kind: 'cut', cable: cableId('c-d'), direction: 'both', mode: 'silent'},
+	]);
+	await engine.waitFor({title: 'some writes', holds: () => false}, 10_000);
+	const blocked = engine
+		.history()
+		.slice(before)
+		.flatMap(event => (event.kind === 'storage' && event.state === 'blocked' ? event.node : []));
+	t.deepEqual([...new Set(blocked)], ['d']);
 });
 
 test.serial('several volumes with an arbiter all come up', async t => {
@@ -77,7 +106,7 @@ test.serial(
 			`systemctl() { echo $1; }; ${line}`,
 		);
 		t.is(poweredOff.trim(), 'poweroff');
-		// systemd unmounts the volume first. A client that fell silent in the middle of a write would keep its lock on the shared file.
+		// systemd unmounts the volume first.
 		await engine.apply('unmounted', [
 			{kind: 'daemon', device: deviceId('a'), daemon: 'gluster:vms', action: 'kill'},
 		]);

@@ -67,24 +67,14 @@ test('a row for several servers shows the worst time, wherever that server stand
 });
 
 test('the example of a row for many cables is the one whose pause the row shows', async t => {
-	const {consequences} = (await company).result;
-	const cables = consequences.filter(({id}) => /^cable:.*-ceph/.test(id));
-	const [first] = cables;
-	const slowest = cables.at(-1);
-	const rows = consequences.map(row => {
-		const lastsMs = row === slowest ? 3000 : null;
-		return cables.includes(row)
-			? {
-					...first,
-					id: row.id,
-					evidence: 'measured',
-					cells: first.cells.map(cell => ({...cell, lastsMs})),
-				}
-			: row;
+	const slowest = 'node4-ceph2';
+	const consequences = (await company).result.consequences.map(row => {
+		const lastsMs = row.id === `cable:${slowest}` ? 3000 : null;
+		const cells = row.cells.map(cell => ({...cell, lastsMs}));
+		return row.id.includes('-ceph') ? {...row, evidence: 'measured' as const, cells} : row;
 	});
-	const {lines} = failureTable({findings: [], checks: [], consequences: rows});
-	const line = lines.find(one => one.rows.some(({id}) => id === slowest.id));
-	t.true(line.title.endsWith(`(such as ${slowest.id.slice('cable:'.length)})`), line.title);
+	const titles = failureTable({findings: [], checks: [], consequences}).lines.map(one => one.title);
+	t.true(titles.includes(`any of 10 cables (such as ${slowest})`), titles.join('; '));
 });
 
 test('a tick never stands beside what stays down or frozen', t => {

@@ -141,5 +141,5 @@ test('a node that only the repair brings back is not among those that were quora
 		at(40_000).phase('faults', 'end');
 		at(50_000).phase('settle', 'end');
 	});
-	t.regex(storyOf(network, run), /^a and b quorate again after 2 s without quorum/);
+	t.regex(storyOf(network, run) ?? '', /^a and b quorate again after 2 s without quorum/);
 });
