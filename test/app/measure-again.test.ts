@@ -4,6 +4,7 @@ import {runPlanned, type PlannedWork} from '../../src/app/prove/run-planned.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {judge} from '../../src/judge/scoring/judge.ts';
 import {shippedNetwork} from '../_support/networks.ts';
 import {scriptedEngine} from '../_support/scripted-engine.ts';
 
@@ -85,12 +86,21 @@ test('only what was spoilt is measured again, and takes the place of what it was
 	t.regex(result.notes[0] ?? '', /second run .*: steady-state\.$/);
 });
 
-test('a run in which the host stalled is measured again unasked, also on a host that stays busy', async t => {
+test('a run that failed while the host stalled is measured again unasked, also on a host that stays busy', async t => {
 	const busy = (): Engine => liveEngine(() => true);
 	t.is((await again(busy(), busy(), false)).engines(), 0);
+	const stalled = liveEngine(steady, 2500);
+	const {ran, result} = await again(stalled, busy(), false);
+	const doubted = judge({network, runs: ran.runs}).checks.filter(({values}) => values['untrusted']);
+	t.not(doubted.length, 0);
+	t.regex(result.notes[0] ?? '', /second run .*: steady-state/);
+});
+
+test('a run that passed although the host stalled is not measured again', async t => {
 	const stalled = liveEngine(scenario => !steady(scenario), 2500);
-	const {result} = await again(stalled, busy(), false);
-	t.regex(result.notes[0] ?? '', /second run .*: corosync-crash/);
+	const {ran, engines, result} = await again(stalled, stalled, false);
+	t.is(engines(), 0);
+	t.is(result.runs, ran.runs);
 });
 
 test('what is spoilt twice stays as it was, and there is no third time', async t => {

@@ -9,6 +9,7 @@ import {isTest} from '../../judge/scoring/tests/assess-run.ts';
 import {distrustOf} from '../../judge/scoring/trust.ts';
 import {hasCertainFailure, takesFailureBack} from './certain-failure.ts';
 import {runPlanned, type PlannedWork, type Ran} from './run-planned.ts';
+import {leavesDoubt} from './stall-doubts.ts';
 
 export type MeasuredAgain = Ran & {
 	/** What a reader of the result must know about it. */
@@ -34,12 +35,12 @@ export async function measureAgain(
 	const hasStalled = (run: ScenarioRun): boolean => stallOf(network, run) !== null;
 	const isSpoilt = (run: ScenarioRun): boolean =>
 		includesTimes ? distrustOf(network, run) !== null : hasStalled(run);
-	const spoilt = first.runs
-		.filter(run => isSpoilt(run) && !hasCertainFailure(network, run))
-		.map(({id}) => id);
-	if (spoilt.length === 0) {
+	const stalled = first.runs.filter(run => isSpoilt(run) && !hasCertainFailure(network, run));
+	// A large lab can stall its own host, and would do so again.
+	if (stalled.length === 0 || !(includesTimes || leavesDoubt(network, {...first, stalled}))) {
 		return {...first, notes: []};
 	}
+	const spoilt = stalled.map(({id}) => id);
 	onProgress({
 		kind: 'note',
 		text: `Running ${spoilt.join(', ')} once more, alone: the host was busy.`,

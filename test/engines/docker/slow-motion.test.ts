@@ -1,8 +1,13 @@
 import assert from 'node:assert/strict';
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
+import {init} from '../../../src/app/init/init.ts';
 import {deviceId} from '../../../src/core/ids.ts';
-import {gentleIntervalMs} from '../../../src/engines/docker/probes/gentle-interval.ts';
+import {unorderedPairs} from '../../../src/core/lists.ts';
+import {
+	gentleIntervalMs,
+	openVswitchHops,
+} from '../../../src/engines/docker/probes/gentle-interval.ts';
 import {handOversUnder} from '../../../src/engines/docker/probes/hand-overs.ts';
 import {type HostPace, labWork} from '../../../src/engines/docker/probes/host-pace.ts';
 import type {RoundTrips} from '../../../src/engines/docker/probes/round-trips.ts';
@@ -213,4 +218,19 @@ test('probes at real speed use a tenth of a slow cable', t => {
 	const pairs = [[from, to] as const, [from, end(3)] as const];
 	const intervalMs = gentleIntervalMs({network: tinc, active: () => [slow]}, pairs);
 	t.is(Math.round((1000 * pairs.length * probeFrameBits(tinc)) / intervalMs), 1e5);
+});
+
+test('probes are spaced for every Open vSwitch on their longest path', t => {
+	const hopsIn = (where: 'room' | 'rooms') => {
+		const {text} = init({
+			nodes: 4,
+			where,
+			network: 'redundant',
+			storage: 'local',
+			purpose: 'company',
+		});
+		const network = loadNetwork(text, 'draft.yaml');
+		return openVswitchHops(network, unorderedPairs(given(network.cluster?.rings[0]).addresses));
+	};
+	t.deepEqual([openVswitchHops(tinc, [[from, to]]), hopsIn('room'), hopsIn('rooms')], [0, 1, 2]);
 });

@@ -1,13 +1,18 @@
-/** How rarely pairs must be probed so that the probes do not wait for each other on a slow cable. */
+/** How rarely pairs must be probed so that the probes neither wait for each other on a slow cable, nor take the host's processors. */
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
-import {cableOf} from '../../../model/network/queries/lookup.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {effectiveCable} from '../../interface/effective.ts';
 import type {Lab} from '../lab.ts';
+import {usesOpenVswitch} from '../layer2/server-steps.ts';
+import {hasOpenVswitch} from '../traffic/scale.ts';
 import {probeFrameBits} from './slow-motion-scale.ts';
+
+type Pairs = readonly (readonly [StackEnd, StackEnd])[];
 
 /** The largest share of a cable that the probes of all pairs may use. */
 const PROBES_RATIO_MAX = 0.1;
@@ -17,7 +22,7 @@ const INTERVAL_MS_MAX = 250;
 
 export function gentleIntervalMs(
 	{network, active}: Pick<Lab, 'network' | 'active'>,
-	pairs: readonly (readonly [StackEnd, StackEnd])[],
+	pairs: Pairs,
 ): number {
 	const crossed = pairs.flatMap(([from, to]) => {
 		const path = pathTo(network, {from: from.device, address: to.address});
@@ -29,4 +34,23 @@ export function gentleIntervalMs(
 		return (1000 * crossings.length * probeFrameBits(network)) / (PROBES_RATIO_MAX * rateBps);
 	});
 	return Math.min(INTERVAL_MS_MAX, maxOf(intervalsMs, 0));
+}
+
+/**
+ * The shortest gap between round trips for each Open vSwitch that they cross. At 2000 round trips a second one needs a whole core, and
+ * Ceph and other daemons without real-time priority then starve.
+ */
+export const OPEN_VSWITCH_GAP_MS = 1;
+
+/** How many Open vSwitches the longest path of these pairs crosses. One that is only beside the paths counts once. */
+export function openVswitchHops(network: Network, pairs: Pairs): number {
+	if (!hasOpenVswitch(network)) {
+		return 0;
+	}
+	const counts = pairs.map(([from, to]) => {
+		const {devices = []} = pathTo(network, {from: from.device, address: to.address}) ?? {};
+		return [...new Set(devices)].filter(id => usesOpenVswitch(network, deviceOf(network, id)))
+			.length;
+	});
+	return Math.max(1, ...counts);
 }

@@ -13,6 +13,7 @@ import {pathEnds} from '../../interface/probe-ends.ts';
 import {FEW_PAIRS_MAX, roundTripIntervalMs} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, RttPair} from '../../interface/probe.types.ts';
 import {byOne, placeQuestions, probersAtOnce} from './ask-peers.ts';
+import {OPEN_VSWITCH_GAP_MS, openVswitchHops} from './gentle-interval.ts';
 import {handOversUnder} from './hand-overs.ts';
 import {type HostPace, hostPace, isTooSlow, labWork, paceOfAll} from './host-pace.ts';
 import type {Lab} from '../lab.ts';
@@ -53,7 +54,7 @@ const P99_BY_P50_MAX = 3;
 
 export async function probeRtt(lab: Lab, asked: RttProbe): Promise<ProbeResult> {
 	requireTraffic(lab);
-	const probe = hasOpenVswitch(lab.network) ? atHalfRate(lab, asked) : asked;
+	const probe = slowedForOpenVswitch(lab, asked);
 	const ends = pathEnds(lab.network, probe.path);
 	await startResponders(lab, ends);
 	const pairs = unorderedPairs(ends);
@@ -73,20 +74,22 @@ export async function probeRtt(lab: Lab, asked: RttProbe): Promise<ProbeResult> 
 	};
 }
 
-/**
- * The shortest gap between probes with Open vSwitch. At 2000 round trips a second it needs a whole core, and the
- * kernel throttles it for 50 ms at a time.
- */
-const OPEN_VSWITCH_GAP_MS = 1;
+/** The fewest samples to which a probe is shortened. A p99 then has two above it. */
+const SHORTENED_COUNT_MIN = 250;
 
-/** Slows a probe down for Open vSwitch. It also halves the count, as long as enough samples remain for a p99. */
-function atHalfRate({network}: Lab, probe: RttProbe): RttProbe {
+/** Slows a probe down for Open vSwitch. It takes fewer samples too, so that it lasts about as long. */
+function slowedForOpenVswitch({network}: Lab, probe: RttProbe): RttProbe {
 	const ends = pathEnds(network, probe.path);
-	const pairCount = unorderedPairs(ends).length;
-	const atOnce = isSideBySide(pairCount, probe) ? pairCount : ends.length - 1;
-	const intervalMs = atOnce * OPEN_VSWITCH_GAP_MS;
-	const count = Math.min(probe.count, Math.max(SETTLED_COUNT, Math.ceil(probe.count / 2)));
-	return intervalMs > probe.intervalMs ? {...probe, intervalMs, count} : probe;
+	const pairs = unorderedPairs(ends);
+	const hops = openVswitchHops(network, pairs);
+	const atOnce = isSideBySide(pairs.length, probe) ? pairs.length : ends.length - 1;
+	const intervalMs = atOnce * hops * OPEN_VSWITCH_GAP_MS;
+	if (intervalMs <= probe.intervalMs) {
+		return probe;
+	}
+	const affordable = Math.ceil(Math.max(SETTLED_COUNT, probe.count / 2) / hops);
+	const count = Math.min(probe.count, Math.max(SHORTENED_COUNT_MIN, affordable));
+	return {...probe, intervalMs, count};
 }
 
 async function measureAsItRuns(

@@ -18,9 +18,9 @@ import type {Lab} from '../lab.ts';
 import {isOverloaded} from '../machine-load.ts';
 import {setAllCables} from '../panel/wiring.ts';
 import {placeIn} from '../processes/placed-command.ts';
-import {FULL_SCALE, hasOpenVswitch, type Scale} from '../traffic/scale.ts';
+import {FULL_SCALE, type Scale} from '../traffic/scale.ts';
 import {byOne, placeQuestions} from './ask-peers.ts';
-import {gentleIntervalMs} from './gentle-interval.ts';
+import {gentleIntervalMs, OPEN_VSWITCH_GAP_MS, openVswitchHops} from './gentle-interval.ts';
 import {handOversUnder} from './hand-overs.ts';
 import {type HostPace, hostPace, isTooSlow, labWork, paceOfAll} from './host-pace.ts';
 import type {RealSpeed} from './real-speed-figures.ts';
@@ -196,10 +196,9 @@ async function askRound(
 	pairs: Pairs,
 	{count, intervalMs}: RttProbe,
 ): Promise<PacedRound> {
-	// Open vSwitch needs twice as long for each round trip.
-	const betweenMs = roundTripIntervalMs(
-		intervalMs,
-		pairs.length * (hasOpenVswitch(lab.network) ? 2 : 1),
+	const betweenMs = Math.max(
+		roundTripIntervalMs(intervalMs, pairs.length),
+		pairs.length * openVswitchHops(lab.network, pairs) * OPEN_VSWITCH_GAP_MS,
 	);
 	const ask = await placeQuestions(
 		placeIn(lab, 'prober'),

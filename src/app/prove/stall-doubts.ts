@@ -1,0 +1,23 @@
+/** Tells whether the host's stalls have left anything open. Waiting for a processor only adds delay, so what has passed stands. */
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {figuresOf} from '../../judge/checks/_figures.ts';
+import {toActOn} from '../../judge/scoring/findings/read.ts';
+import {judge} from '../../judge/scoring/judge.ts';
+import {isTest} from '../../judge/scoring/tests/assess-run.ts';
+import type {Network} from '../../model/network/network.types.ts';
+
+type Runs = {readonly runs: readonly ScenarioRun[]; readonly stalled: readonly ScenarioRun[]};
+
+export function leavesDoubt(network: Network, {runs, stalled}: Runs): boolean {
+	if (stalled.some(run => isTest(run) || run.status !== 'completed')) {
+		return true;
+	}
+	const whole = judge({network, runs});
+	const known = toActOn(judge({network, runs: runs.filter(run => !stalled.includes(run))}));
+	const isNew = ({id, state}: (typeof known)[number]): boolean =>
+		known.every(other => other.id !== id || other.state !== state);
+	return (
+		whole.checks.some(check => figuresOf(check).untrusted === true) ||
+		toActOn(whole).some(finding => finding.unanswered !== true && isNew(finding))
+	);
+}
