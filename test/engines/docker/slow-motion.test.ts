@@ -220,17 +220,14 @@ test('probes at real speed use a tenth of a slow cable', t => {
 	t.is(Math.round((1000 * pairs.length * probeFrameBits(tinc)) / intervalMs), 1e5);
 });
 
-test('probes are spaced for every Open vSwitch on their longest path', t => {
-	const hopsIn = (where: 'room' | 'rooms') => {
-		const {text} = init({
-			nodes: 4,
-			where,
-			network: 'redundant',
-			storage: 'local',
-			purpose: 'company',
-		});
-		const network = loadNetwork(text, 'draft.yaml');
+test('probes are spaced for every Open vSwitch on their longest path, also beneath a relayed tunnel', t => {
+	const hopsIn = (answers: Partial<Parameters<typeof init>[0]>) => {
+		const common = {nodes: 4, network: 'redundant', storage: 'local', purpose: 'company'} as const;
+		const network = loadNetwork(init({...common, ...answers}).text, 'draft.yaml');
 		return openVswitchHops(network, unorderedPairs(given(network.cluster?.rings[0]).addresses));
 	};
-	t.deepEqual([openVswitchHops(tinc, [[from, to]]), hopsIn('room'), hopsIn('rooms')], [0, 1, 2]);
+	t.is(openVswitchHops(tinc, [[from, to]]), 0);
+	t.is(hopsIn({where: 'room'}), 1);
+	t.is(hopsIn({where: 'rooms'}), 2);
+	t.is(hopsIn({where: 'sites', vpn: 'openvpn'}), 4);
 });

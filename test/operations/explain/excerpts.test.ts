@@ -239,3 +239,20 @@ ${AT} pmxcfs[9]: [dcdb] notice: members: 1/9`);
 		['alpha', 'network0'],
 	);
 });
+
+test('the first membership of an excerpt is not said to have the same members as before', async t => {
+	const retransmit = (minute: number) =>
+		`Jun 09 14:0${minute}:30 alpha corosync[9]: [TOTEM ] Retransmit List: 3f`;
+	const explanation = await answer(
+		[
+			retransmit(0),
+			'Jun 09 14:02:00 alpha corosync[9]: [TOTEM ] A processor joined or left the membership and a new membership (192.0.2.1:48) was formed.',
+			retransmit(4),
+			retransmit(8),
+		].join('\n'),
+	);
+	const words = JSON.stringify(explanation.story);
+	t.regex(words, /does not show who left or joined/);
+	t.regex(words, /Lost messages were asked for again/);
+	t.notRegex(words, /same members/);
+});

@@ -1,5 +1,6 @@
 /** How rarely pairs must be probed so that the probes neither wait for each other on a slow cable, nor take the host's processors. */
 import {groupBy} from '../../../core/group-by.ts';
+import type {CableId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
@@ -24,10 +25,7 @@ export function gentleIntervalMs(
 	{network, active}: Pick<Lab, 'network' | 'active'>,
 	pairs: Pairs,
 ): number {
-	const crossed = pairs.flatMap(([from, to]) => {
-		const path = pathTo(network, {from: from.device, address: to.address});
-		return path === null ? [] : cablesOf(path);
-	});
+	const crossed = pairs.flatMap(pair => cablesBetween(network, pair));
 	const intervalsMs = [...groupBy(crossed, id => id)].map(([id, crossings]) => {
 		const {aToB, bToA} = effectiveCable(network, cableOf(network, id), active());
 		const rateBps = Math.min(aToB.rateBps ?? Infinity, bToA.rateBps ?? Infinity);
@@ -42,15 +40,25 @@ export function gentleIntervalMs(
  */
 export const OPEN_VSWITCH_GAP_MS = 1;
 
-/** How many Open vSwitches the longest path of these pairs crosses. One that is only beside the paths counts once. */
+/**
+ * How often the longest path of these pairs crosses an Open vSwitch, also beneath a tunnel and on the way to its relay. One that is only
+ * beside the paths counts once.
+ */
 export function openVswitchHops(network: Network, pairs: Pairs): number {
 	if (!hasOpenVswitch(network)) {
 		return 0;
 	}
-	const counts = pairs.map(([from, to]) => {
-		const {devices = []} = pathTo(network, {from: from.device, address: to.address}) ?? {};
-		return [...new Set(devices)].filter(id => usesOpenVswitch(network, deviceOf(network, id)))
-			.length;
+	const counts = pairs.map(pair => {
+		const ends = cablesBetween(network, pair)
+			.map(id => cableOf(network, id))
+			.flatMap(({a, b}) => [a, b])
+			.filter(({device}) => usesOpenVswitch(network, deviceOf(network, device)));
+		return Math.ceil(ends.length / 2);
 	});
 	return Math.max(1, ...counts);
+}
+
+function cablesBetween(network: Network, [from, to]: Pairs[number]): readonly CableId[] {
+	const path = pathTo(network, {from: from.device, address: to.address});
+	return path === null ? [] : cablesOf(path);
 }
