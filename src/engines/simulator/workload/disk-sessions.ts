@@ -24,6 +24,7 @@ import {type Arrays, hasLink} from './array.ts';
 import type {OpenDisk} from './disk.types.ts';
 import {type Rank, SESSION_TIMERS} from './disk-writer.ts';
 import {HEADER_BYTES, type TargetReply, type TargetRequest} from './iscsi-target.ts';
+import {patientLogin} from './patient-login.ts';
 import type {Process} from './process.ts';
 
 type Part = {
@@ -162,11 +163,13 @@ function aboveSessions(
 type Session = Part & Omit<OpenSession, 'session'> & {readonly path: number};
 
 function sinkOf(
-	{world, timers, unicast, host}: Process,
+	process: Process,
 	{disk, own, target, path, rank}: Session,
 	handle: (input: Parameters<typeof handleInitiator>[1]) => void,
 ): InitiatorSink {
+	const {world, timers, unicast, host} = process;
 	const writeBytes = bytesOfWrite(host, own);
+	const login = disk.initiator === 'libiscsi' ? patientLogin(process, `connect ${path}`) : null;
 	return {
 		send: message => {
 			const bytes = message.kind === 'request' ? writeBytes : HEADER_BYTES;
@@ -178,7 +181,13 @@ function sinkOf(
 				path,
 				message,
 			};
-			unicast({address: portal.address, daemon: diskServer(disk), from: own}, request, bytes);
+			const post = (): void =>
+				unicast({address: portal.address, daemon: diskServer(disk), from: own}, request, bytes);
+			if (message.kind === 'login' && login !== null) {
+				login(own, portal, post);
+			} else {
+				post();
+			}
 		},
 		setTimer: (timer, delayMs) => {
 			const at = {
