@@ -91,7 +91,9 @@ test('a run that failed while the host stalled is measured again unasked, also o
 	t.is((await again(busy(), busy(), false)).engines(), 0);
 	const stalled = liveEngine(steady, 2500);
 	const {ran, result} = await again(stalled, busy(), false);
-	const doubted = judge({network, runs: ran.runs}).checks.filter(({values}) => values['untrusted']);
+	const doubted = judge({network, runs: ran.runs}).checks.filter(
+		({values}) => values['untrusted'] === true,
+	);
 	t.not(doubted.length, 0);
 	t.regex(result.notes[0] ?? '', /second run .*: steady-state/);
 });

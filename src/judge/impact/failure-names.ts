@@ -56,8 +56,12 @@ export function failuresText(
 	if (isWhole) {
 		return `${any} of the ${rows.length} ${things}`;
 	}
+	return `${any} of ${rows.length} ${things} (${rangeOrExample(names, rows.indexOf(example))})`;
+}
+
+function rangeOrExample(names: readonly string[], example: number): string {
 	const ranges = nameRanges(names);
-	return `${any} of ${rows.length} ${things} (${ranges.length === 1 ? ranges.join('') : `such as ${names[rows.indexOf(example)] ?? ''}`})`;
+	return ranges.length === 1 ? ranges.join('') : `such as ${names[example] ?? ''}`;
 }
 
 /** Drops a daemon's failure if its server's failure is listed too, and costs no less in any respect. */
