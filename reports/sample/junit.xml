@@ -10,7 +10,7 @@
 			<property name="score" value="14.5"/>
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
-			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping of 0.79 ms had too few replies to rule out spikes.
+			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping, typically 0.79 ms, had too few replies to rule out spikes.
   Idle: 0.62 to 2.44 ms; a ping counts with its p99
   One failure: no remaining path is slower
   Under load: not tested: the design has no guest or storage traffic
