@@ -55,9 +55,7 @@ export function storageOf(
 			const bricks = hasArbiterBrick(answers)
 				? [...here.slice(0, 1), ...there.slice(0, 1), 'arbiter']
 				: names.slice(0, 3);
-			// A lost brick stalls writes for up to twice this, which has to stay below the guests' disk timeout of 30 s or more.
-			const options = {'network.ping-timeout': 10};
-			const disks = {bricks, clients: names, ...(bricks.length === 3 && {arbiter: true}), options};
+			const disks = {bricks, clients: names, ...(bricks.length === 3 && {arbiter: true})};
 			return {
 				stack: {preset: 'proxmox-ve-8', gluster: {over, volumes: {disks}}},
 				disk: 'gluster:disks',

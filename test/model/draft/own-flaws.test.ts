@@ -8,8 +8,10 @@ import {freeRemedies} from '../../_support/free-remedies.ts';
 
 const networkOf = (answers: Partial<Answers>) => loadNetwork(init(answers).text, 'init.yaml');
 
-const flawsOf = (answers: Partial<Answers>): readonly string[] =>
-	judge({network: networkOf(answers), runs: []})
+const flawsOf = (answers: Partial<Answers>): readonly string[] => flawsIn(init(answers).text);
+
+const flawsIn = (text: string): readonly string[] =>
+	judge({network: loadNetwork(text, 'init.yaml'), runs: []})
 		.findings.filter(({state}) => state === 'blocks' || state === 'to-decide')
 		.map(({id}) => id);
 
@@ -73,8 +75,15 @@ test('the line between two rooms is no faster than the nodes, and their witness 
 	t.deepEqual(flawsOf({where: 'rooms', storage: 'zfs'}), []);
 	t.deepEqual(
 		flawsOf({nodes: 2, where: 'rooms', network: 'redundant', ports: 6, storage: 'gluster'}),
-		[],
+		['time:guest-disk-timeout'],
 	);
+});
+
+test('a Gluster draft leaves the volume’s options to its owner, whose ping timeout removes the risk', t => {
+	const {text} = init({storage: 'gluster', network: 'redundant', purpose: 'company-ha'});
+	const edited = text.replace('arbiter: true', '$&, options: {network.ping-timeout: 10}');
+	t.deepEqual(flawsIn(text), ['time:guest-disk-timeout']);
+	t.deepEqual(flawsIn(edited), []);
 });
 
 test('a backup server breaks the tie of an even number of nodes', t => {
