@@ -23,7 +23,7 @@ const sentencesIn = (page: string): readonly string[] =>
 		.filter(sentence => sentence.split(' ').length > 3 && sentence !== NOT_SIMULATED)
 		.map(sentence => sentence.replace('Not assured: ', '').toLowerCase());
 
-const SAMPLES = /^(?:a11|a53|c19-lun|c35|r01|rented-wireguard)/;
+const SAMPLES = /^(?:a11|a53|c19-lun|c35|r01|rented-wireguard|san-two-controllers)/;
 
 for (const folder of [
 	'topology/gallery',
@@ -43,6 +43,11 @@ for (const folder of [
 		});
 	}
 }
+
+test('a step against a risk that an earlier one adds points to that step', t => {
+	const page = pageOf(readFileSync('topology/gallery/san-two-controllers.yaml', 'utf8'));
+	t.regex(page, /New risk: .* broadcast domain.*\n2\. .*VLAN.*\s+.* risk that step 1 adds\./);
+});
 
 test('a request for a ping keeps its way out of a likely miss of 2 ms', t => {
 	const {text} = init({nodes: 3, where: 'sites', places: ['Linz', 'Salzburg']});

@@ -92,7 +92,7 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 	const earlier = result.nextSteps.slice(0, index);
 	const label = kind === 'advice' ? NOT_SIMULATED : null;
 	const reasons = [
-		isReasonKnown(result, step, earlier) ? label : withoutAsked(why, earlier),
+		isReasonKnown(result, step, earlier) ? label : reasonAfter(why, earlier),
 		assumptionText(step),
 		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
@@ -107,6 +107,14 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		drawback,
 		briefDrawback,
 	};
+}
+
+/** A risk that an earlier step adds has been told as that step's drawback. */
+function reasonAfter(why: string, earlier: readonly NextStep[]): string {
+	const adder = earlier.findIndex(({drawback}) => why !== '' && drawback?.includes(why) === true);
+	return adder === -1
+		? withoutAsked(why, earlier)
+		: `This is for the risk that step ${adder + 1} adds.`;
 }
 
 /** The assumption behind a blocker is quoted beneath the answers. */
