@@ -63,7 +63,7 @@ function conclusionOf(advice: Advice): string {
 	}
 	return verdict === 'ready'
 		? 'The design is ready; no changes needed.'
-		: 'The design is ready, with risks that no known change removes.';
+		: 'The design is ready, with risks that are left for you to decide.';
 }
 
 function purchasesOf({changes, toBuy, monthlyEur}: TriedSet): string {

@@ -109,7 +109,7 @@ const whyUnchanged = (advice: Advice): string =>
 	isReady(advice) ? whyReadyUnchanged(advice) : 'no known change makes the design ready';
 
 const whyReadyUnchanged = ({verdict}: Advice): string =>
-	verdict === 'ready' ? 'the design is ready as it is' : 'no known change removes its risks';
+	verdict === 'ready' ? 'the design is ready as it is' : 'its risks are left for you to decide';
 
 function exitCodeOf(advice: Advice): number {
 	return isReady(advice) || advice.turning.length > 0 ? EXIT.ready : EXIT.notReady;
