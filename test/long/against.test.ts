@@ -223,7 +223,7 @@ test.serial('log, JSON and JUnit give one reason for a failure that costs more',
 	const reason = pipeline?.blockers.find(one => one.id === id)?.reason ?? '';
 	const saved = (name: string) => readFileSync(join(root, 'after/runs/latest', name), 'utf8');
 	t.is(checks.find(one => one.id === id)?.status, 'pass');
-	t.regex(reason, /\bdb is down/);
+	t.regex(reason, /\bdb: was interrupted, now down/);
 	t.true(ran.stderr.includes(`worse: ${id}: ${reason}\n`), ran.stderr);
 	t.true(saved('junit.xml').includes(`<failure type="requirement-missed" message="${reason}">`));
 });
