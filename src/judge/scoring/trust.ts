@@ -9,6 +9,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
+import {switchesOf} from '../checks/_switches.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';
 
@@ -31,14 +32,9 @@ function usesTails({tags, events}: ScenarioRun): boolean {
 	);
 }
 
-/** Turns a failure into `unknown` if it rests only on unreliable runs. */
+/** Leaves a failure or a likely miss open, and names the host's load, if it rests only on unreliable runs. */
 export function trusted(category: Category, outcome: CheckOutcome, asking: Asking): CheckOutcome {
-	if (outcome.status !== 'fail') {
-		return outcome;
-	}
-	const doubt =
-		overloadBehind(category, outcome, asking) ??
-		(category === 'latency' ? tailsBehind(asking) : null);
+	const doubt = doubtAbout(category, outcome, asking);
 	return doubt === null
 		? outcome
 		: {
@@ -51,12 +47,25 @@ export function trusted(category: Category, outcome: CheckOutcome, asking: Askin
 			};
 }
 
+const isLikelyMissed = (outcome: CheckOutcome): boolean =>
+	switchesOf(outcome).isLikelyMissed === true;
+
+function doubtAbout(category: Category, outcome: CheckOutcome, asking: Asking): string | null {
+	if (outcome.status !== 'fail') {
+		return isLikelyMissed(outcome) ? overloadBehind(category, outcome, asking) : null;
+	}
+	return (
+		overloadBehind(category, outcome, asking) ??
+		(category === 'latency' ? tailsBehind(asking) : null)
+	);
+}
+
 type Asking = {readonly input: CheckInput; readonly ask: (input: CheckInput) => CheckOutcome};
 
 /** The host load that may explain a failed check, or `null` if the check fails just as gravely without the skewed runs. */
 function overloadBehind(
 	category: Category,
-	{gate}: CheckOutcome,
+	{status, gate}: CheckOutcome,
 	{input, ask}: Asking,
 ): string | null {
 	const {network, runs} = input;
@@ -73,7 +82,8 @@ function overloadBehind(
 	const others = runs.filter(run => !spoilt.some(one => one.run === run));
 	const stillFails = (remaining: readonly ScenarioRun[]): boolean => {
 		const without = ask({network, runs: remaining});
-		return without.status === 'fail' && (without.gate !== false || gate === false);
+		const isAsBad = without.status === 'fail' || (status !== 'fail' && isLikelyMissed(without));
+		return isAsBad && (without.gate !== false || gate === false);
 	};
 	const certain = category === 'latency' ? spoilt.map(({run}) => certainRoundTrips(run)) : [];
 	if (stillFails(others) || (certain.length > 0 && stillFails([...others, ...certain]))) {

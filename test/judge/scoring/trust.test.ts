@@ -139,6 +139,24 @@ test('round trips in slow motion are judged by their own bounds, however busy th
 	t.is(latencyOf(slowed(1.95, 2.05)).status, 'unknown');
 });
 
+test('a likely miss that a busy host may have caused is not held against the design', t => {
+	const design = shippedNetwork('campus-san');
+	const outcomeWith = (atLeastMs: number): CheckOutcome => {
+		const atLeast = {p50Ms: atLeastMs, p95Ms: atLeastMs, p99Ms: atLeastMs, maxMs: atLeastMs};
+		const slowMotion = {factor: 9, labMs: 2.038, tunnelMs: 0, atLeast};
+		const figures = {minMs: 0.85, p50Ms: 2.123, p99Ms: 2.483, maxMs: 2.696, slowMotion};
+		const runs = [ran('steady-state', told => told.at(0).rtt('hv2', 'hv4', figures))];
+		const input = {network: design, runs};
+		return trusted('latency', ringLatency.judge(input), {input, ask: ringLatency.judge});
+	};
+	const doubtful = outcomeWith(0.569);
+	t.like(doubtful, {status: 'unknown', values: {untrusted: true}});
+	t.regex(doubtful.remedy ?? '', /idle host/);
+	const certain = outcomeWith(2.1);
+	t.like(certain, {status: 'unknown', values: {untrusted: undefined, isLikelyMissed: true}});
+	t.regex(certain.remedy ?? '', /ping.*one switch/);
+});
+
 test('idle round trips that the host may have slowed do not set the check under load aside', t => {
 	const design = shippedNetwork('nonprofit-two-plus-one');
 	const statusWith = (atLeastMs: number): string => {
