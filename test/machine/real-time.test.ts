@@ -82,10 +82,16 @@ async function bareLab(t: ExecutionContext): Promise<LiveLab> {
 /** Keeps every processor busy with a process of the lab, which ends by itself if nothing else can run. */
 async function spin(lab: LiveLab, isPrompt: boolean): Promise<void> {
 	const {container} = nodeOf(lab, deviceId('n1'));
+	const kind = isPrompt ? 'spin' : 'work';
 	const command = ['bash', '-c', 'while ((SECONDS < 30)); do :; done'] as const;
 	await Promise.all(
 		Array.from({length: availableParallelism()}, (_, index) =>
-			startDaemon(container, {name: `spin-${index}`, command, isPrompt, onLine: () => undefined}),
+			startDaemon(container, {
+				name: `${kind}-${index}`,
+				command,
+				isPrompt,
+				onLine: () => undefined,
+			}),
 		),
 	);
 }
@@ -96,6 +102,8 @@ test.serial('processes that take all processors lose their real time, and get it
 		skip(t, 'it grants no real-time scheduling');
 		return;
 	}
+	// Linux leaves ordinary processes 50 ms of each second, so they starve only if they need more.
+	await spin(lab, false);
 	await spin(lab, true);
 	const awaitClass = (name: string) =>
 		`until chrt -p "$(cat "$1")" | grep -q ${name}; do kill -0 "$(cat "$1")" || exit; sleep 0.1; done`;
