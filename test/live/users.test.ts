@@ -5,6 +5,7 @@ import {createDockerEngine, type DockerEngine} from '../../src/engines/docker/en
 import type {HistoryEvent} from '../../src/engines/interface/history.types.ts';
 import {followWorkload} from '../../src/engines/interface/workload-state.ts';
 import {networkOf} from '../_support/networks.ts';
+import {onDevice} from './_support/on-device.ts';
 
 const test = anyTest as TestFn<{engine: DockerEngine}>;
 
@@ -25,6 +26,23 @@ addresses: {wan: {kind: keepalived, address: 10.0.0.1/24, over: eth0, track: eth
 services:
   shop: {server: host, users: internet, gateway: wan, network: vmbr0}
   wiki: {server: host, users: sw, network: vmbr0}
+`;
+
+/** The firewall translates both the users' probes and a tunnel. */
+const ONE_FIREWALL = `
+schemaVersion: 2
+name: behind-a-firewall
+providers: {internet: {preset: internet}}
+servers:
+  fw: {role: firewall, interfaces: {eth0: {address: 10.0.0.1/24}, eth1: {address: 198.51.100.2/30, gateway: 198.51.100.1}}}
+  host: {interfaces: {eth0: {}, vmbr0: {kind: bridge, ports: [eth0], address: 10.0.0.4/24, gateway: 10.0.0.1}}}
+  far: {interfaces: {eth0: {address: 203.0.113.2/30, gateway: 203.0.113.1}}}
+cables: {inside: {ends: [fw.eth0, host.eth0]}}
+uplinks: {line1: {from: fw.eth1, to: internet}, line2: {from: far.eth0, to: internet}}
+overlays:
+  vpn: {kind: wireguard, members: [host, far], persistentKeepalive: 25s, subnet: 10.1.0.0/24, addresses: {host: 10.1.0.1, far: 10.1.0.2}}
+stack: {preset: none}
+services: {shop: {server: host, users: internet, gateway: fw, network: vmbr0}}
 `;
 
 /** A new tap has a new MAC address, and its neighbour's old ARP entry may last for almost a minute. */
@@ -83,6 +101,27 @@ test.serial('a guest’s server boots, and its users are back', async t => {
 	await engine.heal('dark');
 	t.true(await comesToBe(t.context, 'wiki', 'reached'));
 	t.true(await comesToBe(t.context, 'shop', 'reached'));
+});
+
+test.serial('a firewall that boots translates a flow that has never paused', async t => {
+	const network = networkOf(ONE_FIREWALL);
+	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	await engine.up();
+	t.true(await comesToBe({engine}, 'shop', 'reached'));
+	// The lab's own probe, but so dense that one of its packets meets the firewall in every moment of the boot.
+	const own = await onDevice({engine}, 'host', 'pgrep', '-af', '^rp-probe ping --samples');
+	const dense = own
+		.trim()
+		.replace(/^\d+ /, '')
+		.replace(/--interval-us \d+/, '--interval-us 100');
+	await engine.apply('dark', [{kind: 'device', device: deviceId('fw'), action: 'kill'}]);
+	const script = `timeout ${WAIT_MS_MAX / 1000} ${dense} | head -n 1`;
+	const [answer] = await Promise.all([
+		onDevice({engine}, 'host', 'sh', '-c', script),
+		// The probe first waits a second for the answer to a single packet.
+		engine.pass(2000).then(() => engine.heal('dark')),
+	]);
+	t.regex(answer, /"rttUs":\d/);
 });
 
 test.serial(

@@ -46,6 +46,7 @@ export async function powerOn(lab: Lab, node: LabNode): Promise<void> {
 
 /** Makes the device's bridges and the like, and gives its ports their addresses and routes, once its cables are plugged. */
 export async function configurePorts(lab: Lab, node: LabNode): Promise<void> {
+	await startNat(lab, node);
 	await startSwitching(lab, node);
 	const steps = deviceSteps(lab.network, node.device, lab.missing);
 	await watchKernelBonds(lab, node, steps);
@@ -53,7 +54,6 @@ export async function configurePorts(lab: Lab, node: LabNode): Promise<void> {
 	await putFiles(node.container, [{path: SETUP_PATH, content, mode: 0o644}]);
 	await executeOrThrow(node.container, ['sh', SETUP_PATH]);
 	await startDrivers(lab, node, steps);
-	await startNat(lab, node);
 	await startRouting(lab, node);
 }
 

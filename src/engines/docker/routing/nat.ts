@@ -1,33 +1,40 @@
-/** Makes a router translate the tunnels and the QDevice's connections that are opened from behind it. */
+/** Makes a router translate what is opened from behind it: tunnels, the QDevice's connections, and the probes of guests' users. */
 import {isIpv6} from '../../../core/address-family.ts';
-import {portOf} from '../../../model/network/queries/lookup.ts';
 import {natConnections} from '../../../model/network/queries/nat.ts';
 import type {Lab, LabNode} from '../lab.ts';
-import {addressedInterface} from '../layer2/server-steps.ts';
+import {interfaceOf} from '../layer2/interface-of.ts';
 import {executeOrThrow} from '../processes/exec.ts';
+import {addressedRoutes, routersOn} from '../workload/user-paths.ts';
 
 const TABLE = 'ringproof-nat';
 
-/** Runs after every boot. It does nothing on a device that translates no connection. */
+/**
+ * Has to run before the router forwards anything, at every boot. Linux decides on a flow's translation at its first packet, so a
+ * flow that passes while the rules are being loaded stays untranslated for as long as it keeps sending.
+ */
 export async function startNat({network}: Lab, {device, container}: LabNode): Promise<void> {
-	if (device.kind !== 'server') {
-		return;
-	}
-	const rules = natConnections(network).flatMap(({toAddress, routers}) =>
+	const rule = (match: string, port: string): string => {
+		const nic = interfaceOf(network, {device: device.id, port});
+		return `add rule inet ${TABLE} out ${match} oifname "${nic}" masquerade`;
+	};
+	const ofDaemons = natConnections(network).flatMap(({toAddress, routers}) =>
 		routers
 			.filter(router => router.device === device.id)
-			.map(({outerPort}) => {
-				const port = portOf(network, {device: device.id, port: outerPort});
-				const family = isIpv6(toAddress) ? 'ip6' : 'ip';
-				const nic = addressedInterface(network, device, port);
-				return `add rule inet ${TABLE} out ${family} daddr ${toAddress} oifname "${nic}" masquerade`;
-			}),
+			.map(({outerPort}) =>
+				rule(`${isIpv6(toAddress) ? 'ip6' : 'ip'} daddr ${toAddress}`, outerPort),
+			),
 	);
-	if (rules.length > 0) {
+	const ofUsers = addressedRoutes(network).flatMap(route =>
+		routersOn(device.id, route).map(({outside}) =>
+			rule(`ip saddr ${route.addresses.guest}`, outside.port),
+		),
+	);
+	const rules = new Set([...ofDaemons, ...ofUsers]);
+	if (rules.size > 0) {
 		const script = [
 			`add table inet ${TABLE}`,
 			`add chain inet ${TABLE} out { type nat hook postrouting priority 100; }`,
-			...new Set(rules),
+			...rules,
 		];
 		await executeOrThrow(container, ['nft', script.join('; ')]);
 	}

@@ -8,15 +8,14 @@ import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import type {UserRouter} from '../../../model/network/queries/user-routes.ts';
 import {execute, executeOrThrow} from '../processes/exec.ts';
-import {addressedInterface} from '../layer2/server-steps.ts';
+import {interfaceOf} from '../layer2/interface-of.ts';
 import {ip, setupScript} from '../layer2/steps.ts';
 import type {ToolCall} from '../layer2/steps.types.ts';
 import {SWITCH_BRIDGE} from '../layer2/switch-steps.ts';
 import {canRun, nodeOf, type Lab, type LabNode} from '../lab.ts';
-import {spareAddress} from '../spare-addresses.ts';
 import {createObserver, type Observer} from './observer.ts';
 import {answeredUnixMs, PROBE_INTERVAL_MS, reachRecorder} from './reach-recorder.ts';
-import {portsOn, type UserPath, userPaths} from './user-paths.ts';
+import {type AddressedRoute, addressedRoutes, portsOn, routersOn} from './user-paths.ts';
 
 /** The port of these probes, which differs from that of the short-lived ones. */
 const PORT = '5497';
@@ -27,10 +26,7 @@ const PROBE_COUNT = '10000000';
 const RESPOND = ['rp-probe', 'respond', '--port', PORT] as const;
 
 export async function startUsers(lab: Lab): Promise<void> {
-	const ways = userPaths(lab.network).map((way, index) => ({
-		way,
-		addresses: testAddresses(lab.network, index),
-	}));
+	const ways = addressedRoutes(lab.network);
 	const ports = ways.flatMap(({way}) => portsOn(way));
 	const taps = ports.filter(port => portOf(lab.network, port).overlay !== null);
 	const devices = new Set(ports.map(({device}) => device));
@@ -59,16 +55,6 @@ export async function startUsers(lab: Lab): Promise<void> {
 
 const ANSWERS = {name: 'users', onLine: () => undefined, onEnd: () => undefined};
 
-type Addresses = {readonly guest: string; readonly users: string};
-
-type AddressedRoute = {readonly way: UserPath; readonly addresses: Addresses};
-
-/** Returns the two test addresses of a route, from its own block of four. */
-function testAddresses(network: Network, index: number): Addresses {
-	const at = (offset: number): string => spareAddress(network, 'users', 4 * index + offset);
-	return {guest: at(1), users: at(2)};
-}
-
 /** A tunnel's interface vanishes with its daemon, and takes the probes' addresses and routes along. This sets them again when it is back. */
 function restoreOnTaps(
 	lab: Lab,
@@ -89,32 +75,15 @@ function restoreOnTaps(
 	});
 }
 
-/** Returns the script that sets up a device's addresses, routes and NAT for the users' probes. */
+/** Returns the script that sets up a device's addresses and routes for the users' probes. */
 function userScript(network: Network, device: DeviceId, ways: readonly AddressedRoute[]): string {
 	const steps = ways.flatMap(placed => [
 		...(placed.way.guest.device === device ? guestSteps(network, placed) : []),
 		...usersSteps(network, device, placed),
 		...routersOn(device, placed).flatMap(router => routerSteps(network, router, placed)),
 	]);
-	const translated = ways.flatMap(placed =>
-		routersOn(device, placed).map(
-			({outside}) =>
-				`add rule ip ${TABLE} out ip saddr ${placed.addresses.guest} oifname "${interfaceOf(network, outside)}" masquerade`,
-		),
-	);
-	return `${setupScript(steps)}${translated.length === 0 ? '' : `nft '${[...EMPTY_TABLE, ...translated].join('; ')}'\n`}`;
+	return setupScript(steps);
 }
-
-const TABLE = 'ringproof-users';
-const EMPTY_TABLE = [
-	`add table ip ${TABLE}`,
-	`delete table ip ${TABLE}`,
-	`add table ip ${TABLE}`,
-	`add chain ip ${TABLE} out { type nat hook postrouting priority 100; }`,
-];
-
-const routersOn = (device: DeviceId, {way}: AddressedRoute): readonly UserRouter[] =>
-	(way.gateway?.routers ?? []).filter(({inside}) => inside.device === device);
 
 function guestSteps(network: Network, {way, addresses}: AddressedRoute): readonly ToolCall[] {
 	const nic = interfaceOf(network, way.guest);
@@ -172,18 +141,6 @@ function routerSteps(
 		ip('route', 'replace', addresses.guest, 'dev', interfaceOf(network, inside)),
 		ip('route', 'replace', addresses.users, 'dev', interfaceOf(network, outside)),
 	];
-}
-
-function interfaceOf(network: Network, ref: PortRef): string {
-	const device = deviceOf(network, ref.device);
-	switch (device.kind) {
-		case 'switch':
-			return SWITCH_BRIDGE;
-		case 'server':
-			return addressedInterface(network, device, portOf(network, ref));
-		case 'router':
-			return ref.port;
-	}
 }
 
 /** Records for each of its guests whether one path works. */
