@@ -212,6 +212,17 @@ test('what passes at the second try has passed, and is named with what it said f
 	t.deepEqual(outcome.unsteady, [{title: 'ceph › x', text: 'once', stall: '2 s', reason}]);
 });
 
+test('the tests of a second try take turns', async t => {
+	const script = `console.log((process.argv.includes('--serial') ? '' : 'not ') + 'ok 1 - x\\n1..1')`;
+	const command = [process.execPath, '-e', script, '--'];
+	const outcome = await secondTry(
+		{title: 'live', command, limitMinutes: 1, tap: true, folder: 'test/live'},
+		{passed: 0, failures: [{title: 'ceph › x', text: 'once', stall: '2 s'}], seconds: 1},
+		() => undefined,
+	);
+	t.like(outcome, {passed: 1, failures: []});
+});
+
 test('a test that is not listed is not repeated, whatever the host did', async t => {
 	const lines = ['ok 1 - ceph › x', 'ok 2 - commands › x', '1..2'];
 	const outcome = await triedAgain(['commands › x', 'ceph › x'], ...lines);

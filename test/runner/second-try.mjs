@@ -33,7 +33,9 @@ export async function secondTry(step, said, onTest) {
 	const excused = first.failures.filter(one => excuseOf(step, one) !== undefined);
 	const files = [...new Set(excused.map(({title}) => fileOf(step, title)))];
 	if (files.length === 0 || files.length > FILES_MAX) return first;
-	const again = {...step, title: `${step.title}, second try`, files};
+	// AVA would start all files, and all tests of each, at once. Their labs would then stall each other.
+	const command = [...step.command, '--serial'];
+	const again = {...step, title: `${step.title}, second try`, command, files};
 	const outcome = await runStep(again, onTest);
 	const second = {...outcome, failures: outcome.failures.map(withFile(again, files))};
 	const failedTwice = new Set(second.failures.map(({title}) => title));
