@@ -23,13 +23,12 @@ __attribute__((format(scanf, 2, 3))) static int scan(const char *path, const cha
 }
 
 /* The first line of /proc/stat has user, nice, system, idle, iowait and irq (proc(5)). */
-static void write_ticks(struct out *out)
+struct ticks machine_ticks(void)
 {
 	uint64_t user = 0, nice = 0, system = 0, idle = 0, irq = 0;
 	scan("/proc/stat", "cpu %" SCNu64 " %" SCNu64 " %" SCNu64 " %" SCNu64 " %*u %" SCNu64, &user, &nice,
 		&system, &idle, &irq);
-	out_unsigned(out, "busyTicks", user + nice + system + irq);
-	out_unsigned(out, "idleTicks", idle);
+	return (struct ticks){.busy = user + nice + system + irq, .idle = idle};
 }
 
 void machine_write(struct out *out)
@@ -50,6 +49,8 @@ void machine_write(struct out *out)
 	} else {
 		out_null(out, "waitedUs");
 	}
-	write_ticks(out);
+	struct ticks ticks = machine_ticks();
+	out_unsigned(out, "busyTicks", ticks.busy);
+	out_unsigned(out, "idleTicks", ticks.idle);
 	out_unsigned(out, "stallUs", lifeline_stall() / NANOS_PER_US);
 }

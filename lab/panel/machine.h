@@ -4,6 +4,16 @@
 
 #include "out.h"
 
+#include <stdint.h>
+
+/* The time of all processors since the boot. */
+struct ticks {
+	uint64_t busy;
+	uint64_t idle;
+};
+
+struct ticks machine_ticks(void);
+
 /* Writes the fields of the answer to `machine`. May block. */
 void machine_write(struct out *out);
 

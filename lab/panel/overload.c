@@ -1,6 +1,7 @@
 #include "overload.h"
 
 #include "lifeline.h"
+#include "machine.h"
 #include "realtime.h"
 
 #include <dirent.h>
@@ -19,6 +20,17 @@
 
 /* The share of all processors from which real-time processes count as the cause. It is well below all, as it lacks interrupts. */
 #define SHARE_PERCENT_MIN 60
+
+/*
+ * Relays and tunnels that carry bulk traffic sleep thousands of times a second. The lifeline's thread needs almost no time and is
+ * served in those gaps, while Docker and the lab's owner stand still. So from this share on, others count as starved anyway.
+ */
+#define CROWDING_PERCENT_MIN 75
+#define CROWDING_LOOKS 3
+
+/* Counting all processes takes time from the relay, so it is done only if the panel uses this much of a processor, on a full host. */
+#define OWN_PERCENT_MIN 10
+#define IDLE_PERCENT_MAX 10
 
 /* With the two seconds until the next pause, ordinary processes get most of the time. */
 #define PAUSE_SECONDS 5
@@ -64,14 +76,20 @@ static ino_t namespace_of(pid_t thread)
 	return stat(path, &found) == 0 ? found.st_ino : 0;
 }
 
-static void add_time_used(pid_t pid)
+/* 0: the process has ended. */
+static nanos time_used_by(pid_t pid)
 {
 	clockid_t clock;
 	struct timespec used;
+	bool is_known = clock_getcpuclockid(pid, &clock) == 0 && clock_gettime(clock, &used) == 0;
+	return is_known ? (nanos)used.tv_sec * NANOS_PER_SECOND + (nanos)used.tv_nsec : 0;
+}
+
+static void add_time_used(pid_t pid)
+{
 	int policy = sched_getscheduler(pid);
-	if ((policy == SCHED_RR || policy == SCHED_FIFO) && clock_getcpuclockid(pid, &clock) == 0 &&
-		clock_gettime(clock, &used) == 0) {
-		real_time_used += (nanos)used.tv_sec * NANOS_PER_SECOND + (nanos)used.tv_nsec;
+	if (policy == SCHED_RR || policy == SCHED_FIFO) {
+		real_time_used += time_used_by(pid);
 	}
 }
 
@@ -83,7 +101,7 @@ static nanos time_used(void)
 }
 
 /* All labs of the host count together. A host that is busy with ordinary work is no reason to pause. */
-static bool real_time_takes_host(void)
+static bool real_time_takes(unsigned percent)
 {
 	cpu_set_t allowed;
 	int processors = sched_getaffinity(0, sizeof allowed, &allowed) == 0 ? CPU_COUNT(&allowed) : 1;
@@ -93,7 +111,29 @@ static bool real_time_takes_host(void)
 	nanos after = time_used();
 	nanos available = (nanos)processors * (clock_monotonic() - began);
 	/* The sum falls when a process ends. */
-	return after > before && 100 * (after - before) > SHARE_PERCENT_MIN * available;
+	return after > before && 100 * (after - before) > percent * available;
+}
+
+static bool real_time_crowds_host(void)
+{
+	unsigned looks = 0;
+	while (looks < CROWDING_LOOKS && real_time_takes(CROWDING_PERCENT_MIN)) {
+		looks++;
+	}
+	return looks == CROWDING_LOOKS;
+}
+
+/* Sleeps for one look, and tells whether the panel worked on a full host meanwhile. */
+static bool works_on_full_host(void)
+{
+	nanos own_before = time_used_by(getpid());
+	struct ticks before = machine_ticks();
+	usleep(LOOK_US);
+	nanos own = time_used_by(getpid()) - own_before;
+	struct ticks after = machine_ticks();
+	uint64_t idle = after.idle - before.idle;
+	return 100 * own > OWN_PERCENT_MIN * LOOK_US * NANOS_PER_US &&
+		100 * idle < IDLE_PERCENT_MAX * (idle + after.busy - before.busy);
 }
 
 static void note_device(pid_t pid)
@@ -154,8 +194,9 @@ static void *watch(void *unused)
 		return unused;
 	}
 	for (;;) {
-		usleep(LOOK_US);
-		if (lifeline_starvation() > STARVED && real_time_takes_host()) {
+		bool may_crowd = works_on_full_host();
+		if ((lifeline_starvation() > STARVED && real_time_takes(SHARE_PERCENT_MIN)) ||
+			(may_crowd && real_time_crowds_host())) {
 			pause_lab();
 		}
 	}

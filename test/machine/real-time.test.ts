@@ -17,7 +17,10 @@ import {executeOrThrow} from '../../src/engines/docker/processes/exec.ts';
 import {pidFileOf} from '../../src/engines/docker/processes/pid-file.ts';
 import {watchCapacity} from '../../src/engines/docker/self-check/capacity.ts';
 import {lanCluster} from '../_support/lab-networks.ts';
+import {loadedDesign} from '../_support/loaded-design.ts';
+import {networkOf} from '../_support/networks.ts';
 import {skip} from '../_support/skip.ts';
+import {underLoad} from '../fidelity/_support/under-load.ts';
 import {openLab} from '../live/_support/lab.ts';
 
 const run = promisify(execFile);
@@ -113,6 +116,15 @@ test.serial('processes that take all processors lose their real time, and get it
 		executeOrThrow(container, ['sh', '-c', script, 'sh', pidFileOf('spin-0')]),
 	);
 });
+
+test.serial(
+	'labs that fill the host with bulk traffic together still come to their end',
+	async t => {
+		const network = networkOf(loadedDesign());
+		const runs = await Promise.all([1, 2, 3, 4].map(() => underLoad(network)));
+		t.true(runs.every(({liveRun}) => liveRun.events.some(({kind}) => kind === 'probe')));
+	},
+);
 
 test.serial(
 	'a lab that keeps the processors busy while it starts is too large, and an idle one is not',
