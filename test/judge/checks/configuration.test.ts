@@ -48,6 +48,26 @@ test('a narrow path costs an encrypted kronosnet minutes, and says how wide the 
 	t.is(outcome('ring-mtu', withCluster(mesh, {knetMtuBytes: 1437})).status, 'pass');
 });
 
+test('a size that tinc kept from a lost key race is a risk, but no reason to lower the MTU to it', t => {
+	const judged = (name: string) => {
+		const mesh = shippedNetwork(name);
+		const [one = from, other = to] = mesh.cluster?.members.map(({device}) => device) ?? [];
+		const run = ran('steady-state', told => {
+			told
+				.at(0)
+				.probe({kind: 'mtu', path: 'ring:0', pairs: [{from: one, to: other, mtuBytes: 988}]});
+		});
+		return outcome('ring-mtu', mesh, [{...run, evidence: 'measured'}]);
+	};
+	const fitting = judged('tinc-ovs-fitting-mtu');
+	t.is(fitting.status, 'fail');
+	tells(t, fitting.reason, ['988 bytes', 'key exchange']);
+	tells(t, fitting.remedy, ['restart tinc']);
+	const tooLarge = judged('tinc-ovs-hyperconverged');
+	tells(t, tooLarge.remedy, ['1437 bytes']);
+	t.false(`${fitting.remedy} ${tooLarge.remedy}`.includes('988'));
+});
+
 test('a ring over a public network passes if corosync encrypts it', t => {
 	t.is(outcome('ring-on-public-network', network).status, 'pass');
 	const bare = shippedNetwork('openvpn-two-node-public-ring');

@@ -1,3 +1,4 @@
+import {minOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {hasKnetMtu} from '../../../model/network/queries/release.ts';
@@ -35,6 +36,13 @@ const TEXT = {
 		`; the tunnel ${id} adds ${overheadBytes} bytes and fragments larger packets`,
 	refuses: ({id}: Overlay) =>
 		`; the tunnel ${id} fragments larger packets, or reports the MTU where fragmenting is forbidden`,
+	keptSize: ({kind}: Overlay) => `${kind} passes smaller packets than its path allows`,
+	keyRace: ({kind}: Overlay, designBytes: number) =>
+		` By the design, ${designBytes} bytes pass. ` +
+		`The likely cause is a race in ${kind}’s key exchange, which strikes by chance at a start and leaves it with too small a size.`,
+	restart: ({kind}: Overlay, {pair}: HeardPair) =>
+		'Do not lower the MTU for this. After a start, ping between the nodes with full-size packets (ping -M do). ' +
+		`Where they fail, as between ${pair} here, restart ${kind} on the node that sends them.`,
 	remedy: (bytes: number, hasSetting: boolean) =>
 		`Set the MTU of the corosync interfaces to ${bytes} bytes or less${hasSetting ? ', or knet_mtu in corosync.conf' : ''}, or raise the MTU along the path.`,
 };
@@ -116,16 +124,31 @@ function judged(
 			? passed(evidence, reason, values)
 			: titled(TEXT.onlyPreferred, passed(evidence, reason + TEXT.narrowSpare(spare), values));
 	}
-	const {title, ...words} = tooNarrowWords(network, narrowest, lookMs);
+	const {title, ...words} = tooNarrowWords(network, narrowest, {lookMs, evidence});
 	const outcome = failed(evidence, words, values);
 	return title === undefined ? outcome : titled(title, outcome);
 }
 
-function tooNarrowWords(network: Network, narrowest: HeardPair, lookMs: number | null) {
+function tooNarrowWords(
+	network: Network,
+	narrowest: HeardPair,
+	{lookMs, evidence}: {readonly lookMs: number | null; readonly evidence: CheckOutcome['evidence']},
+) {
 	const tunnel = refusingTunnel(network, narrowest);
 	const limit = TEXT.lost(narrowest, senderWords(network, narrowest.sentBytes));
 	const discovery = lookMs === null ? '' : TEXT.discovery(lookMs);
-	const remedy = TEXT.remedy(narrowest.pathBytes, hasKnetMtu(network));
+	const race = evidence === 'measured' ? keyRaceOf(network, narrowest) : null;
+	const remedy = TEXT.remedy(race?.designBytes ?? narrowest.pathBytes, hasKnetMtu(network));
+	if (race !== null) {
+		const {overlay, designBytes} = race;
+		const fits = designBytes >= narrowest.sentBytes;
+		return {
+			title: fits ? TEXT.keptSize(overlay) : TEXT.tooLarge,
+			reason: `${limit}.${TEXT.keyRace(overlay, designBytes)}${discovery}`,
+			gist: TEXT.tooLargeGist(narrowest, overlay),
+			remedy: fits ? TEXT.restart(overlay, narrowest) : remedy,
+		};
+	}
 	return tunnel === undefined
 		? {title: undefined, reason: `${limit}.${discovery}`, gist: TEXT.gist(narrowest), remedy}
 		: {
@@ -134,6 +157,24 @@ function tooNarrowWords(network: Network, narrowest: HeardPair, lookMs: number |
 				gist: TEXT.tooLargeGist(narrowest, tunnel),
 				remedy,
 			};
+}
+
+/**
+ * Returns the link's tunnel if it can lose a race for its keys, and less passes than the design allows. tinc's own probes then go
+ * unanswered, so it keeps the largest size that it had found until then (tinc 1.0 net_packet.c, send_mtu_probe).
+ */
+function keyRaceOf(network: Network, {linkNumber, pathBytes}: HeardPair) {
+	const overlay = tunnelOfLink(network, linkNumber);
+	const onLink = ringMtus(network).filter(({ring}) => ring.linkNumber === linkNumber);
+	const designBytes = onLink.length === 0 ? 0 : minOf(onLink.map(one => one.pathBytes));
+	return overlay !== undefined && overlay.lateStartMsMax > 0 && pathBytes < designBytes
+		? {overlay, designBytes}
+		: null;
+}
+
+function tunnelOfLink(network: Network, linkNumber: number): Overlay | undefined {
+	const ring = network.cluster?.rings.find(one => one.linkNumber === linkNumber);
+	return ring && overlayBeneath(network, ring);
 }
 
 function byDesign(network: Network): readonly PairMtu[] {
@@ -196,8 +237,7 @@ function refusingTunnel(
 	network: Network,
 	{linkNumber, sentBytes: bytes}: HeardPair,
 ): Overlay | undefined {
-	const ring = network.cluster?.rings.find(one => one.linkNumber === linkNumber);
-	const overlay = ring && overlayBeneath(network, ring);
+	const overlay = tunnelOfLink(network, linkNumber);
 	return overlay?.honoursDontFragment === true && bytes <= carriedBytesMax(overlay)
 		? overlay
 		: undefined;
