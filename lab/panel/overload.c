@@ -22,13 +22,17 @@
 #define SHARE_PERCENT_MIN 60
 
 /*
- * Relays and tunnels that carry bulk traffic sleep thousands of times a second. The lifeline's thread needs almost no time and is
- * served in those gaps, while Docker and the lab's owner stand still. So from this share on, others count as starved anyway.
+ * The lifeline's thread needs almost no time. So it can be served in the gaps that real-time processes leave, while Docker and the
+ * lab's owner stand still. From this share on, others count as starved whatever that thread says.
  */
 #define CROWDING_PERCENT_MIN 75
 #define CROWDING_LOOKS 3
 
-/* Counting all processes takes time from the relay, so it is done only if the panel uses this much of a processor, on a full host. */
+/*
+ * Counting all processes takes time from the relay, so it needs a sign: the lifeline's thread is this late, or the panel uses this
+ * much of a processor on a full host.
+ */
+#define LATE (250 * 1000 * NANOS_PER_US)
 #define OWN_PERCENT_MIN 10
 #define IDLE_PERCENT_MAX 10
 
@@ -194,7 +198,7 @@ static void *watch(void *unused)
 		return unused;
 	}
 	for (;;) {
-		bool may_crowd = works_on_full_host();
+		bool may_crowd = works_on_full_host() || lifeline_starvation() > LATE;
 		if ((lifeline_starvation() > STARVED && real_time_takes(SHARE_PERCENT_MIN)) ||
 			(may_crowd && real_time_crowds_host())) {
 			pause_lab();
