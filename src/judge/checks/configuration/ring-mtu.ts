@@ -42,7 +42,8 @@ const TEXT = {
 		`The likely cause is a race in ${kind}’s key exchange, which strikes by chance at a start and leaves it with too small a size.`,
 	restart: ({kind}: Overlay, {pair}: HeardPair) =>
 		'Do not lower the MTU for this. After a start, ping between the nodes with full-size packets (ping -M do). ' +
-		`Where they fail, as between ${pair} here, restart ${kind} on the node that sends them.`,
+		`Where they fail, as between ${pair} here, restart ${kind} on the node that sends them. ` +
+		'That interrupts its tunnels, so do it on one node at a time.',
 	remedy: (bytes: number, hasSetting: boolean) =>
 		`Set the MTU of the corosync interfaces to ${bytes} bytes or less${hasSetting ? ', or knet_mtu in corosync.conf' : ''}, or raise the MTU along the path.`,
 };
