@@ -23,14 +23,15 @@
 
 /*
  * The lifeline's thread needs almost no time. So it can be served in the gaps that real-time processes leave, while Docker and the
- * lab's owner stand still. From this share on, others count as starved whatever that thread says.
+ * lab's owner stand still. From this share on, others count as starved whatever that thread says. It is a chosen
+ * share: on two processors, three labs with bulk traffic took 90 %, and one of them alone less than a third.
  */
 #define CROWDING_PERCENT_MIN 75
 #define CROWDING_LOOKS 3
 
 /*
  * Counting all processes takes time from the relay, so it needs a sign: the lifeline's thread is this late, or the panel uses this
- * much of a processor on a full host.
+ * much of a processor on a full host. These limits are chosen too.
  */
 #define LATE (250 * 1000 * NANOS_PER_US)
 #define OWN_PERCENT_MIN 10
