@@ -81,6 +81,8 @@ export type Advice = {
 	readonly improving: readonly TriedSet[];
 	/** What is left to decide after the chosen set, or in a ready design for which there is none. */
 	readonly risksLeft?: readonly RiskLeft[];
+	/** Set if the design has guests but no guest network, so that no verdict here covers their users' access. */
+	readonly isAccessUnchecked?: true;
 	/** Every set that was tried. */
 	readonly tried: readonly TriedSet[];
 	/** The design's text, changed by the chosen one of the turning sets, as lines that begin with `-`, `+` or a blank. */

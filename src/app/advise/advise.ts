@@ -1,5 +1,6 @@
 /** Finds the changes that make a design ready, and what they repair, cost and weaken. */
 import {workAlone} from '../../judge/explore/run/alone.ts';
+import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {byEffort, harmlessFirst, includes, unbeatenFirst} from './effort.ts';
@@ -54,7 +55,7 @@ export async function advise(
 	const improving = isReady(base)
 		? harmlessFirst([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))], base)
 		: [];
-	const {changedText, risksLeft} = afterChoice([...turning, ...improving], base, options.choose);
+	const {changedText, ...left} = afterChoice([...turning, ...improving], base, options.choose);
 
 	const {file, text, network} = design;
 	const {name, title} = network;
@@ -70,7 +71,7 @@ export async function advise(
 		turning: turning.map(set => triedSetOf(set, base)),
 		...(isReady(base) || turning.length > 0 ? {nearest: null, unrepaired: []} : whatIsLeft(tried)),
 		improving: improving.map(set => triedSetOf(set, base)),
-		risksLeft,
+		...left,
 		tried: candidates.map(set => triedSetOf(set, base)),
 		patch: changedText === null ? [] : lineDiff(text, changedText),
 		applied: null,
@@ -81,7 +82,11 @@ export async function advise(
 
 function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {
 	const chosen = sets[choose - 1];
-	return {changedText: chosen?.text ?? null, risksLeft: risksLeftIn(chosen ?? base)};
+	return {
+		changedText: chosen?.text ?? null,
+		risksLeft: risksLeftIn(chosen ?? base),
+		...(isAccessUnchecked(base.judgement) && {isAccessUnchecked: true as const}),
+	};
 }
 
 function commandFor({file, network}: Design, seed: number): string {

@@ -1,6 +1,7 @@
 /** Renders advice as text: the sets of repairs that make the design ready, or why there are none. */
 import {counted, oneOrMany} from '../../core/text.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
+import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
 import {titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {scoreText, standingWords, VERDICT_TONES} from '../../report/words.ts';
 import {aside, commands, list, section, text} from '../../report/document/blocks.ts';
@@ -21,6 +22,7 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 		meta: `Currently: ${standingOf(advice)}.`,
 		blocks: [
 			{kind: 'answer', tone, word: conclusionOf(advice)},
+			text(advice.isAccessUnchecked === true ? NO_GUEST_NETWORK : null),
 			...(turning.length > 0 ? turning.map(suggestionSection) : withoutTurning(advice)),
 			section(
 				`Suggestion ${chosen} as a patch`,

@@ -7,6 +7,8 @@ import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
 import type {Location, Log, ReportingDescriptor, Result as SarifResult} from 'sarif';
 import type {Place} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
+import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
+import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {type Alert, alertsOf} from './_alerts.ts';
@@ -44,6 +46,9 @@ function logOf(input: ReportInput): Log {
 						executionSuccessful: true,
 						exitCode: pipelineOf(result).exitCode,
 						startTimeUtc: result.startedAt,
+						...(isAccessUnchecked(result) && {
+							toolExecutionNotifications: [{level: 'note', message: {text: NO_GUEST_NETWORK}}],
+						}),
 					},
 				],
 				columnKind: 'utf16CodeUnits',

@@ -1,5 +1,5 @@
 /** The sheet's short table of failures and their effects. An accepted risk is listed with the owner's reason. */
-import {type Finding, isOpen, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
 import type {Table} from '../document/document.types.ts';
@@ -43,7 +43,7 @@ function acceptanceText(finding: Finding | undefined): string | null {
 
 /** What the table cannot tell, in sentences. */
 export function gapsOf(result: Result): readonly string[] {
-	const {consequences, users} = result;
+	const {consequences} = result;
 	const hasOtherFlaw = toActOn(result).some(
 		({state, failures, unanswered}) =>
 			state === 'blocks' && failures.length === 0 && unanswered !== true,
@@ -57,15 +57,5 @@ export function gapsOf(result: Result): readonly string[] {
 			'Until its flaws are fixed, the cluster can do worse than this table shows.',
 		isStorageOpen &&
 			'It is not known how long the storage pauses after a failure, so guests may wait longer than this.',
-		users?.basis === 'unknown' &&
-			users.guests > 0 &&
-			!isGapInAnswer(result) &&
-			'It is not known whether users reach the guests, because the design has no guest network.',
 	].filter(sentence => sentence !== false);
 }
-
-/** The answer on guests names a missing guest network where nothing else keeps it open. */
-const isGapInAnswer = ({answers: {guests}, findings, consequences}: Result): boolean =>
-	guests?.state === 'unknown' &&
-	consequences.length > 0 &&
-	!findings.some(one => guests.findings.includes(one.id) && isOpen(one));

@@ -6,6 +6,7 @@ import {quorumAnswer} from './quorum.ts';
 import type {Answer, Answers} from './schema.ts';
 import {isOfCheck} from '../findings/read.ts';
 import {notAssured} from './standing.ts';
+import {withUncheckedAccess} from './unchecked-access.ts';
 
 export function decideAnswers(judged: Judged, {trips, restarts}: AnswerFacts): Answers {
 	const hasCluster = !judged.checks.some(
@@ -14,7 +15,8 @@ export function decideAnswers(judged: Judged, {trips, restarts}: AnswerFacts): A
 	const latency = hasCluster ? latencyAnswer(judged, trips) : undefined;
 	const quorum = hasCluster ? withoutRepeat(judged, quorumAnswer(judged), {latency}) : undefined;
 	// The first releases did not judge what users notice.
-	const guests = judged.users && guestsAnswer(judged, judged.users, restarts);
+	const guests =
+		judged.users && withUncheckedAccess(guestsAnswer(judged, judged.users, restarts), judged);
 	return {
 		...(latency && quorum && {latency, quorum}),
 		...(guests && {guests: withoutRepeat(judged, guests, {latency, quorum})}),

@@ -25,6 +25,7 @@ import {
 	worded,
 } from './standing.ts';
 import {isWithoutHa, stopCell, stopSentence} from './stopped-guests.ts';
+import {ACCESS_UNCHECKED} from './unchecked-access.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 
 type Users = NonNullable<Result['users']>;
@@ -131,7 +132,7 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 	const open = gravestSentence(found.behind);
 	const later = laterNodeSentence(found);
 	if (state === 'unknown') {
-		return [open ?? NO_GUEST_NETWORK, stops ?? later];
+		return [open ?? ACCESS_UNCHECKED, stops ?? later];
 	}
 	const known = [denial, stops].filter(sentence => sentence !== null);
 	if (known.length > 0) {
@@ -141,8 +142,6 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 		? [open, later]
 		: [`${kept}.`, lost === null ? null : `A restart loses ${lost}.`];
 }
-
-const NO_GUEST_NETWORK = 'Unknown whether users reach them: the design has no guest network.';
 
 /** What a finding says against the answer, and which failures stop guests. */
 function exceptionsOf(judged: Judged, found: Found): readonly [string | null, string | null] {

@@ -218,6 +218,12 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		!consequences.some(
 			row => row.cause === 'split-brain' && has(row, 'management', 'frozen', 'corrupts'),
 		),
+	'the answer on guests says so exactly if their users’ access was not checked': ({
+		answers,
+		findings,
+	}) =>
+		(answers.guests?.text ?? '').includes('no guest network') ===
+		findings.some(({id}) => id === 'gap:guest-network'),
 	'an answer has at most three sentences, and no command': result =>
 		storedAnswers(result).every(
 			({text}) => sentencesOf(text).length <= 3 && !/ringproof |ping -/.test(text),
