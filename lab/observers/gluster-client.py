@@ -5,6 +5,7 @@ the directory .meta of the mount.
 
 Each client writes a file of its own, as a guest does, and one that all share, in which a split brain shows. Only errors count
 in the shared file: a client that falls silent keeps its lock on it for about 40 s, and no other node's guest waits for that.
+An error in the client's own file is "failed", as a guest would have got it too. One in the shared file is only "blocked".
 Whatever touches the mount can stand still, so each file has a thread, another one asks for the connections, and the main
 one watches them.
 """
@@ -45,7 +46,10 @@ def write(path):
 def is_split():
     """Gluster's own list of files whose copies contradict each other."""
     command = ["gluster", "--mode=script", "volume", "heal", VOLUME, "info", "split-brain"]
-    answer = subprocess.run(command, capture_output=True, text=True, timeout=20, check=False)
+    try:
+        answer = subprocess.run(command, capture_output=True, text=True, timeout=20, check=False)
+    except subprocess.TimeoutExpired:
+        return False
     counts = re.findall(r"in split-brain: (\d+)", answer.stdout)
     return any(int(count) > 0 for count in counts)
 
@@ -59,15 +63,13 @@ class Writer:
         self.result = "blocked"
         self.began_s = time.monotonic()
         self.has_error = False
+        self.has_written = False
         threading.Thread(target=self.keep_writing, daemon=True).start()
 
     def keep_writing(self):
         while True:
             self.began_s, self.has_error = time.monotonic(), False
-            try:
-                self.write_once()
-            except subprocess.TimeoutExpired:
-                self.result = "blocked"
+            self.write_once()
             time.sleep(INTERVAL_S)
 
     def write_once(self):
@@ -75,7 +77,7 @@ class Writer:
             if self.is_shared or self.number is None:
                 self.number = max(self.number or 0, newest(self.prefix))
             write(f"{MOUNT}/{self.prefix}-{self.number}")
-            self.result = "available"
+            self.result, self.has_written = "available", True
         except OSError as error:
             self.has_error = True
             if error.errno == errno.EIO and is_split():
@@ -83,14 +85,15 @@ class Writer:
                 time.sleep(NEW_FILE_S)
                 self.number = (self.number or 0) + 1
             else:
-                self.result = "blocked"
+                # No guest can have started on a mount that has never worked.
+                self.result = "failed" if self.has_written else "blocked"
 
     def waited_s(self):
         return time.monotonic() - self.began_s
 
     def keeps_failing(self):
         """An old error no longer counts once the next write only waits."""
-        return self.result == "blocked" and (self.has_error or self.waited_s() <= PATIENCE_S)
+        return self.result in ("blocked", "failed") and (self.has_error or self.waited_s() <= PATIENCE_S)
 
 
 def connected(brick):

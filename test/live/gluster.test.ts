@@ -70,6 +70,36 @@ test.serial('a client that falls silent holds up no other node’s writes', asyn
 	t.deepEqual([...new Set(blocked)], ['d']);
 });
 
+test.serial('writes fail without a quorum of bricks, and not in a reboot', async t => {
+	const design = glusterDesign(true).replace('ping-timeout: 2', 'ping-timeout: 10');
+	const network = loadNetwork(design, 'gluster.yaml');
+	await using engine = createDockerEngine({network, seed: 1, onProgress: () => undefined});
+	const workload = followWorkload();
+	const isWhole = (history: readonly HistoryEvent[]): boolean =>
+		isWorkloadWhole(network, workload.read(history));
+	const failures = () =>
+		engine
+			.history()
+			.filter(event => event.kind === 'storage')
+			.filter(({state}) => state === 'failed');
+	await engine.up();
+	t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
+	await engine.apply('off', [{kind: 'device', device: deviceId('a'), action: 'stop'}]);
+	await engine.heal('off');
+	t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
+	t.deepEqual(failures(), []);
+
+	const cutMs = engine.nowMs();
+	await engine.apply('cut', [
+		{kind: 'cut', cable: cableId('c-a'), direction: 'both', mode: 'silent'},
+	]);
+	await engine.waitFor({title: 'an error', holds: () => failures().length > 0}, WAIT_MS_MAX);
+	t.log(`Writes failed ${(failures()[0]?.atMs ?? NaN) - cutMs} ms after the cut.`);
+	t.deepEqual([...new Set(failures().map(({node}) => node))], ['a']);
+	await engine.heal('cut');
+	t.is(await engine.waitFor({title: 'whole', holds: isWhole}, WAIT_MS_MAX), 'met');
+});
+
 test.serial('several volumes with an arbiter all come up', async t => {
 	const file = 'topology/dedibox-gluster-arbiter.yaml';
 	const network = loadNetwork(readFileSync(file, 'utf8'), file);

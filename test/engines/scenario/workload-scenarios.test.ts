@@ -89,7 +89,7 @@ test('the arbiter of a volume is found where there is no QDevice', async t => {
 	// Two bricks of three are a majority, and one is not.
 	t.deepEqual(
 		[stateAt(node?.atMs), stateAt(faultsOf(run, 'heal')[0]?.atMs)],
-		['available', 'blocked'],
+		['available', 'failed'],
 	);
 });
 

@@ -45,7 +45,7 @@ test('two bricks without quorum: both sides write, and then the copies contradic
 test('two bricks with auto: only the side of the first one writes, and the other is mended', async t => {
 	const sim = await storageUp(glusterDesign(false, 'cluster.quorum-type: auto'));
 	await cutOff(sim, 'a');
-	t.deepEqual(says(sim), ['available a', 'blocked b']);
+	t.deepEqual(says(sim), ['available a', 'failed b']);
 	await sim.heal('cut');
 	await sim.pass(20_000);
 	t.false(wasSplit(sim));
@@ -55,7 +55,7 @@ test('two bricks with auto: only the side of the first one writes, and the other
 test('with an arbiter the side that sees it writes', async t => {
 	const sim = await storageUp(glusterDesign(true));
 	await cutOff(sim, 'a');
-	t.deepEqual(says(sim), ['blocked a', 'available bc']);
+	t.deepEqual(says(sim), ['failed a', 'available bc']);
 	await sim.heal('cut');
 	await sim.pass(20_000);
 	t.false(wasSplit(sim));
@@ -69,6 +69,42 @@ test('writes stand still for one to two ping timeouts after a silent cut', async
 	t.deepEqual(says(sim), ['blocked ab', 'blocked ab']);
 	await sim.pass(22_000);
 	t.deepEqual(says(sim), ['available a', 'available b']);
+});
+
+const failedOn = ({history}: Simulator): readonly string[] => [
+	...new Set(
+		history().flatMap(event =>
+			event.kind === 'storage' && event.state === 'failed' ? event.node : [],
+		),
+	),
+];
+
+test('writes fail only once the client has dropped its quorum of bricks', async t => {
+	const sim = await storageUp(glusterDesign(true).replace('ping-timeout: 2', 'ping-timeout: 20'));
+	await cutOff(sim, 'a');
+	await sim.heal('cut');
+	await sim.pass(60_000);
+	t.deepEqual(failedOn(sim), []);
+	await cutOff(sim, 'a');
+	await sim.pass(35_000);
+	t.deepEqual(failedOn(sim), ['a']);
+});
+
+test('a mount that dies fails its writes, and a rolling reboot fails none', async t => {
+	const sim = await storageUp(glusterDesign(true));
+	for (const action of ['stop', 'kill'] as const) {
+		for (const name of ['a', 'b', 'c']) {
+			await sim.apply('off', [{kind: 'device', device: deviceId(name), action}]);
+			await sim.pass(20_000);
+			await sim.heal('off');
+			await sim.pass(60_000);
+		}
+	}
+	t.deepEqual(failedOn(sim), []);
+	await sim.apply('crash', [
+		{kind: 'daemon', device: deviceId('a'), daemon: 'gluster:vms', action: 'kill'},
+	]);
+	t.deepEqual(says(sim), ['failed', 'available abc']);
 });
 
 test('the check finds the split brain that the scenario of a cut shows, and none with an arbiter', async t => {

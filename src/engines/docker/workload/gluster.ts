@@ -10,6 +10,8 @@ import type {LogFile} from '../processes/log-files.ts';
 import {runDaemon} from '../processes/node-daemons.ts';
 import {awaitServing} from '../processes/start-up.ts';
 import {observerProgram} from './observers.ts';
+import {effectiveDevice} from '../../interface/effective.ts';
+import type {StoreState} from '../../interface/history.types.ts';
 import {recordStampedChange} from '../../interface/stamped-change.ts';
 import {createObserver, type Observer} from './observer.ts';
 
@@ -219,13 +221,13 @@ function awaitMount(lab: Lab, volume: GlusterVolume, node: LabNode): Promise<voi
 }
 
 type Finding = {
-	readonly state: 'available' | 'blocked' | 'split-brain';
+	readonly state: StoreState;
 	readonly bricks: readonly number[];
 	readonly unixMs: number;
 };
 
 function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
-	const say = (state: Finding['state'], members: readonly DeviceId[], atMs: number): void => {
+	const say = (state: StoreState, members: readonly DeviceId[], atMs: number): void => {
 		const store = `gluster:${volume.name}`;
 		recordStampedChange(
 			lab.journal,
@@ -239,8 +241,10 @@ function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
 		onLine: line => {
 			if (line.startsWith('{')) {
 				const {state, bricks, unixMs} = JSON.parse(line) as Finding;
+				// A writer whose mount has ended may go on with the disk beneath it.
+				const isRefused = state === 'failed' || !node.running.has(`gluster:${volume.name}`);
 				say(
-					state,
+					isRefused ? refusedState(lab, node) : state,
 					bricks.flatMap(brick => volume.bricks[brick]?.device ?? []),
 					lab.journal.atUnixMs(unixMs),
 				);
@@ -250,4 +254,9 @@ function watchMount(lab: Lab, volume: GlusterVolume, node: LabNode): Observer {
 			say('blocked', [], lab.journal.nowMs());
 		},
 	});
+}
+
+/** A server that goes down ends its guests before its mounts, while the lab's writer runs to the last. */
+function refusedState(lab: Lab, {device, ending}: LabNode): StoreState {
+	return ending || effectiveDevice(device.id, lab.active()) === 'stopped' ? 'blocked' : 'failed';
 }

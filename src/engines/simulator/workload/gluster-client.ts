@@ -1,6 +1,7 @@
 /** A server that has a replicated volume mounted and writes to one file of it, twice a second. */
 import {isSplitBrain, mayWrite, mendable, type Blames} from '../../../model/cluster/gluster/afr.ts';
 import type {GlusterVolume, StackEnd} from '../../../model/network/workload.types.ts';
+import type {StoreState} from '../../interface/history.types.ts';
 import type {Host} from '../hosts/host.ts';
 import {hostOf, type World} from '../world.ts';
 import {mayBeWrittenApart} from '../../../model/workload/storage/gluster.ts';
@@ -49,11 +50,11 @@ type Client = {
 	readonly requests: {readonly number: number; readonly done: RequestDone}[];
 	/** The time at which a split brain was seen, or `null`. */
 	splitSinceMs: number | null;
-	said: {readonly state: Found; readonly reached: ReadonlySet<number>} | null;
+	/** The bricks that have the last write of this server's guests. No guest can have started while there are none. */
+	written: ReadonlySet<number>;
+	said: {readonly state: StoreState; readonly reached: ReadonlySet<number>} | null;
 	readonly voice: StoreVoice;
 };
-
-type Found = 'available' | 'blocked' | 'split-brain';
 
 /** Gets the bricks that took part in a request. */
 type RequestDone = (reached: ReadonlySet<number>) => void;
@@ -79,6 +80,11 @@ export function addGlusterClient(
 			mounted = client;
 			return run(client, () => {
 				mounted = null;
+				// A server that goes down ends its guests before its mounts.
+				if (host.device.powered && host.ending === null) {
+					client.reached = NOBODY;
+					refuseWrites(client);
+				}
 				client.requests.splice(0).forEach(({done}) => done(NOBODY));
 			});
 		},
@@ -109,6 +115,7 @@ function createClient(process: Process, volume: GlusterVolume, own: StackEnd): C
 		number: 0,
 		requests: [],
 		splitSinceMs: null,
+		written: NOBODY,
 		said: null,
 		voice: storeVoice(process, `gluster:${volume.name}`),
 	};
@@ -278,14 +285,26 @@ function judge(client: Client): void {
 			ask(client, brick, {kind: 'renew'});
 		});
 	}
-	const isAvailable = mayWrite(reached, ruleOf(volume)) && !isHeldUp(client) && !lacksGoodCopy;
-	say(
-		client,
-		client.splitSinceMs === null ? (isAvailable ? 'available' : 'blocked') : 'split-brain',
-	);
+	if (client.splitSinceMs !== null) {
+		say(client, 'split-brain');
+	} else if (!mayWrite(reached, ruleOf(volume)) || (lacksGoodCopy && !reachesOwnWrites(client))) {
+		// A write does not wait for dropped bricks, but ends with ENOTCONN (afr-transaction.c, afr_quorum_errno).
+		refuseWrites(client);
+	} else {
+		client.written = reached;
+		say(client, isHeldUp(client) || lacksGoodCopy ? 'blocked' : 'available');
+	}
 }
 
-function say(client: Client, state: Found): void {
+/** A guest has a file of its own, so it does not fail for what other servers' writes have missed. */
+const reachesOwnWrites = ({written, reached, volume}: Client): boolean =>
+	[...written].some(brick => reached.has(brick) && brick !== arbiterOf(volume));
+
+function refuseWrites(client: Client): void {
+	say(client, client.written.size > 0 ? 'failed' : 'blocked');
+}
+
+function say(client: Client, state: StoreState): void {
 	const {volume, reached, said} = client;
 	if (said?.state === state && said.reached === reached) {
 		return;
