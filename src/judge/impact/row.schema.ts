@@ -68,6 +68,12 @@ export const subjectsSchema = z.object({
 			server: z.string(),
 			disks: z.enum(['shared', 'replicated', 'local']),
 			isReached: z.boolean().describe('It is known how users reach it while nothing is broken.'),
+			vmid: z.int().optional(),
+			shape: z
+				.string()
+				.describe('Equal for guests of one kind and size. Missing if no size is stated.')
+				.optional(),
+			highlyAvailable: z.boolean().optional(),
 		}),
 	),
 	storage: z.array(z.string()),

@@ -60,13 +60,17 @@ export const subjectsOf = onceEach((network: Network): Subjects => {
 		guests: services
 			.filter(guest => !lacksPathToDisk(network, guest, guest.server))
 			.map(guest => {
-				const {name, server, storage, replication} = guest;
+				const {name, server, storage, replication, vmid, highlyAvailable} = guest;
+				const sizes = [guest.cpuCores, guest.memoryBytes, guest.diskBytes];
 				const ownDisks = replication === null ? 'local' : 'replicated';
 				return {
 					name,
 					server,
 					disks: storage === 'local' ? ownDisks : 'shared',
 					isReached: used.has(guest) && accessOf(network, guest, server).basis !== 'unknown',
+					...(vmid !== undefined && {vmid}),
+					...(sizes.some(size => size > 0) && {shape: [guest.kind, ...sizes].join(' ')}),
+					highlyAvailable,
 				};
 			}),
 		storage: sharedStores(network).map(({name}) => name),

@@ -85,7 +85,9 @@ function worseSubjects(row: Row, hit: readonly Pair[]): string | null {
 /** A new guest had no cost to compare with. It counts only where the requirements do not allow its loss. */
 function howWorseFor(row: Row, {aspect, old, now}: Pair): string | null {
 	if (old !== undefined) {
-		return howCostlier(old, now, {row, aspect});
+		const how = howCostlier(old, now, {row, aspect});
+		const hasLostHa = old.highlyAvailable === true && now.highlyAvailable === false;
+		return how !== null && hasLostHa ? `${how}, without \`highlyAvailable: true\`` : how;
 	}
 	const share = shareOf(row, aspect, now.name);
 	return share?.violates === true ? `new, and ${share.consequence}, which is not allowed` : null;

@@ -1,5 +1,6 @@
-/** Finds each guest of a judgement in an earlier one. A guest that is gone is taken to have been renamed, as long as a new one is left to be it. */
+/** Finds each guest of a judgement in an earlier one. A guest that is gone is taken to have been renamed only if a new one looks like it. */
 import {onceEach} from '../../../core/once-each.ts';
+import {named} from '../../../engines/outcome/words.ts';
 import type {Result} from '../result.types.ts';
 import {howCostlier, type Subject, tableOf} from './subject-costs.ts';
 
@@ -41,12 +42,75 @@ const isNoWorse: Match = (old, now) =>
 const costsTheSame: Match = (old, now) =>
 	old.disks === now.disks && isNoWorse(old, now) && isNoWorse(now, old);
 
-/** From the surest match to the last resort. A new name hides no harm, because the guests that are left over are paired too. */
-const MATCHES: readonly Match[] = [
+const hasSameVmid: Match = (old, now) => old.vmid !== undefined && old.vmid === now.vmid;
+
+const hasOtherVmid: Match = (old, now) =>
+	old.vmid !== undefined && now.vmid !== undefined && old.vmid !== now.vmid;
+
+/** A node that is gone may have been renamed too. */
+const staysPut: Match = (old, now) =>
+	old.server === now.server || !now.table.rows.has(`server:${old.server ?? ''}`);
+
+/** Results of earlier releases know neither a guest's size nor whether it has HA. */
+const hasSameShape: Match = (old, now) =>
+	old.shape === now.shape || old.highlyAvailable === undefined || now.highlyAvailable === undefined;
+
+/** One name is the other with further words, as in `db` and `shop-db`. */
+const hasLikeName: Match = (old, now) => {
+	const [one, other] = [old.name.split(/[-_.]/), now.name.split(/[-_.]/)];
+	return one.every(word => other.includes(word)) || other.every(word => one.includes(word));
+};
+
+const isTwin: Match = (old, now) =>
+	!hasOtherVmid(old, now) && hasSameShape(old, now) && staysPut(old, now);
+
+const isMovedTwin: Match = (old, now) =>
+	!hasOtherVmid(old, now) &&
+	old.shape !== undefined &&
+	old.shape === now.shape &&
+	old.disks === now.disks;
+
+const isNamesake: Match = (old, now) =>
+	!hasOtherVmid(old, now) &&
+	hasLikeName(old, now) &&
+	(hasSameShape(old, now) || staysPut(old, now));
+
+/** Among guests that look equally alike, those that no failure tells apart are paired first. */
+const closestFirst = (looksAlike: Match): readonly Match[] => [
+	(old, now) => looksAlike(old, now) && costsTheSame(old, now),
+	(old, now) => looksAlike(old, now) && isNoWorse(old, now),
+	looksAlike,
+];
+
+const SURE_MATCHES: readonly Match[] = [
 	(old, now) => old.name === now.name,
-	(old, now) => old.server === now.server && costsTheSame(old, now),
+	hasSameVmid,
+	...closestFirst((old, now) => isNamesake(old, now) && isTwin(old, now)),
+	(old, now) => isTwin(old, now) && costsTheSame(old, now),
+	...closestFirst(isNamesake),
+	...closestFirst(isTwin),
+];
+
+/** Whether a pair rests on more than a size or a cost, which unrelated guests often share. */
+export const isSurelySame: Match = (old, now) => SURE_MATCHES.some(fits => fits(old, now));
+
+/** From the surest match on. The last two pair unlike guests, so that a cost that the design had already is not new. */
+const MATCHES: readonly Match[] = [
+	...SURE_MATCHES,
+	...closestFirst(isMovedTwin),
 	costsTheSame,
 	isNoWorse,
-	(old, now) => old.server === now.server,
-	() => true,
 ];
+
+/** Names the guests that could hide a rename, because some are gone and others are new. */
+export function unpairedNotes(before: WithGuests, after: WithGuests): readonly string[] {
+	const pairs = earlierGuests(before, after);
+	const kept = new Set([...pairs.values()].map(({name}) => name));
+	const gone = guestsOf(before).flatMap(({name}) => (kept.has(name) ? [] : name));
+	const added = guestsOf(after).flatMap(({name}) => (pairs.has(name) ? [] : name));
+	return gone.length === 0 || added.length === 0
+		? []
+		: [
+				`Not compared, because they do not look alike: ${named(gone)} (removed) and ${named(added)} (new). A renamed guest is recognised by its \`vmid\`.`,
+			];
+}

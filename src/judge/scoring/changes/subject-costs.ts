@@ -67,9 +67,17 @@ export function howCostlier(old: Subject, now: Subject, {row, aspect}: Place): s
 			howMore(costOf(now, {row: later, aspect}), costOf(old, {row: earlier, aspect})) !== null
 		);
 	};
-	const others = (old.table.byKind.get(partName(row)) ?? []).filter(isLeftBehind).map(than);
-	return others.includes(null) ? null : (how ?? others[0] ?? null);
+	const others = (old.table.byKind.get(partName(row)) ?? []).filter(isLeftBehind);
+	const [costliest] = [...(same === undefined ? [] : [same]), ...others]
+		.map(earlier => costOf(old, {row: earlier, aspect}))
+		.sort(costlierFirst);
+	return costliest === undefined || others.map(than).includes(null) ? null : than(costliest.row);
 }
+
+const costlierFirst = (a: Cost, b: Cost): number =>
+	severityOf(b) - severityOf(a) ||
+	dataLostMsOf(b) - dataLostMsOf(a) ||
+	(b.lastsMs ?? 0) - (a.lastsMs ?? 0);
 
 /**
  * Whether a run's harm only has another victim than before. Timing decides which node is reset, and a row that is taken from a like part
