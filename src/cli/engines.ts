@@ -2,9 +2,9 @@
 import {availableParallelism} from 'node:os';
 import {requireAble, wholeLack} from '../app/lacks.ts';
 import type {MakeEngine, ProveOptions} from '../app/prove/prove.ts';
-import {EXIT, isFailure, RingproofError} from '../core/errors.ts';
+import {EXIT, hasProblem, isFailure, RingproofError} from '../core/errors.ts';
 import {storesLeftOut} from '../engines/docker/lab-network.ts';
-import {ENGINES_DISAGREE, LAB_TOO_LARGE} from '../engines/docker/self-check/codes.ts';
+import {ENGINES_DISAGREE, LAB_HAS_RUNS, LAB_TOO_LARGE} from '../engines/docker/self-check/codes.ts';
 import type {EngineKind} from '../engines/interface/engine.types.ts';
 import type {Network} from '../model/network/network.types.ts';
 import type {Guard} from './interruption.ts';
@@ -44,7 +44,11 @@ export async function onChosenEngines<Result>(
 		return await work(chosen);
 	} catch (error) {
 		const mayFallBack = demand.choice === 'auto' && !demand.guard.signal.aborted;
-		if (!mayFallBack || !(error instanceof RingproofError) || !leavesItToSimulator(error)) {
+		if (
+			!mayFallBack ||
+			!(error instanceof RingproofError) ||
+			!leavesItToSimulator(error, startFailures.has(error))
+		) {
 			throw error;
 		}
 		const why = error.problems.map(({message, remedy = ''}) => `${message} ${remedy}`.trim());
@@ -53,10 +57,10 @@ export async function onChosenEngines<Result>(
 	}
 }
 
-/** A lab that contradicts the simulator may have found a flaw, so the simulator must not answer in its place. */
-function leavesItToSimulator(error: RingproofError): boolean {
-	const has = (wanted: string): boolean => error.problems.some(({code}) => code === wanted);
-	return has(LAB_TOO_LARGE) || (startFailures.has(error) && !has(ENGINES_DISAGREE));
+/** A lab that contradicts the simulator, or has finished a scenario, may have found a flaw. The simulator must not answer in its place. */
+export function leavesItToSimulator(error: RingproofError, isOfFirstStart: boolean): boolean {
+	const has = (code: string): boolean => hasProblem(error, code);
+	return (isOfFirstStart || has(LAB_TOO_LARGE)) && !has(ENGINES_DISAGREE) && !has(LAB_HAS_RUNS);
 }
 
 /** Chooses the engines without running anything. Throws with all that a requested engine lacks for the network (exit code 69). */

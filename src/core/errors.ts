@@ -113,6 +113,10 @@ export const isFailure = (
 	...exitCodes: readonly ExitCode[]
 ): error is RingproofError => error instanceof RingproofError && exitCodes.includes(error.exitCode);
 
+/** Whether the error is an expected one with a problem of this code. */
+export const hasProblem = (error: unknown, code: string): error is RingproofError =>
+	error instanceof RingproofError && error.problems.some(problem => problem.code === code);
+
 /** Returns a handler for `catch` that turns an expected error into `fallback`, and throws any other again. */
 export const ifRefused =
 	<Fallback>(fallback: Fallback) =>

@@ -2,21 +2,37 @@
 import test from 'ava';
 import {openDesign} from '../../src/app/design/design.ts';
 import {compareBySeeds} from '../../src/app/prove/baseline-seeds.ts';
+import {createPrng} from '../../src/core/prng.ts';
 import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
-import {isWorseAtLast, isWorseSoFar} from '../../src/judge/scoring/changes/by-chance.ts';
+import {looksUpTo, weigh} from '../../src/judge/scoring/changes/by-chance.ts';
 import {pipelineOf, withPipeline} from '../../src/judge/scoring/pipeline.ts';
 import {smallCluster} from '../_support/small-clusters.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
-test('seeds decide as soon as the rates are clearly apart or clearly alike', t => {
-	t.true(isWorseSoFar({seeds: 8, before: 0, after: 8}));
-	t.true(isWorseSoFar({seeds: 16, before: 2, after: 16}));
-	t.false(isWorseSoFar({seeds: 2, before: 2, after: 2}));
-	t.false(isWorseSoFar({seeds: 32, before: 1, after: 3}));
-	t.is(isWorseSoFar({seeds: 2, before: 1, after: 2}), null);
-	t.is(isWorseSoFar({seeds: 64, before: 0, after: 2}), null);
-	t.true(isWorseAtLast({seeds: 128, before: 0, after: 1}));
-	t.false(isWorseAtLast({seeds: 8, before: 3, after: 5}));
+/** The share of comparisons that end red, if the designs fail at these rates. A comparison begins with a seed that has failed. */
+function redShare(before: number, after: number): number {
+	const random = createPrng(1, 'draws');
+	const rule = {looks: looksUpTo(128), isForbidden: true};
+	const verdicts = Array.from({length: 300}, () =>
+		weigh(
+			Array.from(
+				{length: 128},
+				(_, seed) => [random.next() < before, seed === 0 || random.next() < after] as const,
+			),
+			rule,
+		),
+	);
+	return verdicts.filter(one => one?.isWorse === true).length / verdicts.length;
+}
+
+test('chance seldom excuses a clear rise, and seldom fails a design that is no worse', t => {
+	t.true(redShare(0.5, 1) > 0.98);
+	t.true(redShare(0.1, 0.5) > 0.98);
+	t.is(redShare(0, 0.01), 1);
+	t.true(redShare(0.1, 0.1) < 0.06);
+	t.true(redShare(0.5, 0.5) < 0.06);
+	t.is(redShare(1, 1), 0);
+	t.is(redShare(0.5, 0.1), 0);
 });
 
 /** The seed chooses the node, so the test fails as often as nodes have a guest without HA. */
@@ -40,23 +56,27 @@ async function provedAs(outcome: string, text: string) {
 	}
 }
 
-async function compared(before: string, after: string, outcomeBefore: string) {
+async function compared(
+	before: string,
+	after: string,
+	{outcomeBefore = 'passed', sameTests = ['any']} = {},
+) {
 	const [{result: baseline}, changed] = [
 		await provedAs(outcomeBefore, before),
 		await provedAs('failed', after),
 	];
-	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set(['any'])};
+	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set(sameTests)};
 	const bySeeds = await compareBySeeds(changed, earlier, {scenarios});
-	const failsTest = (given: typeof bySeeds): boolean =>
+	const failsTest = (given: typeof bySeeds | undefined): boolean =>
 		pipelineOf(withPipeline(changed.result, {baseline, bySeeds: given})).blockers.some(({id}) =>
 			id.startsWith('any,'),
 		);
-	return {once: failsTest(undefined), sampled: failsTest(bySeeds), notes: bySeeds?.notes.length};
+	return {once: failsTest(undefined), sampled: failsTest(bySeeds), notes: bySeeds.notes.length};
 }
 
 test('a failure that the baseline has with other seeds is no regression', async t => {
 	const text = withGuestsOn('n1');
-	t.deepEqual(await compared(text, `${text}\n# A comment`, 'passed'), {
+	t.deepEqual(await compared(text, `${text}\n# A comment`), {
 		once: true,
 		sampled: false,
 		notes: 1,
@@ -65,5 +85,35 @@ test('a failure that the baseline has with other seeds is no regression', async 
 
 test('a failure that the baseline has now and then is a regression if it comes every time', async t => {
 	const [before, after] = [withGuestsOn('n1', 'n1', 'n1'), withGuestsOn('n1', 'n2', 'n3')];
-	t.deepEqual(await compared(before, after, 'failed'), {once: false, sampled: true, notes: 1});
+	t.deepEqual(await compared(before, after, {outcomeBefore: 'failed'}), {
+		once: false,
+		sampled: true,
+		notes: 1,
+	});
+});
+
+test('chance excuses no test that is new or edited', async t => {
+	const text = withGuestsOn('n1');
+	t.like(await compared(text, `${text}\n# A comment`, {sameTests: []}), {sampled: true});
+});
+
+test('an expectation that both designs miss hides none that only other seeds show', async t => {
+	const both = [
+		loadScenario(`schemaVersion: 2
+name: any
+steps: [{fault: node-kill, target: any-one-node}, {expect: {quorate: members}}, {expect: {services: running}}]`),
+	];
+	const before = withGuestsOn();
+	const {result: baseline} = await proveWithoutAdvice(before, {scenarios: both});
+	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set(['any'])};
+	const hidden = [];
+	for (const node of ['n1', 'n2']) {
+		const changed = await proveWithoutAdvice(withGuestsOn(node), {scenarios: both});
+		const bySeeds = await compareBySeeds(changed, earlier, {scenarios: both});
+		const {blockers} = pipelineOf(withPipeline(changed.result, {baseline, bySeeds}));
+		t.true(blockers.some(({id}) => id.includes('any, step 3')));
+		t.false(blockers.some(({id}) => id.includes('any, step 2')));
+		hidden.push(...bySeeds.blockers);
+	}
+	t.like(hidden[0], {id: 'seeds:any, step 3: services', status: 'fail'});
 });

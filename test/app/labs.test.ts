@@ -1,6 +1,10 @@
 import test from 'ava';
 import {runInLabs} from '../../src/app/prove/labs.ts';
+import {runInLabsThatFit} from '../../src/app/prove/labs-that-fit.ts';
 import type {PlannedWork} from '../../src/app/prove/run-planned.ts';
+import {leavesItToSimulator} from '../../src/cli/engines.ts';
+import {RingproofError, unavailable} from '../../src/core/errors.ts';
+import {ENGINES_DISAGREE, LAB_TOO_LARGE} from '../../src/engines/docker/self-check/codes.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {measuresRoundTrips} from '../../src/engines/scenario/measuring.ts';
@@ -152,4 +156,47 @@ test('two nodes lose each other before a second lab starts', async t => {
 	});
 	t.true(events.slice(0, events.indexOf('second lab')).includes('one-pair-apart completed'));
 	t.true(events.includes('second lab'));
+});
+
+/** Runs the suite in labs of which some, by their number from 1, are too large. */
+function withTooLarge(isTooLarge: (number: number) => boolean) {
+	const {ran, order, make} = labs();
+	const next = (): Engine => {
+		const engine = make();
+		const up = () => Promise.reject(unavailable(LAB_TOO_LARGE, 'It is too large.'));
+		return isTooLarge(ran.length) ? {...engine, up} : engine;
+	};
+	return {
+		order,
+		done: runInLabsThatFit(next(), {work, labs: 3, freshEngine: () => Promise.resolve(next())}),
+	};
+}
+
+test('after a further lab that is too large, the finished runs stay and the rest is run', async t => {
+	const {order, done} = withTooLarge(number => number === 3);
+	const {runs} = await done;
+	t.deepEqual(
+		runs.map(({id}) => id),
+		plans.map(({id}) => id),
+	);
+	t.true(runs.every(({status}) => status !== 'failed'));
+	t.is(order.filter(id => id === 'steady-state').length, 1);
+});
+
+test('the simulator answers for a lab that is too large only if no live scenario has finished', async t => {
+	for (const [from, mayAnswer] of [
+		[1, true],
+		[3, false],
+	] as const) {
+		const error = await t.throwsAsync(withTooLarge(number => number >= from).done, {
+			instanceOf: RingproofError,
+		});
+		t.is(leavesItToSimulator(error, false), mayAnswer);
+	}
+});
+
+test('the simulator answers for a lab that did not start, unless that lab contradicts it', t => {
+	t.true(leavesItToSimulator(unavailable('daemon', 'It has exited.'), true));
+	t.false(leavesItToSimulator(unavailable('daemon', 'It has exited.'), false));
+	t.false(leavesItToSimulator(unavailable(ENGINES_DISAGREE, 'A path is silent.'), true));
 });

@@ -1,12 +1,17 @@
 import test from 'ava';
+import {openDesign} from '../../src/app/design/design.ts';
 import {measureAgain} from '../../src/app/prove/measure-again.ts';
 import {runPlanned, type PlannedWork} from '../../src/app/prove/run-planned.ts';
+import {unavailable} from '../../src/core/errors.ts';
 import type {Engine} from '../../src/engines/interface/engine.types.ts';
 import {planRuns} from '../../src/engines/scenario/plan.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {createSimulator} from '../../src/engines/simulator/simulator.ts';
 import {judge} from '../../src/judge/scoring/judge.ts';
 import {shippedNetwork} from '../_support/networks.ts';
 import {scriptedEngine} from '../_support/scripted-engine.ts';
+import {smallCluster} from '../_support/small-clusters.ts';
+import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 const network = shippedNetwork('openvpn-two-node');
 const NAMES = ['steady-state', 'corosync-crash'] as const;
@@ -110,4 +115,51 @@ test('what is spoilt twice stays as it was, and there is no third time', async t
 	t.is(engines(), 1);
 	t.deepEqual(result.runs, ran.runs);
 	t.deepEqual(result.notes, []);
+});
+
+test('the error of a second lab is named', async t => {
+	const up = () => Promise.reject(unavailable('engines-disagree', 'A path is silent.'));
+	const {ran, result} = await again(liveEngine(steady), {...liveEngine(steady), up});
+	t.deepEqual(result.runs, ran.runs);
+	t.regex(result.notes.join(), /A path is silent/);
+});
+
+/** Runs a test in one lab after the other. In a slow one, quorum returns at least 10 s too late. */
+async function inLabs(...labs: {readonly isSlow: boolean; readonly stallMs: number}[]) {
+	const design = openDesign(smallCluster({nodes: 3}));
+	const {cluster} = design.network;
+	const slow = {
+		...design.network,
+		cluster: cluster && {...cluster, totem: {...cluster.totem, consensusMs: 25_000}},
+	};
+	const engine = (): Engine => {
+		const {isSlow = false, stallMs = 0} = labs.shift() ?? {};
+		const own = createSimulator({
+			network: isSlow ? slow : design.network,
+			seed: 1,
+			onProgress: () => undefined,
+		});
+		const record: Engine['record'] = happening => {
+			if (happening.kind === 'scenario' && happening.state === 'end') {
+				own.record({kind: 'note', topic: 'machine-load', text: '', values: {stallMs}});
+			}
+			own.record(happening);
+		};
+		return {...own, kind: 'docker', evidence: 'measured', record};
+	};
+	const scenario = `schemaVersion: 2
+steps: [{fault: node-kill, target: 'node:n1'}, {expect: {quorate: others, within: 15s}}]`;
+	return (await proveWithoutAdvice(design, {scenario, engine})).result;
+}
+
+test('a miss that the stall is too short to explain stands, in the first run or the second', async t => {
+	const missed = {isSlow: true, stallMs: 1100};
+	t.is((await inLabs(missed)).outcome, 'failed');
+	t.is((await inLabs({isSlow: false, stallMs: 1100}, missed)).outcome, 'failed');
+});
+
+test('a miss that the stall can explain gives way to a second run, and is named', async t => {
+	const {outcome, engine} = await inLabs({isSlow: true, stallMs: 20_000});
+	t.is(outcome, 'passed');
+	t.regex(engine.notes.join(), /first run .* failed `quorate.*limit 15 s/);
 });

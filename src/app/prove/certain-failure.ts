@@ -2,8 +2,9 @@
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {splitBrainsIn} from '../../engines/outcome/harm/split-brains.ts';
+import {figuresOf} from '../../judge/checks/_figures.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
+import {assessRun, isTest} from '../../judge/scoring/tests/assess-run.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
 export function hasCertainFailure(network: Network, run: ScenarioRun): boolean {
@@ -19,6 +20,19 @@ const isLastingDamage = (event: HistoryEvent): boolean =>
 	(event.kind === 'container' && event.state === 'crashed') ||
 	(event.kind === 'health' && event.afterRepair !== undefined && !event.isHealthy) ||
 	(event.kind === 'command' && !event.isMet && !event.isLate);
+
+/** What a run would have failed on a quiet host. */
+export function excusedMisses(network: Network, run: ScenarioRun): readonly string[] {
+	if (!isTest(run)) {
+		return judge({network, runs: [run]}).checks.flatMap(check =>
+			figuresOf(check).untrusted === true ? `the check ${check.id}` : [],
+		);
+	}
+	// The host's load excuses nothing in a simulated run.
+	return assessRun(network, {...run, evidence: 'simulated'}).rows.flatMap(
+		({status, claim, found}) => (status === 'fail' ? `\`${claim}\` (${found})` : []),
+	);
+}
 
 /** Whether a check fails with the first run of a scenario, and not with the second. */
 export function takesFailureBack(

@@ -1,5 +1,7 @@
 /** Measures the scenarios that host load skewed once more, alone in a fresh lab. */
 import {EXIT, isFailure} from '../../core/errors.ts';
+import {listed} from '../../core/text.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -7,8 +9,8 @@ import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {isSkippedAsNotUp} from '../../engines/scenario/not-up.ts';
 import {isTest} from '../../judge/scoring/tests/assess-run.ts';
 import {distrustOf} from '../../judge/scoring/trust.ts';
-import {hasCertainFailure, takesFailureBack} from './certain-failure.ts';
-import {runPlanned, type PlannedWork, type Ran} from './run-planned.ts';
+import {excusedMisses, hasCertainFailure, takesFailureBack} from './certain-failure.ts';
+import {messageOf, runPlanned, type PlannedWork, type Ran} from './run-planned.ts';
 import {leavesDoubt} from './stall-doubts.ts';
 
 export type MeasuredAgain = Ran & {
@@ -26,7 +28,7 @@ type Request = {
 /** After so many second runs that stalled as well, the host is taken to stay overloaded. */
 const STALLED_AGAIN_MAX = 2;
 
-/** A scenario that is skewed again stays as it was, and so does one with a failure that the host's load does not explain. */
+/** A failure that the host's load does not explain stands, whichever run has it. The notes name what a replaced run had missed. */
 export async function measureAgain(
 	first: Ran,
 	{work, freshEngine, includesTimes}: Request,
@@ -56,15 +58,15 @@ export async function measureAgain(
 			}
 		}
 	}
-	await runPlanned(await freshEngine(), {
+	const ofSecondLab = await runPlanned(await freshEngine(), {
 		...work,
 		plans: again,
 		queue: queue(),
 		onRun: run => second.push(run),
-	}).catch(ignoreUnavailable);
+	}).then(() => [], brokenLabNotes);
 	const mayReplace = (run: ScenarioRun): boolean =>
 		run.events.length > 0 &&
-		!isSpoilt(run) &&
+		(!isSpoilt(run) || hasCertainFailure(network, run)) &&
 		!first.runs.some(
 			earlier =>
 				earlier.id === run.id && !isTest(earlier) && takesFailureBack(network, [earlier, run]),
@@ -74,18 +76,37 @@ export async function measureAgain(
 		...first,
 		runs: first.runs.map(run => good.get(run.id) ?? run),
 		// What is still skewed has its own note, which `conclude` writes.
-		notes:
-			good.size === 0
-				? []
-				: [
-						`Taken from a second run in a fresh lab, as the host was busy during the first: ${[...good.keys()].join(', ')}.`,
-					],
+		notes: [
+			...replacedNotes(
+				network,
+				first.runs.filter(({id}) => good.has(id)),
+			),
+			...ofSecondLab,
+		],
 	};
 }
 
-/** A second lab that fails does not undo the first proof. */
-function ignoreUnavailable(error: unknown): void {
+function replacedNotes(network: Network, replaced: readonly ScenarioRun[]): readonly string[] {
+	const ids = replaced.map(({id}) => id).join(', ');
+	const missed = replaced.flatMap(run => {
+		const misses = excusedMisses(network, run);
+		const why = distrustOf(network, run);
+		return misses.length === 0 || why === null
+			? []
+			: `The first run of ${run.id} failed ${listed(misses)}, which its host can explain. ${why}`;
+	});
+	return replaced.length === 0
+		? []
+		: [
+				`Taken from a second run in a fresh lab, as the host was busy during the first: ${ids}.`,
+				...missed,
+			];
+}
+
+/** A second lab that fails does not undo the first proof, but it may have found a flaw. */
+function brokenLabNotes(error: unknown): readonly string[] {
 	if (!isFailure(error, EXIT.unavailable)) {
 		throw error;
 	}
+	return [`The lab for the second runs ended with an error: ${messageOf(error)}`];
 }

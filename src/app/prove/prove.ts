@@ -20,7 +20,8 @@ import {fillInTests, shareWork} from './fill-in.ts';
 import {keepingFinished} from './interrupted.ts';
 import {type LabFile, separateLabFiles} from './lab-files.ts';
 import {labResults} from './lab-results.ts';
-import {runInLabs, type LabsRequest} from './labs.ts';
+import type {LabsRequest} from './labs.ts';
+import {runInLabsThatFit} from './labs-that-fit.ts';
 import {estimateLive} from './live-estimate.ts';
 import {measureAgain, type MeasuredAgain} from './measure-again.ts';
 import {namedScenarios, type ScenarioSource} from './named-scenarios.ts';
@@ -236,7 +237,7 @@ async function measure(
 		onEstimate?.(expected.totalMs);
 	}
 	return keepingFinished(request.work, onInterrupted, async work => {
-		const first = await runInLabs(engine, {...request, work, expected});
+		const first = await runInLabsThatFit(engine, {...request, work, expected});
 		return measureAgain(first, {...request, includesTimes: retryBusy || first.isWorthAgain});
 	});
 }

@@ -128,12 +128,15 @@ export function tellRegressions(
 ): void {
 	const {blockers, removedTests = []} = pipelineOf(result);
 	const [before, now] = [statusWordsOf(baseline), statusWordsOf(result)];
-	for (const {id, reason} of regressionsOf(result, blockers)) {
+	const regressions = regressionsOf(result, blockers);
+	for (const {id, reason} of regressions) {
+		// Several checks can fail with one sentence.
+		const first = regressions.find(one => now.has(one.id) && one.reason === reason)?.id ?? id;
 		// A check can be worse and keep its status, as when the failures that it allows cost more.
 		const [was, is] = [before.get(id), now.get(id)];
 		const change =
 			was === undefined || is === undefined || was === is ? '' : ` was ${was}, is ${is}`;
-		terminal.err(visibleText(`worse: ${id}${change}: ${reason}`));
+		terminal.err(visibleText(`worse: ${id}${change}: ${first === id ? reason : `see ${first}`}`));
 	}
 	removedTests.forEach(name => terminal.err(visibleText(`removed test: ${name}`)));
 	if (blockers.length === 0) {

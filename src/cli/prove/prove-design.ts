@@ -15,6 +15,8 @@ import type {CableId} from '../../core/ids.ts';
 import type {EngineKind} from '../../engines/interface/engine.types.ts';
 import {canLink} from '../../core/files/link.ts';
 import {requireWritable} from '../../core/files/write.ts';
+import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
+import {unpairedNotes} from '../../judge/scoring/changes/same-guests.ts';
 import {type PipelineOptions, withPipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {type Against, baselineIn, onSide} from './against.ts';
@@ -256,11 +258,18 @@ async function proveAndKeep(
 	const sampled =
 		earlier &&
 		(await unlessUnavailable(() => compareBySeeds({...run, result: found}, earlier, options)));
-	sampled?.notes.forEach(note => progress.note(note));
-	const engine = {...found.engine, notes: [...found.engine.notes, ...(sampled?.notes ?? [])]};
+	const notes = [
+		...(sampled?.notes ?? []),
+		...(earlier ? unpairedNotes(earlier.result, found) : []),
+	];
+	notes.forEach(note => progress.note(note));
+	const engine = {...found.engine, notes: [...found.engine.notes, ...notes]};
+	const lost = earlier
+		? lostProtections({...earlier, ...earlier.design}, {...design, result: found})
+		: [];
 	const result = withPipeline(
 		{...found, engine},
-		{strict, ...comparison, bySeeds: sampled ?? undefined},
+		{strict, ...comparison, bySeeds: sampled ?? undefined, lostProtections: lost},
 	);
 	progress.begin('writing the reports');
 	const folder = await keepRun({...run, result}, out, {

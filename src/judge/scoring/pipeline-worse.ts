@@ -14,9 +14,9 @@ import type {CheckResult, Result} from './result.types.ts';
 type Judged = Compared &
 	Partial<Pick<Result, 'named' | 'scenarios' | 'hasRebuiltFindings' | 'latency' | 'requirements'>>;
 
-/** Whether a blocker is a finding, an answer or the verdict, which no check or expectation stands for. */
+/** Whether a blocker is one that no check or expectation of the result stands for. */
 export const isOfJudgement = ({id}: Pick<Blocker, 'id'>): boolean =>
-	/^(?:verdict$|finding:|answer:)/.test(id);
+	/^(?:verdict$|(?:finding|answer|harm|protection|seeds):)/.test(id);
 
 export const blockerIdOf = ({id}: {readonly id: string}): string => `finding:${id}`;
 

@@ -5,7 +5,9 @@ import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 const findingSchema = z.object({
 	id: z
 		.string()
-		.describe('A check’s id, an expectation’s name, `finding:ID`, `answer:QUESTION` or `verdict`.'),
+		.describe(
+			'A check’s id, an expectation’s name, `finding:ID`, `answer:QUESTION`, `harm:RUN`, `protection:KIND`, `seeds:EXPECTATION` or `verdict`.',
+		),
 	status: z.enum(['fail', 'unknown']),
 	reason: z.string(),
 });

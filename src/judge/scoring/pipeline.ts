@@ -33,6 +33,7 @@ export type PipelineOptions = {
 	/** The names of tests that were removed since the baseline, and that it has not run either. */
 	readonly removedTests?: readonly string[];
 	readonly bySeeds?: BySeeds | undefined;
+	readonly lostProtections?: readonly Blocker[];
 };
 
 export const pipelineOf = (result: Result): Pipeline => result.pipeline ?? decide(result, {});
@@ -44,10 +45,15 @@ export function withPipeline({pipeline: _, ...result}: Result, options: Pipeline
 		: result;
 }
 
+export const expectationId = (
+	run: string,
+	{moment, claim}: Pick<ClaimResult, 'moment' | 'claim'>,
+): string => `${run}, ${moment}: ${claim}`;
+
 /** Returns every expectation of every scenario, with the id that it would have as a blocker. */
 export const expectationsOf = ({scenarios}: Pick<Result, 'scenarios'>) =>
 	scenarios.flatMap(({id, expectations}) =>
-		expectations.map(one => ({...one, run: id, id: `${id}, ${one.moment}: ${one.claim}`})),
+		expectations.map(one => ({...one, run: id, id: expectationId(id, one)})),
 	);
 
 /** Whether an expectation as it is written fails the pipeline: one that is no worse than in the baseline does not. */
@@ -70,12 +76,12 @@ export const partsOfClaim = (result: Result, test: TestResult, claim: ClaimResul
 	);
 
 function decide(result: Result, options: PipelineOptions): Pipeline {
-	const {strict = false, baseline, rejudged, bySeeds} = options;
+	const {strict = false, baseline, rejudged} = options;
 	if (baseline !== undefined) {
 		const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
 		return {
 			...(rejudged === undefined
-				? compared(result, allWorse(baseline, result, bySeeds))
+				? compared(result, allWorse(baseline, result, options))
 				: withRejudged(result, {...options, baseline, rejudged})),
 			...(removedTests.length > 0 && {removedTests}),
 		};
@@ -122,7 +128,7 @@ function withRejudged(result: Result, options: Rejudged): Pipeline {
 	const worse =
 		rejudged === null
 			? found.filter(({id}) => known.has(id) && !isDueToNewRule(id, baseline, result))
-			: allWorse(rejudged, result, bySeeds);
+			: allWorse(rejudged, result, options);
 	const ids = new Set(worse.map(({id}) => id));
 	const others = found.filter(({id}) => !ids.has(id));
 	const isUpdated = baseline.inputs === undefined || baseline.inputs.build !== result.inputs?.build;
@@ -170,9 +176,18 @@ function editedTests(baseline: Result, result: Result): readonly TestResult[] {
 }
 
 /** All that is worse than in a baseline which was judged by the same rules. */
-function allWorse(baseline: Result, result: Result, bySeeds?: BySeeds): readonly Blocker[] {
+function allWorse(
+	baseline: Result,
+	result: Result,
+	{bySeeds, lostProtections = []}: PipelineOptions,
+): readonly Blocker[] {
 	const found = [...regressions(baseline, result, bySeeds), ...lostTests(baseline, result)];
-	return [...found, ...judgementBlockers(baseline, bySeeds?.steady ?? result, found)];
+	return [
+		...found,
+		...judgementBlockers(baseline, bySeeds?.steady ?? result, found),
+		...(bySeeds?.blockers ?? []),
+		...lostProtections,
+	];
 }
 
 type Part = ReturnType<typeof expectationsOf>[number];

@@ -40,7 +40,12 @@ export const regressionBlocks = (result: Result, screen: Screen): readonly Lines
 
 function changesSince(result: Result): Blocks {
 	const removed = removedTestsText(result);
-	return [...regressionsByCause(result), ...(removed === null ? [] : [text(removed)])];
+	const isOfDesign = result.outcome === 'passed' && pipelineOf(result).exitCode === 1;
+	return [
+		...(isOfDesign ? [text('The tests pass, but the design itself got worse.')] : []),
+		...regressionsByCause(result),
+		...(removed === null ? [] : [text(removed)]),
+	];
 }
 
 function regressionsByCause(result: Result): Blocks {

@@ -1,5 +1,7 @@
 /** A comparison asks what each failure costs each guest, so no guest hides another. */
 import test from 'ava';
+import {openDesign} from '../../../src/app/design/design.ts';
+import {lostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
 import {pipelineOf, withPipeline} from '../../../src/judge/scoring/pipeline.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {cellText, failureTable} from '../../../src/report/summary/failure-table.ts';
@@ -33,7 +35,7 @@ stack:
 services:
   vm1..3: {server: pve1..3, memory: 4GiB, highlyAvailable: true, storage: ceph}
 ${Object.entries(guests)
-	.map(([name, keys]) => `  ${name}: {memory: 4GiB, ${keys}}`)
+	.map(([name, keys]) => `  ${name}: {${keys.includes('memory') ? '' : 'memory: 4GiB, '}${keys}}`)
 	.join('\n')}
 requirements: {purpose: company-ha}
 ${rest}`;
@@ -101,6 +103,62 @@ test('a guest that is new, renamed, moved or removed is no regression', t => {
 		t.deepEqual(compared(other, {a: kind, b: KINDS.often}).blockers, []);
 		t.deepEqual(compared(other, {...other, extra: moved}).blockers, []);
 	}
+});
+
+const small = (kind: string): string => `${kind}, memory: 1GiB`;
+
+test('a new guest takes the place of a removed one only if they look alike', t => {
+	t.is(compared({db: KINDS.ha}, {scratch: small(KINDS.local)}).exitCode, 0);
+	t.is(compared({db: KINDS.ha}, {scratch: 'server: pve2'}).exitCode, 0);
+	t.is(compared({db: KINDS.ha}, {'shop-db': small(KINDS.local)}).exitCode, 1);
+	const numbered = {db: `${KINDS.ha}, vmid: 700`};
+	t.is(compared(numbered, {sql: small('server: pve2, vmid: 700')}).exitCode, 1);
+	t.is(compared(numbered, {sql: `${KINDS.local}, vmid: 701`}).exitCode, 0);
+});
+
+test('an unlike guest that comes or goes hides no harm to a renamed one', t => {
+	t.is(compared({db: KINDS.often}, {sql: KINDS.seldom, extra: small(KINDS.often)}).exitCode, 1);
+	t.is(compared({db: KINDS.ha, scratch: small(KINDS.manual)}, {sql: KINDS.manual}).exitCode, 1);
+});
+
+test('a moved guest is told what its old node cost it', t => {
+	const moved = KINDS.seldom.replace('pve3', 'pve2').replace('[pve1, pve2]', '[pve1, pve3]');
+	t.regex(compared({db: KINDS.often}, {db: moved}).blockers[0]?.reason ?? '', /lost, was 5 min/);
+});
+
+function lost(before: string, after: string): readonly string[] {
+	const sideOf = (text: string) => ({network: openDesign(text).network, result: judged(text)});
+	return lostProtections(sideOf(before), sideOf(after)).map(({id}) => id);
+}
+
+const PLAIN = design({db: KINDS.ha});
+const APART = design({db: `${KINDS.ha}, apartFrom: [vm1]`});
+const backedUp = (every: string): string =>
+	`${PLAIN}traffic: {backup: {to: store, every: ${every}}}`;
+const withPolicy = (policy: string): string =>
+	PLAIN.replace('stack:', `stack:\n  haShutdownPolicy: ${policy}`);
+
+test('a protection that is removed or weakened is named, and one that is added is not (long)', t => {
+	for (const [kind, strong, weak] of [
+		['anti-affinity', APART, PLAIN],
+		['anti-affinity', APART, design({sql: KINDS.ha})],
+		['backup', backedUp('1d'), PLAIN],
+		['backup', backedUp('1d'), backedUp('7d')],
+		['shutdown-policy', withPolicy('migrate'), PLAIN],
+		['shutdown-policy', PLAIN, withPolicy('freeze')],
+		['replicas', design({db: KINDS.often}), design({db: KINDS.often.replace('pve1, ', '')})],
+		['ceph-copies', PLAIN, PLAIN.replace('ceph: {', 'ceph: {size: 2, ')],
+		['start-retries', PLAIN, design({db: `${KINDS.ha}, maxRestart: 0, maxRelocate: 0`})],
+		['encryption', PLAIN, PLAIN.replace('corosync: {', 'corosync: {totem: {secauth: false}, ')],
+	] as const) {
+		t.deepEqual(lost(strong, weak), [`protection:${kind}`]);
+		t.deepEqual(lost(weak, strong), []);
+	}
+});
+
+test('an anti-affinity rule may be renamed or retired with its guest', t => {
+	t.deepEqual(lost(APART, APART.replace('  db:', '  sql:')), []);
+	t.deepEqual(lost(APART, design({wiki: small(KINDS.ha)})), []);
 });
 
 test('a guest that gains HA or a replica is no regression', t => {

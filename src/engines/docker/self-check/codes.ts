@@ -3,5 +3,8 @@
 /** A path is silent in the lab, and works in the forecast. Either may be wrong, so the simulator must not answer in the lab's place. */
 export const ENGINES_DISAGREE = 'engines-disagree';
 
-/** The host cannot run this lab. The simulator's answer stands. */
+/** The host cannot run this lab. The simulator's answer stands, unless a live scenario has finished. */
 export const LAB_TOO_LARGE = 'lab-too-large';
+
+/** Accompanies `LAB_TOO_LARGE` if one has. */
+export const LAB_HAS_RUNS = 'lab-has-runs';

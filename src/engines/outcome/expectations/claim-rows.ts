@@ -140,7 +140,7 @@ function findingWords(
 	return foundWords(network, worst, deciding) + limitText + remarks;
 }
 
-function limitOf(claim: Claim, {withinMs}: Expectation): number | null {
+export function limitOf(claim: Claim, {withinMs}: Expectation): number | null {
 	if (isMomentary(claim) || claim.kind === 'command') {
 		return withinMs;
 	}

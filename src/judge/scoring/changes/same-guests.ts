@@ -48,7 +48,7 @@ const hasOtherVmid: Match = (old, now) =>
 	old.vmid !== undefined && now.vmid !== undefined && old.vmid !== now.vmid;
 
 /** A node that is gone may have been renamed too. */
-const staysPut: Match = (old, now) =>
+export const staysPut: Match = (old, now) =>
 	old.server === now.server || !now.table.rows.has(`server:${old.server ?? ''}`);
 
 /** Results of earlier releases know neither a guest's size nor whether it has HA. */

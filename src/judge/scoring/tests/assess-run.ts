@@ -37,6 +37,7 @@ import type {ScenarioResult} from '../result.types.ts';
 import {demandedRoundTrips, judgeByRequirements} from './by-requirements.ts';
 import {type Harm, unmentionedHarm} from './harm.ts';
 import {brokenPremises} from './premises.ts';
+import {stallBehind} from './stall-excuse.ts';
 
 export type Assessed = {
 	readonly run: ScenarioRun;
@@ -146,7 +147,6 @@ function believed(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 		return claims;
 	}
 	const signs = busySigns(network, run);
-	const stall = stallOf(network, run);
 	const lowerBound = (pair: RttPair): RttPair =>
 		pair.slowMotion !== undefined || signs.length > 0 ? atLeast(pair) : pair;
 	const judgedWith = (change: (pair: RttPair) => RttPair): readonly JudgedClaim[] =>
@@ -161,7 +161,10 @@ function believed(network: Network, run: ScenarioRun): readonly JudgedClaim[] {
 		}
 		const {measured, ...withoutFigure} = claim;
 		if (claim.asked.kind !== 'round-trip' || measured === undefined) {
-			return unlessBusy(claim, claim.asked.kind === 'round-trip' ? sign : stall);
+			return unlessBusy(
+				claim,
+				claim.asked.kind === 'round-trip' ? sign : stallBehind(network, run, claim),
+			);
 		}
 		const best = atBest[index];
 		if (best?.status === 'fail') {

@@ -1,0 +1,84 @@
+/** Finds the shipped scenarios outside the table that do more harm than in the earlier design, which runs them again for that. */
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {backgroundOf} from '../../judge/impact/beyond-required.ts';
+import {worstFirst} from '../../judge/impact/loss-text.ts';
+import {observationsOf} from '../../judge/impact/observed/fault.ts';
+import {
+	doesAsMuch,
+	lossesIn,
+	newHarmInLab,
+	otherHarmIn,
+	type Side,
+} from '../../judge/scoring/changes/of-other-harm.ts';
+import type {Blocker} from '../../judge/scoring/pipeline.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import type {Proof} from './prove.ts';
+import {type Failure, plannedId, type Samplers, seedOf, tryInBoth} from './seed-trials.ts';
+
+export async function harmBlockers(
+	after: Pick<Proof, 'network' | 'runs' | 'result'>,
+	baseline: Result,
+	samplers: Samplers,
+): Promise<readonly Blocker[]> {
+	const {runs, result} = after;
+	if (baseline.design.sha256 === result.design.sha256) {
+		return [];
+	}
+	const before = {network: samplers.before.network, result: baseline};
+	const inTable = new Set(result.consequences.flatMap(row => row.runs));
+	// In a user's test, its own limits and `failOnHarm` decide.
+	const harmful = runs
+		.filter(
+			({id, test}) => !inTable.has(id) && (test === undefined || test.isByRequirements === true),
+		)
+		.filter(run => otherHarmIn(run, before, after).length > 0);
+	const blockers: Blocker[] = [];
+	for (const [id, seen] of new Map(harmful.map(run => [plannedId(run), run]))) {
+		const run =
+			seen.evidence === 'measured' ? await samplers.after.repeat(seen, seedOf(seen, result)) : seen;
+		if (run === undefined || otherHarmIn(run, before, after).length === 0) {
+			blockers.push(...newHarmInLab(baseline, result).filter(one => one.id === `harm:${id}`));
+		} else {
+			blockers.push(...(await ifWorse(run, {before, after}, samplers)));
+		}
+	}
+	return blockers;
+}
+
+async function ifWorse(
+	run: ScenarioRun,
+	{before, after}: {readonly before: Side; readonly after: Side},
+	samplers: Samplers,
+): Promise<readonly Blocker[]> {
+	const seed = seedOf(run, after.result);
+	const old = await samplers.before.repeat(run, seed);
+	// The earlier design may lack what the scenario breaks, or never have formed.
+	if (old === undefined || observationsOf(before.network, [old]).length === 0) {
+		return [];
+	}
+	const news = otherHarmIn(run, before, after).flatMap((harm, index) => {
+		const isIn: Failure['isIn'] = (other, network) =>
+			doesAsMuch({harm, of: after.network}, other, network);
+		return isIn(old, before.network) ? [] : {key: String(index), isIn, isForbidden: false, harm};
+	});
+	if (news.length === 0) {
+		return [];
+	}
+	const {failures} = await tryInBoth({run, seed, failuresIn: () => news}, samplers);
+	const worse = failures.filter(({isWorse}) => isWorse);
+	const now = worstFirst(
+		after.network,
+		worse.flatMap(({harm}) => harm),
+	);
+	const was = worstFirst(before.network, lossesIn(before.network, old));
+	return worse.slice(0, 1).map(tally => ({
+		id: `harm:${plannedId(run)}`,
+		status: 'fail',
+		reason: [
+			`“${run.title}” does more harm: ${now ?? tally.harm[0].text}.`,
+			`In the baseline${was === null ? ' it went unnoticed' : `: ${was}`}.`,
+			`The simulator shows such harm with ${tally.after} of ${tally.seeds} seeds, and in the baseline with ${tally.before}.`,
+			backgroundOf(after.network, run).helps,
+		].join(' '),
+	}));
+}

@@ -1,0 +1,131 @@
+/** Repeats one run in two designs with the same seeds, and keeps every attempt until each failure in any of them is decided. */
+import {bug} from '../../core/errors.ts';
+import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {createJobRunner} from '../../engines/scenario/isolated.ts';
+import {createSimulator} from '../../engines/simulator/simulator.ts';
+import {looksUpTo, SEEDS, type Tally, weigh} from '../../judge/scoring/changes/by-chance.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {plansFor, type ProveOptions} from './prove.ts';
+import {WORK_MAX, workOf} from './worst-seed.ts';
+
+/** The work that each design may take for one run, in the unit of `WORK_MAX`. */
+const SAMPLING_WORK_MAX = 25 * WORK_MAX;
+
+export type SamplingOptions = Pick<ProveOptions, 'scenarios' | 'every' | 'signal' | 'onProgress'>;
+
+/** One way in which a run has failed, and how to see that in another run of either design. */
+export type Failure = {
+	/** It is the same in every seed. */
+	readonly key: string;
+	readonly isIn: (run: ScenarioRun, network: Network) => boolean;
+	/** Whether one occurrence fails a proof, as that of an expectation does. */
+	readonly isForbidden: boolean;
+};
+
+type Sampler = {
+	readonly network: Network;
+	/** Returns `undefined` if the design has no such run. */
+	readonly repeat: (run: ScenarioRun, seed: number) => Promise<ScenarioRun | undefined>;
+};
+
+export type Samplers = {readonly before: Sampler; readonly after: Sampler};
+
+/** A run's id without its seed, and without the mark of a run that fills in for a lab. */
+export const plannedId = ({id}: ScenarioRun): string =>
+	id.replace(/~seed\d+/, '').replace(FILL_IN_SUFFIX, '');
+
+export const seedOf = (run: ScenarioRun, result: {readonly seed: number}): number =>
+	run.test?.seed ?? run.seeds?.failed[0] ?? result.seed;
+
+/** Repeats the runs of one design. The seeds of a test with `seeds` share their repetitions. */
+export function sampler(
+	network: Network,
+	{scenarios, every = false, signal, onProgress}: SamplingOptions,
+): Sampler {
+	const runJob = createJobRunner(network, seed =>
+		createSimulator({network, seed, onProgress: () => undefined}),
+	);
+	let known = {id: '', runs: new Map<number, ScenarioRun | undefined>()};
+	const repeat: Sampler['repeat'] = async (run, seed) => {
+		const id = plannedId(run);
+		known = known.id === id ? known : {id, runs: new Map()};
+		if (!known.runs.has(seed)) {
+			signal?.throwIfAborted();
+			onProgress?.({kind: 'waiting', text: `${id} with seed ${seed}, in both designs`});
+			const plan = plansFor(network, {scenarios, every, seed, seeds: 1}).find(one => one.id === id);
+			known.runs.set(
+				seed,
+				plan && (await runJob({kind: 'scenario', plan, seed, showsStart: false})),
+			);
+		}
+		return known.runs.get(seed);
+	};
+	return {network, repeat};
+}
+
+type Trial<Own> = {
+	readonly run: ScenarioRun;
+	/** The run's own seed. The others count up from it. */
+	readonly seed: number;
+	/** The failures in a run of the changed design. */
+	readonly failuresIn: (run: ScenarioRun) => readonly Own[];
+};
+
+/** A failure as its first seed showed it. */
+export type Decided<Own> = Own & Tally & {readonly seed: number; readonly isWorse: boolean};
+
+type TrialOutcome<Own> = {
+	readonly failures: readonly Decided<Own>[];
+	/** A run of the changed design that has none of them. */
+	readonly passed?: ScenarioRun | undefined;
+};
+
+export async function tryInBoth<Own extends Failure>(
+	{run, seed, failuresIn}: Trial<Own>,
+	{before, after}: Samplers,
+): Promise<TrialOutcome<Own>> {
+	const looks = looksUpTo(Math.floor(SAMPLING_WORK_MAX / workOf(after.network, [run])));
+	const attempts: {readonly old: ScenarioRun; readonly now: ScenarioRun}[] = [];
+	const seen = new Map<string, Own & {readonly seed: number}>();
+	const changed = [run];
+	for (const count of looks) {
+		while (changed.length < count) {
+			const now = await after.repeat(run, seed + changed.length);
+			if (now === undefined) {
+				return {failures: []};
+			}
+			changed.push(now);
+		}
+		for (const [index, now] of changed.entries()) {
+			for (const failure of failuresIn(now).filter(({key}) => !seen.has(key))) {
+				seen.set(failure.key, {...failure, seed: seed + index});
+			}
+		}
+		for (const now of seen.size === 0 ? [] : changed.slice(attempts.length)) {
+			const old = await before.repeat(run, seed + attempts.length);
+			if (old === undefined) {
+				return {failures: []};
+			}
+			attempts.push({old, now});
+		}
+		const failures = [...seen.values()].flatMap(failure => {
+			const {isIn, isForbidden} = failure;
+			const draws = attempts.map(
+				({old, now}) => [isIn(old, before.network), isIn(now, after.network)] as const,
+			);
+			// A rarity that only the further seeds of another failure bring up would not have failed the test.
+			const weighed = weigh(draws, {
+				looks,
+				isForbidden: isForbidden && failure.seed < seed + SEEDS.min,
+			});
+			return weighed === null ? [] : [{...failure, ...weighed}];
+		});
+		if (failures.length === seen.size) {
+			const isClean = (now: ScenarioRun): boolean =>
+				now.status === 'completed' && !failures.some(({isIn}) => isIn(now, after.network));
+			return {failures, passed: changed.find(isClean)};
+		}
+	}
+	return bug('The last look decides every failure');
+}

@@ -1,0 +1,114 @@
+/** Compares the harm of scenarios that have no row in the table, such as a cable that fails in one direction. */
+import {groupBy} from '../../../core/group-by.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {howSlower} from '../../impact/change.ts';
+import {severityOf} from '../../impact/consequence.ts';
+import type {Loss} from '../../impact/consequence.types.ts';
+import {observedLosses} from '../../impact/observed/cost.ts';
+import {observationsOf} from '../../impact/observed/fault.ts';
+import type {Blocker} from '../pipeline.schema.ts';
+import type {Result} from '../result.types.ts';
+import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
+
+export type Side = {readonly network: Network; readonly result: Result};
+
+/** Losses of one kind in one run. Timing decides which nodes they hit, so only the number of nodes is compared. */
+export type OtherHarm = readonly [Loss, ...Loss[]];
+
+export const lossesIn = (network: Network, run: ScenarioRun): readonly Loss[] =>
+	observationsOf(network, [run]).flatMap(one => observedLosses(network, one));
+
+/** The grave harm that a run of the changed design does to what the earlier design had too. */
+export function otherHarmIn(run: ScenarioRun, before: Side, after: Side): readonly OtherHarm[] {
+	const losses = lossesIn(after.network, run).filter(isGrave).filter(isOfBoth(before, after));
+	const kinds = groupBy(losses, loss => [victimOf(loss), loss.consequence, isRestart(loss)].join());
+	// A node that is cut off and reset alone costs what its crash would.
+	return [...kinds.values()].filter(own => !isRestart(own[0]) || widthOf(after.network, own) > 1);
+}
+
+/** Whether a run does about as much harm. It does unless `harm` is graver, much longer, or hits at least twice as many nodes and two more. */
+export function doesAsMuch(
+	{harm, of}: {readonly harm: OtherHarm; readonly of: Network},
+	run: ScenarioRun,
+	network: Network,
+): boolean {
+	const losses = lossesIn(network, run);
+	const longestFirst = harm.toSorted((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
+	return [...groupBy(longestFirst, loss => placeOf(of, loss)).values()].every(([loss], index) => {
+		const width = widthOf(
+			network,
+			losses.filter(other => isAsBad(other, loss)),
+		);
+		return width > 0 && index + 1 < Math.max(2 * width, width + 2);
+	});
+}
+
+function isAsBad(other: Loss, loss: Loss): boolean {
+	// A cluster that only takes no changes is better off than one that stopped guests.
+	if (loss.consequence === 'frozen' && isOfGuest(other)) {
+		return isGrave(other) && !isRestart(other);
+	}
+	const isAsGrave = severityOf(other) >= severityOf(loss) || loss.consequence === 'interrupted';
+	return victimOf(other) === victimOf(loss) && isAsGrave && howSlower(other, loss) === null;
+}
+
+const isGrave = ({consequence, excuse, lastsMs}: Loss): boolean =>
+	consequence === 'interrupted'
+		? (lastsMs ?? Infinity) > HARM_MS.diskTimeout
+		: consequence === 'frozen' || (consequence !== 'unnoticed' && excuse !== 'never-promised');
+
+const isOfGuest = ({aspect}: Loss): boolean => aspect === 'guests' || aspect === 'users';
+
+const isRestart = (loss: Loss): boolean =>
+	isOfGuest(loss) && loss.consequence === 'interrupted' && loss.cause !== 'storage-path';
+
+const victimOf = (loss: Loss): string =>
+	isOfGuest(loss) ? 'guests' : `${loss.aspect} ${loss.subject}`;
+
+const placeOf = (network: Network, loss: Loss): string =>
+	(isOfGuest(loss) ? guestNamed(network, loss.subject)?.server : undefined) ?? loss.subject;
+
+const widthOf = (network: Network, losses: readonly Loss[]): number =>
+	new Set(losses.map(loss => placeOf(network, loss))).size;
+
+/** A scenario aims at one node, so a guest that has moved may only have come into its way. One that has gained HA restarts by intent. */
+function isOfBoth(before: Side, after: Side): (loss: Loss) => boolean {
+	const earlier = earlierGuests(before.result, after.result);
+	const guests = new Map(guestsOf(after.result).map(guest => [guest.name, guest]));
+	return ({aspect, subject}) => {
+		if (aspect === 'management') {
+			return before.network.cluster !== null;
+		}
+		if (aspect === 'storage' || aspect === 'addresses') {
+			return before.result.subjects?.[aspect].includes(subject) === true;
+		}
+		const [old, now] = [earlier.get(subject), guests.get(subject)];
+		return (
+			old !== undefined &&
+			now !== undefined &&
+			staysPut(old, now) &&
+			old.highlyAvailable === now.highlyAvailable &&
+			(aspect === 'guests' || old.isReached === true)
+		);
+	};
+}
+
+/** Harm that only the changed design's lab saw. One run of each side cannot tell it from chance. */
+export function newHarmInLab(before: Result, after: Result): readonly Blocker[] {
+	const wasHarmless = (run: string): boolean =>
+		before.otherHarm?.every(({scenario}) => scenario !== run) === true &&
+		before.consequences.every(({runs}) => !runs.includes(run)) &&
+		before.scenarios.some(
+			({id, status, evidence}) => id === run && status === 'completed' && evidence === 'measured',
+		);
+	return (after.otherHarm ?? [])
+		.filter(({scenario, evidence}) => evidence === 'measured' && wasHarmless(scenario))
+		.map(({scenario, title, text}) => ({
+			id: `harm:${scenario}`,
+			status: 'unknown',
+			reason: `“${title}” did harm in the lab: ${text}. The baseline’s lab saw none, and the simulator does not show it.`,
+		}));
+}

@@ -1,0 +1,72 @@
+/** A comparison also reads the scenarios that the table has no row for. */
+import test from 'ava';
+import {openDesign} from '../../src/app/design/design.ts';
+import {compareBySeeds} from '../../src/app/prove/baseline-seeds.ts';
+import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {newHarmInLab} from '../../src/judge/scoring/changes/of-other-harm.ts';
+import {pipelineOf, withPipeline} from '../../src/judge/scoring/pipeline.ts';
+import {proveWithoutAdvice} from '../_support/without-advice.ts';
+
+const FAST = `schemaVersion: 2
+name: rack
+servers:
+  pve1..3:
+    resources: {cpuCores: 16, memory: 128GiB}
+    interfaces:
+      eno1: {address: 10.10.0.$n/24}
+      eno2: {}
+      vmbr0: {kind: bridge, ports: [eno2], address: 10.20.0.$n/24}
+      ens1: {}
+      ens2: {}
+      bond1: {kind: bond, ports: [ens1, ens2], mode: 802.3ad, lacpRate: fast, address: 10.30.0.$n/24}
+switches: {ringsw: {}, lan: {}, san: {}}
+cables:
+  pve1..3-ring: {ends: [pve$n.eno1, ringsw], rate: 1Gbit}
+  pve1..3-lan: {ends: [pve$n.eno2, lan], rate: 10Gbit}
+  pve1..3-a: {ends: [pve$n.ens1, san], rate: 25Gbit}
+  pve1..3-b: {ends: [pve$n.ens2, san], rate: 25Gbit}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: eno1}, {over: vmbr0}]}
+  ceph: {over: bond1, monitors: [pve1..3], osds: {pve1..3: 4}}
+services:
+  vm1..3: {server: pve1..3, memory: 8GiB, storage: ceph, highlyAvailable: true}
+requirements: {purpose: company-ha, survive: {shared: accept}}
+`;
+
+const SLOW = FAST.replace('lacpRate: fast', 'lacpRate: slow');
+
+const scenarios = [findScenario('storage-cable-one-way')];
+
+async function worse(before: string, after: string): Promise<readonly string[]> {
+	const {result: baseline} = await proveWithoutAdvice(before, {scenarios});
+	const changed = await proveWithoutAdvice(after, {scenarios});
+	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set<string>()};
+	const bySeeds = await compareBySeeds(changed, earlier, {scenarios});
+	return pipelineOf(withPipeline(changed.result, {baseline, bySeeds})).blockers.map(({id}) => id);
+}
+
+test('a stall of minutes in place of seconds is worse, and its repair is not', async t => {
+	t.deepEqual(await worse(FAST, SLOW), ['harm:storage-cable-one-way']);
+	t.deepEqual(await worse(SLOW, FAST), []);
+});
+
+test('known harm stays known with other names or more guests', async t => {
+	t.deepEqual(await worse(SLOW, SLOW.replaceAll('pve', 'node')), []);
+	t.deepEqual(await worse(SLOW, SLOW.replace('vm1..3', 'app1..6')), []);
+});
+
+test('harm that only the changed design’s lab saw leaves the comparison open', async t => {
+	const inLab = async (text: string) => {
+		const {result} = await proveWithoutAdvice(text, {scenarios});
+		const evidence = 'measured' as const;
+		return {
+			...result,
+			scenarios: result.scenarios.map(one => ({...one, evidence})),
+			otherHarm: result.otherHarm?.map(one => ({...one, evidence})),
+		};
+	};
+	const [fast, slow] = [await inLab(FAST), await inLab(SLOW)];
+	t.like(newHarmInLab(fast, slow), [{status: 'unknown'}]);
+	t.deepEqual(newHarmInLab(slow, slow), []);
+});
