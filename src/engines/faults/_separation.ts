@@ -12,8 +12,9 @@ import type {CableId, DeviceId} from '../../core/ids.ts';
 import {unorderedPairs} from '../../core/lists.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf} from '../../model/network/queries/lookup.ts';
+import {mlagState, switchGroups} from '../../model/network/queries/mlag.ts';
 import {exchangeMessages, memberReach} from '../../model/network/queries/reach.ts';
-import {removal} from '../../model/network/queries/removal.ts';
+import {type Removal, removal} from '../../model/network/queries/removal.ts';
 
 /** The most assignments that are tried. That is enough to search a network of 14 switches completely. */
 const TRIES_MAX = 20_000;
@@ -101,16 +102,39 @@ function withoutNeedless(wanted: Separation, cuts: readonly CableId[]): readonly
 	return cuts.reduce<readonly CableId[]>((kept, cable) => {
 		const fewer = kept.filter(other => other !== cable);
 		const cut = removal({cables: fewer});
+		const cases = withEachActivePart(network, cut);
 		// Nodes that corosync connected count as partitioned once it cannot. Other pairs count only if no frame gets
 		// through.
 		const isJoined = (pair: readonly [DeviceId, DeviceId]): boolean =>
 			wanted.networks === 'corosync' && before.get(pair[0])?.has(pair[1]) === true
-				? exchangeMessages(network, pair, cut)
+				? cases.some(one => exchangeMessages(network, pair, one))
 				: isConnected(network, pair, cut.cables);
 		const {a, b} = cableOf(network, cable);
 		const likeliest = across.filter(pair => pair.includes(a.device) || pair.includes(b.device));
 		return likeliest.some(isJoined) || across.some(isJoined) ? kept : fewer;
 	}, cuts);
+}
+
+/**
+ * Where a stack or an MLAG pair has split and all parts stay active, the forecast counts on no path that depends on a bond's hash.
+ * A partition must hold with any hash, so this adds the cases in which all frames take one part.
+ */
+function withEachActivePart(network: Network, cut: Removal): readonly Removal[] {
+	const {leaders, isDualActive} = mlagState(network, {
+		isDown: () => false,
+		isCut: id => cut.cables.has(id),
+	});
+	return (isDualActive ? switchGroups(network) : []).reduce(
+		(cases, {members}) => {
+			const parts = [...new Set(members.flatMap(id => leaders.get(id) ?? []))];
+			const alone = (parts.length > 1 ? parts : []).flatMap(leader => {
+				const unused = members.filter(id => leaders.get(id) !== leader);
+				return cases.map(one => removal({...one, devices: [...one.devices, ...unused]}));
+			});
+			return [...cases, ...alone];
+		},
+		[cut],
+	);
 }
 
 /** Whether frames still find a way between two devices through switches and routers only. */
