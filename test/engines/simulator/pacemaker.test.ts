@@ -142,3 +142,34 @@ test('a shutdown moves services without fencing anybody', async t => {
 	t.deepEqual(holders(cluster, 's2'), ['n3']);
 	t.false(cluster.sim.history().some(({kind}) => kind === 'fence'));
 });
+
+test('a node that gets the QDevice’s vote first does not fence the peer that is about to join', async t => {
+	const design = `schemaVersion: 2
+name: pair
+servers:
+  n1..2: {interfaces: {eth0: {address: 10.0.0.$n/24}}}
+  vote: {role: arbiter, interfaces: {eth0: {address: 10.0.0.9/24}}}
+switches: {lan: {}}
+cables:
+  c1..2: {ends: [n$n.eth0, lan]}
+  c9: {ends: [vote.eth0, lan]}
+stack:
+  preset: corosync-3
+  corosync: {links: [{over: eth0}], quorum: {device: {net: {host: vote, algorithm: ffsplit}}}}
+  fencing: {agent: fence_ipmilan, at: lan}
+services:
+  s1: {server: n1, highlyAvailable: true}
+`;
+	const cluster = await formed(design);
+	const {sim} = cluster;
+	await sim.pass(30 * SECOND);
+	// Which comes first, the vote or the membership, depends on the moment of the repair.
+	for (let offMs = 60 * SECOND; offMs < 70 * SECOND; offMs += 700) {
+		await sim.apply('off', power('lan', 'kill'));
+		await sim.pass(offMs);
+		await sim.heal('off');
+		await sim.pass(60 * SECOND);
+	}
+	t.deepEqual(resets(cluster), []);
+	t.is(holders(cluster, 's1').length, 1);
+});

@@ -125,6 +125,7 @@ function controllerOf(node: PacemakerNode, fencing: Fencing, nowMs: number): Con
 		startedMs: nowMs,
 		seen: '',
 		seenSinceMs: nowMs,
+		inquorateMs: -Infinity,
 	};
 }
 

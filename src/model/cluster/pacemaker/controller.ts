@@ -10,7 +10,7 @@
 import {setService} from '../ha/files.ts';
 import type {HaFiles, HaNode, HaService, ServiceEntry} from '../ha/ha.types.ts';
 import {bestNode, betterNode} from '../ha/place.ts';
-import {DC_DEADTIME_MS, REACTION_MS} from './times.ts';
+import {DC_DEADTIME_MS, QUORUM_GAINED_MS, REACTION_MS} from './times.ts';
 
 /** What a node's controller finds around it. It gives its orders to all nodes of its partition. */
 export type PacemakerNode = Pick<
@@ -43,6 +43,8 @@ export type Controller = {
 	/** Who was there when it last looked, and since when. */
 	seen: string;
 	seenSinceMs: number;
+	/** When it last led these nodes without quorum. */
+	inquorateMs: number;
 };
 
 export function controllerRound(controller: Controller): void {
@@ -50,7 +52,7 @@ export function controllerRound(controller: Controller): void {
 	const online = node.online();
 	const seen = online.join(' ');
 	if (seen !== controller.seen) {
-		Object.assign(controller, {seen, seenSinceMs: node.nowMs()});
+		Object.assign(controller, {seen, seenSinceMs: node.nowMs(), inquorateMs: -Infinity});
 	}
 	const leader = [...node.joined].find(name => online.includes(name));
 	if (leader === undefined && node.nowMs() - controller.startedMs < DC_DEADTIME_MS) {
@@ -68,6 +70,10 @@ export function controllerRound(controller: Controller): void {
 		if (withoutQuorum !== 'freeze') {
 			stopAll(node, online);
 		}
+		controller.inquorateMs = node.nowMs();
+		return;
+	}
+	if (node.nowMs() - controller.inquorateMs <= QUORUM_GAINED_MS) {
 		return;
 	}
 	fenceLost(controller, files);

@@ -12,6 +12,12 @@ export const ROUND_MS = 500;
  */
 export const REACTION_MS = 1000;
 
+/**
+ * A controller that gains quorum waits this long for further nodes, so that it does not fence those that are about to join
+ * (controld_membership.c, crm_update_quorum). A node that joins ends the wait.
+ */
+export const QUORUM_GAINED_MS = 5000;
+
 /** sbd-inquisitor.c: after timeout_io (3 s) and timeout_loop (1 s) without a word, sbd no longer feeds the watchdog. */
 export const SBD_SILENCE_MS = 4000;
 
