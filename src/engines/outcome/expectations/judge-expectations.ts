@@ -10,6 +10,7 @@ import {movedGuests, guestNamed} from '../../../model/network/queries/moved-gues
 import type {ClaimAnswer, Case, JudgedClaim, Mark} from './answer.types.ts';
 import {claimWords, isCounted, isMomentary, type MomentaryClaim} from './claims.ts';
 import {withComingRebuild} from '../doubts/coming-rebuild.ts';
+import {unlessCephFlaps} from '../doubts/flapping-ceph.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
 import {commandAnswer, unlessCommandIsMissing} from './command-answer.ts';
 import {limitAnswer} from './limit-answers.ts';
@@ -39,6 +40,7 @@ const RESERVATIONS = [
 	unlessCommandIsMissing,
 	unlessStorageIsImpaired,
 	unlessCephIsUnwatched,
+	unlessCephFlaps,
 	unlessServerQuorumIsLost,
 	unlessStallIsTooShort,
 	unlessRetransmitting,

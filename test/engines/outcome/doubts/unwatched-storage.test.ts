@@ -129,3 +129,18 @@ test('the simulator does not vouch for a volume that has lost its server quorum'
 	const guarded = volume('cluster.server-quorum-type: server');
 	t.is((await chaosTest(guarded, body)).outcome, 'could-not-tell');
 });
+
+test('the simulator confirms no tight limit on Ceph while a cable flaps', async t => {
+	const ceph = design(', osds: {n1..6: 1}');
+	const flapping = (target: readonly string[], stallMax: string) =>
+		chaosTest(ceph, {
+			steps: [{fault: 'cable-flap', target, down: '4s', up: '4s', times: 2}, wait],
+			expect: {stallMax},
+		});
+	const both = ['cable:n3-a', 'cable:n3-b'];
+	t.is((await flapping(both, '30s')).outcome, 'could-not-tell');
+	const wide = await flapping(both, '2min');
+	t.is(wide.outcome, 'passed');
+	t.regex(JSON.stringify(wide.claims), /while a cable flapped/);
+	t.is((await flapping(['cable:n3-a'], '5s')).outcome, 'passed', 'the bond hides it');
+});
