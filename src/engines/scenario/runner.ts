@@ -327,7 +327,9 @@ async function settle(
 	// The simulator always waits for the full recovery, because simulated minutes are cheap.
 	const isFull = plan.recovery === 'full' || lab.engine.kind === 'simulator';
 	const limitMs = isFull ? recoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
-	const outcome = await lab.waitForWhole(limitMs);
+	// No tunnel's timer brings back a cluster that does not form without a fault either.
+	const neverForms = session.failedStarts >= FAILED_STARTS_MAX;
+	const outcome = await lab.waitForWhole(neverForms ? patience.formLimitMs : limitMs);
 	if (outcome === 'met') {
 		const quietMs = patience.wholeQuietMs;
 		const quiet = await lab.waitForQuiet(

@@ -3,6 +3,7 @@ import test from 'ava';
 import {invalidInput, unavailable} from '../../../src/core/errors.ts';
 import {NO_PLACES} from '../../../src/core/places.ts';
 import {FAULTS} from '../../../src/engines/faults/index.ts';
+import {patienceFor} from '../../../src/engines/scenario/patience.ts';
 import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import type {Action, Scenario} from '../../../src/engines/scenario/scenario.types.ts';
@@ -92,6 +93,20 @@ test('a cluster that never forms fails the run, and later faults have nothing to
 	);
 	t.regex(runs[2]?.reason ?? '', /never formed/);
 	t.false(engine.calls.some(call => call.startsWith('apply')));
+});
+
+test('a cluster that never formed is not given its tunnels’ minutes after a cold start', async t => {
+	const tunnelled = shippedNetwork('openvpn-two-node-public-ring');
+	const names = ['steady-state', 'servers-apart', 'multicast-blocked-cold-start'];
+	const runs = await runScenarios(
+		planRuns(names.map(findScenario), {network: tunnelled, seed: 1}),
+		{
+			engine: scriptedEngine(tunnelled, {formsAfterMs: null}),
+			network: tunnelled,
+		},
+	);
+	t.is(runs[2]?.status, 'completed');
+	t.true((runs[2]?.durationMs ?? NaN) < 3 * patienceFor(tunnelled).formLimitMs);
 });
 
 test('a step that the engine cannot do fails its run only, and what was broken is healed', async t => {
