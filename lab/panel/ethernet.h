@@ -8,8 +8,8 @@
 
 #define ETHERNET_HEADER_BYTES 14
 #define VLAN_TAG_BYTES 4
-/* The largest interface MTU (jumbo frames as common switches carry them), and the frame with two VLAN tags. */
-#define INTERFACE_MTU_MAX 9216
+/* The largest MTU of a TAP device (drivers/net/tun.c), and the frame with two VLAN tags. */
+#define INTERFACE_MTU_MAX (65535 - ETHERNET_HEADER_BYTES)
 #define FRAME_BYTES_MAX (INTERFACE_MTU_MAX + ETHERNET_HEADER_BYTES + 2 * VLAN_TAG_BYTES)
 
 /* By the destination's hardware address. */

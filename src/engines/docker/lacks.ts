@@ -55,7 +55,7 @@ async function machineLacks(client: DockerClient, network: Network): Promise<rea
 		...userNamespaceLacks(survey, network),
 		...releaseLacks(network, image),
 		...kernelLacks(needs, missing),
-		...neighbourLacks(network, family => survey.neighboursMax[family]),
+		...neighbourLacks(labNetwork(network), family => survey.neighboursMax[family]),
 	];
 }
 
@@ -188,6 +188,9 @@ function leaseLacks({workload}: Network): readonly Lack[] {
 		: [];
 }
 
+/** The largest MTU of a TAP device, and so of a NIC in the lab (lab/panel/ethernet.h). */
+const MTU_BYTES_MAX = 65_521;
+
 function deviceLacks(device: Device): readonly Lack[] {
 	if (device.kind === 'router' && device.carriesMulticast) {
 		return [
@@ -195,6 +198,15 @@ function deviceLacks(device: Device): readonly Lack[] {
 				what: `multicast through ${device.id}`,
 				why: 'the live lab has no multicast routing daemon.',
 				remedy: 'Use the simulator for this design, or change the device.',
+			},
+		];
+	}
+	if (device.ports.some(({cable, mtuBytes}) => cable !== null && mtuBytes > MTU_BYTES_MAX)) {
+		return [
+			{
+				what: `the MTU of ${device.id}`,
+				why: `the lab’s NICs take at most ${MTU_BYTES_MAX} bytes.`,
+				remedy: 'Use the simulator for this design, or lower the MTU.',
 			},
 		];
 	}

@@ -1,9 +1,23 @@
 /** Chooses the pairs of a probe. Both engines use this, so that their results have the same order. */
-import {unorderedPairs} from '../../core/lists.ts';
+import {maxOf, unorderedPairs} from '../../core/lists.ts';
+import {onceEach} from '../../core/once-each.ts';
+import type {Network} from '../../model/network/network.types.ts';
 
 export function orderedPairs<End>(ends: readonly End[]): readonly (readonly [End, End])[] {
 	return ends.flatMap(from => ends.filter(to => to !== from).map(to => [from, to] as const));
 }
+
+/** The jumbo frames of common switches. Thunderbolt and InfiniBand carry more. */
+const JUMBO_BYTES = 9216;
+
+/** The largest packet that a probe of the MTU tries. */
+export const probedBytesMax = onceEach(({devices}: Network): number => {
+	const nics = devices.flatMap(({ports}) => ports.filter(({cable}) => cable !== null));
+	return maxOf(
+		nics.map(({mtuBytes}) => mtuBytes),
+		JUMBO_BYTES,
+	);
+});
 
 /** With more pairs than these, 2000 round trips each would take longer than half a minute. */
 export const FEW_PAIRS_MAX = 30;

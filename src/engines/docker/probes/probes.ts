@@ -1,7 +1,7 @@
 /** The probes, asked with rp-probe and corosync's own tools from inside the nodes. */
 import {effectiveDaemon} from '../../interface/effective.ts';
 import {pathEnds} from '../../interface/probe-ends.ts';
-import {orderedPairs} from '../../interface/probe-pairs.ts';
+import {orderedPairs, probedBytesMax} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, QuorumState} from '../../interface/probe.types.ts';
 import {bySeveral, placeQuestions, probersAtOnce} from './ask-peers.ts';
 import {execute} from '../processes/exec.ts';
@@ -75,7 +75,7 @@ async function probeMtu(lab: Lab, probe: Probe & {kind: 'mtu'}): Promise<ProbeRe
 	const ask = await placeQuestions(
 		placeIn(lab, 'prober'),
 		orderedPairs(ends),
-		bySeveral(['mtu'], SIZES_AT_ONCE),
+		bySeveral(['mtu', '--max', String(probedBytesMax(lab.network))], SIZES_AT_ONCE),
 	);
 	const asked = await ask(probersAtOnce(lab.machine.processors));
 	const pairs = asked.pairs.map(({from, to, answer}) => {

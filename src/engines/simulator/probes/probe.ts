@@ -1,7 +1,7 @@
 /** The engine's probes, with the numbers of packets and the patience of the live lab's tools. */
 import {quorumStatus} from '../../../model/cluster/votequorum/status.ts';
 import {activeFlows} from '../../interface/effective.ts';
-import {orderedPairs} from '../../interface/probe-pairs.ts';
+import {orderedPairs, probedBytesMax} from '../../interface/probe-pairs.ts';
 import type {Probe, ProbeResult, QuorumState} from '../../interface/probe.types.ts';
 import {silentQuorum} from '../../interface/silent-quorum.ts';
 import {isFrozen} from '../hosts/corosync.ts';
@@ -14,7 +14,6 @@ import type {ProbeContext} from './probe.types.ts';
 import {probeRtt} from './rtt.ts';
 
 const MTU_MIN_BYTES = 68;
-const MTU_MAX_BYTES = 9216;
 const MTU_PATIENCE_MS = 300;
 const MTU_TRIES = 3;
 
@@ -62,7 +61,7 @@ function probeFlows({world, pass}: ProbeContext, durationMs: number): ProbeResul
 function findMtu(context: ProbeContext, from: ProbeEnd, to: ProbeEnd): number | null {
 	const crosses = (packetBytes: number): boolean => sizeCrosses(context, {from, to, packetBytes});
 	let good = MTU_MIN_BYTES;
-	let bad = MTU_MAX_BYTES + 1;
+	let bad = probedBytesMax(context.world.network) + 1;
 	if (!crosses(good)) {
 		return null;
 	}
