@@ -1,6 +1,7 @@
 #include "machine.h"
 
 #include "lifeline.h"
+#include "overload.h"
 
 #include <inttypes.h>
 #include <sched.h>
@@ -53,4 +54,5 @@ void machine_write(struct out *out)
 	out_unsigned(out, "busyTicks", ticks.busy);
 	out_unsigned(out, "idleTicks", ticks.idle);
 	out_unsigned(out, "stallUs", lifeline_stall() / NANOS_PER_US);
+	out_unsigned(out, "pausedUs", overload_paused_us());
 }

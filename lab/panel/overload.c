@@ -8,6 +8,7 @@
 #include <errno.h>
 #include <pthread.h>
 #include <sched.h>
+#include <stdatomic.h>
 #include <stdio.h>
 #include <stdlib.h>
 #include <sys/stat.h>
@@ -56,6 +57,7 @@ static struct paused paused[THREADS_MAX];
 static size_t paused_count;
 
 static nanos real_time_used;
+static atomic_uint paused_seconds;
 
 static void for_each_in(const char *folder, void (*visit)(pid_t))
 {
@@ -182,7 +184,10 @@ static void pause_lab(void)
 	for_each_in("/proc", note_device);
 	for_each_in("/proc", pause_process);
 	make_ordinary(getpid());
-	sleep(PAUSE_SECONDS);
+	for (unsigned second = 0; second < PAUSE_SECONDS; second++) {
+		paused_seconds++;
+		sleep(1);
+	}
 	sched_setscheduler(getpid(), SCHED_FIFO, &relay);
 	for (struct paused *one = paused; one < paused + paused_count; one++) {
 		/* The number of a thread that has ended may by now be another one's. */
@@ -212,4 +217,9 @@ bool overload_start(void)
 	pthread_t thread;
 	errno = pthread_create(&thread, NULL, watch, NULL);
 	return errno == 0 && pthread_detach(thread) == 0;
+}
+
+uint64_t overload_paused_us(void)
+{
+	return (uint64_t)paused_seconds * NANOS_PER_SECOND / NANOS_PER_US;
 }

@@ -6,8 +6,12 @@
 #define RINGPROOF_OVERLOAD_H
 
 #include <stdbool.h>
+#include <stdint.h>
 
 /* Starts the thread that makes the lab's processes ordinary ones for some seconds, whenever ordinary ones starve because of them. */
 bool overload_start(void);
+
+/* How long the pauses have lasted in all. A second counts when it begins. */
+uint64_t overload_paused_us(void);
 
 #endif

@@ -115,6 +115,7 @@ test.serial('processes that take all processors lose their real time, and get it
 	await t.notThrowsAsync(
 		executeOrThrow(container, ['sh', '-c', script, 'sh', pidFileOf('spin-0')]),
 	);
+	t.true((await lab.panel.machine()).pausedUs > 0);
 });
 
 test.serial(

@@ -77,7 +77,8 @@ function noteOf(
 	worst: Starvation,
 	{load, processors}: PanelMachine,
 ): Happening {
-	const values = {load, processors, stallMs: worst.stallMs, loadMax: worst.load};
+	const {stallMs, pausedMs, load: loadMax} = worst;
+	const values = {load, processors, stallMs, loadMax, ...(pausedMs > 0 && {pausedMs})};
 	if (passedMs <= 0) {
 		return note(`The machine's load was ${load.toFixed(1)}.`, values);
 	}

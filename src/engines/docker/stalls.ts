@@ -25,6 +25,7 @@ export function watchStalls(
 	let looks: Look[] = [];
 	let beforeMs = idleMs();
 	let stallMs = 0;
+	let knownPausedUs = 0;
 	let hasStarted = false;
 	const look = (): void => {
 		const atMs = idleMs();
@@ -33,8 +34,15 @@ export function watchStalls(
 		const lateMs = atMs - beforeMs - LOOK_MS;
 		stallMs = lateMs > LOOK_MS ? Math.round(stallMs + lateMs) : 0;
 		beforeMs = atMs;
-		const {load, processors, stallUs} = machine.state();
-		const now = {atMs, stallMs: Math.max(stallMs, Math.round(stallUs / 1000)), load, processors};
+		const {load, processors, stallUs, pausedUs} = machine.state();
+		const now = {
+			atMs,
+			stallMs: Math.max(stallMs, Math.round(stallUs / 1000)),
+			pausedMs: (pausedUs - knownPausedUs) / 1000,
+			load,
+			processors,
+		};
+		knownPausedUs = pausedUs;
 		looks.push(now);
 		logStall(starvationOf(now));
 	};
@@ -50,6 +58,7 @@ export function watchStalls(
 			return looks.reduce((a, b) => ({
 				...b,
 				stallMs: Math.max(a.stallMs, b.stallMs),
+				pausedMs: a.pausedMs + b.pausedMs,
 				load: Math.max(a.load, b.load),
 			}));
 		},

@@ -236,6 +236,7 @@ function starvationSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 	const figure = (name: string): number => worst(events, 'machine-load', name);
 	const text = starvationOf({
 		stallMs: figure('stallMs'),
+		pausedMs: figure('pausedMs'),
 		load: Math.max(figure('load'), figure('loadMax')),
 		processors: figure('processors'),
 	});
@@ -245,14 +246,19 @@ function starvationSigns(events: readonly HistoryEvent[]): readonly BusySign[] {
 export type Starvation = {
 	/** How long a process without real-time scheduling was starved. */
 	readonly stallMs: number;
+	/** How long the lab ran without real-time priority, because it had crowded other processes out. */
+	readonly pausedMs: number;
 	readonly load: number;
 	readonly processors: number;
 };
 
 /** Describes the figure that exceeds its limit, or returns `null` if none does. */
-export function starvationOf({stallMs, load, processors}: Starvation): string | null {
+export function starvationOf({stallMs, pausedMs, load, processors}: Starvation): string | null {
 	if (stallMs > STALL_MS_MAX) {
 		return `a process without real time waited ${formatDurationMs(stallMs)} for a processor (limit ${formatDurationMs(STALL_MS_MAX)})`;
+	}
+	if (pausedMs > 0) {
+		return `real-time processes overloaded the host, so the lab ran without that priority for ${formatDurationMs(pausedMs)}`;
 	}
 	return processors > 0 && load > STARVING_LOAD * processors
 		? `${load.toFixed(0)} processes wanted the ${String(processors)} processors`

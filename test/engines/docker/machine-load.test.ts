@@ -56,3 +56,15 @@ test('Where something was measured, only that time counts, until the next restar
 	await pass(200, 100);
 	t.is(ratio(), 100 / 200);
 });
+
+test('A pause by the overload guard is noted, unless it was in the bring-up', t => {
+	let pausedUs = 5_000_000;
+	const load = machineLoad({
+		state: () => ({...IDLE_MACHINE, pausedUs}),
+		refresh: () => Promise.resolve(),
+	});
+	load.restart(0);
+	t.like(load.note(1000), {values: {pausedMs: undefined}});
+	pausedUs += 5_000_000;
+	t.like(load.note(9000), {values: {pausedMs: 5000}});
+});

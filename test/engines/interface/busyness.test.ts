@@ -87,6 +87,7 @@ test('whatever happened while the host starved ordinary processes may be the hos
 	t.true(spoils({load: 87, stallMs: 0}));
 	t.true(spoils({load: 9, loadMax: 87, stallMs: 0}), 'the load fell before the scenario ended');
 	t.true(spoils({load: 3, stallMs: 2500}));
+	t.true(spoils({load: 1, stallMs: 0, pausedMs: 5000}), 'the overload guard needs no stall');
 	t.false(spoils({load: 6, stallMs: 200}), 'a host that is merely busy');
 });
 

@@ -78,6 +78,8 @@ export type PanelMachine = {
 	readonly idleTicks: number;
 	/** The length of a stall of a thread without real-time priority, if one happened in the last two seconds. */
 	readonly stallUs: number;
+	/** How long the overload guard has taken the lab's real-time priority away, since the panel's start. */
+	readonly pausedUs: number;
 };
 
 export type PanelHello = {

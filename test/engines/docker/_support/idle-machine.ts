@@ -8,4 +8,5 @@ export const IDLE_MACHINE: PanelMachine = {
 	busyTicks: 0,
 	idleTicks: 0,
 	stallUs: 0,
+	pausedUs: 0,
 };
