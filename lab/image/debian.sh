@@ -10,7 +10,6 @@ set -euo pipefail
 umask 022
 folder=$1 release=$2
 shift 2
-mirror=http://deb.debian.org
 keys=/usr/share/keyrings/debian-archive-keyring.gpg
 
 work=$(mktemp -d "$folder/system-XXXXXX")
@@ -19,7 +18,9 @@ root=$work/root
 info=$root/var/lib/dpkg/info
 mkdir -p "$folder/lists/partial" "$work/archives/partial" "$info" "$root"/{dev,usr/{bin,sbin,lib,lib64}}
 : >"$work/installed"
-{
+
+use_mirror() {
+	local mirror=$1
 	echo "deb [signed-by=$keys] $mirror/debian $release main"
 	# The updates of Debian 11 have ended and are served in part only.
 	if [ "$release" != bullseye ]; then
@@ -32,13 +33,19 @@ mkdir -p "$folder/lists/partial" "$work/archives/partial" "$info" "$root"/{dev,u
 apt() {
 	apt-get -q -o Dir::State="$folder" -o Dir::State::status="$work/installed" -o Dir::Cache="$work" \
 		-o Dir::Etc::sourcelist="$work/sources.list" -o Dir::Etc::sourceparts=/dev/null \
-		-o Dir::Etc::preferences=/dev/null -o Dir::Etc::preferencesparts=/dev/null \
+		-o Dir::Etc::preferences=/dev/null -o Dir::Etc::preferencesparts=/dev/null -o APT::Default-Release= \
 		-o APT::Sandbox::User=root -o Debug::NoLocking=true -o APT::Install-Recommends=false -o Acquire::Languages=none "$@" >&2
+}
+fetch_lists() {
+	use_mirror "$1" && apt update && echo "$1" >"$folder/mirror"
 }
 (
 	flock 9
-	if [ ! -e "$folder/fetched" ]; then apt update && touch "$folder/fetched"; fi
+	# A release that has ended moves to Debian's archive some day.
+	[ -e "$folder/mirror" ] || fetch_lists http://deb.debian.org ||
+		{ [ "$release" = bullseye ] && fetch_lists http://archive.debian.org; }
 ) 9>"$folder/lock"
+use_mirror "$(cat "$folder/mirror")"
 apt install --yes --download-only "$@"
 
 for part in bin sbin lib lib64; do ln -s "usr/$part" "$root/$part"; done

@@ -1,6 +1,7 @@
 /** How many live labs the Docker host can run side by side. */
 import {setTimeout} from 'node:timers/promises';
 import {watchedDockerHost} from '../../engines/docker/docker-host.ts';
+import {labsInNeighbourTable} from '../../engines/docker/neighbour-lacks.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
 const LABS_MAX = 3;
@@ -15,9 +16,9 @@ const SAMPLE_MS = 3000;
 const BUSY_RATIO_MAX = 0.85;
 
 /** How many labs fit at most. Labs mostly idle, but each needs the processor while its cluster forms. */
-export function labsFitting({devices}: Network, processors: number): number {
-	const fitting = Math.floor((CONTAINERS_PER_CORE * processors) / devices.length);
-	return Math.max(1, Math.min(LABS_MAX, fitting));
+export function labsFitting(network: Network, processors: number): number {
+	const fitting = Math.floor((CONTAINERS_PER_CORE * processors) / network.devices.length);
+	return Math.max(1, Math.min(LABS_MAX, fitting, labsInNeighbourTable(network)));
 }
 
 /** Asks Docker how many processors its machine has. */

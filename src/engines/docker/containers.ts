@@ -218,6 +218,16 @@ const FORWARDING = {
 	'net.ipv4.conf.default.send_redirects': '0',
 };
 
+/** A new network namespace copies these from its host, on which Docker has turned forwarding on. */
+const KERNEL_DEFAULTS = {
+	'net.ipv4.ip_forward': '0',
+	...Object.fromEntries(
+		['arp_ignore', 'arp_announce', 'arp_filter', 'proxy_arp'].flatMap(name =>
+			['all', 'default'].map(scope => [`net.ipv4.conf.${scope}.${name}`, '0'] as const),
+		),
+	),
+};
+
 /** The device's sysctls. They are set when the container is created, because /proc/sys is read-only inside. */
 function kernelSettings(device: Device, routes: boolean): Record<string, string> {
 	const ipv6 = device.ports.some(port => port.addresses.some(({family}) => family === 6));
@@ -225,6 +235,7 @@ function kernelSettings(device: Device, routes: boolean): Record<string, string>
 		routes || device.kind === 'router' || (device.kind === 'server' && device.forwards);
 	const disableIpv6 = ipv6 ? '0' : '1';
 	return {
+		...KERNEL_DEFAULTS,
 		'net.ipv6.conf.all.disable_ipv6': disableIpv6,
 		'net.ipv6.conf.default.disable_ipv6': disableIpv6,
 		// Addresses may be used as soon as they are set; the design's addresses are known to be unique.

@@ -6,22 +6,42 @@
 import {familyOf} from '../../core/address-family.ts';
 import type {Lack} from '../interface/engine.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {sharedStores} from '../../model/workload/storage/index.ts';
 
 type Family = 'ipv4' | 'ipv6';
 
 /** The table's size; `null` where it cannot be read, as with rootless Docker. */
 type LimitOf = (family: Family) => number | null;
 
-/** Reports a table that is too small. Each node needs an entry for every other node on each corosync link. */
-export function neighbourLacks({cluster}: Network, limitOf: LimitOf): readonly Lack[] {
-	const rings = cluster?.rings ?? [];
-	return (['ipv4', 'ipv6'] as const).flatMap(family => {
-		const neededCount = rings
-			.map(
-				({addresses}) =>
-					addresses.filter(({address}) => `ipv${familyOf(address)}` === family).length,
-			)
-			.reduce((sum, count) => sum + count * Math.max(0, count - 1), 0);
+const FAMILIES = ['ipv4', 'ipv6'] as const;
+
+/** The kernel's default of 1024 entries, less a chosen quarter for the host's own traffic and the labs' probes. */
+const SHARED_COUNT = 768;
+
+/** How many labs of this design fit into a table of the default size. */
+export const labsInNeighbourTable = (network: Network): number =>
+	Math.floor(SHARED_COUNT / Math.max(...FAMILIES.map(family => entriesOf(network, family))));
+
+/** A server needs an entry for each address that it talks to, on corosync's links and on the storage networks. */
+function entriesOf(network: Network, family: Family): number {
+	const talks = [
+		...(network.cluster?.rings ?? []).map(({addresses}) => ({froms: addresses, tos: addresses})),
+		...sharedStores(network).flatMap(({traffic}) => traffic),
+	];
+	const entries = talks.flatMap(({froms, tos}) =>
+		froms.flatMap(from =>
+			tos
+				.filter(to => to.device !== from.device && `ipv${familyOf(to.address)}` === family)
+				.flatMap(to => [`${from.device} ${to.address}`, `${to.device} ${from.address}`]),
+		),
+	);
+	return new Set(entries).size;
+}
+
+/** Reports a table that is too small for one lab. */
+export function neighbourLacks(network: Network, limitOf: LimitOf): readonly Lack[] {
+	return FAMILIES.flatMap(family => {
+		const neededCount = entriesOf(network, family);
 		const limit = limitOf(family);
 		return limit === null || neededCount <= limit
 			? []

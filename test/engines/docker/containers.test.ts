@@ -59,3 +59,11 @@ test('the lab sets its own limit of open files, within what the Docker daemon gr
 	t.deepEqual(new Set(limitsWith(1_073_741_816)), new Set([65_536]));
 	t.deepEqual(new Set(limitsWith(4096)), new Set([4096]));
 });
+
+test('a server inherits neither forwarding nor ARP settings from the Docker host', t => {
+	t.like(specs[0]?.HostConfig?.Sysctls, {
+		'net.ipv4.ip_forward': '0',
+		'net.ipv4.conf.all.arp_ignore': '0',
+		'net.ipv4.conf.default.arp_ignore': '0',
+	});
+});

@@ -1,6 +1,9 @@
 import test from 'ava';
+import {labsFitting} from '../../../src/cli/prove/room-for-labs.ts';
 import {neighbourLacks} from '../../../src/engines/docker/neighbour-lacks.ts';
 import {lanCluster} from '../../_support/lab-networks.ts';
+import {networkOf} from '../../_support/networks.ts';
+import {glusterDesign} from '../../_support/workload-designs.ts';
 
 const KERNEL_DEFAULT = 1024;
 
@@ -22,4 +25,16 @@ test('a ring that the table has room for lacks nothing, nor does one where its s
 		neighbourLacks(lanCluster(33), () => null),
 		[],
 	);
+});
+
+test('the labs that run side by side fit into the table together', t => {
+	t.is(labsFitting(lanCluster(5), 64), 3);
+	for (const count of [16, 19, 20, 24, 32]) {
+		t.true(labsFitting(lanCluster(count), 64) * count * (count - 1) <= KERNEL_DEFAULT);
+	}
+});
+
+test('the peers of a storage network need entries too', t => {
+	const lacksWith = (limit: number) => neighbourLacks(networkOf(glusterDesign(true)), () => limit);
+	t.deepEqual([lacksWith(3 * 2).length, lacksWith(3 * 2 - 1).length], [0, 1]);
 });
