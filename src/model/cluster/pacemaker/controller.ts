@@ -73,9 +73,13 @@ export function controllerRound(controller: Controller): void {
 		controller.inquorateMs = node.nowMs();
 		return;
 	}
-	if (node.nowMs() - controller.inquorateMs <= QUORUM_GAINED_MS) {
-		return;
+	if (node.nowMs() - controller.inquorateMs > QUORUM_GAINED_MS) {
+		giveOrders(controller, files, online);
 	}
+}
+
+function giveOrders(controller: Controller, files: HaFiles, online: readonly string[]): void {
+	const {node} = controller;
 	fenceLost(controller, files);
 	if (node.members.every(name => ![undefined, 'fence'].includes(files.nodes.get(name)))) {
 		for (const guest of node.services) {
