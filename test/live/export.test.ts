@@ -173,7 +173,7 @@ test('the runbook takes installed nodes to a cluster, and they keep their bridge
 	await on(
 		'pve1',
 		`cd ringproof; sed -i 's/address 10.2.0.1/address 10.9.0.1/' etc/network/interfaces
-		ROLLBACK_SECONDS=2 sh apply.sh network`,
+		ROLLBACK_SECONDS=2 sh apply.sh network --force`,
 	);
 	t.regex(
 		await eventually(() =>
@@ -316,6 +316,30 @@ test('the installer’s bridge moves onto a bond, and what would be lost stops t
 	await t.throwsAsync(
 		on('pve1', 'sed -i s/10.1.0.1/10.8.0.1/ etc/network/interfaces; sh apply.sh network'),
 		{message: /the gateway: default via 10.1.0.254/},
+	);
+});
+
+test('every address of a NIC moves onto the installer’s bridge, and a reload removes none', async t => {
+	t.timeout(300_000);
+	const rack = RACK.replaceAll('pve1..3', 'pve1..2');
+	const design = rack.replace('10.1.0.$n/24', "$&, moreAddresses: ['fd00::$n/64', 10.3.0.$n/24]");
+	await using lab = await openLab(loadNetwork(design, 'rack.yaml'));
+	const {here, on} = await workstation(t, lab, exported(design).files);
+	await here(`tar -C pve1 -cf - . | ssh root@pve1 'tar -xof -'`);
+	await on('pve1', INSTALL);
+	await on('pve1', 'sh apply.sh network; sh apply.sh keep');
+	t.regex(
+		await on('pve1', 'ip -br address show vmbr0'),
+		/ 10\.1\.0\.1\/24 10\.3\.0\.1\/24 fd00::1\/64 /,
+	);
+	// The kernel drops a route together with its source address.
+	const route = 'ip route add 10.7.0.0/16 dev vmbr0 src 10.3.0.1';
+	t.regex(await on('pve1', `${route}; ifreload -a; ip route`), /^10\.7\.0\.0/m);
+	await t.throwsAsync(
+		on('pve1', 'sed -i /10.3.0.1/d etc/network/interfaces; sh apply.sh network'),
+		{
+			message: /Nothing was changed[^]*vmbr0: address 10\.3\.0\.1\/24/,
+		},
 	);
 });
 

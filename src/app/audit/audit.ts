@@ -1,9 +1,11 @@
 /** Checks whether the cluster that runs is still the one that was proven. */
 import {draftDesign} from '../../model/design/load-design.ts';
+import {serversWithStrictArp} from '../../model/network/queries/shared-segments.ts';
 import {type Comparison, compareWithRunning} from '../../operations/audit/audit.ts';
 import {withRealGateways} from '../../operations/audit/real-gateways.ts';
 import {importFiles, type InputFile} from '../../operations/import/import.ts';
 import {type Design, openDesign} from '../design/design.ts';
+import {isImported} from '../design/is-imported.ts';
 import {loadNetwork} from '../design/load-network.ts';
 
 /** Compares a design with a running cluster's files. Returns `null` if they describe no machine. */
@@ -12,9 +14,11 @@ export function audit(
 	files: readonly InputFile[],
 	{file}: {readonly file?: string} = {},
 ): Comparison | null {
-	const {network} = openDesign(source, file);
+	const design = openDesign(source, file);
+	const {network} = design;
 	const imported = importFiles(files, {
 		storages: network.workload.sharedDisks.map(({name}) => name),
+		strictArp: strictServers(design),
 	});
 	const {text} = imported;
 	if (text === null) {
@@ -24,3 +28,11 @@ export function audit(
 	const {spec} = draftDesign(text, 'the files');
 	return compareWithRunning(network, withRealGateways(found, spec, network), imported);
 }
+
+/** An export also sets `arp_ignore` where the design does not ask for it, but an imported cluster was not built from one. */
+const strictServers = (design: Design): readonly string[] =>
+	isImported(design)
+		? design.network.devices.flatMap(device =>
+				device.kind === 'server' && device.strictArp ? device.id : [],
+			)
+		: [...serversWithStrictArp(design.network)];

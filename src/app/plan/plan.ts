@@ -15,6 +15,7 @@ import {withStateRead} from '../../operations/plan/state/on-change.ts';
 import {givenOf, type Start, startOf} from '../../operations/plan/state/start.ts';
 import {planStop} from '../../operations/plan/stop/plan-stop.ts';
 import {type Design, openDesign} from '../design/design.ts';
+import {isImported} from '../design/is-imported.ts';
 import {withAgeOfState} from '../../operations/plan/state/taken.ts';
 import {
 	withOmissions,
@@ -101,11 +102,6 @@ export async function plan(source: string | Design, options: PlanOptions = {}): 
 	);
 	return withoutStaleCondition(withAssumedState(known, {live, isChange: next !== null, now}));
 }
-
-/** Whether `import` wrote the design, so that its servers are not the word of somebody who knows them. */
-const isImported = ({text, network}: Design): boolean =>
-	network.unconfirmed.length > 0 ||
-	/^# (Imported from|Checksum of the unedited import)/m.test(text);
 
 function withAssumedState(
 	planned: Plan,

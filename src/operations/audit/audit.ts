@@ -5,7 +5,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {compareCables} from './cables.ts';
 import {withoutKept} from './kept.ts';
-import {addInterfaces, addSwitchRate} from './machines.ts';
+import {addInterfaces, addStrictArp, addSwitchRate} from './machines.ts';
 import {PARTS} from './parts.ts';
 import type {Amount, Difference, Part, Weight} from './traits.types.ts';
 import type {Imported} from '../import/import.ts';
@@ -55,6 +55,7 @@ export function compareWithRunning(
 			);
 			addInterfaces({id, ports}, add);
 			addSwitchRate(device, found, add);
+			if (formats.includes('sysctl.conf')) addStrictArp(device, proven, add);
 			if (hasNames)
 				add(
 					'minor',

@@ -2,6 +2,7 @@
 import {allVotes} from '../../model/network/queries/votes.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {proxmoxName} from '../../model/network/proxmox-name.ts';
 import type {Add} from './traits.types.ts';
 
 export function addCluster({cluster}: Network, add: Add): void {
@@ -24,8 +25,7 @@ export function addCluster({cluster}: Network, add: Add): void {
 	);
 	add('serious', 'corosync’s link mode', cluster.linkMode);
 	add('serious', 'expected votes', quorum.expectedVotes ?? allVotes({members, qdevice}));
-	// `pvecm create` takes 15 characters.
-	add('minor', 'cluster name', cluster.name.slice(0, 15).replace(/-$/, ''));
+	add('minor', 'cluster name', proxmoxName(cluster.name));
 	add('serious', 'knet_mtu', cluster.knetMtuBytes ?? 'default');
 	add(
 		'serious',

@@ -98,6 +98,13 @@ export function addSwitchRate({id, ports}: Device, found: Network, add: Add): vo
 	}
 }
 
+/** Adds `arp_ignore` where the design asks for it. Its absence is minor, because it can also be set for each NIC, which is not read. */
+export function addStrictArp(device: Device, proven: Network, add: Add): void {
+	const isStrict = (one: Device): boolean => one.kind === 'server' && one.strictArp;
+	if (proven.devices.some(one => one.id === device.id && isStrict(one)))
+		add('minor', `arp_ignore of ${device.id}`, isStrict(device));
+}
+
 export function addRouting({routing}: Network, add: Add): void {
 	if (routing !== null)
 		add(

@@ -91,6 +91,7 @@ cib() { sed -E -e 's/<!--.*-->//' -e '/<!--/,/-->/d' -e '/<(alerts|acls)>/,/<\/(
 drbd() { sed -E -e 's/(shared-secret\s+)("[^"]*"|[^;]*)/\1removed/' -e 's/"[^"]*[ /][^"]*"/removed/g' | plain; }
 ceph_options() { sed -E -n -e '/^(#|$)/p' -e '/\s(${CEPH_OPTIONS})\s/{p;d;}' -e 's/^(\s*\S+\s+(\S+\s+)?(basic|advanced|dev|unknown)\s+[a-z0-9_]+)\s.*/\1 <removed>/p'; }
 watchdog() { grep -E '^SBD_WATCHDOG_TIMEOUT='; }
+arp_settings() { grep -E '^[^#;]*arp_ignore' | plain; }
 options() { grep -E '^(${OPTIONS}):'; }`;
 
 const READING = String.raw`${COMMANDS.map(command => `run ${command}`).join('\n')}
@@ -102,6 +103,7 @@ show guest /etc/pve/nodes/*/qemu-server/*.conf /etc/pve/nodes/*/lxc/*.conf
 show options /etc/pve/datacenter.cfg /etc/vzdump.conf
 xml=$(run cibadmin --query | cib); case $xml in *'<cib '*) printf '%s\n' "$xml";; esac
 show drbd /etc/drbd.d/*.res /etc/drbd.d/global_common.conf
+show arp_settings /etc/sysctl.d/*.conf /etc/sysctl.conf
 show watchdog /etc/sysconfig/sbd /etc/default/sbd`;
 
 export const READ_SCRIPT = script([FILTERS, READING], {start: 'quiet'});

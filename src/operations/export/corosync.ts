@@ -2,23 +2,12 @@
 import {memberVotes} from '../../model/network/queries/votes.ts';
 import {STACK_PRESETS} from '../../model/design/presets/stacks.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
+import {proxmoxName} from '../../model/network/proxmox-name.ts';
 import {hasHaManager} from '../../model/network/queries/moved-guests.ts';
 import type {LabConfigs} from './export.types.ts';
 
-/** The longest cluster name that Proxmox VE accepts (pve-cluster, API2/ClusterConfig.pm). */
-const PROXMOX_NAME_MAX = 15;
-
-/** Returns a cluster name that Proxmox VE accepts. A long name is cut after a whole word if possible. */
-export function clusterName({name, preset}: Cluster): string {
-	if (!hasHaManager(preset)) {
-		return name;
-	}
-	const hyphenated = name.replaceAll('_', '-');
-	const cut = hyphenated.lastIndexOf('-', PROXMOX_NAME_MAX);
-	const length = hyphenated.length <= PROXMOX_NAME_MAX || cut < 4 ? PROXMOX_NAME_MAX : cut;
-	const short = hyphenated.slice(0, length).replace(/-+$/, '');
-	return short === hyphenated ? short : short.replace(/(-(a|and|on|to|with))+$/, '');
-}
+export const clusterName = ({name, preset}: Cluster): string =>
+	hasHaManager(preset) ? proxmoxName(name) : name;
 
 export function corosyncText(lab: LabConfigs, cluster: Cluster): string {
 	return lab.corosyncConf({

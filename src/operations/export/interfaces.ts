@@ -8,6 +8,9 @@ import {routedKernel} from '../../model/network/queries/routed-hops.ts';
 import {serversWithStrictArp} from '../../model/network/queries/shared-segments.ts';
 import {LOOPBACK} from '../../model/network/routing.types.ts';
 import {routeCommands} from '../../model/overlays/_common.ts';
+import {isProxmoxNode} from '../procedures/servers.ts';
+import {addressStanzas, interfaceLinesOf, isAddress} from './address-stanzas.ts';
+import {lastingSpelling} from './proxmox-ports.ts';
 import {mainFileStanzas} from './tunnel-stanzas.ts';
 
 /** The line that includes the files of the tunnels and of Proxmox VE's SDN. */
@@ -22,15 +25,37 @@ export function interfacesText(
 ): string {
 	const loopback = server.ports.find(({name}) => name === LOOPBACK);
 	const own = server.ports.filter(port => port.overlay === null && port !== loopback);
-	const stanzas = own.map(port =>
-		stanza(port, own, {
-			routed: routedOptions(network, server, port),
-			extra: spec?.interfaces[port.name]?.extraLines ?? [],
-		}),
+	const isNode = isProxmoxNode(network, server.id);
+	const optionsOf = (port: Port): readonly string[] => [
+		...portOptions(port, own).map(option => (isNode ? lastingSpelling(port, option) : option)),
+		...routedOptions(network, server, port),
+	];
+	const designed = new Map([
+		[LOOPBACK, addressOptions(loopback)],
+		...own.map(port => [port.name, optionsOf(port)] as const),
+	]);
+	const extras = [...new Set(spec?.extraStanzas)].map(text => ({
+		text,
+		read: interfaceLinesOf(text),
+	}));
+	const stanzas = [...designed].map(([name, options]) => {
+		// In Proxmox VE, a second stanza of an interface would replace the address and commands of the first.
+		const extra = [
+			...(spec?.interfaces[name]?.extraLines ?? []),
+			...extras.flatMap(({read}) => (read?.name === name ? read.options : [])),
+		];
+		return addressStanzas({name, start: 'auto', options: withExtraLines(options, extra)});
+	});
+	const others = extras
+		.filter(({read}) => read === null || !designed.has(read.name))
+		.map(({text, read}) =>
+			read !== null && read.options.filter(isAddress).length > 1
+				? addressStanzas(read)
+				: `${text.trim()}\n`,
+		);
+	return [...stanzas, ...mainFileStanzas(network, server), ...new Set([...others, INCLUDE])].join(
+		'\n',
 	);
-	const others = new Set([...(spec?.extraStanzas ?? []).map(text => `${text.trim()}\n`), INCLUDE]);
-	const first = written(['auto lo', 'iface lo inet loopback'], addressOptions(loopback));
-	return [first, ...stanzas, ...mainFileStanzas(network, server), ...others].join('\n');
 }
 
 /** Returns the options of an interface that is part of a routed mesh, or leads to a static route's next hop. */
@@ -50,32 +75,19 @@ function routedOptions(network: Network, server: Server, {name}: Port): readonly
 	];
 }
 
-const written = (head: readonly string[], options: readonly string[]): string =>
-	`${[...head, ...options.map(line => `\t${line}`)].join('\n')}\n`;
-
 const addressOptions = (port: Port | undefined): readonly string[] =>
 	(port?.addresses ?? []).map(({address, prefixLength}) => `address ${address}/${prefixLength}`);
 
-function stanza(
-	port: Port,
-	all: readonly Port[],
-	{routed, extra}: Readonly<Record<'routed' | 'extra', readonly string[]>>,
-): string {
-	const {name, addresses, gateway, mtuBytes} = port;
+function portOptions(port: Port, all: readonly Port[]): readonly string[] {
+	const {gateway, mtuBytes} = port;
 	const bridge = ovsBridgeOf(port, all);
 	const mtu = bridge === undefined ? 'mtu' : 'ovs_mtu';
-	const options = [
+	return [
 		...addressOptions(port),
 		...(gateway === null ? [] : [`gateway ${gateway}`]),
 		...(needsMtu(port, all) ? [`${mtu} ${mtuBytes}`] : []),
 		...(bridge === undefined ? kernelOptions(port, all) : ovsPortOptions(port, bridge)),
-		...routed,
 	];
-	const hasAddress = addresses.length > 0 || routed.some(line => line.startsWith('address '));
-	return written(
-		[`auto ${name}`, `iface ${name} inet ${hasAddress ? 'static' : 'manual'}`],
-		withExtraLines(options, extra),
-	);
 }
 
 /** Options that the export sets though no design asks for their value. */
@@ -112,7 +124,17 @@ function withExtraLines(options: readonly string[], extra: readonly string[]): r
 				subjectOf(line) === subjectOf(canonical(option)) ||
 				line.split(' ')[0] === DEFAULTS.exec(option)?.[1],
 		);
-	return [...options.filter(option => !isReplaced(option)), ...extra];
+	// An address keeps its place, because the first one is the source of what the server sends.
+	const addresses = options
+		.filter(isAddress)
+		.map(
+			option =>
+				extra.find(
+					line => line.includes('/') && subjectOf(canonical(line)) === subjectOf(option),
+				) ?? option,
+		);
+	const others = [...options.filter(option => !isReplaced(option)), ...extra];
+	return [...addresses, ...others.filter(line => !addresses.includes(line))];
 }
 
 /** Whether a stanza must state its MTU. An interface without one inherits the MTU of the interface below it. */
@@ -120,7 +142,7 @@ const needsMtu = ({mtuBytes, over}: Port, all: readonly Port[]): boolean =>
 	mtuBytes !== 1500 || (over !== null && all.some(other => other.mtuBytes !== 1500));
 
 /** Returns the bridge of Open vSwitch that the port is plugged into, or that a VLAN is taken from. */
-function ovsBridgeOf({name, over}: Port, all: readonly Port[]): string | undefined {
+export function ovsBridgeOf({name, over}: Port, all: readonly Port[]): string | undefined {
 	const below = over?.kind === 'vlan' ? over.port : undefined;
 	return all.find(
 		other => isOvs(other.over) && (other.name === below || other.over.ports.includes(name)),

@@ -3,8 +3,9 @@ import type {Network, Overlay, OverlayMember, Server} from '../../model/network/
 import {namesBelow} from '../../model/network/queries/lookup.ts';
 import {bridgeOf, routeCommands} from '../../model/overlays/_common.ts';
 import {isOpenVswitchPort, kindOf} from '../../model/overlays/index.ts';
-import {fileText, when} from '../procedures/blocks.ts';
+import {when} from '../procedures/blocks.ts';
 import {isProxmoxNode} from '../procedures/servers.ts';
+import {addressStanzas} from './address-stanzas.ts';
 
 /** Returns a member's stanza, or `null` if a daemon creates the interface and no bridge needs it earlier. */
 export function tunnelStanza(network: Network, overlay: Overlay, me: OverlayMember): string | null {
@@ -14,7 +15,7 @@ export function tunnelStanza(network: Network, overlay: Overlay, me: OverlayMemb
 		return bridgedTap(network, overlay, me);
 	}
 	const [, prefixLength = ''] = subnet?.split('/') ?? [];
-	return written(me, me.address === null ? 'manual' : 'static', [
+	return written(me, [
 		...(me.address === null ? [] : [`address ${me.address}/${prefixLength}`]),
 		`${isOpenVswitchPort(overlay) ? 'ovs_mtu' : 'mtu'} ${innerMtuBytes}`,
 		...made,
@@ -28,7 +29,7 @@ function bridgedTap(network: Network, {innerMtuBytes}: Overlay, me: OverlayMembe
 	if (bridge === null) {
 		return null;
 	}
-	return written(me, 'manual', [
+	return written(me, [
 		`pre-up ip link show ${me.port} >/dev/null 2>&1 || ip tuntap add ${me.port} mode tap`,
 		...(bridge.implementation === 'openvswitch'
 			? ['ovs_type OVSPort', `ovs_bridge ${bridge.name}`, `ovs_mtu ${innerMtuBytes}`]
@@ -36,8 +37,8 @@ function bridgedTap(network: Network, {innerMtuBytes}: Overlay, me: OverlayMembe
 	]);
 }
 
-const written = ({port}: OverlayMember, method: string, lines: readonly string[]): string =>
-	fileText([`auto ${port}`, `iface ${port} inet ${method}`, ...lines.map(line => `\t${line}`)]);
+const written = ({port}: OverlayMember, options: readonly string[]): string =>
+	addressStanzas({name: port, start: 'auto', options});
 
 /**
  * Whether a member's stanza stands in /etc/network/interfaces itself. Proxmox VE does not read interfaces.d, and saves no

@@ -426,6 +426,7 @@ export type Setting = Said<string> & {
 		| 'backup_change_detection'
 		| 'public_network'
 		| 'cluster_network'
+		| 'arp_ignore'
 		| 'no_path_retry'
 		| 'SBD_WATCHDOG_TIMEOUT'
 		| 'polling_interval'

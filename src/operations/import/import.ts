@@ -31,6 +31,7 @@ import {hostsOf} from './parts/hosts.ts';
 import {withPings} from './parts/measured.ts';
 import {overlaysOf} from './parts/overlay.ts';
 import {resourcesOf} from './parts/resources.ts';
+import {reportSilentMeshNics} from './parts/strict-arp.ts';
 import {routingOf} from './parts/routing.ts';
 import {serversOf} from './parts/servers.ts';
 import {servicesOf} from './parts/services.ts';
@@ -71,13 +72,15 @@ export type ImportOptions = {
 	readonly purpose?: PurposeName | undefined;
 	/** Storages that stay in the design even where no guest uses them. */
 	readonly storages?: readonly string[];
+	/** @internal The servers that have `arp_ignore` unless a file says otherwise. */
+	readonly strictArp?: readonly string[];
 	/** The texts of the entries of `unconfirmed` that the owner has confirmed. */
 	readonly confirmed?: readonly string[];
 };
 
 export function importFiles(
 	named: readonly InputFile[],
-	{switches, purpose, storages = [], confirmed = []}: ImportOptions = {},
+	{switches, purpose, storages = [], strictArp, confirmed = []}: ImportOptions = {},
 ): Imported {
 	const notes = createNotes();
 	const {machines, unread, unknownFiles, usedFiles} = collect(withShortNames(named), notes);
@@ -98,6 +101,7 @@ export function importFiles(
 		);
 	const valid = drafted && withPings(drafted, nodes, notes);
 	if (valid !== null) {
+		reportSilentMeshNics(valid.network, {nodes, presumed: strictArp}, notes);
 		askAboutUnreachable(valid.network, notes);
 		askAboutSpeeds(valid.spec, valid.network, notes);
 	}

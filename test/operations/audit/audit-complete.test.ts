@@ -30,6 +30,10 @@ const SAMPLES: Readonly<Record<string, readonly InputFile[]>> = {
 	replication: caseFiles('zfs-replication'),
 	tinc: exported('topology/tinc-three-node-short-pings.yaml'),
 	openvpn: exported('topology/openvpn-two-node.yaml'),
+	arp: [
+		...exported('topology/openvpn-two-node.yaml'),
+		{name: 'serveur1/etc/sysctl.conf', text: 'net.ipv4.conf.all.arp_ignore = 1\n'},
+	],
 	mesh: caseFiles('mesh-loopback-lost'),
 };
 

@@ -11,6 +11,8 @@ import {insteadOfWireguard, OTHER_TUNNELS, siteToSite} from '../../_support/site
 import {drawDesign} from '../../fidelity/_support/draw-design.ts';
 import {drawCluster} from '../_support/draw-cluster.ts';
 import {meaningOf} from '../_support/meaning.ts';
+import {exported} from '../_support/runbook.ts';
+import {addressesIn, afterSave} from '../_support/saved-interfaces.ts';
 
 const SEED = 1;
 const DRAWS = 100;
@@ -23,15 +25,20 @@ const shipped = ['topology', 'topology/gallery'].flatMap(folder =>
 
 function roundTrip(text: string) {
 	const network = loadNetwork(text, 'design.yaml');
-	const files = exportNetwork(network).map(({path, text: content}) => ({
+	const first = exportNetwork(network);
+	const files = first.map(({path, text: content}) => ({
 		name: path,
 		text: content,
 	}));
 	const {text: again, findings} = importFiles(files);
 	const {spec} = draftDesign(again ?? '', 'again.yaml');
+	const second = exported(again ?? '');
 	return {
-		before: meaningOf(network),
-		after: meaningOf(withRealGateways(loadNetwork(again ?? '', 'again.yaml'), spec, network)),
+		before: {...meaningOf(network), written: addressesIn(first)},
+		after: {
+			...meaningOf(withRealGateways(second.network, spec, network)),
+			written: addressesIn(second.files.map(file => ({...file, text: afterSave(file.text)}))),
+		},
 		told: findings.map(finding => finding.text).join('\n'),
 	};
 }

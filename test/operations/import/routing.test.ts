@@ -44,7 +44,7 @@ test('OSPF’s interfaces without an address borrow the loopback’s', t => {
 	const files = exported(designBy('ospf'));
 	t.regex(
 		files.get('pve1/etc/network/interfaces') ?? '',
-		/iface eth1 inet static\n\tmtu 9000\n\taddress 10\.15\.15\.1\/32\n/,
+		/iface eth1 inet static\n\taddress 10\.15\.15\.1\/32\n\tmtu 9000\n/,
 	);
 	t.regex(files.get('pve1/etc/default/frr') ?? '', /^ospfd=yes$/m);
 });

@@ -1,7 +1,11 @@
 /** The part of apply.sh that replaces the network. Only the server knows what it has today, so the guards run there. */
+import {NAME_LENGTH_MAX} from '../address-stanzas.ts';
 
 /** Long enough for spanning tree to forward (30 s) and for a new login. */
 export const ROLLBACK_SECONDS = 180;
+
+/** Matches, in awk, a command that only adds an address. */
+const ADDS_ADDRESS = String.raw`/^[ \t]*((pre|post)-)?up[ \t]+[a-z\/]*ip( -[46])? a[a-z]* (add|replace) [0-9a-fA-F]*[.:][^;&|]*$/`;
 
 export const NETWORK = String.raw`check_machine() {
 	check_name
@@ -26,8 +30,8 @@ merged_interfaces() {
 			for (i = 1; i < n; i += 2) top[word[i]] = word[i + 1]
 		}
 		{ key = $1; gsub(/_/, "-", key) }
-		key == "iface" { name = $2 }
 		key ~ /^(auto|allow-.*|source.*)$/ { name = "" }
+		key == "iface" || (key == "auto" && $2 ~ /:/) { name = $2; sub(/:.*/, "", name) }
 		!new {
 			if (key == "gateway") gateways[$2 ~ /:/] = $2
 			else if (key == "address") had[$2] = 1
@@ -46,6 +50,9 @@ merged_interfaces() {
 						line = line "\n\tgateway " gateways[family]; delete gateways[family]
 					}
 				if ((name in over) && !(over[name] in stated)) {
+					# The stanzas of the other family and of aliases move as they are.
+					if ((name in method) && keys[i] ~ /^(auto|iface)$/) { sub(" " name, " " over[name], line); further[name] = further[name] "" }
+					if (name in further) { further[name] = further[name] line "\n"; continue }
 					if (keys[i] == "iface") { order[++bridges] = name; method[name] = line; sub(/static$/, "manual", line) }
 					if (keys[i] ~ /^(address|gateway|mtu|up|post-up)$/) moved[name] = moved[name] "\n" line
 					if (keys[i] ~ /^(address|gateway|up|post-up)$/) continue
@@ -53,9 +60,10 @@ merged_interfaces() {
 				if (keys[i] ~ /^source/) last = last line "\n"; else print line
 			}
 			for (i = 1; i <= bridges; i++) {
-				name = order[i]; bridge = over[name]; sub(/.* /, "", method[name])
-				print "auto " bridge "\niface " bridge " inet " method[name] moved[name]
+				name = order[i]; bridge = over[name]; sub(" " name, " " bridge, method[name])
+				print "auto " bridge "\n" method[name] moved[name]
 				print "\tbridge-ports " name options[bridge] "\n"
+				printf "%s", further[name]
 			}
 			printf "%s", last
 		}
@@ -68,18 +76,53 @@ lost_lines() {
 	awk '
 		NF == 0 || $1 ~ /^(#|auto$|allow-)/ { next }
 		{ gsub(/_/, "-", $1); $1 = $1 }
-		$1 == "iface" { name = $2; next }
+		$1 == "iface" { name = $2; sub(/:.*/, "", name); next }
+		${ADDS_ADDRESS} { next }
 		$1 == "post-up" { $1 = "up" }
 		{ what = name ": " $0 }
 		$1 ~ /^source/ { if ($2 ~ /interfaces\.d\/?(\*.*)?$/) next; what = $0 }
 		$1 == "bridge-ports" || $2 == "OVSBridge" { what = "the bridge " name }
 		$1 ~ /^(address|netmask|network|broadcast|gateway|mtu|slaves|vlan-(id|raw-device))$/ { next }
-		$1 ~ /^bond-(slaves|mode|miimon|lacp-rate)$/ { next }
+		$1 ~ /^bond-(slaves|ports|mode|miimon|lacp-rate)$/ { next }
 		$1 ~ /^bridge-(stp|fd|bridgeprio|mcsnoop|mcquerier)$/ { next }
 		$1 ~ /^ovs-(ports|bonds|bridge|mtu)$/ { next }
 		!old { kept[what] = 1; next }
 		!(what in kept) { print "  " what }
 	' "$MERGED" $(find etc/network -path '*.d/*' -type f) old=1 "/$FILE"
+}
+
+# An address may move to another interface. It is lost if fewer interfaces have it, as when the NICs of a mesh lose that of lo.
+lost_addresses() {
+	# shellcheck disable=SC2046 # The paths are the design's, and have no spaces.
+	ip -4 -o address show dynamic | awk '
+		function plain(address, part, zeros, n) {
+			sub(/\/.*/, "", address)
+			zeros = ":"
+			for (n = split(address, part, ":"); n <= 8; n++) zeros = zeros "0:"
+			sub(/::/, zeros, address)
+			address = ":" tolower(address); gsub(/:0+/, ":", address)
+			return address
+		}
+		function has(address, device, id) {
+			sub(/:.*/, "", device); id = plain(address)
+			if (address ~ /^(127\.|::1(\/|$))/ || ((file, id, device) in on)) return
+			on[file, id, device] = 1; holders[file, id]++
+			if (file == "old") { ids[++count] = id; devices[count] = device; written[count] = address }
+		}
+		$1 == "iface" { name = $2; if ($3 $4 == "inetdhcp") leases[file, name] = 1 }
+		$1 == "address" { has($2, name) }
+		${ADDS_ADDRESS} {
+			target = name
+			for (i = 3; i < NF; i++) if ($i == "dev" && $(i + 1) !~ /IFACE/) target = $(i + 1)
+			has($3 ~ /^-/ ? $6 : $5, target)
+		}
+		running && (("old", $2) in leases) && !(("new", $2) in leases) { has($4, $2) }
+		END {
+			for (i = 1; i <= count; i++)
+				if (holders["new", ids[i]] < holders["old", ids[i]] && !(("new", ids[i], devices[i]) in on))
+					print "  " devices[i] ": address " written[i]
+		}
+	' file=new "$MERGED" $(find etc/network -path '*.d/*' -type f) file=old "/$FILE" running=1 -
 }
 
 lost_gateway() {
@@ -98,15 +141,17 @@ replaced_addresses() {
 	done
 }
 
+losses() { lost_addresses; lost_lines; lost_gateway 4 '[0-9]+\.' inet; lost_gateway 6 '[0-9a-fA-F]*:' inet6; }
+
 check_losses() {
-	lost=$(lost_lines; lost_gateway 4 '[0-9]+\.' inet; lost_gateway 6 '[0-9a-fA-F]*:' inet6)
+	lost=$(losses)
 	replaced=$(replaced_addresses)
 	[ -z "$replaced" ] || fail "Nothing was changed. Ringproof made up $MADE_UP, and $NODE would lose:" \
 		"$(printf '  %s\n%s' "$replaced" "$lost")" \
 		"Enter the real address and gateway at servers.$NODE.interfaces in the design, and export again." \
 		"To install made-up addresses on purpose, put --force after 'network'."
 	[ -z "$lost" ] || fail "Nothing was changed. $NODE would lose:" "$lost" \
-		"Add these to the design (a bridge, gateway, extraLines, extraStanzas) and export again." \
+		"Add these to the design (an address, bridge, gateway, extraLines, extraStanzas) and export again." \
 		"To drop them on purpose, put --force after 'network'."
 }
 
@@ -120,6 +165,8 @@ prepare_network() {
 	[ ! -e "/$FILE.new" ] ||
 		fail "/$FILE.new would replace this at the next boot. Apply or revert the changes in the web interface."
 	merged_interfaces >"$MERGED"
+	long=$(awk '$1 == "iface" && $2 ~ /:/ && length($2) > ${NAME_LENGTH_MAX} { print $2; exit }' "$MERGED")
+	[ -z "$long" ] || fail "The alias $long is too long for ifupdown2. Use the interface's real name in the design, and export again."
 }
 
 # The design's names get its addresses. Full host names and all other entries stay.
@@ -168,7 +215,7 @@ network() {
 	[ ! -e "$BACKUPS/network/pending" ] ||
 		fail "The last change is unconfirmed: run 'sh apply.sh keep' or 'sh apply.sh restore network'."
 	prepare_network "$@"
-	[ "$*" = --force ] || check_losses
+	if [ "$*" = --force ]; then losses | sed 's/^ */Dropping /'; else check_losses; fi
 	hosts=$(merged_hosts)
 	# shellcheck disable=SC2046 # The paths are the design's, and have no spaces.
 	backup network /etc/hosts "/$FILE" $(paths_of network)

@@ -9,7 +9,7 @@ import {ROLLBACK_SECONDS} from '../apply/network.ts';
 import {fileText, listed, when} from '../../procedures/blocks.ts';
 import {check, run} from '../../procedures/shell.ts';
 import type {Commands} from '../../procedures/step.types.ts';
-import {interfacesText, isVlanAware, usesOpenVswitch} from '../interfaces.ts';
+import {interfacesText, isVlanAware, ovsBridgeOf, usesOpenVswitch} from '../interfaces.ts';
 import {addressOfName} from '../../../model/network/queries/names.ts';
 import {
 	appliancesOf,
@@ -22,6 +22,7 @@ import {
 } from '../../procedures/servers.ts';
 import type {ExportContext, ServerFile, SetupStep} from '../export.types.ts';
 import {kindOf} from '../../../model/overlays/index.ts';
+import {misnamedPorts} from '../proxmox-ports.ts';
 import {portsUnknownToProxmox} from '../tunnel-stanzas.ts';
 import {isVps} from '../vps.ts';
 
@@ -121,7 +122,7 @@ function precautions(version: number): string {
 	return [
 		'Keep a console (IPMI, KVM) open. `check` shows what would change. ' +
 			'The server keeps its guest bridge and gateway where the design has none, ' +
-			'and nothing is changed if it would lose them or any other line.',
+			'and nothing is changed if it would lose them, an address or any other line. To replace an address on purpose, use `network --force`.',
 		...when(
 			version > 0,
 			`If the cluster already runs HA guests, a node that loses quorum resets itself: first ${version < 9 ? stop : disarm}.`,
@@ -174,7 +175,17 @@ function unmatched(network: Network): readonly string[] {
 		({over}, server) =>
 			over?.kind === 'bond' && /^balance-(slb|tcp)$/.test(over.mode) && !usesOpenVswitch(server),
 	);
+	const kernelOnly = having(
+		(port, {ports}) =>
+			port.over?.kind === 'bond' &&
+			!/^(active-backup|balance-(slb|tcp))$/.test(port.over.mode) &&
+			ovsBridgeOf(port, ports) !== undefined,
+	);
 	return [
+		...when(
+			kernelOnly !== '',
+			`The bonds of ${kernelOnly} have a mode that Open vSwitch lacks, and will be refused: change the design. Its LACP mode is \`balance-tcp\`.`,
+		),
 		...when(
 			rapid !== '',
 			`The Linux bridges of ${rapid} were proven with RSTP, which needs mstpd. Without it they run STP, and take 30 to 50 s to fail over.`,
@@ -187,8 +198,12 @@ function unmatched(network: Network): readonly string[] {
 }
 
 function unsavable(network: Network): readonly string[] {
-	const nodes = serversOf(network).filter(node => portsUnknownToProxmox(network, node).length > 0);
-	const ports = nodes.flatMap(node => portsUnknownToProxmox(network, node));
+	const refusedOn = (node: Server): readonly string[] => [
+		...portsUnknownToProxmox(network, node),
+		...when(isProxmoxNode(network, node.id), ...misnamedPorts(node)),
+	];
+	const nodes = serversOf(network).filter(node => refusedOn(node).length > 0);
+	const ports = nodes.flatMap(refusedOn);
 	return when(
 		nodes.length > 0,
 		`Proxmox VE’s web interface cannot save network changes on ${listed(idsOf(nodes))}, because it does not accept ${listed(ports)} as a port. ` +

@@ -125,7 +125,7 @@ const routerProtocols = ({facts}: Node): readonly string[] =>
 
 /**
  * Returns a mesh node's interfaces with its address on the loopback. NICs may have borrowed that address, for OSPF or
- * for static routes.
+ * for static routes, or because of `arp_ignore`. They keep it as a line for the export.
  */
 function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
 	const isIt = (own: string): boolean => bare(own) === address;
@@ -142,8 +142,12 @@ function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
 		ports,
 	};
 	const others = node.interfaces
-		.map(it => ({...it, addresses: isDummy(it.name) ? [] : it.addresses.filter(own => !isIt(own))}))
-		.filter(({name}) => !isDummy(name));
+		.filter(({name}) => !isDummy(name))
+		.map(it => ({
+			...it,
+			addresses: it.addresses.filter(own => !isIt(own)),
+			extraLines: [...it.extraLines, ...it.addresses.filter(isIt).map(own => `address ${own}`)],
+		}));
 	return [...others, loopback];
 }
 

@@ -7,7 +7,7 @@ import {HOOK, type StanzaOption, type Stanza} from './_stanzas.ts';
 
 /** The export writes these from the design. */
 const MODELLED =
-	/^(iface|address|netmask|broadcast|network|gateway|mtu|slaves|master|vlan-(id|raw-device)|bond-(slaves|master|mode|lacp-rate)|bridge-(ports|stp|bridgeprio|mcsnoop|mcquerier)|ovs-(type|bridge|ports|bonds|mtu))$/;
+	/^(iface|address|netmask|broadcast|network|gateway|mtu|slaves|master|vlan-(id|raw-device)|bond-(slaves|ports|master|mode|lacp-rate)|bridge-(ports|stp|bridgeprio|mcsnoop|mcquerier)|ovs-(type|bridge|ports|bonds|mtu))$/;
 
 /** Modelled in part, or of no effect on a verdict. */
 const CARRIED = [

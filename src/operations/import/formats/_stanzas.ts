@@ -108,7 +108,7 @@ export function restarts(lines: readonly string[]): readonly number[] {
 			[head, headIndex] = [name, index];
 			seen.set(name, index);
 		}
-		const option = /^\s*(gateway(?=\s+[\d.]+$)|(bridge|ovs)[-_]ports|bond[-_]slaves)/.exec(
+		const option = /^\s*(gateway(?=\s+[\d.]+$)|(bridge|ovs|bond)[-_]ports|bond[-_]slaves)/.exec(
 			line,
 		)?.[1];
 		if (option === undefined) continue;

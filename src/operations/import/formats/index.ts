@@ -35,6 +35,7 @@ import {routes} from './routes.ts';
 import {sbd} from './sbd.ts';
 import {storageCfg} from './storage-cfg.ts';
 import {storageStatus} from './storage-status.ts';
+import {sysctl} from './sysctl.ts';
 import {tincConf, tincHost} from './tinc.ts';
 import {tunnelScript} from './tunnel-script.ts';
 import {vzdumpConf} from './vzdump-conf.ts';
@@ -91,6 +92,7 @@ export const FORMATS: readonly Format[] = [
 	clusterResources,
 	lscpu,
 	guest,
+	sysctl,
 	hosts,
 	hostname,
 	unsupported,

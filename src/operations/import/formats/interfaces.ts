@@ -143,7 +143,7 @@ function shapeOf(name: string, take: TakeOption): Partial<Interface> {
 	const ovs = {type: take('ovs-type'), options: take('ovs-options', 'ovs-extra') ?? ''};
 	const shape = {name, take, ovs};
 	const bridged = take('bridge-ports', 'ovs-ports');
-	const bonded = take('bond-slaves', 'slaves', 'ovs-bonds');
+	const bonded = take('bond-slaves', 'bond-ports', 'slaves', 'ovs-bonds');
 	if (ovs.type === 'OVSBridge' || bridged !== null) {
 		return bridgeOf(shape, names(bridged));
 	}

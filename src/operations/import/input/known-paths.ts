@@ -22,6 +22,7 @@ const isOtherNeededFile = anyOf(
 	/^\/etc\/(hostname|hosts)$/,
 	/^\/etc\/netplan\/[^/]+\.ya?ml$/,
 	/^\/etc\/systemd\/network\/[^/]+\.(network|netdev)$/,
+	/^\/etc\/sysctl(\.d\/[^/]+)?\.conf$/,
 	/^\/etc\/frr\/frr\.conf$/,
 	/^\/etc\/(keepalived|ringproof|wireguard)\/.+\.conf$/,
 	/^\/etc\/tinc\/(.+\/)?(tinc\.conf|tinc-up|hosts\/[^/]+)$/,

@@ -11,6 +11,7 @@ import type {Interface, NodeResources, Said} from '../facts.types.ts';
 import {comment, dropped, minor, placeText, type Notes} from '../../../model/draft/import-notes.ts';
 import {gatewaysAmong} from './gateways.ts';
 import {askAboutSwitchRates, switchRateOf} from './lacp-rate.ts';
+import {hasStrictArp} from './strict-arp.ts';
 import {bare} from '../addresses.ts';
 
 type Known = {
@@ -36,6 +37,7 @@ export function serversOf(
 				...(node.nodeid !== null && {nodeid: node.nodeid}),
 				...(node.votes !== null && node.votes !== 1 && {votes: node.votes}),
 				...(own !== undefined && {resources: resourcesOf(own.value)}),
+				...(hasStrictArp(node) === true && {strictArp: true}),
 				...interfacesOf(node, {nodes, tunnels}, notes),
 				...gatewayOf(node),
 			};
@@ -118,10 +120,11 @@ function interfacesOf(
 
 /** Keeps further loopback addresses as plain stanzas. A design models only one address on `lo`, and only in a mesh. */
 function loopbackStanzas({name, interfaces, facts}: Node, notes: Notes): readonly string[] {
-	const modelled = bare(interfaces.find(({kind}) => kind === 'loopback')?.addresses[0] ?? '');
-	const others = [...new Set(facts?.loopbacks.map(({value}) => value))].filter(
-		address => bare(address) !== modelled,
-	);
+	const [modelled = '', ...further] =
+		interfaces.find(({kind}) => kind === 'loopback')?.addresses ?? [];
+	const written = [...new Set(facts?.loopbacks.map(({value}) => value))];
+	const ofDummies = further.filter(address => !written.map(bare).includes(bare(address)));
+	const others = [...written, ...ofDummies].filter(address => bare(address) !== bare(modelled));
 	if (others.length > 0) minor(notes, `${name}: ${listed(others)} on \`lo\` is not modelled.`);
 	return others.map(
 		address => `iface lo ${isIpv6(address) ? 'inet6' : 'inet'} static\n\taddress ${address}`,

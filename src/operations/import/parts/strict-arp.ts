@@ -1,0 +1,58 @@
+/** Servers whose NICs answer ARP only for their own addresses, and the mesh NICs that this silences. */
+import {isIpv6} from '../../../core/address-family.ts';
+import {listed} from '../../../core/text.ts';
+import {serious, type Notes} from '../../../model/draft/import-notes.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {routedKernel} from '../../../model/network/queries/routed-hops.ts';
+import type {Node} from '../cluster/cluster.types.ts';
+import {routersOf} from '../cluster/routing.ts';
+import type {Interface, Setting} from '../facts.types.ts';
+
+/** Returns `null` if no file sets `arp_ignore`. The files apply in the order of their names (sysctl.d(5)). */
+export function hasStrictArp({facts}: Node): boolean | null {
+	const last = facts?.settings
+		.filter(({key}) => key === 'arp_ignore')
+		.reduce<Setting | undefined>(
+			(latest, next) => (latest && fileNameOf(latest) > fileNameOf(next) ? latest : next),
+			undefined,
+		);
+	return last === undefined ? null : ['1', '2'].includes(last.value);
+}
+
+const fileNameOf = ({from: {what, file}}: Setting): string =>
+	(what.includes('/') ? what : file).replace(/.*\//, '');
+
+/** `presumed`: the servers that count as strict where no file says. */
+export function reportSilentMeshNics(
+	network: Network,
+	{
+		nodes,
+		presumed = [],
+	}: {readonly nodes: readonly Node[]; readonly presumed: readonly string[] | undefined},
+	notes: Notes,
+): void {
+	for (const {node, address} of routersOf(nodes)) {
+		const server = network.devices.find(({id}) => id === node.name);
+		const isStrict = hasStrictArp(node) ?? presumed.includes(node.name);
+		if (server === undefined || node.isAssumed || !isStrict || isIpv6(address)) continue;
+		const {borrowing} = routedKernel(network, server, true);
+		const silent = node.interfaces.filter(
+			it =>
+				borrowing.includes(it.name) &&
+				!usesNextHop(it, node) &&
+				!it.extraLines.some(line => line.startsWith(`address ${address}/`)),
+		);
+		if (silent.length > 0)
+			serious(
+				notes,
+				`${node.name}: ${address}/32 is missing on ${listed(silent.map(({name}) => name))}. ` +
+					'With `arp_ignore`, that cuts the mesh. An export adds the address.',
+				silent[0]?.from,
+			);
+	}
+}
+
+/** A neighbour that routes through the NIC's own address never asks for the loopback's. */
+const usesNextHop = ({name, addresses}: Interface, {facts}: Node): boolean =>
+	addresses.length > 0 &&
+	facts?.hostRoutes.some(({value}) => value.device === name && value.via === null) !== true;
