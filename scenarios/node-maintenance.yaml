@@ -8,6 +8,8 @@ steps:
   - {fault: node-maintenance, target: "each:node"}
   # The manager and its agents look around every 10 s.
   - {wait: 1min}
+  # Large guests migrate for longer.
+  - {wait: settled}
   - {fault: node-restart, target: "each:node"}
   - {wait: settled}
 expect: {quorate: members, downtimeMax: 0s, stallMax: 30s, reset: none}

@@ -9,6 +9,8 @@ steps:
   - {fault: node-maintenance, target: "each:node", id: maintenance}
   # The manager and its agents look around every 10 s.
   - {wait: 1min}
+  # Large guests migrate for longer.
+  - {wait: settled}
   - {fault: node-restart, target: "each:node"}
   - {wait: settled}
   - {heal: maintenance}

@@ -12,7 +12,7 @@ export const guestsMigrate = defineFault({
 	title: 'Migration of guests away from',
 	description:
 		'Guests outside HA are migrated by hand, and back when the fault ends. ' +
-		'A guest stays where it is if either server is down. A container restarts, which counts as 10 s.',
+		'A guest stays where it is without a path. The next step follows their arrival, whose time `within` counts. A container restarts, which counts as 10 s.',
 	accepts: ['node'],
 	params: z.strictObject({
 		to: z

@@ -125,10 +125,10 @@ export const historyEventSchema = z.discriminatedUnion('kind', [
 	/** The node has acquired or released a resource that only one node may hold at a time. */
 	z.object({
 		...atNode('holder'),
-		/** The resource's id: `address:<name>`, `lease:<service>`, `service:<name>`, or `ha-lock:<node>`, which arms the watchdog. */
+		/** The resource's id: `address:<name>`, `lease:<service>`, `service:<name>`, `migration:<name>`, or `ha-lock:<node>`, which arms the watchdog. */
 		of: z.string(),
 		held: z.boolean(),
-		/** The container was stopped in order to migrate to this node, and takes all its data along. */
+		/** The target of a migration. A container that was stopped in order to go there takes all its data along. */
 		movesTo: deviceSchema.optional(),
 	}),
 	/**

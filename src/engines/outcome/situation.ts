@@ -3,12 +3,12 @@ import type {DeviceId} from '../../core/ids.ts';
 import {onceEach, onceEachList} from '../../core/once-each.ts';
 import {type Belief, followBeliefs, isQuorate} from '../interface/beliefs.ts';
 import type {Effect} from '../interface/effect.types.ts';
-import {followGuestsByHand, type GuestsByHand} from '../interface/guests-by-hand.ts';
+import {followGuestsByHand, type GuestsByHand} from './guests-by-hand.ts';
 import type {Happening, HistoryEvent} from '../interface/history.types.ts';
 import {concernsWorkload, followWorkload, type WorkloadState} from '../interface/workload-state.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import type {Broken} from './ceph/paths.ts';
+import type {Broken} from './tcp-paths.ts';
 import {type CephViews, withCephViews} from './ceph/views.ts';
 import {followFailedWrites} from './harm/guest-places.ts';
 

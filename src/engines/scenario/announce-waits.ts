@@ -39,9 +39,9 @@ export function announceWaits(lab: ScenarioLab, announce: (text: string) => void
 			announce(`waiting up to ${seconds(limitMs)} for ${condition.title}`);
 			return plain.waitFor(condition, limitMs);
 		},
-		waitForWhole: limitMs => {
+		waitForWhole: (limitMs, isWritten) => {
 			announce(`waiting up to ${seconds(limitMs)} for all nodes to join`);
-			return plain.waitForWhole(limitMs);
+			return plain.waitForWhole(limitMs, isWritten);
 		},
 		waitForQuiet: (quietness, limitMs) => {
 			announce(`waiting until nothing has changed for ${seconds(quietness.quietMs)}`);

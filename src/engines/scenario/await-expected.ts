@@ -284,10 +284,8 @@ async function untilMet(
 /** After a missed deadline the run goes on, to measure how long the recovery really takes. */
 async function measureLateness({lab, patience}: Awaited, holds: Holds): Promise<void> {
 	await lab.release();
-	const outcome = await lab.waitFor(
-		{title: EXPECTED, holds},
-		lab.temporaryMs() + lab.timersLeftMs() + patience.settleLimitMs,
-	);
+	const limitMs = lab.temporaryMs() + lab.timersLeftMs() + patience.settleLimitMs;
+	const outcome = await lab.outlastMigrations(() => lab.waitFor({title: EXPECTED, holds}, limitMs));
 	lab.engine.record({kind: 'waited', condition: WAITED.ranOn, outcome});
 }
 

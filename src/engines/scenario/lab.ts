@@ -4,7 +4,7 @@ import {type Belief, followBeliefs, isWhole} from '../interface/beliefs.ts';
 import type {RunningCommand} from '../interface/containers.ts';
 import type {Condition, Engine} from '../interface/engine.types.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
-import {followGuestsByHand, type GuestsByHand} from '../interface/guests-by-hand.ts';
+import {followGuestsByHand, type GuestsByHand} from '../outcome/guests-by-hand.ts';
 import type {HistoryEvent} from '../interface/history.types.ts';
 import type {Probe, ProbeResult} from '../interface/probe.types.ts';
 import {
@@ -24,6 +24,7 @@ import {type Agenda, createAgenda} from './agenda.ts';
 import {watchWrites} from './ceph-writes.ts';
 import type {ClusterFiles} from './config/cluster-files.ts';
 import {watchMeshes} from './mesh-rest.ts';
+import {type MigrationWaits, watchMigrations} from './migration-waits.ts';
 import type {Quietness} from './patience.ts';
 import {untilSettled, type QuietWait} from './quiet.ts';
 import {watchBoots} from './timers/boots.ts';
@@ -60,8 +61,8 @@ export type ScenarioLab = Agenda & {
 	readonly probe: (probe: Probe) => Promise<ProbeResult>;
 	/** Records the current state of storage and addresses, so that a run's history is complete without earlier runs. */
 	readonly retellWorkload: () => void;
-	/** Waits until all nodes are in one quorate membership, and storage, addresses and guests are healthy. */
-	readonly waitForWhole: (limitMs: number) => Promise<'met' | 'limit'>;
+	/** Waits until all nodes are in one quorate membership, and storage, addresses and guests are healthy. Migrations extend a limit that no user has written. */
+	readonly waitForWhole: (limitMs: number, isWritten?: boolean) => Promise<'met' | 'limit'>;
 	/** Whether the next scenario would find every guest where the design has it. */
 	readonly isAsDesigned: () => boolean;
 	/**
@@ -71,6 +72,7 @@ export type ScenarioLab = Agenda & {
 	readonly waitForEveryVote: (limitMs: number) => Promise<'met' | 'limit'>;
 	/** Waits until the timers have run out, nothing has happened for the quiet time, and no guest is waiting for a failover. */
 	readonly waitForQuiet: (quietness: QuietWait, limitMs: number) => Promise<'met' | 'limit'>;
+	readonly outlastMigrations: MigrationWaits['outlast'];
 	/** Returns when the last timer that a fault has started runs out, or when it did. */
 	readonly timersEndMs: () => number;
 	/** Returns the time until then, which a wait has to add to a limit of its own. */
@@ -94,14 +96,13 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		(!movesGuests || areGuestsHome(network, workload.read(history)));
 	const guestsAtRest = guestsRest(network, {movesGuests, workload, beliefs});
 	const agenda = createAgenda(engine);
-	const awaitWrites = watchWrites(engine, agenda, network);
-	const usesMulticast = network.cluster?.transport === 'udp';
-	const meshes = watchMeshes(network);
+	const watches = watchesOf(engine, agenda, network);
 	const timers = watchTimers(network, {movesGuests});
 	const boots = watchBoots(network);
 	const timersEndMs = (): number =>
 		Math.max(timers(engine.history()), lab.awaitsResetNodes ? boots(engine.history()) : 0);
-	const quiet = {awaitWrites, engine, agenda, guestsAtRest, meshes, timersEndMs, usesMulticast};
+	const migrations = watchMigrations(engine, agenda, workload);
+	const quiet = {engine, agenda, guestsAtRest, migrations, timersEndMs, ...watches};
 	const waited = (condition: string, outcome: 'met' | 'limit'): 'met' | 'limit' => {
 		engine.record({kind: 'waited', condition, outcome});
 		return outcome;
@@ -129,9 +130,10 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 				engine.record(happening);
 			}
 		},
-		waitForWhole: async limitMs => {
+		waitForWhole: async (limitMs, isWritten = false) => {
 			const title = wholeTitle(lab);
-			return waited(title, await agenda.waitFor({title, holds: isAllWhole}, limitMs));
+			const wait = () => agenda.waitFor({title, holds: isAllWhole}, limitMs);
+			return waited(title, await (isWritten ? wait() : migrations.outlast(wait)));
 		},
 		isAsDesigned: () =>
 			!movesGuests || areGuestsAsDesigned(network, workload.read(engine.history())),
@@ -143,12 +145,19 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		},
 		waitForQuiet: async (quietness, limitMs) =>
 			waited(WAITED.settled, await untilSettled(quiet, quietness, limitMs)),
+		outlastMigrations: migrations.outlast,
 		timersEndMs,
 		timersLeftMs: () => Math.max(0, timersEndMs() - engine.nowMs()),
 		isQuiet: async quietness => (await untilSettled(quiet, quietness, 0)) === 'met',
 	};
 	return lab;
 }
+
+const watchesOf = (engine: Engine, agenda: Agenda, network: Network) => ({
+	awaitWrites: watchWrites(engine, agenda, network),
+	usesMulticast: network.cluster?.transport === 'udp',
+	meshes: watchMeshes(network),
+});
 
 type Followed = {
 	readonly movesGuests: boolean;

@@ -7,6 +7,7 @@ import {blocksMulticast} from '../outcome/faults/missed-targets.ts';
 import {stuckUntilMs} from '../outcome/doubts/retransmits.ts';
 import type {Agenda} from './agenda.ts';
 import type {MeshWatch} from './mesh-rest.ts';
+import type {MigrationWaits} from './migration-waits.ts';
 import {GUESTS_MS, type Quietness} from './patience.ts';
 
 type Quiet = {
@@ -14,6 +15,7 @@ type Quiet = {
 	readonly agenda: Agenda;
 	readonly guestsAtRest: Condition;
 	readonly meshes: MeshWatch;
+	readonly migrations: MigrationWaits;
 	/** When the last timer that a fault has started runs out, or did. */
 	readonly timersEndMs: () => number;
 	/** Whether corosync sends its messages by multicast. */
@@ -44,7 +46,10 @@ export async function untilSettled(
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
 	const quiet = wait.ignoresTimers === true ? {...watched, timersEndMs: () => 0} : watched;
-	const outcome = await untilUnstuck(quiet, wait, limitMs);
+	const settle = () => untilUnstuck(quiet, wait, limitMs);
+	const outcome = await (isPatient(wait) && limitMs > 0
+		? quiet.migrations.outlast(settle, wait.untilMs)
+		: settle());
 	const goesOn =
 		(wait.awaitsWrites ?? wait.endsIfFlapping) === true &&
 		(await quiet.awaitWrites(wait.untilMs ?? Infinity));
@@ -95,7 +100,7 @@ async function untilQuiet(
 	limitMs: number,
 ): Promise<'met' | 'limit'> {
 	const {quietMs, quietMsOnceNoticed} = wait;
-	const {engine, agenda, guestsAtRest, meshes, timersEndMs} = quiet;
+	const {engine, agenda, meshes, timersEndMs} = quiet;
 	const timersRest: Condition = {
 		title: 'the timers that the fault has started',
 		holds: (_history, nowMs) => timersEndMs() <= nowMs,
@@ -115,7 +120,8 @@ async function untilQuiet(
 			noticedMs <= nowMs && (changedMs + quietMs <= nowMs || meshes.isAtRest(engine.history()));
 		// A guest that has not moved by this time is no longer waited for.
 		const guestsMs = Math.max(changedMs, timersMs) + GUESTS_MS;
-		if (isNoticed && (guestsMs <= nowMs || guestsAtRest.holds(engine.history(), nowMs))) {
+		const guests = isNoticed ? guestsWait(quiet, guestsMs) : null;
+		if (guests?.isOver === true) {
 			return 'met';
 		}
 		if (nowMs >= deadlineMs || isFlapping(engine, flapsFromMs)) {
@@ -125,14 +131,25 @@ async function untilQuiet(
 		const untilMs = (ms: number): number => Math.ceil(Math.min(ms, deadlineMs) - nowMs);
 		if (timersMs > nowMs) {
 			await agenda.waitFor(timersRest, untilMs(timersMs));
-		} else if (isNoticed) {
-			await agenda.waitFor(guestsAtRest, untilMs(guestsMs));
+		} else if (guests !== null) {
+			await agenda.waitFor(guests.condition, untilMs(guests.endMs));
 		} else if (noticedMs <= nowMs) {
 			await agenda.waitFor(meshesRest, untilMs(changedMs + quietMs));
 		} else {
 			await agenda.pass(untilMs(noticedMs));
 		}
 	}
+}
+
+/** What is left to wait for among the guests. A migration takes as long as it takes. */
+function guestsWait({engine: {history, nowMs}, guestsAtRest, migrations}: Quiet, endMs: number) {
+	return migrations.areDone.holds(history(), nowMs())
+		? {
+				condition: guestsAtRest,
+				endMs,
+				isOver: endMs <= nowMs() || guestsAtRest.holds(history(), nowMs()),
+			}
+		: {condition: migrations.areDone, endMs: Infinity, isOver: false};
 }
 
 const flappingAfterMs = ({endsIfFlapping, quietMs}: QuietWait): number =>

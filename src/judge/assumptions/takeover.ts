@@ -1,6 +1,6 @@
 /** Checks whether an array's pause outlasts the leases on it, or the time for which guests wait for their disks. */
 import {formatDurationMs} from '../../core/units.ts';
-import {renewalFailMs, renewalMs} from '../../model/cluster/sanlock/timing.ts';
+import {toleratedPauseMs} from '../../model/cluster/sanlock/timing.ts';
 import {ASSUMPTIONS} from '../../model/network/assumptions.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysServing} from '../../model/network/queries/arrays.ts';
@@ -21,8 +21,7 @@ function leasesLost({workload, guesses}: Network): Tipping | null {
 	const array = arraysServing(workload, leased.disk).find(({name}) =>
 		guesses.takeover.includes(name),
 	);
-	// The last renewal may already be a whole renewal interval old.
-	const changesAt = renewalFailMs(leased.ioTimeoutMs) - renewalMs(leased.ioTimeoutMs);
+	const changesAt = toleratedPauseMs(leased.ioTimeoutMs);
 	return array === undefined || changesAt >= ASSUMPTIONS.takeover.range[1]
 		? null
 		: {

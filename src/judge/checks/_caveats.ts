@@ -3,6 +3,8 @@ import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {interchangeableDomains} from '../../model/network/queries/distinct-failures.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
 import type {Caveat} from './check.types.ts';
+import type {StoragePause} from '../../model/workload/storage-pauses.ts';
+import {findStore} from '../../model/workload/storage/index.ts';
 
 const RESET = 'nodes may be reset';
 
@@ -17,6 +19,15 @@ export function silencingFailures(network: Network, port: PortRef): readonly str
 	const cables = cableFailuresAt(network, port);
 	return [`server:${port.device}`, ...(cables.length === 1 ? cables : [])];
 }
+
+/** The failures that lead to a pause: those that silence a brick, or the loss of an array's controller. */
+export const pausingFailures = (
+	network: Network,
+	{store, volume}: StoragePause,
+): readonly string[] =>
+	volume === null
+		? (findStore(network, store)?.dataHosts ?? []).map(host => `server:${host}`)
+		: volume.bricks.flatMap(brick => silencingFailures(network, brick));
 
 /** A failure with all that are interchangeable with it, since checks try only one of them. */
 export const withAlike = (network: Network, failure: string): readonly string[] =>

@@ -28,6 +28,10 @@ export const stopsMoreThanGuests = ({aspect, consequence, origin}: Loss | Cell):
 	origin === undefined &&
 	(consequence === 'frozen' || consequence === 'down');
 
+/** Whether a guest boots again. One that only waits for its disk does not. */
+export const isRestart = ({aspect, consequence, cause}: Loss): boolean =>
+	aspect === 'guests' && consequence === 'interrupted' && cause !== 'storage-path';
+
 /** Whether `loss` is graver than `other`, or equally grave and longer. */
 export function isWorse(loss: Loss, other: Loss): boolean {
 	return loss.consequence === other.consequence
@@ -41,6 +45,12 @@ export function restartsBeside({consequence, shares = []}: Cell): Share | undefi
 		.filter(({restarts}) => restarts === true && consequence === 'down')
 		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0))[0];
 }
+
+/** The guests that keep running in a failure, but wait for their disks. */
+export const pausedShares = ({cells}: Row): readonly Share[] =>
+	(cells.find(({aspect}) => aspect === 'guests')?.shares ?? []).filter(
+		({consequence, restarts}) => consequence === 'interrupted' && restarts !== true,
+	);
 
 /** What a failure does to the data of the guests that it stops: some lose their last writes, some have their only copy on the failed part. */
 export function dataFateOf({cells}: Row): {

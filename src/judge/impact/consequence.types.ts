@@ -49,7 +49,7 @@ export type Loss = {
 	readonly store?: string | undefined;
 	/** The time until automatic recovery, or `null` if there is none or its duration is unknown. */
 	readonly lastsMs: number | null;
-	/** Marks a forecast duration, which is only the shortest that the outage can be. */
+	/** Marks a duration that is only the shortest that the outage can be, such as a forecast one. */
 	readonly mayLastLonger?: true | undefined;
 	/** Marks an interruption that includes the time in which the guest's address is rerouted. */
 	readonly waitsForAddress?: true | undefined;
@@ -65,6 +65,8 @@ export type Loss = {
 	readonly resetsNodes?: true | undefined;
 	/** Enough copies are left, but too few hosts to get the lost OSDs marked down. */
 	readonly lacksReporters?: true;
+	/** Storage only paused, but for so long that sanlock killed the guest. */
+	readonly losesLease?: true;
 	/** Marks a loss of the users in a failure that stops their router, which is a guest. */
 	readonly byRouter?: true | undefined;
 	/** Marks the loss of a guest that is the others' gateway. What they lose is told first. */

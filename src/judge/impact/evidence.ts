@@ -5,7 +5,7 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
-import {isWorse} from './consequence.ts';
+import {isRestart, isWorse} from './consequence.ts';
 import type {Aspect, Loss} from './consequence.types.ts';
 import type {Forecast} from './cost.ts';
 import {observedLosses, toldSubjects} from './observed/cost.ts';
@@ -123,11 +123,17 @@ function worstBySubject(losses: readonly Loss[]): readonly Loss[] {
 	const worst = new Map<string, Loss>();
 	for (const loss of losses) {
 		const known = worst.get(keyOf(loss));
-		if (known === undefined || replaces(loss, known)) {
-			worst.set(keyOf(loss), loss);
-		}
+		worst.set(keyOf(loss), known === undefined ? loss : worseOf(loss, known));
 	}
 	return [...worst.values()];
+}
+
+/** A longer pause does not hide that the guest was also restarted. */
+function worseOf(loss: Loss, known: Loss): Loss {
+	const [worse, other] = replaces(loss, known) ? [loss, known] : [known, loss];
+	return worse.consequence === 'interrupted' && !isRestart(worse) && isRestart(other)
+		? {...other, text: `${worse.text}, and restarted`, lastsMs: worse.lastsMs}
+		: worse;
 }
 
 function replaces(loss: Loss, known: Loss): boolean {

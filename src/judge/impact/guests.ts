@@ -14,7 +14,7 @@ import {excusedIf, startableExcuse} from './consequence.ts';
 import type {Cause, Loss} from './consequence.types.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import {fencedNodes, isKnownOff, type Lost, recoveryMs} from './fenced.ts';
-import {jobsOf} from '../../model/workload/traffic/jobs.ts';
+import {replicasLag} from '../../model/workload/traffic/jobs.ts';
 import {dataLostText} from './loss-text.ts';
 import {timeMs} from '../../model/network/times.ts';
 
@@ -258,15 +258,6 @@ export function fromReplica(network: Network, started: Loss, {replication}: Gues
 		: {dataLostMs: replication.everyMs};
 	return {...started, ...lost, text: `${started.text}, with ${dataLostText(lost) ?? ''} lost`};
 }
-
-const replicasLag = onceEach(
-	(network: Network) =>
-		network.traffic.changedPerDayRatio !== null &&
-		jobsOf(network).some(
-			({kind, repeat}) =>
-				kind === 'replication' && repeat !== null && repeat.durationMs > repeat.everyMs,
-		),
-);
 
 function loss({name}: Guest, consequence: Loss['consequence'], text: string): Loss {
 	return {aspect: 'guests', consequence, subject: name, excuse: 'none', text, lastsMs: null};

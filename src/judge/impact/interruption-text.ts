@@ -1,6 +1,7 @@
 /** Outages in the words of the one who waits. Timers and the moment of a failure move them by many seconds, so they are rounded up. */
 import {formatDurationMs} from '../../core/units.ts';
 import {LOCK_LIFETIME_MS, ROUND_MS} from '../../model/cluster/ha/times.ts';
+import {pausedShares} from './consequence.ts';
 import type {Cell, Row} from './consequence.types.ts';
 
 /** Up to which time each step holds. */
@@ -20,12 +21,21 @@ export function roughTime(ms: number): string {
 	return formatDurationMs(Math.ceil(ms / stepMs) * stepMs);
 }
 
+/** A pause is read against disk timeouts of about a minute, so 1 min 24 s must not become 2 min. */
+const roughPause = (ms: number): string =>
+	ms > 60_000 && ms <= 90_000 ? formatDurationMs(90_000) : roughTime(ms);
+
 /** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. A forecast knows only its shortest length. */
-export function interruptionText({lastsMs, restarts, unknown, evidence}: Cell): string {
+export function interruptionText({
+	lastsMs,
+	restarts,
+	unknown,
+	evidence,
+}: Pick<Cell, 'lastsMs' | 'restarts' | 'unknown' | 'evidence'>): string {
 	if (lastsMs === null) {
 		return restarts === true ? 'restart' : 'pause';
 	}
-	const time = roughTime(lastsMs);
+	const time = restarts === false ? roughPause(lastsMs) : roughTime(lastsMs);
 	if (unknown === true || evidence === 'static') {
 		return `${restarts === true ? 'restart in' : 'pause for'} ${time} or more`;
 	}
@@ -41,17 +51,34 @@ export function interruptionText({lastsMs, restarts, unknown, evidence}: Cell): 
 export const gravestFirst = (a: Cell, b: Cell): number =>
 	Number(b.restarts === true) - Number(a.restarts === true) || (b.lastsMs ?? 0) - (a.lastsMs ?? 0);
 
-/** Describes how long the guests that keep running wait for their disks while others restart, or returns `null` if none does. */
+/** Describes how long the guests that keep running wait for their disks while others stop or restart, or returns `null` if none does. */
 export function othersPause(rows: readonly Row[], guests: number): string | null {
 	const leavesSomeRunning = ({cells}: Row): boolean =>
 		cells.some(
 			({restarts, restartCount, count = 0}) =>
 				restarts === true && (restartCount ?? count) < guests,
 		);
-	const [longest] = rows
+	const stopsSome = ({cells}: Row): boolean =>
+		cells.some(
+			({aspect, consequence, restarts}) =>
+				aspect === 'guests' && (consequence === 'down' || restarts === true),
+		);
+	const ofStores = rows
 		.filter(leavesSomeRunning)
 		.flatMap(({cells}) => cells)
-		.filter(({aspect, consequence}) => aspect === 'storage' && consequence === 'interrupted')
-		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
+		.filter(
+			({aspect, consequence, unknown, lastsMs}) =>
+				aspect === 'storage' &&
+				(consequence === 'interrupted' || (unknown === true && lastsMs !== null)),
+		);
+	// A store counts as back with its first client, and others may wait for longer.
+	const ofGuests = rows.filter(stopsSome).flatMap(row => {
+		const {unknown} = row.cells.find(({aspect}) => aspect === 'storage') ?? {};
+		return pausedShares(row).map(share => ({...share, unknown}));
+	});
+	const [longest] = [...ofStores, ...ofGuests].sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
+	if (longest?.unknown === true) {
+		return 'pause for an unknown time';
+	}
 	return longest === undefined ? null : interruptionText({...longest, restarts: false});
 }

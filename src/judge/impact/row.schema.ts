@@ -165,6 +165,10 @@ export const rowSchema = z.object({
 		.literal(true)
 		.describe('Ceph has enough copies left, but too few hosts to get the lost OSDs marked down.')
 		.optional(),
+	losesLeases: z
+		.literal(true)
+		.describe('Storage pauses for so long that sanlock kills the guests of healthy hosts.')
+		.optional(),
 	resumesByHand: z
 		.literal(true)
 		.describe('The other site takes over once somebody has lowered the expected votes there.')

@@ -4,7 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {whyNoOsds} from '../../model/network/queries/ceph-pool.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
 import {stopsMoreThanGuests, worstOf} from './consequence.ts';
-import type {Aspect, Cell, Consequence, Loss, Row, RowStatus} from './consequence.types.ts';
+import type {Aspect, Cell, Loss, Row, RowStatus} from './consequence.types.ts';
 import {allowedMs, allowsManualTakeover, demandFor, leftToPeople, beyondDemand} from './demands.ts';
 import type {Cost} from './evidence.ts';
 import {causeOf, dataLostOf, lossClauses, worstFirst} from './loss-text.ts';
@@ -41,13 +41,21 @@ export function rowOf(network: Network, cost: Cost, demands = network.requiremen
 		runs: cost.runs,
 		...(cost.sameAs !== undefined && {sameAs: cost.sameAs}),
 		reason: reasonOf(network, status, judged),
-		...(forecast.losses.some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
-		...(forecast.losses.some(({lacksReporters}) => lacksReporters) && {lacksReporters: true}),
+		...marksOf(cost),
 		...(ignoresQuorum(network.cluster) && {isQuorumIgnored: true}),
 		...(isManual && {resumesByHand: true}),
 		...(cause && {cause}),
 	};
 }
+
+const marksOf = ({
+	forecast,
+	losses,
+}: Cost): Pick<Row, 'resetsNodes' | 'lacksReporters' | 'losesLeases'> => ({
+	...(forecast.losses.some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
+	...(forecast.losses.some(({lacksReporters}) => lacksReporters) && {lacksReporters: true}),
+	...(losses.some(({losesLease}) => losesLease) && {losesLeases: true}),
+});
 
 export function cellsOf(
 	network: Network,
@@ -64,7 +72,7 @@ export function cellsOf(
 			.sort((a, b) => lengthOf(b) - lengthOf(a));
 		const [longest] = worst;
 		const clauses = lossClauses(network, worst);
-		const isUnknown = lacksModel(network, aspect, consequence);
+		const isUnknown = lacksModel(network, aspect, worst);
 		const evidence = longest === undefined ? covered.get(aspect) : longest.evidence;
 		return {
 			aspect,
@@ -138,12 +146,14 @@ function originOf(losses: readonly Loss[]): Pick<Cell, 'origin' | 'assumed'> {
 }
 
 /** Whether the design lacks the data to judge an aspect: a guest network for the users, or OSDs for how long writes to Ceph wait. */
-function lacksModel(network: Network, aspect: Aspect, consequence: Consequence): boolean {
+function lacksModel(network: Network, aspect: Aspect, worst: readonly Loss[]): boolean {
+	const consequence = worstOf(worst);
 	if (aspect === 'users') {
 		return consequence === 'unnoticed' && basisOf(network).basis === 'unknown';
 	}
 	const isBrief = consequence === 'unnoticed' || consequence === 'interrupted';
-	return aspect === 'storage' && isBrief && whyNoOsds(network) !== null;
+	const isUntimed = worst.some(({mayLastLonger}) => mayLastLonger);
+	return aspect === 'storage' && isBrief && (isUntimed || whyNoOsds(network) !== null);
 }
 
 function hasAspect({cluster, workload}: Network, aspect: Aspect): boolean {

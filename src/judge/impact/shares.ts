@@ -4,6 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
+import {isRestart} from './consequence.ts';
 import type {Loss, Share, Subjects} from './consequence.types.ts';
 import {dataLostOf} from './loss-text.ts';
 import {isStoppedStandby} from './standby.ts';
@@ -32,7 +33,7 @@ export function sharesOf(
 			names: own.map(({subject}) => subject),
 			consequence: first.consequence,
 			lastsMs: first.lastsMs,
-			...(restarts(first) && {restarts: true}),
+			...(isRestart(first) && {restarts: true}),
 			...dataLostOf([first]),
 			evidence: first.evidence ?? 'static',
 			...(wrong.has(first) && {violates: true}),
@@ -47,10 +48,7 @@ const costsTheSame = (one: Loss, other: Loss): boolean =>
 	one.dataLostMs === other.dataLostMs &&
 	one.dataLostUnbounded === other.dataLostUnbounded &&
 	one.evidence === other.evidence &&
-	restarts(one) === restarts(other);
-
-const restarts = ({aspect, consequence, cause}: Loss): boolean =>
-	aspect === 'guests' && consequence === 'interrupted' && cause !== 'storage-path';
+	isRestart(one) === isRestart(other);
 
 /** A guest without a path to its disk is left out. It never runs, so no failure costs it anything. */
 export const subjectsOf = onceEach((network: Network): Subjects => {

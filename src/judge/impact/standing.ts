@@ -4,7 +4,7 @@
  */
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network, SurvivalDemands} from '../../model/network/network.types.ts';
-import {movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {restartedGuests} from '../../model/network/queries/moved-guests.ts';
 import {losesQuorum, stopsMoreThanGuests} from './consequence.ts';
 import type {Loss, Row} from './consequence.types.ts';
 import {findFailure} from './catalogue/failures.ts';
@@ -69,7 +69,7 @@ function isAllowedWithSwitch(network: Network, row: Row, losses: readonly Loss[]
 		return true;
 	}
 	const others = losses.filter(({byRouter}) => byRouter !== true);
-	const lacksHa = row.demand === 'restart' && movedGuests(network).length === 0;
+	const lacksHa = row.demand === 'restart' && restartedGuests(network).length === 0;
 	return (
 		others.length < losses.length &&
 		!lacksHa &&
@@ -82,7 +82,7 @@ function byDemand(network: Network, row: Row, losses: readonly Loss[]): RiskStat
 	if (row.demand === 'restart') {
 		// Where some guests are HA-managed, leaving the others out was a choice.
 		const isChosen =
-			movedGuests(network).length > 0 &&
+			restartedGuests(network).length > 0 &&
 			row.reason === null &&
 			!row.cells.some(stopsMoreThanGuests);
 		return isChosen ? {state: 'note'} : TO_DECIDE;

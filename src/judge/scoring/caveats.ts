@@ -13,7 +13,14 @@ import {losesQuorum} from '../impact/consequence.ts';
 import type {Cell, Row} from '../impact/consequence.types.ts';
 import {judgedDetours, slowestOf} from './answers/facts.ts';
 import type {LatencyAnswer} from './answers/schema.ts';
-import {type Finding, findingsByFailure, isOpen, type WithFindings} from './findings/read.ts';
+import {
+	DISK_TIMEOUT,
+	type Finding,
+	findingsByFailure,
+	isOpen,
+	type WithFindings,
+} from './findings/read.ts';
+import {timingOutFailures} from './findings/of-disk-timeout.ts';
 import {LINK_GAP} from './findings/of-gaps.ts';
 import {STATES} from './findings/schema.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
@@ -31,6 +38,7 @@ export function withCaveats(
 		...ofWholeCluster(judged),
 		...ofChecks(network, judged, rules),
 		...ofDetours(network, judged),
+		...ofDiskTimeout(network, judged),
 	].toSorted(
 		(a, b) => rankOf(a) - rankOf(b) || Object.keys(b.cells).length - Object.keys(a.cells).length,
 	);
@@ -83,6 +91,14 @@ function ofDetours(network: Network, {answers: {latency}, findings}: Judged): re
 			? {failures: withAlike(network, id), cells: {management}, finding}
 			: [];
 	});
+}
+
+function ofDiskTimeout(network: Network, {findings, consequences}: Judged): readonly Found[] {
+	const finding = findings.find(one => one.id === DISK_TIMEOUT && isOpen(one));
+	const cells = {storage: 'disks may time out'};
+	return finding === undefined
+		? []
+		: [{failures: timingOutFailures(network, consequences), cells, finding}];
 }
 
 /** No row shows that quorum holds if the cluster does not form, or if the design lacks corosync's link. */

@@ -8,9 +8,8 @@ import {RELOCATIONS_MAX} from '../cluster/ha/times.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {Network} from '../network/network.types.ts';
-import {reachableHosts} from '../network/queries/moved-guests.ts';
+import {reachableHosts, restartedGuests} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
-import {leasedDisk} from '../network/queries/leases.ts';
 import {memberIds} from '../network/queries/lookup.ts';
 import {freeMemoryBytes} from './capacity.ts';
 import {cpuFit} from './cpus.ts';
@@ -70,12 +69,7 @@ const indexOf = onceEach((network: Network) => {
 	return {
 		counts,
 		managed: new Map(haGuests(network).map(guest => [guest.name, guest])),
-		// Without a cluster, any host that gets a guest's sanlock lease starts it.
-		leased: new Set(
-			leasedDisk(network.workload)
-				?.guests.filter(({hosts}) => hosts.length > 1)
-				.map(({name}) => name),
-		),
+		leased: new Set(restartedGuests(network).map(({name}) => name)),
 		bySize: services.toSorted(largestFirst),
 		hypervisors: [...new Set(services.map(({server}) => server))],
 	};

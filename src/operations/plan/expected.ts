@@ -134,6 +134,7 @@ function stepsToStart(start: Start): readonly ScenarioStep[] {
 			? [
 					{fault: 'node-maintenance', target: nodeSelector(design, [...maintenance])},
 					{wait: '1min'},
+					{wait: 'settled'},
 				]
 			: []),
 		...(hasHa && isHaDisarmed

@@ -12,6 +12,9 @@ import {type Bracket, bracket, faultId, run} from './shell.ts';
 const HA_ROUNDS_MS = 60_000;
 const HA_ROUNDS = {wait: '1min'};
 
+/** A cluster has not settled while a guest migrates. */
+const MIGRATIONS = {wait: 'settled'};
+
 type Emptying = {
 	readonly node: DeviceId;
 	readonly migrationMs: number;
@@ -51,7 +54,7 @@ export function maintenanceMode(network: Network, {node, migrationMs, cost}: Emp
 				'shut that one down, or migrate it to a node that its HA rules allow.',
 			durationMs,
 			cost,
-			scenario: [{fault: 'node-maintenance', target: `node:${node}`, id}, HA_ROUNDS],
+			scenario: [{fault: 'node-maintenance', target: `node:${node}`, id}, HA_ROUNDS, MIGRATIONS],
 		},
 		{
 			title: `Take ${node} out of ${isPacemaker ? 'standby' : 'maintenance mode'}`,
@@ -61,7 +64,7 @@ export function maintenanceMode(network: Network, {node, migrationMs, cost}: Emp
 				commands: run([node], status),
 			},
 			durationMs,
-			scenario: [{heal: id}, HA_ROUNDS],
+			scenario: [{heal: id}, HA_ROUNDS, MIGRATIONS],
 		},
 	);
 }

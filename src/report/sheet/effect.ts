@@ -39,7 +39,7 @@ export function effectText(rows: readonly Row[], guests: number): string {
 	return outageSentences(cells, guests, null).join(' ') || briefEffect(cells, guests);
 }
 
-/** `pause` is what the other guests do while some restart, if its length is known. */
+/** `pause` is what the other guests do while some stop or restart, if its length is known. */
 function outageSentences(
 	cells: readonly Cell[],
 	guests: number,
@@ -62,6 +62,7 @@ function outageSentences(
 		stopped.length > 0 &&
 			`${capital(guestShare(stopped, guests))} ${oneOrMany(mostOf(stopped), 'is', 'are')} down until someone acts.`,
 		unreached.length > 0 && `${users} cannot reach ${guestShare(unreached, guests, 'any guest')}.`,
+		stopped.length > 0 && pause !== null && `Other guests ${pause}.`,
 		longest !== undefined &&
 			stopped.length + unreached.length === 0 &&
 			interruptionSentence(longest, interrupted, {guests, pause}),

@@ -90,7 +90,9 @@ function lastingEffect(rows: readonly Row[], subject: Subject): string {
 	}
 	const stopped = stoppedText(rows, subject);
 	if (stopped !== null) {
-		return resumesByHand === true ? `${stopped} until started by hand` : stopped + because(worst);
+		const pause = othersPause(rows, subject.guests);
+		const why = resumesByHand === true ? ' until started by hand' : because(worst);
+		return `${stopped}${why}${pause === null ? '' : `; others ${pause}`}`;
 	}
 	if (subject.aspect === 'guests' && cellsOf(rows, 'storage').some(isDown)) {
 		return 'keep running, but storage stops';
@@ -107,6 +109,9 @@ function because(row: Row | undefined): string {
 
 function causeWords(row: Row): string | undefined {
 	const {cause, lacksReporters} = row;
+	if (row.losesLeases === true) {
+		return 'sanlock’s leases expire';
+	}
 	if (cause === 'copies' && lacksReporters === true) {
 		return 'OSDs not marked down';
 	}
@@ -192,7 +197,8 @@ function passingEffect(rows: readonly Row[], {aspect, guests}: Subject): string 
 	);
 	const [keep, pausing] = aspect === 'guests' ? ['keep running', 'pause'] : ['stays up', 'pauses'];
 	if (pauseMs >= 1000) {
-		return `${pausing} for up to ${roughTime(pauseMs)}`;
+		const isUntimed = pauses.some(cell => cell.aspect === 'storage' && cell.unknown === true);
+		return `${pausing} for ${isUntimed ? 'an unknown time' : `up to ${roughTime(pauseMs)}`}`;
 	}
 	return pauses.some(mayPause) ? `${keep}, but may pause` : keep;
 }

@@ -36,7 +36,7 @@ test('a replacement timeout that outlasts the watchdog costs the server', t => {
 	t.is(judgeWith('initiator: libiscsi').status, 'pass');
 });
 
-test('twice Gluster’s ping timeout has to end before the watchdog fires', t => {
+test('twice Gluster’s ping timeout has to end before the leases expire, which is before the watchdog fires', t => {
 	const judgeWith = (seconds: number) => {
 		const text = glusterLeasesDesign(true)
 			.replace('ping-timeout: 2', `ping-timeout: ${seconds}`)
@@ -44,8 +44,9 @@ test('twice Gluster’s ping timeout has to end before the watchdog fires', t =>
 		return outcome('hung-storage-vs-watchdog', loadNetwork(text, 'test.yaml'));
 	};
 	t.like(judgeWith(55), {status: 'fail', values: {letsGoMs: 110_000, resetMs: 110_000}});
-	t.regex(judgeWith(55).remedy ?? '', /at most 54 s/);
-	t.is(judgeWith(54).status, 'pass');
+	t.regex(judgeWith(55).remedy ?? '', /at most 14 s/);
+	t.like(judgeWith(31), {status: 'fail', values: {pauseMs: 62_000, leaseMs: 60_000}});
+	t.is(judgeWith(29).status, 'pass');
 });
 
 test('leases without a watchdog are no protection', t => {

@@ -154,12 +154,18 @@ test('under a no, the step expects the loss of quorum, and names no reset that i
 });
 
 // 78: another node's guests hang already. 192: its own do. 212: it has a brick of Gluster. 107: it has two paths to a store.
-// 20001: its brick would stall the others for the ping-timeout. 30009: the same, while the first network is down.
-for (const seed of [78, 107, 192, 212, 20_001, 30_009]) {
+// 20001: its brick would stall the others for the ping-timeout.
+for (const seed of [78, 107, 192, 212, 20_001]) {
 	test(`the simulator does not contradict the answer to drawn stop ${seed}`, async t => {
 		t.not((await trialOf(seed)).outcome, 'contradicted');
 	});
 }
+
+test('a node with guests may not stop while their migration has no path', async t => {
+	const {outcome, reason} = await trialOf(30_009);
+	t.is(outcome, 'not-yes');
+	t.regex(reason, /has no path to migrate.*back first/);
+});
 
 test('a change gets no yes while the QDevice cannot vote', async t => {
 	const {outcome, reason} = await trialOf(20_038, 'change');

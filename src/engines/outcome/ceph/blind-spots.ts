@@ -12,10 +12,10 @@ import {OSD_STALL_MS_MAX} from '../../../model/workload/storage/ceph.ts';
 import {devicesOf, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {RunState} from '../../interface/effective.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
-import {inOrder, runTimeline} from '../../interface/timeline.ts';
+import {inOrder, runTimeline, type Span} from '../../interface/timeline.ts';
 import {guestHosts} from '../expectations/claims.ts';
 import {followSituation, type Situation} from '../situation.ts';
-import {type Broken, cephPaths} from './paths.ts';
+import {type Broken, cephPaths} from '../tcp-paths.ts';
 
 export type BlindSpot = {
 	/**
@@ -43,6 +43,11 @@ const FIRST_RETRANSMIT_MS = 1000;
 
 export const blindSpots = (network: Network, run: ScenarioRun): readonly BlindSpot[] =>
 	memoized(network)(run);
+
+/** Whether Ceph lost OSDs that no engine ran. The pause that the run shows is then only that of the monitors. */
+export const hasUnseenPause = (network: Network, run: ScenarioRun, {toMs}: Span): boolean =>
+	cephPool(network) === null &&
+	blindSpots(network, run).some(({kind, fromMs}) => kind === 'osds' && fromMs < toMs);
 
 const memoized = onceEach((network: Network) =>
 	onceEach((run: ScenarioRun): readonly BlindSpot[] => {

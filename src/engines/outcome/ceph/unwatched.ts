@@ -15,7 +15,7 @@ import {usersAsBuilt} from '../../../model/workload/storage-gaps.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import {devicesOf, guestsOn} from '../../../model/workload/storage/kind.ts';
 import type {StoreView} from '../../interface/workload-state.ts';
-import {type Broken, cephPaths} from './paths.ts';
+import {type Broken, cephPaths} from '../tcp-paths.ts';
 
 type CephUsers = {
 	/** The servers that can use Ceph if every remaining path is found. */

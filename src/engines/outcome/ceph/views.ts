@@ -4,9 +4,9 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {CEPH_POOL} from '../../../model/network/queries/ceph-pool.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import {effectiveDaemon} from '../../interface/effective.ts';
-import type {GuestsByHand} from '../../interface/guests-by-hand.ts';
+import type {GuestsByHand} from '../guests-by-hand.ts';
 import {type StoreView, usableStores, type WorkloadState} from '../../interface/workload-state.ts';
-import type {Broken} from './paths.ts';
+import type {Broken} from '../tcp-paths.ts';
 import {cephClients, cephUsers, monitorsInQuorum} from './unwatched.ts';
 
 type Views = ReadonlyMap<DeviceId, StoreView>;

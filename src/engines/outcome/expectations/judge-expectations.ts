@@ -12,6 +12,7 @@ import {claimWords, isCounted, isMomentary, type MomentaryClaim} from './claims.
 import {withComingRebuild} from '../doubts/coming-rebuild.ts';
 import {unlessCephFlaps} from '../doubts/flapping-ceph.ts';
 import {unlessStorageIsImpaired} from '../doubts/impaired-storage.ts';
+import {unlessMigrationIsUnproven} from '../doubts/migrations.ts';
 import {commandAnswer, unlessCommandIsMissing} from './command-answer.ts';
 import {limitAnswer} from './limit-answers.ts';
 import {isMeasured, timelyAnswer} from './measured-answers.ts';
@@ -44,6 +45,7 @@ const RESERVATIONS = [
 	unlessServerQuorumIsLost,
 	unlessStallIsTooShort,
 	unlessRetransmitting,
+	unlessMigrationIsUnproven,
 	withUnpartedStores,
 	withComingRebuild,
 ];

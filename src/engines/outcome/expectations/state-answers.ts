@@ -18,6 +18,7 @@ import {
 	waitBehindState,
 } from '../doubts/faster-times.ts';
 import {unlessBootIsLeftOut} from '../doubts/guest-boot.ts';
+import {migrationsOf} from '../migrations.ts';
 import {HARM_MS} from '../thresholds.ts';
 import {firstLoss} from './first-loss.ts';
 import {keptAnswer} from './kept-answer.ts';
@@ -131,7 +132,22 @@ const AT_ONCE_MS = 1;
 /** How long after the last change a claim held, if it came true at this time. */
 function tookMs(state: State, toMs: number): number {
 	const ms = readyMs(state, {fromMs: firstFaultMs(state.events), toMs}) - state.mark.sinceMs;
-	return ms < AT_ONCE_MS ? 0 : ms;
+	return (ms < AT_ONCE_MS ? 0 : ms) + migrationByHandMs(state);
+}
+
+/** The time of the migration by hand that the last change made, if the claim is about that guest's place. */
+function migrationByHandMs({network, run, claim, mark}: State): number {
+	if ((claim.kind !== 'service' && claim.kind !== 'users') || typeof claim.at === 'string') {
+		return 0;
+	}
+	const migration = migrationsOf(network, run).find(
+		({guest, to, fromMs}) =>
+			guest.name === claim.name &&
+			claim.at.includes(to) &&
+			mark.sinceMs <= fromMs &&
+			fromMs <= mark.atMs,
+	);
+	return migration?.uncountedMs ?? 0;
 }
 
 /** Returns the end of the span, or of the stated boot of a guest that stopped in it. */

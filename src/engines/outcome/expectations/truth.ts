@@ -143,7 +143,7 @@ function mayChange(claim: MomentaryClaim, event: HistoryEvent): boolean {
 	if (claim.kind === 'quorate') {
 		return true;
 	}
-	return event.kind === 'holder' && event.of.startsWith('service:')
+	return event.kind === 'holder' && /^(service|migration):/.test(event.of)
 		? event.of === `service:${claim.name}`
 		: concernsGuests(event);
 }

@@ -15,6 +15,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
+import {timeMs} from '../../../model/network/times.ts';
 import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
 import {type Stay, staysByHand, withoutPlannedStops} from './planned-outages.ts';
 import {bootsOf, withStops} from './restarts.ts';
@@ -33,6 +34,8 @@ export type GuestInRun = Subject & {
 	readonly guest: Guest;
 	/** Whether the HA manager moves the guest, and the history records its node. */
 	readonly isManaged: boolean;
+	/** Whether it runs where its sanlock lease is held instead. */
+	readonly isLeased?: true;
 	/** The outages after which the guest started on another node. */
 	readonly failovers: readonly Span[];
 	/** The spans in which the guest ran on a node that could not use its storage. */
@@ -85,6 +88,10 @@ export function downSpans(network: Network, run: ScenarioRun, guest: GuestInRun)
 
 export const hasStoppedIn = ({away}: GuestInRun, span: Span): boolean =>
 	clip(away, span).length > 0;
+
+/** The stated boot time that comes on top of an outage, unless the guest only hung. */
+export const bootAfterMs = (network: Network, guest: GuestInRun, outage: Span): number =>
+	hasStoppedIn(guest, outage) ? timeMs(network, 'guest-boot') : 0;
 
 /** Returns the longest of these outages within a window, and whether one lasts to its end. */
 export function outageWithin(spans: readonly Span[], within: Span) {
@@ -191,7 +198,7 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		if (leased.has(name) && !moved.has(guest) && stays === undefined) {
 			const leases = heldSpans(run, 'lease', name);
 			const [away, hung] = [union(leases.filter(isAway)), whileHeld(leases, blockedOn)];
-			return {name, guest, isManaged: false, away, failovers: [], twice, hung};
+			return {name, guest, isManaged: false, isLeased: true, away, failovers: [], twice, hung};
 		}
 		if (spans === undefined) {
 			const during = (spansAt: typeof offAt) =>

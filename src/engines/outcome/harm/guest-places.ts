@@ -4,7 +4,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {needsQuorumToStart} from '../../../model/workload/guest-machines.ts';
-import type {GuestsByHand} from '../../interface/guests-by-hand.ts';
+import type {GuestsByHand} from '../guests-by-hand.ts';
 import type {Happening} from '../../interface/history.types.ts';
 import type {WorkloadState} from '../../interface/workload-state.ts';
 

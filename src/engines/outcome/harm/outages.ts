@@ -5,50 +5,89 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import type {Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {clip} from '../../interface/spans.ts';
-import {downSpans, downtimeOf, outageWithin} from './downtime.ts';
+import {clip, lengthOf} from '../../interface/spans.ts';
+import {bootAfterMs, downSpans, downtimeOf, type GuestInRun, outageWithin} from './downtime.ts';
 import {guestsText} from '../words.ts';
 import {HARM_MS} from '../thresholds.ts';
+import {hasUnseenPause} from '../ceph/blind-spots.ts';
+import {memoryShortagesAt} from './memory.ts';
+import {readOnlyGuests} from './read-only.ts';
 
-type Outage = ReturnType<typeof outageWithin> & {readonly name: string};
+type Named = {readonly name: string};
+type Outage = ReturnType<typeof outageWithin> & Named;
 
 /**
  * Returns a short phrase each for what ran twice, what was down when the steps had ended, what had come back by then,
  * and what only stalled.
  */
 export function outagesOf(network: Network, run: ScenarioRun, steps: Span): readonly string[] {
-	const {guests, addresses, stores} = downtimeOf(network, run);
-	const noticed = (name: string, spans: readonly Span[]): readonly Outage[] => {
-		const outage = outageWithin(spans, steps);
-		return outage.longestMs < HARM_MS.outage ? [] : [{name, ...outage}];
-	};
-	const stopped = [
-		...guests.flatMap(guest => noticed(guest.name, downSpans(network, run, guest))),
-		...addresses.flatMap(({name, away}) => noticed(name, away)),
-	];
-	const stoppedNames = new Set(stopped.map(({name}) => name));
-	const stalled = [
-		...stores.flatMap(({name, away}) => noticed(name, away)),
-		...guests.flatMap(({name, hung}) => (stoppedNames.has(name) ? [] : noticed(name, hung))),
-	];
+	const {guests, addresses} = downtimeOf(network, run);
 	const guestNames = new Set(guests.map(({name}) => name));
-	const who = (subjects: readonly {readonly name: string}[]): string => {
+	const phrase = (subjects: readonly Named[], what: () => string): readonly string[] => {
 		const names = subjects.map(({name}) => name);
 		const own = names.filter(name => guestNames.has(name));
 		const others = names.filter(name => !guestNames.has(name));
-		return joined([...others, ...(own.length > 3 ? [guestsText(network, own)] : own)]);
+		const who = [...others, ...(own.length > 3 ? [guestsText(network, own)] : own)];
+		return who.length === 0 ? [] : [`${joined(who)} ${what()}`];
 	};
+	const {stopped, stalled, readOnly, untimed} = sortedOutages(network, run, steps);
 	const twice = [...guests, ...addresses].filter(subject => clip(subject.twice, steps).length > 0);
 	const down = [...stalled, ...stopped].filter(({isOpen}) => isOpen);
 	const back = stopped.filter(({isOpen}) => !isOpen);
 	const resumed = stalled.filter(({isOpen}) => !isOpen);
+	const backWords = (): string => {
+		const [shortage] = memoryShortagesAt(network, run, steps.toMs);
+		return shortage === undefined
+			? `back after ${lengthText(back)}`
+			: `placed after ${lengthText(back)}, but ${shortage.text}`;
+	};
 	return [
-		...(twice.length === 0 ? [] : [`${who(twice)} on several servers at once`]),
+		...phrase(twice, () => 'on several servers at once'),
 		...peakWords(network, run, steps),
-		...(down.length === 0 ? [] : [`${who(down)} ${untilWords(run)}`]),
-		...(back.length === 0 ? [] : [`${who(back)} back after ${lengthText(back)}`]),
-		...(resumed.length === 0 ? [] : [`${who(resumed)} stalled for ${lengthText(resumed)}`]),
+		...phrase(readOnly, () => 'down with failed writes until restarted'),
+		...phrase(down, () => untilWords(run)),
+		...phrase(back, backWords),
+		...phrase(resumed, () => `stalled for ${lengthText(resumed)}`),
+		...phrase(untimed, () => 'stalled for an unknown time'),
 	];
+}
+
+/** Puts each subject that the steps harmed into one group. */
+function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
+	const {guests: all, addresses, stores} = downtimeOf(network, run);
+	const failed = readOnlyGuests(network, run, steps.toMs);
+	const guests = all.filter(({name}) => !failed.has(name));
+	const noticed = (name: string, spans: readonly Span[]): readonly Outage[] => {
+		const outage = outageWithin(spans, steps);
+		return outage.longestMs < HARM_MS.outage ? [] : [{name, ...outage}];
+	};
+	const withBoot = (guest: GuestInRun): readonly Outage[] => {
+		const spans = clip(downSpans(network, run, guest), steps);
+		return noticed(guest.name, spans).map(outage => ({
+			...outage,
+			longestMs: maxOf(spans.map(span => lengthOf(span) + bootAfterMs(network, guest, span))),
+		}));
+	};
+	const stopped = [
+		...guests.flatMap(withBoot),
+		...addresses.flatMap(({name, away}) => noticed(name, away)),
+	];
+	const stoppedNames = new Set(stopped.map(({name}) => name));
+	const running = guests.filter(({name}) => !stoppedNames.has(name));
+	const stalled = [
+		...stores.flatMap(({name, away}) => noticed(name, away)),
+		...running.flatMap(({name, hung}) => noticed(name, hung)),
+	];
+	const onCeph: readonly Named[] = hasUnseenPause(network, run, steps)
+		? [{name: 'ceph'}, ...running.filter(({guest}) => guest.storage === 'ceph')]
+		: [];
+	const untimed = onCeph.filter(({name}) => !stalled.some(one => one.isOpen && one.name === name));
+	return {
+		stopped,
+		stalled: stalled.filter(({name}) => !untimed.some(one => one.name === name)),
+		readOnly: all.filter(({name}) => failed.has(name)),
+		untimed,
+	};
 }
 
 /** Says how many guests were down at once, if only some of them were back by the end. */

@@ -1,10 +1,6 @@
 /** Tracks guests that an admin shut down or migrated. A planned stop is not an outage. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {
-	followGuestsByHand,
-	type GuestsByHand,
-	isAboutGuests,
-} from '../../interface/guests-by-hand.ts';
+import {followGuestsByHand, type GuestsByHand, isAboutGuests} from '../guests-by-hand.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inOrder, type Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';

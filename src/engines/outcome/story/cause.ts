@@ -6,7 +6,11 @@ import type {ScenarioRun} from '../../interface/run.types.ts';
 import {inOrder, runTimeline} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
-import {movedGuests, resetterOf} from '../../../model/network/queries/moved-guests.ts';
+import {
+	movedGuests,
+	resetterOf,
+	restartedGuests,
+} from '../../../model/network/queries/moved-guests.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {runningGuest} from '../expectations/claims.ts';
 import {configTroubles, troubleWords} from '../expectations/config-answers.ts';
@@ -15,6 +19,7 @@ import {brokenWords} from '../faults/fault-words.ts';
 import {type Situation, situationAfter} from '../situation.ts';
 import {guestsText, named, nodesText} from '../words.ts';
 import {resetNodes} from '../harm/incidents.ts';
+import {migratingGuest, migratingGuests, NO_MIGRATION_PATH} from '../../interface/migrations.ts';
 
 /** What went wrong, and when. */
 export type Symptom = {
@@ -35,7 +40,17 @@ type Rule = (scene: Scene) => string | null;
 
 /** The rules that can explain each kind of symptom, in the order in which they are tried. */
 const RULES: Readonly<Record<Symptom['about'], readonly Rule[]>> = {
-	guests: [noQuorum, cephCopies, disarmed, notMoved, fencedFirst, wasReset, storeBlocked],
+	guests: [
+		noQuorum,
+		cephCopies,
+		disarmed,
+		notMigrated,
+		notMoved,
+		fencedFirst,
+		wasReset,
+		storeBlocked,
+		stillMigrating,
+	],
 	users: [cutOff, noQuorum, cephCopies, notMoved, fencedFirst, wasReset, storeBlocked],
 	storage: [cephCopies, storeBlocked],
 	quorum: [noQuorum, wasReset, notNoticed],
@@ -147,7 +162,7 @@ function blockedStores({workload, idle}: Situation): readonly string[] {
 }
 
 function notMoved({network, situation: {idle, byHand}, guest}: Scene): string | null {
-	const moved = new Set(movedGuests(network));
+	const moved = new Set(restartedGuests(network));
 	const names = network.workload.services
 		.filter(other => !moved.has(other) && !byHand.stopped.has(other.name))
 		.filter(({name, server}) => idle.has(byHand.hosts.get(name) ?? server))
@@ -155,6 +170,40 @@ function notMoved({network, situation: {idle, byHand}, guest}: Scene): string | 
 	return names.length === 0 || (guest !== undefined && !names.includes(guest))
 		? null
 		: `No other node restarts ${guestsText(network, names)}, which ${oneOrMany(names, 'is', 'are')} not highly available`;
+}
+
+function notMigrated({before, situation}: Scene): string | null {
+	const failed =
+		situation.byHand.moves?.find(({reach}) => reach === 'no') ?? lastWithoutPath(before);
+	return failed === undefined
+		? null
+		: `A migration from ${failed.from} to ${failed.to} found no path`;
+}
+
+/** The last migration of the HA manager that could not connect, unless its node has migrated a guest since. */
+function lastWithoutPath(events: readonly HistoryEvent[]) {
+	const note = events
+		.filter(event => event.kind === 'note')
+		.findLast(({topic}) => topic === NO_MIGRATION_PATH);
+	if (note === undefined) {
+		return undefined;
+	}
+	const [from, to] = [String(note.values['from']), String(note.values['to'])];
+	const hasMigratedSince = events.some(
+		event =>
+			event.seq > note.seq &&
+			event.kind === 'holder' &&
+			event.node === from &&
+			migratingGuest(event.of) !== null,
+	);
+	return hasMigratedSince ? undefined : {from, to};
+}
+
+function stillMigrating({network, situation, guest}: Scene): string | null {
+	const names = migratingGuests(situation.workload).filter(name => (guest ?? name) === name);
+	return names.length === 0
+		? null
+		: `The migration of ${guestsText(network, names)} was still copying memory`;
 }
 
 function disarmed({network, situation: {broken, workload, byHand}}: Scene): string | null {

@@ -1,5 +1,7 @@
 /** What a run's timeline says about storage, virtual IPs, guests and their users. */
+import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {timeMs} from '../../../model/network/times.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {clip, complement, lengthOf, union} from '../../interface/spans.ts';
@@ -21,6 +23,9 @@ export function workloadChanges(
 	const {guests, stores, addresses} = downtimeOf(network, run);
 	const isAsked = (kind: FailedClaim['asked']['kind']): boolean =>
 		failed.some(({asked}) => asked.kind === kind);
+	const bootMs = timeMs(network, 'guest-boot');
+	const started =
+		bootMs === 0 ? 'running again' : `started, with ${formatDurationMs(bootMs)} of boot to come`;
 	return [
 		...stores.flatMap(storeChanges),
 		...addresses.flatMap(({name, away, twice}) => [
@@ -38,7 +43,7 @@ export function workloadChanges(
 				...edges(subject, stalls, ['waiting for storage', 'running again']).filter(
 					({atMs}) => !stops.some(({fromMs}) => fromMs === atMs),
 				),
-				...edges(subject, stops, ['stopped', 'running again']),
+				...edges(subject, stops, ['stopped', started]),
 				...edges(subject, guest.twice, ['running twice', 'no longer running twice']),
 			];
 		}),

@@ -137,7 +137,10 @@ async function runWait(
 		}
 		return;
 	}
-	await lab.waitForWhole(allMs - brokenMs + (limitMs === null ? lab.timersLeftMs() : 0));
+	await lab.waitForWhole(
+		allMs - brokenMs + (limitMs === null ? lab.timersLeftMs() : 0),
+		limitMs !== null,
+	);
 	// This gives the recovery an earlier timestamp than the end of the steps.
 	await lab.pass(1);
 }

@@ -28,17 +28,11 @@ import {createTimers} from '../hosts/timers.ts';
 import {activeEffects, after, type World} from '../world.ts';
 import {limitShutdown} from './blocked-shutdown.ts';
 import type {Ha} from './ha.types.ts';
+import {migrateService} from './migrations.ts';
 import {createPmxcfs, type Pmxcfs} from './pmxcfs.ts';
 import {runRounds} from './rounds.ts';
 import {resetHost} from '../hosts/reset.ts';
-import {
-	isRunning,
-	losePowerOf,
-	migrateService,
-	startService,
-	stoppedServices,
-	stopService,
-} from './services.ts';
+import {isRunning, losePowerOf, startService, stoppedServices, stopService} from './services.ts';
 
 export type HaContext = {
 	readonly cluster: Cluster;
@@ -101,6 +95,7 @@ export function startHa(world: World, host: Host, context: HaContext): void {
 		},
 	};
 	noteBoot(world, host, ha);
+	ha.isQuorate.set(own, () => corosync()?.quorum.quorate === true);
 	host.endGuests = () => losePowerOf(world, ha, own);
 	daemonStarted(world, host, {name: 'pve-ha-manager', daemon});
 	const lead = () => (yieldsFirstElection(world, node) ? LOCK_RETRY_MS : managerRound(manager));
@@ -239,10 +234,7 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		stop: guest => {
 			stopService(world, {ha, guest, on});
 		},
-		migrate: (guest, to) => {
-			const target = world.hosts.get(deviceId(to));
-			return target !== undefined && migrateService(world, {ha, guest, on}, target);
-		},
+		migrate: (guest, to) => migrateService(world, {ha, guest, on}, deviceId(to)),
 		feedWatchdog: client => {
 			if (client === 'agent' && !watchdog.fedMs.has('agent')) {
 				tellArmed(true);

@@ -5,6 +5,7 @@ import type {Watchdog} from '../../../model/cluster/ha/watchdog.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
+import type {Move} from '../../../model/workload/traffic/networks.ts';
 
 export type Ha = {
 	/** The HA guests in the form that the managers use, with names only. */
@@ -25,8 +26,26 @@ export type Ha = {
 	readonly joined: Set<string>;
 	/** Virtual machines and containers live on when their manager dies. */
 	readonly running: Map<DeviceId, Set<string>>;
+	/** Asks the corosync of each node whose manager has started. */
+	readonly isQuorate: Map<DeviceId, () => boolean>;
+	readonly migrations: {
+		/** Those that run or wait for a worker, in their order, and those whose result no LRM has asked for yet. */
+		readonly byGuest: Map<string, Migration>;
+		/** The pairs of nodes between which the last attempt found no path. The history notes only the first. */
+		readonly withoutPath: Set<string>;
+		isTicking: boolean;
+	};
 	/** Those that would reset their machine; for whoever wants to see them count down. */
 	readonly watchdogs: Map<DeviceId, Watchdog>;
 	/** Called before a machine loses or gets its power in the middle of a run. */
 	readonly beforePowerChanges: () => void;
+};
+
+export type Migration = Move & {
+	/** The sum of both nodes' power losses at its start. Another one ends it. */
+	readonly powerCycles: number;
+	leftBytes: number;
+	/** For how long its path has been down. */
+	stalledMs: number;
+	hasSucceeded: boolean | null;
 };

@@ -4,7 +4,6 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {stoppedGuests} from '../../interface/guests-by-hand.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {movedGuests, reachableHosts} from '../../../model/network/queries/moved-guests.ts';
-import type {Host} from '../hosts/host.ts';
 import {activeEffects, type World} from '../world.ts';
 import {haGuests, startObstacle, unmanagedLoad} from '../../../model/workload/ha-rules.ts';
 import type {Ha} from './ha.types.ts';
@@ -26,12 +25,14 @@ export function createHa(network: Network, beforePowerChanges: () => void): Ha |
 				dropped: new WeakSet(),
 				joined: new Set(),
 				running: new Map(),
+				isQuorate: new Map(),
+				migrations: {byGuest: new Map(), withoutPath: new Set(), isTicking: false},
 				watchdogs: new Map(),
 				beforePowerChanges,
 			};
 }
 
-type Place = {readonly ha: Ha; readonly guest: string; readonly on: DeviceId};
+export type Place = {readonly ha: Ha; readonly guest: string; readonly on: DeviceId};
 
 export function isRunning({ha, guest, on}: Place): boolean {
 	return ha.running.get(on)?.has(guest) === true;
@@ -61,29 +62,29 @@ export function stopService(world: World, place: Place): void {
 	say(world, place, false);
 }
 
-/**
- * Migrates a guest and returns whether that worked. A VM moves live, and a container restarts. A guest stays if its
- * disk is missing at one end or it already runs on the target.
- */
-export function migrateService(world: World, place: Place, to: Host): boolean {
-	const there: Place = {...place, on: to.server.id};
+/** A guest stays if its disk is missing at one end, or it already runs on the target. */
+export function canMigrate(world: World, place: Place, to: DeviceId): boolean {
+	const there: Place = {...place, on: to};
 	const designed = place.ha.designed.get(place.guest);
-	if (designed === undefined || !to.device.powered || isRunning(there)) {
+	if (designed === undefined || world.hosts.get(to)?.device.powered !== true || isRunning(there)) {
 		return false;
 	}
 	const hosts = reachableHosts(designed);
 	const isDiskLeftBehind = designed.storage === 'local' && !hosts.includes(place.on);
 	// A live migration starts the virtual machine on its target.
-	const isLive = designed.kind === 'vm' && isRunning(place);
-	const cannotStart = isLive && !canStart(world, there);
-	if (!hosts.includes(there.on) || isDiskLeftBehind || cannotStart) {
-		return false;
-	}
-	say(world, {...place, ...(!isLive && {movesTo: there.on})}, false);
+	return hosts.includes(to) && !isDiskLeftBehind && (!movesLive(place) || canStart(world, there));
+}
+
+export const movesLive = (place: Place): boolean =>
+	place.ha.designed.get(place.guest)?.kind === 'vm' && isRunning(place);
+
+/** Ends a migration. A VM goes on at its target, and a container stops until the manager starts it there. */
+export function handOver(world: World, place: Place, to: DeviceId): void {
+	const isLive = movesLive(place);
+	say(world, {...place, ...(!isLive && {movesTo: to})}, false);
 	if (isLive) {
-		say(world, there, true);
+		say(world, {...place, on: to}, true);
 	}
-	return true;
 }
 
 /** Stops all guests of a host that has lost power. */

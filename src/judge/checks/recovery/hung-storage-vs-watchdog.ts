@@ -1,16 +1,25 @@
 import {SESSION_TIMING} from '../../../model/cluster/iscsi/timing.ts';
 import {
+	hostDeadMs,
 	renewalFailMs,
-	renewalMs,
+	toleratedPauseMs,
 	WATCHDOG_MS,
 	WATCHDOG_TEST_MS,
 } from '../../../model/cluster/sanlock/timing.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {leasedDisk} from '../../../model/network/queries/leases.ts';
+import {type LeasedDisk, leasedDisk} from '../../../model/network/queries/leases.ts';
 import type {GlusterVolume, SharedDisk} from '../../../model/network/workload.types.ts';
-import {pingTimeoutSecondsBelow, stallMsMax} from '../../../model/workload/storage/gluster.ts';
+import {stallMsMax} from '../../../model/workload/storage/gluster.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {
+	shorterPingTimeout,
+	shortestDiskTimeoutMs,
+	type StoragePause,
+	storagePauses,
+} from '../../../model/workload/storage-pauses.ts';
+import {pausingFailures} from '../_caveats.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
@@ -21,8 +30,12 @@ const TEXT = {
 		`I/O to ${disk} waits forever once no path is left (\`${setting}\`), and no signal ends a process meanwhile: the watchdog resets the node.`,
 	retry: 'Set `no_path_retry` to `fail` or to a few checks.',
 	nvme: 'Set `ctrl_loss_tmo` to a few times the reconnect delay of 10 s.',
-	pingTimeout: (volume: string, seconds: number) =>
-		`Set \`network.ping-timeout\` of the volume ${volume} to at most ${seconds} s. A client waits for up to twice that.`,
+	expires: 'Leases can expire while storage pauses',
+	kills: ({cause, pauseMs}: StoragePause, leaseMs: number) =>
+		`${cause} ${formatDurationMs(pauseMs)}. ` +
+		`sanlock’s leases can expire after ${formatDurationMs(leaseMs)} of that, and it then kills the guests of healthy hosts.`,
+	ioTimeout: (seconds: number) =>
+		`sanlock’s \`io_timeout\` to ${seconds} s. The guests of a dead host can then start elsewhere only after ${formatDurationMs(hostDeadMs(1000 * seconds))}.`,
 	late: 'Until then hung processes cannot be killed, and the node is reset',
 	remedy: (limitMs: number) =>
 		`Set \`node.session.timeo.replacement_timeout\` below ${formatDurationMs(limitMs)} (5 to 15 s with multipath).`,
@@ -38,35 +51,81 @@ export const hungStorageVsWatchdog: Check = {
 	source:
 		'open-iscsi, README 8.1.3: ' +
 		'requests wait for node.session.timeo.replacement_timeout, and no signal ends a process meanwhile. ' +
-		'sanlock, src/timeouts.h: the watchdog fires 50 to 60 s after the lease has run out.',
+		'sanlock, src/timeouts.h: guests are killed when the lease has run out, and the watchdog fires 50 to 60 s later.',
 	gate: false,
 	judge({network}) {
 		const leased = leasedDisk(network.workload);
-		if (leased?.watchdog !== true || leased.guests.length === 0) {
+		if (leased === null || leased.guests.length === 0) {
 			return notApplicable(TEXT.noLeases);
 		}
-		const resetMs = resetAfterMs(leased.ioTimeoutMs);
-		return leased.disk === null ? onGluster(leased.volume, resetMs) : onDisk(leased.disk, resetMs);
+		const ofWatchdog = leased.watchdog ? againstWatchdog(leased) : notApplicable(TEXT.noLeases);
+		const pause = pauseBeyondLeases(network);
+		return pause === undefined ? ofWatchdog : leasesExpire(network, {leased, pause}, ofWatchdog);
+	},
+	caveats(network) {
+		const pause = pauseBeyondLeases(network);
+		return pause === undefined
+			? []
+			: [{failures: pausingFailures(network, pause), cells: {storage: 'sanlock may kill all'}}];
 	},
 };
+
+/** The longest pause of the storage beneath the leases, if they may not outlast it. */
+export function pauseBeyondLeases(network: Network): StoragePause | undefined {
+	const leased = leasedDisk(network.workload);
+	return leased === null || leased.guests.length === 0
+		? undefined
+		: storagePauses(network).find(
+				({store, pauseMs}) =>
+					store === leased.store && pauseMs > toleratedPauseMs(leased.ioTimeoutMs),
+			);
+}
+
+function leasesExpire(
+	network: Network,
+	{leased, pause}: {readonly leased: LeasedDisk; readonly pause: StoragePause},
+	ofWatchdog: CheckOutcome,
+): CheckOutcome {
+	const {pauseMs, volume} = pause;
+	const leaseMs = toleratedPauseMs(leased.ioTimeoutMs);
+	const longer = TEXT.ioTimeout(Math.floor(pauseMs / toleratedPauseMs(1000)) + 1);
+	const alsoResets = ofWatchdog.status === 'fail';
+	const remedy =
+		volume === null
+			? `Raise ${longer}${alsoResets ? ` ${ofWatchdog.remedy ?? ''}` : ''}`
+			: `${shorterPingTimeout(volume, Math.min(leaseMs, shortestDiskTimeoutMs(network)))} Or raise ${longer}`;
+	const reason = TEXT.kills(pause, leaseMs) + (alsoResets ? ` ${ofWatchdog.reason}` : '');
+	const values = {...ofWatchdog.values, pauseMs, leaseMs};
+	// A pause that not even a fresh lease outlasts needs no bad luck.
+	const gate =
+		pauseMs > renewalFailMs(leased.ioTimeoutMs) &&
+		network.requirements.survival.survive.component !== 'accept';
+	return {...failed('static', {reason, remedy}, values), title: TEXT.expires, gate};
+}
+
+function againstWatchdog(leased: LeasedDisk): CheckOutcome {
+	const resetMs = resetAfterMs(leased.ioTimeoutMs);
+	return leased.disk === null ? onGluster(leased.volume, resetMs) : onDisk(leased.disk, resetMs);
+}
 
 function iscsiRemedy(noPathWaitMs: number, limitMs: number): string {
 	return noPathWaitMs > 0 ? TEXT.retry : TEXT.remedy(limitMs);
 }
 
 /**
- * Returns the shortest time from hung storage to a watchdog reset. The last renewal may be a whole renewal interval old, and
- * the last keepalive may come one test interval before the lease fails.
+ * Returns the shortest time from hung storage to a watchdog reset. The last keepalive
+ * may come one test interval before the lease fails.
  */
 const resetAfterMs = (ioTimeoutMs: number): number =>
-	renewalFailMs(ioTimeoutMs) - renewalMs(ioTimeoutMs) + WATCHDOG_MS - WATCHDOG_TEST_MS;
+	toleratedPauseMs(ioTimeoutMs) + WATCHDOG_MS - WATCHDOG_TEST_MS;
 
 /** Judges a Gluster volume, whose clients fail their requests to a silent brick after up to twice `network.ping-timeout`. */
-function onGluster({name, pingTimeoutMs}: GlusterVolume, resetMs: number): CheckOutcome {
+function onGluster(volume: GlusterVolume, resetMs: number): CheckOutcome {
+	const {name, pingTimeoutMs} = volume;
 	const letsGoMs = stallMsMax(pingTimeoutMs);
 	const values = {letsGoMs, resetMs};
 	const figures = TEXT.figures(name, letsGoMs, resetMs);
-	const remedy = TEXT.pingTimeout(name, pingTimeoutSecondsBelow(resetMs));
+	const remedy = shorterPingTimeout(volume, resetMs);
 	return letsGoMs < resetMs
 		? passed('static', `${figures}.`, values)
 		: failed('static', {reason: `${figures}. ${TEXT.late}.`, remedy}, values);

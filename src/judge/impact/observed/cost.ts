@@ -12,11 +12,16 @@ import {
 } from '../../../engines/outcome/harm/downtime.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
+import {expiredLeases} from './leases.ts';
 import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, toldUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {FloatingAddress} from '../../../model/network/workload.types.ts';
-import {movedGuests, resetterOf} from '../../../model/network/queries/moved-guests.ts';
+import {
+	movedGuests,
+	resetterOf,
+	restartedGuests,
+} from '../../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
 import {excuseOfUnreached, groupsOf, isGateway} from '../addresses.ts';
 import {excusedIf} from '../consequence.ts';
@@ -48,6 +53,7 @@ const memoized = onceEach((network: Network) =>
 			...(observation.failures.length === 0 ? [] : addresses(network, observation, within)),
 			...management(network, observation, within),
 			...resetGuests(network, observation),
+			...expiredLeases(network, observation, within),
 		];
 	}),
 );
@@ -57,8 +63,9 @@ function lossesOfMovedGuests(
 	{run}: ObservedFault,
 	within: Span,
 ): readonly Loss[] {
+	const restarted = new Set(restartedGuests(network));
 	return downtimeOf(network, run).guests.flatMap((downtime): readonly Loss[] => {
-		const {name, guest, isManaged, away, failovers, twice} = downtime;
+		const {name, guest, isManaged, isLeased = false, away, failovers, twice} = downtime;
 		const twiceMs = outageWithin(twice, within).longestMs;
 		const {longestMs, isOpen} = outageWithin(away, within);
 		const common = {aspect: 'guests', subject: name, excuse: 'none'} as const;
@@ -75,7 +82,7 @@ function lossesOfMovedGuests(
 				},
 			];
 		}
-		if (!isManaged || longestMs === 0) {
+		if (!(isManaged || (isLeased && restarted.has(guest))) || longestMs === 0) {
 			return [];
 		}
 		if (isOpen) {
@@ -226,7 +233,7 @@ function management(network: Network, observation: ObservedFault, within: Span):
 
 /** Returns the losses of the guests that stop when their node is reset, and that no HA manager moves. */
 function resetGuests(network: Network, observation: ObservedFault): readonly Loss[] {
-	const moved = new Set(movedGuests(network));
+	const moved = new Set(restartedGuests(network));
 	const reset = new Set(resetNodes(observation.run.events));
 	const excuse = excusedIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
 	return network.workload.services

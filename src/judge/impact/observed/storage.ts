@@ -17,6 +17,8 @@ import {withoutDisk} from '../guests.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
+import {hasUnseenPause} from '../../../engines/outcome/ceph/blind-spots.ts';
+import {readOnlyGuests} from '../../../engines/outcome/harm/read-only.ts';
 
 export function observedStorage(network: Network, run: ScenarioRun, within: Span): readonly Loss[] {
 	const diverged = divergedStores(run.events);
@@ -40,7 +42,8 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 			];
 		}
 		const consequence = longestMs > HARM_MS.noticed ? 'interrupted' : 'unnoticed';
-		const text = `no node could use ${storeText(name)} for ${formatDurationMs(longestMs)}`;
+		const isUntimed = name === 'ceph' && hasUnseenPause(network, run, within);
+		const text = `no node could use ${storeText(name)} for ${isUntimed ? 'an unknown time' : formatDurationMs(longestMs)}`;
 		return longestMs === 0
 			? []
 			: [
@@ -50,6 +53,7 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 						text,
 						plural: 'were unavailable on every node',
 						lastsMs: longestMs,
+						...(isUntimed && {mayLastLonger: true}),
 					},
 				];
 	});
@@ -57,7 +61,8 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 
 /** Leaves out the hangs that are a part of a restart by HA, unless they last to the end. */
 function ownHangs(downtime: GuestInRun, within: Span): readonly Span[] {
-	const restarts = downtime.isManaged ? outagesWithHangs(downtime) : [];
+	const restarts =
+		downtime.isManaged || downtime.isLeased === true ? outagesWithHangs(downtime) : [];
 	return downtime.hung.filter(
 		span => span.toMs >= within.toMs || clip(restarts, span).length === 0,
 	);
@@ -66,19 +71,21 @@ function ownHangs(downtime: GuestInRun, within: Span): readonly Span[] {
 /** Returns the losses of guests that hang because their running node cannot reach their disk. HA does not move them for that. */
 export function hungGuests(network: Network, run: ScenarioRun, within: Span): readonly Loss[] {
 	const {guests, stores} = downtimeOf(network, run);
+	const readOnly = readOnlyGuests(network, run, within.toMs);
 	const hung = guests
 		.map(downtime => ({guest: downtime.guest, ...outageWithin(ownHangs(downtime, within), within)}))
-		.filter(({longestMs}) => longestMs > HARM_MS.noticed);
-	const isOneServer =
-		new Set(hung.filter(({isOpen}) => isOpen).map(({guest}) => guest.server)).size === 1;
+		.filter(({guest, longestMs}) => longestMs > HARM_MS.noticed || readOnly.has(guest.name));
+	const down = hung.filter(({guest, isOpen}) => isOpen || readOnly.has(guest.name));
+	const isOneServer = new Set(down.map(({guest}) => guest.server)).size === 1;
 	const lost = new Set(
 		stores.filter(({away}) => outageWithin(away, within).isOpen).map(({name}) => name),
 	);
 	const moved = new Set(movedGuests(network));
 	return hung.map(({guest, longestMs, isOpen}): Loss => {
 		const {name, storage} = guest;
-		if (!isOpen) {
-			const text = `${name} could not reach ${storeText(storage)} for ${formatDurationMs(longestMs)}`;
+		if (!isOpen && !readOnly.has(name)) {
+			const isUntimed = storage === 'ceph' && hasUnseenPause(network, run, within);
+			const text = `${name} could not reach ${storeText(storage)} for ${formatDurationMs(longestMs)}${isUntimed ? ' or more' : ''}`;
 			return {
 				aspect: 'guests',
 				subject: name,
@@ -88,11 +95,16 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 				plural: `were stalled without ${storeText(storage)}`,
 				cause: 'storage-path',
 				lastsMs: longestMs,
+				...(isUntimed && {mayLastLonger: true}),
 			};
 		}
 		// The guest can be started by hand on a node that still reaches the disk.
 		const excuse =
 			isOneServer && !lost.has(storage) ? startableExcuse({isManaged: moved.has(guest)}) : 'none';
-		return {...withoutDisk(network, guest), excuse};
+		const afterErrors = {
+			text: `${name} needs a restart, as its writes to ${storeText(storage)} failed`,
+			plural: `need a restart, as their writes to ${storeText(storage)} failed`,
+		};
+		return {...withoutDisk(network, guest), excuse, ...(!isOpen && afterErrors)};
 	});
 }

@@ -8,7 +8,7 @@ import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {beyondPlatformText} from '../../../model/network/platform-limit.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
-import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {judgedLoadsOf, type Load, loadsOf} from '../../../model/workload/traffic/loads.ts';
 import {
 	fullestTitle,
@@ -64,7 +64,7 @@ export function answerFacts(
 }
 
 function restartsOf({network, runs}: CheckInput, rows: readonly Row[]): Restarts {
-	const moved = new Set(movedGuests(network).map(({name}) => name));
+	const moved = new Set(restartedGuests(network).map(({name}) => name));
 	const besideStopped = (moved.size === 0 ? [] : rows.filter(isWithoutHa)).flatMap(({id}) =>
 		cellsOf(
 			network,

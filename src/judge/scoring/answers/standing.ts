@@ -3,6 +3,7 @@ import type {Row} from '../../impact/consequence.types.ts';
 import {isFatal} from '../findings/draft.ts';
 import {isGap} from '../findings/of-gaps.ts';
 import {
+	DISK_TIMEOUT,
 	doubtTitle,
 	type Finding,
 	findingsByFailure,
@@ -75,12 +76,15 @@ export const denialAmong = (behind: readonly Finding[]): Finding | undefined =>
 	behind.find(finding => isOpen(finding) && isOfCheck(finding) && finding.unanswered !== true);
 
 export const notAssured = (finding: Finding): string =>
-	isOfCheck(finding)
+	isOfCheck(finding) || finding.id === DISK_TIMEOUT
 		? `Not assured: ${titleAsClause(finding)}.`
 		: `Not assured if ${finding.title} fails.`;
 
 /** Says which claim is open. */
 export function notConfirmed(finding: Finding): string {
+	if (finding.id === DISK_TIMEOUT) {
+		return `Unknown: ${titleAsClause(finding)}.`;
+	}
 	if (isGap(finding)) {
 		return `Unknown ${finding.title}.`;
 	}

@@ -12,6 +12,7 @@ import {findingOfCheck, isOfCheck, titleAsClause} from './read.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 import {figuresOf, idsIn} from '../../checks/_figures.ts';
 import {failuresOfRelays} from '../../checks/recovery/address-vs-tunnel.ts';
+import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
 
 type Facts = {
 	readonly network: Network;
@@ -84,6 +85,10 @@ const CAUSES: readonly (readonly [CheckId, Explains])[] = [
 		({cause, failures}) =>
 			['monitors', 'copies', 'storage-path'].includes(cause ?? '') &&
 			failures.some(id => ['server', 'daemon'].includes(failureKind({id}))),
+	],
+	[
+		'hung-storage-vs-watchdog',
+		({cause}, {network}) => cause === 'slow' && pauseBeyondLeases(network) !== undefined,
 	],
 	['token-vs-stalls', unstableMembership],
 	['token-vs-watchdog', ({id}) => id === OUTAGE || id === RESETS],

@@ -13,6 +13,7 @@ import {withChecks} from './of-checks.ts';
 import {delayDrafts} from './of-delays.ts';
 import {multicastDrafts} from './of-dependencies.ts';
 import {diskPathDrafts} from './of-disk-paths.ts';
+import {diskTimeoutDrafts} from './of-disk-timeout.ts';
 import {failureDrafts} from './of-failures.ts';
 import {gapDrafts} from './of-gaps.ts';
 import {strayAssumptionNotes} from './of-assumptions.ts';
@@ -60,6 +61,7 @@ export function listFindings(
 		...diskPathDrafts(network),
 		...delayDrafts(network),
 		...timeDrafts(network, results),
+		...diskTimeoutDrafts(network, rows),
 		...multicastDrafts(network, found),
 		...(hasGate ? [] : [NOTHING_SHOWN]),
 	];

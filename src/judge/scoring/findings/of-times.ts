@@ -1,10 +1,7 @@
 /** Reports what holds with a time's typical value, but not at the unfavourable end of its range. */
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {arraysServing} from '../../../model/network/queries/arrays.ts';
-import {slowestMs, TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
-import {pingTimeoutSecondsBelow, stallMsMax} from '../../../model/workload/storage/gluster.ts';
-import {guestsOn} from '../../../model/workload/storage/kind.ts';
+import {slowestMs, timeMs} from '../../../model/network/times.ts';
 import {networkBeforeCluster} from '../../checks/recovery/network-before-cluster.ts';
 import {serviceAwayAfterFault} from '../../checks/recovery/service-away-after-fault.ts';
 import type {CheckResult} from '../result.types.ts';
@@ -20,7 +17,6 @@ export function timeDrafts(
 	return [
 		...(restart === undefined ? [] : guestBootDrafts(network, restart)),
 		...(passed(networkBeforeCluster.id) === undefined ? [] : edgePortDrafts(network)),
-		...diskTimeoutDrafts(network),
 		...hostNameDrafts(network),
 	];
 }
@@ -83,77 +79,6 @@ function hostNameDrafts({workload: {sanlock}}: Network): readonly FindingDraft[]
 			text:
 				'Set `our_host_name` in sanlock.conf on each host. ' +
 				'Otherwise a host that has crashed first waits out its own old lease, which takes 140 s by default.',
-		},
-	];
-}
-
-type Pause = {
-	readonly pauseMs: number;
-	readonly title: string;
-	/** What pauses I/O, with the words that come before the time. */
-	readonly cause: string;
-	/** How to keep the pause below a limit, if a setting can. */
-	readonly shorten?: (limitMs: number) => string;
-};
-
-/** The stated takeovers of arrays. `assumptions/takeover.ts` judges a guessed one. */
-function takeovers({workload, guesses}: Network): readonly Pause[] {
-	return workload.sharedDisks
-		.filter(({store}) => guestsOn(workload, store).length > 0)
-		.flatMap(disk => arraysServing(workload, disk))
-		.filter(({name}) => !guesses.takeover.includes(name))
-		.map(({title, takeoverMs, mirror}) => ({
-			pauseMs: Math.max(takeoverMs, mirror?.takeoverMs ?? 0),
-			title: 'A takeover may outlast the guests’ disk timeout',
-			cause: `A takeover in ${title} pauses I/O for`,
-		}));
-}
-
-function brickLosses({workload}: Network): readonly Pause[] {
-	return workload.gluster
-		.filter(
-			({name, bricks}) => bricks.length > 1 && guestsOn(workload, `gluster:${name}`).length > 0,
-		)
-		.map(({name, pingTimeoutMs}) => ({
-			pauseMs: stallMsMax(pingTimeoutMs),
-			title: 'The loss of a Gluster brick may outlast the guests’ disk timeout',
-			cause: `A silent brick pauses I/O to the volume ${name} for up to`,
-			shorten: limitMs =>
-				`Set \`network.ping-timeout\` of the volume to at most ${pingTimeoutSecondsBelow(limitMs)} s.`,
-		}));
-}
-
-/** Holds the longest pause of the guests' storage against their disk timeout. */
-function diskTimeoutDrafts(network: Network): readonly FindingDraft[] {
-	const {times} = network;
-	const [slowest] = [...takeovers(network), ...brickLosses(network)].sort(
-		(a, b) => b.pauseMs - a.pauseMs,
-	);
-	const statedMs = times?.['guest-disk-timeout'];
-	const shortestMs = statedMs ?? TIME_ASSUMPTIONS['guest-disk-timeout'].range[0];
-	if (slowest === undefined || slowest.pauseMs <= shortestMs) {
-		return [];
-	}
-	const timeoutMs = timeMs(network, 'guest-disk-timeout');
-	const timeout =
-		statedMs === undefined
-			? `is often ${formatDurationMs(shortestMs)} or ${formatDurationMs(timeoutMs)}`
-			: `is ${formatDurationMs(statedMs)}`;
-	const longer = `the disk timeout in the guests above ${formatDurationMs(slowest.pauseMs)}, and write it as \`times.guestDiskTimeout\`.`;
-	return [
-		{
-			...PLAIN,
-			id: 'time:guest-disk-timeout',
-			state: slowest.pauseMs > timeoutMs ? 'to-decide' : 'note',
-			...(statedMs === undefined && {unanswered: true}),
-			title: slowest.title,
-			text:
-				`${slowest.cause} ${formatDurationMs(slowest.pauseMs)}. ` +
-				`Guests get I/O errors after their disk timeout, which ${timeout}.`,
-			remedy:
-				slowest.shorten === undefined
-					? `Set ${longer}`
-					: `${slowest.shorten(shortestMs)} Or set ${longer}`,
 		},
 	];
 }

@@ -53,7 +53,13 @@ const BLOCKING_CHECKS: ByCheck = {
 	'ring-on-public-network': [],
 } satisfies Partial<Record<CheckId, Questions>>;
 
-export function questionsOfCheck({id, category, gate, status, values}: CheckResult): Questions {
+/** Leases that expire take the guests, and leave quorum alone. */
+export const questionsOfCheck = (check: CheckResult): Questions =>
+	check.id === 'hung-storage-vs-watchdog' && 'leaseMs' in check.values
+		? ['users']
+		: byTables(check);
+
+function byTables({id, category, gate, status, values}: CheckResult): Questions {
 	// A flaw beneath every corosync link leaves no way to keep quorum.
 	const {isEveryLink, risksQuorum: isAtRisk} = switchesOf({values});
 	const risksQuorum = category === 'split-brain' || isEveryLink === true || isAtRisk === true;

@@ -16,6 +16,9 @@ export type WithFindings = Pick<Result, 'findings' | 'checks' | 'consequences'> 
 /** The id of the finding for the checks that have no answer yet. */
 export const UNTESTED = 'untested';
 
+/** The id of the finding that storage pauses for longer than guests may wait. */
+export const DISK_TIMEOUT = 'time:guest-disk-timeout';
+
 /** Whether a finding blocks or needs a decision. The note that nothing has run yet does neither. */
 export const isOpen = ({id, state}: Pick<Finding, 'id' | 'state'>): boolean =>
 	id !== UNTESTED && (state === 'blocks' || state === 'to-decide');

@@ -1,5 +1,4 @@
 /** Harm in a test's run that none of its expectations mentions: without it, a pass would read as "nothing happened". */
-import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import {longestLossOfQuorum} from '../../../engines/outcome/harm/quorum-loss.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -18,9 +17,15 @@ import {
 	configTroubles,
 	troubleWords,
 } from '../../../engines/outcome/expectations/config-answers.ts';
-import {downSpans, downtimeOf, hasStoppedIn} from '../../../engines/outcome/harm/downtime.ts';
-import {memoryShortages} from '../../../engines/outcome/harm/memory.ts';
+import {
+	bootAfterMs,
+	downSpans,
+	downtimeOf,
+	hasStoppedIn,
+} from '../../../engines/outcome/harm/downtime.ts';
+import {memoryShortagesAt} from '../../../engines/outcome/harm/memory.ts';
 import {lengthText} from '../../../engines/outcome/harm/outages.ts';
+import {lostWritesWords} from '../../../engines/outcome/harm/stale-replicas.ts';
 import {runningGuest} from '../../../engines/outcome/expectations/claims.ts';
 import {
 	checksAfterRepair,
@@ -34,7 +39,7 @@ import {
 	whoseUsers,
 	whyCutOff,
 } from '../../../engines/outcome/harm/reach.ts';
-import {followSituation, situationAfter} from '../../../engines/outcome/situation.ts';
+import {followSituation} from '../../../engines/outcome/situation.ts';
 import type {AssumedWait} from '../../../engines/outcome/doubts/assumed-times.ts';
 import {waitBehindHarm, waitBehindOutage} from '../../../engines/outcome/doubts/faster-times.ts';
 import {guestsText, named, nodesText} from '../../../engines/outcome/words.ts';
@@ -110,7 +115,7 @@ function allowedSplitBrain({network, run, watched, claims}: Look): readonly Harm
 }
 
 function dataAtRisk({network, run, watched, claims}: Look): readonly Harm[] {
-	const {guests, addresses} = downtimeOf(network, run);
+	const {addresses} = downtimeOf(network, run);
 	const hasFailedIn = (address: string, {fromMs, toMs}: Span): boolean =>
 		(claims.get(`address:${address}`) ?? []).some(
 			({status, mark}) =>
@@ -121,18 +126,10 @@ function dataAtRisk({network, run, watched, claims}: Look): readonly Harm[] {
 		.filter(({name, twice}) => !twice.some(span => hasFailedIn(name, span)))
 		.map(({name}) => name);
 	const failed = failedStores(run.events.filter(({atMs}) => atMs >= watched.fromMs));
-	const replicas = guests.flatMap(({name, guest: {replication}, failovers}) =>
-		replication !== null && failovers.some(({fromMs}) => fromMs >= watched.fromMs)
-			? {name, everyMs: replication.everyMs}
-			: [],
-	);
-	const lostMs = Math.max(0, ...replicas.map(({everyMs}) => everyMs));
-	const restarted = replicas.map(({name}) => name);
 	const texts = [
 		failed.length > 0 && `writes to ${named(failed)} ended with errors`,
 		addressesTwice.length > 0 && `two servers held ${named(addressesTwice)} at once`,
-		restarted.length > 0 &&
-			`${guestsText(network, restarted)} restarted from a replica, losing up to ${formatDurationMs(lostMs)} of writes`,
+		...lostWritesWords(network, run, watched),
 	];
 	const symptom = {atMs: watched.toMs, about: 'other'} as const;
 	return texts.filter(text => text !== false).map(text => ({kind: 'data', text, symptom}));
@@ -161,7 +158,7 @@ function unrecovered({run}: Look): readonly Harm[] {
 		}));
 }
 
-type Outage = {readonly name: string; readonly span: Span};
+type Outage = {readonly name: string; readonly span: Span; readonly bootMs?: number};
 
 function guestsDown(look: Look): readonly Harm[] {
 	const {network, run, watched} = look;
@@ -181,7 +178,12 @@ function guestsDown(look: Look): readonly Harm[] {
 						!isLimited(look, limit, span) &&
 						(hasStoppedIn(guest, span) || !isLimited(look, 'stall', span)),
 				)
-				.map(span => ({name, span, isDown: limit === 'downtime'}));
+				.map(span => ({
+					name,
+					span,
+					isDown: limit === 'downtime',
+					bootMs: bootAfterMs(network, guest, span),
+				}));
 		return [...unmentioned(downs, 'downtime'), ...unmentioned(stalls, 'stall')];
 	});
 	const wording = {
@@ -243,9 +245,8 @@ function usersCutOff(look: Look): readonly Harm[] {
 }
 
 function outOfMemory({network, run, repairMs, claims}: Look): readonly Harm[] {
-	const before = inOrder(run.events).filter(({atMs}) => atMs < repairMs);
 	const told = [...claims.values()].flat().map(({found}) => found);
-	return memoryShortages(network, situationAfter(network, before))
+	return memoryShortagesAt(network, run, repairMs)
 		.filter(({text}) => !told.some(found => found.endsWith(text)))
 		.slice(0, 1)
 		.map(({text}) => ({kind: 'guests', text, symptom: {atMs: repairMs, about: 'other'}}));
@@ -392,7 +393,7 @@ function harmOf(
 		.sort(([one], [other]) => Number(one === '') - Number(other === ''))
 		.map(([ending, own]) => {
 			const names = [...new Set(own.map(({name}) => name))];
-			const lengths = own.map(({span}) => ({longestMs: lengthOf(span)}));
+			const lengths = own.map(({span, bootMs = 0}) => ({longestMs: lengthOf(span) + bootMs}));
 			const howLong = ending === '' ? `for ${lengthText(lengths)}` : ending;
 			const [{span}] = own;
 			const atMs = lastsTo(span, repairMs) ? repairMs - 1 : (span.fromMs + span.toMs) / 2;

@@ -265,7 +265,7 @@ function obey(agent: Agent): void {
 		const result =
 			known === undefined || (known && isStarted) ? carryOut(agent, name, entry) : known;
 		if (result === null) {
-			retries += Number(isStarted);
+			retries += Number(isStarted || entry.state === 'migrate');
 		} else {
 			results.set(entry.uid, result);
 		}

@@ -107,8 +107,8 @@ export type HaNode = {
 	/** `false`: it cannot be started here. */
 	readonly start: (service: string) => boolean;
 	readonly stop: (service: string) => void;
-	/** Moves a service to another node, which runs it from then on if this one did; `false`: it cannot be moved. */
-	readonly migrate: (service: string, to: string) => boolean;
+	/** Moves a service to another node, which runs it from then on if this one did; `false`: it cannot be moved; `null`: it is on its way. */
+	readonly migrate: (service: string, to: string) => boolean | null;
 	/** Opens the watchdog if need be, and tells it that all is well. */
 	readonly feedWatchdog: (client: WatchdogClient) => void;
 	readonly closeWatchdog: (client: WatchdogClient) => void;

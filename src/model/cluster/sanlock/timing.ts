@@ -14,6 +14,10 @@ export const renewalMs = (ioTimeoutMs: number): number => 2 * ioTimeoutMs;
 /** calc_id_renewal_fail_seconds. */
 export const renewalFailMs = (ioTimeoutMs: number): number => 8 * ioTimeoutMs;
 
+/** The longest pause of its disk that a lease surely outlasts. The last renewal may already be a whole interval old. */
+export const toleratedPauseMs = (ioTimeoutMs: number): number =>
+	renewalFailMs(ioTimeoutMs) - renewalMs(ioTimeoutMs);
+
 /** How long a new host waits before it believes that nobody else has taken its number (delta_short_delay). */
 export const joinMs = (ioTimeoutMs: number): number => 2 * ioTimeoutMs;
 

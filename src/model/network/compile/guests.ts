@@ -205,6 +205,10 @@ export function compileGuests(compilation: Compilation, devices: DraftDevices): 
 	const members = [...devices.values()]
 		.filter(device => device.kind === 'server' && device.role === 'member')
 		.map(({id}) => id);
+	// Without a cluster, the nodes that can restart a guest are sanlock's hosts.
+	const leaseHosts = [...devices.values()]
+		.map(({id}) => id)
+		.filter(id => Object.hasOwn(compilation.spec.stack.sanlock?.hosts ?? {}, id));
 	checkVmids(compilation);
 	return Object.entries(compilation.spec.services ?? {}).flatMap(([name, spec]) => {
 		const path = ['services', name];
@@ -230,7 +234,10 @@ export function compileGuests(compilation: Compilation, devices: DraftDevices): 
 			spec,
 			path,
 			server: server.id,
-			members: members.filter(id => id !== spec.machine),
+			members: (members.length === 0 && spec.highlyAvailable === true
+				? leaseHosts
+				: members
+			).filter(id => id !== spec.machine),
 		});
 		return [
 			{

@@ -3,6 +3,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../network.types.ts';
 import type {Guest} from '../workload.types.ts';
+import {leasedDisk} from './leases.ts';
 
 /** Empty without a cluster: then nobody moves them. */
 export function movedGuests({
@@ -11,6 +12,15 @@ export function movedGuests({
 }: Pick<Network, 'cluster' | 'workload'>): readonly Guest[] {
 	return cluster === null ? [] : highlyAvailable(workload.services);
 }
+
+/** The guests that restart elsewhere by themselves. Without a cluster, any host that gets a guest's sanlock lease starts it. */
+export const restartedGuests = onceEach((network: Network): readonly Guest[] => {
+	if (network.cluster !== null) {
+		return movedGuests(network);
+	}
+	const leased = leasedDisk(network.workload)?.guests.filter(({hosts}) => hosts.length > 1) ?? [];
+	return leased.flatMap(({name}) => guestNamed(network, name) ?? []);
+});
 
 const highlyAvailable = onceEach((guests: readonly Guest[]) =>
 	guests.filter(guest => guest.highlyAvailable),

@@ -5,6 +5,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {maxOf, sum} from '../../../core/lists.ts';
+import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../network/network.types.ts';
 import {distinctServers} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
@@ -78,7 +79,7 @@ export function migrationJob(
 }
 
 /** Returns the bytes that a migration moves: a VM's memory, and any local disk without a replica. */
-function migratedBytes({kind, memoryBytes, diskBytes, storage, replication}: Guest): number {
+export function migratedBytes({kind, memoryBytes, diskBytes, storage, replication}: Guest): number {
 	const isDiskMoved = storage === 'local' && replication === null;
 	return (kind === 'vm' ? memoryBytes : 0) + (isDiskMoved ? diskBytes : 0);
 }
@@ -190,6 +191,13 @@ function replicationJob(network: Network): Job | null {
 		repeat: {everyMs, durationMs: job.durationMs * ratio, bottleneck: job.bottleneck},
 	};
 }
+
+/** Whether a repeat of the replication takes longer than its interval, so that replicas never catch up. */
+export const replicasLag = onceEach((network: Network): boolean => {
+	const repeat =
+		network.traffic.changedPerDayRatio === null ? null : replicationJob(network)?.repeat;
+	return repeat !== null && repeat !== undefined && repeat.durationMs > repeat.everyMs;
+});
 
 function jobOf(job: Pick<Job, 'kind' | 'title' | 'bytes'>, bounds: readonly Bound[]): Job | null {
 	const bound = longest(bounds);

@@ -6,7 +6,7 @@ import {lookupOf, memberIds} from '../../network/queries/lookup.ts';
 import {addressOfName} from '../../network/queries/names.ts';
 import {pathTo} from '../../network/queries/path.ts';
 import {hasReplicationNetwork} from '../../network/queries/release.ts';
-import type {StackEnd} from '../../network/workload.types.ts';
+import type {EndPair, Guest, StackEnd} from '../../network/workload.types.ts';
 
 /**
  * Returns the nodes' migration addresses. Without a migration network, Proxmox VE connects to the address that the
@@ -28,6 +28,25 @@ export const migrationEnds = onceEach((network: Network): readonly StackEnd[] =>
 export function replicationEnds(network: Network): readonly StackEnd[] {
 	const own = hasReplicationNetwork(network) ? network.traffic.replication.ends : null;
 	return own ?? migrationEnds(network);
+}
+
+export type Move = {readonly guest: Guest; readonly from: DeviceId; readonly to: DeviceId};
+
+/**
+ * Returns the connections that a migration needs, with `null` for one that lacks an address. A guest with a replica is
+ * replicated once more on its way (qemu-server, QemuMigrate.pm, handle_replication).
+ */
+export const migrationPairs = (network: Network, move: Move): readonly (EndPair | null)[] => [
+	pairAmong(migrationEnds(network), move),
+	...(move.guest.replication === null ? [] : [replicationPair(network, move)]),
+];
+
+export const replicationPair = (network: Network, move: Move): EndPair | null =>
+	pairAmong(replicationEnds(network), move);
+
+function pairAmong(ends: readonly StackEnd[], {from, to}: Move): EndPair | null {
+	const [one, other] = [from, to].map(node => ends.find(({device}) => device === node));
+	return one === undefined || other === undefined ? null : [one, other];
 }
 
 /** Returns the backup server's address that a node uses, or `undefined` if it reaches none or is that server. */

@@ -7,10 +7,14 @@ import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
 import {guestWords} from '../../procedures/guests.ts';
 import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';
-import {namesOf, serverPart} from '../parts.ts';
+import {namesOf, serverPart, together} from '../parts.ts';
 import {hangingGuests, type Start, startOf} from '../state/start.ts';
 import {assess, type Assessment, isHarm} from './assess.ts';
 import {placesByHand} from './by-hand.ts';
+import {removalBy} from '../../../judge/impact/forecast/damage.ts';
+import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
+import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
+import {migrationPairs} from '../../../model/workload/traffic/networks.ts';
 
 /** Both follow a colon, and have no full stop. */
 export type Objection = {
@@ -44,7 +48,23 @@ function whyNot(assessment: Assessment): string | null {
 		const who = guestWords(start.network, hanging);
 		return `without storage, ${who} can neither migrate nor shut down in order`;
 	}
-	return whyHarmful(assessment);
+	return whyHarmful(assessment) ?? whyNoMigration(assessment);
+}
+
+/** Guests leave before the stop, so only the parts that are down already are in their way. Pacemaker migrates none of its own. */
+function whyNoMigration({start: {design, down}, moves}: Assessment): string | null {
+	const removal = removalBy([together(design, down).damage]);
+	const lost = [...moves]
+		.filter(([{highlyAvailable}]) => !highlyAvailable || haManagerOf(design) !== 'pacemaker')
+		.map(([guest, to]) => ({guest, from: guest.server, to}))
+		.find(move =>
+			migrationPairs(design, move).some(pair =>
+				pair === null ? design.cluster !== null : !areEndsJoined(design, pair, removal),
+			),
+		);
+	return lost === undefined
+		? null
+		: `${lost.guest.name} has no path to migrate from ${lost.from} to ${lost.to}`;
 }
 
 function whyHarmful(assessment: Assessment): string | null {

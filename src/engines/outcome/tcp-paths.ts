@@ -1,24 +1,24 @@
-/** What the paths alone say about two of Ceph's addresses while faults are active. */
-import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
-import type {Network} from '../../../model/network/network.types.ts';
-import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
-import type {Path} from '../../../model/network/queries/path.types.ts';
-import {type Removal, removal} from '../../../model/network/queries/removal.ts';
-import {questionFrom} from '../../../model/network/queries/routes.ts';
-import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
-import type {EndPair, StackEnd} from '../../../model/network/workload.types.ts';
-import type {Effect} from '../../interface/effect.types.ts';
-import {cripplingBy, NEEDED_BYTES} from '../doubts/crippled.ts';
+/** What the paths alone say about a TCP connection between two addresses while faults are active. */
+import type {CableId, DeviceId} from '../../core/ids.ts';
+import {onceEach} from '../../core/once-each.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {cablesBeneath} from '../../model/network/queries/cables-beneath.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import type {Path} from '../../model/network/queries/path.types.ts';
+import {type Removal, removal} from '../../model/network/queries/removal.ts';
+import {questionFrom} from '../../model/network/queries/routes.ts';
+import {cablesOf} from '../../model/network/queries/storage-paths.ts';
+import type {EndPair, StackEnd} from '../../model/network/workload.types.ts';
+import type {Effect} from '../interface/effect.types.ts';
+import {cripplingBy, NEEDED_BYTES} from './doubts/crippled.ts';
 
 /** The active effects, and the devices that are off or frozen. */
 export type Broken = {readonly effects: readonly Effect[]; readonly devices: readonly DeviceId[]};
 
 /** `unknown`: a path is left, but a fault that keeps links up is in the way, and a bond or a bridge may not notice it. */
-type Reach = 'yes' | 'no' | 'unknown';
+export type Reach = 'yes' | 'no' | 'unknown';
 
-type CephPaths = {
+type TcpPaths = {
 	/** `bypassed` are dead cables that traffic is known to get around. */
 	readonly reach: (pair: EndPair, bypassed: ReadonlySet<CableId>) => Reach;
 	/** The cables that the two would use if nothing noticed the faults that keep links up. */
@@ -35,13 +35,22 @@ type PairPaths = {
 const isCephPort = (port: number): boolean =>
 	port === 3300 || port === 6789 || (port >= 6800 && port <= 7568);
 
-export const cephPaths = (network: Network, broken: Broken): CephPaths => memoized(network)(broken);
+/** Migration and replication connect through SSH. */
+const isSshPort = (port: number): boolean => port === 22;
 
-const memoized = onceEach((network: Network) =>
-	onceEach((broken: Broken) => pathsUnder(network, broken)),
-);
+type IsPort = (port: number) => boolean;
 
-function pathsUnder(network: Network, {effects, devices}: Broken): CephPaths {
+function pathsToPorts(isPort: IsPort): (network: Network, broken: Broken) => TcpPaths {
+	const memoized = onceEach((network: Network) =>
+		onceEach((broken: Broken) => pathsUnder(network, broken, isPort)),
+	);
+	return (network, broken) => memoized(network)(broken);
+}
+
+export const cephPaths = pathsToPorts(isCephPort);
+export const sshPaths = pathsToPorts(isSshPort);
+
+function pathsUnder(network: Network, {effects, devices}: Broken, isPort: IsPort): TcpPaths {
 	const dead = new Set(effects.flatMap(deadCables));
 	const crippled = new Set(crippledCables(network, effects));
 	const unplugged = effects.flatMap(effect =>
@@ -67,7 +76,8 @@ function pathsUnder(network: Network, {effects, devices}: Broken): CephPaths {
 		return {
 			isLost: paths.includes(null) || effects.some(effect => separates(effect, pair, isTunnelled)),
 			isInDoubt:
-				(isTunnelled && isTunnelInDoubt) || effects.some(effect => blocksCephPort(effect, pair)),
+				(isTunnelled && isTunnelInDoubt) ||
+				effects.some(effect => blocksPort(effect, pair, isPort)),
 			cables: [
 				...pathsOf(pair, noticed).flatMap(path => (path === null ? [] : cablesOf(path))),
 				...pair.flatMap(ownCables),
@@ -83,7 +93,7 @@ function pathsUnder(network: Network, {effects, devices}: Broken): CephPaths {
 		found.set(key, known);
 		return known;
 	};
-	const reach: CephPaths['reach'] = (pair, bypassed) => {
+	const reach: TcpPaths['reach'] = (pair, bypassed) => {
 		const {isLost, isInDoubt, cables} = between(pair);
 		const isInTheWay = (cable: CableId): boolean =>
 			crippled.has(cable) || (dead.has(cable) && !bypassed.has(cable));
@@ -100,7 +110,7 @@ function deadCables(effect: Effect): readonly CableId[] {
 	return effect.kind === 'cut' || losesAll ? [effect.cable] : [];
 }
 
-/** The cables that pass the monitors' small messages, and may still stall writes. */
+/** The cables that pass small messages, and may still stall writes. */
 function crippledCables(network: Network, effects: readonly Effect[]): readonly CableId[] {
 	const {impaired, along} = cripplingBy(network, effects, NEEDED_BYTES.disk);
 	return [
@@ -119,8 +129,8 @@ function separates(effect: Effect, pair: EndPair, isTunnelled: boolean): boolean
 		: !isTunnelled;
 }
 
-const blocksCephPort = (effect: Effect, pair: EndPair): boolean =>
+const blocksPort = (effect: Effect, pair: EndPair, isPort: IsPort): boolean =>
 	effect.kind === 'block-port' &&
 	effect.protocol === 'tcp' &&
-	isCephPort(effect.portNumber) &&
+	isPort(effect.portNumber) &&
 	pair.some(({device}) => device === effect.device);

@@ -1,0 +1,76 @@
+/**
+ * Tracks the guests that an admin has shut down or migrated. They are read from the faults, because no engine runs
+ * guests outside HA. The admin waits for a migration, so its step stands for all the time that it takes.
+ */
+import type {DeviceId} from '../../core/ids.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {guestNamed} from '../../model/network/queries/moved-guests.ts';
+import {migrationPairs, type Move} from '../../model/workload/traffic/networks.ts';
+import type {Effect} from '../interface/effect.types.ts';
+import {stoppedGuests} from '../interface/guests-by-hand.ts';
+import type {Happening} from '../interface/history.types.ts';
+import {type Broken, type Reach, sshPaths} from './tcp-paths.ts';
+
+export type GuestsByHand = {
+	readonly stopped: ReadonlySet<string>;
+	/** Guests outside HA that are not on their own server. */
+	readonly hosts: ReadonlyMap<string, DeviceId>;
+	/** The migrations that were tried in the step which led to this state. */
+	readonly moves?: readonly (Move & {readonly reach: Reach})[];
+};
+
+/** Gives the same object until something changes. A migration needs both of its servers and a path; otherwise the guest stays. */
+export function followGuestsByHand(network: Network): (event: Happening) => GuestsByHand {
+	const faults = new Map<string, readonly Effect[]>();
+	const idle = new Set<DeviceId>();
+	let state: GuestsByHand = {stopped: new Set(), hosts: new Map()};
+	const movesOf = (effects: readonly Effect[], isStart: boolean): readonly Move[] =>
+		effects
+			.filter(effect => effect.kind === 'guests-moved')
+			.flatMap(({guests, to}) =>
+				guests
+					.flatMap(name => guestNamed(network, name) ?? [])
+					.map(guest => ({
+						guest,
+						from: state.hosts.get(guest.name) ?? guest.server,
+						to: isStart ? to : guest.server,
+					})),
+			)
+			.filter(({from, to}) => from !== to);
+	return event => {
+		if (event.kind === 'device') {
+			idle[event.state === 'running' ? 'delete' : 'add'](event.device);
+		}
+		if (event.kind !== 'fault') {
+			return state;
+		}
+		const isStart = event.action === 'start';
+		const effects = isStart ? event.effects : (faults.get(event.id) ?? []);
+		faults.set(event.id, isStart ? effects : []);
+		if (!effects.some(isAboutGuests)) {
+			return state;
+		}
+		const broken = {effects: [...faults.values()].flat(), devices: [...idle]};
+		const moves = movesOf(effects, isStart).map(move => ({
+			...move,
+			reach: reachOf(network, move, broken),
+		}));
+		const arrived = moves.filter(({reach}) => reach !== 'no');
+		const hosts = new Map([
+			...state.hosts,
+			...arrived.map(({guest, to}) => [guest.name, to] as const),
+		]);
+		state = {stopped: stoppedGuests(broken.effects), hosts, moves};
+		return state;
+	};
+}
+
+function reachOf(network: Network, move: Move, broken: Broken): Reach {
+	const all = migrationPairs(network, move).map(pair =>
+		pair === null ? 'no' : sshPaths(network, broken).reach(pair, new Set()),
+	);
+	return (['no', 'unknown'] as const).find(reach => all.includes(reach)) ?? 'yes';
+}
+
+export const isAboutGuests = ({kind}: Effect): boolean =>
+	kind === 'guests-off' || kind === 'guests-moved';

@@ -1,0 +1,112 @@
+/** Holds the longest pause of the guests' storage against their disk timeout, whether the design implies that pause or a run saw it. */
+import {formatDurationMs} from '../../../core/units.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {timeMs} from '../../../model/network/times.ts';
+import type {GlusterVolume, Guest} from '../../../model/network/workload.types.ts';
+import {
+	shorterPingTimeout,
+	shortestDiskTimeoutMs,
+	storagePauses,
+} from '../../../model/workload/storage-pauses.ts';
+import {guestsOn} from '../../../model/workload/storage/kind.ts';
+import {pausingFailures} from '../../checks/_caveats.ts';
+import {pauseBeyondLeases} from '../../checks/recovery/hung-storage-vs-watchdog.ts';
+import {pausedShares} from '../../impact/consequence.ts';
+import type {Row} from '../../impact/consequence.types.ts';
+import {type FindingDraft, PLAIN} from './draft.ts';
+import {DISK_TIMEOUT} from './read.ts';
+
+type Pause = Pick<FindingDraft, 'title' | 'failures' | 'evidence'> & {
+	readonly pauseMs: number;
+	/** What pauses I/O, in the words that come before the time. */
+	readonly cause: string;
+	readonly volume: GlusterVolume | null;
+};
+
+export function diskTimeoutDrafts(network: Network, rows: readonly Row[]): readonly FindingDraft[] {
+	const [shortestMs, timeoutMs] = [
+		shortestDiskTimeoutMs(network),
+		timeMs(network, 'guest-disk-timeout'),
+	];
+	const all = pausesOf(network, rows);
+	const slowest = all.find(({pauseMs}) => pauseMs > timeoutMs) ?? all[0];
+	if (slowest === undefined || slowest.pauseMs <= shortestMs) {
+		return [];
+	}
+	const {pauseMs, cause, title, volume, evidence} = slowest;
+	const isStated = network.times?.['guest-disk-timeout'] !== undefined;
+	const timeout = isStated
+		? formatDurationMs(timeoutMs)
+		: `often ${formatDurationMs(shortestMs)} or ${formatDurationMs(timeoutMs)}`;
+	const longestMs = Math.max(...all.map(one => one.pauseMs));
+	const longer = `the disk timeout in the guests above ${formatDurationMs(longestMs)}, and write it as \`times.guestDiskTimeout\`.`;
+	return [
+		{
+			...PLAIN,
+			id: DISK_TIMEOUT,
+			...(pauseMs > timeoutMs ? {state: 'to-decide', questions: ['users']} : {state: 'note'}),
+			...(!isStated && {unanswered: true}),
+			title,
+			evidence,
+			// Linux restarts the timer of a request on virtio-scsi (virtio_scsi.c, virtscsi_eh_timed_out), and virtio-blk has none.
+			text:
+				`${cause} ${formatDurationMs(pauseMs)}. Linux on virtio keeps waiting, but Windows and guests with emulated disks ` +
+				`can get I/O errors after their disk timeout, which is ${timeout}.`,
+			remedy:
+				volume === null
+					? `Set ${longer}`
+					: `${shorterPingTimeout(volume, shortestMs)} Or set ${longer}`,
+		},
+	];
+}
+
+/** The failures in which the guests' disks may time out. */
+export const timingOutFailures = (network: Network, rows: readonly Row[]): readonly string[] =>
+	pausesOf(network, rows)
+		.filter(({pauseMs}) => pauseMs > timeMs(network, 'guest-disk-timeout'))
+		.flatMap(({failures}) => failures);
+
+/** A container has no disk timeout of its own. */
+const isVm = (guest: Guest | undefined): boolean => guest?.kind === 'vm';
+
+/**
+ * The pauses that the design implies come first, as their cause is known. One that costs the leases is left to that check, because a
+ * longer disk timeout would not help.
+ */
+function pausesOf(network: Network, rows: readonly Row[]): readonly Pause[] {
+	const fatal = pauseBeyondLeases(network);
+	const implied = storagePauses(network)
+		.filter(({store}) => store !== fatal?.store && guestsOn(network.workload, store).some(isVm))
+		.map((pause): Pause => ({
+			...pause,
+			title: `${pause.volume === null ? 'A takeover' : 'The loss of a Gluster brick'} may outlast the guests’ disk timeout`,
+			failures: pausingFailures(network, pause),
+			evidence: 'static',
+		}));
+	const told = fatal === undefined ? [] : pausingFailures(network, fatal);
+	const seen = rows
+		.filter(
+			({id, demand, status}) => demand !== 'accept' && status !== 'violated' && !told.includes(id),
+		)
+		.flatMap(row => pausesIn(network, row))
+		.sort((a, b) => b.pauseMs - a.pauseMs);
+	return [...implied, ...seen];
+}
+
+function pausesIn(network: Network, row: Row): readonly Pause[] {
+	return pausedShares(row)
+		.filter(
+			({lastsMs, evidence}) =>
+				evidence !== 'static' && (lastsMs ?? 0) > timeMs(network, 'guest-disk-timeout'),
+		)
+		.filter(({names}) => names.some(name => isVm(guestNamed(network, name))))
+		.map(({lastsMs, evidence}) => ({
+			pauseMs: lastsMs ?? 0,
+			title: 'A pause of storage may outlast the guests’ disk timeout',
+			cause: `The loss of ${row.title} paused I/O for`,
+			volume: null,
+			failures: [row.id],
+			evidence,
+		}));
+}
