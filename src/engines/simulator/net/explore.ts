@@ -1,8 +1,10 @@
 /** Finds the routes of frames through the simulated network. They are valid until its topology changes. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 import {floodedPorts, portsTowards} from '../../../model/network/queries/flooded-ports.ts';
-import {lookupOf} from '../../../model/network/queries/lookup.ts';
+import {lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
 import {forgetsListeners} from '../../../model/network/queries/multicast-groups.ts';
 import {walkFrom, type Ground, type SoFar} from '../../../model/network/queries/walk.ts';
 import {sendingNics, takesFrom} from './bond.ts';
@@ -146,7 +148,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 
 function tunnelCrosser(
 	{fabric, overlays}: LayerTwo,
-	{kind, around}: Quest,
+	{kind, around, to}: Quest,
 ): Ground<PortEnd, Spot>['tunnel'] {
 	return (id, {end: {device}, spot}, except) => {
 		fabric.tunnelsAsked += 1;
@@ -154,8 +156,11 @@ function tunnelCrosser(
 		if (overlay === undefined || (kind !== 'unicast' && !overlay.carriesMulticast)) {
 			return [];
 		}
-		return overlay
-			.neighbours(device, kind)
+		// Where no tap is bridged, a frame for one member can neither loop nor get there by way of the others' ports.
+		const target = unbridgedOverlays(fabric.network).has(id) ? to : undefined;
+		const neighbours = device.device.id === target ? [] : overlay.neighbours(device, kind);
+		const direct = neighbours.find(end => end.device.device.id === target);
+		return (direct === undefined ? neighbours : [direct])
 			.filter(end => !except.has(end.device.device.id))
 			.map(end => {
 				const ends = {from: device, to: end.device};
@@ -163,6 +168,14 @@ function tunnelCrosser(
 			});
 	};
 }
+
+const unbridgedOverlays = onceEach((network: Network) => {
+	const {masters, vlanPorts} = lookupOf(network);
+	const isBare = (tap: string): boolean =>
+		!masters.has(tap) && ![...vlanPorts.keys()].some(key => key.startsWith(`${tap} `));
+	const unbridged = network.overlays.filter(({members}) => members.map(portKey).every(isBare));
+	return new Set(unbridged.map(({id}) => id));
+});
 
 function nicChooser(net: LayerTwo, quest: Quest): Ground<PortEnd, Spot>['nicOf'] {
 	return ({key, device}, spot, soFar) => {

@@ -6,7 +6,7 @@
  * Here the identity of the message stands for that number.
  */
 import {wholeSecondsMs} from '../../../../model/cluster/ha/times.ts';
-import {addEdge, deleteEdge, edgeOf} from './graph.ts';
+import {addEdge, deleteEdge, edgeOf, type Edge} from './graph.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
 import {tell, tellAll} from './talk.ts';
 import type {EdgeRequest, Meta, Tinc, TincNode} from './tinc.types.ts';
@@ -35,6 +35,17 @@ export function takeEdge(tinc: Tinc, node: TincNode, {meta, message}: Received<'
 	addEdge(node.graph, edge);
 	tellAll(node, message, meta);
 	updateReach(tinc, node, edge);
+}
+
+/** Most of a new peer's edges are known already. Those requests go no further, so they need not be remembered. */
+export function takeListedEdge(
+	tinc: Tinc,
+	node: TincNode,
+	{meta, edge}: {readonly meta: Meta; readonly edge: Edge},
+): void {
+	if (edgeOf(node.graph, edge.from, edge.to)?.weight !== edge.weight) {
+		takeEdge(tinc, node, {meta, message: {kind: 'add-edge', edge}});
+	}
 }
 
 export function takeEdgeAway(

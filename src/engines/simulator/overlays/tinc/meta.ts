@@ -5,7 +5,7 @@ import {connect, type Connection, type ConnectionEvents} from '../../hosts/conne
 import {recordTunnel} from '../daemon.ts';
 import {daemonName} from '../tunnels.ts';
 import {conditionOf, failsArp} from './condition.ts';
-import {takeEdge, takeEdgeAway} from './edges.ts';
+import {takeEdge, takeEdgeAway, takeListedEdge} from './edges.ts';
 import {addEdge, allEdges, deleteAllEdges, deleteEdge, type Edge} from './graph.ts';
 import {takeKey, takeKeyRequest} from './keys.ts';
 import {forgetEdgeFrom, updateReach} from './reach.ts';
@@ -278,6 +278,9 @@ function take(tinc: Tinc, node: TincNode, {meta, message}: Received): void {
 		case 'add-edge':
 			takeEdge(tinc, node, {meta, message});
 			break;
+		case 'listed-edge':
+			takeListedEdge(tinc, node, {meta, edge: message.edge});
+			break;
 		case 'del-edge':
 			takeEdgeAway(tinc, node, {meta, message});
 			break;
@@ -319,7 +322,7 @@ function activate(tinc: Tinc, node: TincNode, {meta, peer, weight}: Activation):
 	node.active.set(peer, meta);
 	recordTunnel(tinc, [node.id, peer], 'up');
 	for (const edge of allEdges(node.graph)) {
-		tell(node, meta, {kind: 'add-edge', edge});
+		tell(node, meta, {kind: 'listed-edge', edge});
 	}
 	const own = Math.floor(tinc.world.nowMs - meta.startMs);
 	const edge: Edge = {from: node.id, to: peer, weight: Math.floor((weight + own) / 2)};

@@ -94,6 +94,8 @@ export type EdgeRequest =
 export type MetaMessage =
 	| {readonly kind: 'auth'; readonly from: DeviceId; readonly step: number; readonly weight: number}
 	| EdgeRequest
+	/** An `add-edge` of the list with which a connection begins. Only this one peer has it, so it cannot have been seen. */
+	| {readonly kind: 'listed-edge'; readonly edge: Edge}
 	| {readonly kind: 'ask-key'; readonly from: DeviceId; readonly to: DeviceId}
 	| {readonly kind: 'key'; readonly from: DeviceId; readonly to: DeviceId; readonly key: number}
 	| {readonly kind: 'ping' | 'pong'};
