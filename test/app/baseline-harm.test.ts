@@ -5,6 +5,7 @@ import {compareBySeeds} from '../../src/app/prove/baseline-seeds.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
 import {newHarmInLab} from '../../src/judge/scoring/changes/of-other-harm.ts';
 import {pipelineOf, withPipeline} from '../../src/judge/scoring/pipeline.ts';
+import {shippedText} from '../_support/networks.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 const FAST = `schemaVersion: 2
@@ -54,6 +55,22 @@ test('a stall of minutes in place of seconds is worse, and its repair is not', a
 test('known harm stays known with other names or more guests', async t => {
 	t.deepEqual(await worse(SLOW, SLOW.replaceAll('pve', 'node')), []);
 	t.deepEqual(await worse(SLOW, SLOW.replace('vm1..3', 'app1..6')), []);
+});
+
+test('the order of a cable’s ends is no regression, although the scenario cuts from the first', async t => {
+	const mesh = shippedText('gallery/full-mesh-ceph');
+	const swapped = mesh.replace('[pve1.eth1, pve2.eth1]', '[pve2.eth1, pve1.eth1]');
+	t.not(swapped, mesh);
+	t.deepEqual(await worse(mesh, swapped), []);
+});
+
+test('harm that a lab saw is worse if the simulator confirms it', async t => {
+	const {result} = await proveWithoutAdvice(FAST, {scenarios});
+	const changed = await proveWithoutAdvice(SLOW, {scenarios});
+	const runs = changed.runs.map(run => ({...run, evidence: 'measured' as const}));
+	const earlier = {design: openDesign(FAST), result, sameTests: new Set<string>()};
+	const {blockers} = await compareBySeeds({...changed, runs}, earlier, {scenarios});
+	t.like(blockers, [{id: 'harm:storage-cable-one-way', status: 'fail'}]);
 });
 
 test('harm that only the changed design’s lab saw leaves the comparison open', async t => {

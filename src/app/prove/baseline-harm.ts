@@ -13,6 +13,7 @@ import {
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from './prove.ts';
+import {aimAtSameCut} from './same-cut.ts';
 import {type Failure, plannedId, type Samplers, seedOf, tryInBoth} from './seed-trials.ts';
 
 export async function harmBlockers(
@@ -56,10 +57,13 @@ async function ifWorse(
 	if (old === undefined || observationsOf(before.network, [old]).length === 0) {
 		return [];
 	}
+	const aim = aimAtSameCut(run, before.network, after.network);
+	const ofSameCut = aim && (await samplers.before.aimed(aim).repeat(run, seed));
 	const news = otherHarmIn(run, before, after).flatMap((harm, index) => {
 		const isIn: Failure['isIn'] = (other, network) =>
-			doesAsMuch({harm, of: after.network}, other, network);
-		return isIn(old, before.network) ? [] : {key: String(index), isIn, isForbidden: false, harm};
+			doesAsMuch({harm, of: after.network, beside: lossesIn(after.network, run)}, other, network);
+		const isKnown = [old, ofSameCut ?? old].some(other => isIn(other, before.network));
+		return isKnown ? [] : {key: String(index), isIn, isForbidden: false, harm};
 	});
 	if (news.length === 0) {
 		return [];
@@ -78,7 +82,8 @@ async function ifWorse(
 			`“${run.title}” does more harm: ${now ?? tally.harm[0].text}.`,
 			`In the baseline${was === null ? ' it went unnoticed' : `: ${was}`}.`,
 			`The simulator shows such harm with ${tally.after} of ${tally.seeds} seeds, and in the baseline with ${tally.before}.`,
-			backgroundOf(after.network, run).helps,
+			// What makes a partition rarer does not undo the edit.
+			...(run.tags.includes('partition') ? [] : [backgroundOf(after.network, run).helps]),
 		].join(' '),
 	}));
 }

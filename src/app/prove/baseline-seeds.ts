@@ -27,7 +27,6 @@ import type {Proof} from './prove.ts';
 import {
 	type Decided,
 	type Failure,
-	plannedId,
 	sampler,
 	type SamplingOptions,
 	seedOf,
@@ -118,7 +117,7 @@ function ofOtherSeeds(found: readonly Found[]): readonly Blocker[] {
 		const {run, part, seed} = first;
 		const claims = listed([...new Set(own.map(one => `“${one.part.claim}”`))], 2);
 		const how = status === 'fail' ? 'fails' : 'is not confirmed';
-		const reason = `${plannedId(run)}, ${part.moment}: \`${part.key ?? part.claim}\` ${how} ${countsText(first)} (${claims}). \`--seed ${seed}\` shows it.`;
+		const reason = `In ${titleOf(run)}, \`${part.key ?? part.claim}\` ${how} ${countsText(first)} (${claims}). \`--seed ${seed}\` shows it.`;
 		return {id: `seeds:${id}`, status, reason};
 	});
 }

@@ -3,6 +3,7 @@ import {bug} from '../../core/errors.ts';
 import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {createJobRunner} from '../../engines/scenario/isolated.ts';
+import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {looksUpTo, SEEDS, type Tally, weigh} from '../../judge/scoring/changes/by-chance.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -27,6 +28,8 @@ type Sampler = {
 	readonly network: Network;
 	/** Returns `undefined` if the design has no such run. */
 	readonly repeat: (run: ScenarioRun, seed: number) => Promise<ScenarioRun | undefined>;
+	/** The same with each plan changed. */
+	readonly aimed: (aim: (plan: PlannedRun) => PlannedRun) => Sampler;
 };
 
 export type Samplers = {readonly before: Sampler; readonly after: Sampler};
@@ -41,8 +44,10 @@ export const seedOf = (run: ScenarioRun, result: {readonly seed: number}): numbe
 /** Repeats the runs of one design. The seeds of a test with `seeds` share their repetitions. */
 export function sampler(
 	network: Network,
-	{scenarios, every = false, signal, onProgress}: SamplingOptions,
+	options: SamplingOptions,
+	aim = (plan: PlannedRun): PlannedRun => plan,
 ): Sampler {
+	const {scenarios, every = false, signal, onProgress} = options;
 	const runJob = createJobRunner(network, seed =>
 		createSimulator({network, seed, onProgress: () => undefined}),
 	);
@@ -56,12 +61,12 @@ export function sampler(
 			const plan = plansFor(network, {scenarios, every, seed, seeds: 1}).find(one => one.id === id);
 			known.runs.set(
 				seed,
-				plan && (await runJob({kind: 'scenario', plan, seed, showsStart: false})),
+				plan && (await runJob({kind: 'scenario', plan: aim(plan), seed, showsStart: false})),
 			);
 		}
 		return known.runs.get(seed);
 	};
-	return {network, repeat};
+	return {network, repeat, aimed: other => sampler(network, options, other)};
 }
 
 type Trial<Own> = {

@@ -31,11 +31,23 @@ export function otherHarmIn(run: ScenarioRun, before: Side, after: Side): readon
 
 /** Whether a run does about as much harm. It does unless `harm` is graver, much longer, or hits at least twice as many nodes and two more. */
 export function doesAsMuch(
-	{harm, of}: {readonly harm: OtherHarm; readonly of: Network},
+	{
+		harm,
+		of,
+		beside,
+	}: {readonly harm: OtherHarm; readonly of: Network; readonly beside: readonly Loss[]},
 	run: ScenarioRun,
 	network: Network,
 ): boolean {
-	const losses = lossesIn(network, run);
+	// A guest that is down in both designs does not excuse the stall of another.
+	const graver = beside.filter(
+		loss => victimOf(loss) === victimOf(harm[0]) && severityOf(loss) > severityOf(harm[0]),
+	);
+	const spent = new Set(graver.map(({subject}) => subject));
+	harm.forEach(({subject}) => spent.delete(subject));
+	const losses = lossesIn(network, run).filter(
+		loss => !spent.has(loss.subject) || severityOf(loss) <= severityOf(harm[0]),
+	);
 	const longestFirst = harm.toSorted((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
 	return [...groupBy(longestFirst, loss => placeOf(of, loss)).values()].every(([loss], index) => {
 		const width = widthOf(

@@ -1,0 +1,36 @@
+/** A shipped scenario cuts the first cable of its kind, from its first end. So the mere order of a design's lines can change what it breaks. */
+import type {Effect} from '../../engines/interface/effect.types.ts';
+import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {runTimeline} from '../../engines/interface/timeline.ts';
+import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
+import type {Cable, Network} from '../../model/network/network.types.ts';
+import {cableOf} from '../../model/network/queries/lookup.ts';
+
+const REVERSED = {aToB: 'bToA', bToA: 'aToB', both: 'both'} as const;
+
+/** Returns a function that aims a plan of the earlier design at what the run has cut, or `null` if that design has no such cable. */
+export function aimAtSameCut(
+	run: ScenarioRun,
+	before: Network,
+	after: Network,
+): ((plan: PlannedRun) => PlannedRun) | null {
+	const [cut, ...others] = runTimeline(after, run).faults.flatMap(({effects}) => effects);
+	if (cut?.kind !== 'cut' || others.length > 0) {
+		return null;
+	}
+	const now = cableOf(after, cut.cable);
+	const endsOf = ({a, b}: Cable): string => [a.device, b.device].sort().join();
+	const alike = before.cables.filter(cable => endsOf(cable) === endsOf(now));
+	const old = alike.length === 1 ? alike[0] : alike.find(({id}) => id === now.id);
+	if (old === undefined) {
+		return null;
+	}
+	const direction = old.a.device === now.a.device ? cut.direction : REVERSED[cut.direction];
+	const effects: readonly Effect[] = [{...cut, cable: old.id, direction}];
+	return plan => ({
+		...plan,
+		steps: plan.steps.map(step =>
+			step.kind === 'fault' ? {...step, fault: {...step.fault, effects}} : step,
+		),
+	});
+}
