@@ -2,6 +2,7 @@
  * Renders the verdict for a terminal: the three answers, the table of failures, the next steps, and where to read more.
  * Colour is optional, and no line is wider than the terminal.
  */
+import {withDesignNamed} from '../core/design-commands.ts';
 import {capital} from '../core/text.ts';
 import {foundNoFlaw, toActOn} from '../judge/scoring/findings/read.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
@@ -112,7 +113,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		return blocksText([
 			...tests,
 			own,
-			dimmed(`${capital(triedText(result))}. ${NOT_JUDGED}`, screen),
+			dimmed(`${capital(triedText(result))}. ${withDesignNamed(NOT_JUDGED, result.design.file)}`, screen),
 			closing,
 		]);
 	}
@@ -211,9 +212,10 @@ function closingLines(result: Result, {reportPath, next}: TerminalOptions, scree
 	const {dim} = screen.paint;
 	const details =
 		next === undefined ? (['Details:', '--verbose'] as const) : (['Next:', plain(next)] as const);
+	const prove = withDesignNamed('`ringproof prove` tests the failures.', result.design.file);
 	const first =
 		reportPath === null
-			? foundNoFlaw(result) && (['Next:', '`ringproof prove` tests the failures.'] as const)
+			? foundNoFlaw(result) && (['Next:', prove] as const)
 			: (['Report:', plain(reportPath)] as const);
 	const parts = first === false ? [details] : [first, details];
 	const texts = parts.map(([label, text]) => `${dim(label)} ${text}`);

@@ -17,7 +17,10 @@ export function wrapped(text: string, width: number): readonly string[] {
 	return line === '' ? lines : [...lines, line];
 }
 
-/** A command in backticks counts as one word if it fits on a line, so that it can be copied. */
+/**
+ * A command in backticks counts as one word if it fits on a line, so that it can be copied.
+ * Half of `ringproof ping` would write a wrong ping, so it always does.
+ */
 function wordsOf(text: string, width: number): readonly string[] {
 	const words: string[] = [];
 	let open: string[] = [];
@@ -25,7 +28,7 @@ function wordsOf(text: string, width: number): readonly string[] {
 		open.push(word);
 		const span = open.join(' ');
 		if (span.split('`').length % 2 === 1) {
-			words.push(...(span.length <= width ? [span] : open));
+			words.push(...(span.length <= width || span.startsWith('`ringproof ping ') ? [span] : open));
 			open = [];
 		}
 	}

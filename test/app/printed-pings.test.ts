@@ -13,7 +13,7 @@ import {arrayDesign} from '../_support/realistic/arrays.ts';
 import {set, textOf, type TwoSites, twoSites} from '../_support/two-sites.ts';
 
 const PRINTED =
-	/`ping -c 1000 -i 0\.2 (?<address>\S+)` on (?<on>\S+), and give its output to `ringproof ping --between (?<one>\S+) (?<other>\S+) --over (?<over>\S+)`/;
+	/`ping -c 1000 -i 0\.2 (?<address>\S+)` on (?<on>\S+), and give its output to `ringproof ping design.yaml --between (?<one>\S+) (?<other>\S+) --over (?<over>\S+)`/;
 
 function printedIn(design: Design) {
 	const remedies = check(design).result.findings.map(({remedy}) => remedy ?? '');

@@ -71,7 +71,7 @@ test('an open question is put in a buyer’s words, and the engineer keeps its c
 	const {text} = init({...answers, places: [...answers.places]});
 	t.regex(
 		await markdown.render(check(text)),
-		/For the engineer.*`ringproof ping --between node1 node2/s,
+		/For the engineer.*`ringproof ping design.yaml --between node1 node2/s,
 	);
 	t.regex(pageOf(text), /^1\. Find out the round trip between the nodes\./m);
 

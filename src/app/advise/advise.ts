@@ -1,4 +1,5 @@
 /** Finds the changes that make a design ready, and what they repair, cost and weaken. */
+import {withDesignNamed} from '../../core/design-commands.ts';
 import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
@@ -77,7 +78,7 @@ export async function advise(
 		applied: null,
 	};
 	const changedTexts = [...turning, ...improving].flatMap(set => set.text ?? []);
-	return {advice, changedText, changedTexts};
+	return {advice: {...withDesignNamed(advice, file), patch: advice.patch}, changedText, changedTexts};
 }
 
 function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {

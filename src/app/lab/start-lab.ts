@@ -93,7 +93,7 @@ async function form(lab: ScenarioLab, {formLimitMs, everyVoteLimitMs}: Patience)
 	await lab.engine.startCluster(lab.members);
 	if ((await lab.waitForWhole(formLimitMs)) !== 'met') {
 		const message = `The cluster did not form within ${formatDurationMs(formLimitMs)}.`;
-		const remedy = 'Run `ringproof prove` on the design to see why.';
+		const remedy = 'Run `ringproof prove DESIGN` to see why.';
 		throw unavailable('cluster-not-formed', message, {remedy});
 	}
 	await lab.waitForEveryVote(everyVoteLimitMs);

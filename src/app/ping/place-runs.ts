@@ -2,13 +2,14 @@
 import {invalid} from '../../core/errors.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {suggest} from '../../core/nearest.ts';
-import {counted, listed} from '../../core/text.ts';
+import {counted, joined, listed} from '../../core/text.ts';
 import {PINGS_MAX} from '../../model/design/schema/pings.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PingRun} from '../../operations/pings/output/ping-run.types.ts';
 import {
 	keyOfPlace,
 	overFromOtherEnd,
+	overlaysBetween,
 	overOf,
 	type PingPlace,
 	unavoidableOverlay,
@@ -77,8 +78,20 @@ export function placeRuns(
 		...(larger === 0 ? [] : ['the pings with larger packets']),
 		...(copies === 0 ? [] : [`${counted(copies, 'run')} that the text has twice`]),
 	];
-	return {placed, notes: leftOut.map(what => `Left out: ${what}.`)};
+	return {placed, notes: [...leftOut.map(what => `Left out: ${what}.`), ...placed.flatMap(one => tunnelNotes(network, one))]};
 }
+
+/** Only one of the design's addresses shows whether a ping went through a tunnel. */
+function tunnelNotes(network: Network, {between, over, runs: [run]}: PlacedRuns): readonly string[] {
+	const isKnown = over !== undefined || (endNamed(network, run.to)?.address ?? null) !== null;
+	const overlays = isKnown ? [] : overlaysBetween(network, between);
+	return overlays.length === 0 ? [] : [
+		`${targetOf(run)} is no address of the design, so the tunnel’s delay is added to this ping. ` +
+		`If it went through the tunnel, delete it from \`pings\`, and add it again with ${overOptions(overlays)}.`,
+	];
+}
+
+const overOptions = (overlays: readonly string[]): string => joined(overlays.map(id => `\`--over ${id}\``), 'or');
 
 const endsOf = ({program, from, to, hop}: PingRun): string =>
 	JSON.stringify([program, from, to, hop]);
@@ -150,10 +163,12 @@ function inferred(network: Network, runs: readonly PingRun[]): readonly PlacedRu
 		return from === to.server ? [] : {run, between, over: overOf(network, from, to)};
 	});
 	if (placed.length > 0) return placed;
+const overlays = network.overlays.map(({id}) => id);
+const tunnel = overlays.length === 0 ? '' : ` If it went through a tunnel, add ${overOptions(overlays)}.`;
 	throw invalid(
 		'unknown-pair',
 		`The ping went to ${targetsText(runs)}, which the design does not have as another server’s address.`,
-		'Name the two servers or sites that it stands for: `--between A B`.',
+		`Name the two servers or sites that it stands for: \`--between A B\`.${tunnel}`,
 	);
 }
 

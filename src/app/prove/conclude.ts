@@ -10,6 +10,7 @@ import type {Simulate} from '../advise/proofs.ts';
 import {withProvenRemedies, withRemedies} from '../advise/remedies.ts';
 import type {Design} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';
+import {namedJudgement} from '../design/named-judgement.ts';
 import {crashNotes} from './crash-notes.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
@@ -78,7 +79,7 @@ export function resultOf(
 			],
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
-		...judgement,
+		...namedJudgement(judgement, design.file),
 		hardware: hardwareOf(network),
 	};
 }

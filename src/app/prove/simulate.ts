@@ -37,7 +37,7 @@ export async function simulate(
 			kind: 'note',
 			text:
 				`Simulating ${nodeCount} nodes may take very long: the simulator is tested with up to ${NODES_IN_TIME_MAX}. ` +
-				'`ringproof check` gives a forecast much sooner.',
+				'`ringproof check DESIGN` gives a forecast much sooner.',
 		});
 	}
 	const jobs = jobsOf(plans, seed);

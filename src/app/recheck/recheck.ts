@@ -4,6 +4,7 @@ import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import {withRemedies} from '../advise/remedies.ts';
+import {namedJudgement} from '../design/named-judgement.ts';
 import {differences} from '../prove/differences.ts';
 
 export type Rechecked = ReportInput & {
@@ -13,9 +14,10 @@ export type Rechecked = ReportInput & {
 
 export function recheck(kept: ReportInput): Rechecked {
 	const {network, runs} = kept;
-	const judgement = withRemedies({text: kept.designText, network}, judge({network, runs}));
+	const {file} = kept.result.design;
+const judgement = namedJudgement(withRemedies({text: kept.designText, network}, judge({network, runs})), file);
 	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;
-	const result = withPipeline({...saved, ...judgement, ...provenSteps(kept.result, judgement)}, {});
+	const result = withPipeline({...saved, ...judgement, ...provenSteps(namedJudgement(kept.result, file), judgement)}, {});
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
 }
 

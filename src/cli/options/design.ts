@@ -1,9 +1,8 @@
 /** A command without a design takes the one that `init` writes. */
 import {Argument, type Command} from 'commander';
+import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import {usage} from '../../core/errors.ts';
 import {kindOf} from '../../core/files/read.ts';
-
-export const FOLDERS_DESIGN = 'cluster.yaml';
 
 export const designArgument = (): Argument =>
 	new Argument('[design]', 'design file').default(FOLDERS_DESIGN, FOLDERS_DESIGN);

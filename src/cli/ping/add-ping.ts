@@ -1,5 +1,6 @@
 /** Runs `ping`: reads the output, rewrites the design, and prints what the replies show and the new answer on latency. */
 import {isIP} from 'node:net';
+import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import {check} from '../../app/check/check.ts';
 import {addPing, type PingOptions} from '../../app/ping/ping.ts';
 import {pingedBlocks} from '../../app/ping/words.ts';
@@ -11,7 +12,7 @@ import {stableJson} from '../../core/stable-json.ts';
 import {settlingPing} from '../../model/design/schema/pings.ts';
 import {documentText} from '../../report/document/terminal.ts';
 import {answersOf} from '../../report/summary/answers.ts';
-import {FOLDERS_DESIGN, hasFoldersDesign} from '../options/design.ts';
+import {hasFoldersDesign} from '../options/design.ts';
 import {readDesign} from '../runs/read-design.ts';
 import {writeAsItIs} from '../runs/write-output.ts';
 import type {Terminal} from '../text/terminal.ts';
@@ -47,7 +48,7 @@ export async function addPingToFile(
 	const options = {...flags, between, file, ...(outputFile !== STDIN && {outputFile})};
 	const write = () => writePing(output, options, terminal);
 	const {pinged, answer} =
-		outputFile === STDIN ? await keptOnError(output, {file, terminal}, write) : await write();
+		outputFile === STDIN ? await keptOnError(output, {...options, terminal}, write) : await write();
 	if (flags.json === true) {
 		const latency =
 			answer === undefined ? null : {tone: answer.tone, headline: answer.text, text: answer.text};

@@ -1,6 +1,7 @@
 /** Reads a piped or pasted ping, and keeps it after any error, so that nobody has to measure again. */
 import {join} from 'node:path';
 import {PassThrough} from 'node:stream';
+import type {Placing} from '../../app/ping/place-runs.ts';
 import {invalid, invalidInput, RingproofError} from '../../core/errors.ts';
 import {FILE_LIMITS} from '../../core/files/limits.ts';
 import {textOf} from '../../core/files/lines.ts';
@@ -54,14 +55,16 @@ async function wholeText(input: PassThrough): Promise<string> {
 	return text;
 }
 
-/** The errors that other options correct. */
-const OF_OPTIONS = new Set([
-	'unknown-pair',
-	'unknown-sender',
-	'unknown-name',
-	'unknown-target',
-	'several-targets',
-	'ping-without-path',
+const OPTIONS = ['between', 'over', 'target'] as const;
+
+/** The errors that other options correct, each with the option at fault. */
+const OF_OPTIONS = new Map<string, keyof Placing>([
+	['unknown-pair', 'between'],
+	['unknown-sender', 'between'],
+	['unknown-name', 'between'],
+	['unknown-target', 'target'],
+	['several-targets', 'target'],
+	['ping-without-path', 'over'],
 ]);
 
 /** A ping's summary has at most this many lines. */
@@ -70,7 +73,7 @@ const SUMMARY_LINES = 4;
 /** Returns what `add` returns. After an error, it names the command that reads the kept text. */
 export async function keptOnError<Result>(
 	output: string,
-	{file, terminal}: {readonly file: string; readonly terminal: Terminal},
+	{file, terminal, ...placing}: Placing & {readonly file: string; readonly terminal: Terminal},
 	add: () => Promise<Result>,
 ): Promise<Result> {
 	try {
@@ -83,8 +86,9 @@ export async function keptOnError<Result>(
 			terminal.err(['The ping could not be saved. It ended with:', ...summary].join('\n'));
 			throw error;
 		}
-		const command = shellLine(['ringproof', 'ping', file, kept]);
 		const [problem] = error instanceof RingproofError ? error.problems : [];
+		const options = OPTIONS.filter(name => name !== OF_OPTIONS.get(problem?.code ?? '')).flatMap(name => placing[name] === undefined ? [] : [`--${name}`, placing[name]].flat());
+		const command = shellLine(['ringproof', 'ping', file, kept, ...options]);
 		if (problem === undefined || !OF_OPTIONS.has(problem.code)) {
 			terminal.err(`The ping is kept. To read it again, run \`${visibleLine(command)}\`.`);
 			throw error;

@@ -1,7 +1,8 @@
 /** `ringproof studio [DESIGN]`: the page on which a cluster is broken by clicks, from this machine for this machine. */
 import {InvalidArgumentError} from 'commander';
+import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import type {CliCommand} from '../command.types.ts';
-import {FOLDERS_DESIGN, hasFoldersDesign} from '../options/design.ts';
+import {hasFoldersDesign} from '../options/design.ts';
 import type {StudioFlags} from './open-studio.ts';
 
 const EXAMPLES = `

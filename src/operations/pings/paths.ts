@@ -65,6 +65,13 @@ export function unavoidableOverlay(
 	return path && overlayOf(path.there);
 }
 
+/** Returns the overlays through which one end can reach the other. */
+export function overlaysBetween(network: Network, between: PingPlace['between']): readonly string[] {
+	const {from, to} = endsOf(network, between);
+	const paths = from && to ? pathsBetween(network, from, to) : [];
+	return [...new Set(paths.flatMap(path => overlayOf(path) ?? []))];
+}
+
 /** Any server stands for its site. */
 function endsOf(network: Network, [one, other]: PingPlace['between']) {
 	const from = serversOf(network).find(server => standsFor(one, server));

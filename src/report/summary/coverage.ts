@@ -1,4 +1,5 @@
 /** The limits of a verdict: what it assumes, and what was not tested. */
+import {withDesignNamed} from '../../core/design-commands.ts';
 import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {partName, failuresText} from '../../judge/impact/failure-names.ts';
@@ -45,7 +46,7 @@ export function untestedOf({result, network, exploration}: ReportInput): readonl
 			? ['Whether users reach the guests: the design has no guest network.']
 			: []),
 		'NIC drivers, switch firmware, the speed of disks, and traffic that the design does not describe.',
-	];
+	].map(text => withDesignNamed(text, result.design.file));
 }
 
 /** What this run could have tried and did not. */

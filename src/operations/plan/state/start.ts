@@ -100,7 +100,7 @@ export function forecastAll(network: Network, failures: readonly Failure[]): rea
 				: `corosync refuses the quorum settings of the design "${network.name}".`,
 			network.cluster === null
 				? 'Describe what runs on the servers under `stack`.'
-				: 'Run `ringproof check` on it, and fix what that shows.',
+				: 'Run `ringproof check DESIGN`, and fix what that shows.',
 		);
 	}
 	return found;

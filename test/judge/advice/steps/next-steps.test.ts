@@ -185,7 +185,7 @@ test('the screen says where to stop', t => {
 test('a forecast whose only risk is what it has not tested says so', t => {
 	const text = readFileSync('test/fixtures/reality/incidents/07-ten-nodes/design.yaml', 'utf8');
 	t.is(check(text).result.verdict, 'ready-with-risks');
-	tells(t, screenOf(text), ['`ringproof prove` tests the failures']);
+	tells(t, screenOf(text), ['`ringproof prove design.yaml` tests the failures']);
 });
 
 test('a limit that the owner demands still counts the guests’ traffic', t => {

@@ -110,7 +110,7 @@ for (const [name, ping] of Object.entries({spikes: SPIKES, 'slow replies only': 
 test('a fast ping beneath the tunnel clears that path, and the step asks for it', t => {
 	const links = '{over: mesh}, {over: eth0}';
 	const [asked] = check(rented(links, `over: mesh, ${SPIKES}`)).result.nextSteps;
-	tells(t, asked?.text, ['ringproof ping --between n2 n3 --over eth0']);
+	tells(t, asked?.text, ['ringproof ping design.yaml --between n2 n3 --over eth0']);
 	const {result} = check(rented(links, `over: mesh, ${SPIKES}`, `over: eth0, ${FAST}`));
 	t.is(changesOf(result)[0], 'link-priority');
 });
