@@ -113,7 +113,10 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		return blocksText([
 			...tests,
 			own,
-			dimmed(`${capital(triedText(result))}. ${withDesignNamed(NOT_JUDGED, result.design.file)}`, screen),
+			dimmed(
+				`${capital(triedText(result))}. ${withDesignNamed(NOT_JUDGED, result.design.file)}`,
+				screen,
+			),
 			closing,
 		]);
 	}

@@ -95,6 +95,7 @@ test('ping: a piped ping is kept after an error that no option corrects', async 
 	});
 	t.is(status, 65);
 	t.is(await readFile(/\S+ping\.txt/.exec(stderr)?.[0] ?? '', 'utf8'), input);
+	t.regex(stderr, /ping\.txt --between node1 node2`/);
 });
 
 test('ping: after Ctrl-C, it still reads the summary that the ping prints', async t => {

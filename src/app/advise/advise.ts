@@ -78,7 +78,11 @@ export async function advise(
 		applied: null,
 	};
 	const changedTexts = [...turning, ...improving].flatMap(set => set.text ?? []);
-	return {advice: {...withDesignNamed(advice, file), patch: advice.patch}, changedText, changedTexts};
+	return {
+		advice: {...withDesignNamed(advice, file), patch: advice.patch},
+		changedText,
+		changedTexts,
+	};
 }
 
 function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {

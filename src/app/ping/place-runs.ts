@@ -78,20 +78,35 @@ export function placeRuns(
 		...(larger === 0 ? [] : ['the pings with larger packets']),
 		...(copies === 0 ? [] : [`${counted(copies, 'run')} that the text has twice`]),
 	];
-	return {placed, notes: [...leftOut.map(what => `Left out: ${what}.`), ...placed.flatMap(one => tunnelNotes(network, one))]};
+	return {
+		placed,
+		notes: [
+			...leftOut.map(what => `Left out: ${what}.`),
+			...placed.flatMap(one => tunnelNotes(network, one)),
+		],
+	};
 }
 
 /** Only one of the design's addresses shows whether a ping went through a tunnel. */
-function tunnelNotes(network: Network, {between, over, runs: [run]}: PlacedRuns): readonly string[] {
+function tunnelNotes(
+	network: Network,
+	{between, over, runs: [run]}: PlacedRuns,
+): readonly string[] {
 	const isKnown = over !== undefined || (endNamed(network, run.to)?.address ?? null) !== null;
 	const overlays = isKnown ? [] : overlaysBetween(network, between);
-	return overlays.length === 0 ? [] : [
-		`${targetOf(run)} is no address of the design, so the tunnel’s delay is added to this ping. ` +
-		`If it went through the tunnel, delete it from \`pings\`, and add it again with ${overOptions(overlays)}.`,
-	];
+	return overlays.length === 0
+		? []
+		: [
+				`${targetOf(run)} is no address of the design, so the tunnel’s delay is added to this ping. ` +
+					`If it went through the tunnel, delete it from \`pings\`, and add it again with ${overOptions(overlays)}.`,
+			];
 }
 
-const overOptions = (overlays: readonly string[]): string => joined(overlays.map(id => `\`--over ${id}\``), 'or');
+const overOptions = (overlays: readonly string[]): string =>
+	joined(
+		overlays.map(id => `\`--over ${id}\``),
+		'or',
+	);
 
 const endsOf = ({program, from, to, hop}: PingRun): string =>
 	JSON.stringify([program, from, to, hop]);
@@ -163,8 +178,9 @@ function inferred(network: Network, runs: readonly PingRun[]): readonly PlacedRu
 		return from === to.server ? [] : {run, between, over: overOf(network, from, to)};
 	});
 	if (placed.length > 0) return placed;
-const overlays = network.overlays.map(({id}) => id);
-const tunnel = overlays.length === 0 ? '' : ` If it went through a tunnel, add ${overOptions(overlays)}.`;
+	const overlays = network.overlays.map(({id}) => id);
+	const tunnel =
+		overlays.length === 0 ? '' : ` If it went through a tunnel, add ${overOptions(overlays)}.`;
 	throw invalid(
 		'unknown-pair',
 		`The ping went to ${targetsText(runs)}, which the design does not have as another server’s address.`,

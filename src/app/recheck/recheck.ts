@@ -15,9 +15,15 @@ export type Rechecked = ReportInput & {
 export function recheck(kept: ReportInput): Rechecked {
 	const {network, runs} = kept;
 	const {file} = kept.result.design;
-const judgement = namedJudgement(withRemedies({text: kept.designText, network}, judge({network, runs})), file);
+	const judgement = namedJudgement(
+		withRemedies({text: kept.designText, network}, judge({network, runs})),
+		file,
+	);
 	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;
-	const result = withPipeline({...saved, ...judgement, ...provenSteps(namedJudgement(kept.result, file), judgement)}, {});
+	const result = withPipeline(
+		{...saved, ...judgement, ...provenSteps(namedJudgement(kept.result, file), judgement)},
+		{},
+	);
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
 }
 

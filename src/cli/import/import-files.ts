@@ -66,7 +66,9 @@ async function tellImport(
 		terminal.out(text.replace(/\n$/, ''));
 	}
 	if (hasAsked && output !== undefined && isAnswered(text)) {
-		terminal.err(`\n${withDesignNamed(findingsText(imported), output)}\n\n${visibleLine(output)} is written.`);
+		terminal.err(
+			`\n${withDesignNamed(findingsText(imported), output)}\n\n${visibleLine(output)} is written.`,
+		);
 		await tellVerdict(text, output, terminal);
 	} else {
 		terminal.err(importText(imported, {...verdictsOf(text, output), file: output ?? null}));

@@ -22,7 +22,7 @@ export function importText(imported: Imported, {verdict, reason, guess, file}: W
 		`${verdict}, by what the design alone shows. Next: ${shellLine(['ringproof', 'check', file ?? 'FILE'])}`,
 	];
 	const text = [findingsText(imported), '', ...closing.map(visibleText)].join('\n');
-return withDesignNamed(text, file ?? 'FILE');
+	return withDesignNamed(text, file ?? 'FILE');
 }
 
 export function findingsText(imported: Imported): string {

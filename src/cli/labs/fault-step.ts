@@ -1,11 +1,17 @@
 /** Reads the words of `ringproof inject` as a scenario's step. */
 import {parse} from 'yaml';
-import {usage} from '../../core/errors.ts';
+import {invalid, usage} from '../../core/errors.ts';
+import {meantImpairment} from '../../engines/scenario/key-hints.ts';
 import type {WrittenStep} from '../../engines/scenario/stepwise/plan-next.ts';
 
 /** A word with `=` is a parameter, whose value is written as in a scenario file. Every other word is a target. */
 export function faultStep(fault: string, words: readonly string[]): WrittenStep {
 	const targets = words.filter(word => !word.includes('='));
+	const meant = meantImpairment(fault);
+	if (meant !== undefined) {
+		const remedy = `Write \`impairment TARGET ${meant.parameter}=${meant.example}\` in its place.`;
+		throw invalid('unknown-name', `There is no fault "${fault}".`, remedy);
+	}
 	const parameters = words.filter(word => word.includes('=')).map(readParameter);
 	const keys = [
 		'fault',

@@ -87,7 +87,9 @@ export async function keptOnError<Result>(
 			throw error;
 		}
 		const [problem] = error instanceof RingproofError ? error.problems : [];
-		const options = OPTIONS.filter(name => name !== OF_OPTIONS.get(problem?.code ?? '')).flatMap(name => placing[name] === undefined ? [] : [`--${name}`, placing[name]].flat());
+		const options = OPTIONS.filter(name => name !== OF_OPTIONS.get(problem?.code ?? '')).flatMap(
+			name => (placing[name] === undefined ? [] : [`--${name}`, placing[name]].flat()),
+		);
 		const command = shellLine(['ringproof', 'ping', file, kept, ...options]);
 		if (problem === undefined || !OF_OPTIONS.has(problem.code)) {
 			terminal.err(`The ping is kept. To read it again, run \`${visibleLine(command)}\`.`);

@@ -24,9 +24,11 @@ const IMPAIRMENTS = [
 	{words: /jitter/i, parameter: 'jitter', example: '5ms'},
 ];
 
-/** Suggests a correction if the name of an unknown fault is really a parameter of `impairment`. */
+/** The parameter of `impairment` that the name of an unknown fault stands for, if any. */
+export const meantImpairment = (name: string) => IMPAIRMENTS.find(({words}) => words.test(name));
+
 export function impairmentHint(name: string, action: 'fault' | 'ramp'): string | undefined {
-	const meant = IMPAIRMENTS.find(({words}) => words.test(name));
+	const meant = meantImpairment(name);
 	if (meant === undefined) return undefined;
 	const {parameter, example} = meant;
 	const setting = action === 'ramp' ? `parameter: ${parameter}` : `${parameter}: ${example}`;

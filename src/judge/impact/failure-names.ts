@@ -45,7 +45,9 @@ export function failuresText(
 	const kind = kindOf(first);
 	const {prefix, names} = namesOf(rows);
 	const isWhole = all.filter(row => kindOf(row) === kind).length === rows.length;
-	if (names.length <= NAMES_MAX - Number(isWhole) && names.join('').length <= 40) {
+	// Nobody knows what “either of the 2 shared risks” are.
+	const lengthMax = kind === 'shared-risk' ? 80 : 40;
+	if (names.length <= NAMES_MAX - Number(isWhole) && names.join('').length <= lengthMax) {
 		return withKind(prefix, names);
 	}
 	const any = rows.length === 2 ? 'either' : 'any';

@@ -91,8 +91,19 @@ export function stopsUsers(
 }
 
 /** Counts the affected guests. A cold start without quorum keeps all guests down. */
-export function guestsHit({workload}: Network, row: Row, {count = 0}: Cell): number {
-	return row.class === 'cold-start' ? workload.services.length : count;
+export function guestsHit({workload}: Network, row: Row, cell: Cell): number {
+	return row.class === 'cold-start' ? workload.services.length : stoppedCount(row, cell);
+}
+
+/** Counts the guests of a users' cell. Where some are back too late, those that are back in time do not count. */
+export function stoppedCount({cells}: Row, {consequence, count = 0}: Cell): number {
+	if (consequence !== 'interrupted') {
+		return count;
+	}
+	const late = cells
+		.flatMap(({aspect, shares = []}) => (aspect === 'users' || aspect === 'guests' ? shares : []))
+		.flatMap(({violates, names}) => (violates === true ? names : []));
+	return new Set(late).size || count;
 }
 
 function standingOf({requirements: {survival}}: Network, row: Row, cell: Cell): OutageAcceptance {

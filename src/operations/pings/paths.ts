@@ -66,7 +66,10 @@ export function unavoidableOverlay(
 }
 
 /** Returns the overlays through which one end can reach the other. */
-export function overlaysBetween(network: Network, between: PingPlace['between']): readonly string[] {
+export function overlaysBetween(
+	network: Network,
+	between: PingPlace['between'],
+): readonly string[] {
 	const {from, to} = endsOf(network, between);
 	const paths = from && to ? pathsBetween(network, from, to) : [];
 	return [...new Set(paths.flatMap(path => overlayOf(path) ?? []))];

@@ -2,10 +2,12 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {feedsOf} from '../../model/network/queries/power.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partName} from '../../judge/impact/failure-names.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {foundNoFlaw, isOfCheck, toActOn} from '../../judge/scoring/findings/read.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
 import {VERDICT_MEANINGS, VERDICT_TONES} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
@@ -48,7 +50,7 @@ function meaningOf(input: ReportInput): string {
 	if (reason === undefined) {
 		return foundNoFlaw(result)
 			? NOT_RUN
-			: (survivedText(result) ?? VERDICT_MEANINGS[result.verdict]);
+			: (survivedText(input) ?? VERDICT_MEANINGS[result.verdict]);
 	}
 	const {quorum, guests} = result.answers;
 	if (!isOfCheck(reason) || ![quorum, guests].some(one => one?.findings[0] === reason.id)) {
@@ -60,13 +62,29 @@ function meaningOf(input: ReportInput): string {
 
 const NOUNS = ['node', 'controller', 'firewall', 'switch', 'cable', 'power feed', 'uplink', 'site'];
 
+/** Every node has a site and a feed, even where the design names only those of its QDevice or its switches. */
+const PLACES = new Set(['power feed', 'site']);
+
+function coversEachNode(network: Network, tested: readonly {readonly row: Row}[]): boolean {
+	const isTested = (id: string): boolean => tested.some(({row}) => row.id === id);
+	return network.devices
+		.filter(device => device.kind === 'server' && device.role === 'member')
+		.every(
+			({id}) =>
+				feedsOf(network, id).some(({domain}) => isTested(domain)) ||
+				network.failureDomains.some(domain => isTested(domain.id) && domain.devices.includes(id)),
+		);
+}
+
 /** A kind of part is named only if the loss of each of its parts is survived. */
-function survivedText(result: Result): string | null {
+function survivedText({result, network}: ReportInput): string | null {
 	const parts = failureTable(result).lines.flatMap(({tone, rows}) =>
 		rows.map(row => ({row, noun: partName(row), isSurvived: tone === 'pass'})),
 	);
 	const byNoun = groupBy(parts, ({noun}) => noun);
-	const nouns = NOUNS.filter(noun => byNoun.get(noun)?.every(part => part.isSurvived) === true);
+	const nouns = NOUNS.filter(
+		noun => byNoun.get(noun)?.every(part => part.isSurvived) === true,
+	).filter(noun => !PLACES.has(noun) || coversEachNode(network, byNoun.get(noun) ?? []));
 	const switches = byNoun.get('switch') ?? [];
 	const [weak, ...otherWeak] = switches.filter(({isSurvived}) => !isSurvived);
 	const except =

@@ -1,4 +1,5 @@
 /** The report's first page, for the buyer: the verdict with the three answers, what each failure does, the next steps, and what it costs. */
+import {gistOf} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks} from '../document/document.types.ts';
@@ -74,5 +75,12 @@ const whatIfBlocks = (result: Result): Blocks => [
 	list([
 		...shownSteps(result).otherRisks,
 		...gapsOf(result).map(gap => ({tone: 'unknown' as const, text: gap})),
+		...endedSupport(result),
 	]),
 ];
+
+/** It is only a note, but nobody should buy a cluster without knowing it. */
+const endedSupport = (result: Result) =>
+	result.findings
+		.filter(({id, state}) => id === 'release-supported' && state === 'note')
+		.map(finding => ({tone: 'note' as const, text: gistOf(finding, result)}));

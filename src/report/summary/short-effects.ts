@@ -55,7 +55,7 @@ const CAUSE_WORDS: Readonly<Partial<Record<Cause, string>>> = {
 	pinned: 'no other node allowed',
 	'group-lost': 'no other node allowed',
 	affinity: 'no other node allowed',
-	'disk-access': 'no disk on another node',
+	'disk-access': 'HA may pick a node without the disk',
 	'not-restarted': 'no HA',
 	memory: 'too little memory',
 	subnet: 'wrong subnet',
@@ -97,8 +97,10 @@ function lastingEffect(rows: readonly Row[], subject: Subject): string {
 	if (subject.aspect === 'guests' && cellsOf(rows, 'storage').some(isDown)) {
 		return 'keep running, but storage stops';
 	}
-	return (
-		passingEffect(rows, subject) + (cause === 'address' || cause === 'slow' ? because(worst) : '')
+	return passingEffect(
+		rows,
+		subject,
+		cause === 'address' || cause === 'slow' ? because(worst) : '',
 	);
 }
 
@@ -166,11 +168,11 @@ function stoppedGuests(rows: readonly Row[], guests: number): string | null {
 		return stopped.length === 0 ? 'keep running, but its own users are cut off' : stop;
 	}
 	const cutOff = `${shareText(unreached, guests)} ${oneOrMany(mostOf(unreached), 'is', 'are')} unreachable`;
-	return stopped.length === 0 ? cutOff : `${stop}, and ${cutOff}`;
+	return stopped.length === 0 ? cutOff : `${cutOff}, of which ${stop}`;
 }
 
 /** Describes failures after which everything comes back by itself. */
-function passingEffect(rows: readonly Row[], {aspect, guests}: Subject): string {
+function passingEffect(rows: readonly Row[], {aspect, guests}: Subject, why: string): string {
 	const cells =
 		aspect === 'guests'
 			? [...cellsOf(rows, 'guests'), ...cellsOf(rows, 'users')]
@@ -188,7 +190,7 @@ function passingEffect(rows: readonly Row[], {aspect, guests}: Subject): string 
 		const isEach = rows.every(row =>
 			row.cells.some(cell => interrupted.includes(cell) && cell.restarts === longest.restarts),
 		);
-		return `${shareText(alike, guests, isEach)} ${mostOf(alike) === 1 ? text.replace(/^(restart|pause)/, '$1s') : text}${pause === null ? '' : `; others ${pause}`}`;
+		return `${shareText(alike, guests, isEach)} ${mostOf(alike) === 1 ? text.replace(/^(restart|pause)/, '$1s') : text}${why}${pause === null ? '' : `; others ${pause}`}`;
 	}
 	const pauses = aspect === 'guests' ? [...cells, ...cellsOf(rows, 'storage')] : cells;
 	const pauseMs = maxOf(
@@ -198,9 +200,9 @@ function passingEffect(rows: readonly Row[], {aspect, guests}: Subject): string 
 	const [keep, pausing] = aspect === 'guests' ? ['keep running', 'pause'] : ['stays up', 'pauses'];
 	if (pauseMs >= 1000) {
 		const isUntimed = pauses.some(cell => cell.aspect === 'storage' && cell.unknown === true);
-		return `${pausing} for ${isUntimed ? 'an unknown time' : `up to ${roughTime(pauseMs)}`}`;
+		return `${pausing} for ${isUntimed ? 'an unknown time' : `up to ${roughTime(pauseMs)}`}${why}`;
 	}
-	return pauses.some(mayPause) ? `${keep}, but may pause` : keep;
+	return (pauses.some(mayPause) ? `${keep}, but may pause` : keep) + why;
 }
 
 /** Only a run shows that the storage does not pause. */

@@ -190,7 +190,9 @@ function partsText(parts: readonly string[]): string {
 		...parts.filter(part => !isAny(part)),
 		...(kinds.length === 0 ? [] : [`any ${joined(kinds, 'or')}`]),
 	];
-	return alternatives(all);
+	return all.length > 2 && all.some(part => part.includes(' or '))
+		? all.join('; ')
+		: alternatives(all);
 }
 
 /** These words say too little to stand for a part without its name. */

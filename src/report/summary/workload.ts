@@ -1,10 +1,13 @@
 /** What the hardware is bought for, and how much room it leaves. */
 import {counted, joined} from '../../core/text.ts';
+import {groupBy} from '../../core/group-by.ts';
+import type {DeviceId} from '../../core/ids.ts';
 import {maxOf, sum} from '../../core/lists.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {hostsOf} from '../../model/network/queries/guest-network.ts';
+import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import type {ReportInput} from '../report.types.ts';
 import {cephReserveBytes} from '../../judge/checks/storage/capacity-with-one-node-down.ts';
@@ -23,10 +26,15 @@ export function workloadText({network}: Pick<ReportInput, 'network'>): string | 
 		...(memoryBytes === 0 ? [] : [`${formatGiB(memoryBytes)} of memory`]),
 		...(diskBytes === 0 ? [] : [`${formatGiB(diskBytes)} of disks`]),
 	];
-	const reserves = [...memoryReserve(network, memoryBytes), ...cephReserve(network)];
+	const hosts = hostsOf(network);
+	const sites = [...groupBy(hosts, host => deviceOf(network, host).site).values()];
+	const ofSite = sites.length > 1 ? memoryReserve(network, memoryBytes, sites) : [];
+	const nodes = hosts.map(host => [host]);
+	const reserves = [...memoryReserve(network, memoryBytes, nodes), ...cephReserve(network)];
 	const onArrays = arrayReserves(network);
 	return [
 		`Workload: ${counted(services.length, 'guest')}${sizes.length === 0 ? '' : ` with ${joined(sizes)}`}.`,
+		...ofSite.map(reserve => `Reserve with the largest site down: ${reserve}.`),
 		...(reserves.length === 0
 			? []
 			: [`Reserve with the largest node down: ${reserves.join('; ')}.`]),
@@ -37,12 +45,21 @@ export function workloadText({network}: Pick<ReportInput, 'network'>): string | 
 	].join(' ');
 }
 
-function memoryReserve(network: Network, neededBytes: number): readonly string[] {
-	const hosts = hostsOf(network);
-	const usable = hosts
-		.flatMap(host => serverMemory(network).get(host) ?? [])
-		.map(({totalBytes, reservedBytes}) => totalBytes - reservedBytes);
-	return neededBytes === 0 || usable.length < hosts.length
+/** The memory that is left when the largest of these groups of hosts is down. */
+function memoryReserve(
+	network: Network,
+	neededBytes: number,
+	groups: readonly (readonly DeviceId[])[],
+): readonly string[] {
+	const memory = serverMemory(network);
+	const usable = groups.map(hosts =>
+		sum(
+			hosts
+				.flatMap(host => memory.get(host) ?? [])
+				.map(({totalBytes, reservedBytes}) => totalBytes - reservedBytes),
+		),
+	);
+	return neededBytes === 0 || !groups.flat().every(host => memory.has(host))
 		? []
 		: [reserveText(sum(usable) - maxOf(usable) - neededBytes, 'of memory')];
 }

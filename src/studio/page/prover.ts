@@ -16,9 +16,16 @@ const say = (reply: ProverReply): void => {
 
 let last: {readonly design: string; readonly proof: Proof} | null = null;
 
+let titles = {shown: '', before: ''};
+
 function onProgress(progress: Progress): void {
 	if (progress.kind === 'begin') {
-		say({kind: 'trying', title: progress.title});
+		titles = {shown: progress.title, before: titles.shown};
+		say({kind: 'trying', title: titles.shown});
+	} else if (progress.kind === 'end' && progress.status === 'not-applicable') {
+		// The last title stays on the page while the runs are judged, so it has to be of one that ran.
+		titles.shown = titles.before;
+		say({kind: 'trying', title: titles.shown});
 	} else if (progress.kind === 'share') {
 		say({kind: 'share', done: progress.done, total: progress.total});
 	}

@@ -11,6 +11,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {timeMs} from '../../../model/network/times.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
@@ -218,28 +219,42 @@ function addressAdvice({network}: Harm): string | null {
 		: `Let ${named(blind)} give the shared address up when an uplink fails.`;
 }
 
-function slowAdvice({network, part}: Harm): string {
-	const {cluster, devices, workload} = network;
-	const movesMs = maxOf(workload.services.map(({users}) => users?.addressMovesMs ?? 0));
-	if (isRented(network) && movesMs > 0 && hasPublicSubnets(network)) {
+const OR_ALLOW = 'or allow the longer outage with `service-away` under `requirements.lines`.';
+
+function slowAdvice(harm: Harm): string {
+	const {network, rows, part} = harm;
+	const movesMs = maxOf(network.workload.services.map(({users}) => users?.addressMovesMs ?? 0));
+	const restarts = rows.some(({cells}) => cells.some(cell => cell.restarts === true));
+	const bootMs = restarts ? timeMs(network, 'guest-boot') : 0;
+	const isAddressSlow = movesMs > (bootMs > 0 ? FAILOVER_IP_MOVES_MS : 0);
+	if (isRented(network) && isAddressSlow && hasPublicSubnets(network)) {
 		return `${PUBLIC_SUBNET}, so that no address has to be moved after a restart.`;
 	}
 	if (movesMs > FAILOVER_IP_MOVES_MS) {
-		return (
-			`Move the guests’ addresses within ${formatDurationMs(FAILOVER_IP_MOVES_MS)}, as a script does with a failover IP, ` +
-			'or allow the longer outage with `service-away` under `requirements.lines`.'
-		);
+		return `Move the guests’ addresses within ${formatDurationMs(FAILOVER_IP_MOVES_MS)}, as a script does with a failover IP, ${OR_ALLOW}`;
+	}
+	const means = [
+		...(bootMs > 0
+			? [`guests that boot faster (now ${formatDurationMs(bootMs)})`]
+			: fasterSwitching(harm)),
+		...(hasLongToken(network) ? ['corosync’s default timers'] : []),
+	];
+	return means.length === 0
+		? `Run a second instance of each service that cannot wait for the failover after the loss of ${part}, ${OR_ALLOW}`
+		: `Shorten the failover after the loss of ${part} with ${joined(means)}, ${OR_ALLOW}`;
+}
+
+const hasLongToken = ({cluster}: Network): boolean =>
+	(cluster?.totem.tokenMs ?? 0) > DEFAULT_TOKEN_MS;
+
+/** The restart of a dead node's guests waits for no bond and no spanning tree. */
+function fasterSwitching({network: {devices}, rows}: Harm): readonly string[] {
+	if (rows[0]?.part === 'node') {
+		return [];
 	}
 	const hasSlowLacp = devices.some(({ports}) =>
 		ports.some(({over}) => over?.kind === 'bond' && over.lacpRate === 'slow'),
 	);
 	const hasStp = devices.some(device => device.kind === 'switch' && device.spanningTree === 'stp');
-	const means = [
-		...(hasSlowLacp ? ['fast LACP'] : []),
-		...(hasStp ? ['RSTP'] : []),
-		...((cluster?.totem.tokenMs ?? 0) > DEFAULT_TOKEN_MS ? ['corosync’s default timers'] : []),
-	];
-	return means.length === 0
-		? `Run a second instance of each service that cannot wait for the failover after the loss of ${part}.`
-		: `Shorten the failover after the loss of ${part} with ${named(means)}.`;
+	return [...(hasSlowLacp ? ['fast LACP'] : []), ...(hasStp ? ['RSTP'] : [])];
 }

@@ -8,6 +8,8 @@ const TEXT = {
 	supported: `Proxmox VE ${CURRENT_VERSION} is the current release.`,
 	ended: (version: number) =>
 		`Proxmox VE ${version} gets no more security updates. Support for version 8 ended in August 2026, and for older ones before that.`,
+	gist: (version: number, hasGluster: boolean) =>
+		`Proxmox VE ${version} gets no more security updates${hasGluster ? `, and version ${CURRENT_VERSION} has no GlusterFS storage` : ''}.`,
 	remedy: `Install Proxmox VE ${CURRENT_VERSION} on a new cluster, and upgrade a running one.`,
 	leaveGluster: `Version ${CURRENT_VERSION} has no GlusterFS storage, so the data has to move off Gluster first.`,
 };
@@ -29,7 +31,13 @@ export const releaseSupported: Check = {
 		const hasGluster = network.workload.gluster.length > 0;
 		const remedy = hasGluster ? `${TEXT.remedy} ${TEXT.leaveGluster}` : TEXT.remedy;
 		return version < CURRENT_VERSION
-			? asNote(failed('static', {reason: TEXT.ended(version), remedy}))
+			? asNote(
+					failed('static', {
+						reason: TEXT.ended(version),
+						gist: TEXT.gist(version, hasGluster),
+						remedy,
+					}),
+				)
 			: passed('static', TEXT.supported);
 	},
 };

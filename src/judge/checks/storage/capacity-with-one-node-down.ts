@@ -1,4 +1,5 @@
 import type {DeviceId} from '../../../core/ids.ts';
+import {sum} from '../../../core/lists.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatGiB} from '../../../model/workload/capacity.ts';
@@ -100,14 +101,17 @@ export const capacityWithOneNodeDown: Check = {
 export function cephReserveBytes(network: Network): number | null {
 	const {ceph} = network.workload;
 	const disks = ceph && ceph.osdHosts.length > 0 ? disksOf(network, ceph) : null;
-	const room = disks && tightestRoom(network, disks);
-	if (!room) {
+	const rooms = disks ? rebuildGroups(network).map(group => roomOf(network, group, disks)) : [];
+	const freeIn = (room: Room): number => room.diskBytes * FULL_RATIO - room.neededBytes;
+	const [tightest] = rooms.toSorted((a, b) => freeIn(a) / a.copies - freeIn(b) / b.copies);
+	if (tightest === undefined) {
 		return null;
 	}
-	const freeBytes = room.diskBytes * FULL_RATIO - room.neededBytes;
-	return room.isRebuilt || freeBytes < 0
-		? freeBytes
-		: (freeBytes * (room.copies - 1)) / room.copies;
+	// Every site gets its copies of new data, so the fullest one limits them all.
+	const copiesLeft =
+		sum(rooms.map(({copies}) => copies)) - Number(!rooms.every(({isRebuilt}) => isRebuilt));
+	const freeBytes = freeIn(tightest);
+	return freeBytes < 0 ? freeBytes : (freeBytes * copiesLeft) / tightest.copies;
 }
 
 const tightestRoom = (network: Network, disks: ReadonlyMap<DeviceId, number>): Room | undefined =>
@@ -131,7 +135,7 @@ function roomOf(
 		site: group.site,
 		copies: group.copies,
 		isRebuilt: group.spareHosts.length > 0,
-		neededBytes: group.copies * guests.reduce((sum, {diskBytes}) => sum + diskBytes, 0),
+		neededBytes: group.copies * sum(guests.map(({diskBytes}) => diskBytes)),
 		diskBytes: usableBytes(group, disks),
 	};
 }

@@ -26,7 +26,7 @@ export const cephKeepsTwoCopies: Check = {
 	id: 'ceph-keeps-two-copies',
 	titles: {
 		pass: 'Ceph keeps at least two copies',
-		fail: 'Ceph does not keep two copies',
+		fail: 'Ceph may be left with too few copies',
 	},
 	category: 'storage',
 	source:

@@ -14,7 +14,7 @@ const TEXT = {
 	rate: ({title, from, to, rateBps, tunnel}: Slowest) =>
 		`${opening(title)} has ${rateBps < 1e9 ? `${Number((rateBps / 1e6).toPrecision(3))} Mbit/s` : `${Number((rateBps / 1e9).toPrecision(3))} Gbit/s`} ` +
 		`${tunnel === undefined ? '' : `through tunnel ${tunnel.id} `}between ${from} and ${to}: ` +
-		`rebuilding 1 TB takes ${formatDurationMs((TERABYTE_BITS / rateBps) * 1000)}.`,
+		`rebuilding 1 TB over this path alone takes ${formatDurationMs((TERABYTE_BITS / rateBps) * 1000)}.`,
 	remedy: 'Give storage a 10 Gbit/s network, or at least 1 Gbit/s.',
 	cephTitle: 'Ceph’s network is slower than 10 Gbit/s',
 	cephAsks: 'Proxmox and Ceph ask for at least 10 Gbit/s.',

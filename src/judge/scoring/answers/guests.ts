@@ -52,7 +52,10 @@ export function guestsAnswer(judged: Judged, users: Users, restarts: Restarts): 
 	const sites = judged.consequences.filter(row => failureKind(row) === 'site');
 	const isSiteSurvived = (row: Row): boolean =>
 		row.status === 'survived' && !stopping.includes(row);
-	const part = sites.length > 1 && sites.every(isSiteSurvived) ? 'node or site' : 'node';
+	// The sites may be those of a QDevice and a backup server only.
+	const hasGuests = sites.some(({cells}) => cells.some(cell => cell.restarts === true));
+	const part =
+		hasGuests && sites.length > 1 && sites.every(isSiteSurvived) ? 'node or site' : 'node';
 	const found = {users, stopping, behind, comeback, withoutHa, part};
 	const standing = standingOf(ownState(judged, found), behind);
 	const {restarts: isRestart, lastsMs = null, evidence, unknown} = comeback ?? {};

@@ -4,7 +4,7 @@ import {oneOrMany} from '../../../core/text.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Cell, Row} from '../../impact/consequence.types.ts';
 import {partName, withoutEchoingDaemons} from '../../impact/failure-names.ts';
-import {stopsUsers} from '../../impact/users-summary.ts';
+import {stoppedCount, stopsUsers} from '../../impact/users-summary.ts';
 import type {Judged} from './answers.types.ts';
 import {decidingParts} from './part-names.ts';
 import {gravestOf, toleratedText} from './standing.ts';
@@ -56,8 +56,10 @@ export function stopSentence(
 	return `${subject} ${verbs.toReversed().slice(0, 2).join(' or ')} if ${parts} fails${toleratedText(judged, ...alike) ?? ''}.`;
 }
 
-const widthOf = (row: Row): number =>
-	row.class === 'cold-start' ? 0 : (stopCell(row)?.count ?? 0);
+function widthOf(row: Row): number {
+	const cell = stopCell(row);
+	return row.class === 'cold-start' || cell === undefined ? 0 : stoppedCount(row, cell);
+}
 
 /** Results of the first releases have no counts. */
 function subjectOf(width: number, guests: number, rows: readonly Row[]): string {

@@ -2,7 +2,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Row} from '../../impact/consequence.types.ts';
-import {stopsUsers} from '../../impact/users-summary.ts';
+import {stoppedCount, stopsUsers} from '../../impact/users-summary.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
@@ -50,7 +50,8 @@ function harmOfRow({workload}: Network, row: Row): Harm | undefined {
 			cell.aspect === 'users' &&
 			cell.origin !== 'users' &&
 			cell.count === workload.services.length &&
-			(stopsUsers(row, cell) || (cell.restartCount === undefined && cell.restarts === true)),
+			((stopsUsers(row, cell) && stoppedCount(row, cell) === cell.count) ||
+				(cell.restartCount === undefined && cell.restarts === true)),
 	);
 	return stopsAll ? 'every-guest' : undefined;
 }

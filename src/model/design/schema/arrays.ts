@@ -38,7 +38,9 @@ const mirrorSchema = z
 				],
 				{error: 'the name of a port, or a list with one for each link'},
 			)
-			.meta({description: 'The controllers’ port for the sync link, or a list of several links.'}),
+			.meta({
+				description: 'The controllers’ IP port for the sync link (not Fibre Channel), or several.',
+			}),
 		witness: deviceName
 			.meta({
 				description:

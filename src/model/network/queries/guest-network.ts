@@ -205,6 +205,22 @@ export function hasLink(network: Network, port: PortRef, removal: Removal): bool
 	);
 }
 
+/** Like `hasLink`, but a tunnel has a link only while the port beneath it has one. */
+function hasCarrier(network: Network, ref: PortRef, removal: Removal): boolean {
+	const {over, overlay} = portOf(network, ref);
+	const end = network.overlays
+		.find(({id}) => id === overlay)
+		?.members.find(({device}) => device === ref.device);
+	if (end !== undefined) {
+		return hasLink(network, {...ref, port: end.underlayPort}, removal);
+	}
+	const below = namesBelow(over);
+	return (
+		hasLink(network, ref, removal) &&
+		(below.length === 0 || below.some(port => hasCarrier(network, {...ref, port}, removal)))
+	);
+}
+
 function needsNoCable(network: Network, ref: PortRef): boolean {
 	const port = portOf(network, ref);
 	if (port.cable !== null || isNic(port)) {
@@ -235,8 +251,11 @@ export function isWithMostHosts(network: Network, port: PortRef, removal: Remova
 
 /** The guest ports of the other servers in the port's network that still have a link: those that hear it, and those that do not. */
 export function sidesOf(network: Network, port: PortRef, removal: Removal) {
+	// A server that has no link beneath its tunnel is no rival for one that has.
+	const isLinked =
+		network.overlays.length > 0 && hasCarrier(network, port, removal) ? hasCarrier : hasLink;
 	const linked = hostPortsBeside(network, port).filter(
-		peer => !removal.devices.has(peer.device) && hasLink(network, peer, removal),
+		peer => !removal.devices.has(peer.device) && isLinked(network, peer, removal),
 	);
 	const heard = hearersOf(network, port, {removal, multicast: false});
 	return {

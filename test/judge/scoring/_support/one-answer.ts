@@ -272,5 +272,8 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 			reportPath: 'reports/runs/latest/report.html',
 		})
 			.split('\n')
-			.every(line => (line.length <= 80 || /^ *`ringproof ping [^`]*`\S?$/.test(line)) && !line.endsWith('…')),
+			.every(
+				line =>
+					(line.length <= 80 || /^ *`ringproof ping [^`]*`\S?$/.test(line)) && !line.endsWith('…'),
+			),
 };

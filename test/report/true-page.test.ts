@@ -1,0 +1,131 @@
+/** The report claims only what was tested, and counts only the guests and the room that a failure really takes. */
+import test from 'ava';
+import {check, init, report} from '../../src/app/index.ts';
+import {cephReserveBytes} from '../../src/judge/checks/storage/capacity-with-one-node-down.ts';
+import {formatGiB, serverMemory} from '../../src/model/workload/capacity.ts';
+import {briefOf} from '../../src/report/sheet/brief.ts';
+import {hasNode, shortTable} from '../../src/report/summary/short-table.ts';
+import {workloadText} from '../../src/report/summary/workload.ts';
+import {networkOf} from '../_support/networks.ts';
+import {tells} from '../_support/tells.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
+
+const GIB = 2 ** 30;
+const NODE = {
+	resources: {memory: '128GiB', disk: '1000GiB'},
+	interfaces: {eth0: {address: '10.0.0.$n/24'}},
+};
+const STACK = {preset: 'proxmox-ve-9', corosync: {links: [{over: 'eth0'}]}};
+const WITH_QDEVICE = {
+	...STACK,
+	corosync: {...STACK.corosync, quorum: {device: {net: {host: 'n3'}}}},
+};
+const ARBITER = {role: 'arbiter', interfaces: {eth0: {address: '10.0.0.3/24'}}};
+const REPLICATED = {server: 'n1', highlyAvailable: true, replication: {to: ['n2']}};
+
+/** Three servers on one switch. Each option replaces the section of its name. */
+const lan = (sections: Readonly<Record<string, unknown>>): string =>
+	JSON.stringify({
+		schemaVersion: 2,
+		name: 'lan',
+		servers: {'n1..3': NODE},
+		switches: {sw: {}},
+		cables: {'c1..3': {ends: ['n$n.eth0', 'sw'], rate: '10Gbit', length: '10m'}},
+		stack: STACK,
+		requirements: {purpose: 'home-ha'},
+		...sections,
+	});
+
+test('a site is survived only if the sites of the nodes were tested (long)', async t => {
+	const meaning = async (sites: object, nodes: object): Promise<string> => {
+		const servers = {...nodes, n3: {...ARBITER, site: 'far'}};
+		return briefOf(await proveWithoutAdvice(lan({sites, servers, stack: WITH_QDEVICE}))).meaning;
+	};
+	t.regex(await meaning({far: {}}, {'n1..2': NODE}), /any one node(?!.*site)/);
+	t.regex(
+		await meaning({far: {}, room1: {}, room2: {}}, {'n1..2': {...NODE, site: 'room$n'}}),
+		/any one node.*site/,
+	);
+});
+
+test('a slow boot makes only the lost node’s guests late, and is named in the advice (long)', async t => {
+	const design = lan({
+		switches: {sw: {}, sw2: {}},
+		cables: {
+			'c1..3': {ends: ['n$n.eth0', 'sw'], rate: '10Gbit'},
+			'isl1..2': {ends: ['sw', 'sw2'], lag: 'isl'},
+		},
+		stack: {...STACK, ceph: {over: 'eth0', monitors: ['n1..3'], osds: {'n1..3': 2}}},
+		services: {'vm1..6': {server: 'n1..3', storage: 'ceph', highlyAvailable: true}},
+		times: {guestBoot: '3min'},
+	});
+	const {result} = await proveWithoutAdvice(design);
+	t.like(
+		result.users?.outages.find(({failures}) => failures.includes('server:n1')),
+		{guests: 2},
+	);
+	t.regex(
+		shortTable(result).lines.find(hasNode)?.cells.at(-1) ?? '',
+		/^2 restart [^;]*too slow; others pause/,
+	);
+	const remedy = check(design).result.findings.find(({cause}) => cause === 'slow')?.remedy ?? '';
+	tells(t, remedy, ['boot faster (now 3 min)', 'service-away']);
+	t.notRegex(remedy, /LACP/);
+});
+
+test('a replica that HA may pass over is not denied', t => {
+	const result = withoutAdvice(lan({services: {vm: {...REPLICATED, replication: {to: ['n3']}}}}));
+	tells(t, shortTable(result).lines.find(hasNode)?.cells.at(-1), [
+		'may pick a node without the disk',
+	]);
+});
+
+for (const tunnel of [{kind: 'vxlan', vni: 10}, {kind: 'tinc'}]) {
+	test(`a node without a link does not split a pair’s network of ${tunnel.kind}`, t => {
+		const guests = {kind: 'bridge', ports: ['tap0'], mtu: 1400};
+		const {consequences} = withoutAdvice(
+			lan({
+				servers: {'n1..2': {interfaces: {...NODE.interfaces, guests}}, n3: ARBITER},
+				overlays: {
+					vpn: {...tunnel, members: ['n1', 'n2'], device: 'tap0', underlay: 'eth0', mtu: 1400},
+				},
+				stack: WITH_QDEVICE,
+				services: {vm: {server: 'n1', network: 'guests'}, other: {server: 'n2', network: 'guests'}},
+			}),
+		);
+		const unreached = (failure: string) =>
+			consequences.find(({id}) => id === failure)?.cells[0]?.shares?.flatMap(({names}) => names);
+		t.deepEqual(unreached('cable:c2'), ['other']);
+		t.deepEqual(unreached('switch:sw'), ['vm', 'other']);
+	});
+}
+
+test('two sites get their reserve with one down, and Ceph’s space on all three other hosts', t => {
+	const network = networkOf(
+		init({
+			nodes: 4,
+			where: 'rooms',
+			surviveSite: 'yes',
+			storage: 'ceph',
+			guests: 4,
+			guestMemory: '8GiB',
+			guestDisk: '100GiB',
+			nodeMemory: '128GiB',
+			nodeDisk: '1000GiB',
+		}).text,
+	);
+	const [{totalBytes = 0, reservedBytes = 0} = {}] = serverMemory(network).values();
+	const left = (nodes: number): string =>
+		formatGiB(nodes * (totalBytes - reservedBytes) - 4 * 8 * GIB);
+	tells(t, workloadText({network}), [`site down: ${left(2)}`, `node down: ${left(3)}`]);
+	t.is(Math.round((cephReserveBytes(network) ?? 0) / GIB), 3 * (950 - 400));
+});
+
+test('page 1 tells of a release without support', async t => {
+	const firstPage = async (preset: string): Promise<string> =>
+		(await report(check(lan({stack: {...STACK, preset}})), 'markdown')).split(
+			'For the engineer',
+		)[0] ?? '';
+	t.regex(await firstPage('proxmox-ve-8'), /no more security updates/);
+	t.notRegex(await firstPage('proxmox-ve-9'), /security updates/);
+});
