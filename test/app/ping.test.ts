@@ -401,7 +401,11 @@ rtt min/avg/max/mdev = 20.0/20.5/21.0/0.2 ms`;
 	const used = {isUsed: true, notes: []};
 	const sites = specOf(siteToSite()).sites ?? {};
 	for (const between of [Object.keys(sites), ['node1', 'node3'], ['firewall1', 'firewall2']]) {
-		t.deepEqual(pinged('10.2.0.50', {between}), used, between.join());
+		const first = pinged('10.2.0.50', {between});
+		t.true(first.isUsed, between.join());
+		// Where a path beneath the tunnel exists too, a note asks which one the ping took.
+		const tunnel = /--over (\w+)/.exec(first.notes.join())?.[1];
+		t.deepEqual(pinged('10.2.0.50', {between, over: tunnel}), used, between.join());
 	}
 	t.deepEqual(pinged('10.99.0.2', {between: ['firewall1', 'firewall2']}), used);
 	const {isUsed, notes} = pinged('10.2.0.50', {between: ['node1', 'firewall2']});

@@ -115,7 +115,14 @@ test('no width cuts a row’s name or loses its evidence', t => {
 		);
 		t.true(text.split('forecast').length > lines.length);
 		t.deepEqual(
-			text.split('\n').filter(line => line.length > width && !line.includes(result.command)),
+			text
+				.split('\n')
+				.filter(
+					line =>
+						line.length > width &&
+						!line.includes(result.command) &&
+						!/^ *`ringproof ping [^`]*`\.$/.test(line),
+				),
 			[],
 		);
 	}
