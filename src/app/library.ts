@@ -25,6 +25,7 @@ import {recheck as recheckUnchecked} from './recheck/recheck.ts';
 import {upToDate} from '../judge/scoring/older/up-to-date.ts';
 import type {StoredResult} from '../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report/report.types.ts';
+import {withWaitingInSteps} from './waiting-in-steps.ts';
 
 /** Loads a use case when it is called, so that importing the library stays quick. */
 const onFirstUse =
@@ -163,7 +164,16 @@ export const renderPlan = checkedAsync(
 export const prove = checkedAsync(
 	'prove',
 	{design, options: proveOptions},
-	onFirstUse(async () => (await import('./prove/prove.ts')).prove),
+	onFirstUse(async () => {
+		const {prove: run} = await import('./prove/prove.ts');
+		const inSteps: typeof run = (source, options) =>
+			options?.onProgress === undefined
+				? run(source, options)
+				: withWaitingInSteps(options.onProgress, onProgress =>
+						run(source, {...options, onProgress}),
+					);
+		return inSteps;
+	}),
 );
 export const recheck = checked('recheck', {run}, (kept: KeptRun) =>
 	recheckUnchecked(runUpToDate(kept)),
