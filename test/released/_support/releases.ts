@@ -1,5 +1,5 @@
 /** The commit of the newest release, with which the tasks and benchmarks compare a build. */
-export const LAST_RELEASE = '6214bcc8';
+export const LAST_RELEASE = 'f1ce4b80';
 
 /** The commits that were released, the oldest first. Each has its files in test/fixtures/released. */
 export const RELEASES = [
@@ -15,5 +15,6 @@ export const RELEASES = [
 	'd023355d',
 	'0ed41ada',
 	'f2a37d37',
+	'6214bcc8',
 	LAST_RELEASE,
 ];
