@@ -17,7 +17,13 @@ import {fileURLToPath} from 'node:url';
 import {build} from '../scripts/build.mjs';
 import {needsLab, roundsOf, USAGE} from '../test/runner/rounds.mjs';
 import {announce, labChanges} from './setup/announce.mjs';
-import {designsIn, inSimulator, splitArguments, withDefaultDesign} from './setup/arguments.mjs';
+import {
+	asksForSimulator,
+	designsIn,
+	inSimulator,
+	splitArguments,
+	withDefaultDesign,
+} from './setup/arguments.mjs';
 import {provideDockerDaemon} from './setup/docker-daemon.mjs';
 import {installFirstPackages} from './setup/first-packages.mjs';
 import {refuseHypervisor} from './setup/hypervisor.mjs';
@@ -152,18 +158,28 @@ function sayReady(startMs, hasLab) {
 	say(`ready after ${seconds(startMs)}${hasLab ? '' : ', without live labs'}`);
 }
 
+/** A simulated verdict waits neither for the bundles nor for most packages. */
+async function proveAtOnce(proof) {
+	const provideFirst = () => provideTool({...TOOL_ONLY, bundles: false}, installFirstPackages);
+	if (!(await attempt(provideFirst))) return EXIT_UNAVAILABLE;
+	// All packages are installed next, and Windows replaces no program that is running.
+	await (await import('esbuild')).stop();
+	return ringproof(['prove', ...proof]);
+}
+
 /** Proves a design in the live lab. Where that has to be set up first, the simulator answers meanwhile. */
 async function start(wanted, startMs) {
 	const proof = withDefaultDesign(wanted.rest);
+	if (asksForSimulator(proof)) {
+		const exitCode = await proveAtOnce(proof);
+		// The other commands need the rest of the installation.
+		if (exitCode < EXIT_USAGE) await attempt(() => provideTool(TOOL_ONLY));
+		return exitCode;
+	}
 	const simulated = inSimulator(proof);
 	let simulatedExitCode;
 	if (simulated !== undefined && !(await hasNodeImage({daemons: 'tunnels'}))) {
-		// The first verdict waits neither for the bundles nor for most packages.
-		const provideFirst = () => provideTool({...TOOL_ONLY, bundles: false}, installFirstPackages);
-		if (!(await attempt(provideFirst))) return EXIT_UNAVAILABLE;
-		// All packages are installed next, and Windows replaces no program that is running.
-		await (await import('esbuild')).stop();
-		simulatedExitCode = await ringproof(['prove', ...simulated]);
+		simulatedExitCode = await proveAtOnce(simulated);
 		if (simulatedExitCode >= EXIT_USAGE) return simulatedExitCode;
 		say('that was the simulator; next the live lab, which takes some minutes to set up once');
 	}

@@ -38,9 +38,19 @@ export function withDefaultDesign(args) {
  */
 export function inSimulator(args) {
 	const isRead = !['--help', '-h', '--json', '--quiet', '--engine', '--pcap'].some(flag =>
-		args.includes(flag),
+		args.some(arg => arg.split('=')[0] === flag),
 	);
 	return isRead ? [...args, '--engine', 'simulator'] : undefined;
+}
+
+/**
+ * Whether the proof asks for the simulator, and so for no lab. Of several `--engine` options, the last counts.
+ *
+ * @param {string[]} args those of `ringproof prove`
+ */
+export function asksForSimulator(args) {
+	const words = args.flatMap(arg => (arg.startsWith('--engine=') ? arg.split('=') : arg));
+	return words.includes('--engine') && words[words.lastIndexOf('--engine') + 1] === 'simulator';
 }
 
 /**

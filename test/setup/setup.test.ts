@@ -8,6 +8,7 @@ type Arguments = {readonly verb: string; readonly install: boolean; readonly res
 type ArgumentsModule = {
 	splitArguments: (argv: string[]) => Arguments | undefined;
 	withDefaultDesign: (args: string[]) => string[];
+	asksForSimulator: (args: string[]) => boolean;
 	inSimulator: (args: string[]) => string[] | undefined;
 };
 type PackagesModule = {
@@ -20,7 +21,7 @@ type RecipeModule = {recipeHash: (lab: string) => Promise<string>};
 const load = async (path: string): Promise<unknown> =>
 	import(pathToFileURL(resolve('lab', path)).href);
 
-const {inSimulator, splitArguments, withDefaultDesign} = (await load(
+const {asksForSimulator, inSimulator, splitArguments, withDefaultDesign} = (await load(
 	'setup/arguments.mjs',
 )) as ArgumentsModule;
 const {packagesAreCurrent, requireNode} = (await load('setup/packages.mjs')) as PackagesModule;
@@ -60,6 +61,13 @@ test('the simulator answers before there is a live lab, unless a program reads t
 	]);
 	t.is(inSimulator(['a.yaml', '--json']), undefined);
 	t.is(inSimulator(['a.yaml', '--engine', 'docker']), undefined);
+	t.is(inSimulator(['a.yaml', '--engine=docker']), undefined);
+});
+
+test('a proof that asks for the simulator needs no lab', t => {
+	const asks = (line: string): boolean => asksForSimulator(line.split(' '));
+	t.true(['a.yaml --engine simulator --json', '--engine=simulator'].every(asks));
+	t.false(['simulator', '--engine auto', '--engine simulator --engine docker'].some(asks));
 });
 
 test('a Node older than the range of package.json is refused', t => {
