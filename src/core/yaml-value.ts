@@ -2,8 +2,11 @@
 import {
 	isAlias,
 	isMap,
+	isNode,
 	isScalar,
 	isSeq,
+	visit,
+	type Alias,
 	type Document,
 	type Node,
 	type Pair,
@@ -11,6 +14,7 @@ import {
 	type YAMLMap,
 } from 'yaml';
 import type {Place, Problem} from './errors.ts';
+import {onceEach} from './once-each.ts';
 import {createPlaces, formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {dotProblem} from './thousands-dots.ts';
 import {shortened} from './visible.ts';
@@ -72,12 +76,23 @@ export function plainValue(document: Document.Parsed, options: Options): PlainVa
 	return {value, placeOf: walk.places.placeOf, problems: walk.problems};
 }
 
+/** Finds the nearest anchor above each alias in one pass. The library would search the whole document for each. */
+const aliasTargets = onceEach((document: Document.Parsed): ReadonlyMap<Alias, Node | undefined> => {
+	const anchors = new Map<string, Node>();
+	const targets = new Map<Alias, Node | undefined>();
+	visit(document, (_, node) => {
+		if (isAlias(node)) targets.set(node, anchors.get(node.source));
+		else if (isNode(node) && node.anchor !== undefined) anchors.set(node.anchor, node);
+	});
+	return targets;
+});
+
 function convert(node: Node | null, path: DocumentPath, walk: Walk): unknown {
 	if (node === null || !withinLimits(node, path, walk)) {
 		return null;
 	}
 	if (isAlias(node)) {
-		const target = node.resolve(walk.document);
+		const target = aliasTargets(walk.document).get(node);
 		// Errors point at the alias itself. Those about values inside it point at the anchor.
 		const value = convert(target ?? null, path, walk);
 		walk.places.record(path, 'value', placeOfNode(node, walk));
@@ -215,7 +230,7 @@ function withinLimits(node: Node, path: DocumentPath, walk: Walk): boolean {
 		return refuse('nested-too-deep', `Values are nested more than ${limits.depth} deep here.`);
 	}
 	// An alias within its own anchor has no end; the path does not grow when an alias only names an alias.
-	if (isAlias(node) && node.resolve(walk.document) === undefined) {
+	if (isAlias(node) && aliasTargets(walk.document).get(node) === undefined) {
 		return refuse('unknown-alias', `The alias \`*${node.source}\` names no anchor above it.`);
 	}
 	return true;

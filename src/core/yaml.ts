@@ -28,7 +28,7 @@ let cached: (Reading & {readonly source: string; readonly document: YamlDocument
 
 type Reading = {readonly limits: YamlLimits; readonly isText: IsText | undefined};
 
-/** Throws all syntax mistakes at once, as invalid input (exit code 65). Its value must not be changed. */
+/** Throws the first syntax mistakes together, as invalid input (exit code 65). Its value must not be changed. */
 export function readYaml(
 	source: string,
 	file: string,
@@ -74,9 +74,7 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 		if (tooDeep !== undefined) throw nestedTooDeep(limits.depth, placeAt(tooDeep.offset));
 	});
 	refuseDeepNesting(tokens, limits.depth, placeAt);
-	// Duplicate keys are checked later, because the composer would compare every pair of keys.
-	const composer = new Composer({prettyErrors: false, logLevel: 'silent', uniqueKeys: false});
-	const documents = [...composer.compose(tokens, true, text.length)];
+	const documents = documentsOf(tokens, text.length);
 	const problems = syntaxProblems(documents, placeAt);
 	if (problems.length > 0) {
 		throw invalidInput(problems);
@@ -94,6 +92,30 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 
 /** The longest parser message. Some quote a word of the file, which can have any length. */
 const MESSAGE_MAX = 160;
+
+/** Later syntax errors mostly follow from the first ones, and a file can have one for each character. */
+const ERRORS_MAX = 50;
+
+/** Composes no further than a second document, and records only the first errors. */
+function documentsOf(tokens: readonly CST.Token[], endOffset: number): readonly Document.Parsed[] {
+	// Duplicate keys are checked later, because the composer would compare every pair of keys.
+	const composer = new Composer({prettyErrors: false, logLevel: 'silent', uniqueKeys: false});
+	// The library has no such limit, and each of its errors costs a stack trace.
+	const hooks = composer as unknown as {onError: (...details: unknown[]) => void};
+	const {onError} = hooks;
+	let errors = 0;
+	hooks.onError = (...details) => {
+		errors += 1;
+		if (errors <= ERRORS_MAX) onError(...details);
+	};
+	const dropped = new Set(tokens.filter(({type}) => type === 'error').slice(ERRORS_MAX));
+	const [first, second] = composer.compose(
+		tokens.filter(token => !dropped.has(token)),
+		true,
+		endOffset,
+	);
+	return [first, second].flatMap(document => document ?? []);
+}
 
 /** Stops at the first value that is nested too deep, because the parser is slow on thousands of open brackets. */
 function tokensOf(

@@ -24,6 +24,19 @@ test('an empty file is told as such', t => {
 	t.deepEqual(codesOf('null\n'), ['empty-document 1:1']);
 });
 
+test('of thousands of syntax mistakes, only the first are collected', t => {
+	for (const text of [']'.repeat(2000), `[${','.repeat(2000)}`, '%X\n'.repeat(2000)]) {
+		const codes = codesOf(text);
+		t.is(codes.length, 50);
+		t.regex(codes[0] ?? '', /^yaml-syntax 1:\d$/);
+	}
+});
+
+test('an alias means the nearest anchor above it', t => {
+	t.deepEqual(readYaml('[&a 1, *a, &a 2, *a]', 'file.yaml').value, [1, 1, 2, 2]);
+	t.deepEqual(codesOf('[*a, &a 1]'), ['unknown-alias 1:2']);
+});
+
 test('every syntax mistake has its line and column', t => {
 	t.deepEqual(codesOf('a: [1, 2\nb: 3\n').length > 0, true);
 	t.deepEqual(codesOf('a: 1\n\tb: 2\n')[0]?.startsWith('yaml-syntax 2:'), true);
