@@ -212,6 +212,22 @@ test('what passes at the second try has passed, and is named with what it said f
 	t.deepEqual(outcome.unsteady, [{title: 'ceph › x', text: 'once', stall: '2 s', reason}]);
 });
 
+for (const [what, ...lines] of [
+	['is absent'],
+	['is skipped', 'ok 2 - x # SKIP'],
+	['skips itself', 'ok 2 - x', '# skipped on this host: no Docker'],
+] as const) {
+	test(`a failure stands if its second try ${what}`, async t => {
+		const {passed, failures, unsteady} = await triedAgain(
+			['ceph › x'],
+			'ok 1 - w',
+			...lines,
+			'1..2',
+		);
+		t.deepEqual([passed, failures[0]?.title, unsteady], [7, 'ceph › x', []]);
+	});
+}
+
 test('the tests of a second try take turns', async t => {
 	const script = `console.log((process.argv.includes('--serial') ? '' : 'not ') + 'ok 1 - x\\n1..1')`;
 	const command = [process.execPath, '-e', script, '--'];

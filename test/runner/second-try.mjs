@@ -5,7 +5,7 @@
  */
 import {basename} from 'node:path';
 import {reasonIn, REPEATABLE, REPEATING_THEMSELVES} from './repeatable.mjs';
-import {runStep} from './step.mjs';
+import {hasPassed, runStep} from './step.mjs';
 
 /** More files than this at once are no stall. */
 const FILES_MAX = 5;
@@ -36,11 +36,18 @@ export async function secondTry(step, said, onTest) {
 	// AVA would start all files, and all tests of each, at once. Their labs would then stall each other.
 	const command = [...step.command, '--serial'];
 	const again = {...step, title: `${step.title}, second try`, command, files};
-	const outcome = await runStep(again, onTest);
+	const tests = [];
+	const outcome = await runStep(again, test => {
+		tests.push(test);
+		onTest(test);
+	});
+	const passed = new Set(tests.filter(hasPassed).map(test => withFile(again, files)(test).title));
 	const second = {...outcome, failures: outcome.failures.map(withFile(again, files))};
 	const failedTwice = new Set(second.failures.map(({title}) => title));
 	const isWhole = second.failures.every(({title}) => fileOf(step, title) !== undefined);
-	const unsteady = isWhole ? excused.filter(({title}) => !failedTwice.has(title)) : [];
+	const unsteady = isWhole
+		? excused.filter(({title}) => passed.has(title) && !failedTwice.has(title))
+		: [];
 	const standing = first.failures.filter(
 		one => !isWhole || (!unsteady.includes(one) && !failedTwice.has(one.title)),
 	);

@@ -45,6 +45,10 @@ const SKIPPED = 'skipped on this host: ';
 
 /** @typedef {{passed: number, failures: Failure[], unsteady?: Failure[], skipped?: Failure[], seconds: number, isCutShort?: boolean}} Outcome */
 
+/** Whether a test ran and passed. Its log comes after its result, so ask only once its step has ended. */
+export const hasPassed = ({passed, details}) =>
+	passed && !details.some(line => line.includes(SKIPPED));
+
 /** The command of a program that a package brings. */
 export function bin(name, ...args) {
 	return [`node_modules/.bin/${name}`, ...args];
@@ -186,7 +190,7 @@ async function runTap(step, onTest) {
 		title,
 		text: text.split('\n').find(line => line.includes(SKIPPED)),
 	}));
-	const passed = tests.filter(test => test.passed).length - skipped.length;
+	const passed = tests.filter(hasPassed).length;
 	return {passed, failures, skipped, unsteady: thatLogged(SECOND_TRY), isCutShort};
 }
 
