@@ -6,7 +6,6 @@ import {stallOf} from '../../engines/interface/busyness.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
-import {isSkippedAsNotUp} from '../../engines/scenario/not-up.ts';
 import {isTest} from '../../judge/scoring/tests/assess-run.ts';
 import {distrustOf} from '../../judge/scoring/trust.ts';
 import {excusedMisses, hasCertainFailure, takesFailureBack} from './certain-failure.ts';
@@ -48,7 +47,7 @@ export async function measureAgain(
 		text: `Running ${spoilt.join(', ')} once more, alone: the host was busy.`,
 	});
 	// A lab whose cluster did not form skips its other scenarios.
-	const skipped = first.runs.filter(isSkippedAsNotUp).map(({id}) => id);
+	const skipped = first.runs.filter(({skippedAsNotUp}) => skippedAsNotUp).map(({id}) => id);
 	const again = plans.filter(({id}) => spoilt.includes(id) || skipped.includes(id));
 	const second: ScenarioRun[] = [];
 	function* queue(): Generator<PlannedRun> {

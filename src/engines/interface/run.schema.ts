@@ -30,6 +30,7 @@ export const runHeadSchema = z.object({
 	// Runs that older versions saved have no expectations.
 	expectations: z.array(expectationSchema).max(20_000).default([]),
 	test: testRunSchema.optional(),
+	skippedAsNotUp: z.literal(true).optional(),
 	endedEarly: z.literal(true).optional(),
 	logs: keptLogsSchema.optional(),
 }) satisfies z.ZodType<Omit<ScenarioRun, 'events'>>;

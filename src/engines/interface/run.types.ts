@@ -34,6 +34,8 @@ export type ScenarioRun = {
 	readonly test?: TestRun | undefined;
 	/** The steps ended before the cluster had settled, so the run does not show what its fault costs. */
 	readonly endedEarly?: true | undefined;
+	/** It was skipped because the cluster, or its storage, never came up in its lab. */
+	readonly skippedAsNotUp?: true | undefined;
 	/** The logs and files that a live lab recorded since its previous scenario. A finished proof has `logs` instead. */
 	readonly records?: readonly DeviceRecords[];
 	readonly logs?: KeptLogs | undefined;

@@ -4,7 +4,6 @@ import {formatDurationMs} from '../../core/units.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {followBeliefs, isWhole} from '../interface/beliefs.ts';
 import {partsNotUp} from '../interface/parts-not-up.ts';
-import type {ScenarioRun} from '../interface/run.types.ts';
 import type {ScenarioLab} from './lab.ts';
 
 /** The reason of a run that ends before its first fault. */
@@ -19,9 +18,6 @@ export function skippedReason(lab: ScenarioLab): string {
 	const parts = partsBesideCluster(lab);
 	return `Skipped: ${parts === null ? 'the cluster never formed' : `${parts} never came up`}.`;
 }
-
-export const isSkippedAsNotUp = ({reason}: ScenarioRun): boolean =>
-	/^Skipped: .* never (?:formed|came up)\.$/.test(reason ?? '');
 
 /** Returns `null` if corosync's cluster is incomplete itself, or if nothing else is. */
 function partsBesideCluster({engine, network, unwatched}: ScenarioLab): string | null {

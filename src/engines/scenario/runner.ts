@@ -107,9 +107,13 @@ export async function runOne(
 	signal: AbortSignal | undefined,
 ): Promise<ScenarioRun> {
 	const {engine} = session.lab;
-	const refusal = plan.refusal ?? nothingToBreak(plan, session) ?? beyondEngine(plan, session.lab);
+	const notUp = plan.refusal === null ? nothingToBreak(plan, session) : null;
+	const refusal = plan.refusal ?? notUp ?? beyondEngine(plan, session.lab);
 	if (refusal !== null) {
-		return outcomeOf(plan, session.lab, {status: 'not-applicable', reason: refusal, events: []});
+		return {
+			...outcomeOf(plan, session.lab, {status: 'not-applicable', reason: refusal, events: []}),
+			...(notUp !== null && {skippedAsNotUp: true}),
+		};
 	}
 	const firstEvent = engine.history().length;
 	engine.record({kind: 'scenario', scenario: plan.id, state: 'begin'});

@@ -69,24 +69,24 @@ export function askAboutUnreachable(network: Network, notes: Notes): void {
 		...rings.map(({linkNumber, addresses}) => ({
 			what: `corosync link ${linkNumber}`,
 			ends: addresses,
+			isLink: true,
 		})),
 		...sharedStores(network).flatMap(({name, networks}) =>
-			networks.map(ends => ({what: `the storage ${name}`, ends})),
+			networks.map(ends => ({what: `the storage ${name}`, ends, isLink: false})),
 		),
 	];
-	const lost = groups
-		.filter(({ends: [first, ...others]}) =>
-			others.some(
-				other =>
-					first !== undefined &&
-					first.device !== other.device &&
-					(pathTo(network, {from: first.device, address: other.address}) === null ||
-						pathTo(network, {from: other.device, address: first.address}) === null),
-			),
-		)
-		.map(({what}) => what);
+	const cut = groups.filter(({ends: [first, ...others]}) =>
+		others.some(
+			other =>
+				first !== undefined &&
+				first.device !== other.device &&
+				(pathTo(network, {from: first.device, address: other.address}) === null ||
+					pathTo(network, {from: other.device, address: first.address}) === null),
+		),
+	);
+	const lost = cut.map(({what}) => what);
 	const missesDevice = qdevice !== null && arbiterReach(network).size < members.length;
-	const hasLink = rings.some(({linkNumber}) => !lost.includes(`corosync link ${linkNumber}`));
+	const hasLink = groups.some(group => group.isLink && !cut.includes(group));
 	if (missesDevice) lost.push('the QDevice');
 	if (lost.length > 0) {
 		notes.questions.push({

@@ -92,6 +92,7 @@ test('a cluster that never forms fails the run, and later faults have nothing to
 		['completed', 'failed', 'not-applicable'],
 	);
 	t.regex(runs[2]?.reason ?? '', /never formed/);
+	t.deepEqual([runs[0]?.skippedAsNotUp, runs[2]?.skippedAsNotUp], [undefined, true]);
 	t.false(engine.calls.some(call => call.startsWith('apply')));
 });
 

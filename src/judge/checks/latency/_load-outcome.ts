@@ -64,10 +64,20 @@ const TEXT = {
 		`its round trips typically take ${typicalText(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
 };
 
+/** An outcome, and what its reason tells already. */
+type ToldOutcome = CheckOutcome & {readonly told?: NamedTrips};
+
+export type NamedTrips = {
+	/** The round trip whose load it names. */
+	readonly trip: LoadedRoundTrip;
+	/** The traffic without a limit that it warns of. */
+	readonly unlimited?: LoadedRoundTrip;
+};
+
 export function outcomeOf(
 	input: CheckInput,
 	{trip, undeclared, observed, fallback}: LoadFigures,
-): CheckOutcome {
+): ToldOutcome {
 	const {network} = input;
 	const limits = requirementsFor(network, 'rtt');
 	const missed = limits.filter(limit => misses(trip, limit));
@@ -76,8 +86,12 @@ export function outcomeOf(
 		const seenMs = seenMsOf({observed: unlessSkewed(network, observed), undeclared});
 		const slow = tooSlow(network, {trip, seenMs}, missed);
 		return unlimited !== null && isBurst(trip)
-			? {...slow, reason: `${RESET_TEXT.unlimited(unlimited)} ${slow.reason}`}
-			: slow;
+			? {
+					...slow,
+					reason: `${RESET_TEXT.unlimited(unlimited)} ${slow.reason}`,
+					told: {trip, unlimited},
+				}
+			: {...slow, told: {trip}};
 	}
 	const idleMs = idleP99Ms(input);
 	const seen = limits.find(limit => isMet(limit, idleMs) && !isMet(limit, observed?.p99Ms ?? 0));

@@ -4,12 +4,12 @@ import {loadsOf} from '../../../model/workload/traffic/loads.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {NO_CLUSTER, notApplicable} from '../_outcome.ts';
-import {loadMatters, resetsNodes, unlessSkewed} from './_loaded.ts';
+import {loadMatters, resetsNodes, unlessSkewed, loadCause} from './_loaded.ts';
 import {loadCaveats} from './_load-caveats.ts';
 import {asNote} from '../_breach.ts';
 import {switches, switchesOf} from '../_switches.ts';
 import {keptFull, type LoadFigures, loadFiguresOf, valuesOf} from './_load-figures.ts';
-import {outcomeOf, RESET_TEXT} from './_load-outcome.ts';
+import {outcomeOf, RESET_TEXT, type NamedTrips} from './_load-outcome.ts';
 
 const TEXT = {
 	noTraffic: 'The design has no guests or storage whose traffic crosses a cable.',
@@ -37,10 +37,8 @@ export const ringUnderLoad: Check = {
 			return notApplicable(TEXT.noTraffic);
 		}
 		const found = loadFiguresOf(input);
-		const outcome = withResetWarning(
-			network,
-			inProportion(network, found, outcomeOf(input, found)),
-		);
+		const {told, ...plain} = outcomeOf(input, found);
+		const outcome = withResetWarning(network, inProportion(network, found, plain), told);
 		return {
 			...outcome,
 			values: {
@@ -70,7 +68,11 @@ function inProportion(network: Network, {trip}: LoadFigures, outcome: CheckOutco
 }
 
 /** A mandatory limit is missed by bursts and what-ifs too, which reset no node. What does reset nodes is the same with and without it. */
-function withResetWarning(network: Network, outcome: CheckOutcome): CheckOutcome {
+function withResetWarning(
+	network: Network,
+	outcome: CheckOutcome,
+	told?: NamedTrips,
+): CheckOutcome {
 	const needsWarning = outcome.status === 'fail' && switchesOf(outcome).resetsNodes !== true;
 	if (!needsWarning || !hasRttGate(network) || !resetsNodes(network)) {
 		return outcome;
@@ -79,7 +81,9 @@ function withResetWarning(network: Network, outcome: CheckOutcome): CheckOutcome
 	const usual = ringUnderLoad.judge({network: plain, runs: []});
 	const {resetsNodes: resets, isShortJob} = switchesOf(usual);
 	if (resets === true && outcome.gate === true) {
-		const isSameLoad = outcome.reason.includes(String(usual.values['cause']));
+		const isSameLoad = [told?.trip, told?.unlimited].some(
+			trip => trip !== undefined && loadCause(trip) === usual.values['cause'],
+		);
 		return {
 			...outcome,
 			reason: isSameLoad
@@ -88,11 +92,14 @@ function withResetWarning(network: Network, outcome: CheckOutcome): CheckOutcome
 			values: {...outcome.values, ...switches({resetsNodes: true, missesRttGate: true})},
 		};
 	}
-	const unlimited = unlimitedOnEveryLink(plain);
-	const warning = unlimited === null ? '' : RESET_TEXT.unlimited(unlimited);
 	return {
 		...outcome,
-		reason: outcome.reason.includes(warning) ? outcome.reason : `${outcome.reason} ${warning}`,
+		reason: outcome.reason + unlimitedWarning(plain, told),
 		values: {...outcome.values, ...(isShortJob === true && switches({isShortJob}))},
 	};
+}
+
+function unlimitedWarning(network: Network, told: NamedTrips | undefined): string {
+	const unlimited = told?.unlimited === undefined ? unlimitedOnEveryLink(network) : null;
+	return unlimited === null ? '' : ` ${RESET_TEXT.unlimited(unlimited)}`;
 }
