@@ -35,6 +35,8 @@ export type TriedSet = {
 	readonly toBuy: readonly string[];
 	/** The difference in hardware, price and downtime to the design as it is. */
 	readonly tradeOff?: TradeOff;
+	/** What users still lose in the failures that these changes ease. */
+	readonly stillLost?: string;
 	/** The failover that these changes give up. */
 	readonly lostFailover?: string;
 	/** The other failures that cost more with these changes, and the risks that they add. */

@@ -1,35 +1,90 @@
-/** What a step costs besides money: its change's own drawback, and the harm that the forecast or the simulator finds. */
+/** What a step costs besides money: its change's own drawback, the harm that the forecast or the simulator finds, and what stays lost. */
 import type {Proposal} from '../../judge/advice/_change.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import {type Harm, harmBetween, harmText} from './harm.ts';
 import {lostFailover} from './lost-failover.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import type {Stage} from './stages.ts';
+import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {raisesDowntime, risenDowntimeText} from './benefit.ts';
+import {isFree} from './effort.ts';
+import {lifts} from './planned-repair.ts';
+import {type ChangedRow, stillLost, stillLostText} from './still-lost.ts';
 
 /** The last change of a stage stands for the harm of the whole stage. */
 export function drawbacksOf(
 	proposal: Proposal,
 	stage: Stage,
 	plan: RepairPlan,
-): Pick<NextStep, 'drawback' | 'briefDrawback'> {
+): Pick<NextStep, 'drawback' | 'briefDrawback' | 'stillLost'> {
 	const {weakens} = proposal;
 	if (proposal !== stage.proposals.at(-1)) {
 		return {drawback: weakens};
 	}
-	const lost = lostIn(stage);
-	const harm = plan.needed.includes(stage) ? neededHarm(stage, plan) : recommendedHarm(stage);
+	const isNeeded = plan.needed.includes(stage);
+	const end = isNeeded ? plan.unblocked : stage.after;
+	const lost = lostIn(stage, end);
+	const harm = isNeeded ? neededHarm(stage, plan) : harmIn(stage);
+	const rows = (isNeeded ? neededStillLost(stage, plan) : stillLostIn(stage)).filter(row =>
+		isClaimed(row, stage),
+	);
+	const left = stillLostText(rows, end.judgement);
+	const start = (isNeeded ? plan.needed[0]?.before : undefined) ?? stage.before;
+	const isDearer =
+		!isFree(stage) && raisesDowntime(stage.before, stage.after) && raisesDowntime(start, end);
+	const downtime = isDearer ? risenDowntimeText(stage) : null;
 	return {
-		drawback: sentences(weakens, lost?.text, harm),
-		...(lost?.isOfCables === true && {briefDrawback: sentences(weakens, harm)}),
+		drawback: sentences(weakens, left, lost?.text, harm, downtime),
+		...(lost?.isOfCables === true && {briefDrawback: sentences(weakens, left, harm, downtime)}),
+		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
 	};
+}
+
+/** A step against load may keep quorum in some failure on the way. Nobody takes it for that failure's cure. */
+const isClaimed = ({id, old}: ChangedRow, stage: Stage): boolean =>
+	old.status === 'violated' ||
+	stage.before.judgement.findings.some(one => one.failures.includes(id) && lifts(stage, one));
+
+type Change = Pick<Stage, 'before' | 'after'>;
+
+/** The drawback of a finding's repair that is no step. `isRestTold`: its remedy says already what is left of the risk. */
+export const repairDrawback = (change: Change, isRestTold: boolean): string | null =>
+	sentences(
+		...change.after.proposals.map(({weakens}) => weakens),
+		isRestTold ? null : stillLostText(stillLostIn(change), change.after.judgement),
+		lostIn(change)?.text,
+		harmIn(change),
+	);
+
+/** A finding whose repair consists of steps has their drawbacks, which may rest on a proof. */
+export function withStepsDrawback(finding: Finding, steps: readonly NextStep[]): Finding {
+	const own = steps.filter(({change = ''}) => finding.repair?.includes(change));
+	const drawback = sentences(...own.map(step => step.drawback));
+	return drawback === null || finding.drawback !== undefined ? finding : {...finding, drawback};
 }
 
 const sentences = (...texts: readonly (string | null | undefined)[]): string | null =>
 	texts.filter(Boolean).join(' ') || null;
 
-const lostIn = ({before, after}: Stage) => lostFailover(before.judgement, after.judgement);
+/** A failover that is back by the `end` of the steps is not lost. */
+const lostIn = ({before, after}: Change, end = after) =>
+	lostFailover(before.judgement, after.judgement) && lostFailover(before.judgement, end.judgement);
 
-function recommendedHarm(stage: Stage): string | null {
+const stillLostIn = ({before, after}: Change) => stillLost(before.judgement, after.judgement);
+
+/** What is still lost after all needed steps goes to the first one that eases the failure, or else to the last. */
+function neededStillLost(stage: Stage, {needed, unblocked, proof}: RepairPlan) {
+	const {before} = needed[0] ?? stage;
+	const rows = proof
+		? stillLost(proof.before, proof.after)
+		: stillLostIn({before, after: unblocked});
+	const eased = rows.length === 0 ? [] : needed.map(({after}) => stillLostIn({before, after}));
+	return rows.filter(
+		({id}) => stage === needed.at(eased.findIndex(own => own.some(row => row.id === id))),
+	);
+}
+
+function harmIn(stage: Change): string | null {
 	const {before, after} = stage;
 	const harm = harmBetween(before.judgement, after.judgement, lostIn(stage)?.rows ?? []);
 	return harmText(harm, after.judgement);
@@ -42,7 +97,7 @@ function recommendedHarm(stage: Stage): string | null {
 function neededHarm(stage: Stage, {needed, unblocked, proof}: RepairPlan): string | null {
 	const forecast = (needed[0] ?? stage).before.judgement;
 	const {before, after} = proof ?? {before: forecast, after: unblocked.judgement};
-	const told = needed.flatMap(one => lostIn(one)?.rows ?? []);
+	const told = needed.flatMap(one => lostIn(one, unblocked)?.rows ?? []);
 	const {failures, findings} = harmBetween(before, after, told);
 	const earlier = failures.length + findings.length === 0 ? [] : needed.slice(0, -1);
 	const harms = earlier.map(one => harmBetween(forecast, one.after.judgement, told));

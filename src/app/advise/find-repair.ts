@@ -8,7 +8,16 @@ import {cheaperSetFirst, isFree, rungOfSet} from './effort.ts';
 import {isHarmful} from './harm.ts';
 import {lostFailover} from './lost-failover.ts';
 import {isGoodEnough, isRepaired, makesSmaller} from './repair-outcome.ts';
-import {addedTo, FORECASTS_PER_FINDING, type Search, tryRepairs, type Variant} from './search.ts';
+import {
+	addedTo,
+	FORECASTS_PER_FINDING,
+	type Search,
+	searchFrom,
+	tryRepairs,
+	type Variant,
+} from './search.ts';
+import {rivalOf} from './benefit.ts';
+import {isOfOnlySite} from './still-lost.ts';
 
 /** The checks whose finding another repair can only hide: a second link beside a dead one or a slow bond, or storage of another kind. */
 const HIDDEN_BY_OTHERS: ReadonlySet<string> = new Set<FindingId>([
@@ -38,6 +47,7 @@ export function findRepairs(
 				(isFatal(other) && mayCost(finding, base)) || costsNothing(variant) ? variant : [],
 			)
 			.filter(variant => isRepaired(finding, base.judgement, variant.judgement))
+			.filter(variant => !isOfOnlySite(finding, variant))
 			.sort(cheaperSetFirst)[0];
 	for (const finding of findings) {
 		// Findings that have no repair must not use up the forecasts of the first one that has.
@@ -64,14 +74,35 @@ type Wanted = {
 	readonly isUrgent: boolean;
 };
 
+/** Returns the cheapest repair of a finding, unless it blocks and a dearer one is worth more to the owner. */
+export function findRepair(search: Search, wanted: Wanted): Variant | undefined {
+	const {base} = search;
+	const {finding} = wanted;
+	const after = cheapestRepair(search, wanted);
+	const rival = after && isFatal(finding) ? rivalOf({finding, before: base, after}) : undefined;
+	if (rival === undefined) {
+		return after;
+	}
+	const isMet = ({judgement}: Variant): boolean => isGoodEnough(finding, base.judgement, judgement);
+	for (const other of tryRepairs(searchFrom(base, search), {
+		finding,
+		isMet,
+		tries: rival.tries,
+		rungMax: () => Math.min(rival.rungMax, wanted.rungMax),
+		mayUseReserve: () => false,
+	})) {
+		if (isMet(other) && rival.wins(other) && !isAvoidablyHarmful(base, other)) {
+			return other;
+		}
+	}
+	return after;
+}
+
 /**
  * Returns the cheapest repair that removes the finding, or else the first that makes it smaller. Nothing is bought for a risk that
  * a free repair makes smaller. A blocker's repair that does harm gives way to one on the same rung that does none.
  */
-export function findRepair(
-	search: Search,
-	{finding, rungMax, isUrgent}: Wanted,
-): Variant | undefined {
+function cheapestRepair(search: Search, {finding, rungMax, isUrgent}: Wanted): Variant | undefined {
 	const {base} = search;
 	let partial: Variant | undefined;
 	let harmful: Variant | undefined;

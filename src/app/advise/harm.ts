@@ -8,11 +8,12 @@ import {changesBetween} from '../../judge/scoring/changes/changes.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {lostFailover} from './lost-failover.ts';
+import type {ChangedRow} from './still-lost.ts';
 
-/** A failure's row afterwards, with the one before. */
-type Costlier = Row & {readonly old: Row};
-
-export type Harm = {readonly failures: readonly Costlier[]; readonly findings: readonly Finding[]};
+export type Harm = {
+	readonly failures: readonly ChangedRow[];
+	readonly findings: readonly Finding[];
+};
 
 /**
  * `told` are the failures whose higher cost has its own words already. A cluster that does not start or form has nothing to
@@ -58,7 +59,7 @@ export function harmText({failures, findings}: Harm, after: Judgement): string |
 }
 
 /** Names what has become graver, or else what takes longer. */
-function costText({reason, cells, old}: Costlier): string {
+function costText({reason, cells, old}: ChangedRow): string {
 	const pairs = cells
 		.toSorted((a, b) => severityOf(b) - severityOf(a))
 		.map(cell => ({cell, was: old.cells.find(({aspect}) => aspect === cell.aspect) ?? cell}));

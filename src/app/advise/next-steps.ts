@@ -297,7 +297,7 @@ function untriedStep(
 		reasonOf: id,
 		toBuy: finding.toBuy ?? [],
 		isFree: isOfHostNames(finding),
-		drawback: null,
+		drawback: isPassedOver ? null : (finding.drawback ?? null),
 		findings: [id],
 	};
 	const advice = {...step, kind: 'advice', why: `${why} ${NOT_SIMULATED}`} as const;

@@ -9,6 +9,7 @@ import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, missesTwoMs, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
+import {isBadBuy} from './benefit.ts';
 import {isFree, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
 import {hasToSplit, neededStages, withLiftingStages} from './needed-stages.ts';
@@ -165,7 +166,9 @@ function isWorthIt(stage: Stage, room: number): boolean {
 	const isWish = proposals.some(
 		({rungMin, purchase}) => rungMin === RUNGS.feature && (purchase?.switches ?? 0) === 0,
 	);
-	return proposals.length <= room && !isWish && (isFree(stage) || removesRisk);
+	return (
+		proposals.length <= room && !isWish && (isFree(stage) || (removesRisk && !isBadBuy(stage)))
+	);
 }
 
 /** The findings that may get a recommended step, the gravest first. */

@@ -5,6 +5,7 @@ import type {RepairPlan} from './plan-repairs.ts';
 import {isGoodEnough, leftOf, makesSmaller, twinOf} from './repair-outcome.ts';
 import {type Search, type Variant, withChanges} from './search.ts';
 import type {Stage} from './stages.ts';
+import {isOfOnlySite} from './still-lost.ts';
 
 /** Whether the stage was made for this finding of the unchanged design. */
 export const isMadeFor = ({finding, before}: Stage, one: Finding): boolean =>
@@ -15,7 +16,11 @@ export function lifts(stage: Stage, one: Finding): boolean {
 	const twin = one.state === 'note' ? undefined : twinOf(one, stage.before.judgement);
 	const rest = twin === undefined ? [one] : leftOf(twin, stage.after.judgement);
 	const isEased = twin !== undefined && isFatal(twin) && !rest.some(isFatal);
-	return one.id !== UNTESTED && (isMadeFor(stage, one) || rest.length === 0 || isEased);
+	return (
+		one.id !== UNTESTED &&
+		!isOfOnlySite(one, stage.after) &&
+		(isMadeFor(stage, one) || rest.length === 0 || isEased)
+	);
 }
 
 /** Returns the design after the first stage that lifts the finding. The stages before it are made only if it does not work without them. */

@@ -36,9 +36,15 @@ import {provePlan} from './prove-plan.ts';
 import {acceptedIn, leftOf, needsManualStep, twinOf, wantsRepair} from './repair-outcome.ts';
 import {type Search, searchFrom, type Variant} from './search.ts';
 import type {Design} from '../design/design.ts';
+import {repairDrawback, withStepsDrawback} from './drawbacks.ts';
+import {isOfOnlySite} from './still-lost.ts';
 
 /** With more nodes than this, each changed design takes many seconds to forecast. Only `advise` looks for repairs then. */
 const MEMBERS_MAX = 32;
+
+const ONE_SITE = untried(
+	'The steps leave all nodes at this site, so this risk stays. Keep backups elsewhere.',
+);
 
 type Advised = Judgement & Pick<Result, 'nextSteps'>;
 
@@ -121,6 +127,9 @@ function withSearched(network: Network, judgement: Judgement, searched: Searched
 	const fixes = searched && fixesOf(judgement, searched);
 	const open = new Set(toActOn(judgement));
 	const advised = judgement.findings.map(finding => {
+		if (plan !== null && open.has(finding) && isOfOnlySite(finding, plan.whole)) {
+			return {...finding, remedy: ONE_SITE};
+		}
 		const fix = isOtherHarm(finding, forecast) ? undefined : fixes?.get(finding);
 		if (fix !== undefined) {
 			return withFix(finding, fix);
@@ -133,15 +142,19 @@ function withSearched(network: Network, judgement: Judgement, searched: Searched
 		return advice === null ? finding : {...finding, remedy: untried(advice)};
 	});
 	const findings = afterSplit(advised, network, plan);
+	const steps = nextStepsOf(network, {...judgement, findings}, plan);
 	return {
 		...judgement,
-		findings,
+		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),
 		checks: judgement.checks.map(check => asFindingsSay(check, findings, plan)),
-		...nextStepsOf(network, {...judgement, findings}, plan),
+		...steps,
 	};
 }
 
 type Fix = {
+	readonly base: Variant;
+	/** Whether `repaired` consists of steps, which have their own drawbacks. */
+	readonly isPlanned: boolean;
 	readonly repaired: Variant;
 	/** The repair that the finding would get by itself, where a step takes its place. */
 	readonly alternative: Variant | undefined;
@@ -160,7 +173,12 @@ function fixesOf(
 		const repaired = (needsFix ? plannedRepair(finding, plan, search) : undefined) ?? own;
 		if (repaired !== undefined) {
 			const isOther = own?.proposals.some(({id}) => !isIn(plan.whole, id)) === true;
-			fixes.set(finding, {repaired, alternative: isOther && own !== repaired ? own : undefined});
+			fixes.set(finding, {
+				base: search.base,
+				isPlanned: repaired.proposals.every(({id}) => isIn(plan.whole, id)),
+				repaired,
+				alternative: isOther && own !== repaired ? own : undefined,
+			});
 		}
 	}
 	const found = [...[...fixes.values()].map(({repaired}) => repaired), ...repairs.values()];
@@ -224,11 +242,23 @@ const toRepair = (judgement: Judgement): readonly Finding[] =>
 		...judgement.findings.filter(({id}) => id in REPAIRED_NOTES),
 	].filter(one => wantsRepair(one, judgement));
 
-function withFix(finding: Finding, {repaired, alternative}: Fix): Finding {
+function withFix(finding: Finding, {base, repaired, isPlanned, alternative}: Fix): Finding {
+	const drawbackOf = (after: Variant, {leavesRisk}: Finding): Pick<Finding, 'drawback'> => {
+		const drawback = repairDrawback({before: base, after}, leavesRisk === true);
+		return drawback === null ? {} : {drawback};
+	};
+	const own = withRepair(finding, repaired);
 	const other = alternative && withRepair(finding, alternative);
 	return {
-		...withRepair(finding, repaired),
-		...(other && {alternative: {remedy: other.remedy, toBuy: other.toBuy ?? []}}),
+		...own,
+		...(!isPlanned && drawbackOf(repaired, own)),
+		...(other && {
+			alternative: {
+				remedy: other.remedy,
+				toBuy: other.toBuy ?? [],
+				...drawbackOf(alternative, other),
+			},
+		}),
 	};
 }
 

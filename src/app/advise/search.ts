@@ -8,7 +8,8 @@ import {repairsFor} from '../../judge/advice/index.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {compiledEdit, editedSpec} from '../design/changed-design.ts';
+import {editedSpec} from '../../judge/advice/_edited.ts';
+import {compiledEdit} from '../design/changed-design.ts';
 import {budgetFor} from './budget.ts';
 import {rungOfSet, weightOfSet} from './effort.ts';
 import {escapesProof} from './escapes-proof.ts';
@@ -39,6 +40,8 @@ export type Goal = {
 	readonly isMet: (variant: Variant) => boolean;
 	/** Whether the price alone sets the order, so that a free last resort is among the choices. */
 	readonly isByPrice?: boolean;
+	/** Which changes may be tried. By default, all. */
+	readonly tries?: (proposal: Proposal) => boolean;
 	/** These two are asked before each step, because what has been found so far changes the answers. */
 	readonly rungMax: () => number;
 	readonly mayUseReserve: () => boolean;
@@ -83,7 +86,10 @@ export function* tryRepairs(search: Search, goal: Goal): Generator<Variant> {
 	const seen = new Set([base.design]);
 	while (hasForecasts()) {
 		const usesReserve = left.forecasts <= forOthers;
-		steps = steps.filter(step => rungOfSet(addedTo(base, step)) <= goal.rungMax());
+		steps = steps.filter(
+			step =>
+				rungOfSet(addedTo(base, step)) <= goal.rungMax() && goal.tries?.(step.proposal) !== false,
+		);
 		const step = steps.sort((usesReserve ? nearerFirst : cheaperFirst)(base, goal)).shift();
 		if (step === undefined) {
 			return;

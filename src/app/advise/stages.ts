@@ -1,9 +1,10 @@
 /** The stages of a plan of repairs, and the ways in which a later one makes an earlier one needless. */
-import type {Proposal} from '../../judge/advice/_change.ts';
+import {isHome, type Proposal} from '../../judge/advice/_change.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import {isFree} from './effort.ts';
 import {leftOf, twinOf} from './repair-outcome.ts';
 import {addedTo, leavesBlocker, type Search, type Variant, withChanges} from './search.ts';
+import {isNoCure} from './still-lost.ts';
 
 /** The repair of one finding. It may take several changes. */
 export type Stage = {
@@ -116,7 +117,7 @@ const correctsSlip = ({proposals}: Stage): boolean =>
 
 export type Planned = Readonly<Record<'needed' | 'recommended', readonly Stage[]>>;
 
-/** Returns the needed stages with a free recommended one in place of one of them, if that lifts the same blockers. */
+/** Returns the needed stages with a free recommended one in place of one of them, if that lifts the same blockers and cures as much. */
 export function withFreeSubstitute(
 	search: Search,
 	{needed, recommended}: Planned,
@@ -130,7 +131,15 @@ export function withFreeSubstitute(
 				.filter(stage => !correctsSlip(stage))
 				.map(replaced => needed.map(stage => (stage === replaced ? {...stage, proposals} : stage))),
 		);
-	const chosen = choices.find(stages => isEnough(stages.flatMap(({proposals}) => proposals)));
+	const uncuredBy = (after = search.base): number =>
+		needed.filter(({finding}) => isNoCure(finding, search.base, after)).length;
+	const curesAsMuch = (proposals: readonly Proposal[]): boolean =>
+		isHome(search.base.design) ||
+		uncuredBy(withChanges(search, proposals)) <= uncuredBy(needed.at(-1)?.after);
+	const chosen = choices.find(stages => {
+		const proposals = stages.flatMap(stage => stage.proposals);
+		return isEnough(proposals) && curesAsMuch(proposals);
+	});
 	return chosen && restaged(search, search.base, chosen);
 }
 

@@ -15,6 +15,7 @@ import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {countedRisks} from '../../report/summary/risks.ts';
 import type {RiskLeft, TriedSet, Unrepaired} from './advice.types.ts';
+import {stillLost, stillLostText} from './still-lost.ts';
 
 export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
@@ -31,6 +32,8 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		text === null
 			? null
 			: harmText(harmBetween(base.judgement, judgement, lost?.rows ?? []), judgement);
+	const left =
+		text === null ? null : stillLostText(stillLost(base.judgement, judgement), judgement);
 	return {
 		changes: proposals.map(({id, formerIds = [], title, costs, monthlyEur, weakens}) => ({
 			id,
@@ -59,6 +62,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		tradeOff: repairTradeOff(candidate, base),
 		...(downtimeReason !== undefined && {downtimeReason}),
 		...(lost !== null && {lostFailover: lost.text}),
+		...(left !== null && {stillLost: left}),
 		...(harm !== null && {harm}),
 		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
 	};

@@ -4,6 +4,7 @@ import {hasCheck} from '../../model/network/check-ids.ts';
 import {loadMatters, resetsNodes} from '../../judge/checks/latency/_loaded.ts';
 import {type Finding, isOfCheck, rowsOf} from '../../judge/scoring/findings/read.ts';
 import type {Variant} from './search.ts';
+import {isHome} from '../../judge/advice/_change.ts';
 
 export const isWorthMoney = (finding: Finding, variant: Variant): boolean =>
 	!costsOnlyQuorum(finding, variant) && !isAllowedAtHome(finding, variant);
@@ -12,11 +13,7 @@ export const isWorthMoney = (finding: Finding, variant: Variant): boolean =>
 export function isAllowedAtHome(finding: Finding, {design, judgement}: Variant): boolean {
 	const rows = isOfCheck(finding) ? [] : rowsOf(finding, judgement);
 	const isAllowed = rows.length > 0 && rows.every(({demand}) => demand === 'accept');
-	return (
-		design.network.requirements.survival.purpose.startsWith('home') &&
-		finding.harm !== 'data' &&
-		(isAllowed || finding.state === 'accepted')
-	);
+	return isHome(design) && finding.harm !== 'data' && (isAllowed || finding.state === 'accepted');
 }
 
 /** Whether a switch may fail, and is a risk only because quorum goes with it. Without HA that stops no guest, so nothing is bought. */

@@ -2,12 +2,10 @@
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {blockingProblems} from '../../judge/advice/_problems.ts';
 import {generalProposals, repairsFor} from '../../judge/advice/index.ts';
-import {NO_PLACES} from '../../core/places.ts';
+import {compiledSpec} from '../../judge/advice/_edited.ts';
 import {editDesignData} from '../../model/edit/edit-design.ts';
-import {copyOf, unlessRefused} from '../../model/edit/spec.ts';
+import {unlessRefused} from '../../model/edit/spec.ts';
 import {specOf} from '../../model/design/load-design.ts';
-import {designSchema} from '../../model/design/schema/design.ts';
-import {compileDraft} from '../../model/network/compile.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 import {judge} from '../../judge/scoring/judge.ts';
@@ -62,29 +60,19 @@ export function withProposals(
 	});
 }
 
-/** Carries out a change without writing and reading text, which takes longer than a forecast. */
-export const editedSpec = ({spec}: DesignAsWritten, {change}: Proposal): DesignSpec | null =>
-	unlessRefused(() => {
-		const draft = copyOf(spec);
-		change(draft);
-		return draft;
-	});
-
 /** Returns `null` unless the edit is a valid design. No repair may take a guest away or move a goal. */
 export function compiledEdit(design: DesignAsWritten, draft: DesignSpec): DesignAsWritten | null {
-	return unlessRefused(() => {
-		const {data} = designSchema.safeParse(copyOf(draft));
-		const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
-		const keepsGuests = Object.keys(design.spec.services ?? {}).every(
-			name => data?.services?.[name] !== undefined,
-		);
-		return data &&
-			keepsGuests &&
-			goalsOf(data) === goalsOf(design.spec) &&
-			compiled?.problems.length === 0
-			? {spec: data, network: withSameRttGate(compiled.network, design)}
-			: null;
-	});
+	const changed = compiledSpec(draft);
+	const keepsGuests = Object.keys(design.spec.services ?? {}).every(
+		name => changed?.spec.services?.[name] !== undefined,
+	);
+	return changed && keepsGuests && goalsOf(changed.spec) === goalsOf(design.spec)
+		? {
+				spec: changed.spec,
+				network: withSameRttGate(changed.network, design),
+				original: design.original ?? design.spec,
+			}
+		: null;
 }
 
 /** The platform, the purpose and the limits. An accepted failure goes with its part, so `accept` is not among them. */

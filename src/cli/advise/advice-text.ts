@@ -8,6 +8,7 @@ import {aside, commands, list, section, text} from '../../report/document/blocks
 import type {Blocks, Document, Section} from '../../report/document/document.types.ts';
 import {repairTradeOffTexts} from '../../report/summary/trade-off.ts';
 import type {Advice, TriedSet} from '../../app/advise/advice.types.ts';
+import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
 
 const PATCH_LINES_MAX = 60;
 
@@ -51,9 +52,7 @@ function conclusionOf(advice: Advice): string {
 	const {verdict, turning, improving} = advice;
 	const [first] = turning;
 	if (first !== undefined) {
-		const isInFirst = ({changes}: TriedSet): boolean =>
-			changes.every(({id}) => first.changes.some(one => one.id === id));
-		const needed = turning.slice(1).find(isInFirst) ?? first;
+		const needed = turning.slice(1).find(set => isPartOf(set, first)) ?? first;
 		const more = needed === first ? '' : ' Suggestion 1 also has the recommended steps.';
 		return `${counted(needed.changes.length, 'change')} ${oneOrMany(needed.changes, 'makes', 'make')} this design ready. To buy: ${purchasesOf(needed)}.${more}`;
 	}
@@ -93,8 +92,17 @@ function withoutTurning(advice: Advice): Blocks {
 		: [setSection('This comes closest', nearest), section('Still open', list(left))];
 }
 
-const suggestionSection = (set: TriedSet, index: number): Section =>
-	setSection(index === 0 ? 'Suggestion 1' : `Suggestion ${index + 1} (an alternative)`, set);
+const isPartOf = ({changes}: TriedSet, whole: TriedSet): boolean =>
+	changes.every(({id}) => whole.changes.some(one => one.id === id));
+
+function suggestionSection(
+	set: TriedSet,
+	index: number,
+	[first = set]: readonly TriedSet[],
+): Section {
+	const kind = isPartOf(set, first) ? 'only the needed steps' : 'an alternative';
+	return setSection(index === 0 ? 'Suggestion 1' : `Suggestion ${index + 1} (${kind})`, set);
+}
 
 function risksSection({risksLeft = []}: Advice, chosen: number | null): Section {
 	return section(
@@ -104,8 +112,8 @@ function risksSection({risksLeft = []}: Advice, chosen: number | null): Section 
 }
 
 function setSection(name: string, set: TriedSet): Section {
-	const {changes, mends, breaks, tradeOff, downtimeReason, lostFailover, harm} = set;
-	const drawback = [lostFailover, harm].filter(Boolean).join(' ');
+	const {changes, mends, breaks, tradeOff, downtimeReason, stillLost, lostFailover, harm} = set;
+	const drawback = [stillLost, lostFailover, harm].filter(Boolean).join(' ');
 	return section(
 		`${name}: ${standingOf(set)}`,
 		list(
@@ -125,8 +133,12 @@ function setSection(name: string, set: TriedSet): Section {
 	);
 }
 
-/** Names checks by what is wrong where they fail. */
+/** Names checks by what is wrong where they fail. The title of `REQUIRED` speaks of guests, which a design may lack or still lose. */
 const flawsText = (ids: readonly string[]): string =>
 	`${CHECKS.filter(({id}) => ids.includes(id))
-		.map(({titles}) => titleAsClause({title: titles.fail}))
+		.map(({id, titles}) =>
+			id === REQUIRED
+				? 'a failure costs more than is allowed'
+				: titleAsClause({title: titles.fail}),
+		)
 		.join('; ')}.`;

@@ -13,7 +13,15 @@ export type Change = {
 };
 
 /** The file as it was written, and what it compiles to. */
-export type DesignAsWritten = {readonly spec: DesignSpec; readonly network: Network};
+export type DesignAsWritten = {
+	readonly spec: DesignSpec;
+	readonly network: Network;
+	/** The owner's own design, if repairs have led to this one. */
+	readonly original?: DesignSpec;
+};
+
+export const isHome = ({network}: DesignAsWritten): boolean =>
+	network.requirements.survival.purpose.startsWith('home');
 
 export type Proposal = {
 	/** The change's id, and after a colon what it is about where it can be made in several places. */
@@ -36,6 +44,8 @@ export type Proposal = {
 	readonly correctsSlip?: true;
 	/** It is worth a forecast even if every failure still harms some guests. */
 	readonly sparesGuests?: true;
+	/** Whether Ceph keeps more copies afterwards, which may take more disks. */
+	readonly addsCopies?: true;
 	/** Edits the design in place, its ranges written out. */
 	readonly change: (draft: DesignSpec) => void;
 };

@@ -6,7 +6,8 @@ import {deviceOf, nicOf} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {portRole} from '../../model/workload/roles.ts';
-import type {Lead} from './cabling/_cabling.ts';
+import {type Lead, trunksAt} from './cabling/_cabling.ts';
+import type {DesignAsWritten} from './_change.ts';
 import {named, unique} from './_repair.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
@@ -46,6 +47,19 @@ function tellingRole(network: Network, {server, nic}: ServerPort): string | null
 	);
 	const known = unique([...roles.values()]).filter(role => role !== null);
 	return known.length > 1 ? (roles.get(nic) ?? null) : null;
+}
+
+/** The owner does not know the name of a switch that an earlier step adds. */
+export function switchText({spec, original = spec}: DesignAsWritten, name: string): string {
+	const added = Object.keys(spec.switches ?? {}).filter(
+		one => !Object.hasOwn(original.switches ?? {}, one),
+	);
+	if (!added.includes(name)) {
+		return asName(name);
+	}
+	const beside = trunksAt(spec, name).find(({far}) => !added.includes(far))?.far;
+	const which = beside === undefined ? asName(name) : `beside ${asName(beside)}`;
+	return added.length === 1 ? 'the new switch' : `the new switch ${which}`;
 }
 
 /** A cable that is plugged into another switch, and the words for that switch. */

@@ -38,6 +38,19 @@ const THINGS = {
 		weight: 3,
 		rung: RUNGS.cables,
 	},
+	// These two replace present switches that may do. The repair's rung stands for that doubt.
+	mlagPeers: {
+		one: 'more switch (if yours lacks MLAG)',
+		many: 'more switches (if yours lack MLAG)',
+		weight: 0,
+		rung: RUNGS.purchase,
+	},
+	fasterSwitches: {
+		one: 'faster switch (if yours lacks such ports)',
+		many: 'faster switches (if yours lack such ports)',
+		weight: 0,
+		rung: RUNGS.purchase,
+	},
 	smallSwitches: {one: 'small switch', many: 'small switches', weight: 0.5, rung: RUNGS.smallParts},
 	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, rung: RUNGS.purchase},
 	arrays: {

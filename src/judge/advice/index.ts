@@ -31,7 +31,7 @@ import {longerToken} from './corosync/longer-token.ts';
 import {mesh} from './tunnels/mesh.ts';
 import {mirrorArray} from './storage/mirror-array.ts';
 import {mlagPair} from './cabling/mlag-pair.ts';
-import {moreDisk} from './storage/more-disk.ts';
+import {moreDisk, withRoomForCopies} from './storage/more-disk.ts';
 import {moreMemory} from './guests/more-memory.ts';
 import {moveCables} from './cabling/move-cables.ts';
 import {moveLink} from './corosync/move-link.ts';
@@ -370,7 +370,7 @@ const proposalsOf = (change: Change, design: DesignAsWritten, problem: Flaw) =>
 	unlessRefused(() =>
 		change
 			.propose(design, problem)
-			.map(one => withRemovedOptions(design, withSupplies(design, one))),
+			.map(one => withRemovedOptions(design, withSupplies(design, withRoomForCopies(design, one)))),
 	) ?? [];
 
 /** Explains why a problem has no repair. Returns `undefined` if repairs exist, even if none fits this design. */

@@ -24,11 +24,18 @@ const nextStepSchema = z.object({
 		.optional(),
 	toBuy: z.array(z.string()).describe('What it buys on top of the steps before it.'),
 	isFree: z.boolean().describe('Whether it is known to cost nothing.'),
-	drawback: z.string().nullable().describe('What it costs in data, failover, quorum or speed.'),
+	drawback: z
+		.string()
+		.nullable()
+		.describe('What it costs in data, failover, quorum or speed, and what users still lose.'),
 	briefDrawback: z
 		.string()
 		.nullable()
-		.describe('The part of `drawback` that the first screen shows, if not all.')
+		.describe('`drawback` without the failover that any second corosync link gives up.')
+		.optional(),
+	stillLost: z
+		.array(z.string())
+		.describe('The ids of the failures that it eases, but in which users still lose guests.')
 		.optional(),
 	assumption: z
 		.string()

@@ -12,8 +12,7 @@ import {EVIDENCE_TAGS} from '../words.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Block, Blocks, Item} from '../document/document.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
-import type {Finding} from '../../judge/scoring/findings/read.ts';
-import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
+import {type Finding, wholeRemedy} from '../../judge/scoring/findings/read.ts';
 import {findingTone} from '../summary/findings.ts';
 import {toneRank} from '../summary/failure-table.ts';
 import {briefSplitMs, EVENT_WORDS, eventWords, titlesIn, yearlyText} from './words.ts';
@@ -86,7 +85,7 @@ export function remedyLine(
 ): Block | null {
 	const remedy = finding?.remedy ?? null;
 	const first = listed.find(other => other.remedy === remedy) ?? finding;
-	return remedy === null || first !== finding ? null : text(`→ ${shownRemedy(remedy)}`);
+	return finding && remedy !== null && first === finding ? text(`→ ${wholeRemedy(finding)}`) : null;
 }
 
 /** Lists the worst `max` items, or all that block if those are more, and counts the rest in a sentence. */

@@ -5,8 +5,8 @@ import {
 	findingOfCheck,
 	toActOn,
 	UNTESTED,
+	wholeRemedy,
 } from '../../judge/scoring/findings/read.ts';
-import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {expectationsOf, isBlocking, pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {blockerIdOf, isOfJudgement} from '../../judge/scoring/pipeline-worse.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
@@ -66,7 +66,7 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 		({id}) => !id.startsWith('expectation:'),
 	);
 	return [...own, ...unspoken].map(finding => {
-		const {id, state, checks, title, text, remedy, acceptance, unanswered, evidence} = finding;
+		const {id, state, checks, title, text, acceptance, unanswered, evidence} = finding;
 		const fails =
 			(state === 'blocks' || rule !== 'verdict') &&
 			blockers.some(one => checks.includes(one.id) || one.id === blockerIdOf(finding));
@@ -76,7 +76,7 @@ function findingAlerts(input: ReportInput): readonly (Alert & Pick<Finding, 'che
 			rule: checks[0] ?? 'finding',
 			title: id.startsWith('failures:') ? `The loss of ${title}` : title,
 			reason: text,
-			remedy: [shownRemedy(remedy ?? ''), acceptance].filter(Boolean).join(' ') || null,
+			remedy: [wholeRemedy(finding), acceptance].filter(Boolean).join(' ') || null,
 			evidence,
 			level: fails ? 'error' : unanswered === true ? 'open' : 'warning',
 			...placesOf(finding),

@@ -7,7 +7,7 @@ import type {Category} from '../../judge/checks/check.types.ts';
 import {type Blocker, type Pipeline, pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {isOfJudgement} from '../../judge/scoring/pipeline-worse.ts';
 import type {CheckResult, Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
-import {type Finding, UNTESTED} from '../../judge/scoring/findings/read.ts';
+import {type Finding, UNTESTED, wholeRemedy} from '../../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {outcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Markup, markup} from '../markup.ts';
@@ -107,8 +107,9 @@ function answerCase(answer: QuestionAnswer): JunitCase {
 
 /** The checks behind a finding fail the pipeline; a finding itself never passes. */
 function findingCase(finding: Finding): JunitCase {
-	const {id, text, remedy} = finding;
-	const message = `${stateWords(finding)}: ${text}${remedy === null ? '' : ` Remedy: ${shownRemedy(remedy)}`}`;
+	const {id, text} = finding;
+	const remedy = wholeRemedy(finding);
+	const message = `${stateWords(finding)}: ${text}${remedy === null ? '' : ` Remedy: ${remedy}`}`;
 	return {name: id, outcome: 'skipped', message};
 }
 

@@ -1,8 +1,7 @@
 /** The opening of a run with a baseline: that nothing got worse, or what did, grouped by cause. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
-import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
-import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
+import {type Finding, toActOn, wholeRemedy} from '../../judge/scoring/findings/read.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import {blockerIdOf, isOfJudgement} from '../../judge/scoring/pipeline-worse.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -80,8 +79,8 @@ function itemOf([first, ...others]: readonly [Regression, ...Regression[]], resu
 	const {id, status, reason} = first;
 	const check = result.checks.find(one => one.id === id);
 	if (isOfJudgement(first)) {
-		const remedy = findingOf(first, result)?.remedy ?? null;
-		const details = remedy === null ? [] : [text(`→ ${shownRemedy(remedy)}`)];
+		const remedy = wholeRemedy(findingOf(first, result) ?? {remedy: null});
+		const details = remedy === null ? [] : [text(`→ ${remedy}`)];
 		return {tone: status, text: reason, details};
 	}
 	if (check === undefined) {
@@ -93,8 +92,8 @@ function itemOf([first, ...others]: readonly [Regression, ...Regression[]], resu
 	});
 	const notes = result.findings.filter(({state}) => state === 'note');
 	const remedies = new Set(
-		[...toActOn(result), ...notes].flatMap(({checks, remedy}) =>
-			checks.includes(id) ? (remedy ?? []) : [],
+		[...toActOn(result), ...notes].flatMap(one =>
+			one.checks.includes(id) ? (wholeRemedy(one) ?? []) : [],
 		),
 	);
 	return {
@@ -103,7 +102,7 @@ function itemOf([first, ...others]: readonly [Regression, ...Regression[]], resu
 		text: check.status === status ? `${check.title}. ${reason}` : reason,
 		details: [
 			aside(titles.length === 0 ? null : `The repair below also helps with ${joined(titles)}.`),
-			...[...remedies].map(remedy => text(`→ ${shownRemedy(remedy)}`)),
+			...[...remedies].map(remedy => text(`→ ${remedy}`)),
 		],
 	};
 }

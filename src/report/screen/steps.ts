@@ -61,12 +61,12 @@ function acceptanceLines(result: Result, screen: Screen): Lines {
 	return hanging(INDENT, isByDefault ? (finding?.acceptance ?? '') : '', screen);
 }
 
-function linesOf({number, text, purchase, why, briefDrawback}: ShownStep, screen: Screen): Lines {
+function linesOf({number, text, purchase, why, drawback}: ShownStep, screen: Screen): Lines {
 	const inner = {...screen, width: screen.width - INDENT.length};
 	return [
 		...hanging(`${number}.`.padEnd(INDENT.length), text, screen),
 		...hanging(INDENT, purchase ?? '', screen),
 		...dimmed(why ?? '', inner).map(line => INDENT + line),
-		...hanging(INDENT, briefDrawback === null ? '' : `Drawback: ${briefDrawback}`, screen),
+		...hanging(INDENT, drawback === null ? '' : `Drawback: ${drawback}`, screen),
 	];
 }

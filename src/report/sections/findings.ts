@@ -6,6 +6,7 @@ import {
 	type Finding,
 	isOfCheck,
 	riskLeftText,
+	withDrawback,
 	withPurchase,
 } from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -68,7 +69,10 @@ function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[
 		details: [
 			remedyBlock(fixText(finding, result), fixLabel(finding, result)),
 			{
-				...aside(alternative && withPurchase(alternative.remedy, alternative.toBuy)),
+				...aside(
+					alternative &&
+						withDrawback(withPurchase(alternative.remedy, alternative.toBuy), alternative),
+				),
 				label: 'Alternative',
 			},
 			aside(acceptance),
@@ -79,7 +83,7 @@ function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[
 }
 
 /** A repair that consists of next steps only refers to them. They list what to buy. */
-function fixText({remedy, toBuy}: Finding, {nextSteps}: Result): string | null {
+function fixText({remedy, toBuy, drawback}: Finding, {nextSteps}: Result): string | null {
 	if (remedy === null) {
 		return null;
 	}
@@ -87,7 +91,7 @@ function fixText({remedy, toBuy}: Finding, {nextSteps}: Result): string | null {
 	const rest = steps.reduce((left, step) => left.replace(step.text, ''), remedy).trim();
 	// All that may follow the instructions is the risk that they leave.
 	if (steps.length === 0 || (rest !== '' && !rest.startsWith(riskLeftText('')))) {
-		return withPurchase(remedy, toBuy);
+		return withDrawback(withPurchase(remedy, toBuy), {drawback});
 	}
 	const places = steps.map(step => `step ${nextSteps.indexOf(step) + 1} (${step.need})`);
 	return `See ${joined(places)} above. ${rest}`.trim();

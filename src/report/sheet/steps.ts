@@ -23,11 +23,11 @@ function blocksOf(result: Result, worded: (step: ShownStep) => ShownStep): Block
 
 /**
  * An open question is answered with a command or an edit of the design's file, and those are for the engineer. What to do
- * about round trips that are too slow is for the buyer, so it stays.
+ * about round trips that are too slow is for the buyer, so it stays. So does the setting that makes an unknown timeout harmless.
  */
 function inBuyersWords(step: ShownStep, {result, network}: ReportInput): ShownStep {
 	const stored = result.nextSteps[step.number - 1];
-	if (stored?.kind !== 'question') {
+	if (stored?.kind !== 'question' || stored.reasonOf?.startsWith('time:') === true) {
 		return step;
 	}
 	const withWayOut = (question: string): string =>

@@ -1,7 +1,7 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
 import {joined, oneOrMany} from '../../core/text.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
-import {type Finding, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
+import {type Finding, isOpen, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
@@ -9,6 +9,9 @@ import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
 import {countedRisks, isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
+import {losesQuorum} from '../../judge/impact/consequence.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 
 export type ShownStep = {
 	readonly number: number;
@@ -18,8 +21,6 @@ export type ShownStep = {
 	/** What happens without the step, unless an answer, the table or an earlier step says it, and the other risks that it removes. */
 	readonly why: string | null;
 	readonly drawback: string | null;
-	/** The part of the drawback that the terminal shows. */
-	readonly briefDrawback: string | null;
 };
 
 export type ShownSteps = {
@@ -29,7 +30,7 @@ export type ShownSteps = {
 	/** The blockers that have no step, what the design is after the needed steps, and what can be done without them. */
 	readonly outcome: readonly string[];
 	readonly recommended: readonly ShownStep[];
-	/** Says that nothing has to be bought, or is `null`. After needed steps, `outcome` says where to stop. */
+	/** Says that nothing has to be bought, and what a witness would add, or is `null`. After needed steps, `outcome` says where to stop. */
 	readonly closing: string | null;
 };
 
@@ -52,6 +53,11 @@ export function shownSteps(result: Result): ShownSteps {
 	// Round trips that miss 2 ms, or may, can still call for other servers or lines.
 	const isLatencyOpen = ['no', 'unknown'].includes(result.answers.latency?.state ?? '');
 	const isSettled = !isLatencyOpen && toActOn(result).every(({state}) => state !== 'blocks');
+	const enough =
+		isSettled &&
+		result.named !== true &&
+		steps.every(({isFree}) => isFree) &&
+		closingText(countedRisks(result).filter(one => removerOf(one) === undefined));
 	return {
 		otherRisks: untold
 			.filter(one => removerOf(one) === undefined)
@@ -64,11 +70,28 @@ export function shownSteps(result: Result): ShownSteps {
 			...steps.flatMap(({need, workaround}) => (need === 'needed' ? (workaround ?? []) : [])),
 		],
 		recommended: shown.filter((_, index) => steps[index]?.need === 'recommended'),
-		closing:
-			isSettled && result.named !== true && steps.every(({isFree}) => isFree)
-				? closingText(countedRisks(result).filter(one => removerOf(one) === undefined))
-				: null,
+		closing: [enough, witnessText(result)].filter(Boolean).join(' ') || null,
 	};
+}
+
+/** A third site is never a recommended step, but the owner of two sites with equal votes has to hear of it. */
+function witnessText({findings, consequences, nextSteps}: Result): string | null {
+	const isLeft = ({id, waitsFor, accepted}: Finding): boolean =>
+		waitsFor === undefined &&
+		accepted?.by !== 'design' &&
+		!nextSteps.some(step => step.kind === 'repair' && step.findings.includes(id));
+	const sites = consequences.filter(({id}) => isOfKind(id, 'site'));
+	const isTied = (row: Row): boolean =>
+		row.cause === 'votes' &&
+		losesQuorum(row) &&
+		findings.some(one => one.cause === 'votes' && one.failures.includes(row.id) && isLeft(one));
+	// Sites that are too far apart are told to split the cluster.
+	const isTooSlow = findings.some(
+		one => one.id === 'ring-latency' && isOpen(one) && one.unanswered !== true,
+	);
+	return !isTooSlow && sites.length === 2 && sites.every(isTied)
+		? 'To keep quorum when a site fails, you would need a witness (QDevice) at a third site.'
+		: null;
 }
 
 const closingText = (risksLeft: readonly Finding[]): string =>
@@ -87,7 +110,7 @@ function withoutAsked(text: string, steps: readonly NextStep[]): string {
 }
 
 function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding[]): ShownStep {
-	const {text, why, toBuy, isFree, drawback, briefDrawback = drawback, workaround, kind} = step;
+	const {text, why, toBuy, isFree, drawback, workaround, kind} = step;
 	const index = result.nextSteps.indexOf(step);
 	const earlier = result.nextSteps.slice(0, index);
 	const label = kind === 'advice' ? NOT_SIMULATED : null;
@@ -105,7 +128,6 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		purchase: toBuy.length === 0 ? null : `To buy: ${joined(toBuy)}.`,
 		why: reasons.filter(Boolean).join(' ') || benefitText(result, step),
 		drawback,
-		briefDrawback,
 	};
 }
 
@@ -148,11 +170,16 @@ export const asksForRoundTrip = ({kind, findings}: NextStep): boolean =>
 	kind === 'question' && (hasCheck(findings, 'ring-latency') || findings.includes('gap:latency'));
 
 /** A drawback does not stand alone beneath a step that the owner may also leave out. */
-function benefitText(result: Result, {need, drawback, findings}: NextStep): string | null {
+function benefitText(
+	result: Result,
+	{need, drawback, findings, stillLost = []}: NextStep,
+): string | null {
 	const failures = result.findings.flatMap(one =>
 		findings.includes(one.id) ? one.failures.slice(0, 1) : [],
 	);
-	const rows = result.consequences.filter(({id}) => failures.includes(id));
+	const rows = result.consequences.filter(
+		({id}) => failures.includes(id) && !stillLost.includes(id),
+	);
 	return need === 'recommended' && drawback !== null && rows.length > 0
 		? `It helps if ${partsText(rows, result.consequences)} fails.`
 		: null;

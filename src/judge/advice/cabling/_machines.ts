@@ -4,8 +4,8 @@ import type {Change} from '../_change.ts';
 
 export const withControllers = ({id, propose}: Change): Change => ({
 	id,
-	propose({spec, network}, problem) {
-		return propose({spec: listingControllers(spec), network}, problem).map(proposal => ({
+	propose(design, problem) {
+		return propose({...design, spec: listingControllers(design.spec)}, problem).map(proposal => ({
 			...proposal,
 			change: draft => withControllersAsServers(draft, () => proposal.change(draft)),
 		}));

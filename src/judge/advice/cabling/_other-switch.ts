@@ -14,7 +14,7 @@ import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
 import {type Lead, leadsAt, siteOf, switchIslands, corosyncSwitches} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {type Purchase, RUNGS} from '../_purchase.ts';
-import {asName} from '../../../core/text.ts';
+import {switchText} from '../_names.ts';
 
 export type OtherSwitch = {
 	readonly name: string;
@@ -68,7 +68,10 @@ export function switchesBeside(
 	};
 	return present === undefined || !mayExist
 		? [bought]
-		: [{name: present, words: asName(present), purchase: {}, add: () => undefined}, bought];
+		: [
+				{name: present, words: switchText(design, present), purchase: {}, add: () => undefined},
+				bought,
+			];
 }
 
 /** Whether a cable can be moved from one switch to another. Nobody joins two switches by radio or power line that a patch cable could join. */
@@ -89,7 +92,7 @@ export function replug(draft: DesignSpec, {name, far}: Lead, to: string): void {
 	cable.ends = cable.ends.map(end => (end === far ? to : end));
 }
 
-/** A design that has an MLAG pair already shows that its switches can do it. */
+/** A design that has an MLAG pair already is likely to have switches that can do it. */
 export const mlagCondition = ({switches = {}}: DesignSpec) =>
 	Object.values(switches).some(({mlag}) => mlag !== undefined)
 		? {}

@@ -1,13 +1,13 @@
 /** Says all that it takes to add a second switch, or to cable servers to one that is there. */
 import {groupBy} from '../../../core/group-by.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
-import {asName, joined, oneOrMany} from '../../../core/text.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {isSwitch, leadsAt} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {movesText, portsText, serversText} from '../_names.ts';
+import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {named, unique} from '../_repair.ts';
 
 export type Twin = {
@@ -32,12 +32,10 @@ const JOINS = {
 	mlag: (old: string) => `joined to ${old} as an MLAG peer by two cables`,
 };
 
-export function secondSwitchText(
-	{spec, network}: DesignAsWritten,
-	{twins, legs, hasRouter}: Work,
-): string {
+export function secondSwitchText(design: DesignAsWritten, {twins, legs, hasRouter}: Work): string {
+	const {spec, network} = design;
 	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
-	const targetOf = ({to}: SecondLeg): string => (isSwitch(spec, to) ? asName(to) : '');
+	const targetOf = ({to}: SecondLeg): string => (isSwitch(spec, to) ? switchText(design, to) : '');
 	const bonds = groupBy(
 		added.filter(({portals}) => portals === undefined),
 		leg => {

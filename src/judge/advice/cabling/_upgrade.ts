@@ -4,7 +4,7 @@ import type {Cable} from '../../../model/network/network.types.ts';
 import {isSwitch} from './_cabling.ts';
 import type {DesignAsWritten, Proposal} from '../_change.ts';
 import {lineNamed} from './_lines.ts';
-import {named, repair} from '../_repair.ts';
+import {named, repair, unique} from '../_repair.ts';
 import {RUNGS} from '../_purchase.ts';
 
 type Upgrade = {readonly id: string; readonly slow: readonly Cable[]; readonly gbit: number};
@@ -14,7 +14,8 @@ export function upgrade({spec}: DesignAsWritten, {id, slow, gbit}: Upgrade): Pro
 	const own = slow.filter(({kind}) => kind !== 'uplink');
 	const uplinks = slow.filter(({kind}) => kind === 'uplink');
 	const lines = own.filter(({a, b}) => siteOf(spec, a.device) !== siteOf(spec, b.device));
-	const nics = own.flatMap(({a, b}) => [a, b]).filter(({device}) => !isSwitch(spec, device));
+	const ends = own.flatMap(({a, b}) => [a.device, b.device]);
+	const switchEnds = ends.filter(device => isSwitch(spec, device));
 	const sentence = (cables: readonly Cable[], text: (names: string) => string) =>
 		cables.length === 0 ? [] : [text(named(cables.map(cable => cable.id)))];
 	return repair({
@@ -29,10 +30,10 @@ export function upgrade({spec}: DesignAsWritten, {id, slow, gbit}: Upgrade): Pro
 		purchase: {
 			lines: lines.length,
 			cables: own.length - lines.length,
-			nics: nics.length,
+			nics: ends.length - switchEnds.length,
+			fasterSwitches: unique(switchEnds).length,
 			upgrades: uplinks.length,
 		},
-		// Faster ports need a faster switch too, which the design does not tell.
 		rungMin: RUNGS.redesign,
 		change: draft =>
 			slow.forEach(cable => Object.assign(lineNamed(draft, cable.id), {rate: `${gbit}Gbit`})),

@@ -70,10 +70,7 @@ function pairUp(spec: DesignSpec): readonly Proposal[] {
 		repair({
 			id: `mlag-pair:${one}`,
 			title,
-			purchase: {
-				...partsAdded(spec, change),
-				...('rungMin' in mlagCondition(spec) && {mlagSwitches: 2}),
-			},
+			purchase: {...partsAdded(spec, change), mlagSwitches: 2},
 			change,
 			...mlagCondition(spec),
 		}),

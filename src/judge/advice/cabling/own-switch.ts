@@ -18,13 +18,16 @@ export const ownSwitch: Change = {
 	id: 'own-switch',
 	propose: (design, {hits}) =>
 		hits
+			// Moving corosync's link brings no user back.
+			.filter(({cause}) => cause !== 'users')
 			.filter(({id, store}) => (isOfKind(id, 'switch') || isOfStack(id)) && store !== 'ceph')
 			.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
 			.slice(0, 1)
 			.flatMap(hit => moveOnePath(design, hit)),
 };
 
-function moveOnePath({spec, network}: DesignAsWritten, hit: CausedLoss): readonly Proposal[] {
+function moveOnePath(design: DesignAsWritten, hit: CausedLoss): readonly Proposal[] {
+	const {spec, network} = design;
 	const {store} = hit;
 	const paths: readonly (readonly PortRef[])[] =
 		(store === null
@@ -48,17 +51,19 @@ function moveOnePath({spec, network}: DesignAsWritten, hit: CausedLoss): readonl
 	}
 	const what = store === null ? 'corosync’s link' : `the second network of ${storeText(store)}`;
 	const isForCorosyncAlone = store === null && !carriesStorage(network, path);
-	return switchesBeside(
-		{spec, network},
-		{old, moved: leads, mayExist: true, isForStorage: store !== null},
-	).map(({name, words, purchase, add}) => {
+	return switchesBeside(design, {
+		old,
+		moved: leads,
+		mayExist: true,
+		isForStorage: store !== null,
+	}).map(({name, words, purchase, add}) => {
 		const isSmall = isForCorosyncAlone && !isSwitch(spec, name);
 		return repair({
 			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
 			title: `Move ${what} on ${named(moved.map(nicOf))} from ${asName(old)} to ${isSmall ? 'a small switch of its own' : words}.`,
 			purchase: isSmall ? {smallSwitches: 1} : purchase,
 			...(leadsAt(spec, name).length > 0 && {
-				weakens: `It shares ${name} with other traffic, and should get a VLAN of its own there.`,
+				weakens: `It shares ${words} with other traffic, and should get a VLAN of its own there.`,
 			}),
 			change(draft) {
 				add(draft);

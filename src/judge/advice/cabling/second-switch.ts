@@ -87,11 +87,14 @@ function proposalOf(design: DesignAsWritten, plan: Plan): Proposal | undefined {
 	const olds = [...plan.twins.keys()];
 	const twins = olds.map(old => twinOf(spec, old));
 	const routerCables = routerCablesOf(design, plan);
+	const unpaired = twins.filter(
+		({old, join}) => join === 'mlag' && entryOf(spec.switches, old).mlag === undefined,
+	);
 	const place = olds.length > 0 ? olds : unique(legs.map(({to}) => to));
 	return repair({
 		id: `second-switch:${olds.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
 		title: secondSwitchText(design, {twins, legs, hasRouter: routerCables > 0}),
-		purchase: {...parts, cables: parts.cables + routerCables},
+		purchase: {...parts, mlagPeers: unpaired.length, cables: parts.cables + routerCables},
 		...(twins.some(({join}) => join === 'mlag') && mlagCondition(spec)),
 		change,
 	});

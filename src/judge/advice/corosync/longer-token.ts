@@ -2,6 +2,8 @@ import {set} from '../../../model/edit/spec.ts';
 import {tunnelWithGroup} from '../../checks/recovery/_lost-group.ts';
 import type {Change, Proposal} from '../_change.ts';
 import {toUnicast} from './_unicast.ts';
+import type {Cluster} from '../../../model/network/cluster.types.ts';
+import {editedDesign} from '../_edited.ts';
 
 /** Outlasts pauses of servers and short outages of lines, and still answers well before a watchdog of 60 s. */
 const LONGER_TOKEN_MS = 10_000;
@@ -14,14 +16,19 @@ export const longerToken: Change = {
 		if (cluster === null || cluster.totem.effectiveTokenMs >= LONGER_TOKEN_MS) {
 			return [];
 		}
+		const change: Proposal['change'] = draft =>
+			set(draft, {path: ['stack', 'corosync', 'totem', 'token'], value: LONGER_TOKEN_MS});
+		const longer = editedDesign(design, {change})?.network.cluster;
+		if (!longer) {
+			return [];
+		}
 		const token: Proposal = {
 			id: 'longer-token',
 			title: 'Raise the token to 10 s.',
 			costs: 'One line in corosync.conf.',
 			monthlyEur: 0,
-			weakens: `Every failure is noticed after 10 s instead of ${cluster.totem.effectiveTokenMs / 1000} s.`,
-			change: draft =>
-				set(draft, {path: ['stack', 'corosync', 'totem', 'token'], value: LONGER_TOKEN_MS}),
+			weakens: `The loss of a node then stalls the cluster for ${stallText(longer)} instead of ${stallText(cluster)}.`,
+			change,
 		};
 		if (tunnelWithGroup(design.network) === undefined) {
 			return [token];
@@ -37,3 +44,7 @@ export const longerToken: Change = {
 		}));
 	},
 };
+
+/** The others wait for the token, and then for the consensus timeout, before they form a new membership. */
+const stallText = ({totem}: Cluster): string =>
+	`${Math.round((totem.effectiveTokenMs + totem.consensusMs) / 1000)} s`;

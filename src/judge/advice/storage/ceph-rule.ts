@@ -41,7 +41,12 @@ function threeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Proposal[] {
 		`Let Ceph keep ${size} copies, each on another ${domain}: \`size ${size}\` and \`min_size 2\` on the pool, ` +
 		`\`${domain === 'host' ? 'host' : 'datacenter'}\` in the CRUSH rule.`;
 	const weakens =
-		size > ceph.size ? {weakens: `The same disks hold ${ceph.size}/${size} of the data.`} : {};
+		size > ceph.size
+			? {
+					weakens: `The same disks hold ${ceph.size}/${size} of the data.`,
+					addsCopies: true as const,
+				}
+			: {};
 	return isSo
 		? []
 		: [repair({id: 'ceph-rule', title, ...weakens, change: draft => setRule(draft, size, domain)})];

@@ -10,8 +10,11 @@ import {
 } from '../../../model/workload/storage/_ceph-capacity.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {sum} from '../../../core/lists.ts';
-import type {Change} from '../_change.ts';
-import type {Flaw} from '../_problems.ts';
+import {capacityWithOneNodeDown} from '../../checks/storage/capacity-with-one-node-down.ts';
+import {type Change, type DesignAsWritten, isHome, type Proposal} from '../_change.ts';
+import {editedDesign} from '../_edited.ts';
+import {type Flaw, NO_PROBLEM} from '../_problems.ts';
+import {totalOf} from '../_purchase.ts';
 import {named, repair} from '../_repair.ts';
 
 const GIB = 2 ** 30;
@@ -57,6 +60,28 @@ export const moreDisk: Change = {
 				];
 	},
 };
+
+/** A repair that makes Ceph keep more copies buys the disks for them. A home is only told of the risk. A lack of space that blocks gets a step of its own. */
+export function withRoomForCopies(design: DesignAsWritten, proposal: Proposal): Proposal {
+	const changed =
+		proposal.addsCopies === true && !isHome(design) ? editedDesign(design, proposal) : null;
+	const room = changed && capacityWithOneNodeDown.judge({network: changed.network, runs: []});
+	const [disks] =
+		changed && room?.status === 'fail' && room.gate === false
+			? moreDisk.propose(changed, NO_PROBLEM)
+			: [];
+	return disks === undefined
+		? proposal
+		: repair({
+				...proposal,
+				title: `${proposal.title} ${disks.title}`,
+				purchase: totalOf([proposal.purchase, disks.purchase]),
+				change(draft) {
+					proposal.change(draft);
+					disks.change(draft);
+				},
+			});
+}
 
 type Need = {readonly servers: readonly DeviceId[]; readonly sizeGiB: number};
 

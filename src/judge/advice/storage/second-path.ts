@@ -26,7 +26,7 @@ import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../
 import {multipathDisks, portsOf, usesBonds} from './_disk-paths.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {replug, switchesBeside} from '../cabling/_other-switch.ts';
-import {movesText, portsText, serversText} from '../_names.ts';
+import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {named, repair} from '../_repair.ts';
 
 /** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
@@ -156,7 +156,7 @@ function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[
 			);
 	});
 	if (strays.length > 0) {
-		const moves = strays.map(({lead, to}) => ({lead, target: asName(to)}));
+		const moves = strays.map(({lead, to}) => ({lead, target: switchText(design, to)}));
 		return [
 			repair({
 				id: `second-path:${disk.store}:recable`,

@@ -33,6 +33,7 @@ export type ThirdVote = {
 	/** What else has to be done when a missing vote goes to `host`, in sentences, and the drawback. */
 	readonly further?: (host: string) => string;
 	readonly weakens?: string;
+	readonly addsCopies?: true;
 	readonly assign: (draft: DesignSpec, host: string, seat: Seat) => void;
 };
 
@@ -176,7 +177,7 @@ function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 		isMissing: further !== '',
 		networks: [ceph.publicNetwork.filter(({device}) => kept.includes(device))],
 		isBound: true,
-		...(isStretched && {mayBeOn: 'node'}),
+		...(isStretched && {mayBeOn: 'node', addsCopies: true}),
 		further: host => further + removalText(design, [...kept, host]),
 		...(isStretched &&
 			ceph.size < 4 && {weakens: 'Four copies take four times the space of the data.'}),

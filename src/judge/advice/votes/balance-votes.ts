@@ -96,6 +96,7 @@ function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): read
 				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${witness?.title ?? ''}`.trim(),
 			purchase: totalOf([{servers: count}, witness?.purchase, template.purchase]),
 			weakens: witness?.weakens ?? null,
+			...(witness?.addsCopies && {addsCopies: true}),
 			change(draft) {
 				addNodes(draft);
 				witness?.change(draft);

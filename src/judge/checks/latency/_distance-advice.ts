@@ -54,6 +54,8 @@ type Distance = {
 	readonly where: string | null;
 	/** Whether light alone takes too long between their places. */
 	readonly isOutOfReach: boolean;
+	/** Whether light alone misses the goal over the stated lengths of its lines. */
+	readonly isTooLong: boolean;
 	/** Where to rent the far nodes instead, as a clause. */
 	readonly renting: string | null;
 };
@@ -85,6 +87,8 @@ export function blamedDistance(network: Network): Distance | null {
 	return {
 		where: sites.length > 1 ? listed(sites.map(({title}) => title)) : null,
 		isOutOfReach: lightMsOn(network, slowest) >= goalMs(network),
+		isTooLong:
+			sum(hops.map(({cable}) => network.delays.cables[cable.id]?.lengthMs ?? 0)) >= goalMs(network),
 		renting: apart && rentingText(apart) + how,
 	};
 }

@@ -50,7 +50,7 @@ function belowTwoMs(network: Network): WayOut {
 	if (distance === null) {
 		return withinSite(network);
 	}
-	const {where, isOutOfReach, renting} = distance;
+	const {where, isOutOfReach, isTooLong, renting} = distance;
 	if (renting !== null) {
 		return {clause: renting};
 	}
@@ -63,7 +63,7 @@ function belowTwoMs(network: Network): WayOut {
 	return {
 		clause: isAtHoster(network)
 			? 'rent the nodes at one site, or at sites in one town'
-			: `keep all nodes ${network.sites.length > 1 ? 'at one site' : 'close together'}, or get a faster line between ${where ?? 'them'}`,
+			: `keep all nodes ${network.sites.length > 1 ? 'at one site' : 'close together'}, or get a ${isTooLong ? 'shorter' : 'faster'} line between ${where ?? 'them'}`,
 	};
 }
 

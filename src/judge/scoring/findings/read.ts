@@ -9,6 +9,7 @@ import {switchesOf} from '../../checks/_switches.ts';
 import {joined} from '../../../core/text.ts';
 
 export type {Finding} from './schema.ts';
+import {shownRemedy} from './untried.ts';
 
 export type WithFindings = Pick<Result, 'findings' | 'checks' | 'consequences'> &
 	Partial<Pick<Result, 'verdict'>>;
@@ -100,3 +101,11 @@ export const riskLeftText = (text: string): string => `Part of the risk remains:
 
 export const withPurchase = (text: string, toBuy: readonly string[] = []): string =>
 	toBuy.length === 0 ? text : `${text} To buy: ${joined(toBuy)}.`;
+
+/** Whoever prints a repair prints its drawback too. */
+export const withDrawback = (text: string, {drawback}: Pick<Finding, 'drawback'>): string =>
+	drawback === undefined ? text : `${text} Drawback: ${drawback}`;
+
+/** A finding's remedy as people read it, or `null` if it has none. */
+export const wholeRemedy = (finding: Pick<Finding, 'remedy' | 'drawback'>): string | null =>
+	finding.remedy === null ? null : withDrawback(shownRemedy(finding.remedy), finding);

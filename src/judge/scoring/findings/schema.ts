@@ -72,8 +72,9 @@ export const findingSchema = z.object({
 		.array(z.string())
 		.describe('The changes of a repair in the order of work, each with what it buys.')
 		.optional(),
+	drawback: z.string().describe('What the repair costs besides money.').optional(),
 	alternative: z
-		.object({remedy: z.string(), toBuy: z.array(z.string())})
+		.object({remedy: z.string(), toBuy: z.array(z.string()), drawback: z.string().optional()})
 		.describe('Another repair that was tried, where the remedy is one of `nextSteps`.')
 		.optional(),
 	leavesRisk: z.literal(true).describe('The repair only makes the risk smaller.').optional(),

@@ -11,8 +11,7 @@ import {Advised, purchaseText} from './advised.tsx';
 import {assessment, proved} from './judging.ts';
 import {Matrix} from './matrix.tsx';
 import {SlowestPath} from './slowest-path.tsx';
-import type {Finding} from '../../../judge/scoring/findings/read.ts';
-import {shownRemedy} from '../../../judge/scoring/findings/untried.ts';
+import {type Finding, wholeRemedy} from '../../../judge/scoring/findings/read.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
 import {Steps} from './steps.tsx';
@@ -82,20 +81,22 @@ type EntryProps = {
 };
 
 function Entry({network, result, finding}: EntryProps) {
-	const {remedy, repair, toBuy, alternative, failures} = finding;
+	const {repair, toBuy, alternative, failures} = finding;
+	const remedy = wholeRemedy(finding);
 	return (
 		<li class={`is-${findingTone(finding)}`}>
 			<Found finding={finding} result={result} />
 			{remedy !== null && (
 				<p class="remedy">
 					{repair !== undefined && `${fixLabel(finding, result)}: `}
-					<Prose text={shownRemedy(remedy)} />{' '}
+					<Prose text={remedy} />{' '}
 					{toBuy !== undefined && <span class="hint">{purchaseText(toBuy)}</span>}
 				</p>
 			)}
 			{alternative !== undefined && (
 				<p class="hint">
-					<Prose text={`Alternative: ${alternative.remedy}`} /> {purchaseText(alternative.toBuy)}
+					<Prose text={`Alternative: ${wholeRemedy(alternative)}`} />{' '}
+					{purchaseText(alternative.toBuy)}
 				</p>
 			)}
 			<div class="row">

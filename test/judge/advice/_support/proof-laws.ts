@@ -18,6 +18,7 @@ import type {NextStep} from '../../../../src/judge/scoring/next-steps.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {sharesSlowPing} from '../../../../src/model/network/delays/budget.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
+import {falseCures} from './worth-laws.ts';
 
 /** Returns the steps of a design, and one line for each law that they break. */
 export async function provenSteps(text: string, {withRecommended = false} = {}) {
@@ -41,6 +42,7 @@ export async function provenSteps(text: string, {withRecommended = false} = {}) 
 			broken.push('the repaired design cannot be proven');
 		} else {
 			broken.push(...untoldHarm(before, after.judgement, steps));
+			broken.push(...falseCures(before, after.judgement, steps).map(id => `${id} is not cured`));
 			broken.push(...(escapesPing(network, after.design.network) ? ['a step escapes a ping'] : []));
 		}
 	}

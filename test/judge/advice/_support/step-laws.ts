@@ -17,6 +17,7 @@ import {specOf} from '../../../../src/model/design/load-design.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 import {fairLaws} from './fair-laws.ts';
 import {untoldIn} from '../../../report/_support/told.ts';
+import {falseCures, hidingDrawbacks} from './worth-laws.ts';
 
 const forecastOf = (text: string): Judgement =>
 	judge({network: openDesign(text).network, runs: []});
@@ -32,7 +33,8 @@ const isNoSlip = ({correctsSlip}: Proposal): boolean => correctsSlip !== true;
 /** Says which laws a design's steps break. */
 export function brokenLaws(text: string): readonly string[] {
 	const design = openDesign(text);
-	const {result} = check(text);
+	const checked = check(text);
+	const {result} = checked;
 	const {nextSteps, afterNeededSteps} = result;
 	const base = {
 		design: {spec: specOf(text), network: design.network},
@@ -45,7 +47,12 @@ export function brokenLaws(text: string): readonly string[] {
 		return changed && forecastOf(changed.text);
 	};
 	const needed = plan.unblocked.proposals;
-	const left = blockersIn(after(needed) ?? base.judgement);
+	const unblocked = after(needed) ?? base.judgement;
+	const left = blockersIn(unblocked);
+	const hiding = hidingDrawbacks(checked);
+	const newSwitches = Object.keys(plan.whole.design.spec.switches ?? {}).filter(
+		name => base.design.spec.switches?.[name] === undefined,
+	);
 	const screen = terminalSummary(result, {width: 80, colour: false, reportPath: null});
 	const admits =
 		/No repair is known|That is not enough|That may not be enough/.test(screen) ||
@@ -83,12 +90,18 @@ export function brokenLaws(text: string): readonly string[] {
 		),
 		'the screen tells every blocker and risk': untoldIn(screen, result).length === 0,
 		'traffic that nobody declared decides nothing': !restsOnGuests(text, base.judgement),
+		[`${hiding.join(', ')} must show the whole drawback`]: hiding.length === 0,
+		'a step that saves users no guest says so':
+			falseCures(base.judgement, unblocked, nextSteps).length === 0,
+		'no cable goes to a switch whose name the owner does not know': nextSteps.every(
+			step => !newSwitches.some(name => step.text.includes(` to ${name}`)),
+		),
 		...fairLaws({base, plan, result}),
 	};
 	return Object.entries(laws).flatMap(([law, holds]) => (holds ? [] : law));
 }
 
-/** Tries every single repair on a lower rung, whatever the search's budget and its first look would say. */
+/** Tries every single repair on a lower rung, whatever the search's budget and its first look would say. One that cures less does not count. */
 function hasLowerRung(stage: Stage): boolean {
 	const {finding, before} = stage;
 	const {design, judgement} = before;
@@ -97,7 +110,12 @@ function hasLowerRung(stage: Stage): boolean {
 		.filter(proposal => rungOfSet({proposals: [proposal]}) < rungOfSet(stage))
 		.some(proposal => {
 			const changed = withChanges(searchFrom(before), [...before.proposals, proposal]);
-			return changed !== undefined && isGoodEnough(finding, judgement, changed.judgement);
+			return (
+				changed !== undefined &&
+				isGoodEnough(finding, judgement, changed.judgement) &&
+				falseCures(judgement, changed.judgement, []).length <=
+					falseCures(judgement, stage.after.judgement, []).length
+			);
 		});
 }
 

@@ -2,6 +2,9 @@
 import test from 'ava';
 import {advise, check, openDesign, prove, recheck} from '../../../../src/app/index.ts';
 import {budgetFor} from '../../../../src/app/advise/budget.ts';
+import {withProvenRemedies} from '../../../../src/app/advise/remedies.ts';
+import {mainText, toActOn} from '../../../../src/judge/scoring/findings/read.ts';
+import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
 import {companyDesign} from '../../../_support/company-design.ts';
@@ -44,6 +47,18 @@ test('steps that were only forecast say so, and promise no readiness', async t =
 		tells(t, shownSteps(result).outcome[0], ['by the forecast']);
 	}
 	tells(t, shownSteps(named.result).outcome[0], ['only forecast']);
+});
+
+test('the outcome of the steps is that of their proof, even where the forecast finds no flaw', async t => {
+	const design = openDesign(PAIR);
+	const before = judge({network: design.network, runs: []});
+	t.is(check(PAIR).result.afterNeededSteps?.blocker, null);
+	// This proof finds that the steps have changed nothing.
+	const {afterNeededSteps} = await withProvenRemedies(design, before, () =>
+		Promise.resolve(before),
+	);
+	const [blocker] = toActOn(before);
+	t.like(afterNeededSteps, {blocker: blocker && mainText(blocker, before), evidence: 'simulated'});
 });
 
 test('the steps are simulated for up to 24 nodes', t => {

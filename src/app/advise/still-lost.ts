@@ -1,0 +1,82 @@
+/** What users still lose in a failure that repairs were made for. Keeping quorum does not bring a guest back to them. */
+import {groupBy} from '../../core/group-by.ts';
+import {maxOf} from '../../core/lists.ts';
+import {oneOrMany} from '../../core/text.ts';
+import {failuresOf} from '../../judge/impact/catalogue/failures.ts';
+import {losesQuorum} from '../../judge/impact/consequence.ts';
+import type {Row} from '../../judge/impact/consequence.types.ts';
+import {partsText} from '../../judge/impact/failure-names.ts';
+import type {Finding} from '../../judge/scoring/findings/read.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
+import type {Variant} from './search.ts';
+
+/** A failure's row afterwards, with the one before. */
+export type ChangedRow = Row & {readonly old: Row};
+
+const downIn = ({cells}: Row, aspect: 'guests' | 'users') =>
+	cells.find(cell => cell.aspect === aspect && cell.consequence === 'down');
+
+const countIn = (row: Row, aspect: 'guests' | 'users'): number => downIn(row, aspect)?.count ?? 0;
+
+const lostIn = (row: Row): number => Math.max(countIn(row, 'guests'), countIn(row, 'users'));
+
+const isNoBetter = (row: ChangedRow): boolean => lostIn(row) >= lostIn(row.old);
+
+/** Whether a part that several nodes share cuts users off from guests that run. */
+const cutsUsersOff = (row: Row): boolean =>
+	row.role === undefined && countIn(row, 'users') > countIn(row, 'guests');
+
+/**
+ * Returns the failures that the repairs have eased, but in which users lose as many guests as before, or are cut off from some. A dead
+ * node is left out, since the answer on guests says whether its own restart.
+ */
+export function stillLost(before: Judgement, after: Judgement): readonly ChangedRow[] {
+	const costly = new Map(
+		before.consequences.flatMap(row =>
+			row.part !== 'node' && lostIn(row) > 0 ? [[row.id, row] as const] : [],
+		),
+	);
+	return after.consequences
+		.flatMap(row => {
+			const old = costly.get(row.id);
+			return old === undefined ? [] : {...row, old};
+		})
+		.filter(row => isEased(row) && (isNoBetter(row) || cutsUsersOff(row)));
+}
+
+const isEased = (row: ChangedRow): boolean =>
+	row.status !== 'violated' &&
+	(row.old.status === 'violated' ||
+		gainsQuorum(row) ||
+		countIn(row, 'guests') < countIn(row.old, 'guests'));
+
+const gainsQuorum = (row: ChangedRow): boolean => losesQuorum(row.old) && !losesQuorum(row);
+
+/** Whether users lose as many guests as before in one of the finding's failures. */
+export const isNoCure = ({failures}: Finding, before: Variant, after: Variant): boolean =>
+	stillLost(before.judgement, after.judgement).some(
+		row => failures.includes(row.id) && isNoBetter(row),
+	);
+
+/** Whether a risk has left the table only because the whole cluster now stands at the site that fails. */
+export const isOfOnlySite = ({state, failures}: Finding, {design}: Variant): boolean =>
+	state !== 'blocks' &&
+	failures.some(id => isOfKind(id, 'site')) &&
+	failuresOf(design.network).some(
+		({id, judgedBy}) => judgedBy === 'never' && failures.includes(id),
+	);
+
+export function stillLostText(rows: readonly ChangedRow[], after: Judgement): string | null {
+	const byEffect = groupBy(rows, row =>
+		countIn(row, 'guests') === lostIn(row) ? 'down' : 'unreachable',
+	);
+	const sentences = [...byEffect].map(([effect, alike]) => {
+		const most = maxOf(alike.map(lostIn));
+		const count = alike.every(row => lostIn(row) === most) ? most : `up to ${most}`;
+		const gain = alike.every(gainsQuorum) ? 'quorum then holds, but ' : '';
+		const guests = `${count} ${oneOrMany(most, 'guest is', 'guests are')}`;
+		return `If ${partsText(alike, after.consequences)} fails, ${gain}${guests} still ${effect}.`;
+	});
+	return sentences.join(' ') || null;
+}

@@ -1,0 +1,29 @@
+/** Carries out a change without writing and reading text, which takes longer than a forecast. */
+import {NO_PLACES} from '../../core/places.ts';
+import type {DesignSpec} from '../../model/design/design.types.ts';
+import {designSchema} from '../../model/design/schema/design.ts';
+import {copyOf, unlessRefused} from '../../model/edit/spec.ts';
+import {compileDraft} from '../../model/network/compile.ts';
+import type {DesignAsWritten, Proposal} from './_change.ts';
+
+type Edit = Pick<Proposal, 'change'>;
+
+export const editedSpec = ({spec}: DesignAsWritten, {change}: Edit): DesignSpec | null =>
+	unlessRefused(() => {
+		const draft = copyOf(spec);
+		change(draft);
+		return draft;
+	});
+
+/** Returns `null` unless the draft is a valid design. */
+export const compiledSpec = (draft: DesignSpec): DesignAsWritten | null =>
+	unlessRefused(() => {
+		const {data} = designSchema.safeParse(copyOf(draft));
+		const compiled = data && compileDraft(data, {placeOf: NO_PLACES});
+		return data && compiled?.problems.length === 0 ? {spec: data, network: compiled.network} : null;
+	});
+
+export function editedDesign(design: DesignAsWritten, edit: Edit): DesignAsWritten | null {
+	const draft = editedSpec(design, edit);
+	return draft && compiledSpec(draft);
+}

@@ -1,0 +1,58 @@
+/** The laws that the owner is better off after the steps, and is told all that they cost. */
+import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
+import type {Judgement} from '../../../../src/judge/scoring/judge.ts';
+import type {NextStep} from '../../../../src/judge/scoring/next-steps.ts';
+import {REPORT_FORMATS} from '../../../../src/report/index.ts';
+import type {ReportInput} from '../../../../src/report/report.types.ts';
+import {shownSteps} from '../../../../src/report/summary/steps.ts';
+import {terminalSummary} from '../../../../src/report/terminal.ts';
+
+const letters = (text: string): string => text.replace(/<[^>]*>|&#?\w+;|\\n|[\W_]/g, '');
+
+/** Names the front ends that print a step without its whole drawback. */
+export function hidingDrawbacks(input: ReportInput): readonly string[] {
+	const {result} = input;
+	const steps = result.nextSteps.filter(({drawback}) => drawback !== null);
+	if (steps.length === 0) {
+		return [];
+	}
+	const options = {width: 80, colour: false, reportPath: null};
+	const outputs = {
+		screen: terminalSummary(result, options),
+		verbose: terminalSummary(result, {...options, verbose: true}),
+		studio: JSON.stringify(shownSteps(result)),
+		...Object.fromEntries(REPORT_FORMATS.map(format => [format.name, format.render(input)])),
+	};
+	return Object.entries(outputs).flatMap(([name, output]) => {
+		const all = letters(output);
+		const has = (text: string | null): boolean => all.includes(letters(text ?? ''));
+		const isHidden = ({text, drawback}: NextStep): boolean =>
+			(name === 'screen' || has(text)) && !has(drawback);
+		return steps.some(isHidden) ? name : [];
+	});
+}
+
+/** It goes by the guests' names, where the product goes by the cells' counts. */
+const lostGuests = ({cells}: Row): readonly string[] =>
+	cells
+		.filter(({aspect}) => aspect === 'guests' || aspect === 'users')
+		.flatMap(({shares = []}) => shares)
+		.flatMap(({consequence, names}) => (consequence === 'down' ? names : []));
+
+/** Returns the failures that no longer block, although users lose the same guests, and of which no step says so. */
+export function falseCures(
+	before: Judgement,
+	after: Judgement,
+	steps: readonly NextStep[],
+): readonly string[] {
+	const told = steps.flatMap(({stillLost = [], drawback}) =>
+		drawback?.includes(' still ') === true ? stillLost : [],
+	);
+	return before.consequences
+		.filter(old => old.status === 'violated' && old.part !== 'node' && lostGuests(old).length > 0)
+		.filter(old => {
+			const row = after.consequences.find(({id, status}) => id === old.id && status !== 'violated');
+			return row !== undefined && lostGuests(old).every(name => lostGuests(row).includes(name));
+		})
+		.flatMap(({id}) => (told.includes(id) ? [] : id));
+}
