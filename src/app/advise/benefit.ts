@@ -26,6 +26,12 @@ const minutesOf = ({judgement}: Variant): number =>
 export const raisesDowntime = (before: Variant, after: Variant): boolean =>
 	minutesOf(after) > DOWNTIME_RATIO.risen * minutesOf(before);
 
+/** Whether a dearer set of repairs saves so much downtime that it is the better buy. */
+export const isWorthMore = (dearer: Variant, cheaper: Variant): boolean =>
+	!isHome(cheaper.design) &&
+	!isOutOfProportion(dearer, cheaper) &&
+	minutesOf(dearer) < DOWNTIME_RATIO.worthMore * minutesOf(cheaper);
+
 /** Whether it buys more than small parts, saves users no guest, and adds to their downtime. */
 export const isBadBuy = ({finding, before, after}: Repair): boolean =>
 	rungOfSet(addedTo(before, after)) >= RUNGS.purchase &&
@@ -64,8 +70,7 @@ export function rivalOf({finding, before, after}: Repair): Rival | undefined {
 	const cures = (other: Variant): boolean =>
 		isWeak && !isNoCure(finding, before, other) && !raisesDowntime(after, other);
 	const savesMore = (other: Variant): boolean =>
-		minutesOf(other) < DOWNTIME_RATIO.worthMore * minutesOf(after) ||
-		resetsIn(other) < resetsIn(after);
+		isWorthMore(other, after) || resetsIn(other) < resetsIn(after);
 	return isWeak || (lines > 0 && finding.cause === 'partition')
 		? {
 				rungMax: Math.max(rungOfSet(own), RUNGS.purchase),

@@ -6,6 +6,7 @@ import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {isTooFar} from '../../judge/scoring/findings/too-far.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {isWorthMore} from './benefit.ts';
 import {isFree, rungOfSet, weightOfSet} from './effort.ts';
 import {findRepair} from './find-repair.ts';
 import {isGoodEnough, leftOf, wantsRepair} from './repair-outcome.ts';
@@ -42,12 +43,12 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 		.slice(slips.length)
 		.filter(({before, after}) => !hasSameCosts(before, after));
 	const hasChoice = rivals.length > 1 && rungOfSet(endOf(usual)) >= RUNGS.purchase;
-	const others = (hasChoice ? repairable(endOf(slips), blockersOf) : [])
+	const reordered = (hasChoice ? repairable(endOf(slips), blockersOf) : [])
 		.filter(({id}) => id !== usual[slips.length]?.finding.id)
 		.slice(0, OTHER_ORDERS_MAX)
 		.flatMap(finding => stageFor(search, endOf(slips), finding) ?? [])
-		.map(first => completed(search, [...slips, first], blockersOf))
-		.filter(other => isWorthReordering(endOf(other), endOf(usual)));
+		.map(first => completed(search, [...slips, first], blockersOf));
+	const others = reordered.filter(other => isWorthReordering(endOf(other), endOf(usual)));
 	// A slip that is only a risk goes first too, if the other steps would build around it.
 	const lesser = slipStages(searchFrom(endOf(slips), search), NEEDED_MAX);
 	const corrected =
@@ -56,10 +57,12 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 	const [lightest = usual] = [...corrected, usual, ...others].toSorted(
 		(a, b) => leftBy(a) - leftBy(b) || weightOfSet(endOf(a)) - weightOfSet(endOf(b)),
 	);
-	return lightest;
+	const isBetterBuy = (other: readonly Stage[]): boolean =>
+		leftBy(other) <= leftBy(lightest) && isWorthMore(endOf(other), endOf(lightest));
+	return reordered.find(isBetterBuy) ?? lightest;
 }
 
-/** The gravest cause gives up its first place only for a list that saves at least a switch, and leaves no more risk. */
+/** The gravest cause gives up its first place for a list that saves at least a switch, and leaves no more risk. */
 const isWorthReordering = (other: Variant, usual: Variant): boolean =>
 	weightOfSet(usual) - weightOfSet(other) >= weightOf({switches: 1}) - weightOf() &&
 	scoreGain(usual.judgement, other.judgement) >= 0;

@@ -1,8 +1,12 @@
 /** The laws that the owner is better off after the steps, and is told all that they cost. */
+import assert from 'node:assert';
 import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
 import type {Judgement} from '../../../../src/judge/scoring/judge.ts';
 import type {NextStep} from '../../../../src/judge/scoring/next-steps.ts';
-import {REPORT_FORMATS} from '../../../../src/report/index.ts';
+import {github} from '../../../../src/report/formats/github.ts';
+import {junit} from '../../../../src/report/formats/junit.ts';
+import {markdown} from '../../../../src/report/formats/markdown.ts';
+import {sarif} from '../../../../src/report/formats/sarif.ts';
 import type {ReportInput} from '../../../../src/report/report.types.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
@@ -21,9 +25,13 @@ export function hidingDrawbacks(input: ReportInput): readonly string[] {
 		screen: terminalSummary(result, options),
 		verbose: terminalSummary(result, {...options, verbose: true}),
 		studio: JSON.stringify(shownSteps(result)),
-		...Object.fromEntries(REPORT_FORMATS.map(format => [format.name, format.render(input)])),
+		markdown: markdown.render(input),
+		junit: junit.render(input),
+		sarif: sarif.render(input),
+		github: github.render(input),
 	};
 	return Object.entries(outputs).flatMap(([name, output]) => {
+		assert(typeof output === 'string');
 		const all = letters(output);
 		const has = (text: string | null): boolean => all.includes(letters(text ?? ''));
 		const isHidden = ({text, drawback}: NextStep): boolean =>

@@ -124,7 +124,12 @@ requirements: {purpose: company-ha}`;
 for (const nodes of [2, 3]) {
 	test(`two sites of ${nodes} nodes get the witness rather than a second line`, t => {
 		const {result} = check(twoSites(nodes, ERP));
-		t.is(result.nextSteps[0]?.change, 'witness');
+		t.deepEqual(
+			result.nextSteps.flatMap(({need, isFree, change}) =>
+				need === 'needed' && !isFree ? change : [],
+			),
+			['witness'],
+		);
 		t.is(shownSteps(result).closing, null);
 	});
 }
