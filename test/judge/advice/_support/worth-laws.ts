@@ -11,7 +11,7 @@ import type {ReportInput} from '../../../../src/report/report.types.ts';
 import {shownSteps} from '../../../../src/report/summary/steps.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
 
-const letters = (text: string): string => text.replace(/<[^>]*>|&#?\w+;|\\n|[\W_]/g, '');
+const letters = (text: string): string => text.replace(/&#?\w+;|\\n|[\W_]/g, '');
 
 /** Names the front ends that print a step without its whole drawback. */
 export function hidingDrawbacks(input: ReportInput): readonly string[] {

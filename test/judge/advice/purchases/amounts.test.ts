@@ -59,8 +59,10 @@ test('the limit of a backup that is late rises to what its interval needs', t =>
 	t.true(Math.abs(mbit / BACKUP_MBIT - 1) < 0.1, String(mbit));
 });
 
+const SWITCH = '1 faster switch (if yours lacks such ports)';
+
 for (const [owner, network, forBackup, forCeph] of [
-	['its own cables', OWN, ['2 NIC ports', '2 cables'], ['4 NIC ports', '4 cables']],
+	['its own cables', OWN, [SWITCH, '2 NIC ports', '2 cables'], [SWITCH, '4 NIC ports', '4 cables']],
 	['rented ports', RENTED, ['2 faster ports at the provider'], ['4 faster ports at the provider']],
 ] as const) {
 	test(`a cluster with ${owner} buys what makes those faster`, t => {

@@ -1,5 +1,6 @@
 /** Which repairs are needed, in which order, and what is said of a blocker that they leave. */
 import {readFileSync} from 'node:fs';
+import assert from 'node:assert';
 import test from 'ava';
 import {isFree} from '../../../../src/app/advise/effort.ts';
 import {withLiftingStages} from '../../../../src/app/advise/needed-stages.ts';
@@ -14,6 +15,7 @@ import {toActOn} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {shippedText} from '../../../_support/networks.ts';
+import {withoutChange} from '../../../../src/app/advise/stages.ts';
 
 function searchOf(text: string) {
 	const {network} = openDesign(text);
@@ -137,9 +139,18 @@ test('a free setting before a purchase costs no second search for the purchase (
 test('a change keeps a true reason if the change whose harm it undid is left out', t => {
 	const {judgement, search} = searchOf(ONE_SWITCH);
 	repairsOf(judgement, search);
-	// Known forecasts cost no budget, so a new search reaches the long list that has such changes.
-	const {needed} = planRepairs(judgement, searchFrom(search.base, search));
-	t.is(needed.length, 2);
+	const linked = [...search.variants.values()].find(
+		({proposals}) => String(proposals.map(({id}) => id)) === 'second-ring-link:own-switch',
+	);
+	const [link] = linked?.proposals ?? [];
+	assert(linked && link);
+	// These stages are for the users whom the link leaves cut off.
+	const later = planRepairs(linked.judgement, searchFrom(linked, search)).needed;
+	const needed = withoutChange(search, later, link) ?? [];
+	t.deepEqual(
+		[later, needed].map(([stage]) => stage?.finding.cause),
+		['users', 'partition'],
+	);
 	for (const {finding, before} of needed) {
 		t.true(before.judgement.findings.includes(finding), finding.text);
 	}
