@@ -1,7 +1,7 @@
 /** What a step costs besides money: its change's own drawback, the harm that the forecast or the simulator finds, and what stays lost. */
 import type {Proposal} from '../../judge/advice/_change.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
-import {type Harm, harmBetween, harmText} from './harm.ts';
+import {type ChangedRow, type Harm, harmBetween, harmText} from './harm.ts';
 import {lostFailover} from './lost-failover.ts';
 import type {RepairPlan} from './plan-repairs.ts';
 import type {Stage} from './stages.ts';
@@ -9,7 +9,7 @@ import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {raisesDowntime, risenDowntimeText} from './benefit.ts';
 import {isFree} from './effort.ts';
 import {lifts} from './planned-repair.ts';
-import {type ChangedRow, stillLost, stillLostText} from './still-lost.ts';
+import {stillLost, stillLostText} from './still-lost.ts';
 
 /** The last change of a stage stands for the harm of the whole stage. */
 export function drawbacksOf(
@@ -29,16 +29,19 @@ export function drawbacksOf(
 		isClaimed(row, stage),
 	);
 	const left = stillLostText(rows, end.judgement);
-	const start = (isNeeded ? plan.needed[0]?.before : undefined) ?? stage.before;
-	const isDearer =
-		!isFree(stage) && raisesDowntime(stage.before, stage.after) && raisesDowntime(start, end);
-	const downtime = isDearer ? risenDowntimeText(stage) : null;
+	const downtime = isDearer(stage, plan) ? risenDowntimeText(stage) : null;
 	return {
 		drawback: sentences(weakens, left, lost?.text, harm, downtime),
 		...(lost?.isOfCables === true && {briefDrawback: sentences(weakens, left, harm, downtime)}),
 		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
 	};
 }
+
+/** Whether a purchase raises the downtime, and no other needed step makes up for that. */
+const isDearer = (stage: Stage, {needed, unblocked}: RepairPlan): boolean =>
+	!isFree(stage) &&
+	raisesDowntime(stage.before, stage.after) &&
+	(!needed.includes(stage) || raisesDowntime((needed[0] ?? stage).before, unblocked));
 
 /** A step against load may keep quorum in some failure on the way. Nobody takes it for that failure's cure. */
 const isClaimed = ({id, old}: ChangedRow, stage: Stage): boolean =>
@@ -58,7 +61,7 @@ export const repairDrawback = (change: Change, isRestTold: boolean): string | nu
 
 /** A finding whose repair consists of steps has their drawbacks, which may rest on a proof. */
 export function withStepsDrawback(finding: Finding, steps: readonly NextStep[]): Finding {
-	const own = steps.filter(({change = ''}) => finding.repair?.includes(change));
+	const own = steps.filter(({change = ''}) => finding.repair?.includes(change) === true);
 	const drawback = sentences(...own.map(step => step.drawback));
 	return drawback === null || finding.drawback !== undefined ? finding : {...finding, drawback};
 }

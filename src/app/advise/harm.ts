@@ -8,7 +8,9 @@ import {changesBetween} from '../../judge/scoring/changes/changes.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {lostFailover} from './lost-failover.ts';
-import type {ChangedRow} from './still-lost.ts';
+
+/** A failure's row afterwards, with the one before. */
+export type ChangedRow = Row & {readonly old: Row};
 
 export type Harm = {
 	readonly failures: readonly ChangedRow[];

@@ -279,6 +279,8 @@ function withAssumption(step: NextStep, {findings, assumed = []}: Judgement): Ne
 
 type Judged = {readonly network: Network; readonly judgement: Judgement};
 
+const costsOf = ({toBuy = [], drawback}: Finding) => ({toBuy, drawback: drawback ?? null});
+
 function untriedStep(
 	{judgement, built}: {readonly judgement: Judgement; readonly built: Judged},
 	finding: Finding,
@@ -295,14 +297,13 @@ function untriedStep(
 		need,
 		why,
 		reasonOf: id,
-		toBuy: finding.toBuy ?? [],
+		...costsOf(finding),
 		isFree: isOfHostNames(finding),
-		drawback: isPassedOver ? null : (finding.drawback ?? null),
 		findings: [id],
 	};
 	const advice = {...step, kind: 'advice', why: `${why} ${NOT_SIMULATED}`} as const;
 	if (isPassedOver) {
-		return [{...advice, text: adviceForTwoMs(built.network), toBuy: []}];
+		return [{...advice, text: adviceForTwoMs(built.network), toBuy: [], drawback: null}];
 	}
 	if (needsManualStep(finding, judgement)) {
 		const rows = rowsOf(finding, built.judgement).filter(

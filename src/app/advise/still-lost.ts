@@ -9,10 +9,8 @@ import {partsText} from '../../judge/impact/failure-names.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
+import type {ChangedRow} from './harm.ts';
 import type {Variant} from './search.ts';
-
-/** A failure's row afterwards, with the one before. */
-export type ChangedRow = Row & {readonly old: Row};
 
 const downIn = ({cells}: Row, aspect: 'guests' | 'users') =>
 	cells.find(cell => cell.aspect === aspect && cell.consequence === 'down');

@@ -26,14 +26,6 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		judgement.checks
 			.filter(({id, status}) => isMeant(statusIn(base.judgement, id), status))
 			.map(({id}) => id);
-	const downtimeReason = text === null ? undefined : whyDowntimeRises(base, candidate);
-	const lost = text === null ? null : lostFailover(base.judgement, judgement);
-	const harm =
-		text === null
-			? null
-			: harmText(harmBetween(base.judgement, judgement, lost?.rows ?? []), judgement);
-	const left =
-		text === null ? null : stillLostText(stillLost(base.judgement, judgement), judgement);
 	return {
 		changes: proposals.map(({id, formerIds = [], title, costs, monthlyEur, weakens}) => ({
 			id,
@@ -60,11 +52,22 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 			0,
 		),
 		tradeOff: repairTradeOff(candidate, base),
+		...(text !== null && provenDrawbacks(candidate, base)),
+		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
+	};
+}
+
+function provenDrawbacks(candidate: Candidate, base: Candidate) {
+	const {judgement} = candidate;
+	const downtimeReason = whyDowntimeRises(base, candidate);
+	const lost = lostFailover(base.judgement, judgement);
+	const left = stillLostText(stillLost(base.judgement, judgement), judgement);
+	const harm = harmText(harmBetween(base.judgement, judgement, lost?.rows ?? []), judgement);
+	return {
 		...(downtimeReason !== undefined && {downtimeReason}),
 		...(lost !== null && {lostFailover: lost.text}),
 		...(left !== null && {stillLost: left}),
 		...(harm !== null && {harm}),
-		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
 	};
 }
 

@@ -105,7 +105,7 @@ function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step):
 		formerIds,
 		title: title.filter(Boolean).join(' '),
 		weakens: weakens || null,
-		...(missing.some(({addsCopies}) => addsCopies) && {addsCopies: true}),
+		...(missing.some(({addsCopies}) => addsCopies === true) && {addsCopies: true}),
 	});
 }
 

@@ -87,16 +87,17 @@ function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): read
 	if (witness === undefined && network.cluster?.qdevice === null) {
 		return [];
 	}
+	const {title, purchase, weakens = null, addsCopies} = witness ?? {};
 	const where = placeText(hit, siteOf(spec, template.node));
 	const nodes = `${oneOrMany(count, 'a node', `${count} nodes`)} ${where}`;
 	return [
 		repair({
 			id: 'balance-votes',
 			title:
-				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${witness?.title ?? ''}`.trim(),
-			purchase: totalOf([{servers: count}, witness?.purchase, template.purchase]),
-			weakens: witness?.weakens ?? null,
-			...(witness?.addsCopies && {addsCopies: true}),
+				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${title ?? ''}`.trim(),
+			purchase: totalOf([{servers: count}, purchase, template.purchase]),
+			weakens,
+			...(addsCopies && {addsCopies}),
 			change(draft) {
 				addNodes(draft);
 				witness?.change(draft);

@@ -60,10 +60,11 @@ function belowTwoMs(network: Network): WayOut {
 			sentences: `No line between ${where} can meet ${goal}. That takes sites that are closer together.`,
 		};
 	}
+	const better = isTooLong ? 'shorter' : 'faster';
 	return {
 		clause: isAtHoster(network)
 			? 'rent the nodes at one site, or at sites in one town'
-			: `keep all nodes ${network.sites.length > 1 ? 'at one site' : 'close together'}, or get a ${isTooLong ? 'shorter' : 'faster'} line between ${where ?? 'them'}`,
+			: `keep all nodes ${network.sites.length > 1 ? 'at one site' : 'close together'}, or get a ${better} line between ${where ?? 'them'}`,
 	};
 }
 

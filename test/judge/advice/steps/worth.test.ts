@@ -97,7 +97,7 @@ test('an MLAG peer may take a second new switch', t => {
 
 test('faster ports may take faster switches', t => {
 	const {findings} = check(bonded({ceph: true})).result;
-	const upgrade = findings.find(({repair}) => repair?.includes('better-lines:rate'));
+	const upgrade = findings.find(({repair}) => repair?.includes('better-lines:rate') === true);
 	t.is(upgrade?.toBuy?.[0], '2 faster switches (if yours lack such ports)');
 });
 
@@ -203,7 +203,7 @@ test('a private network that only adds downtime is no step, and has its drawback
 		storage: 'zfs',
 	});
 	const {findings, nextSteps} = check(text).result;
-	const optional = findings.find(({repair}) => repair?.includes('private-network'));
+	const optional = findings.find(({repair}) => repair?.includes('private-network') === true);
 	tells(t, optional?.drawback ?? '', ['does not move its guests']);
 	t.false(nextSteps.some(({change}) => change === 'private-network'));
 });
