@@ -17,7 +17,7 @@ import {
 	toActOn,
 	UNTESTED,
 } from '../../judge/scoring/findings/read.ts';
-import {adviceIn, isUntried} from '../../judge/scoring/findings/untried.ts';
+import {adviceIn} from '../../judge/scoring/findings/untried.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {type NextStep, NOT_SIMULATED, RECOMMENDED_MAX} from '../../judge/scoring/next-steps.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -29,6 +29,7 @@ import type {Stage} from './stages.ts';
 import {
 	isGone,
 	isOpenLatency,
+	isStillTrue,
 	leftOf,
 	needsManualStep,
 	sideEffectsOf,
@@ -43,10 +44,15 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 
 type Need = NextStep['need'];
 
-/** `judgement` has its remedies. There is no plan for a design that is too large to search, or that only an earlier version could read. */
+type WithRemedies = Judgement & {
+	/** The findings whose remedy is advice, in place of what the judge asked for. */
+	readonly advisedIds?: readonly Finding['id'][];
+};
+
+/** There is no plan for a design that is too large to search, or that only an earlier version could read. */
 export function nextStepsOf(
 	network: Network,
-	judgement: Judgement,
+	judgement: WithRemedies,
 	plan: RepairPlan | null,
 ): Pick<Result, 'nextSteps' | 'afterNeededSteps'> {
 	const tried = (need: Need) =>
@@ -210,7 +216,9 @@ function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly
 	const isRemovedBy = (index: number, one: Finding): boolean =>
 		[...stage.between, stage.after].findIndex(
 			next =>
-				next !== undefined && isGone(one, next.judgement) && !isStillTrue(one, next.judgement),
+				next !== undefined &&
+				isGone(one, next.judgement) &&
+				!isStillTrue(one, judgement, next.judgement),
 		) === index;
 	return proposals.map((proposal, index) => ({
 		need,
@@ -226,10 +234,6 @@ function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly
 		...formerIdsOf([proposal]),
 	}));
 }
-
-/** A finding that has only become a note, in the same words, is not fixed. */
-const isStillTrue = ({id, text}: Finding, {findings}: Judgement): boolean =>
-	findings.some(other => other.id === id && other.text.startsWith(text));
 
 /** A further change of a repair may only undo a side effect of those before it. That is then its reason. */
 function sideEffectReason(
@@ -281,12 +285,15 @@ type Judged = {readonly network: Network; readonly judgement: Judgement};
 
 const costsOf = ({toBuy = [], drawback}: Finding) => ({toBuy, drawback: drawback ?? null});
 
+const isQuestion = ({id, unanswered, repair}: Finding, {advisedIds = []}: WithRemedies): boolean =>
+	unanswered === true && repair === undefined && !advisedIds.includes(id);
+
 function untriedStep(
-	{judgement, built}: {readonly judgement: Judgement; readonly built: Judged},
+	{judgement, built}: {readonly judgement: WithRemedies; readonly built: Judged},
 	finding: Finding,
 	need: Need,
 ): readonly NextStep[] {
-	const {id, remedy, repair, unanswered} = finding;
+	const {id, remedy, repair} = finding;
 	// A repair that the plan has passed over is left to `advise`. A miss of 2 ms still gets its way out.
 	const isPassedOver = repair !== undefined && need === 'recommended';
 	if (remedy === null || (isPassedOver && finding.missesTwoMs !== true)) {
@@ -315,7 +322,7 @@ function untriedStep(
 		);
 		return [{...advice, text, isFree: true, drawback: danger}];
 	}
-	return unanswered === true && repair === undefined && !isUntried(remedy)
+	return isQuestion(finding, judgement)
 		? [{...step, kind: 'question', text: remedy, isFree: true}]
 		: [{...advice, text: adviceIn(remedy)}];
 }

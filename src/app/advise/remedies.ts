@@ -142,7 +142,9 @@ function withSearched(network: Network, judgement: Judgement, searched: Searched
 		return advice === null ? finding : {...finding, remedy: untried(advice)};
 	});
 	const findings = afterSplit(advised, network, plan);
-	const steps = nextStepsOf(network, {...judgement, findings}, plan);
+	const own = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
+	const advisedIds = findings.filter(({id, remedy}) => remedy !== own.get(id)).map(({id}) => id);
+	const steps = nextStepsOf(network, {...judgement, findings, advisedIds}, plan);
 	return {
 		...judgement,
 		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),

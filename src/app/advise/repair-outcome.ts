@@ -1,5 +1,6 @@
 /** Works out a repair's effect by comparing two judgements of the same kind: two forecasts, or two proofs. */
 
+import {isSame} from '../../core/merge-patch.ts';
 import {maxOf} from '../../core/lists.ts';
 import {checkItem} from '../../judge/advice/_problems.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
@@ -70,6 +71,17 @@ export function isGone(finding: Finding, after: Judgement): boolean {
 	const check = after.checks.find(({id}) => id === finding.id);
 	const isFound = (check?.status === 'fail' || check?.status === 'unknown') && !isNoted(check);
 	return !isFound && leftOf({...finding, state: 'accepted'}, after).length === 0;
+}
+
+/** A finding that has only become a note, with the same title and figures, is not fixed. A check's switches only say how grave it is. */
+export function isStillTrue({id, title}: Finding, before: Judgement, after: Judgement): boolean {
+	const valuesIn = ({checks}: Judgement) => checks.find(check => check.id === id)?.values ?? {};
+	return (
+		after.findings.some(other => other.id === id && other.title === title) &&
+		Object.entries(valuesIn(after)).every(
+			([key, value]) => typeof value === 'boolean' || isSame(value, valuesIn(before)[key]),
+		)
+	);
 }
 
 /** What keeps a repair from being offered: the findings that newly block, or else those that have spoiled an answer or the score. */
