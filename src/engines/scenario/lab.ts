@@ -43,6 +43,8 @@ export type ScenarioLab = Agenda & {
 	files: ClusterFiles | null;
 	/** Whether the cluster has settled only once the nodes that were reset have booted. A verdict counts them as lost until the repair. */
 	awaitsResetNodes: boolean;
+	/** Whether the cluster has repeatedly failed to form without any fault, so that no tunnel's timer is worth waiting for. */
+	neverForms: boolean;
 	/** When a vote was last seen to be missing, or 0. It is not set unless the run follows the votes for a deadline of `links`. */
 	lackedVoteMs?: number | undefined;
 	/** The commands in the background, by their id and container. */
@@ -111,6 +113,7 @@ export function createLab(engine: Engine, network: Network): ScenarioLab {
 		...agenda,
 		files: null,
 		awaitsResetNodes: true,
+		neverForms: false,
 		jobs: new Map(),
 		reached: new Map(),
 		announce: () => undefined,

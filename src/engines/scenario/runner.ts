@@ -286,6 +286,7 @@ async function awaitForming(session: Session): Promise<void> {
 	const outcome = await lab.waitForWhole(session.patience.formLimitMs);
 	session.condition = outcome === 'met' ? 'whole' : 'unclear';
 	session.failedStarts = outcome === 'met' ? 0 : session.failedStarts + 1;
+	lab.neverForms = session.failedStarts >= FAILED_STARTS_MAX;
 	if (outcome === 'met') {
 		await afterForming(session);
 	}
@@ -331,9 +332,7 @@ async function settle(
 	// The simulator always waits for the full recovery, because simulated minutes are cheap.
 	const isFull = plan.recovery === 'full' || lab.engine.kind === 'simulator';
 	const limitMs = isFull ? recoveryMs(lab, patience) : briefRecoveryMs(lab, patience);
-	// No tunnel's timer brings back a cluster that does not form without a fault either.
-	const neverForms = session.failedStarts >= FAILED_STARTS_MAX;
-	const outcome = await lab.waitForWhole(neverForms ? patience.formLimitMs : limitMs);
+	const outcome = await lab.waitForWhole(lab.neverForms ? patience.formLimitMs : limitMs);
 	if (outcome === 'met') {
 		const quietMs = patience.wholeQuietMs;
 		const quiet = await lab.waitForQuiet(

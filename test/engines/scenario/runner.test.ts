@@ -8,6 +8,7 @@ import {planRuns} from '../../../src/engines/scenario/plan.ts';
 import {runScenarios} from '../../../src/engines/scenario/runner.ts';
 import type {Action, Scenario} from '../../../src/engines/scenario/scenario.types.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
+import {createSimulator} from '../../../src/engines/simulator/simulator.ts';
 import {draw} from '../../_support/drawn-network.ts';
 import {shippedNetwork} from '../../_support/networks.ts';
 import {scriptedEngine} from '../../_support/scripted-engine.ts';
@@ -98,11 +99,13 @@ test('a cluster that never forms fails the run, and later faults have nothing to
 
 test('a cluster that never formed is not given its tunnels’ minutes after a cold start', async t => {
 	const tunnelled = shippedNetwork('openvpn-two-node-public-ring');
+	const engine = createSimulator({network: tunnelled, seed: 1, onProgress: () => undefined});
+	await engine.up();
 	const names = ['steady-state', 'servers-apart', 'multicast-blocked-cold-start'];
 	const runs = await runScenarios(
 		planRuns(names.map(findScenario), {network: tunnelled, seed: 1}),
 		{
-			engine: scriptedEngine(tunnelled, {formsAfterMs: null}),
+			engine,
 			network: tunnelled,
 		},
 	);

@@ -138,7 +138,7 @@ async function runWait(
 		return;
 	}
 	await lab.waitForWhole(
-		allMs - brokenMs + (limitMs === null ? lab.timersLeftMs() : 0),
+		allMs - brokenMs + (limitMs === null && !lab.neverForms ? lab.timersLeftMs() : 0),
 		limitMs !== null,
 	);
 	// This gives the recovery an earlier timestamp than the end of the steps.
