@@ -40,7 +40,7 @@ export const READ = {
 } as const;
 
 /** This command prints only the lines that name interfaces, because others may hold a password. */
-const CONFIGURED = String.raw`run grep -hsE '^\s*(iface|bridge[-_]ports|(bond[-_])?slaves|ovs_(type|ports|bonds|bridge))\s' /etc/network/interfaces /etc/network/interfaces.d/*`;
+const CONFIGURED = String.raw`run grep -hsE '^\s*(iface|(bridge|bond)[-_]ports|(bond[-_])?slaves|ovs_(type|ports|bonds|bridge))\s' /etc/network/interfaces /etc/network/interfaces.d/*`;
 const PINNED =
 	'run grep -hs ^Name= /etc/systemd/network/*.link /usr/local/lib/systemd/network/*.link';
 
