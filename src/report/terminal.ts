@@ -74,7 +74,7 @@ function afterComparison(result: Result, options: TerminalOptions): string {
 		return resultScreen(result, options);
 	}
 	if (outcomeOf(result) !== null) {
-		return blocksText([...testOverview(result, screen), closing]);
+		return blocksText([...testOverview(result, screen), noteLines(result, screen), closing]);
 	}
 	return pipelineOf(result).blockers.length === 0 || result.named === true
 		? resultScreen(result, options)
