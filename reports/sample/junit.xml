@@ -40,7 +40,7 @@
 			<skipped message="Blocks: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2. Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="token-vs-tunnel-restart" time="0.000">
-			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together. With that, raise the token to 10 s."/>
+			<skipped message="Blocks: The openvpn tunnel vpn may need 4 min to recover from a failure; corosync times out after 2.2 s. Every tunnel failure will drop nodes from the cluster. After a long outage, vpn may need 5 min 30 s to reconnect. In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s. Remedy: Let the tunnels of vpn notice a lost session within 5 s (keepalive 1 5). Set `transport: udpu`, which needs no multicast, and restart corosync on all nodes together. With that, raise the token to 10 s. Drawback: An outage of a few seconds now restarts the tunnels, where they used to wait. The loss of a node then stalls the cluster for 22 s instead of 2 s."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="failures:to-decide:partition" time="0.000">
 			<skipped message="To decide: If uplink1 or uplink2 fails, no partition has quorum (corosync connects no two nodes), so no guest can be started, moved or changed. The result is similar for the provider network “hoster”, openvpn server of vpn on serveur1 and tunnel serveur1–serveur2 of “vpn”."/>
@@ -55,7 +55,7 @@
 			<skipped message="Note: Corosync’s link 0 (vpn) shares its NICs with guests. Proxmox VE recommends a NIC of its own. Remedy: Suggestion (not simulated): Give corosync a NIC of its own on each node, as its preferred link. 1 Gbit/s is enough."/>
 		</testcase>
 		<testcase classname="ringproof.Findings" name="gap:latency" time="0.000">
-			<skipped message="Note: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Run `ping -c 1000 -i 0.2 10.1.0.2` on serveur1, and give its output to `ringproof ping --between serveur1 serveur2 --over vpn`."/>
+			<skipped message="Note: Round trips may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that. Remedy: Run `ping -c 1000 -i 0.2 10.1.0.2` on serveur1, and give its output to `ringproof ping topology/openvpn-two-node.yaml --between serveur1 serveur2 --over vpn`."/>
 		</testcase>
 	</testsuite>
 	<testsuite name="Configuration" tests="21" failures="0" errors="0" skipped="13" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
