@@ -170,9 +170,10 @@ export async function proveWith(
 			options.command ?? proveCommand(design.file, {...options, kind, every, ...named(scenarios)}),
 	};
 	const concluded = await concludeFrom(found, stepSimulator({...settings, seed}));
+	const ofLab = await ran.ofLab?.(concluded.result);
 	return {
 		...concluded,
-		...(ran.ofLab && {result: {...concluded.result, ...(await ran.ofLab(concluded.result))}}),
+		result: {...concluded.result, ...ofLab, durationMs: clock() - startedAtMs},
 		runs: withFailedChecks(concluded),
 		captures: ran.captures,
 		labFiles: ran.labFiles,

@@ -9,6 +9,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../../model/design/presets/providers.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
+import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {timeMs} from '../../../model/network/times.ts';
@@ -150,7 +151,7 @@ function anotherNodeAdvice({network, guests, part}: Harm): string {
 function restartAdvice({network, guests: own, isLost}: Harm): string | null {
 	const guests =
 		own.length > 0 ? own : network.workload.services.filter(({server}) => isLost(server));
-	if (network.cluster === null) {
+	if (network.cluster === null && leasedDisk(network.workload) === null) {
 		return 'Run a second instance of each service on another server, behind a load balancer or a floating address.';
 	}
 	if (guests.length === 0) {

@@ -22,8 +22,10 @@ export function stallBehind(network: Network, run: ScenarioRun, claim: JudgedCla
 	);
 	// kronosnet declares a link down after half a token timeout.
 	const linkTimeoutMs = (network.cluster?.totem.effectiveTokenMs ?? Infinity) / 2;
+	const hostTimeoutMs =
+		claim.asked.kind === 'memberships' ? Math.min(linkTimeoutMs, TIMEOUT_MS) : TIMEOUT_MS;
 	const isShort = (event: HistoryEvent): boolean =>
-		stallMsOf(event) < (isOfCorosync(event) ? linkTimeoutMs : TIMEOUT_MS);
+		stallMsOf(event) < (isOfCorosync(event) ? linkTimeoutMs : hostTimeoutMs);
 	const isTooShort = missedByMs(claim) > STALLS_PER_NOTE * sum(events.map(stallMsOf));
 	const left = events.flatMap(event =>
 		isTooShort && isShort(event) ? withoutStall(event) : event,
@@ -44,11 +46,11 @@ function withoutStall(event: HistoryEvent): readonly HistoryEvent[] {
 	return [event.kind === 'note' ? {...event, values: {...event.values, stallMs: 0}} : event];
 }
 
-/** The least time by which a claim missed its limit. It is 0 where that is not known, and no delay resets a node. */
+/** The least time by which a claim missed its limit. It is 0 where that is not known, and no delay resets a node or forms a membership. */
 function missedByMs({asked, expectation, measured, watchedMs, hasHeld}: JudgedClaim): number {
-	if (asked.kind === 'reset') {
+	if (asked.kind === 'reset' || asked.kind === 'memberships') {
 		return Infinity;
 	}
-	const limitMs = hasHeld === true || 'countMax' in asked ? null : limitOf(asked, expectation);
+	const limitMs = hasHeld === true ? null : limitOf(asked, expectation);
 	return limitMs === null ? 0 : (measured ?? watchedMs ?? limitMs) - limitMs;
 }
