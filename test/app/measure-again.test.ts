@@ -125,7 +125,10 @@ test('the error of a second lab is named', async t => {
 });
 
 /** Runs a test in one lab after the other. In a slow one, quorum returns at least 10 s too late. */
-async function inLabs(...labs: {readonly isSlow: boolean; readonly stallMs: number}[]) {
+async function inLabs(
+	expect: string,
+	...labs: {readonly isSlow: boolean; readonly stallMs: number}[]
+) {
 	const design = openDesign(smallCluster({nodes: 3}));
 	const {cluster} = design.network;
 	const slow = {
@@ -148,18 +151,33 @@ async function inLabs(...labs: {readonly isSlow: boolean; readonly stallMs: numb
 		return {...own, kind: 'docker', evidence: 'measured', record};
 	};
 	const scenario = `schemaVersion: 2
-steps: [{fault: node-kill, target: 'node:n1'}, {expect: {quorate: others, within: 15s}}]`;
+steps: [{fault: node-kill, target: 'node:n1'}, {expect: {${expect}}}]`;
 	return (await proveWithoutAdvice(design, {scenario, engine})).result;
 }
 
+const IN_TIME = 'quorate: others, within: 15s';
+
+test('a brief stall explains no membership', async t => {
+	t.is(
+		(
+			await inLabs(
+				'membershipsMax: 0',
+				{isSlow: false, stallMs: 1100},
+				{isSlow: false, stallMs: 1100},
+			)
+		).outcome,
+		'failed',
+	);
+});
+
 test('a miss that the stall is too short to explain stands, in the first run or the second', async t => {
 	const missed = {isSlow: true, stallMs: 1100};
-	t.is((await inLabs(missed)).outcome, 'failed');
-	t.is((await inLabs({isSlow: false, stallMs: 1100}, missed)).outcome, 'failed');
+	t.is((await inLabs(IN_TIME, missed)).outcome, 'failed');
+	t.is((await inLabs(IN_TIME, {isSlow: false, stallMs: 1100}, missed)).outcome, 'failed');
 });
 
 test('a miss that the stall can explain gives way to a second run, and is named', async t => {
-	const {outcome, engine} = await inLabs({isSlow: true, stallMs: 20_000});
+	const {outcome, engine} = await inLabs(IN_TIME, {isSlow: true, stallMs: 20_000});
 	t.is(outcome, 'passed');
 	t.regex(engine.notes.join(), /first run .* failed `quorate.*limit 15 s/);
 });
