@@ -68,8 +68,8 @@ for (const [id, what, steps] of [
 	[
 		'r09',
 		'an idle public NIC becomes corosync’s link',
-		// The question is whether its guests outlast two of Gluster's default ping timeouts.
-		['needed second-ring-link:vmbr0', 'recommended question'],
+		// Its guests are containers, which have no disk timeout to ask for.
+		['needed second-ring-link:vmbr0'],
 	],
 ] as const) {
 	test(what, t => {
