@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="129" failures="2" errors="0" skipped="95" time="1.000">
+<testsuites name="ringproof: openvpn-two-node" tests="129" failures="2" errors="0" skipped="95" time="2.000">
 	<testsuite name="Questions" tests="3" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>

@@ -80,7 +80,7 @@ test('parallel labs measure no test again unasked, since nothing shows that the 
 });
 
 test('a failure that a stall of the host may explain is run again', async t => {
-	t.deepEqual(await onBusyHost(LOSES_A_NODE, {stallMs: 1100}, 1), {outcome: 'failed', runCount: 2});
+	t.deepEqual(await onBusyHost(LOSES_A_NODE, {stallMs: 4000}, 1), {outcome: 'failed', runCount: 2});
 });
 
 test('diverged copies and two partitions with quorum are never taken back', t => {

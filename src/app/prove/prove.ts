@@ -171,13 +171,9 @@ export async function proveWith(
 	};
 	const concluded = await concludeFrom(found, stepSimulator({...settings, seed}));
 	const ofLab = await ran.ofLab?.(concluded.result);
-	return {
-		...concluded,
-		result: {...concluded.result, ...ofLab, durationMs: clock() - startedAtMs},
-		runs: withFailedChecks(concluded),
-		captures: ran.captures,
-		labFiles: ran.labFiles,
-	};
+	const result = {...concluded.result, ...ofLab, durationMs: clock() - startedAtMs};
+	const runs = withFailedChecks(concluded);
+	return {...concluded, result, runs, captures: ran.captures, labFiles: ran.labFiles};
 }
 
 const unlessSeeded = (

@@ -52,7 +52,7 @@ const marksOf = ({
 	forecast,
 	losses,
 }: Cost): Pick<Row, 'resetsNodes' | 'lacksReporters' | 'losesLeases'> => ({
-	...(forecast.losses.some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
+	...([...forecast.losses, ...losses].some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
 	...(forecast.losses.some(({lacksReporters}) => lacksReporters) && {lacksReporters: true}),
 	...(losses.some(({losesLease}) => losesLease) && {losesLeases: true}),
 });

@@ -93,3 +93,21 @@ test('a story does not call guests back on a node that lacks their memory', asyn
 	t.notRegex(story, /back after/);
 	t.regex(story, /lacks .* of memory/);
 });
+
+test('quorum that returns only after every node was reset has not held', async t => {
+	const design = `schemaVersion: 2
+name: lowered
+servers: {n1..4: {interfaces: {eth0: {address: 10.0.0.$n/24}}}}
+switches: {left: {}, right: {}}
+cables:
+  a1..2: {ends: [n$n.eth0, left]}
+  b3..4: {ends: [n$n.eth0, right]}
+  trunk: {ends: [left, right]}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: eth0}], quorum: {expected_votes: 2}}}
+services: {vm1..4: {server: n1..4, highlyAvailable: true, replication: {to: [n1..4]}}}
+`;
+	const proof = await proveWithoutAdvice(design, {scenario: 'switch-down', seed: 1});
+	t.deepEqual(milderThanRuns(proof), []);
+	const row = proof.result.consequences.find(({id}) => id === 'switch:left');
+	t.like(row?.cells.at(-1), {aspect: 'management', consequence: 'frozen', evidence: 'simulated'});
+});

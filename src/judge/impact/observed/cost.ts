@@ -33,6 +33,7 @@ import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
+import {resetText} from '../../../engines/outcome/words.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {timeMs} from '../../../model/network/times.ts';
 
@@ -51,7 +52,9 @@ const memoized = onceEach((network: Network) =>
 			...hungGuests(network, observation.run, within),
 			// Which holders are reachable is known only if the fault matches a failure of the network.
 			...(observation.failures.length === 0 ? [] : addresses(network, observation, within)),
-			...management(network, observation, within),
+			...management(network, observation, within).map(loss =>
+				withResets(network, observation, loss),
+			),
 			...resetGuests(network, observation),
 			...expiredLeases(network, observation, within),
 		];
@@ -229,6 +232,26 @@ function management(network: Network, observation: ObservedFault, within: Span):
 					lastsMs: outMs,
 				},
 			];
+}
+
+/** Quorum has not held if it came back only after every node that was left had been reset. */
+function withResets(
+	network: Network,
+	{run, timeline, domain, endOfStepsMs}: ObservedFault,
+	loss: Loss,
+): Loss {
+	const reset = resetNodes(run.events.filter(({atMs}) => atMs < endOfStepsMs));
+	const gone = new Set([...reset, ...(domain?.devices ?? [])]);
+	if (reset.length === 0 || !timeline.nodes.every(({node}) => gone.has(node))) {
+		return loss;
+	}
+	if (loss.consequence !== 'unnoticed') {
+		return {...loss, resetsNodes: true};
+	}
+	const text = `${loss.text}, with ${resetText(network, reset)}`;
+	return (loss.lastsMs ?? 0) > HARM_MS.noticed
+		? {...loss, consequence: 'frozen', text, resetsNodes: true}
+		: loss;
 }
 
 /** Returns the losses of the guests that stop when their node is reset, and that no HA manager moves. */
