@@ -133,6 +133,8 @@ function suspectsOf(changed: Changed, earlier: EarlierDesign): readonly Suspect[
 	const unmet = expectationsOf(changed.result).filter(
 		one =>
 			one.status !== 'pass' &&
+			// The same design has no excuse for an expectation that its baseline lacks.
+			!(isSameDesign && statusBefore(one) === undefined) &&
 			// An open question that both have, or a failure of the very same design, leaves nothing to find out.
 			!(statusBefore(one) === one.status && (isSameDesign || one.status === 'unknown')),
 	);

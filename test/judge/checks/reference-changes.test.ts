@@ -112,6 +112,7 @@ const CHANGES: readonly Change[] = [
 		turns: [
 			'token-and-consensus',
 			'outage-after-fault',
+			'quorum-through-every-single-failure',
 			'required-failures-survived',
 			'resets-leave-a-cluster',
 			'single-points-of-failure',
