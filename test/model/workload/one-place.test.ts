@@ -31,7 +31,7 @@ const ABOUT_SOME_KINDS: Readonly<Record<string, string>> = {
 	'engines/simulator/lacks.ts': 'gluster',
 	'engines/scenario/patience.ts': 'gluster',
 	'judge/advice/general/_storage-advice.ts': 'gluster',
-	'judge/scoring/findings/of-times.ts': 'gluster',
+	'model/workload/storage-pauses.ts': 'gluster',
 	'studio/story/stores.ts': 'gluster',
 	// The kinds that the studio can add.
 	'studio/edit/storage.ts': 'gluster iscsi nfs',

@@ -5,6 +5,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import type {Span} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
+import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {clip, lengthOf} from '../../interface/spans.ts';
 import {bootAfterMs, downSpans, downtimeOf, type GuestInRun, outageWithin} from './downtime.ts';
 import {guestsText} from '../words.ts';
@@ -78,9 +79,12 @@ function sortedOutages(network: Network, run: ScenarioRun, steps: Span) {
 		...stores.flatMap(({name, away}) => noticed(name, away)),
 		...running.flatMap(({name, hung}) => noticed(name, hung)),
 	];
-	const onCeph: readonly Named[] = hasUnseenPause(network, run, steps)
-		? [{name: 'ceph'}, ...running.filter(({guest}) => guest.storage === 'ceph')]
-		: [];
+	// Where no client writes, not even an election of the monitors shows how long guests wait.
+	const isOfMonitors = whyNoOsds(network) !== null && stalled.some(({name}) => name === 'ceph');
+	const onCeph: readonly Named[] =
+		isOfMonitors || hasUnseenPause(network, run, steps)
+			? [{name: 'ceph'}, ...running.filter(({guest}) => guest.storage === 'ceph')]
+			: [];
 	const untimed = onCeph.filter(({name}) => !stalled.some(one => one.isOpen && one.name === name));
 	return {
 		stopped,
