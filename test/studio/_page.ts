@@ -54,3 +54,25 @@ export const flaws = (page: Page): Promise<readonly string[]> =>
 				[...element.childNodes].some(node => node.nodeType === Node.TEXT_NODE && node.data.includes('\`'));
 		})
 		.map(element => element.outerHTML.slice(0, 120))`);
+
+/**
+ * Lets the page itself watch for a label or a text, and returns the wait for it. In fast time a state can come and go
+ * between two of Playwright's polls, so call this before the step that leads to the state.
+ */
+export async function watchFor(page: Page, pattern: RegExp): Promise<() => Promise<void>> {
+	const watch = await page.evaluateHandle<{wasShown: boolean}>(`{
+		const watch = {wasShown: false};
+		const observer = new MutationObserver(() => {
+			const labels = [...document.querySelectorAll('[aria-label]')].map(one => one.getAttribute('aria-label'));
+			if ([...labels, document.body.textContent].some(text => ${String(pattern)}.test(text))) {
+				watch.wasShown = true;
+				observer.disconnect();
+			}
+		});
+		observer.observe(document.body, {attributeFilter: ['aria-label'], characterData: true, childList: true, subtree: true});
+		watch;
+	}`);
+	return async () => {
+		await page.waitForFunction(({wasShown}) => wasShown, watch);
+	};
+}

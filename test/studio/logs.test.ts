@@ -5,7 +5,7 @@ import {forecastOf} from '../../src/studio/play/forecast.ts';
 import {playLogs} from '../../src/studio/play/logs.ts';
 import {startBrowser} from '../_support/browser.ts';
 import {startSite, visit} from '../_support/site.ts';
-import {chooseFiles, flaws, showTab} from './_page.ts';
+import {chooseFiles, flaws, showTab, watchFor} from './_page.ts';
 
 const NODES = ['pve1', 'pve2', 'pve3'];
 const LOGS = NODES.map(name => `test/fixtures/logs/all-reset/${name}.log`);
@@ -73,14 +73,9 @@ test('logs that are dropped are explained, and play who had quorum when (long)',
 	t.regex((await told.textContent()) ?? '', /without quorum for 3 min 7 s.*NIC Link is Down/);
 
 	await sees('node pve1: quorate, 3 of 3 members');
-	// At this speed the state is shown for less than a second, so the page itself notes that it was.
-	await page.evaluate(`new MutationObserver(() => {
-		if (document.querySelector('[aria-label*="node pve1: no quorum, 1 of 3 members"]')) {
-			document.body.dataset.sawNoQuorum = '';
-		}
-	}).observe(document.body, {attributes: true, attributeFilter: ['aria-label'], childList: true, subtree: true})`);
+	const sawNoQuorum = await watchFor(page, /node pve1: no quorum, 1 of 3 members/);
 	await page.getByLabel('Speed').selectOption('100 times faster');
-	await page.locator('body[data-saw-no-quorum]').waitFor();
+	await sawNoQuorum();
 	await page.getByLabel('Look back').press('Home');
 	await sees('node pve1: quorate, 3 of 3 members');
 	await showTab(page, 'Findings');

@@ -7,7 +7,7 @@ import {specOf} from '../../src/model/design/load-design.ts';
 import {startStudio} from '../../src/studio/server/server.ts';
 import {COLOUR_RULES, startBrowser, violations} from '../_support/browser.ts';
 import {arrive, type Site, startSite, visit} from '../_support/site.ts';
-import {button, chooseFiles, designOf, enter, flaws, showTab} from './_page.ts';
+import {button, chooseFiles, designOf, enter, flaws, showTab, watchFor} from './_page.ts';
 
 let browser: Browser;
 let site: Site;
@@ -101,6 +101,8 @@ test.serial(
 	async t => {
 		const {page, incidents} = await visit(t, browser, site);
 		await sees(page, 'node node3: quorate, 3 of 3 members');
+		const sawCountdown = await watchFor(page, /in \d+ s its watchdog resets it/);
+		const sawReset = await watchFor(page, /node node3: restarting after a reset by its watchdog/);
 		const nextFrame = await page.evaluate(`new Promise(resolve => {
 			const cable = document.querySelector('[aria-label="cable node3-switch1: works"]');
 			cable.dispatchEvent(new MouseEvent('click', {bubbles: true}));
@@ -109,9 +111,9 @@ test.serial(
 		t.is(nextFrame, 'cable node3-switch1: cut', 'the next frame shows what was clicked');
 		await sees(page, 'node node1: quorate, 2 of 3 members');
 		await sees(page, 'node node3: no quorum, 1 of 3 members');
-		await reads(page, /in \d+ s its watchdog resets it/);
+		await sawCountdown();
 		await page.getByLabel('Speed').selectOption('100 times faster');
-		await sees(page, 'node node3: restarting after a reset by its watchdog');
+		await sawReset();
 		await page.getByLabel(/^guest shop: runs on node[12]$/).waitFor();
 
 		await page.getByLabel('Look back').press('Home');
