@@ -4,11 +4,12 @@
  *   npm run bench tunnels                          everything; builds the old revision first
  *   npm run bench tunnels -- --short               3, 5 and 8 nodes, two seeds
  *   npm run bench tunnels -- --nodes 16 --seeds 2  the sizes to prove, and the number of seeds
- *   npm run bench tunnels -- --only check          or prove
+ *   npm run bench tunnels -- --only check          or prove, or large
  *   npm run bench tunnels -- --old ../released     another revision, or the folder of a built checkout
  *
  * It exits with 1 if a goal is missed:
  * - A simulated proof over tinc or OpenVPN takes at most three times that over WireGuard, with every seed.
+ * - With 30 nodes on one switch, a simulated proof over tinc takes at most three times that without a tunnel.
  * - With 32 nodes, `check` of any kind takes at most half of what WireGuard took in the old revision, and less than 1 GB.
  */
 import {mkdtempSync, rmSync, writeFileSync} from 'node:fs';
@@ -16,6 +17,7 @@ import {tmpdir} from 'node:os';
 import {join} from 'node:path';
 import {parseArgs} from 'node:util';
 import {init} from '../../src/app/init/init.ts';
+import {meshDesign} from '../_support/mesh-design.ts';
 import {builtFolder} from './_support/built-folder.ts';
 import {runCommand, type Figures} from './_support/run-command.ts';
 
@@ -23,6 +25,7 @@ const PROOF_RATIO_MAX = 3;
 const CHECK_RATIO_MAX = 0.5;
 const CHECK_MIB_MAX = 1e9 / 2 ** 20;
 const CHECKED_NODES = 32;
+const LARGE_NODES = 30;
 const LIMIT_S = 900;
 
 const {values: options} = parseArgs({
@@ -40,11 +43,11 @@ const draft = (vpn: 'wireguard' | 'tinc' | 'openvpn', nodes: number): string =>
 
 const scratch = mkdtempSync(join(tmpdir(), 'ringproof-tunnels-'));
 try {
-	if (options.only !== 'check') {
-		await compareProofs();
-	}
-	if (options.only !== 'prove') {
-		await compareChecks();
+	const parts = {prove: compareProofs, large: compareLargeProofs, check: compareChecks};
+	for (const [name, compare] of Object.entries(parts)) {
+		if ((options.only ?? name) === name) {
+			await compare();
+		}
 	}
 } finally {
 	rmSync(scratch, {recursive: true, force: true});
@@ -65,6 +68,24 @@ async function compareProofs(): Promise<void> {
 				print(vpn, nodes, seed, ...cellsOf(figures), ...graded(ratio, ratio <= PROOF_RATIO_MAX));
 			}
 		}
+	}
+}
+
+async function compareLargeProofs(): Promise<void> {
+	print('prove', 'nodes', 'seed', 'CPU s', 'MiB', 'ratio');
+	for (let seed = 1; seed <= Number(options.seeds ?? 1); seed++) {
+		const words = ['prove', '--engine', 'simulator', '--seed', String(seed)];
+		const reference = await measure(meshDesign(LARGE_NODES, null), words);
+		print('switch', LARGE_NODES, seed, ...cellsOf(reference));
+		const figures = await measure(meshDesign(LARGE_NODES, 'tinc'), words);
+		const ratio = figures.cpuS / reference.cpuS;
+		print(
+			'tinc',
+			LARGE_NODES,
+			seed,
+			...cellsOf(figures),
+			...graded(ratio, ratio <= PROOF_RATIO_MAX),
+		);
 	}
 }
 

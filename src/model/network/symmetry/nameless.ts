@@ -6,13 +6,14 @@
 import {familyOf} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Cluster} from '../cluster.types.ts';
-import type {Cable, Device, InterfaceAddress, Network, Overlay, Port} from '../network.types.ts';
+import type {Cable, Device, InterfaceAddress, Network, Port} from '../network.types.ts';
 import {firstMaster} from '../queries/moved-guests.ts';
 import {speakingBridges} from '../queries/spanning-tree.ts';
 import {NOTHING_REMOVED} from '../queries/removal.ts';
 import {viewOf} from '../queries/view.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {guestKinds} from './guests.ts';
+import {namelessOverlay} from './overlays.ts';
 
 /** The keys whose strings are names, with the kind of part that they name. All other strings are plain values. */
 export const KINDS_OF_NAMES: Readonly<Record<string, string>> = {
@@ -89,7 +90,7 @@ export function namelessForm(network: Network): object {
 		sites: sites.map(({id}) => ({site: id})),
 		devices: devices.map(namelessDevice),
 		cables: cables.map(namelessCable),
-		overlays: overlays.map(namelessOverlay),
+		overlays: overlays.map(overlay => namelessOverlay(network, overlay)),
 		segments: segments.map(({id, ...segment}) => segment),
 		failureDomains: failureDomains.map(({id, ...domain}) => domain),
 		names: names.map(({name, ...found}) => ({...found, device: name})),
@@ -128,11 +129,6 @@ function namelessCable({id, kind, a, b, impairment: {aToB, bToA}}: Cable): objec
 			{...b, leaving: bToA},
 		],
 	};
-}
-
-function namelessOverlay({id, tunnels, ...overlay}: Overlay): object {
-	const ends = tunnels.map(({a, b}) => ({ends: [{device: a}, {device: b}]}));
-	return {...overlay, overlay: id, tunnels: ends};
 }
 
 /**

@@ -7,6 +7,7 @@ import {strangersAmong} from '../../../../src/model/network/queries/strangers.ts
 import {lanDesign} from '../../../_support/lan-design.ts';
 import {draw} from '../../../_support/drawn-network.ts';
 import {networkOf, shippedNetwork} from '../../../_support/networks.ts';
+import {meshDesign} from '../../../_support/mesh-design.ts';
 
 /** The network's failures in groups, as `server:a server:b`. */
 function kindsIn(network: Network): readonly string[] {
@@ -98,4 +99,36 @@ test('what is interchangeable leaves equal islands behind', t => {
 			t.is(new Set(left).size, 1, kind.map(({id}) => id).join(' '));
 		}
 	}
+});
+
+/** The servers that stand for their groups. */
+const testedServers = (text: string): readonly string[] =>
+	kindsIn(networkOf(text)).flatMap(kind => /^server:(\S+)/.exec(kind)?.[1] ?? []);
+
+for (const kind of ['tinc', 'wireguard'] as const) {
+	test(`the members of a large ${kind} mesh are alike, unless their cables differ`, t => {
+		const text = meshDesign(17, kind);
+		t.deepEqual(testedServers(text), ['node1', 'node2']);
+		const slow = 'far: {ends: [node17.eth0, lan], rate: 10Gbit, oneWayDelay: 5ms}, node1..16-lan';
+		t.deepEqual(testedServers(text.replace('node1..17-lan', slow)), ['node1', 'node2', 'node17']);
+	});
+}
+
+test('the first name of a large tinc mesh is tested, because it relays', t => {
+	const text = meshDesign(18, 'tinc').replaceAll('1..18', '2..18');
+	t.deepEqual(testedServers(text), ['node2', 'node3', 'node10']);
+});
+
+test('every member of a tinc mesh is tested if it is small, or if some pairs have no tunnel that works', t => {
+	t.is(testedServers(meshDesign(16, 'tinc')).length, 16);
+	const large = meshDesign(17, 'tinc');
+	const apart = 'far: {ends: [node17.eth0, other]}, node1..16-lan';
+	const parted = large.replace('lan: {}', 'lan: {}, other: {}').replace('node1..17-lan', apart);
+	t.is(testedServers(parted).length, 17);
+});
+
+test('the hub of a large tinc star stands for no other member', t => {
+	const spokes = Array.from({length: 16}, (_, index) => `node${index + 1}: [node17]`);
+	const star = meshDesign(17, 'tinc').replace('mtu: 1400', `connectTo: {${spokes.join(', ')}}`);
+	t.true(kindsIn(networkOf(star)).includes('server:node17'));
 });
