@@ -11,7 +11,6 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {improvesAnswer, newlyFatal, worsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
-import {CONFIRM} from '../../judge/checks/_words.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 
@@ -23,7 +22,7 @@ export const twinOf = (finding: Finding, other: Judgement): Finding | undefined 
 export const wantsRepair = (finding: Finding, judgement: Judgement): boolean =>
 	finding.unanswered === true
 		? checkHasRepairs(finding.id) &&
-			!judgement.checks.some(({id, remedy}) => id === finding.id && remedy === CONFIRM) &&
+			!judgement.checks.some(({id, awaits}) => id === finding.id && awaits === 'confirmation') &&
 			!(judgement.assumed ?? []).some(
 				({matters}) => matters?.check === finding.id && matters.isNote !== true,
 			)

@@ -1,7 +1,6 @@
 /** The verdict with which an import ends: the forecast's, or the simulator's once every question is answered. */
 import {joined} from '../../core/text.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
-import {CONFIRM} from '../../judge/checks/_words.ts';
 import {scoreWords} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {foundNoFlaw, toActOn} from '../../judge/scoring/findings/read.ts';
@@ -28,7 +27,7 @@ export function verdictsOf(text: string, file = 'the design'): Verdicts {
 		/^ {2}- kind: guessed$(?!(?:\n {4}.*)*\n {4}confirmed:)/gm,
 		'$&\n    confirmed: true',
 	);
-	const waitsForAnswer = result.checks.some(({gate, remedy}) => gate && remedy === CONFIRM);
+	const waitsForAnswer = result.checks.some(({gate, awaits}) => gate && awaits === 'confirmation');
 	const then = waitsForAnswer && confirmed !== text ? check(confirmed, {file}).result : null;
 	return {
 		verdict,

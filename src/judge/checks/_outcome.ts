@@ -42,13 +42,26 @@ export function failed(
 
 export const RUN_PROVE = 'Run `ringproof prove` to test this.';
 
-/** The outcome when no evidence decides the check. It never counts as a pass. */
+/** The outcome when no evidence decides the check. It never counts as a pass. Without a remedy, it awaits a run. */
 export function unknown(
 	reason: string,
-	remedy = RUN_PROVE,
+	remedy?: string,
 	evidence: Evidence = 'static',
 ): CheckOutcome {
-	return {status: 'unknown', evidence, reason, remedy, values: {}};
+	const open = {status: 'unknown', evidence, reason} as const;
+	return remedy === undefined
+		? {...open, remedy: RUN_PROVE, awaits: 'run', values: {}}
+		: {...open, remedy, values: {}};
+}
+
+/** Gives an outcome another remedy, so that it no longer awaits what the first one asked for. */
+export function withRemedy<Outcome extends Pick<CheckOutcome, 'remedy' | 'awaits'>>(
+	outcome: Outcome,
+	remedy: string,
+): Outcome {
+	const changed = {...outcome, remedy};
+	Reflect.deleteProperty(changed, 'awaits');
+	return changed;
 }
 
 /** The outcome when the check does not apply to this kind of design. */

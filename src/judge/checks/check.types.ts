@@ -31,6 +31,8 @@ export type CheckOutcome = {
 	readonly gist?: string | undefined;
 	/** What to change, or `null` if nothing has to change. */
 	readonly remedy: string | null;
+	/** What the remedy of an unanswered check asks for, if that is only a run or the confirmation of an import's guess. */
+	readonly awaits?: 'run' | 'confirmation' | undefined;
 	/** The end of the remedy: how to accept the risk instead. */
 	readonly acceptance?: string;
 	/** Overrides the check's title, where that is not true of this outcome. */

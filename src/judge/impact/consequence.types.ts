@@ -63,6 +63,8 @@ export type Loss = {
 	readonly bySharedPart?: true | undefined;
 	/** Marks a loss of quorum after which running nodes are reset. */
 	readonly resetsNodes?: true | undefined;
+	/** Both sides of a partition keep quorum, but neither can fence the other. */
+	readonly awaitsFence?: true;
 	/** Enough copies are left, but too few hosts to get the lost OSDs marked down. */
 	readonly lacksReporters?: true;
 	/** Storage only paused, but for so long that sanlock killed the guest. */

@@ -90,6 +90,10 @@ export const cellSchema = z.object({
 		.string()
 		.describe('What a check knows of this failure beyond the consequence, in the words of a table.')
 		.optional(),
+	awaitsFence: z
+		.literal(true)
+		.describe('Both sides keep quorum, but neither can fence the other.')
+		.optional(),
 	dataLostMs: z
 		.number()
 		.positive()

@@ -86,10 +86,14 @@ export function cellsOf(
 			...dataLostOf(own),
 			...(aspect === 'guests' && disksOf(network, own)),
 			...originOf(worst),
+			...fenceMarkOf(worst),
 			...(isUnknown && {unknown: true as const}),
 		};
 	});
 }
+
+const fenceMarkOf = (worst: readonly Loss[]): Pick<Cell, 'awaitsFence'> =>
+	worst.length > 0 && worst.every(({awaitsFence}) => awaitsFence) ? {awaitsFence: true} : {};
 
 function withShares(
 	network: Network,

@@ -2,6 +2,7 @@
 import type {Assumed} from '../assumptions/assumed.schema.ts';
 import type {CheckOutcome} from '../checks/check.types.ts';
 import {switches} from '../checks/_switches.ts';
+import {withRemedy} from '../checks/_outcome.ts';
 
 type Judged = Pick<CheckOutcome, 'status' | 'reason' | 'remedy' | 'values'> & {
 	readonly id: string;
@@ -30,22 +31,20 @@ export function withGuesses<Result extends Judged>(
 		};
 		const {question} = open ?? first;
 		return {
-			...result,
+			...withRemedy(result, question),
 			status: 'unknown',
 			gate: isDemanded,
 			reason: texts,
-			remedy: question,
 			values,
 		};
 	}
 	const asked = tippings.flatMap(({isNote, text}) => (isNote === true ? [] : text));
 	return isDemanded
 		? {
-				...result,
+				...withRemedy(result, first.question),
 				status: 'unknown',
 				gate: true,
 				reason: `${texts} ${reason}`,
-				remedy: first.question,
 			}
 		: {...result, reason: [reason, ...asked].join(' '), remedy: remedy ?? first.question};
 }

@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {assumedOf} from '../assumptions/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
-import {FORM_FIRST, RUN_PROVE} from '../checks/_outcome.ts';
+import {FORM_FIRST, withRemedy} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {consequencesOf} from '../impact/table.ts';
 import {subjectsOf} from '../impact/shares.ts';
@@ -175,8 +175,8 @@ function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResu
 /** Replaces the advice to run `prove` if the cluster does not form, because no run would help. */
 function withTrueRemedy(result: CheckResult, all: readonly CheckResult[]): CheckResult {
 	const isUnformed = all.some(({id, status}) => id === 'cluster-forms' && status === 'fail');
-	return isUnformed && result.status === 'unknown' && result.remedy === RUN_PROVE
-		? {...result, remedy: FORM_FIRST}
+	return isUnformed && result.status === 'unknown' && result.awaits === 'run'
+		? withRemedy(result, FORM_FIRST)
 		: result;
 }
 

@@ -46,6 +46,12 @@ const checkSchema = z.object({
 	reason: z.string().describe('One sentence with the numbers that decided.'),
 	gist: z.string().describe('A long reason in one short sentence.').optional(),
 	remedy: z.string().nullable().describe('What to change; null where nothing has to.'),
+	awaits: z
+		.enum(['run', 'confirmation'])
+		.describe(
+			'What an unanswered check needs: only a run, or the confirmation of an import’s guess.',
+		)
+		.optional(),
 	acceptance: z
 		.string()
 		.describe('The end of the remedy: how to accept the risk instead.')

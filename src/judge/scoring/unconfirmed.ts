@@ -37,6 +37,7 @@ export function withOpenQuestions(
 					status: 'unknown',
 					reason: `${entry.text} As the design stands: ${result.reason}`,
 					remedy: CONFIRM,
+					awaits: 'confirmation',
 				}
 			: result;
 	});
@@ -55,7 +56,7 @@ export function awaitedEntries<Own extends Entry>(
 	result: Result,
 ): readonly Own[] {
 	const waiting = result.checks.filter(
-		({id, gate, remedy}) => gate && remedy === CONFIRM && id !== 'import-confirmed',
+		({id, gate, awaits}) => gate && awaits === 'confirmation' && id !== 'import-confirmed',
 	);
 	const violated = result.consequences.filter(({status}) => status === 'violated');
 	const explainsFailure = ({checks = [], failures = []}: Entry): boolean =>

@@ -23,6 +23,10 @@ export const importConfirmed: Check = {
 		const [first] = open;
 		return first === undefined
 			? notApplicable(TEXT.nothing)
-			: {...unknown(TEXT.open(first.text, open.length), CONFIRM), values: {open: open.length}};
+			: {
+					...unknown(TEXT.open(first.text, open.length), CONFIRM),
+					awaits: 'confirmation',
+					values: {open: open.length},
+				};
 	},
 };

@@ -3,7 +3,6 @@ import {hasCheck} from '../../../model/network/check-ids.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';
-import {WAITS_FOR_FENCE} from '../../impact/fenced.ts';
 import {isFatal} from '../findings/draft.ts';
 import {LINK_GAP} from '../findings/of-gaps.ts';
 import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';
@@ -162,7 +161,7 @@ export const splitsQuorum = (row: Row): boolean =>
 	row.cause === 'split-brain' && losesQuorum(row) && row.resetsNodes !== true;
 
 export const waitsForFence = ({cells}: Row): boolean =>
-	cells.some(({aspect, text}) => aspect === 'management' && text === WAITS_FOR_FENCE.text);
+	cells.some(({awaitsFence}) => awaitsFence === true);
 
 function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
 	const {consequences: all} = judged;

@@ -208,8 +208,8 @@ const standsAlone = ({id, gate, values}: CheckResult): boolean =>
 	id === 'spare-links' ||
 	switchesOf({values}).isLikelyMissed === true;
 
-const awaitsRun = ({remedy, values}: CheckResult): boolean =>
-	remedy === RUN_PROVE || switchesOf({values}).simulatorOnly === true;
+const awaitsRun = ({awaits, values}: CheckResult): boolean =>
+	awaits === 'run' || switchesOf({values}).simulatorOnly === true;
 
 function untested(checks: readonly CheckResult[], others: readonly FindingDraft[]): FindingDraft {
 	const has = (state: FindingDraft['state']): boolean =>

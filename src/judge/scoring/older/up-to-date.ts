@@ -1,4 +1,5 @@
 /** Gives a result of an earlier release what every later one has, so that no reader has to know its age. */
+import type {Row} from '../../impact/consequence.types.ts';
 import {mainText, toActOn, type WithFindings} from '../findings/read.ts';
 import {shownRemedy} from '../findings/untried.ts';
 import type {NextStep} from '../next-steps.ts';
@@ -9,6 +10,7 @@ import {rebuiltFindings} from './findings.ts';
 export function upToDate(stored: StoredResult): Result {
 	const found = {
 		...stored,
+		consequences: stored.consequences.map(withFenceMark),
 		findings: stored.findings ?? rebuiltFindings(stored),
 		...(stored.findings === undefined && {hasRebuiltFindings: true as const}),
 	};
@@ -36,3 +38,13 @@ const stepsFromRemedies = (result: WithFindings): readonly NextStep[] =>
 					kind: finding.repair === undefined ? 'advice' : 'repair',
 				};
 	});
+
+/** Results of 0.9.0 have this text in place of `awaitsFence`. Today's wording has no bearing on it. */
+const OLDER_FENCE_TEXT = 'both sides keep quorum, but neither can fence the other';
+
+const withFenceMark = (row: Row): Row => ({
+	...row,
+	cells: row.cells.map(cell =>
+		cell.text === OLDER_FENCE_TEXT ? {...cell, awaitsFence: true} : cell,
+	),
+});

@@ -1,0 +1,43 @@
+/** What a check or a cell waits for is a field, so that no decision depends on its wording. */
+import {readdirSync, readFileSync} from 'node:fs';
+import test from 'ava';
+import {RUN_PROVE} from '../../../src/judge/checks/_outcome.ts';
+import {CONFIRM} from '../../../src/judge/checks/_words.ts';
+import {waitsForFence} from '../../../src/judge/scoring/answers/quorum.ts';
+import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
+import {meshDesign} from '../../_support/mesh-design.ts';
+import {withoutAdvice} from '../../_support/without-advice.ts';
+
+test('a check awaits exactly what its remedy asks for', t => {
+	const asked = new Map([
+		[RUN_PROVE, 'run'],
+		[CONFIRM, 'confirmation'],
+	]);
+	const lan = meshDesign(3, null);
+	const guessed = `${lan}unconfirmed: [{kind: guessed, text: Is there one switch?}]`;
+	const neverForms = lan.replace('10.1.0.$n', '10.1.$n.1');
+	const shipped = readdirSync('topology/gallery')
+		.filter(file => file.endsWith('.yaml'))
+		.map(file => readFileSync(`topology/gallery/${file}`, 'utf8'));
+	const checks = [guessed, neverForms, ...shipped].flatMap(text => withoutAdvice(text).checks);
+	t.deepEqual(
+		checks.filter(
+			({awaits, remedy}) => awaits !== asked.get(remedy?.replace(' design.yaml', '') ?? ''),
+		),
+		[],
+	);
+	t.is(new Set(checks.map(({awaits}) => awaits)).size, 3);
+});
+
+test('a split that waits for a fence is marked, also in a result of 0.9.0', t => {
+	const stack = `stack: {preset: rhel-ha, corosync: {quorum: {two_node: true}}, fencing: {agent: fence_ipmilan, at: lan}}
+services: {db: {server: node1, highlyAvailable: true}}`;
+	const result = withoutAdvice(meshDesign(2, null).replace(/^stack:.*/m, stack));
+	t.true(result.consequences.some(row => row.id === 'switch:lan' && waitsForFence(row)));
+	const consequences = result.consequences.map(row => ({
+		...row,
+		cells: row.cells.map(({awaitsFence: _, ...cell}) => cell),
+	}));
+	t.false(consequences.some(waitsForFence));
+	t.deepEqual(upToDate({...result, consequences}).consequences, result.consequences);
+});
