@@ -81,6 +81,8 @@ export type OverlayDefinition<
 	) => TunnelFlaw | null;
 	/** Returns what whoever sets the tunnel up has to do by hand, in Markdown, or `null`. */
 	readonly setupNote?: (overlay: TunnelNetwork<Options>) => string | null;
+	/** Rewrites options that name members for the search for symmetries, where every two members have a tunnel. */
+	readonly optionsOfFullMesh?: (options: Options) => object;
 	/** Settings that `ringproof advise` tries in its section. */
 	readonly betterSettings?: readonly BetterSettings<SpecOf<Shape>>[];
 	readonly daemon: (request: DaemonRequest<Options>) => TunnelDaemon;

@@ -198,8 +198,16 @@ export const tinc: OverlayDefinition<'tinc', typeof shape, TincOptions> = {
 			forCarp: pingsEvery(1),
 		},
 	],
+	optionsOfFullMesh,
 	daemon,
 };
+
+/** Where each member connects to all others, only the first name differs: it relays when a connection fails (graph.c, sssp_bfs). */
+function optionsOfFullMesh(options: TincOptions): object {
+	const names = [...options.connectTo.keys()].toSorted();
+	const namesAll = [...options.connectTo.values()].every(({length}) => length === names.length - 1);
+	return namesAll ? {...options, connectTo: null, lowest: names[0]} : options;
+}
 
 function pingIntervalMsOf({pingInterval = '60s'}: TincSpec): number {
 	return parseDurationMs(pingInterval) ?? 0;

@@ -1,4 +1,5 @@
 /** Rewrites an overlay for the search for symmetries. */
+import {kindOf} from '../../overlays/index.ts';
 import type {Network, Overlay} from '../network.types.ts';
 import {NOTHING_REMOVED} from '../queries/removal.ts';
 import {stepThrough, tunnelsFrom} from '../queries/tunnel-steps.ts';
@@ -11,7 +12,8 @@ const SMALL_MESH_MEMBERS_MAX = 16;
 export function namelessOverlay(network: Network, overlay: Overlay): object {
 	const {id, tunnels, ...rest} = overlay;
 	if (overlay.members.length > SMALL_MESH_MEMBERS_MAX && isFullMesh(network, overlay)) {
-		return {...rest, overlay: id, options: optionsOfFullMesh(overlay)};
+		const options = kindOf(overlay).optionsOfFullMesh?.(overlay.options) ?? overlay.options;
+		return {...rest, overlay: id, options};
 	}
 	const ends = tunnels.map(({a, b}) => ({ends: [{device: a}, {device: b}]}));
 	return {...rest, overlay: id, tunnels: ends};
@@ -24,16 +26,4 @@ function isFullMesh(network: Network, overlay: Overlay): boolean {
 		const working = tunnelsFrom(overlay, device).filter(one => stepThrough(view, one) !== null);
 		return working.length === overlay.members.length - 1;
 	});
-}
-
-/**
- * tinc's ordered `ConnectTo` lists make every member one of a kind. Where each names all others, only the first name differs:
- * it relays when a connection fails (graph.c, sssp_bfs).
- */
-function optionsOfFullMesh({options, members}: Overlay): object {
-	const names = members.map(({device}) => device).toSorted();
-	const namesAll =
-		options.kind === 'tinc' &&
-		names.every(name => options.connectTo.get(name)?.length === names.length - 1);
-	return namesAll ? {...options, connectTo: null, lowest: names[0]} : options;
 }
