@@ -78,10 +78,8 @@ export type ImportOptions = {
 	readonly confirmed?: readonly string[];
 };
 
-export function importFiles(
-	named: readonly InputFile[],
-	{switches, purpose, storages = [], strictArp, confirmed = []}: ImportOptions = {},
-): Imported {
+export function importFiles(named: readonly InputFile[], options: ImportOptions = {}): Imported {
+	const {switches, purpose, storages = [], strictArp, confirmed = []} = options;
 	const notes = createNotes();
 	const {machines, unread, unknownFiles, usedFiles} = collect(withShortNames(named), notes);
 	const cluster = clusterOf(machines, notes, storages);
