@@ -78,8 +78,10 @@ export type ImportOptions = {
 	readonly confirmed?: readonly string[];
 };
 
-export function importFiles(named: readonly InputFile[], options: ImportOptions = {}): Imported {
-	const {switches, purpose, storages = [], strictArp, confirmed = []} = options;
+export function importFiles(
+	named: readonly InputFile[],
+	{switches, purpose, storages = [], confirmed = [], ...internal}: ImportOptions = {},
+): Imported {
 	const notes = createNotes();
 	const {machines, unread, unknownFiles, usedFiles} = collect(withShortNames(named), notes);
 	const cluster = clusterOf(machines, notes, storages);
@@ -99,7 +101,7 @@ export function importFiles(named: readonly InputFile[], options: ImportOptions 
 		);
 	const valid = drafted && withPings(drafted, nodes, notes);
 	if (valid !== null) {
-		reportSilentMeshNics(valid.network, {nodes, presumed: strictArp}, notes);
+		reportSilentMeshNics(valid.network, {nodes, presumed: internal.strictArp}, notes);
 		askAboutUnreachable(valid.network, notes);
 		askAboutSpeeds(valid.spec, valid.network, notes);
 	}
