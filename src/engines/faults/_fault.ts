@@ -46,6 +46,8 @@ export type FaultRequest<P> = {
 	readonly params: P;
 	/** Whether a user wrote the step, so that it is no part of a proof or a search. */
 	readonly isOwnTest?: boolean | undefined;
+	/** Whether the user asked for the scenario, which may be a shipped one. */
+	readonly isNamed?: boolean;
 	/** The version of the scenario's format. The default is 1. */
 	readonly schemaVersion?: number | undefined;
 	/** Whether a target differs from run to run, as with `each:node`. */

@@ -34,8 +34,11 @@ export type Separation = {
 
 type Side = number;
 
-/** Returns the cables to cut, or `undefined` if no set of cables separates the groups. */
-export function findSeparation(wanted: Separation): readonly CableId[] | undefined {
+/** Returns the cables to cut, or `undefined` if no set of cables separates the groups. `accepts` can demand more of a set. */
+export function findSeparation(
+	wanted: Separation,
+	accepts: (cuts: readonly CableId[]) => boolean = () => true,
+): readonly CableId[] | undefined {
 	const {network, groups} = wanted;
 	const sides = new Map<DeviceId, Side>();
 	groups.forEach((group, side) => group.forEach(device => sides.set(device, side)));
@@ -52,7 +55,7 @@ export function findSeparation(wanted: Separation): readonly CableId[] | undefin
 		}
 		const forwarder = forwarders[index];
 		if (forwarder === undefined) {
-			if (holdsTogether(wanted, new Set(cuts))) {
+			if (holdsTogether(wanted, new Set(cuts)) && accepts(cuts)) {
 				best = cuts;
 				bestCost = cost;
 			}

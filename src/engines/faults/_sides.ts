@@ -10,7 +10,7 @@ import {addressesOf} from '../interface/effective.ts';
 import {cuts} from './_effects.ts';
 import {acrossGroups, findSeparation, type Separation, unplugs} from './_separation.ts';
 
-type Means = {
+export type Means = {
 	readonly mode: Extract<Effect, {kind: 'cut'}>['mode'];
 	/** A proof tries only what broken cables can do. A user's test gets the sides that it names. */
 	readonly isOwnTest: boolean | undefined;
@@ -51,7 +51,7 @@ export function parting(
  * Whether unplugging a node also parts two that are to stay together. Nodes that lose each other because the other side relayed
  * for them would do so in any real partition.
  */
-function partsOthers(wanted: Separation, cables: readonly CableId[]): boolean {
+export function partsOthers(wanted: Separation, cables: readonly CableId[]): boolean {
 	const {network, groups, bystanders, networks} = wanted;
 	const cut = removal({cables});
 	return groups
@@ -75,7 +75,7 @@ function sharesOutSwitches({network, groups}: Separation, cables: readonly Cable
 	);
 }
 
-function firewallRules({network, groups, networks}: Separation): readonly Effect[] {
+export function firewallRules({network, groups, networks}: Separation): readonly Effect[] {
 	const members = memberIds(network);
 	const ringEnds = (network.cluster?.rings ?? []).flatMap(({addresses}) => addresses);
 	const addressesBetween = (servers: readonly DeviceId[]): string[] =>

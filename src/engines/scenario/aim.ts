@@ -20,6 +20,8 @@ export type Aim = {
 	readonly each: Target | null;
 	/** Whether a user wrote the scenario, so that it is no part of a proof or a search. */
 	readonly isOwnTest: boolean;
+	/** Whether the user asked for the scenario, which may be a shipped one. */
+	readonly isNamed: boolean;
 	/** The words that the key at hand takes besides selectors, for a suggestion. */
 	readonly words?: readonly string[] | undefined;
 };

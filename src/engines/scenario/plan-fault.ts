@@ -70,7 +70,7 @@ export function planFault(
 		});
 	}
 	const details = words.detail === undefined ? fault.details(words.params) : [words.detail];
-	const {network, isOwnTest} = aim;
+	const {network, isOwnTest, isNamed} = aim;
 	const hit = fault.titleOfSides === undefined ? targets : sidesOf(step, aim);
 	const names = [...new Set(hit.map(({name}) => name))];
 	const subject =
@@ -83,6 +83,7 @@ export function planFault(
 		targets: hit,
 		params: words.params,
 		isOwnTest,
+		isNamed,
 		schemaVersion: aim.scenario.schemaVersion,
 		hasVaryingTarget: step.targets.some(isVaryingSelector),
 		ramp: step.kind === 'ramp' ? formatPath(step.path) : undefined,

@@ -55,7 +55,7 @@ export function planRuns(
 		const prng = createPrng(seed, scenario.name);
 		const isOwnTest = areNamed && scenario.isShipped !== true;
 		return planScenario(
-			{network, scenario, prng, compose, containers, isOwnTest, each: null},
+			{network, scenario, prng, compose, containers, isOwnTest, isNamed: areNamed, each: null},
 			each,
 		);
 	}).flat();

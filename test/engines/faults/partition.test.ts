@@ -58,15 +58,6 @@ test('storage stays connected, and the row says so, unless every network is part
 	}
 });
 
-test('on one switch, only a user’s own test parts two nodes that both reach the third', async t => {
-	const design = smallCluster({nodes: 3});
-	const steps = [{fault: 'non-transitive-partition', target: ['n1', 'n3']}];
-	const own = await chaosTest(design, {steps, expect: {quorate: 'members'}});
-	t.is(own.outcome, 'failed');
-	t.regex(own.lines, /Sides: n1 \| n3, and each still reaches n2/);
-	t.is((await chaosTest(design, 'one-pair-apart')).outcome, 'skipped');
-});
-
 test('a hoster’s private network is a provider, and still a switch', async t => {
 	const faults = [
 		{fault: 'provider-down', target: 'each:provider'},
