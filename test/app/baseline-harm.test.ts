@@ -1,11 +1,13 @@
 /** A comparison also reads the scenarios that the table has no row for. */
 import test from 'ava';
 import {openDesign} from '../../src/app/design/design.ts';
+import {advise} from '../../src/app/index.ts';
 import {compareBySeeds} from '../../src/app/prove/baseline-seeds.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
-import {newHarmInLab} from '../../src/judge/scoring/changes/of-other-harm.ts';
+import {doesAsMuch, newHarmInLab} from '../../src/judge/scoring/changes/of-other-harm.ts';
 import {pipelineOf, withPipeline} from '../../src/judge/scoring/pipeline.ts';
 import {shippedText} from '../_support/networks.ts';
+import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
 const FAST = `schemaVersion: 2
@@ -39,13 +41,62 @@ const SLOW = FAST.replace('lacpRate: fast', 'lacpRate: slow');
 
 const scenarios = [findScenario('storage-cable-one-way')];
 
-async function worse(before: string, after: string): Promise<readonly string[]> {
-	const {result: baseline} = await proveWithoutAdvice(before, {scenarios});
-	const changed = await proveWithoutAdvice(after, {scenarios});
+async function blockersOf(before: string, after: string, options = {}) {
+	const {result: baseline} = await proveWithoutAdvice(before, options);
+	const changed = await proveWithoutAdvice(after, options);
 	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set<string>()};
-	const bySeeds = await compareBySeeds(changed, earlier, {scenarios});
-	return pipelineOf(withPipeline(changed.result, {baseline, bySeeds})).blockers.map(({id}) => id);
+	const bySeeds = await compareBySeeds(changed, earlier, options);
+	return pipelineOf(withPipeline(changed.result, {baseline, bySeeds})).blockers;
 }
+
+const worse = async (before: string, after: string) =>
+	(await blockersOf(before, after, {scenarios})).map(({id}) => id);
+
+test('a second corosync link is worse only by the failover that it gives up, and LACP cures that', async t => {
+	const {oneLink, twoLinks} = ACTIVE_BACKUP_OFFICE;
+	const blockers = await blockersOf(oneLink, twoLinks);
+	t.deepEqual(
+		blockers.map(({id}) => id),
+		['harm:storage-cable-one-way'],
+	);
+	t.regex(
+		blockers[0]?.reason ?? '',
+		/cut off from Ceph.*guests of pve2 only after a reset.*lacpRate: fast/,
+	);
+	t.deepEqual(await worse(oneLink, LACP_OFFICE.twoLinks), []);
+});
+
+test('advice names that failover as the link’s drawback', async t => {
+	const {advice} = await advise(ACTIVE_BACKUP_OFFICE.oneLink);
+	t.regex(
+		advice.improving[0]?.lostFailover ?? '',
+		/in one direction only, vm2 and vm5 are cut off from Ceph/,
+	);
+});
+
+test('a store’s pause is no worse than an outage of all guests, but worse than one of some', async t => {
+	const harm = [
+		{
+			aspect: 'storage',
+			subject: 'ceph',
+			consequence: 'interrupted',
+			lastsMs: 3_600_000,
+			excuse: 'none',
+			text: '',
+		},
+	] as const;
+	for (const [scenario, isAsMuch] of [
+		['one-pair-apart', true],
+		['storage-cable-one-way', false],
+	] as const) {
+		const {network, runs} = await proveWithoutAdvice(ACTIVE_BACKUP_OFFICE.twoLinks, {scenario});
+		t.is(
+			runs[0] && doesAsMuch({harm, of: network, beside: []}, runs[0], network),
+			isAsMuch,
+			scenario,
+		);
+	}
+});
 
 test('a stall of minutes in place of seconds is worse, and its repair is not', async t => {
 	t.deepEqual(await worse(FAST, SLOW), ['harm:storage-cable-one-way']);

@@ -4,6 +4,7 @@ import {existsSync, readFileSync} from 'node:fs';
 import {join} from 'node:path';
 import test from 'ava';
 import {scenarioText} from '../_support/chaos.ts';
+import {LACP_OFFICE} from '../_support/office.ts';
 import {
 	manualJob,
 	manualSteps,
@@ -15,34 +16,7 @@ import {
 
 const DESIGN_FILE = 'network/design.yaml';
 
-/** The design is ready either way. With one link, corosync shares its only network with Ceph. */
-const design = (links: string): string => `schemaVersion: 1
-name: office
-servers:
-  pve1..3:
-    resources: {cpuCores: 16, memory: 128GiB}
-    interfaces:
-      eno1: {}
-      eno2: {}
-      eno3: {address: 10.0.0.$n/24}
-      bond0: {kind: bond, ports: [eno1, eno2], mode: active-backup}
-      vmbr0: {kind: bridge, ports: [bond0], address: 192.168.1.1$n/24}
-switches: {switch1: {}, switch2: {}, switch3: {}}
-cables:
-  pve1..3-lan: {ends: [pve$n.eno1, switch1], rate: 10Gbit}
-  pve1..3-spare: {ends: [pve$n.eno2, switch2], rate: 10Gbit}
-  trunk: {ends: [switch1, switch2], rate: 10Gbit}
-  pve1..3-ring: {ends: [pve$n.eno3, switch3], rate: 1Gbit}
-stack:
-  preset: proxmox-ve-9
-  corosync: {links: [${links}]}
-  ceph: {over: vmbr0, monitors: [pve1..3], osds: {pve1..3: 2}}
-services:
-  vm1..6: {server: pve1..3, memory: 8GiB, highlyAvailable: true, storage: ceph}
-requirements: {purpose: company-ha}
-`;
-
-const [SOUND, WEAK] = [design('{over: eno3}, {over: vmbr0}'), design('{over: vmbr0}')];
+const {twoLinks: SOUND, oneLink: WEAK} = LACP_OFFICE;
 
 const NODE_DIES = scenarioText(
 	"steps: [{fault: node-kill, target: 'node:pve1'}]\nexpect: {quorate: others, within: 15s}",

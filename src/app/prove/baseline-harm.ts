@@ -6,6 +6,7 @@ import {observationsOf} from '../../judge/impact/observed/fault.ts';
 import {
 	doesAsMuch,
 	lossesIn,
+	lostResetText,
 	newHarmInLab,
 	otherHarmIn,
 	type Side,
@@ -70,10 +71,8 @@ async function ifWorse(
 	}
 	const {failures} = await tryInBoth({run, seed, failuresIn: () => news}, samplers);
 	const worse = failures.filter(({isWorse}) => isWorse);
-	const now = worstFirst(
-		after.network,
-		worse.flatMap(({harm}) => harm),
-	);
+	const losses = worse.flatMap(({harm}) => harm);
+	const now = worstFirst(after.network, losses);
 	const was = worstFirst(before.network, lossesIn(before.network, old));
 	return worse.slice(0, 1).map(tally => ({
 		id: `harm:${plannedId(run)}`,
@@ -81,9 +80,12 @@ async function ifWorse(
 		reason: [
 			`“${run.title}” does more harm: ${now ?? tally.harm[0].text}.`,
 			`In the baseline${was === null ? ' it went unnoticed' : `: ${was}`}.`,
+			lostResetText(after.network, losses, {old, now: run}),
 			`The simulator shows such harm with ${tally.after} of ${tally.seeds} seeds, and in the baseline with ${tally.before}.`,
 			// What makes a partition rarer does not undo the edit.
-			...(run.tags.includes('partition') ? [] : [backgroundOf(after.network, run).helps]),
-		].join(' '),
+			run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
+		]
+			.filter(sentence => sentence !== null)
+			.join(' '),
 	}));
 }

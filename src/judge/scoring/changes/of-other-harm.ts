@@ -1,6 +1,8 @@
 /** Compares the harm of scenarios that have no row in the table, such as a cable that fails in one direction. */
 import {groupBy} from '../../../core/group-by.ts';
+import {listed} from '../../../core/text.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
@@ -39,6 +41,14 @@ export function doesAsMuch(
 	run: ScenarioRun,
 	network: Network,
 ): boolean {
+	// A store's pause is no worse than an outage of every guest.
+	if (
+		harm[0].aspect === 'storage' &&
+		harm[0].consequence === 'interrupted' &&
+		stopsAllGuests(network, run)
+	) {
+		return true;
+	}
 	// A guest that is down in both designs does not excuse the stall of another.
 	const graver = beside.filter(
 		loss => victimOf(loss) === victimOf(harm[0]) && severityOf(loss) > severityOf(harm[0]),
@@ -56,6 +66,29 @@ export function doesAsMuch(
 		);
 		return width > 0 && index + 1 < Math.max(2 * width, width + 2);
 	});
+}
+
+function stopsAllGuests(network: Network, run: ScenarioRun): boolean {
+	const down = lossesIn(network, run).filter(
+		({aspect, consequence}) => aspect === 'guests' && consequence === 'down',
+	);
+	const names = new Set(down.map(({subject}) => subject));
+	return names.size > 0 && network.workload.services.every(({name}) => names.has(name));
+}
+
+/** Explains harm that comes from a sounder cluster network: the baseline's guests failed over only because their node was reset. */
+export function lostResetText(
+	network: Network,
+	harm: readonly Loss[],
+	{old, now}: {readonly old: ScenarioRun; readonly now: ScenarioRun},
+): string | null {
+	const stuck = harm.filter(loss => isOfGuest(loss) && loss.consequence === 'down');
+	const spared = resetNodes(old.events).filter(node =>
+		stuck.some(loss => placeOf(network, loss) === node),
+	);
+	return spared.length > 0 && resetNodes(now.events).length === 0
+		? `HA moved the guests of ${listed(spared)} only after a reset, which no longer happens.`
+		: null;
 }
 
 function isAsBad(other: Loss, loss: Loss): boolean {
