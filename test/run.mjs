@@ -113,7 +113,8 @@ const GROUPS = {
 		{
 			title: 'long draws',
 			command: bin('ava', '--tap', '--config', 'test/ava/long.config.js'),
-			limitMinutes: 75,
+			// Beside the labs they take about 70 minutes on two cores, and some machines are half as fast.
+			limitMinutes: 150,
 			givesWay: true,
 			tap: true,
 		},
