@@ -113,7 +113,10 @@ export function syncSink(self: Self): SyncSink {
 	};
 }
 
-export function quorumSink(corosync: Pick<Corosync, 'totem' | 'turn'>, self: Self): VotequorumSink {
+export function quorumSink(
+	corosync: Pick<Corosync, 'host' | 'totem' | 'turn'>,
+	self: Self,
+): VotequorumSink {
 	return {
 		multicast: message => {
 			// Votequorum speaks for the first time while corosync is still being put together.
@@ -143,7 +146,7 @@ export function quorumSink(corosync: Pick<Corosync, 'totem' | 'turn'>, self: Sel
 			}
 		},
 		storeExpectedVotes: expectedVotes => {
-			self().host.disk.expectedVotes = expectedVotes;
+			corosync.host.disk.expectedVotes = expectedVotes;
 		},
 	};
 }

@@ -62,7 +62,7 @@ export function createCorosync(
 		quorum: createVotequorum({
 			nodeid,
 			config: quorumConfig(cluster),
-			sink: quorumSink({totem, turn}, self),
+			sink: quorumSink({host, totem, turn}, self),
 			storedExpectedVotes: host.disk.expectedVotes,
 		}),
 		quorumDeadlinesMs: new Map(),
