@@ -13,8 +13,9 @@ import {invalidInput} from '../../core/errors.ts';
 import {nearest, suggest} from '../../core/nearest.ts';
 import type {Prng} from '../../core/prng.ts';
 import {expandRanges} from '../../core/ranges.ts';
-import type {Network, PortRef} from '../../model/network/network.types.ts';
-import {memberIds, namesBelow} from '../../model/network/queries/lookup.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {plugsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import type {ContainerOnNode} from '../interface/containers.ts';
 import {containersNamed, containerTarget} from './_containers.ts';
 import {NAMED_KINDS, type NamedTargetKind, targetsOfKind} from './_named-targets.ts';
@@ -255,32 +256,10 @@ function manyOf(
 	return targets;
 }
 
-/** Returns the cables through which a corosync link leaves its nodes, including those below bonds, bridges and tunnels. */
+/** Returns the cables through which a corosync link leaves its nodes, including those below bonds, bridges, tunnels and a routed mesh. */
 function ringCables(network: Network, linkNumber: number): readonly Target[] {
 	const ring = network.cluster?.rings.find(candidate => candidate.linkNumber === linkNumber);
-	const wanted = new Set((ring?.addresses ?? []).flatMap(end => cablesBeneath(network, end)));
+	const plugs = (ring?.addresses ?? []).flatMap(end => plugsBeneath(network, end));
+	const wanted = new Set<string>(plugs.map(({cable}) => cable.id));
 	return targetsOfKind(network, 'cable').filter(target => wanted.has(target.name));
-}
-
-/** `above` are the ports on the way down. A tunnel that is bridged into its own underlay leads back to one of them. */
-function cablesBeneath(
-	network: Network,
-	{device, port: name}: PortRef,
-	above: readonly string[] = [],
-): readonly string[] {
-	const port = network.devices
-		.find(({id}) => id === device)
-		?.ports.find(candidate => candidate.name === name);
-	if (port === undefined || above.includes(name)) {
-		return [];
-	}
-	const {cable, over, overlay} = port;
-	const underlay = network.overlays
-		.find(({id}) => id === overlay)
-		?.members.find(member => member.device === device)?.underlayPort;
-	const below = [...namesBelow(over), ...(underlay === undefined ? [] : [underlay])];
-	return [
-		...(cable === null ? [] : [cable]),
-		...below.flatMap(next => cablesBeneath(network, {device, port: next}, [...above, name])),
-	];
 }

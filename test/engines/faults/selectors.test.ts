@@ -1,3 +1,4 @@
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 
 import {createPrng} from '../../../src/core/prng.ts';
@@ -129,4 +130,9 @@ test('a ring over bridges, bonds and tunnels of bridges has all cables beneath t
 		'uplink3',
 	]);
 	t.true(names('ring:0', shippedNetwork('campus-san')).length >= 3);
+});
+
+test('a ring on a routed mesh has the cables of the mesh', t => {
+	const mesh = networkOf(readFileSync('test/fixtures/designs/routed-mesh.yaml', 'utf8'));
+	t.deepEqual(names('ring:0', mesh), ['n1-n2', 'n2-n3', 'n3-n1']);
 });

@@ -10,10 +10,11 @@ export function portsBeneath(network: Network, {device, port}: PortRef): readonl
 		.flatMap(({members}) => members)
 		.filter(end => end.device === device);
 	const mesh = network.routing?.servers.find(server => server.device === device);
-	const names = new Set([port, ...(port === LOOPBACK ? (mesh?.ports ?? []) : [])]);
+	const names = new Set([port]);
 	for (const name of names) {
 		const over = ports.find(candidate => candidate.name === name)?.over;
-		namesBelow(over).forEach(lower => names.add(lower));
+		const below = name === LOOPBACK ? (mesh?.ports ?? []) : namesBelow(over);
+		below.forEach(lower => names.add(lower));
 		tunnels.filter(end => end.port === name).forEach(end => names.add(end.underlayPort));
 	}
 	return [...names].flatMap(name => ports.find(candidate => candidate.name === name) ?? []);
