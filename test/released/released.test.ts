@@ -68,6 +68,7 @@ const SAVED_RUNS = {
 	'run-f2a37d37': 4,
 	'run-6214bcc8': 4,
 	'run-f1ce4b80': 4,
+	'run-a6244b62': 4,
 };
 
 for (const [name, version] of Object.entries(SAVED_RUNS)) {

@@ -1,5 +1,5 @@
 /** The commit of the newest release, with which the tasks and benchmarks compare a build. */
-export const LAST_RELEASE = 'f1ce4b80';
+export const LAST_RELEASE = 'a6244b62';
 
 /** The commits that were released, the oldest first. Each has its files in test/fixtures/released. */
 export const RELEASES = [
@@ -16,5 +16,6 @@ export const RELEASES = [
 	'0ed41ada',
 	'f2a37d37',
 	'6214bcc8',
+	'f1ce4b80',
 	LAST_RELEASE,
 ];
