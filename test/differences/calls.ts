@@ -1,11 +1,20 @@
 /** Every command in every format, on all that is shipped and on the fixtures. */
-import {existsSync, readdirSync} from 'node:fs';
+import {existsSync, mkdirSync, readdirSync, writeFileSync} from 'node:fs';
 import {join} from 'node:path';
+import {edited, HARMFUL_EDITS, HARMLESS_EDITS, TARGET_BRANCH} from '../_support/pull-requests.ts';
 
 /** The arguments of one command. `OUT` stands for an empty folder, whose files count as output. */
 export type Call = readonly string[];
 
 export const OUT = '{out}';
+
+/** Stands for the folder of a run that the same build has saved of this design. */
+const savedRun = (design: string): string => `{run:${design}}`;
+
+export const SAVED_RUN = /\{run:(.+)\}/;
+
+/** Where the inputs of comparisons are written. `--against` needs them below the working folder. */
+export const INPUTS = 'build/differences';
 
 const DESIGN_FOLDERS = [
 	'topology',
@@ -31,6 +40,9 @@ export function allCalls(): readonly Call[] {
 			...textAndJson('explain', logs),
 			['explain', logs, '--html', `${OUT}/outage.html`],
 		]),
+		...Object.entries({...HARMFUL_EDITS, ...HARMLESS_EDITS}).flatMap(([name, edits]) =>
+			callsOnEdit(`${INPUTS}/${name}.yaml`, edited(TARGET_BRANCH, ...edits)),
+		),
 		...['ceph', 'zfs', 'san'].map(kind => ['init', '--storage', kind, '-o', `${OUT}/cluster.yaml`]),
 	];
 }
@@ -55,6 +67,26 @@ function callsOnDesign(design: string, other: string): readonly Call[] {
 				format,
 			]),
 		),
+	];
+}
+
+/** Writes the edited design, and a checkout of the target branch. */
+function callsOnEdit(design: string, text: string): readonly Call[] {
+	const [checkout, earlier] = [`${INPUTS}/main`, `${INPUTS}/main.yaml`];
+	mkdirSync(join(checkout, INPUTS), {recursive: true});
+	writeFileSync(design, text);
+	[earlier, join(checkout, design)].forEach(file => writeFileSync(file, TARGET_BRANCH));
+	const prove = ['prove', design, '--engine', 'simulator', '--out', OUT];
+	return [
+		[...prove, '--baseline', `${savedRun(earlier)}/result.json`],
+		[...prove, '--against', checkout, '--scenario', 'node-crash', '--quiet'],
+		...['terminal', 'markdown', 'json'].map(format => [
+			'compare',
+			savedRun(earlier),
+			savedRun(design),
+			'--format',
+			format,
+		]),
 	];
 }
 

@@ -6,7 +6,7 @@ import {pathToFileURL} from 'node:url';
 import {createTwoFilesPatch} from 'diff';
 import type {runCli} from '../../src/cli/run-cli.ts';
 import {memoryTerminal} from '../_support/terminal.ts';
-import {type Call, OUT} from './calls.ts';
+import {type Call, INPUTS, OUT, SAVED_RUN} from './calls.ts';
 
 /** The exit code, both streams and each file, by name. */
 export type Output = ReadonlyMap<string, string>;
@@ -29,11 +29,24 @@ const VARYING: readonly (readonly [RegExp, string])[] = [
 export async function openBuild(folder: string): Promise<Build> {
 	const entry = pathToFileURL(resolve(folder, 'build/src/cli/run-cli.js'));
 	const build = (await import(entry.href)) as {runCli: typeof runCli};
+	const savedRuns = new Map<string, string>();
+	const withSavedRun = async (word: string): Promise<string> => {
+		const [, design] = SAVED_RUN.exec(word) ?? [];
+		if (design !== undefined && !savedRuns.has(design)) {
+			const runs = await mkdtemp(join(INPUTS, 'runs-'));
+			await build.runCli(
+				['prove', design, '--engine', 'simulator', '--out', runs],
+				memoryTerminal().terminal,
+			);
+			savedRuns.set(design, join(runs, 'latest'));
+		}
+		return word.replace(SAVED_RUN, savedRuns.get(design ?? '') ?? '');
+	};
 	return async call => {
 		const out = await mkdtemp(join(tmpdir(), 'ringproof-differences-'));
 		try {
 			const {terminal, said} = memoryTerminal();
-			const args = call.map(word => word.replace(OUT, out));
+			const args = await Promise.all(call.map(word => withSavedRun(word.replace(OUT, out))));
 			const exitCode = await build.runCli(args, terminal);
 			const texts: (readonly [string, string])[] = [
 				['exit code', `${exitCode}\n`],
