@@ -1,11 +1,11 @@
 /** A comparison also reads the scenarios that the table has no row for. */
 import test from 'ava';
+import {decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {openDesign} from '../../src/app/design/design.ts';
 import {advise} from '../../src/app/index.ts';
-import {compareBySeeds} from '../../src/app/prove/baseline-seeds.ts';
+import {compareBySeeds} from '../../src/app/compare/by-seeds.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
 import {doesAsMuch, newHarmInLab} from '../../src/judge/scoring/changes/of-other-harm.ts';
-import {pipelineOf, withPipeline} from '../../src/judge/scoring/pipeline.ts';
 import {shippedText} from '../_support/networks.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
@@ -44,9 +44,9 @@ const scenarios = [findScenario('storage-cable-one-way')];
 async function blockersOf(before: string, after: string, options = {}) {
 	const {result: baseline} = await proveWithoutAdvice(before, options);
 	const changed = await proveWithoutAdvice(after, options);
-	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set<string>()};
+	const earlier = {...openDesign(before), result: baseline, sameTests: new Set<string>()};
 	const bySeeds = await compareBySeeds(changed, earlier, options);
-	return pipelineOf(withPipeline(changed.result, {baseline, bySeeds})).blockers;
+	return decideByBaseline({...changed, bySeeds}, {baseline}).blockers;
 }
 
 const worse = async (before: string, after: string) =>
@@ -119,8 +119,8 @@ test('harm that a lab saw is worse if the simulator confirms it', async t => {
 	const {result} = await proveWithoutAdvice(FAST, {scenarios});
 	const changed = await proveWithoutAdvice(SLOW, {scenarios});
 	const runs = changed.runs.map(run => ({...run, evidence: 'measured' as const}));
-	const earlier = {design: openDesign(FAST), result, sameTests: new Set<string>()};
-	const {blockers} = await compareBySeeds({...changed, runs}, earlier, {scenarios});
+	const earlier = {...openDesign(FAST), result, sameTests: new Set<string>()};
+	const {harm: blockers} = await compareBySeeds({...changed, runs}, earlier, {scenarios});
 	t.like(blockers, [{id: 'harm:storage-cable-one-way', status: 'fail'}]);
 });
 

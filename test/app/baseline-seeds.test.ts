@@ -1,11 +1,11 @@
 /** A failure that depends on the seed is worse only if the baseline has it less often. */
 import test from 'ava';
+import {decideByBaseline} from '../../src/app/compare/baseline.ts';
 import {openDesign} from '../../src/app/design/design.ts';
-import {compareBySeeds} from '../../src/app/prove/baseline-seeds.ts';
+import {compareBySeeds} from '../../src/app/compare/by-seeds.ts';
 import {createPrng} from '../../src/core/prng.ts';
 import {loadScenario} from '../../src/engines/scenario/load-scenario.ts';
 import {looksUpTo, weigh} from '../../src/judge/scoring/changes/by-chance.ts';
-import {pipelineOf, withPipeline} from '../../src/judge/scoring/pipeline.ts';
 import {smallCluster} from '../_support/small-clusters.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';
 
@@ -65,10 +65,10 @@ async function compared(
 		await provedAs(outcomeBefore, before),
 		await provedAs('failed', after),
 	];
-	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set(sameTests)};
+	const earlier = {...openDesign(before), result: baseline, sameTests: new Set(sameTests)};
 	const bySeeds = await compareBySeeds(changed, earlier, {scenarios});
 	const failsTest = (given: typeof bySeeds | undefined): boolean =>
-		pipelineOf(withPipeline(changed.result, {baseline, bySeeds: given})).blockers.some(({id}) =>
+		decideByBaseline({...changed, bySeeds: given}, {baseline}).blockers.some(({id}) =>
 			id.startsWith('any,'),
 		);
 	return {once: failsTest(undefined), sampled: failsTest(bySeeds), notes: bySeeds.notes.length};
@@ -105,12 +105,12 @@ steps: [{fault: node-kill, target: any-one-node}, {expect: {quorate: members}}, 
 	];
 	const before = withGuestsOn();
 	const {result: baseline} = await proveWithoutAdvice(before, {scenarios: both});
-	const earlier = {design: openDesign(before), result: baseline, sameTests: new Set(['any'])};
+	const earlier = {...openDesign(before), result: baseline, sameTests: new Set(['any'])};
 	const hidden = [];
 	for (const node of ['n1', 'n2']) {
 		const changed = await proveWithoutAdvice(withGuestsOn(node), {scenarios: both});
 		const bySeeds = await compareBySeeds(changed, earlier, {scenarios: both});
-		const {blockers} = pipelineOf(withPipeline(changed.result, {baseline, bySeeds}));
+		const {blockers} = decideByBaseline({...changed, bySeeds}, {baseline});
 		t.true(blockers.some(({id}) => id.includes('any, step 3')));
 		t.false(blockers.some(({id}) => id.includes('any, step 2')));
 		hidden.push(...bySeeds.blockers);

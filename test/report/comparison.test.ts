@@ -1,6 +1,6 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
-import {compareResults} from '../../src/app/compare/compare.ts';
+import {rankDesigns} from '../../src/app/compare/rank.ts';
 import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
 import {comparisonDocument} from '../../src/report/comparison/document.ts';
 import {comparisonPage} from '../../src/report/comparison/page.ts';
@@ -13,13 +13,13 @@ import {tells} from '../_support/tells.ts';
 
 function compared(first: string, second: string, all = false) {
 	const pair = [check(first, {file: 'a.yaml'}), check(second, {file: 'b.yaml'})] as const;
-	const results = [pair[0].result, pair[1].result] as const;
-	const comparison = compareResults(...results);
-	const document = comparisonDocument(comparison, pair, {all, changes: []});
+	const ranked = rankDesigns(pair);
+	const {comparison} = ranked;
+	const document = comparisonDocument(ranked, {all, changes: []});
 	return {
 		opening: document.title,
 		text: documentText(document, {width: 100, colour: false}),
-		page: documentMarkdown(comparisonPage(comparison, pair, all)),
+		page: documentMarkdown(comparisonPage(ranked, all)),
 		comparison,
 		pair,
 	};
@@ -154,7 +154,7 @@ test('the better design is the same in either order, and is never one that is no
 		'two-sites-10ms',
 	].map(name => check(shippedText(`gallery/${name}`)));
 	const betterOf = (...pair: [(typeof inputs)[number], (typeof inputs)[number]]) => {
-		const {better} = conclusionOf(compareResults(pair[0].result, pair[1].result), pair);
+		const {better} = conclusionOf(rankDesigns(pair));
 		return better === null ? null : pair[better].result;
 	};
 	for (const [index, one] of inputs.entries()) {
@@ -169,8 +169,7 @@ test('the better design is the same in either order, and is never one that is no
 
 test('a pause of the storage that both designs have is shown, and so is the node’s row', t => {
 	const forecast = check(shippedText('gallery/full-mesh-ceph'));
-	const {result} = forecast;
-	const comparison = compareResults(result, result);
+	const ranked = rankDesigns([forecast, forecast]);
 	const pause = {
 		kind: 'pause',
 		title: 'Pause',
@@ -178,12 +177,15 @@ test('a pause of the storage that both designs have is shown, and so is the node
 		ms: [27_000, 27_000],
 		limitedBy: [null, null],
 	} as const;
-	const document = comparisonDocument({...comparison, figures: [pause]}, [forecast, forecast], {
-		all: false,
-		changes: [],
-	});
+	const document = comparisonDocument(
+		{...ranked, comparison: {...ranked.comparison, figures: [pause]}},
+		{
+			all: false,
+			changes: [],
+		},
+	);
 	t.regex(documentText(document, {width: 100, colour: false}), /^Pause +27 s +27 s$/m);
-	t.regex(documentMarkdown(comparisonPage(comparison, [forecast, forecast])), /\| A node +\|/);
+	t.regex(documentMarkdown(comparisonPage(ranked)), /\| A node +\|/);
 });
 
 test('every format says so if the goals differ', t => {

@@ -3,7 +3,7 @@ import {readdirSync} from 'node:fs';
 import test, {type ExecutionContext} from 'ava';
 import type {Browser, Page} from 'playwright-core';
 import {check} from '../../src/app/check/check.ts';
-import {compareResults} from '../../src/app/compare/compare.ts';
+import {rankDesigns} from '../../src/app/compare/rank.ts';
 import {prove} from '../../src/app/prove/prove.ts';
 import {comparisonPage} from '../../src/report/comparison/page.ts';
 import {documentPage} from '../../src/report/document/html.ts';
@@ -228,7 +228,7 @@ test.serial('two designs are compared on one sheet, and their titles stay text',
 	const {result, ...san} = check(shippedText('gallery/company-san'));
 	const first = {...san, result: {...result, design: {...result.design, title: HOSTILE_TEXT}}};
 	const second = check(shippedText('gallery/company'));
-	const document = comparisonPage(compareResults(first.result, second.result), [first, second]);
+	const document = comparisonPage(rankDesigns([first, second]));
 	const {page, incidents} = await openPage(t, browser, {
 		html: await documentPage(document),
 		viewport: SHEET,

@@ -1,14 +1,18 @@
 /** What advice tolerates of the changes that a repair makes. Both judgements are of one kind: two forecasts, or two proofs. */
-import {changesBetween} from '../../judge/scoring/changes/changes.ts';
-import type {AnswerChange, Question} from '../../judge/scoring/changes/of-answers.ts';
+import {
+	type AnswerChange,
+	answerChanges,
+	type Question,
+} from '../../judge/scoring/changes/of-answers.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
+import {listWorse} from '../compare/changes.ts';
 
 /** What blocks now and did not before. A new part that fails for a cause that blocked already is no new finding. */
 export const newlyFatal = (before: Judgement, after: Judgement): readonly Finding[] =>
-	changesBetween(before, after).findings.flatMap(({finding, isNewHarm}) =>
+	listWorse('finding', before, after).flatMap(({finding, isNewHarm}) =>
 		isNewHarm && isFatal(finding) ? finding : [],
 	);
 
@@ -16,14 +20,14 @@ export const newlyFatal = (before: Judgement, after: Judgement): readonly Findin
 export function worsenedAnswers(before: Judgement, after: Judgement): readonly Question[] {
 	return isUnformed(before) || before.consequences.length === 0
 		? []
-		: changesBetween(before, after).answers.flatMap(change =>
+		: listWorse('answer', before, after).flatMap(change =>
 				trendOf(change, before, after) < 0 ? change.question : [],
 			);
 }
 
 /** Whether one of the answers that a finding stands behind is better. A finding behind no answer needs to improve none. */
 export function improvesAnswer(finding: Finding, before: Judgement, after: Judgement): boolean {
-	const changes = changesBetween(before, after).answers.filter(change =>
+	const changes = answerChanges(before, after).filter(change =>
 		change.before.findings.includes(finding.id),
 	);
 	return (

@@ -4,9 +4,9 @@ import {severityOf} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
-import {changesBetween} from '../../judge/scoring/changes/changes.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
+import {listWorse} from '../compare/changes.ts';
 import {lostFailover} from './lost-failover.ts';
 
 /** A failure's row afterwards, with the one before. */
@@ -25,13 +25,12 @@ export function harmBetween(before: Judgement, after: Judgement, told: readonly 
 	if (isUnformed(before) || before.consequences.length === 0) {
 		return {failures: [], findings: []};
 	}
-	const changes = changesBetween(before, after);
 	const toldIds = new Set(told.map(({id}) => id));
-	const failures = changes.failures.flatMap(({row, old}) =>
+	const failures = listWorse('failure', before, after).flatMap(({row, old}) =>
 		old === undefined || toldIds.has(row.id) ? [] : {...row, old},
 	);
 	const costlier = new Set([...toldIds, ...failures.map(({id}) => id)]);
-	const findings = changes.findings.flatMap(({finding, isNewHarm}) => {
+	const findings = listWorse('finding', before, after).flatMap(({finding, isNewHarm}) => {
 		const isTold = !isOfCheck(finding) && finding.failures.some(id => costlier.has(id));
 		return isNewHarm && !isTold ? finding : [];
 	});

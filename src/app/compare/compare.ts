@@ -5,8 +5,7 @@ import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
 import {type Row} from '../../judge/impact/consequence.types.ts';
 import {CONSEQUENCES} from '../../judge/impact/row.schema.ts';
-import {changesBetween} from '../../judge/scoring/changes/changes.ts';
-import {isMilder} from '../../judge/scoring/changes/of-findings.ts';
+import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
 import {dataLostOf} from '../../judge/impact/loss-text.ts';
 import type {
@@ -20,6 +19,7 @@ import {totalOf} from '../../report/summary/order.ts';
 import {tradeOffOfOffers} from '../../report/summary/trade-off.ts';
 import {transfersOf} from '../../report/summary/transfers.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
+import {listWorse} from './changes.ts';
 
 const COMPARISON_SCHEMA_VERSION = 1;
 
@@ -91,11 +91,8 @@ function latencyFigures(result: Result) {
 	].flatMap(({range, ...words}) => (range ? {...words, ms: range.typicalMs} : []));
 }
 
-/** The findings that only this result has. A risk that the other design accepts still counts as present there. */
 const onlyIn = (result: Result, other: Result): readonly Finding[] =>
-	changesBetween(other, result).findings.flatMap(({finding, was}) =>
-		was?.state !== 'accepted' && isMilder(was, finding) ? finding : [],
-	);
+	listWorse('finding', other, result).flatMap(change => (isOnlyHere(change) ? change.finding : []));
 
 const TRANSFER_NAMES = {
 	migration: 'evacuating a node',
@@ -209,7 +206,7 @@ function hidesCost(row: Row | undefined, other: Row | undefined): boolean {
 
 /** How each failure costs more in this result than in the other, by its id. */
 const costlierIn = (result: Result, other: Result): ReadonlyMap<string, string> =>
-	new Map(changesBetween(other, result).failures.map(({row, how}) => [row.id, how]));
+	new Map(listWorse('failure', other, result).map(({row, how}) => [row.id, how]));
 
 /** Ranks a failure by the second design: violated requirements come first, and then the worst consequences. */
 const rankOfFailure = ({consequence: [, after], violated}: FailureComparison): number =>

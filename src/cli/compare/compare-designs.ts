@@ -1,16 +1,15 @@
 /** What `compare` does: two results, from a simulation, the designs alone or kept runs, and where they differ. */
 import {extname} from 'node:path';
+import {listWorse} from '../../app/compare/changes.ts';
+import {rankDesigns} from '../../app/compare/rank.ts';
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
 import {kindOf, readInput} from '../../core/files/read.ts';
+import {conclusionOf, type RankedPair} from '../../report/comparison/conclusion.ts';
 import type {ReportInput} from '../../report/report.types.ts';
 import {hardwareOf} from '../../report/summary/hardware.ts';
-import {changesBetween} from '../../judge/scoring/changes/changes.ts';
-import {compareResults} from '../../app/compare/compare.ts';
-import {conclusionOf} from '../../report/comparison/conclusion.ts';
 import {comparisonDocument} from '../../report/comparison/document.ts';
-import type {Side} from '../../report/comparison/comparison.types.ts';
 import {comparisonPage} from '../../report/comparison/page.ts';
 import {documentPage} from '../../report/document/html.ts';
 import {documentMarkdown} from '../../report/document/markdown.ts';
@@ -55,23 +54,20 @@ export async function compareDesigns(
 	return interruptible(terminal, async guard => {
 		const one = await runOf(first, flags, {progress, guard});
 		const two = await runOf(second, flags, {progress, guard});
-		await show([one, two], flags, terminal);
-		return changesBetween(one.result, two.result).isLessReady ? EXIT.notReady : EXIT.ready;
+		const ranked = rankDesigns([one, two]);
+		await show(ranked, flags, terminal);
+		const isLessReady = listWorse('verdict', one.result, two.result).length > 0;
+		return isLessReady ? EXIT.notReady : EXIT.ready;
 	});
 }
 
 /** Outputs the comparison. Beside a file, the terminal still gets its own form. */
-async function show(
-	pair: Side<ReportInput>,
-	flags: CompareFlags,
-	terminal: Terminal,
-): Promise<void> {
+async function show(ranked: RankedPair, flags: CompareFlags, terminal: Terminal): Promise<void> {
 	const {output, force, json = false, all = false} = flags;
-	const [one, two] = pair;
-	const comparison = compareResults(one.result, two.result);
+	const [one, two] = ranked.pair;
 	const screen = (colour: boolean): string => {
 		const changes = designChanges(one.designText, two.designText);
-		return documentText(comparisonDocument(comparison, pair, {all, changes}), {
+		return documentText(comparisonDocument(ranked, {all, changes}), {
 			width: terminal.columns,
 			colour,
 		});
@@ -81,12 +77,9 @@ async function show(
 		: (flags.format ?? FORMATS_BY_ENDING[extname(output ?? '').toLowerCase()] ?? 'terminal');
 	const text = await {
 		terminal: () => `${screen(terminal.outColour && output === undefined)}\n`,
-		markdown: () => documentMarkdown(comparisonPage(comparison, pair, all)),
-		html: () => documentPage(comparisonPage(comparison, pair, all)),
-		json() {
-			const {better, headline, reasons} = conclusionOf(comparison, pair);
-			return `${stableJson({...comparison, conclusion: {better, headline, reasons}}, 2)}\n`;
-		},
+		markdown: () => documentMarkdown(comparisonPage(ranked, all)),
+		html: () => documentPage(comparisonPage(ranked, all)),
+		json: () => `${stableJson({...ranked.comparison, conclusion: conclusionOf(ranked)}, 2)}\n`,
 	}[format]();
 	if (output === undefined) {
 		terminal.out(text.replace(/\n$/, ''));

@@ -1,14 +1,14 @@
 /** Handles `--against`: makes a baseline from the same files in another folder, such as a checkout of the target branch. */
 import {join, relative} from 'node:path';
+import {type BaselineOptions, unlessUnavailable} from '../../app/compare/baseline.ts';
 import type {Design} from '../../app/design/design.ts';
-import type {EarlierDesign} from '../../app/prove/baseline-seeds.ts';
+import {designFor} from '../../app/prove/patched-design.ts';
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
 import {realPlace} from '../../core/files/place.ts';
 import {kindOf} from '../../core/files/read.ts';
 import type {ComparedSide} from '../../engines/interface/containers.ts';
 import {composeOf} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
-import type {PipelineOptions} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {readDesign} from '../runs/read-design.ts';
@@ -20,7 +20,7 @@ export type Against = {
 	readonly maxRttMs: number | undefined;
 };
 
-type Change = {
+export type ProvedChange = {
 	readonly design: Design;
 	readonly result: Result;
 	/** What `--scenario` named, and the scenarios that were read from there. */
@@ -45,14 +45,12 @@ export async function requireOtherFolder(folder: string): Promise<void> {
 /** Returns no baseline if the folder has no design that can be proved. The run is then judged by itself. */
 export async function baselineIn(
 	against: Against,
-	change: Change,
-): Promise<
-	Pick<PipelineOptions, 'baseline' | 'removedTests'> & {readonly earlier?: EarlierDesign}
-> {
+	change: ProvedChange,
+): Promise<BaselineOptions | undefined> {
 	const file = await counterpart(against.folder, change.design.file);
 	if (file === null) {
 		change.note(`${change.design.file} is new, so it is judged by itself.`);
-		return {};
+		return undefined;
 	}
 	const design = await unlessRefused(readDesign(file, against.maxRttMs));
 	const copies = await copiesIn(against.folder, change);
@@ -63,14 +61,15 @@ export async function baselineIn(
 		change.note(
 			`The earlier ${change.design.file} cannot be proved, so this one is judged by itself.`,
 		);
-		return {};
+		return undefined;
 	}
+	const patched = await unlessUnavailable(() => designFor(design, change.scenarios));
 	const edited = new Set(pairs.flatMap(({changed, excuses}) => (excuses ? [] : changed.name)));
 	const sameTests = new Set(change.scenarios.flatMap(({name}) => (edited.has(name) ? [] : name)));
 	return {
 		baseline: result,
 		removedTests: removedAmong(copies, against.folder, change),
-		earlier: {design, result, sameTests},
+		earlier: {network: (patched ?? design).network, result, sameTests},
 	};
 }
 
@@ -93,7 +92,7 @@ type Pair = {
 };
 
 /** Reads the scenarios that the same names stand for in the other folder. */
-async function copiesIn(folder: string, {names}: Change): Promise<readonly ReadScenario[]> {
+async function copiesIn(folder: string, {names}: ProvedChange): Promise<readonly ReadScenario[]> {
 	const copies: ReadScenario[] = [];
 	for (const name of names) {
 		const path = await counterpart(folder, name);
@@ -109,7 +108,7 @@ const isSameFile = (folder: string, copy: ReadScenario, changed: ReadScenario): 
 function removedAmong(
 	copies: readonly ReadScenario[],
 	folder: string,
-	{scenarios}: Change,
+	{scenarios}: ProvedChange,
 ): readonly string[] {
 	const added = scenarios.filter(one => !copies.some(copy => isSameFile(folder, copy, one)));
 	const isKept = (copy: ReadScenario): boolean =>
@@ -126,7 +125,7 @@ type Earlier = {
 
 async function pairsOf(
 	{design, folder, copies}: Earlier,
-	change: Change,
+	change: ProvedChange,
 ): Promise<readonly Pair[]> {
 	const pairs: Pair[] = [];
 	for (const changed of change.scenarios) {
@@ -149,7 +148,7 @@ async function runsEarlierService(
 		earlier,
 		design,
 	}: {readonly changed: Scenario; readonly earlier: Scenario; readonly design: Design},
-	change: Change,
+	change: ProvedChange,
 ): Promise<boolean> {
 	const after = composeOf(changed, change.design.network);
 	if (after === undefined || change.result.engine.kind !== 'docker') {
@@ -172,7 +171,7 @@ async function runsEarlierService(
 async function proveEarlier(
 	design: Design,
 	pairs: readonly Pair[],
-	{result, prove, note, design: changed}: Change,
+	{result, prove, note, design: changed}: ProvedChange,
 ): Promise<Result | null> {
 	// In a lab, a scenario's file can start programs that have changed.
 	const startsOwnPrograms =

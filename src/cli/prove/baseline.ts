@@ -1,23 +1,22 @@
 /** Handles `--baseline`: distinguishes a changed design from an update of Ringproof, and prints the differences on standard error. */
 import {createHash} from 'node:crypto';
 import {dirname, join} from 'node:path';
+import {type BaselineOptions, unlessUnavailable} from '../../app/compare/baseline.ts';
+import {designFor} from '../../app/prove/patched-design.ts';
 import {shellLine} from '../../app/shell-line.ts';
 import {type Design, openDesign} from '../../app/design/design.ts';
-import type {EarlierDesign} from '../../app/prove/baseline-seeds.ts';
-import {EXIT, isFailure} from '../../core/errors.ts';
 import {buildDigest} from '../../core/files/own.ts';
 import {readInput} from '../../core/files/read.ts';
+import {pipelineOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
 import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 import {visibleText} from '../../report/markup.ts';
 import {regressionsOf} from '../../report/summary/regressions.ts';
 import {STATUS_WORDS} from '../../report/words.ts';
-import {scenarioOfRun} from '../../judge/scoring/pipeline-worse.ts';
-import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import {oneOrMany} from '../../core/text.ts';
 import type {ReadScenario} from '../runs/read-scenario.ts';
 import type {Terminal} from '../text/terminal.ts';
+import type {ProvedChange} from './against.ts';
 
 export type Baseline = {readonly file: string; readonly result: Result};
 
@@ -33,65 +32,44 @@ export function inputsOf(
 	return {build: buildDigest(), design, scenarios: Object.fromEntries(digests)};
 }
 
-/**
- * Judges the baseline's design with this build and this run's scenarios. Returns `undefined` if the baseline was judged so
- * already, and `null` if its design is unavailable.
- */
-export async function rejudge(
-	baseline: Baseline | undefined,
-	{design, result}: Proved,
-	prove: (design: Design) => Promise<Result>,
-): Promise<Result | null | undefined> {
-	if (baseline === undefined || isComparable(baseline.result, result)) {
-		return undefined;
-	}
-	const isSame = baseline.result.design.sha256 === result.design.sha256;
-	const maxRttMs = rttGateMs(baseline.result);
-	if (isSame && maxRttMs === rttGateMs(design.network)) {
-		return result;
-	}
-	return unlessUnavailable(async () => {
-		const earlier = await designOf(baseline, {design, result});
-		return earlier && prove(earlier);
-	});
-}
-
-type Proved = {readonly design: Design; readonly result: Result};
-
-async function designOf(baseline: Baseline, {design, result}: Proved): Promise<Design | null> {
-	const isSame = baseline.result.design.sha256 === result.design.sha256;
-	const text = isSame ? design.text : await designTextOf(baseline);
-	const earlier = text === null ? null : openDesign(text, design.file);
-	return earlier && {...earlier, network: withRttGate(earlier.network, rttGateMs(baseline.result))};
-}
-
-/** Returns `null` if the file is missing, or today's scenarios do not fit the earlier design. */
-export async function unlessUnavailable<Value>(work: () => Promise<Value>): Promise<Value | null> {
-	try {
-		return await work();
-	} catch (error) {
-		if (isFailure(error, EXIT.invalidInput, EXIT.usage)) {
-			return null;
+/** Finds the baseline's design, and judges it with this build and this run's scenarios unless it was judged so already. */
+export async function openBaseline(
+	saved: Baseline,
+	change: ProvedChange,
+): Promise<BaselineOptions> {
+	const {result: baseline} = saved;
+	const {design, result, scenarios} = change;
+	const isSame = baseline.design.sha256 === result.design.sha256;
+	const serviceTests = scenarios.flatMap(({name, compose}) => (compose === undefined ? [] : name));
+	const rejudge = async (earlier: Design): Promise<Result> => {
+		if (isSame && rttGateMs(baseline) === rttGateMs(design.network)) {
+			return result;
 		}
-		throw error;
-	}
+		change.note('The baseline is from another build or other scenarios: proving its design again.');
+		return change.prove(earlier, scenarios);
+	};
+	const isCurrent = isComparable(baseline, result);
+	const earlier = await unlessUnavailable(async () => {
+		const text = isSame ? design.text : await designTextOf(saved);
+		if (text === null) {
+			return undefined;
+		}
+		const opened = openDesign(text, design.file);
+		const gated = {...opened, network: withRttGate(opened.network, rttGateMs(baseline))};
+		return {
+			network: designFor(gated, scenarios).network,
+			result: isCurrent ? baseline : await rejudge(gated),
+			sameTests: findSameTests(baseline, result),
+		};
+	});
+	return {baseline, isOutdated: !isCurrent, serviceTests, earlier};
 }
 
-/** The baseline's design with its result by today's rules, or `undefined` if it is unavailable. */
-export async function earlierOf(
-	baseline: Baseline,
-	proved: Proved,
-	rejudged: Result | undefined,
-): Promise<EarlierDesign | undefined> {
-	const design = await unlessUnavailable(() => designOf(baseline, proved));
-	const [old, now] = [baseline.result.inputs?.scenarios, proved.result.inputs?.scenarios];
-	const names = testsOf(proved.result).map(({name}) => name);
-	// A test that the baseline never ran is new, whatever the earlier design would do in it.
-	const ranBefore = new Set(baseline.result.scenarios.map(({id}) => scenarioOfRun(id)));
-	const sameTests = new Set(
-		names.filter(name => ranBefore.has(name) && old?.[name] === now?.[name]),
-	);
-	return design === null ? undefined : {design, result: rejudged ?? baseline.result, sameTests};
+/** A test that the baseline never ran is new, whatever the earlier design would do in it. */
+function findSameTests(baseline: Result, result: Result): ReadonlySet<string> {
+	const [old, now] = [baseline.inputs?.scenarios, result.inputs?.scenarios];
+	const ranBefore = baseline.scenarios.map(({id}) => scenarioOfRun(id));
+	return new Set(ranBefore.filter(name => old?.[name] === now?.[name]));
 }
 
 /** What a lab finds beyond a simulated baseline counts as worse, so other scenarios matter only on the same engine. */

@@ -1,6 +1,6 @@
 /** Proves one design on the requested engines, and saves each proof in its own folder. */
 import {join} from 'node:path';
-import {compareBySeeds, type EarlierDesign} from '../../app/prove/baseline-seeds.ts';
+import {type BaselineOptions, compareWithBaseline} from '../../app/compare/baseline.ts';
 import {
 	hasTests,
 	type ProveOptions,
@@ -15,12 +15,10 @@ import type {CableId} from '../../core/ids.ts';
 import type {EngineKind} from '../../engines/interface/engine.types.ts';
 import {canLink} from '../../core/files/link.ts';
 import {requireWritable} from '../../core/files/write.ts';
-import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
-import {unpairedNotes} from '../../judge/scoring/changes/same-guests.ts';
-import {type PipelineOptions, withPipeline} from '../../judge/scoring/pipeline.ts';
+import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {type Against, baselineIn, onSide} from './against.ts';
-import {type Baseline, earlierOf, inputsOf, rejudge, unlessUnavailable} from './baseline.ts';
+import {type Baseline, inputsOf, openBaseline} from './baseline.ts';
 import {brokenJudge} from './broken-run.ts';
 import {estimateText, forecastText, simulateFirst} from './first-answer.ts';
 import {
@@ -254,30 +252,18 @@ async function proveAndKeep(
 		progress.note(`The capture of ${cable} was full: ${missedFrames} frames more.`);
 	}
 	const found = {...run.result, inputs: inputsOf(design, options.scenarios)};
-	const {earlier, ...comparison} = await comparisonFor({design, result: found}, options, wanted);
-	const sampled =
-		earlier &&
-		(await unlessUnavailable(() => compareBySeeds({...run, result: found}, earlier, options)));
-	const notes = [
-		...(sampled?.notes ?? []),
-		...(earlier ? unpairedNotes(earlier.result, found) : []),
-	];
+	const comparison = await comparisonFor({design, result: found}, options, wanted);
+	const {result, notes} = comparison
+		? await compareWithBaseline({...run, result: found}, comparison, options)
+		: {result: withPipeline(found, {strict}), notes: []};
 	notes.forEach(note => progress.note(note));
-	const engine = {...found.engine, notes: [...found.engine.notes, ...notes]};
-	const lost = earlier
-		? lostProtections({...earlier, ...earlier.design}, {...design, result: found})
-		: [];
-	const result = withPipeline(
-		{...found, engine},
-		{strict, ...comparison, bySeeds: sampled ?? undefined, lostProtections: lost},
-	);
 	progress.begin('writing the reports');
 	const folder = await keepRun({...run, result}, out, {
 		captures,
 		labFiles: [...labFiles, ...inputs],
 		isLatest,
 	});
-	return {result, folder, comparedWith: comparison.baseline};
+	return {result, folder, comparedWith: comparison?.baseline};
 }
 
 /** Finds what a result is compared with, and proves the earlier design if that is needed. */
@@ -285,21 +271,11 @@ async function comparisonFor(
 	proved: {readonly design: Design; readonly result: Result},
 	{scenarios = [], ...options}: ProveOptions,
 	{baseline, against, scenarios: names, progress: {note}}: DesignProof,
-): Promise<PipelineOptions & {readonly earlier?: EarlierDesign | undefined}> {
+): Promise<BaselineOptions | undefined> {
 	const proveAlike = async (earlier: Design, chosen = scenarios): Promise<Result> => {
 		const named = chosen.length === 0 ? {} : {scenarios: chosen};
 		return (await proveForVerdict(earlier, {...options, ...named, captures: []})).result;
 	};
-	if (against !== undefined) {
-		const change = {...proved, names, scenarios, prove: proveAlike, note};
-		return baselineIn(against, change);
-	}
-	const rejudged = await rejudge(baseline, proved, earlier => {
-		note('The baseline is from another build or other scenarios: proving its design again.');
-		return proveAlike(earlier);
-	});
-	const serviceTests = scenarios.flatMap(({name, compose}) => (compose === undefined ? [] : name));
-	const earlier =
-		baseline && rejudged !== null ? await earlierOf(baseline, proved, rejudged) : undefined;
-	return {baseline: baseline?.result, rejudged, serviceTests, earlier};
+	const change = {...proved, names, scenarios, prove: proveAlike, note};
+	return against ? baselineIn(against, change) : baseline && openBaseline(baseline, change);
 }

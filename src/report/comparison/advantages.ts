@@ -7,7 +7,7 @@ import type {ReportInput} from '../report.types.ts';
 import {entriesOf, findingText} from '../sheet/decisions.ts';
 import {plainPartText} from '../sheet/part-names.ts';
 import {comparedDowntime} from '../summary/downtime.ts';
-import type {Comparison, FigureComparison, Side} from './comparison.types.ts';
+import type {ComparedPair, Comparison, FigureComparison, Side} from './comparison.types.ts';
 import {avoidedFindings, otherSide} from './differing-findings.ts';
 import {failureKindsOf} from './failure-kinds.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
@@ -32,15 +32,12 @@ const RATIO_MIN = 1.2;
 const GRAVE_MINUTES = 30;
 
 /** Lists a design's advantages by importance: flaws, data, risks, downtime, then speed. */
-export function advantagesOf(
-	comparison: Comparison,
-	pair: Side<ReportInput>,
-	side: 0 | 1,
-): readonly Advantage[] {
+export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Advantage[] {
+	const {comparison, pair} = compared;
 	const {figures, guests, knowsUsers} = comparison;
 	const other = otherSide(side);
 	const [own, others] = [guests[side] ?? 0, guests[other] ?? Infinity];
-	const avoided = avoidedFindings(comparison, [pair[0].result, pair[1].result], side);
+	const avoided = avoidedFindings(compared, side);
 	const ofFindings = (state: Finding['state']) =>
 		findingAdvantage(
 			avoided.filter(one => one.state === state),

@@ -2,8 +2,10 @@
 import type {Status} from '../../judge/checks/check.types.ts';
 import type {Consequence} from '../../judge/impact/consequence.types.ts';
 import type {LatencyAnswer} from '../../judge/scoring/answers/schema.ts';
+import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import type {ReportInput} from '../report.types.ts';
 import type {Total} from '../summary/order.ts';
 import type {TradeOff} from '../summary/trade-off.ts';
 
@@ -93,4 +95,11 @@ export type FailureComparison = {
 	readonly worse: Side<string | null>;
 	/** Whether a side cannot determine a cost that the other side shows, so that its smaller cost is no gain. */
 	readonly unknown: Side<boolean>;
+};
+
+/** Two designs with all that differs from the first to the second. */
+export type ComparedPair = {
+	readonly pair: Side<ReportInput>;
+	readonly comparison: Comparison;
+	readonly changes: readonly DesignChange[];
 };

@@ -1,32 +1,25 @@
-/** What a comparison opens with: which design is the better one, and why. Safety decides first, then 2 ms, then the price, then speed. */
-import {isFatal} from '../../judge/scoring/findings/draft.ts';
-import {missesTwoMs, toActOn} from '../../judge/scoring/findings/read.ts';
+/** What a comparison opens with: which design is the better one, and why. */
+import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {scoreGain} from '../../judge/scoring/score.ts';
 import type {ReportInput} from '../report.types.ts';
 import {standingOf} from '../summary/findings.ts';
 import {standingWords} from '../words.ts';
-import {type Advantage, advantagesOf} from './advantages.ts';
-import type {Comparison, Conclusion, Side} from './comparison.types.ts';
-import {otherSide, unsharedFindings} from './differing-findings.ts';
-import {cheaperSide, costText, isSurelyCheaper} from './price.ts';
+import type {Advantage} from './advantages.ts';
+import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.types.ts';
+import {otherSide} from './differing-findings.ts';
+import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
-export type Outcome = Conclusion & {readonly advantages: Side<readonly Advantage[]>};
+export type RankedPair = ComparedPair &
+	Pick<Conclusion, 'better'> & {readonly advantages: Side<readonly Advantage[]>};
 
 export const NOT_COMPARED = 'Computing power and the speed of disks are not compared.';
-
-const SIDES = [0, 1] as const;
 
 /** How many advantages of each design are named. The rest of the comparison has the others. */
 const NAMED_MAX = 2;
 
-export function conclusionOf(comparison: Comparison, pair: Side<ReportInput>): Outcome {
-	const advantages = [
-		advantagesOf(comparison, pair, 0),
-		advantagesOf(comparison, pair, 1),
-	] as const;
-	const better = betterSide(comparison, pair, advantages);
+export function conclusionOf(ranked: RankedPair): Conclusion {
+	const {comparison, pair, advantages, better} = ranked;
 	const names = quotedNames(comparison);
 	const [first, second] = [namedOf(advantages[0]), namedOf(advantages[1])];
 	if (better === null) {
@@ -38,7 +31,7 @@ export function conclusionOf(comparison: Comparison, pair: Side<ReportInput>): O
 			readinessText(pair, names, 0),
 			goalsText(pair),
 		];
-		return {better, headline: tieText(comparison, advantages), reasons: prose(reasons), advantages};
+		return {better, headline: tieText(comparison, advantages), reasons: prose(reasons)};
 	}
 	const [own, others] = better === 0 ? [first, second] : [second, first];
 	const {clause, note} = costText(comparison, better);
@@ -55,7 +48,7 @@ export function conclusionOf(comparison: Comparison, pair: Side<ReportInput>): O
 	];
 	const price = cheaperSide(comparison) === otherSide(better) ? ', at a higher price' : '';
 	const headline = `${names[better]} is the better one${price}`;
-	return {better, headline, reasons: prose(reasons), advantages};
+	return {better, headline, reasons: prose(reasons)};
 }
 
 /** No design is preferred in silence if it misses 2 ms within its owner's limit, or may miss it where the other does not. */
@@ -82,63 +75,6 @@ function claimText(name: string, offers: readonly string[], cost: string | null)
 function namedOf(advantages: readonly Advantage[]): readonly string[] {
 	const weighty = advantages.filter(({weight}) => weight !== 'minor');
 	return (weighty.length > 0 ? weighty : advantages).slice(0, NAMED_MAX).map(({text}) => text);
-}
-
-function betterSide(
-	comparison: Comparison,
-	pair: Side<ReportInput>,
-	advantages: Side<readonly Advantage[]>,
-): Outcome['better'] {
-	const has = (weight: Advantage['weight']) => (side: 0 | 1) =>
-		advantages[side].some(one => one.weight === weight);
-	const {verdict, knowsUsers} = comparison;
-	const results = [pair[0].result, pair[1].result] as const;
-	// The score also counts the harm that a design makes milder without removing it.
-	const carriesMoreRisk = (side: 0 | 1): boolean =>
-		!SIDES.some(has('scope')) && scoreGain(results[side], results[otherSide(side)]) > 0;
-	const failing = SIDES.filter(side => verdict[side] === 'not-ready');
-	if (failing.length > 0) {
-		// A verdict that only accepts the same flaw, or applies a looser limit, is no reason.
-		return only(
-			side =>
-				!failing.includes(side) &&
-				unsharedFindings(comparison, results, otherSide(side)).some(isFatal),
-		);
-	}
-	if (SIDES.every(has('grave'))) {
-		return only(
-			side =>
-				isSurelyCheaper(comparison, side) &&
-				!has('scope')(otherSide(side)) &&
-				toActOn(results[side]).length === 0 &&
-				toActOn(results[otherSide(side)]).length > 0,
-		);
-	}
-	if (SIDES.some(has('grave'))) {
-		// A design without a guest network may only seem safer.
-		return only(
-			side =>
-				has('grave')(side) &&
-				(knowsUsers[side] || !knowsUsers[otherSide(side)]) &&
-				!carriesMoreRisk(side),
-		);
-	}
-	if (SIDES.some(has('scope'))) {
-		return null;
-	}
-	if (SIDES.some(has('target'))) {
-		return only(has('target'));
-	}
-	const cheaper = cheaperSide(comparison);
-	return cheaper === null
-		? only(side => has('minor')(side) && !carriesMoreRisk(side))
-		: only(side => isSurelyCheaper(comparison, side));
-}
-
-/** Returns the side of which something is true, or `null` if it is true of both or of neither. */
-function only(isTrue: (side: 0 | 1) => boolean): Outcome['better'] {
-	const [side = null, second] = SIDES.filter(isTrue);
-	return second === undefined ? side : null;
 }
 
 function tieText({verdict}: Comparison, advantages: Side<readonly Advantage[]>): string {

@@ -10,7 +10,6 @@ import {aside, facts, list, section, table} from '../document/blocks.ts';
 import type {Blocks, Document, Item} from '../document/document.types.ts';
 import {findingItem} from '../sections/findings.ts';
 import {CONSEQUENCE_WORDS} from '../summary/failure-table.ts';
-import type {ReportInput} from '../report.types.ts';
 import {standingOf} from '../summary/findings.ts';
 import {answersOf} from '../summary/answers.ts';
 import {comparedDowntime, downtimeNotes, downtimeText} from '../summary/downtime.ts';
@@ -22,9 +21,15 @@ import type {
 	FigureComparison,
 	Side,
 } from './comparison.types.ts';
+import {
+	conclusionOf,
+	haveOtherGoals,
+	namesOf,
+	NOT_COMPARED,
+	type RankedPair,
+} from './conclusion.ts';
 import {hardwareTexts} from './hardware.ts';
 import {hasPrices, totalCell} from './price.ts';
-import {conclusionOf, haveOtherGoals, namesOf, NOT_COMPARED} from './conclusion.ts';
 import {haveOneLimit, ownFindings} from './differing-findings.ts';
 
 type Options = {
@@ -40,14 +45,14 @@ type Options = {
 const ITEMS_MAX = 6;
 
 export function comparisonDocument(
-	comparison: Comparison,
-	pair: Side<ReportInput>,
+	ranked: RankedPair,
 	{all, changes, isPage = false}: Options,
 ): Document {
+	const {comparison, pair} = ranked;
 	const {tradeOff, checks, evidence} = comparison;
 	const results = [pair[0].result, pair[1].result] as const;
-	const {headline, reasons} = conclusionOf(comparison, pair);
-	const findings = ownFindings(comparison, results);
+	const {headline, reasons} = conclusionOf(ranked);
+	const findings = [ownFindings(ranked, 0), ownFindings(ranked, 1)];
 	const names = namesOf(comparison);
 	const isWhole = all || isPage;
 	const max = isWhole ? Infinity : ITEMS_MAX;

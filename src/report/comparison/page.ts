@@ -16,7 +16,7 @@ import {orderOf, pieceCount} from '../summary/order.ts';
 import {goalText} from '../summary/standing.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
 import type {Comparison, Side} from './comparison.types.ts';
-import {conclusionOf, namesOf, NOT_COMPARED, type Outcome} from './conclusion.ts';
+import {conclusionOf, namesOf, NOT_COMPARED, type RankedPair} from './conclusion.ts';
 import {haveOneLimit} from './differing-findings.ts';
 import {type FailureKind, failureKindsOf} from './failure-kinds.ts';
 import {totalCell} from './price.ts';
@@ -33,9 +33,10 @@ const ADVANTAGES_MAX = 4;
 const NOTHING: Cell = {text: '–'};
 
 /** With `all`, the lists are complete, and the table has the failures that both designs survive alike. */
-export function comparisonPage(comparison: Comparison, pair: Pair, all = false): Document {
+export function comparisonPage(ranked: RankedPair, all = false): Document {
+	const {comparison, pair} = ranked;
 	const kinds = failureKindsOf(pair);
-	const outcome = conclusionOf(comparison, pair);
+	const outcome = conclusionOf(ranked);
 	const tone = outcome.better === null ? 'note' : briefOf(pair[outcome.better]).tone;
 	const [, newest = ''] = pair.map(({result}) => result.startedAt).toSorted();
 	return {
@@ -46,7 +47,7 @@ export function comparisonPage(comparison: Comparison, pair: Pair, all = false):
 			{kind: 'answer', tone, word: outcome.headline, text: outcome.reasons},
 			table(['Design', ...headingsOf(comparison)], overviewRows(comparison, pair)),
 			aside(standardText(comparison, pair)),
-			...advantageSections(outcome, all),
+			...advantageSections(ranked, all),
 			failureTable(all ? kinds : kinds.filter(isTelling)),
 			aside(gapsText(pair)),
 			partsTable(pair),
@@ -55,7 +56,7 @@ export function comparisonPage(comparison: Comparison, pair: Pair, all = false):
 }
 
 /** Only what concerns outages or lost data gets a tick. */
-function advantageSections({better, advantages}: Outcome, all: boolean): Blocks {
+function advantageSections({better, advantages}: RankedPair, all: boolean): Blocks {
 	const sections = advantages.map((own, side) =>
 		section(
 			`In favour of the ${side === 0 ? 'first' : 'second'}`,

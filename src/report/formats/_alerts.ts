@@ -7,8 +7,13 @@ import {
 	UNTESTED,
 	wholeRemedy,
 } from '../../judge/scoring/findings/read.ts';
-import {expectationsOf, isBlocking, pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {blockerIdOf, isOfJudgement} from '../../judge/scoring/pipeline-worse.ts';
+import {
+	blockerIdOf,
+	expectationsOf,
+	isBlocking,
+	isOfJudgement,
+	pipelineOf,
+} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';

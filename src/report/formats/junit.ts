@@ -4,8 +4,12 @@
  * command stand as properties, so that a red build can be repeated from its report alone.
  */
 import type {Category} from '../../judge/checks/check.types.ts';
-import {type Blocker, type Pipeline, pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {isOfJudgement} from '../../judge/scoring/pipeline-worse.ts';
+import {
+	type Blocker,
+	isOfJudgement,
+	type Pipeline,
+	pipelineOf,
+} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult, Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {type Finding, UNTESTED, wholeRemedy} from '../../judge/scoring/findings/read.ts';
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';

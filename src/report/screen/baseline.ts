@@ -2,8 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
 import {type Finding, toActOn, wholeRemedy} from '../../judge/scoring/findings/read.ts';
-import {pipelineOf} from '../../judge/scoring/pipeline.ts';
-import {blockerIdOf, isOfJudgement} from '../../judge/scoring/pipeline-worse.ts';
+import {blockerIdOf, isOfJudgement, pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, commands, list, section, text} from '../document/blocks.ts';
 import type {Blocks, Item, Section} from '../document/document.types.ts';

@@ -6,11 +6,11 @@ import test from 'ava';
 import {check} from '../../../src/app/check/check.ts';
 import type {CheckId} from '../../../src/model/network/check-ids.ts';
 import {CHECKS} from '../../../src/judge/checks/index.ts';
-import {checkBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
 import {toActOn, UNTESTED} from '../../../src/judge/scoring/findings/read.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/schema.ts';
 import {judge} from '../../../src/judge/scoring/judge.ts';
 import {networkOf} from '../../_support/networks.ts';
+import {blockingChecks} from '../../_support/worse-checks.ts';
 
 const BY_THE_BOOK = `
 schemaVersion: 1
@@ -284,11 +284,11 @@ test('a note says what to do and costs no points, but a new one stops a pipeline
 	t.truthy(noted.findings.find(({id}) => id === 'ceph-osds-even')?.remedy);
 	t.is(noted.score, sound.score);
 	t.deepEqual(
-		checkBlockers(sound, noted).map(({id, status}) => [id, status]),
+		blockingChecks(sound, noted).map(({id, status}) => [id, status]),
 		[['ceph-osds-even', 'fail']],
 	);
-	t.deepEqual(checkBlockers(noted, noted), []);
-	t.true(checkBlockers(noted, judged(book(UNEVEN))).some(worse => worse.id === 'ceph-osds-even'));
+	t.deepEqual(blockingChecks(noted, noted), []);
+	t.true(blockingChecks(noted, judged(book(UNEVEN))).some(worse => worse.id === 'ceph-osds-even'));
 });
 
 test('Proxmox VE’s rules are not held against another platform', t => {

@@ -4,11 +4,11 @@ import {explore} from '../../../src/app/index.ts';
 import {explorationExit} from '../../../src/cli/explore/exploration-exit.ts';
 import {consequencesOf} from '../../../src/judge/impact/table.ts';
 import {findScenario} from '../../../src/engines/scenario/suite.ts';
-import {checkBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {companyDesign} from '../../_support/company-design.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
+import {blockingChecks} from '../../_support/worse-checks.ts';
 
 const fixture = (name: string): string => readFileSync(`test/fixtures/impact/${name}.yaml`, 'utf8');
 const statusOf = ({checks}: Result, id: string) => checks.find(one => one.id === id)?.status;
@@ -105,17 +105,17 @@ test('the wait after a repair covers LACP and tunnels', async t => {
 
 test('a baseline sees new fatal failures under a check that failed before', t => {
 	const [before, after] = [withoutAdvice(fixture('before')), withoutAdvice(fixture('after'))];
-	const reasons = checkBlockers(before, after).map(({reason}) => reason);
+	const reasons = blockingChecks(before, after).map(({reason}) => reason);
 	t.regex(reasons.join(), /switch3 \(new.*cable “trunk” \(new/);
-	t.deepEqual(checkBlockers(after, after), []);
-	t.deepEqual(checkBlockers(after, before), []);
+	t.deepEqual(blockingChecks(after, after), []);
+	t.deepEqual(blockingChecks(after, before), []);
 });
 
 test('a baseline sees more data lost in a failure that is survived', t => {
 	const text = realisticDesign(1, {...PLAIN, storage: 'replicated'});
 	const slower = text.replace('replication:\n', 'replication:\n      every: 2h\n');
 	t.regex(
-		checkBlockers(withoutAdvice(text), withoutAdvice(slower))[0]?.reason ?? '',
+		blockingChecks(withoutAdvice(text), withoutAdvice(slower))[0]?.reason ?? '',
 		/2 h of data lost/,
 	);
 });
@@ -176,7 +176,7 @@ requirements: {purpose: home}
 	const copied = ', replication: {to: [pve2], every: 15min}';
 	const [both, one, none] = [pair(copied, copied), pair(copied, ''), pair('', '')];
 	const reasons = (before: typeof both, after: typeof both) =>
-		checkBlockers(before, after)
+		blockingChecks(before, after)
 			.map(({reason}) => reason)
 			.join();
 	t.regex(reasons(both, none), /\(files and mail: no copy on another node any more/);
@@ -189,7 +189,7 @@ test('a baseline sees a figure grow under a check that failed before', t => {
 	const delayed = (ms: number) =>
 		withoutAdvice(text.replaceAll(/(oneWayDelay: )[\d.]+ms/g, `$1${ms}ms`));
 	const grown = (before: number, after: number) =>
-		checkBlockers(delayed(before), delayed(after)).map(({id}) => id);
+		blockingChecks(delayed(before), delayed(after)).map(({id}) => id);
 	t.true(grown(10, 50).includes('ring-latency'));
 	t.deepEqual(grown(50, 10), []);
 });

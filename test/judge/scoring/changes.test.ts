@@ -1,17 +1,17 @@
 /** A baseline, advice and `compare` read one list of changes, and so agree on what is worse. */
 import test from 'ava';
 import {newlyFatal, worsenedAnswers} from '../../../src/app/advise/answer-changes.ts';
-import {compareResults} from '../../../src/app/compare/compare.ts';
+import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
+import {listWorse} from '../../../src/app/compare/changes.ts';
 import {check} from '../../../src/app/check/check.ts';
+import {rankDesigns} from '../../../src/app/compare/rank.ts';
 import {toActOn} from '../../../src/judge/scoring/findings/read.ts';
-import {pipelineOf, withPipeline} from '../../../src/judge/scoring/pipeline.ts';
 import {specOf} from '../../../src/model/design/load-design.ts';
 import {conclusionOf} from '../../../src/report/comparison/conclusion.ts';
 import {alertsOf} from '../../../src/report/formats/_alerts.ts';
 import {junit} from '../../../src/report/formats/junit.ts';
 import {realisticDesign} from '../../_support/realistic/design.ts';
 import {judgedWithout, removalsOf} from './_support/one-part-less.ts';
-import {changesBetween} from '../../../src/judge/scoring/changes/changes.ts';
 
 const NEAR = `schemaVersion: 1
 name: three
@@ -36,7 +36,10 @@ const pinged = (more: string) =>
 
 function against(before: string, after: string) {
 	const run = check(after);
-	return {...run, result: withPipeline(run.result, {baseline: check(before).result})};
+	return {
+		...run,
+		result: {...run.result, pipeline: decideByBaseline(run, {baseline: check(before).result})},
+	};
 }
 
 test('an answer that becomes no fails a comparison, in every format', async t => {
@@ -45,17 +48,17 @@ test('an answer that becomes no fails a comparison, in every format', async t =>
 	t.regex(await junit.render(run), /name="answer:latency"[^>]*>\s*<failure/);
 	t.is(alertsOf(run).filter(({level}) => level === 'error').length, 1);
 	t.deepEqual(worsenedAnswers(check(NEAR).result, run.result), ['latency']);
-	t.is(against(SLOW, NEAR).result.pipeline?.exitCode, 0);
-	t.is(against(SLOW, SLOW).result.pipeline?.exitCode, 0);
+	t.is(against(SLOW, NEAR).result.pipeline.exitCode, 0);
+	t.is(against(SLOW, SLOW).result.pipeline.exitCode, 0);
 });
 
 test('an answer that becomes unknown stops a comparison too', t => {
 	const overUsb = NEAR.replace('sw1], price', 'sw1], medium: usb, price');
 	t.like(check(overUsb).result.answers.latency, {state: 'unknown'});
-	t.like(changesBetween(check(NEAR).result, check(overUsb).result).answers[0], {
-		becomes: 'unknown',
+	t.like(listWorse('answer', check(NEAR).result, check(overUsb).result)[0], {
+		status: 'unknown',
 	});
-	t.is(against(NEAR, overUsb).result.pipeline?.exitCode, 2);
+	t.is(against(NEAR, overUsb).result.pipeline.exitCode, 2);
 });
 
 test('a new finding that belongs to no check fails a comparison, once', t => {
@@ -83,7 +86,7 @@ test('with a part less, a baseline passes only if verdict, findings and answers 
 				(['latency', 'quorum', 'guests'] as const).some(
 					one => less.answers[one]?.state === 'no' && baseline.answers[one]?.state !== 'no',
 				);
-			const {exitCode} = pipelineOf(withPipeline({...baseline, ...less}, {baseline}));
+			const {exitCode} = decideByBaseline({result: {...baseline, ...less}}, {baseline});
 			t.true(!isWorse || exitCode !== 0, `design ${seed} without ${removal.name}`);
 			t.true(newlyFatal(baseline, less).length === 0 || exitCode !== 0);
 			return isWorse;
@@ -94,7 +97,7 @@ test('with a part less, a baseline passes only if verdict, findings and answers 
 
 const conclusion = (one: string, two: string) => {
 	const pair = [check(one, {file: 'one.yaml'}), check(two, {file: 'two.yaml'})] as const;
-	return conclusionOf(compareResults(pair[0].result, pair[1].result), pair);
+	return conclusionOf(rankDesigns(pair));
 };
 
 test('of two equally safe designs, the one below 2 ms wins, and a winner that misses it says so', t => {

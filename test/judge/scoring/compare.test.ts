@@ -2,11 +2,11 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {RESULT_SCHEMA_VERSION} from '../../../src/judge/scoring/result.schema.ts';
 import type {CheckResult} from '../../../src/judge/scoring/result.types.ts';
-import {checkBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
 import {isNewerResult, migrateResult} from '../../../src/judge/scoring/migrate-result.ts';
 import {resultSchema} from '../../../src/judge/scoring/result.schema.ts';
 import {sampleResult} from '../../_support/sample-result.ts';
 import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
+import {blockingChecks} from '../../_support/worse-checks.ts';
 
 /** The sample with these statuses by check id; `null` takes the check away. */
 function withStatuses(
@@ -26,7 +26,7 @@ const found = (
 	before: Parameters<typeof withStatuses>[0],
 	after: Parameters<typeof withStatuses>[0],
 ): readonly string[] =>
-	checkBlockers(withStatuses(before), withStatuses(after)).map(({id, status}) => {
+	blockingChecks(withStatuses(before), withStatuses(after)).map(({id, status}) => {
 		const was = withStatuses(before).checks.find(check => check.id === id)?.status;
 		return `${id}: ${was ?? 'new'} → ${status}`;
 	});

@@ -1,8 +1,8 @@
 /** A comparison asks what each failure costs each guest, so no guest hides another. */
 import test from 'ava';
+import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
 import {lostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
-import {pipelineOf, withPipeline} from '../../../src/judge/scoring/pipeline.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {cellText, failureTable} from '../../../src/report/summary/failure-table.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
@@ -52,7 +52,7 @@ const KINDS = {
 	pinned: HA,
 };
 
-const against = (baseline: Result, result: Result) => pipelineOf(withPipeline(result, {baseline}));
+const against = (baseline: Result, result: Result) => decideByBaseline({result}, {baseline});
 
 const known = new Map<string, Result>();
 

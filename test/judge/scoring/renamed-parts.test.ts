@@ -1,5 +1,5 @@
 import test from 'ava';
-import {checkBlockers, judgementBlockers} from '../../../src/judge/scoring/pipeline-worse.ts';
+import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';
 
 const KNOWN_FLAW = `schemaVersion: 1
@@ -44,8 +44,7 @@ requirements:
 
 function blockersOf(before: string, after: string): readonly string[] {
 	const [baseline, result] = [withoutAdvice(before), withoutAdvice(after)];
-	const found = checkBlockers(baseline, result);
-	return [...found, ...judgementBlockers(baseline, result, found)].map(({id}) => id);
+	return decideByBaseline({result}, {baseline}).blockers.map(({id}) => id);
 }
 
 const RENAMED = KNOWN_FLAW.replaceAll('switch3', 'coro');

@@ -1,7 +1,7 @@
 /** A design that got clearly slower is worse than its baseline, even where every check keeps its answer. */
 import test from 'ava';
+import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {check} from '../../../src/app/index.ts';
-import {pipelineOf, withPipeline} from '../../../src/judge/scoring/pipeline.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 
 /** Each figure is the round trip of a corosync link. */
@@ -19,7 +19,7 @@ requirements: {purpose: home}`).result;
 }
 
 const worse = (baseline: Result, result: Result) =>
-	pipelineOf(withPipeline(result, {baseline}))
+	decideByBaseline({result}, {baseline})
 		.blockers.filter(({status}) => status === 'fail')
 		.map(({id}) => id);
 

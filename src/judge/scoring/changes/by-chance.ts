@@ -1,7 +1,5 @@
 /** Tells a failure that an edit has brought from one that both designs have with some seeds. */
 import {sum} from '../../../core/lists.ts';
-import type {Blocker} from '../pipeline.schema.ts';
-import type {Result} from '../result.types.ts';
 
 /** How often one failure occurred in each design, with the same seeds. */
 export type Tally = {readonly seeds: number; readonly before: number; readonly after: number};
@@ -80,13 +78,3 @@ function chanceOf({seeds, before, after}: Tally): number {
 
 const choose = (all: number, some: number): number =>
 	Array.from({length: some}, (_, index) => (all - index) / (index + 1)).reduce((a, b) => a * b, 1);
-
-/** What further seeds have shown of a result's failures. */
-export type BySeeds = {
-	/** Whether an expectation that was not met is worse than in the baseline, by its id as a blocker. */
-	readonly isWorse: ReadonlyMap<string, boolean>;
-	/** The result with a passing run in place of each that failed by chance. Its checks and findings are compared. */
-	readonly steady: Result;
-	/** What is worse with other seeds than the result's, or in scenarios that the table has no row for. */
-	readonly blockers: readonly Blocker[];
-};

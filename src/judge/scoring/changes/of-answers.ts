@@ -4,6 +4,7 @@ import {splitCheckOf} from '../answers/quorum.ts';
 import type {Answer, Answers} from '../answers/schema.ts';
 import {isWithoutHa, stopCell} from '../answers/stopped-guests.ts';
 import type {Result} from '../result.types.ts';
+import type {Identified} from './compared.types.ts';
 
 export type Question = keyof Answers;
 
@@ -14,8 +15,6 @@ export type AnswerChange = {
 	readonly question: Question;
 	readonly before: Answer;
 	readonly after: Answer;
-	/** The state that the answer falls to, if that is one of these. */
-	readonly becomes: 'no' | 'unknown' | null;
 	readonly markTrend: number;
 	/** The trend of what stands behind the mark: the round trip, the safety of data, and the failures that the answer excepts. */
 	readonly harmTrend: number;
@@ -42,7 +41,6 @@ export function answerChanges(earlier: Answered, later: Answered): readonly Answ
 			question,
 			before,
 			after,
-			becomes: fallOf(before, after),
 			markTrend: MARK_RANKS[before.mark] - MARK_RANKS[after.mark],
 			harmTrend:
 				question === 'latency'
@@ -53,9 +51,15 @@ export function answerChanges(earlier: Answered, later: Answered): readonly Answ
 	});
 }
 
-function fallOf({state: old}: Answer, {state}: Answer): AnswerChange['becomes'] {
-	return old !== 'no' && old !== state && (state === 'no' || state === 'unknown') ? state : null;
-}
+export const worseAnswers = (earlier: Answered, later: Answered) =>
+	answerChanges(earlier, later).flatMap((change): Identified<AnswerChange> | [] => {
+		const {question, before, after, markTrend, harmTrend} = change;
+		const id = `answer:${question}`;
+		if (['no', 'unknown'].includes(after.state) && !['no', after.state].includes(before.state)) {
+			return {...change, id, status: after.state === 'no' ? 'fail' : 'unknown'};
+		}
+		return markTrend < 0 || harmTrend < 0 ? {...change, id, status: 'slight'} : [];
+	});
 
 /** Storage that stops instead of splitting costs more failures, and is still the better answer. */
 const endangersData = ({checks}: Answered): boolean => splitCheckOf(checks)?.gate === true;

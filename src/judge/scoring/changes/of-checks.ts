@@ -4,11 +4,12 @@ import type {Status} from '../../checks/check.types.ts';
 import {isNoted} from '../findings/read.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type Figures, figuresOf} from '../../checks/_figures.ts';
+import type {Compared, Identified} from './compared.types.ts';
 
 export type WorseCheck = {
 	readonly check: CheckResult;
-	/** The earlier result, or `null` if the earlier judgement lacks the check. */
-	readonly old: CheckResult | null;
+	/** The earlier result, unless the earlier judgement lacks the check. */
+	readonly old: CheckResult | undefined;
 	/** It failed before too, by a smaller figure. */
 	readonly isLarger: boolean;
 };
@@ -22,18 +23,14 @@ const DISTANCES: Readonly<Record<Status, number>> = {
 };
 
 /** A new check counts if it does not pass. */
-export function worseChecks(
-	before: readonly CheckResult[],
-	after: readonly CheckResult[],
-): readonly WorseCheck[] {
-	const known = new Map(before.map(check => [check.id, check]));
-	return after.flatMap(check => {
-		const old = known.get(check.id);
-		if (hasWorseStatus(old, check)) {
-			return {check, old: old ?? null, isLarger: false};
-		}
-		const isLarger = old?.status === 'fail' && check.status === 'fail' && hasGrown(old, check);
-		return isLarger ? {check, old, isLarger} : [];
+export function worseChecks(before: Compared, after: Compared): readonly Identified<WorseCheck>[] {
+	return after.checks.flatMap(check => {
+		const old = before.checks.find(({id}) => id === check.id);
+		const status = check.status === 'fail' ? 'fail' : 'unknown';
+		const isWorse = hasWorseStatus(old, check);
+		const isLarger =
+			!isWorse && old?.status === 'fail' && status === 'fail' && hasGrown(old, check);
+		return isWorse || isLarger ? {id: check.id, status, check, old, isLarger} : [];
 	});
 }
 

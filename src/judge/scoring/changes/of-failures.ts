@@ -4,6 +4,7 @@ import {named} from '../../../engines/outcome/words.ts';
 import {howWorse, worseCell, worseStatus} from '../../impact/change.ts';
 import type {Aspect, Row} from '../../impact/consequence.types.ts';
 import type {Result} from '../result.types.ts';
+import type {Identified} from './compared.types.ts';
 import {earlierGuests, guestsOf} from './same-guests.ts';
 import {howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
 
@@ -16,7 +17,10 @@ export type CostlierFailure = {
 
 type Judged = Pick<Result, 'consequences' | 'subjects'>;
 
-export function costlierFailures(before: Judged, after: Judged): readonly CostlierFailure[] {
+export function costlierFailures(
+	before: Judged,
+	after: Judged,
+): readonly Identified<CostlierFailure>[] {
 	const {rows} = tableOf(before.consequences);
 	const pairs = before.subjects && after.subjects && pairsOf(before, after);
 	return after.consequences.flatMap(row => {
@@ -26,7 +30,8 @@ export function costlierFailures(before: Judged, after: Judged): readonly Costli
 			pairs === undefined || row.class === 'cold-start'
 				? howWorse(old, row)
 				: howWorseForAny(old, row, pairs);
-		return how === null ? [] : {row, old, how};
+		const status = row.status === 'unclear' ? 'unknown' : 'fail';
+		return how === null ? [] : {id: `failure:${row.id}`, status, row, old, how};
 	});
 }
 

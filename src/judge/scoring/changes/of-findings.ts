@@ -10,6 +10,8 @@ import {
 	type WithFindings,
 } from '../findings/read.ts';
 import type {FindingId} from '../findings/schema.ts';
+import {blockerIdOf} from '../pipeline.ts';
+import type {Compared, Identified} from './compared.types.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 
@@ -24,17 +26,22 @@ export type GraverFinding = {
 };
 
 export function graverFindings(
-	before: WithFindings,
-	after: WithFindings,
-): readonly GraverFinding[] {
-	return toActOn(after).flatMap(finding =>
-		finding.failures.length === 0 || isOfCheck(finding)
-			? ofCheck(finding, before)
-			: ofFailures(finding, before, after),
-	);
+	before: Compared,
+	after: Compared,
+): readonly Identified<GraverFinding>[] {
+	return toActOn(after).flatMap(finding => {
+		const isCheck = finding.failures.length === 0 || isOfCheck(finding);
+		const graver = isCheck ? ofCheck(finding, before) : ofFailures(finding, before, after);
+		const status = finding.unanswered === true ? 'unknown' : 'fail';
+		return graver.map(facts => ({...facts, id: blockerIdOf(finding), status}));
+	});
 }
 
-export const isMilder = (old: FindingState | null, now: FindingState): boolean =>
+/** Whether the other judgement has no part of the finding. A risk that it accepts still counts as present there. */
+export const isOnlyHere = ({finding, was}: GraverFinding): boolean =>
+	was?.state !== 'accepted' && isMilder(was, finding);
+
+const isMilder = (old: FindingState | null, now: FindingState): boolean =>
 	old === null || graverFirst(now, old) < 0;
 
 const gravest = (standings: readonly FindingState[]): FindingState | null =>

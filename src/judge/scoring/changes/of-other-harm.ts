@@ -13,9 +13,8 @@ import {observedLosses} from '../../impact/observed/cost.ts';
 import {observationsOf} from '../../impact/observed/fault.ts';
 import type {Blocker} from '../pipeline.schema.ts';
 import type {Result} from '../result.types.ts';
+import type {WithNetwork} from './compared.types.ts';
 import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
-
-export type Side = {readonly network: Network; readonly result: Result};
 
 /** Losses of one kind in one run. Timing decides which nodes they hit, so only the number of nodes is compared. */
 export type OtherHarm = readonly [Loss, ...Loss[]];
@@ -24,7 +23,11 @@ export const lossesIn = (network: Network, run: ScenarioRun): readonly Loss[] =>
 	observationsOf(network, [run]).flatMap(one => observedLosses(network, one));
 
 /** The grave harm that a run of the changed design does to what the earlier design had too. */
-export function otherHarmIn(run: ScenarioRun, before: Side, after: Side): readonly OtherHarm[] {
+export function otherHarmIn(
+	run: ScenarioRun,
+	before: WithNetwork,
+	after: WithNetwork,
+): readonly OtherHarm[] {
 	const losses = lossesIn(after.network, run).filter(isGrave).filter(isOfBoth(before, after));
 	const kinds = groupBy(losses, loss => [victimOf(loss), loss.consequence, isRestart(loss)].join());
 	// A node that is cut off and reset alone costs what its crash would.
@@ -120,7 +123,7 @@ const widthOf = (network: Network, losses: readonly Loss[]): number =>
 	new Set(losses.map(loss => placeOf(network, loss))).size;
 
 /** A scenario aims at one node, so a guest that has moved may only have come into its way. One that has gained HA restarts by intent. */
-function isOfBoth(before: Side, after: Side): (loss: Loss) => boolean {
+function isOfBoth(before: WithNetwork, after: WithNetwork): (loss: Loss) => boolean {
 	const earlier = earlierGuests(before.result, after.result);
 	const guests = new Map(guestsOf(after.result).map(guest => [guest.name, guest]));
 	return ({aspect, subject}) => {

@@ -7,7 +7,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed, movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Blocker} from '../pipeline.schema.ts';
-import type {Side} from './of-other-harm.ts';
+import type {WithNetwork} from './compared.types.ts';
 import {earlierGuests, guestsOf, isSurelySame} from './same-guests.ts';
 
 type Edit = {
@@ -28,7 +28,7 @@ const PROTECTIONS: Readonly<Record<string, (edit: Edit) => string | null>> = {
 	encryption,
 };
 
-export function lostProtections(before: Side, after: Side): readonly Blocker[] {
+export function lostProtections(before: WithNetwork, after: WithNetwork): readonly Blocker[] {
 	const earlier = earlierGuests(before.result, after.result);
 	const guests = guestsOf(after.result).flatMap(subject => {
 		const twin = earlier.get(subject.name);

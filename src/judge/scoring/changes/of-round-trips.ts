@@ -3,13 +3,11 @@
  * are compared, so the noise of a lab never counts.
  */
 import {totalOf} from '../../../model/network/delays/ranges.ts';
-import {rttLimitsIn, type WithRequirements} from '../../../model/network/stored-requirements.ts';
+import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {isMet} from '../../checks/_requirements.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
-import type {Result} from '../result.types.ts';
-
-type Timed = Pick<Result, 'answers' | 'latency'> & Partial<WithRequirements>;
+import type {Compared, Identified} from './compared.types.ts';
 
 export type SlowerLink = {
 	/** The spare link, or `null` for the links in use. */
@@ -18,8 +16,6 @@ export type SlowerLink = {
 	readonly after: Range;
 	/** The round trip that it misses: 2 ms, or the limit for a spare link. */
 	readonly missedMs: number;
-	/** Whether even the low end of its range misses that. */
-	readonly isCertain: boolean;
 };
 
 /** Two pings of one path can differ by less than this factor. It is a guess. */
@@ -28,30 +24,33 @@ const CLEAR_GROWTH = 1.25;
 const hasGrown = (before: Range, after: Range): boolean =>
 	after.typicalMs > CLEAR_GROWTH * before.typicalMs;
 
-export const slowerLinks = (before: Timed, after: Timed): readonly SlowerLink[] => [
+export const slowerLinks = (
+	before: Compared,
+	after: Compared,
+): readonly Identified<SlowerLink>[] => [
 	...slowerInUse(before, after),
 	...slowerSpares(before, after),
 ];
 
-function slowerInUse(earlier: Timed, later: Timed): readonly SlowerLink[] {
+function slowerInUse(earlier: Compared, later: Compared): readonly Identified<SlowerLink>[] {
 	const [before, after] = [designedRange(earlier), designedRange(later)];
 	if (before === null || after === null || isBelowTarget(after.typicalMs)) {
 		return [];
 	}
-	const isCertain = !isBelowTarget(after.lowMs);
+	const status = isBelowTarget(after.lowMs) ? 'unknown' : 'fail';
 	return hasGrown(before, after)
-		? [{spare: null, before, after, missedMs: TARGET_RTT_MS, isCertain}]
+		? [{id: 'answer:latency', status, spare: null, before, after, missedMs: TARGET_RTT_MS}]
 		: [];
 }
 
 /** The slowest pair's idle round trip, without what a run has added to it. */
-function designedRange({latency}: Timed): Range | null {
+function designedRange({latency}: Compared): Range | null {
 	const parts = latency?.parts.filter(({kind}) => kind !== 'run');
 	return parts === undefined ? null : totalOf(parts);
 }
 
 /** A link that is new is left out, because a slow spare link is better than none. */
-function slowerSpares(earlier: Timed, later: Timed): readonly SlowerLink[] {
+function slowerSpares(earlier: Compared, later: Compared): readonly Identified<SlowerLink>[] {
 	const links = later.answers.latency?.links ?? [];
 	const limits = rttLimitsIn({requirements: later.requirements ?? null});
 	const spares = links.filter(({use}) => use === 'spare');
@@ -61,9 +60,9 @@ function slowerSpares(earlier: Timed, later: Timed): readonly SlowerLink[] {
 		if (before === null || after === null || !limit) {
 			return [];
 		}
-		const isCertain = !isMet(limit, after.lowMs);
+		const status = isMet(limit, after.lowMs) ? 'unknown' : 'fail';
 		return isMet(limit, before.typicalMs) || hasGrown(before, after)
-			? {spare, before, after, missedMs: limit.value, isCertain}
+			? {id: 'spare-links', status, spare, before, after, missedMs: limit.value}
 			: [];
 	});
 }
@@ -71,7 +70,7 @@ function slowerSpares(earlier: Timed, later: Timed): readonly SlowerLink[] {
 /** The range of the link over the same interface, or else of the one with the same number whose interface no link has any more. */
 function earlierRange(
 	{link, over}: LinkFigures,
-	earlier: Timed,
+	earlier: Compared,
 	later: readonly LinkFigures[],
 ): Range | null {
 	const working = earlier.answers.latency?.links.filter(({use}) => use !== 'dead') ?? [];

@@ -2,7 +2,7 @@
 import {howWorse} from '../../impact/change.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {partName} from '../../impact/failure-names.ts';
-import type {Compared} from './changes.ts';
+import type {Compared} from './compared.types.ts';
 
 /** Gives each failure that is gone the id of one new failure of the same kind that costs the same. */
 export function withRenamedParts<Judged extends Compared>(before: Judged, after: Compared): Judged {

@@ -1,6 +1,6 @@
 /** Follows the advice on a design as its owner would, and says where that does not end well. */
 import {parseDocument, type YAMLSeq} from 'yaml';
-import {compareResults} from '../../../../src/app/compare/compare.ts';
+import {rankDesigns} from '../../../../src/app/compare/rank.ts';
 import {advise, check, openDesign, prove} from '../../../../src/app/index.ts';
 import type {Result} from '../../../../src/judge/scoring/result.types.ts';
 import {conclusionOf} from '../../../../src/report/comparison/conclusion.ts';
@@ -62,7 +62,7 @@ export async function brokenPatchLaws(
 export function betterOf(first: string, second: string): 0 | 1 | null {
 	const inputOf = (text: string) => ({...check(text), network: openDesign(text).network});
 	const pair = [inputOf(first), inputOf(second)] as const;
-	return conclusionOf(compareResults(pair[0].result, pair[1].result), pair).better;
+	return conclusionOf(rankDesigns(pair)).better;
 }
 
 const broken = (laws: Readonly<Record<string, boolean>>): readonly string[] =>

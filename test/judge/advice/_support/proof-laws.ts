@@ -4,13 +4,13 @@ import {nextStepsOf} from '../../../../src/app/advise/next-steps.ts';
 import {isReady, type ProvenSet, proverFor} from '../../../../src/app/advise/proofs.ts';
 import {provePlan} from '../../../../src/app/advise/prove-plan.ts';
 import {searchFrom} from '../../../../src/app/advise/search.ts';
+import {listWorse} from '../../../../src/app/compare/changes.ts';
 import {withProposals} from '../../../../src/app/design/changed-design.ts';
 import {type Design, openDesign} from '../../../../src/app/design/design.ts';
 import type {Proposal} from '../../../../src/judge/advice/_change.ts';
 import {ringBudgets} from '../../../../src/judge/checks/latency/_ranges.ts';
 import {proveNetwork} from '../../../../src/judge/explore/run/prove-network.ts';
 import {isUnformed} from '../../../../src/judge/scoring/answers/standing.ts';
-import {changesBetween} from '../../../../src/judge/scoring/changes/changes.ts';
 import {isFatal} from '../../../../src/judge/scoring/findings/draft.ts';
 import {gistOf, isOfCheck} from '../../../../src/judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';
@@ -83,7 +83,10 @@ function untoldHarm(before: Judgement, after: Judgement, steps: readonly NextSte
 	}
 	const told = steps.map(({drawback}) => drawback).join(' ');
 	const isCostTold = /costs more|no longer restart|does not move its guests/.test(told);
-	const {failures, findings} = changesBetween(before, after);
+	const [failures, findings] = [
+		listWorse('failure', before, after),
+		listWorse('finding', before, after),
+	];
 	return [
 		...failures.flatMap(({row, old, how}) =>
 			old === undefined || isCostTold ? [] : `${row.id} costs more: ${how}`,

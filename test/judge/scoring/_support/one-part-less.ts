@@ -1,8 +1,8 @@
 /** The law that a design with a cable, a VLAN or an address less is never judged better. */
+import {listWorse} from '../../../../src/app/compare/changes.ts';
 import {RingproofError} from '../../../../src/core/errors.ts';
 import {groupBy} from '../../../../src/core/group-by.ts';
 import {valueAt} from '../../../../src/core/shape-problems.ts';
-import {changesBetween} from '../../../../src/judge/scoring/changes/changes.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
@@ -54,10 +54,9 @@ export function improvementsOf(text: string) {
 		return less === null ? [] : {name: removal.name, less};
 	});
 	const broken = judged.flatMap(({name, less}) => {
-		const {isLessReady, answers} = changesBetween(less, whole);
 		return [
-			...(isLessReady ? [`the verdict is ${less.verdict}`] : []),
-			...answers
+			...listWorse('verdict', less, whole).map(() => `the verdict is ${less.verdict}`),
+			...listWorse('answer', less, whole)
 				.filter(({question, markTrend}) => question !== 'latency' && markTrend < 0)
 				.map(
 					({question, before, after}) => `${question}: “${after.text}” becomes “${before.text}”`,

@@ -6,24 +6,19 @@ import {groupBy} from '../../core/group-by.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {BySeeds, Tally} from '../../judge/scoring/changes/by-chance.ts';
+import type {Tally} from '../../judge/scoring/changes/by-chance.ts';
+import {statusesIn} from '../../judge/scoring/changes/of-tests.ts';
 import {earlierGuests} from '../../judge/scoring/changes/same-guests.ts';
 import {judge} from '../../judge/scoring/judge.ts';
-import {
-	type Blocker,
-	expectationId,
-	expectationsOf,
-	statusesIn,
-} from '../../judge/scoring/pipeline.ts';
+import {type Blocker, expectationId, expectationsOf} from '../../judge/scoring/pipeline.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {checksOfSeeds} from '../../judge/scoring/seeds.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import {harmOf} from '../../judge/scoring/timing-risks.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Design} from '../design/design.ts';
-import {harmBlockers} from './baseline-harm.ts';
-import {designFor} from './patched-design.ts';
-import type {Proof} from './prove.ts';
+import type {BySeeds} from './changes.ts';
+import {harmBlockers} from './other-harm.ts';
+import type {Proof} from '../prove/prove.ts';
 import {
 	type Decided,
 	type Failure,
@@ -34,10 +29,10 @@ import {
 } from './seed-trials.ts';
 
 export type EarlierDesign = {
-	readonly design: Design;
+	readonly network: Network;
 	readonly result: Result;
 	/** The names of the tests whose failures the earlier design may excuse. */
-	readonly sameTests: ReadonlySet<string>;
+	readonly sameTests?: ReadonlySet<string>;
 };
 
 type Changed = Pick<Proof, 'network' | 'runs' | 'result'>;
@@ -49,15 +44,14 @@ type Miss = Failure & {readonly part?: Part};
 
 type Found = Decided<Miss> & {readonly run: ScenarioRun; readonly isInResult: boolean};
 
-/** The notes say how often each design failed, where that depends on the seed. */
 export async function compareBySeeds(
 	changed: Changed,
 	earlier: EarlierDesign,
 	options: SamplingOptions,
-): Promise<BySeeds & {readonly notes: readonly string[]}> {
+): Promise<BySeeds> {
 	const {network, runs, result} = changed;
 	const samplers = {
-		before: sampler(designFor(earlier.design, options.scenarios).network, options),
+		before: sampler(earlier.network, options),
 		after: sampler(network, options),
 	};
 	const found: Found[] = [];
@@ -81,7 +75,8 @@ export async function compareBySeeds(
 			passing.size === 0
 				? result
 				: {...result, ...judge({network, runs: runs.map(run => passing.get(run) ?? run)})},
-		blockers: [...ofOtherSeeds(found), ...(await harmBlockers(changed, earlier.result, samplers))],
+		blockers: ofOtherSeeds(found),
+		harm: await harmBlockers(changed, earlier.result, samplers),
 		notes: [...new Set([...groupBy(found, ({run}) => run).values()].flatMap(tallyNotes))],
 	};
 }
@@ -150,7 +145,7 @@ function suspectsOf(changed: Changed, earlier: EarlierDesign): readonly Suspect[
 			return harmInSomeSeeds(run, changed);
 		}
 		const isOpen = failed.includes(run) || isCutShort(run);
-		return isOpen && earlier.sameTests.has(run.scenario) ? {run, failuresIn} : [];
+		return isOpen && earlier.sameTests?.has(run.scenario) === true ? {run, failuresIn} : [];
 	});
 }
 

@@ -7,8 +7,8 @@ import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {looksUpTo, SEEDS, type Tally, weigh} from '../../judge/scoring/changes/by-chance.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {plansFor, type ProveOptions} from './prove.ts';
-import {WORK_MAX, workOf} from './worst-seed.ts';
+import {plansFor, type ProveOptions} from '../prove/prove.ts';
+import {WORK_MAX, workOf} from '../prove/worst-seed.ts';
 
 /** The work that each design may take for one run, in the unit of `WORK_MAX`. */
 const SAMPLING_WORK_MAX = 25 * WORK_MAX;

@@ -1,21 +1,54 @@
-/** What keeps a pipeline from passing although nothing failed: tests that did not run, and expectations that are no longer judged. */
-import {joined} from '../../core/text.ts';
-import type {Blocker} from './pipeline.schema.ts';
-import type {Result} from './result.types.ts';
-import {outcomeOf, testsOf} from './tests/outcome.ts';
-import type {ClaimResult, TestResult} from './tests/schema.ts';
+/** Finds the expectations that are worse than in a baseline, and the tests that are no longer judged. */
+import {joined} from '../../../core/text.ts';
+import {type Blocker, blockerOf, expectationsOf} from '../pipeline.ts';
+import type {Result} from '../result.types.ts';
+import {outcomeOf, testsOf} from '../tests/outcome.ts';
+import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../tests/schema.ts';
+import {earlierGuests} from './same-guests.ts';
 
-/** Returns the unfinished tests that no unanswered expectation already reports. If every test was skipped, it returns them all. */
-export function unfinishedTests(result: Result): readonly Blocker[] {
-	const tests = testsOf(result);
-	const isAllSkipped =
-		outcomeOf(result) !== null && tests.every(({outcome}) => outcome === 'skipped');
-	const unfinished = tests.filter(
-		({outcome, claims}) =>
-			isAllSkipped ||
-			(outcome === 'could-not-tell' && claims.every(({status}) => status !== 'unknown')),
+/** `bySeeds` says for an expectation's id whether further seeds have shown it to be worse. */
+export function worseExpectations(
+	baseline: Result,
+	result: Result,
+	bySeeds?: ReadonlyMap<string, boolean>,
+): readonly Blocker[] {
+	const statusBefore = statusesIn(baseline, result);
+	const ran = new Set(
+		result.scenarios.flatMap(({id, status}) => (status === 'completed' ? id : [])),
 	);
-	return unfinished.map(({name, reason}) => ({id: name, status: 'unknown', reason: reason ?? ''}));
+	const withAnswers = runsWithAnswers(result);
+	const isExcused = (one: Part): boolean => {
+		const isWorse = bySeeds?.get(one.id);
+		const was = statusBefore(one);
+		const isKnown = isWorse === undefined ? was === 'fail' || was === one.status : !isWorse;
+		return isKnown && (one.status === 'fail' || (ran.has(one.run) && withAnswers.has(one.run)));
+	};
+	// A baseline from before shipped scenarios were tests has no answers for them. Its checks and failures are compared instead.
+	const shipped = new Set(
+		expectationsOf(result).flatMap(({key, run}) => (key === REQUIREMENTS_KEY ? run : [])),
+	);
+	const answered = new Set(expectationsOf(baseline).map(({run}) => run));
+	return expectationsOf(result).flatMap(one =>
+		isExcused(one) || (shipped.has(one.run) && !answered.has(one.run))
+			? []
+			: blockerOf({...one, reason: one.found}),
+	);
+}
+
+type Part = ReturnType<typeof expectationsOf>[number];
+
+/** Returns a function that gives an expectation's status in the baseline, where its guest may have had another name. */
+export function statusesIn(baseline: Result, result: Result): (one: Part) => string | undefined {
+	const parts = expectationsOf(baseline);
+	const byId = new Map(parts.map(({id, status}) => [id, status]));
+	const keyOf = ({run, moment, key}: Part, guest = ''): string => [run, moment, key, guest].join();
+	const byGuest = new Map(parts.map(one => [keyOf(one, one.guest), one.status]));
+	return one => {
+		const old =
+			one.guest === undefined ? undefined : earlierGuests(baseline, result).get(one.guest);
+		const isRenamed = old !== undefined && old.name !== one.guest;
+		return isRenamed ? byGuest.get(keyOf(one, old.name)) : byId.get(one.id);
+	};
 }
 
 /** Returns a blocker if scenarios were named to prove the design, and none of them ran to its end. */
@@ -36,7 +69,7 @@ export function nothingRan(result: Result): readonly Blocker[] {
  * Returns the runs whose open questions a baseline may excuse: those of a simulated test that ran and answered something else.
  * In a lab, an open question comes from a busy host or from what the lab lacks, and may hide any failure.
  */
-export function runsWithAnswers(result: Result): ReadonlySet<string> {
+function runsWithAnswers(result: Result): ReadonlySet<string> {
 	const answered = testsOf(result).filter(({claims}) => claims.some(isAnswered));
 	return new Set(result.engine.kind === 'simulator' ? answered.flatMap(({runs}) => runs) : []);
 }

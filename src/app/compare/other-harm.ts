@@ -3,18 +3,18 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {backgroundOf} from '../../judge/impact/beyond-required.ts';
 import {worstFirst} from '../../judge/impact/loss-text.ts';
 import {observationsOf} from '../../judge/impact/observed/fault.ts';
+import type {WithNetwork} from '../../judge/scoring/changes/compared.types.ts';
 import {
 	doesAsMuch,
 	lossesIn,
 	lostResetText,
 	newHarmInLab,
 	otherHarmIn,
-	type Side,
 } from '../../judge/scoring/changes/of-other-harm.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import type {Proof} from './prove.ts';
-import {aimAtSameCut} from './same-cut.ts';
+import type {Proof} from '../prove/prove.ts';
+import {aimAtSameCut} from './same-fault.ts';
 import {type Failure, plannedId, type Samplers, seedOf, tryInBoth} from './seed-trials.ts';
 
 export async function harmBlockers(
@@ -49,7 +49,10 @@ export async function harmBlockers(
 
 async function ifWorse(
 	run: ScenarioRun,
-	{before, after}: {readonly before: Side; readonly after: Side},
+	{
+		before,
+		after,
+	}: {readonly before: WithNetwork; readonly after: Pick<Proof, 'network' | 'result'>},
 	samplers: Samplers,
 ): Promise<readonly Blocker[]> {
 	const seed = seedOf(run, after.result);

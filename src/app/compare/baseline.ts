@@ -1,0 +1,165 @@
+/** Decides a pipeline by what got worse since a baseline. `--baseline` and `--against` differ only in where they get theirs. */
+import {EXIT, isFailure} from '../../core/errors.ts';
+import {hasGrown} from '../../judge/scoring/changes/of-checks.ts';
+import {
+	lostTests,
+	nothingRan,
+	testsOnlyIn,
+	worseExpectations,
+} from '../../judge/scoring/changes/of-tests.ts';
+import {unpairedNotes} from '../../judge/scoring/changes/same-guests.ts';
+import {
+	type Blocker,
+	concludePipeline,
+	expectationsOf,
+	type Pipeline,
+	unfinishedTests,
+} from '../../judge/scoring/pipeline.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {testsOf} from '../../judge/scoring/tests/outcome.ts';
+import type {TestResult} from '../../judge/scoring/tests/schema.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
+import type {ReportInput} from '../../report/report.types.ts';
+import {addOtherBlockers, checkBlockers, listBlockingChanges} from './blockers.ts';
+import {compareBySeeds, type EarlierDesign} from './by-seeds.ts';
+import type {JudgedDesign} from './changes.ts';
+import type {SamplingOptions} from './seed-trials.ts';
+
+export type BaselineOptions = {
+	readonly baseline: Result;
+	/** Whether it is from another build or other scenarios. */
+	readonly isOutdated?: boolean;
+	/** The names of the tests that start the user's services. `earlier` ran today's services, so it excuses none of their failures. */
+	readonly serviceTests?: readonly string[];
+	/** The names of tests that were removed since the baseline, and that it has not run either. */
+	readonly removedTests?: readonly string[];
+	/** The baseline's design as this run judges it, if that design is available. */
+	readonly earlier?: EarlierDesign | undefined;
+};
+
+/** Repeats in both designs what may be chance, and returns the result with the pipeline's answer. The notes are in the result too. */
+export async function compareWithBaseline(
+	proof: ReportInput,
+	options: BaselineOptions,
+	sampling: SamplingOptions,
+) {
+	const {earlier} = options;
+	const {result, network} = proof;
+	const bySeeds =
+		earlier && (await unlessUnavailable(() => compareBySeeds(proof, earlier, sampling)));
+	const notes = [
+		...(bySeeds?.notes ?? []),
+		...(earlier ? unpairedNotes(earlier.result, result) : []),
+	];
+	const engine = {...result.engine, notes: [...result.engine.notes, ...notes]};
+	const pipeline = decideByBaseline({result, network, bySeeds}, options);
+	return {result: {...result, engine, pipeline}, notes};
+}
+
+/** Returns `undefined` if the file is missing, or today's scenarios do not fit the earlier design. */
+export async function unlessUnavailable<Value>(
+	work: () => Value | Promise<Value>,
+): Promise<Value | undefined> {
+	try {
+		return await work();
+	} catch (error) {
+		if (isFailure(error, EXIT.invalidInput, EXIT.usage)) {
+			return undefined;
+		}
+		throw error;
+	}
+}
+
+type Changed = JudgedDesign & {readonly result: Result};
+
+export function decideByBaseline(changed: Changed, options: BaselineOptions): Pipeline {
+	const {result} = changed;
+	const {baseline, isOutdated = false} = options;
+	const {worse, ...news} = isOutdated
+		? separateNewKnowledge(changed, options)
+		: {worse: findWorse(changed, options)};
+	// What did not run fails a comparison, whatever the baseline says of it.
+	const untried = [...unfinishedTests(result), ...nothingRan(result)].filter(test =>
+		worse.every(({id}) => id !== test.id),
+	);
+	const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
+	return {
+		...concludePipeline('baseline', [...worse, ...untried]),
+		...news,
+		...(removedTests.length > 0 && {removedTests}),
+	};
+}
+
+/** All that is worse than in a baseline which was judged by the same rules. */
+function findWorse(changed: Changed, options: BaselineOptions): readonly Blocker[] {
+	const {result, bySeeds} = changed;
+	const baseline = options.earlier?.result ?? options.baseline;
+	const network = options.earlier?.network;
+	const changes = listBlockingChanges({result: baseline, network}, changed);
+	const found = [
+		...worseExpectations(baseline, result, bySeeds?.isWorse),
+		...checkBlockers(changes, result),
+		...lostTests(baseline, result),
+	];
+	return [...addOtherBlockers(found, changes, result), ...(bySeeds?.blockers ?? [])];
+}
+
+/** Compares with a baseline from another build or other scenarios. Both designs are judged alike, so no other difference is due to an edit. */
+function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
+	const {result, bySeeds} = changed;
+	const {baseline, earlier, serviceTests = []} = options;
+	const found = [
+		...worseExpectations(baseline, result, bySeeds?.isWorse),
+		...checkBlockers(listBlockingChanges({result: baseline}, changed), result),
+	];
+	const ofServices = testsOf(result).filter(({name}) => serviceTests.includes(name));
+	const mayBeEdited = expectationIds(result, [...editedTests(baseline, result), ...ofServices]);
+	const known = new Set([...baseline.checks, ...expectationsOf(result)].map(({id}) => id));
+	const worse =
+		earlier === undefined
+			? found.filter(({id}) => known.has(id) && !isDueToNewRule(id, baseline, result))
+			: findWorse(changed, options);
+	const others = found.filter(other => worse.every(({id}) => id !== other.id));
+	const isUpdated = baseline.inputs === undefined || baseline.inputs.build !== result.inputs?.build;
+	return {
+		worse: [...others.filter(({id}) => mayBeEdited.has(id)), ...worse],
+		...(isUpdated && {newKnowledge: others.filter(({id}) => !mayBeEdited.has(id))}),
+	};
+}
+
+function expectationIds(result: Result, tests: readonly TestResult[]): ReadonlySet<string> {
+	const runs = new Set(tests.flatMap(test => test.runs));
+	return new Set(expectationsOf(result).flatMap(({id, run}) => (runs.has(run) ? id : [])));
+}
+
+/** Checks that became stricter after the last release whose results lack their design. */
+const REVISED_CHECKS: ReadonlySet<string> = new Set<CheckId>([
+	'single-points-of-failure',
+	'guests-fit-in-memory',
+	'capacity-with-one-node-down',
+	'jobs-finish-in-time',
+	'ring-under-load',
+]);
+
+/** Without the earlier design, a stricter rule cannot be told from an edit. Figures and the table of failures are still compared. */
+function isDueToNewRule(id: string, baseline: Result, result: Result): boolean {
+	const [old, now] = [baseline, result].map(({checks}) => checks.find(check => check.id === id));
+	const isLarger = old !== undefined && now !== undefined && hasGrown(old, now);
+	return baseline.inputs === undefined && REVISED_CHECKS.has(id) && !isLarger;
+}
+
+/** Returns the tests that were added or edited. Without digests, only a test's name and its limits show that. */
+function editedTests(baseline: Result, result: Result): readonly TestResult[] {
+	const before = new Map(testsOf(baseline).map(test => [test.name, test]));
+	const limitsOf = ({claims}: TestResult): string =>
+		claims.map(({key, limit}) => `${key} ${String(limit)}`).join();
+	return testsOf(result).filter(test => {
+		if (baseline.inputs !== undefined && before.has(test.name)) {
+			return baseline.inputs.scenarios[test.name] !== result.inputs?.scenarios[test.name];
+		}
+		const old = baseline.tests === undefined ? undefined : before.get(test.name);
+		return old === undefined
+			? !baseline.scenarios.some(({id}) => test.runs.includes(id))
+			: limitsOf(old) !== limitsOf(test);
+	});
+}

@@ -1,0 +1,111 @@
+/** Which changes since a baseline stop a pipeline. What a run of fewer scenarios did not try does not. */
+import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
+import type {Compared} from '../../judge/scoring/changes/compared.types.ts';
+import {withRenamedParts} from '../../judge/scoring/changes/renamed.ts';
+import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
+import type {Finding} from '../../judge/scoring/findings/read.ts';
+import {type Blocker, blockerIdOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
+import type {CheckResult} from '../../judge/scoring/result.types.ts';
+import {describeChange} from '../../report/comparison/change-text.ts';
+import {type JudgedDesign, listChanges} from './changes.ts';
+
+export function listBlockingChanges(
+	before: JudgedDesign,
+	after: JudgedDesign,
+): readonly DesignChange[] {
+	const {consequences, hasRebuiltFindings} = before.result;
+	const skipsScenarios = leavesOutScenarios(before.result, after.result);
+	const renamed = {...before, result: withRenamedParts(before.result, after.result)};
+	return listChanges(renamed, after, {direction: 'worse'}).filter(change => {
+		const mayBeUntried = skipsScenarios && change.status === 'unknown';
+		if (change.kind === 'check') {
+			return !(mayBeUntried && lacksRun(change.old, change.check));
+		}
+		if (change.kind === 'failure') {
+			// Results before version 4 have no table to compare with.
+			return consequences.length > 0 && !(mayBeUntried && lacksRun(change.old, change.row));
+		}
+		const isComparable = !mayBeUntried && hasRebuiltFindings !== true && change.status !== 'slight';
+		return isComparable || change.kind === 'harm' || change.kind === 'protection';
+	});
+}
+
+/** Returns the checks that got worse, gates first. The failures that cost more are one of them. */
+export function checkBlockers(
+	changes: readonly DesignChange[],
+	{checks}: Compared,
+): readonly Blocker[] {
+	const failures = changes.filter(change => change.kind === 'failure').map(toBlocker);
+	return checks
+		.toSorted((a, b) => Number(b.gate) - Number(a.gate))
+		.flatMap(({id}) => {
+			const change = changes.find(other => other.kind === 'check' && other.id === id);
+			return change ? toBlocker(change) : id === REQUIRED ? joinFailures(failures) : [];
+		});
+}
+
+/** Adds a blocker for each other change, unless one before it reports the same. */
+export function addOtherBlockers(
+	found: readonly Blocker[],
+	changes: readonly DesignChange[],
+	result: Compared,
+): readonly Blocker[] {
+	const blockers = [...found];
+	const has = (id: string): boolean => blockers.some(blocker => blocker.id === id);
+	const rows = new Set(changes.flatMap(change => (change.kind === 'failure' ? change.row.id : [])));
+	const isReported = (finding: Finding): boolean =>
+		[...finding.checks, blockerIdOf(finding)].some(has) ||
+		finding.failures.some(id => rows.has(id));
+	const isRepeat = (change: DesignChange): boolean => {
+		if (change.kind === 'finding') {
+			// Expectations are compared one by one, and the 2 ms by the answer on latency.
+			const {id, missesTwoMs = false} = change.finding;
+			return id.startsWith('expectation:') || missesTwoMs || isReported(change.finding);
+		}
+		if (change.kind === 'answer') {
+			return result.findings.filter(isReported).some(({id}) => change.after.findings.includes(id));
+		}
+		if (change.kind === 'link' && change.spare === null) {
+			const asCertain = blockers.filter(({status}) => ['fail', change.status].includes(status));
+			return asCertain.some(({id}) => ['ring-latency', 'finding:ring-latency'].includes(id));
+		}
+		return change.kind === 'failure' || (change.kind === 'verdict' && blockers.length > 0);
+	};
+	for (const change of changes) {
+		if (!has(change.id) && !isRepeat(change)) {
+			blockers.push(toBlocker(change));
+		}
+	}
+	return blockers;
+}
+
+const toBlocker = (change: DesignChange): Blocker => ({
+	id: change.id,
+	status: change.status === 'fail' ? 'fail' : 'unknown',
+	reason: describeChange(change),
+});
+
+/** Whether the result is of named scenarios, and the baseline ran others besides. */
+function leavesOutScenarios({scenarios: old}: Compared, {named, scenarios}: Compared): boolean {
+	const ran = new Set(scenarios.map(({id}) => scenarioOfRun(id)));
+	return (
+		named === true &&
+		old.some(({id, status}) => status === 'completed' && !ran.has(scenarioOfRun(id)))
+	);
+}
+
+type WithEvidence = Pick<CheckResult, 'evidence'>;
+
+/** Whether a run answered the baseline's question, and none has answered it now. */
+const lacksRun = (old: WithEvidence | undefined, now: WithEvidence): boolean =>
+	(old?.evidence ?? 'static') !== 'static' && now.evidence === 'static';
+
+const NAMED_MAX = 10;
+
+function joinFailures(failures: readonly Blocker[]): readonly Blocker[] {
+	const named = failures.slice(0, NAMED_MAX).map(({reason}) => reason);
+	const more = failures.length > NAMED_MAX ? `; and ${failures.length - NAMED_MAX} more` : '';
+	const reason = `Failures that cost more: ${named.join('; ')}${more}.`;
+	const status = failures.some(failure => failure.status === 'fail') ? 'fail' : 'unknown';
+	return failures.length === 0 ? [] : [{id: REQUIRED, status, reason}];
+}

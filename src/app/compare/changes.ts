@@ -1,0 +1,85 @@
+/** The one answer to "what got worse?". A pipeline blocks on this list, `compare` ranks by it, and advice names drawbacks from it. */
+import {onceEach} from '../../core/once-each.ts';
+import type {
+	ChangeFacts,
+	ChangeKind,
+	DesignChange,
+} from '../../judge/scoring/changes/change.types.ts';
+import type {Compared, Identified} from '../../judge/scoring/changes/compared.types.ts';
+import {worseAnswers} from '../../judge/scoring/changes/of-answers.ts';
+import {worseChecks} from '../../judge/scoring/changes/of-checks.ts';
+import {costlierFailures} from '../../judge/scoring/changes/of-failures.ts';
+import {graverFindings} from '../../judge/scoring/changes/of-findings.ts';
+import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
+import {slowerLinks} from '../../judge/scoring/changes/of-round-trips.ts';
+import type {Blocker} from '../../judge/scoring/pipeline.ts';
+import type {Result, Verdict} from '../../judge/scoring/result.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
+
+export type JudgedDesign = {
+	readonly result: Compared;
+	/** Protections are compared only if both designs have it. */
+	readonly network?: Network | undefined;
+	/** What repeating its runs in both designs has shown. */
+	readonly bySeeds?: BySeeds | undefined;
+};
+
+/** What further seeds have shown of a result's failures. */
+export type BySeeds = {
+	/** Whether an expectation that was not met is worse than in the baseline, by its id as a blocker. */
+	readonly isWorse: ReadonlyMap<string, boolean>;
+	/** The result with a passing run in place of each that failed by chance. Its checks and findings are compared. */
+	readonly steady: Result;
+	/** What is worse with other seeds than the result's. */
+	readonly blockers: readonly Blocker[];
+	readonly harm: readonly Blocker[];
+	/** How often each design failed, where that depends on the seed. */
+	readonly notes: readonly string[];
+};
+
+type Filter<Kind> = {
+	readonly kinds?: readonly Kind[];
+	readonly direction?: DesignChange['direction'];
+};
+
+/** The search for repairs asks about thousands of designs, so only what passes the filter is worked out. */
+export function listChanges<Kind extends ChangeKind>(
+	before: JudgedDesign,
+	after: JudgedDesign,
+	{kinds = Object.keys(RULES) as Kind[], direction: only}: Filter<Kind> = {},
+): readonly DesignChange<Kind>[] {
+	return (only ? [only] : (['worse', 'better'] as const)).flatMap(direction => {
+		const [from, to] = direction === 'worse' ? [before, after] : [after, before];
+		return kinds.flatMap(kind => RULES[kind](from, to).map(facts => ({...facts, kind, direction})));
+	});
+}
+
+/** The changes of one kind for the worse, between two judgements. */
+export const listWorse = <Kind extends ChangeKind>(kind: Kind, before: Compared, after: Compared) =>
+	listChanges({result: before}, {result: after}, {kinds: [kind], direction: 'worse'});
+
+type Rule<Facts, Side = JudgedDesign> = (before: Side, after: Side) => readonly Identified<Facts>[];
+
+function onResults<Facts>(rule: Rule<Facts, Compared>): Rule<Facts> {
+	const known = onceEach((before: Compared) => onceEach((after: Compared) => rule(before, after)));
+	return (before, after) => known(before.result)(after.bySeeds?.steady ?? after.result);
+}
+
+/** The verdicts, from the readiest to the least ready. */
+const READINESS: readonly Verdict[] = ['ready', 'ready-with-risks', 'inconclusive', 'not-ready'];
+
+const RULES: {readonly [Kind in ChangeKind]: Rule<ChangeFacts[Kind]>} = {
+	check: onResults(worseChecks),
+	failure: onResults(costlierFailures),
+	finding: onResults(graverFindings),
+	answer: onResults(worseAnswers),
+	link: onResults(slowerLinks),
+	verdict: onResults(({verdict: before}, after) => {
+		const status = after.verdict === 'inconclusive' ? 'unknown' : 'fail';
+		const isWorse = READINESS.indexOf(after.verdict) > READINESS.indexOf(before);
+		return isWorse ? [{id: 'verdict', status, before, after}] : [];
+	}),
+	harm: (_, {bySeeds}) => bySeeds?.harm ?? [],
+	protection: ({network: old, result: baseline}, {network, result}) =>
+		old && network ? lostProtections({network: old, result: baseline}, {network, result}) : [],
+};

@@ -1,0 +1,73 @@
+/** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. */
+import {isFatal} from '../../judge/scoring/findings/draft.ts';
+import {toActOn} from '../../judge/scoring/findings/read.ts';
+import {scoreGain} from '../../judge/scoring/score.ts';
+import {type Advantage, advantagesOf} from '../../report/comparison/advantages.ts';
+import type {ComparedPair, Side} from '../../report/comparison/comparison.types.ts';
+import type {RankedPair} from '../../report/comparison/conclusion.ts';
+import {otherSide, unsharedFindings} from '../../report/comparison/differing-findings.ts';
+import {cheaperSide, isSurelyCheaper} from '../../report/comparison/price.ts';
+import type {ReportInput} from '../../report/report.types.ts';
+import {type JudgedDesign, listChanges} from './changes.ts';
+import {compareResults} from './compare.ts';
+
+const SIDES = [0, 1] as const;
+
+export function rankDesigns(pair: Side<ReportInput & JudgedDesign>): RankedPair {
+	const comparison = compareResults(pair[0].result, pair[1].result);
+	const compared = {pair, comparison, changes: listChanges(...pair)};
+	const advantages = [advantagesOf(compared, 0), advantagesOf(compared, 1)] as const;
+	return {...compared, advantages, better: betterSide(compared, advantages)};
+}
+
+function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']): 0 | 1 | null {
+	const {comparison, pair} = compared;
+	const has = (weight: Advantage['weight']) => (side: 0 | 1) =>
+		advantages[side].some(one => one.weight === weight);
+	const {verdict, knowsUsers} = comparison;
+	const results = [pair[0].result, pair[1].result] as const;
+	// The score also counts the harm that a design makes milder without removing it.
+	const carriesMoreRisk = (side: 0 | 1): boolean =>
+		!SIDES.some(has('scope')) && scoreGain(results[side], results[otherSide(side)]) > 0;
+	const failing = SIDES.filter(side => verdict[side] === 'not-ready');
+	if (failing.length > 0) {
+		// A verdict that only accepts the same flaw, or applies a looser limit, is no reason.
+		return only(
+			side => !failing.includes(side) && unsharedFindings(compared, otherSide(side)).some(isFatal),
+		);
+	}
+	if (SIDES.every(has('grave'))) {
+		return only(
+			side =>
+				isSurelyCheaper(comparison, side) &&
+				!has('scope')(otherSide(side)) &&
+				toActOn(results[side]).length === 0 &&
+				toActOn(results[otherSide(side)]).length > 0,
+		);
+	}
+	if (SIDES.some(has('grave'))) {
+		// A design without a guest network may only seem safer.
+		return only(
+			side =>
+				has('grave')(side) &&
+				(knowsUsers[side] || !knowsUsers[otherSide(side)]) &&
+				!carriesMoreRisk(side),
+		);
+	}
+	if (SIDES.some(has('scope'))) {
+		return null;
+	}
+	if (SIDES.some(has('target'))) {
+		return only(has('target'));
+	}
+	const cheaper = cheaperSide(comparison);
+	return cheaper === null
+		? only(side => has('minor')(side) && !carriesMoreRisk(side))
+		: only(side => isSurelyCheaper(comparison, side));
+}
+
+/** Returns the side of which something is true, or `null` if it is true of both or of neither. */
+function only(isTrue: (side: 0 | 1) => boolean): 0 | 1 | null {
+	const [side = null, second] = SIDES.filter(isTrue);
+	return second === undefined ? side : null;
+}

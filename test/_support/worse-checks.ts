@@ -1,0 +1,6 @@
+import {checkBlockers, listBlockingChanges} from '../../src/app/compare/blockers.ts';
+import type {Compared} from '../../src/judge/scoring/changes/compared.types.ts';
+
+/** The checks that stop a pipeline. */
+export const blockingChecks = (baseline: Compared, result: Compared) =>
+	checkBlockers(listBlockingChanges({result: baseline}, {result}), result);
