@@ -18,9 +18,9 @@ export function corosyncText(lab: LabConfigs, cluster: Cluster): string {
 	});
 }
 
-/** Matches the keys that pvecm takes from its arguments, and those that do not affect behaviour. */
+/** Matches the keys that pvecm takes from its arguments, and those that do not affect behaviour. It gives every node at least one vote. */
 const IGNORED_KEYS =
-	/^(version|config_version|cluster_name|ip_version|(link|ring)number|knet_link_priority|nodeid|name|quorum_votes|ring\d_addr|provider|model|host|to_stderr|to_syslog|timestamp):/;
+	/^(version|config_version|cluster_name|ip_version|(link|ring)number|knet_link_priority|nodeid|name|quorum_votes(?!: 0)|ring\d_addr|provider|model|host|to_stderr|to_syslog|timestamp):/;
 
 /** Returns the lines of the file that a cluster made by pvecm does not already run with. */
 export function beyondPvecm(text: string, cluster: Cluster): readonly string[] {

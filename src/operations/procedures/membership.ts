@@ -17,11 +17,14 @@ export const linksOf = ({rings}: Cluster, device: DeviceId): readonly NodeLink[]
 			.map(({address}) => ({linkNumber, address, priority})),
 	);
 
-/** Returns a node's flags for `pvecm create` and `pvecm add`. */
+/**
+ * Returns a node's flags for `pvecm create` and `pvecm add`. The first refuses `--votes 0`, and the second ignores it (pve-cluster,
+ * ClusterConfig.pm), so a later edit of corosync.conf has to take the vote away.
+ */
 export function memberFlags(cluster: Cluster, {device, nodeid, votes}: ClusterMember): string {
 	return [
 		`--nodeid ${nodeid}`,
-		...(votes === 1 ? [] : [`--votes ${votes}`]),
+		...(votes <= 1 ? [] : [`--votes ${votes}`]),
 		...linksOf(cluster, device).map(({linkNumber, address, priority}) =>
 			cluster.corosyncVersion === 2
 				? `--ring${linkNumber}_addr ${address}`

@@ -10,6 +10,7 @@ import {pacemakerText} from '../../engines/simulator/_support/pacemaker.ts';
 import {servicesText} from '../../engines/simulator/_support/services.ts';
 import {callsOf} from '../_support/followed.ts';
 import {parseCall} from '../_support/proxmox-commands.ts';
+import {designWithVotes} from '../_support/design-with-votes.ts';
 import {exported} from '../_support/runbook.ts';
 
 const gallery = (name: string): string => readFileSync(`topology/gallery/${name}.yaml`, 'utf8');
@@ -148,10 +149,26 @@ test('migration, replication and backup get their networks and limits', t => {
 	t.like(optionsOf(pair, 'pvesr create-local-job')[0], {rate: '10'});
 });
 
-test('migration that would take a corosync link gets the fastest other network', t => {
-	t.like(optionsOf(companyDesign(3, 3), 'pvesh set /cluster/options')[0], {
-		migration: 'type=secure,network=10.3.0.0/24',
+test('a design that names no migration network gets none, because its tests used the nodes’ names', t => {
+	t.deepEqual(optionsOf(companyDesign(3, 3), 'pvesh set /cluster/options'), []);
+});
+
+for (const spare of [1, 4]) {
+	test(`node ${spare} of four gets its 0 votes from the design’s corosync.conf, as pvecm cannot write them`, t => {
+		const {runbook, read} = exported(designWithVotes([1, 2, 3, 4].map(n => Number(n !== spare))));
+		t.notRegex(runbook, /--votes/);
+		t.regex(runbook, new RegExp(`apply.sh pve-corosync[^]*0 votes for node ${spare}`));
+		t.regex(
+			read('n1/etc/corosync/corosync.conf'),
+			new RegExp(`name: n${spare}[^}]*quorum_votes: 0`),
+		);
 	});
+}
+
+test('pvecm gives a node several votes by itself', t => {
+	const {runbook} = exported(designWithVotes([1, 1, 1, 2]));
+	t.regex(runbook, /--nodeid 4 --votes 2/);
+	t.notRegex(runbook, /pve-corosync/);
 });
 
 test('a replica is never older than the design allows', t => {

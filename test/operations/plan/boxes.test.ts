@@ -9,6 +9,7 @@ import {openPage, startBrowser} from '../../_support/browser.ts';
 import {clusterDesign, type ClusterShape} from '../../_support/changing-cluster.ts';
 import {ownFolder} from '../../_support/folder.ts';
 import {createdConf} from '../../live/_support/pvecm.ts';
+import {designWithVotes} from '../_support/design-with-votes.ts';
 import {forecast} from './_support/clusters.ts';
 
 const THREE = {nodes: [1, 2, 3]};
@@ -23,9 +24,25 @@ test('the real diff of each edit is the announced one', async t => {
 		nodeid,
 		links: new Map([[0, `10.0.0.${nodeid}`]]),
 	}));
-	for (const shape of [{subnet: 9}, {links: [0, 1]}, {totem: {token: 10_000}}]) {
-		await writeFile(join(folder, 'corosync.conf'), createdConf(nodes));
-		const {steps} = await changeTo({...THREE, ...shape});
+	const joined = [1, 2, 3, 4].map(nodeid => ({
+		name: `n${nodeid}`,
+		nodeid,
+		links: new Map([[0, `10.0.0.${nodeid}`]]),
+	}));
+	const changes = [
+		...[{subnet: 9}, {links: [0, 1]}, {totem: {token: 10_000}}].map(shape => ({
+			listed: nodes,
+			plan: () => changeTo({...THREE, ...shape}),
+		})),
+		// A node without a vote joins with one.
+		{
+			listed: joined,
+			plan: () => forecast(designWithVotes([1, 1, 1]), {to: designWithVotes([1, 1, 1, 0])}),
+		},
+	];
+	for (const {listed, plan} of changes) {
+		await writeFile(join(folder, 'corosync.conf'), createdConf(listed));
+		const {steps} = await plan();
 		const edits = steps.flatMap(({commands}) => commands).filter(({expected}) => expected);
 		t.not(edits.length, 0);
 		for (const {lines, expected} of edits) {

@@ -50,8 +50,12 @@ export function clusterCheck({members, rings, transport, totem}: Cluster): Instr
 	const links =
 		`\`corosync-cfgtool -s\` shows ` +
 		`${rings.length === 1 ? 'the link' : `all ${rings.length} links`} ${transport === 'knet' ? 'connected to every node' : 'without a fault'}`;
+	const votes = members
+		.filter(member => member.votes !== 1)
+		.map(member => `${member.votes} votes for node ${member.nodeid}`);
+	const nodes = `${members.length} nodes${votes.length === 0 ? '' : ` (${votes.join(', ')})`}`;
 	return check(
-		`\`corosync-quorumtool -s\` shows \`Quorate: Yes\` and ${members.length} nodes, ${links}, ` +
+		`\`corosync-quorumtool -s\` shows \`Quorate: Yes\` and ${nodes}, ${links}, ` +
 			`and \`corosync-cmapctl -g runtime.config.totem.token\` shows ${totem.effectiveTokenMs}.`,
 	);
 }

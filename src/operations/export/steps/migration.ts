@@ -1,11 +1,7 @@
-/** The networks and limits of migration and replication. Where the design names none, they are kept off corosync's links. */
-import {minOf} from '../../../core/lists.ts';
+/** The networks and limits of migration and replication. Only what the design names is set, because nothing else was tested. */
 import {MIGRATIONS_AT_ONCE} from '../../../model/network/traffic.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {pathFigures} from '../../../model/network/queries/figures.ts';
-import {deviceOf, memberIds} from '../../../model/network/queries/lookup.ts';
-import {pathTo} from '../../../model/network/queries/path.ts';
-import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {fittingLimits} from '../../../model/workload/traffic/fitting-limits.ts';
 import {migrationEnds} from '../../../model/workload/traffic/networks.ts';
 import {kibPerSecond, when, wrapped} from '../../procedures/blocks.ts';
@@ -52,15 +48,14 @@ export function migrationStep({network}: ExportContext): SetupStep | null {
 		commands: run(
 			memberIds(network).slice(0, 1),
 			commands,
-			'to keep migrations from delaying corosync',
+			'to set the networks and limits of the design',
 		),
 	};
 }
 
 function unlimitedOnLinks(network: Network): readonly string[] {
 	const {migration, replication} = network.traffic;
-	const isMovedOffLinks = migration.ends === null && subnetOffLinks(network) !== null;
-	const migratesOnLinks = isOnLinks(network) && !isMovedOffLinks;
+	const migratesOnLinks = isOnLinks(network);
 	const replicatesOnLinks =
 		network.workload.services.some(guest => guest.replication !== null) &&
 		(replication.ends === null || proxmoxVersion(network) < 9
@@ -76,8 +71,7 @@ function unlimitedOnLinks(network: Network): readonly string[] {
 
 function optionsOf(network: Network): readonly string[] {
 	const {migration, migrationsAtOnce, replication} = network.traffic;
-	const subnet =
-		migration.ends === null ? subnetOffLinks(network) : subnetFor(network, migration.ends);
+	const subnet = subnetFor(network, migration.ends ?? []);
 	const own = proxmoxVersion(network) < 9 ? null : subnetFor(network, replication.ends ?? []);
 	return [
 		...(subnet === null ? [] : [`--migration type=secure,network=${subnet}`]),
@@ -94,32 +88,4 @@ const linkAddresses = ({cluster}: Network): readonly string[] =>
 
 function isOnLinks(network: Network, ends = migrationEnds(network)): boolean {
 	return ends.some(({address}) => linkAddresses(network).includes(address));
-}
-
-/** The fastest subnet without corosync, for a design that names no migration network and would migrate over a corosync link. */
-function subnetOffLinks(network: Network): string | null {
-	const [fastest] = (isOnLinks(network) ? commonSubnets(network) : [])
-		.filter(({subnet}) => !linkAddresses(network).some(address => isInSubnet(address, subnet)))
-		.toSorted((a, b) => Math.sign(b.rateBps - a.rateBps) || 0);
-	return fastest?.subnet ?? null;
-}
-
-/** The subnets in which every member has one address that the first member reaches. */
-function commonSubnets(network: Network): readonly {subnet: string; rateBps: number}[] {
-	const [from, ...others] = memberIds(network);
-	if (from === undefined) {
-		return [];
-	}
-	const addressesOf = (device: typeof from) =>
-		deviceOf(network, device).ports.flatMap(({addresses}) => addresses);
-	return addressesOf(from)
-		.map(subnetOf)
-		.flatMap(subnet => {
-			const rates = others.flatMap(device => {
-				const [own, more] = addressesOf(device).filter(one => subnetOf(one) === subnet);
-				const path = own && !more ? pathTo(network, {from, address: own.address}) : null;
-				return path === null ? [] : [pathFigures(network, path).rateBps ?? Infinity];
-			});
-			return rates.length === others.length ? [{subnet, rateBps: minOf(rates)}] : [];
-		});
 }

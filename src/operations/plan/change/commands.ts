@@ -104,7 +104,10 @@ function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 		case 'pvecm':
 			return cluster.members
 				.filter(({device}) => device === node)
-				.flatMap(member => run([node], pvecmAdd(cluster, member, peer)));
+				.flatMap(member => [
+					...run([node], pvecmAdd(cluster, member, peer)),
+					...(member.votes === 0 ? removeVote(versions, node) : []),
+				]);
 		case 'pcs': {
 			const addresses = linksOf(cluster, node).map(({address}) => `addr=${address}`);
 			const join = shellLine([
@@ -129,6 +132,20 @@ function addNode(versions: Versions, node: DeviceId): readonly Commands[] {
 				...run([node], 'systemctl enable --now corosync'),
 			];
 	}
+}
+
+/** `pvecm add` gives every node at least one vote. */
+function removeVote(versions: Versions, node: DeviceId): readonly Commands[] {
+	const {after} = versions;
+	const members = after.settings.members.map(member =>
+		member.device === node ? {...member, votes: 1} : member,
+	);
+	const joined = {...after, settings: {...after.settings, members}};
+	return editCopy(
+		editorOf(versions),
+		{before: joined, after},
+		{source: SHARED_FILE, install: INSTALL_SHARED},
+	);
 }
 
 function removeNode(versions: Versions, node: DeviceId): readonly Commands[] {

@@ -107,6 +107,13 @@ function setNodes(before: Cluster, after: Cluster): readonly string[] {
 		...onlyIn(after, before).map(member =>
 			append('^nodelist {', sectionLines('node', keyLines(nodeKeys(member, after.rings), '    '))),
 		),
+		...after.members
+			.filter(({device, votes}) =>
+				before.members.some(old => old.device === device && old.votes !== votes),
+			)
+			.map(({device, votes}) =>
+				perl(String.raw`s/node \{(?=[^}]*name: ${device}\s)[^}]*quorum_votes: \K\d+/${votes}/`),
+			),
 	];
 }
 
