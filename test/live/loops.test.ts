@@ -10,7 +10,7 @@ const TRUNK_MS = 5;
 const ROUNDS_PER_SECOND = 1000 / (2 * TRUNK_MS);
 const LIMIT_PER_SECOND = 20;
 
-function loop(settings: string): Network {
+function loop(settings: string, second = `kind: openvswitch, ${settings}`): Network {
 	return loadNetwork(
 		`
 schemaVersion: 1
@@ -21,7 +21,7 @@ servers:
   n2: {interfaces: {eth0: {address: 10.9.0.2/24}}}
 switches:
   sw1: {kind: openvswitch, ${settings}}
-  sw2: {kind: openvswitch, ${settings}}
+  sw2: {${second}}
 cables:
   n1-sw1: {ends: [n1.eth0, sw1], rate: 1Gbit}
   n2-sw2: {ends: [n2.eth0, sw2], rate: 1Gbit}
@@ -73,3 +73,13 @@ test.serial('with RSTP the same loop is quiet and both servers reach each other'
 	const tree = await onDevice(lab, 'sw2', 'ovs-appctl', 'rstp/show', 'br0');
 	t.is((tree.match(/Discarding/g) ?? []).length, 1, tree);
 });
+
+test.serial(
+	'RSTP blocks a loop through a bought switch, but not through Open vSwitch, which drops BPDUs',
+	async t => {
+		const bought = await framesPerSecond(loop('spanningTree: rstp', 'igmpSnooping: true'));
+		t.true(bought < ROUNDS_PER_SECOND / 10, String(bought));
+		const open = await framesPerSecond(loop('spanningTree: rstp', 'kind: openvswitch'));
+		t.true(open > ROUNDS_PER_SECOND / 2, String(open));
+	},
+);

@@ -129,6 +129,8 @@ export type Switch = DeviceBase & {
 	readonly isEncrypted: boolean;
 	readonly implementation: 'linux-bridge' | 'openvswitch';
 	readonly spanningTree: 'none' | 'stp' | 'rstp';
+	/** Set if the design says that it is an Open vSwitch, and gives it no spanning tree. */
+	readonly dropsBpdus?: true;
 	/** Whether the switch is managed. An unmanaged one supports neither LACP nor VLANs. */
 	readonly managed: boolean;
 	/** The most MAC addresses that a provider's network accepts from one port of a server, if it has a limit. */

@@ -1,5 +1,6 @@
 /** How a switch's container becomes the switch of the design. */
 import type {Network, Switch} from '../../../model/network/network.types.ts';
+import {speakingBridges} from '../../../model/network/queries/spanning-tree.ts';
 import {switchPorts, type SwitchPort} from './aggregates.ts';
 import type {MissingFeatures} from './kernel-features.ts';
 import {joinBridge, kernelBond, linuxBridge, type Bridging} from './linux-bridge.ts';
@@ -53,8 +54,15 @@ export function switchSteps(
 					bridged.map(port => ({...port, cost: port.costs.stp})),
 					missing,
 				)),
+		...(isOvs && passesBpdusOn(network, device)
+			? [ovs('set', 'bridge', own.name, 'other-config:forward-bpdu=true')]
+			: []),
 	];
 }
+
+/** Whether a switch has to pass on the BPDUs of others, which Open vSwitch would drop. */
+const passesBpdusOn = (network: Network, {spanningTree, dropsBpdus}: Switch): boolean =>
+	spanningTree === 'none' && dropsBpdus !== true && speakingBridges(network).length > 0;
 
 /** Open vSwitch's own bonds need LACP and two ports, and stay out of the spanning tree, which one between switches must not. */
 function isOvsBond({spanningTree, ports}: Switch, {bond, nics}: SwitchPort): boolean {

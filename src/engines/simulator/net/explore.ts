@@ -93,6 +93,7 @@ function groundOf({net, quest, landed, domain}: Exploration): Ground<PortEnd, Sp
 	return {
 		lookup: lookupOf(fabric.network),
 		blockedPorts: fabric.blockedPorts,
+		isBpdu: kind === 'spanning-tree',
 		isMulticast: kind === 'multicast',
 		mlag: fabric.mlag,
 		portsOf: to === undefined ? floodedPorts : device => portsTowards(fabric.plugged, device, to),

@@ -10,7 +10,7 @@ import {listed} from '../../../core/text.ts';
 const TEXT = {
 	noBridges: 'The design has no bridges or switches.',
 	loop: (devices: readonly string[]) =>
-		`A loop through ${listed(devices)} has no spanning tree: the first broadcast floods that network.`,
+		`No spanning tree blocks the loop through ${listed(devices)}: the first broadcast floods that network.`,
 	noLoops: 'Spanning tree blocks every loop, or there is none.',
 	reopened: (run: string, durationMs: number) =>
 		`Spanning tree broke every loop within ${formatDurationMs(durationMs)} (longest in ${run}).`,

@@ -202,7 +202,7 @@ export const switchSchema = z
 				description:
 					'`unmanaged`: it forwards frames and has no settings. ' +
 					'Default: `managed`. The lab chooses what the switch runs as; ' +
-					'`linux-bridge` or `openvswitch` set that by hand and change no other result.',
+					'`linux-bridge` or `openvswitch` set that by hand. Without a spanning tree, only `openvswitch` drops BPDUs.',
 			})
 			.optional(),
 		...bridging,

@@ -27,10 +27,11 @@ export type DraftServer = Omit<Draft<Server>, 'routes'> & {
 	/** Resolved when its tunnels' ports are there. */
 	routes: Server['routes'];
 };
-export type DraftSwitch = Omit<Draft<Switch>, 'implementation'> & {
+export type DraftSwitch = Omit<Draft<Switch>, 'implementation' | 'dropsBpdus'> & {
 	readonly mtuBytes: number;
 	/** Chosen when its ports are known. */
 	implementation: Switch['implementation'];
+	dropsBpdus?: true;
 };
 export type DraftRouter = Draft<Router>;
 export type DraftDevice = DraftServer | DraftSwitch | DraftRouter;

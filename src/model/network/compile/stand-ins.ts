@@ -29,6 +29,9 @@ export function chooseStandIns(compilation: Compilation, devices: DraftDevices):
 			const isNamed = written === 'linux-bridge' || written === 'openvswitch';
 			const hasLacp = device.ports.some(({cable}) => cable !== null && aggregated.has(cable));
 			device.implementation = isNamed ? written : standIn(device, hasLacp);
+			if (written === 'openvswitch' && device.spanningTree === 'none') {
+				device.dropsBpdus = true;
+			}
 		}
 	}
 }

@@ -29,6 +29,7 @@ export function floodFrom(
 
 type Flood = {
 	readonly multicast: boolean;
+	readonly isBpdu?: boolean;
 	/** Whether bonds send through their first or their last member. */
 	readonly member: 0 | -1;
 	/** Leaves out the servers that pass nothing on, except this one. `null` leaves out all, which still finds loops. */
@@ -74,7 +75,7 @@ const inVlan = keyJoiner(' ');
 
 function groundOf(
 	view: View,
-	{multicast, member, towards, onFlood = () => undefined}: Flood,
+	{multicast, isBpdu = false, member, towards, onFlood = () => undefined}: Flood,
 	arrivals: Map<string, Arrival>,
 ): Ground<NetworkEnd, Arrival> {
 	const {lookup, network, removal, mlag} = view;
@@ -84,6 +85,7 @@ function groundOf(
 		lookup,
 		blockedPorts: view.blockedPorts,
 		isMulticast: multicast,
+		isBpdu,
 		mlag,
 		portsOf:
 			towards === undefined ? floodedPorts : device => portsTowards(network, device, towards),

@@ -2,7 +2,7 @@
  * Which ports a spanning tree blocks once it has settled: the bridge with the lowest priority (then hardware address) is
  * the root, every other bridge reaches it through its cheapest port, every wire through its cheapest bridge, and the
  * rest blocks (IEEE 802.1D-2004, 17.3 and 17.6). STP and RSTP settle on the same tree. A switch that speaks neither is
- * part of the wire.
+ * part of the wire, unless it drops their messages.
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Network, PortRef, Switch} from '../network.types.ts';
@@ -169,7 +169,7 @@ function wiresOf(
 	);
 	for (const speaker of ports) {
 		for (const start of speaker.members) {
-			for (const key of floodBy(view, start, {multicast: false, member: 0}).keys()) {
+			for (const key of floodBy(view, start, {multicast: false, isBpdu: true, member: 0}).keys()) {
 				wireAt.get(key)?.push(speaker);
 			}
 		}

@@ -35,6 +35,8 @@ export type Ground<End, Spot> = {
 	/** Ports that a spanning tree keeps from forwarding, as `device.port`. */
 	readonly blockedPorts: ReadonlySet<string>;
 	readonly isMulticast: boolean;
+	/** Whether the frame is a message of a spanning tree. */
+	readonly isBpdu: boolean;
 	readonly mlag: MlagState;
 	/** Returns the ports that a switch or router floods. It may leave out those that lead to no wanted receiver. */
 	readonly portsOf: (device: Device) => readonly string[];
@@ -306,7 +308,7 @@ function flood<End extends AtPort<End>, Spot>(
 ): boolean {
 	const {ground, loops, passed} = walk;
 	const {device} = entry.device;
-	if (ground.isMute(device)) {
+	if (ground.isMute(device) || (ground.isBpdu && dropsBpdus(device, settings))) {
 		return false;
 	}
 	const leader = ground.mlag.leaders.get(device.id);
@@ -333,6 +335,13 @@ function flood<End extends AtPort<End>, Spot>(
 	}
 	return true;
 }
+
+/**
+ * Without a spanning tree, a Linux bridge passes BPDUs on, and Open vSwitch does not (ofproto-dpif-xlate.c, is_admissible).
+ * A switch that the lab merely runs as Open vSwitch is assumed to pass them on.
+ */
+const dropsBpdus = (device: Device, bridge: Snooper | null): boolean =>
+	device.kind === 'switch' ? device.dropsBpdus === true : bridge?.implementation === 'openvswitch';
 
 /** Leaves out the aggregate that the frame came from, and those that another member of the group has served. */
 function oncePerAggregate<End extends AtPort<End>, Spot>(
