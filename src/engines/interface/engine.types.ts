@@ -65,6 +65,8 @@ export type Engine = {
 	readonly history: () => readonly HistoryEvent[];
 	/** Makes every wait fail as inconclusive once the nodes have processed this many JOIN messages. Only the simulator counts them. */
 	readonly limitJoins?: (count: number) => void;
+	/** Whether Proxmox VE's HA manager has yet to act on something, which no event shows. Only the simulator runs it. */
+	readonly isHaAtWork?: () => boolean;
 	/** Returns the versions of the daemons, the kernel and the image. */
 	readonly versions: () => Promise<Readonly<Record<string, string>>>;
 	/** Returns caveats for the reader of the result that became known only while the lab ran. */

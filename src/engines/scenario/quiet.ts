@@ -34,7 +34,7 @@ export type QuietWait = Quietness & {
 	 * does so together with `endsIfFlapping`.
 	 */
 	readonly outlastsRetransmits?: boolean;
-	/** Whether the timers that a fault has started are left out. */
+	/** Whether the timers that a fault has started, and the HA manager's rounds, are left out. */
 	readonly ignoresTimers?: boolean;
 	/** The time at which the wait ends in any case. */
 	readonly untilMs?: number;
@@ -120,7 +120,7 @@ async function untilQuiet(
 			noticedMs <= nowMs && (changedMs + quietMs <= nowMs || meshes.isAtRest(engine.history()));
 		// A guest that has not moved by this time is no longer waited for.
 		const guestsMs = Math.max(changedMs, timersMs) + GUESTS_MS;
-		const guests = isNoticed ? guestsWait(quiet, guestsMs) : null;
+		const guests = isNoticed ? guestsWait(quiet, wait, guestsMs) : null;
 		if (guests?.isOver === true) {
 			return 'met';
 		}
@@ -141,15 +141,24 @@ async function untilQuiet(
 	}
 }
 
+/** How often an HA manager that is at work is asked again. */
+const HA_RECHECK_MS = 1000;
+
 /** What is left to wait for among the guests. A migration takes as long as it takes. */
-function guestsWait({engine: {history, nowMs}, guestsAtRest, migrations}: Quiet, endMs: number) {
-	return migrations.areDone.holds(history(), nowMs())
-		? {
-				condition: guestsAtRest,
-				endMs,
-				isOver: endMs <= nowMs() || guestsAtRest.holds(history(), nowMs()),
-			}
-		: {condition: migrations.areDone, endMs: Infinity, isOver: false};
+function guestsWait({engine, guestsAtRest, migrations}: Quiet, wait: QuietWait, endMs: number) {
+	const [history, nowMs] = [engine.history(), engine.nowMs()];
+	if (!migrations.areDone.holds(history, nowMs)) {
+		return {condition: migrations.areDone, endMs: Infinity, isOver: false};
+	}
+	if (endMs <= nowMs || !guestsAtRest.holds(history, nowMs)) {
+		return {condition: guestsAtRest, endMs, isOver: endMs <= nowMs};
+	}
+	const holds = (): boolean => wait.ignoresTimers === true || engine.isHaAtWork?.() !== true;
+	return {
+		condition: {title: 'the HA manager has acted', holds},
+		endMs: nowMs + HA_RECHECK_MS,
+		isOver: holds(),
+	};
 }
 
 const flappingAfterMs = ({endsIfFlapping, quietMs}: QuietWait): number =>

@@ -9,6 +9,7 @@ import {speakingPorts} from '../../model/network/queries/spanning-tree.ts';
 import {simulatedCorosyncFiles} from './corosync-files.ts';
 import {applyEffects, healEffects} from './effects.ts';
 import type {Processes} from './hosts/cluster.ts';
+import {isHaAtWork} from './ha/ha-daemon.ts';
 import {createHa} from './ha/services.ts';
 import {createHost} from './hosts/host.ts';
 import {findLacks} from './lacks.ts';
@@ -107,6 +108,7 @@ export function createSimulator(options: SimulatorOptions): Simulator {
 		limitJoins: count => {
 			world.pace.joinsMax = count;
 		},
+		isHaAtWork: () => session.ha !== null && isHaAtWork(world, session.ha),
 		record: world.journal.record,
 		history: world.journal.history,
 		versions: () => Promise.resolve(MODELLED),

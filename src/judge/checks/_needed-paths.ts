@@ -9,7 +9,7 @@ import {areEndsJoined} from '../../model/network/queries/joined-ends.ts';
 import {possibleHosts} from '../../model/network/queries/moved-guests.ts';
 import {routeOf} from '../../model/network/queries/routes.ts';
 import {unjoinedByAll, unjoinedPairs} from '../../model/network/queries/unjoined-pairs.ts';
-import type {EndPair, Guest, StackEnd} from '../../model/network/workload.types.ts';
+import type {Guest, StackEnd} from '../../model/network/workload.types.ts';
 import {
 	lacksPathToDisk,
 	oddPair,
@@ -19,7 +19,12 @@ import {
 import {guestsOn} from '../../model/workload/storage/kind.ts';
 import {storeText} from '../../model/workload/store-text.ts';
 import {guestsByNode} from '../../model/workload/traffic/flows.ts';
-import {backupEnd, replicationEnds} from '../../model/workload/traffic/networks.ts';
+import {
+	backupEnd,
+	managementEnds,
+	replicationEnds,
+	replicationPairs,
+} from '../../model/workload/traffic/networks.ts';
 import {missingGuestPaths} from './_guest-paths.ts';
 import {lostFrames} from './_lost-frames.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
@@ -113,17 +118,24 @@ function ofReplication(network: Network): readonly MissingPath[] {
 	const ends = replicationEnds(network);
 	const endOf = (node: DeviceId): StackEnd | undefined => ends.find(({device}) => device === node);
 	const jobs = network.workload.services.flatMap(guest =>
-		(guest.replication?.devices ?? []).map(to => ({guest, nodes: [guest.server, to]})),
+		(guest.replication?.devices ?? []).map(to => ({guest, nodes: [guest.server, to] as const})),
 	);
 	const lacksEnd = ({nodes}: Job): boolean => nodes.some(node => endOf(node) === undefined);
 	const unjoined = [...groupBy(jobs, ({nodes}) => nodes.join()).values()].flatMap(alike => {
-		const [from, to] = alike[0].nodes.map(endOf);
-		const pair: EndPair | undefined = from && to && [from, to];
-		return pair === undefined || areEndsJoined(network, pair) ? [] : {pair, alike};
+		const [{guest, nodes}] = alike;
+		const pair = replicationPairs(network, {guest, from: nodes[0], to: nodes[1]}).find(
+			needed => needed !== null && !areEndsJoined(network, needed),
+		);
+		return pair ? {pair, alike} : [];
 	});
 	const pair = oddPair(unjoined.map(one => one.pair));
 	if (pair !== undefined) {
-		const path = described(network, {pair, ends, title: 'the network for replication'});
+		const path = described(
+			network,
+			ends.includes(pair[0])
+				? {pair, ends, title: 'the network for replication'}
+				: {pair, ends: managementEnds(network), title: 'the management network'},
+		);
 		return [{use: 'replication', ...path, guests: withHa(unjoined.flatMap(({alike}) => alike))}];
 	}
 	const {replication, migration} = network.traffic;

@@ -1,7 +1,7 @@
 /** A migration is timed at the full rate of its cables, and none of its data is sent. So it confirms nothing on a path that is impaired. */
 import {migrationRatesBps} from '../../../model/workload/traffic/migration-rates.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
-import {migrationPairs} from '../../../model/workload/traffic/networks.ts';
+import {migrationDataPairs, migrationPairs} from '../../../model/workload/traffic/networks.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
 import {mtuGap} from '../expectations/mtu-answer.ts';
@@ -36,9 +36,9 @@ export function unlessMigrationIsUnproven(
 	return caveat === undefined ? answer : {caveat, ...answer};
 }
 
-function pathOf({network, run}: Case, migration: MigrationInRun) {
+function pathOf({network, run}: Case, migration: MigrationInRun, pairsOf: typeof migrationPairs) {
 	const effects = effectsDuring(network, run, migration);
-	const pairs = migrationPairs(network, migration).filter(pair => pair !== null);
+	const pairs = pairsOf(network, migration).filter(pair => pair !== null);
 	const {cablesBetween} = sshPaths(network, INTACT);
 	return {effects, pairs, cables: pairs.flatMap(cablesBetween)};
 }
@@ -46,7 +46,7 @@ function pathOf({network, run}: Case, migration: MigrationInRun) {
 const INTACT = {effects: [], devices: []};
 
 function whyMayStall(one: Case, migration: MigrationInRun): string | null {
-	const {effects, pairs, cables} = pathOf(one, migration);
+	const {effects, pairs, cables} = pathOf(one, migration, migrationPairs);
 	const addresses = new Set(pairs.flat().map(({address}) => address));
 	const gap = mtuGap(one.network, effects, address => addresses.has(address));
 	const obstacle =
@@ -59,7 +59,7 @@ function whyMayStall(one: Case, migration: MigrationInRun): string | null {
 }
 
 function whyMayBeSlower(one: Case, migration: MigrationInRun): string | null {
-	const {effects, cables} = pathOf(one, migration);
+	const {effects, cables} = pathOf(one, migration, migrationDataPairs);
 	const impaired = effects
 		.filter(effect => effect.kind === 'impair')
 		.find(effect => cables.includes(effect.cable) && !isSlight({effects: [effect]}));

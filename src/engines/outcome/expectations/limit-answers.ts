@@ -57,7 +57,7 @@ function countedAnswer(claim: CountedClaim, given: Case): ClaimAnswer {
 		case 'without-quorum':
 			return quorumAnswer(claim.durationMsMax, one);
 		case 'downtime':
-			return unlessWritesFailed(guestsAnswer(claim, one), one);
+			return unlessWritesFailed(downtimeAnswer(claim, one), one);
 		case 'stall':
 			return guestsAnswer(claim, one);
 		case 'split-brain':
@@ -250,6 +250,34 @@ function guestsAnswer(
 	}));
 	const timed = withAnyTime(answer, one, limited);
 	return kind === 'downtime' ? unlessBootIsLeftOut(timed, one, limited) : timed;
+}
+
+/**
+ * A test's last limit on downtime also covers what the repair sets off, such as a container's way back. It does not in version 1,
+ * or with `since`, which leaves out faults that the repair ends too. Such a pass says where it ends.
+ */
+function downtimeAnswer(
+	claim: Extract<Claim, {kind: 'downtime' | 'stall'}>,
+	covered: Covered,
+): ClaimAnswer {
+	const {network, run, end, span, expectation} = covered;
+	const answer = guestsAnswer(claim, covered);
+	const later = inOrder(run.events).filter(({seq}) => seq > end.seq);
+	const next = later.find(({kind}) => ['fault', 'daemon', 'config', 'phase'].includes(kind));
+	if (answer.status !== 'pass' || next?.kind !== 'phase' || next.phase !== 'faults') {
+		return answer;
+	}
+	const watched = {...covered.watched, toMs: runTimeline(network, run).toMs};
+	const afterRepair = guestsAnswer(claim, {...covered, watched, end: later.at(-1) ?? end});
+	if (afterRepair.status !== 'fail') {
+		return answer;
+	}
+	const lastLimit = run.expectations?.findLast(({claims}) =>
+		claims.some(({kind}) => kind === 'downtime'),
+	);
+	return span.needsSettling && lastLimit === expectation && expectation.since === undefined
+		? {...afterRepair, found: `after the repair, ${afterRepair.found}`}
+		: {...answer, found: `${answer.found} before the repair`};
 }
 
 /** The return of a disk does not end the outage of a guest whose writes have failed. */

@@ -6,6 +6,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
+import {migrationKey} from '../../interface/migrations.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {type Held, heldSpans, guestTimelines, tellsHolders} from '../../interface/guest-spans.ts';
 import {clip, lengthOf, longestMsOf, union} from '../../interface/spans.ts';
@@ -174,14 +175,9 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		hasLeases ? leasedDisk(network.workload)?.guests.map(({name}) => name) : [],
 	);
 	const byHand = staysByHand(network, run);
-	// A migration replicates once more after the shutdown (pve-container, LXC/Migrate.pm), so it is no failover.
-	const migrations = new Set(
-		run.events.flatMap(event =>
-			event.kind === 'holder' && event.movesTo !== undefined
-				? `${event.of} ${event.atMs} ${event.movesTo}`
-				: [],
-		),
-	);
+	const moves = run.events
+		.filter(event => event.kind === 'holder')
+		.filter(({movesTo}) => movesTo !== undefined);
 	return network.workload.services.flatMap((guest): GuestInRun | readonly GuestInRun[] => {
 		const {name, server, storage} = guest;
 		const blockedOn = (node: DeviceId) => spansOf(blockedKey(storage, node));
@@ -220,8 +216,12 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 					return false;
 				}
 				const [before, after] = [spans[index - 1], spans[index + 1]];
-				const isMigration = migrations.has(
-					`service:${name} ${span.fromMs} ${after?.nodes[0] ?? ''}`,
+				// A migration replicates once more after the shutdown (pve-container, LXC/Migrate.pm), so it is no failover.
+				const isMigration = moves.some(
+					move =>
+						move.node === before?.nodes[0] &&
+						move.movesTo === after?.nodes[0] &&
+						isMoveDuring(move, name, span),
 				);
 				const isSameNode = before?.nodes.length === 1 && before.nodes[0] === after?.nodes[0];
 				return after !== undefined && !isSameNode && !isMigration;
@@ -231,6 +231,16 @@ function guestsOf(network: Network, run: ScenarioRun, spansOf: SpansOf): readonl
 		};
 	});
 }
+
+/** Whether a guest moved as it stopped, or later in that outage because its first attempts failed. */
+const isMoveDuring = (
+	{of, held, atMs}: Extract<HistoryEvent, {kind: 'holder'}>,
+	guest: string,
+	{fromMs, toMs}: Span,
+): boolean =>
+	held
+		? of === migrationKey(guest) && fromMs < atMs && atMs <= toMs
+		: of === `service:${guest}` && atMs === fromMs;
 
 /** Returns the times in which a condition was true of a node that held the guest. */
 function whileHeld(

@@ -13,7 +13,7 @@ export type Stay = Span & {
 };
 
 /** The assumed time for a container to stop and start. */
-const CONTAINER_RESTART_MS = 10_000;
+export const CONTAINER_RESTART_MS = 10_000;
 
 /** The time that the HA manager gets to start a guest after a planned stop. A longer wait counts as an outage. */
 const START_MS_MAX = 60_000;

@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {replicasLag} from '../../../model/workload/traffic/jobs.ts';
-import {type Move, replicationPair} from '../../../model/workload/traffic/networks.ts';
+import {type Move, replicationPairs} from '../../../model/workload/traffic/networks.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {heldSpans} from '../../interface/guest-spans.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
@@ -93,11 +93,12 @@ function retryPauseMs(failingMs: number): number {
 
 /** The loss is an upper bound, so a path that is in doubt counts as none. */
 function hasPath(network: Network, move: Move, broken: Broken): boolean {
-	const pair = replicationPair(network, move);
-	return (
-		pair !== null &&
-		sshPaths(network, broken).reach(pair, new Set()) === 'yes' &&
-		mtuGap(network, broken.effects, address => pair.some(end => end.address === address)) === null
+	return replicationPairs(network, move).every(
+		pair =>
+			pair !== null &&
+			sshPaths(network, broken).reach(pair, new Set()) === 'yes' &&
+			mtuGap(network, broken.effects, address => pair.some(end => end.address === address)) ===
+				null,
 	);
 }
 

@@ -14,6 +14,7 @@ import {
 import {oneOrMany} from '../../../core/text.ts';
 import {runningGuest} from '../expectations/claims.ts';
 import {configTroubles, troubleWords} from '../expectations/config-answers.ts';
+import {CONTAINER_RESTART_MS} from '../harm/planned-outages.ts';
 import {whyCutOff} from '../harm/reach.ts';
 import {brokenWords} from '../faults/fault-words.ts';
 import {type Situation, situationAfter} from '../situation.ts';
@@ -46,6 +47,7 @@ const RULES: Readonly<Record<Symptom['about'], readonly Rule[]>> = {
 		disarmed,
 		notMigrated,
 		notMoved,
+		containerMoves,
 		fencedFirst,
 		wasReset,
 		storeBlocked,
@@ -172,12 +174,18 @@ function notMoved({network, situation: {idle, byHand}, guest}: Scene): string | 
 		: `No other node restarts ${guestsText(network, names)}, which ${oneOrMany(names, 'is', 'are')} not highly available`;
 }
 
-function notMigrated({before, situation}: Scene): string | null {
+function notMigrated({network, before, situation}: Scene): string | null {
 	const failed =
 		situation.byHand.moves?.find(({reach}) => reach === 'no') ?? lastWithoutPath(before);
-	return failed === undefined
-		? null
-		: `A migration from ${failed.from} to ${failed.to} found no path`;
+	if (failed === undefined) {
+		return null;
+	}
+	const hasStoppedContainer = movedGuests(network).some(
+		({name, kind}) =>
+			kind === 'container' && situation.workload.holders.get(`service:${name}`)?.size === 0,
+	);
+	const stop = hasStoppedContainer ? ', and the HA manager stops a container before it tries' : '';
+	return `A migration from ${failed.from} to ${failed.to} found no path${stop}`;
 }
 
 /** The last migration of the HA manager that could not connect, unless its node has migrated a guest since. */
@@ -199,8 +207,25 @@ function lastWithoutPath(events: readonly HistoryEvent[]) {
 	return hasMigratedSince ? undefined : {from, to};
 }
 
+function containerMoves({network, before, situation, guest, atMs}: Scene): string | null {
+	const holders = before.filter(event => event.kind === 'holder');
+	const step = before.findLast(({kind}) => kind === 'fault');
+	const byHand =
+		atMs - (step?.atMs ?? 0) <= CONTAINER_RESTART_MS ? (situation.byHand.moves ?? []) : [];
+	const isMoving = (name: string): boolean =>
+		byHand.some(move => move.guest.name === name) ||
+		holders.findLast(({of}) => of === `service:${name}`)?.movesTo !== undefined;
+	const names = network.workload.services
+		.filter(({name, kind}) => kind === 'container' && (guest ?? name) === name && isMoving(name))
+		.map(({name}) => name);
+	return names.length === 0
+		? null
+		: `Containers cannot migrate live, so ${guestsText(network, names)} restarted to move`;
+}
+
+/** A live migration explains why a guest has not arrived, but no downtime. */
 function stillMigrating({network, situation, guest}: Scene): string | null {
-	const names = migratingGuests(situation.workload).filter(name => (guest ?? name) === name);
+	const names = migratingGuests(situation.workload).filter(name => name === guest);
 	return names.length === 0
 		? null
 		: `The migration of ${guestsText(network, names)} was still copying memory`;

@@ -5,7 +5,7 @@
  * The other timers of the models:
  *
  *   totem, knet, votequorum, QDevice, storage, VRRP, leases   make up the quiet time, in patience.ts
- *   the HA manager's locks                                    are awaited while a guest has no place, in quiet.ts
+ *   the HA manager's locks and rounds                         are awaited while it has work left, in quiet.ts
  *   a mesh's pings                                            are awaited until it has noticed who is gone, in mesh-rest.ts
  *   Ceph's grace for an OSD                                   is awaited while writes block, in ceph-writes.ts
  *   Ceph's ten minutes until it marks an OSD out              is not awaited: a rebuild of hours follows

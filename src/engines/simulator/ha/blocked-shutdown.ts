@@ -1,5 +1,6 @@
 /** A shutdown that waits for HA guests to leave: pve-ha-lrm.service has no stop timeout, so only systemd's own limit ends it. */
 import type {Agent} from '../../../model/cluster/ha/agent.ts';
+import {ordersOf} from '../../../model/cluster/ha/orders.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Host} from '../hosts/host.ts';
 import {forceShutdown} from '../hosts/power.ts';
@@ -22,7 +23,11 @@ export function limitShutdown(
 			return;
 		}
 		const node = host.server.id;
-		const guests = [...(ha.running.get(node) ?? [])].sort().join(', ');
+		// A container that cannot leave has stopped, and still holds the shutdown up.
+		const ordered = [...ordersOf(agent.node.files(), node).entries].flatMap(([name, {state}]) =>
+			state === 'migrate' ? name : [],
+		);
+		const guests = [...new Set([...(ha.running.get(node) ?? []), ...ordered])].sort().join(', ');
 		if (guests !== '') {
 			world.journal.record({
 				kind: 'note',

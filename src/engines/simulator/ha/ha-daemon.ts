@@ -8,8 +8,9 @@ import {
 } from '../../../model/cluster/ha/agent.ts';
 import type {HaNode} from '../../../model/cluster/ha/ha.types.ts';
 import {createManager, endManager, managerRound} from '../../../model/cluster/ha/manager.ts';
+import {hasPendingWork} from '../../../model/cluster/ha/pending.ts';
 import {viewFiles} from '../../../model/cluster/ha/replicas.ts';
-import {LOCK_RETRY_MS} from '../../../model/cluster/ha/times.ts';
+import {LOCK_RETRY_MS, SAFE_STALL_MS} from '../../../model/cluster/ha/times.ts';
 import {
 	closeWatchdog,
 	createWatchdog,
@@ -95,6 +96,7 @@ export function startHa(world: World, host: Host, context: HaContext): void {
 		},
 	};
 	noteBoot(world, host, ha);
+	ha.agents.set(own, agent);
 	ha.isQuorate.set(own, () => corosync()?.quorum.quorate === true);
 	host.endGuests = () => losePowerOf(world, ha, own);
 	daemonStarted(world, host, {name: 'pve-ha-manager', daemon});
@@ -102,6 +104,17 @@ export function startHa(world: World, host: Host, context: HaContext): void {
 	const common = {own, timers, pmxcfs, end};
 	runRounds(world, {...common, name: 'manager', round: lead});
 	runRounds(world, {...common, name: 'agent', round: () => agentRound(agent)});
+}
+
+/** Whether a running LRM or its master is about to act, or a watchdog has missed its updates. */
+export function isHaAtWork({hosts, nowMs}: World, {agents, watchdogs}: Ha): boolean {
+	return (
+		[...watchdogs.values()].some(watchdog => resetDueMs(watchdog) < nowMs + SAFE_STALL_MS) ||
+		[...agents].some(
+			([node, agent]) =>
+				hosts.get(node)?.running.has('pve-ha-manager') === true && hasPendingWork(agent),
+		)
+	);
 }
 
 function yieldsFirstElection({network, hosts}: World, node: HaNode): boolean {

@@ -1,4 +1,5 @@
 /** What the HA managers of a simulation share. */
+import type {Agent} from '../../../model/cluster/ha/agent.ts';
 import type {HaService} from '../../../model/cluster/ha/ha.types.ts';
 import type {Replicas} from '../../../model/cluster/ha/replicas.ts';
 import type {Watchdog} from '../../../model/cluster/ha/watchdog.ts';
@@ -28,6 +29,8 @@ export type Ha = {
 	readonly running: Map<DeviceId, Set<string>>;
 	/** Asks the corosync of each node whose manager has started. */
 	readonly isQuorate: Map<DeviceId, () => boolean>;
+	/** The LRM that was last started on each node. */
+	readonly agents: Map<DeviceId, Agent>;
 	readonly migrations: {
 		/** Those that run or wait for a worker, in their order, and those whose result no LRM has asked for yet. */
 		readonly byGuest: Map<string, Migration>;

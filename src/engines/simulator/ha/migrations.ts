@@ -7,12 +7,16 @@ import type {DeviceId} from '../../../core/ids.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {migratedBytes} from '../../../model/workload/traffic/jobs.ts';
 import {migrationRatesBps} from '../../../model/workload/traffic/migration-rates.ts';
-import {migrationPairs, type Move} from '../../../model/workload/traffic/networks.ts';
+import {
+	migrationDataPairs,
+	migrationPairs,
+	type Move,
+} from '../../../model/workload/traffic/networks.ts';
 import {migrationKey, NO_MIGRATION_PATH, removalUnder} from '../../interface/migrations.ts';
 import {carriesTcp} from '../workload/backoff.ts';
 import {activeEffects, after, hostOf, type World} from '../world.ts';
 import type {Ha, Migration} from './ha.types.ts';
-import {canMigrate, handOver, isRunning, movesLive, type Place} from './services.ts';
+import {canMigrate, handOver, isRunning, movesLive, stopService, type Place} from './services.ts';
 
 /** An LRM looks after its workers once a second. */
 const TICK_MS = 1000;
@@ -41,6 +45,10 @@ function start(world: World, place: Place, to: DeviceId): boolean | null {
 	const guest = ha.designed.get(name);
 	const move = guest && {guest, from, to};
 	if (move === undefined || !canMigrate(world, place, to) || !connects(world, ha, move)) {
+		// The LRM shuts a container down before it tries the move (Resources/PVECT.pm, migrate).
+		if (guest?.kind === 'container') {
+			stopService(world, place);
+		}
 		return false;
 	}
 	const migration: Migration = {
@@ -62,7 +70,7 @@ function start(world: World, place: Place, to: DeviceId): boolean | null {
 
 function connects(world: World, {migrations: {withoutPath}}: Ha, move: Move): boolean {
 	const {from, to} = move;
-	const isOpen = hasPath(world, move);
+	const isOpen = hasPath(world, move, migrationPairs);
 	if (!isOpen && !withoutPath.has(`${from} ${to}`)) {
 		const text = `A migration from ${from} to ${to} found no path.`;
 		world.journal.record({kind: 'note', topic: NO_MIGRATION_PATH, text, values: {from, to}});
@@ -71,11 +79,11 @@ function connects(world: World, {migrations: {withoutPath}}: Ha, move: Move): bo
 	return isOpen;
 }
 
-function hasPath(world: World, move: Move): boolean {
+function hasPath(world: World, move: Move, pairsOf: typeof migrationPairs): boolean {
 	const tcpEnd = ({device, address}: StackEnd) => ({host: hostOf(world, device), address});
 	return (
 		![move.from, move.to].some(node => hostOf(world, node).frozen) &&
-		migrationPairs(world.network, move).every(
+		pairsOf(world.network, move).every(
 			pair => pair !== null && carriesTcp(world, tcpEnd(pair[0]), tcpEnd(pair[1])),
 		)
 	);
@@ -111,7 +119,9 @@ function transfer(world: World, ha: Ha): void {
 		queue.slice(0, network.traffic.migrationsAtOnce),
 	);
 	for (const migration of working) {
-		migration.stalledMs = hasPath(world, migration) ? 0 : migration.stalledMs + TICK_MS;
+		migration.stalledMs = hasPath(world, migration, migrationDataPairs)
+			? 0
+			: migration.stalledMs + TICK_MS;
 	}
 	const sending = working.filter(({stalledMs}) => stalledMs === 0);
 	const ratesBps = migrationRatesBps(network, sending, removalUnder(activeEffects(world)));

@@ -26,6 +26,7 @@ export function createHa(network: Network, beforePowerChanges: () => void): Ha |
 				joined: new Set(),
 				running: new Map(),
 				isQuorate: new Map(),
+				agents: new Map(),
 				migrations: {byGuest: new Map(), withoutPath: new Set(), isTicking: false},
 				watchdogs: new Map(),
 				beforePowerChanges,

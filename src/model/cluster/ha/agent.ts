@@ -9,7 +9,7 @@
  */
 import {agentLock, releaseLock, tryLock, writeFiles, type HeldLocks} from './files.ts';
 import type {HaFiles, HaNode, ServiceEntry} from './ha.types.ts';
-import {ordersOf, type NodeOrders} from './orders.ts';
+import {isUnfinished, ordersOf, type NodeOrders} from './orders.ts';
 import {
 	IDLE_ROUNDS_MAX,
 	LOCK_RETRY_MS,
@@ -49,6 +49,8 @@ export type Agent = {
 	ending: AgentEnd | null;
 	/** Whether the others know that it is back. */
 	isAnnounced: boolean;
+	/** Whether a migration has begun whose result it does not have yet. */
+	isMigrating: boolean;
 	/** Starts that failed, by service. */
 	readonly restarts: Map<string, number>;
 };
@@ -65,6 +67,7 @@ export function createAgent(node: HaNode): Agent {
 		restarts: new Map(),
 		ending: null,
 		isAnnounced: false,
+		isMigrating: false,
 	};
 }
 
@@ -104,15 +107,16 @@ export function agentRound(agent: Agent): number | null {
 /** Tells the others that it is back, and whether its node is in maintenance. */
 function announce(agent: Agent, files: HaFiles): void {
 	const {node} = agent;
-	const isMaintained = node.isMaintained();
-	const isTold = agent.isAnnounced && files.leaving.has(node.name) === isMaintained;
-	if (!isTold && agent.ending === null) {
+	if (!hasAnnounced(agent, files) && agent.ending === null) {
 		agent.isAnnounced = writeFiles(node, ({restarting, leaving}) => {
 			restarting.delete(node.name);
-			leaving[isMaintained ? 'add' : 'delete'](node.name);
+			leaving[node.isMaintained() ? 'add' : 'delete'](node.name);
 		});
 	}
 }
+
+const hasAnnounced = ({node, isAnnounced}: Agent, {leaving}: HaFiles): boolean =>
+	leaving.has(node.name) === node.isMaintained() && isAnnounced;
 
 /** Without quorum nobody can change a service's requested state. */
 function stopAsAsked({node}: Agent): void {
@@ -123,7 +127,7 @@ function stopAsAsked({node}: Agent): void {
 	}
 }
 
-/** LRM.pm, the mode `disarm`: it releases its lock and its watchdog once no migration of its own is left, and takes no new lock. */
+/** LRM.pm, the mode `disarm`: it releases its lock and its watchdog once none of its workers runs, and takes no new lock. */
 function isDisarmed(agent: Agent, files: HaFiles): boolean {
 	const {node, state} = agent;
 	if (files.armedState === 'armed') {
@@ -132,8 +136,7 @@ function isDisarmed(agent: Agent, files: HaFiles): boolean {
 		}
 		return false;
 	}
-	const orders = [...ordersOf(files, node.name).entries.values()];
-	if (state !== 'waiting' && (!node.quorate() || orders.some(order => order.state === 'migrate'))) {
+	if (state !== 'waiting' && (!node.quorate() || agent.isMigrating || isEvacuating(agent, files))) {
 		return false;
 	}
 	if (state !== 'waiting') {
@@ -143,6 +146,23 @@ function isDisarmed(agent: Agent, files: HaFiles): boolean {
 		writeFiles(node, ({released}) => released.add(node.name));
 	}
 	return true;
+}
+
+/** Maintenance comes before disarming. It lasts until the master freezes the services, which it puts off while any is unfinished. */
+const isEvacuating = (agent: Agent, {leaving, services}: HaFiles): boolean =>
+	leaving.has(agent.node.name) && !isIdle(agent) && [...services.values()].some(isUnfinished);
+
+/** Whether it has yet to end, to announce its mode, or to take or release its lock. */
+export function isAgentBehind(agent: Agent, files: HaFiles): boolean {
+	const {node, state, held, ending} = agent;
+	if (ending !== null || !hasAnnounced(agent, files)) {
+		return true;
+	}
+	return isEmptied(agent, files)
+		? held.size > 0
+		: files.armedState === 'armed' &&
+				!isIdle(agent) &&
+				(state !== 'active' || !held.has(agentLock(node.name)));
 }
 
 function hasNothingToEnd(agent: Agent): boolean {
@@ -259,6 +279,7 @@ function obey(agent: Agent): void {
 	}
 	const results = new Map<number, boolean>();
 	let retries = 0;
+	agent.isMigrating = false;
 	for (const [name, entry] of orders.entries) {
 		const known = before.get(entry.uid);
 		const isStarted = entry.state === 'started';
@@ -266,6 +287,7 @@ function obey(agent: Agent): void {
 			known === undefined || (known && isStarted) ? carryOut(agent, name, entry) : known;
 		if (result === null) {
 			retries += Number(isStarted || entry.state === 'migrate');
+			agent.isMigrating ||= entry.state === 'migrate';
 		} else {
 			results.set(entry.uid, result);
 		}

@@ -13,6 +13,7 @@
  */
 import {agentLock, setService, tryLock, writeFiles, type HeldLocks} from './files.ts';
 import type {HaFiles, HaNode, HaService, ServiceEntry} from './ha.types.ts';
+import {isUnfinished} from './orders.ts';
 import {bestNode, migrationTarget, type RunningService} from './place.ts';
 import {FENCE_DELAY_MS, RELOCATIONS_MAX, wholeSecondsMs} from './times.ts';
 
@@ -56,8 +57,6 @@ export function direct(master: Direction): void {
 	});
 }
 
-const UNFINISHED: readonly (ServiceEntry['state'] | undefined)[] = ['fence', 'recovery', 'migrate'];
-
 /** Manager.pm, handle_disarm: what is under way is finished first, and nodes that are offline do not count. */
 function disarm(master: Direction, files: HaFiles): void {
 	const {node} = master;
@@ -66,12 +65,13 @@ function disarm(master: Direction, files: HaFiles): void {
 		return;
 	}
 	files.armedState = 'disarming';
-	const unfinished = node.services.filter(({name}) =>
-		UNFINISHED.includes(files.services.get(name)?.state),
-	);
-	if (unfinished.length > 0) {
-		advance(master, files, unfinished);
-	} else if (node.online().every(name => files.released.has(name))) {
+	const unfinished = node.services.filter(({name}) => isUnfinished(files.services.get(name)));
+	// As in any round, a migration that has failed is ordered again at once.
+	let isChanging = unfinished.length > 0;
+	while (isChanging) {
+		isChanging = advance(master, files, unfinished);
+	}
+	if (unfinished.length === 0 && node.online().every(name => files.released.has(name))) {
 		files.armedState = 'disarmed';
 	}
 }

@@ -44,3 +44,7 @@ function byNodeOf({services}: HaFiles): Index['byNode'] {
 	});
 	return byNode;
 }
+
+/** Whether a service is on its way to another node. */
+export const isUnfinished = (entry: ServiceEntry | undefined): boolean =>
+	entry?.state === 'fence' || entry?.state === 'recovery' || entry?.state === 'migrate';

@@ -6,7 +6,7 @@ import {NOTHING_REMOVED, type Removal} from '../../network/queries/removal.ts';
 import type {StackEnd} from '../../network/workload.types.ts';
 import {type FlowEnds, lanesOf, type RouteChannel} from './channels.ts';
 import {migratedBytes} from './jobs.ts';
-import {migrationPairs, type Move} from './networks.ts';
+import {migrationDataPairs, type Move} from './networks.ts';
 
 /** Returns the rate of each of some migrations that run at once. It is infinite if no cable states a rate and no limit is set. */
 export function migrationRatesBps(
@@ -54,7 +54,7 @@ function routesOf(
 	move: Move,
 	removal: Removal,
 ): readonly (readonly RouteChannel[])[] {
-	const [pair] = migrationPairs(network, move);
+	const [pair] = migrationDataPairs(network, move);
 	const routes = pair
 		? lanesOf(network, removal).map(lane => lane(flowEnds(pair[0])(pair[1])))
 		: [];

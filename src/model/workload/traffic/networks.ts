@@ -3,23 +3,25 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../network/network.types.ts';
 import {lookupOf, memberIds} from '../../network/queries/lookup.ts';
+import {hasHaManager} from '../../network/queries/moved-guests.ts';
 import {addressOfName} from '../../network/queries/names.ts';
 import {pathTo} from '../../network/queries/path.ts';
 import {hasReplicationNetwork} from '../../network/queries/release.ts';
 import type {EndPair, Guest, StackEnd} from '../../network/workload.types.ts';
 
-/**
- * Returns the nodes' migration addresses. Without a migration network, Proxmox VE connects to the address that the
- * target's name resolves to (pve-cluster, SSHInfo.pm, get_ssh_info).
- */
-export const migrationEnds = onceEach((network: Network): readonly StackEnd[] => {
-	const {cluster, traffic, workload} = network;
+/** Returns the addresses that the nodes' names resolve to. */
+export const managementEnds = onceEach((network: Network): readonly StackEnd[] => {
+	const {cluster, workload} = network;
 	const nodes =
 		cluster === null
 			? [...new Set(workload.services.map(({server}) => server))]
 			: memberIds({cluster});
-	return traffic.migration.ends ?? nodes.flatMap(node => namedEnd(network, node) ?? []);
+	return nodes.flatMap(node => namedEnd(network, node) ?? []);
 });
+
+/** Returns the nodes' migration addresses, which default to those of their names (pve-cluster, SSHInfo.pm, get_ssh_info). */
+export const migrationEnds = (network: Network): readonly StackEnd[] =>
+	network.traffic.migration.ends ?? managementEnds(network);
 
 /**
  * Returns the nodes' replication addresses, which default to the migration network (pve-guest-common, Replication.pm,
@@ -32,17 +34,35 @@ export function replicationEnds(network: Network): readonly StackEnd[] {
 
 export type Move = {readonly guest: Guest; readonly from: DeviceId; readonly to: DeviceId};
 
+/** Connections between two nodes, with `null` for one that lacks an address. */
+type Pairs = readonly (EndPair | null)[];
+
 /**
- * Returns the connections that a migration needs, with `null` for one that lacks an address. A guest with a replica is
- * replicated once more on its way (qemu-server, QemuMigrate.pm, handle_replication).
+ * Returns the connections that carry a migration's data. A guest with a replica is replicated once more on its way
+ * (qemu-server, QemuMigrate.pm, handle_replication).
  */
-export const migrationPairs = (network: Network, move: Move): readonly (EndPair | null)[] => [
+export const migrationDataPairs = (network: Network, move: Move): Pairs => [
 	pairAmong(migrationEnds(network), move),
-	...(move.guest.replication === null ? [] : [replicationPair(network, move)]),
+	...(move.guest.replication === null ? [] : [pairAmong(replicationEnds(network), move)]),
 ];
 
-export const replicationPair = (network: Network, move: Move): EndPair | null =>
-	pairAmong(replicationEnds(network), move);
+/** Returns the connections without which a migration does not start. */
+export const migrationPairs = (network: Network, move: Move): Pairs => [
+	...migrationDataPairs(network, move),
+	...loginPairs(network, move),
+];
+
+/** Returns the connections that a replication job needs. */
+export const replicationPairs = (network: Network, move: Move): Pairs => [
+	pairAmong(replicationEnds(network), move),
+	...loginPairs(network, move),
+];
+
+/** Proxmox VE first logs in at the target's name, and asks there for its address in the other network (get_ssh_info). */
+const loginPairs = (network: Network, move: Move): Pairs =>
+	network.cluster !== null && hasHaManager(network.cluster.preset)
+		? [pairAmong(managementEnds(network), move)]
+		: [];
 
 function pairAmong(ends: readonly StackEnd[], {from, to}: Move): EndPair | null {
 	const [one, other] = [from, to].map(node => ends.find(({device}) => device === node));
