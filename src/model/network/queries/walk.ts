@@ -308,7 +308,7 @@ function flood<End extends AtPort<End>, Spot>(
 ): boolean {
 	const {ground, loops, passed} = walk;
 	const {device} = entry.device;
-	if (ground.isMute(device) || (ground.isBpdu && dropsBpdus(device, settings))) {
+	if (dropsFrame(ground, device, settings)) {
 		return false;
 	}
 	const leader = ground.mlag.leaders.get(device.id);
@@ -340,8 +340,18 @@ function flood<End extends AtPort<End>, Spot>(
  * Without a spanning tree, a Linux bridge passes BPDUs on, and Open vSwitch does not (ofproto-dpif-xlate.c, is_admissible).
  * A switch that the lab merely runs as Open vSwitch is assumed to pass them on.
  */
-const dropsBpdus = (device: Device, bridge: Snooper | null): boolean =>
-	device.kind === 'switch' ? device.dropsBpdus === true : bridge?.implementation === 'openvswitch';
+function dropsFrame<End, Spot>(
+	ground: Ground<End, Spot>,
+	device: Device,
+	bridge: Snooper | null,
+): boolean {
+	if (!ground.isBpdu) {
+		return ground.isMute(device);
+	}
+	return device.kind === 'switch'
+		? device.dropsBpdus === true
+		: bridge?.implementation === 'openvswitch';
+}
 
 /** Leaves out the aggregate that the frame came from, and those that another member of the group has served. */
 function oncePerAggregate<End extends AtPort<End>, Spot>(
