@@ -7,8 +7,9 @@ tags: [ramp, loss]
 needs: {members: 2}
 steps:
   - ramp: impairment
-    target: "ring:0"
+    target: active-rings
     parameter: loss
-    values: [0.1%, 0.5%, 1%, 5%, 20%]
+    values: [0.1%, 1%, 5%, 20%]
     hold: 2s
-    probe: {kind: rtt, path: "ring:0", count: 200, interval: 5ms}
+    confirm: 2min
+    probe: {kind: rtt, path: active-rings, count: 40, interval: 25ms}

@@ -10,8 +10,10 @@ import {ringPath} from '../../model/network/queries/reach.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {cablesTarget, groupTarget, nodeTarget} from './_named-targets.ts';
+import {cablesTarget, groupTarget, nodeTarget, targetsOfKind} from './_named-targets.ts';
 import type {Target} from './_target.types.ts';
+import {cablesBeneathLinks} from '../../model/network/queries/ports-beneath.ts';
+import {sendingLinks} from '../../model/workload/traffic/round-trips.ts';
 
 type Role = {
 	readonly describes: string;
@@ -104,6 +106,13 @@ export const ROLES: Readonly<Record<string, Role>> = {
 				'storage-cables',
 				storagePaths(network).flatMap(({path}) => cablesOf(path)),
 			),
+	},
+	'active-rings': {
+		describes: 'as `ring:NUMBER`, for the links on which corosync sends while nothing has failed',
+		find: network => {
+			const cables = cablesBeneathLinks(network, sendingLinks(network));
+			return targetsOfKind(network, 'cable').filter(({name}) => cables.has(name));
+		},
 	},
 	'ring-cable': {
 		describes:

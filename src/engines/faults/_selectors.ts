@@ -15,7 +15,7 @@ import type {Prng} from '../../core/prng.ts';
 import {expandRanges} from '../../core/ranges.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {plugsBeneath} from '../../model/network/queries/ports-beneath.ts';
+import {cablesBeneathLinks} from '../../model/network/queries/ports-beneath.ts';
 import type {ContainerOnNode} from '../interface/containers.ts';
 import {containersNamed, containerTarget} from './_containers.ts';
 import {NAMED_KINDS, type NamedTargetKind, targetsOfKind} from './_named-targets.ts';
@@ -258,8 +258,7 @@ function manyOf(
 
 /** Returns the cables through which a corosync link leaves its nodes, including those below bonds, bridges, tunnels and a routed mesh. */
 function ringCables(network: Network, linkNumber: number): readonly Target[] {
-	const ring = network.cluster?.rings.find(candidate => candidate.linkNumber === linkNumber);
-	const plugs = (ring?.addresses ?? []).flatMap(end => plugsBeneath(network, end));
-	const wanted = new Set<string>(plugs.map(({cable}) => cable.id));
+	const links = network.cluster?.rings.filter(ring => ring.linkNumber === linkNumber) ?? [];
+	const wanted = cablesBeneathLinks(network, links);
 	return targetsOfKind(network, 'cable').filter(target => wanted.has(target.name));
 }

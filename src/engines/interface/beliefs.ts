@@ -160,3 +160,7 @@ export function sameBelief(a: Belief, b: Belief): boolean {
 			a.members.every((member, index) => member === b.members[index]))
 	);
 }
+
+/** A lost token counts, because a new membership always follows it. */
+export const breaksMembership = ({kind}: HistoryEvent): boolean =>
+	kind === 'token-lost' || kind === 'membership';

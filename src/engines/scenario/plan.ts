@@ -222,6 +222,7 @@ function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: A
 		kind: 'ramp',
 		faults,
 		holdMs: step.holdMs,
+		...(step.confirmMs !== undefined && {confirmMs: step.confirmMs}),
 		probes: step.probe === null ? [] : probesOf(step.probe, step, aim),
 	};
 }

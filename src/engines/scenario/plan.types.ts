@@ -59,6 +59,7 @@ export type PlannedAction =
 			/** The stages of the ramp, which are applied one after the other. */
 			readonly faults: readonly PlannedFault[];
 			readonly holdMs: number;
+			readonly confirmMs?: number;
 			/** Whether each value lasts until the cluster has reacted, even if a probe follows. */
 			readonly reactsAtEach?: boolean;
 			/** Whether the last value stays in force for the expectations that follow. */

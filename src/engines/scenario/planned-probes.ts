@@ -3,6 +3,7 @@ import {pathEnds} from '../interface/probe-ends.ts';
 import type {Probe, ProbePath} from '../interface/probe.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {ProbeSpec} from './scenario.types.ts';
+import {sendingLinks} from '../../model/workload/traffic/round-trips.ts';
 
 /**
  * The most round trips on one path, over all pairs. The lab makes 2000 a second, so this takes half a minute. Eight
@@ -20,14 +21,14 @@ const ROUND_TRIPS_A_PAIR_MIN = 100;
 export function plannedProbes(
 	{
 		kind,
-		path,
 		count,
 		intervalMs,
+		...where
 	}: ProbeSpec & {readonly kind: Exclude<Probe['kind'], 'quorum' | 'names' | 'flows'>},
 	network: Network,
 ): readonly Probe[] {
 	return (
-		pathsOf(path, network)
+		pathsOf(where, network)
 			// Only corosync links have a multicast group.
 			.filter(each => kind !== 'multicast' || each !== 'servers')
 			.map(each =>
@@ -38,12 +39,12 @@ export function plannedProbes(
 	);
 }
 
-function pathsOf(path: ProbeSpec['path'], network: Network): readonly ProbePath[] {
+function pathsOf({path, isActiveOnly}: Pick<ProbeSpec, 'path' | 'isActiveOnly'>, network: Network): readonly ProbePath[] {
 	if (network.cluster === null) {
 		return path === 'rings' ? ['servers'] : [];
 	}
 	if (path === 'rings') {
-		return ringsOf(network);
+		return isActiveOnly === true ? sendingLinks(network).map(({linkNumber}) => `ring:${linkNumber}` as const) : ringsOf(network);
 	}
 	// Nodes cannot probe the underlay of a tunnel that runs between their firewalls.
 	const tunnelEnds = network.overlays.flatMap(({members}) => members.map(({device}) => device));

@@ -220,7 +220,8 @@ function readRamp(reading: Reading): Step | null {
 	if (fault === null) {
 		return null;
 	}
-	return validateStep(reading, rampStepSchema, ({target, parameter, values, hold, probe, id}) => {
+	return validateStep(reading, rampStepSchema, written => {
+const {target, parameter, values, hold, confirm, probe, id} = written;
 		const names = Object.keys(fault.params.shape);
 		if (!names.includes(parameter)) {
 			report(reading, ['parameter'], {
@@ -238,6 +239,7 @@ function readRamp(reading: Reading): Step | null {
 				rampValue(reading, {fault, parameter, value, position}),
 			),
 			holdMs: hold,
+			...(confirm !== undefined && {confirmMs: confirm}),
 			probe: probe === undefined ? null : probeSpec(probe),
 			targets: target,
 			id: id ?? null,
@@ -331,7 +333,7 @@ function probeSpec(written: {
 	interval: number;
 }): ProbeSpec {
 	const {kind, path, count, interval} = written;
-	return {kind, path: path as ProbePath | 'rings', count, intervalMs: interval};
+	return path === 'active-rings' ? {kind, path: 'rings', isActiveOnly: true, count, intervalMs: interval} : {kind, path: path as ProbePath | 'rings', count, intervalMs: interval};
 }
 
 function report(reading: Reading, path: readonly (string | number)[], problem: Problem): void {

@@ -86,6 +86,8 @@ export type Action =
 			readonly parameter: string;
 			/** How long each value is held before the probes run. */
 			readonly holdMs: number;
+			/** How long the simulator keeps each value in all, unless the membership changes. */
+			readonly confirmMs?: number;
 			readonly probe: ProbeSpec | null;
 	  } & Aimed)
 	| {readonly kind: 'heal'; readonly id: string}
@@ -137,6 +139,8 @@ type Aimed = {
 export type ProbeSpec = {
 	readonly kind: 'rtt' | 'multicast' | 'mtu' | 'quorum' | 'names' | 'flows';
 	readonly path: ProbePath | 'rings';
+	/** Whether `rings` leaves out the spare links. */
+	readonly isActiveOnly?: true;
 	readonly count: number;
 	readonly intervalMs: number;
 };

@@ -26,11 +26,11 @@ const timing = {
 const probeWords = {
 	path: z
 		.string()
-		.regex(/^(rings|underlay|ring:[0-7])$/, {error: '`rings`, `ring:0` to `ring:7` or `underlay`'})
+		.regex(/^(rings|active-rings|underlay|ring:[0-7])$/, {error: '`rings`, `active-rings`, `ring:0` to `ring:7` or `underlay`'})
 		.prefault('rings')
 		.meta({
 			description:
-				'Which network it probes: all corosync links (`rings`), one (`ring:0`), or beneath the tunnels (`underlay`). Default: `rings`.',
+				'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), or beneath the tunnels (`underlay`). Default: `rings`.',
 		}),
 	count: whole('`rtt`: round trips for each pair. Default: 200.', {
 		min: 1,
@@ -71,6 +71,9 @@ export const rampStepSchema = z
 		hold: durationMs(
 			'Time at each value before the probe. Default: until the cluster has settled; in version 1, none before a probe.',
 		).prefault('0ms'),
+		confirm: durationMs(
+			'The simulator keeps each value for this long in all. Once the membership changes, it goes on to the last value. The live lab ignores this key.',
+		).optional(),
 		probe: z
 			.strictObject({kind: probeKind, ...probeWords})
 			.optional()

@@ -9,6 +9,8 @@ import {editLocal, editShared, noteUnlisted, restartDaemons} from '../config/clu
 import type {ScenarioLab} from '../lab.ts';
 import type {Patience} from '../patience.ts';
 import type {PlannedStep} from '../plan.types.ts';
+import {breaksMembership} from '../../interface/beliefs.ts';
+import type {HistoryEvent} from '../../interface/history.types.ts';
 
 type StepContext = {
 	readonly lab: ScenarioLab;
@@ -96,16 +98,27 @@ async function runRamp(
 ): Promise<readonly ProbeResult[]> {
 	const results: ProbeResult[] = [];
 	let previous: string | null = null;
+	const {engine} = lab;
+	const confirmMs = engine.kind === 'simulator' ? step.confirmMs : undefined;
+	const change = watchMembership(engine.history().length);
 	for (const fault of step.faults) {
+		// Beyond the value that breaks the membership, only the worst one can show further harm.
+		if (confirmMs !== undefined && change.holds(engine.history()) && fault !== step.faults.at(-1)) {
+			continue;
+		}
 		await lab.start(fault, null);
 		if (previous !== null) {
 			await lab.heal(previous);
 		}
 		previous = fault.id;
+		const confirmedAtMs = engine.nowMs() + (confirmMs ?? 0);
 		await (step.reactsAtEach === true || (step.holdMs === 0 && step.probes.length === 0)
 			? lab.waitForQuiet({...patience, endsIfFlapping: true}, patience.settleLimitMs)
 			: lab.pass(step.holdMs));
 		results.push(...(await runProbes(step.probes, lab)));
+		if (engine.nowMs() < confirmedAtMs) {
+			await lab.waitFor(change, confirmedAtMs - engine.nowMs());
+		}
 	}
 	if (previous !== null && step.keepsLast === true) {
 		lab.keepOverdue(previous);
@@ -113,6 +126,18 @@ async function runRamp(
 		await lab.heal(previous);
 	}
 	return results;
+}
+
+/** The condition that the membership has changed since this place in the history. Each test reads only the new events. */
+function watchMembership(firstIndex: number) {
+	let nextIndex = firstIndex;
+	let hasChanged = false;
+	const holds = (history: readonly HistoryEvent[]): boolean => {
+		hasChanged ||= history.slice(nextIndex).some(breaksMembership);
+		nextIndex = history.length;
+		return hasChanged;
+	};
+	return {title: 'the membership changes', holds};
 }
 
 async function runWait(

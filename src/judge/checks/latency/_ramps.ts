@@ -5,12 +5,22 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {runTimeline} from '../../../engines/interface/timeline.ts';
 import type {Impairment, Network} from '../../../model/network/network.types.ts';
 import {largest} from './_ranges.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {joined, listed, oneOrMany} from '../../../core/text.ts';
+import {breaksMembership} from '../../../engines/interface/beliefs.ts';
+import {cablesBeneathLinks} from '../../../model/network/queries/ports-beneath.ts';
+import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {percent} from '../_words.ts';
 
 export type RampStep = {
 	readonly run: ScenarioRun;
 	/** The setting on each cable. */
 	readonly value: number;
-	/** The slowest pair's median round trip; `null`: nothing came back. */
+	readonly cables: readonly string[];
+	readonly lastedMs: number;
+	/** The number of pairs of nodes whose probes came back. */
+	readonly answeredPairs: number;
+	/** The slowest of those pairs' median round trips; `null`: nothing came back. */
 	readonly rttP50Ms: number | null;
 	/** A token was lost or a new membership formed while the setting was in force. */
 	readonly broke: boolean;
@@ -37,40 +47,94 @@ export function rampSteps(
 				{
 					run,
 					value,
+					cables: effects.flatMap(effect => (effect.kind === 'impair' ? effect.cable : [])),
+					lastedMs: toMs - fromMs,
+					answeredPairs: medians.length,
 					rttP50Ms: medians.length === 0 ? null : Math.max(...medians),
-					broke: inside.some(({kind}) => kind === 'token-lost' || kind === 'membership'),
+					broke: inside.some(breaksMembership),
 				},
 			];
 		}),
 	);
 }
 
-/** The round trips up to which a ramp of delays held, and at which it broke. Each is `null` if there is no such step, or no figure. */
-export function rampRoundTrips(steps: readonly RampStep[]) {
+/** Finds the first step that broke the membership, and the largest smaller value that it survived before. */
+export function findRampLimits(steps: readonly RampStep[]) {
 	const broken = steps.find(({broke}) => broke);
-	const held = largest(steps.slice(0, broken && steps.indexOf(broken)), ({value}) => value);
-	return {
-		heldMs: held === undefined ? null : roundTripAt(held, steps),
-		brokeMs: broken === undefined ? null : roundTripAt(broken, steps),
-	};
+	const calm = steps
+		.slice(0, broken && steps.indexOf(broken))
+		.filter(({value}) => value < (broken?.value ?? Infinity));
+	return {held: largest(calm, ({value}) => value), broken};
 }
 
-/** Probes time out at the last steps. Their round trip follows from the last step that was timed, since the same cables are delayed. */
-function roundTripAt({value, rttP50Ms}: RampStep, steps: readonly RampStep[]): number | null {
-	const timed = steps.findLast(step => step.rttP50Ms !== null && step.value > 0);
-	return rttP50Ms ?? (timed === undefined ? null : (value * (timed.rttP50Ms ?? 0)) / timed.value);
+/** Probes give up after a second. A longer round trip is estimated from the last two steps at which all pairs answered. */
+export function findRoundTripAt(step: RampStep, steps: readonly RampStep[]) {
+	const ofRun = steps.filter(({run, rttP50Ms}) => run === step.run && rttP50Ms !== null);
+	const pairCount = maxOf(ofRun.map(({answeredPairs}) => answeredPairs), 0);
+	const timed = ofRun
+		.filter(({answeredPairs}) => answeredPairs === pairCount)
+		.map(({value, rttP50Ms}) => ({value, ms: rttP50Ms ?? 0}));
+	if (step.rttP50Ms !== null && step.answeredPairs === pairCount) {
+		return {ms: step.rttP50Ms, isEstimated: false};
+	}
+	const [last, before = {value: 0, ms: 0}] = timed.toReversed();
+	if (last === undefined || last.value === before.value) {
+		return null;
+	}
+	const slope = (last.ms - before.ms) / (last.value - before.value);
+	return {ms: last.ms + slope * (step.value - last.value), isEstimated: true};
 }
 
-/** Says how far a ramp of delays held, in round trips. It is empty if no step was timed. */
-export function rampRoundTripsText(steps: readonly RampStep[]): string {
-	const {heldMs, brokeMs} = rampRoundTrips(steps);
-	return [
-		heldMs !== null && `stable up to a round trip of ${formatDurationMs(heldMs)}`,
-		brokeMs !== null &&
-			`memberships changed at ${heldMs === null ? 'a round trip of ' : ''}${formatDurationMs(brokeMs)}`,
-	]
-		.filter(text => text !== false)
-		.join('; ');
+/** Says what a ramp of delays showed, in round trips if it timed any. It is empty if there is no step. */
+export const describeDelayRamp = (network: Network, steps: readonly RampStep[]): string =>
+	describeRamp(network, steps, step => {
+		const trip = findRoundTripAt(step, steps);
+		const figure = formatDurationMs(trip?.ms ?? step.value);
+		if (trip === null) {
+			return {figure, setting: `${figure} of one-way delay per cable`};
+		}
+		return trip.isEstimated
+			? {figure: `an estimated ${figure}`, setting: `an estimated round trip of ${figure}`}
+			: {figure, setting: `a round trip of ${figure}`};
+	});
+
+export const describeLossRamp = (network: Network, steps: readonly RampStep[]): string =>
+	describeRamp(network, steps, ({value}) => ({
+		figure: percent(value),
+		setting: `${percent(value)} loss per cable`,
+	}));
+
+/** Words a step's value alone, and with what it is a value of. */
+type StepWords = (step: RampStep) => {readonly figure: string; readonly setting: string};
+
+/** Which packets are lost is chance, so this says what the run saw and calls no value safe. */
+function describeRamp(network: Network, steps: readonly RampStep[], word: StepWords): string {
+	const {held, broken} = findRampLimits(steps);
+	const inFull = (step: RampStep): string => `${word(step).setting} on ${namePlace(network, step)}`;
+	if (held === undefined) {
+		return broken === undefined ? '' : `memberships changed at ${inFull(broken)}`;
+	}
+	const lasted = `memberships lasted through ${formatDurationMs(held.lastedMs)} at ${inFull(held)}`;
+	if (broken === undefined) {
+		return lasted;
+	}
+	const isSamePlace = String(held.cables) === String(broken.cables);
+	return `${lasted}, and changed at ${isSamePlace ? word(broken).figure : inFull(broken)}`;
+}
+
+/** Names the links whose cables a step impaired, or else those cables. "Only" says that corosync had a further link. */
+function namePlace(network: Network, {cables}: RampStep): string {
+	const links = workingLinks(network);
+	const impaired = (network.cluster?.rings ?? []).filter(link => {
+		const beneath = [...cablesBeneathLinks(network, [link])];
+		return beneath.length > 0 && beneath.every(cable => cables.includes(cable));
+	});
+	if (impaired.length === 0) {
+		return listed(cables);
+	}
+	const numbers = joined(impaired.map(({linkNumber}) => String(linkNumber)));
+	const hasOther = links.some(link => !impaired.includes(link));
+	return `${oneOrMany(impaired, 'link', 'links')} ${numbers}${hasOther ? ' only' : ''}`;
 }
 
 /** The one value that all effects set, and set nothing else by; `null`: this is no step of such a ramp. */

@@ -12,7 +12,7 @@ import {
 	tunnelsBetween,
 } from './_latency.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
-import {rampRoundTrips, rampRoundTripsText, rampSteps, type RampStep} from './_ramps.ts';
+import {describeDelayRamp, findRampLimits, findRoundTripAt, rampSteps, type RampStep} from './_ramps.ts';
 import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 
@@ -63,7 +63,7 @@ export const latencyEffects: Check = {
 			...rampValues(ramp),
 		};
 		const summary = TEXT.figures(round.rttMs, meaning);
-		const limit = `${TEXT.limit(meaning)}${rampWords(ramp, meaning)}`;
+		const limit = `${TEXT.limit(meaning)}${rampWords(network, ramp, meaning)}`;
 		if (rotationMs > resendsAboveRotationMs) {
 			return failed(
 				evidence,
@@ -119,9 +119,11 @@ function rampValues(ramp: readonly RampStep[]): Readonly<Record<string, number |
 }
 
 /** The formula is an upper bound, and a ramp can break sooner. */
-function rampWords(ramp: readonly RampStep[], {breaksAtRttMs}: LatencyMeaning): string {
-	const text = rampRoundTripsText(ramp);
-	const isSooner = (rampRoundTrips(ramp).brokeMs ?? Infinity) < breaksAtRttMs;
+function rampWords(network: Network, ramp: readonly RampStep[], {breaksAtRttMs}: LatencyMeaning): string {
+	const text = describeDelayRamp(network, ramp);
+const {broken} = findRampLimits(ramp);
+const trip = broken && findRoundTripAt(broken, ramp);
+	const isSooner = (trip?.ms ?? Infinity) < breaksAtRttMs;
 	return text === '' ? '' : `${isSooner ? ' at the latest' : ''} (in the ramp: ${text})`;
 }
 

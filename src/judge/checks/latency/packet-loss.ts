@@ -5,7 +5,7 @@ import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
 import {answersInPeace} from '../_probes.ts';
-import {rampSteps} from './_ramps.ts';
+import {describeLossRamp, rampSteps} from './_ramps.ts';
 import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {percent} from '../_words.ts';
 import {figures} from '../_figures.ts';
@@ -18,7 +18,6 @@ const TEXT = {
 	pinged: ({ratio}: Loss, {ping, isOwn}: NonNullable<Loss['source']>, limit: string) =>
 		`The ping ${whereOf(ping)} lost ${percent(ping.lossRatio)} of its packets` +
 		`${isOwn ? '' : `, so corosync may lose about ${percent(ratio)} on the same cables`}; limit: ${limit}.`,
-	ramp: (ratio: number) => ` In the ramp, memberships changed at ${percent(ratio)} on each cable.`,
 	remedy: 'Fix the lossy link: corosync tolerates latency far better than loss.',
 };
 
@@ -59,7 +58,7 @@ function judged({network, runs}: CheckInput, worst: Loss): CheckOutcome {
 		requirement === undefined ? worst.ratio < LOSS_RATIO_MAX : isMet(requirement, worst.ratio);
 	const limit = requirement ? limitText(requirement) : `below ${percent(LOSS_RATIO_MAX)}`;
 	const broken = rampSteps(network, runs, 'lossRatio').find(({broke}) => broke);
-	const ramp = broken === undefined ? '' : TEXT.ramp(broken.value);
+	const ramp = broken === undefined ? '' : ` In the ramp, ${describeLossRamp(network, [broken])}.`;
 
 	const reason =
 		(source === null ? TEXT.loss(worst, limit) : TEXT.pinged(worst, source, limit)) + ramp;

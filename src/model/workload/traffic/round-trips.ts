@@ -9,7 +9,7 @@ import type {Ring} from '../../network/cluster.types.ts';
 import type {FailureDomain, Network} from '../../network/network.types.ts';
 import {interchangeableDomains} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED, removalOf} from '../../network/queries/removal.ts';
-import {unjoinedByAll, unjoinedPairs} from '../../network/queries/unjoined-pairs.ts';
+import {unjoinedByAll, unjoinedPairs, workingLinks} from '../../network/queries/unjoined-pairs.ts';
 import {TRAFFIC_KINDS, type TrafficKind} from '../../network/traffic.types.ts';
 import {
 	delaysCorosync,
@@ -305,3 +305,9 @@ const pairsOf = onceEach(({addresses}: Ring) =>
 		back: {from: other, to: one, address: one.address},
 	})),
 );
+
+/** The links on which corosync sends. In active mode those are all that work, although only the fastest sets the round trip. */
+export const sendingLinks = (network: Network): readonly Ring[] =>
+	network.cluster?.linkMode === 'active'
+		? workingLinks(network)
+		: linksInUse(network);
