@@ -33,6 +33,7 @@ import {purposeText, readyForText, triedText} from './summary/standing.ts';
 import {testBlocks, testHeadline, testOverview, testScreen} from './test/terminal.ts';
 import {inLabLines} from './in-lab.ts';
 import {namedLines} from './screen/named.ts';
+import {explainScoreCap} from './summary/score-cap.ts';
 
 export type TerminalOptions = {
 	/** Columns of the terminal. */
@@ -99,7 +100,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 	const own =
 		result.named === true ? namedLines(result, verbose ? Infinity : NAMED_LINES_MAX, screen) : [];
 	if (verbose) {
-		const head = [...headline(result, screen), ...standingLines(result, screen)];
+		const head = [...headline(result, screen), ...scoreCapLines(result, screen), ...standingLines(result, screen)];
 		return whole([
 			...tests,
 			own,
@@ -120,7 +121,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 			closing,
 		]);
 	}
-	const head = [...headline(result, screen), ...guessLines(result, screen)];
+	const head = [...headline(result, screen), ...scoreCapLines(result, screen), ...guessLines(result, screen)];
 	// The three answers cover all failures, so a run of named scenarios leaves them out.
 	const answers =
 		result.named === true
@@ -173,6 +174,9 @@ function reminder(result: Result, screen: Screen): Lines {
 	const {start, evidence, spare} = headlineParts(result, screen);
 	return [spare < 2 ? start : `${start}  ${screen.paint.dim(evidence)}`];
 }
+
+const scoreCapLines = (result: Result, screen: Screen): Lines =>
+	dimmed(explainScoreCap(result) ?? '', screen);
 
 /** Names the purpose if it was guessed. The owner already knows a purpose that they stated. */
 function guessLines(result: Result, screen: Screen): Lines {

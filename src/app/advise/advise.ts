@@ -15,6 +15,7 @@ import {type Design, openDesign} from '../design/design.ts';
 import {spoiledAnswers} from './repair-outcome.ts';
 import {hasToSplit} from './needed-stages.ts';
 import type {WorkOptions} from '../work-options.types.ts';
+import {capScore} from '../../judge/scoring/score.ts';
 
 export type AdviseOptions = WorkOptions & {
 	readonly seed?: number;
@@ -67,7 +68,7 @@ export async function advise(
 		command: commandFor(design, seed),
 		verdict: base.judgement.verdict,
 		...(missesTwoMs(base.judgement) && {missesTwoMs: true}),
-		score: base.judgement.score,
+		score: capScore(base.judgement).score,
 		...(base.text === null && {evidence: 'static'}),
 		turning: turning.map(set => triedSetOf(set, base)),
 		...(isReady(base) || turning.length > 0 ? {nearest: null, unrepaired: []} : whatIsLeft(tried)),

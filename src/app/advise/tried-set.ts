@@ -16,6 +16,7 @@ import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {countedRisks} from '../../report/summary/risks.ts';
 import type {RiskLeft, TriedSet, Unrepaired} from './advice.types.ts';
 import {stillLost, stillLostText} from './still-lost.ts';
+import {capScore} from '../../judge/scoring/score.ts';
 
 export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 	const {proposals, judgement, text} = candidate;
@@ -37,7 +38,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		})),
 		verdict: judgement.verdict,
 		...(missesTwoMs(judgement) && {missesTwoMs: true}),
-		score: judgement.score,
+		score: capScore(judgement).score,
 		evidence: text === null ? 'static' : 'simulated',
 		turns: isReady(candidate) && !isReady(base),
 		mends: turned(

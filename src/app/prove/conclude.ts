@@ -14,6 +14,7 @@ import {namedJudgement} from '../design/named-judgement.ts';
 import {crashNotes} from './crash-notes.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
+import {capScore} from '../../judge/scoring/score.ts';
 
 export type Found = {
 	readonly design: Design;
@@ -79,7 +80,7 @@ export function resultOf(
 			],
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
-		...namedJudgement(judgement, design.file),
+		...namedJudgement(capScore(judgement), design.file),
 		hardware: hardwareOf(network),
 	};
 }

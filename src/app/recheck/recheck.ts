@@ -6,6 +6,7 @@ import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import {withRemedies} from '../advise/remedies.ts';
 import {namedJudgement} from '../design/named-judgement.ts';
 import {differences} from '../prove/differences.ts';
+import {capScore} from '../../judge/scoring/score.ts';
 
 export type Rechecked = ReportInput & {
 	/** One line for each difference from the saved result. */
@@ -16,7 +17,7 @@ export function recheck(kept: ReportInput): Rechecked {
 	const {network, runs} = kept;
 	const {file} = kept.result.design;
 	const judgement = namedJudgement(
-		withRemedies({text: kept.designText, network}, judge({network, runs})),
+		capScore(withRemedies({text: kept.designText, network}, judge({network, runs}))),
 		file,
 	);
 	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;

@@ -3,7 +3,7 @@
  *
  *   verdict        = not ready if a finding blocks, inconclusive if only open ones do, with risks if one is to decide
  *   score          = the top of the verdict's band without any risk, and halfway down it at three points of risk;
- *                    the band of a ready design that misses 2 ms, or typically does, ends at 79
+ *                    the band of a ready design that misses 2 ms, or has latency or quorum in doubt, ends at 79
  *   category score = passed / (passed + failed + unknown), since unknown never counts as a pass
  */
 import {sum} from '../../core/lists.ts';
@@ -26,8 +26,8 @@ const BANDS: Readonly<Record<Verdict, readonly [lowest: number, highest: number]
 	ready: [70, 100],
 };
 
-/** The top of the band for a design that is ready, but misses 2 ms. */
-const MISSES_TWO_MS_MAX = 79;
+/** The top of the band for a design that is ready, but is not shown to meet both requirements. */
+export const CAPPED_SCORE_MAX = 79;
 
 const HALFWAY_POINTS = 3;
 
@@ -43,7 +43,7 @@ export function scoreOf(
 	const verdict = verdictOf(drafts);
 	const [lowest, top] = isEmpty ? [0, 0] : BANDS[verdict];
 	const capping = cappingOf(drafts, verdict);
-	const highest = capping === undefined ? top : Math.min(top, MISSES_TWO_MS_MAX);
+	const highest = capping === undefined ? top : Math.min(top, CAPPED_SCORE_MAX);
 	const points = sum(drafts.map(({riskPoints}) => riskPoints));
 	const costOfAPoint = (highest - lowest) / (HALFWAY_POINTS + points);
 	// The findings that decide the verdict share the points between 100 and the top of its band.
@@ -71,13 +71,52 @@ export function scoreOf(
 }
 
 /** Returns the finding that keeps a ready design from the top of its band. */
-const cappingOf = <One extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs'>>(
+export const cappingOf = <One extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs' | 'capsScore'>>(
 	findings: readonly One[],
 	verdict: Verdict,
 ): One | undefined =>
-	BANDS[verdict][1] > MISSES_TWO_MS_MAX
-		? findings.find(one => one.missesTwoMs === true || one.probablyMissesTwoMs === true)
+	BANDS[verdict][1] > CAPPED_SCORE_MAX
+		? findings.find(finding => finding.missesTwoMs ?? finding.probablyMissesTwoMs ?? finding.capsScore)
 		: undefined;
+
+type Answered = Pick<Result, 'answers' | 'storageLatency'>;
+
+/** Lists the answers on latency and quorum that are at risk or unknown. */
+export function findDoubtedAnswers({answers, storageLatency}: Answered) {
+	const required = {latency: answers.latency ?? storageLatency, quorum: answers.quorum};
+	return Object.entries(required).flatMap(([question, answer]) =>
+		answer?.mark === 'risk' || answer?.mark === 'unknown' ? {question, ...answer} : [],
+	);
+}
+
+/**
+ * Moves a ready design with latency or quorum in doubt into the lower band, at the same place within it. Call this only on what
+ * is shown: the search for repairs compares scores, and would otherwise buy parts to leave the band.
+ */
+export function capScore<Judged extends Scored & Answered>(judged: Judged): Judged {
+	const {findings, verdict, score} = judged;
+	const [lowest, top] = BANDS[verdict];
+	const doubted = findDoubtedAnswers(judged);
+	const isInUpperBand = top > CAPPED_SCORE_MAX && score >= lowest && cappingOf(findings, verdict) === undefined;
+	if (doubted.length === 0 || !isInUpperBand) {
+		return judged;
+	}
+	const capping =
+		findings.find(({id}) => doubted.some(answer => answer.findings.includes(id))) ??
+		findings.find(({unanswered}) => unanswered === true) ??
+		findings[0];
+	const scale = (CAPPED_SCORE_MAX - lowest) / (top - lowest);
+	return {
+		...judged,
+		score: rounded(lowest + scale * (score - lowest)),
+		findings: findings.map((finding): Finding => {
+			const cost = scale * (finding.scoreCost ?? 0);
+			return finding === capping
+				? {...finding, capsScore: true, scoreCost: rounded(cost + top - CAPPED_SCORE_MAX)}
+				: {...finding, scoreCost: rounded(cost)};
+		}),
+	};
+}
 
 /**
  * Positive if the second result is the better one. A forecast that only waits for a run is in a lower band than one that
@@ -97,7 +136,7 @@ type Scored = Pick<Result, 'findings' | 'verdict' | 'score'>;
 function riskPointsIn(result: Scored): number {
 	const costs = result.findings.map(({id, scoreCost = 0}) => (id === UNTESTED ? 0 : scoreCost));
 	const fall =
-		cappingOf(result.findings, result.verdict) === undefined ? 0 : 100 - MISSES_TWO_MS_MAX;
+		cappingOf(result.findings, result.verdict) === undefined ? 0 : 100 - CAPPED_SCORE_MAX;
 	return (HALFWAY_POINTS * (sum(costs) - fall)) / (result.score - BANDS[result.verdict][0]);
 }
 

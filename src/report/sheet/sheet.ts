@@ -17,6 +17,7 @@ import {guessBlocks} from './guesses.ts';
 import {priceSection, purchaseText} from './purchase.ts';
 import {buyersStepBlocks} from './steps.ts';
 import {gapsOf, whatIfTable} from './what-if.ts';
+import {explainScoreCap} from '../summary/score-cap.ts';
 
 /** On paper, the gaps share out some of the room that the content leaves. */
 const GAP = markup`<div class="gap"></div>`;
@@ -68,7 +69,7 @@ function verdictMarkup(input: ReportInput): Markup {
 }
 
 const basisText = (result: Result): Block =>
-	aside([evidenceText(result), termsText(result)].filter(Boolean).join(' '));
+	aside([explainScoreCap(result), evidenceText(result), termsText(result)].filter(Boolean).join(' '));
 
 const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),

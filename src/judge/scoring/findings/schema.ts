@@ -46,6 +46,10 @@ export const findingSchema = z.object({
 			'The same by the typical estimate, which no ping has confirmed. The score is below 80 too.',
 		)
 		.optional(),
+	capsScore: z
+		.literal(true)
+		.describe('It leaves latency or quorum at risk or unknown, so the score is below 80.')
+		.optional(),
 	title: z.string().describe('The parts that fail, or what a check found.'),
 	text: z.string(),
 	remedy: z
