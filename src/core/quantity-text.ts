@@ -24,7 +24,12 @@ function withPrefix(value: number, unit: string): string {
 /** Formats round trips such as `0.06 to 1.3 ms`, in milliseconds as is usual in the field. `null` is an open end. */
 export function formatRoundTrips(lowMs: number, highMs: number | null = lowMs): string {
 	// Two digits are enough below a millisecond.
-	const digits = (ms: number): string => String(Number(ms.toPrecision(ms < 0.95 ? 2 : 3)));
+	const digits = (ms: number): string => {
+		const rounded = Number(ms.toPrecision(ms < 0.95 ? 2 : 3));
+		// Limits are small whole numbers, and a figure just below one must not read as if it reached it.
+		const reachesLimit = ms < rounded && rounded <= 10 && Number.isInteger(rounded);
+		return String(reachesLimit ? Number(ms.toPrecision(4)) : rounded);
+	};
 	const low = digits(lowMs);
 	if (highMs === null || highMs === Infinity) {
 		return `${low} ms or more`;

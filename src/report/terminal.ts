@@ -100,7 +100,11 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 	const own =
 		result.named === true ? namedLines(result, verbose ? Infinity : NAMED_LINES_MAX, screen) : [];
 	if (verbose) {
-		const head = [...headline(result, screen), ...scoreCapLines(result, screen), ...standingLines(result, screen)];
+		const head = [
+			...headline(result, screen),
+			...scoreCapLines(result, screen),
+			...standingLines(result, screen),
+		];
 		return whole([
 			...tests,
 			own,
@@ -121,7 +125,11 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 			closing,
 		]);
 	}
-	const head = [...headline(result, screen), ...scoreCapLines(result, screen), ...guessLines(result, screen)];
+	const head = [
+		...headline(result, screen),
+		...scoreCapLines(result, screen),
+		...guessLines(result, screen),
+	];
 	// The three answers cover all failures, so a run of named scenarios leaves them out.
 	const answers =
 		result.named === true

@@ -323,7 +323,7 @@ function untriedStep(
 		return [{...advice, text, isFree: true, drawback: danger}];
 	}
 	return isQuestion(finding, judgement)
-		? [{...step, kind: 'question', text: remedy, isFree: true}]
+		? [{...step, kind: 'question', text: remedy, request: finding.request ?? null, isFree: true}]
 		: [{...advice, text: adviceIn(remedy)}];
 }
 

@@ -39,12 +39,17 @@ export function plannedProbes(
 	);
 }
 
-function pathsOf({path, isActiveOnly}: Pick<ProbeSpec, 'path' | 'isActiveOnly'>, network: Network): readonly ProbePath[] {
+function pathsOf(
+	{path, isActiveOnly}: Pick<ProbeSpec, 'path' | 'isActiveOnly'>,
+	network: Network,
+): readonly ProbePath[] {
 	if (network.cluster === null) {
 		return path === 'rings' ? ['servers'] : [];
 	}
 	if (path === 'rings') {
-		return isActiveOnly === true ? sendingLinks(network).map(({linkNumber}) => `ring:${linkNumber}` as const) : ringsOf(network);
+		return isActiveOnly === true
+			? sendingLinks(network).map(({linkNumber}) => `ring:${linkNumber}` as const)
+			: ringsOf(network);
 	}
 	// Nodes cannot probe the underlay of a tunnel that runs between their firewalls.
 	const tunnelEnds = network.overlays.flatMap(({members}) => members.map(({device}) => device));

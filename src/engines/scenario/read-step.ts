@@ -221,7 +221,7 @@ function readRamp(reading: Reading): Step | null {
 		return null;
 	}
 	return validateStep(reading, rampStepSchema, written => {
-const {target, parameter, values, hold, confirm, probe, id} = written;
+		const {target, parameter, values, hold, confirm, probe, id} = written;
 		const names = Object.keys(fault.params.shape);
 		if (!names.includes(parameter)) {
 			report(reading, ['parameter'], {
@@ -333,7 +333,9 @@ function probeSpec(written: {
 	interval: number;
 }): ProbeSpec {
 	const {kind, path, count, interval} = written;
-	return path === 'active-rings' ? {kind, path: 'rings', isActiveOnly: true, count, intervalMs: interval} : {kind, path: path as ProbePath | 'rings', count, intervalMs: interval};
+	return path === 'active-rings'
+		? {kind, path: 'rings', isActiveOnly: true, count, intervalMs: interval}
+		: {kind, path: path as ProbePath | 'rings', count, intervalMs: interval};
 }
 
 function report(reading: Reading, path: readonly (string | number)[], problem: Problem): void {

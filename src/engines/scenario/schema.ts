@@ -26,7 +26,9 @@ const timing = {
 const probeWords = {
 	path: z
 		.string()
-		.regex(/^(rings|active-rings|underlay|ring:[0-7])$/, {error: '`rings`, `active-rings`, `ring:0` to `ring:7` or `underlay`'})
+		.regex(/^(rings|active-rings|underlay|ring:[0-7])$/, {
+			error: '`rings`, `active-rings`, `ring:0` to `ring:7` or `underlay`',
+		})
 		.prefault('rings')
 		.meta({
 			description:

@@ -1,6 +1,7 @@
 import * as z from 'zod';
 import {checkIdSchema} from '../../model/network/check-ids.ts';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
+import {requestSchema} from '../checks/_request.ts';
 
 export const assumedSchema = z
 	.array(
@@ -26,6 +27,7 @@ export const assumedSchema = z
 						.describe('It matters only once something has failed.')
 						.optional(),
 					text: z.string(),
+					request: requestSchema.optional(),
 					question: z.string(),
 				})
 				.describe('Only where an answer changes within the plausible range.')

@@ -28,6 +28,7 @@ import {distinctStorageDetours} from '../../model/workload/storage-paths.ts';
 import {blamedDistance} from '../checks/latency/_distance-advice.ts';
 import {ifTooSlow} from '../checks/latency/_way-out.ts';
 import type {Tipping} from './assumed.schema.ts';
+import {askWithWayOut} from '../checks/_request.ts';
 
 export type DelayAssumptionId = 'cable-delay' | 'line-delay' | 'tunnel-delay';
 
@@ -66,14 +67,22 @@ export function delayTipping(network: Network, id: DelayAssumptionId): Tipping |
 		isDemanded: isDemanded || part.kind === 'route',
 		changesAt: tippingValue(id, part, found),
 		text: `${capital(subject)} between ${budget.from.device} and ${budget.to.device} may exceed ${formatDurationMs(limitMs)}. ${decidingText(budget)}`,
-		question: [settlingText(network, budget), ...wayOut(network, found)].join(' '),
+		...askAbout(network, found),
 	};
 }
 
 /** Nodes whose distance certainly takes half of the limit are told what follows if it takes all. */
-function wayOut(network: Network, {check, budget, limitMs}: OpenClaim): readonly string[] {
+function askAbout(
+	network: Network,
+	{check, budget, limitMs}: OpenClaim,
+): Pick<Tipping, 'question' | 'request'> {
+	const question = settlingText(network, budget);
 	const isClose = check === 'ring-latency' && budget.lowMs >= limitMs / 2;
-	return isClose && blamedDistance(network) !== null ? [ifTooSlow(network)] : [];
+	if (!isClose || blamedDistance(network) === null) {
+		return {question};
+	}
+	const {remedy, request} = askWithWayOut(question, ifTooSlow(network));
+	return {question: remedy, request};
 }
 
 /** A limit that holds at the low or the typical delays, but not at the high ones. */

@@ -61,6 +61,7 @@ export function withRemedy<Outcome extends Pick<CheckOutcome, 'remedy' | 'awaits
 ): Outcome {
 	const changed = {...outcome, remedy};
 	Reflect.deleteProperty(changed, 'awaits');
+	Reflect.deleteProperty(changed, 'request');
 	return changed;
 }
 

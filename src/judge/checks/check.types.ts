@@ -4,6 +4,7 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Aspect, Cause} from '../impact/consequence.types.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
+import type {RoundTripRequest} from './_request.ts';
 
 export type Category =
 	| 'latency'
@@ -33,6 +34,7 @@ export type CheckOutcome = {
 	readonly remedy: string | null;
 	/** What the remedy of an unanswered check asks for, if that is only a run or the confirmation of an import's guess. */
 	readonly awaits?: 'run' | 'confirmation' | undefined;
+	readonly request?: RoundTripRequest | undefined;
 	/** The end of the remedy: how to accept the risk instead. */
 	readonly acceptance?: string;
 	/** Overrides the check's title, where that is not true of this outcome. */

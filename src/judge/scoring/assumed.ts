@@ -29,9 +29,10 @@ export function withGuesses<Result extends Judged>(
 			...(open === undefined && switches({isNote: true})),
 			...(tippings.every(({isAfterFailure}) => isAfterFailure) && switches({isAfterFailure: true})),
 		};
-		const {question} = open ?? first;
+		const {question, request} = open ?? first;
 		return {
 			...withRemedy(result, question),
+			...(request && {request}),
 			status: 'unknown',
 			gate: isDemanded,
 			reason: texts,
@@ -42,6 +43,7 @@ export function withGuesses<Result extends Judged>(
 	return isDemanded
 		? {
 				...withRemedy(result, first.question),
+				...(first.request && {request: first.request}),
 				status: 'unknown',
 				gate: true,
 				reason: `${texts} ${reason}`,

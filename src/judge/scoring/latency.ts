@@ -12,6 +12,7 @@ import {
 	highOf,
 	isStated,
 	largest,
+	linkBudgets,
 	type PairBudget,
 	restRange,
 	ringBudgets,
@@ -24,6 +25,8 @@ import type {CheckResult} from './result.types.ts';
 import {missesTarget} from '../../model/network/two-ms.ts';
 import {figuresOf, figuresIn} from '../checks/_figures.ts';
 import {formatRoundTrips} from '../../core/quantity-text.ts';
+import {fallbackLinks} from '../checks/latency/_fallback.ts';
+import {exceedsForecast, forecastRttMs} from '../checks/latency/_forecast.ts';
 
 const bounded = (ms: number): number | null => (ms === Infinity ? null : roundedMs(ms));
 
@@ -35,13 +38,13 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 	if (budget === undefined || designedMs === null) {
 		return undefined;
 	}
-	const {typicalMs, certainMs, isInLab} = idleFigures(checks, {
-		designedMs,
-		arePinged: budgets.every(isPinged),
-	});
+	const {typicalMs, certainMs, isInLab, isOfRun} = idleFigures(network, checks);
 	const isExact = budgets.every(isStated);
 	const figureMs = isExact ? typicalMs : certainMs;
-	const excess = excessParts(roundedMs(figureMs - designedMs), isInLab);
+	const excess = excessParts(
+		roundedMs(figureMs - designedMs),
+		isOfRun ? (isInLab ? 'lab' : 'simulated') : 'published',
+	);
 	const figure = isExact ? {figureMs, isInLab} : countedFigure(network, {figureMs, isInLab});
 	const {lowMs, highMs} = restRange(network, figure);
 	const own = restRange(network, figure, [budget]);
@@ -63,11 +66,17 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 		...otherPingsOf(budget, budgets),
 		isMeasuredOnHardware: budget.parts.every(({kind}) => kind === 'ping' || kind === 'short-ping'),
 		assumesOneSite: assumesOneSite(network, budget),
-		highMsAfterFailure: bounded(maxOf([0, ...detourBudgets(network).map(highOf)])),
+		highMsAfterFailure: bounded(maxOf(findRemainingBudgets(network).map(highOf), highMs)),
 		deciding: decidingText(budget),
 		settling: settlingText(network, budget),
 	};
 }
+
+/** A failure leaves corosync a detour, or brings it onto another link. */
+const findRemainingBudgets = (network: Network): readonly PairBudget[] => [
+	...detourBudgets(network),
+	...fallbackLinks(network).flatMap(link => linkBudgets(network)(link)),
+];
 
 function otherPingsOf(
 	slowest: PairBudget,
@@ -78,18 +87,18 @@ function otherPingsOf(
 	return otherPings.length === 0 ? {} : {otherPings};
 }
 
-/** The p99 of a run, or else the forecast. The simulator does not overrule pings. `certainMs` leaves out what the lab's host may have added. */
-function idleFigures(
-	checks: readonly CheckResult[],
-	{designedMs, arePinged}: {readonly designedMs: number; readonly arePinged: boolean},
-) {
+/** The p99 of a lab, or else the forecast, unless the simulator has found more. `certainMs` leaves out what the lab's host may have added. */
+function idleFigures(network: Network, checks: readonly CheckResult[]) {
 	const isInLab = checks.some(
 		({id, evidence}) => id === 'latency-effects' && evidence === 'measured',
 	);
-	const runMs = arePinged && !isInLab ? null : figuresIn(checks, 'latency-effects').p99Ms;
-	const typicalMs = runMs ?? designedMs;
+	const runMs = figuresIn(checks, 'latency-effects').p99Ms ?? null;
+	const isOfRun =
+		runMs !== null &&
+		(isInLab || (!ringBudgets(network).every(isPinged) && exceedsForecast(network, runMs)));
+	const typicalMs = isOfRun ? runMs : forecastRttMs(network);
 	const certainMs = Math.min(typicalMs, figuresIn(checks, 'ring-latency').p99MsMin ?? typicalMs);
-	return {typicalMs, certainMs, isInLab};
+	return {typicalMs, certainMs, isInLab, isOfRun};
 }
 
 /**
@@ -117,11 +126,17 @@ function slowestOf(network: Network, all: readonly PairBudget[]): PairBudget | u
 	);
 }
 
-function excessParts(ms: number, isInLab: boolean): Latency['parts'] {
-	const source = isInLab
-		? ({title: 'what the lab saw beyond the design’s delays', basis: 'lab'} as const)
-		: ({title: 'the time on slow wires', basis: 'simulated'} as const);
-	return ms < EXCESS_MS_MIN ? [] : [{kind: 'run', ...source, lowMs: ms, typicalMs: ms, highMs: ms}];
+const EXCESS_TITLES = {
+	lab: 'what the lab saw beyond the design’s delays',
+	simulated: 'what the simulator saw beyond the design’s delays',
+	published: 'the time on slow wires',
+};
+
+function excessParts(ms: number, basis: keyof typeof EXCESS_TITLES): Latency['parts'] {
+	const title = EXCESS_TITLES[basis];
+	return ms < EXCESS_MS_MIN
+		? []
+		: [{kind: 'run', title, basis, lowMs: ms, typicalMs: ms, highMs: ms}];
 }
 
 function assumesOneSite(network: Network, {path, parts, highMs}: PairBudget): boolean {

@@ -1,6 +1,7 @@
 /** The list of what to do next, as a result stores it. */
 import * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
+import {requestSchema} from '../checks/_request.ts';
 
 export const RECOMMENDED_MAX = 3;
 
@@ -14,6 +15,10 @@ const nextStepSchema = z.object({
 			'`needed`: without it, the design is not ready. `recommended`: an engineer would do it anyway.',
 		),
 	text: z.string().describe('What to do.'),
+	request: requestSchema
+		.nullable()
+		.describe('The parts of a question’s text. null: it has no way out.')
+		.optional(),
 	why: z
 		.string()
 		.describe('What happens without this step. It also says if the step was not simulated.'),

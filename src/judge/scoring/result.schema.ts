@@ -12,6 +12,7 @@ import {latencySchema} from './latency.schema.ts';
 import {inputsSchema, pipelineSchema} from './pipeline.schema.ts';
 import {purchaseFields} from './purchase.schema.ts';
 import {testFields} from './tests/schema.ts';
+import {requestSchema} from '../checks/_request.ts';
 
 export const RESULT_SCHEMA_VERSION = 4;
 
@@ -46,6 +47,7 @@ const checkSchema = z.object({
 	reason: z.string().describe('One sentence with the numbers that decided.'),
 	gist: z.string().describe('A long reason in one short sentence.').optional(),
 	remedy: z.string().nullable().describe('What to change; null where nothing has to.'),
+	request: requestSchema.optional(),
 	awaits: z
 		.enum(['run', 'confirmation'])
 		.describe(

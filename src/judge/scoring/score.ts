@@ -71,12 +71,16 @@ export function scoreOf(
 }
 
 /** Returns the finding that keeps a ready design from the top of its band. */
-export const cappingOf = <One extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs' | 'capsScore'>>(
+export const cappingOf = <
+	One extends Pick<Finding, 'missesTwoMs' | 'probablyMissesTwoMs' | 'capsScore'>,
+>(
 	findings: readonly One[],
 	verdict: Verdict,
 ): One | undefined =>
 	BANDS[verdict][1] > CAPPED_SCORE_MAX
-		? findings.find(finding => finding.missesTwoMs ?? finding.probablyMissesTwoMs ?? finding.capsScore)
+		? findings.find(
+				finding => finding.missesTwoMs ?? finding.probablyMissesTwoMs ?? finding.capsScore,
+			)
 		: undefined;
 
 type Answered = Pick<Result, 'answers' | 'storageLatency'>;
@@ -97,7 +101,8 @@ export function capScore<Judged extends Scored & Answered>(judged: Judged): Judg
 	const {findings, verdict, score} = judged;
 	const [lowest, top] = BANDS[verdict];
 	const doubted = findDoubtedAnswers(judged);
-	const isInUpperBand = top > CAPPED_SCORE_MAX && score >= lowest && cappingOf(findings, verdict) === undefined;
+	const isInUpperBand =
+		top > CAPPED_SCORE_MAX && score >= lowest && cappingOf(findings, verdict) === undefined;
 	if (doubted.length === 0 || !isInUpperBand) {
 		return judged;
 	}

@@ -10,6 +10,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {certainRoundTrips, withoutHostTails} from './host-tails.ts';
 import {figures} from '../checks/_figures.ts';
 import {switchesOf} from '../checks/_switches.ts';
+import {withRemedy} from '../checks/_outcome.ts';
 
 const REMEDY = 'Re-run on an idle host, or use `prove --retry-busy`.';
 
@@ -38,11 +39,10 @@ export function trusted(category: Category, outcome: CheckOutcome, asking: Askin
 	return doubt === null
 		? outcome
 		: {
-				...outcome,
+				...withRemedy(outcome, REMEDY),
 				status: 'unknown',
 				// The reason of a latency check is a figure, which is no result now.
 				reason: `${category === 'latency' ? '' : `${outcome.reason} `}Not conclusive: ${doubt}.`,
-				remedy: REMEDY,
 				values: {...outcome.values, ...figures({untrusted: true})},
 			};
 }

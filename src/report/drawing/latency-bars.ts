@@ -21,10 +21,10 @@ const MARGIN_FACTOR = 1.1;
 const REACH_FACTOR = 10;
 
 const EXCUSES = {
-	undeclared: 'The slowest load is one that the design does not declare, so it does not block.',
-	bursts: 'The slowest load comes in short bursts, which reset no node and do not block.',
-	'no-ha': 'Without HA, load resets no node and does not block.',
-	lasting: 'Load blocks only if it is known to keep a link full until nodes are reset.',
+	undeclared: 'The design does not declare that traffic, so the verdict ignores it.',
+	bursts: 'That traffic comes in bursts, which are too short to reset a node.',
+	'no-ha': 'Without HA, that delay resets no node.',
+	lasting: 'That traffic is not known to reset nodes, so it does not fail the design.',
 	fallback: 'A slow fallback link is better than none, so it does not block.',
 };
 
@@ -54,7 +54,7 @@ export function latencyBars(answer: LatencyAnswer | undefined): Markup | null {
 			highOf(bar) > endMs
 				? markup`<svg x="100%" overflow="visible"><path class="onward" d="M1 2l6 4l-6 4z"/></svg>`
 				: null;
-		return markup`<li><span>${bar.label}</span> <svg aria-hidden="true"><rect class="track" y="2" width="100%" height="8"/><rect class="pale" y="2" width="${at(highOf(bar))}" height="8"/><rect y="2" width="${at(bar.highMs === null ? bar.lowMs : bar.typicalMs)}" height="8"/>${arrow}<line x1="${target}" x2="${target}" y1="-1" y2="14"/></svg> <span>${formatRoundTrips(bar.lowMs, bar.highMs)}</span></li>`;
+		return markup`<li><span>${bar.label}</span> <svg aria-hidden="true"><rect class="track" y="2" width="100%" height="8"/><rect class="pale" y="2" width="${at(highOf(bar))}" height="8"/><rect y="2" width="${at(bar.highMs === null ? bar.lowMs : (bar.usualMs ?? bar.typicalMs))}" height="8"/>${arrow}<line x1="${target}" x2="${target}" y1="-1" y2="14"/></svg> <span>${formatRoundTrips(bar.lowMs, bar.highMs)}</span></li>`;
 	});
 	const key = bars.some(bar => bar.typicalMs < (bar.highMs ?? 0)) ? 'solid: typical' : '';
 	return markup`<ul class="latency-bars">${rows}<li aria-hidden="true"><span></span><svg><text x="${target}" y="11" text-anchor="middle">${formatRoundTrips(TARGET_RTT_MS)}</text></svg><span class="key">${key}</span></li></ul>`;
@@ -69,8 +69,8 @@ export function crossingText(answer: LatencyAnswer | undefined): string | null {
 		return null;
 	}
 	const figures = crossing.map(
-		({lowMs, typicalMs, highMs, when}) =>
-			`${highMs === null ? formatRoundTrips(lowMs, null) : formatRoundTrips(typicalMs)} ${when}`,
+		({lowMs, typicalMs, usualMs = typicalMs, highMs, when}) =>
+			`${highMs === null ? formatRoundTrips(lowMs, null) : formatRoundTrips(usualMs)} ${when}`,
 	);
 	return [`Typically ${joined(figures)}.`, ...allowanceSentences(answer, crossing)].join(' ');
 }

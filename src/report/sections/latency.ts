@@ -6,7 +6,7 @@ import type {Blocks, Section} from '../document/document.types.ts';
 import {partCells, slowestPathDrawing, slowestPathTitle} from '../drawing/slowest-path.ts';
 import {labRows, pairWords, pathWords} from '../latency.ts';
 import type {ReportInput} from '../report.types.ts';
-import {limitsText, linkRows} from '../summary/latency-facts.ts';
+import {linkRows} from '../summary/latency-facts.ts';
 import {latencyText} from '../words.ts';
 
 export function latencySection(input: ReportInput, {isPage}: {readonly isPage: boolean}): Section {
@@ -27,9 +27,7 @@ function linkBlocks(result: Result): Blocks {
 	}
 	return [
 		table(['Corosync link', 'Idle', 'Under load'], rows),
-		aside(
-			`Round trips of the slowest pair of nodes, ${sourceText(result.latency)}. Required: ${limitsText(result)}.`,
-		),
+		aside(`Round trips of the slowest pair of nodes, ${sourceText(result.latency)}.`),
 	];
 }
 

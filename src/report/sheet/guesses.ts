@@ -1,21 +1,19 @@
 /** The one place in which the first page speaks of guesses. */
-import {joined} from '../../core/text.ts';
+import {joined, oneOrMany} from '../../core/text.ts';
 import {isMadeUp} from '../../model/network/compile/answered.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {aside, text} from '../document/blocks.ts';
 import type {Blocks} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidingGuessText, dependenceText} from '../summary/assumed.ts';
-import {assumptionsOf} from '../summary/coverage.ts';
 
 /** What the buyer has to confirm, and in small print whether other guesses matter. Those are written for an engineer, and are left out. */
 export function guessBlocks(input: ReportInput): Blocks {
 	const toConfirm = [decidingGuessText(input), madeUpText(input.network)];
-	const others = [
-		dependenceText(input.result, 'The verdict'),
-		assumptionsOf(input).length > 0 && 'The engineer’s pages list what was assumed.',
+	return [
+		text(toConfirm.filter(Boolean).join(' ')),
+		aside(dependenceText(input.result, 'The verdict')),
 	];
-	return [text(toConfirm.filter(Boolean).join(' ')), aside(others.filter(Boolean).join(' '))];
 }
 
 const SIZES = [
@@ -31,5 +29,5 @@ function madeUpText(network: Network): string | null {
 	const areLeftOut = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
 	return madeUp.length === 0
 		? null
-		: `Assumed, so check before you order: ${joined(madeUp)}. Cores and disks that nobody stated are ${areLeftOut ? 'left out' : 'sized to fit'}.`;
+		: `Ringproof guessed ${joined(madeUp)}, so check ${oneOrMany(madeUp, 'it', 'them')} before you order. ${areLeftOut ? 'Cores and disks are shown only where you stated them.' : 'It also guessed any cores and disks that you did not state.'}`;
 }

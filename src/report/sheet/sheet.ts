@@ -69,7 +69,9 @@ function verdictMarkup(input: ReportInput): Markup {
 }
 
 const basisText = (result: Result): Block =>
-	aside([explainScoreCap(result), evidenceText(result), termsText(result)].filter(Boolean).join(' '));
+	aside(
+		[explainScoreCap(result), evidenceText(result), termsText(result)].filter(Boolean).join(' '),
+	);
 
 const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),

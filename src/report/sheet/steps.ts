@@ -30,8 +30,11 @@ function inBuyersWords(step: ShownStep, {result, network}: ReportInput): ShownSt
 	if (stored?.kind !== 'question' || stored.reasonOf?.startsWith('time:') === true) {
 		return step;
 	}
-	const withWayOut = (question: string): string =>
-		[question, ...waysOutIn(stored.text, network)].join(' ');
+	const waysOut =
+		stored.request === undefined
+			? waysOutIn(stored.text, network)
+			: [stored.request?.wayOut ?? []].flat();
+	const withWayOut = (question: string): string => [question, ...waysOut].join(' ');
 	return asksForRoundTrip(stored)
 		? {...step, text: withWayOut(FIND_OUT)}
 		: {...step, text: withWayOut(`Open point: ${stored.why}`), why: null};

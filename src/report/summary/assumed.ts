@@ -5,24 +5,54 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {weightyGuesses} from '../../model/network/compile/answered.ts';
 import type {ReportInput} from '../report.types.ts';
 import {decidesVerdict} from '../../judge/scoring/deciding-guess.ts';
+import type {Finding} from '../../judge/scoring/findings/read.ts';
+import type {CheckId} from '../../model/network/check-ids.ts';
 
-/** The assumptions that are forecast at both ends, or at the unfavourable one. */
-const TRIED: Readonly<Record<string, string>> = {
-	'switch-buffer': 'buffers',
-	'server-queue': 'buffers',
-	'cable-delay': 'delays',
-	'line-delay': 'delays',
-	'tunnel-delay': 'delays',
-	'cable-rate': 'speeds',
-	takeover: 'takeover time',
-	'host-memory': 'memory overhead',
-	'osd-memory': 'memory overhead',
+type Guess = {
+	readonly name: string;
+	/** Whether another value may remove a finding, or make it worse. Only limits that are met are tried at other values. */
+	readonly affects: (finding: Finding) => boolean;
+};
+
+const defineGuess = (name: string, ids: readonly CheckId[]): Guess => ({
+	name,
+	affects: ({checks, questions}) =>
+		ids.some(id => checks.includes(id)) ||
+		(ids.includes('ring-latency') && questions.includes('latency')),
+});
+
+const BUFFERS = defineGuess('buffers', ['ring-under-load']);
+const DELAYS = defineGuess('delays', ['ring-latency', 'figures-after-failure', 'storage-latency']);
+const MEMORY = defineGuess('memory overhead', [
+	'capacity-with-one-node-down',
+	'guests-fit-in-memory',
+]);
+
+/** The assumptions that are forecast at the unfavourable end of their range. */
+const TRIED: Readonly<Record<string, Guess>> = {
+	'switch-buffer': BUFFERS,
+	'server-queue': BUFFERS,
+	'cable-delay': DELAYS,
+	'line-delay': DELAYS,
+	'tunnel-delay': DELAYS,
+	'cable-rate': defineGuess('speeds', [
+		'ring-under-load',
+		'ring-and-storage',
+		'storage-rate',
+		'jobs-finish-in-time',
+	]),
+	takeover: defineGuess('takeover time', [
+		'hung-storage-vs-watchdog',
+		'services-outlive-their-storage',
+	]),
+	'host-memory': MEMORY,
+	'osd-memory': MEMORY,
 };
 
 type Assumed = NonNullable<Result['assumed']>;
 
 const names = (assumed: Assumed): string[] => [
-	...new Set(assumed.flatMap(({id}) => TRIED[id] ?? [])),
+	...new Set(assumed.flatMap(({id}) => TRIED[id]?.name ?? [])),
 ];
 
 /** Names the guesses, such as `guessed buffers and delays`, or returns `null` if there are none. */
@@ -51,9 +81,15 @@ export function dependenceText(
 		const checks = new Set(open.map(({matters}) => matters?.check));
 		return `${oneOrMany(checks.size, 'One finding depends', 'Some findings depend')} on ${others}.`;
 	}
-	const harmless = names(
-		assumed.filter(({id}) => !decidingGuesses.some(({assumption}) => assumption === id)),
+	const doubted = names(
+		assumed.filter(
+			({id, matters}) =>
+				matters !== undefined ||
+				decidingGuesses.some(({assumption}) => assumption === id) ||
+				findings.some(finding => TRIED[id]?.affects(finding) === true),
+		),
 	);
+	const harmless = names(assumed).filter(name => !doubted.includes(name));
 	return harmless.length === 0
 		? null
 		: `${subject} does not depend on guessed ${joined(harmless, 'or')}.`;
@@ -74,7 +110,7 @@ export function decidingGuessText({
 	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];
 	const lead =
 		decidingGuesses === undefined
-			? `Confirm ${oneOrMany(texts, 'this guess', 'these guesses')} first, since no other value was tried`
+			? `The verdict may rest on ${guesses}, so confirm ${them} first`
 			: `The verdict rests on ${guesses}, so confirm ${them} first`;
 	return `${lead}: ${texts.join('; ')}.`;
 }

@@ -4,6 +4,10 @@ import type {LatencyAnswer, LinkFigures, Range} from '../../judge/scoring/answer
 import type {Fact, Judged} from './answer.types.ts';
 import {allRttLimitsIn} from '../../model/network/stored-requirements.ts';
 import {highOf, largest} from '../../judge/checks/latency/_ranges.ts';
+import {limitText} from '../../judge/checks/_requirements.ts';
+import {isDefaultLimit} from '../../model/network/default-limit.ts';
+import type {Requirement} from '../../model/network/network.types.ts';
+import {isOwnersLimit} from '../../model/network/rtt-gate.ts';
 
 /** Links whose figures differ by less than this count as equally fast. */
 const NOISE_FACTOR = 1.02;
@@ -14,9 +18,8 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 		const ring = judged.checks.find(({id}) => id === 'ring-latency');
 		return [{label: 'Idle', text: ring?.reason ?? ''}];
 	}
-	const isPinged = judged.latency?.parts.some(({kind}) => kind === 'ping') === true;
 	return [
-		{label: 'Idle', text: isPinged ? pingedText(idle) : rangeText(idle)},
+		{label: 'Idle', text: rangeText(idle)},
 		{label: 'One failure', text: failureText(answer)},
 		{label: 'Under load', text: loadedText(loaded)},
 		...(links.some(({use}) => use !== 'active') ? links.map(linkFact) : []),
@@ -24,10 +27,20 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 	];
 }
 
-export const limitsText = (judged: Judged): string =>
+const limitsText = (judged: Judged): string =>
 	allRttLimitsIn(judged)
-		.map(({text, source}) => `${text} (${source.replace(/\.$/, '')})`)
+		.map(limit => `${limit.statistic} ${limitText(limit)} (${nameOrigin(limit)})`)
 		.join('; ') || 'no limit';
+
+function nameOrigin(limit: Requirement): string {
+	if (isDefaultLimit(limit)) {
+		return 'the default, when idle';
+	}
+	if (isOwnersLimit(limit)) {
+		return limit.source;
+	}
+	return limit.origin === 'proxmox' ? 'Proxmox VE' : 'the platform';
+}
 
 /** A row for each link, and one for the active link's slowest detour: its name, and its round trips idle and under load. */
 export function linkRows(answer: LatencyAnswer): readonly (readonly string[])[] {
@@ -40,14 +53,14 @@ export function linkRows(answer: LatencyAnswer): readonly (readonly string[])[] 
 	const activeCount = links.filter(({use}) => use === 'active').length;
 	return [
 		// Early results do not list the active link.
-		...(activeCount === 0 ? [['The active one', ...cellsOf(answer)]] : []),
+		...(activeCount === 0 ? [['Active link', ...cellsOf(answer)]] : []),
 		// The answer's own figures also hold what a run has added.
 		...links.map(link => [
 			linkName(link),
 			...cellsOf(link.use === 'active' && activeCount === 1 ? answer : link),
 		]),
 		...(typeof detour?.failure === 'string'
-			? [[`The active one, without ${detour.failure}`, rangeText(detour), '–']]
+			? [[`Active link, if ${detour.failure} fails`, rangeText(detour), '–']]
 			: []),
 	];
 }
@@ -55,23 +68,24 @@ export function linkRows(answer: LatencyAnswer): readonly (readonly string[])[] 
 const linkName = ({link, over, use}: LinkFigures): string =>
 	`Link ${link}${over === '' ? '' : ` over ${over}`} (${use})`;
 
-function rangeText({lowMs, typicalMs, highMs}: Range): string {
+function rangeText({lowMs, typicalMs, highMs, usualMs}: Range): string {
 	const range = formatRoundTrips(lowMs, highMs);
+	if (usualMs !== undefined) {
+		return `${range} (p99), typically ${formatRoundTrips(usualMs)}`;
+	}
 	const typical = formatRoundTrips(typicalMs);
 	// A range without an upper end has no typical figure, since what is unknown would count as nothing.
 	return range === typical || highMs === null ? range : `${range}, typically ${typical}`;
 }
-
-/** The typical figure of a pinged path is its p99, which is not what a reply typically takes. */
-const pingedText = ({lowMs, highMs}: Range): string =>
-	`${formatRoundTrips(lowMs, highMs)}; a ping counts with its p99`;
 
 /** A failure can leave corosync a detour on its link, or bring it onto another link. */
 function failureText(answer: LatencyAnswer): string {
 	const {afterFailure: detour} = answer;
 	const fallback = slowerFallback(answer);
 	const slower = [
-		detour !== null && detour.failure !== null && `${rangeText(detour)}, without ${detour.failure}`,
+		detour !== null &&
+			detour.failure !== null &&
+			`${rangeText(detour)}, if ${detour.failure} fails`,
 		fallback !== undefined && `${rangeText(fallback)}, on the fallback link`,
 	].filter(text => text !== false);
 	return slower.length === 0 && detour !== null ? 'no remaining path is slower' : slower.join('; ');
@@ -89,7 +103,7 @@ export function slowerFallback({idle: active, links}: LatencyAnswer): Range | un
 
 function loadedText(loaded: LatencyAnswer['loaded']): string {
 	if (loaded === null) {
-		return 'not tested: the design has no guest or storage traffic';
+		return 'not tested: the design has no traffic';
 	}
 	return loaded.cause === null
 		? 'no bulk traffic delays corosync'

@@ -3,6 +3,7 @@ import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
+import {asksForRoundTrip} from './steps.ts';
 
 /** Names the pings that were used although the answer is about another pair, or returns `null` if there are none. */
 export function otherPingsText({latency}: Result): string | null {
@@ -23,7 +24,9 @@ export function otherPingsText({latency}: Result): string | null {
 export function pingRequest(result: Result): string | null {
 	const {latency, storageLatency, nextSteps, verdict} = result;
 	const settling = latency?.settling ?? storageLatency?.settling;
-	const isAsked = nextSteps.some(({text}) => text.includes('ringproof ping'));
+	const isAsked = nextSteps.some(
+		step => asksForRoundTrip(step) || (step.request?.question ?? step.text) === settling,
+	);
 	if (!isLatencyUnknown(result) || settling === undefined || isAsked || verdict === 'not-ready') {
 		return null;
 	}

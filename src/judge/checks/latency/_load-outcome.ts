@@ -27,6 +27,7 @@ import {asNote} from '../_breach.ts';
 import {switches} from '../_switches.ts';
 import {freeLink, remedyFor, trafficRemedy, unlimitedRemedy} from './_load-advice.ts';
 import {keptFull, type LoadFigures} from './_load-figures.ts';
+import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
 /** The figure with typical buffers, or that of a run if it is higher. The answer on latency has the range around it. */
 const typicalText = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
@@ -38,7 +39,7 @@ const seenMsOf = ({observed, undeclared}: Pick<LoadFigures, 'observed' | 'undecl
 
 export const RESET_TEXT = {
 	unlimited: (trip: LoadedRoundTrip) =>
-		`Corosync has no link to spare when ${loadCause(trip)}. If that bulk traffic drops its packets, watchdogs reset nodes.`,
+		`When ${loadCause(trip)}, corosync has no free link to use instead. If it then loses packets, watchdogs reset nodes.`,
 	watchdog: ' No corosync link stays within the limit, and watchdogs reset nodes that lose quorum.',
 };
 
@@ -215,11 +216,15 @@ function slowFallback(
 	return hasRttGate(network) ? slow : asNote(slow);
 }
 
-const atRestMs = (input: CheckInput): number =>
-	maxOf(
-		ringBudgets(input.network).map(({lowMs}) => lowMs),
-		idleP99Ms(input) || (designedRttMsMax(input.network) ?? 0),
+function atRestMs(input: CheckInput): number {
+	const {network} = input;
+	const runMs = idleP99Ms(input);
+	const isInLab = idlePairs(input).some(({run}) => run.evidence === 'measured');
+	return maxOf(
+		ringBudgets(network).map(({lowMs}) => lowMs),
+		isInLab || exceedsForecast(network, runMs) ? runMs : forecastRttMs(network),
 	);
+}
 
 /** Where the host may have slowed the round trips, only their lower bound and the design's own delay count. */
 const idleP99Ms = (input: CheckInput): number =>

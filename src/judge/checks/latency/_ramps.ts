@@ -70,7 +70,10 @@ export function findRampLimits(steps: readonly RampStep[]) {
 /** Probes give up after a second. A longer round trip is estimated from the last two steps at which all pairs answered. */
 export function findRoundTripAt(step: RampStep, steps: readonly RampStep[]) {
 	const ofRun = steps.filter(({run, rttP50Ms}) => run === step.run && rttP50Ms !== null);
-	const pairCount = maxOf(ofRun.map(({answeredPairs}) => answeredPairs), 0);
+	const pairCount = maxOf(
+		ofRun.map(({answeredPairs}) => answeredPairs),
+		0,
+	);
 	const timed = ofRun
 		.filter(({answeredPairs}) => answeredPairs === pairCount)
 		.map(({value, rttP50Ms}) => ({value, ms: rttP50Ms ?? 0}));

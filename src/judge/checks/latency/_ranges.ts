@@ -4,7 +4,7 @@ import {onceEach} from '../../../core/once-each.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {capital, counted} from '../../../core/text.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
-import {type Budget, budgetOf} from '../../../model/network/delays/budget.ts';
+import {type Budget, budgetOf, pingTailMs} from '../../../model/network/delays/budget.ts';
 import type {DelayPart, DelayRange, Ping} from '../../../model/network/delays/delays.types.ts';
 import {ADD_THE_LINK} from '../_words.ts';
 import {MISSING_LINK, withOpenPath} from '../../../model/network/delays/open-path.ts';
@@ -25,20 +25,22 @@ export type PairBudget = Budget & {
 	readonly path: Path;
 };
 
+export type LinkBudget = PairBudget & {readonly back: Path};
+
 /** The budget of each pair of nodes on one link. */
 export const linkBudgets = onceEach((network: Network) =>
-	onceEach(({addresses}: Ring): readonly PairBudget[] =>
+	onceEach(({addresses}: Ring): readonly LinkBudget[] =>
 		unorderedPairs(addresses).flatMap(([from, to]) => {
 			const path = ringPath(network, {from, to});
 			const back = ringPath(network, {from: to, to: from});
 			const budget = path && back && withOpenPath(network, path, budgetOf(network, path, back));
-			return budget ? [{...budget, from, to, path}] : [];
+			return budget ? [{...budget, from, to, path, back}] : [];
 		}),
 	),
 );
 
 /** The same on the links that corosync uses. */
-export const ringBudgets = onceEach((network: Network): readonly PairBudget[] =>
+export const ringBudgets = onceEach((network: Network): readonly LinkBudget[] =>
 	linksInUse(network).flatMap(ring => linkBudgets(network)(ring)),
 );
 
@@ -62,6 +64,14 @@ export const isPinged = ({parts}: Budget): boolean =>
 	parts.some(({kind}) => kind === 'ping') &&
 	parts.every(({kind, typicalMs}) => kind === 'ping' || typicalMs === 0);
 
+/** A ping counts with its p99. This finds the slowest of these paths by the usual replies instead, if that makes a difference. */
+export function findUsualReply(budgets: readonly Budget[]): {readonly usualMs?: number} {
+	const usualMs = maxOf(budgets.map(budget => budget.typicalMs - pingTailMs(budget)));
+	return usualMs < maxOf(budgets.map(({typicalMs}) => typicalMs))
+		? {usualMs: roundedMs(usualMs)}
+		: {};
+}
+
 /** A round trip at the typical delays, by the forecast or by a run. */
 export type Figure = {readonly figureMs: number; readonly isInLab: boolean};
 
@@ -72,7 +82,7 @@ export const EXCESS_MS_MIN = 0.05;
 const WIRE_TIME_MS_MAX = 1;
 
 /** Whether a simulated round trip exceeds the design's by no more than its time on the wires. */
-export const addsOnlyWireTime = (network: Network, figureMs: number): boolean =>
+const addsOnlyWireTime = (network: Network, figureMs: number): boolean =>
 	figureMs - (designedRttMsMax(network) ?? figureMs) < WIRE_TIME_MS_MAX;
 
 /** Returns the figure without an excess that is too small to count. */
@@ -89,7 +99,7 @@ export function countedFigure(network: Network, {figureMs, isInLab}: Figure): Fi
 export function restRange(
 	network: Network,
 	{figureMs, isInLab}: Figure,
-	budgets = ringBudgets(network),
+	budgets: readonly PairBudget[] = ringBudgets(network),
 ) {
 	if (ringBudgets(network).every(isStated)) {
 		return {lowMs: figureMs, highMs: figureMs};
@@ -194,7 +204,7 @@ function otherPairsText(network: Network, budget: PairBudget): string {
 		spansTarget(one) &&
 		[one.from, one.to].every(({device}) => deviceOf(network, device).site === null);
 	const others = ringBudgets(network).filter(one => one !== budget && isOpen(one)).length;
-	return others === 0 || !ringBudgets(network).includes(budget)
+	return others === 0 || !ringBudgets(network).some(other => other === budget)
 		? ''
 		: ` That leaves ${counted(others, 'other pair')}. If the nodes have one \`site\`, a ping stands for all that are cabled alike.`;
 }

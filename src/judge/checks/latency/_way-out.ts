@@ -26,7 +26,7 @@ export const ifTooSlow = (network: Network): string => asCondition(belowLimit(ne
 
 export const ifNotBelowTwoMs = (network: Network): string => asCondition(belowTwoMs(network));
 
-/** Returns the advice above that follows a request for a ping in this text. */
+/** Finds the advice above in a step that an earlier release has stored without its `request`. */
 export function waysOutIn(request: string, network: Network): readonly string[] {
 	const ways = [ifTooSlow, ifNotBelowTwoMs, adviceForTwoMs].map(way => way(network));
 	const found = [...new Set(ways)].filter(way => request.includes(way));
@@ -99,6 +99,13 @@ function shorterPathText(network: Network): string {
 	}
 	const slowest = largest(ringBudgets(network), ({typicalMs}) => typicalMs);
 	const ofPath = slowest === undefined ? null : detourText(network, slowest);
+	if (
+		ofPath === null &&
+		slowest !== undefined &&
+		largest(slowest.parts, ({typicalMs}) => typicalMs)?.basis === 'stated'
+	) {
+		return `find a faster path between ${slowest.from.device} and ${slowest.to.device}, or correct its stated delays if a ping shows less`;
+	}
 	const nearer = isAtHoster(network)
 		? 'rent the nodes in one data centre, on a private network'
 		: 'connect the nodes to one switch, with built-in NICs and Ethernet cables';

@@ -21,6 +21,7 @@ import {
 import {ifNotBelowTwoMs, ifTooSlow} from './_way-out.ts';
 import {switches} from '../_switches.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
+import {askWithWayOut} from '../_request.ts';
 
 const TEXT = {
 	range: (budget: PairBudget, limit: Requirement) =>
@@ -117,6 +118,7 @@ function withoutAnswer(
 ): CheckOutcome {
 	const isFailed = status === 'fail';
 	const isDefault = isDefaultLimit(limit);
+	const question = settlingText(network, budget);
 	const wayOut = isDefault ? ifNotBelowTwoMs : ifTooSlow;
 	// Without an upper bound, no other limit would settle the question.
 	const isAcceptable = isDefault && range.highMs < Infinity;
@@ -124,7 +126,7 @@ function withoutAnswer(
 		status: 'unknown',
 		evidence,
 		reason: [TEXT.range({...budget, ...range}, limit), budget.slowReplies ?? []].flat().join(' '),
-		remedy: [settlingText(network, budget), ...(isFailed ? [wayOut(network)] : [])].join(' '),
+		...(isFailed ? askWithWayOut(question, wayOut(network)) : {remedy: question}),
 		values: {...values, ...(isFailed && switches({isLikelyMissed: true}))},
 		...(isAcceptable && acceptance !== undefined && {acceptance}),
 		...(gate !== undefined && {gate}),

@@ -12,7 +12,13 @@ import {
 	tunnelsBetween,
 } from './_latency.ts';
 import {evidenceOf, failed, NO_CLUSTER, NO_PATH, passed} from '../_outcome.ts';
-import {describeDelayRamp, findRampLimits, findRoundTripAt, rampSteps, type RampStep} from './_ramps.ts';
+import {
+	describeDelayRamp,
+	findRampLimits,
+	findRoundTripAt,
+	rampSteps,
+	type RampStep,
+} from './_ramps.ts';
 import {roundedMs} from '../_words.ts';
 import {figures} from '../_figures.ts';
 
@@ -119,10 +125,14 @@ function rampValues(ramp: readonly RampStep[]): Readonly<Record<string, number |
 }
 
 /** The formula is an upper bound, and a ramp can break sooner. */
-function rampWords(network: Network, ramp: readonly RampStep[], {breaksAtRttMs}: LatencyMeaning): string {
+function rampWords(
+	network: Network,
+	ramp: readonly RampStep[],
+	{breaksAtRttMs}: LatencyMeaning,
+): string {
 	const text = describeDelayRamp(network, ramp);
-const {broken} = findRampLimits(ramp);
-const trip = broken && findRoundTripAt(broken, ramp);
+	const {broken} = findRampLimits(ramp);
+	const trip = broken && findRoundTripAt(broken, ramp);
 	const isSooner = (trip?.ms ?? Infinity) < breaksAtRttMs;
 	return text === '' ? '' : `${isSooner ? ' at the latest' : ''} (in the ramp: ${text})`;
 }

@@ -8,7 +8,6 @@ import {idleLimitsOf} from '../../../model/network/default-limit.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {
-	designedRttMsMax,
 	type IdlePair,
 	idlePairs,
 	slowestPairs,
@@ -22,21 +21,24 @@ import {isMet, limitText} from '../_requirements.ts';
 import {roundedMs} from '../_words.ts';
 import {listed, counted} from '../../../core/text.ts';
 import {figures, figuresOf} from '../_figures.ts';
-import {addsOnlyWireTime, highOf, isPinged, largest, ringBudgets} from './_ranges.ts';
+import {highOf, isPinged, largest, ringBudgets} from './_ranges.ts';
 import type {Ping} from '../../../model/network/delays/delays.types.ts';
 import {whereOf} from '../../../model/network/delays/pinged.ts';
+import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
 const TEXT = {
 	noLimit: 'The design limits no round trips between nodes.',
 	notMeasured: 'No scenario timed round trips between nodes.',
 	byCables: (
 		{from, to, rttMs}: {from: string; to: string; rttMs: number},
-		worstMs: number,
+		{statistic, forecastMs}: {statistic: string; forecastMs: number},
 		tunnels: TunnelCost | null,
 	) => {
 		const adding = `The cables${tunnels === null ? '' : ' and the tunnel'} between ${from} and ${to}`;
 		const jitter =
-			worstMs > roundedMs(rttMs) ? `, at most ${formatDurationMs(worstMs)} with jitter` : '';
+			forecastMs > roundedMs(rttMs)
+				? `, and ${formatDurationMs(forecastMs)} (${statistic}) with jitter and the time on the wires`
+				: '';
 		return `${adding} add ${formatDurationMs(rttMs)} round trip${jitter}`;
 	},
 	byPing: (ping: Ping) =>
@@ -78,19 +80,31 @@ export const ringLatency: Check = {
 		if (network.cluster === null || requirements.length === 0) {
 			return notApplicable(TEXT.noLimit);
 		}
-		return withinRanges(network, requirements, atTypicalDelays(input, requirements));
+		return judgeIdle(input, requirements);
 	},
 };
 
-function atTypicalDelays(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
+function judgeIdle(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
+	const {network} = input;
 	const asked = idlePairs(input);
-	if (asked.length > 0) {
-		const probed = fromProbes(input, requirements, asked);
-		const own = onlyRepeatsPings(input.network, probed)
-			? fromDesign(input.network, requirements)
-			: probed;
-		return {...own, values: {...probed.values, ...own.values}};
+	if (asked.length === 0) {
+		return withinRanges(network, requirements, judgeWithoutProbes(input, requirements));
 	}
+	const probed = fromProbes(input, requirements, asked);
+	if (!repeatsForecast(network, probed)) {
+		return withinRanges(network, requirements, probed);
+	}
+	const forecast = withinRanges(network, requirements, fromDesign(network, requirements));
+	const values = {...probed.values, ...forecast.values};
+	const widest = largest(ringBudgets(network), highOf);
+	if (widest !== undefined && isPinged(widest)) {
+		return {...forecast, values};
+	}
+	const bothPass = forecast.status === 'pass' && probed.status === 'pass';
+	return bothPass ? probed : {...forecast, evidence: probed.evidence, values};
+}
+
+function judgeWithoutProbes(input: CheckInput, requirements: readonly Requirement[]): CheckOutcome {
 	const hasRun = input.runs.some(({status}) => status === 'completed');
 	const byDesign = fromDesign(input.network, requirements);
 	// Most scenarios time no round trips, and their pipeline must still notice a design that has become too slow.
@@ -99,19 +113,11 @@ function atTypicalDelays(input: CheckInput, requirements: readonly Requirement[]
 		: unknown(TEXT.notMeasured, 'Run the scenario steady-state.');
 }
 
-/** The simulator only runs on what the pings measured. So they answer themselves, unless it finds a longer path, or a pair without a ping too slow. */
-function onlyRepeatsPings(network: Network, probed: CheckOutcome): boolean {
-	const {evidence, status} = probed;
-	const budgets = ringBudgets(network);
-	const deciding = status === 'pass' ? [largest(budgets, highOf) ?? []].flat() : budgets;
-	return (
-		evidence === 'simulated' &&
-		status !== 'unknown' &&
-		addsOnlyWireTime(network, figuresOf(probed).p99Ms ?? 0) &&
-		deciding.length > 0 &&
-		deciding.every(isPinged)
-	);
-}
+/** The simulator only runs on the design's delays and pings. So those answer, unless it finds a longer path. */
+const repeatsForecast = (network: Network, probed: CheckOutcome): boolean =>
+	probed.evidence === 'simulated' &&
+	probed.status !== 'unknown' &&
+	!exceedsForecast(network, figuresOf(probed).p99Ms ?? 0);
 
 /** A limit is missed for certain if the low ends of the ranges miss it. If only the typical delays do, the answer is open. */
 function withinRanges(
@@ -121,10 +127,10 @@ function withinRanges(
 ): CheckOutcome {
 	const {values} = typical;
 	const {p99Ms, p99MsMin, rttMsMax} = figuresOf(typical);
-	// A run gives a p99 and the forecast a longest round trip. An outcome without an answer may have neither.
-	const typicalMs = p99Ms ?? rttMsMax ?? null;
+	// An outcome without an answer may have no figure.
+	const typicalMs = p99Ms ?? (rttMsMax === undefined ? null : forecastRttMs(network));
 	const miss = certainMiss(network, limits, {
-		figureMs: p99MsMin ?? p99Ms ?? designedRttMsMax(network) ?? 0,
+		figureMs: p99MsMin ?? p99Ms ?? forecastRttMs(network),
 		isInLab: typical.evidence === 'measured',
 	});
 	if (miss === null) {
@@ -148,14 +154,18 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 	}
 	const {from, to, rttMs, jitterMs} = slowest;
 	const worstMs = roundedMs(rttMs + jitterMs);
-	const missed = requirements.find(requirement => !isMet(requirement, worstMs));
+	const missed = requirements.find(
+		requirement => !isMet(requirement, forecastRttMs(network, requirement.statistic)),
+	);
+	const statistic = (missed ?? requirements[0])?.statistic ?? 'p99';
+	const forecastMs = forecastRttMs(network, statistic);
 	const values = {
 		...figures({rttMs: roundedMs(rttMs), rttMsMax: worstMs}),
 		pair: `${from.device} – ${to.device}`,
 	};
 	const figure = TEXT.byCables(
 		{from: from.device, to: to.device, rttMs},
-		worstMs,
+		{statistic, forecastMs},
 		tunnelsBetween(network, slowest),
 	);
 	const widest = largest(ringBudgets(network), highOf);
@@ -168,7 +178,7 @@ function fromDesign(network: Network, requirements: readonly Requirement[]): Che
 			)
 		: missedLimit(
 				network,
-				{limit: missed, rttMs: worstMs},
+				{limit: missed, rttMs: forecastMs},
 				{evidence: 'static', reason: `${figure}; required: ${limitText(missed)}.`, values},
 			);
 }

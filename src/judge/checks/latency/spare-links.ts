@@ -11,6 +11,7 @@ import {fallbackLinks, linkUse} from './_fallback.ts';
 import {certainP99Ms, idlePairs} from './_latency.ts';
 import {
 	decidingText,
+	EXCESS_MS_MIN,
 	highOf,
 	largest,
 	linkBudgets,
@@ -21,6 +22,7 @@ import {
 import {asNote} from '../_breach.ts';
 import {switches, switchesOf} from '../_switches.ts';
 import {figures} from '../_figures.ts';
+import {maxOf} from '../../../core/lists.ts';
 
 const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over})`;
 
@@ -158,7 +160,9 @@ function certainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOu
 	const seen = largest(idlePairs(input, [ring]), certainP99Ms);
 	const seenMs = seen === undefined ? 0 : certainP99Ms(seen);
 	const isExcess = !isMet(limit, seenMs) && budgets.every(one => isMet(limit, highOf(one)));
-	return seen !== undefined && isExcess
+	const isNews =
+		seen?.run.evidence === 'measured' || seenMs >= maxOf(budgets.map(highOf)) + EXCESS_MS_MIN;
+	return seen !== undefined && isExcess && isNews
 		? failed(seen.run.evidence, {
 				reason: TEXT.range(ring, {...budget, lowMs: seenMs, highMs: seenMs}, limit),
 				remedy,

@@ -30,6 +30,7 @@ import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
 import {fallbackLinks, judgedRingDetours, linkUse} from '../../checks/latency/_fallback.ts';
 import {hasHa, loadCause, slowestUnderLoad, unlessSkewed} from '../../checks/latency/_loaded.ts';
 import {
+	findUsualReply,
 	highOf,
 	largest,
 	linkBudgets,
@@ -50,7 +51,7 @@ import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
 import {storedLoad} from './latency.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
-import {idlePairs} from '../../checks/latency/_latency.ts';
+import {exceedsForecast} from '../../checks/latency/_forecast.ts';
 
 export function answerFacts(
 	input: CheckInput,
@@ -79,7 +80,7 @@ function roundTripsOf(
 	{lowMs, typicalMs, highMs, from, to}: Latency,
 ): RoundTrips {
 	const {network} = input;
-	const idle = {lowMs, typicalMs, highMs};
+	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network))};
 	const afterFailure = afterFailureOf(network, idle);
 	const loaded = loadedInUse(input, {idle, afterFailure});
 	const budget = ringBudgets(network).find(one => one.from.device === from && one.to.device === to);
@@ -150,7 +151,10 @@ export function judgedDetours(network: Network) {
 
 function afterFailureOf(network: Network, idle: Range): NonNullable<RoundTrips['afterFailure']> {
 	const detours = judgedDetours(network);
-	const range = slowestOf([idle, ...detours]);
+	const range = {
+		...slowestOf([idle, ...detours]),
+		...findUsualReply([...ringBudgets(network), ...detours]),
+	};
 	const isSlower = highOf(range) > highOf(idle) || range.typicalMs > idle.typicalMs;
 	const worst = largest(detours, one => Math.min(highOf(one), Number.MAX_VALUE) + one.typicalMs);
 	return {...range, failure: isSlower ? (worst?.failure.title ?? null) : null};
@@ -161,7 +165,10 @@ function figuresOf(network: Network, ring: Ring): Pick<LinkFigures, 'idle' | 'lo
 	if (budgets.length === 0) {
 		return {idle: null, loaded: null};
 	}
-	const idle = withEnginesDelay(network, slowestOf(budgets), budgets);
+	const idle = {
+		...withEnginesDelay(network, slowestOf(budgets), budgets),
+		...findUsualReply(budgets),
+	};
 	const trips = {typical: typicalOn(network, ring), deepest: deepestOn(network, ring)};
 	return {idle, loaded: storedLoad(loadedRange(network, {idle, afterFailure: idle}, trips))};
 }
@@ -224,14 +231,10 @@ function loadedInUse({network, runs}: CheckInput, idle: IdleRanges): LoadedRange
 	return withHealthySender(network, raised);
 }
 
-/** The p99 of a run under load, or 0. A simulation that is no slower than when idle shows nothing beyond the pings that it runs on. */
-function seenUnderLoadMs(input: CheckInput): number {
-	const {network, runs} = input;
+/** The p99 of a run under load, or 0. A simulation that is no slower than when idle shows nothing beyond the forecast. */
+function seenUnderLoadMs({network, runs}: CheckInput): number {
 	const seen = unlessSkewed(network, slowestUnderLoad(runs, linksInUse(network)));
-	const isCopy =
-		seen?.run.evidence === 'simulated' &&
-		ringBudgets(network).every(isPinged) &&
-		idlePairs(input).some(({pair}) => (pair.maxMs ?? 0) >= seen.p99Ms);
+	const isCopy = seen?.run.evidence === 'simulated' && !exceedsForecast(network, seen.p99Ms);
 	return isCopy ? 0 : (seen?.p99Ms ?? 0);
 }
 
@@ -297,6 +300,11 @@ function loadedRange(
 		lowMs: Math.min(typicalMs, roundedMs(idle.lowMs + leastMs)),
 		typicalMs,
 		highMs: highMs === Infinity ? null : roundedMs(highMs),
+		...(idle.usualMs !== undefined && {
+			usualMs: roundedMs(
+				((trip.failure && afterFailure.usualMs) ?? idle.usualMs) + queuedMs(typical),
+			),
+		}),
 		cause: loadCause(trip),
 		...excuseOf(network, trip),
 		sender: senderOf(network, trip.load.kind),

@@ -98,16 +98,15 @@ function openRangeSentences(found: LatencyCase, parts: readonly Part[], widest: 
 		return [`Unknown: ${sourcedFigures(found)}.`];
 	}
 	if (ping !== undefined && widest.kind !== 'route') {
+		const usualMs = found.trips.ping?.usualMs;
+		const usual = usualMs === undefined ? '' : `, typically ${formatRoundTrips(usualMs)},`;
 		// The range is that of all pairs, so its lower end can be another pair's ping.
 		return ping.typicalMs < found.trips.idle.lowMs
 			? [
 					`Unknown: ${rangeText(found.trips.idle)}.`,
 					'Your pings had too few replies to rule out spikes.',
 				]
-			: [
-					`Unknown: ${figures}.`,
-					`Your ping, typically ${formatRoundTrips(ping.typicalMs)}, had too few replies to rule out spikes.`,
-				];
+			: [`Unknown: ${figures}.`, `Your ping${usual} had too few replies to rule out spikes.`];
 	}
 	if (widest.highMs === null) {
 		return [`Unknown: the design does not state ${widest.title}.`];

@@ -6,6 +6,8 @@ import type {Finding} from '../findings/read.ts';
 import type {Judged, RoundTrips} from './answers.types.ts';
 import type {Range} from './schema.ts';
 import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
+import {minOf} from '../../../core/lists.ts';
+import {allRttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
 /** What keeps the answer from a yes. `other`: a finding that is about no figure here. */
 export type Situation =
@@ -76,14 +78,35 @@ function pairBasis({judged: {latency}}: LatencyCase): string {
 export const mayHaveMissedReplies = ({judged: {latency}}: LatencyCase): boolean =>
 	latency?.parts.some(({kind, highMs}) => kind === 'short-ping' && highMs !== 0) === true;
 
-const withConditions = ({judged: {latency}}: LatencyCase, basis: string): string =>
-	[
+function withConditions(found: LatencyCase, basis: string): string {
+	const {latency} = found.judged;
+	const conditions = [
 		basis,
 		...(latency?.parts.some(part => part.basis === 'lab') === true
 			? ['and slower in the lab than designed']
 			: []),
 		...(latency?.assumesOneSite === true ? ['if the servers share a data centre'] : []),
-	].join(', ');
+	];
+	return (
+		conditions.join(', ') +
+		describeMargin(found.trips.idle, minOf(allRttLimitsIn(found.judged).map(({value}) => value)))
+	);
+}
+
+/** A round trip is close to a limit from this share of it on. */
+const CLOSE_SHARE = 0.9;
+
+/** Returns a clause to follow the basis if an idle range only just meets the limit or the target, and otherwise nothing. */
+export function describeMargin({typicalMs, highMs}: Range, limitMs: number): string {
+	const isClose = (ms: number | null, toMs: number): boolean =>
+		ms !== null && ms >= CLOSE_SHARE * toMs && ms < toMs;
+	const nearMs = [limitMs, TARGET_RTT_MS].find(toMs => isClose(highMs, toMs));
+	if (nearMs === undefined) {
+		return '';
+	}
+	const subject = isClose(typicalMs, nearMs) ? '' : 'may come ';
+	return `; ${subject}close to ${nearMs === limitMs ? 'the limit' : TARGET}`;
+}
 
 /** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
 export const sharesWithStorage = ({checks}: Judged): boolean =>

@@ -223,12 +223,21 @@ function limitSentence(
 	if (situation === 'none' || isTarget) {
 		return null;
 	}
-	const strictest = ownerOfLimit(limit, trips.loaded?.typicalMs === limit.value);
+	const figure = formatRoundTrips(limit.value);
+	if (isOwnersLimit(limit)) {
+		return `Your limit is ${figure}.`;
+	}
+	// Proxmox VE asked for 2 ms only until 2022.
+	const isOfProxmox = limit.origin === 'proxmox' && limit.value > TARGET_RTT_MS;
+	const isReached = trips.loaded?.typicalMs === limit.value;
+	const ofProxmox = isOfProxmox
+		? `Proxmox VE ${isReached ? 'requires less than' : 'allows'}`
+		: null;
 	// An owner's limit does not lift the platform's, so both are named.
-	const own = isOwnersLimit(limit) ? undefined : rttLimitsIn(judged).find(isOwnersLimit);
-	return own === undefined
-		? strictest
-		: `Your limit is ${formatRoundTrips(own.value)}, and ${strictest.replace(/^The limit/, 'the platform’s')}`;
+	const owners = rttLimitsIn(judged).find(isOwnersLimit);
+	return owners === undefined
+		? `${ofProxmox ?? 'The limit is'} ${figure}.`
+		: `Your limit is ${formatRoundTrips(owners.value)}, and ${ofProxmox ?? 'the platform’s is'} ${figure}.`;
 }
 
 /** A laxer limit does not hide the platform's own. */
@@ -236,15 +245,3 @@ const beyondPlatformSentence = (limit: Requirement | undefined, warning: string)
 	limit === undefined
 		? `${warning}.`
 		: `${isOwnersLimit(limit) ? 'Your' : 'The'} limit is ${formatRoundTrips(limit.value)}, but ${warning}.`;
-
-/** Says whose limit it is. `isReached`: the figure before it equals the limit, which it has to stay below. */
-function ownerOfLimit(limit: Requirement, isReached: boolean): string {
-	const figure = formatRoundTrips(limit.value);
-	if (isOwnersLimit(limit)) {
-		return `Your limit is ${figure}.`;
-	}
-	// Proxmox VE asked for 2 ms only until 2022.
-	return limit.origin === 'proxmox' && limit.value > TARGET_RTT_MS
-		? `Proxmox VE ${isReached ? 'requires less than' : 'allows'} ${figure}.`
-		: `The limit is ${figure}.`;
-}

@@ -69,6 +69,7 @@ export const rangeOf = ({lowMs, typicalMs, highMs}: Range): Range => ({lowMs, ty
 export const storedLoad = (loaded: RoundTrips['loaded']): LatencyAnswer['loaded'] =>
 	loaded && {
 		...rangeOf(loaded),
+		...(loaded.usualMs !== undefined && {usualMs: loaded.usualMs}),
 		cause: loaded.cause,
 		...(loaded.excuse && {excuse: loaded.excuse}),
 	};
@@ -104,7 +105,7 @@ const mayMiss = (range: Range | null): boolean => range !== null && mayMissTarge
 
 const misses = (range: Range | null): boolean => range !== null && !isBelowTarget(range.typicalMs);
 
-/** The ranges beside the idle one that a yes has to cover. A spare link need not meet the target, because a slow one is better than none. */
+/** The ranges beside the idle one that a yes has to cover. Of a spare link, only the typical idle figure counts. */
 const otherRanges = ({loaded, afterFailure}: RoundTrips) =>
 	[
 		['load', loaded],
@@ -150,20 +151,15 @@ function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
 		return 'idle';
 	}
 	const ranges = otherRanges(trips);
-	const otherwise = hasSlowFallback(judged, trips) ? 'fallback' : 'none';
+	const otherwise = hasSlowFallback(trips) ? 'fallback' : 'none';
 	const [situation = sharesWithStorage(judged) ? 'load' : otherwise] =
 		ranges.find(([, range]) => misses(range)) ?? ranges.find(([, range]) => mayMiss(range)) ?? [];
 	return situation;
 }
 
-/** A fallback link that misses the limit itself is an exception to a yes, even as a note. */
-const hasSlowFallback = ({checks}: Judged, {links}: RoundTrips): boolean =>
-	checks.some(
-		check =>
-			check.id === 'spare-links' &&
-			check.status === 'fail' &&
-			switchesOf(check).isFallback === true,
-	) && links.some(({isFallback, idle}) => isFallback && idle !== null && missesTarget(idle));
+/** One failure brings corosync onto such a link, so it is an exception to a yes even without a finding. */
+const hasSlowFallback = ({links}: RoundTrips): boolean =>
+	links.some(({isFallback, idle}) => isFallback && misses(idle));
 
 function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
 	const [id, situation = 'other'] = SITUATIONS.find(([check]) => checks.includes(check)) ?? [];

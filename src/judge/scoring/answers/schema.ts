@@ -22,7 +22,13 @@ const answer = {
 		.describe('The ids of the findings that keep it from a plain yes, the gravest first.'),
 };
 
-const rangeSchema = z.object(rangeFields);
+const rangeSchema = z.object({
+	...rangeFields,
+	usualMs: z
+		.number()
+		.describe('With a ping’s usual reply, where the other figures have its p99.')
+		.optional(),
+});
 
 const loadedSchema = rangeSchema
 	.extend({

@@ -15,7 +15,7 @@ import {
 	settlingText,
 } from '../../checks/latency/_ranges.ts';
 import type {WithFindings} from '../findings/read.ts';
-import {TARGET} from './latency-case.ts';
+import {describeMargin, TARGET} from './latency-case.ts';
 import type {StorageLatency} from './schema.ts';
 import {standingOf, worded} from './standing.ts';
 
@@ -35,7 +35,7 @@ export function storageLatencyAnswer(network: Network, {findings}: WithFindings)
 	const {state, lead} = standingBy(slowest);
 	const {from, to} = slowest;
 	const answer = worded(standingOf(state, behind), [
-		`${lead}: ${rangeText(slowest)} between ${from.device} and ${to.device} (${basisOf(slowest)}).`,
+		`${lead}: ${rangeText(slowest)} between ${from.device} and ${to.device} (${basisOf(slowest)}${describeMargin(slowest, limit.value)}).`,
 		`${isOwnersLimit(limit) ? 'Your limit' : 'Without corosync, the storage’s limit'} is ${formatRoundTrips(limit.value)}.`,
 	]);
 	return {

@@ -12,11 +12,12 @@ import {requirementsFor} from '../../checks/_requirements.ts';
 import {roundLimitMs} from '../../checks/_words.ts';
 import {designedRttMsMax} from '../../checks/latency/_latency.ts';
 import {withPlatformWarning} from '../../checks/latency/_missed-limit.ts';
-import {adviceForTwoMs, ifNotBelowTwoMs, ifTooSlow} from '../../checks/latency/_way-out.ts';
+import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 import {otherPairsClause, pairRange} from '../slowest-pair.ts';
+import {askWithWayOut} from '../../checks/_request.ts';
 
 const TARGET = `${TARGET_RTT_MS} ms`;
 
@@ -50,10 +51,10 @@ export function withTwoMs(
 
 /** Where the platform's limit is still open, the request for a ping is the one step about latency, so it says what would meet 2 ms. */
 function withWayOut(draft: FindingDraft, network: Network): FindingDraft {
-	const {id, remedy} = draft;
-	return id !== 'ring-latency' || remedy === null || remedy.includes(ifTooSlow(network))
+	const {id, remedy, request} = draft;
+	return id !== 'ring-latency' || remedy === null || request !== undefined
 		? draft
-		: {...draft, remedy: `${remedy} ${adviceForTwoMs(network)}`};
+		: {...draft, ...askWithWayOut(remedy, adviceForTwoMs(network))};
 }
 
 /** If the design's typical delays miss 2 ms, the question costs what the miss would, and says what to do then. */
@@ -62,19 +63,18 @@ function withQuestion(
 	network: Network,
 	latency: Latency,
 ): readonly FindingDraft[] {
-	const asking = drafts.find(({remedy}) => remedy?.includes(latency.settling) === true);
+	const asksTheSame = ({remedy, request}: FindingDraft): boolean =>
+		(request?.question ?? remedy) === latency.settling;
+	const asking = drafts.find(asksTheSame);
 	const question = asking ?? openDraft(latency);
 	const all = asking === undefined ? [...drafts, question] : drafts;
 	if (isBelowTarget(designedRttMsMax(network) ?? 0) || !aimsAtTwoMs(network)) {
 		return all;
 	}
-	const advice = ifNotBelowTwoMs(network);
-	const asked = question.remedy ?? '';
-	const isAdvised = [advice, ifTooSlow(network)].some(one => asked.includes(one));
-	const remedy = isAdvised ? asked : `${asked} ${advice}`;
+	const asked = askWithWayOut(latency.settling, ifNotBelowTwoMs(network));
 	return all.map(draft => ({
 		...draft,
-		...(draft.remedy === asked && {remedy}),
+		...(asksTheSame(draft) && (question.request ?? draft.request) === undefined && asked),
 		...(draft === question && {probablyMissesTwoMs: true}),
 	}));
 }

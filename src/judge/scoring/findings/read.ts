@@ -63,6 +63,7 @@ export function findingOfCheck(check: CheckResult): Finding {
 		title,
 		text: reason,
 		remedy,
+		...(check.request && {request: check.request}),
 		checks: [id],
 		failures: [],
 		questions: questionsOfCheck(check),

@@ -3,6 +3,7 @@ import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import {CAUSES, evidenceSchema} from '../../impact/row.schema.ts';
+import {requestSchema} from '../../checks/_request.ts';
 
 /** The states of a finding, the most serious first. */
 export const STATES = ['blocks', 'to-decide', 'accepted', 'note'] as const;
@@ -58,6 +59,7 @@ export const findingSchema = z.object({
 		.describe(
 			'A repair that was tried, how to get a missing answer, or advice that begins with `Not tried:`. null: nothing has to be done.',
 		),
+	request: requestSchema.optional(),
 	repair: z
 		.array(z.string())
 		.describe(

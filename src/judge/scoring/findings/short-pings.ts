@@ -13,6 +13,7 @@ import {withTwoMs} from './of-two-ms.ts';
 import {findingOfCheck, isOpen, UNTESTED} from './read.ts';
 import {STATES} from './schema.ts';
 import {withAcceptedChecks} from './accepted-checks.ts';
+import {askWithWayOut} from '../../checks/_request.ts';
 
 /** Answers the checks that rest on delays, without any run. */
 export type ForecastDelays = (network: Network) => readonly CheckResult[];
@@ -38,10 +39,14 @@ export function withShortPingsUnproven(
 	if (lifted === undefined || drafts.some(one => one.id !== UNTESTED && isAsGrave(one, lifted))) {
 		return drafts;
 	}
-	const remedy = `${latency.settling}${lifted.state === 'blocks' ? ` ${ifTooSlow(network)}` : ''}`;
 	const question = drafts.find(({id, unanswered}) => id === 'ring-latency' && unanswered === true);
-	const raised = {...(question ?? questionAbout(lifted)), state: lifted.state, remedy};
-	return [...drafts.filter(draft => draft !== question), raised];
+	const {request: _, ...draft} = question ?? questionAbout(lifted);
+	const asked =
+		lifted.state === 'blocks'
+			? askWithWayOut(latency.settling, ifTooSlow(network))
+			: {remedy: latency.settling};
+	const raised = {...draft, state: lifted.state, ...asked};
+	return [...drafts.filter(other => other !== question), raised];
 }
 
 const questionAbout = ({state, text}: FindingDraft): FindingDraft => ({

@@ -50,9 +50,12 @@ export function certainMs({lowMs, pings}: Budget, statistic: Requirement['statis
 			lowMs,
 		);
 	}
-	const tailMs = sum(pings.map(({p99MsMin, usualMs}) => Math.max(0, p99MsMin - usualMs)));
-	return statistic === 'p99' ? lowMs : lowMs - tailMs;
+	return statistic === 'p99' ? lowMs : lowMs - pingTailMs({pings});
 }
+
+/** How much the p99 of a path's pings exceeds their usual replies, at least. */
+export const pingTailMs = ({pings}: Pick<Budget, 'pings'>): number =>
+	sum(pings.map(({p99MsMin, usualMs}) => Math.max(0, p99MsMin - usualMs)));
 
 export function pingsOn(network: Network, path: Path): readonly Ping[] {
 	const ping = pingOn(network, path);

@@ -30,7 +30,7 @@ const knownFigures = onceEach((network: Network) =>
 );
 
 function figuresOf(network: Network, path: Path): PathFigures {
-	const lines = cablesOf(network, path);
+	const lines = impairmentsOn(network, path);
 	const rateBps = minOf(
 		[...lines, ...overlaysOn(network, path)].map(part => part.rateBps ?? Infinity),
 	);
@@ -57,13 +57,13 @@ function longRunLoss({lossRatio, burstLoss}: Impairment): number {
 }
 
 /** Returns the settings of every cable in the direction of travel, those beneath tunnels included. */
-function cablesOf(network: Network, path: Path): readonly Impairment[] {
+export function impairmentsOn(network: Network, path: Path): readonly Impairment[] {
 	const lines: Impairment[] = [];
 	for (const step of path.steps) {
 		if (step.kind === 'cable') {
 			lines.push(cableOf(network, step.cable).impairment[step.direction]);
 		} else {
-			lines.push(...cablesOf(network, step.path));
+			lines.push(...impairmentsOn(network, step.path));
 		}
 	}
 	return lines;

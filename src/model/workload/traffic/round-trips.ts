@@ -308,6 +308,4 @@ const pairsOf = onceEach(({addresses}: Ring) =>
 
 /** The links on which corosync sends. In active mode those are all that work, although only the fastest sets the round trip. */
 export const sendingLinks = (network: Network): readonly Ring[] =>
-	network.cluster?.linkMode === 'active'
-		? workingLinks(network)
-		: linksInUse(network);
+	network.cluster?.linkMode === 'active' ? workingLinks(network) : linksInUse(network);
