@@ -9,6 +9,7 @@ import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {listWorse} from '../compare/changes.ts';
+import {isFastButForSpare} from '../../judge/scoring/answers/latency.ts';
 
 /** What blocks now and did not before. A new part that fails for a cause that blocked already is no new finding. */
 export const newlyFatal = (before: Judgement, after: Judgement): readonly Finding[] =>
@@ -43,7 +44,10 @@ export function improvesAnswer(finding: Finding, before: Judgement, after: Judge
 
 /** Is positive if an answer is better afterwards, and negative if it is worse. The mark decides, and where it cannot, the failures do. */
 const trendOf = (change: AnswerChange, before: Judgement, after: Judgement): number =>
-	(isDoubtHarmless(change, before, after) ? 0 : change.markTrend) || change.harmTrend;
+	(isDoubtHarmless(change, before, after) ||
+	(change.question === 'latency' && [before, after].every(isFastButForSpare))
+		? 0
+		: change.markTrend) || change.harmTrend;
 
 /**
  * Whether an answer is unknown without the repair being to blame: the doubt was there before, behind a graver exception or until a

@@ -14,6 +14,7 @@ import type {Scenario, Step} from './scenario.types.ts';
 import {NAME_LENGTH_MAX, scenarioSchema, versionOneSchema} from './schema.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
 import {expectsNothing, faultsTooLong, problemsOfSteps, unusedKeys} from './whole-checks.ts';
+import {checksumOf} from '../../core/checksum.ts';
 
 /** Throws all mistakes at once, as invalid input (exit code 65). */
 export function loadScenario(text: string, file = 'scenario.yaml'): Scenario {
@@ -63,14 +64,26 @@ const schemaFor = (document: unknown): typeof scenarioSchema | typeof versionOne
 		? versionOneSchema
 		: scenarioSchema;
 
+/** The checksums of shipped scenarios as 0.10.0 had them. A copy of one stays a test, so its pipeline keeps its exit code. */
+const FORMER_CHECKSUMS: Readonly<Record<string, string>> = {
+	'arbiter-changes-sides': 'df503fb37efb',
+	'latency-ramp': 'c7210369fb83',
+	'loss-ramp': '58a83fd76314',
+	'multicast-through-storm-control': '50e0c1f4d7b5',
+	'node-boots-behind-bond': '57ead22fcf92',
+	'querier-dies': 'b560385f7edc',
+	'switch-restarts': 'ab5dab779c11',
+};
+
 function labelsOf(
 	head: z.output<typeof scenarioSchema>,
 	{text, file}: {readonly text: string; readonly file: string},
 ): Pick<Scenario, 'name' | 'title' | 'purpose' | 'isShipped'> {
 	const {name = nameOfFile(file), title = name, purpose = ''} = head;
 	// A copy from before the shipped scenarios moved to version 2 is still one of them.
+	const inVersionTwo = text.replace(/^schemaVersion: 1$/m, 'schemaVersion: 2');
 	const isShipped =
-		SHIPPED_TEXTS.get(name) === text.replace(/^schemaVersion: 1$/m, 'schemaVersion: 2');
+		SHIPPED_TEXTS.get(name) === inVersionTwo || FORMER_CHECKSUMS[name] === checksumOf(inVersionTwo);
 	return {name, title, purpose, ...(isShipped && {isShipped})};
 }
 

@@ -6,7 +6,7 @@ import type {Blocks, Section} from '../document/document.types.ts';
 import {partCells, slowestPathDrawing, slowestPathTitle} from '../drawing/slowest-path.ts';
 import {labRows, pairWords, pathWords} from '../latency.ts';
 import type {ReportInput} from '../report.types.ts';
-import {linkRows} from '../summary/latency-facts.ts';
+import {limitsText, linkRows} from '../summary/latency-facts.ts';
 import {latencyText} from '../words.ts';
 
 export function latencySection(input: ReportInput, {isPage}: {readonly isPage: boolean}): Section {
@@ -25,17 +25,19 @@ function linkBlocks(result: Result): Blocks {
 	if (rows.length === 0) {
 		return [];
 	}
+	const isSettled = answer?.mark === 'pass' || answer?.mark === 'accepted';
+	const limits = isSettled ? '' : ` Required: ${limitsText(result)}.`;
 	return [
 		table(['Corosync link', 'Idle', 'Under load'], rows),
-		aside(`Round trips of the slowest pair of nodes, ${sourceText(result.latency)}.`),
+		aside(`The slowest pair’s round trips, ${sourceText(result.latency)}.${limits}`),
 	];
 }
 
 function sourceText(latency: Latency | undefined): string {
 	const has = (basis: string): boolean => latency?.parts.some(one => one.basis === basis) === true;
-	const pings = has('pinged') ? ' and its pings' : '';
+	const pings = has('pinged') ? ' from pings' : '';
 	const run = has('lab') || has('simulated') ? ', with what the run added to the active link' : '';
-	return `forecast from the design${pings}${run}`;
+	return `forecast${pings}${run}`;
 }
 
 export function slowestPathBlocks({latency}: Result, isPage: boolean): Blocks {

@@ -17,7 +17,12 @@ export function assumptionsOf({network, result}: ReportInput): readonly string[]
 			([id, why]) => `The loss of \`${id}\` is accepted: ${why}`,
 		),
 		...(result.users?.basis === 'assumed' ? [result.users.assumption ?? ''] : []),
-		...(result.assumed ?? []).filter(({id}) => id !== 'stated').map(({text}) => text),
+		// The section on latency has the estimated delays.
+		...(result.assumed ?? [])
+			.filter(
+				({id, matters}) => id !== 'stated' && (matters !== undefined || !id.endsWith('-delay')),
+			)
+			.map(({text}) => text),
 		...(network.workload.sharedDisks.some(({initiator}) => initiator === 'nvme-tcp')
 			? [NVME_KEEPS_TRYING]
 			: []),

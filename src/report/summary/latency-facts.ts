@@ -27,7 +27,7 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 	];
 }
 
-const limitsText = (judged: Judged): string =>
+export const limitsText = (judged: Judged): string =>
 	allRttLimitsIn(judged)
 		.map(limit => `${limit.statistic} ${limitText(limit)} (${nameOrigin(limit)})`)
 		.join('; ') || 'no limit';

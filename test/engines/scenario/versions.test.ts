@@ -1,4 +1,5 @@
 /** How long faults last, what rows say about their moment, and how files and the library choose a version. */
+import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {HARM_MS} from '../../../src/engines/outcome/thresholds.ts';
 import {loadScenario} from '../../../src/engines/scenario/load-scenario.ts';
@@ -113,4 +114,10 @@ test('in the library, an outage that will end by itself is judged when it has', 
 			? t.notThrowsAsync(lab.stop())
 			: t.throwsAsync(lab.stop(), {message: /no node had quorum for 3\d/}));
 	}
+});
+
+test('a copy of a shipped scenario from an earlier release is still that scenario', t => {
+	const text = readFileSync('test/fixtures/released/loss-ramp-0.10.0.yaml', 'utf8');
+	t.true(loadScenario(text).isShipped);
+	t.is(loadScenario(text.replace('2s', '3s')).isShipped, undefined);
 });

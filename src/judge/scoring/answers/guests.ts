@@ -18,6 +18,8 @@ import {
 	isUnformed,
 	leadingQuestion,
 	notAssured,
+	type EarlierAnswers,
+	type Sentence,
 	type Sentences,
 	standingOf,
 	type State,
@@ -41,7 +43,11 @@ type Found = {
 	readonly part: string;
 };
 
-export function guestsAnswer(judged: Judged, users: Users, restarts: Restarts): GuestsAnswer {
+export function guestsAnswer(
+	judged: Judged,
+	{users, restarts}: {readonly users: Users; readonly restarts: Restarts},
+	earlier: EarlierAnswers,
+): GuestsAnswer {
 	const stopping = judged.consequences.filter(row => stopCell(row) !== undefined);
 	const behind = findingsBehind(judged, stopping).filter(
 		// What would stop guests says nothing about a design that has none.
@@ -61,7 +67,7 @@ export function guestsAnswer(judged: Judged, users: Users, restarts: Restarts): 
 	const {restarts: isRestart, lastsMs = null, evidence, unknown} = comeback ?? {};
 	const isBounded = isRestart === true && evidence !== 'static' && unknown !== true;
 	return {
-		...worded(standing, sentencesOf(standing.state, judged, found)),
+		...worded(standing, sentencesOf(standing.state, judged, found), earlier),
 		exceptions: stopping.map(({id}) => id),
 		restartWithinS: isBounded && lastsMs !== null ? Math.ceil(lastsMs / 1000) : null,
 		withoutHa,
@@ -147,7 +153,7 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 }
 
 /** What a finding says against the answer, and which failures stop guests. */
-function exceptionsOf(judged: Judged, found: Found): readonly [string | null, string | null] {
+function exceptionsOf(judged: Judged, found: Found): readonly [Sentence | null, string | null] {
 	const {users, stopping, behind} = found;
 	const denial = denialSentence(judged, found);
 	const isLeftToTable = denial !== null && isOutweighed(judged, stopping, behind);
@@ -158,7 +164,7 @@ function exceptionsOf(judged: Judged, found: Found): readonly [string | null, st
 function brokenAnswer(
 	judged: Judged,
 	{users: {guests}, behind}: Found,
-): {readonly state: State; readonly sentence: string} | null {
+): {readonly state: State; readonly sentence: Sentence} | null {
 	if (isUnformed(judged)) {
 		return {state: 'no', sentence: 'Not assured: the cluster does not form.'};
 	}
@@ -177,7 +183,7 @@ function brokenAnswer(
 }
 
 /** What a finding says against the answer, unless the failures that stop guests say something as grave. */
-function denialSentence(judged: Judged, {stopping, behind}: Found): string | null {
+function denialSentence(judged: Judged, {stopping, behind}: Found): Sentence | null {
 	if (splitCheckOf(judged.checks)?.gate === true) {
 		return 'Not safe: a split brain can damage their data.';
 	}

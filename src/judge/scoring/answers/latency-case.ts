@@ -5,7 +5,7 @@ import {switchesOf} from '../../checks/_switches.ts';
 import type {Finding} from '../findings/read.ts';
 import type {Judged, RoundTrips} from './answers.types.ts';
 import type {Range} from './schema.ts';
-import {TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
+import {spansTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {minOf} from '../../../core/lists.ts';
 import {allRttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
@@ -97,11 +97,12 @@ function withConditions(found: LatencyCase, basis: string): string {
 const CLOSE_SHARE = 0.9;
 
 /** Returns a clause to follow the basis if an idle range only just meets the limit or the target, and otherwise nothing. */
-export function describeMargin({typicalMs, highMs}: Range, limitMs: number): string {
+export function describeMargin(range: Range, limitMs: number): string {
+	const {typicalMs, highMs} = range;
 	const isClose = (ms: number | null, toMs: number): boolean =>
 		ms !== null && ms >= CLOSE_SHARE * toMs && ms < toMs;
 	const nearMs = [limitMs, TARGET_RTT_MS].find(toMs => isClose(highMs, toMs));
-	if (nearMs === undefined) {
+	if (nearMs === undefined || spansTarget(range)) {
 		return '';
 	}
 	const subject = isClose(typicalMs, nearMs) ? '' : 'may come ';
@@ -109,7 +110,7 @@ export function describeMargin({typicalMs, highMs}: Range, limitMs: number): str
 }
 
 /** Whether storage traffic crosses the cables of the link in use. A full queue drops packets, however short it is. */
-export const sharesWithStorage = ({checks}: Judged): boolean =>
+export const sharesWithStorage = ({checks}: Pick<Judged, 'checks'>): boolean =>
 	checks.some(
 		check =>
 			check.id === 'ring-and-storage' &&

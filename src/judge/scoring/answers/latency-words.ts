@@ -18,7 +18,7 @@ import {
 	TARGET,
 } from './latency-case.ts';
 import type {Range} from './schema.ts';
-import {notAssured, notConfirmed} from './standing.ts';
+import {notAssured, notConfirmed, type Sentences} from './standing.ts';
 import {isFatal} from '../findings/draft.ts';
 import {titleAsClause} from '../findings/read.ts';
 import {figuresIn} from '../../checks/_figures.ts';
@@ -26,7 +26,7 @@ import {switchesOf} from '../../checks/_switches.ts';
 import {TARGET_RTT_MS, missesTarget, mayMissTarget} from '../../../model/network/two-ms.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 
-const SENTENCES: Readonly<Record<Situation, (found: LatencyCase) => readonly string[]>> = {
+const SENTENCES: Readonly<Record<Situation, (found: LatencyCase) => Sentences>> = {
 	none: yesSentences,
 	idle: idleSentences,
 	load: loadSentences,
@@ -36,7 +36,7 @@ const SENTENCES: Readonly<Record<Situation, (found: LatencyCase) => readonly str
 	other: otherSentences,
 };
 
-export function latencySentences(found: LatencyCase): readonly (string | null)[] {
+export function latencySentences(found: LatencyCase): Sentences {
 	const {situation, limit} = found;
 	const main = SENTENCES[situation](found);
 	if (found.trips.beyondPlatform !== null) {
@@ -51,7 +51,7 @@ export function latencySentences(found: LatencyCase): readonly (string | null)[]
 	return [...main, (isLimitNamed ? limitSentence(found, limit) : null) ?? spare];
 }
 
-function yesSentences(found: LatencyCase): readonly string[] {
+function yesSentences(found: LatencyCase): Sentences {
 	const {idle, loaded, afterFailure} = found.trips;
 	const highMs = Math.max(...[idle, loaded ?? idle, afterFailure ?? idle].map(highOf));
 	const isDelayed = loaded !== null && loaded.cause !== null;
@@ -70,7 +70,7 @@ function aboutText({lowMs, typicalMs, highMs}: Range): string {
 	return lowMs === highMs ? formatRoundTrips(typicalMs) : `about ${formatRoundTrips(roundedMs)}`;
 }
 
-function loadSentences(found: LatencyCase): readonly string[] {
+function loadSentences(found: LatencyCase): Sentences {
 	const {judged, trips, finding} = found;
 	const {idle, loaded} = trips;
 	if (loaded !== null && isUndecided(found)) {
@@ -158,7 +158,7 @@ function leadOf(found: LatencyCase, range: Range): string {
 	return missesTarget(range) ? `Not below ${TARGET}` : `May exceed ${TARGET}`;
 }
 
-function failureSentences(found: LatencyCase): readonly string[] {
+function failureSentences(found: LatencyCase): Sentences {
 	const {afterFailure} = found.trips;
 	const failure = afterFailure?.failure ?? null;
 	return afterFailure === null || failure === null
@@ -179,7 +179,7 @@ const slowestFallback = ({links}: RoundTrips, when: 'idle' | 'loaded'): Range | 
 		highOf,
 	);
 
-function fallbackSentences(found: LatencyCase, when: 'idle' | 'loaded'): readonly string[] {
+function fallbackSentences(found: LatencyCase, when: 'idle' | 'loaded'): Sentences {
 	const range = slowestFallback(found.trips, when);
 	if (range === undefined) {
 		return otherSentences(found);
@@ -194,7 +194,7 @@ function fallbackSentences(found: LatencyCase, when: 'idle' | 'loaded'): readonl
 	];
 }
 
-function otherSentences(found: LatencyCase): readonly string[] {
+function otherSentences(found: LatencyCase): Sentences {
 	const {finding} = found;
 	const say = finding?.unanswered === true ? notConfirmed : notAssured;
 	return [...(finding === undefined ? [] : [say(finding)]), idleSentence(found)];

@@ -5,7 +5,7 @@
 import {type CheckId, hasCheck} from '../../../model/network/check-ids.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen, UNTESTED} from '../findings/read.ts';
-import type {CheckResult} from '../result.types.ts';
+import type {CheckResult, Result} from '../result.types.ts';
 import type {Judged, RoundTrips} from './answers.types.ts';
 import {type LatencyCase, sharesWithStorage, type Situation} from './latency-case.ts';
 import {latencySentences} from './latency-words.ts';
@@ -160,6 +160,16 @@ function situationOfFigures(judged: Judged, trips: RoundTrips): Situation {
 /** One failure brings corosync onto such a link, so it is an exception to a yes even without a finding. */
 const hasSlowFallback = ({links}: RoundTrips): boolean =>
 	links.some(({isFallback, idle}) => isFallback && misses(idle));
+
+/** Whether the answer is a yes, or would be without a spare link that meets the limit but not the target. That is better than none. */
+export function isFastButForSpare(judged: Pick<Result, 'answers' | 'checks'>): boolean {
+	const {mark, idle = null, loaded = null, afterFailure = null} = judged.answers.latency ?? {};
+	const isSpareTooSlow = judged.checks.some(
+		({id, status}) => id === 'spare-links' && status === 'fail',
+	);
+	const hasOtherException = [idle, loaded, afterFailure].some(mayMiss) || sharesWithStorage(judged);
+	return mark === 'pass' || (mark === 'accepted' && !isSpareTooSlow && !hasOtherException);
+}
 
 function situationOfFinding(judged: Judged, {checks}: Finding): Situation {
 	const [id, situation = 'other'] = SITUATIONS.find(([check]) => checks.includes(check)) ?? [];

@@ -19,6 +19,8 @@ import {
 	isUnformed,
 	leadingQuestion,
 	notAssured,
+	type EarlierAnswers,
+	type Sentence,
 	type Sentences,
 	standingOf,
 	type State,
@@ -37,7 +39,7 @@ const SPLIT_SENTENCES: Readonly<Record<SplitBrain, string>> = {
 
 const SURVIVES = 'Survives any single failure.';
 
-export function quorumAnswer(judged: Judged): QuorumAnswer {
+export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAnswer {
 	const lost = judged.consequences.filter(losesQuorum);
 	const splitBrain = lost.some(splitsQuorum) ? 'possible' : splitBrainOf(judged.checks);
 	const unclear = judged.consequences.flatMap(({id, status}) => (status === 'unclear' ? id : []));
@@ -49,7 +51,7 @@ export function quorumAnswer(judged: Judged): QuorumAnswer {
 	const found = {lost, splitBrain, behind};
 	const standing = standingOf(ownState(judged, found), behind);
 	return {
-		...worded(standing, sentencesOf(standing.state, judged, found)),
+		...worded(standing, sentencesOf(standing.state, judged, found), earlier),
 		exceptions: lost.map(({id}) => id),
 		splitBrain,
 	};
@@ -135,7 +137,7 @@ function exceptionSentences(judged: Judged, found: Found): Sentences {
 }
 
 /** What a check says against the answer, unless the lost failures say something as grave. */
-function denialSentence(judged: Judged, {lost, behind}: Found): string | null {
+function denialSentence(judged: Judged, {lost, behind}: Found): Sentence | null {
 	const split = splitCheckOf(judged.checks);
 	if (split !== undefined && (split.gate || !behind.some(isFatal))) {
 		return `Split brain is possible: ${titleAsClause(split)}.`;

@@ -17,6 +17,10 @@ const answer = {
 				'`risk`: one is to decide. `fail`: one blocks.',
 		),
 	text: z.string().describe('The answer as every format shows it.'),
+	deniedBy: z
+		.string()
+		.describe('The id of the failed check that the text gives as its reason.')
+		.optional(),
 	findings: z
 		.array(z.string())
 		.describe('The ids of the findings that keep it from a plain yes, the gravest first.'),

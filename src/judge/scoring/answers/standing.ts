@@ -22,7 +22,13 @@ export type State = Answer['state'];
 
 export type UnwordedAnswer = Omit<Answer, 'text'>;
 
-export type Sentences = readonly (string | null)[];
+/** A sentence that gives a failed check as the reason keeps its id, so that a later answer need not repeat it. */
+export type Sentence = string | {readonly text: string; readonly deniedBy: string};
+
+export type Sentences = readonly (Sentence | null)[];
+
+/** The answers that the reader has seen already, by their question. */
+export type EarlierAnswers = Readonly<Record<string, Answer | undefined>>;
 
 /** The findings that bear on a question, the gravest first. */
 export const findingsOn = (judged: WithFindings, question: Question): readonly Finding[] =>
@@ -66,19 +72,38 @@ export function standingOf(state: State, behind: readonly Finding[]): UnwordedAn
 }
 
 /** Adds the words, which are chosen after the state so that they cannot contradict it. */
-export const worded = (standing: UnwordedAnswer, sentences: Sentences): Answer => ({
-	...standing,
-	text: sentences.filter(Boolean).join(' '),
-});
+export function worded(
+	standing: UnwordedAnswer,
+	sentences: Sentences,
+	earlier: EarlierAnswers = {},
+): Answer {
+	const present = sentences.filter(sentence => sentence !== null);
+	const denial = present.find(sentence => typeof sentence !== 'string');
+	const texts = present.map((sentence, index) => {
+		if (typeof sentence === 'string') {
+			return sentence;
+		}
+		const question = Object.keys(earlier).find(
+			name => earlier[name]?.deniedBy === sentence.deniedBy,
+		);
+		return index === 0 && question !== undefined
+			? `Not assured, for the same reason as ${question}.`
+			: sentence.text;
+	});
+	return {...standing, text: texts.join(' '), ...(denial && {deniedBy: denial.deniedBy})};
+}
 
 /** The gravest finding in which a check denies an answer, whatever the table of failures shows. */
 export const denialAmong = (behind: readonly Finding[]): Finding | undefined =>
 	behind.find(finding => isOpen(finding) && isOfCheck(finding) && finding.unanswered !== true);
 
-export const notAssured = (finding: Finding): string =>
-	isOfCheck(finding) || finding.id === DISK_TIMEOUT
-		? `Not assured: ${titleAsClause(finding)}.`
-		: `Not assured if ${finding.title} fails.`;
+export function notAssured(finding: Finding): Sentence {
+	const text = `Not assured: ${titleAsClause(finding)}.`;
+	if (isOfCheck(finding)) {
+		return {text, deniedBy: finding.id};
+	}
+	return finding.id === DISK_TIMEOUT ? text : `Not assured if ${finding.title} fails.`;
+}
 
 /** Says which claim is open. */
 export function notConfirmed(finding: Finding): string {
@@ -120,13 +145,13 @@ export function leadingQuestion(behind: readonly Finding[]): Finding | undefined
 }
 
 /** The answer for a design without a table of failures. A flaw that keeps the cluster from starting is a no. */
-export function withoutTable(behind: readonly Finding[]): string {
+export function withoutTable(behind: readonly Finding[]): Sentence {
 	const flaw = behind.find(isFatal);
 	return flaw === undefined ? 'Unknown: no failure was judged.' : notAssured(flaw);
 }
 
 /** Names the gravest open finding, for an answer that is no yes although no failure in the table speaks against it. */
-export function gravestSentence(behind: readonly Finding[]): string | null {
+export function gravestSentence(behind: readonly Finding[]): Sentence | null {
 	const gravest = behind.find(isOpen);
 	if (gravest === undefined) {
 		return null;
