@@ -60,8 +60,8 @@ test('latency is given healthy and after the worst failure, against 2 ms and the
 		text: 'Too slow if cable n1-0 fails: 3.4 ms. Otherwise, round trips take 0.4 ms when idle (stated). Your limit is 2 ms.',
 	});
 	t.is(fact(latency, 'Idle'), '0.4 ms');
-	t.regex(fact(latency, 'One failure'), /^3.4 ms, without cable n\d-0/);
-	t.regex(fact(latency, 'Required'), /p99 < 5ms \(pve-docs/);
+	t.regex(fact(latency, 'One failure'), /^3.4 ms, if cable n\d-0/);
+	t.regex(fact(latency, 'Required'), /p99 below 5 ms \(Proxmox VE/);
 });
 
 test('the injected ramp counts neither for the idle figure nor as a margin', async t => {

@@ -101,6 +101,6 @@ test('each corosync link has a row, and so has the slowest detour', t => {
 	t.deepEqual(latency && linkRows(latency).map(([name]) => name), [
 		'Link 0 over eth0 (active)',
 		'Link 1 over eth1 (spare)',
-		'The active one, without cable room1-room2',
+		'Active link, if cable room1-room2 fails',
 	]);
 });

@@ -206,15 +206,15 @@ test('page 1 names the guess that decides the verdict, until the design answers 
 		return decidingGuessText({result, network: design.network}) ?? '';
 	};
 	t.regex(textOf(answers, true), /^The verdict rests on .*two controllers/);
-	t.regex(textOf(answers, false), /^Confirm .*no other value was tried.*two controllers/);
+	t.regex(textOf(answers, false), /^The verdict may rest on .*two controllers/);
 	t.notRegex(textOf({...answers, controllers: 'two'}, false), /controllers/);
 });
 
 test('the ramp of delays is told in round trips, with the same figures in its scenario and its check', async t => {
 	const {result} = await prove(loadedDesign(), {scenarios: [ownCopyOf('latency-ramp')]});
 	const happened = result.scenarios.find(({id}) => id.includes('latency-ramp'))?.happened;
-	// A round trip crosses two cables twice, and the last steps have 150 and 400 ms on each.
-	t.is(happened, 'stable up to a round trip of 600 ms; memberships changed at 1.6 s');
+	// A round trip crosses two cables twice, and the last step has 400 ms on each.
+	t.is(happened, 'memberships lasted through 2 min at an estimated round trip of 1.6 s on link 0');
 	t.true(result.checks.find(({id}) => id === 'latency-effects')?.reason.includes(happened ?? ''));
 });
 

@@ -21,11 +21,11 @@ const MARGIN_FACTOR = 1.1;
 const REACH_FACTOR = 10;
 
 const EXCUSES = {
-	undeclared: 'The design does not declare that traffic, so the verdict ignores it.',
-	bursts: 'That traffic comes in bursts, which are too short to reset a node.',
-	'no-ha': 'Without HA, that delay resets no node.',
+	undeclared: 'You did not declare that traffic, so it does not fail the design.',
+	bursts: 'That traffic comes only in short bursts, so it does not fail the design.',
+	'no-ha': 'Without HA no node is reset, so that does not fail the design.',
 	lasting: 'That traffic is not known to reset nodes, so it does not fail the design.',
-	fallback: 'A slow fallback link is better than none, so it does not block.',
+	fallback: 'A slow fallback link is better than none, so it does not fail the design.',
 };
 
 type Bar = Range & {

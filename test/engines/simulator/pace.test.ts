@@ -132,7 +132,7 @@ test('a ramp that reaches the limit of JOINs keeps what it found, and does not c
 	const [full, short] = [whole.result.scenarios[0], cut.result.scenarios[0]];
 	t.like(full, {status: 'completed', reason: null});
 	t.like(short, {status: 'failed', happened: full?.happened, faults: full?.faults.slice(0, 2)});
-	t.regex(short?.reason ?? '', /simulation-limit.*not tested.*memberships changed at 50 %/);
+	t.regex(short?.reason ?? '', /simulation-limit.*not tested.*changed at 50 %/);
 });
 
 test('a shipped ramp that was stopped does not pass', async t => {

@@ -80,7 +80,11 @@ function steps(effects: readonly Effect[], story: Parameters<typeof ran>[1] = ()
 		told.at(100).fault('step', 'heal', effects);
 		told.at(200).phase('faults', 'end');
 	});
-	return rampSteps(network, [run], 'lossRatio').map(({run: _, ...step}) => step);
+	return rampSteps(network, [run], 'lossRatio').map(({value, rttP50Ms, broke}) => ({
+		value,
+		rttP50Ms,
+		broke,
+	}));
 }
 
 test('a step of a ramp sets one setting to one value on all of its cables', t => {

@@ -147,7 +147,7 @@ test('a ramp is told up to its first break, with or without one', t => {
 	t.like(whole.values, {wholeUpToRttMs: 200, brokeAtDelayMs: null});
 	const atOnce = outcome('latency-effects', network, [ramp('oneWayDelayMs', [10], [10])]);
 	tells(t, atOnce.reason, ['20 ms']);
-	t.notRegex(atOnce.reason, /stable/);
+	t.notRegex(atOnce.reason, /lasted/);
 	t.like(atOnce.values, {wholeUpToRttMs: null, brokeAtDelayMs: 10});
 });
 

@@ -56,7 +56,7 @@ test('an idle range is a yes only if all of it lies below the target', t => {
 	t.deepEqual(answerTo({idle: range(1, 1, 1)}), ['no', 'no']);
 });
 
-test('a yes also has to hold after a failure, and a slow spare link does not take the tick', t => {
+test('a yes also has to hold after a failure, and typically on the fallback link', t => {
 	const answerTo = answering(onOwnLink());
 	const after = (one: Range) => answerTo({afterFailure: {...one, failure: 'cable'}});
 	const spare = (idle: Range, isFallback = true) =>
@@ -65,7 +65,7 @@ test('a yes also has to hold after a failure, and a slow spare link does not tak
 	t.deepEqual(after(range(0.1, 0.2, 1)), ['probably', 'partly']);
 	t.deepEqual(after(range(0.1, 1, 2)), ['no', 'partly']);
 	t.deepEqual(spare(range(0.1, 0.2, 1)), ['probably', 'yes']);
-	t.deepEqual(spare(range(0.1, 1, 2)), ['no', 'yes']);
+	t.deepEqual(spare(range(0.1, 1, 2)), ['no', 'partly']);
 	t.deepEqual(spare(range(0.1, 1, 2), false), ['yes', 'yes']);
 });
 
@@ -83,16 +83,19 @@ test('a cluster that does not form has no quorum, whatever its failures do', t =
 	const checks = judged.checks.map(one =>
 		one.id === 'cluster-forms' ? ({...one, status: 'fail'} as const) : one,
 	);
-	t.not(quorumAnswer(judged).state, 'no');
-	t.is(quorumAnswer({...judged, checks}).state, 'no');
+	t.not(quorumAnswer(judged, {}).state, 'no');
+	t.is(quorumAnswer({...judged, checks}, {}).state, 'no');
 });
 
 test('guests that stay down with their node are no yes', t => {
 	const judged = withoutFindings();
 	const users = {...judged.users, basis: 'stated', guests: 6} as NonNullable<Judged['users']>;
 	const stateWith = (consequences: Judged['consequences']) =>
-		guestsAnswer({...judged, consequences}, users, {besideStopped: [], withoutHa: users.guests})
-			.state;
+		guestsAnswer(
+			{...judged, consequences},
+			{users, restarts: {besideStopped: [], withoutHa: users.guests}},
+			{},
+		).state;
 	const harmless = judged.consequences.filter(row => stopCell(row) === undefined);
 	t.is(stateWith(harmless), 'yes');
 	t.is(stateWith([...harmless, ...judged.consequences.filter(isWithoutHa)]), 'partly');

@@ -28,7 +28,7 @@ ${more}
 `;
 
 const PING =
-	'sent: 1000, received: 1000, min: 0.5ms, median: 0.6ms, p99: 1.5ms, p99AtLeast: 1.4ms, p99AtMost: 1.6ms, max: 1.7ms';
+	'sent: 1000, received: 1000, min: 0.5ms, mean: 0.65ms, median: 0.6ms, p99: 1.5ms, p99AtLeast: 1.4ms, p99AtMost: 1.6ms, max: 1.7ms';
 
 const DESIGNS = {
 	'delays just below 2 ms': twoLinks({first: 'oneWayDelay: 0.499ms'}),
@@ -54,10 +54,13 @@ const DESIGNS = {
 		more: 'traffic: {replication: {over: eth1}}',
 	}),
 	...Object.fromEntries(
-		['three-mini-pcs', 'routed-mesh-ceph', 'rented-wireguard', 'san-two-controllers'].map(name => [
-			name,
-			shippedText(`gallery/${name}`),
-		]),
+		[
+			'three-mini-pcs',
+			'routed-mesh-ceph',
+			'rented-wireguard',
+			'two-rooms',
+			'san-two-controllers',
+		].map(name => [name, shippedText(`gallery/${name}`)]),
 	),
 };
 

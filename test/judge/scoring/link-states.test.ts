@@ -65,10 +65,10 @@ test('a slow spare link is a note, and blocks only against a demanded limit', t 
 	t.like(demanded, {verdict: 'not-ready', answers: {latency: {mark: 'fail'}}});
 });
 
-test('a spare link above 2 ms keeps the tick, and the answer names it', t => {
+test('a spare link above 2 ms is an exception in the answer, but no finding', t => {
 	const {answers, findings} = twoLinks({third: 'oneWayDelay: 1.2ms'});
-	t.like(answers.latency, {state: 'yes', mark: 'pass', belowTarget: 'no'});
-	tells(t, answers.latency?.text, ['spare link']);
+	t.like(answers.latency, {state: 'partly', mark: 'accepted', belowTarget: 'no'});
+	tells(t, answers.latency?.text, ['fallback link']);
 	t.false(findings.some(({id}) => id === 'spare-links'));
 });
 

@@ -60,7 +60,7 @@ function loadBreaches({checks}: Result, answer: LatencyAnswer): string[] {
 		'no check has a load beyond the answer’s range':
 			(figuresOf(check).rttMsMax ?? 0) <= highOf(loaded),
 		'page 1 says why a load beyond the limit does not block':
-			!isBeyondLimit || /\bblocks?\b/.test(String(crossingText(answer))),
+			!isBeyondLimit || String(crossingText(answer)).includes('does not fail the design'),
 	});
 }
 

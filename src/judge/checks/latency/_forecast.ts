@@ -21,9 +21,10 @@ const DEVIATIONS: Partial<Record<Requirement['statistic'], number>> = {
 export function forecastRttMs(
 	network: Network,
 	statistic: Requirement['statistic'] = 'p99',
+	budgets = ringBudgets(network),
 ): number {
 	const deviations = DEVIATIONS[statistic];
-	const figures = ringBudgets(network).map(budget => {
+	const figures = budgets.map(budget => {
 		const {delayMs, jitterMsMax, deviationMs, wireMs} = splitTrip(network)(budget);
 		// The jitter of a pinged path stands for the ping's tail, and the ping has its time on the wires already.
 		const isSpread = deviations !== undefined && budget.pings.length === 0;
@@ -33,17 +34,20 @@ export function forecastRttMs(
 	return roundedMs(maxOf(figures, 0));
 }
 
-/**
- * Whether a simulated round trip shows something that the forecast lacks, such as a detour. The time in which a simulated node
- * answers is not that, and the time on the wires is known only roughly.
- */
-export function exceedsForecast(network: Network, rttMs: number): boolean {
-	return ringBudgets(network)
-		.map(splitTrip(network))
-		.every(
-			({delayMs, jitterMsMax, wireMs}) =>
-				rttMs >= delayMs + jitterMsMax + 2 * wireMs + EXCESS_MS_MIN,
-		);
+/** What the simulator adds at most in the switch, router or node at the end of each cable. A design's delays include that already. */
+const FORWARDING_MS_MAX = 0.02;
+
+/** Whether a simulated round trip shows something that the forecast lacks, such as a detour. The time on the wires is known only roughly. */
+export function exceedsForecast(
+	network: Network,
+	rttMs: number,
+	budgets = ringBudgets(network),
+): boolean {
+	return budgets.every(budget => {
+		const {delayMs, jitterMsMax, wireMs, cableCount} = splitTrip(network)(budget);
+		const slackMs = wireMs + cableCount * FORWARDING_MS_MAX + EXCESS_MS_MIN;
+		return rttMs >= delayMs + jitterMsMax + wireMs + slackMs;
+	});
 }
 
 const splitTrip = onceEach((network: Network) =>
@@ -54,6 +58,7 @@ const splitTrip = onceEach((network: Network) =>
 			.map(({jitterMs}) => jitterMs);
 		return {
 			delayMs: sum(ways.map(way => pathFigures(network, way).oneWayDelayMs)),
+			cableCount: jittersMs.length,
 			jitterMsMax: sum(jittersMs),
 			// Each cable's jitter is uniform.
 			deviationMs: Math.hypot(...jittersMs) / Math.sqrt(3),

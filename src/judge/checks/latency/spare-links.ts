@@ -11,7 +11,6 @@ import {fallbackLinks, linkUse} from './_fallback.ts';
 import {certainP99Ms, idlePairs} from './_latency.ts';
 import {
 	decidingText,
-	EXCESS_MS_MIN,
 	highOf,
 	largest,
 	linkBudgets,
@@ -22,7 +21,7 @@ import {
 import {asNote} from '../_breach.ts';
 import {switches, switchesOf} from '../_switches.ts';
 import {figures} from '../_figures.ts';
-import {maxOf} from '../../../core/lists.ts';
+import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
 const nameOf = ({linkNumber, over}: Ring): string => `link ${linkNumber} (${over})`;
 
@@ -158,12 +157,14 @@ function certainMiss(input: CheckInput, ring: Ring, limit: Requirement): CheckOu
 	}
 	// A run has the typical delays, so it proves a miss only where the whole range meets the limit.
 	const seen = largest(idlePairs(input, [ring]), certainP99Ms);
-	const seenMs = seen === undefined ? 0 : certainP99Ms(seen);
+	const isOfRun =
+		seen !== undefined &&
+		(seen.run.evidence === 'measured' ||
+			exceedsForecast(input.network, certainP99Ms(seen), budgets));
+	const seenMs = isOfRun ? certainP99Ms(seen) : forecastRttMs(input.network, 'p99', budgets);
 	const isExcess = !isMet(limit, seenMs) && budgets.every(one => isMet(limit, highOf(one)));
-	const isNews =
-		seen?.run.evidence === 'measured' || seenMs >= maxOf(budgets.map(highOf)) + EXCESS_MS_MIN;
-	return seen !== undefined && isExcess && isNews
-		? failed(seen.run.evidence, {
+	return isExcess
+		? failed(isOfRun ? seen.run.evidence : 'static', {
 				reason: TEXT.range(ring, {...budget, lowMs: seenMs, highMs: seenMs}, limit),
 				remedy,
 			})
