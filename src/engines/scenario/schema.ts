@@ -32,7 +32,8 @@ const probeWords = {
 		.prefault('rings')
 		.meta({
 			description:
-				'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), or beneath the tunnels (`underlay`). Default: `rings`.',
+				'Which network it probes: all corosync links (`rings`), those in use (`active-rings`), one (`ring:0`), ' +
+				'or beneath the tunnels (`underlay`). Default: `rings`.',
 		}),
 	count: whole('`rtt`: round trips for each pair. Default: 200.', {
 		min: 1,

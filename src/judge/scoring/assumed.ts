@@ -1,5 +1,5 @@
 /** A check that passes only on a guess has no answer yet: it says where the answer changes, and what to ask. */
-import type {Assumed} from '../assumptions/assumed.schema.ts';
+import type {Assumed, Tipping} from '../assumptions/assumed.schema.ts';
 import type {CheckOutcome} from '../checks/check.types.ts';
 import {switches} from '../checks/_switches.ts';
 import {withRemedy} from '../checks/_outcome.ts';
@@ -29,10 +29,8 @@ export function withGuesses<Result extends Judged>(
 			...(open === undefined && switches({isNote: true})),
 			...(tippings.every(({isAfterFailure}) => isAfterFailure) && switches({isAfterFailure: true})),
 		};
-		const {question, request} = open ?? first;
 		return {
-			...withRemedy(result, question),
-			...(request && {request}),
+			...withQuestion(result, open ?? first),
 			status: 'unknown',
 			gate: isDemanded,
 			reason: texts,
@@ -42,11 +40,15 @@ export function withGuesses<Result extends Judged>(
 	const asked = tippings.flatMap(({isNote, text}) => (isNote === true ? [] : text));
 	return isDemanded
 		? {
-				...withRemedy(result, first.question),
-				...(first.request && {request: first.request}),
+				...withQuestion(result, first),
 				status: 'unknown',
 				gate: true,
 				reason: `${texts} ${reason}`,
 			}
 		: {...result, reason: [reason, ...asked].join(' '), remedy: remedy ?? first.question};
 }
+
+const withQuestion = <Result extends Judged>(
+	result: Result,
+	{question, request}: Tipping,
+): Result => ({...withRemedy(result, question), ...(request && {request})});

@@ -38,13 +38,10 @@ export function latencyOf(network: Network, checks: readonly CheckResult[]): Lat
 	if (budget === undefined || designedMs === null) {
 		return undefined;
 	}
-	const {typicalMs, certainMs, isInLab, isOfRun} = idleFigures(network, checks);
+	const {typicalMs, certainMs, isInLab, basis} = idleFigures(network, checks);
 	const isExact = budgets.every(isStated);
 	const figureMs = isExact ? typicalMs : certainMs;
-	const excess = excessParts(
-		roundedMs(figureMs - designedMs),
-		isOfRun ? (isInLab ? 'lab' : 'simulated') : 'published',
-	);
+	const excess = excessParts(roundedMs(figureMs - designedMs), basis);
 	const figure = isExact ? {figureMs, isInLab} : countedFigure(network, {figureMs, isInLab});
 	const {lowMs, highMs} = restRange(network, figure);
 	const own = restRange(network, figure, [budget]);
@@ -98,7 +95,8 @@ function idleFigures(network: Network, checks: readonly CheckResult[]) {
 		(isInLab || (!ringBudgets(network).every(isPinged) && exceedsForecast(network, runMs)));
 	const typicalMs = isOfRun ? runMs : forecastRttMs(network);
 	const certainMs = Math.min(typicalMs, figuresIn(checks, 'ring-latency').p99MsMin ?? typicalMs);
-	return {typicalMs, certainMs, isInLab, isOfRun};
+	const engine = isInLab ? 'lab' : 'simulated';
+	return {typicalMs, certainMs, isInLab, basis: isOfRun ? engine : 'published'} as const;
 }
 
 /**

@@ -35,7 +35,7 @@ function linkBlocks(result: Result): Blocks {
 
 function sourceText(latency: Latency | undefined): string {
 	const has = (basis: string): boolean => latency?.parts.some(one => one.basis === basis) === true;
-	const pings = has('pinged') ? ' from pings' : '';
+	const pings = has('pinged') ? ' with your pings' : '';
 	const run = has('lab') || has('simulated') ? ', with what the run added to the active link' : '';
 	return `forecast${pings}${run}`;
 }

@@ -27,7 +27,10 @@ function madeUpText(network: Network): string | null {
 	const madeUp = SIZES.flatMap(([size, words]) => (isMadeUp(network, size) ? words : []));
 	// The drafts of earlier releases do not record which cores and disks were given.
 	const areLeftOut = isMadeUp(network, 'nodeCores') || isMadeUp(network, 'nodeDisk');
+	const unstated = areLeftOut
+		? 'Cores and disks are shown only where you stated them.'
+		: 'It also guessed any cores and disks that you did not state.';
 	return madeUp.length === 0
 		? null
-		: `Ringproof guessed ${joined(madeUp)}, so check ${oneOrMany(madeUp, 'it', 'them')} before you order. ${areLeftOut ? 'Cores and disks are shown only where you stated them.' : 'It also guessed any cores and disks that you did not state.'}`;
+		: `Ringproof guessed ${joined(madeUp)}, so check ${oneOrMany(madeUp, 'it', 'them')} before you order. ${unstated}`;
 }

@@ -8,6 +8,7 @@ import {limitText} from '../../judge/checks/_requirements.ts';
 import {isDefaultLimit} from '../../model/network/default-limit.ts';
 import type {Requirement} from '../../model/network/network.types.ts';
 import {isOwnersLimit} from '../../model/network/rtt-gate.ts';
+import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 /** Links whose figures differ by less than this count as equally fast. */
 const NOISE_FACTOR = 1.02;
@@ -18,8 +19,11 @@ export function latencyFacts(judged: Judged, answer: LatencyAnswer): readonly Fa
 		const ring = judged.checks.find(({id}) => id === 'ring-latency');
 		return [{label: 'Idle', text: ring?.reason ?? ''}];
 	}
+	// Earlier releases stored only a ping's p99, which is not what a reply typically takes.
+	const lacksUsual =
+		idle.usualMs === undefined && judged.latency?.parts.some(({kind}) => kind === 'ping') === true;
 	return [
-		{label: 'Idle', text: rangeText(idle)},
+		{label: 'Idle', text: lacksUsual ? formatRoundTrips(idle.lowMs, idle.highMs) : rangeText(idle)},
 		{label: 'One failure', text: failureText(answer)},
 		{label: 'Under load', text: loadedText(loaded)},
 		...(links.some(({use}) => use !== 'active') ? links.map(linkFact) : []),
@@ -39,7 +43,8 @@ function nameOrigin(limit: Requirement): string {
 	if (isOwnersLimit(limit)) {
 		return limit.source;
 	}
-	return limit.origin === 'proxmox' ? 'Proxmox VE' : 'the platform';
+	const until = limit.value > TARGET_RTT_MS ? '' : ', until 2022';
+	return limit.origin === 'proxmox' ? `Proxmox VE${until}` : 'the platform';
 }
 
 /** A row for each link, and one for the active link's slowest detour: its name, and its round trips idle and under load. */
@@ -70,10 +75,10 @@ const linkName = ({link, over, use}: LinkFigures): string =>
 
 function rangeText({lowMs, typicalMs, highMs, usualMs}: Range): string {
 	const range = formatRoundTrips(lowMs, highMs);
-	if (usualMs !== undefined) {
+	if (usualMs !== undefined && usualMs < lowMs) {
 		return `${range} (p99), typically ${formatRoundTrips(usualMs)}`;
 	}
-	const typical = formatRoundTrips(typicalMs);
+	const typical = formatRoundTrips(usualMs ?? typicalMs);
 	// A range without an upper end has no typical figure, since what is unknown would count as nothing.
 	return range === typical || highMs === null ? range : `${range}, typically ${typical}`;
 }

@@ -48,6 +48,7 @@ const DESIGNS = {
 	'a preferred second link': twoLinks({priority: 20}),
 	'a long line': twoLinks({first: 'oneWayDelay: 2ms'}),
 	'a ping with a tail': twoLinks({more: `pings: [{between: [n1, n2], ${PING}}]`}),
+	'a short ping': shippedText('openvpn-two-node'),
 	'a shared link': loadedDesign({
 		links: '{over: eth0}, {over: eth1}',
 		guest: 'highlyAvailable: true, replication: {to: [n1..3]}',
@@ -92,7 +93,10 @@ test('an idle round trip within a tenth of the limit is called close', t => {
 
 test('the advice for stated delays names them', t => {
 	const {checks} = withoutAdvice(
-		twoLinks({first: 'oneWayDelay: 0.505ms', second: 'oneWayDelay: 0.505ms'}),
+		twoLinks({
+			first: 'oneWayDelay: 0.49ms, jitter: 0.05ms',
+			second: 'oneWayDelay: 0.49ms, jitter: 0.05ms',
+		}),
 	);
 	t.regex(checks.find(({id}) => id === 'ring-latency')?.remedy ?? '', /stated delays/);
 });

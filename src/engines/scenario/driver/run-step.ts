@@ -98,12 +98,10 @@ async function runRamp(
 ): Promise<readonly ProbeResult[]> {
 	const results: ProbeResult[] = [];
 	let previous: string | null = null;
-	const {engine} = lab;
-	const confirmMs = engine.kind === 'simulator' ? step.confirmMs : undefined;
-	const change = watchMembership(engine.history().length);
+	const confirmation = startConfirmation(lab, step.confirmMs);
 	for (const fault of step.faults) {
 		// Beyond the value that breaks the membership, only the worst one can show further harm.
-		if (confirmMs !== undefined && change.holds(engine.history()) && fault !== step.faults.at(-1)) {
+		if (confirmation.hasFailed() && fault !== step.faults.at(-1)) {
 			continue;
 		}
 		await lab.start(fault, null);
@@ -111,14 +109,12 @@ async function runRamp(
 			await lab.heal(previous);
 		}
 		previous = fault.id;
-		const confirmedAtMs = engine.nowMs() + (confirmMs ?? 0);
+		const startedAtMs = lab.engine.nowMs();
 		await (step.reactsAtEach === true || (step.holdMs === 0 && step.probes.length === 0)
 			? lab.waitForQuiet({...patience, endsIfFlapping: true}, patience.settleLimitMs)
 			: lab.pass(step.holdMs));
 		results.push(...(await runProbes(step.probes, lab)));
-		if (engine.nowMs() < confirmedAtMs) {
-			await lab.waitFor(change, confirmedAtMs - engine.nowMs());
-		}
+		await confirmation.holdFrom(startedAtMs);
 	}
 	if (previous !== null && step.keepsLast === true) {
 		lab.keepOverdue(previous);
@@ -128,16 +124,27 @@ async function runRamp(
 	return results;
 }
 
-/** The condition that the membership has changed since this place in the history. Each test reads only the new events. */
-function watchMembership(firstIndex: number) {
-	let nextIndex = firstIndex;
+/** Holds a ramp's values until they have lasted, or the membership changes. In the live lab that would take real minutes. */
+function startConfirmation({engine, waitFor}: ScenarioLab, confirmMs: number | undefined) {
+	const applies = confirmMs !== undefined && engine.kind === 'simulator';
+	let nextIndex = engine.history().length;
 	let hasChanged = false;
 	const holds = (history: readonly HistoryEvent[]): boolean => {
 		hasChanged ||= history.slice(nextIndex).some(breaksMembership);
 		nextIndex = history.length;
 		return hasChanged;
 	};
-	return {title: 'the membership changes', holds};
+	return {
+		hasFailed: (): boolean => applies && holds(engine.history()),
+		holdFrom: async (startedAtMs: number): Promise<void> => {
+			if (applies) {
+				await waitFor(
+					{title: 'the membership changes', holds},
+					startedAtMs + confirmMs - engine.nowMs(),
+				);
+			}
+		},
+	};
 }
 
 async function runWait(

@@ -64,12 +64,16 @@ export const isPinged = ({parts}: Budget): boolean =>
 	parts.some(({kind}) => kind === 'ping') &&
 	parts.every(({kind, typicalMs}) => kind === 'ping' || typicalMs === 0);
 
-/** A ping counts with its p99. This finds the slowest of these paths by the usual replies instead, if that makes a difference. */
-export function findUsualReply(budgets: readonly Budget[]): {readonly usualMs?: number} {
-	const usualMs = maxOf(budgets.map(budget => budget.typicalMs - pingTailMs(budget)));
-	return usualMs < maxOf(budgets.map(({typicalMs}) => typicalMs))
-		? {usualMs: roundedMs(usualMs)}
-		: {};
+/** Pings and jitter count with their p99. Where there are any, this finds the slowest of these paths by its usual reply instead. */
+export function findUsualReply(
+	budgets: readonly Budget[],
+	excessMs = 0,
+): {readonly usualMs?: number} {
+	const hasTail = budgets.some(budget => budget.pings.length > 0 || jitterOf(budget) > 0);
+	const usualMs = maxOf(
+		budgets.map(budget => budget.typicalMs - pingTailMs(budget) - jitterOf(budget)),
+	);
+	return hasTail ? {usualMs: roundedMs(usualMs + excessMs)} : {};
 }
 
 /** A round trip at the typical delays, by the forecast or by a run. */

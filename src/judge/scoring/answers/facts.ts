@@ -77,10 +77,11 @@ function restartsOf({network, runs}: CheckInput, rows: readonly Row[]): Restarts
 
 function roundTripsOf(
 	input: CheckInput,
-	{lowMs, typicalMs, highMs, from, to}: Latency,
+	{lowMs, typicalMs, highMs, from, to, parts}: Latency,
 ): RoundTrips {
 	const {network} = input;
-	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network))};
+	const excessMs = parts.find(({kind}) => kind === 'run')?.typicalMs;
+	const idle = {lowMs, typicalMs, highMs, ...findUsualReply(ringBudgets(network), excessMs)};
 	const afterFailure = afterFailureOf(network, idle);
 	const loaded = loadedInUse(input, {idle, afterFailure});
 	const budget = ringBudgets(network).find(one => one.from.device === from && one.to.device === to);

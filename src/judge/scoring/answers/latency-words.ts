@@ -220,9 +220,14 @@ function limitSentence(
 		return `Proxmox VE asks for ${formatRoundTrips(limit.value)}, and tolerates about ${formatRoundTrips(toleratedMs)} in a cluster this small.`;
 	}
 	const isTarget = limit.value === TARGET_RTT_MS && finding === undefined;
-	if (situation === 'none' || isTarget) {
-		return null;
-	}
+	return situation === 'none' || isTarget ? null : nameLimit({judged, trips}, limit);
+}
+
+/** Says whose limit it is. */
+function nameLimit(
+	{judged, trips}: Pick<LatencyCase, 'judged' | 'trips'>,
+	limit: Requirement,
+): string {
 	const figure = formatRoundTrips(limit.value);
 	if (isOwnersLimit(limit)) {
 		return `Your limit is ${figure}.`;

@@ -30,7 +30,7 @@ const rangeSchema = z.object({
 	...rangeFields,
 	usualMs: z
 		.number()
-		.describe('With a ping’s usual reply, where the other figures have its p99.')
+		.describe('The usual round trip, where `typicalMs` has the p99 of a ping or of jitter.')
 		.optional(),
 });
 

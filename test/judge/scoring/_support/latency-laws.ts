@@ -208,24 +208,27 @@ export async function refuteRampClaims(text: string): Promise<Refutations> {
 					: findSlowestMs(steps[0]?.events ?? [], link, 'p50Ms') > idleMs;
 			return (
 				unless(isWorse, `${id} does not worsen link ${link}`) ??
-				unless(
-					calm === undefined || calm.lastedMs >= 120_000,
-					`“${sentence}” lasted ${calm?.lastedMs} ms`,
-				) ??
-				unless(
-					sentence.includes('through 2 min') === (calm !== undefined),
-					`“${sentence}” has the wrong time`,
-				) ??
-				unless(
-					calm?.loss === undefined || sentence.includes(`min at ${calm.loss} %`),
-					`“${sentence}” has the wrong loss`,
-				) ??
+				refuteDuration(sentence, calm) ??
 				unless(
 					new RegExp(`links? (\\d(,| and) )*${link}`).test(sentence),
 					`“${sentence}” does not name link ${link}`,
 				)
 			);
 		});
+}
+
+function refuteDuration(
+	sentence: string,
+	calm?: ReturnType<typeof splitRamp>[number],
+): string | null {
+	if (calm === undefined) {
+		return unless(sentence.startsWith('memberships changed'), `“${sentence}” had no calm step`);
+	}
+	const claim = `through 2 min at ${calm.loss === undefined ? '' : `${calm.loss} %`}`;
+	return (
+		unless(calm.lastedMs >= 120_000, `“${sentence}” lasted ${calm.lastedMs} ms`) ??
+		unless(sentence.includes(claim), `“${sentence}” lacks “${claim}”`)
+	);
 }
 
 function splitRamp(history: readonly HistoryEvent[]) {
