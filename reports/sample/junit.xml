@@ -11,10 +11,10 @@
 		</properties>
 		<testcase classname="ringproof.Questions" name="Is latency below 2 ms?" time="0.000">
 			<skipped message="Is latency below 2 ms? Unknown: 0.62 to 2.44 ms between serveur1 and serveur2. Your ping, typically 0.79 ms, had too few replies to rule out spikes.
-  Idle: 0.62 to 2.44 ms; a ping counts with its p99
+  Idle: 0.62 to 2.44 ms, typically 0.79 ms
   One failure: no remaining path is slower
-  Under load: not tested: the design has no guest or storage traffic
-  Required: rtt: p99 &lt; 2ms (pve-docs, pvecm, until 2022-02: latency below 2 ms)"/>
+  Under load: not tested: the design has no traffic
+  Required: p99 below 2 ms (Proxmox VE, until 2022)"/>
 		</testcase>
 		<testcase classname="ringproof.Questions" name="Does quorum hold?" time="0.000">
 			<skipped message="Does quorum hold? Lost if either node fails: the other has no majority alone, and can start no guest. No split brain.
@@ -369,7 +369,7 @@ scenarios: 15</system-out>
 			<skipped message="A risk that does not decide the verdict. Unknown whether round trips between nodes are within the limit: Round trips between serveur1 and serveur2 may exceed 2 ms. The ping between serveur1 and serveur2 (3 replies) has too few replies to settle that."/>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="latency-effects" time="0.000">
-			<system-out>Latency leaves enough time for the token: At a median round trip of 832 µs, a token rotation takes about 832 µs and an ordered write about 416 µs; memberships break above a round trip of about 1 s (in the ramp: stable up to a round trip of 600 ms; memberships changed at 1.6 s).
+			<system-out>Latency leaves enough time for the token: At a median round trip of 832 µs, a token rotation takes about 832 µs and an ordered write about 416 µs; memberships break above a round trip of about 1 s (in the ramp: memberships lasted through 2 min at a round trip of 601 ms on link 0, and changed at an estimated 1.6 s).
 Evidence: simulated
 Source: Run in the lab with corosync 3.1.7 over delayed cables: rotation is about N · D, an ordered write N · D / 2, and the membership breaks at D &gt; T / N (D: one way, T: effective token).
 breaksAtRttMs: 1000
@@ -383,10 +383,10 @@ rttMs: 0.832
 tunnelMs: 0.1312
 tunnelMsMax: 1.14
 tunnelMsMin: 0.04
-wholeUpToRttMs: 600.2</system-out>
+wholeUpToRttMs: 600.9</system-out>
 		</testcase>
 		<testcase classname="ringproof.Latency" name="packet-loss" time="0.000">
-			<system-out>Packet loss on the corosync path is within the limit: 0 % of 2000 round trips are lost between serveur1 and serveur2; limit: below 0.5 %.
+			<system-out>Packet loss on the corosync path is within the limit: 0 % of 2000 round trips are lost between serveur1 and serveur2; limit: below 0.5 %. In the ramp, memberships changed at 20 % loss per cable on link 0.
 Evidence: simulated
 Source: Run in the lab with corosync 3.1.7, three nodes, token 1000: 0.5 % loss on each uplink makes an ordered write take 101 ms, 1 % 199 ms with membership changes, 5 % 995 ms.
 lossRatio: 0
@@ -512,7 +512,7 @@ readyMs: 0</system-out>
 			<skipped message="Hung I/O fails before the watchdog fires: No watchdog guards leases on a shared disk."/>
 		</testcase>
 	</testsuite>
-	<testsuite name="Scenarios" tests="28" failures="0" errors="0" skipped="13" time="515.950" timestamp="2026-03-01T12:00:01.000Z">
+	<testsuite name="Scenarios" tests="28" failures="0" errors="0" skipped="13" time="1114.247" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
 			<property name="command" value="ringproof prove topology/openvpn-two-node.yaml --engine simulator --seed 1"/>
@@ -527,19 +527,18 @@ readyMs: 0</system-out>
 		<testcase classname="ringproof.Scenarios" name="under-load: Round trips under the design’s own traffic" time="0.000">
 			<skipped message="The design has no guests or storage whose traffic crosses a cable."/>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="latency-ramp: Rising latency: 2 ms, 5 ms and far beyond" time="16.086">
-			<system-out>stable up to a round trip of 600 ms; memberships changed at 1.6 s
-Impairment of uplink1, uplink2, delay 0.6ms
-Impairment of uplink1, uplink2, delay 1.5ms
-Impairment of uplink1, uplink2, delay 5ms
-Impairment of uplink1, uplink2, delay 25ms
-Impairment of uplink1, uplink2, delay 150ms
-Impairment of uplink1, uplink2, delay 400ms</system-out>
+		<testcase classname="ringproof.Scenarios" name="latency-ramp: Rising latency: 2 ms, 5 ms and far beyond" time="251.228">
+			<system-out>memberships lasted through 2 min at a round trip of 601 ms on link 0, and changed at an estimated 1.6 s
+Impairment of uplink1, uplink2, extraDelay 0.6ms
+Impairment of uplink1, uplink2, extraDelay 1.5ms
+Impairment of uplink1, uplink2, extraDelay 5ms
+Impairment of uplink1, uplink2, extraDelay 25ms
+Impairment of uplink1, uplink2, extraDelay 150ms
+Impairment of uplink1, uplink2, extraDelay 400ms</system-out>
 		</testcase>
-		<testcase classname="ringproof.Scenarios" name="loss-ramp: Rising packet loss: 0.1 % to 20 %" time="21.976">
-			<system-out>stable up to 20 % loss on each cable
+		<testcase classname="ringproof.Scenarios" name="loss-ramp: Rising packet loss: 0.1 % to 20 %" time="385.131">
+			<system-out>memberships lasted through 2 min at 5 % loss per cable on link 0, and changed at 20 %
 Impairment of uplink1, uplink2, loss 0.1%
-Impairment of uplink1, uplink2, loss 0.5%
 Impairment of uplink1, uplink2, loss 1%
 Impairment of uplink1, uplink2, loss 5%
 Impairment of uplink1, uplink2, loss 20%</system-out>
