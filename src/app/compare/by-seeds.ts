@@ -6,7 +6,6 @@ import {groupBy} from '../../core/group-by.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {Tally} from '../../judge/scoring/changes/by-chance.ts';
 import {statusesIn} from '../../judge/scoring/changes/of-tests.ts';
 import {earlierGuests} from '../../judge/scoring/changes/same-guests.ts';
 import {judge} from '../../judge/scoring/judge.ts';
@@ -16,8 +15,9 @@ import {checksOfSeeds} from '../../judge/scoring/seeds.ts';
 import {assessRun} from '../../judge/scoring/tests/assess-run.ts';
 import {harmOf} from '../../judge/scoring/timing-risks.ts';
 import type {Network} from '../../model/network/network.types.ts';
+import {describeTally} from '../../report/comparison/change-text.ts';
 import type {BySeeds} from './changes.ts';
-import {harmBlockers} from './other-harm.ts';
+import {findWorseHarm} from './other-harm.ts';
 import type {Proof} from '../prove/prove.ts';
 import {
 	type Decided,
@@ -76,15 +76,10 @@ export async function compareBySeeds(
 				? result
 				: {...result, ...judge({network, runs: runs.map(run => passing.get(run) ?? run)})},
 		blockers: ofOtherSeeds(found),
-		harm: await harmBlockers(changed, earlier.result, samplers),
+		harm: await findWorseHarm(changed, earlier.result, samplers),
 		notes: [...new Set([...groupBy(found, ({run}) => run).values()].flatMap(tallyNotes))],
 	};
 }
-
-const countsText = ({seeds, before, after}: Tally): string =>
-	`with ${after} of ${seeds} seeds, and in the baseline with ${before}`;
-
-const titleOf = ({title}: ScenarioRun): string => `“${title.replace(/, seed \d+$/, '')}”`;
 
 function tallyNotes(own: readonly Found[]): readonly string[] {
 	const worse = own.filter(({isWorse}) => isWorse);
@@ -92,7 +87,7 @@ function tallyNotes(own: readonly Found[]): readonly string[] {
 		[before, after].some(count => count > 0 && count < seeds),
 	);
 	const verdict = worse.length > 0 ? 'which is worse' : 'so chance can explain it';
-	return deciding ? [`${titleOf(deciding.run)} failed ${countsText(deciding)}, ${verdict}.`] : [];
+	return deciding ? [`“${deciding.title}” failed ${describeTally(deciding)}, ${verdict}.`] : [];
 }
 
 /** One blocker for each written expectation that is worse, although the result's own run meets it. */
@@ -109,10 +104,10 @@ function ofOtherSeeds(found: readonly Found[]): readonly Blocker[] {
 		if (first === undefined || own.some(({isInResult}) => isInResult)) {
 			return [];
 		}
-		const {run, part, seed} = first;
+		const {title, part, seed} = first;
 		const claims = listed([...new Set(own.map(one => `“${one.part.claim}”`))], 2);
 		const how = status === 'fail' ? 'fails' : 'is not confirmed';
-		const reason = `In ${titleOf(run)}, \`${part.key ?? part.claim}\` ${how} ${countsText(first)} (${claims}). \`--seed ${seed}\` shows it.`;
+		const reason = `In “${title}”, \`${part.key ?? part.claim}\` ${how} ${describeTally(first)} (${claims}). \`--seed ${seed}\` shows it.`;
 		return {id: `seeds:${id}`, status, reason};
 	});
 }

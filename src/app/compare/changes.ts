@@ -4,6 +4,7 @@ import type {
 	ChangeFacts,
 	ChangeKind,
 	DesignChange,
+	WorseHarm,
 } from '../../judge/scoring/changes/change.types.ts';
 import type {Compared, Identified} from '../../judge/scoring/changes/compared.types.ts';
 import {worseAnswers} from '../../judge/scoring/changes/of-answers.ts';
@@ -32,7 +33,7 @@ export type BySeeds = {
 	readonly steady: Result;
 	/** What is worse with other seeds than the result's. */
 	readonly blockers: readonly Blocker[];
-	readonly harm: readonly Blocker[];
+	readonly harm: readonly Identified<WorseHarm>[];
 	/** How often each design failed, where that depends on the seed. */
 	readonly notes: readonly string[];
 };

@@ -3,25 +3,25 @@ import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {backgroundOf} from '../../judge/impact/beyond-required.ts';
 import {worstFirst} from '../../judge/impact/loss-text.ts';
 import {observationsOf} from '../../judge/impact/observed/fault.ts';
-import type {WithNetwork} from '../../judge/scoring/changes/compared.types.ts';
+import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
+import type {Identified, WithNetwork} from '../../judge/scoring/changes/compared.types.ts';
 import {
 	doesAsMuch,
+	findLostResets,
 	lossesIn,
-	lostResetText,
 	newHarmInLab,
 	otherHarmIn,
 } from '../../judge/scoring/changes/of-other-harm.ts';
-import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from '../prove/prove.ts';
 import {aimAtSameCut} from './same-fault.ts';
 import {type Failure, plannedId, type Samplers, seedOf, tryInBoth} from './seed-trials.ts';
 
-export async function harmBlockers(
+export async function findWorseHarm(
 	after: Pick<Proof, 'network' | 'runs' | 'result'>,
 	baseline: Result,
 	samplers: Samplers,
-): Promise<readonly Blocker[]> {
+): Promise<readonly Identified<WorseHarm>[]> {
 	const {runs, result} = after;
 	if (baseline.design.sha256 === result.design.sha256) {
 		return [];
@@ -34,17 +34,17 @@ export async function harmBlockers(
 			({id, test}) => !inTable.has(id) && (test === undefined || test.isByRequirements === true),
 		)
 		.filter(run => otherHarmIn(run, before, after).length > 0);
-	const blockers: Blocker[] = [];
+	const found: Identified<WorseHarm>[] = [];
 	for (const [id, seen] of new Map(harmful.map(run => [plannedId(run), run]))) {
 		const run =
 			seen.evidence === 'measured' ? await samplers.after.repeat(seen, seedOf(seen, result)) : seen;
 		if (run === undefined || otherHarmIn(run, before, after).length === 0) {
-			blockers.push(...newHarmInLab(baseline, result).filter(one => one.id === `harm:${id}`));
+			found.push(...newHarmInLab(baseline, result).filter(one => one.id === `harm:${id}`));
 		} else {
-			blockers.push(...(await ifWorse(run, {before, after}, samplers)));
+			found.push(...(await ifWorse(run, {before, after}, samplers)));
 		}
 	}
-	return blockers;
+	return found;
 }
 
 async function ifWorse(
@@ -54,7 +54,7 @@ async function ifWorse(
 		after,
 	}: {readonly before: WithNetwork; readonly after: Pick<Proof, 'network' | 'result'>},
 	samplers: Samplers,
-): Promise<readonly Blocker[]> {
+): Promise<readonly Identified<WorseHarm>[]> {
 	const seed = seedOf(run, after.result);
 	const old = await samplers.before.repeat(run, seed);
 	// The earlier design may lack what the scenario breaks, or never have formed.
@@ -75,20 +75,15 @@ async function ifWorse(
 	const {failures} = await tryInBoth({run, seed, failuresIn: () => news}, samplers);
 	const worse = failures.filter(({isWorse}) => isWorse);
 	const losses = worse.flatMap(({harm}) => harm);
-	const now = worstFirst(after.network, losses);
-	const was = worstFirst(before.network, lossesIn(before.network, old));
 	return worse.slice(0, 1).map(tally => ({
 		id: `harm:${plannedId(run)}`,
 		status: 'fail',
-		reason: [
-			`“${run.title}” does more harm: ${now ?? tally.harm[0].text}.`,
-			`In the baseline${was === null ? ' it went unnoticed' : `: ${was}`}.`,
-			lostResetText(after.network, losses, {old, now: run}),
-			`The simulator shows such harm with ${tally.after} of ${tally.seeds} seeds, and in the baseline with ${tally.before}.`,
-			// What makes a partition rarer does not undo the edit.
-			run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
-		]
-			.filter(sentence => sentence !== null)
-			.join(' '),
+		title: run.title,
+		now: worstFirst(after.network, losses) ?? tally.harm[0].text,
+		was: worstFirst(before.network, lossesIn(before.network, old)),
+		noLongerReset: findLostResets(after.network, losses, {old, now: run}),
+		// What makes a partition rarer does not undo the edit.
+		helps: run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
+		tally,
 	}));
 }

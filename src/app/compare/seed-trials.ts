@@ -78,7 +78,8 @@ type Trial<Own> = {
 };
 
 /** A failure as its first seed showed it. */
-export type Decided<Own> = Own & Tally & {readonly seed: number; readonly isWorse: boolean};
+export type Decided<Own> = Own &
+	Tally & {readonly seed: number; readonly isWorse: boolean; readonly title: string};
 
 type TrialOutcome<Own> = {
 	readonly failures: readonly Decided<Own>[];
@@ -114,6 +115,8 @@ export async function tryInBoth<Own extends Failure>(
 			}
 			attempts.push({old, now});
 		}
+		// The title of a repetition names no seed.
+		const {title} = changed.at(-1) ?? run;
 		const failures = [...seen.values()].flatMap(failure => {
 			const {isIn, isForbidden} = failure;
 			const draws = attempts.map(
@@ -124,7 +127,7 @@ export async function tryInBoth<Own extends Failure>(
 				looks,
 				isForbidden: isForbidden && failure.seed < seed + SEEDS.min,
 			});
-			return weighed === null ? [] : [{...failure, ...weighed}];
+			return weighed === null ? [] : [{...failure, ...weighed, title}];
 		});
 		if (failures.length === seen.size) {
 			const isClean = (now: ScenarioRun): boolean =>

@@ -1,9 +1,13 @@
 /** Words a change for the worse. */
 import {formatRoundTrips} from '../../core/quantity-text.ts';
-import {capital} from '../../core/text.ts';
+import {capital, listed} from '../../core/text.ts';
+import {formatDurationMs} from '../../core/units.ts';
+import {named} from '../../engines/outcome/words.ts';
 import {withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
 import {rangeText} from '../../judge/scoring/answers/latency-case.ts';
-import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
+import type {Tally} from '../../judge/scoring/changes/by-chance.ts';
+import type {DesignChange, WorseHarm} from '../../judge/scoring/changes/change.types.ts';
+import type {LostProtection, Protection} from '../../judge/scoring/changes/of-protections.ts';
 
 export function describeChange(change: DesignChange): string {
 	switch (change.kind) {
@@ -20,8 +24,27 @@ export function describeChange(change: DesignChange): string {
 		case 'verdict':
 			return `The verdict was ${change.before}, and is ${change.after.verdict}. ${change.after.reasons.join(' ')}`;
 		case 'harm':
+			return describeHarm(change);
 		case 'protection':
-			return change.reason;
+			return describeProtection(change)[0];
+	}
+}
+
+/** The same change as a merit of the other design, worded to follow its name. */
+export function describeMerit(
+	change: DesignChange<'protection' | 'failure' | 'harm' | 'link' | 'check'>,
+): string {
+	switch (change.kind) {
+		case 'protection':
+			return describeProtection(change)[1];
+		case 'failure':
+			return `loses less if ${withoutRepeatedKind(change.row)} fails`;
+		case 'harm':
+			return `suffers less in the test “${change.title}”`;
+		case 'link':
+			return `has a faster ${change.spare ? 'spare ' : ''}corosync link`;
+		case 'check':
+			return `does better in the check “${change.old?.title ?? change.check.title}”`;
 	}
 }
 
@@ -30,3 +53,75 @@ function describeLink({spare, before, after, missedMs, status}: DesignChange<'li
 	const miss = `${status === 'fail' ? 'miss' : 'probably miss'} ${formatRoundTrips(missedMs)}`;
 	return `${which} round trips take ${rangeText(after)}, and ${miss}. In the baseline: ${rangeText(before)}.`;
 }
+
+export const describeTally = ({seeds, before, after}: Tally): string =>
+	`with ${after} of ${seeds} seeds, and in the baseline with ${before}`;
+
+function describeHarm({
+	title,
+	now,
+	was = null,
+	noLongerReset = [],
+	helps,
+	tally,
+}: WorseHarm): string {
+	if (tally === undefined) {
+		return `“${title}” did harm in the lab: ${now}. The baseline’s lab saw none, and the simulator does not show it.`;
+	}
+	const sentences = [
+		`“${title}” does more harm: ${now}.`,
+		`In the baseline${was === null ? ' it went unnoticed' : `: ${was}`}.`,
+		noLongerReset.length > 0 &&
+			`HA moved the guests of ${listed(noLongerReset)} only after a reset, which no longer happens.`,
+		`The simulator shows such harm ${describeTally(tally)}.`,
+		helps,
+	];
+	return sentences.filter(Boolean).join(' ');
+}
+
+const describeProtection = <Kind extends Protection>({protection, lost}: LostProtection<Kind>) =>
+	PROTECTION_WORDS[protection](lost);
+
+const PROTECTION_WORDS: {
+	readonly [Kind in Protection]: (
+		lost: LostProtection<Kind>['lost'],
+	) => [loss: string, merit: string];
+} = {
+	'anti-affinity'(pairs) {
+		const guests = listed(pairs.map(pair => pair.join(' from ')));
+		return [
+			`No anti-affinity rule (\`apartFrom\`) separates ${guests} any more, so one node’s crash can stop them together.`,
+			`separates ${guests} by an anti-affinity rule`,
+		];
+	},
+	backup: ({wasMs, isMs}) => [
+		isMs === undefined
+			? 'The backup job (`traffic.backup`) was removed.'
+			: `Backups run every ${formatDurationMs(isMs)} instead of every ${formatDurationMs(wasMs)} (\`traffic.backup.every\`), so a restore loses more data.`,
+		isMs === undefined ? 'has a backup job' : 'backs up more often',
+	],
+	'shutdown-policy': ({old, now}) => [
+		`The shutdown policy (\`haShutdownPolicy\`) was \`${old}\`, and is \`${now}\`. ` +
+			`A node that reboots or shuts down now stops its HA guests${now === 'freeze' ? ' until it is back' : ''}.`,
+		`${old === 'migrate' ? 'migrates' : 'restarts'} the HA guests of a node that shuts down`,
+	],
+	replicas: names => [
+		`Fewer nodes hold a replica of ${named(names)} (\`replication.to\`).`,
+		`keeps more replicas of ${named(names)}`,
+	],
+	'ceph-copies': ({old, now}) => [
+		`Ceph keeps fewer copies: \`size\` was ${old}, and is ${now}.`,
+		`keeps ${old} copies in Ceph instead of ${now}`,
+	],
+	'start-retries': names => [
+		`HA no longer retries a failed start of ${named(names)} (\`maxRestart\`, \`maxRelocate\`).`,
+		`retries a failed start of ${named(names)}`,
+	],
+	encryption({corosync, qdevice}) {
+		const parts = [corosync && 'corosync (`secauth`)', qdevice && 'the QDevice (`tls`)'];
+		return [
+			`The traffic of ${parts.filter(Boolean).join(' and ')} is no longer encrypted.`,
+			`encrypts the traffic of ${corosync ? 'corosync' : 'the QDevice'}`,
+		];
+	},
+};

@@ -1,11 +1,25 @@
 /** What differs between two judged designs. */
 import type {Verdict} from '../result.types.ts';
+import type {Tally} from './by-chance.ts';
 import type {Compared, Identified} from './compared.types.ts';
 import type {AnswerChange} from './of-answers.ts';
 import type {WorseCheck} from './of-checks.ts';
 import type {CostlierFailure} from './of-failures.ts';
 import type {GraverFinding} from './of-findings.ts';
+import type {LostProtection} from './of-protections.ts';
 import type {SlowerLink} from './of-round-trips.ts';
+
+/** A scenario outside the failure table. `now` and `was` describe its losses. */
+export type WorseHarm = {
+	readonly title: string;
+	readonly now: string;
+	readonly was?: string | null;
+	/** The nodes whose guests failed over only because the node was reset, which no longer happens. */
+	readonly noLongerReset?: readonly string[];
+	readonly helps?: string | null;
+	/** It is missing if only a lab saw the harm. */
+	readonly tally?: Tally;
+};
 
 export type ChangeFacts = {
 	check: WorseCheck;
@@ -14,8 +28,8 @@ export type ChangeFacts = {
 	answer: AnswerChange;
 	link: SlowerLink;
 	verdict: {readonly before: Verdict; readonly after: Compared};
-	harm: {readonly reason: string};
-	protection: {readonly reason: string};
+	harm: WorseHarm;
+	protection: LostProtection;
 };
 
 export type ChangeKind = keyof ChangeFacts;

@@ -1,6 +1,5 @@
 /** Compares the harm of scenarios that have no row in the table, such as a cable that fails in one direction. */
 import {groupBy} from '../../../core/group-by.ts';
-import {listed} from '../../../core/text.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
@@ -11,9 +10,8 @@ import {severityOf} from '../../impact/consequence.ts';
 import type {Loss} from '../../impact/consequence.types.ts';
 import {observedLosses} from '../../impact/observed/cost.ts';
 import {observationsOf} from '../../impact/observed/fault.ts';
-import type {Blocker} from '../pipeline.schema.ts';
-import type {Result} from '../result.types.ts';
-import type {WithNetwork} from './compared.types.ts';
+import type {WorseHarm} from './change.types.ts';
+import type {Compared, Identified, WithNetwork} from './compared.types.ts';
 import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
 
 /** Losses of one kind in one run. Timing decides which nodes they hit, so only the number of nodes is compared. */
@@ -80,18 +78,16 @@ function stopsAllGuests(network: Network, run: ScenarioRun): boolean {
 }
 
 /** Explains harm that comes from a sounder cluster network: the baseline's guests failed over only because their node was reset. */
-export function lostResetText(
+export function findLostResets(
 	network: Network,
 	harm: readonly Loss[],
 	{old, now}: {readonly old: ScenarioRun; readonly now: ScenarioRun},
-): string | null {
+): readonly string[] {
 	const stuck = harm.filter(loss => isOfGuest(loss) && loss.consequence === 'down');
 	const spared = resetNodes(old.events).filter(node =>
 		stuck.some(loss => placeOf(network, loss) === node),
 	);
-	return spared.length > 0 && resetNodes(now.events).length === 0
-		? `HA moved the guests of ${listed(spared)} only after a reset, which no longer happens.`
-		: null;
+	return resetNodes(now.events).length === 0 ? spared : [];
 }
 
 function isAsBad(other: Loss, loss: Loss): boolean {
@@ -145,7 +141,7 @@ function isOfBoth(before: WithNetwork, after: WithNetwork): (loss: Loss) => bool
 }
 
 /** Harm that only the changed design's lab saw. One run of each side cannot tell it from chance. */
-export function newHarmInLab(before: Result, after: Result): readonly Blocker[] {
+export function newHarmInLab(before: Compared, after: Compared): readonly Identified<WorseHarm>[] {
 	const wasHarmless = (run: string): boolean =>
 		before.otherHarm?.every(({scenario}) => scenario !== run) === true &&
 		before.consequences.every(({runs}) => !runs.includes(run)) &&
@@ -157,6 +153,7 @@ export function newHarmInLab(before: Result, after: Result): readonly Blocker[] 
 		.map(({scenario, title, text}) => ({
 			id: `harm:${scenario}`,
 			status: 'unknown',
-			reason: `“${title}” did harm in the lab: ${text}. The baseline’s lab saw none, and the simulator does not show it.`,
+			title,
+			now: text,
 		}));
 }
