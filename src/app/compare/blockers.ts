@@ -1,7 +1,6 @@
 /** Which changes since a baseline stop a pipeline. What a run of fewer scenarios did not try does not. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import type {Compared} from '../../judge/scoring/changes/compared.types.ts';
-import {withRenamedParts} from '../../judge/scoring/changes/renamed.ts';
 import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {type Blocker, blockerIdOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
@@ -15,8 +14,7 @@ export function listBlockingChanges(
 ): readonly DesignChange[] {
 	const {consequences, hasRebuiltFindings} = before.result;
 	const skipsScenarios = leavesOutScenarios(before.result, after.result);
-	const renamed = {...before, result: withRenamedParts(before.result, after.result)};
-	return listChanges(renamed, after, {direction: 'worse'}).filter(change => {
+	return listChanges(before, after, {direction: 'worse'}).filter(change => {
 		const mayBeUntried = skipsScenarios && change.status === 'unknown';
 		if (change.kind === 'check') {
 			return !(mayBeUntried && lacksRun(change.old, change.check));

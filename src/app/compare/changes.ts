@@ -13,6 +13,7 @@ import {costlierFailures} from '../../judge/scoring/changes/of-failures.ts';
 import {graverFindings} from '../../judge/scoring/changes/of-findings.ts';
 import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
 import {slowerLinks} from '../../judge/scoring/changes/of-round-trips.ts';
+import {withRenamedParts} from '../../judge/scoring/changes/renamed.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result, Verdict} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -61,8 +62,14 @@ export const listWorse = <Kind extends ChangeKind>(kind: Kind, before: Compared,
 
 type Rule<Facts, Side = JudgedDesign> = (before: Side, after: Side) => readonly Identified<Facts>[];
 
+const renamed = onceEach((before: Compared) =>
+	onceEach((after: Compared) => withRenamedParts(before, after)),
+);
+
 function onResults<Facts>(rule: Rule<Facts, Compared>): Rule<Facts> {
-	const known = onceEach((before: Compared) => onceEach((after: Compared) => rule(before, after)));
+	const known = onceEach((before: Compared) =>
+		onceEach((after: Compared) => rule(renamed(before)(after), after)),
+	);
 	return (before, after) => known(before.result)(after.bySeeds?.steady ?? after.result);
 }
 

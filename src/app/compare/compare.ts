@@ -1,11 +1,12 @@
-/** Compares two results. */
+/** Sets two results side by side, as JSON has them. Unlike the list of changes, it matches parts only by their names. */
 import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
 import {type Row} from '../../judge/impact/consequence.types.ts';
 import {CONSEQUENCES} from '../../judge/impact/row.schema.ts';
-import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
+import {costlierFailures} from '../../judge/scoring/changes/of-failures.ts';
+import {graverFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
 import {dataLostOf} from '../../judge/impact/loss-text.ts';
 import type {
@@ -19,7 +20,6 @@ import {totalOf} from '../../report/summary/order.ts';
 import {tradeOffOfOffers} from '../../report/summary/trade-off.ts';
 import {transfersOf} from '../../report/summary/transfers.ts';
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
-import {listWorse} from './changes.ts';
 
 const COMPARISON_SCHEMA_VERSION = 1;
 
@@ -92,7 +92,7 @@ function latencyFigures(result: Result) {
 }
 
 const onlyIn = (result: Result, other: Result): readonly Finding[] =>
-	listWorse('finding', other, result).flatMap(change => (isOnlyHere(change) ? change.finding : []));
+	graverFindings(other, result).flatMap(change => (isOnlyHere(change) ? change.finding : []));
 
 const TRANSFER_NAMES = {
 	migration: 'evacuating a node',
@@ -206,7 +206,7 @@ function hidesCost(row: Row | undefined, other: Row | undefined): boolean {
 
 /** How each failure costs more in this result than in the other, by its id. */
 const costlierIn = (result: Result, other: Result): ReadonlyMap<string, string> =>
-	new Map(listWorse('failure', other, result).map(({row, how}) => [row.id, how]));
+	new Map(costlierFailures(other, result).map(({row, how}) => [row.id, how]));
 
 /** Ranks a failure by the second design: violated requirements come first, and then the worst consequences. */
 const rankOfFailure = ({consequence: [, after], violated}: FailureComparison): number =>

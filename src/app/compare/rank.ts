@@ -1,4 +1,5 @@
 /** Chooses the better of two designs. Safety decides first, then 2 ms, then the price, then speed. */
+import {isSimulated} from '../../engines/simulator/lacks.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {toActOn} from '../../judge/scoring/findings/read.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
@@ -8,10 +9,25 @@ import type {RankedPair} from '../../report/comparison/conclusion.ts';
 import {otherSide, unsharedFindings} from '../../report/comparison/differing-findings.ts';
 import {cheaperSide, isSurelyCheaper} from '../../report/comparison/price.ts';
 import type {ReportInput} from '../../report/report.types.ts';
+import {compareBySeeds} from './by-seeds.ts';
 import {type JudgedDesign, listChanges} from './changes.ts';
 import {compareResults} from './compare.ts';
+import type {SamplingOptions} from './seed-trials.ts';
 
 const SIDES = [0, 1] as const;
+
+/** First repeats in both designs the runs that did harm in either, as a pipeline would. */
+export async function rankProofs(
+	[first, second]: Side<ReportInput>,
+	options: SamplingOptions = {},
+): Promise<RankedPair> {
+	const canRepeat = [first, second].every(
+		({runs, network}) => runs.length > 0 && isSimulated(network),
+	);
+	const repeated = async (proof: ReportInput, other: ReportInput) =>
+		canRepeat ? {...proof, bySeeds: await compareBySeeds(proof, other, options)} : proof;
+	return rankDesigns([await repeated(first, second), await repeated(second, first)]);
+}
 
 export function rankDesigns(pair: Side<ReportInput & JudgedDesign>): RankedPair {
 	const comparison = compareResults(pair[0].result, pair[1].result);
@@ -61,6 +77,11 @@ function betterSide(compared: ComparedPair, advantages: RankedPair['advantages']
 		return only(has('target'));
 	}
 	const cheaper = cheaperSide(comparison);
+	if (SIDES.some(has('safer'))) {
+		// Whether a small gain in safety is worth a higher price is for the buyer to say.
+		const safer = only(has('safer'));
+		return safer === null || cheaper === otherSide(safer) || carriesMoreRisk(safer) ? null : safer;
+	}
 	return cheaper === null
 		? only(side => has('minor')(side) && !carriesMoreRisk(side))
 		: only(side => isSurelyCheaper(comparison, side));

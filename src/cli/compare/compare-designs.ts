@@ -1,7 +1,7 @@
 /** What `compare` does: two results, from a simulation, the designs alone or kept runs, and where they differ. */
 import {extname} from 'node:path';
 import {listWorse} from '../../app/compare/changes.ts';
-import {rankDesigns} from '../../app/compare/rank.ts';
+import {rankProofs} from '../../app/compare/rank.ts';
 import {EXIT} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
 import {visibleLine} from '../../core/visible.ts';
@@ -54,7 +54,7 @@ export async function compareDesigns(
 	return interruptible(terminal, async guard => {
 		const one = await runOf(first, flags, {progress, guard});
 		const two = await runOf(second, flags, {progress, guard});
-		const ranked = rankDesigns([one, two]);
+		const ranked = await rankProofs([one, two], {signal: guard.signal});
 		await show(ranked, flags, terminal);
 		const isLessReady = listWorse('verdict', one.result, two.result).length > 0;
 		return isLessReady ? EXIT.notReady : EXIT.ready;

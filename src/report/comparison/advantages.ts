@@ -1,23 +1,26 @@
 /** What speaks for one design against the other. Both sides are asked alike, so the order of the two never changes the outcome. */
+import {stableJson} from '../../core/stable-json.ts';
 import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
+import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
 import {entriesOf, findingText} from '../sheet/decisions.ts';
 import {plainPartText} from '../sheet/part-names.ts';
 import {comparedDowntime} from '../summary/downtime.ts';
+import {describeMerit} from './change-text.ts';
 import type {ComparedPair, Comparison, FigureComparison, Side} from './comparison.types.ts';
-import {avoidedFindings, otherSide} from './differing-findings.ts';
+import {avoidedFindings, haveOneLimit, listDrawbacks, otherSide} from './differing-findings.ts';
 import {failureKindsOf} from './failure-kinds.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
 export type Advantage = {
 	/**
 	 * `grave`: it concerns outages or lost data. `scope`: the design describes more than the other, which makes it neither better
-	 * nor worse. `target`: only this design stays below 2 ms. `minor`: it is faster.
+	 * nor worse. `target`: only this design stays below 2 ms. `safer`: a pipeline would reject the other for it. `minor`: it is faster.
 	 */
-	readonly weight: 'grave' | 'scope' | 'target' | 'minor';
+	readonly weight: 'grave' | 'scope' | 'target' | 'safer' | 'minor';
 	/** Worded to follow the design's name. */
 	readonly text: string;
 	/** Sentences in place of `text`, where there is room for them. */
@@ -51,13 +54,22 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		own > others && `runs ${counted(own, 'guest')} instead of ${others}`,
 		!isAlike && knowsUsers[side] && 'says how users reach the guests',
 	].filter(text => text !== false);
-	return [
+	const drawbacks = listDrawbacks(compared, other).filter(({status}) => status === 'fail');
+	const weighty = [
 		...ofFindings('blocks'),
 		...figures.filter(isData).flatMap(figure => figureAdvantage(figure, side)),
 		...ofFindings('to-decide'),
 		...quorumAdvantage(pair, side, avoided),
 		...(isAlike ? [...survivalAdvantage(pair, side), ...downtimeAdvantage(comparison, side)] : []),
+		...drawbacks
+			.filter(change => change.kind === 'protection')
+			.map(change => ({weight: 'grave' as const, text: describeMerit(change)})),
 		...targetAdvantage(comparison, side),
+	];
+	const isUnnamed = weighty.every(({weight}) => weight === 'minor');
+	return [
+		...weighty,
+		...(isUnnamed && isAlike && areJudgedAlike(compared) ? smallerMerit(drawbacks) : []),
 		...scope.map(text => ({weight: 'scope' as const, text})),
 		// A pause differs too much between two runs of one design to speak for either.
 		...figures
@@ -65,6 +77,25 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 			.toSorted((a, b) => longest(b) - longest(a))
 			.flatMap(figure => figureAdvantage(figure, side)),
 	];
+}
+
+/** Where nothing graver speaks for a design, one other thing does that a pipeline would not let it lose. Checks say least. */
+const smallerMerit = (drawbacks: readonly DesignChange[]): readonly Advantage[] =>
+	drawbacks
+		.filter(
+			change => change.kind !== 'finding' && change.kind !== 'answer' && change.kind !== 'verdict',
+		)
+		.filter(change => change.kind !== 'failure' || change.old !== undefined)
+		.toSorted((a, b) => Number(a.kind === 'check') - Number(b.kind === 'check'))
+		.slice(0, 1)
+		.map(change => ({weight: 'safer', text: describeMerit(change)}));
+
+/** A design that is asked less, or accepts more, is no safer for it. */
+function areJudgedAlike({comparison, pair}: ComparedPair): boolean {
+	const [first, second] = pair.map(({network, result}) =>
+		stableJson([network.requirements.survival, result.engine.evidence]),
+	);
+	return haveOneLimit(comparison) && first === second;
 }
 
 function targetAdvantage({latency}: Comparison, side: 0 | 1): readonly Advantage[] {
@@ -83,7 +114,7 @@ function findingAdvantage(findings: readonly Finding[], other: ReportInput): rea
 	const worst = other.result.consequences.find(({id}) => id === first.failures[0]);
 	const what =
 		isOfCheck(first) || worst === undefined
-			? `“${first.title.replace(/\.$/, '')}”`
+			? `“${first.title}”`
 			: `the loss of ${plainPartText(worst, other)}`;
 	const which =
 		length === 1 ? `${nounOf(first, 1)} (${what})` : `${nounOf(first, length)} (such as ${what})`;

@@ -6,7 +6,7 @@ import {standingOf} from '../summary/findings.ts';
 import {standingWords} from '../words.ts';
 import type {Advantage} from './advantages.ts';
 import type {ComparedPair, Comparison, Conclusion, Side} from './comparison.types.ts';
-import {otherSide} from './differing-findings.ts';
+import {listDrawbacks, otherSide} from './differing-findings.ts';
 import {cheaperSide, costText} from './price.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 
@@ -36,6 +36,7 @@ export function conclusionOf(ranked: RankedPair): Conclusion {
 	const [own, others] = better === 0 ? [first, second] : [second, first];
 	const {clause, note} = costText(comparison, better);
 	const isAsSafe =
+		listDrawbacks(ranked, better).length === 0 &&
 		comparison.verdict.every(one => one !== 'not-ready') &&
 		advantages[better].every(({weight}) => weight === 'minor' || weight === 'target');
 	const reasons = [

@@ -2,8 +2,7 @@
 import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {failuresText, partName} from '../../judge/impact/failure-names.ts';
+import {failuresText} from '../../judge/impact/failure-names.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scoreText, standingWords, STATUS_WORDS} from '../words.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';
@@ -14,6 +13,7 @@ import {standingOf} from '../summary/findings.ts';
 import {answersOf} from '../summary/answers.ts';
 import {comparedDowntime, downtimeNotes, downtimeText} from '../summary/downtime.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
+import {describeMerit} from './change-text.ts';
 import type {
 	CheckComparison,
 	Comparison,
@@ -61,6 +61,9 @@ export function comparisonDocument(
 	const shown = checks.filter(
 		({id, change}) => all || ((change === 'better' || change === 'worse') && !told.has(id)),
 	);
+	const merits = ranked.changes
+		.filter(change => change.kind === 'protection' || change.kind === 'harm')
+		.map(change => `${names[change.direction === 'worse' ? 0 : 1]} ${describeMerit(change)}.`);
 	const rest = `\`--all\` also shows equal figures, whole lists and ${counted(checks.length - shown.length, 'more check')}.`;
 	return {
 		title: `${headline}. ${reasons}`,
@@ -77,7 +80,8 @@ export function comparisonDocument(
 					),
 				),
 			),
-			section('When this fails', list(failureItems(comparison, results), max)),
+			section('When this fails', list(failureItems(ranked), max)),
+			section('Beyond single failures', list(merits, max)),
 			section('Checks', list(shown.map(checkItem), max)),
 			tradeOff === undefined ? null : section('Hardware', list(hardwareTexts(tradeOff), max)),
 			section('Changed in the design', list(changes, max)),
@@ -182,38 +186,16 @@ function latencyNotes(comparison: Comparison, all: boolean): readonly string[] {
 	];
 }
 
-function failureItems({failures}: Comparison, results: Side<Result>): readonly Item[] {
-	// Leave out a part that only one design has, if that design survives its loss.
-	const telling = withoutRenamed(failures, results).filter(
-		({consequence, worse, unknown}) =>
-			!consequence.includes(null) || worse.some(how => how !== null) || unknown.includes(true),
+function failureItems({comparison, changes}: RankedPair): readonly Item[] {
+	const costlier = new Set(
+		changes.flatMap(change => (change.kind === 'failure' ? change.row.id : [])),
+	);
+	// Leave out a part that only one design has, if it was only renamed or that design survives its loss.
+	const telling = comparison.failures.filter(
+		({id, consequence}) => !consequence.includes(null) || costlier.has(id),
 	);
 	const alike = groupBy(telling, one => JSON.stringify([failureKind(one), changeOf(one)]));
 	return [...alike.values()].map(rows => ({...changeOf(rows[0]), label: failuresText(rows, [])}));
-}
-
-/** Leaves out a part that only one design has, if the other has a part of that kind under another name, whose loss does the same. */
-function withoutRenamed(
-	failures: readonly FailureComparison[],
-	results: Side<Result>,
-): readonly FailureComparison[] {
-	const [first = [], second = []] = results.map(({consequences}, side) => {
-		const own = new Set(
-			failures.flatMap(({id, consequence}) => (consequence[1 - side] === null ? id : [])),
-		);
-		return consequences.filter(({id}) => own.has(id));
-	});
-	const isAlike = (one: Row, two: Row): boolean =>
-		partName(one) === partName(two) &&
-		one.status === two.status &&
-		one.consequence === two.consequence;
-	const renamed = new Set(
-		[
-			...first.filter(one => second.some(two => isAlike(one, two))),
-			...second.filter(two => first.some(one => isAlike(one, two))),
-		].map(({id}) => id),
-	);
-	return failures.filter(({id}) => !renamed.has(id));
 }
 
 function changeOf(failure: FailureComparison): Item {

@@ -1,5 +1,5 @@
 /** The worker that tests two designs in the simulator and compares them, as `ringproof compare` does. */
-import {rankDesigns} from '../../app/compare/rank.ts';
+import {rankProofs} from '../../app/compare/rank.ts';
 import {prove} from '../../app/prove/prove.ts';
 import {comparisonDocument} from '../../report/comparison/document.ts';
 import {blocksMarkup} from '../../report/document/html.ts';
@@ -12,7 +12,7 @@ async function compare([first, second]: Designs): Promise<ComparerReply> {
 	try {
 		const one = await prove(first, {file: 'Design A'});
 		const two = await prove(second, {file: 'Design B'});
-		const {title, blocks} = comparisonDocument(rankDesigns([one, two]), {
+		const {title, blocks} = comparisonDocument(await rankProofs([one, two]), {
 			all: false,
 			changes: [],
 			isPage: true,

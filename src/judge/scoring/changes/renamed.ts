@@ -5,7 +5,7 @@ import {partName} from '../../impact/failure-names.ts';
 import type {Compared} from './compared.types.ts';
 
 /** Gives each failure that is gone the id of one new failure of the same kind that costs the same. */
-export function withRenamedParts<Judged extends Compared>(before: Judged, after: Compared): Judged {
+export function withRenamedParts(before: Compared, after: Compared): Compared {
 	const gone = rowsOnlyIn(before, after);
 	const newIds = new Map<string, string>();
 	const added = rowsOnlyIn(after, before);
@@ -20,11 +20,13 @@ export function withRenamedParts<Judged extends Compared>(before: Judged, after:
 		}
 	}
 	const renamed = (id: string): string => newIds.get(id) ?? id;
-	return {
-		...before,
-		consequences: before.consequences.map(row => ({...row, id: renamed(row.id)})),
-		findings: before.findings.map(one => ({...one, failures: one.failures.map(renamed)})),
-	};
+	return newIds.size === 0
+		? before
+		: {
+				...before,
+				consequences: before.consequences.map(row => ({...row, id: renamed(row.id)})),
+				findings: before.findings.map(one => ({...one, failures: one.failures.map(renamed)})),
+			};
 }
 
 function rowsOnlyIn(one: Compared, other: Compared): readonly Row[] {
