@@ -14,7 +14,7 @@ import {
 } from '../../judge/scoring/changes/of-other-harm.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from '../prove/prove.ts';
-import {aimAtSameCut} from './same-fault.ts';
+import {aimAtSameCut, holdAsLong} from './same-fault.ts';
 import {type Failure, plannedId, type Samplers, seedOf, tryInBoth} from './seed-trials.ts';
 
 export async function findWorseHarm(
@@ -56,13 +56,15 @@ async function ifWorse(
 	samplers: Samplers,
 ): Promise<readonly Identified<WorseHarm>[]> {
 	const seed = seedOf(run, after.result);
+	const hold = holdAsLong(run, after.network);
+	const held = samplers.before.aimed(hold);
 	const old = await samplers.before.repeat(run, seed);
 	// The earlier design may lack what the scenario breaks, or never have formed.
 	if (old === undefined || observationsOf(before.network, [old]).length === 0) {
 		return [];
 	}
 	const aim = aimAtSameCut(run, before.network, after.network);
-	const ofSameCut = aim && (await samplers.before.aimed(aim).repeat(run, seed));
+	const ofSameCut = aim && (await samplers.before.aimed(plan => hold(aim(plan))).repeat(run, seed));
 	const news = otherHarmIn(run, before, after).flatMap((harm, index) => {
 		const isIn: Failure['isIn'] = (other, network) =>
 			doesAsMuch({harm, of: after.network, beside: lossesIn(after.network, run)}, other, network);
@@ -72,16 +74,20 @@ async function ifWorse(
 	if (news.length === 0) {
 		return [];
 	}
-	const {failures} = await tryInBoth({run, seed, failuresIn: () => news}, samplers);
+	const {failures} = await tryInBoth(
+		{run, seed, failuresIn: () => news},
+		{...samplers, before: held},
+	);
 	const worse = failures.filter(({isWorse}) => isWorse);
+	const asLong = (await held.repeat(run, seed)) ?? old;
 	const losses = worse.flatMap(({harm}) => harm);
 	return worse.slice(0, 1).map(tally => ({
 		id: `harm:${plannedId(run)}`,
 		status: 'fail',
 		title: run.title,
 		now: worstFirst(after.network, losses) ?? tally.harm[0].text,
-		was: worstFirst(before.network, lossesIn(before.network, old)),
-		noLongerReset: findLostResets(after.network, losses, {old, now: run}),
+		was: worstFirst(before.network, lossesIn(before.network, asLong)),
+		noLongerReset: findLostResets(after.network, losses, {old: asLong, now: run}),
 		// What makes a partition rarer does not undo the edit.
 		helps: run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
 		tally,

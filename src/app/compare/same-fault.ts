@@ -1,4 +1,4 @@
-/** A shipped scenario cuts the first cable of its kind, from its first end. So the mere order of a design's lines can change what it breaks. */
+/** Gives the earlier design the same fault for the same time. A scenario chooses its target and its end anew for each design. */
 import type {Effect} from '../../engines/interface/effect.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
@@ -32,5 +32,18 @@ export function aimAtSameCut(
 		steps: plan.steps.map(step =>
 			step.kind === 'fault' ? {...step, fault: {...step.fault, effects}} : step,
 		),
+	});
+}
+
+/** Returns a function that keeps a plan's fault in force for at least as long as the run had it. */
+export function holdAsLong(run: ScenarioRun, network: Network): (plan: PlannedRun) => PlannedRun {
+	const {faults, repairMs} = runTimeline(network, run);
+	const afterMs = Math.min(repairMs, faults[0]?.toMs ?? 0) - (faults[0]?.fromMs ?? 0);
+	return plan => ({
+		...plan,
+		steps: plan.steps.map((step, index) => {
+			const isOpenEnded = step.kind === 'wait' && step.until === 'settled';
+			return isOpenEnded && plan.steps[index - 1]?.kind === 'fault' ? {...step, afterMs} : step;
+		}),
 	});
 }

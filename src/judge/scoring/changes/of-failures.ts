@@ -3,10 +3,11 @@ import {groupBy} from '../../../core/group-by.ts';
 import {named} from '../../../engines/outcome/words.ts';
 import {howWorse, worseCell, worseStatus} from '../../impact/change.ts';
 import type {Aspect, Row} from '../../impact/consequence.types.ts';
+import {partName} from '../../impact/failure-names.ts';
 import type {Result} from '../result.types.ts';
 import type {Identified} from './compared.types.ts';
 import {earlierGuests, guestsOf} from './same-guests.ts';
-import {howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
+import {didCostAsMuch, howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
 
 export type CostlierFailure = {
 	readonly row: Row;
@@ -29,7 +30,7 @@ export function costlierFailures(
 		const how =
 			pairs === undefined || row.class === 'cold-start'
 				? howWorse(old, row)
-				: howWorseForAny(old, row, pairs);
+				: howWorseForAny({old, row}, pairs, () => findKnownRisks(row, before, after).length > 0);
 		const status = row.status === 'unclear' ? 'unknown' : 'fail';
 		return how === null ? [] : {id: `failure:${row.id}`, status, row, old, how};
 	});
@@ -57,15 +58,52 @@ function pairsOf(before: Judged, after: Judged): readonly Pair[] {
 	];
 }
 
-function howWorseForAny(old: Row | undefined, row: Row, pairs: readonly Pair[]): string | null {
+/**
+ * A guest takes its risks along to another node, and a new guest shares those of the others. Returns the earlier failures of like parts
+ * that did what this one does now, if it is only for such guests that it does harm.
+ */
+export function findKnownRisks(row: Row, before: Judged, after: Judged): readonly Row[] {
+	const similar = (tableOf(before.consequences).byKind.get(partName(row)) ?? []).filter(
+		earlier =>
+			earlier.id !== row.id &&
+			earlier.cause === row.cause &&
+			worseStatus(earlier, row) === null &&
+			worseCell(earlier, row, SHARED_ASPECTS) === null,
+	);
+	const hit = (similar.length > 0 && before.subjects ? pairsOf(before, after) : []).filter(
+		({aspect, now}) => shareOf(row, aspect, now.name) !== undefined,
+	);
+	const same = before.consequences.filter(({id}) => id === row.id);
+	const hasArrived = ({old, now}: Pair): boolean =>
+		old ? old.server !== now.server : row.class === 'component';
+	const isKnown = (pair: Pair): boolean => {
+		const {aspect, old, now} = pair;
+		// A new node pauses the other nodes' guests as any node did.
+		const rows =
+			hasArrived(pair) || (same.length === 0 && row.class === 'component') ? similar : same;
+		return (
+			old === undefined || rows.some(earlier => didCostAsMuch(old, now, {row, aspect, earlier}))
+		);
+	};
+	return hit.some(hasArrived) && hit.every(isKnown) ? similar : [];
+}
+
+const SHARED_ASPECTS = ['storage', 'addresses', 'management'] as const;
+
+function howWorseForAny(
+	{old, row}: Omit<CostlierFailure, 'how'>,
+	pairs: readonly Pair[],
+	isKnown: () => boolean,
+): string | null {
 	const hit = pairs.filter(({aspect, now}) => shareOf(row, aspect, now.name) !== undefined);
 	// A new guest may suffer what the owner accepts. Whether any other does more than before shows below.
 	const isAcceptedForNewGuest =
 		row.status === 'accepted' && old?.demand === 'accept' && hit.some(one => one.old === undefined);
+	const status = worseStatus(old, row);
 	return (
-		(isAcceptedForNewGuest ? null : worseStatus(old, row)) ??
+		(status === null || isAcceptedForNewGuest || isKnown() ? null : status) ??
 		worseSubjects(row, hit) ??
-		worseCell(old, row, ['storage', 'addresses', 'management'])
+		worseCell(old, row, SHARED_ASPECTS)
 	);
 }
 

@@ -1,17 +1,20 @@
 /** The one rule for "the same finding", and the findings to act on that an earlier judgement lacks or has in a milder state. */
 import {onceEach} from '../../../core/once-each.ts';
+import type {Row} from '../../impact/consequence.types.ts';
 import {partName} from '../../impact/failure-names.ts';
 import {graverFirst} from '../findings/draft.ts';
 import {
 	type Finding,
 	findingOfCheck,
 	isOfCheck,
+	rowsOf,
 	toActOn,
 	type WithFindings,
 } from '../findings/read.ts';
 import type {FindingId} from '../findings/schema.ts';
 import {blockerIdOf} from '../pipeline.ts';
 import type {Compared, Identified} from './compared.types.ts';
+import {findKnownRisks} from './of-failures.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 
@@ -66,13 +69,12 @@ function ofCheck(finding: Finding, before: WithFindings): readonly GraverFinding
 	return isMilder(was, finding) ? [{finding, was, wasAlike: was, isNewHarm: true}] : [];
 }
 
-function ofFailures(
-	finding: Finding,
-	before: WithFindings,
-	after: WithFindings,
-): readonly GraverFinding[] {
+function ofFailures(finding: Finding, before: Compared, after: Compared): readonly GraverFinding[] {
 	const {rows, byFailure} = indexOf(before);
-	const graver = finding.failures.filter(id => isMilder(byFailure.get(id) ?? null, finding));
+	const wasMilder = ({id}: Row): boolean => isMilder(byFailure.get(id) ?? null, finding);
+	const graver = rowsOf(finding, after).filter(
+		row => wasMilder(row) && findKnownRisks(row, before, after).every(wasMilder),
+	);
 	if (graver.length === 0) {
 		return [];
 	}
@@ -91,7 +93,7 @@ function ofFailures(
 			finding,
 			was: gravest(same),
 			wasAlike: gravest(alike),
-			isNewHarm: graver.some(id => rows.has(id)) || isMilder(gravest(sameCause), finding),
+			isNewHarm: graver.some(({id}) => rows.has(id)) || isMilder(gravest(sameCause), finding),
 		},
 	];
 }

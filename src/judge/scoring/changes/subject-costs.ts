@@ -74,6 +74,13 @@ export function howCostlier(old: Subject, now: Subject, {row, aspect}: Place): s
 	return costliest === undefined || others.map(than).includes(null) ? null : than(costliest.row);
 }
 
+/** Whether an earlier failure cost the subject at least as much. */
+export const didCostAsMuch = (
+	old: Subject,
+	now: Subject,
+	place: Place & {readonly earlier: Row},
+): boolean => howMore(costOf(old, {...place, row: place.earlier}), costOf(now, place)) === null;
+
 const costlierFirst = (a: Cost, b: Cost): number =>
 	severityOf(b) - severityOf(a) ||
 	dataLostMsOf(b) - dataLostMsOf(a) ||
