@@ -47,10 +47,7 @@ export async function compareWithBaseline(
 	const {result, network} = proof;
 	const bySeeds =
 		earlier && (await unlessUnavailable(() => compareBySeeds(proof, earlier, sampling)));
-	const notes = [
-		...(bySeeds?.notes ?? []),
-		...(earlier ? unpairedNotes(earlier.result, result) : []),
-	];
+	const notes = [...(bySeeds?.notes ?? []), ...(earlier ? unpairedNotes(earlier, result) : [])];
 	const engine = {...result.engine, notes: [...result.engine.notes, ...notes]};
 	const pipeline = decideByBaseline({result, network, bySeeds}, options);
 	return {result: {...result, engine, pipeline}, notes};

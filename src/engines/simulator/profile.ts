@@ -1,3 +1,4 @@
+import {SHUTDOWN_LIMIT_MS} from '../../model/workload/traffic/jobs.ts';
 import {quantised} from './clock.ts';
 
 /**
@@ -71,7 +72,7 @@ export const LAB_PROFILE: MachineProfile = {
 	corosyncStopMs: 60,
 	startSpreadMs: 100,
 	powerOffMs: 200,
-	shutdownLimitMs: 1_800_000,
+	shutdownLimitMs: SHUTDOWN_LIMIT_MS,
 	bootMs: 600,
 	shortcutRttMsMax: 2,
 };

@@ -8,6 +8,7 @@ import {rangeText} from '../../judge/scoring/answers/latency-case.ts';
 import type {Tally} from '../../judge/scoring/changes/by-chance.ts';
 import type {DesignChange, WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {LostProtection, Protection} from '../../judge/scoring/changes/of-protections.ts';
+import {SHUTDOWN_LIMIT_MS} from '../../model/workload/traffic/jobs.ts';
 
 export function describeChange(change: DesignChange): string {
 	switch (change.kind) {
@@ -104,6 +105,18 @@ const PROTECTION_WORDS: {
 		`The shutdown policy (\`haShutdownPolicy\`) was \`${old}\`, and is \`${now}\`. ` +
 			`A node that reboots or shuts down now stops its HA guests${now === 'freeze' ? ' until it is back' : ''}.`,
 		`${old === 'migrate' ? 'migrates' : 'restarts'} the HA guests of a node that shuts down`,
+	],
+	evacuation: ({node, durationMs}) => [
+		`Evacuating ${node} takes at least ${formatDurationMs(durationMs)} by the forecast. ` +
+			`Its shutdown is forced after ${formatDurationMs(SHUTDOWN_LIMIT_MS)}, which stops the guests that have not left.`,
+		`evacuates the guests of ${node} before a shutdown is forced`,
+	],
+	'replication-time': ({fullMs, everyMs}) => [
+		fullMs === Infinity
+			? 'It is no longer known whether the replicas catch up. Give each replicated guest its `disk` size.'
+			: `The replicas may never catch up: a full replication needs at least ${formatDurationMs(fullMs)}, ` +
+				`and the job runs every ${formatDurationMs(everyMs)}. Set \`traffic.changedPerDay\` to have that judged.`,
+		'leaves less doubt whether its replicas catch up',
 	],
 	replicas: names => [
 		`Fewer nodes hold a replica of ${named(names)} (\`replication.to\`).`,

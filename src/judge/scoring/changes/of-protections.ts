@@ -1,10 +1,17 @@
 /** Finds the protections that an edit has removed or weakened. No single failure shows what they are for, so the two designs are read directly. */
+import {groupBy} from '../../../core/group-by.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed, movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import type {WithNetwork} from './compared.types.ts';
-import {earlierGuests, guestsOf, isSurelySame} from './same-guests.ts';
+import {
+	DAY_MS,
+	migrationJob,
+	replicationJob,
+	SHUTDOWN_LIMIT_MS,
+} from '../../../model/workload/traffic/jobs.ts';
+import type {Identified, WithNetwork} from './compared.types.ts';
+import {pairSameGuests} from './same-guests.ts';
 
 type Edit = {
 	readonly before: Network;
@@ -18,7 +25,9 @@ const PROTECTIONS = {
 	'anti-affinity': antiAffinity,
 	backup,
 	'shutdown-policy': shutdownPolicy,
+	evacuation,
 	replicas,
+	'replication-time': replicationTime,
 	'ceph-copies': cephCopies,
 	'start-retries': startRetries,
 	encryption,
@@ -37,17 +46,15 @@ export function lostProtections(
 	before: WithNetwork,
 	after: WithNetwork,
 ): readonly Identified<LostProtection>[] {
-	const earlier = earlierGuests(before.result, after.result);
-	const guests = guestsOf(after.result).flatMap(subject => {
-		const twin = earlier.get(subject.name);
-		const old = twin && isSurelySame(twin, subject) ? guestNamed(before.network, twin.name) : null;
-		const now = guestNamed(after.network, subject.name);
+	const guests = [...pairSameGuests(before.result, after.result)].flatMap(([name, oldName]) => {
+		const [old, now] = [guestNamed(before.network, oldName), guestNamed(after.network, name)];
 		return old && now ? {old, now} : [];
 	});
 	return Object.entries(PROTECTIONS).flatMap(([protection, find]) => {
 		const lost = find({before: before.network, after: after.network, guests});
+		const status = find === replicationTime ? 'unknown' : 'fail';
 		const facts = {protection, lost} as LostProtection;
-		return lost === null ? [] : {...facts, id: `protection:${protection}`, status: 'fail'};
+		return lost === null ? [] : {...facts, id: `protection:${protection}`, status};
 	});
 }
 
@@ -85,6 +92,43 @@ function shutdownPolicy({before, after}: Edit) {
 	return old && now && POLICIES[now] < POLICIES[old] && movedGuests(after).length > 0
 		? {old, now}
 		: null;
+}
+
+/** The `migrate` policy protects guests only if they have left when the shutdown is forced. */
+function evacuation({before, after, guests}: Edit) {
+	if ([before, after].some(({cluster}) => cluster?.haShutdownPolicy !== 'migrate')) {
+		return null;
+	}
+	const [were, are] = [findSlowEvacuations(before), findSlowEvacuations(after)];
+	const exposed = guests.filter(
+		({old}) => old.highlyAvailable && !were.some(({node}) => node === old.server),
+	);
+	return (
+		are.find(
+			({node}) => were.length < are.length || exposed.some(({now}) => now.server === node),
+		) ?? null
+	);
+}
+
+const findSlowEvacuations = (network: Network) =>
+	[...groupBy(movedGuests(network), ({server}) => server)].flatMap(([node, guests]) => {
+		const {durationMs = 0} = migrationJob(network, node, guests) ?? {};
+		return durationMs > SHUTDOWN_LIMIT_MS ? {node, durationMs} : [];
+	});
+
+/** No check judges a replication whose daily change is unknown. So an edit must not remove that figure, or starve the job without it. */
+function replicationTime({before, after}: Edit) {
+	const everyMs = Math.min(
+		...after.workload.services.flatMap(({replication}) => replication?.everyMs ?? []),
+	);
+	const [old, now] = [replicationJob(before), replicationJob(after)];
+	const fullMs = now?.durationMs ?? Infinity;
+	if (old === null || now?.repeat || fullMs <= everyMs) {
+		return null;
+	}
+	const isStarved =
+		now !== null && fullMs > DAY_MS && fullMs / now.bytes > (2 * old.durationMs) / old.bytes;
+	return old.repeat !== null || isStarved ? {fullMs, everyMs} : null;
 }
 
 /** The loss of the last replica shows in the table. A smaller cluster may have no node left for a copy. */

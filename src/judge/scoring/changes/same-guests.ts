@@ -1,7 +1,9 @@
 /** Finds each guest of a judgement in an earlier one. A guest that is gone is taken to have been renamed only if a new one looks like it. */
 import {onceEach} from '../../../core/once-each.ts';
 import {named} from '../../../engines/outcome/words.ts';
+import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {Result} from '../result.types.ts';
+import type {WithNetwork} from './compared.types.ts';
 import {howCostlier, type Subject, tableOf} from './subject-costs.ts';
 
 type WithGuests = Pick<Result, 'consequences' | 'subjects'>;
@@ -89,28 +91,34 @@ const SURE_MATCHES: readonly Match[] = [
 	(old, now) => isTwin(old, now) && costsTheSame(old, now),
 	...closestFirst(isNamesake),
 	...closestFirst(isTwin),
+	...closestFirst(isMovedTwin),
 ];
 
-/** Whether a pair rests on more than a size or a cost, which unrelated guests often share. */
-export const isSurelySame: Match = (old, now) => SURE_MATCHES.some(fits => fits(old, now));
+/** The earlier name for each present one, where the pair rests on more than a cost, which unrelated guests often share. */
+export function pairSameGuests(before: WithGuests, after: WithGuests): ReadonlyMap<string, string> {
+	const pairs = guestsOf(after).flatMap(now => {
+		const old = earlierGuests(before, after).get(now.name);
+		return old && SURE_MATCHES.some(fits => fits(old, now)) ? [[now.name, old.name] as const] : [];
+	});
+	return new Map(pairs);
+}
 
 /** From the surest match on. The last two pair unlike guests, so that a cost that the design had already is not new. */
-const MATCHES: readonly Match[] = [
-	...SURE_MATCHES,
-	...closestFirst(isMovedTwin),
-	costsTheSame,
-	isNoWorse,
-];
+const MATCHES: readonly Match[] = [...SURE_MATCHES, costsTheSame, isNoWorse];
 
 /** Names the guests that could hide a rename, because some are gone and others are new. */
-export function unpairedNotes(before: WithGuests, after: WithGuests): readonly string[] {
-	const pairs = earlierGuests(before, after);
-	const kept = new Set([...pairs.values()].map(({name}) => name));
-	const gone = guestsOf(before).flatMap(({name}) => (kept.has(name) ? [] : name));
+export function unpairedNotes(before: WithNetwork, after: WithGuests): readonly string[] {
+	const pairs = pairSameGuests(before.result, after);
+	const kept = new Set(pairs.values());
+	const gone = guestsOf(before.result).flatMap(({name}) => (kept.has(name) ? [] : name));
 	const added = guestsOf(after).flatMap(({name}) => (pairs.has(name) ? [] : name));
+	const apart = gone.filter(name => guestNamed(before.network, name)?.apartFrom.length !== 0);
+	const rule =
+		apart.length === 0
+			? ''
+			: ` In the baseline, ${named(apart)} had an anti-affinity rule (\`apartFrom\`).`;
+	const note = `Not compared, because they do not look alike: ${named(gone)} (removed) and ${named(added)} (new).`;
 	return gone.length === 0 || added.length === 0
 		? []
-		: [
-				`Not compared, because they do not look alike: ${named(gone)} (removed) and ${named(added)} (new). A renamed guest is recognised by its \`vmid\`.`,
-			];
+		: [`${note}${rule} A renamed guest is recognised by its \`vmid\`.`];
 }

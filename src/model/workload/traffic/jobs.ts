@@ -38,7 +38,10 @@ type Bound = {
 
 type Transfer = {readonly flow: Flow; readonly bytes: number};
 
-const DAY_MS = 86_400_000;
+export const DAY_MS = 86_400_000;
+
+/** systemd forces a shutdown after this time (`JobTimeoutSec` of reboot.target and poweroff.target). */
+export const SHUTDOWN_LIMIT_MS = 1_800_000;
 
 /** Returns the longest job of each kind that the design has and gives sizes for. */
 export function jobsOf(network: Network): readonly Job[] {
@@ -159,7 +162,7 @@ function reads(
 }
 
 /** Estimates the replication. A node runs its jobs one after the other (pve-manager, API2/Replication.pm, run_jobs). */
-function replicationJob(network: Network): Job | null {
+export function replicationJob(network: Network): Job | null {
 	const transfers = flowsOf(network)
 		.filter(({kind}) => kind === 'replication')
 		.map(flow => {
