@@ -70,8 +70,9 @@ test('advice names that failover as the link’s drawback', async t => {
 	const {advice} = await advise(ACTIVE_BACKUP_OFFICE.oneLink);
 	t.regex(
 		advice.improving[0]?.lostFailover ?? '',
-		/in one direction only, vm2 and vm5 are cut off from Ceph/,
+		/one direction.*vm2 and vm5 are cut off from Ceph/,
 	);
+	t.true(advice.improving[0]?.regressions?.includes('harm:storage-cable-one-way'));
 });
 
 test('a store’s pause is no worse than an outage of all guests, but worse than one of some', async t => {

@@ -4,13 +4,14 @@ import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
+import {type Advice, ADVICE_SCHEMA_VERSION, type TriedSet} from './advice.types.ts';
+import {judgeAsPullRequest} from './as-pull-request.ts';
 import {byEffort, harmlessFirst, includes, unbeatenFirst} from './effort.ts';
 import {lineDiff} from './line-diff.ts';
 import {shellLine} from '../shell-line.ts';
 import {risksLeftIn, triedSetOf, unrepairedOf} from './tried-set.ts';
 import {isReady} from './proofs.ts';
 import {type Candidate, type ProvenRepairs, proveRepairs, turns} from './prove-repairs.ts';
-import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {spoiledAnswers} from './repair-outcome.ts';
 import {hasToSplit} from './needed-stages.ts';
@@ -58,6 +59,11 @@ export async function advise(
 		? harmlessFirst([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))], base)
 		: [];
 	const {changedText, ...left} = afterChoice([...turning, ...improving], base, options.choose);
+	const suggested = new Map<Candidate, TriedSet>();
+	for (const set of [...turning, ...improving]) {
+		suggested.set(set, await judgeAsPullRequest(set, base, seed));
+	}
+	const describe = (set: Candidate): TriedSet => suggested.get(set) ?? triedSetOf(set, base);
 
 	const {file, text, network} = design;
 	const {name, title} = network;
@@ -70,11 +76,11 @@ export async function advise(
 		...(missesTwoMs(base.judgement) && {missesTwoMs: true}),
 		score: capScore(base.judgement).score,
 		...(base.text === null && {evidence: 'static'}),
-		turning: turning.map(set => triedSetOf(set, base)),
+		turning: turning.map(describe),
 		...(isReady(base) || turning.length > 0 ? {nearest: null, unrepaired: []} : whatIsLeft(tried)),
-		improving: improving.map(set => triedSetOf(set, base)),
+		improving: improving.map(describe),
 		...left,
-		tried: candidates.map(set => triedSetOf(set, base)),
+		tried: candidates.map(describe),
 		patch: changedText === null ? [] : lineDiff(text, changedText),
 		applied: null,
 	};

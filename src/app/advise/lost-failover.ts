@@ -2,7 +2,6 @@
 import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
-import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 
 type LostFailover = {
@@ -30,16 +29,4 @@ export function lostFailover(
 		? 'A node whose main cable breaks then keeps quorum, so HA does not move its guests.'
 		: `If ${partsText(stuck, all)} fails, guests then no longer restart by themselves.`;
 	return {text, rows: stuck, isOfCables};
-}
-
-/** Behind a bond, the same loss takes a link that stays up. The table has no row for that, so both judgements must be of proofs. */
-export function oneWayFailureText(before: Judgement, after: Judgement): string | null {
-	const stuckIn = ({otherHarm = []}: Judgement) =>
-		otherHarm.find(
-			({scenario, consequence}) => scenario === 'storage-cable-one-way' && consequence === 'down',
-		);
-	const stuck = stuckIn(after);
-	return stuck === undefined || stuckIn(before) !== undefined || isUnformed(before)
-		? null
-		: `If a storage link then fails in one direction only, ${stuck.text}. ${stuck.helps ?? ''}`.trim();
 }

@@ -75,7 +75,8 @@ export async function proveRepairs(request: Request): Promise<ProvenRepairs> {
 	const forecast = {design, proposals: [], judgement: judge({network, runs: []})};
 	const isRefused = blockersOf(forecast).length > 0;
 	const budget = budgetFor(network);
-	const simulate = (changed: Network) => request.pool.ask({kind: 'prove', network: changed});
+	const simulate = (changed: Network) =>
+		request.pool.ask({kind: 'prove', network: changed, keepsRuns: true});
 	const [search, prove] = [searchFrom(forecast), proverFor(request.design, simulate)];
 	const work: Work = {...request, budget, search, prove, proven: []};
 	const base =

@@ -8,7 +8,7 @@ import {type TradeOff, tradeOffOf} from '../../report/summary/trade-off.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {harmBetween, harmText} from './harm.ts';
 import {whyDowntimeRises} from './longer-outage.ts';
-import {lostFailover, oneWayFailureText} from './lost-failover.ts';
+import {lostFailover} from './lost-failover.ts';
 import {isReady} from './proofs.ts';
 import type {Candidate} from './prove-repairs.ts';
 import {gistOf, isOfCheck, missesTwoMs} from '../../judge/scoring/findings/read.ts';
@@ -62,13 +62,11 @@ function provenDrawbacks(candidate: Candidate, base: Candidate) {
 	const {judgement} = candidate;
 	const downtimeReason = whyDowntimeRises(base, candidate);
 	const lost = lostFailover(base.judgement, judgement);
-	const lostText =
-		lost?.text ?? (base.text === null ? null : oneWayFailureText(base.judgement, judgement));
 	const left = stillLostText(stillLost(base.judgement, judgement), judgement);
 	const harm = harmText(harmBetween(base.judgement, judgement, lost?.rows ?? []), judgement);
 	return {
 		...(downtimeReason !== undefined && {downtimeReason}),
-		...(lostText !== null && {lostFailover: lostText}),
+		...(lost !== null && {lostFailover: lost.text}),
 		...(left !== null && {stillLost: left}),
 		...(harm !== null && {harm}),
 	};

@@ -20,6 +20,7 @@ import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {ReportInput} from '../../report/report.types.ts';
+import {acceptRegressions, type Worse} from './accept.ts';
 import {addOtherBlockers, checkBlockers, listBlockingChanges} from './blockers.ts';
 import {compareBySeeds, type EarlierDesign} from './by-seeds.ts';
 import type {JudgedDesign} from './changes.ts';
@@ -39,7 +40,7 @@ export type BaselineOptions = {
 
 /** Repeats in both designs what may be chance, and returns the result with the pipeline's answer. The notes are in the result too. */
 export async function compareWithBaseline(
-	proof: ReportInput,
+	proof: Pick<ReportInput, 'network' | 'runs' | 'result'>,
 	options: BaselineOptions,
 	sampling: SamplingOptions,
 ) {
@@ -50,7 +51,7 @@ export async function compareWithBaseline(
 	const notes = [...(bySeeds?.notes ?? []), ...(earlier ? unpairedNotes(earlier, result) : [])];
 	const engine = {...result.engine, notes: [...result.engine.notes, ...notes]};
 	const pipeline = decideByBaseline({result, network, bySeeds}, options);
-	return {result: {...result, engine, pipeline}, notes};
+	return {result: {...result, engine, pipeline}, notes, bySeeds};
 }
 
 /** Returns `undefined` if the file is missing, or today's scenarios do not fit the earlier design. */
@@ -75,20 +76,22 @@ export function decideByBaseline(changed: Changed, options: BaselineOptions): Pi
 	const {worse, ...news} = isOutdated
 		? separateNewKnowledge(changed, options)
 		: {worse: findWorse(changed, options)};
+	const {left, ...acceptance} = acceptRegressions(worse, baseline, result);
 	// What did not run fails a comparison, whatever the baseline says of it.
 	const untried = [...unfinishedTests(result), ...nothingRan(result)].filter(test =>
-		worse.every(({id}) => id !== test.id),
+		left.every(({id}) => id !== test.id),
 	);
 	const removedTests = [...(options.removedTests ?? []), ...testsOnlyIn(baseline, result)];
 	return {
-		...concludePipeline('baseline', [...worse, ...untried]),
+		...concludePipeline('baseline', [...left, ...untried]),
+		...acceptance,
 		...news,
 		...(removedTests.length > 0 && {removedTests}),
 	};
 }
 
 /** All that is worse than in a baseline which was judged by the same rules. */
-function findWorse(changed: Changed, options: BaselineOptions): readonly Blocker[] {
+function findWorse(changed: Changed, options: BaselineOptions): Worse {
 	const {result, bySeeds} = changed;
 	const baseline = options.earlier?.result ?? options.baseline;
 	const network = options.earlier?.network;
@@ -98,28 +101,31 @@ function findWorse(changed: Changed, options: BaselineOptions): readonly Blocker
 		...checkBlockers(changes, result),
 		...lostTests(baseline, result),
 	];
-	return [...addOtherBlockers(found, changes, result), ...(bySeeds?.blockers ?? [])];
+	const blockers = [...addOtherBlockers(found, changes, result), ...(bySeeds?.blockers ?? [])];
+	return {blockers, changes};
 }
 
 /** Compares with a baseline from another build or other scenarios. Both designs are judged alike, so no other difference is due to an edit. */
 function separateNewKnowledge(changed: Changed, options: BaselineOptions) {
 	const {result, bySeeds} = changed;
 	const {baseline, earlier, serviceTests = []} = options;
+	const changes = listBlockingChanges({result: baseline}, changed);
 	const found = [
 		...worseExpectations(baseline, result, bySeeds?.isWorse),
-		...checkBlockers(listBlockingChanges({result: baseline}, changed), result),
+		...checkBlockers(changes, result),
 	];
 	const ofServices = testsOf(result).filter(({name}) => serviceTests.includes(name));
 	const mayBeEdited = expectationIds(result, [...editedTests(baseline, result), ...ofServices]);
 	const known = new Set([...baseline.checks, ...expectationsOf(result)].map(({id}) => id));
-	const worse =
-		earlier === undefined
-			? found.filter(({id}) => known.has(id) && !isDueToNewRule(id, baseline, result))
-			: findWorse(changed, options);
-	const others = found.filter(other => worse.every(({id}) => id !== other.id));
+	const isOfEdit = ({id}: Blocker) => known.has(id) && !isDueToNewRule(id, baseline, result);
+	const worse = earlier ? findWorse(changed, options) : {changes, blockers: found.filter(isOfEdit)};
+	const others = found.filter(other => worse.blockers.every(({id}) => id !== other.id));
 	const isUpdated = baseline.inputs === undefined || baseline.inputs.build !== result.inputs?.build;
 	return {
-		worse: [...others.filter(({id}) => mayBeEdited.has(id)), ...worse],
+		worse: {
+			...worse,
+			blockers: [...others.filter(({id}) => mayBeEdited.has(id)), ...worse.blockers],
+		},
 		...(isUpdated && {newKnowledge: others.filter(({id}) => !mayBeEdited.has(id))}),
 	};
 }

@@ -33,12 +33,15 @@ export function checkBlockers(
 	changes: readonly DesignChange[],
 	{checks}: Compared,
 ): readonly Blocker[] {
-	const failures = changes.filter(change => change.kind === 'failure').map(toBlocker);
 	return checks
 		.toSorted((a, b) => Number(b.gate) - Number(a.gate))
 		.flatMap(({id}) => {
 			const change = changes.find(other => other.kind === 'check' && other.id === id);
-			return change ? toBlocker(change) : id === REQUIRED ? joinFailures(failures) : [];
+			return change
+				? toBlocker(change)
+				: id === REQUIRED
+					? joinFailures(failureBlockers(changes))
+					: [];
 		});
 }
 
@@ -98,11 +101,17 @@ type WithEvidence = Pick<CheckResult, 'evidence'>;
 const lacksRun = (old: WithEvidence | undefined, now: WithEvidence): boolean =>
 	(old?.evidence ?? 'static') !== 'static' && now.evidence === 'static';
 
-const NAMED_MAX = 10;
+export const failureBlockers = (changes: readonly DesignChange[]): readonly Blocker[] =>
+	changes.filter(({kind}) => kind === 'failure').map(toBlocker);
 
-function joinFailures(failures: readonly Blocker[]): readonly Blocker[] {
-	const named = failures.slice(0, NAMED_MAX).map(({reason}) => reason);
-	const more = failures.length > NAMED_MAX ? `; and ${failures.length - NAMED_MAX} more` : '';
+export const NAMED_FAILURES_MAX = 10;
+
+export function joinFailures(failures: readonly Blocker[]): readonly Blocker[] {
+	const named = failures.slice(0, NAMED_FAILURES_MAX).map(({reason}) => reason);
+	const more =
+		failures.length > NAMED_FAILURES_MAX
+			? `; and ${failures.length - NAMED_FAILURES_MAX} more`
+			: '';
 	const reason = `Failures that cost more: ${named.join('; ')}${more}.`;
 	const status = failures.some(failure => failure.status === 'fail') ? 'fail' : 'unknown';
 	return failures.length === 0 ? [] : [{id: REQUIRED, status, reason}];

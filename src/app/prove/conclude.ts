@@ -55,6 +55,7 @@ export function resultOf(
 	judgement: ReturnType<typeof withRemedies>,
 ): Result {
 	const {network} = design;
+	const {acceptRegressions} = network.requirements;
 	const gateMs = rttGateMs(network);
 	return {
 		schemaVersion: RESULT_SCHEMA_VERSION,
@@ -66,6 +67,7 @@ export function resultOf(
 				why: network.requirements.survival.why,
 			},
 			lines: listedLines(network.requirements).map(({text, source}) => ({text, source})),
+			...(acceptRegressions && {acceptRegressions}),
 		},
 		...rest,
 		...(gateMs !== undefined && {command: `${rest.command} --max-rtt ${gateMs}ms`}),

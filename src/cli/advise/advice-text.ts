@@ -3,6 +3,7 @@ import {counted, oneOrMany} from '../../core/text.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
 import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
 import {titleAsClause} from '../../judge/scoring/findings/read.ts';
+import {formatLinesToAccept} from '../../report/pipeline-words.ts';
 import {scoreText, standingWords, VERDICT_TONES} from '../../report/words.ts';
 import {aside, commands, list, section, text} from '../../report/document/blocks.ts';
 import type {Blocks, Document, Section} from '../../report/document/document.types.ts';
@@ -34,6 +35,10 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 			suggestions > 0 && applied === null
 				? section('To apply it', commands([apply]))
 				: section('To repeat this', commands([command])),
+			section(
+				'To accept its drawbacks in a pull request, add this to the design',
+				commands(formatLinesToAccept([...turning, ...improving][chosen - 1]?.regressions)),
+			),
 			risksSection(advice, suggestions === 0 || chosen > suggestions ? null : chosen),
 		],
 	};

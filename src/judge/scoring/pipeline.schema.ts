@@ -6,7 +6,7 @@ const findingSchema = z.object({
 	id: z
 		.string()
 		.describe(
-			'A check’s id, an expectation’s name, `finding:ID`, `answer:QUESTION`, `harm:RUN`, `protection:KIND`, `seeds:EXPECTATION` or `verdict`.',
+			'A check’s id, an expectation’s name, `finding:ID`, `failure:ID`, `answer:QUESTION`, `harm:RUN`, `protection:KIND`, `seeds:EXPECTATION` or `verdict`.',
 		),
 	status: z.enum(['fail', 'unknown']),
 	reason: z.string(),
@@ -18,6 +18,18 @@ export const pipelineSchema = z.object({
 		.describe('What decides: the verdict, its risks too, the expectations, or what got worse.'),
 	exitCode: z.literal([0, 1, 2, 3]),
 	blockers: z.array(findingSchema).describe('Why the exit code is not 0.'),
+	acceptable: z
+		.array(z.string())
+		.optional()
+		.describe('The ids by which `acceptRegressions` can accept the blockers.'),
+	accepted: z
+		.array(findingSchema.extend({because: z.string()}))
+		.optional()
+		.describe('The regressions that the design accepts. They fail nothing.'),
+	unusedEntries: z
+		.array(z.object({id: z.string(), isInBaseline: z.boolean()}))
+		.optional()
+		.describe('The entries of `acceptRegressions` that accept nothing.'),
 	newKnowledge: z
 		.array(findingSchema)
 		.optional()

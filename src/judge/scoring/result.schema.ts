@@ -146,6 +146,7 @@ export const resultSchema = z
 					.nullable()
 					.describe('What the cluster is for, and so which failures it has to survive.'),
 				lines: z.array(z.object({text: z.string(), source: z.string()})),
+				acceptRegressions: z.record(z.string(), z.string()).optional(),
 			})
 			.nullable()
 			.describe('What was asked of the design; null: saved by an older version.'),

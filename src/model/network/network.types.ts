@@ -307,6 +307,7 @@ export type Requirements = {
 	readonly defaultLimit?: Requirement;
 	/** The owner has chosen the profile, and not only taken that of the preset. */
 	readonly statesProfile?: true;
+	readonly acceptRegressions?: Readonly<Record<string, string>>;
 };
 
 /** The failures that the cluster must survive, and what each may cost. */

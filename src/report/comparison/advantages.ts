@@ -54,7 +54,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		own > others && `runs ${counted(own, 'guest')} instead of ${others}`,
 		!isAlike && knowsUsers[side] && 'says how users reach the guests',
 	].filter(text => text !== false);
-	const drawbacks = listDrawbacks(compared, other).filter(({status}) => status === 'fail');
+	const drawbacks = listDrawbacks(compared, other);
 	const weighty = [
 		...ofFindings('blocks'),
 		...figures.filter(isData).flatMap(figure => figureAdvantage(figure, side)),
@@ -63,6 +63,7 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		...(isAlike ? [...survivalAdvantage(pair, side), ...downtimeAdvantage(comparison, side)] : []),
 		...drawbacks
 			.filter(change => change.kind === 'protection')
+			.filter(({status}) => status === 'fail')
 			.map(change => ({weight: 'grave' as const, text: describeMerit(change)})),
 		...targetAdvantage(comparison, side),
 	];

@@ -17,6 +17,7 @@ import {
 import type {CheckResult, Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {TestResult} from '../../judge/scoring/tests/schema.ts';
+import {describeAcceptances} from '../pipeline-words.ts';
 import {placesIn} from '../places.ts';
 import {checkTitle} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -54,7 +55,15 @@ export function alertsOf(input: ReportInput): readonly Alert[] {
 			const own = isTest ? 'expectation' : isOfJudgement(one) ? 'verdict' : one.id;
 			return {...common, ...one, rule: own, title: one.id, level: 'error' as const};
 		});
-	return [...expectations, ...findings, ...others];
+	const accepted = describeAcceptances(result).map(({id, text: reason}): Alert => ({
+		...common,
+		id,
+		rule: 'verdict',
+		title: id,
+		reason,
+		level: 'warning',
+	}));
+	return [...expectations, ...findings, ...others, ...accepted];
 }
 
 /** What blocks or is to decide, and the checks that did not pass and that no finding speaks of. */

@@ -7,6 +7,7 @@ import {pageOf} from '../page/frame.ts';
 import {anchor} from '../page/parts.ts';
 import {replaySection, replaysOf} from '../page/replay.ts';
 import {scenarioEntries, timelineSection} from '../page/scenarios.ts';
+import {acceptedSection} from '../screen/baseline.ts';
 import {sheetOf} from '../sheet/sheet.ts';
 import type {ReportFormat, ReportInput} from '../report.types.ts';
 import {engineersSections, type PageParts} from '../sections/engineer.ts';
@@ -25,7 +26,10 @@ export const html: ReportFormat = {
 async function render(input: ReportInput): Promise<string> {
 	const {result} = input;
 	// Each section needs an id for the table of contents.
-	const sections = shownBlocks(engineersSections(input, pagePartsOf(input)), true).flatMap(block =>
+	const sections = shownBlocks(
+		[acceptedSection(result), ...engineersSections(input, pagePartsOf(input))],
+		true,
+	).flatMap(block =>
 		block.kind === 'section' ? {...block, id: block.id ?? anchor('part', block.title)} : [],
 	);
 	const closing = sections.findIndex(({id}) => id === 'limits');

@@ -15,6 +15,7 @@ import {type Finding, UNTESTED, wholeRemedy} from '../../judge/scoring/findings/
 import {shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {outcomeOf} from '../../judge/scoring/tests/outcome.ts';
 import {type Markup, markup} from '../markup.ts';
+import {describeAcceptances, describeTolerated} from '../pipeline-words.ts';
 import {CATEGORY_WORDS, checkTitle, EVIDENCE_TAGS, valueEntries} from '../words.ts';
 import type {JunitCase, Suite} from './junit.types.ts';
 import type {ReportFormat} from '../report.types.ts';
@@ -32,9 +33,12 @@ export const junit: ReportFormat = {
 
 function render(result: Result): string {
 	const own = outcomeOf(result) === null ? designSuites(result) : [regressionSuite(result)];
-	const suites = [...testSuites(result), removedSuite(result), ...own].filter(
-		({cases}) => cases.length > 0,
-	);
+	const suites = [
+		...testSuites(result),
+		removedSuite(result),
+		acceptedSuite(result),
+		...own,
+	].filter(({cases}) => cases.length > 0);
 	const all = suites.flatMap(suite => suite.cases);
 	const document = markup`<?xml version="1.0" encoding="UTF-8"?>
 <testsuites name="ringproof: ${result.design.name}" ${counts(all)} time="${seconds(result.durationMs)}">
@@ -49,6 +53,15 @@ function regressionSuite(result: Result): Suite {
 	const worse = pipelineOf(result).blockers.filter(one => checks.has(one.id) || isOfJudgement(one));
 	return {name: 'Worse than the baseline', cases: worse.map(blockerCase)};
 }
+
+const acceptedSuite = (result: Result): Suite => ({
+	name: 'Accepted regressions',
+	cases: describeAcceptances(result).map(({id, text}) => ({
+		name: id,
+		outcome: 'skipped',
+		message: text,
+	})),
+});
 
 function removedSuite(result: Result): Suite {
 	const {removedTests = []} = pipelineOf(result);
@@ -80,14 +93,15 @@ function designSuites(result: Result): readonly Suite[] {
 	];
 }
 
-const NOT_BLOCKING: Readonly<Record<Pipeline['rule'], string>> = {
+const NOT_BLOCKING: Readonly<Record<Exclude<Pipeline['rule'], 'baseline'>, string>> = {
 	verdict: 'A risk that does not decide the verdict',
 	strict: 'Does not decide the verdict',
 	test: 'Not asked by this test',
-	baseline: 'No worse than in the baseline',
 };
 
-function gatedCase(one: JunitCase, {blockers, rule}: Pipeline): JunitCase {
+function gatedCase(one: JunitCase, pipeline: Pipeline): JunitCase {
+	const {blockers, rule} = pipeline;
+	const why = rule === 'baseline' ? describeTolerated(pipeline) : NOT_BLOCKING[rule];
 	const own = blockers.filter(({id}) => id === one.name);
 	const [blocker] = own;
 	if (blocker !== undefined) {
@@ -96,7 +110,7 @@ function gatedCase(one: JunitCase, {blockers, rule}: Pipeline): JunitCase {
 		return {...one, outcome: blockerCase(blocker).outcome, message};
 	}
 	return one.outcome === 'failure' || one.outcome === 'error'
-		? {...one, outcome: 'skipped', message: `${NOT_BLOCKING[rule]}. ${one.message}`}
+		? {...one, outcome: 'skipped', message: `${why}. ${one.message}`}
 		: one;
 }
 

@@ -7,7 +7,13 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, commands, list, section, text} from '../document/blocks.ts';
 import type {Blocks, Item, Section} from '../document/document.types.ts';
 import {blockLines} from '../document/terminal.ts';
-import {removedTestsText} from '../pipeline-words.ts';
+import {
+	describeAcceptances,
+	formatLinesToAccept,
+	HOW_TO_ACCEPT,
+	passesByAcceptance,
+	removedTestsText,
+} from '../pipeline-words.ts';
 import {type Regression, regressionsOf} from '../summary/regressions.ts';
 import {type Lines, type Screen, tinted} from './lines.ts';
 
@@ -18,7 +24,10 @@ const HEADLINES = [
 	['unknown', 'Could not tell if anything got worse'],
 ] as const;
 
-const headlineOf = (result: Result) => HEADLINES.at(pipelineOf(result).exitCode) ?? HEADLINES[1];
+const headlineOf = (result: Result) =>
+	passesByAcceptance(result)
+		? (['pass', 'Only what the design accepts got worse'] as const)
+		: (HEADLINES.at(pipelineOf(result).exitCode) ?? HEADLINES[1]);
 
 /** The same opening for a document. It is `null` without a baseline. */
 export function baselineSection(result: Result): Section | null {
@@ -27,6 +36,9 @@ export function baselineSection(result: Result): Section | null {
 	const known = blockers.length === 0 ? text('What follows does not fail this run.') : null;
 	return rule === 'baseline' ? section(words, known, ...changesSince(result)) : null;
 }
+
+export const acceptedSection = (result: Result): Section =>
+	section('Accepted regressions', list(describeAcceptances(result)));
 
 export function baselineHeadline(result: Result, screen: Screen): Lines {
 	const [tone, words] = headlineOf(result);
@@ -37,12 +49,13 @@ export const regressionBlocks = (result: Result, screen: Screen): readonly Lines
 	blockLines(changesSince(result), screen);
 
 function changesSince(result: Result): Blocks {
-	const removed = removedTestsText(result);
 	const isOfDesign = result.outcome === 'passed' && pipelineOf(result).exitCode === 1;
 	return [
 		...(isOfDesign ? [text('The tests pass, but the design itself got worse.')] : []),
 		...regressionsByCause(result),
-		...(removed === null ? [] : [text(removed)]),
+		list(describeAcceptances(result)),
+		section(HOW_TO_ACCEPT, commands(formatLinesToAccept(result.pipeline?.acceptable))),
+		text(removedTestsText(result)),
 	];
 }
 

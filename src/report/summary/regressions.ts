@@ -5,6 +5,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 
 export type Regression = Blocker & {
+	readonly parts: readonly Blocker[];
 	/** Why the test failed. It is `null` for a check, or if the known cause belongs to another run. */
 	readonly cause: string | null;
 	/** The command that repeats its test. */
@@ -29,6 +30,7 @@ export function regressionsOf(result: Result, blockers: readonly Blocker[]): rea
 						worse.length === unmet.length
 							? claim.found
 							: listed(worse.map(({run, claim: part, found}) => `${run}, ${part} (${found})`)),
+					parts: blockers.filter(blocker => worse.some(({id}) => id === blocker.id)),
 					cause: worse.some(({run}) => run === test.worstRun) ? test.cause : null,
 					command: test.command,
 				});
@@ -37,6 +39,6 @@ export function regressionsOf(result: Result, blockers: readonly Blocker[]): rea
 	}
 	return [
 		...expectations,
-		...[...left.values()].map(one => ({...one, cause: null, command: null})),
+		...[...left.values()].map(one => ({...one, parts: [one], cause: null, command: null})),
 	];
 }

@@ -5,6 +5,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {testsOf} from '../../judge/scoring/tests/outcome.ts';
 import type {ClaimResult, TestResult} from '../../judge/scoring/tests/schema.ts';
 import type {JunitCase, Suite} from '../formats/junit.types.ts';
+import {describeTolerated} from '../pipeline-words.ts';
 import {
 	closingFacts,
 	failureText,
@@ -88,7 +89,7 @@ function claimCase(result: Result, test: TestResult, claim: ClaimResult): JunitC
 	return {
 		name: `${test.name}, ${moment}: ${claim.claim}`,
 		outcome: isKnown ? 'skipped' : OUTCOMES[status],
-		message: isKnown ? `No worse than in the baseline. ${found}` : found + why,
+		message: isKnown ? `${describeTolerated(pipelineOf(result))}. ${found}` : found + why,
 		details: details.filter(line => line !== '').join('\n'),
 	};
 }

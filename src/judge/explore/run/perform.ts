@@ -34,7 +34,7 @@ export function createPerformer(setting: PoolSetting): Performer {
 			case 'scenario':
 				return runScenario(job);
 			case 'prove':
-				return proveNetwork(job.network, seed);
+				return proveNetwork(job.network, seed, job.keepsRuns);
 		}
 	};
 	return perform as Performer;

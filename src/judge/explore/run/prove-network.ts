@@ -18,7 +18,11 @@ import {loadDefaultSuite} from '../../../engines/scenario/suite.ts';
 import {predictedHarm} from '../../scoring/predicted-harm.ts';
 import {simulatorFor} from './simulator-jobs.ts';
 
-export type ProofForSearch = Judgement & {readonly guestOutages: readonly GuestOutage[]};
+export type ProofForSearch = Judgement & {
+	readonly guestOutages: readonly GuestOutage[];
+	/** @internal */
+	readonly runs?: readonly ScenarioRun[];
+};
 
 export function proofFrom(network: Network, runs: readonly ScenarioRun[]): ProofForSearch {
 	const guestOutages = (costsOf(network, runs) ?? []).flatMap(({forecast, losses}) =>
@@ -27,8 +31,13 @@ export function proofFrom(network: Network, runs: readonly ScenarioRun[]): Proof
 	return {...judge({network, runs}), guestOutages};
 }
 
-export async function proveNetwork(network: Network, seed: number): Promise<ProofForSearch> {
-	return proofFrom(network, await runSuite(network, {seed, run: simulatorFor(network)}));
+export async function proveNetwork(
+	network: Network,
+	seed: number,
+	keepsRuns = false,
+): Promise<ProofForSearch> {
+	const runs = await runSuite(network, {seed, run: simulatorFor(network)});
+	return {...proofFrom(network, runs), ...(keepsRuns && {runs})};
 }
 
 type SuiteOptions = {

@@ -24,6 +24,8 @@ export type Job =
 			/** Proves another network than the pool's own, with the default suite. */
 			readonly kind: 'prove';
 			readonly network: Network;
+			/** @internal */
+			readonly keepsRuns?: boolean;
 	  };
 
 /** What a job of this kind is answered with. */

@@ -13,7 +13,7 @@ export function compileRequirements(
 	compilation: Compilation,
 	{cluster}: Pick<Network, 'cluster'>,
 ): Omit<Requirements, 'survival'> {
-	const {schemaVersion, stack, requirements = {}} = compilation.spec;
+	const {schemaVersion, stack, requirements = {}, acceptRegressions} = compilation.spec;
 	const profile = requirements.profile ?? STACK_PRESETS[stack.preset].profile;
 	const {lines, origin}: Profile = PROFILES[profile];
 	const own = (requirements.lines ?? []).flatMap(
@@ -33,6 +33,7 @@ export function compileRequirements(
 		lines: all,
 		...(hasDefault && {defaultLimit: DEFAULT_LIMIT}),
 		...(requirements.profile !== undefined && {statesProfile: true}),
+		...(acceptRegressions && {acceptRegressions}),
 	};
 }
 

@@ -1,0 +1,58 @@
+/** What a pipeline would say of a suggestion, if a pull request made its changes. */
+import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
+import type {ProofForSearch} from '../../judge/explore/run/prove-network.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
+import {describeChange} from '../../report/comparison/change-text.ts';
+import {compareWithBaseline} from '../compare/baseline.ts';
+import {listChanges} from '../compare/changes.ts';
+import {resultOf} from '../prove/conclude.ts';
+import type {TriedSet} from './advice.types.ts';
+import type {Candidate} from './prove-repairs.ts';
+import {triedSetOf} from './tried-set.ts';
+
+/** Adds to a set the drawbacks that no row of the table shows, and the ids to accept. That takes a proof of both designs. */
+export async function judgeAsPullRequest(
+	candidate: Candidate,
+	base: Candidate,
+	seed: number,
+): Promise<TriedSet> {
+	const set = triedSetOf(candidate, base);
+	if (base.text === null) {
+		return set;
+	}
+	const [earlier, proof] = [toProof(base, seed), toProof(candidate, seed)];
+	const {result, bySeeds} = await compareWithBaseline(
+		proof,
+		{baseline: earlier.result, earlier},
+		{},
+	);
+	const changes = listChanges(
+		earlier,
+		{...proof, bySeeds},
+		{kinds: ['harm', 'protection'], direction: 'worse'},
+	);
+	const texts = changes.map(change =>
+		change.kind === 'harm'
+			? `The test “${change.title}” then does more harm: ${change.now}. ${change.helps ?? ''}`.trim()
+			: describeChange(change),
+	);
+	const index = changes.findIndex(
+		change => change.kind === 'harm' && change.noLongerReset?.length !== 0,
+	);
+	const {lostFailover = texts[index]} = set;
+	const harm = [set.harm, ...texts.filter((_, at) => at !== index)].filter(Boolean).join(' ');
+	return {
+		...set,
+		...(lostFailover !== undefined && {lostFailover}),
+		...(harm !== '' && {harm}),
+		regressions: result.pipeline.acceptable ?? [],
+	};
+}
+
+function toProof({design: {network}, judgement, text}: Candidate, seed: number) {
+	const {runs = [], ...judged}: Judgement & Pick<ProofForSearch, 'runs'> = judgement;
+	const engine = {kind: 'simulator', evidence: 'simulated', versions: {}, notes: []} as const;
+	const design = {file: FOLDERS_DESIGN, text: text ?? '', network};
+	const found = {design, runs, engine, seed, startedAtMs: 0, durationMs: 0, command: ''};
+	return {network, runs, result: resultOf(found, {...judged, nextSteps: []})};
+}

@@ -1,0 +1,179 @@
+/** A pipeline, `compare` and `advise` agree on what got worse, and a pull request can accept exactly that. */
+import test from 'ava';
+import {advise} from '../../src/app/advise/advise.ts';
+import {compareWithBaseline, decideByBaseline} from '../../src/app/compare/baseline.ts';
+import {rankDesigns, rankProofs} from '../../src/app/compare/rank.ts';
+import {openDesign} from '../../src/app/design/design.ts';
+import {findScenario} from '../../src/engines/scenario/suite.ts';
+import {conclusionOf} from '../../src/report/comparison/conclusion.ts';
+import {github} from '../../src/report/formats/github.ts';
+import {html} from '../../src/report/formats/html.ts';
+import {junit} from '../../src/report/formats/junit.ts';
+import {markdown} from '../../src/report/formats/markdown.ts';
+import {sarif} from '../../src/report/formats/sarif.ts';
+import {formatLinesToAccept} from '../../src/report/pipeline-words.ts';
+import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
+import {edited, HARMFUL_EDITS, HARMLESS_EDITS, TARGET_BRANCH} from '../_support/pull-requests.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
+
+function forecast(designText: string) {
+	const design = openDesign(designText);
+	return {...design, result: withoutAdvice(design), runs: [], designText, exploration: null};
+}
+
+function gate(before: string, after: string) {
+	const earlier = forecast(before);
+	return decideByBaseline(forecast(after), {baseline: earlier.result, earlier});
+}
+
+async function provenGate(before: string, after: string, options = {}) {
+	const earlier = await proveWithoutAdvice(before, options);
+	const proof = await proveWithoutAdvice(after, options);
+	return (await compareWithBaseline(proof, {baseline: earlier.result, earlier}, options)).result
+		.pipeline;
+}
+
+const accepting = (design: string, ids: readonly string[] | undefined): string =>
+	`${design}\n${formatLinesToAccept(ids).join('\n')}\n`;
+
+const CHEAPER = ['700 EUR', '600 EUR'] as const;
+
+for (const [name, edits] of Object.entries(HARMFUL_EDITS)) {
+	const after = edited(TARGET_BRANCH, ...edits, CHEAPER);
+
+	test(`${name} stops a pipeline, and a lower price does not make it the better design`, t => {
+		t.not(gate(TARGET_BRANCH, after).exitCode, 0);
+		const [first, second] = [forecast(TARGET_BRANCH), forecast(after)];
+		t.not(rankDesigns([first, second]).better, 1);
+		t.not(rankDesigns([second, first]).better, 0);
+	});
+
+	test(`${name} passes with all printed lines, but not with fewer or with old ones`, t => {
+		const {acceptable = []} = gate(TARGET_BRANCH, after);
+		t.like(gate(TARGET_BRANCH, accepting(after, acceptable)), {exitCode: 0, unusedEntries: []});
+		t.deepEqual(
+			gate(TARGET_BRANCH, accepting(after, acceptable.slice(1))).acceptable,
+			acceptable.slice(0, 1),
+		);
+		const later = gate(accepting(TARGET_BRANCH, acceptable), accepting(after, acceptable));
+		t.not(later.exitCode, 0);
+		t.deepEqual(
+			later.unusedEntries,
+			acceptable.map(id => ({id, isInBaseline: true})),
+		);
+	});
+}
+
+for (const [name, edits] of Object.entries(HARMLESS_EDITS)) {
+	test(`${name} passes a pipeline for every purpose, and is not the worse design`, t => {
+		for (const purpose of ['company-ha', 'home-ha', 'home']) {
+			const before = edited(TARGET_BRANCH, ['company-ha', purpose]);
+			const after = edited(before, ...edits, CHEAPER);
+			t.deepEqual(gate(before, after).blockers, [], purpose);
+			t.not(rankDesigns([forecast(before), forecast(after)]).better, 0, purpose);
+		}
+	});
+}
+
+test('of any two edits, one is called no less safe only if a pipeline would take it for the other', t => {
+	const designs = Object.values({...HARMFUL_EDITS, ...HARMLESS_EDITS}).map((edits, index) =>
+		forecast(edited(TARGET_BRANCH, ...edits, ['700 EUR', `${500 + index} EUR`])),
+	);
+	const claims = designs.flatMap(earlier =>
+		designs.flatMap(changed => {
+			const {better, reasons} = conclusionOf(rankDesigns([earlier, changed]));
+			const isClaimed = better === 1 && reasons.includes('no less safe');
+			return isClaimed
+				? decideByBaseline(changed, {baseline: earlier.result, earlier}).exitCode
+				: [];
+		}),
+	);
+	t.deepEqual([...new Set(claims)], [0]);
+});
+
+test('a guest that moves to a node with a risk that it did not have is worse off', t => {
+	const before = edited(
+		TARGET_BRANCH,
+		['back: {}', 'back: {}, desk: {}'],
+		[
+			'n1..3-front: {ends: [n$n.eth0, front], rate: 10Gbit}',
+			[
+				'a: {ends: [n1.eth0, front]}',
+				'b: {ends: [n2.eth0, desk]}',
+				'c: {ends: [n3.eth0, front]}',
+				'd: {ends: [desk, front]}',
+			].join('\n  '),
+		],
+	);
+	t.is(gate(before, edited(before, ...HARMLESS_EDITS['moved-guest'])).exitCode, 1);
+});
+
+test('a failure that is accepted hides no other', t => {
+	const after = edited(TARGET_BRANCH, ['n3]}', 'n3], every: 12h}']);
+	const {exitCode, acceptable = []} = gate(TARGET_BRANCH, accepting(after, ['failure:server:n1']));
+	t.is(exitCode, 1);
+	t.deepEqual(
+		acceptable.filter(id => id.includes('server')),
+		['failure:server:n3'],
+	);
+});
+
+test('every report has the reason, and names an entry that matches nothing', async t => {
+	const entries =
+		'acceptRegressions: {"protection:anti-affinity": Anycast covers it, "protection:bakup": x}';
+	const after = edited(TARGET_BRANCH, ...HARMFUL_EDITS['no-rule']) + entries;
+	const input = forecast(after);
+	const result = {...input.result, pipeline: gate(TARGET_BRANCH, after)};
+	for (const {id, render} of [html, markdown, junit, sarif, github]) {
+		t.regex(
+			await render({...input, result}),
+			/Anycast covers it.*bakup.*matches no regression/s,
+			id,
+		);
+	}
+});
+
+test('a failed expectation is accepted as it is written', async t => {
+	const scenario = `schemaVersion: 2
+steps: [{fault: node-kill, target: 'node:n1'}, {expect: {services: running, within: 10min}}]`;
+	const after = edited(TARGET_BRANCH, ...HARMFUL_EDITS['no-ha']);
+	const {acceptable} = await provenGate(TARGET_BRANCH, after, {scenario, seed: 1});
+	t.regex(acceptable?.[0] ?? '', /step 2/);
+	t.like(await provenGate(TARGET_BRANCH, accepting(after, acceptable), {scenario, seed: 1}), {
+		exitCode: 0,
+	});
+});
+
+test('a node without guests is no regression, although a partition then lasts longer (long)', async t => {
+	const before = `${TARGET_BRANCH}times: {serverBoot: 2min}`;
+	const options = {scenarios: [findScenario('one-pair-apart')]};
+	for (const after of [
+		edited(before, ...HARMLESS_EDITS['emptied-node']),
+		edited(before, ['n1..3', 'n1..5']),
+	]) {
+		t.deepEqual((await provenGate(before, after, options)).blockers, []);
+	}
+});
+
+test('compare sees the harm that only a run outside the table shows (long)', async t => {
+	const options = {scenarios: [findScenario('storage-cable-one-way')]};
+	const {changes, better} = await rankProofs([
+		await proveWithoutAdvice(LACP_OFFICE.twoLinks, options),
+		await proveWithoutAdvice(ACTIVE_BACKUP_OFFICE.twoLinks, options),
+	]);
+	t.like(
+		changes.find(({kind}) => kind === 'harm'),
+		{id: 'harm:storage-cable-one-way', direction: 'worse'},
+	);
+	t.not(better, 1);
+});
+
+test('the lines that advice prints are those that its pull request needs (long)', async t => {
+	const before = ACTIVE_BACKUP_OFFICE.oneLink;
+	const {advice, changedText} = await advise(before);
+	const ids = advice.improving[0]?.regressions;
+	const {exitCode, accepted = []} = await provenGate(before, accepting(changedText ?? '', ids));
+	t.is(exitCode, 0);
+	t.not(accepted.length, 0);
+	t.deepEqual(new Set(accepted.map(({id}) => id)), new Set(ids));
+});
