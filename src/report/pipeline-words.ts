@@ -52,8 +52,6 @@ export function describeAcceptances({pipeline}: Result) {
 export const describeTolerated = ({accepted = []}: Pipeline): string =>
 	`No worse than in the baseline${accepted.length > 0 ? ', or accepted' : ''}`;
 
-export const HOW_TO_ACCEPT = 'To accept a regression, add its line to the design';
-
 export const formatLinesToAccept = (ids: readonly string[] = []): readonly string[] =>
 	ids.length === 0
 		? []

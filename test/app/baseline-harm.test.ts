@@ -70,7 +70,7 @@ test('advice names that failover as the link’s drawback', async t => {
 	const {advice} = await advise(ACTIVE_BACKUP_OFFICE.oneLink);
 	t.regex(
 		advice.improving[0]?.lostFailover ?? '',
-		/one direction.*vm2 and vm5 are cut off from Ceph/,
+		/Unidirectional.*vm2 and vm5 are cut off from Ceph/,
 	);
 	t.true(advice.improving[0]?.regressions?.includes('harm:storage-cable-one-way'));
 });

@@ -149,7 +149,7 @@ test('a node without guests is no regression, although a partition then lasts lo
 	const options = {scenarios: [findScenario('one-pair-apart')]};
 	for (const after of [
 		edited(before, ...HARMLESS_EDITS['emptied-node']),
-		edited(before, ['n1..3', 'n1..5']),
+		edited(before, ['n1..3', 'n1..5'], ['n2, n3]', 'n2, n3, n4, n5]']),
 	]) {
 		t.deepEqual((await provenGate(before, after, options)).blockers, []);
 	}

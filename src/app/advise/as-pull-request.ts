@@ -1,6 +1,7 @@
 /** What a pipeline would say of a suggestion, if a pull request made its changes. */
 import {FOLDERS_DESIGN} from '../../core/design-commands.ts';
 import type {ProofForSearch} from '../../judge/explore/run/prove-network.ts';
+import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {describeChange} from '../../report/comparison/change-text.ts';
 import {compareWithBaseline} from '../compare/baseline.ts';
@@ -31,16 +32,10 @@ export async function judgeAsPullRequest(
 		{...proof, bySeeds},
 		{kinds: ['harm', 'protection'], direction: 'worse'},
 	);
-	const texts = changes.map(change =>
-		change.kind === 'harm'
-			? `The test “${change.title}” then does more harm: ${change.now}. ${change.helps ?? ''}`.trim()
-			: describeChange(change),
-	);
-	const index = changes.findIndex(
-		change => change.kind === 'harm' && change.noLongerReset?.length !== 0,
-	);
-	const {lostFailover = texts[index]} = set;
-	const harm = [set.harm, ...texts.filter((_, at) => at !== index)].filter(Boolean).join(' ');
+	// Several tests can show the same lost failover.
+	const {lostFailover = changes.filter(losesFailover).map(describeDrawback).at(-1)} = set;
+	const others = changes.filter(change => !losesFailover(change)).map(describeDrawback);
+	const harm = [set.harm, ...others].filter(Boolean).join(' ');
 	return {
 		...set,
 		...(lostFailover !== undefined && {lostFailover}),
@@ -48,6 +43,14 @@ export async function judgeAsPullRequest(
 		regressions: result.pipeline.acceptable ?? [],
 	};
 }
+
+const losesFailover = (change: DesignChange): boolean =>
+	change.kind === 'harm' && change.noLongerReset?.length !== 0;
+
+const describeDrawback = (change: DesignChange): string =>
+	change.kind === 'harm'
+		? `The test “${change.title}” then does more harm: ${change.now}. ${change.helps ?? ''}`.trim()
+		: describeChange(change);
 
 function toProof({design: {network}, judgement, text}: Candidate, seed: number) {
 	const {runs = [], ...judged}: Judgement & Pick<ProofForSearch, 'runs'> = judgement;

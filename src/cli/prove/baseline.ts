@@ -10,12 +10,7 @@ import {readInput} from '../../core/files/read.ts';
 import {pipelineOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
 import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 import {visibleText} from '../../report/markup.ts';
-import {
-	describeAcceptances,
-	formatLinesToAccept,
-	HOW_TO_ACCEPT,
-	passesByAcceptance,
-} from '../../report/pipeline-words.ts';
+import {describeAcceptances, passesByAcceptance} from '../../report/pipeline-words.ts';
 import {regressionsOf} from '../../report/summary/regressions.ts';
 import {STATUS_WORDS} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -110,7 +105,7 @@ export function tellRegressions(
 	result: Result,
 	terminal: Pick<Terminal, 'err'>,
 ): void {
-	const {blockers, acceptable, removedTests = []} = pipelineOf(result);
+	const {blockers, removedTests = []} = pipelineOf(result);
 	const [before, now] = [statusWordsOf(baseline), statusWordsOf(result)];
 	const regressions = regressionsOf(result, blockers);
 	for (const {id, reason} of regressions) {
@@ -124,11 +119,6 @@ export function tellRegressions(
 	}
 	removedTests.forEach(name => terminal.err(visibleText(`removed test: ${name}`)));
 	describeAcceptances(result).forEach(({text}) => terminal.err(visibleText(text)));
-	if (acceptable !== undefined) {
-		[`${HOW_TO_ACCEPT}:`, ...formatLinesToAccept(acceptable)].forEach(line =>
-			terminal.err(visibleText(line)),
-		);
-	}
 	if (blockers.length === 0 && !passesByAcceptance(result)) {
 		const known = result.checks.filter(
 			({id, status}) => status === 'fail' && before.get(id) === STATUS_WORDS.fail,

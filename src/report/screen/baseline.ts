@@ -10,7 +10,6 @@ import {blockLines} from '../document/terminal.ts';
 import {
 	describeAcceptances,
 	formatLinesToAccept,
-	HOW_TO_ACCEPT,
 	passesByAcceptance,
 	removedTestsText,
 } from '../pipeline-words.ts';
@@ -54,7 +53,10 @@ function changesSince(result: Result): Blocks {
 		...(isOfDesign ? [text('The tests pass, but the design itself got worse.')] : []),
 		...regressionsByCause(result),
 		list(describeAcceptances(result)),
-		section(HOW_TO_ACCEPT, commands(formatLinesToAccept(result.pipeline?.acceptable))),
+		section(
+			'To accept a regression, add its line to the design',
+			commands(formatLinesToAccept(result.pipeline?.acceptable)),
+		),
 		text(removedTestsText(result)),
 	];
 }

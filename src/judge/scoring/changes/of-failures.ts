@@ -6,7 +6,7 @@ import type {Aspect, Row} from '../../impact/consequence.types.ts';
 import {partName} from '../../impact/failure-names.ts';
 import type {Result} from '../result.types.ts';
 import type {Identified} from './compared.types.ts';
-import {earlierGuests, guestsOf} from './same-guests.ts';
+import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
 import {didCostAsMuch, howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
 
 export type CostlierFailure = {
@@ -75,7 +75,11 @@ export function findKnownRisks(row: Row, before: Judged, after: Judged): readonl
 	);
 	const same = before.consequences.filter(({id}) => id === row.id);
 	const hasArrived = ({old, now}: Pair): boolean =>
-		old ? old.server !== now.server : row.class === 'component';
+		old
+			? same.length > 0
+				? old.server !== now.server
+				: !staysPut(old, now)
+			: row.class === 'component';
 	const isKnown = (pair: Pair): boolean => {
 		const {aspect, old, now} = pair;
 		// A new node pauses the other nodes' guests as any node did.
