@@ -4,7 +4,7 @@ import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
-import {type Advice, ADVICE_SCHEMA_VERSION, type TriedSet} from './advice.types.ts';
+import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
 import {judgeAsPullRequest} from './as-pull-request.ts';
 import {byEffort, harmlessFirst, includes, unbeatenFirst} from './effort.ts';
 import {lineDiff} from './line-diff.ts';
@@ -59,11 +59,9 @@ export async function advise(
 		? harmlessFirst([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))], base)
 		: [];
 	const {changedText, ...left} = afterChoice([...turning, ...improving], base, options.choose);
-	const suggested = new Map<Candidate, TriedSet>();
-	for (const set of [...turning, ...improving]) {
-		suggested.set(set, await judgeAsPullRequest(set, base, seed));
-	}
-	const describe = (set: Candidate): TriedSet => suggested.get(set) ?? triedSetOf(set, base);
+	const offered = [...turning, ...improving];
+	const judged = await Promise.all(offered.map(set => judgeAsPullRequest(set, base, seed)));
+	const describe = (set: Candidate) => judged[offered.indexOf(set)] ?? triedSetOf(set, base);
 
 	const {file, text, network} = design;
 	const {name, title} = network;
@@ -84,7 +82,7 @@ export async function advise(
 		patch: changedText === null ? [] : lineDiff(text, changedText),
 		applied: null,
 	};
-	const changedTexts = [...turning, ...improving].flatMap(set => set.text ?? []);
+	const changedTexts = offered.flatMap(set => set.text ?? []);
 	return {
 		advice: {...withDesignNamed(advice, file), patch: advice.patch},
 		changedText,

@@ -35,10 +35,7 @@ export function adviceDocument(advice: Advice, chosen = 1): Document {
 			suggestions > 0 && applied === null
 				? section('To apply it', commands([apply]))
 				: section('To repeat this', commands([command])),
-			section(
-				'To accept its drawbacks in a pull request, add this to the design',
-				commands(formatLinesToAccept([...turning, ...improving][chosen - 1]?.regressions)),
-			),
+			acceptSection([...turning, ...improving][chosen - 1]),
 			risksSection(advice, suggestions === 0 || chosen > suggestions ? null : chosen),
 		],
 	};
@@ -108,6 +105,12 @@ function suggestionSection(
 	const kind = isPartOf(set, first) ? 'only the needed steps' : 'an alternative';
 	return setSection(index === 0 ? 'Suggestion 1' : `Suggestion ${index + 1} (${kind})`, set);
 }
+
+const acceptSection = (set: TriedSet | undefined): Section =>
+	section(
+		'To accept its drawbacks in a pull request, add this to the design',
+		commands(formatLinesToAccept(set?.regressions)),
+	);
 
 function risksSection({risksLeft = []}: Advice, chosen: number | null): Section {
 	return section(

@@ -10,7 +10,11 @@ import {readInput} from '../../core/files/read.ts';
 import {pipelineOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
 import {rttGateMs, withRttGate} from '../../model/network/rtt-gate.ts';
 import {visibleText} from '../../report/markup.ts';
-import {describeAcceptances, passesByAcceptance} from '../../report/pipeline-words.ts';
+import {
+	describeAcceptances,
+	formatLinesToAccept,
+	passesByAcceptance,
+} from '../../report/pipeline-words.ts';
 import {regressionsOf} from '../../report/summary/regressions.ts';
 import {STATUS_WORDS} from '../../report/words.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
@@ -103,9 +107,9 @@ async function designTextOf({file, result}: Baseline): Promise<string | null> {
 export function tellRegressions(
 	baseline: Result,
 	result: Result,
-	terminal: Pick<Terminal, 'err'>,
+	{terminal, hasScreen}: {readonly terminal: Terminal; readonly hasScreen: boolean},
 ): void {
-	const {blockers, removedTests = []} = pipelineOf(result);
+	const {blockers, acceptable, removedTests = []} = pipelineOf(result);
 	const [before, now] = [statusWordsOf(baseline), statusWordsOf(result)];
 	const regressions = regressionsOf(result, blockers);
 	for (const {id, reason} of regressions) {
@@ -119,6 +123,7 @@ export function tellRegressions(
 	}
 	removedTests.forEach(name => terminal.err(visibleText(`removed test: ${name}`)));
 	describeAcceptances(result).forEach(({text}) => terminal.err(visibleText(text)));
+	formatLinesToAccept(hasScreen ? [] : acceptable).forEach(line => terminal.err(visibleText(line)));
 	if (blockers.length === 0 && !passesByAcceptance(result)) {
 		const known = result.checks.filter(
 			({id, status}) => status === 'fail' && before.get(id) === STATUS_WORDS.fail,

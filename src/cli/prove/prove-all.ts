@@ -6,8 +6,6 @@ import {suggest} from '../../core/nearest.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {visibleText} from '../../report/markup.ts';
-import {formatLinesToAccept} from '../../report/pipeline-words.ts';
 import {requireOtherFolder} from './against.ts';
 import {tellNewKnowledge, tellRegressions} from './baseline.ts';
 import {tellConfirmation, tellFirstAnswer} from './first-answer.ts';
@@ -74,12 +72,7 @@ export async function proveAll(
 				const [{result, folder, comparedWith}] = proved;
 				// Scripts read these lines from standard error. A person at a terminal gets the same on the screen.
 				if (comparedWith !== undefined && !(hasScreen && terminal.interactive)) {
-					tellRegressions(comparedWith, result, terminal);
-				}
-				if (!hasScreen) {
-					formatLinesToAccept(result.pipeline?.acceptable).forEach(line =>
-						terminal.err(visibleText(line)),
-					);
+					tellRegressions(comparedWith, result, {terminal, hasScreen});
 				}
 				if (!json) {
 					tellResult(result, {terminal, quiet, verbose, reportPath: join(folder, 'report.html')});
