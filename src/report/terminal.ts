@@ -2,7 +2,7 @@
  * Renders the verdict for a terminal: the three answers, the table of failures, the next steps, and where to read more.
  * Colour is optional, and no line is wider than the terminal.
  */
-import {withDesignNamed} from '../core/design-commands.ts';
+import {formatCommand} from '../core/design-commands.ts';
 import {capital} from '../core/text.ts';
 import {foundNoFlaw, toActOn} from '../judge/scoring/findings/read.ts';
 import type {Result} from '../judge/scoring/result.types.ts';
@@ -49,8 +49,8 @@ export type TerminalOptions = {
 
 const NAMED_LINES_MAX = 7;
 
-const NOT_JUDGED =
-	'That does not judge the design as a whole; `ringproof prove` without `--scenario` does.';
+const notJudgedText = (result: Result): string =>
+	`That does not judge the design as a whole; \`${formatCommand('prove', result.design)}\` without \`--scenario\` does.`;
 
 export function terminalSummary(result: Result, options: TerminalOptions): string {
 	return pipelineOf(result).rule === 'baseline'
@@ -118,10 +118,7 @@ function resultScreen(result: Result, options: TerminalOptions): string {
 		return blocksText([
 			...tests,
 			own,
-			dimmed(
-				`${capital(triedText(result))}. ${withDesignNamed(NOT_JUDGED, result.design.file)}`,
-				screen,
-			),
+			dimmed(`${capital(triedText(result))}. ${notJudgedText(result)}`, screen),
 			closing,
 		]);
 	}
@@ -227,7 +224,7 @@ function closingLines(result: Result, {reportPath, next}: TerminalOptions, scree
 	const {dim} = screen.paint;
 	const details =
 		next === undefined ? (['Details:', '--verbose'] as const) : (['Next:', plain(next)] as const);
-	const prove = withDesignNamed('`ringproof prove` tests the failures.', result.design.file);
+	const prove = `\`${formatCommand('prove', result.design)}\` tests the failures.`;
 	const first =
 		reportPath === null
 			? foundNoFlaw(result) && (['Next:', prove] as const)

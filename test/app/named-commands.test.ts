@@ -4,9 +4,10 @@ import test from 'ava';
 import {check, recheck, report} from '../../src/app/index.ts';
 import {addPing} from '../../src/app/ping/ping.ts';
 import {faultStep} from '../../src/cli/labs/fault-step.ts';
-import {withDesignNamed} from '../../src/core/design-commands.ts';
+import {formatCommand} from '../../src/core/design-commands.ts';
 import {RingproofError} from '../../src/core/errors.ts';
 import {FAULTS} from '../../src/engines/faults/index.ts';
+import {editDesignData} from '../../src/model/edit/edit-design.ts';
 import {terminalSummary} from '../../src/report/terminal.ts';
 import {wrapped} from '../../src/report/wrap.ts';
 import {shippedText} from '../_support/networks.ts';
@@ -37,6 +38,24 @@ test('only the folder’s design needs no name (long)', async t => {
 	t.regex(await allTexts('openvpn-two-node', 'cluster.yaml'), UNNAMED);
 });
 
+test('an owner’s words come back as they were written, wherever they stand', async t => {
+	const words = (place: string): string => `${place} after \`ringproof check\` in May.`;
+	const text = editDesignData(shippedText('gallery/three-mini-pcs'), spec => {
+		const [name = ''] = Object.keys(spec.switches ?? {});
+		spec.title = words('Titled');
+		spec.assumptions = [words('Assumed')];
+		spec.unconfirmed = [{kind: 'guessed', text: words('Asked')}];
+		spec.requirements = {...spec.requirements, accept: {[`switch:${name}`]: words('Accepted')}};
+	});
+	const run = check(text, {file: 'offer.yaml'});
+	for (const output of [JSON.stringify(recheck(run).result), await report(run, 'markdown')]) {
+		t.deepEqual(
+			new Set(output.match(/\w+ after `ringproof .*? in May\./g)),
+			new Set(['Titled', 'Assumed', 'Asked', 'Accepted'].map(words)),
+		);
+	}
+});
+
 test('a file’s name stays one argument, or gives way to a placeholder', t => {
 	for (const [file, argument] of [
 		['b/cluster.yaml', 'b/cluster.yaml'],
@@ -47,9 +66,7 @@ test('a file’s name stays one argument, or gives way to a placeholder', t => {
 		['a\nb.yaml', 'DESIGN'],
 		['a  b.yaml', 'DESIGN'],
 	] as const) {
-		const named = withDesignNamed('Run `ringproof ping --over vpn`.', file);
-		t.is(named, `Run \`ringproof ping ${argument} --over vpn\`.`);
-		t.is(withDesignNamed(named, file), named);
+		t.is(formatCommand('ping', {file}), `ringproof ping ${argument}`);
 	}
 });
 

@@ -1,5 +1,4 @@
 /** Finds the changes that make a design ready, and what they repair, cost and weaken. */
-import {withDesignNamed} from '../../core/design-commands.ts';
 import {workAlone} from '../../judge/explore/run/alone.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
@@ -83,11 +82,7 @@ export async function advise(
 		applied: null,
 	};
 	const changedTexts = offered.flatMap(set => set.text ?? []);
-	return {
-		advice: {...withDesignNamed(advice, file), patch: advice.patch},
-		changedText,
-		changedTexts,
-	};
+	return {advice, changedText, changedTexts};
 }
 
 function afterChoice(sets: readonly Candidate[], base: Candidate, choose = 1) {

@@ -1,4 +1,5 @@
 /** A candidate of the search as `advise` reports it. */
+import {formatCommand} from '../../core/design-commands.ts';
 import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
 import {isCheckId} from '../../model/network/check-ids.ts';
@@ -99,12 +100,13 @@ export function risksLeftIn(candidate: Candidate): readonly RiskLeft[] {
 		return {
 			id,
 			text: isOfCheck(finding) ? gistOf(finding, judgement) : text,
-			settlement: acceptance ?? answer ?? NOT_ACCEPTABLE,
+			settlement:
+				acceptance ??
+				answer ??
+				`It cannot be accepted. \`${formatCommand('prove', candidate.design.network)} --verbose\` says what helps.`,
 		};
 	});
 }
-
-const NOT_ACCEPTABLE = 'It cannot be accepted. `ringproof prove --verbose` says what helps.';
 
 /** The gates that still fail; where none does, those without an answer. `tried` are sets that were made from this one. */
 export function unrepairedOf(

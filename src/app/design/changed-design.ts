@@ -69,7 +69,7 @@ export function compiledEdit(design: DesignAsWritten, draft: DesignSpec): Design
 	return changed && keepsGuests && goalsOf(changed.spec) === goalsOf(design.spec)
 		? {
 				spec: changed.spec,
-				network: withSameRttGate(changed.network, design),
+				network: withSameRttGate({...changed.network, file: design.network.file}, design),
 				original: design.original ?? design.spec,
 			}
 		: null;

@@ -12,7 +12,11 @@ export type Design = {
 
 /** @throws RingproofError (65) with every mistake of the text */
 export function openDesign(source: string | Design, file = 'design.yaml'): Design {
-	return typeof source === 'string'
-		? {file, text: source, network: loadNetwork(source, file)}
-		: source;
+	if (typeof source === 'string') {
+		return {file, text: source, network: loadNetwork(source, file)};
+	}
+	const {network} = source;
+	return network.file === source.file
+		? source
+		: {...source, network: {...network, file: source.file}};
 }

@@ -17,7 +17,7 @@ export function loadNetwork(text: string, file: string): Network {
 		const all = withExcerpts(inFileOrder(withoutEchoes(text, file, problems)), text);
 		throw invalidInput(oncePerWord(all));
 	}
-	return network;
+	return {...network, file};
 }
 
 function compiled(

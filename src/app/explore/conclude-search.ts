@@ -1,5 +1,4 @@
 /** Builds the exploration's result from all answers of a search, and shrinks each schedule that violates a requirement. */
-import {withDesignNamed} from '../../core/design-commands.ts';
 import {proofFrom} from '../../judge/explore/run/prove-network.ts';
 import {
 	shrinkViolations,
@@ -82,7 +81,7 @@ export async function concludeSearch(search: WholeSearch): Promise<Explored> {
 		versions: search.versions,
 		verdict,
 		reasons,
-		findings: withDesignNamed(withRemedies(design, proof).findings, design.file),
+		findings: withRemedies(design, proof).findings,
 		consequences,
 		...findings,
 		random: options.schedules === 0 ? null : random,

@@ -1,5 +1,5 @@
 /** Runs an exploration's search, or one shard of it. */
-import {withDesignNamed} from '../../core/design-commands.ts';
+import {formatCommand} from '../../core/design-commands.ts';
 import {invalid} from '../../core/errors.ts';
 import type {StartWorkers} from '../../judge/explore/run/worker-pool.types.ts';
 import {
@@ -89,7 +89,7 @@ export function requirePlan(
 		throw invalid(
 			'nothing-to-explore',
 			`The design \`${file}\` has neither a corosync cluster nor storage nor guests, or a quorum section that corosync would refuse.`,
-			withDesignNamed('Run `ringproof check` for the details.', file),
+			`Run \`${formatCommand('check', {file})}\` for the details.`,
 		);
 	}
 	return plan;

@@ -10,7 +10,6 @@ import type {Simulate} from '../advise/proofs.ts';
 import {withProvenRemedies, withRemedies} from '../advise/remedies.ts';
 import type {Design} from '../design/design.ts';
 import {identityOf} from '../design/identity.ts';
-import {namedJudgement} from '../design/named-judgement.ts';
 import {crashNotes} from './crash-notes.ts';
 import {listedLines} from '../../model/network/default-limit.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
@@ -82,7 +81,7 @@ export function resultOf(
 			],
 		},
 		startedAt: new Date(startedAtMs).toISOString(),
-		...namedJudgement(capScore(judgement), design.file),
+		...capScore(judgement),
 		hardware: hardwareOf(network),
 	};
 }

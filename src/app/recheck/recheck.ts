@@ -4,7 +4,7 @@ import {judge, type Judgement} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {withPipeline} from '../../judge/scoring/pipeline.ts';
 import {withRemedies} from '../advise/remedies.ts';
-import {namedJudgement} from '../design/named-judgement.ts';
+import {openDesign} from '../design/design.ts';
 import {differences} from '../prove/differences.ts';
 import {capScore} from '../../judge/scoring/score.ts';
 
@@ -14,17 +14,14 @@ export type Rechecked = ReportInput & {
 };
 
 export function recheck(kept: ReportInput): Rechecked {
-	const {network, runs} = kept;
-	const {file} = kept.result.design;
-	const judgement = namedJudgement(
-		capScore(withRemedies({text: kept.designText, network}, judge({network, runs}))),
-		file,
-	);
+	const design = openDesign({
+		file: kept.result.design.file,
+		text: kept.designText,
+		network: kept.network,
+	});
+	const judgement = capScore(withRemedies(design, judge({network: design.network, runs: kept.runs})));
 	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;
-	const result = withPipeline(
-		{...saved, ...judgement, ...provenSteps(namedJudgement(kept.result, file), judgement)},
-		{},
-	);
+	const result = withPipeline({...saved, ...judgement, ...provenSteps(kept.result, judgement)}, {});
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};
 }
 

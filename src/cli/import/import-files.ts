@@ -1,5 +1,4 @@
 /** What `import` does with its flags: reads the files, writes the design, and says what it could not know. */
-import {withDesignNamed} from '../../core/design-commands.ts';
 import {listed, oneOrMany} from '../../core/text.ts';
 import {EXIT, invalidInput, usage} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
@@ -66,9 +65,7 @@ async function tellImport(
 		terminal.out(text.replace(/\n$/, ''));
 	}
 	if (hasAsked && output !== undefined && isAnswered(text)) {
-		terminal.err(
-			`\n${withDesignNamed(findingsText(imported), output)}\n\n${visibleLine(output)} is written.`,
-		);
+		terminal.err(`\n${findingsText(imported)}\n\n${visibleLine(output)} is written.`);
 		await tellVerdict(text, output, terminal);
 	} else {
 		terminal.err(importText(imported, {...verdictsOf(text, output), file: output ?? null}));

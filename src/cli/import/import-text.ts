@@ -1,5 +1,4 @@
 /** What `import` says beside the design: questions first, then what does not fit, then what was not read. */
-import {withDesignNamed} from '../../core/design-commands.ts';
 import {listed, counted, oneOrMany} from '../../core/text.ts';
 import type {Imported} from '../../operations/import/import.ts';
 import {placeText} from '../../model/draft/import-notes.ts';
@@ -21,8 +20,7 @@ export function importText(imported: Imported, {verdict, reason, guess, file}: W
 		...(guess === undefined ? [] : [guess]),
 		`${verdict}, by what the design alone shows. Next: ${shellLine(['ringproof', 'check', file ?? 'FILE'])}`,
 	];
-	const text = [findingsText(imported), '', ...closing.map(visibleText)].join('\n');
-	return withDesignNamed(text, file ?? 'FILE');
+	return [findingsText(imported), '', ...closing.map(visibleText)].join('\n');
 }
 
 export function findingsText(imported: Imported): string {

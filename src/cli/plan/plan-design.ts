@@ -1,6 +1,5 @@
 /** Runs `plan` with the given flags. */
 import {extname} from 'node:path';
-import {withDesignNamed} from '../../core/design-commands.ts';
 import {plan, type PlanOptions} from '../../app/plan/plan.ts';
 import {EXIT, usage} from '../../core/errors.ts';
 import {visibleLine} from '../../core/visible.ts';
@@ -46,7 +45,7 @@ export async function planDesign(
 	const state = await stateOf(flags, terminal);
 	terminal.status('Planning');
 	const planned = await plan(design, {...flags, ...change, ...state});
-	await show(withDesignNamed(planned, design.file), flags, terminal);
+	await show(planned, flags, terminal);
 	return EXIT_CODES[planned.answer];
 }
 

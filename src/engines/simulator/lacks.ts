@@ -1,4 +1,5 @@
 /** What the simulator cannot do with a network, so that nobody takes its silence for an answer. */
+import {formatCommand} from '../../core/design-commands.ts';
 import type {CableId} from '../../core/ids.ts';
 import type {Lack} from '../interface/engine.types.ts';
 import {workloadLacks} from '../interface/workload-lacks.ts';
@@ -32,7 +33,7 @@ function packets(captures: readonly CableId[]): readonly Lack[] {
 	];
 }
 
-function redundantRings({cluster}: Network): readonly Lack[] {
+function redundantRings({cluster, file}: Network): readonly Lack[] {
 	if (cluster === null || cluster.transport === 'knet' || cluster.rings.length < 2) {
 		return [];
 	}
@@ -40,8 +41,7 @@ function redundantRings({cluster}: Network): readonly Lack[] {
 		{
 			what: `the second ring of the transport \`${cluster.transport}\``,
 			why: 'The redundant ring protocol of corosync 2 is not modelled, and the live lab’s corosync 3 does not have it.',
-			remedy:
-				'`ringproof check` forecasts both rings. To test the failures, remove the second link, or use a stack with corosync 3 and `knet`.',
+			remedy: `\`${formatCommand('check', {file})}\` forecasts both rings. To test the failures, remove the second link, or use a stack with corosync 3 and \`knet\`.`,
 		},
 	];
 }

@@ -2,6 +2,7 @@
  * Checks whether round trips under load stay within their limit with larger queues. That is a what-if, and so a note, unless the
  * limit is mandatory. Queue sizes change no route, so the routes are reused.
  */
+import {formatCommand} from '../../core/design-commands.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {formatBytes} from '../../core/quantity-text.ts';
 import {ASSUMPTIONS, bufferBytesMax} from '../../model/network/assumptions.ts';
@@ -36,8 +37,7 @@ export function serverQueueTipping(network: Network): Tipping | null {
 		text:
 			`${roundTripsStay(limit)} under load only if a node’s NIC queues at most ${formatBytes(tipping.changesAt)}; ` +
 			`${formatBytes(SERVER.typical)} is typical.`,
-		question:
-			'Measure them with `ringproof audit --measure --load`, or give corosync its own cables.',
+		question: `Measure them with \`${formatCommand('audit', network)} --measure --load\`, or give corosync its own cables.`,
 	};
 }
 
@@ -73,7 +73,7 @@ function bufferQuestion(
 		cables.length > 0 &&
 		cables.every(({kind, a}) => kind === 'uplink' && deviceOf(network, a.device).kind === 'server');
 	if (areProviders) {
-		return 'The ports are the provider’s: measure with `ringproof audit --measure --load`, or give corosync a NIC of its own.';
+		return `The ports are the provider’s: measure with \`${formatCommand('audit', network)} --measure --load\`, or give corosync a NIC of its own.`;
 	}
 	return isNote
 		? 'Give corosync its own cables, so that the buffers do not matter.'

@@ -1,4 +1,5 @@
 /** Whether the answers hold if a tunnel's software carries less, or queues more, than is typical of its kind. */
+import {formatCommand} from '../../core/design-commands.ts';
 import {maxOf, minOf} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {formatRateBps} from '../../core/quantity-text.ts';
@@ -74,8 +75,7 @@ export function tunnelRateTipping(network: Network): Tipping | null {
 			changesAt: typicalBps,
 			...(!isDemanded && {isNote: true}),
 			text: `${words} only if ${tunnelsText(tunnels)} ${oneOrMany(tunnels, 'queues', 'queue')} no more than is typical.`,
-			question:
-				'Measure them with `ringproof audit --measure --load`, or take the bulk traffic off the tunnel.',
+			question: `Measure them with \`${formatCommand('audit', network)} --measure --load\`, or take the bulk traffic off the tunnel.`,
 		};
 	}
 	const slower = tunnels.filter(one => lowestBpsOf(network, one) < changesAt);

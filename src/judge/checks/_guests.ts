@@ -1,4 +1,5 @@
 /** What runs showed of HA guests: how long each was down, and which nodes' watchdogs fired. */
+import {formatCommand} from '../../core/design-commands.ts';
 import {acceptedRuns} from '../impact/table.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
@@ -25,8 +26,8 @@ import {switches} from './_switches.ts';
  * Returns `unknown` for a check that the live lab cannot answer, because Debian has no package of Proxmox VE's HA manager. The
  * outcome is marked, so that a comparison of the engines does not count it as a disagreement.
  */
-export function leftToSimulator(reason: string): CheckOutcome {
-	const remedy = 'Run `ringproof prove --engine simulator`: the live lab has no HA manager.';
+export function leftToSimulator(network: Network, reason: string): CheckOutcome {
+	const remedy = `Run \`${formatCommand('prove', network)} --engine simulator\`: the live lab has no HA manager.`;
 	return {...unknown(reason, remedy), values: switches({simulatorOnly: true})};
 }
 

@@ -1,6 +1,8 @@
 /** The four outcomes of a check, their evidence, and the texts that many checks share. */
+import {formatCommand} from '../../core/design-commands.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
 import {remedyText} from '../impact/remedies.ts';
 import {switches} from './_switches.ts';
@@ -40,7 +42,8 @@ export function failed(
 	};
 }
 
-export const RUN_PROVE = 'Run `ringproof prove` to test this.';
+export const askForRun = (network: Pick<Network, 'file'> = {}): string =>
+	`Run \`${formatCommand('prove', network)}\` to test this.`;
 
 /** The outcome when no evidence decides the check. It never counts as a pass. Without a remedy, it awaits a run. */
 export function unknown(
@@ -50,7 +53,7 @@ export function unknown(
 ): CheckOutcome {
 	const open = {status: 'unknown', evidence, reason} as const;
 	return remedy === undefined
-		? {...open, remedy: RUN_PROVE, awaits: 'run', values: {}}
+		? {...open, remedy: askForRun(), awaits: 'run', values: {}}
 		: {...open, remedy, values: {}};
 }
 

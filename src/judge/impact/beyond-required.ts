@@ -1,4 +1,5 @@
 /** How the faults come about that no requirement asks for, and what helps against them. */
+import {formatCommand} from '../../core/design-commands.ts';
 import type {FaultEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
@@ -17,8 +18,7 @@ export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBack
 		(fault && beyondLacp(network, fault)) ??
 		backgrounds(network).get(fault?.fault ?? '') ?? {
 			how: `The scenario injects it: ${fault?.title ?? 'see its steps'}. No requirement asks the cluster to survive it.`,
-			helps:
-				'The scenario’s timeline shows what stopped first; `ringproof explore` finds what else leads there.',
+			helps: `The scenario’s timeline shows what stopped first; \`${formatCommand('explore', network)}\` finds what else leads there.`,
 		}
 	);
 }

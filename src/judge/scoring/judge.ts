@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import {assumedOf} from '../assumptions/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
-import {FORM_FIRST, withRemedy} from '../checks/_outcome.ts';
+import {FORM_FIRST, withRemedy, askForRun} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {consequencesOf} from '../impact/table.ts';
 import {subjectsOf} from '../impact/shares.ts';
@@ -68,7 +68,7 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		),
 		network,
 		consequences,
-	).map((result, index, all) => withTrueRemedy(withTrueTitle(result, checks[index]), all));
+	).map((result, index, all) => withTrueRemedy(withTrueTitle(result, checks[index]), all, network));
 	const latency = latencyOf(network, results);
 	const findings = listFindings(
 		input,
@@ -172,12 +172,17 @@ function withTrueTitle(result: CheckResult, check: Check | undefined): CheckResu
 	return {...result, title: doubtTitle(isSlowAtRest === true ? result.title : claim)};
 }
 
-/** Replaces the advice to run `prove` if the cluster does not form, because no run would help. */
-function withTrueRemedy(result: CheckResult, all: readonly CheckResult[]): CheckResult {
+/** Asks for the run that a check awaits, unless the cluster does not form, because no run would help then. */
+function withTrueRemedy(
+	result: CheckResult,
+	all: readonly CheckResult[],
+	network: Network,
+): CheckResult {
+	if (result.status !== 'unknown' || result.awaits !== 'run') {
+		return result;
+	}
 	const isUnformed = all.some(({id, status}) => id === 'cluster-forms' && status === 'fail');
-	return isUnformed && result.status === 'unknown' && result.awaits === 'run'
-		? withRemedy(result, FORM_FIRST)
-		: result;
+	return isUnformed ? withRemedy(result, FORM_FIRST) : {...result, remedy: askForRun(network)};
 }
 
 function askCheck(check: Check, input: CheckInput): CheckResult {

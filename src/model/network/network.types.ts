@@ -57,6 +57,8 @@ export type Network = {
 	readonly lineRentsEur?: Readonly<Record<string, number>>;
 	/** Left out where the design states none. `timeMs` adds the defaults. */
 	readonly times?: StatedTimes;
+	/** The design's file, which the commands in a result name. */
+	readonly file?: string | undefined;
 };
 
 /** The address to which a server's name resolves on the server `at`. */

@@ -1,4 +1,5 @@
 /** Plans shutting the whole cluster down, and starting it again (pve-docs, pveceph, "Shutdown Proxmox VE + Ceph HCI Cluster"). */
+import {formatCommand} from '../../core/design-commands.ts';
 import {capital, joined} from '../../core/text.ts';
 import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
@@ -296,7 +297,7 @@ function worstMoment({design, down}: Start): readonly string[] {
 		...(needed.length === 0
 			? []
 			: [
-					`The cluster itself depends on ${joined(needed)}, which cannot start without it. \`ringproof check\` says whether it starts from cold.`,
+					`The cluster itself depends on ${joined(needed)}, which cannot start without it. \`${formatCommand('check', design)}\` says whether it starts from cold.`,
 				]),
 		...(down.length === 0 ? [] : ['What is down now will be missing at the start too.']),
 	];

@@ -1,5 +1,5 @@
 /** The limits of a verdict: what it assumes, and what was not tested. */
-import {withDesignNamed} from '../../core/design-commands.ts';
+import {formatCommand} from '../../core/design-commands.ts';
 import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {partName, failuresText} from '../../judge/impact/failure-names.ts';
@@ -33,25 +33,28 @@ export function assumptionsOf({network, result}: ReportInput): readonly string[]
 const NVME_KEEPS_TRYING =
 	'Hosts keep trying their NVMe/TCP paths, as the runbook sets them up. By default Linux deletes a path after ten minutes, and connects only once at boot.';
 
-const ENGINE_LIMITS: Readonly<Record<Result['engine']['kind'], string>> = {
-	static: 'Anything that depends on timing: nothing was run. `ringproof prove` tests it.',
-	simulator: 'The real daemons: the simulator ran models of them. `--engine docker` runs them.',
-	docker: 'Real servers: the daemons ran in containers on one machine, over emulated cables.',
-};
+const engineLimitText = (result: Result): string =>
+	({
+		static: `Anything that depends on timing: nothing was run. \`${formatCommand('prove', result.design)}\` tests it.`,
+		simulator: 'The real daemons: the simulator ran models of them. `--engine docker` runs them.',
+		docker: 'Real servers: the daemons ran in containers on one machine, over emulated cables.',
+	})[result.engine.kind];
 
 export function untestedOf({result, network, exploration}: ReportInput): readonly string[] {
 	const {services} = network.workload;
 	return [
-		ENGINE_LIMITS[result.engine.kind],
+		engineLimitText(result),
 		...(result.engine.kind === 'static' ? [] : gapsOf(result)),
 		...(exploration === null
-			? ['Every pair of failures, and random sequences. `ringproof explore` tries them.']
+			? [
+					`Every pair of failures, and random sequences. \`${formatCommand('explore', result.design)}\` tries them.`,
+				]
 			: []),
 		...(services.length > 0 && (result.users?.basis ?? basisOf(network).basis) === 'unknown'
 			? ['Whether users reach the guests: the design has no guest network.']
 			: []),
 		'NIC drivers, switch firmware, the speed of disks, and traffic that the design does not describe.',
-	].map(text => withDesignNamed(text, result.design.file));
+	];
 }
 
 /** What this run could have tried and did not. */

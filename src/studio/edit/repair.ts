@@ -3,6 +3,7 @@ import {changesOfRepair} from '../../app/advise/remedies.ts';
 import type {Design} from '../../app/design/design.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {refuse} from '../../model/edit/spec.ts';
+import {asSaved} from './as-saved.ts';
 
 export function repair(
 	spec: DesignSpec,
@@ -10,7 +11,8 @@ export function repair(
 	design: Design,
 ): string {
 	const proposals =
-		changesOfRepair(design, ids) ?? refuse('This repair does not fit the design any more.');
+		changesOfRepair(asSaved(design), ids) ??
+		refuse('This repair does not fit the design any more.');
 	proposals.forEach(({change}) => change(spec));
 	return ['Repaired.', ...proposals.flatMap(({weakens}) => weakens ?? [])].join(' ');
 }

@@ -1,7 +1,7 @@
 /** What a check or a cell waits for is a field, so that no decision depends on its wording. */
 import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
-import {RUN_PROVE} from '../../../src/judge/checks/_outcome.ts';
+import {askForRun} from '../../../src/judge/checks/_outcome.ts';
 import {CONFIRM} from '../../../src/judge/checks/_words.ts';
 import {waitsForFence} from '../../../src/judge/scoring/answers/quorum.ts';
 import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
@@ -10,7 +10,7 @@ import {withoutAdvice} from '../../_support/without-advice.ts';
 
 test('a check awaits exactly what its remedy asks for', t => {
 	const asked = new Map([
-		[RUN_PROVE, 'run'],
+		[askForRun({file: 'design.yaml'}), 'run'],
 		[CONFIRM, 'confirmation'],
 	]);
 	const lan = meshDesign(3, null);

@@ -1,3 +1,4 @@
+import {formatCommand} from '../../../core/design-commands.ts';
 import {bug} from '../../../core/errors.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {RttPair} from '../../../engines/interface/probe.types.ts';
@@ -58,7 +59,8 @@ const TEXT = {
 		`That is ${formatDurationMs(ms - tunnelMs)} over the cables, and ${formatDurationMs(tunnelMs)} assumed for the tunnel’s software.`,
 	userspace: (switches: readonly string[]) =>
 		`The rest may come from the lab: Open vSwitch forwards in user space at ${listed(switches)}.`,
-	simulate: 'Run `ringproof prove --engine simulator` too, or measure on the real switches.',
+	simulate: (network: Network) =>
+		`Run \`${formatCommand('prove', network)} --engine simulator\` too, or measure on the real switches.`,
 };
 
 /** The number of round trips that a 99th percentile needs. */
@@ -225,7 +227,11 @@ function fromProbes(
 	const byCables = fromDesign(network, requirements);
 	if (slow.length > 0 && byCables.status === 'pass') {
 		return {
-			...unknown(`${figure}. ${byCables.reason} ${TEXT.userspace(slow)}`, TEXT.simulate, evidence),
+			...unknown(
+				`${figure}. ${byCables.reason} ${TEXT.userspace(slow)}`,
+				TEXT.simulate(network),
+				evidence,
+			),
 			values: {...values, ...figures({untrusted: true})},
 		};
 	}

@@ -43,7 +43,7 @@ export const resetsLeaveACluster: Check = {
 		}
 		const seen = runsWithGuests(runs);
 		if (seen.length === 0) {
-			return leftToSimulator(TEXT.untested);
+			return leftToSimulator(network, TEXT.untested);
 		}
 		const all = resets(network, runs);
 		const rows = consequencesOf(network, runs) ?? [];

@@ -49,7 +49,7 @@ export const serviceAwayAfterFault: Check = {
 		}));
 		const [longest] = [...seen].sort((a, b) => b.longestMs - a.longestMs);
 		if (longest === undefined) {
-			return leftToSimulator(TEXT.untested);
+			return leftToSimulator(network, TEXT.untested);
 		}
 		const evidence = evidenceOf(seen.map(({run}) => run));
 		const values = figures({longestMs: roundedMs(longest.longestMs), limitMs: requirement.value});

@@ -66,7 +66,7 @@ export const servicesComeBack: Check = {
 			return failed(down[0].evidence, {reason: findingsText(findingsOf(down, rows))}, values);
 		}
 		if (longest === undefined) {
-			return leftToSimulator(TEXT.untested);
+			return leftToSimulator(network, TEXT.untested);
 		}
 		const evidence = evidenceOf(seen.map(({run}) => run));
 		// The table allows these failures, or it ends before the repair after which the guests stayed away.

@@ -40,6 +40,7 @@ export function listFindings(
 	const rows = consequencesOf(network, runs) ?? [];
 	const hasGate = results.some(({gate, status}) => gate && status !== 'not-applicable');
 	const separate = withChecks([...expectationDrafts(scenarios), ...failureDrafts(input, rows)], {
+		file: network.file,
 		results,
 		rules,
 		hasRuns: runs.length > 0,

@@ -1,7 +1,8 @@
 /** Turns checks that did not pass into findings. A check that only repeats another finding is merged into it. */
+import {formatCommand} from '../../../core/design-commands.ts';
 import {counted} from '../../../core/text.ts';
 import {sum} from '../../../core/lists.ts';
-import {RUN_PROVE} from '../../checks/_outcome.ts';
+import {askForRun} from '../../checks/_outcome.ts';
 import type {Check} from '../../checks/check.types.ts';
 import type {CheckResult} from '../result.types.ts';
 import {checkPoints} from '../risk.ts';
@@ -16,6 +17,7 @@ import {figuresOf, idsIn} from '../../checks/_figures.ts';
 type Rule = Partial<Pick<Check, 'id' | 'finds' | 'followsFrom' | 'explains' | 'readsTable'>>;
 
 type Asked = {
+	readonly file?: string | undefined;
 	readonly results: readonly CheckResult[];
 	readonly rules: readonly Rule[];
 	readonly hasRuns: boolean;
@@ -177,7 +179,7 @@ const sharesCause = ({cause}: FindingDraft, {finds = []}: Rule): boolean =>
  */
 function withUnanswered(
 	drafts: readonly FindingDraft[],
-	{results, hasRuns, notUp = null}: Asked,
+	{file, results, hasRuns, notUp = null}: Asked,
 ): readonly FindingDraft[] {
 	const unknown = results.filter(({status}) => status === 'unknown');
 	const hostOf = ({id}: CheckResult) => drafts.find(({checks}) => checks.includes(id));
@@ -196,7 +198,7 @@ function withUnanswered(
 	const others = [...found, ...open.filter(check => !waiting.includes(check)).map(draftOf)];
 	return waiting.length === 0
 		? others
-		: [...others, {...untested(waiting, others), ...(!isDecided && notUp)}];
+		: [...others, {...untested(waiting, others, file), ...(!isDecided && notUp)}];
 }
 
 /**
@@ -211,7 +213,11 @@ const standsAlone = ({id, gate, values}: CheckResult): boolean =>
 const awaitsRun = ({awaits, values}: CheckResult): boolean =>
 	awaits === 'run' || switchesOf({values}).simulatorOnly === true;
 
-function untested(checks: readonly CheckResult[], others: readonly FindingDraft[]): FindingDraft {
+function untested(
+	checks: readonly CheckResult[],
+	others: readonly FindingDraft[],
+	file: string | undefined,
+): FindingDraft {
 	const has = (state: FindingDraft['state']): boolean =>
 		others.some(draft => draft.state === state);
 	const state = checks.some(({gate}) => gate) ? 'blocks' : 'to-decide';
@@ -224,10 +230,12 @@ function untested(checks: readonly CheckResult[], others: readonly FindingDraft[
 		state: others.some(isFatal) ? 'note' : state,
 		unanswered: true,
 		title: isWaiting ? 'The failures are not tested yet' : open,
-		remedy: isWaiting ? RUN_PROVE : 'Fix the blocking findings, then run `ringproof prove` again.',
+		remedy: isWaiting
+			? askForRun({file})
+			: `Fix the blocking findings, then run \`${formatCommand('prove', {file})}\` again.`,
 		text: has('blocks')
 			? `The result ${hasOthers ? 'also ' : ''}has ${open}.`
-			: `No ${has('to-decide') ? 'fatal ' : ''}flaw found so far. \`ringproof prove\` tests the failures.`,
+			: `No ${has('to-decide') ? 'fatal ' : ''}flaw found so far. \`${formatCommand('prove', {file})}\` tests the failures.`,
 		checks: checks.map(({id}) => id),
 		riskPoints: sum(checks.map(checkPoints)),
 	};

@@ -1,13 +1,11 @@
 /** Reports paths to a SAN that come back only on hosts that are set up as the runbook says. */
+import {formatCommand} from '../../../core/design-commands.ts';
 import {joined} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isProxmoxIscsi, tryingMsOf} from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
-
-const REMEDY =
-	'Follow the runbook from `ringproof export` on the nodes, then set `keepsTrying: true` on the disk.';
 
 export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 	return network.workload.sharedDisks.flatMap((disk): readonly FindingDraft[] => {
@@ -24,8 +22,7 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 						state: 'to-decide',
 						title: `Paths to ${disk.name} do not come back by themselves`,
 						text: `On ${disk.name}, Linux ${harm}.`,
-						remedy:
-							'Write `keepsTrying: true` on the disk, then follow the runbook from `ringproof export` on the nodes.',
+						remedy: `Write \`keepsTrying: true\` on the disk, then follow the runbook from \`${formatCommand('export', network)}\` on the nodes.`,
 						riskPoints: 1,
 					}
 				: {
@@ -34,7 +31,7 @@ export function diskPathDrafts(network: Network): readonly FindingDraft[] {
 						unanswered: true,
 						title: `whether paths to ${disk.name} come back`,
 						text: `The results for ${disk.name} hold only with the runbook’s settings. With its defaults, Linux ${harm}.`,
-						remedy: REMEDY,
+						remedy: `Follow the runbook from \`${formatCommand('export', network)}\` on the nodes, then set \`keepsTrying: true\` on the disk.`,
 						riskPoints: 0.25,
 					},
 		];

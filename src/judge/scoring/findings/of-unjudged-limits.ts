@@ -1,4 +1,5 @@
 /** Names each limit of the owner's that no check has used. Like one whose answer is unknown, it keeps the verdict open. */
+import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
@@ -80,7 +81,7 @@ function lackOf(
 	return check?.status === 'not-applicable' && switchesOf(check).isUntested !== true ? judge : null;
 }
 
-function lackForFailures(count: number, {requirements}: Network): Lack | null {
+function lackForFailures(count: number, {requirements, file}: Network): Lack | null {
 	const {purpose, written} = requirements.survival;
 	if (count > 0 && purpose === 'none' && written === undefined) {
 		return {why: 'the purpose `none` accepts every failure', instead: 'State another `purpose`'};
@@ -88,7 +89,7 @@ function lackForFailures(count: number, {requirements}: Network): Lack | null {
 	return count > FAILURES_JUDGED_MAX
 		? {
 				why: 'a verdict covers at most two failures at once',
-				instead: 'Ask for two, and try three with `ringproof explore --depth 3`',
+				instead: `Ask for two, and try three with \`${formatCommand('explore', {file})} --depth 3\``,
 			}
 		: null;
 }

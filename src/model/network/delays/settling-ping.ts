@@ -1,4 +1,5 @@
 /** Finds the ping that measures a path, and the options under which `ringproof ping` takes it for that path. */
+import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {settlingPing} from '../../design/schema/pings.ts';
 import type {Network} from '../network.types.ts';
@@ -38,7 +39,7 @@ export function settlingPingOf(
 	return {
 		on: from.device,
 		command: settlingPing(to.address),
-		reader: `ringproof ping --between ${between} --over ${overOf(taken)}`,
+		reader: `${formatCommand('ping', network)} --between ${between} --over ${overOf(taken)}`,
 	};
 }
 

@@ -1,4 +1,5 @@
 /** Whether a stop is allowed by the forecast, and if not, what has to happen first. */
+import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
@@ -185,6 +186,6 @@ function generalAdvice(assessment: Assessment): readonly string[] {
 		...(losesStorage
 			? ['Shut the guests down before their storage goes: `--shutdown` has the steps.']
 			: []),
-		'Only a change to the cluster avoids this. `ringproof advise` looks for one.',
+		`Only a change to the cluster avoids this. \`${formatCommand('advise', start.design)}\` looks for one.`,
 	];
 }

@@ -2,6 +2,7 @@
  * What could not be read, where it matters. A part matters if the cluster would run without it now, and not during the stop: its
  * failure could be hidden, and the stop would bring it out.
  */
+import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
@@ -53,7 +54,7 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 	const others = halted.flatMap(node => live.otherGuests.get(node) ?? []);
 	return [
 		live.strangers.length > 0 &&
-			`the cluster has ${named(live.strangers)}, which the design lacks; \`ringproof audit\` shows the differences`,
+			`the cluster has ${named(live.strangers)}, which the design lacks; \`${formatCommand('audit', design)}\` shows the differences`,
 		design.cluster !== null && live.votes === null && VOTES,
 		hosts.length > 0 &&
 			(live.ceph === null || hosts.some(host => live.osds?.has(host) !== true)) &&

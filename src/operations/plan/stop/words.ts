@@ -1,4 +1,5 @@
 /** The sentences about a stop: what it keeps, what it costs, what was lost before, and what is assumed. */
+import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import {worstOf} from '../../../judge/impact/consequence.ts';
@@ -269,7 +270,7 @@ function readingAssumptions({design, down, live}: Start): readonly string[] {
 		live === null
 			? `${down.length === 0 ? 'Everything' : 'Everything else'} is healthy, and the cluster is as designed: ` +
 				`none was read. \`--ssh\`, \`--api\` or \`--report\` reads what is already down.`
-			: 'The cluster has not changed since it was read, and is cabled and configured as designed; `ringproof audit` compares the two.',
+			: `The cluster has not changed since it was read, and is cabled and configured as designed; \`${formatCommand('audit', design)}\` compares the two.`,
 		...(live?.problems ?? []),
 		...(live === null || unplaced.length === 0
 			? []

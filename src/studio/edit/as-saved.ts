@@ -1,0 +1,15 @@
+/** The commands in a result name the file as which the studio saves the design. */
+import type {Design} from '../../app/design/design.ts';
+import {onceEach} from '../../core/once-each.ts';
+import type {Network} from '../../model/network/network.types.ts';
+
+export const asSaved = ({text, network}: Design): Design => ({
+	file: fileOf(network),
+	text,
+	network: renamed(network),
+});
+
+const fileOf = ({name}: Network): string => `${name}.yaml`;
+
+/** A repair is looked up by the network that was forecast, so each gets only one copy. */
+const renamed = onceEach((network: Network): Network => ({...network, file: fileOf(network)}));
