@@ -1,5 +1,6 @@
 /** What a step costs besides money: its change's own drawback, the harm that the forecast or the simulator finds, and what stays lost. */
 import type {Proposal} from '../../judge/advice/_change.ts';
+import type {Judgement} from '../../judge/scoring/judge.ts';
 import type {NextStep} from '../../judge/scoring/next-steps.ts';
 import {type ChangedRow, type Harm, harmBetween, harmText} from './harm.ts';
 import {lostFailover} from './lost-failover.ts';
@@ -16,7 +17,7 @@ export function drawbacksOf(
 	proposal: Proposal,
 	stage: Stage,
 	plan: RepairPlan,
-): Pick<NextStep, 'drawback' | 'briefDrawback' | 'stillLost'> {
+): Pick<NextStep, 'drawback' | 'briefDrawback' | 'stillLost' | 'newRisks'> {
 	const {weakens} = proposal;
 	if (proposal !== stage.proposals.at(-1)) {
 		return {drawback: weakens};
@@ -24,7 +25,7 @@ export function drawbacksOf(
 	const isNeeded = plan.needed.includes(stage);
 	const end = isNeeded ? plan.unblocked : stage.after;
 	const lost = lostIn(stage, end);
-	const harm = isNeeded ? neededHarm(stage, plan) : harmIn(stage);
+	const {text: harm, newRisks} = isNeeded ? neededHarm(stage, plan) : harmIn(stage);
 	const rows = (isNeeded ? neededStillLost(stage, plan) : stillLostIn(stage)).filter(row =>
 		isClaimed(row, stage),
 	);
@@ -33,6 +34,7 @@ export function drawbacksOf(
 	return {
 		drawback: sentences(weakens, left, lost?.text, harm, downtime),
 		...(lost?.isOfCables === true && {briefDrawback: sentences(weakens, left, harm, downtime)}),
+		...(newRisks.length > 0 && {newRisks}),
 		...(rows.length > 0 && {stillLost: rows.map(({id}) => id)}),
 	};
 }
@@ -56,7 +58,7 @@ export const repairDrawback = (change: Change, isRestTold: boolean): string | nu
 		...change.after.proposals.map(({weakens}) => weakens),
 		isRestTold ? null : stillLostText(stillLostIn(change), change.after.judgement),
 		lostIn(change)?.text,
-		harmIn(change),
+		harmIn(change).text,
 	);
 
 /** A finding whose repair consists of steps has their drawbacks, which may rest on a proof. */
@@ -87,17 +89,22 @@ function neededStillLost(stage: Stage, {needed, unblocked, proof}: RepairPlan) {
 	);
 }
 
-function harmIn(stage: Change): string | null {
+const describeHarm = (harm: Harm, after: Judgement) => ({
+	text: harmText(harm, after),
+	newRisks: harm.findings.map(({id}) => id),
+});
+
+function harmIn(stage: Change) {
 	const {before, after} = stage;
 	const harm = harmBetween(before.judgement, after.judgement, lostIn(stage)?.rows ?? []);
-	return harmText(harm, after.judgement);
+	return describeHarm(harm, after.judgement);
 }
 
 /**
  * The needed steps are all taken, so only the harm that is left after the last one counts. It goes to the stage after which the
  * forecast first has it, or else to the last. What still blocks is told after the steps.
  */
-function neededHarm(stage: Stage, {needed, unblocked, proof}: RepairPlan): string | null {
+function neededHarm(stage: Stage, {needed, unblocked, proof}: RepairPlan) {
 	const forecast = (needed[0] ?? stage).before.judgement;
 	const {before, after} = proof ?? {before: forecast, after: unblocked.judgement};
 	const told = needed.flatMap(one => lostIn(one, unblocked)?.rows ?? []);
@@ -110,5 +117,5 @@ function neededHarm(stage: Stage, {needed, unblocked, proof}: RepairPlan): strin
 		failures: failures.filter(({id}) => isOwn('failures', id)),
 		findings: findings.filter(({id, state}) => state !== 'blocks' && isOwn('findings', id)),
 	};
-	return harmText(own, after);
+	return describeHarm(own, after);
 }

@@ -211,7 +211,7 @@ function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly
 	const shown = own.find(one => isMadeFor(stage, one));
 	const reason =
 		shown === undefined
-			? {why: whyOf(finding, before.judgement), reasonOf: null}
+			? {why: whyOf(finding, before.judgement), reasonOf: null, laterRisk: finding.id}
 			: {why: whyOf(shown, judgement), reasonOf: shown.id};
 	const isRemovedBy = (index: number, one: Finding): boolean =>
 		[...stage.between, stage.after].findIndex(
@@ -239,7 +239,7 @@ function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly
 function sideEffectReason(
 	{finding, before, between, after}: Stage,
 	index: number,
-): Pick<NextStep, 'why' | 'reasonOf'> | null {
+): Pick<NextStep, 'why' | 'reasonOf' | 'laterRisk'> | null {
 	const {judgement} = between[index - 1] ?? {};
 	if (
 		judgement === undefined ||
@@ -250,7 +250,9 @@ function sideEffectReason(
 	const harms = sideEffectsOf(before.judgement, judgement);
 	const next = (between[index] ?? after).judgement;
 	const harm = harms.find(one => !leftOf(one, next).some(({id}) => id === one.id)) ?? harms[0];
-	return harm === undefined ? null : {why: whyOf(harm, judgement), reasonOf: null};
+	return harm === undefined
+		? null
+		: {why: whyOf(harm, judgement), reasonOf: null, laterRisk: harm.id};
 }
 
 /** Adds the takeover by hand to the step that gives a pair its third vote, unless it is a step already. */

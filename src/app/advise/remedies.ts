@@ -314,10 +314,7 @@ const causeOf = ({id, state, cause}: Finding, [worst]: readonly Row[]): Cause | 
 	cause ?? worst?.cause ?? CAUSES.find(one => id === `failures:${state}:${one}`);
 
 /** Returns the check's remedy without the way to accept the risk, which a finding has in a separate field. */
-function ownAdvice({remedy, acceptance = ''}: CheckResult): string | null {
-	const advice = remedy?.replace(acceptance, '').trim() ?? '';
-	return advice === '' ? null : advice;
-}
+const ownAdvice = ({remedy, advice = remedy}: CheckResult): string | null => advice;
 
 const TABLE_READERS = new Set<string>(
 	CHECKS.flatMap(({id, readsTable}) => (readsTable === true ? id : [])),

@@ -9,7 +9,7 @@ import {visibleText} from '../../report/markup.ts';
 import type {Ask} from '../text/ask.ts';
 
 const PURPOSE_QUESTION = `What is this cluster for?
-  1      a home or a lab: a switch or a power cut may stop everything
+  1      a home or a lab: a network or power failure may stop everything
   2      a company: it has to survive the loss of a switch
   Enter  I do not know: judge it as a company`;
 

@@ -16,7 +16,7 @@ export function notUpReason(lab: ScenarioLab, limitMs: number): string {
 /** The reason of the runs that are skipped after several such ends. */
 export function skippedReason(lab: ScenarioLab): string {
 	const parts = partsBesideCluster(lab);
-	return `Skipped: ${parts === null ? 'the cluster never formed' : `${parts} never came up`}.`;
+	return parts === null ? 'The cluster never formed.' : `${capital(parts)} never came up.`;
 }
 
 /** Returns `null` if corosync's cluster is incomplete itself, or if nothing else is. */

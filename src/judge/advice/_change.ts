@@ -30,6 +30,8 @@ export type Proposal = {
 	readonly formerIds?: readonly string[];
 	/** An instruction to the reader, such as `Add a QDevice …`. */
 	readonly title: string;
+	/** The daemons' options whose removal the title asks for. */
+	readonly namedOptions?: readonly string[];
 	/** What has to be bought or done, in words. */
 	readonly costs: string;
 	/** The parts to buy, with their counts. It is left out if nothing is bought. */

@@ -37,7 +37,7 @@ export function failed(
 		reason,
 		...(gist !== undefined && {gist}),
 		remedy: remedyText({repairs: remedy === null ? [] : [remedy], acceptance}),
-		...(acceptance !== null && {acceptance}),
+		...(acceptance !== null && {acceptance, advice: remedy}),
 		values,
 	};
 }
@@ -56,6 +56,12 @@ export function unknown(
 		? {...open, remedy: askForRun(), awaits: 'run', values: {}}
 		: {...open, remedy, values: {}};
 }
+
+/** The reason of a check that waits for the answer to an open question of the design. */
+export const askQuestion = (text: string, rest: string) => ({
+	reason: rest === '' ? text : `${text} ${rest}`,
+	question: {text, rest},
+});
 
 /** Gives an outcome another remedy, so that it no longer awaits what the first one asked for. */
 export function withRemedy<Outcome extends Pick<CheckOutcome, 'remedy' | 'awaits'>>(

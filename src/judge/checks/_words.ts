@@ -1,5 +1,7 @@
 /** Numbers, lists and shared advice in the sentences of the checks. */
-import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
+import {bug} from '../../core/errors.ts';
+import {groupBy} from '../../core/group-by.ts';
+import {counted, joined, oneOrMany} from '../../core/text.ts';
 
 /** Returns the remedy for an even number of votes. */
 export function addVote(votes: number): string {
@@ -23,10 +25,6 @@ export function percent(ratio: number): string {
 
 export const CONFIRM =
 	'Correct the design if needed, then add `confirmed: true` to the entry under `unconfirmed`.';
-
-/** A count of guests or nodes at the start of a sentence; names keep their spelling. */
-export const opening = (text: string): string =>
-	text.replace(/^(all|the|both) /, word => capital(word));
 
 /** A round limit that a latency meets, for an example: 20 for 12 ms, 100 for 65 ms. */
 export function roundLimitMs(latencyMs: number): number {
@@ -52,12 +50,28 @@ export function testedText(
 	return forecast === rows.length ? 'All are forecast, none was tested.' : `${joined(parts)}.`;
 }
 
-type Titled = {readonly title: string};
+type Titled = {readonly id: string; readonly title: string};
 
-/** Names runs in a sentence by what they did: `the test “Cut of one cable”`, or that and `2 other tests`. */
+/** Names runs in a sentence by what they did: `the test “Cut of one cable”`, or that and `2 other tests`. Two runs may have one title. */
 export function testsText(runs: readonly Titled[]): string {
-	const [first = '', ...others] = new Set(runs.map(({title}) => title));
-	return `the test “${first}”${others.length === 0 ? '' : ` and ${counted(others.length, 'other test')}`}`;
+	const others = new Set(runs.map(({id}) => id)).size - 1;
+	return `the test “${runs[0]?.title ?? ''}”${others <= 0 ? '' : ` and ${counted(others, 'other test')}`}`;
+}
+
+/**
+ * Describes the run with the most cases, and counts the others. Nodes or guests of several runs must not stand in one list, since no
+ * run harmed them all.
+ */
+export function describeWorstRun<Case extends {readonly run: Titled}>(
+	cases: readonly Case[],
+	describe: (cases: readonly [Case, ...Case[]], test: string) => string,
+): string {
+	const [worst = bug('No run has a case.'), ...others] = [
+		...groupBy(cases, ({run}) => run.id).values(),
+	].sort((a, b) => b.length - a.length);
+	const rest =
+		others.length === 0 ? '' : ` ${counted(others.length, 'other test')} showed the same problem.`;
+	return describe(worst, testsText([worst[0].run])) + rest;
 }
 
 export const SLOW_REPLIES_ADVICE =

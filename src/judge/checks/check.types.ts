@@ -37,6 +37,10 @@ export type CheckOutcome = {
 	readonly request?: RoundTripRequest | undefined;
 	/** The end of the remedy: how to accept the risk instead. */
 	readonly acceptance?: string;
+	/** The remedy without that end. */
+	readonly advice?: string | null;
+	/** The open question of the design with which the reason begins, and what follows it. */
+	readonly question?: {readonly text: string; readonly rest: string};
 	/** Overrides the check's title, where that is not true of this outcome. */
 	readonly title?: string;
 	/** Overrides the check's own `gate`, for example when a missed limit is only a risk. */

@@ -63,7 +63,7 @@ export const impactFields = {
 	users: usersSchema.describe('Whether guests stay available.').optional(),
 	otherHarm: z
 		.array(otherHarmSchema)
-		.describe('Harm in scenarios beyond the required failures, worst first.')
+		.describe('Harm in the scenarios that have no row in `consequences`, worst first.')
 		.optional(),
 	timingRisks: z
 		.array(timingRiskSchema)

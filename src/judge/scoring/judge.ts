@@ -16,7 +16,7 @@ import {storageLatencyAnswer} from './answers/storage-latency.ts';
 import {outcomeOf} from './ask.ts';
 import {withGuesses} from './assumed.ts';
 import {withCaveats} from './caveats.ts';
-import {isRare, timingRisksOf, withFrequency} from './timing-risks.ts';
+import {isRare, timingRisksOf, withFrequency, findFailedGates} from './timing-risks.ts';
 import type {CheckResult, Result} from './result.types.ts';
 import {listFindings} from './findings/list.ts';
 import {doubtTitle} from './findings/read.ts';
@@ -57,7 +57,6 @@ export type Judgement = Pick<
 
 /** Judges a design. The same network and runs always give the same judgement. */
 export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Judgement {
-	const scenarios = input.runs.map(run => summariseRun(input.network, run));
 	const {network, runs} = input;
 	const consequences = consequencesOf(network, runs) ?? [];
 	const assumed = assumedOf(network);
@@ -69,6 +68,7 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		network,
 		consequences,
 	).map((result, index, all) => withTrueRemedy(withTrueTitle(result, checks[index]), all, network));
+	const scenarios = summariseRuns(input, checks, results);
 	const latency = latencyOf(network, results);
 	const findings = listFindings(
 		input,
@@ -103,6 +103,23 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		answers,
 		...(network.cluster === null && {storageLatency: storageLatencyAnswer(network, judged)}),
 	};
+}
+
+/** The impact table has the runs of its own checks. Any other run can still block, by a check that judges them all. */
+function summariseRuns(
+	{network, runs}: CheckInput,
+	checks: readonly Check[],
+	results: readonly CheckResult[],
+): Judgement['scenarios'] {
+	const blocking = checks.filter(
+		check =>
+			check.readsTable !== true &&
+			results.some(({id, gate, status}) => id === check.id && gate && status === 'fail'),
+	);
+	return runs.map(run => {
+		const failedGates = findFailedGates(network, run, blocking);
+		return {...summariseRun(network, run), ...(failedGates.length > 0 && {failedGates})};
+	});
 }
 
 /** Answers the checks that rest on delays, without any run. */

@@ -27,6 +27,10 @@ const nextStepSchema = z.object({
 		.nullable()
 		.describe('The id of the finding that `why` tells. null: only an earlier step brings it about.')
 		.optional(),
+	laterRisk: z
+		.string()
+		.describe('Where `reasonOf` is null: the id of that finding after the earlier steps.')
+		.optional(),
 	toBuy: z.array(z.string()).describe('What it buys on top of the steps before it.'),
 	isFree: z.boolean().describe('Whether it is known to cost nothing.'),
 	drawback: z
@@ -37,6 +41,10 @@ const nextStepSchema = z.object({
 		.string()
 		.nullable()
 		.describe('`drawback` without the failover that any second corosync link gives up.')
+		.optional(),
+	newRisks: z
+		.array(z.string())
+		.describe('The ids of the findings that `drawback` names as new.')
 		.optional(),
 	stillLost: z
 		.array(z.string())

@@ -58,6 +58,15 @@ const checkSchema = z.object({
 		.string()
 		.describe('The end of the remedy: how to accept the risk instead.')
 		.optional(),
+	advice: z
+		.string()
+		.nullable()
+		.describe('Beside `acceptance`: what the check advises in general.')
+		.optional(),
+	question: z
+		.object({text: z.string(), rest: z.string()})
+		.describe('The entry of `unconfirmed` with which the reason begins, and what follows it.')
+		.optional(),
 	values: z
 		.record(z.string(), z.union([z.number(), z.string(), z.boolean(), z.null()]))
 		.describe('The figures behind the reason, names with their unit.'),
@@ -102,6 +111,10 @@ const scenarioSchema = z.object({
 	expectations: z
 		.array(expectationSchema)
 		.describe('What the scenario says that it expects, each with its answer.'),
+	failedGates: z
+		.array(z.string())
+		.describe('The mandatory checks that fail because of this run.')
+		.optional(),
 	settled: z.array(nodeSummarySchema).describe('Quorum of each node when the faults had settled.'),
 	unsettled: z
 		.literal(true)

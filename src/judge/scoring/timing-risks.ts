@@ -36,6 +36,17 @@ export function harmOf(network: Network, run: ScenarioRun, checks: readonly Chec
 	};
 }
 
+/** Finds the checks that this run fails by itself, and not only because the design does. */
+export const findFailedGates = (
+	network: Network,
+	run: ScenarioRun,
+	checks: readonly Check[],
+): readonly string[] =>
+	checks.flatMap(check => {
+		const input = {network, runs: alone(run)};
+		return failsGate(check, input) && outcomeOf(check, input).evidence !== 'static' ? check.id : [];
+	});
+
 /** It fails with fewer than half of the seeds, puts no data at risk, and is not what a check of the design predicts. */
 export function isRare(network: Network, run: ScenarioRun): boolean {
 	const {failed = [], tried = []} = run.seeds ?? {};

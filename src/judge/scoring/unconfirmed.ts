@@ -1,6 +1,7 @@
 /** A check that fails only because of what an import guessed has no answer yet: it asks the question instead of blaming the cluster. */
 import {matchesAny} from '../../core/patterns.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
+import {askQuestion} from '../checks/_outcome.ts';
 import {CONFIRM} from '../checks/_words.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../impact/consequence.types.ts';
@@ -35,7 +36,7 @@ export function withOpenQuestions(
 			? {
 					...result,
 					status: 'unknown',
-					reason: `${entry.text} As the design stands: ${result.reason}`,
+					...askQuestion(entry.text, `As the design stands: ${result.reason}`),
 					remedy: CONFIRM,
 					awaits: 'confirmation',
 				}

@@ -22,6 +22,10 @@ export type Scope = {
 
 export const EVERYTHING = {failures: ['*'], checks: ['*']} as const;
 
+/** A design stores a question only as its text, so the studio knows this one by these very words. */
+export const HA_QUESTION =
+	'Does HA manage any guest? None is assumed, which asks less of the network. Add /etc/pve/ha/resources.cfg or `ha-manager status`.';
+
 /** The scope of a question about wiring or storage. No answer to it makes unsafe quorum options or a pool with one copy safe. */
 export const ALL_BUT_SETTINGS = {
 	failures: ['*'],

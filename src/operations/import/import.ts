@@ -21,6 +21,7 @@ import {
 	type Inconsistency,
 	type Notes,
 	type Question,
+	HA_QUESTION,
 } from '../../model/draft/import-notes.ts';
 import {addressesOf} from './parts/addresses.ts';
 import {cephOf} from './parts/ceph.ts';
@@ -220,7 +221,7 @@ function askAboutStack(
 		notes.questions.push({
 			weight: 91,
 			path: ['stack'],
-			text: 'Does HA manage any guest? None is assumed, which asks less of the network. Add /etc/pve/ha/resources.cfg or `ha-manager status`.',
+			text: HA_QUESTION,
 		});
 	}
 }

@@ -106,7 +106,7 @@ function gatedCase(one: JunitCase, pipeline: Pipeline): JunitCase {
 	const [blocker] = own;
 	if (blocker !== undefined) {
 		const reasons = [...new Set(own.map(({reason}) => reason))].join(' ');
-		const message = one.message.includes(reasons) ? one.message : reasons;
+		const message = one.reason === reasons ? one.message : reasons;
 		return {...one, outcome: blockerCase(blocker).outcome, message};
 	}
 	return one.outcome === 'failure' || one.outcome === 'error'
@@ -154,6 +154,7 @@ function checkCase(check: CheckResult): JunitCase {
 		name: check.id,
 		outcome: OUTCOMES[check.status],
 		message: `${checkTitle(check)}: ${check.reason}`,
+		reason: check.reason,
 		details: details.filter(line => line !== '').join('\n'),
 	};
 }

@@ -64,8 +64,10 @@ function placeOf(check: CheckResult, result: Result): Place {
 function isTold({id, status, reason}: CheckResult, {findings}: Result): boolean {
 	const isSum = status === 'fail' && OF_THE_TABLE.includes(id);
 	return findings.some(
-		({text, checks, failures}) =>
-			text.includes(reason) || (isSum && checks.includes(id) && failures.length > 0),
+		({id: findingId, text, quotes = [], checks, failures}) =>
+			[findingId, ...quotes].includes(id) ||
+			text === reason ||
+			(isSum && checks.includes(id) && failures.length > 0),
 	);
 }
 

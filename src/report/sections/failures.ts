@@ -67,7 +67,7 @@ function colourOf({consequence, caveat}: Cell, tone: Tone): Tone | null {
 export function harmSections(result: Result): readonly Section[] {
 	const all = harmsByScenario(result);
 	const ran = new Set(result.scenarios.map(({id}) => id));
-	return (['timing', 'beyond'] as const).map(kind => {
+	return (['blocking', 'timing', 'beyond'] as const).map(kind => {
 		const items = all
 			.filter(harm => harm.kind === kind)
 			.map(({tone, title, text: words, evidence, background, scenario}, index, own) => ({

@@ -16,7 +16,7 @@ import type {Block, Item, Section} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
 import {purposeText, readyForText} from '../summary/standing.ts';
-import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
+import {isUntried, shownRemedy, untried} from '../../judge/scoring/findings/untried.ts';
 import {logLinks} from './logs.ts';
 
 export function stateHeading(finding: Finding): string {
@@ -82,19 +82,23 @@ function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[
 	};
 }
 
-/** A repair that consists of next steps only refers to them. They list what to buy. */
-function fixText({remedy, toBuy, drawback}: Finding, {nextSteps}: Result): string | null {
+/** A remedy that consists of next steps only refers to them. They list what to buy. */
+function fixText(finding: Finding, {nextSteps}: Result): string | null {
+	const {remedy, toBuy, drawback, steps: changes, riskLeft} = finding;
 	if (remedy === null) {
 		return null;
 	}
-	const steps = nextSteps.filter(step => step.kind === 'repair' && remedy.includes(step.text));
-	const rest = steps.reduce((left, step) => left.replace(step.text, ''), remedy).trim();
-	// All that may follow the instructions is the risk that they leave.
-	if (steps.length === 0 || (rest !== '' && !rest.startsWith(riskLeftText('')))) {
+	const steps = nextSteps.filter(step =>
+		step.kind === 'repair'
+			? changes?.includes(withPurchase(step.text, step.toBuy))
+			: step.kind === 'advice' && untried(step.text) === remedy,
+	);
+	if (steps.length === 0 || steps.length < (changes?.length ?? 0)) {
 		return withDrawback(withPurchase(remedy, toBuy), {drawback});
 	}
 	const places = steps.map(step => `step ${nextSteps.indexOf(step) + 1} (${step.need})`);
-	return `See ${joined(places)} above. ${rest}`.trim();
+	const rest = riskLeft === undefined ? '' : ` ${riskLeftText(riskLeft)}`;
+	return `See ${joined(places)} above.${rest}`;
 }
 
 /** A remedy beneath its finding or check. Advice that was not tried brings its own label. */

@@ -14,7 +14,7 @@ export const STATUS_WORDS: Readonly<Record<Tone, string>> = {
 	unknown: 'Not known',
 	risk: 'To decide',
 	accepted: 'Accepted',
-	note: ALLOWED,
+	note: 'Not part of the goal',
 	pass: 'Within the goal',
 };
 

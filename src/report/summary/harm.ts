@@ -1,12 +1,12 @@
-/** The harm that a verdict does not show: what depends on timing, and what other scenarios did. */
+/** The harm that the table of failures does not show: what depends on timing, and what other scenarios did. */
 import {capital} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import type {Result} from '../../judge/scoring/result.types.ts';
+import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 
 export type OtherHarm = {
-	readonly kind: 'timing' | 'beyond';
+	readonly kind: 'blocking' | 'timing' | 'beyond';
 	readonly tone: Tone;
 	readonly title: string;
 	readonly text: string;
@@ -18,14 +18,20 @@ export type OtherHarm = {
 };
 
 export const HARM_WORDS: Readonly<Record<OtherHarm['kind'], string>> = {
+	blocking: 'Other tests that miss a requirement',
 	timing: 'Depends on timing',
 	beyond: 'Beyond the required failures',
 };
 
-/** Lists the harms by kind, with the worst of each kind first. */
+/** Whether a run fails a mandatory check, or an expectation of its scenario. */
+export const missesRequirement = ({failedGates = [], expectations}: ScenarioResult): boolean =>
+	failedGates.length > 0 || expectations.some(({status}) => status === 'fail');
+
+/** Lists the harms, with the worst of each kind first. */
 export function harmsOf(result: Result): readonly OtherHarm[] {
 	const {otherHarm = [], timingRisks = []} = result;
 	const timed = new Set(timingRisks.map(({scenario}) => scenario));
+	const blocking = new Set(result.scenarios.filter(missesRequirement).map(({id}) => id));
 	return [
 		...timingRisks
 			.toSorted((a, b) => Number(b.dataAtRisk) - Number(a.dataAtRisk))
@@ -33,7 +39,7 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 				kind: 'timing',
 				tone: dataAtRisk || 2 * failed >= tried ? 'fail' : 'risk',
 				title: scenarioTitle({id: scenario, title}, result.scenarios),
-				text: `in ${failed} of ${tried} runs, ${text.replace(/^In /, 'in ')}`,
+				text: `failed in ${failed} of ${tried} runs: ${text}`,
 				evidence: EVIDENCE_TAGS.simulated,
 				background: '',
 				scenario,
@@ -41,8 +47,8 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 		...otherHarm
 			.filter(({scenario}) => !timed.has(scenario))
 			.map(({scenario, title, text, consequence, evidence, how, helps}): OtherHarm => ({
-				kind: 'beyond',
-				tone: consequence === 'corrupts' ? 'fail' : 'risk',
+				kind: blocking.has(scenario) ? 'blocking' : 'beyond',
+				tone: consequence === 'corrupts' || blocking.has(scenario) ? 'fail' : 'risk',
 				title: scenarioTitle({id: scenario, title}, result.scenarios),
 				text,
 				evidence: EVIDENCE_TAGS[evidence],

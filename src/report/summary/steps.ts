@@ -61,7 +61,10 @@ export function shownSteps(result: Result): ShownSteps {
 	return {
 		otherRisks: untold
 			.filter(one => removerOf(one) === undefined)
-			.map(one => ({tone: findingTone(one), text: withoutAsked(riskText(one, result), steps)})),
+			.map(one => ({
+				tone: findingTone(one),
+				text: afterAskedQuestion(one.id, steps, result) ?? riskText(one, result),
+			})),
 		needed: shown.filter((_, index) => steps[index]?.need === 'needed'),
 		outcome: [
 			...(stuck.length > 0
@@ -99,28 +102,36 @@ const closingText = (risksLeft: readonly Finding[]): string =>
 		? 'Nothing more to buy.'
 		: `No purchase is needed, but ${oneOrMany(risksLeft, 'a risk remains', 'risks remain')} for you to decide.`;
 
-/** Several risks can open with the same question, which a step asks already. A risk always keeps its last sentence. */
-function withoutAsked(text: string, steps: readonly NextStep[]): string {
-	const questions = steps.flatMap(step =>
-		step.kind === 'question' && !asksForRoundTrip(step) ? step.why : [],
+/** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
+function afterAskedQuestion(
+	id: string | null,
+	steps: readonly NextStep[],
+	{checks}: Result,
+): string | null {
+	const questionOf = (checkId: string | null) =>
+		checks.find(check => check.id === checkId && check.gist === undefined)?.question;
+	const {text, rest = ''} = questionOf(id) ?? {};
+	const isAsked = steps.some(
+		step =>
+			step.kind === 'question' &&
+			!asksForRoundTrip(step) &&
+			questionOf(reasonOf(step))?.text === text,
 	);
-	const openings = [...text.matchAll(/[.?] /g)].map(({index}) => text.slice(0, index + 2));
-	const asked = openings.findLast(opening => questions.some(one => `${one} `.startsWith(opening)));
-	return text.slice(asked?.length ?? 0);
+	return isAsked && rest !== '' ? rest : null;
 }
 
 function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding[]): ShownStep {
-	const {text, why, toBuy, isFree, drawback, workaround, kind} = step;
+	const {text, toBuy, isFree, drawback, workaround, kind} = step;
 	const index = result.nextSteps.indexOf(step);
 	const earlier = result.nextSteps.slice(0, index);
 	const label = kind === 'advice' ? NOT_SIMULATED : null;
 	const reasons = [
-		isReasonKnown(result, step, earlier) ? label : reasonAfter(why, earlier),
+		isReasonKnown(result, step, earlier) ? label : reasonAfter(step, earlier, result),
 		assumptionText(step),
 		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
 			`Also fixes${alsoRemoved.length > 1 ? ` ${alsoRemoved.length} risks` : ''}:`,
-		...alsoRemoved.map(one => withoutAsked(riskText(one, result), earlier)),
+		...alsoRemoved.map(one => afterAskedQuestion(one.id, earlier, result) ?? riskText(one, result)),
 	];
 	return {
 		number: index + 1,
@@ -132,11 +143,15 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 }
 
 /** A risk that an earlier step adds has been told as that step's drawback. */
-function reasonAfter(why: string, earlier: readonly NextStep[]): string {
-	const adder = earlier.findIndex(({drawback}) => why !== '' && drawback?.includes(why) === true);
-	return adder === -1
-		? withoutAsked(why, earlier)
-		: `This is for the risk that step ${adder + 1} adds.`;
+function reasonAfter(step: NextStep, earlier: readonly NextStep[], result: Result): string {
+	const adder = earlier.findIndex(({newRisks = []}) => newRisks.some(id => id === step.laterRisk));
+	if (adder !== -1) {
+		return `This is for the risk that step ${adder + 1} adds.`;
+	}
+	return (
+		(step.kind === 'advice' ? null : afterAskedQuestion(reasonOf(step), earlier, result)) ??
+		step.why
+	);
 }
 
 /** The assumption behind a blocker is quoted beneath the answers. */

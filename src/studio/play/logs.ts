@@ -1,6 +1,7 @@
 /** Logs that somebody drops on the page: explained, and played as a cluster that runs. */
 import {type Design, openDesign} from '../../app/design/design.ts';
 import {explain} from '../../app/explain/explain.ts';
+import {HA_QUESTION} from '../../model/draft/import-notes.ts';
 import {editDesignData} from '../../model/edit/edit-design.ts';
 import type {Explanation} from '../../operations/explain/explanation.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
@@ -65,8 +66,10 @@ function withHaOfLogs(design: Design, events: readonly HistoryEvent[]): Design {
 		return design;
 	}
 	// The import's question about HA is answered.
-	const asked = /^.*# Question \d+: .*\bHA manage.*\n/m;
-	const text = editDesignData(design.text.replace(asked, ''), spec => {
+	const withoutComment = design.text.replaceAll(/^ *# Question \d+: (.*)\n/gm, (line, question) =>
+		question === HA_QUESTION ? '' : line,
+	);
+	const text = editDesignData(withoutComment, spec => {
 		if (!spec.stack.preset.startsWith('proxmox-ve')) {
 			spec.stack.preset = 'proxmox-ve-9';
 		}
@@ -78,7 +81,7 @@ function withHaOfLogs(design: Design, events: readonly HistoryEvent[]): Design {
 			spec.services[`ha-${server}`] = {server, highlyAvailable: true, replication};
 		}
 		if (spec.unconfirmed !== undefined) {
-			spec.unconfirmed = spec.unconfirmed.filter(question => !/\bHA manage/.test(question.text));
+			spec.unconfirmed = spec.unconfirmed.filter(question => question.text !== HA_QUESTION);
 		}
 	});
 	return openDesign(text, design.file);

@@ -20,6 +20,7 @@ export const defaultTimers: Change = {
 					repair({
 						id: 'default-timers',
 						title: `Remove ${named(keys.map(key => `\`${key}\``))} from the totem section of corosync.conf, so that the defaults apply.`,
+						namedOptions: keys,
 						change: ({stack}) =>
 							Object.assign(stack.corosync ?? {}, {
 								totem: kept.length === 0 ? undefined : Object.fromEntries(kept),

@@ -7,7 +7,9 @@ import {unique} from '../_repair.ts';
 
 export function withRemovedOptions({spec}: DesignAsWritten, proposal: Proposal): Proposal {
 	const unnamed = [...optionsOf(spec)].flatMap(([section, options]) =>
-		options.filter(option => !isNamed(option, proposal.title)).map(option => ({section, option})),
+		options
+			.filter(option => proposal.namedOptions?.includes(option) !== true)
+			.map(option => ({section, option})),
 	);
 	if (unnamed.length === 0) {
 		return proposal;
@@ -23,9 +25,6 @@ export function withRemovedOptions({spec}: DesignAsWritten, proposal: Proposal):
 		? proposal
 		: {...proposal, title: `${proposal.title} Remove ${joined(names)}.`};
 }
-
-const isNamed = (option: string, title: string): boolean =>
-	['`', ':', ' '].some(next => title.includes(`\`${option}${next}`));
 
 /** The daemons' own options that the design sets, by section. A volume that is given up takes its section along. */
 function optionsOf({stack}: DesignSpec): ReadonlyMap<string, readonly string[]> {

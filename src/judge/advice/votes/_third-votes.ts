@@ -33,6 +33,7 @@ export type ThirdVote = {
 	/** What else has to be done when a missing vote goes to `host`, in sentences, and the drawback. */
 	readonly further?: (host: string) => string;
 	readonly weakens?: string;
+	readonly namedOptions?: readonly string[];
 	readonly addsCopies?: true;
 	readonly assign: (draft: DesignSpec, host: string, seat: Seat) => void;
 };
@@ -97,6 +98,7 @@ function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 				]
 					.filter(Boolean)
 					.join(' '),
+			namedOptions: cluster.quorum.twoNode ? ['two_node'] : [],
 			assign(draft, host, {address}) {
 				weighted.forEach(name => drop(draft.servers[name], 'votes'));
 				useQdevice(draft, host, address);

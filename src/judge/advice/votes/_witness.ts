@@ -104,6 +104,7 @@ function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step):
 		...step,
 		formerIds,
 		title: title.filter(Boolean).join(' '),
+		namedOptions: missing.flatMap(({namedOptions = []}) => namedOptions),
 		weakens: weakens || null,
 		...(missing.some(({addsCopies}) => addsCopies === true) && {addsCopies: true}),
 	});

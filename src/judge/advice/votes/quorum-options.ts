@@ -36,6 +36,7 @@ export const quorumOptions: Change = {
 		const options = repair({
 			id: `quorum-options:${keys.join('+')}`,
 			title: `Remove ${named(keys.map(key => `\`${key}\``))} from the quorum section of corosync.conf.`,
+			namedOptions: keys,
 			change: draft =>
 				removeKeys(
 					draft,

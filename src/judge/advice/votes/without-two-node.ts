@@ -12,6 +12,7 @@ export const withoutTwoNode: Change = {
 					{
 						id: 'without-two-node',
 						title: 'Remove `two_node` from the quorum section of corosync.conf.',
+						namedOptions: ['two_node'],
 						costs: 'One line in corosync.conf.',
 						monthlyEur: 0,
 						weakens: drawbackOf(design.network),

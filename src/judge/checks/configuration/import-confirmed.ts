@@ -1,12 +1,12 @@
 import {counted} from '../../../core/text.ts';
 import type {Check} from '../check.types.ts';
-import {notApplicable, unknown} from '../_outcome.ts';
+import {notApplicable, unknown, askQuestion} from '../_outcome.ts';
 import {CONFIRM} from '../_words.ts';
 
 const TEXT = {
 	nothing: 'The design has no open question from an import that a ready verdict rests on.',
-	open: (first: string, count: number) =>
-		`${first}${count > 1 ? ` The import left ${counted(count, 'open question')} in all.` : ''}`,
+	open: (count: number) =>
+		count > 1 ? `The import left ${counted(count, 'open question')} in all.` : '',
 };
 
 export const importConfirmed: Check = {
@@ -24,7 +24,8 @@ export const importConfirmed: Check = {
 		return first === undefined
 			? notApplicable(TEXT.nothing)
 			: {
-					...unknown(TEXT.open(first.text, open.length), CONFIRM),
+					...unknown(first.text, CONFIRM),
+					...askQuestion(first.text, TEXT.open(open.length)),
 					awaits: 'confirmation',
 					values: {open: open.length},
 				};

@@ -9,7 +9,7 @@ import {movedGuests, reachableHosts} from '../../../model/network/queries/moved-
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
-import {opening, addVote} from '../_words.ts';
+import {addVote} from '../_words.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import {wideGuestsOutcome} from './_wide-guests.ts';
 
@@ -108,7 +108,7 @@ const PROBLEMS: readonly Find[] = [
 		const bound = movedGuests(network).filter(guest => reachableHosts(guest).length < 2);
 		return named.length > 0 && bound.length > 0
 			? {
-					reason: `${opening(namesOf(network, bound))} can run on one node only, because of a local disk or a \`group\` of one.`,
+					reason: `Because of a local disk or a \`group\` of one, ${namesOf(network, bound)} can run on one node only.`,
 				}
 			: null;
 	},

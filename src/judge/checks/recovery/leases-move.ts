@@ -6,7 +6,7 @@ import {followWorkload} from '../../../engines/interface/workload-state.ts';
 import {leasedDisk, type LeasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
-import {roundedMs, testsText} from '../_words.ts';
+import {roundedMs, testsText, describeWorstRun} from '../_words.ts';
 import {heldSpans} from '../../../engines/interface/guest-spans.ts';
 import {outageWithin} from '../../../engines/outcome/harm/downtime.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -50,9 +50,11 @@ export const leasesMove: Check = {
 			: failed(
 					evidence,
 					{
-						reason: TEXT.left(
-							[...new Set(left.map(({guest}) => guest))],
-							testsText(left.map(({run}) => run)),
+						reason: describeWorstRun(left, (cases, test) =>
+							TEXT.left(
+								cases.map(({guest}) => guest),
+								test,
+							),
 						),
 						remedy: TEXT.remedy,
 					},

@@ -1,3 +1,4 @@
+import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
@@ -6,7 +7,7 @@ import {leftToSimulator, inWords, resets, type Reset, runsWithGuests} from '../_
 import type {Network} from '../../../model/network/network.types.ts';
 import {nodesText} from '../../../engines/outcome/words.ts';
 import {listed} from '../../../core/text.ts';
-import {testsText} from '../_words.ts';
+import {describeWorstRun} from '../_words.ts';
 
 const TEXT = {
 	noWatchdog: 'Nothing resets nodes of this design.',
@@ -57,7 +58,7 @@ export const resetsLeaveACluster: Check = {
 			: failed(
 					evidenceOf(vain.map(({run}) => run)),
 					{
-						reason: TEXT.vain(resetsText(network, vain)),
+						reason: describeResets(network, vain, TEXT.vain),
 						remedy: remedyFor(network),
 					},
 					values,
@@ -69,7 +70,7 @@ export const resetsLeaveACluster: Check = {
 function withoutRequiredHarm(network: Network, all: readonly Reset[]): CheckOutcome {
 	const allowed = all.filter(({isOfUse}) => !isOfUse);
 	return allowed.length > 0
-		? titled(TEXT.allowedTitle, passed('static', TEXT.allowed(resetsText(network, allowed))))
+		? titled(TEXT.allowedTitle, passed('static', describeResets(network, allowed, TEXT.allowed)))
 		: passed('static', all.length === 0 ? TEXT.noReset : TEXT.useful(inWords(all)));
 }
 
@@ -78,7 +79,11 @@ function remedyFor({cluster}: Network): string {
 	return `${TEXT.keepQuorum} ${TEXT.meanwhile}${disarm}`;
 }
 
-function resetsText(network: Network, found: readonly Reset[]): string {
-	const nodes = found.map(({node}) => node);
-	return `${nodesText(network, [...new Set(nodes)])} in ${testsText(found.map(({run}) => run))}`;
-}
+const describeResets = (
+	network: Network,
+	found: readonly Reset[],
+	sentence: (resets: string) => string,
+): string =>
+	describeWorstRun(found, ([{run}], test) =>
+		sentence(`${nodesText(network, resetNodes(run.events))} in ${test}`),
+	);

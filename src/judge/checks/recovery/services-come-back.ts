@@ -13,7 +13,7 @@ import {
 } from '../_guests.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
 import {findingsText} from '../_remedies.ts';
-import {roundedMs, opening, testsText} from '../_words.ts';
+import {roundedMs, testsText, describeWorstRun} from '../_words.ts';
 import {stopsMoreThanGuests} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {findingsOf} from '../../impact/findings.ts';
@@ -24,8 +24,8 @@ import type {Loss} from '../../impact/consequence.types.ts';
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
 	untested: 'No scenario showed where guests run.',
-	stranded: (guests: string, tests: string) =>
-		`${opening(guests)} did not restart in ${tests}, though the cluster had quorum.`,
+	stranded: (guests: string, test: string, {waitsForRepair}: GuestAbsence) =>
+		`In ${test}, ${guests} did not restart ${waitsForRepair ? 'even after' : 'before'} the repair.`,
 	longest: ({guest, longestMs, run, waitsForRepair}: GuestAbsence, faults: number) =>
 		`The longest downtime was ${formatDurationMs(longestMs)}${waitsForRepair ? ' after the repair' : ''} ` +
 		`(${guest}, in ${testsText([run])}). ${counted(faults, 'fault')} tested`,
@@ -75,12 +75,15 @@ export const servicesComeBack: Check = {
 			return failed(
 				evidence,
 				{
-					reason: TEXT.stranded(
-						guestsText(
-							network,
-							stranded.map(({guest}) => guest),
+					reason: describeWorstRun(stranded, (cases, test) =>
+						TEXT.stranded(
+							guestsText(
+								network,
+								cases.map(({guest}) => guest),
+							),
+							test,
+							cases[0],
 						),
-						testsText(stranded.map(({run}) => run)),
 					),
 					remedy: TEXT.remedy,
 				},

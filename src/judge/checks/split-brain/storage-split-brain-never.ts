@@ -4,7 +4,7 @@ import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
-import {testsText} from '../_words.ts';
+import {describeWorstRun} from '../_words.ts';
 
 const TEXT = {
 	noCopies: 'The design has no replicated storage.',
@@ -43,7 +43,13 @@ export const storageSplitBrainNever: Check = {
 			const remedies = stores.filter(({name}) => names.includes(name)).map(({remedy}) => remedy);
 			return failed(
 				evidenceOf(split),
-				{reason: TEXT.diverged(testsText(split), names), remedy: [...new Set(remedies)].join(' ')},
+				{
+					reason: describeWorstRun(
+						split.map(run => ({run})),
+						([{run}], test) => TEXT.diverged(test, divergedStores(run.events)),
+					),
+					remedy: [...new Set(remedies)].join(' '),
+				},
 				{splitBrains: split.length, scenarios: scenarios.join(', ')},
 			);
 		}

@@ -1,4 +1,5 @@
 import {sum} from '../../../core/lists.ts';
+import {capital} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {budgetOf, certainMs} from '../../../model/network/delays/budget.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
@@ -11,13 +12,13 @@ import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed, unknown} from '../_outcome.ts';
 import {isMet, limitText} from '../_requirements.ts';
 import {storageBudgets, storageLimits, USUAL_STORAGE_LIMIT} from '../_storage-limit.ts';
-import {opening, roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
+import {roundLimitMs, roundedMs, SLOW_REPLIES_ADVICE} from '../_words.ts';
 import {decidingPart, highOf, settlingText} from '../latency/_ranges.ts';
 
 const TEXT = {
 	noStorage: 'No write waits for the network.',
 	rtt: ({title, from, to, rttMs}: Far, limit: string) =>
-		`${opening(title)} has a round trip of ${formatDurationMs(rttMs)} between ${from.device} and ${to.device}; required: ${limit}.`,
+		`${capital(title)} has a round trip of ${formatDurationMs(rttMs)} between ${from.device} and ${to.device}; required: ${limit}.`,
 	slow: (rttMs: number) =>
 		` Every guest write waits that long, so one thread manages at most ${Math.floor(1000 / rttMs)} writes per second.`,
 	remedy: 'Keep all copies on servers in one data centre, and send only backups to distant sites.',

@@ -1,16 +1,17 @@
+import {capital} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {StoragePath} from '../../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import type {Check} from '../check.types.ts';
 import {LOSS_BREAKS_RATIO, LOSS_RATIO_MAX} from '../_loss.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
-import {opening, percent} from '../_words.ts';
+import {percent} from '../_words.ts';
 import {pathLoss} from '../../../model/network/delays/path-loss.ts';
 
 const TEXT = {
 	noStorage: 'No storage traffic crosses the network.',
 	loss: ({title, from, to, lossRatio}: Lossy) =>
-		`${opening(title)} loses ${percent(lossRatio)} of its packets from ${from.device} to ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
+		`${capital(title)} loses ${percent(lossRatio)} of its packets from ${from.device} to ${to.device}; limit: below ${percent(LOSS_RATIO_MAX)}.`,
 	waits:
 		' TCP slows down with every loss, and a write of a single packet waits 200 ms when that is lost.',
 	remedy:

@@ -1,4 +1,5 @@
 import {formatRateBps} from '../../../core/quantity-text.ts';
+import {capital} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {distinctStorageDetours, storagePaths} from '../../../model/workload/storage-paths.ts';
@@ -7,12 +8,11 @@ import type {StoragePath} from '../../../model/network/queries/storage-paths.ts'
 import type {Check} from '../check.types.ts';
 import {noteAtHome} from '../_breach.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
-import {opening} from '../_words.ts';
 
 const TEXT = {
 	noRate: 'No replicated storage crosses a cable of a known rate.',
 	rate: ({title, from, to, rateBps, tunnel}: Slowest) =>
-		`${opening(title)} has ${rateBps < 1e9 ? `${Number((rateBps / 1e6).toPrecision(3))} Mbit/s` : `${Number((rateBps / 1e9).toPrecision(3))} Gbit/s`} ` +
+		`${capital(title)} has ${rateBps < 1e9 ? `${Number((rateBps / 1e6).toPrecision(3))} Mbit/s` : `${Number((rateBps / 1e9).toPrecision(3))} Gbit/s`} ` +
 		`${tunnel === undefined ? '' : `through tunnel ${tunnel.id} `}between ${from} and ${to}: ` +
 		`rebuilding 1 TB over this path alone takes ${formatDurationMs((TERABYTE_BITS / rateBps) * 1000)}.`,
 	remedy: 'Give storage a 10 Gbit/s network, or at least 1 Gbit/s.',

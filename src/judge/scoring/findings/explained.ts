@@ -160,7 +160,12 @@ function withCause(
 		explains: symptoms.map(({id}) => id),
 		...(isFatal(cause)
 			? {text: `${cause.text} ${resultText(gravest)}`}
-			: {text: `${cause.text} ${gravest.text}`, state: gravest.state, evidence: gravest.evidence}),
+			: {
+					text: `${cause.text} ${gravest.text}`,
+					state: gravest.state,
+					evidence: gravest.evidence,
+					...(isOfCheck(gravest) && {quotes: [gravest.id]}),
+				}),
 		...(gravest.cause !== undefined && {cause: gravest.cause}),
 	};
 	return drafts.flatMap(draft => {
@@ -197,6 +202,7 @@ function withWeakSpot(
 		...(own === undefined ? host : merged(host, own)),
 		checks: [...new Set([...host.checks, check.id])],
 		text: `${check.reason} ${host.text}`,
+		quotes: [check.id],
 		explains: [host.id],
 	};
 	return drafts.flatMap(draft => (draft === own ? [] : draft === host ? joined : draft));

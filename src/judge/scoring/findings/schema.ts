@@ -95,6 +95,10 @@ export const findingSchema = z.object({
 		.describe('Who accepts it, and the reason under `requirements.accept`.')
 		.optional(),
 	checks: z.array(z.string()).describe('The checks that report it; the first one speaks.'),
+	quotes: z
+		.array(z.string())
+		.describe('The other checks whose reason is a part of `text`.')
+		.optional(),
 	explains: z
 		.array(z.string())
 		.describe('The ids of the symptoms whose cause this finding names. They are not listed apart.')

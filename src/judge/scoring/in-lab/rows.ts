@@ -88,7 +88,5 @@ function notRunText({cluster}: Network, id: LabRow['id'], run: ScenarioRun | und
 	if (id === 'multicast' && run?.status === 'not-applicable' && cluster?.transport !== 'udp') {
 		return 'Not run: this corosync sends no multicast.';
 	}
-	const reason =
-		run?.reason?.replace(/^Skipped: /, '') ?? 'no cable of corosync’s link was cut alone.';
-	return `Not run: ${reason.charAt(0).toLowerCase()}${reason.slice(1)}`;
+	return `Not run. ${run?.reason ?? 'No cable of corosync’s link was cut alone.'}`;
 }

@@ -67,7 +67,12 @@ export function explained(network: Network, {run, rows, harm}: Assessed): Explai
 }
 
 /** A failure's cause, and the time up to which the timeline has to go to show it. */
-type Failure = {readonly cause: string | null; readonly untilMs: number};
+type Failure = {
+	readonly cause: string | null;
+	/** The part of the cause that only names the active faults. */
+	readonly broken?: string | null;
+	readonly untilMs: number;
+};
 
 const CAUSES_MAX = 3;
 
@@ -79,7 +84,7 @@ function explainedRows(network: Network, run: ScenarioRun, rows: readonly ClaimR
 		({moment}) => moment,
 	);
 	const failures = [...bySteps].flatMap(([moment, [row]]) => {
-		const failure = isSplit(row)
+		const failure: Failure | null = isSplit(row)
 			? splitBrainFailed(network, run)
 			: row.key === REQUIREMENTS_KEY
 				? {cause: null, untilMs: runTimeline(network, run).repairMs}
@@ -90,8 +95,11 @@ function explainedRows(network: Network, run: ScenarioRun, rows: readonly ClaimR
 		return UNEXPLAINED;
 	}
 	const causes = failures
-		.flatMap(({label, cause}) => (cause === null ? [] : {label, cause}))
-		.filter(({cause}, index, all) => !all.slice(0, index).some(one => one.cause.includes(cause)))
+		.flatMap(({label, cause, broken}) => (cause === null ? [] : {label, cause, broken}))
+		.filter(
+			({cause}, index, all) =>
+				!all.slice(0, index).some(earlier => cause === earlier.cause || cause === earlier.broken),
+		)
 		.slice(0, CAUSES_MAX);
 	const failed = rows.flatMap(failedClaimOf);
 	return {
@@ -130,6 +138,7 @@ function splitBrainFailed(network: Network, run: ScenarioRun): Failure {
 			: null;
 	return {
 		cause: [broken, why].filter(text => text !== null).join(' ') || null,
+		broken,
 		untilMs: Math.max(...splits.map(({atMs}) => atMs)) + HARM_MS.noticed,
 	};
 }
@@ -153,6 +162,7 @@ function claimFailed(
 			asked.kind === 'command'
 				? commandCause(network, run, {asked, failedAtMs, ofFaults})
 				: ofFaults,
+		broken: causeOf(network, run, {atMs: failedAtMs, about: 'other', orFaults: true}),
 		untilMs: Math.max(mark.atMs, endMs),
 	};
 }

@@ -245,9 +245,11 @@ function usersCutOff(look: Look): readonly Harm[] {
 }
 
 function outOfMemory({network, run, repairMs, claims}: Look): readonly Harm[] {
-	const told = [...claims.values()].flat().map(({found}) => found);
+	const reported = [...claims.values()]
+		.flat()
+		.flatMap(({asked, lacksMemory}) => (lacksMemory === true && 'name' in asked ? asked.name : []));
 	return memoryShortagesAt(network, run, repairMs)
-		.filter(({text}) => !told.some(found => found.endsWith(text)))
+		.filter(({guests}) => !guests.some(guest => reported.includes(guest)))
 		.slice(0, 1)
 		.map(({text}) => ({kind: 'guests', text, symptom: {atMs: repairMs, about: 'other'}}));
 }

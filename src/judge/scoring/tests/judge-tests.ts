@@ -146,7 +146,7 @@ function reasonOf(all: readonly Assessed[]): string | null {
 			? 'The design has nothing that the expectations are about.'
 			: null;
 	}
-	const reason = (first.reason ?? '').replace(/^Skipped: t/, 'T');
+	const reason = first.reason ?? '';
 	return unfinished.length === all.length
 		? reason
 		: `${unfinished.length} of ${all.length} runs did not take place or finish. ${labelled(labelOf(first), reason)}`;

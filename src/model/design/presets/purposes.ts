@@ -64,15 +64,19 @@ const BY_ITSELF: Demands = {
 	'cold-start': 'run',
 };
 
+/** The network includes each cable and the router, since their loss does no more harm than that of the switch. */
+const HOME_ALLOWS =
+	'a failure of the network, the power or another shared part may stop everything';
+
 export const PURPOSES = {
 	home: {
-		title: 'Survive the loss of one node; a switch or power failure may stop everything',
+		title: `A lost node’s guests are restarted by hand; ${HOME_ALLOWS}`,
 		survive: {...NOTHING, component: 'run'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',
 	},
 	'home-ha': {
-		title: 'Guests restart automatically; a switch or power failure may stop everything',
+		title: `A lost node’s guests restart automatically; ${HOME_ALLOWS}`,
 		survive: {...NOTHING, component: 'restart'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',
