@@ -163,5 +163,5 @@ test('a quick proof whose lab ran no fault does not pass, and names what was mis
 	t.regex(result.findings.find(({id}) => id === 'not-up')?.text ?? '', /disagree: Ceph came up/);
 	t.notRegex(notes, /real daemons ran [^.]*servers-apart/);
 	t.regex(notes, /could not run [^.]*servers-apart/);
-	t.regex(result.inLab?.find(({id}) => id === 'partition')?.text ?? '', /^Not run: .*Ceph/i);
+	t.regex(result.inLab?.find(({id}) => id === 'partition')?.text ?? '', /^Not run\. .*Ceph/i);
 });

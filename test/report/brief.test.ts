@@ -30,12 +30,12 @@ test('only kinds of parts whose every loss is survived are named, and a forecast
 test('price and downtime say what they leave out', t => {
 	const unpriced = SAN.replaceAll(/(, )?(price: \d+ EUR|monthlyPriceEur: \d+)/g, '');
 	const priced = `${unpriced}\nsharedRisks: {rack: {devices: [fw1], price: 900 EUR}}`;
-	const {network, result} = check(priced);
+	const run = check(priced);
 	t.regex(
-		JSON.stringify(priceSection(network)),
+		JSON.stringify(priceSection(run)),
 		/at least 900 EUR.*leaves out \d+ parts without a price/,
 	);
-	t.regex(JSON.stringify(costsSection(result)), / to .* or more\..*Not counted.*storage array/);
+	t.regex(JSON.stringify(costsSection(run.result)), / to .* or more\..*Not counted.*storage array/);
 });
 
 test('the sheet has the answers and marks of the terminal, and no key or command', t => {
@@ -78,7 +78,7 @@ test('Markdown has the order of the sheet, and leaves the downtime and the guess
 	const [sheet = '', rest = ''] = (await markdown.render(check(SAN))).split('## For the engineer');
 	t.regex(
 		sheet,
-		/latency.*quorum.*guests.*## What each failure does.*No purchase is needed.*## What it costs/s,
+		/latency.*quorum.*guests.*## What each failure does.*No further purchase is needed.*## What it costs/s,
 	);
 	for (const words of [/Downtime per year/, /A takeover/]) {
 		t.notRegex(sheet, words);

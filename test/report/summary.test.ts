@@ -160,7 +160,7 @@ test('a timing risk has its frequency, and a guessed purpose those that the desi
 		...input,
 		result: {...input.result, timingRisks: [risk], readyFor: ['home']},
 	})) {
-		t.true(text.includes('Cut: in 2 of 9 runs, both nodes reset'));
+		t.true(text.includes('Cut: failed in 2 of 9 runs: both nodes reset'));
 		t.true(text.includes('Ready for home'));
 	}
 });

@@ -43,7 +43,7 @@ import {isOfOnlySite} from './still-lost.ts';
 const MEMBERS_MAX = 32;
 
 const ONE_SITE = untried(
-	'The steps leave all nodes at this site, so this risk stays. Keep backups elsewhere.',
+	'Keep backups at another site. After the steps, all nodes are still at this one.',
 );
 
 type Advised = Judgement & Pick<Result, 'nextSteps'>;

@@ -97,7 +97,12 @@ const THINGS = {
 	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, rung: RUNGS.smallParts},
 	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, rung: RUNGS.purchase},
 	cables: {one: 'cable', many: 'cables', weight: 0.05, rung: RUNGS.cables},
-	memoryGiB: {one: 'GiB of memory', many: 'GiB of memory', weight: 1 / 128, rung: RUNGS.purchase},
+	memoryGiB: {
+		one: 'GiB of memory',
+		many: 'GiB of memory in total',
+		weight: 1 / 128,
+		rung: RUNGS.purchase,
+	},
 	diskGiB: {
 		one: 'GiB of disk space',
 		many: 'GiB of disk space',

@@ -50,12 +50,12 @@ export function testedText(
 	return forecast === rows.length ? 'All are forecast, none was tested.' : `${joined(parts)}.`;
 }
 
-type Titled = {readonly id: string; readonly title: string};
+type Titled = {readonly title: string};
 
-/** Names runs in a sentence by what they did: `the test “Cut of one cable”`, or that and `2 other tests`. Two runs may have one title. */
+/** Names runs in a sentence by what they did: `the test “Cut of one cable”`, or that and `2 other tests`. */
 export function testsText(runs: readonly Titled[]): string {
-	const others = new Set(runs.map(({id}) => id)).size - 1;
-	return `the test “${runs[0]?.title ?? ''}”${others <= 0 ? '' : ` and ${counted(others, 'other test')}`}`;
+	const [first = '', ...others] = new Set(runs.map(({title}) => title));
+	return `the test “${first}”${others.length === 0 ? '' : ` and ${counted(others.length, 'other test')}`}`;
 }
 
 /**
@@ -67,7 +67,7 @@ export function describeWorstRun<Case extends {readonly run: Titled}>(
 	describe: (cases: readonly [Case, ...Case[]], test: string) => string,
 ): string {
 	const [worst = bug('No run has a case.'), ...others] = [
-		...groupBy(cases, ({run}) => run.id).values(),
+		...groupBy(cases, ({run}) => run).values(),
 	].sort((a, b) => b.length - a.length);
 	const rest =
 		others.length === 0 ? '' : ` ${counted(others.length, 'other test')} showed the same problem.`;

@@ -4,7 +4,7 @@ import type {FaultEvent} from '../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Cable, Network} from '../../model/network/network.types.ts';
 import {plugsBelow} from '../../model/network/queries/guest-network.ts';
-import {cableOf, portOf} from '../../model/network/queries/lookup.ts';
+import {cableOf, portOf, lookupOf, portKey, deviceOf} from '../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../model/network/queries/rented.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
@@ -17,7 +17,7 @@ export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBack
 	return (
 		(fault && beyondLacp(network, fault)) ??
 		backgrounds(network).get(fault?.fault ?? '') ?? {
-			how: `The scenario injects it: ${fault?.title ?? 'see its steps'}. No requirement asks the cluster to survive it.`,
+			how: `The scenario injects it: ${fault?.title ?? 'see its steps'}.`,
 			helps: `The scenario’s timeline shows what stopped first; \`${formatCommand('explore', network)}\` finds what else leads there.`,
 		}
 	);
@@ -25,7 +25,11 @@ export function backgroundOf(network: Network, {events}: ScenarioRun): FaultBack
 
 const SILENT_FAULTS = new Set(['cable-cut', 'impairment', 'switch-hang']);
 
-/** LACP helps neither on a path to a shared disk, which multipath watches, nor on a provider's line. */
+const SILENT_CABLE =
+	'A dirty fibre, a failing transceiver or a broken wire pair drops frames while the link stays up';
+const SHUT_PORT = 'If it happens, shut the port down.';
+
+/** LACP helps only a bond that lacks it. Multipath and routing watch their own paths. */
 function beyondLacp(network: Network, {fault, effects}: FaultEvent): FaultBackground | undefined {
 	const cables = effects.flatMap(effect => {
 		if (effect.kind === 'device') {
@@ -48,7 +52,39 @@ function beyondLacp(network: Network, {fault, effects}: FaultEvent): FaultBackgr
 				helps:
 					'Watch the error counters of the storage ports, and use the timeouts that the array’s vendor recommends. If it happens, shut the port down.',
 			}
-		: undefined;
+		: fault === 'switch-hang'
+			? undefined
+			: explainWithoutBond(network, cables);
+}
+
+function explainWithoutBond(
+	network: Network,
+	cables: readonly Cable[],
+): FaultBackground | undefined {
+	const {routing} = network;
+	const ends = cables.flatMap(({a, b}) => [a, b]);
+	const lacksLacp = ends.some(end => {
+		const over = lookupOf(network).masters.get(portKey(end))?.over;
+		return over?.kind === 'bond' && over.lacpRate !== 'fast';
+	});
+	if (lacksLacp) {
+		return undefined;
+	}
+	const isRouted = ends.every(
+		end =>
+			routing?.servers.some(
+				({device, ports}) => device === end.device && ports.includes(end.port),
+			) === true,
+	);
+	const ofMesh =
+		routing?.protocol === 'static'
+			? 'Use a routing protocol, since static routes keep using that link.'
+			: 'Use shorter hello timers, so that routing leaves that link sooner.';
+	const isBetweenSwitches = ends.every(({device}) => deviceOf(network, device).kind === 'switch');
+	const ofCable = isBetweenSwitches
+		? 'Use UDLD or loop guard between the switches.'
+		: 'Watch the ports’ error counters.';
+	return {how: `${SILENT_CABLE}.`, helps: `${isRouted ? ofMesh : ofCable} ${SHUT_PORT}`};
 }
 
 /** Whether the cable ends in an HBA, or in a NIC without a bond that is one of several paths to a disk. */
@@ -70,17 +106,16 @@ function backgrounds(network: Network): ReadonlyMap<string, FaultBackground> {
 	const addLink = links < 2 ? `Add a second corosync link over ${other}. ` : '';
 	const allLinks = links < 2 ? '' : ' on every corosync link';
 	const pair = {
-		how: `A firewall rule or a duplicate address has to block just that pair${allLinks}; no cabling rules it out.`,
+		how: `This takes a firewall rule or a duplicate address that blocks just that pair${allLinks}.`,
 		helps: `${addLink}Change one link at a time. If it happens, stop corosync on one of the two.`,
 	};
 	const partition = {
-		how: `A cut duct, a switching loop or a wrong VLAN change has to separate running nodes${allLinks}.`,
+		how: `This takes a cut duct, a switching loop or a wrong VLAN that separates running nodes${allLinks}.`,
 		helps: `${addLink}Lay the links along separate routes, and change one at a time.`,
 	};
 	const silentCable = {
-		how: 'A dirty fibre, a failing transceiver or a broken wire pair drops frames while the link stays up, so a bond that only watches the link keeps using it.',
-		helps:
-			'Use LACP with `lacpRate: fast`, and UDLD or loop guard on links between switches. If it happens, shut the port down.',
+		how: `${SILENT_CABLE}, so the bond keeps using it.`,
+		helps: `Use LACP with \`lacpRate: fast\`. ${SHUT_PORT}`,
 	};
 	const silentSwitch = {
 		how: 'A firmware fault or a switching loop stops traffic while all links stay up, so nothing fails over by link state.',

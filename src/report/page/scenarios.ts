@@ -39,7 +39,7 @@ export function timelineSection(
 	const caption = list([scenarioItem(scenario, result)]);
 	const chart = drawing(timelineFigure(network, run, 'gravest'));
 	return {
-		...section('The gravest of these failures that was tested', caption, chart),
+		...section('Timeline of one failure', caption, chart),
 		id: 'gravest',
 	};
 }

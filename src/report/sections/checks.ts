@@ -41,7 +41,7 @@ export function checksSection(result: Result): Section {
 			'Checks',
 			aside(addsToFindings ? 'Each warning here belongs to a finding above.' : null),
 			listOf([...warnings, ...passedInLab]),
-			counter('Not passed, and among the findings', told.length, listOf(told)),
+			counter('Reported as findings', told.length, listOf(told)),
 			counter(passedInLab.length === 0 ? 'Passed' : 'Also passed', passed.length, ...categories),
 			{
 				...section('Requirements', table(['Requirement', 'Source'], required)),

@@ -27,14 +27,15 @@ export function stateHeading(finding: Finding): string {
 	return state === 'blocks' && unanswered === true ? 'No answer' : stateWords(finding);
 }
 
-/** All findings, beneath the purpose that the design was judged for. */
+/** All findings, beneath the reason for a guessed purpose. The first page has the goal. */
 export function findingsSection(result: Result, runs: readonly ScenarioRun[]): Section {
-	const standing = [purposeText(result), readyForText(result)].filter(Boolean).join(' ');
+	const guess =
+		result.readyFor && [purposeText(result), readyForText(result)].filter(Boolean).join(' ');
 	const none = text(
 		result.findings.length === 0 ? 'None: no check speaks against the design.' : null,
 	);
 	return {
-		...section('Findings', aside(standing), none, ...findingSections(result, runs)),
+		...section('Findings', aside(guess), none, ...findingSections(result, runs)),
 		id: 'findings',
 	};
 }

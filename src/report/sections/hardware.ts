@@ -9,7 +9,7 @@ import {transfersOf, transferText} from '../summary/transfers.ts';
 import {workloadText} from '../summary/workload.ts';
 
 const TRANSFERS_NOTE =
-	'Forecast from cable rates alone, with full guest disks and one job at a time. Disk and CPU speeds are not modelled, and can only make a job slower.';
+	'Forecast from cable rates, with full guest disks. Slow disks, CPUs or other jobs add time.';
 
 export function hardwareSection(input: ReportInput): Section {
 	const {priceColumns, lines, total} = orderOf(hardwareOf(input.network));

@@ -23,16 +23,20 @@ export function provenanceSection({result, network, runs}: ReportInput): Section
 			),
 		].map(text => ({label: title, text})),
 	);
+	const about = facts([
+		{label: 'Evidence', text: evidenceText(result)},
+		{label: 'Run', text: runs.length === 0 ? '' : run},
+		{label: 'Versions', text: versions.join(', ')},
+	]);
 	return {
 		...section(
 			'Reproduce',
 			commands([command]),
 			facts([
 				{label: 'Design', text: `${design.file}, SHA-256 \`${design.sha256}\``},
-				{label: 'Evidence', text: evidenceText(result)},
-				{label: 'Run', text: runs.length === 0 ? '' : run},
-				{label: 'Versions', text: versions.join(', ')},
+				{label: 'Ringproof', text: engine.versions['ringproof'] ?? ''},
 			]),
+			{...section('About this run', about), role: 'folded'},
 			{...section('Notes from the lab', list(notes, NOTES_MAX)), role: 'folded'},
 		),
 		id: 'repeat',

@@ -1,15 +1,16 @@
 /** What was done to the network and what came of it. */
 import {groupBy} from '../../core/group-by.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
+import {missesRequirement} from '../summary/harm.ts';
 import {EVIDENCE_TAGS, quorateText, SCENARIO_STATUS_WORDS} from '../words.ts';
-import {aside, counter, list, section} from '../document/blocks.ts';
+import {counter, list, section} from '../document/blocks.ts';
 import type {Item, Section} from '../document/document.types.ts';
 import {type MarkedScenario, markedScenarios} from '../summary/scenarios.ts';
 
 /** Makes the items of one list. Those of the HTML report open to their timelines. */
 export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly Item[];
 
-type Place = 'listed' | 'told' | 'uneventful';
+type Place = 'listed' | 'told' | 'routine' | 'uneventful';
 
 /** Lists the scenarios that nothing else tells, and those of a live lab. The others are counted, and unfold. */
 export function scenariosSection(
@@ -28,24 +29,32 @@ export function scenariosSection(
 	return {
 		...section(
 			'Scenarios',
-			aside(keyOf(listed)),
 			list(itemsOf(listed)),
 			folded('told', 'Covered by the failures above'),
+			folded('routine', 'Others after which all nodes rejoined'),
 			folded('uneventful', 'Uneventful'),
-			counter('Not applicable to this design', skipped.length, list(skipped)),
+			counter('Not applicable', skipped.length, list(skipped)),
 		),
 		id: 'scenarios',
 	};
 }
 
-function keyOf(listed: readonly MarkedScenario[]): string | null {
-	const {length} = listed.filter(({tone}) => tone === null);
-	const which = length === listed.length ? 'These' : 'Those without a mark';
-	return length === 0 ? null : `${which} are not required failures.`;
-}
+/** Every proof has these. The table of failures says what a cold start costs, and another scenario shows the same partition. */
+const ROUTINE_SCENARIOS = new Set([
+	'cut-and-heal',
+	'cold-start-one-node',
+	'cold-start-one-missing',
+]);
+
+const isRoutine = (scenario: MarkedScenario): boolean =>
+	ROUTINE_SCENARIOS.has(scenario.id) &&
+	!missesRequirement(scenario) &&
+	scenario.healed.every(
+		({quorate, members}) => quorate && members.length === scenario.healed.length,
+	);
 
 /** A scenario is uneventful if it went like one without a fault, and left every node quorate. */
-function placeOf(scenario: MarkedScenario, {scenarios}: Result): Place {
+function placeOf(scenario: MarkedScenario, {scenarios, named}: Result): Place {
 	const {tone, status, evidence, untrusted, happened, settled} = scenario;
 	if (evidence === 'measured' || status !== 'completed' || untrusted !== null) {
 		return 'listed';
@@ -54,7 +63,10 @@ function placeOf(scenario: MarkedScenario, {scenarios}: Result): Place {
 		return 'told';
 	}
 	const isLikeSteady = scenarios.some(one => one.faults.length === 0 && one.happened === happened);
-	return isLikeSteady && settled.every(({quorate}) => quorate) ? 'uneventful' : 'listed';
+	if (isLikeSteady && settled.every(({quorate}) => quorate)) {
+		return 'uneventful';
+	}
+	return named !== true && isRoutine(scenario) ? 'routine' : 'listed';
 }
 
 export function scenarioItem(scenario: MarkedScenario, {engine}: Result): Item {

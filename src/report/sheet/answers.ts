@@ -1,5 +1,5 @@
 /** The three answers for the buyer, and what they rest on. */
-import {counted} from '../../core/text.ts';
+import {oneOrMany} from '../../core/text.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, drawing, list} from '../document/blocks.ts';
@@ -50,7 +50,7 @@ export function evidenceText(result: Result): string {
 	]
 		.filter(Boolean)
 		.join(' ');
-	return `The answers are ${originText(result)}. ${hardware}`;
+	return `${originText(result)} ${hardware}`;
 }
 
 const RUN_KINDS = ['measured', 'simulated'] as const satisfies readonly Evidence[];
@@ -60,11 +60,15 @@ function originText({consequences, checks}: Result): string {
 		[...consequences, ...checks].some(({evidence}) => evidence === kind),
 	).map(kind => EVIDENCE_WORDS[kind]);
 	if (ran.length === 0) {
-		return 'forecast from the design';
+		return 'The answers are forecast from the design.';
 	}
 	const how = ran.length === 1 ? ran.join('') : `partly ${ran.join(' and partly ')}`;
 	const forecast = consequences.filter(({evidence}) => evidence === 'static').length;
-	return forecast === 0
-		? how
-		: `${how}, with ${forecast} of ${counted(consequences.length, 'failure')} only forecast`;
+	if (forecast === 0) {
+		return `The answers are ${how}.`;
+	}
+	const tested = consequences.length - forecast;
+	return tested === 0
+		? `The scenarios were ${how}, but the failures below are only forecast.`
+		: `Of ${consequences.length} failures, ${tested} ${oneOrMany(tested, 'is', 'are')} ${how}. The ${oneOrMany(forecast, 'other is', 'others are')} only forecast.`;
 }

@@ -12,6 +12,7 @@ import {applyAdapters} from '../../model/workload/storage/index.ts';
 import type {StorageAdapters} from '../../model/workload/storage/kind.ts';
 import {aside, section, table, text} from '../document/blocks.ts';
 import type {Section} from '../document/document.types.ts';
+import type {ReportInput} from '../report.types.ts';
 import {type HardwareItem, hardwareOf, isItem} from '../summary/hardware.ts';
 import {isQuote, namesText, orderOf, pieceCount} from '../summary/order.ts';
 
@@ -107,9 +108,14 @@ const TIMES = '\u00a0×\u00a0';
  * The price table, with a row for each kind of part. Without prices, or with a quote, one paragraph lists the parts. The engineer's
  * pages have the list to order from.
  */
-export function priceSection(network: Network): Section {
+export function priceSection({network, result}: ReportInput): Section {
 	const items = hardwareOf(network);
-	const {amounts, gaps} = orderOf(items);
+	const {amounts, gaps: unpriced} = orderOf(items);
+	const hasPurchases = result.nextSteps.some(({toBuy}) => toBuy.length > 0);
+	const gaps = [
+		...unpriced,
+		...(hasPurchases ? ['The purchases in the steps above come on top.'] : []),
+	];
 	const kinds = [
 		...groupBy(
 			items.filter(item => !isQuote(item)),

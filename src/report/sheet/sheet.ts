@@ -35,7 +35,7 @@ ${GAP}${verdictMarkup(input)}
 <div id="basis">${blocksMarkup([...guessBlocks(input), basisText(result), inLabSection(result)])}</div>
 ${GAP}<div id="what-if">${blocksMarkup(whatIfBlocks(result))}</div>
 ${GAP}<div id="reasons">${blocksMarkup(buyersStepBlocks(input))}</div>
-${GAP}${blocksMarkup([priceSection(network)])}
+${GAP}${blocksMarkup([priceSection(input)])}
 ${GAP}${pictureSection(input)}</div>`;
 }
 
@@ -53,7 +53,7 @@ export function sheetBlocks(input: ReportInput): Blocks {
 		inLabSection(result),
 		section('What each failure does', ...whatIfBlocks(result)),
 		...buyersStepBlocks(input),
-		priceSection(network),
+		priceSection(input),
 	];
 }
 

@@ -1,6 +1,6 @@
 /** The limits of a verdict: what it assumes, and what was not tested. */
 import {formatCommand} from '../../core/design-commands.ts';
-import {counted} from '../../core/text.ts';
+import {counted, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {partName, failuresText} from '../../judge/impact/failure-names.ts';
 import {basisOf} from '../../judge/impact/users-summary.ts';
@@ -71,6 +71,6 @@ function gapsOf({consequences, scenarios}: Result): readonly string[] {
 		forecast.size > 0 &&
 			`Only forecast: the failure of ${[...forecast.values()].map(rows => failuresText(rows, consequences)).join('; ')}.`,
 		alike > 0 &&
-			`${counted(alike, 'component')} in whose place an identical one was tested. \`--every\` tests each.`,
+			`${counted(alike, 'part')} that ${oneOrMany(alike, 'is', 'are')} identical to a tested one. \`--every\` tests all.`,
 	].filter(text => text !== false);
 }

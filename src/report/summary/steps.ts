@@ -100,7 +100,7 @@ function witnessText({findings, consequences, nextSteps}: Result): string | null
 const closingText = (risksLeft: readonly Finding[]): string =>
 	risksLeft.length === 0
 		? 'Nothing more to buy.'
-		: `No purchase is needed, but ${oneOrMany(risksLeft, 'a risk remains', 'risks remain')} for you to decide.`;
+		: `No further purchase is needed. Decide on the remaining ${oneOrMany(risksLeft, 'risk', 'risks')}.`;
 
 /** Several risks can open with the same question. Returns what follows it if one of the steps asks it already, and otherwise `null`. */
 function afterAskedQuestion(
@@ -130,7 +130,7 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 		assumptionText(step),
 		step.need === 'recommended' && workaround,
 		alsoRemoved.length > 0 &&
-			`Also fixes${alsoRemoved.length > 1 ? ` ${alsoRemoved.length} risks` : ''}:`,
+			`Also removes ${oneOrMany(alsoRemoved, 'this risk', `${alsoRemoved.length} risks`)}:`,
 		...alsoRemoved.map(one => afterAskedQuestion(one.id, earlier, result) ?? riskText(one, result)),
 	];
 	return {

@@ -10,7 +10,10 @@ import {hostsOf} from '../../model/network/queries/guest-network.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {formatGiB, serverMemory} from '../../model/workload/capacity.ts';
 import type {ReportInput} from '../report.types.ts';
-import {cephReserveBytes} from '../../judge/checks/storage/capacity-with-one-node-down.ts';
+import {
+	cephReserveBytes,
+	capacityWithOneNodeDown,
+} from '../../judge/checks/storage/capacity-with-one-node-down.ts';
 
 /** Describes the guests and their total size, or returns `null` if the design has none. */
 export function workloadText({network}: Pick<ReportInput, 'network'>): string | null {
@@ -66,7 +69,16 @@ function memoryReserve(
 
 function cephReserve(network: Network): readonly string[] {
 	const bytes = cephReserveBytes(network);
-	return bytes === null ? [] : [reserveText(bytes, 'of raw space in Ceph')];
+	if (bytes === null) {
+		return [];
+	}
+	// Free space that Ceph needs to rebuild lost copies is no reserve.
+	const isTooFull = capacityWithOneNodeDown.judge({network, runs: []}).status === 'fail';
+	return [
+		isTooFull && bytes >= 0
+			? 'none in Ceph, which is too full'
+			: reserveText(bytes, 'of raw space in Ceph'),
+	];
 }
 
 function arrayReserves(network: Network): readonly string[] {
@@ -91,4 +103,6 @@ function arrayReserves(network: Network): readonly string[] {
 }
 
 const reserveText = (bytes: number, what: string): string =>
-	bytes < 0 ? `${formatGiB(-bytes)} ${what} too little` : `${formatGiB(bytes)} ${what}`;
+	bytes < 0
+		? `none, as the guests need another ${formatGiB(-bytes)} ${what}`
+		: `${formatGiB(bytes)} ${what}`;

@@ -129,7 +129,10 @@ test('a change beneath an anchor leaves its aliases alone', t => {
 
 test('the remedy fits the design: sixteen nodes that lack memory are not told to add a vote', t => {
 	const text = shortenDesign(withFlaw(drawn({nodes: 16, guests: 32}), 'little memory'));
-	t.regex(remedies(text), /^Raise the memory to \d+ GiB on each of node1 to node16[.;]/);
+	t.regex(
+		remedies(text),
+		/^Raise the memory from \d+ GiB to \d+ GiB on each of node1 to node16[.;]/,
+	);
 });
 
 test('no remedy of a table check is a generality', t => {

@@ -34,7 +34,11 @@ for (const [name, causes, remedy] of [
 	['a30-two-monitors', 'monitors', /monitors on pve1 to pve3/],
 	['a31-monitors-in-one-rack', 'copies', /^Leave only pve1 in rack A/],
 	['a36-one-storage-switch', 'storage-path', /second switch.*store1/],
-	['a42-guest-too-large', 'memory', /^Raise the memory to 256 GiB on each of pve2 to pve5/],
+	[
+		'a42-guest-too-large',
+		'memory',
+		/^Raise the memory from \d+ GiB to 256 GiB on each of pve2 to pve5/,
+	],
 	['a43-ha-on-local-disks', 'pinned', /from local storage to Ceph/],
 	['c15-apart-within-loose-pair', 'affinity', /remove the node affinity rule/],
 	['c21-bmc-dies-with-the-strip', 'unfenced', /two power supplies, one on pdu-a and one on pdu-b/],

@@ -148,7 +148,7 @@ test('every format asks the third question, and says who accepted what stops the
 	}
 	for (const text of texts.slice(0, 2)) {
 		t.regex(text, /Accepted.*If server “gate” fails.*A spare is on the shelf/s);
-		t.regex(text, /in whose place an identical one was tested/);
+		t.regex(text, /identical to a tested one/);
 	}
 	for (const text of texts.slice(2)) {
 		t.regex(text, /server “gate”: .*accepted by the design/);

@@ -69,7 +69,7 @@ test('what the lab did not finish is not shown as a result', t => {
 	t.like(rowOf('partition', run), {
 		run: null,
 		labMs: null,
-		text: 'Not run: the cluster did not form.',
+		text: 'Not run. The cluster did not form.',
 	});
 });
 

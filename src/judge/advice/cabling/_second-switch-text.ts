@@ -48,11 +48,6 @@ export function secondSwitchText(design: DesignAsWritten, {twins, legs, hasRoute
 	const moves = legs.flatMap(leg =>
 		cablesToMove(spec, leg).map(lead => ({lead, target: targetOf(leg) || 'the new one'})),
 	);
-	const isRouterBonded =
-		hasRouter &&
-		twins.length > 0 &&
-		bonds.size === 1 &&
-		unique(added.map(({nic}) => nic)).length === 1;
 	const portals = groupBy(
 		added.filter(leg => leg.portals !== undefined),
 		targetOf,
@@ -60,15 +55,12 @@ export function secondSwitchText(design: DesignAsWritten, {twins, legs, hasRoute
 	return [
 		...(twins.length === 0 ? [] : [twinsText(spec, twins, legs)]),
 		...(moves.length === 0 ? [] : [movesText(network, moves)]),
-		...[...bonds].map(
-			([how, own]) =>
-				`Bond ${isRouterBonded ? 'the router and ' : ''}${portsText(network, own)} ${how}.`,
-		),
+		...[...bonds].map(([how, own]) => `Bond ${portsText(network, own)} ${how}.`),
 		...[...portals].map(([target, own]) => {
 			const servers = own.map(({server}) => server);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each' : `a second port, on ${target}`}.`;
 		}),
-		...(hasRouter && !isRouterBonded ? ['Bond the router across both switches too.'] : []),
+		...(hasRouter ? ['Connect any router to both switches.'] : []),
 	].join(' ');
 }
 

@@ -1,7 +1,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {fatesAfter} from '../../impact/guests.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {serverMemory} from '../../../model/workload/capacity.ts';
+import {serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
 import type {Change} from '../_change.ts';
@@ -34,12 +34,14 @@ export const moreMemory: Change = {
 		const memoryGiB = Math.ceil(
 			servers.reduce((sum, [, {totalBytes}]) => sum + sizeGiB - totalBytes / GIB, 0),
 		);
+		const [oldBytes = 0, ...otherSizes] = sizes;
+		const from = otherSizes.length === 0 ? `from ${formatGiB(oldBytes)} ` : '';
 		return needs.length === 0
 			? []
 			: [
 					repair({
 						id: `more-memory:${sizeGiB}GiB`,
-						title: `Raise the memory to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}${need}.`,
+						title: `Raise the memory ${from}to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}${need}.`,
 						purchase: {memoryGiB},
 						change: draft =>
 							servers.forEach(([server]) =>

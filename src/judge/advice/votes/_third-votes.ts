@@ -159,7 +159,7 @@ function stretchModeText({spec}: DesignAsWritten): string {
 	const replaced = SET_BY_STRETCH_MODE.filter(key => Object.hasOwn(spec.stack.ceph ?? {}, key));
 	const instead =
 		replaced.length === 0 ? '' : ` in place of your ${joined(replaced.map(key => `\`${key}\``))}`;
-	return `Run Ceph in stretch mode${instead}, with two copies and two monitors at each site. It wants flash disks.`;
+	return `Run Ceph in stretch mode${instead}, with two copies and two monitors at each site. Stretch mode needs SSDs.`;
 }
 
 /** The tie-breaker of stretch mode, or the third monitor where only two nodes can fail apart. */

@@ -29,7 +29,7 @@ export const switchingVsWatchdog: Check = {
 	id: 'switching-vs-watchdog',
 	titles: {
 		pass: 'The network fails over before the watchdog fires',
-		fail: 'The watchdog fires before the network fails over',
+		fail: 'A slow network failover can reset healthy nodes',
 	},
 	category: 'recovery',
 	source:

@@ -1,4 +1,4 @@
-import {counted, listed, oneOrMany} from '../../../core/text.ts';
+import {counted, listed, oneOrMany, joined, folded} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {type SurvivingState, standings} from '../../impact/forecast/standing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -17,7 +17,7 @@ const TEXT = {
 	apart: (disks: number) =>
 		`Each node keeps a path to ${counted(disks, 'shared disk')} if a switch or a cable fails.`,
 	shared: (disk: string, users: readonly string[], parts: readonly string[]) =>
-		`${listed(users)} can lose every path to ${disk} at once, by the failure of ${listed(parts)}.`,
+		`If ${joined(folded(parts), 'or')} fails, ${listed(users)} can lose every path to ${disk}.`,
 	oneSegment: (disk: string, users: readonly string[]) =>
 		`The paths from ${listed(users)} to ${disk} are in one broadcast domain. ` +
 		'Linux may answer ARP for all of them on one NIC, and a broadcast storm hits them together.',

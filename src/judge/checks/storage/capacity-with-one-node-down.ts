@@ -37,7 +37,7 @@ const TEXT = {
 		`Guest disks fill Ceph to ${percent(fillRatio)}. When one of the ${osds} OSDs of ${host} fails, ` +
 		`Ceph rebuilds its copies on the same node, which has room for them only up to ${percent(ratioMax)}.`,
 	needsDisks: ({host}: {host: string}) =>
-		`Ceph needs more disks: ${host} has no room to rebuild one that fails.`,
+		`If a disk of ${host} fails, Ceph has no room to rebuild its data.`,
 	moreOsds:
 		'Add disks to each node, or spread its space over more and smaller OSDs, or add a node.',
 	remedy: 'Add disks, to the smallest nodes first, or a node, or store less data.',

@@ -86,7 +86,7 @@ function beside(seen: Seen, modelled: Seen): string {
 
 function notRunText({cluster}: Network, id: LabRow['id'], run: ScenarioRun | undefined): string {
 	if (id === 'multicast' && run?.status === 'not-applicable' && cluster?.transport !== 'udp') {
-		return 'Not run: this corosync sends no multicast.';
+		return 'Not run. This corosync sends no multicast.';
 	}
 	return `Not run. ${run?.reason ?? 'No cable of corosync’s link was cut alone.'}`;
 }

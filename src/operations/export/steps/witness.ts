@@ -9,7 +9,7 @@ import type {ExportContext, SetupStep} from '../export.types.ts';
 export function witnessStep({network}: ExportContext): SetupStep | null {
 	const left = bondedToSites(network).map(
 		witness =>
-			`Each line of ${listed([witness])} has to drop its link when its site is lost, or the bond stays on the dead site. ` +
+			`When a site fails, its line has to drop the link at ${listed([witness])}, or the bond stays on the dead site. ` +
 			'A VPN does not do that, and a carrier’s line only with link-loss forwarding. Test it by switching off the switch at each far end.',
 	);
 	return left.length === 0 ? null : {title: 'Witness', left, commands: []};

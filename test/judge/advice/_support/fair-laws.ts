@@ -43,8 +43,8 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 						plan.whole.design.spec,
 					),
 			),
-		'“Also fixes” names only what the step removes': [...needed, ...recommended].every(step => {
-			const claim = step.why?.split('Also fixes')[1] ?? '';
+		'“Also removes” names only what the step removes': [...needed, ...recommended].every(step => {
+			const claim = step.why?.split('Also removes')[1] ?? '';
 			const index = repairs.indexOf(step);
 			return toActOn(result)
 				.filter(one => claim.includes(riskText(one, result)))

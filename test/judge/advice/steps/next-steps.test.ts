@@ -177,7 +177,7 @@ test('the screen says where to stop', t => {
 	tells(t, screenOf(shippedText('gallery/company')), ['Nothing more to buy.']);
 	t.notRegex(screenOf(owner('h09')), /Nothing more to buy/);
 	const risky = screenOf(shippedText('gallery/two-rooms'));
-	tells(t, risky, ['No purchase is needed, but', 'for you to decide']);
+	tells(t, risky, ['No further purchase is needed', 'Decide on the remaining']);
 	t.notRegex(risky, /Nothing more to buy/);
 	t.notRegex(screenOf(owner('r05')), /Nothing more to buy|no fatal flaw/);
 });
