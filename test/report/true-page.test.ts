@@ -6,7 +6,6 @@ import {formatGiB, serverMemory} from '../../src/model/workload/capacity.ts';
 import {briefOf} from '../../src/report/sheet/brief.ts';
 import {hasNode, shortTable} from '../../src/report/summary/short-table.ts';
 import {workloadText} from '../../src/report/summary/workload.ts';
-import {networkOf} from '../_support/networks.ts';
 import {tells} from '../_support/tells.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../_support/without-advice.ts';
 
@@ -101,7 +100,7 @@ for (const tunnel of [{kind: 'vxlan', vni: 10}, {kind: 'tinc'}]) {
 }
 
 test('two sites get their reserve with one down, and Ceph’s space on all three other hosts', t => {
-	const network = networkOf(
+	const {network, result} = check(
 		init({
 			nodes: 4,
 			where: 'rooms',
@@ -117,7 +116,7 @@ test('two sites get their reserve with one down, and Ceph’s space on all three
 	const [{totalBytes = 0, reservedBytes = 0} = {}] = serverMemory(network).values();
 	const left = (nodes: number): string =>
 		formatGiB(nodes * (totalBytes - reservedBytes) - 4 * 8 * GIB);
-	tells(t, workloadText({network}), [`site down: ${left(2)}`, `node down: ${left(3)}`]);
+	tells(t, workloadText({network, result}), [`site down: ${left(2)}`, `node down: ${left(3)}`]);
 	t.is(Math.round((cephReserveBytes(network) ?? 0) / GIB), 3 * (950 - 400));
 });
 

@@ -39,11 +39,14 @@ export function acceptanceOf(network: Network, rows: readonly Row[]): string | n
 	if (rows.every(row => row.class === 'cold-start')) {
 		return 'To accept it, set `requirements.survive: {cold-start: accept}`.';
 	}
-	const names = acceptableIds(network, rows).map(id => `\`${id}\``);
+	const ids = acceptableIds(network, rows);
+	const names = ids.map(id => `\`${id}\``);
+	// A single tunnel, for example, has no entry.
+	const share = rows.every(({id}) => ids.includes(wholeOf(id))) ? '' : 'part of ';
 	if (names.length > IDS_SHOWN_MAX) {
-		return `To accept them, list each of the ${names.length} failures under \`requirements.accept\`, such as ${names[0] ?? ''}.`;
+		return `To accept ${share}them, list each of the ${names.length} failures under \`requirements.accept\`, such as ${names[0] ?? ''}.`;
 	}
 	return names.length === 0
 		? null
-		: `To accept it, list ${joined(names)} under \`requirements.accept\`.`;
+		: `To accept ${share}it, list ${joined(names)} under \`requirements.accept\`.`;
 }

@@ -14,7 +14,7 @@ export const STATUS_WORDS: Readonly<Record<Tone, string>> = {
 	unknown: 'Not known',
 	risk: 'To decide',
 	accepted: 'Accepted',
-	note: 'Not part of the goal',
+	note: 'For information',
 	pass: 'Within the goal',
 };
 

@@ -3,6 +3,7 @@ import {counted, joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {maxOf, sum} from '../../core/lists.ts';
+import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {arraysOf, arraysServing} from '../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
@@ -16,7 +17,8 @@ import {
 } from '../../judge/checks/storage/capacity-with-one-node-down.ts';
 
 /** Describes the guests and their total size, or returns `null` if the design has none. */
-export function workloadText({network}: Pick<ReportInput, 'network'>): string | null {
+export function workloadText(input: Pick<ReportInput, 'network' | 'result'>): string | null {
+	const {network} = input;
 	const {services} = network.workload;
 	if (services.length === 0) {
 		return null;
@@ -31,9 +33,13 @@ export function workloadText({network}: Pick<ReportInput, 'network'>): string | 
 	];
 	const hosts = hostsOf(network);
 	const sites = [...groupBy(hosts, host => deviceOf(network, host).site).values()];
-	const ofSite = sites.length > 1 ? memoryReserve(network, memoryBytes, sites) : [];
+	const ofSite =
+		sites.length > 1 ? memoryReserve(input, memoryBytes, {kind: 'site', groups: sites}) : [];
 	const nodes = hosts.map(host => [host]);
-	const reserves = [...memoryReserve(network, memoryBytes, nodes), ...cephReserve(network)];
+	const reserves = [
+		...memoryReserve(input, memoryBytes, {kind: 'server', groups: nodes}),
+		...cephReserve(network),
+	];
 	const onArrays = arrayReserves(network);
 	return [
 		`Workload: ${counted(services.length, 'guest')}${sizes.length === 0 ? '' : ` with ${joined(sizes)}`}.`,
@@ -50,9 +56,12 @@ export function workloadText({network}: Pick<ReportInput, 'network'>): string | 
 
 /** The memory that is left when the largest of these groups of hosts is down. */
 function memoryReserve(
-	network: Network,
+	{network, result}: Pick<ReportInput, 'network' | 'result'>,
 	neededBytes: number,
-	groups: readonly (readonly DeviceId[])[],
+	{
+		kind,
+		groups,
+	}: {readonly kind: 'server' | 'site'; readonly groups: readonly (readonly DeviceId[])[]},
 ): readonly string[] {
 	const memory = serverMemory(network);
 	const usable = groups.map(hosts =>
@@ -62,9 +71,20 @@ function memoryReserve(
 				.map(({totalBytes, reservedBytes}) => totalBytes - reservedBytes),
 		),
 	);
-	return neededBytes === 0 || !groups.flat().every(host => memory.has(host))
-		? []
-		: [reserveText(sum(usable) - maxOf(usable) - neededBytes, 'of memory')];
+	if (neededBytes === 0 || !groups.flat().every(host => memory.has(host))) {
+		return [];
+	}
+	const freeBytes = sum(usable) - maxOf(usable) - neededBytes;
+	// A guest has to fit on one node, and its replicas or the HA manager decide which.
+	const isMisplaced =
+		freeBytes >= 0 &&
+		result.consequences.some(({id, cause}) => cause === 'memory' && isOfKind(id, kind));
+	return [
+		reserveText(
+			freeBytes,
+			isMisplaced ? 'of memory in total, but too little where the guests restart' : 'of memory',
+		),
+	];
 }
 
 function cephReserve(network: Network): readonly string[] {

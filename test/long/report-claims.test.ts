@@ -1,0 +1,45 @@
+/** The claims that most reports make are true, on designs that invite a wrong one and on drawn designs. */
+import {setImmediate} from 'node:timers/promises';
+import test from 'ava';
+import {prove, report} from '../../src/app/index.ts';
+import {realisticDesign} from '../_support/realistic/design.ts';
+import {LAWS_BY_DESIGN} from '../report/_support/claims/by-design.ts';
+import {LAWS_BY_HISTORY} from '../report/_support/claims/by-history.ts';
+import {LAWS_BY_TRIAL} from '../report/_support/claims/by-trial.ts';
+import {AWKWARD_DESIGNS} from '../report/_support/claims/designs.ts';
+import {DRAWS} from './_draws.ts';
+
+const LAWS = {...LAWS_BY_HISTORY, ...LAWS_BY_DESIGN, ...LAWS_BY_TRIAL};
+
+// Each design takes up to two proofs, so this draws a fifth as many as the other tests.
+const drawn = Array.from({length: Math.ceil(DRAWS / 5)}, (_, index) => 701 + index).map(
+	seed => [`design ${seed}`, realisticDesign(seed)] as const,
+);
+
+const applied = new Set<string>();
+
+for (const [name, design] of [...Object.entries(AWKWARD_DESIGNS), ...drawn]) {
+	test.serial(`no law refutes the report on ${name}`, async t => {
+		t.timeout(600_000);
+		// AVA hears of the tests before this one only when the event loop turns.
+		await setImmediate();
+		const proof = await prove(design);
+		const text = await report(proof, 'markdown');
+		const refuted: string[] = [];
+		for (const [title, law] of Object.entries(LAWS)) {
+			for (const {words, isTrue} of await law({...proof, text})) {
+				applied.add(title);
+				refuted.push(...(isTrue ? [] : [`${title}: ${words}`]));
+			}
+		}
+		t.deepEqual(refuted, []);
+	});
+}
+
+// A law finds its claim by its words, so it would pass for ever once they change.
+test.serial('each law found its claim in some report', t => {
+	t.deepEqual(
+		Object.keys(LAWS).filter(title => !applied.has(title)),
+		[],
+	);
+});

@@ -1,0 +1,181 @@
+/** Claims about the cluster and its costs, held against the design and against the rest of the page. */
+import {sum} from '../../../../src/core/lists.ts';
+import {isAbout, type Law, readDurationMs, readSection, testMatches} from './law.ts';
+
+const GIB = 2 ** 30;
+const UNITS_BYTES: Readonly<Record<string, number>> = {MB: 1e6, GB: 1e9, TB: 1e12};
+
+const readAmount = (text = ''): number => Number(text.replaceAll(',', ''));
+
+/** The words with which a goal allows an outage, by the kind of failure. A restart by hand allows that of any one node's guests. */
+const ALLOWING_WORDS: Readonly<Record<string, RegExp>> = {
+	server: /by hand|network/,
+	cable: /by hand|network/,
+	uplink: /by hand|network/,
+	provider: /network|Two sites.*by hand/,
+	site: /shared part|Two sites.*by hand/,
+};
+
+export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
+	'the purchase has the design’s nodes and guests': ({text, network: {cluster, workload}}) =>
+		testMatches(
+			text,
+			/cluster of (\d+) nodes? for (\d+) [a-z ]+(\d*)/g,
+			(nodes, guests, others) =>
+				Number(nodes) === cluster?.members.length &&
+				Number(guests) + Number(others) === workload.services.length,
+		),
+
+	'a cluster spans the sites of its nodes': ({text, network: {devices}}) =>
+		testMatches(
+			text,
+			/It spans (\d+) sites/g,
+			count =>
+				Number(count) ===
+				new Set(
+					devices.flatMap(device =>
+						device.kind === 'server' && device.role === 'member' ? (device.site ?? []) : [],
+					),
+				).size,
+		),
+
+	'the list of hardware has every node': ({text, network: {cluster}}) =>
+		testMatches(
+			readSection(text, 'Hardware'),
+			/((?:^\| Cluster node.*\n)+)/gm,
+			rows =>
+				sum(
+					rows
+						.trim()
+						.split('\n')
+						.map(row => Number(row.split('|')[2])),
+				) === cluster?.members.length,
+		),
+
+	'the workload is the sum of the guests': ({text, network: {workload}}) =>
+		testMatches(
+			text,
+			/Workload: \d+ guests? with [^.]*?([\d.]+) GiB of memory/g,
+			size =>
+				Math.abs(Number(size) - sum(workload.services.map(({memoryBytes}) => memoryBytes)) / GIB) <
+				0.1,
+		),
+
+	'a reserve of memory is there without the largest node': ({text, network: {devices, workload}}) =>
+		testMatches(text, /largest node down: ([\d.]+) GiB of memory[.;]/g, size => {
+			const sizes = devices.map(device =>
+				device.kind === 'server' &&
+				(device.role === 'member' ||
+					workload.services.some(({server, group}) => [server, ...group].includes(device.id)))
+					? (device.resources?.memoryBytes ?? 0)
+					: 0,
+			);
+			return (
+				Number(size) * GIB <=
+				sum(sizes) - Math.max(...sizes) - sum(workload.services.map(({memoryBytes}) => memoryBytes))
+			);
+		}),
+
+	'a Ceph with a reserve is not too full': ({text}) =>
+		testMatches(
+			text,
+			/[:;] [\d.]+ GiB of raw space in Ceph\./g,
+			() => !text.includes('Ceph has no room'),
+		),
+
+	'a transfer takes no longer than all its bytes over the cable that limits it': ({
+		text,
+		network: {cables},
+	}) =>
+		testMatches(
+			text,
+			/^\| (?:Evac|Refill).*\(([\d.]+) (\w+)\) \| ([^|]+) \| cable (\S+) \|/gm,
+			(size, unit, time, name) => {
+				const rateBps = cables.find(({id}) => id === name)?.impairment.aToB.rateBps ?? 1e9;
+				const longestMs = (8000 * Number(size) * (UNITS_BYTES[unit] ?? NaN)) / rateBps;
+				return readDurationMs(time) <= longestMs || isAbout(time, longestMs);
+			},
+		),
+
+	'a total is the sum of its rows': ({text}) =>
+		testMatches(
+			readSection(text, 'What it costs'),
+			/([^]*)\| \W*Total\W* \| \D*([\d,.]+) EUR\W* \|/g,
+			(rows, total) =>
+				Math.abs(
+					sum([...rows.matchAll(/([\d,.]+) EUR \|$/gm)].map(([, price]) => readAmount(price))) -
+						readAmount(total),
+				) < 0.01,
+		),
+
+	'a total says that it lacks what the steps buy': ({text}) =>
+		testMatches(
+			text,
+			/## What it costs/g,
+			() =>
+				(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:') ===
+				readSection(text, 'What it costs').includes('come on top'),
+		),
+
+	'nothing is left to buy only if nothing blocks and no step buys': ({text}) =>
+		testMatches(
+			text,
+			/Nothing more to buy|No further purchase is needed/g,
+			() =>
+				!text.startsWith('# Not ready') &&
+				!(readSection(text, 'Needed') + readSection(text, 'Recommended')).includes('To buy:'),
+		),
+
+	'the typical downtime lies within its range': ({text}) =>
+		testMatches(
+			text,
+			/Downtime per year:\W+(.+?) to (.+?)\. .*?typically cause (.+?)\./g,
+			(low, high, typical) =>
+				readDurationMs(low) <= readDurationMs(typical) &&
+				readDurationMs(typical) <= readDurationMs(high),
+		),
+
+	'nothing was measured only if the design has no ping': ({text, designText}) =>
+		testMatches(text, /Nothing was measured on hardware/g, () => !/^pings:/m.test(designText)),
+
+	'corosync has only one link by the design': ({text, network: {cluster}}) =>
+		testMatches(
+			text,
+			/Corosync has only one link|Corosync’s only link/g,
+			() => cluster?.rings.length === 1,
+		),
+
+	'votes that split evenly are those of the nodes': ({text, network: {cluster}}) =>
+		testMatches(
+			text,
+			/(\d+) votes can split .*?, and quorum needs (\d+)/g,
+			(votes, needed) =>
+				Number(votes) === sum(cluster?.members.map(member => member.votes) ?? []) &&
+				Number(needed) === Number(votes) / 2 + 1,
+		),
+
+	'the printed goal names what it allows': ({text, result}) => {
+		const [, goal = ''] = /goal is “(.+?)”/.exec(text) ?? [];
+		const kinds = result.findings.flatMap(({accepted, failures}) =>
+			accepted?.by === 'purpose' ? failures.map(id => id.split(':')[0] ?? '') : [],
+		);
+		return [...new Set(kinds)].map(kind => ({
+			words: `“${goal}” allows an outage by a ${kind}`,
+			isTrue:
+				goal.startsWith('Only the failures') ||
+				(ALLOWING_WORDS[kind] ?? /by hand|may stop everything/).test(goal),
+		}));
+	},
+
+	'a goal of automatic restarts allows no outage': ({text}) =>
+		testMatches(
+			text,
+			/goal is “[^”]*restart automatically”/g,
+			() => !text.includes('| Allowed by the goal |'),
+		),
+
+	'a step that a finding refers to stands under that heading': ({text}) =>
+		testMatches(text, /step (\d+) \((needed|recommended)\)/g, (number, need) =>
+			readSection(text, need === 'needed' ? 'Needed' : 'Recommended').includes(`\n${number}. `),
+		),
+};
