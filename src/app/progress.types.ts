@@ -4,8 +4,8 @@ import type {ScenarioRun} from '../engines/interface/run.types.ts';
 export type Progress =
 	/** Announces the number of scenarios, including those that will be skipped. */
 	| {readonly kind: 'plan'; readonly scenarios: number}
-	/** A step begins, and replaces any unfinished one. */
-	| {readonly kind: 'begin'; readonly title: string}
+	/** A step begins, and replaces any unfinished one. `isSkipped`: it does not apply to the design. */
+	| {readonly kind: 'begin'; readonly title: string; readonly isSkipped?: boolean}
 	/** What the step is waiting for now. */
 	| {readonly kind: 'waiting'; readonly text: string}
 	/** The progress of the step, or of all scenarios after a `plan` event. */

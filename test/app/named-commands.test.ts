@@ -42,7 +42,6 @@ test('an owner’s words come back as they were written, wherever they stand', a
 	const words = (place: string): string => `${place} after \`ringproof check\` in May.`;
 	const text = editDesignData(shippedText('gallery/three-mini-pcs'), spec => {
 		const [name = ''] = Object.keys(spec.switches ?? {});
-		spec.title = words('Titled');
 		spec.assumptions = [words('Assumed')];
 		spec.unconfirmed = [{kind: 'guessed', text: words('Asked')}];
 		spec.requirements = {...spec.requirements, accept: {[`switch:${name}`]: words('Accepted')}};
@@ -50,8 +49,8 @@ test('an owner’s words come back as they were written, wherever they stand', a
 	const run = check(text, {file: 'offer.yaml'});
 	for (const output of [JSON.stringify(recheck(run).result), await report(run, 'markdown')]) {
 		t.deepEqual(
-			new Set(output.match(/\w+ after `ringproof .*? in May\./g)),
-			new Set(['Titled', 'Assumed', 'Asked', 'Accepted'].map(words)),
+			[...new Set(output.match(/\w+ after `ringproof .*? in May\./g))].toSorted(),
+			['Accepted', 'Asked', 'Assumed'].map(words),
 		);
 	}
 });

@@ -67,7 +67,7 @@ test('the sheet says what its answers rest on', t => {
 		});
 	const {length} = result.consequences;
 	t.regex(ranAs(), /are forecast.*Nothing was measured/);
-	t.regex(ranAs('simulated'), new RegExp(`are simulated.* ${length - 1} of ${length} .*forecast`));
+	t.regex(ranAs('simulated'), new RegExp(`Of ${length} failures, 1 is simulated.*only forecast`));
 	t.regex(
 		ranAs('measured', 'simulated'),
 		/partly run in the lab and partly simulated.*Nothing was measured/,

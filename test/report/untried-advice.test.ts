@@ -6,7 +6,9 @@ import {terminalSummary} from '../../src/report/terminal.ts';
 import {shippedText} from '../_support/networks.ts';
 
 const STORED = 'Not tried: Do not stretch the cluster';
-const SHOWN = 'Suggestion (not simulated): Do not stretch the cluster';
+/** A format with steps has the advice there, and its finding only refers to that step. */
+const SHOWN =
+	/Suggestion \(not simulated\): Do not stretch the cluster|Do not stretch the cluster.{0,600}This advice was not simulated/s;
 
 const input = check(shippedText('gallery/two-sites-10ms'));
 
@@ -21,14 +23,14 @@ test('the screen has a suggestion', t => {
 		reportPath: null,
 		verbose: true,
 	}).replaceAll(/\s+/g, ' ');
-	t.true(text.includes(SHOWN));
+	t.regex(text, SHOWN);
 	t.false(text.includes(STORED));
 });
 
 for (const name of ['html', 'markdown', 'junit', 'sarif', 'github']) {
 	test(`the format ${name} has a suggestion`, async t => {
 		const text = await REPORT_FORMATS.find(format => format.id === name)?.render(input);
-		t.true(text?.includes(SHOWN));
+		t.regex(text ?? '', SHOWN);
 		t.false(text?.includes(STORED));
 	});
 }

@@ -72,7 +72,11 @@ async function inOrder(
 	const runs: ScenarioRun[] = [];
 	for (const job of jobs) {
 		signal?.throwIfAborted();
-		onProgress({kind: 'begin', title: job.plan.title});
+		onProgress({
+			kind: 'begin',
+			title: job.plan.title,
+			...(job.plan.refusal !== null && {isSkipped: true}),
+		});
 		const done = await run(job).catch(async (error: unknown) => {
 			await onBroken?.({runs, why: messageOf(error)});
 			throw error;

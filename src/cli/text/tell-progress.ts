@@ -34,7 +34,7 @@ export function tellProgress(
 				suite = {ended: 0, total: Math.max(1, progress.scenarios), ownRatio: null};
 				break;
 			case 'begin':
-				begin(progress.title);
+				begin(progress.isSkipped === true ? 'evaluating' : progress.title);
 				break;
 			case 'waiting':
 				line.waiting(progress.text);

@@ -12,7 +12,7 @@ export type ScenarioItems = (scenarios: readonly MarkedScenario[]) => readonly I
 
 type Place = 'listed' | 'told' | 'routine' | 'uneventful';
 
-/** Lists the scenarios that nothing else tells, and those of a live lab. The others are counted, and unfold. */
+/** Lists the unusual scenarios that nothing else tells, and those of a live lab. The others are counted, and unfold. */
 export function scenariosSection(
 	result: Result,
 	itemsOf: ScenarioItems = some => some.map(one => scenarioItem(one, result)),
@@ -31,7 +31,7 @@ export function scenariosSection(
 			'Scenarios',
 			list(itemsOf(listed)),
 			folded('told', 'Covered by the failures above'),
-			folded('routine', 'Others after which all nodes rejoined'),
+			folded('routine', 'Other partitions and cold starts'),
 			folded('uneventful', 'Uneventful'),
 			counter('Not applicable', skipped.length, list(skipped)),
 		),
@@ -39,15 +39,11 @@ export function scenariosSection(
 	};
 }
 
-/** Every proof has these. The table of failures says what a cold start costs, and another scenario shows the same partition. */
-const ROUTINE_SCENARIOS = new Set([
-	'cut-and-heal',
-	'cold-start-one-node',
-	'cold-start-one-missing',
-]);
+/** Every proof has such scenarios. One that does more harm than the loss of a node has a mark, and is listed with that harm. */
+const ROUTINE_TAGS = new Set(['partition', 'recovery', 'cold-start']);
 
 const isRoutine = (scenario: MarkedScenario): boolean =>
-	ROUTINE_SCENARIOS.has(scenario.id) &&
+	scenario.tags.some(tag => ROUTINE_TAGS.has(tag)) &&
 	!missesRequirement(scenario) &&
 	scenario.healed.every(
 		({quorate, members}) => quorate && members.length === scenario.healed.length,
