@@ -39,11 +39,17 @@ export function scenariosSection(
 	};
 }
 
-/** Every proof has such scenarios. One that does more harm than the loss of a node has a mark, and is listed with that harm. */
-const ROUTINE_TAGS = new Set(['partition', 'recovery', 'cold-start']);
+/** Most proofs have these. One that does more harm than the loss of a node has a mark, and is listed with that harm. */
+const ROUTINE_SCENARIOS = new Set([
+	'cut-and-heal',
+	'servers-apart',
+	'halves-apart',
+	'cold-start-one-node',
+	'cold-start-one-missing',
+]);
 
 const isRoutine = (scenario: MarkedScenario): boolean =>
-	scenario.tags.some(tag => ROUTINE_TAGS.has(tag)) &&
+	ROUTINE_SCENARIOS.has(scenario.id) &&
 	!missesRequirement(scenario) &&
 	scenario.healed.every(
 		({quorate, members}) => quorate && members.length === scenario.healed.length,
