@@ -22,7 +22,7 @@ test('a check awaits exactly what its remedy asks for', t => {
 	const checks = [guessed, neverForms, ...shipped].flatMap(text => withoutAdvice(text).checks);
 	t.deepEqual(
 		checks.filter(
-			({awaits, remedy}) => awaits !== asked.get(remedy?.replace(' design.yaml', '') ?? ''),
+			({awaits, remedy}) => awaits !== asked.get(remedy ?? ''),
 		),
 		[],
 	);
