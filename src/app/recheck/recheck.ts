@@ -19,7 +19,9 @@ export function recheck(kept: ReportInput): Rechecked {
 		text: kept.designText,
 		network: kept.network,
 	});
-	const judgement = capScore(withRemedies(design, judge({network: design.network, runs: kept.runs})));
+	const judgement = capScore(
+		withRemedies(design, judge({network: design.network, runs: kept.runs})),
+	);
 	const {afterNeededSteps: _after, hasRebuiltFindings: _rebuilt, ...saved} = kept.result;
 	const result = withPipeline({...saved, ...judgement, ...provenSteps(kept.result, judgement)}, {});
 	return {...kept, result, differences: differences(kept.result, result, ['was', 'is'])};

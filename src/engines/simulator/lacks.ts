@@ -41,7 +41,9 @@ function redundantRings({cluster, file}: Network): readonly Lack[] {
 		{
 			what: `the second ring of the transport \`${cluster.transport}\``,
 			why: 'The redundant ring protocol of corosync 2 is not modelled, and the live lab’s corosync 3 does not have it.',
-			remedy: `\`${formatCommand('check', {file})}\` forecasts both rings. To test the failures, remove the second link, or use a stack with corosync 3 and \`knet\`.`,
+			remedy:
+				`\`${formatCommand('check', {file})}\` forecasts both rings. ` +
+				`To test the failures, remove the second link, or use a stack with corosync 3 and \`knet\`.`,
 		},
 	];
 }

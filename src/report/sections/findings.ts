@@ -91,7 +91,7 @@ function fixText(finding: Finding, {nextSteps}: Result): string | null {
 	}
 	const steps = nextSteps.filter(step =>
 		step.kind === 'repair'
-			? changes?.includes(withPurchase(step.text, step.toBuy))
+			? changes?.includes(withPurchase(step.text, step.toBuy)) === true
 			: step.kind === 'advice' && untried(step.text) === remedy,
 	);
 	if (steps.length === 0 || steps.length < (changes?.length ?? 0)) {

@@ -70,5 +70,6 @@ function originText({consequences, checks}: Result): string {
 	const tested = consequences.length - forecast;
 	return tested === 0
 		? `The scenarios were ${how}, but the failures below are only forecast.`
-		: `Of ${consequences.length} failures, ${tested} ${oneOrMany(tested, 'is', 'are')} ${how}. The ${oneOrMany(forecast, 'other is', 'others are')} only forecast.`;
+		: `Of ${consequences.length} failures, ${tested} ${oneOrMany(tested, 'is', 'are')} ${how}. ` +
+				`The ${oneOrMany(forecast, 'other is', 'others are')} only forecast.`;
 }

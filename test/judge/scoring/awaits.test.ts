@@ -21,9 +21,7 @@ test('a check awaits exactly what its remedy asks for', t => {
 		.map(file => readFileSync(`topology/gallery/${file}`, 'utf8'));
 	const checks = [guessed, neverForms, ...shipped].flatMap(text => withoutAdvice(text).checks);
 	t.deepEqual(
-		checks.filter(
-			({awaits, remedy}) => awaits !== asked.get(remedy ?? ''),
-		),
+		checks.filter(({awaits, remedy}) => awaits !== asked.get(remedy ?? '')),
 		[],
 	);
 	t.is(new Set(checks.map(({awaits}) => awaits)).size, 3);

@@ -89,8 +89,9 @@ export const LAWS_BY_DESIGN: Readonly<Record<string, Law>> = {
 	}) =>
 		testMatches(
 			text,
-			/^\| (?:Evac|Refill).*\(([\d.]+) (\w+)\) \| ([^|]+) \| cable (\S+) \|/gm,
-			(size, unit, time, name) => {
+			/^\| (?:Evac|Refill).*\(([\d.]+ \w+)\) \| ([^|]+) \| cable (\S+) \|/gm,
+			(amount, time, name) => {
+				const [size, unit = ''] = amount.split(' ');
 				const rateBps = cables.find(({id}) => id === name)?.impairment.aToB.rateBps ?? 1e9;
 				const longestMs = (8000 * Number(size) * (UNITS_BYTES[unit] ?? NaN)) / rateBps;
 				return readDurationMs(time) <= longestMs || isAbout(time, longestMs);
