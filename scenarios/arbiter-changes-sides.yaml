@@ -6,7 +6,7 @@ purpose: Looks for a moment in which the quorum device has voted for the other s
 tags: [partition]
 needs: {members: 2, qdevice: true}
 steps:
-  - {fault: partition, target: representative}
+  - {fault: partition, target: qdevice-side, by: firewall}
   - {wait: settled}
-  - {fault: uplink-down, target: representative, mode: silent}
+  - {fault: partition, target: [qdevice-side, arbiter], by: firewall}
   - {wait: settled}

@@ -1,8 +1,8 @@
 # yaml-language-server: $schema=./scenario.schema.json
 schemaVersion: 2
 name: querier-dies
-title: Failure of the switch that is the IGMP querier
-purpose: Shows whether multicast survives the IGMP querier; snooping switches forget group members after 260 s, and the cluster then loses its messages.
+title: A switch stays off until multicast groups expire, then one corosync crashes
+purpose: Shows whether multicast survives the IGMP querier, if a switch is one; snooping switches forget group members after 260 s, and the cluster then loses its messages.
 tags: [multicast, layer2]
 needs: {members: 3, multicastTransport: true}
 steps:

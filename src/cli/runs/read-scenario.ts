@@ -7,7 +7,7 @@ import {loadScenario} from '../../engines/scenario/load-scenario.ts';
 import {collecting} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {SHIPPED_TEXTS} from '../../engines/scenario/shipped-texts.ts';
-import {findScenario} from '../../engines/scenario/suite.ts';
+import {findScenario, SPLIT_BRAIN_TEST} from '../../engines/scenario/suite.ts';
 import {isSavedInput} from './run-names.ts';
 
 /** A scenario with the text of its file. A shipped scenario has no text. */
@@ -16,13 +16,15 @@ export type ReadScenario = Scenario & {readonly text?: string};
 const isYaml = (path: string): boolean => /\.ya?ml$/i.test(path);
 
 /**
- * Whatever ends in `.yaml` or `.yml` is a file. A shipped scenario goes before a folder of the same name.
+ * Whatever ends in `.yaml` or `.yml` is a file. A shipped scenario goes before a folder of the same name,
+ * but a user's own `split-brain` goes before the shipped test.
  *
  * @throws RingproofError for an unknown name (64), or with the mistakes of all files (65)
  */
 export async function readScenarios(names: readonly string[]): Promise<readonly ReadScenario[]> {
 	const loaders: (() => ReadScenario)[] = [];
-	for (const name of names.map(withSlashes)) {
+	for (const written of names.map(withSlashes)) {
+		const name = written === SPLIT_BRAIN_TEST ? await preferUsersFile(written) : written;
 		if (!SHIPPED_TEXTS.has(name) && (await kindOf(name)) === 'folder') {
 			const files = await scenariosIn(name);
 			loaders.push(
@@ -37,6 +39,19 @@ export async function readScenarios(names: readonly string[]): Promise<readonly 
 		}
 	}
 	return collecting(loaders, load => load());
+}
+
+/** Returns the scenario file of this name in the working directory, or the name itself if it has none or is a folder. */
+async function preferUsersFile(name: string): Promise<string> {
+	for (const file of (await kindOf(name)) === 'folder' ? [] : [`${name}.yaml`, `${name}.yml`]) {
+		if (
+			(await kindOf(file)) === 'file' &&
+			documentKind(await readInput(file, 'scenario')) !== 'design'
+		) {
+			return file;
+		}
+	}
+	return name;
 }
 
 /** Scenarios have no `services` at the top, and compose files no `steps`. */

@@ -18,7 +18,7 @@ import {firewallRules, type Means, partsOthers} from './_sides.ts';
 /** Where no cables part the two, a scenario that was asked for by name gets a firewall rule, and any other gets `undefined`. */
 export function partingOfPair(
 	wanted: Separation,
-	{mode, isOwnTest, isNamed}: Means & {readonly isNamed: boolean | undefined},
+	{mode, isOwnTest, isNamed}: Means,
 ): readonly Effect[] | undefined {
 	const isExact = (cables: readonly CableId[]): boolean => partsOnlyPair(wanted, cables);
 	const fewest = findSeparation(wanted);

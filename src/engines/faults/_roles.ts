@@ -6,7 +6,7 @@ import type {ClusterMember} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import type {Path} from '../../model/network/queries/path.types.ts';
-import {ringPath} from '../../model/network/queries/reach.ts';
+import {ringPath, ringPaths} from '../../model/network/queries/reach.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {storagePaths} from '../../model/workload/storage-paths.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
@@ -50,10 +50,12 @@ export const ROLES: Readonly<Record<string, Role>> = {
 	},
 	half: {
 		describes: 'the nodes with the highest nodeids that together hold exactly half of the votes',
-		find: network =>
-			votingGroup(network, 'half', (votes, total) => 2 * votes <= total).filter(
-				({devices}) => 2 * votesOf(network, devices) === memberVotes(votersOf(network)),
-			),
+		find: findHalf,
+	},
+	'qdevice-side': {
+		describes:
+			'the side that the QDevice votes for: the half with its tie breaker, or else the majority',
+		find: findQdeviceSide,
 	},
 	members: {
 		describes:
@@ -121,14 +123,8 @@ export const ROLES: Readonly<Record<string, Role>> = {
 	},
 	'storage-cable': {
 		describes: 'the first cable, uplinks aside, that storage traffic crosses and the rings do not',
-		find: network => {
-			const ring = new Set(ringCables(network));
-			const own = ownCables(
-				network,
-				storagePaths(network).map(({path}) => path),
-			);
-			return cablesTarget(network, 'storage-cable', own.filter(id => !ring.has(id)).slice(0, 1));
-		},
+		find: network =>
+			cablesTarget(network, 'storage-cable', sortStorageCables(network).dedicated.slice(0, 1)),
 	},
 	'jumbo-cables': {
 		describes: 'every cable that carries packets of more than 1500 bytes',
@@ -153,6 +149,27 @@ export const ROLES: Readonly<Record<string, Role>> = {
 		},
 	},
 };
+
+/** Returns a cable that carries both storage and corosync, away from the nodes between which `ring-cable` lies. */
+export function findSharedCable(network: Network): CableId | undefined {
+	const near = ringCables(network);
+	return sortStorageCables(network).shared.find(id => !near.includes(id));
+}
+
+/** Sorts the storage's cables by whether corosync crosses them between any two nodes. */
+function sortStorageCables(network: Network): Record<'dedicated' | 'shared', readonly CableId[]> {
+	const cables = ownCables(
+		network,
+		storagePaths(network).map(({path}) => path),
+	);
+	const rings = cables.length === 0 ? [] : (network.cluster?.rings ?? []);
+	const reversed = rings.map(ring => ({...ring, addresses: ring.addresses.toReversed()}));
+	const ofCorosync = new Set(ringPaths(network, [...rings, ...reversed]).flatMap(cablesOf));
+	return {
+		dedicated: cables.filter(id => !ofCorosync.has(id)),
+		shared: cables.filter(id => ofCorosync.has(id)),
+	};
+}
 
 /** Returns the cables between the last node and the first, on all corosync links. */
 function ringCables(network: Network): readonly CableId[] {
@@ -194,6 +211,30 @@ function votingGroup(
 					chosen.map(({device}) => device),
 				),
 			];
+}
+
+export function findHalf(network: Network): readonly Target[] {
+	return votingGroup(network, 'half', (votes, total) => 2 * votes <= total).filter(
+		({devices}) => 2 * votesOf(network, devices) === memberVotes(votersOf(network)),
+	);
+}
+
+function findQdeviceSide(network: Network): readonly Target[] {
+	const {members = [], qdevice = null} = network.cluster ?? {};
+	if (qdevice === null) {
+		return [];
+	}
+	const [half] = findHalf(network);
+	if (half === undefined) {
+		return majority(network);
+	}
+	const {tieBreaker} = qdevice;
+	const preferred =
+		members.find(({nodeid}) => nodeid === tieBreaker) ??
+		members.at(tieBreaker === 'highest' ? -1 : 0);
+	const halfWins = half.devices.some(device => device === preferred?.device);
+	const side = nodesOf(network).filter(device => half.devices.includes(device) === halfWins);
+	return [groupTarget(network, 'qdevice-side', side)];
 }
 
 function majority(network: Network): readonly Target[] {

@@ -63,6 +63,11 @@ export function isEachSelector(text: string): boolean {
 	return parseSelector(text)?.form.startsWith('each') === true;
 }
 
+/** Whether a selector stands for all parts of a kind, however many there are. */
+export function isAllSelector(text: string): boolean {
+	return parseSelector(text)?.form === 'all';
+}
+
 /** Whether a selector's target differs from run to run. */
 export function isVaryingSelector(text: string): boolean {
 	return isEachSelector(text) || parseSelector(text)?.form === 'any-one';

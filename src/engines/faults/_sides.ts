@@ -14,6 +14,8 @@ export type Means = {
 	readonly mode: Extract<Effect, {kind: 'cut'}>['mode'];
 	/** A proof tries only what broken cables can do. A user's test gets the sides that it names. */
 	readonly isOwnTest: boolean | undefined;
+	/** So does a shipped scenario that was asked for by name. */
+	readonly isNamed: boolean | undefined;
 };
 
 /**
@@ -35,7 +37,7 @@ export function inFixedOrder(network: Network, groups: Separation['groups']): Se
 /** Returns `undefined` if these means cannot part the groups. */
 export function parting(
 	wanted: Separation,
-	{mode, isOwnTest}: Means,
+	{mode, isOwnTest, isNamed}: Means,
 ): readonly Effect[] | undefined {
 	const cables = findSeparation(wanted);
 	if (
@@ -44,7 +46,24 @@ export function parting(
 	) {
 		return firewallRules(wanted);
 	}
-	return cables && cuts(cables, mode);
+	if (cables !== undefined && (isOwnTest === true || !breaksUpSide(wanted, cables))) {
+		return cuts(cables, mode);
+	}
+	return isNamed === true ? firewallRules(wanted) : undefined;
+}
+
+/** Whether the cuts leave more sides than were asked for. The nodes that a single isolated one relayed for do not count. */
+function breaksUpSide({network, groups}: Separation, cables: readonly CableId[]): boolean {
+	const cut = removal({cables});
+	return (
+		groups.every(group => group.length > 1) &&
+		groups
+			.flatMap(group => unorderedPairs(group))
+			.some(
+				pair =>
+					!exchangeMessages(network, pair, cut) && exchangeMessages(network, pair, NOTHING_REMOVED),
+			)
+	);
 }
 
 /**

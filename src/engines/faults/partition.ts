@@ -4,7 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
 import {defineFault, type FaultRequest, Mistake, notRealisable} from './_fault.ts';
 import {linkLossSchema, networksSchema} from './_params.ts';
-import {inFixedOrder, parting} from './_sides.ts';
+import {firewallRules, inFixedOrder, parting} from './_sides.ts';
 
 export const partition = defineFault({
 	kind: 'partition',
@@ -13,24 +13,36 @@ export const partition = defineFault({
 	description:
 		'Splits the servers into sides. A node, a site, a range of nodes or a nested list is one side, and a single side is cut off from all other nodes. ' +
 		'In version 2 the order of the sides changes nothing, and the largest stays plugged in. ' +
-		'Where no cables separate the sides, your own test drops the packets between them.',
+		'Where no cables separate the sides, a proof skips it, and a test drops the packets between them.',
 	accepts: ['node', 'group', 'site'],
-	params: z.strictObject({mode: linkLossSchema.default('silent'), networks: networksSchema}),
+	params: z.strictObject({
+		mode: linkLossSchema.default('silent'),
+		networks: networksSchema,
+		by: z
+			.enum(['cables', 'firewall'])
+			.default('cables')
+			.describe(
+				'firewall: no cable is cut, so each side still reaches all other servers, such as the QDevice.',
+			),
+	}),
 	start(request) {
 		const {
 			network,
 			targets,
-			params: {mode, networks},
+			params: {mode, networks, by},
 			isOwnTest,
+			isNamed,
 		} = request;
+		if (by === 'firewall' && mode === 'no-carrier') {
+			throw new Mistake('A firewall rule takes no link down.', 'Leave out `mode` or `by`.');
+		}
 		const written = groupsOf(request);
 		const named = targets.length === 1 ? targets[0]?.devices : undefined;
 		const keepsSecond = named === undefined && request.schemaVersion === 2;
 		const groups = keepsSecond ? inFixedOrder(network, written) : written;
-		const effects = parting(
-			{network, groups, bystanders: [], named, keepsSecond, networks},
-			{mode, isOwnTest},
-		);
+		const wanted = {network, groups, bystanders: [], named, keepsSecond, networks};
+		const effects =
+			by === 'firewall' ? firewallRules(wanted) : parting(wanted, {mode, isOwnTest, isNamed});
 		if (effects === undefined) {
 			throw notRealisable(
 				`No set of cables separates ${groups.map(group => group.join(' and ')).join(' from ')} and keeps each group connected.`,

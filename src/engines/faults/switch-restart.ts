@@ -1,20 +1,31 @@
 import * as z from 'zod';
 
 import {durationMs} from '../../core/quantity-schemas.ts';
+import {switchGroups} from '../../model/network/queries/mlag.ts';
 import {onEachDevice} from './_effects.ts';
 import {defineFault} from './_fault.ts';
 
 export const switchRestart = defineFault({
 	kind: 'switch-restart',
 	title: 'Restart of the switch',
-	description: 'A switch reboots and loses its learned state, as after an update.',
+	description:
+		'A switch reboots and loses its learned state, as after an update. The switches of a stack restart together.',
 	accepts: ['switch'],
 	params: z.strictObject({
 		downFor: durationMs(
 			'How long it does not forward. Default: the design’s `times.switchBoot`, or 3min.',
 		).optional(),
 	}),
-	start: ({targets}) => onEachDevice(targets, 'kill'),
+	start({network, targets}) {
+		const stacks = switchGroups(network).filter(({kind}) => kind === 'stack');
+		const withStacks = targets.map(target => ({
+			...target,
+			devices: target.devices.flatMap(
+				id => stacks.find(({members}) => members.includes(id))?.members ?? id,
+			),
+		}));
+		return onEachDevice(withStacks, 'kill');
+	},
 	bootTime: 'switch-boot',
 	statedMs: ({downFor}) => downFor,
 });

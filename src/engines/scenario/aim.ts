@@ -4,7 +4,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {formatPath} from '../../core/places.ts';
 import type {Prng} from '../../core/prng.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {isEachSelector, resolveSelector} from '../faults/_selectors.ts';
+import {isAllSelector, isEachSelector, resolveSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import {nothingFor} from './needs.ts';
@@ -29,15 +29,24 @@ export type Aim = {
 /** Thrown when a generic scenario does not apply to the design. The run is skipped, and no error is reported. */
 export class Refused extends Error {}
 
+/** Thrown when a step applies to the design, but cannot be done as it is written. A test then has no answer. */
+export class Unanswerable extends Refused {}
+
+/** Only `all:` may find nothing beside other targets, because it names no part. */
 export function targetsOf(
 	step: Step & {readonly targets: readonly string[]},
 	aim: Aim,
 ): readonly Target[] {
-	const targets = step.targets.flatMap(text => resolveAt(text, step, aim));
-	if (targets.length === 0) {
-		throw new Refused(nothingFor(step.targets));
+	const found = step.targets.map(text => resolveAt(text, step, aim));
+	const empty = step.targets.filter((_, index) => found[index]?.length === 0);
+	if (empty.length === found.length) {
+		throw new Refused(nothingFor(empty));
 	}
-	return targets;
+	const missing = empty.find(text => !isAllSelector(text));
+	if (missing !== undefined) {
+		throw new Unanswerable(`The target \`${missing}\` finds nothing. ${nothingFor([missing])}`);
+	}
+	return found.flat();
 }
 
 export function resolveAt(

@@ -72,6 +72,7 @@ const MISSING: Readonly<Record<string, string>> = {
 	'all-but-one': 'The design has no cluster of two or more nodes.',
 	minority: 'No group of nodes holds fewer than half of the votes.',
 	half: 'The nodes’ votes cannot be split evenly.',
+	'qdevice-side': 'The design has no QDevice that could choose a side.',
 	arbiter: 'The design has no QDevice and no arbiter brick.',
 	'address-holder': 'The design has no virtual IP.',
 	'storage-cables': 'No storage traffic crosses a cable.',

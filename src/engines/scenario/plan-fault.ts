@@ -6,13 +6,19 @@ import {joined} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import {nodesOf} from '../../model/workload/participants.ts';
-import {type Fault, type FaultRequest, Mistake, type Params} from '../faults/_fault.ts';
+import {
+	type Fault,
+	type FaultRequest,
+	Mistake,
+	NotModelled,
+	type Params,
+} from '../faults/_fault.ts';
 import {groupTarget} from '../faults/_named-targets.ts';
 import {isNamedSelector, isVaryingSelector} from '../faults/_selectors.ts';
 import type {Target} from '../faults/_target.types.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {devicesOf, effectiveDevice} from '../interface/effective.ts';
-import {type Aim, atStep, Refused, resolveAt, targetsOf} from './aim.ts';
+import {type Aim, atStep, Refused, resolveAt, targetsOf, Unanswerable} from './aim.ts';
 import type {PlannedAction, PlannedFault} from './plan.types.ts';
 import type {Step} from './scenario.types.ts';
 
@@ -158,6 +164,8 @@ function startFault(
 		if (step.targets.every(isNamedSelector) || (error instanceof Mistake && aim.isOwnTest)) {
 			throw atStep(step, aim, problem);
 		}
-		throw new Refused(problem.message, {cause: error});
+		throw error instanceof NotModelled
+			? new Unanswerable(problem.message)
+			: new Refused(problem.message);
 	}
 }

@@ -11,12 +11,20 @@ import type {ComposeRequest, ContainerOnNode} from '../interface/containers.ts';
 import type {Expectation} from '../interface/expectation.types.ts';
 import type {Probe} from '../interface/probe.types.ts';
 import {MOMENTS} from '../interface/stored-words.ts';
-import {NotModelled} from '../faults/_fault.ts';
-import {isEachSelector} from '../faults/_selectors.ts';
+import {isAllSelector, isEachSelector} from '../faults/_selectors.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
-import {type Aim, atStep, hitDevices, placing, Refused, resolveAt, targetsOf} from './aim.ts';
+import {
+	type Aim,
+	atStep,
+	hitDevices,
+	placing,
+	Refused,
+	resolveAt,
+	targetsOf,
+	Unanswerable,
+} from './aim.ts';
 import {containersOf, placedNodes, planRunStep} from './commands/plan-commands.ts';
 import {flawOf, type ConfigEdit} from './config/config-file.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
@@ -25,6 +33,7 @@ import {planEdit} from './config/plan-edit.ts';
 import {nothingFor, unmetNeed} from './needs.ts';
 import {planExpected} from './plan-expected.ts';
 import {planFault, planFaultStep} from './plan-fault.ts';
+import {planShipped} from './plan-shipped.ts';
 import {plannedProbes, ringsOf} from './planned-probes.ts';
 import {pickTargets, pickedName, type Picked} from './picked-targets.ts';
 import type {PlannedAction, PlannedRun, PlannedStep} from './plan.types.ts';
@@ -54,10 +63,9 @@ export function planRuns(
 		const containers = compose === undefined ? running : containersOf(compose.nodes);
 		const prng = createPrng(seed, scenario.name);
 		const isOwnTest = areNamed && scenario.isShipped !== true;
-		return planScenario(
-			{network, scenario, prng, compose, containers, isOwnTest, isNamed: areNamed, each: null},
-			each,
-		);
+		const aim = {network, prng, compose, containers, isOwnTest, isNamed: areNamed, each: null};
+		const plan = (variant: Scenario) => planScenario({...aim, scenario: variant}, each);
+		return scenario.isShipped === true ? planShipped(scenario, {network, plan}) : plan(scenario);
 	}).flat();
 }
 
@@ -153,7 +161,7 @@ function planRun(aim: Aim): PlannedRun {
 		};
 	} catch (error) {
 		if (error instanceof Refused) {
-			return {...named, refusal: error.message, applies: error.cause instanceof NotModelled};
+			return {...named, refusal: error.message, applies: error instanceof Unanswerable};
 		}
 		throw error;
 	}
@@ -309,7 +317,20 @@ function membersAmong(
 	if (aim.network.cluster === null) {
 		throw new Refused('The scenario starts or stops corosync; the design has none.');
 	}
-	return memberIds(aim.network).filter(device => wanted.has(device));
+	const members = memberIds(aim.network);
+	const outsider = step.targets
+		.flatMap(text =>
+			isAllSelector(text) || isEachSelector(text) ? [] : resolveAt(text, step, aim),
+		)
+		.find(({devices}) => !devices.some(device => members.includes(device)));
+	if (outsider !== undefined) {
+		throw new Unanswerable(`No corosync runs at "${outsider.selector}".`);
+	}
+	const nodes = members.filter(device => wanted.has(device));
+	if (nodes.length === 0) {
+		throw new Refused('No corosync runs at the step’s targets.');
+	}
+	return nodes;
 }
 
 /** How long flows are measured. TCP connections that share a queue need this long to take turns. */

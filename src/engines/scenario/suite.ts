@@ -1,6 +1,6 @@
 /** The scenarios that ship with the tool, and the default suite of a proof. */
 import {usage} from '../../core/errors.ts';
-import {suggest} from '../../core/nearest.ts';
+import {nearest} from '../../core/nearest.ts';
 import {loadScenario} from './load-scenario.ts';
 import type {Scenario} from './scenario.types.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
@@ -67,6 +67,26 @@ export const FURTHER_SCENARIOS = [
 	'plugs-swapped',
 ] as const;
 
+/** The run that takes the place of `storage-cable-one-way` where corosync shares the storage's cables. */
+export const SHARED_CABLE_RUN = 'ring-cable-one-way:storage';
+
+/** The name of the test that runs `SPLIT_BRAIN_PARTITIONS`. It has no file. */
+export const SPLIT_BRAIN_TEST = 'split-brain';
+
+/** `arbiter-changes-sides` is not among them, because it adds a second failure to its partition. */
+export const SPLIT_BRAIN_PARTITIONS = [
+	'servers-apart',
+	'halves-apart',
+	'one-pair-apart',
+	'tunnel-route-lost',
+] as const;
+
+const SPLIT_BRAIN_TEXT = `schemaVersion: 2
+name: ${SPLIT_BRAIN_TEST}
+title: Partitions that could cause a split brain
+steps: []
+expect: {splitBrain: none}`;
+
 /** `further` names the scenarios that a design calls for besides. */
 export function loadDefaultSuite(further: Iterable<string> = []): readonly Scenario[] {
 	return [...DEFAULT_SUITE, ...further].map(shippedScenario);
@@ -74,11 +94,22 @@ export function loadDefaultSuite(further: Iterable<string> = []): readonly Scena
 
 /** Returns a shipped scenario by its name. Throws when there is none of that name (exit code 64). */
 export function findScenario(name: string): Scenario {
+	if (name === SPLIT_BRAIN_TEST) {
+		return {
+			...loadScenario(SPLIT_BRAIN_TEXT),
+			source: name,
+			isShipped: true,
+			placeOf: () => undefined,
+		};
+	}
 	if (!SHIPPED_TEXTS.has(name)) {
+		const names = [SPLIT_BRAIN_TEST, ...DEFAULT_SUITE, ...FURTHER_SCENARIOS];
+		const meant = nearest(name, names);
+		const guess = meant === undefined ? '' : `Did you mean \`${meant}\`? `;
 		throw usage(
 			'unknown-name',
 			`There is no scenario "${name}".`,
-			`${suggest(name, [...DEFAULT_SUITE, ...FURTHER_SCENARIOS], 'Valid')} Or give the path of a .yaml file, or of a folder of them.`,
+			`${guess}Valid: \`${names.join('`, `')}\`. Or give the path of a .yaml file, or of a folder of them.`,
 		);
 	}
 	return shippedScenario(name);

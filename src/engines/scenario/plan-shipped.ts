@@ -1,0 +1,106 @@
+/** The runs that a design adds to a shipped scenario, and the test that gathers the shipped partitions. */
+import type {Network} from '../../model/network/network.types.ts';
+import {arbiterReach} from '../../model/network/queries/arbiter.ts';
+import {memberIds} from '../../model/network/queries/lookup.ts';
+import {pathTo} from '../../model/network/queries/path.ts';
+import {cablesOf} from '../../model/network/queries/storage-paths.ts';
+import {removal} from '../../model/network/queries/removal.ts';
+import {findHalf, findSharedCable} from '../faults/_roles.ts';
+import type {PlannedRun} from './plan.types.ts';
+import type {Scenario, Step} from './scenario.types.ts';
+import {findScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS, SPLIT_BRAIN_TEST} from './suite.ts';
+
+type Planner = {
+	readonly network: Network;
+	/** Plans a scenario as it is written. */
+	readonly plan: (scenario: Scenario) => readonly PlannedRun[];
+};
+
+export function planShipped(scenario: Scenario, planner: Planner): readonly PlannedRun[] {
+	if (scenario.name === SPLIT_BRAIN_TEST) {
+		return planPartitions(scenario, planner);
+	}
+	const runs = planner.plan(scenario);
+	return [
+		...runs,
+		...planWithQdevice(scenario, runs, planner),
+		...planSharedCable(scenario, planner),
+	];
+}
+
+/** Each partition that fits the design becomes a run of the test, and ends with the test's expectation. */
+function planPartitions(test: Scenario, planner: Planner): readonly PlannedRun[] {
+	const runs = SPLIT_BRAIN_PARTITIONS.map(findScenario)
+		.map(partition => ({
+			...partition,
+			steps: [...partition.steps, ...test.steps],
+			placeOf: test.placeOf,
+		}))
+		.flatMap(partition => planShipped(partition, planner))
+		.map(run => ({...run, id: `${test.name}:${run.id}`, scenario: test.name}));
+	const fitting = runs.filter(({refusal}) => refusal === null);
+	return fitting.length > 0 ? fitting : runs.slice(0, 1);
+}
+
+/**
+ * A QDevice has to choose only if both sides reach it, and cut cables often take it from one side. The partition is then
+ * also made by firewall rules: into halves if the number of nodes allows, and else around the first node.
+ */
+function planWithQdevice(
+	scenario: Scenario,
+	runs: readonly PlannedRun[],
+	{network, plan}: Planner,
+): readonly PlannedRun[] {
+	const {members = [], qdevice = null} = network.cluster ?? {};
+	const hasHalves = members.length > 2 && findHalf(network).length > 0;
+	if (qdevice === null || scenario.name !== (hasHalves ? 'halves-apart' : 'servers-apart')) {
+		return [];
+	}
+	if (
+		arbiterReach(network).size < members.length ||
+		runs.some(run => sparesQdevice(network, run, qdevice.address))
+	) {
+		return [];
+	}
+	const byFirewall = changeFaults(scenario, ({params}) => ({params: {...params, by: 'firewall'}}));
+	return plan(byFirewall).map(run => ({
+		...run,
+		id: `${run.id}:qdevice`,
+		title: `${run.title}, while both sides reach the QDevice`,
+	}));
+}
+
+/** Whether the run leaves each node its path to the QDevice. A detour does not count, because a bond may stay on a silent cable. */
+function sparesQdevice(network: Network, {refusal, steps}: PlannedRun, address: string): boolean {
+	const cables = steps
+		.flatMap(step => (step.kind === 'fault' ? step.fault.effects : []))
+		.flatMap(effect => (effect.kind === 'cut' ? effect.cable : []));
+	const paths = memberIds(network).flatMap(from => pathTo(network, {from, address}) ?? []);
+	return (
+		refusal === null &&
+		!paths.flatMap(cablesOf).some(cable => cables.includes(cable)) &&
+		arbiterReach(network, removal({cables})).size === paths.length
+	);
+}
+
+/** A node that loses its storage but keeps quorum on another link is not fenced, so HA does not move its guests. */
+function planSharedCable(scenario: Scenario, {network, plan}: Planner): readonly PlannedRun[] {
+	const cable = scenario.name === 'ring-cable-one-way' ? findSharedCable(network) : undefined;
+	return cable === undefined
+		? []
+		: plan(changeFaults(scenario, () => ({targets: [`cable:${cable}`]}))).map(run => ({
+				...run,
+				id: SHARED_CABLE_RUN,
+				title: 'Unidirectional failure of a link for storage and corosync',
+			}));
+}
+
+type FaultStep = Extract<Step, {kind: 'fault'}>;
+
+const changeFaults = (
+	scenario: Scenario,
+	change: (step: FaultStep) => Partial<FaultStep>,
+): Scenario => ({
+	...scenario,
+	steps: scenario.steps.map(step => (step.kind === 'fault' ? {...step, ...change(step)} : step)),
+});
