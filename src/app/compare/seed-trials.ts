@@ -4,6 +4,7 @@ import {FILL_IN_SUFFIX} from '../../engines/interface/fill-in.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {createJobRunner} from '../../engines/scenario/isolated.ts';
 import type {PlannedRun} from '../../engines/scenario/plan.types.ts';
+import {ONE_WAY_STORAGE_RUNS} from '../../engines/scenario/suite.ts';
 import {createSimulator} from '../../engines/simulator/simulator.ts';
 import {looksUpTo, SEEDS, type Tally, weigh} from '../../judge/scoring/changes/by-chance.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -58,7 +59,7 @@ export function sampler(
 		if (!known.runs.has(seed)) {
 			signal?.throwIfAborted();
 			onProgress?.({kind: 'waiting', text: `${id} with seed ${seed}, in both designs`});
-			const plan = plansFor(network, {scenarios, every, seed, seeds: 1}).find(one => one.id === id);
+			const plan = findPlan(plansFor(network, {scenarios, every, seed, seeds: 1}), id);
 			known.runs.set(
 				seed,
 				plan && (await runJob({kind: 'scenario', plan: aim(plan), seed, showsStart: false})),
@@ -67,6 +68,13 @@ export function sampler(
 		return known.runs.get(seed);
 	};
 	return {network, repeat, aimed: other => sampler(network, options, other)};
+}
+
+/** A storage cable is cut under either of two ids, depending on whether the design also runs corosync over it. */
+function findPlan(plans: readonly PlannedRun[], id: string): PlannedRun | undefined {
+	const ids = ONE_WAY_STORAGE_RUNS.includes(id) ? [id, ...ONE_WAY_STORAGE_RUNS] : [id];
+	const found = ids.flatMap(wanted => plans.filter(plan => plan.id === wanted));
+	return found.find(({refusal}) => refusal === null) ?? found[0];
 }
 
 type Trial<Own> = {

@@ -70,6 +70,9 @@ export const FURTHER_SCENARIOS = [
 /** The run that takes the place of `storage-cable-one-way` where corosync shares the storage's cables. */
 export const SHARED_CABLE_RUN = 'ring-cable-one-way:storage';
 
+/** The runs that cut a storage cable in one direction. An edit of corosync's links can turn one into the other. */
+export const ONE_WAY_STORAGE_RUNS: readonly string[] = ['storage-cable-one-way', SHARED_CABLE_RUN];
+
 /** The name of the test that runs `SPLIT_BRAIN_PARTITIONS`. It has no file. */
 export const SPLIT_BRAIN_TEST = 'split-brain';
 

@@ -15,6 +15,8 @@ import {
 	outageWithin,
 	ranTwice,
 } from '../../engines/outcome/harm/downtime.ts';
+import {describeSplitLength} from '../../engines/outcome/harm/splits.ts';
+import {divergedStores} from '../../engines/outcome/harm/incidents.ts';
 import {isReset} from '../../engines/outcome/harm/incidents.ts';
 import {clip, lengthOf} from '../../engines/interface/spans.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
@@ -122,21 +124,27 @@ export type Double = {
 	readonly guest: string;
 	readonly nodes: readonly DeviceId[];
 	readonly lengthMs: number;
+	/** The same as a phrase. */
+	readonly length: string;
+	/** Whether the nodes write to one disk, and not each to a replica. */
+	readonly sharesDisk: boolean;
 };
 
 /** Every time that a guest ran on several servers, the longest first. */
 export function guestsTwice(
-	{workload}: Network,
+	network: Network,
 	runs: readonly ScenarioRun[],
 	by: 'service' | 'lease',
 ): readonly Double[] {
 	const doubles = runs.flatMap(run =>
-		workload.services.flatMap(({name: guest}) =>
+		network.workload.services.flatMap(({name: guest, storage}) =>
 			ranTwice(run, by, guest).map(span => ({
 				run,
 				guest,
 				nodes: span.nodes,
 				lengthMs: lengthOf(span),
+				length: describeSplitLength(network, run, span),
+				sharesDisk: storage !== 'local' && !divergedStores(run.events).includes(storage),
 			})),
 		),
 	);

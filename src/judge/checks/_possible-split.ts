@@ -1,6 +1,7 @@
 /** Whether votequorum's rules let both sides of some partition have quorum. */
 import type {DeviceId} from '../../core/ids.ts';
 import {listed} from '../../core/text.ts';
+import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {isQuorateAfterBoot, isQuorateAlone} from '../impact/votes.ts';
@@ -9,20 +10,65 @@ const TEXT = {
 	bothQuorate: (left: string, right: string) =>
 		`Partitioned, ${left} on one side and ${right} on the other would both have quorum.`,
 	afterBoot: 'It takes a reboot of the smaller side, after which it expects too few votes.',
+	lastMan:
+		'`last_man_standing` lowers quorum as nodes leave. Without `wait_for_all`, nodes that then boot during a partition can form a second quorum.',
+	lastManWaiting:
+		'`last_man_standing` lowers quorum as nodes leave. If a partition follows, nodes that return can form a second quorum, even with `wait_for_all`.',
+	downscale:
+		'`allow_downscale` lowers the expected votes as nodes shut down. If they return during a partition, both sides can have quorum.',
+	tieBreaker:
+		'With `auto_tie_breaker`, both sides can have quorum if a node changes sides during a partition.',
 };
 
 /** Up to this many members, all 2 ^ 11 partitions are tried. Larger clusters are split between neighbouring nodeids only. */
 const MEMBERS_EXHAUSTIVE_MAX = 12;
 
+export type PossibleSplit = {
+	readonly reason: string;
+	/** What it takes: one partition, a boot during one, or a longer series of events. The last is only a risk. */
+	readonly takes: 'partition' | 'boot' | 'series';
+	/** The key of corosync.conf that allows it, if the sum of the votes does not. */
+	readonly option?: string;
+};
+
 /** Describes how votequorum's rules let both sides have quorum, or returns `null` if they do not. */
-export function possibleSplit(cluster: Cluster): string | null {
+export function possibleSplit(cluster: Cluster): PossibleSplit | null {
 	const running = bothQuorate(cluster, isQuorateAlone);
 	const halves = running ?? bothQuorate(cluster, isQuorateAfterBoot);
 	if (halves === null) {
-		return null;
+		return findSplitByOption(cluster);
 	}
 	const [left = '', right = ''] = halves.map(group => listed(group));
-	return `${TEXT.bothQuorate(left, right)}${running === null ? ` ${TEXT.afterBoot}` : ''}`;
+	const reason = TEXT.bothQuorate(left, right);
+	return running === null
+		? {reason: `${reason} ${TEXT.afterBoot}`, takes: 'boot'}
+		: {reason, takes: 'partition'};
+}
+
+/** With these options, quorum depends on what a node has seen, and nodes that were apart have seen different things. */
+function findSplitByOption(cluster: Cluster): PossibleSplit | null {
+	const result = quorumConfigOf(cluster);
+	const voters = cluster.members.filter(({votes}) => votes > 0);
+	if (!result.ok || voters.length < 3) {
+		return null;
+	}
+	const {lastManStanding, waitForAll, allowDownscale, tieBreaker, expectedVotes} = result.config;
+	// It never lowers quorum below two votes, and a node with several votes turns it off.
+	if (lastManStanding && voters.length >= 4 && voters.every(({votes}) => votes === 1)) {
+		const option = 'last_man_standing';
+		return waitForAll
+			? {reason: TEXT.lastManWaiting, takes: 'series', option}
+			: {reason: TEXT.lastMan, takes: 'boot', option};
+	}
+	if (allowDownscale) {
+		return {reason: TEXT.downscale, takes: 'series', option: 'allow_downscale'};
+	}
+	// Half of an odd sum is rounded down, so that a tie can stand beside a majority.
+	const isFixedTie =
+		tieBreaker.kind === 'list' && tieBreaker.nodeids.length === 1 && expectedVotes % 2 === 0;
+	return tieBreaker.kind === 'none' || isFixedTie
+		? null
+		: {reason: TEXT.tieBreaker, takes: 'series', option: 'auto_tie_breaker'};
 }
 
 /** Returns two groups of nodes that would both be quorate, or `null` if there are none. */

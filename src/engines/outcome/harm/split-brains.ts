@@ -11,7 +11,7 @@ import type {Span} from '../../interface/timeline.ts';
 import type {ClaimAnswer} from '../expectations/answer.types.ts';
 import {downtimeOf} from './downtime.ts';
 import {divergedStores} from './incidents.ts';
-import {lastingSplits, twoSidedQuorums} from './splits.ts';
+import {describeTwoQuorums, lastingSplits, twoSidedQuorums} from './splits.ts';
 import {guestsText, named} from '../words.ts';
 
 /** The key of the expectation, and of the row that a test without it gets. */
@@ -41,10 +41,11 @@ function twoQuorums(network: Network, run: ScenarioRun, within: Span): SplitBrai
 	// Corosync tells its clients at once that they have quorum. Only Pacemaker, with fencing, waits before it acts on that.
 	const splits = (isFencedFirst(cluster) ? lastingSplits : twoSidedQuorums)(network, run, within);
 	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
-	return longest === undefined
+	const text = describeTwoQuorums(network, run, splits);
+	return longest === undefined || text === null
 		? null
 		: {
-				text: `two partitions had quorum at once for ${formatDurationMs(lengthOf(longest))}`,
+				text,
 				atMs: longest.fromMs,
 				isCertain: cluster?.qdevice === null && !isFencedFirst(cluster),
 			};

@@ -1,4 +1,5 @@
 /** Separates harmful split brains from brief overlaps of quorum. */
+import {formatDurationMs} from '../../../core/units.ts';
 import {splitBrainSpans, type Overlap} from '../../interface/quorum-time.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {lengthOf} from '../../interface/spans.ts';
@@ -36,6 +37,28 @@ export const twoSidedQuorums = (
 	within: Span,
 ): readonly Overlap[] =>
 	overlapsWithin(network, run, within).filter(span => lengthOf(span) >= HARM_MS.outage);
+
+/** A split brain that only the repair ended has no length of its own, because the scenario chose that moment. */
+export function describeSplitLength(network: Network, run: ScenarioRun, split: Span): string {
+	const causes = runTimeline(network, run).faults.filter(
+		({fromMs, toMs}) => fromMs <= split.fromMs && split.fromMs < toMs,
+	);
+	return causes.length > 0 && causes.every(({toMs}) => toMs <= split.toMs)
+		? 'until the fault ended'
+		: `for ${formatDurationMs(lengthOf(split))}`;
+}
+
+/** Describes the longest of these split brains, or returns `null` if there is none. */
+export function describeTwoQuorums(
+	network: Network,
+	run: ScenarioRun,
+	splits: readonly Span[],
+): string | null {
+	const [longest] = splits.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+	return longest === undefined
+		? null
+		: `two partitions had quorum at once ${describeSplitLength(network, run, longest)}`;
+}
 
 const overlapsWithin = (network: Network, run: ScenarioRun, within: Span): readonly Overlap[] =>
 	splitBrainSpans(runTimeline(network, run)).map(({groups, fromMs, toMs}) => ({

@@ -6,12 +6,12 @@ import {followBeliefs, isQuorate} from '../../interface/beliefs.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {runTimeline, type RunTimeline, type Span, aroundPhase} from '../../interface/timeline.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {lengthOf, longestMsOf} from '../../interface/spans.ts';
+import {lengthOf} from '../../interface/spans.ts';
 import {longestStall} from '../../interface/stalls.ts';
 import {isRecoveryCutShort} from '../doubts/recovery.ts';
 import {outagesOf} from '../harm/outages.ts';
 import {longestLossOfQuorum, lossesOfQuorum} from '../harm/quorum-loss.ts';
-import {twoSidedQuorums} from '../harm/splits.ts';
+import {describeTwoQuorums, twoSidedQuorums} from '../harm/splits.ts';
 import {nodesText, resetText} from '../words.ts';
 import {isFlappingAt} from './node-changes.ts';
 import {resetNodes} from '../harm/incidents.ts';
@@ -55,10 +55,12 @@ function writeStory(network: Network, run: ScenarioRun): string | null {
 
 /** Describes a split brain. It counts from the first step, because memberships overlap briefly while a cluster forms. */
 function splitWords(network: Network, run: ScenarioRun, {fromMs}: Span): readonly string[] {
-	const longestMs = longestMsOf(twoSidedQuorums(network, run, {fromMs, toMs: Infinity}));
-	return longestMs === 0
-		? []
-		: [`two partitions had quorum at once for ${formatDurationMs(longestMs)}`];
+	const text = describeTwoQuorums(
+		network,
+		run,
+		twoSidedQuorums(network, run, {fromMs, toMs: Infinity}),
+	);
+	return text === null ? [] : [text];
 }
 
 function quorumWords(network: Network, run: ScenarioRun, steps: Span): readonly string[] {

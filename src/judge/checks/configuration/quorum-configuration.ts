@@ -30,7 +30,7 @@ const TEXT = {
 	loopGist:
 		'Without `wait_for_all`, a fenced node that boots while cut off can fence the survivor.',
 	stopLoop: 'Remove `wait_for_all: 0`, so that a booting node waits for its peer.',
-	stopShrinking: 'Remove `last_man_standing`, or set `wait_for_all: 1` beside it.',
+	stopShrinking: 'Remove `last_man_standing`, or at least set `wait_for_all: 1` beside it.',
 	remedy: 'Remove the options that have no effect, or the ones that disable them.',
 };
 

@@ -1,5 +1,4 @@
 import {counted, joined} from '../../../core/text.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import {leasedDisk} from '../../../model/network/queries/leases.ts';
 import type {Check} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown} from '../_outcome.ts';
@@ -9,8 +8,8 @@ import {tellsHolders} from '../../../engines/interface/guest-spans.ts';
 
 const TEXT = {
 	noLeases: 'No guest runs under a lease.',
-	twice: ({guest, nodes, lengthMs, run}: Double) =>
-		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time for ${formatDurationMs(lengthMs)}.`,
+	twice: ({guest, nodes, length, run}: Double) =>
+		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}.`,
 	noWatchdog:
 		'No watchdog stops a node whose guests hang on the disk, so another node takes their leases while they still run.',
 	untested: 'By its timers a lease has one holder at a time, but no scenario tested it.',

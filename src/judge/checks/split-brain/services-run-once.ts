@@ -1,5 +1,4 @@
 import {counted, joined} from '../../../core/text.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
@@ -13,14 +12,14 @@ import {switches} from '../_switches.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
-	twice: ({guest, nodes, lengthMs, run}: Double) =>
-		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time for ${formatDurationMs(lengthMs)}, both writing to the same disk.`,
+	twice: ({guest, nodes, length, run, sharesDisk}: Double) =>
+		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}, ${sharesDisk ? 'both writing to the same disk' : 'each writing to its own copy of the disk'}.`,
 	noFencing:
 		'Nothing fences an isolated node: it keeps running its guests while others start them.',
 	bothQuorate:
 		'A watchdog resets only a node without quorum, so each side starts the guests of the other.',
 	oneQuorum:
-		'Let only one side have quorum: use a QDevice in place of `two_node` or a lowered `expected_votes`.',
+		'Let only one side have quorum: use a QDevice in place of `two_node`, `last_man_standing` or a lowered `expected_votes`.',
 	early: 'The others take over a lost node’s guests before its watchdog has reset it.',
 	waitLonger: 'Set `stonith-watchdog-timeout` to twice `SBD_WATCHDOG_TIMEOUT`.',
 	fencedFirst: 'Others start a lost node’s guests only after it has been fenced.',
@@ -59,11 +58,11 @@ export const servicesRunOnce: Check = {
 		if (longest !== undefined) {
 			return withDouble(doubles, longest, split === null ? TEXT.remedy : TEXT.oneQuorum);
 		}
-		return split === null
+		return split === null || split.takes === 'series'
 			? without(network, seen)
 			: failed(
 					'static',
-					{reason: `${split} ${TEXT.bothQuorate}`, remedy: TEXT.oneQuorum},
+					{reason: `${split.reason} ${TEXT.bothQuorate}`, remedy: TEXT.oneQuorum},
 					{twice: 0},
 				);
 	},

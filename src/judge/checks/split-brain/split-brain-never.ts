@@ -10,13 +10,13 @@ import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
 import {roundedMs, testsText} from '../_words.ts';
 import {sum} from '../../../core/lists.ts';
-import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
+import {describeSplitLength, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {possibleSplit} from '../_possible-split.ts';
 
 const TEXT = {
-	overlap: ({run, groups, lengthMs}: {run: string; groups: readonly string[]; lengthMs: number}) =>
-		`In ${run}, ${groups.length} partitions had quorum at the same time for ${formatDurationMs(lengthMs)}: ${groups.join(' on one side, ')} on the other.`,
+	overlap: ({run, groups, length}: {run: string; groups: readonly string[]; length: string}) =>
+		`In ${run}, ${groups.length} partitions had quorum at the same time ${length}: ${groups.join(' on one side, ')} on the other.`,
 	corrupts: 'Each side may start the other’s guests and write to the same data.',
 	losesChanges: 'What is changed on one side is lost when they meet again.',
 	fencedTitle: 'Fencing keeps two partitions from running the same guests',
@@ -56,8 +56,13 @@ export const splitBrainNever: Check = {
 		if (found.status !== 'fail') {
 			return found;
 		}
-		const gate = sharesAnything(input.network);
-		return {...found, gate, reason: `${found.reason} ${gate ? TEXT.corrupts : TEXT.losesChanges}`};
+		const isShared = sharesAnything(input.network);
+		const gate = isShared && found.gate !== false;
+		return {
+			...found,
+			gate,
+			reason: `${found.reason} ${isShared ? TEXT.corrupts : TEXT.losesChanges}`,
+		};
 	},
 };
 
@@ -77,7 +82,11 @@ function withOverlap(network: Network, overlaps: readonly Found[], worst: Found)
 	return failed(
 		evidenceOf([worst.run]),
 		{
-			reason: TEXT.overlap({run: testsText([worst.run]), groups, lengthMs: longestMs}),
+			reason: TEXT.overlap({
+				run: testsText([worst.run]),
+				groups,
+				length: describeSplitLength(network, worst.run, worst),
+			}),
 			remedy: againstSplitBrain(network.cluster),
 		},
 		{
@@ -95,7 +104,14 @@ function withoutOverlap({network}: CheckInput, runs: readonly ScenarioRun[]): Ch
 	if (split !== null) {
 		return isFencedFirst(cluster)
 			? titled(TEXT.fencedTitle, passed(evidenceOf(runs), TEXT.fencedFirst, {overlaps: 0}))
-			: failed('static', {reason: split, remedy: againstSplitBrain(cluster)}, {overlaps: 0});
+			: {
+					...failed(
+						'static',
+						{reason: split.reason, remedy: againstSplitBrain(cluster)},
+						{overlaps: 0},
+					),
+					gate: split.takes !== 'series',
+				};
 	}
 	if (runs.length === 0) {
 		return cluster?.qdevice === null
@@ -123,6 +139,10 @@ function againstSplitBrain(cluster: Cluster | null): string {
 		sum((cluster?.members ?? []).map(({votes}) => votes))
 	) {
 		return 'Remove `expected_votes` from corosync.conf: with fewer votes than the nodes have, a minority has quorum.';
+	}
+	const option = cluster === null ? undefined : possibleSplit(cluster)?.option;
+	if (option !== undefined) {
+		return `Remove \`${option}\` from corosync.conf. A QDevice adds a vote without that risk.`;
 	}
 	return cluster?.qdevice === null
 		? 'Remove the votequorum option that gives a minority quorum.'

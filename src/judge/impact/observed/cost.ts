@@ -31,7 +31,7 @@ import {WAITS_FOR_FENCE} from '../fenced.ts';
 import {fromReplica, isCutOffAlone} from '../guests.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
-import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
+import {describeTwoQuorums, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {resetText} from '../../../engines/outcome/words.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
@@ -180,12 +180,12 @@ function harmOfTwoHolders(
 /** What it costs that two sides had quorum. Without HA guests, no engine runs the Pacemaker that would fence one. */
 function splitLosses(
 	network: Network,
+	text: string,
 	lastsMs: number,
 ): readonly (Pick<Loss, 'consequence' | 'text' | 'lastsMs'> & Partial<Loss>)[] {
 	if (awaitsFence(network.cluster)) {
 		return movedGuests(network).length === 0 ? [] : [{...WAITS_FOR_FENCE, lastsMs: null}];
 	}
-	const text = `two partitions had quorum at once for ${formatDurationMs(lastsMs)}`;
 	const split = {cause: 'split-brain', text, lastsMs} as const;
 	return sharesAnything(network)
 		? [{...split, consequence: 'corrupts'}]
@@ -203,9 +203,10 @@ function management(network: Network, observation: ObservedFault, within: Span):
 		subject: 'cluster',
 		excuse: excusedIf(!losesMember(network, dead)),
 	} as const;
-	const apartMs = longestMsOf(lastingSplits(network, observation.run, within));
-	if (apartMs > 0) {
-		return splitLosses(network, apartMs).map(loss => ({...common, ...loss}));
+	const splits = lastingSplits(network, observation.run, within);
+	const splitText = describeTwoQuorums(network, observation.run, splits);
+	if (splitText !== null) {
+		return splitLosses(network, splitText, longestMsOf(splits)).map(loss => ({...common, ...loss}));
 	}
 	// Storage that keeps electing also runs the wait into its timeout.
 	const hasChanged = timeline.nodes.some(({spans}) => clip(spans, within).length > 1);

@@ -12,13 +12,34 @@ import {isRecoveryCutShort} from '../../../engines/outcome/doubts/recovery.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
+import {SPLIT_BRAIN_TEST} from '../../../engines/scenario/suite.ts';
+import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {possibleSplit} from '../../checks/_possible-split.ts';
 
 type Premise = Pick<ClaimResult, 'key' | 'claim' | 'found'> & {readonly status: 'fail' | 'unknown'};
 
 export function brokenPremises(network: Network, run: ScenarioRun): readonly Premise[] {
-	return [neverFormed(network, run), deadContainers(network, run), noTime(run)].filter(
-		one => one !== null,
-	);
+	return [
+		neverFormed(network, run),
+		deadContainers(network, run),
+		noTime(run),
+		findUntriedSplit(network, run),
+	].filter(one => one !== null);
+}
+
+/** The shipped test tries single partitions, so it cannot clear settings that split the cluster only after more than that. */
+function findUntriedSplit({cluster}: Network, {test, status}: ScenarioRun): Premise | null {
+	const isAsked = test?.source === SPLIT_BRAIN_TEST && status === 'completed';
+	const split =
+		isAsked && cluster !== null && !isFencedFirst(cluster) ? possibleSplit(cluster) : null;
+	return split === null || split.takes === 'partition'
+		? null
+		: {
+				key: 'settings',
+				claim: 'the quorum settings allow no split brain',
+				status: 'unknown',
+				found: `${split.reason} This test does not try that.`,
+			};
 }
 
 function deadContainers(network: Network, run: ScenarioRun): Premise | null {
