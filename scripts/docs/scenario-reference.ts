@@ -9,7 +9,12 @@ import {
 	otherStepSchemas,
 	wholeScenarioSchema,
 } from '../../src/engines/scenario/schema.ts';
-import {DEFAULT_SUITE, FURTHER_SCENARIOS, findScenario} from '../../src/engines/scenario/suite.ts';
+import {
+	DEFAULT_SUITE,
+	FURTHER_SCENARIOS,
+	SPLIT_BRAIN_PARTITIONS,
+	findScenario,
+} from '../../src/engines/scenario/suite.ts';
 import {joined} from '../../src/core/text.ts';
 import {CHECKS} from '../../src/judge/checks/index.ts';
 import {asSchema, keyTable, quantitiesIn, section, type Schema} from './reference-page.ts';
@@ -114,7 +119,7 @@ function selectorTable(): string {
 			['`any-one-KIND`', 'One of them, chosen by the seed.'],
 			[
 				'`ring:NUMBER`',
-				'The cables by which the members reach that link of the ring, beneath its tunnels.',
+				'The cables by which the members reach that link of the ring, beneath its tunnels or in its mesh.',
 			],
 			...Object.entries(ROLES).map(([role, {describes}]) => [`\`${role}\``, `${describes}.`]),
 		],
@@ -135,7 +140,12 @@ function suiteTable(): string {
 		return [`\`${name}\``, inSuite, title];
 	});
 	const list = section('Shipped scenarios', ['name', 'in the default suite', 'what happens'], rows);
-	return `${list}\nEach is a file in [\`scenarios\`](../../scenarios/), with its purpose and its steps.\n`;
+	const partitions = joined(SPLIT_BRAIN_PARTITIONS.map(name => `\`${name}\``));
+	return `${list}
+Each is a file in [\`scenarios\`](../../scenarios/), with its purpose and its steps.
+A design can add two runs: a partition in which both sides reach the QDevice, and \`ring-cable-one-way\` on a cable that storage shares.
+\`split-brain\` runs ${partitions} as one test, unless you have a file or folder of that name.
+`;
 }
 
 function jsonSchema(schema: z.ZodType): Schema {

@@ -57,5 +57,8 @@ stack:
 /** Nodes and their QDevice on one switch. `net` has further keys of the QDevice. */
 export const withQdevice = (nodes: number, net = ''): string =>
 	smallCluster({nodes, corosync: `, quorum: {device: {net: {host: witness, ${net}}}}`})
-		.replace('servers:', 'servers:\n  witness: {role: arbiter, interfaces: {eth0: {address: 10.0.0.99/24}}}')
+		.replace(
+			'servers:',
+			'servers:\n  witness: {role: arbiter, interfaces: {eth0: {address: 10.0.0.99/24}}}',
+		)
 		.replace('cables:', 'cables:\n  witness-lan: {ends: [witness.eth0, lan]}');

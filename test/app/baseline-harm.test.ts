@@ -57,7 +57,7 @@ test('a second corosync link is worse only by the failover that it gives up, and
 	const blockers = await blockersOf(oneLink, twoLinks);
 	t.deepEqual(
 		blockers.map(({id}) => id),
-		['harm:storage-cable-one-way'],
+		['harm:ring-cable-one-way:storage'],
 	);
 	t.regex(
 		blockers[0]?.reason ?? '',

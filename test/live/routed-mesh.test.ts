@@ -2,7 +2,10 @@
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {loadNetwork} from '../../src/app/design/load-network.ts';
+import {liveLab} from '../../src/app/node.ts';
 import {cableId, deviceId, type DeviceId} from '../../src/core/ids.ts';
+import {chaos} from '../_support/chaos.ts';
+import {noteIfInconclusive} from '../_support/inconclusive.ts';
 import {whatHappened} from '../_support/what-happened.ts';
 import {openLab} from './_support/lab.ts';
 import {pings} from './_support/on-device.ts';
@@ -55,3 +58,14 @@ for (const [protocol, text] of Object.entries({OpenFabric: OPENFABRIC, OSPF})) {
 		t.deepEqual(left, [], await whatHappened(lab.network, engine.history()));
 	});
 }
+
+test.serial('corosync sees a cut of `ring:0`', async t => {
+	const body = 'steps: [{fault: cable-cut, target: "ring:0"}]\nexpect: {quorate: none}';
+	const {result} = await chaos(body, {design: OPENFABRIC, engine: liveLab});
+	noteIfInconclusive(t, result);
+	t.is(result.outcome, 'passed');
+	t.deepEqual(
+		result.scenarios[0]?.settled.map(node => node.running && node.members),
+		[[1], [2], [3]],
+	);
+});

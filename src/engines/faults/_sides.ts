@@ -1,8 +1,10 @@
 /** Parts groups of servers: by cutting cables, or by firewall rules where no cables give exactly these sides. */
 import type {CableId, DeviceId} from '../../core/ids.ts';
 import {unorderedPairs} from '../../core/lists.ts';
+import {slowerLacpRate} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {cableOf, deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
+import {plugsBeneath} from '../../model/network/queries/ports-beneath.ts';
 import {exchangeMessages} from '../../model/network/queries/reach.ts';
 import {NOTHING_REMOVED, removal} from '../../model/network/queries/removal.ts';
 import type {Effect} from '../interface/effect.types.ts';
@@ -46,15 +48,20 @@ export function parting(
 	) {
 		return firewallRules(wanted);
 	}
-	if (cables !== undefined && (isOwnTest === true || !breaksUpSide(wanted, cables))) {
+	if (cables !== undefined && (isOwnTest === true || !breaksUpSide(wanted, cables, mode))) {
 		return cuts(cables, mode);
 	}
 	return isNamed === true ? firewallRules(wanted) : undefined;
 }
 
 /** Whether the cuts leave more sides than were asked for. The nodes that a single isolated one relayed for do not count. */
-function breaksUpSide({network, groups}: Separation, cables: readonly CableId[]): boolean {
-	const cut = removal({cables});
+function breaksUpSide(
+	{network, groups}: Separation,
+	cables: readonly CableId[],
+	mode: Means['mode'],
+): boolean {
+	const stuck = mode === 'silent' ? findStuckBonds(network, groups.flat(), cables) : [];
+	const cut = removal({cables: [...cables, ...stuck]});
 	return (
 		groups.every(group => group.length > 1) &&
 		groups
@@ -63,6 +70,21 @@ function breaksUpSide({network, groups}: Separation, cables: readonly CableId[])
 				pair =>
 					!exchangeMessages(network, pair, cut) && exchangeMessages(network, pair, NOTHING_REMOVED),
 			)
+	);
+}
+
+/** Returns all cables of the servers' bonds that go on sending into a silent one. Only fast LACP leaves it in time for corosync. */
+function findStuckBonds(
+	network: Network,
+	servers: readonly DeviceId[],
+	silent: readonly CableId[],
+): readonly CableId[] {
+	return servers.flatMap(device =>
+		deviceOf(network, device)
+			.ports.filter(({over}) => over?.kind === 'bond' && slowerLacpRate(over) !== 'fast')
+			.map(({name: port}) => plugsBeneath(network, {device, port}).map(({cable}) => cable.id))
+			.filter(cables => cables.some(cable => silent.includes(cable)))
+			.flat(),
 	);
 }
 

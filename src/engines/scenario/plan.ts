@@ -29,7 +29,7 @@ import {containersOf, placedNodes, planRunStep} from './commands/plan-commands.t
 import {flawOf, type ConfigEdit} from './config/config-file.ts';
 import type {WrittenEdit} from './config/edit.schema.ts';
 import {changesConfig, planChanges, type PlannedChanges} from './config/plan-changes.ts';
-import {planEdit} from './config/plan-edit.ts';
+import {findAbsentPart, planEdit} from './config/plan-edit.ts';
 import {nothingFor, unmetNeed} from './needs.ts';
 import {planExpected} from './plan-expected.ts';
 import {planFault, planFaultStep} from './plan-fault.ts';
@@ -237,11 +237,16 @@ function planRampStep(step: Extract<Step, {kind: 'ramp'}>, index: number, aim: A
 
 function changesOf(steps: readonly PlannedStep[], aim: Aim): PlannedChanges {
 	const head = {kind: 'heal', id: '', atMs: null, afterMs: 0, path: ['configBefore']} as const;
-	const changes = planChanges(
-		changeableCluster(aim),
-		editOf(aim.scenario.configBefore ?? {}, head, aim),
-		steps.flatMap(step => (step.kind === 'config' ? step.edit : [])),
-	);
+	const cluster = changeableCluster(aim);
+	const before = editOf(aim.scenario.configBefore ?? {}, head, aim);
+	const edits = steps.flatMap(step => (step.kind === 'config' ? step.edit : []));
+	const absent = findAbsentPart(cluster, before, edits);
+	if (absent !== undefined) {
+		throw new Unanswerable(
+			`An edit of corosync.conf removes ${absent}, which the cluster never has.`,
+		);
+	}
+	const changes = planChanges(cluster, before, edits);
 	const flaw = flawOf(changes.first);
 	if (flaw !== null) {
 		const message = `corosync would not start with this configuration, since ${flaw}.`;

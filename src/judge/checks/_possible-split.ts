@@ -53,14 +53,14 @@ function findSplitByOption(cluster: Cluster): PossibleSplit | null {
 		return null;
 	}
 	const {lastManStanding, waitForAll, allowDownscale, tieBreaker, expectedVotes} = result.config;
-	// It never lowers quorum below two votes, and a node with several votes turns it off.
+	// Quorum never falls below two votes, so two quorums take four. A node with several votes turns last_man_standing off.
 	if (lastManStanding && voters.length >= 4 && voters.every(({votes}) => votes === 1)) {
 		const option = 'last_man_standing';
 		return waitForAll
 			? {reason: TEXT.lastManWaiting, takes: 'series', option}
 			: {reason: TEXT.lastMan, takes: 'boot', option};
 	}
-	if (allowDownscale) {
+	if (allowDownscale && expectedVotes >= 4) {
 		return {reason: TEXT.downscale, takes: 'series', option: 'allow_downscale'};
 	}
 	// Half of an odd sum is rounded down, so that a tie can stand beside a majority.

@@ -41,7 +41,7 @@ function assertSplits(t: ExecutionContext, network: Network): number {
 
 test('on a stack and on an MLAG pair, with each kind of bond', t => {
 	for (const union of ['stack: core', 'mlag: core']) {
-		for (const mode of ['802.3ad', 'balance-xor', 'active-backup']) {
+		for (const mode of ['802.3ad, lacpRate: fast', '802.3ad', 'balance-xor', 'active-backup']) {
 			const network = networkOf(`schemaVersion: 2
 name: bonded
 servers:
@@ -57,7 +57,8 @@ cables:
   peer1..2: {ends: [core1, core2], lag: peer}
 stack: {preset: proxmox-ve-9, corosync: {links: [{over: bond0}]}}
 `);
-			t.is(assertSplits(t, network), SPLIT_SCENARIOS.length);
+			// Behind any other bond, a half would fall apart.
+			t.is(assertSplits(t, network), mode.endsWith('fast') ? 2 : 1);
 		}
 	}
 });

@@ -15,8 +15,9 @@ import {spedUpNote} from '../../interface/sped-up.ts';
 import {type FaultSpan, runTimeline, type Span} from '../../interface/timeline.ts';
 import {effectClauses} from './effect-words.ts';
 import {stepIdOf} from './fault-words.ts';
-import {alreadyDown, unusedByCorosync} from './missed-targets.ts';
+import {alreadyDown, keepsMtu, unusedByCorosync} from './missed-targets.ts';
 import {isPartition, sideSentences} from './partition-sides.ts';
+import {findRefusedOrder} from './refused-orders.ts';
 import {named} from '../words.ts';
 
 type FaultLine = {readonly title: string; readonly text: string; readonly touchedNothing: boolean};
@@ -63,11 +64,18 @@ function lineOf(injected: Injected): FaultLine {
 	const {network, event} = injected;
 	const {title, effects} = event;
 	const clauses = effectClauses(network, effects);
-	const touchedNothing = clauses.length === 0 || isCovered(injected) || isUnused(injected);
+	const refused = findRefusedOrder(network, injected.run, event);
+	const touchedNothing =
+		clauses.length === 0 ||
+		(refused !== null && refused.isPartlyDone !== true) ||
+		effects.every(effect => keepsMtu(network, effect)) ||
+		isCovered(injected) ||
+		isUnused(injected);
 	const sentences = [
 		`${title}, ${lengthWords(injected)}: ${touchedNothing ? 'touched nothing' : clauses.join('; ') + plugHint(event)}`,
 		...(isPartition(event) ? sideSentences(network, effects) : []),
 		spedUpNote(network, injected.allEffects),
+		refused?.reason ?? null,
 		downSentence(injected),
 		unusedByCorosync(network, effects),
 		touchedNothing ? null : bootSentence(injected),

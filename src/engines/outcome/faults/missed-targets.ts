@@ -46,6 +46,10 @@ export function alreadyDown(
 		: undefined;
 }
 
+/** Whether the effect sets the MTU that the design gives the interface anyway. */
+export const keepsMtu = (network: Network, effect: Effect): boolean =>
+	effect.kind === 'mtu' && portOf(network, effect).mtuBytes === effect.mtuBytes;
+
 /** Says why corosync does not use the port or the multicast that these effects block, or returns `null`. */
 export function unusedByCorosync(network: Network, effects: readonly Effect[]): string | null {
 	const {cluster} = network;

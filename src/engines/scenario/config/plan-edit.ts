@@ -41,6 +41,24 @@ export function planEdit(written: WrittenEdit, aim: EditAim): ConfigEdit {
 	};
 }
 
+/** Names a part that one of the edits removes, although neither the design nor any edit provides it. */
+export function findAbsentPart(
+	{rings, qdevice}: Cluster,
+	before: ConfigEdit,
+	edits: readonly ConfigEdit[],
+): string | undefined {
+	const added = [before, ...edits].flatMap(({links}) => links).filter(([, link]) => link !== null);
+	const known = new Set([
+		...rings.map(({linkNumber}) => linkNumber),
+		...added.map(([number]) => number),
+	]);
+	const [absent] = edits.flatMap(({links}) => links).find(([number]) => !known.has(number)) ?? [];
+	if (absent !== undefined) {
+		return `link ${absent}`;
+	}
+	return qdevice === null && edits.some(edit => edit.qdevice === null) ? 'a QDevice' : undefined;
+}
+
 type Given<Values> = {
 	[Key in keyof Values]?: 'default' extends Values[Key]
 		? Exclude<Values[Key], undefined | 'default'> | null

@@ -12,6 +12,7 @@ import {isRecoveryCutShort} from '../../../engines/outcome/doubts/recovery.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
+import {findRefusedOrder} from '../../../engines/outcome/faults/refused-orders.ts';
 import {SPLIT_BRAIN_TEST} from '../../../engines/scenario/suite.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {possibleSplit} from '../../checks/_possible-split.ts';
@@ -23,6 +24,7 @@ export function brokenPremises(network: Network, run: ScenarioRun): readonly Pre
 		neverFormed(network, run),
 		deadContainers(network, run),
 		noTime(run),
+		findIgnoredOrder(network, run),
 		findUntriedSplit(network, run),
 	].filter(one => one !== null);
 }
@@ -40,6 +42,23 @@ function findUntriedSplit({cluster}: Network, {test, status}: ScenarioRun): Prem
 				status: 'unknown',
 				found: `${split.reason} This test does not try that.`,
 			};
+}
+
+/** A test that says on which node a guest has to run asks for itself whether the order was carried out. */
+function findIgnoredOrder(network: Network, run: ScenarioRun): Premise | null {
+	const claims = (run.expectations ?? []).flatMap(expectation => expectation.claims);
+	if (claims.some(claim => claim.kind === 'service' && typeof claim.at !== 'string')) {
+		return null;
+	}
+	const [found] = run.events
+		.filter(event => event.kind === 'fault')
+		.flatMap(event => {
+			const refused = event.action === 'start' ? findRefusedOrder(network, run, event) : null;
+			return refused === null ? [] : `“${event.title}” was not carried out. ${refused.reason}`;
+		});
+	return found === undefined
+		? null
+		: {key: 'steps', claim: 'every step takes place', status: 'unknown', found};
 }
 
 function deadContainers(network: Network, run: ScenarioRun): Premise | null {

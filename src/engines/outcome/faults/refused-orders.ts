@@ -1,0 +1,68 @@
+/** Finds the steps that give the cluster an order, such as a migration, which it did not carry out. */
+import type {Network} from '../../../model/network/network.types.ts';
+import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import type {Effect} from '../../interface/effect.types.ts';
+import type {FaultEvent} from '../../interface/history.types.ts';
+import {quorateSpans} from '../../interface/quorum-time.ts';
+import type {ScenarioRun} from '../../interface/run.types.ts';
+import {clip, lengthOf} from '../../interface/spans.ts';
+import {inOrder, runTimeline} from '../../interface/timeline.ts';
+import {followGuestsByHand} from '../guests-by-hand.ts';
+import {named} from '../words.ts';
+
+type RefusedOrder = {readonly reason: string; readonly isPartlyDone?: boolean};
+
+/** Returns `null` if the fault that starts with this event took place, or is no order. */
+export function findRefusedOrder(
+	network: Network,
+	run: ScenarioRun,
+	start: FaultEvent,
+): RefusedOrder | null {
+	const [effect] = start.effects;
+	if (effect?.kind === 'guests-moved') {
+		return findRefusedMoves(network, run, start);
+	}
+	const timeline = runTimeline(network, run);
+	const span =
+		effect && isHaOrder(network, effect)
+			? timeline.faults.find(({id}) => id === start.id)
+			: undefined;
+	if (span === undefined || lengthOf(span) === 0) {
+		return null;
+	}
+	if (clip(quorateSpans(timeline), span).length === 0) {
+		return {reason: 'The HA manager takes no orders without quorum'};
+	}
+	const isDisarmed = timeline.faults.some(
+		({effects, fromMs, toMs}) =>
+			effects[0]?.kind === 'ha-disarmed' && fromMs < span.fromMs && span.toMs <= toMs,
+	);
+	return effect?.kind === 'maintenance' && isDisarmed
+		? {reason: 'A disarmed HA manager evacuates no node'}
+		: null;
+}
+
+const isHaOrder = (network: Network, effect: Effect): boolean =>
+	effect.kind === 'guests-off'
+		? effect.guests.every(guest => movedGuests(network).some(({name}) => name === guest))
+		: effect.kind === 'ha-disarmed' || effect.kind === 'maintenance';
+
+function findRefusedMoves(
+	network: Network,
+	{events}: ScenarioRun,
+	start: FaultEvent,
+): RefusedOrder | null {
+	const ordered = inOrder(events);
+	const states = ordered.slice(0, ordered.indexOf(start) + 1).map(followGuestsByHand(network));
+	const moves = states.at(-1)?.moves ?? [];
+	if (moves.length === 0) {
+		return {reason: 'The guests were there already'};
+	}
+	const stuck = moves.filter(({reach}) => reach === 'no').map(({guest}) => guest.name);
+	return stuck.length === 0
+		? null
+		: {
+				reason: `There was no path to migrate ${named(stuck)}`,
+				isPartlyDone: stuck.length < moves.length,
+			};
+}
