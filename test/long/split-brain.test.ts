@@ -81,8 +81,10 @@ test('a split brain is called possible exactly where votequorum can be led into 
 			if (cluster !== null && result?.ok === true) {
 				const prng = createPrng(1);
 				const isPossible = possibleSplit(cluster) !== null;
-// A search that succeeds ends early, so it can afford more tries.
-const splits = Array.from({length: isPossible ? 5000 : 500}).some(() => splitsAtRandom(result.config, prng));
+				// A search that succeeds ends early, so it can afford more tries.
+				const splits = Array.from({length: isPossible ? 5000 : 500}).some(() =>
+					splitsAtRandom(result.config, prng),
+				);
 				t.is(isPossible, splits, `${nodes} nodes, ${options}`);
 			}
 		}
@@ -93,7 +95,7 @@ test('`last_man_standing` blocks without `wait_for_all`, and is a risk with it',
 	for (const waits of [false, true]) {
 		const design = withOptions(5, `last_man_standing: true, wait_for_all: ${waits}`);
 		const {answers, checks} = withoutAdvice(design);
-		t.is(answers?.quorum?.splitBrain, 'possible');
+		t.is(answers.quorum?.splitBrain, 'possible');
 		t.like(
 			checks.find(({id}) => id === 'split-brain-never'),
 			{status: 'fail', gate: !waits},

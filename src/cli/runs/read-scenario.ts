@@ -7,7 +7,8 @@ import {loadScenario} from '../../engines/scenario/load-scenario.ts';
 import {collecting} from '../../engines/scenario/plan.ts';
 import type {Scenario} from '../../engines/scenario/scenario.types.ts';
 import {SHIPPED_TEXTS} from '../../engines/scenario/shipped-texts.ts';
-import {findScenario, SPLIT_BRAIN_TEST} from '../../engines/scenario/suite.ts';
+import {SPLIT_BRAIN_TEST} from '../../engines/interface/stored-words.ts';
+import {findScenario} from '../../engines/scenario/suite.ts';
 import {isSavedInput} from './run-names.ts';
 
 /** A scenario with the text of its file. A shipped scenario has no text. */

@@ -24,3 +24,6 @@ export const MOMENTS = {
 	afterRepair: 'after the repair',
 	inBackground: 'in the background',
 } as const;
+
+/** The name and source of the shipped test that gathers the partitions. It has no file. */
+export const SPLIT_BRAIN_TEST = 'split-brain';

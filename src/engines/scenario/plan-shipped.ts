@@ -6,12 +6,15 @@ import {pathTo} from '../../model/network/queries/path.ts';
 import {cablesOf} from '../../model/network/queries/storage-paths.ts';
 import {removal} from '../../model/network/queries/removal.ts';
 import {findHalf, findSharedCable} from '../faults/_roles.ts';
+import {SPLIT_BRAIN_TEST} from '../interface/stored-words.ts';
 import type {PlannedRun} from './plan.types.ts';
 import type {Scenario, Step} from './scenario.types.ts';
-import {findScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS, SPLIT_BRAIN_TEST} from './suite.ts';
+import {findScenario, SHARED_CABLE_RUN, SPLIT_BRAIN_PARTITIONS} from './suite.ts';
 
 type Planner = {
 	readonly network: Network;
+	/** Whether a user asked for the scenario. */
+	readonly isNamed: boolean;
 	/** Plans a scenario as it is written. */
 	readonly plan: (scenario: Scenario) => readonly PlannedRun[];
 };
@@ -21,11 +24,18 @@ export function planShipped(scenario: Scenario, planner: Planner): readonly Plan
 		return planPartitions(scenario, planner);
 	}
 	const runs = planner.plan(scenario);
-	return [
-		...runs,
-		...planWithQdevice(scenario, runs, planner),
-		...planSharedCable(scenario, planner),
-	];
+	if (scenario.name === 'ring-cable-one-way') {
+		return [
+			...runs,
+			...planSharedCable(scenario, planner).map(run => ({...run, id: SHARED_CABLE_RUN})),
+		];
+	}
+	// Whoever names this scenario wants a storage cable cut, even if the design has none without corosync.
+	if (scenario.name === 'storage-cable-one-way' && planner.isNamed && runs[0]?.refusal !== null) {
+		const shared = planSharedCable(scenario, planner);
+		return shared.length > 0 ? shared : runs;
+	}
+	return [...runs, ...planWithQdevice(scenario, runs, planner)];
 }
 
 /** Each partition that fits the design becomes a run of the test, and ends with the test's expectation. */
@@ -85,12 +95,11 @@ function sparesQdevice(network: Network, {refusal, steps}: PlannedRun, address: 
 
 /** A node that loses its storage but keeps quorum on another link is not fenced, so HA does not move its guests. */
 function planSharedCable(scenario: Scenario, {network, plan}: Planner): readonly PlannedRun[] {
-	const cable = scenario.name === 'ring-cable-one-way' ? findSharedCable(network) : undefined;
+	const cable = findSharedCable(network);
 	return cable === undefined
 		? []
 		: plan(changeFaults(scenario, () => ({targets: [`cable:${cable}`]}))).map(run => ({
 				...run,
-				id: SHARED_CABLE_RUN,
 				title: 'Unidirectional failure of a link for storage and corosync',
 			}));
 }

@@ -65,7 +65,9 @@ export function planRuns(
 		const isOwnTest = areNamed && scenario.isShipped !== true;
 		const aim = {network, prng, compose, containers, isOwnTest, isNamed: areNamed, each: null};
 		const plan = (variant: Scenario) => planScenario({...aim, scenario: variant}, each);
-		return scenario.isShipped === true ? planShipped(scenario, {network, plan}) : plan(scenario);
+		return scenario.isShipped === true
+			? planShipped(scenario, {network, isNamed: areNamed, plan})
+			: plan(scenario);
 	}).flat();
 }
 

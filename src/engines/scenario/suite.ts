@@ -1,6 +1,7 @@
 /** The scenarios that ship with the tool, and the default suite of a proof. */
 import {usage} from '../../core/errors.ts';
 import {nearest} from '../../core/nearest.ts';
+import {SPLIT_BRAIN_TEST} from '../interface/stored-words.ts';
 import {loadScenario} from './load-scenario.ts';
 import type {Scenario} from './scenario.types.ts';
 import {SHIPPED_TEXTS} from './shipped-texts.ts';
@@ -73,10 +74,7 @@ export const SHARED_CABLE_RUN = 'ring-cable-one-way:storage';
 /** The runs that cut a storage cable in one direction. An edit of corosync's links can turn one into the other. */
 export const ONE_WAY_STORAGE_RUNS: readonly string[] = ['storage-cable-one-way', SHARED_CABLE_RUN];
 
-/** The name of the test that runs `SPLIT_BRAIN_PARTITIONS`. It has no file. */
-export const SPLIT_BRAIN_TEST = 'split-brain';
-
-/** `arbiter-changes-sides` is not among them, because it adds a second failure to its partition. */
+/** The scenarios of the test `split-brain`. `arbiter-changes-sides` is not among them, because it adds a second failure to its partition. */
 export const SPLIT_BRAIN_PARTITIONS = [
 	'servers-apart',
 	'halves-apart',

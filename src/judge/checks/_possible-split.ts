@@ -1,6 +1,7 @@
 /** Whether votequorum's rules let both sides of some partition have quorum. */
 import type {DeviceId} from '../../core/ids.ts';
 import {listed} from '../../core/text.ts';
+import type {QuorumConfig} from '../../model/cluster/votequorum/config.types.ts';
 import {quorumConfigOf} from '../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../model/network/cluster.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
@@ -52,7 +53,7 @@ function findSplitByOption(cluster: Cluster): PossibleSplit | null {
 	if (!result.ok || voters.length < 3) {
 		return null;
 	}
-	const {lastManStanding, waitForAll, allowDownscale, tieBreaker, expectedVotes} = result.config;
+	const {lastManStanding, waitForAll, allowDownscale, expectedVotes} = result.config;
 	// Quorum never falls below two votes, so two quorums take four. A node with several votes turns last_man_standing off.
 	if (lastManStanding && voters.length >= 4 && voters.every(({votes}) => votes === 1)) {
 		const option = 'last_man_standing';
@@ -63,6 +64,10 @@ function findSplitByOption(cluster: Cluster): PossibleSplit | null {
 	if (allowDownscale && expectedVotes >= 4) {
 		return {reason: TEXT.downscale, takes: 'series', option: 'allow_downscale'};
 	}
+	return findSplitByTie(result.config);
+}
+
+function findSplitByTie({tieBreaker, expectedVotes}: QuorumConfig): PossibleSplit | null {
 	// Half of an odd sum is rounded down, so that a tie can stand beside a majority.
 	const isFixedTie =
 		tieBreaker.kind === 'list' && tieBreaker.nodeids.length === 1 && expectedVotes % 2 === 0;

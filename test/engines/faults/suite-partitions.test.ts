@@ -17,7 +17,8 @@ function assertSplits(t: ExecutionContext, network: Network): number {
 	const members = memberIds(network);
 	const unusable = switchGroups(network).flatMap(group => (group.keepalive ? [] : group.members));
 	const plans = planRuns(SPLIT_SCENARIOS.map(findScenario), {network, seed: 1}).filter(
-		({refusal}) => refusal === null && members.length > 0,
+		// The run for a QDevice cuts no cable.
+		({id, refusal}) => refusal === null && !id.endsWith(':qdevice') && members.length > 0,
 	);
 	for (const {id, steps} of plans) {
 		const cables = steps

@@ -13,7 +13,8 @@ import {switches} from '../_switches.ts';
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',
 	twice: ({guest, nodes, length, run, sharesDisk}: Double) =>
-		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}, ${sharesDisk ? 'both writing to the same disk' : 'each writing to its own copy of the disk'}.`,
+		`In ${testsText([run])}, ${guest} ran on ${joined(nodes)} at the same time ${length}, ` +
+		(sharesDisk ? 'both writing to the same disk.' : 'each writing to its own copy of the disk.'),
 	noFencing:
 		'Nothing fences an isolated node: it keeps running its guests while others start them.',
 	bothQuorate:

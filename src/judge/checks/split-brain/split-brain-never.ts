@@ -129,22 +129,22 @@ function namesOf(cluster: Cluster | null, nodeids: readonly number[]): readonly 
 }
 
 function againstSplitBrain(cluster: Cluster | null): string {
-	if (cluster?.quorum.twoNode === true) {
+	if (cluster === null) {
+		return NO_CLUSTER.reason;
+	}
+	if (cluster.quorum.twoNode) {
 		return isFencedFirst(cluster)
 			? 'Add a QDevice in place of `two_node`: a watchdog alone cannot tell which side has to stop.'
 			: 'Disable two_node: add a third vote, or fencing that reliably reaches the other node.';
 	}
-	if (
-		(cluster?.quorum.expectedVotes ?? Infinity) <
-		sum((cluster?.members ?? []).map(({votes}) => votes))
-	) {
+	if ((cluster.quorum.expectedVotes ?? Infinity) < sum(cluster.members.map(({votes}) => votes))) {
 		return 'Remove `expected_votes` from corosync.conf: with fewer votes than the nodes have, a minority has quorum.';
 	}
-	const option = cluster === null ? undefined : possibleSplit(cluster)?.option;
+	const option = possibleSplit(cluster)?.option;
 	if (option !== undefined) {
 		return `Remove \`${option}\` from corosync.conf. A QDevice adds a vote without that risk.`;
 	}
-	return cluster?.qdevice === null
+	return cluster.qdevice === null
 		? 'Remove the votequorum option that gives a minority quorum.'
 		: 'Place corosync-qnetd where no single node can lose it alone, shorten its heartbeats, and fence nodes before guests move.';
 }

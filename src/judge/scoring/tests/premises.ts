@@ -5,7 +5,7 @@ import {stallOf} from '../../../engines/interface/busyness.ts';
 import type {FaultEvent, HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {aroundPhase, inOrder} from '../../../engines/interface/timeline.ts';
-import {WAITED} from '../../../engines/interface/stored-words.ts';
+import {SPLIT_BRAIN_TEST, WAITED} from '../../../engines/interface/stored-words.ts';
 import {missedFaults} from '../../../engines/outcome/containers/container-life.ts';
 import {endsProcess, firstStepMs, stepIdOf} from '../../../engines/outcome/faults/fault-words.ts';
 import {isRecoveryCutShort} from '../../../engines/outcome/doubts/recovery.ts';
@@ -13,7 +13,6 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {ClaimResult} from './schema.ts';
 import {findRefusedOrder} from '../../../engines/outcome/faults/refused-orders.ts';
-import {SPLIT_BRAIN_TEST} from '../../../engines/scenario/suite.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {possibleSplit} from '../../checks/_possible-split.ts';
 
