@@ -98,7 +98,7 @@ test('a result without findings gets them from its reasons', t => {
 
 test('a named scenario answers its own question first', async t => {
 	const {result} = await prove(HOME, {scenario: ownCopyOf('loss-ramp')});
-	t.regex(screenOf(result), /^Rising packet loss.*\n.*stable up to [\d.]+ % loss/);
+	t.regex(screenOf(result), /^Rising packet loss.*\n.*lasted through 2 min at [\d.]+ % loss/);
 	t.notRegex(screenOf(result), /of 100/);
 });
 

@@ -51,10 +51,10 @@ test('of pairs with the same high end, the slowest has the slowest ping', t => {
 	t.like(behindFirewall.latency, {from: 'node1', to: 'node3', lowMs: 0.552, own: undefined});
 });
 
-test('a missed limit names the range of the result, with what the run added', async t => {
+test('a missed limit names the range of the result, which is that of the forecast', async t => {
 	const {result} = await proveWithoutAdvice(OVER_DSL, {scenarios: [findScenario('steady-state')]});
 	const {lowMs = 0, highMs = null} = result.latency ?? {};
-	t.true(lowMs > (overDsl.latency?.lowMs ?? Infinity));
+	t.is(lowMs, overDsl.latency?.lowMs ?? NaN);
 	t.regex(
 		result.checks.find(({id}) => id === 'ring-latency')?.reason ?? '',
 		new RegExp(`take ${formatRoundTrips(lowMs, highMs)};`),
