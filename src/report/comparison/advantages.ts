@@ -61,17 +61,17 @@ export function advantagesOf(compared: ComparedPair, side: 0 | 1): readonly Adva
 		...ofFindings('to-decide'),
 		...quorumAdvantage(pair, side, avoided),
 		...(isAlike ? [...survivalAdvantage(pair, side), ...downtimeAdvantage(comparison, side)] : []),
+		...targetAdvantage(comparison, side),
+		...scope.map(text => ({weight: 'scope' as const, text})),
 		...drawbacks
 			.filter(change => change.kind === 'protection')
 			.filter(({status}) => status === 'fail')
 			.map(change => ({weight: 'grave' as const, text: describeMerit(change)})),
-		...targetAdvantage(comparison, side),
 	];
 	const isUnnamed = weighty.every(({weight}) => weight === 'minor');
 	return [
 		...weighty,
 		...(isUnnamed && isAlike && areJudgedAlike(compared) ? smallerMerit(drawbacks) : []),
-		...scope.map(text => ({weight: 'scope' as const, text})),
 		// A pause differs too much between two runs of one design to speak for either.
 		...figures
 			.filter(figure => !isData(figure) && figure.kind !== 'pause')
