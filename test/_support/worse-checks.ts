@@ -1,5 +1,5 @@
 import {checkBlockers, listBlockingChanges} from '../../src/app/compare/blockers.ts';
-import type {Compared} from '../../src/judge/scoring/changes/compared.types.ts';
+import type {Compared} from '../../src/judge/scoring/judge.ts';
 
 /** The checks that stop a pipeline. */
 export const blockingChecks = (baseline: Compared, result: Compared) =>

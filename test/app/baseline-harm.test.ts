@@ -1,11 +1,12 @@
 /** A comparison also reads the scenarios that the table has no row for. */
 import test from 'ava';
 import {decideByBaseline} from '../../src/app/compare/baseline.ts';
+import {newHarmInLab} from '../../src/app/compare/other-harm.ts';
 import {openDesign} from '../../src/app/design/design.ts';
 import {advise} from '../../src/app/index.ts';
 import {compareBySeeds} from '../../src/app/compare/by-seeds.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
-import {doesAsMuch, newHarmInLab} from '../../src/judge/scoring/changes/of-other-harm.ts';
+import {doesAsMuch} from '../../src/judge/impact/changes/of-other-harm.ts';
 import {shippedText} from '../_support/networks.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';

@@ -1,5 +1,5 @@
 /** The harm that repairs do on the way: failures that cost more, and risks that are new. Both judgements are forecasts, or both proofs. */
-import {formatDurationMs} from '../../core/units.ts';
+import {describeHigherCost} from '../../judge/impact/changes/of-rows.ts';
 import {severityOf} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
@@ -53,22 +53,8 @@ export function harmText({failures, findings}: Harm, after: Judgement): string |
 	const [worst] = failures.toSorted((a, b) => severityOf(b) - severityOf(a));
 	const sentences = [
 		worst &&
-			`A failure of ${partsText(failures, after.consequences)} then costs more: ${costText(worst)}.`,
+			`A failure of ${partsText(failures, after.consequences)} then costs more: ${describeHigherCost(worst.old, worst)}.`,
 		...findings.map(finding => `New risk: ${gistOf(finding, after)}`),
 	];
 	return sentences.filter(Boolean).join(' ') || null;
-}
-
-/** Names what has become graver, or else what takes longer. */
-function costText({reason, cells, old}: ChangedRow): string {
-	const pairs = cells
-		.toSorted((a, b) => severityOf(b) - severityOf(a))
-		.map(cell => ({cell, was: old.cells.find(({aspect}) => aspect === cell.aspect) ?? cell}));
-	const graver = pairs.find(({cell, was}) => severityOf(cell) > severityOf(was))?.cell;
-	const slower = pairs.find(({cell, was}) => (cell.lastsMs ?? 0) > 2 * (was.lastsMs ?? Infinity));
-	if (graver === undefined && slower !== undefined) {
-		const [now, was] = [slower.cell, slower.was].map(({lastsMs}) => formatDurationMs(lastsMs ?? 0));
-		return `the outage lasts ${now} instead of ${was}`;
-	}
-	return graver?.gravest ?? graver?.text ?? reason ?? pairs[0]?.cell.text ?? '';
 }

@@ -7,7 +7,7 @@ import {
 	testsOnlyIn,
 	worseExpectations,
 } from '../../judge/scoring/changes/of-tests.ts';
-import {unpairedNotes} from '../../judge/scoring/changes/same-guests.ts';
+import {unpairedNotes} from '../../judge/impact/changes/same-guests.ts';
 import {
 	type Blocker,
 	concludePipeline,

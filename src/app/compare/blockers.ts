@@ -1,8 +1,8 @@
 /** Which changes since a baseline stop a pipeline. What a run of fewer scenarios did not try does not. */
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
-import type {Compared} from '../../judge/scoring/changes/compared.types.ts';
 import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
+import type {Compared} from '../../judge/scoring/judge.ts';
 import {type Blocker, blockerIdOf, scenarioOfRun} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';
 import {describeChange} from '../../report/comparison/change-text.ts';

@@ -7,7 +7,7 @@ import {onceEach} from '../../core/once-each.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {statusesIn} from '../../judge/scoring/changes/of-tests.ts';
-import {earlierGuests} from '../../judge/scoring/changes/same-guests.ts';
+import {earlierGuests} from '../../judge/impact/changes/same-guests.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {type Blocker, expectationId, expectationsOf} from '../../judge/scoring/pipeline.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';

@@ -6,14 +6,15 @@ import type {
 	DesignChange,
 	WorseHarm,
 } from '../../judge/scoring/changes/change.types.ts';
-import type {Compared, Identified} from '../../judge/scoring/changes/compared.types.ts';
+import type {Identified} from '../../judge/impact/changes/compared.types.ts';
 import {worseAnswers} from '../../judge/scoring/changes/of-answers.ts';
 import {worseChecks} from '../../judge/scoring/changes/of-checks.ts';
-import {costlierFailures} from '../../judge/scoring/changes/of-failures.ts';
+import {costlierFailures} from '../../judge/impact/changes/of-failures.ts';
 import {graverFindings} from '../../judge/scoring/changes/of-findings.ts';
 import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
 import {slowerLinks} from '../../judge/scoring/changes/of-round-trips.ts';
-import {withRenamedParts} from '../../judge/scoring/changes/renamed.ts';
+import {withRenamedParts} from '../../judge/impact/changes/renamed.ts';
+import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result, Verdict} from '../../judge/scoring/result.types.ts';
 import type {Network} from '../../model/network/network.types.ts';

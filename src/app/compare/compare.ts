@@ -3,9 +3,9 @@ import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
-import {type Row} from '../../judge/impact/consequence.types.ts';
+import {hidesCost} from '../../judge/impact/changes/of-rows.ts';
 import {CONSEQUENCES} from '../../judge/impact/row.schema.ts';
-import {costlierFailures} from '../../judge/scoring/changes/of-failures.ts';
+import {costlierFailures} from '../../judge/impact/changes/of-failures.ts';
 import {graverFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
 import {dataLostOf} from '../../judge/impact/loss-text.ts';
@@ -192,16 +192,6 @@ function compareFailures(one: Result, two: Result): readonly FailureComparison[]
 				before !== after || unknown.includes(true) || worse.some(side => side.has(id)),
 		)
 		.toSorted((a, b) => rankOfFailure(b) - rankOfFailure(a));
-}
-
-function hidesCost(row: Row | undefined, other: Row | undefined): boolean {
-	const costs = (other?.cells ?? []).filter(
-		({consequence, unknown, origin}) =>
-			consequence !== 'unnoticed' && unknown !== true && origin !== 'guests',
-	);
-	return (row?.cells ?? []).some(
-		cell => cell.unknown === true && costs.some(({aspect}) => aspect === cell.aspect),
-	);
 }
 
 /** How each failure costs more in this result than in the other, by its id. */

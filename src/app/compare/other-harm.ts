@@ -4,14 +4,14 @@ import {backgroundOf} from '../../judge/impact/beyond-required.ts';
 import {worstFirst} from '../../judge/impact/loss-text.ts';
 import {observationsOf} from '../../judge/impact/observed/fault.ts';
 import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
-import type {Identified, WithNetwork} from '../../judge/scoring/changes/compared.types.ts';
+import type {Identified, WithNetwork} from '../../judge/impact/changes/compared.types.ts';
 import {
 	doesAsMuch,
 	findLostResets,
 	lossesIn,
-	newHarmInLab,
 	otherHarmIn,
-} from '../../judge/scoring/changes/of-other-harm.ts';
+} from '../../judge/impact/changes/of-other-harm.ts';
+import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from '../prove/prove.ts';
 import {aimAtSameCut, holdAsLong} from './same-fault.ts';
@@ -92,4 +92,22 @@ async function ifWorse(
 		helps: run.tags.includes('partition') ? null : backgroundOf(after.network, run).helps,
 		tally,
 	}));
+}
+
+/** Harm that only the changed design's lab saw. One run of each side cannot tell it from chance. */
+export function newHarmInLab(before: Compared, after: Compared): readonly Identified<WorseHarm>[] {
+	const wasHarmless = (run: string): boolean =>
+		before.otherHarm?.every(({scenario}) => scenario !== run) === true &&
+		before.consequences.every(({runs}) => !runs.includes(run)) &&
+		before.scenarios.some(
+			({id, status, evidence}) => id === run && status === 'completed' && evidence === 'measured',
+		);
+	return (after.otherHarm ?? [])
+		.filter(({scenario, evidence}) => evidence === 'measured' && wasHarmless(scenario))
+		.map(({scenario, title, text}) => ({
+			id: `harm:${scenario}`,
+			status: 'unknown',
+			title,
+			now: text,
+		}));
 }

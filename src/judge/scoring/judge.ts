@@ -55,6 +55,9 @@ export type Judgement = Pick<
 > &
 	Partial<Pick<Result, 'nextSteps'>>;
 
+/** A judgement or a whole result, as a comparison takes it. */
+export type Compared = Judgement & Partial<Result>;
+
 /** Judges a design. The same network and runs always give the same judgement. */
 export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Judgement {
 	const {network, runs} = input;

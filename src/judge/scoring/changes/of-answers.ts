@@ -4,7 +4,7 @@ import {splitCheckOf} from '../answers/quorum.ts';
 import type {Answer, Answers} from '../answers/schema.ts';
 import {isWithoutHa, stopCell} from '../answers/stopped-guests.ts';
 import type {Result} from '../result.types.ts';
-import type {Identified} from './compared.types.ts';
+import type {Identified} from '../../impact/changes/compared.types.ts';
 
 export type Question = keyof Answers;
 

@@ -12,9 +12,10 @@ import {
 	type WithFindings,
 } from '../findings/read.ts';
 import type {FindingId} from '../findings/schema.ts';
+import type {Compared} from '../judge.ts';
 import {blockerIdOf} from '../pipeline.ts';
-import type {Compared, Identified} from './compared.types.ts';
-import {findKnownRisks} from './of-failures.ts';
+import type {Identified} from '../../impact/changes/compared.types.ts';
+import {findKnownRisks} from '../../impact/changes/of-failures.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 

@@ -10,8 +10,8 @@ import {
 	replicationJob,
 	SHUTDOWN_LIMIT_MS,
 } from '../../../model/workload/traffic/jobs.ts';
-import type {Identified, WithNetwork} from './compared.types.ts';
-import {pairSameGuests} from './same-guests.ts';
+import type {Identified, WithNetwork} from '../../impact/changes/compared.types.ts';
+import {pairSameGuests} from '../../impact/changes/same-guests.ts';
 
 type Edit = {
 	readonly before: Network;

@@ -7,7 +7,8 @@ import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {isMet} from '../../checks/_requirements.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
-import type {Compared, Identified} from './compared.types.ts';
+import type {Identified} from '../../impact/changes/compared.types.ts';
+import type {Compared} from '../judge.ts';
 
 export type SlowerLink = {
 	/** The spare link, or `null` for the links in use. */

@@ -4,7 +4,7 @@ import {type Blocker, blockerOf, expectationsOf} from '../pipeline.ts';
 import type {Result} from '../result.types.ts';
 import {outcomeOf, testsOf} from '../tests/outcome.ts';
 import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../tests/schema.ts';
-import {earlierGuests} from './same-guests.ts';
+import {earlierGuests} from '../../impact/changes/same-guests.ts';
 
 /** `bySeeds` says for an expectation's id whether further seeds have shown it to be worse. */
 export function worseExpectations(

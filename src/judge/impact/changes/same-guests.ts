@@ -2,23 +2,18 @@
 import {onceEach} from '../../../core/once-each.ts';
 import {named} from '../../../engines/outcome/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import type {Result} from '../result.types.ts';
-import type {WithNetwork} from './compared.types.ts';
+import type {WithNetwork, WithTable} from './compared.types.ts';
 import {howCostlier, type Subject, tableOf} from './subject-costs.ts';
 
-type WithGuests = Pick<Result, 'consequences' | 'subjects'>;
-
 /** The earlier guest for each present name. A new guest has none. */
-export const earlierGuests = (
-	before: WithGuests,
-	after: WithGuests,
-): ReadonlyMap<string, Subject> => known(before)(after);
+export const earlierGuests = (before: WithTable, after: WithTable): ReadonlyMap<string, Subject> =>
+	known(before)(after);
 
-export const guestsOf = ({subjects, consequences}: WithGuests): readonly Subject[] =>
+export const guestsOf = ({subjects, consequences}: WithTable): readonly Subject[] =>
 	(subjects?.guests ?? []).map(guest => ({...guest, table: tableOf(consequences)}));
 
-const known = onceEach((before: WithGuests) =>
-	onceEach((after: WithGuests) => {
+const known = onceEach((before: WithTable) =>
+	onceEach((after: WithTable) => {
 		const gone = new Map(guestsOf(before).map(guest => [guest.name, guest]));
 		const found = new Map<string, Subject>();
 		for (const fits of MATCHES) {
@@ -95,7 +90,7 @@ const SURE_MATCHES: readonly Match[] = [
 ];
 
 /** The earlier name for each present one, where the pair rests on more than a cost, which unrelated guests often share. */
-export function pairSameGuests(before: WithGuests, after: WithGuests): ReadonlyMap<string, string> {
+export function pairSameGuests(before: WithTable, after: WithTable): ReadonlyMap<string, string> {
 	const pairs = guestsOf(after).flatMap(now => {
 		const old = earlierGuests(before, after).get(now.name);
 		return old && SURE_MATCHES.some(fits => fits(old, now)) ? [[now.name, old.name] as const] : [];
@@ -107,7 +102,7 @@ export function pairSameGuests(before: WithGuests, after: WithGuests): ReadonlyM
 const MATCHES: readonly Match[] = [...SURE_MATCHES, costsTheSame, isNoWorse];
 
 /** Names the guests that could hide a rename, because some are gone and others are new. */
-export function unpairedNotes(before: WithNetwork, after: WithGuests): readonly string[] {
+export function unpairedNotes(before: WithNetwork, after: WithTable): readonly string[] {
 	const pairs = pairSameGuests(before.result, after);
 	const kept = new Set(pairs.values());
 	const gone = guestsOf(before.result).flatMap(({name}) => (kept.has(name) ? [] : name));

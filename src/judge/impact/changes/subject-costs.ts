@@ -2,11 +2,11 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {dataLostMsOf, howSlower, lacksPauses} from '../../impact/change.ts';
-import {severityOf} from '../../impact/consequence.ts';
-import type {Aspect, Row, Share, Subjects} from '../../impact/consequence.types.ts';
-import {partName} from '../../impact/failure-names.ts';
-import {dataLostText} from '../../impact/loss-text.ts';
+import {dataLostMsOf, howSlower, lacksPauses} from './of-rows.ts';
+import {severityOf} from '../consequence.ts';
+import type {Aspect, Row, Share, Subjects} from '../consequence.types.ts';
+import {partName} from '../failure-names.ts';
+import {dataLostText} from '../loss-text.ts';
 
 export type Guest = Subjects['guests'][number];
 

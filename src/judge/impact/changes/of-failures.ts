@@ -1,11 +1,10 @@
 /** Finds the failures that cost more than they did. Each guest is compared with itself, so that no other guest can hide its loss. */
 import {groupBy} from '../../../core/group-by.ts';
 import {named} from '../../../engines/outcome/words.ts';
-import {howWorse, worseCell, worseStatus} from '../../impact/change.ts';
-import type {Aspect, Row} from '../../impact/consequence.types.ts';
-import {partName} from '../../impact/failure-names.ts';
-import type {Result} from '../result.types.ts';
-import type {Identified} from './compared.types.ts';
+import type {Identified, WithTable} from './compared.types.ts';
+import {howWorse, worseCell, worseStatus} from './of-rows.ts';
+import type {Aspect, Row} from '../consequence.types.ts';
+import {partName} from '../failure-names.ts';
 import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
 import {didCostAsMuch, howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
 
@@ -16,11 +15,9 @@ export type CostlierFailure = {
 	readonly how: string;
 };
 
-type Judged = Pick<Result, 'consequences' | 'subjects'>;
-
 export function costlierFailures(
-	before: Judged,
-	after: Judged,
+	before: WithTable,
+	after: WithTable,
 ): readonly Identified<CostlierFailure>[] {
 	const {rows} = tableOf(before.consequences);
 	const pairs = before.subjects && after.subjects && pairsOf(before, after);
@@ -39,7 +36,7 @@ export function costlierFailures(
 /** A subject in one aspect. It has no `old` if it is new. */
 type Pair = {readonly aspect: Aspect; readonly old: Subject | undefined; readonly now: Subject};
 
-function pairsOf(before: Judged, after: Judged): readonly Pair[] {
+function pairsOf(before: WithTable, after: WithTable): readonly Pair[] {
 	const earlier = earlierGuests(before, after);
 	const guests = guestsOf(after);
 	return [
@@ -62,7 +59,7 @@ function pairsOf(before: Judged, after: Judged): readonly Pair[] {
  * A guest takes its risks along to another node, and a new guest shares those of the others. Returns the earlier failures of like parts
  * that did what this one does now, if it is only for such guests that it does harm.
  */
-export function findKnownRisks(row: Row, before: Judged, after: Judged): readonly Row[] {
+export function findKnownRisks(row: Row, before: WithTable, after: WithTable): readonly Row[] {
 	const similar = (tableOf(before.consequences).byKind.get(partName(row)) ?? []).filter(
 		earlier =>
 			earlier.id !== row.id &&

@@ -1,11 +1,13 @@
 /** A failure's id holds the name of its part, so a part that was only renamed would count as a new failure. */
-import {howWorse} from '../../impact/change.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {partName} from '../../impact/failure-names.ts';
-import type {Compared} from './compared.types.ts';
+import type {WithTable} from './compared.types.ts';
+import {howWorse} from './of-rows.ts';
+import type {Row} from '../consequence.types.ts';
+import {partName} from '../failure-names.ts';
 
 /** Gives each failure that is gone the id of one new failure of the same kind that costs the same. */
-export function withRenamedParts(before: Compared, after: Compared): Compared {
+export function withRenamedParts<
+	Judged extends WithTable & {readonly findings: readonly {readonly failures: readonly string[]}[]},
+>(before: Judged, after: WithTable): Judged {
 	const gone = rowsOnlyIn(before, after);
 	const newIds = new Map<string, string>();
 	const added = rowsOnlyIn(after, before);
@@ -29,7 +31,7 @@ export function withRenamedParts(before: Compared, after: Compared): Compared {
 			};
 }
 
-function rowsOnlyIn(one: Compared, other: Compared): readonly Row[] {
+function rowsOnlyIn(one: WithTable, other: WithTable): readonly Row[] {
 	const ids = new Set(other.consequences.map(({id}) => id));
 	return one.consequences.filter(({id}) => !ids.has(id));
 }

@@ -1,10 +1,10 @@
 /** Whether a failure costs more than it did. */
-import {oneOrMany} from '../../core/text.ts';
-import {formatDurationMs} from '../../core/units.ts';
-import {severityOf} from './consequence.ts';
-import type {Aspect, Cell, Row, RowStatus} from './consequence.types.ts';
-import {dataLostText} from './loss-text.ts';
-import {ASPECTS} from './row.schema.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {severityOf} from '../consequence.ts';
+import type {Aspect, Cell, Row, RowStatus} from '../consequence.types.ts';
+import {dataLostText} from '../loss-text.ts';
+import {ASPECTS} from '../row.schema.ts';
 
 const RANKS: Readonly<Record<RowStatus, number>> = {
 	survived: 0,
@@ -131,4 +131,29 @@ export function howSlower(old: Outage, cell: Outage): string | null {
 		nowMs > Math.max(2 * wasMs, wasMs + LONGER_MS)
 		? `out for ${formatDurationMs(nowMs)}, was ${formatDurationMs(wasMs)}`
 		: null;
+}
+
+/** Whether a row cannot determine a cost that the other row shows. */
+export function hidesCost(row: Row | undefined, other: Row | undefined): boolean {
+	const costs = (other?.cells ?? []).filter(
+		({consequence, unknown, origin}) =>
+			consequence !== 'unnoticed' && unknown !== true && origin !== 'guests',
+	);
+	return (row?.cells ?? []).some(
+		cell => cell.unknown === true && costs.some(({aspect}) => aspect === cell.aspect),
+	);
+}
+
+/** Names what has become graver, or else what takes longer. */
+export function describeHigherCost(old: Row, {reason, cells}: Row): string {
+	const pairs = cells
+		.toSorted((a, b) => severityOf(b) - severityOf(a))
+		.map(cell => ({cell, was: old.cells.find(({aspect}) => aspect === cell.aspect) ?? cell}));
+	const graver = pairs.find(({cell, was}) => severityOf(cell) > severityOf(was))?.cell;
+	const slower = pairs.find(({cell, was}) => (cell.lastsMs ?? 0) > 2 * (was.lastsMs ?? Infinity));
+	if (graver === undefined && slower !== undefined) {
+		const [now, was] = [slower.cell, slower.was].map(({lastsMs}) => formatDurationMs(lastsMs ?? 0));
+		return `the outage lasts ${now} instead of ${was}`;
+	}
+	return graver?.gravest ?? graver?.text ?? reason ?? pairs[0]?.cell.text ?? '';
 }

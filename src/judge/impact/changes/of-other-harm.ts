@@ -5,13 +5,12 @@ import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import {howSlower} from '../../impact/change.ts';
-import {severityOf} from '../../impact/consequence.ts';
-import type {Loss} from '../../impact/consequence.types.ts';
-import {observedLosses} from '../../impact/observed/cost.ts';
-import {observationsOf} from '../../impact/observed/fault.ts';
-import type {WorseHarm} from './change.types.ts';
-import type {Compared, Identified, WithNetwork} from './compared.types.ts';
+import {howSlower} from './of-rows.ts';
+import {severityOf} from '../consequence.ts';
+import type {Loss} from '../consequence.types.ts';
+import {observedLosses} from '../observed/cost.ts';
+import {observationsOf} from '../observed/fault.ts';
+import type {WithNetwork} from './compared.types.ts';
 import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
 
 /** Losses of one kind in one run. Timing decides which nodes they hit, so only the number of nodes is compared. */
@@ -138,22 +137,4 @@ function isOfBoth(before: WithNetwork, after: WithNetwork): (loss: Loss) => bool
 			(aspect === 'guests' || old.isReached === true)
 		);
 	};
-}
-
-/** Harm that only the changed design's lab saw. One run of each side cannot tell it from chance. */
-export function newHarmInLab(before: Compared, after: Compared): readonly Identified<WorseHarm>[] {
-	const wasHarmless = (run: string): boolean =>
-		before.otherHarm?.every(({scenario}) => scenario !== run) === true &&
-		before.consequences.every(({runs}) => !runs.includes(run)) &&
-		before.scenarios.some(
-			({id, status, evidence}) => id === run && status === 'completed' && evidence === 'measured',
-		);
-	return (after.otherHarm ?? [])
-		.filter(({scenario, evidence}) => evidence === 'measured' && wasHarmless(scenario))
-		.map(({scenario, title, text}) => ({
-			id: `harm:${scenario}`,
-			status: 'unknown',
-			title,
-			now: text,
-		}));
 }
