@@ -130,7 +130,7 @@ test('the guests of other nodes pause with the storage, unless all restart', t =
 test('page 1 marks the sizes that init made up, and no others', t => {
 	const pageOf = (sizes: Parameters<typeof init>[0]): string =>
 		JSON.stringify(sheetBlocks(check(init({nodes: 3, ...sizes}).text)));
-	t.regex(pageOf({}), /Assumed.*the number of guests.*the RAM of a node/);
+	t.regex(pageOf({}), /guessed the number of guests.*the RAM of a node/);
 	t.notRegex(pageOf({guests: 5, nodeMemory: '64GiB'}), /the number of guests|the RAM of a node/);
 });
 

@@ -1,6 +1,6 @@
 /** The texts beside the verdict: for which purpose it holds, and how much was tried. */
 import {counted, joined} from '../../core/text.ts';
-import {PURPOSES} from '../../model/design/presets/purposes.ts';
+import {GOALS} from '../../model/design/presets/purposes.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_WORDS} from '../words.ts';
 
@@ -10,18 +10,15 @@ export function purposeText({requirements, readyFor}: Result): string | null {
 	if (name === undefined) {
 		return null;
 	}
-	const title = titleOf(name);
+	const title = GOALS.get(name);
 	return readyFor === undefined
 		? `Judged as \`${name}\`${title === undefined ? '' : `: “${title}”`}.`
 		: `Judged as \`${name}\` (a guess): ${why ?? ''}.`;
 }
 
-const titleOf = (purpose: string | undefined): string | undefined =>
-	Object.entries(PURPOSES).find(([known]) => known === purpose)?.[1].title;
-
 /** The purpose without its name, for a reader who never sees the design file. */
 export function goalText({requirements, readyFor}: Result): string | null {
-	const title = titleOf(requirements?.purpose?.name);
+	const title = GOALS.get(requirements?.purpose?.name ?? '');
 	return title === undefined
 		? null
 		: `The ${readyFor === undefined ? '' : 'guessed '}goal is “${title}”.`;

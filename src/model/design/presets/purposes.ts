@@ -64,19 +64,15 @@ const BY_ITSELF: Demands = {
 	'cold-start': 'run',
 };
 
-/** The network includes each cable and the router, since their loss does no more harm than that of the switch. */
-const HOME_ALLOWS =
-	'a failure of the network, the power or another shared part may stop everything';
-
 export const PURPOSES = {
 	home: {
-		title: `A lost node’s guests are restarted by hand; ${HOME_ALLOWS}`,
+		title: 'Survive the loss of one node; a switch or power failure may stop everything',
 		survive: {...NOTHING, component: 'run'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',
 	},
 	'home-ha': {
-		title: `A lost node’s guests restart automatically; ${HOME_ALLOWS}`,
+		title: 'Guests restart automatically; a switch or power failure may stop everything',
 		survive: {...NOTHING, component: 'restart'},
 		backWithin: HA_BACK_WITHIN,
 		source: 'What owners of home clusters write that they live with.',
@@ -115,3 +111,14 @@ export const PURPOSES = {
 } as const satisfies Readonly<Record<string, Purpose>>;
 
 export type PurposeName = keyof typeof PURPOSES;
+
+/** The network includes each cable and the router, since their loss does no more harm than that of the switch. */
+const HOME_ALLOWS =
+	'a failure of the network, the power or another shared part may stop everything';
+
+/** The goal of each purpose, as people read it. A home allows more than its title says, and the titles are among the frozen types. */
+export const GOALS: ReadonlyMap<string, string> = new Map<string, string>([
+	...Object.entries(PURPOSES).map(([name, {title}]) => [name, title] as const),
+	['home', `A lost node’s guests are restarted by hand; ${HOME_ALLOWS}`],
+	['home-ha', `A lost node’s guests restart automatically; ${HOME_ALLOWS}`],
+]);
