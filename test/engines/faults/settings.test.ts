@@ -83,7 +83,7 @@ const SETTINGS: Record<string, Record<string, readonly unknown[]>> = {
 	load: {traffic: ['migration', 'rebuild']},
 	'node-restart': {graceful: [true, false], downFor: TIMES},
 	'non-transitive-partition': {mode: MODES, networks: ['corosync', 'all']},
-	partition: {mode: MODES, networks: ['corosync', 'all']},
+	partition: {mode: MODES, networks: ['corosync', 'all'], by: ['cables', 'firewall']},
 	'port-block': {port: [80, 81], protocol: ['both', 'tcp', 'udp'], mode: ['drop', 'reject']},
 	'switch-restart': {downFor: TIMES},
 	'uplink-down': {mode: MODES},
