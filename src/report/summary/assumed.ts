@@ -110,7 +110,7 @@ export function decidingGuessText({
 	const [guesses, them] = texts.length === 1 ? ['a guess', 'it'] : ['guesses', 'them'];
 	const lead =
 		decidingGuesses === undefined
-			? `The verdict may rest on ${guesses}, so confirm ${them} first`
+			? `${verdict === 'not-ready' ? 'The outcome of the steps' : 'The verdict'} may rest on ${guesses}, so confirm ${them} first`
 			: `The verdict rests on ${guesses}, so confirm ${them} first`;
 	return `${lead}: ${texts.join('; ')}.`;
 }
