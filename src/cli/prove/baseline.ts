@@ -125,13 +125,15 @@ export function tellRegressions(
 	describeAcceptances(result).forEach(({text}) => terminal.err(visibleText(text)));
 	formatLinesToAccept(hasScreen ? [] : acceptable).forEach(line => terminal.err(visibleText(line)));
 	if (blockers.length === 0 && !passesByAcceptance(result)) {
-		const known = result.checks.filter(
-			({id, status}) => status === 'fail' && before.get(id) === STATUS_WORDS.fail,
-		).length;
-		terminal.err(
-			`Nothing is worse than in the baseline${known === 0 ? '' : `; ${known} known ${oneOrMany(known, 'failure is', 'failures are')} as before`}.`,
-		);
+		terminal.err(describeUnchanged(result, before));
 	}
+}
+
+function describeUnchanged({checks}: Result, before: ReadonlyMap<string, string>): string {
+	const known = checks.filter(
+		({id, status}) => status === 'fail' && before.get(id) === STATUS_WORDS.fail,
+	).length;
+	return `Nothing is worse than in the baseline${known === 0 ? '' : `; ${known} known ${oneOrMany(known, 'failure is', 'failures are')} as before`}.`;
 }
 
 const statusWordsOf = ({checks}: Result): ReadonlyMap<string, string> =>
