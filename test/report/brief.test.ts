@@ -1,11 +1,11 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
+import {effectText} from '../../src/judge/impact/index.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {costsSection} from '../../src/report/sections/failures.ts';
 import {answerList, evidenceText} from '../../src/report/sheet/answers.ts';
 import {briefOf} from '../../src/report/sheet/brief.ts';
-import {effectText} from '../../src/report/sheet/effect.ts';
 import {priceSection, purchaseText} from '../../src/report/sheet/purchase.ts';
 import {gapsOf, whatIfTable} from '../../src/report/sheet/what-if.ts';
 import {answersOf} from '../../src/report/summary/answers.ts';

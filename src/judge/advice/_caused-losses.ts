@@ -12,6 +12,7 @@ import type {After} from '../impact/guests.ts';
 import {rootLosses} from '../impact/causes.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
+import {isGuestLoss} from '../impact/index.ts';
 import {portsAffectedBy} from './_ports.ts';
 
 /** One cause of what one failure costs. */
@@ -111,9 +112,7 @@ function causesOfFailure(
 	);
 	const found = [...roots.values()].map(alike => {
 		const [{cause, loss}] = alike;
-		const names = new Set(
-			alike.flatMap(one => (one.loss.aspect === 'guests' ? one.loss.subject : [])),
-		);
+		const names = new Set(alike.flatMap(one => (isGuestLoss(one.loss) ? one.loss.subject : [])));
 		const store = loss.store ?? null;
 		const guests = network.workload.services.filter(({name}) => names.has(name));
 		return {id, cause, store, guests, after, ports: portsAffectedBy(network, cause, store)};

@@ -3,6 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
 import {type Cause, type Row} from '../impact/consequence.types.ts';
+import {isNoticed} from '../impact/index.ts';
 import {CAUSES} from '../impact/row.schema.ts';
 import type {Finding} from '../scoring/findings/read.ts';
 import type {FindingId} from '../scoring/findings/schema.ts';
@@ -67,7 +68,7 @@ export function problemsOf(
 
 /** Returns the lost storage paths, even those that the requirements allow. The finding about disk paths omits those, but a repair needs them. */
 function lostDiskPaths(network: Network, rows: readonly Row[]): readonly Flaw[] {
-	const harmful = rows.filter(({consequence}) => consequence !== 'unnoticed');
+	const harmful = rows.filter(isNoticed);
 	return problemsOfRows(network, harmful, false).filter(({cause}) => cause === 'storage-path');
 }
 

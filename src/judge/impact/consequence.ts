@@ -1,5 +1,5 @@
 /** Compares what failures cost, and says which losses have an excuse. */
-import type {Cell, Consequence, Excuse, Loss, Row, Share} from './consequence.types.ts';
+import type {Aspect, Cell, Consequence, Excuse, Loss, Row, Share} from './consequence.types.ts';
 import {CONSEQUENCES} from './row.schema.ts';
 
 export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
@@ -15,6 +15,33 @@ export function worse(one: Consequence, other: Consequence): Consequence {
 type Costing = {readonly consequence: Consequence};
 
 export const severityOf = ({consequence}: Costing): number => CONSEQUENCES.indexOf(consequence);
+
+export const isNoticed = ({consequence}: Costing): boolean => consequence !== 'unnoticed';
+
+/** Whether everything keeps running, but nothing can be started, moved or changed. */
+export const freezesCluster = ({consequence}: Costing): boolean => consequence === 'frozen';
+
+export const recoversByItself = ({consequence}: Costing): boolean => consequence === 'interrupted';
+
+export const staysDown = ({consequence}: Costing): boolean => consequence === 'down';
+
+export const damagesData = ({consequence}: Costing): boolean => consequence === 'corrupts';
+
+type OfAspect = {readonly aspect: Aspect};
+
+export const isQuorumLoss = ({aspect}: OfAspect): boolean => aspect === 'management';
+
+export const isStorageLoss = ({aspect}: OfAspect): boolean => aspect === 'storage';
+
+/** Whether a guest itself stops or pauses. */
+export const isGuestLoss = ({aspect}: OfAspect): boolean => aspect === 'guests';
+
+/** Whether a loss is that of a guest, or of its users' path to it. */
+export const isAboutGuest = ({aspect}: OfAspect): boolean =>
+	aspect === 'guests' || aspect === 'users';
+
+export const findCell = ({cells}: Pick<Row, 'cells'>, aspect: Aspect): Cell | undefined =>
+	cells.find(cell => cell.aspect === aspect);
 
 export function worstOf(costs: readonly Costing[]): Consequence {
 	return costs.reduce<Consequence>(
@@ -82,3 +109,18 @@ export function comparedCost(row: Row, other: Row): 'similar' | 'milder' | 'diff
 /** Whether the failure costs quorum. The pause while corosync forms a new membership does not count. */
 export const losesQuorum = ({cells}: Row): boolean =>
 	cells.some(({aspect, consequence}) => aspect === 'management' && consequence !== 'unnoticed');
+
+/** Returns the losses that are not in `known`. A guest that is already down has no users to lose. */
+export function addedLosses(losses: readonly Loss[], known: readonly Loss[]): readonly Loss[] {
+	const keys = new Set(known.map(({aspect, subject}) => `${aspect}:${subject}`));
+	return losses.filter(
+		({aspect, subject, consequence}) =>
+			consequence !== 'unnoticed' &&
+			!keys.has(`${aspect}:${subject}`) &&
+			!(aspect === 'users' && keys.has(`guests:${subject}`)),
+	);
+}
+
+/** Whether a loss counts as harm. A failover of a virtual IP does not, because its users are back within seconds. */
+export const isHarm = ({aspect, consequence}: Loss): boolean =>
+	consequence !== 'interrupted' || (aspect !== 'addresses' && aspect !== 'users');

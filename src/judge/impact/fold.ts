@@ -1,7 +1,10 @@
 /** Rows that say the same of things of one kind, as one: twelve cables that nobody would miss are one line. */
+import {sum} from '../../core/lists.ts';
 import {dataFateOf, restartsBeside} from './consequence.ts';
-import type {Row} from './consequence.types.ts';
+import type {Cell, Row} from './consequence.types.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
+import {withoutRepeatedKind} from './failure-names.ts';
+import {dataLostOf} from './loss-text.ts';
 
 export type FoldedRow = {
 	/** `server`, `cable`, `site`: the first word of its failures' ids. */
@@ -42,4 +45,35 @@ export function foldRows(rows: readonly Row[]): readonly FoldedRow[] {
 	return [...folded.values()].sort(
 		(a, b) => ORDER.indexOf(a.rows[0].status) - ORDER.indexOf(b.rows[0].status),
 	);
+}
+
+/** A line shows the longest pause of any of its rows, so its example is the part whose failure pauses longest. */
+export function pickExample(rows: readonly [Row, ...Row[]]): Row {
+	const pausesMs = ({cells}: Row): number =>
+		sum(cells.map(({aspect, lastsMs}) => (aspect === 'management' ? 0 : (lastsMs ?? 0))));
+	return rows.reduce((longest, row) => (pausesMs(row) > pausesMs(longest) ? row : longest));
+}
+
+/** Returns the worst cell of each aspect. A cell from another failure than that of the guests says which, as its figure may differ from theirs. */
+export function worstCells(rows: readonly [Row, ...Row[]]): readonly Cell[] {
+	const cells = rows[0].cells.map((cell, index) =>
+		rows.reduce((worst, row) => worstCell(worst, row.cells[index] ?? worst), cell),
+	);
+	const has = (row: Row, {aspect, text}: Cell): boolean =>
+		row.cells.some(own => own.aspect === aspect && own.text === text);
+	const guests = cells.find(({aspect}) => aspect === 'guests');
+	const leading = guests && rows.find(row => has(row, guests));
+	return cells.map(cell => {
+		const source = leading && !has(leading, cell) ? rows.find(row => has(row, cell)) : undefined;
+		return source === undefined || cell.text === ''
+			? cell
+			: {...cell, text: `without ${withoutRepeatedKind(source)}, ${cell.text}`};
+	});
+}
+
+/** Merges two cells into the longer one, preferring a known duration to an unknown one. */
+function worstCell(one: Cell, other: Cell): Cell {
+	const longer = (other.lastsMs ?? 0) > (one.lastsMs ?? 0) ? other : one;
+	const shares = [...(one.shares ?? []), ...(other.shares ?? [])];
+	return {...longer, ...dataLostOf([one, other]), ...(shares.length > 0 && {shares})};
 }

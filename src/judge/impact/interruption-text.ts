@@ -82,3 +82,7 @@ export function othersPause(rows: readonly Row[], guests: number): string | null
 	}
 	return longest === undefined ? null : interruptionText({...longest, restarts: false});
 }
+
+/** Whether users lose guests for a known time. */
+export const isTimedInterruption = ({aspect, consequence, lastsMs}: Cell): boolean =>
+	aspect === 'users' && consequence === 'interrupted' && lastsMs !== null;

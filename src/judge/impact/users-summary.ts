@@ -7,7 +7,9 @@ import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/users.ts';
 import {named} from '../../engines/outcome/words.ts';
-import type {Cell, Row} from './consequence.types.ts';
+import type {Row} from './consequence.types.ts';
+import {countLostGuests, readEffect} from './effect.ts';
+import type {UsersOutage} from './effect.types.ts';
 import {failuresText, withoutEchoingDaemons} from './failure-names.ts';
 import {wholeOf, failureKind} from '../../model/network/failure-ids.ts';
 
@@ -40,28 +42,27 @@ type OutageAcceptance = {
 export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 	const guests = network.workload.services.length;
 	const stopping = rows.flatMap(row => {
-		const cell = row.cells.find(({aspect}) => aspect === 'users');
-		return cell !== undefined && stopsUsers(row, cell)
-			? {row, cell, ...standingOf(network, row, cell)}
-			: [];
+		const outage = readEffect(row).usersOutage;
+		return outage === null ? [] : {row, outage, ...standingOf(network, row, outage)};
 	});
 	const told = new Set(withoutEchoingDaemons(stopping.map(({row}) => row)));
 	const alike = groupBy(
 		stopping.filter(({row}) => told.has(row)),
-		({row, cell, standing, acceptedBecause}) =>
+		({row, outage, standing, acceptedBecause}) =>
 			[
 				failureKind(row),
 				standing,
 				acceptedBecause,
-				cell.origin,
-				guestsHit(network, row, cell) === guests,
+				outage.guestsRun,
+				outage.isOwnSwitch,
+				countLostGuests(row, guests) === guests,
 			].join(' '),
 	);
 	const outages = [...alike.values()].map(([first, ...others]) => ({
 		failures: [first, ...others].map(({row}) => row.id),
 		title: failuresText([first.row, ...others.map(({row}) => row)], rows),
-		guests: maxOf([first, ...others].map(({row, cell}) => guestsHit(network, row, cell))),
-		guestsRun: first.cell.origin !== 'guests',
+		guests: maxOf([first, ...others].map(({row}) => countLostGuests(row, guests))),
+		guestsRun: first.outage.guestsRun,
 		standing: first.standing,
 		acceptedBecause: first.acceptedBecause,
 	}));
@@ -76,37 +77,11 @@ export function usersSummaryOf(network: Network, rows: readonly Row[]) {
 	};
 }
 
-/** Whether users lose their guests until somebody acts, or for longer than is allowed. */
-export function stopsUsers(
-	{status, cause, isQuorumIgnored}: Pick<Row, 'status' | 'cause' | 'isQuorumIgnored'>,
-	{consequence}: Cell,
-): boolean {
-	// Such a row blocks for its lost quorum, however soon the guests are back.
-	const isOfQuorum = isQuorumIgnored === true && cause === 'votes';
-	return (
-		consequence === 'down' ||
-		consequence === 'corrupts' ||
-		(consequence === 'interrupted' && status === 'violated' && !isOfQuorum)
-	);
-}
-
-/** Counts the affected guests. A cold start without quorum keeps all guests down. */
-export function guestsHit({workload}: Network, row: Row, cell: Cell): number {
-	return row.class === 'cold-start' ? workload.services.length : stoppedCount(row, cell);
-}
-
-/** Counts the guests of a users' cell. Where some are back too late, those that are back in time do not count. */
-export function stoppedCount({cells}: Row, {consequence, count = 0}: Cell): number {
-	if (consequence !== 'interrupted') {
-		return count;
-	}
-	const late = cells
-		.flatMap(({aspect, shares = []}) => (aspect === 'users' || aspect === 'guests' ? shares : []))
-		.flatMap(({violates, names}) => (violates === true ? names : []));
-	return new Set(late).size || count;
-}
-
-function standingOf({requirements: {survival}}: Network, row: Row, cell: Cell): OutageAcceptance {
+function standingOf(
+	{requirements: {survival}}: Network,
+	row: Row,
+	outage: UsersOutage,
+): OutageAcceptance {
 	const of = (standing: OutageAcceptance['standing']): OutageAcceptance => ({
 		standing,
 		acceptedBecause: null,
@@ -114,7 +89,7 @@ function standingOf({requirements: {survival}}: Network, row: Row, cell: Cell): 
 	if (row.status === 'violated' || row.status === 'unclear') {
 		return of(row.status === 'violated' ? 'not-allowed' : 'unclear');
 	}
-	if (cell.origin === 'users') {
+	if (outage.isOwnSwitch) {
 		return of('users-side');
 	}
 	const entry = wholeOf(row.id);
@@ -127,7 +102,7 @@ function standingOf({requirements: {survival}}: Network, row: Row, cell: Cell): 
 		row.class !== 'provider' &&
 		survival.survive[row.class] === 'accept' &&
 		PURPOSES[survival.purpose].survive[row.class] !== 'accept';
-	return of(isRelaxed ? 'design' : cell.assumed === true ? 'assumed' : 'purpose');
+	return of(isRelaxed ? 'design' : outage.isAssumed ? 'assumed' : 'purpose');
 }
 
 type Basis = {

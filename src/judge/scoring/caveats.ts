@@ -11,6 +11,7 @@ import {withAlike} from '../checks/_caveats.ts';
 import type {Caveat, Check} from '../checks/check.types.ts';
 import {losesQuorum} from '../impact/consequence.ts';
 import type {Cell, Row} from '../impact/consequence.types.ts';
+import {staysDown} from '../impact/index.ts';
 import {judgedDetours, slowestOf} from './answers/facts.ts';
 import type {LatencyAnswer} from './answers/schema.ts';
 import {
@@ -123,7 +124,7 @@ function ofWholeCluster({findings, consequences}: Judged): readonly Found[] {
 function marked(row: Row, {cells, cutsOffNodes, isHarmless, finding}: Found): Row {
 	const withText = (cell: Cell): Cell => {
 		const caveat = cells[cell.aspect];
-		return caveat === undefined || cell.consequence === 'down' ? cell : {...cell, caveat};
+		return caveat === undefined || staysDown(cell) ? cell : {...cell, caveat};
 	};
 	const warning = {finding: finding?.id ?? null, ...(cutsOffNodes && {cutsOffNodes})};
 	return {...row, cells: row.cells.map(withText), ...(isHarmless !== true && {warning})};

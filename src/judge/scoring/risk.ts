@@ -5,9 +5,15 @@
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {Row} from '../impact/consequence.types.ts';
 import {HA_RESTART_MS} from '../impact/guests.ts';
-import {guestsHit, stopsUsers} from '../impact/users-summary.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
+import {
+	countLostGuests,
+	damagesData,
+	guestInterruptionMs,
+	readEffect,
+	takesGuests,
+} from '../impact/index.ts';
 import {isNoted} from './findings/read.ts';
 import type {CheckResult} from './result.types.ts';
 import {CATEGORY_WEIGHTS} from './weights.ts';
@@ -51,34 +57,21 @@ export const rowPoints = (network: Network, row: Row): number =>
 
 /** Returns the share of the guests that a failure stops. Accepting a failure changes the verdict, but not its risk. */
 function lastingShare(network: Network, row: Row): number {
-	const guests = network.workload.services.length;
-	const isFrozen = row.cells.some(
-		({aspect, consequence}) =>
-			consequence === 'frozen' || (aspect === 'management' && consequence === 'down'),
+	const total = network.workload.services.length;
+	const {quorum, storage, addresses} = readEffect(row);
+	// Lost guests already count their storage.
+	const services = total === 0 ? [addresses, storage] : [addresses];
+	const share = Math.max(
+		damagesData(row) ? CORRUPTS_SHARE : 0,
+		services.some(service => service?.isLost === true) ? 1 : 0,
+		takesGuests(row) ? countLostGuests(row, total) / total : 0,
+		isNeedlessReset(row) ? NEEDLESS_RESET_SHARE : 0,
 	);
-	const shares = row.cells.map(cell => {
-		if (cell.consequence === 'corrupts') {
-			return CORRUPTS_SHARE;
-		}
-		if (cell.consequence === 'frozen') {
-			return 0;
-		}
-		if (cell.aspect === 'guests' && cell.consequence === 'interrupted') {
-			return isNeedlessReset(row, cell.lastsMs) ? NEEDLESS_RESET_SHARE : 0;
-		}
-		// The users' cell already counts lost guests, and lost guests already count their storage.
-		const isCovered = cell.aspect === 'guests' || (cell.aspect === 'storage' && guests > 0);
-		if (isCovered || cell.origin === 'users' || !stopsUsers(row, cell)) {
-			return 0;
-		}
-		return cell.aspect === 'users' ? guestsHit(network, row, cell) / guests : 1;
-	});
-	return Math.max(0, ...shares) + (isFrozen ? FROZEN_SHARE : 0);
+	return share + (quorum?.isFrozen === true ? FROZEN_SHARE : 0);
 }
 
-function isNeedlessReset(row: Row, interruptedMs: number | null): boolean {
-	return failureKind(row) === 'cable' && interruptedMs !== null && interruptedMs >= HA_RESTART_MS;
-}
+const isNeedlessReset = (row: Row): boolean =>
+	failureKind(row) === 'cable' && guestInterruptionMs(row) >= HA_RESTART_MS;
 
 /** Returns a check's risk points. A check without an answer counts half. */
 export function checkPoints(check: CheckResult): number {

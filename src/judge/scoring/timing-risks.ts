@@ -5,6 +5,7 @@ import {testsText} from '../checks/_words.ts';
 import {sum} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
+import {damagesData} from '../impact/index.ts';
 import {consequencesOf} from '../impact/table.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {failsGate, outcomeOf} from './ask.ts';
@@ -30,7 +31,7 @@ export function harmOf(network: Network, run: ScenarioRun, checks: readonly Chec
 		({runs, status}) => runs.length > 0 && status === 'violated',
 	);
 	return {
-		dataAtRisk: split !== undefined || row?.consequence === 'corrupts',
+		dataAtRisk: split !== undefined || (row !== undefined && damagesData(row)),
 		isTooSlow: row?.cause === 'slow',
 		text: row?.reason ?? outcomeOf(split ?? first, input).reason.replace(/\.$/, ''),
 	};

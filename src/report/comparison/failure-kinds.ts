@@ -2,8 +2,8 @@
 import {groupBy} from '../../core/group-by.ts';
 import {capital} from '../../core/text.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
+import {effectText} from '../../judge/impact/index.ts';
 import type {ReportInput} from '../report.types.ts';
-import {effectText} from '../sheet/effect.ts';
 import {kindText} from '../sheet/part-names.ts';
 import {STATUS_WORDS} from '../sheet/what-if.ts';
 import {isHardware} from '../summary/short-table.ts';

@@ -3,6 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {capital, counted, joined, oneOrMany} from '../../core/text.ts';
 import {named} from '../../engines/outcome/words.ts';
+import {damagesData, describeLastingLoss} from '../../judge/impact/index.ts';
 import {idsCombinedIn} from '../../model/network/failure-ids.ts';
 import {comparedCost} from '../../judge/impact/consequence.ts';
 import {foldRows} from '../../judge/impact/fold.ts';
@@ -111,8 +112,8 @@ export function gravestFirst(
 
 /** Takes a weak point's reason from the impact table if the search has no event for it, as when only users notice the failure. */
 function explained(point: WeakPoint, {consequences = []}: Exploration): WeakPoint {
-	const cells = consequences.find(({id}) => id === point.element)?.cells ?? [];
-	const words = cells.find(({consequence}) => consequence === 'down')?.text ?? null;
+	const row = consequences.find(({id}) => id === point.element);
+	const words = row === undefined ? null : describeLastingLoss(row);
 	return point.events.length > 0 ? point : {...point, reason: point.reason ?? words};
 }
 
@@ -143,7 +144,7 @@ export function beyondSection(exploration: Exploration, max: number): Block | nu
 		const parts = idsCombinedIn(row);
 		const alike = others.length === 0 ? '' : `; ${others.length} more like it`;
 		return {
-			tone: row.consequence === 'corrupts' ? 'fail' : 'risk',
+			tone: damagesData(row) ? 'fail' : 'risk',
 			label: parts.length > 1 ? titlesOf(parts).join(' together with ') : row.title,
 			text: `${row.reason ?? ''} (${EVIDENCE_TAGS[row.evidence]}${alike})`,
 		};

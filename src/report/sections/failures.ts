@@ -1,19 +1,20 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
 import {safeOutageText} from '../../judge/checks/recovery/token-vs-watchdog.ts';
 import type {Cell} from '../../judge/impact/consequence.types.ts';
+import {
+	ASPECT_WORDS,
+	cellText,
+	damagesData,
+	isNoticed,
+	recoversByItself,
+} from '../../judge/impact/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, table, text} from '../document/blocks.ts';
 import type {Section, TableRow} from '../document/document.types.ts';
 import {anchor, replayLink} from '../page/parts.ts';
 import type {Tone} from '../summary/answer.types.ts';
 import {countedText, downtimeText} from '../summary/downtime.ts';
-import {
-	ASPECT_WORDS,
-	cellText,
-	type FailureLine,
-	failureTable,
-	keyOf,
-} from '../summary/failure-table.ts';
+import {type FailureLine, failureTable, keyOf} from '../summary/failure-table.ts';
 import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
 import {runOfLine} from '../summary/scenarios.ts';
 
@@ -53,14 +54,14 @@ function rowOf(line: FailureLine, scenario: string | undefined): TableRow {
 	};
 }
 
-function colourOf({consequence, caveat}: Cell, tone: Tone): Tone | null {
-	if (consequence === 'unnoticed') {
-		return caveat !== undefined && (tone === 'risk' || tone === 'fail') ? tone : 'note';
+function colourOf(cell: Cell, tone: Tone): Tone | null {
+	if (!isNoticed(cell)) {
+		return cell.caveat !== undefined && (tone === 'risk' || tone === 'fail') ? tone : 'note';
 	}
-	if (tone === 'fail' || consequence === 'corrupts') {
+	if (tone === 'fail' || damagesData(cell)) {
 		return 'fail';
 	}
-	return consequence === 'interrupted' ? null : 'risk';
+	return recoversByItself(cell) ? null : 'risk';
 }
 
 /** What depends on timing, and what faults beyond the required ones do to any such cluster. */

@@ -1,6 +1,7 @@
 /** The verdict for the buyer: what it means, and what the cluster survives. */
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {staysDown} from '../../judge/impact/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
@@ -93,7 +94,7 @@ function survivedText({result, network}: ReportInput): string | null {
 			: '';
 	// Without a guest network, the switches and cables that users need were not checked.
 	const known = result.users?.basis === 'unknown' ? '; whether users notice was not judged' : '';
-	const hasOutages = parts.some(({row, isSurvived}) => !isSurvived && row.consequence === 'down');
+	const hasOutages = parts.some(({row, isSurvived}) => !isSurvived && staysDown(row));
 	const others = hasOutages ? ' Some other failures cause an outage.' : '';
 	return result.verdict.startsWith('ready') && nouns.length > 0
 		? `The cluster survives the loss of any one ${joined(nouns, 'or')}${except}${known}.${others}`

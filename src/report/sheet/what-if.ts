@@ -1,4 +1,5 @@
 /** The sheet's short table of failures and their effects. An accepted risk is listed with the owner's reason. */
+import {readEffect} from '../../judge/impact/index.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {table} from '../document/blocks.ts';
@@ -48,9 +49,7 @@ export function gapsOf(result: Result): readonly string[] {
 		({state, failures, unanswered}) =>
 			state === 'blocks' && failures.length === 0 && unanswered !== true,
 	);
-	const isStorageOpen = consequences.some(({cells}) =>
-		cells.some(({aspect, unknown}) => aspect === 'storage' && unknown === true),
-	);
+	const isStorageOpen = consequences.some(row => readEffect(row).storage?.isPauseUnknown === true);
 	return [
 		hasOtherFlaw &&
 			consequences.length > 0 &&

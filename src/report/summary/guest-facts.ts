@@ -4,7 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {named} from '../../engines/outcome/words.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {inSentence, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
-import {interruptionText} from '../../judge/impact/interruption-text.ts';
+import {interruptionText, isTimedInterruption} from '../../judge/impact/interruption-text.ts';
 import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
@@ -78,7 +78,7 @@ function standingText({failures: [id]}: UsersOutage, judged: Judged): string {
 function longestText(rows: readonly Row[]): string {
 	const [longest = null] = rows
 		.flatMap(row => row.cells.map(cell => ({row, cell})))
-		.filter(({cell}) => cell.aspect === 'users' && cell.consequence === 'interrupted')
+		.filter(({cell}) => isTimedInterruption(cell))
 		.flatMap(({row, cell}) => {
 			const {lastsMs, evidence = row.evidence} = cell;
 			return lastsMs === null ? [] : {title: withoutRepeatedKind(row), lastsMs, evidence, cell};

@@ -1,6 +1,7 @@
 /** The harm that the table of failures does not show: what depends on timing, and what other scenarios did. */
 import {capital} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
+import {damagesData} from '../../judge/impact/index.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
@@ -48,7 +49,7 @@ export function harmsOf(result: Result): readonly OtherHarm[] {
 			.filter(({scenario}) => !timed.has(scenario))
 			.map(({scenario, title, text, consequence, evidence, how, helps}): OtherHarm => ({
 				kind: blocking.has(scenario) ? 'blocking' : 'beyond',
-				tone: consequence === 'corrupts' || blocking.has(scenario) ? 'fail' : 'risk',
+				tone: damagesData({consequence}) || blocking.has(scenario) ? 'fail' : 'risk',
 				title: scenarioTitle({id: scenario, title}, result.scenarios),
 				text,
 				evidence: EVIDENCE_TAGS[evidence],

@@ -1,12 +1,13 @@
 /** The scenarios that ran, each with the mark of what it showed. */
 import {maxOf} from '../../core/lists.ts';
+import {describeUnreachable} from '../../judge/impact/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import {severityOf} from '../../judge/impact/consequence.ts';
 import type {Cell, Row} from '../../judge/impact/consequence.types.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
-import {type FailureLine, failureTable, isUsersLoss} from './failure-table.ts';
+import {type FailureLine, failureTable} from './failure-table.ts';
 import {harmsOf} from './harm.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */
@@ -22,9 +23,10 @@ export function markedScenarios(result: Result): readonly MarkedScenario[] {
 	const lostUsers = new Map(
 		result.consequences
 			.filter(({sameAs}) => sameAs === undefined)
-			.flatMap(({cells, runs}) =>
-				cells.filter(isUsersLoss).flatMap(({text}) => runs.map(id => [id, text] as const)),
-			),
+			.flatMap(row => {
+				const text = describeUnreachable(row);
+				return text === null ? [] : row.runs.map(id => [id, text] as const);
+			}),
 	);
 	const storyOf = ({id, happened}: ScenarioResult): string | null =>
 		happened === null ? null : [lostUsers.get(id) ?? [], happened].flat().join('; ');

@@ -1,6 +1,15 @@
 /** The short table of failures and their effects, which the first screen and page 1 share. */
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
+import {
+	type Subject,
+	mostOf,
+	quorumEffect,
+	readEffect,
+	recoversByItself,
+	subjectOf,
+	workloadEffect,
+} from '../../judge/impact/index.ts';
 import {failureKind, wholeOf} from '../../model/network/failure-ids.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
@@ -17,7 +26,6 @@ import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
 import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
-import {mostOf, quorumEffect, type Subject, subjectOf, workloadEffect} from './short-effects.ts';
 
 export type ShortLine = {
 	readonly tone: Tone;
@@ -44,7 +52,7 @@ type Group = Omit<ShortLine, 'cells'> & {
 
 export function shortTable(result: Judged): ShortTable {
 	const {consequences: all} = result;
-	const hasQuorum = all[0]?.cells.some(({aspect}) => aspect === 'management') === true;
+	const hasQuorum = all.some(row => readEffect(row).quorum !== null);
 	const subject = subjectOf(all, result.users?.guests ?? 0);
 	const effectsOf = (rows: readonly Row[]): readonly string[] => [
 		...(hasQuorum ? [quorumEffect(rows)] : []),
@@ -90,11 +98,7 @@ function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
 }
 
 const onlyCutsOff = ({rows}: ShortLine): number =>
-	Number(
-		rows.every(({cells}) =>
-			cells.every(({aspect, consequence}) => aspect !== 'guests' || consequence !== 'down'),
-		),
-	);
+	Number(rows.every(row => readEffect(row).guests.stopped === null));
 
 const hasCaveat = ({rows}: ShortLine): boolean =>
 	rows.some(({cells}) => cells.some(({caveat}) => caveat !== undefined));
@@ -121,7 +125,7 @@ function groupsOf(
 	const toneOfRow = (row: Row): Tone => {
 		const tone = toneOf(row, findings.get(row.id));
 		// A restart that is only noted reads like any other.
-		const isRestart = row.consequence === 'interrupted' && row.warning === undefined;
+		const isRestart = recoversByItself(row) && row.warning === undefined;
 		return tone === 'note' && isRestart ? 'pass' : tone;
 	};
 	const shown = [...groupBy(result.consequences, toneOfRow)].flatMap(([tone, rows]) =>

@@ -1,12 +1,13 @@
 /** Which figures give which answer. Most have no finding behind them, so that the figures alone have to prevent a yes. */
 import test from 'ava';
+import {takesGuests} from '../../../src/judge/impact/index.ts';
 import type {Judged, RoundTrips} from '../../../src/judge/scoring/answers/answers.types.ts';
 import {guestsAnswer} from '../../../src/judge/scoring/answers/guests.ts';
 import {latencyAnswer} from '../../../src/judge/scoring/answers/latency.ts';
 import {quorumAnswer} from '../../../src/judge/scoring/answers/quorum.ts';
 import type {Range} from '../../../src/judge/scoring/answers/schema.ts';
 import {denialAmong, gravestOf} from '../../../src/judge/scoring/answers/standing.ts';
-import {isWithoutHa, stopCell} from '../../../src/judge/scoring/answers/stopped-guests.ts';
+import {isWithoutHa} from '../../../src/judge/scoring/answers/stopped-guests.ts';
 import type {Finding} from '../../../src/judge/scoring/findings/read.ts';
 import {CEPH_ON_ETH0, loadedDesign} from '../../_support/loaded-design.ts';
 import {TARGET_RTT_MS} from '../../../src/model/network/two-ms.ts';
@@ -96,7 +97,7 @@ test('guests that stay down with their node are no yes', t => {
 			{users, restarts: {besideStopped: [], withoutHa: users.guests}},
 			{},
 		).state;
-	const harmless = judged.consequences.filter(row => stopCell(row) === undefined);
+	const harmless = judged.consequences.filter(row => !takesGuests(row));
 	t.is(stateWith(harmless), 'yes');
 	t.is(stateWith([...harmless, ...judged.consequences.filter(isWithoutHa)]), 'partly');
 });

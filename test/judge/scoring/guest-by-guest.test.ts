@@ -2,9 +2,10 @@
 import test from 'ava';
 import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
+import {cellText} from '../../../src/judge/impact/index.ts';
 import {lostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
-import {cellText, failureTable} from '../../../src/report/summary/failure-table.ts';
+import {failureTable} from '../../../src/report/summary/failure-table.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 type Guests = Readonly<Record<string, string>>;

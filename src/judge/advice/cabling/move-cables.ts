@@ -52,7 +52,7 @@ function crossed(spec: DesignSpec): readonly Proposal[] {
 /** Cables nodes like another. With one cable each, moving most nodes to another switch only moves the weak point. */
 const likeOtherNodes = (design: DesignAsWritten): readonly Proposal[] =>
 	nodeCorrections(design)
-		.filter(({aspect}) => aspect === 'switch')
+		.filter(({setting}) => setting === 'switch')
 		.filter(one => one.models[0]?.plugs.length === 1 || !isPlacedApart(design, one))
 		.filter(
 			({odd, models}) =>

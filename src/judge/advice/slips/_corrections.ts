@@ -18,7 +18,7 @@ import {repair, unique} from '../_repair.ts';
 import {type Aspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
 
 type Correction = {
-	readonly aspect: Aspect['id'];
+	readonly setting: Aspect['id'];
 	/** The servers that are changed, and those that they are made like. */
 	readonly odd: readonly Endpoint[];
 	readonly models: readonly Endpoint[];
@@ -40,7 +40,7 @@ export const idWith = (change: string, correction: Correction): Proposal => ({
 	formerIds: formerIdsFor(correction),
 });
 
-function formerIdsFor({aspect, odd}: Correction): readonly string[] {
+function formerIdsFor({setting, odd}: Correction): readonly string[] {
 	const moved = `move-cables:${unique(odd.map(({server}) => server)).join('+')}`;
 	const byAspect: Readonly<Record<string, readonly string[]>> = {
 		address: ['rejoin-network'],
@@ -48,20 +48,20 @@ function formerIdsFor({aspect, odd}: Correction): readonly string[] {
 		switch: ['rejoin-network', moved],
 		swap: ['rejoin-network', moved],
 	};
-	return byAspect[aspect] ?? [];
+	return byAspect[setting] ?? [];
 }
 
 /** A node with a switch to itself that leads on to the others', such as a blade in its chassis, is there on purpose. */
 export function isPlacedApart(
 	{spec, network}: DesignAsWritten,
-	{aspect, odd, models}: Correction,
+	{setting, odd, models}: Correction,
 ): boolean {
 	const islandOf = switchIslands(spec);
 	const wanted = models.flatMap(switchPlugs).map(({far}) => islandOf(far));
 	const others = memberIds(network).filter(node => node !== odd[0]?.server);
 	const shared = others.flatMap(node => linesAt(spec, node)).flatMap(({ends}) => ends);
 	return (
-		aspect === 'switch' &&
+		setting === 'switch' &&
 		odd
 			.flatMap(switchPlugs)
 			.some(({far}) => !shared.includes(far) && wanted.includes(islandOf(far)))
@@ -142,6 +142,6 @@ function correctionsOf(
 				purchase: {...partsAdded(design.spec, change), ...aspect.purchase},
 				change,
 			});
-			return {aspect: aspect.id, odd: fixes.map(({endpoint}) => endpoint), models, proposal};
+			return {setting: aspect.id, odd: fixes.map(({endpoint}) => endpoint), models, proposal};
 		});
 }

@@ -45,8 +45,8 @@ export function forgottenLines(design: DesignAsWritten): readonly Proposal[] {
 const likeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Proposal[] =>
 	correctionsAmong(design, [...neighboursOf(design.network, end), end])
 		.filter(
-			({aspect, odd}) =>
-				['vlan', 'switch'].includes(aspect) && odd.every(({server}) => server === end.device),
+			({setting, odd}) =>
+				['vlan', 'switch'].includes(setting) && odd.every(({server}) => server === end.device),
 		)
 		.map(correction => idWith('correct-slip', correction));
 

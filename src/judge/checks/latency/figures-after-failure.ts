@@ -105,17 +105,17 @@ const countOf = (backups: readonly Backup[]): number => sum(backups.map(({alike}
 /** The check names the worst failure. Every other whose backup path misses a limit is marked too. */
 function caveatsOf(network: Network): readonly Caveat[] {
 	const kinds = [
-		['management', judgedRingDetours(network), ringProblems],
-		['storage', distinctStorageDetours(network), storageProblems],
+		['management', judgedRingDetours(network), ringProblems, 'holds;'],
+		['storage', distinctStorageDetours(network), storageProblems, 'storage'],
 	] as const;
-	return kinds.flatMap(([aspect, detours, problemsOf]) =>
+	return kinds.flatMap(([aspect, detours, problemsOf, opening]) =>
 		[...groupBy(backupsAmong(network, detours), ({failure}) => failure.id)].flatMap(([id, own]) =>
 			problemsOf(network, own).map(({backup, isLoss}) => {
 				const harm =
 					isLoss === true
 						? `packet loss ${percent(backup.lossRatio)}`
 						: `round trips about ${formatRoundTrips(roundedMs(backup.rttMs))}`;
-				const text = aspect === 'storage' ? `storage ${harm}` : `holds; ${harm}`;
+				const text = `${opening} ${harm}`;
 				return {failures: withAlike(network, id), cells: {[aspect]: text}};
 			}),
 		),

@@ -1,5 +1,6 @@
 import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {isQuorumLoss} from '../../impact/index.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
 import {addVote} from '../_words.ts';
@@ -78,7 +79,7 @@ function splitOutcome(cluster: Cluster, total: number): string {
 function isSplitByAFailure(network: Network, total: number): boolean {
 	const members = network.cluster?.members ?? [];
 	return (forecastLosses(network) ?? [])
-		.filter(({losses}) => losses.some(({aspect}) => aspect === 'management'))
+		.filter(({losses}) => losses.some(isQuorumLoss))
 		.some(({failure: {dead, damage}}) =>
 			partitionsOf(network, dead, removalBy([damage])).some(
 				side => 2 * memberVotes(members.filter(({device}) => side.includes(device))) === total,

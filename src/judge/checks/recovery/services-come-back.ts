@@ -1,6 +1,7 @@
 import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
+import {isGuestLoss, readEffect, staysDown} from '../../impact/index.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, untested} from '../_outcome.ts';
 import {
@@ -14,7 +15,6 @@ import {
 import {guestsText} from '../../../engines/outcome/words.ts';
 import {findingsText} from '../_remedies.ts';
 import {roundedMs, testsText, describeWorstRun} from '../_words.ts';
-import {stopsMoreThanGuests} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {findingsOf} from '../../impact/findings.ts';
 import {consequencesOf, isCombination, lossesOf} from '../../impact/table.ts';
@@ -107,7 +107,9 @@ export const servicesComeBack: Check = {
 
 /** Whether a failure leaves HA guests down although quorum and storage survive. Other checks report the loss of those. */
 function keepsHaGuestsDown(input: CheckInput, row: Row): boolean {
-	const losesMore = row.cells.some(cell => cell.aspect !== 'users' && stopsMoreThanGuests(cell));
+	const {quorum, storage, addresses} = readEffect(row);
+	const losesMore =
+		quorum?.isFrozen === true || storage?.state === 'down' || addresses?.state === 'down';
 	return (
 		row.status === 'violated' &&
 		!isCombination(row) &&
@@ -117,13 +119,12 @@ function keepsHaGuestsDown(input: CheckInput, row: Row): boolean {
 }
 
 function haGuestsDown({network, runs}: CheckInput, row: Row): readonly Loss[] {
-	if (!row.cells.some(({aspect, consequence}) => aspect === 'guests' && consequence === 'down')) {
+	if (readEffect(row).guests.stopped === null) {
 		return [];
 	}
 	const moved = new Set(movedGuests(network).map(({name}) => name));
 	return lossesOf(network, runs, row.id).filter(
-		({aspect, subject, consequence}) =>
-			aspect === 'guests' && consequence === 'down' && moved.has(subject),
+		loss => isGuestLoss(loss) && staysDown(loss) && moved.has(loss.subject),
 	);
 }
 

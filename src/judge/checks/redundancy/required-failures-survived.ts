@@ -1,4 +1,5 @@
 import {counted} from '../../../core/text.ts';
+import {staysDown} from '../../impact/index.ts';
 import {hasNothingToJudge} from '../../impact/subjects.ts';
 import {findingsOf} from '../../impact/findings.ts';
 import {consequencesOf} from '../../impact/table.ts';
@@ -76,7 +77,7 @@ export const requiredFailuresSurvived: Check = {
 		);
 		const isAboutGuests =
 			network.workload.services.length > 0 &&
-			!rows.some(row => row.status === 'survived' && row.consequence === 'down');
+			!rows.some(row => row.status === 'survived' && staysDown(row));
 		return isAboutGuests ? outcome : titled(TEXT.withinRequirements, outcome);
 	},
 };

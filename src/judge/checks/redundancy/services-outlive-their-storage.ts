@@ -2,6 +2,7 @@ import {arraysServing} from '../../../model/network/queries/arrays.ts';
 import {controllersOf} from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
+import {staysDown} from '../../impact/index.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {lossesOf} from '../../impact/table.ts';
@@ -78,7 +79,7 @@ function usersOf({network, runs}: CheckInput): readonly Used[] {
 		const users = services.filter(({storage}) => storage === disk.store);
 		const needed = controllersOf(disk).filter(controller =>
 			lossesOf(network, runs, `server:${controller}`).some(
-				({subject, consequence}) => subject === disk.store && consequence === 'down',
+				loss => loss.subject === disk.store && staysDown(loss),
 			),
 		);
 		const lost = users.filter(({group}) =>

@@ -1,5 +1,6 @@
 /** The rows of the impact table in which shared storage stops. */
 import type {Row} from '../../impact/consequence.types.ts';
+import {readEffect} from '../../impact/index.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import type {CheckInput} from '../check.types.ts';
 import {joined, folded} from '../../../core/text.ts';
@@ -19,9 +20,7 @@ export function storageOutages(
 	isRelevant: (row: Row) => boolean,
 ): StorageOutages | null {
 	const all = consequencesOf(network, runs)?.filter(
-		row =>
-			row.cells.some(({aspect, consequence}) => aspect === 'storage' && consequence === 'down') &&
-			isRelevant(row),
+		row => readEffect(row).storage?.state === 'down' && isRelevant(row),
 	);
 	if (all === undefined) {
 		return null;

@@ -1,5 +1,6 @@
 import {minOf} from '../../../core/lists.ts';
 import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
+import {isStorageLoss, staysDown} from '../../impact/index.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {lossesOf} from '../../impact/table.ts';
@@ -44,7 +45,7 @@ export const cephWritesWithOneHostDown: Check = {
 		const reason = TEXT.left(left, size, minSize);
 		const [outage] = osdHosts.flatMap(({device}) =>
 			lossesOf(network, runs, `server:${device}`)
-				.filter(({aspect, consequence}) => aspect === 'storage' && consequence === 'down')
+				.filter(loss => isStorageLoss(loss) && staysDown(loss))
 				.filter(({store, subject, excuse}) => (store ?? subject) === 'ceph' && excuse === 'none')
 				.map(loss => ({device, loss})),
 		);

@@ -1,5 +1,6 @@
 import {maxOf} from '../../../core/lists.ts';
 import {storesOf} from '../../../engines/interface/workload-state.ts';
+import {readEffect} from '../../impact/index.ts';
 import {consequencesOf} from '../../impact/table.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
@@ -33,8 +34,7 @@ export const storageThroughEverySingleFailure: Check = {
 			return CANNOT_START;
 		}
 		const rows = consequencesOf(input.network, input.runs) ?? [];
-		const cells = rows.flatMap(row => row.cells.filter(({aspect}) => aspect === 'storage'));
-		const pausesMs = cells.map(({lastsMs}) => lastsMs ?? 0);
+		const pausesMs = rows.map(row => readEffect(row).storage?.lastsMs ?? 0);
 		const values = {
 			runs: new Set(rows.flatMap(({runs}) => runs)).size,
 			lost: outages.all.length,

@@ -1,5 +1,6 @@
 /** Single failures beyond `prove` that the forecast and the simulator judge differently. */
 import {rowOfElement} from '../../impact/beyond.ts';
+import {severityOf} from '../../impact/consequence.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {caseAnswer, guestsAnswer} from '../run/tasks.ts';
 import type {Search} from './beyond.ts';
@@ -18,7 +19,7 @@ export function overruledOf({
 		}
 		const forecast = rowOfElement(network, id, []);
 		return forecast === undefined ||
-			forecast.consequence === simulated.consequence ||
+			severityOf(forecast) === severityOf(simulated) ||
 			(forecast.status !== 'violated' && simulated.status !== 'violated')
 			? []
 			: {element: id, forecast: forecast.consequence, outcome: simulated.consequence};

@@ -1,3 +1,4 @@
+import {damagesData} from '../../impact/index.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {isHarmful} from '../random/properties.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
@@ -13,10 +14,7 @@ export function unsafeFinding({
 	if (lasting.some(({elements, overlapMs}) => elements.length > 1 && overlapMs > HARM_MS.noticed)) {
 		return 'a combination of failures causes split brain';
 	}
-	if (
-		beyond.some(({consequence}) => consequence === 'corrupts') ||
-		cutSets.some(({event}) => event === 'storage-split')
-	) {
+	if (beyond.some(damagesData) || cutSets.some(({event}) => event === 'storage-split')) {
 		return 'failures can put data at risk';
 	}
 	const isViolated = random?.violations.some(({property}) => isHarmful(property)) === true;

@@ -1,6 +1,7 @@
 /** The single points of failure of the impact table with their rates, the one that costs most first. */
 import {FAILURE_KINDS} from '../../../model/network/failure-ids.ts';
 import type {Row} from '../../impact/consequence.types.ts';
+import {readEffect, staysDown} from '../../impact/index.ts';
 import {isSinglePoint} from '../../impact/table.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {participants} from '../../../model/workload/participants.ts';
@@ -39,11 +40,8 @@ export function weakPointsOf(
 }
 
 function guestsLostIn(row: Row | undefined): number {
-	const cells = (row?.cells ?? []).filter(
-		({aspect, consequence}) =>
-			(aspect === 'guests' || aspect === 'users') && consequence === 'down',
-	);
-	return Math.max(0, ...cells.map(({count = 0}) => count));
+	const {stopped, unreachable} = row === undefined ? {} : readEffect(row).guests;
+	return (stopped?.count ?? 0) + (unreachable?.count ?? 0);
 }
 
 function pointOf(
@@ -52,7 +50,7 @@ function pointOf(
 	{row, own}: {readonly row: Row; readonly own: readonly FoundCut[]},
 ): WeakPoint {
 	const {id, kind, title, dead, reliability} = failure;
-	const lastsUntilRepair = own.length > 0 || row.consequence === 'down';
+	const lastsUntilRepair = own.length > 0 || staysDown(row);
 	const minutes = reliability === null ? null : MINUTES_A_YEAR * shareOfTimeFailed(failure);
 	return {
 		element: id,

@@ -3,7 +3,12 @@ import {capital, oneOrMany} from '../../../core/text.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
 import type {Cell, Row} from '../../impact/consequence.types.ts';
-import {gravestFirst, interruptionText} from '../../impact/interruption-text.ts';
+import {takesGuests} from '../../impact/index.ts';
+import {
+	gravestFirst,
+	interruptionText,
+	isTimedInterruption,
+} from '../../impact/interruption-text.ts';
 import {dataLostOf, dataLostText} from '../../impact/loss-text.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen} from '../findings/read.ts';
@@ -26,7 +31,7 @@ import {
 	withoutTable,
 	worded,
 } from './standing.ts';
-import {isWithoutHa, stopCell, stopSentence} from './stopped-guests.ts';
+import {isWithoutHa, stopSentence} from './stopped-guests.ts';
 import {ACCESS_UNCHECKED} from './unchecked-access.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 
@@ -48,7 +53,7 @@ export function guestsAnswer(
 	{users, restarts}: {readonly users: Users; readonly restarts: Restarts},
 	earlier: EarlierAnswers,
 ): GuestsAnswer {
-	const stopping = judged.consequences.filter(row => stopCell(row) !== undefined);
+	const stopping = judged.consequences.filter(takesGuests);
 	const behind = findingsBehind(judged, stopping).filter(
 		// What would stop guests says nothing about a design that has none.
 		({id}) => users.guests > 0 || id === 'gap:guests' || id === 'cluster-forms',
@@ -101,8 +106,7 @@ function comebackOf(
 		stopping.some(row => row.part === 'node' && !isWithoutHa(row));
 	const kept = judged.consequences.filter(row => !stopping.includes(row));
 	const [longest = null] = [...kept.flatMap(({cells}) => cells), ...besideStopped]
-		.filter(({aspect, consequence}) => aspect === 'users' && consequence === 'interrupted')
-		.filter(({lastsMs}) => lastsMs !== null)
+		.filter(isTimedInterruption)
 		.sort(gravestFirst);
 	if (isDenied || longest === null) {
 		return null;

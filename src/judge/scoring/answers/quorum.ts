@@ -3,6 +3,7 @@ import {hasCheck} from '../../../model/network/check-ids.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {failuresText} from '../../impact/failure-names.ts';
+import {splitsQuorum, waitsForFence} from '../../impact/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {LINK_GAP} from '../findings/of-gaps.ts';
 import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';
@@ -157,13 +158,6 @@ function denialSentence(judged: Judged, {lost, behind}: Found): Sentence | null 
 		(state === 'blocks' || state === denial?.state) && lost.some(({id}) => failures.includes(id));
 	return denial === undefined || open.some(isAsGrave) ? null : notAssured(denial);
 }
-
-/** Whether both sides of a partition keep quorum, and go on running. */
-export const splitsQuorum = (row: Row): boolean =>
-	row.cause === 'split-brain' && losesQuorum(row) && row.resetsNodes !== true;
-
-export const waitsForFence = ({cells}: Row): boolean =>
-	cells.some(({awaitsFence}) => awaitsFence === true);
 
 function lostSentence(judged: Judged, lost: readonly Row[]): string | null {
 	const {consequences: all} = judged;

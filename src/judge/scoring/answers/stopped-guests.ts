@@ -2,25 +2,19 @@
 import {maxOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
-import type {Cell, Row} from '../../impact/consequence.types.ts';
+import type {Row} from '../../impact/consequence.types.ts';
 import {partName, withoutEchoingDaemons} from '../../impact/failure-names.ts';
-import {stoppedCount, stopsUsers} from '../../impact/users-summary.ts';
+import {readEffect} from '../../impact/index.ts';
 import type {Judged} from './answers.types.ts';
 import {decidingParts} from './part-names.ts';
 import {gravestOf, toleratedText} from './standing.ts';
-
-/** The cell in which a failure takes guests from their users, unless it is the users' own switch that fails. */
-export const stopCell = (row: Row): Cell | undefined =>
-	row.cells.find(
-		cell => cell.aspect === 'users' && cell.origin !== 'users' && stopsUsers(row, cell),
-	);
 
 /** Whether a node takes only its own guests down, and nobody promised to restart them. */
 export const isWithoutHa = (row: Row): boolean =>
 	row.part === 'node' &&
 	row.status !== 'violated' &&
 	(row.cause ?? 'not-restarted') === 'not-restarted' &&
-	stopCell(row)?.origin === 'guests' &&
+	readEffect(row).usersOutage?.guestsRun === false &&
 	!losesQuorum(row);
 
 /** Returns a sentence about the gravest of these failures, or `null` if they do no more than the loss of a node without HA. */
@@ -57,8 +51,8 @@ export function stopSentence(
 }
 
 function widthOf(row: Row): number {
-	const cell = stopCell(row);
-	return row.class === 'cold-start' || cell === undefined ? 0 : stoppedCount(row, cell);
+	const count = readEffect(row).usersOutage?.count ?? 0;
+	return count === 'all' ? 0 : count;
 }
 
 /** Results of the first releases have no counts. */
@@ -73,10 +67,10 @@ function subjectOf(width: number, guests: number, rows: readonly Row[]): string 
 }
 
 function verbOf(row: Row, count: number): string {
-	const {consequence, origin} = stopCell(row) ?? {};
+	const kind = readEffect(row).usersOutage?.kind;
 	const be = oneOrMany(count, 'is', 'are');
-	if (consequence === 'interrupted') {
+	if (kind === 'too-slow') {
 		return `${be} down for too long`;
 	}
-	return origin === 'guests' ? oneOrMany(count, 'stops', 'stop') : `${be} unreachable`;
+	return kind === 'stopped' ? oneOrMany(count, 'stops', 'stop') : `${be} unreachable`;
 }

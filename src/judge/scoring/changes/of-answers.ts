@@ -1,8 +1,9 @@
 /** How the three answers differ between two judgements. */
 import {maxOf, sum} from '../../../core/lists.ts';
+import {countLostGuests} from '../../impact/index.ts';
 import {splitCheckOf} from '../answers/quorum.ts';
 import type {Answer, Answers} from '../answers/schema.ts';
-import {isWithoutHa, stopCell} from '../answers/stopped-guests.ts';
+import {isWithoutHa} from '../answers/stopped-guests.ts';
 import type {Result} from '../result.types.ts';
 import type {Identified} from '../../impact/changes/compared.types.ts';
 
@@ -78,5 +79,5 @@ function costsOf(question: 'quorum' | 'guests', judgement: Answered): readonly n
 	// Guests without HA stop with their node wherever a repair puts them.
 	return question === 'quorum'
 		? rows.map(() => 1)
-		: rows.filter(row => !isWithoutHa(row)).map(row => stopCell(row)?.count ?? 1);
+		: rows.filter(row => !isWithoutHa(row)).map(row => countLostGuests(row, 1) || 1);
 }

@@ -2,7 +2,7 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Row} from '../../impact/consequence.types.ts';
-import {stoppedCount, stopsUsers} from '../../impact/users-summary.ts';
+import {damagesData, readEffect, takesEveryGuest} from '../../impact/index.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
@@ -42,18 +42,16 @@ function harmOfCheck({id, category, status, values}: CheckResult): Harm | undefi
 }
 
 function harmOfRow({workload}: Network, row: Row): Harm | undefined {
-	if (row.consequence === 'corrupts' || row.cells.some(cell => cell.dataLostUnbounded === true)) {
+	const {dataLost, guests, usersOutage} = readEffect(row);
+	if (damagesData(row) || dataLost.dataLostUnbounded === true) {
 		return 'data';
 	}
-	const stopsAll = row.cells.some(
-		cell =>
-			cell.aspect === 'users' &&
-			cell.origin !== 'users' &&
-			cell.count === workload.services.length &&
-			((stopsUsers(row, cell) && stoppedCount(row, cell) === cell.count) ||
-				(cell.restartCount === undefined && cell.restarts === true)),
-	);
-	return stopsAll ? 'every-guest' : undefined;
+	const total = workload.services.length;
+	const restartsAll = guests.restarted?.count === total && usersOutage?.isOwnSwitch !== true;
+	const keepsOnlyGuestDown = total === 1 && usersOutage?.count === 'all';
+	return takesEveryGuest(row, total) || restartsAll || keepsOnlyGuestDown
+		? 'every-guest'
+		: undefined;
 }
 
 const GRAVEST_FIRST: readonly Harm[] = ['data', 'every-guest', 'hidden-dependency'];

@@ -9,10 +9,10 @@ import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {partsText} from '../../impact/failure-names.ts';
 import {findingsOf} from '../../impact/findings.ts';
+import {readEffect} from '../../impact/index.ts';
 import {acceptanceOf} from '../../impact/remedies.ts';
 import {isOnlySite, type RiskState, standingOf} from '../../impact/standing.ts';
 import {costsOf, isSinglePoint} from '../../impact/table.ts';
-import {stopsUsers} from '../../impact/users-summary.ts';
 import {rowPoints} from '../risk.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';
@@ -112,12 +112,10 @@ function answerTo(
 }
 
 function questionsOf(rows: readonly Row[]): Finding['questions'] {
-	const hitsUsers = (row: Row): boolean =>
-		row.cells.some(
-			cell =>
-				stopsUsers(row, cell) &&
-				(cell.aspect === 'users' || (cell.aspect === 'addresses' && row.status === 'violated')),
-		);
+	const hitsUsers = (row: Row): boolean => {
+		const {usersOutage, addresses} = readEffect(row);
+		return usersOutage !== null || (addresses?.isLost === true && row.status === 'violated');
+	};
 	return [
 		...(rows.some(losesQuorum) ? (['quorum'] as const) : []),
 		...(rows.some(hitsUsers) ? (['users'] as const) : []),

@@ -5,6 +5,7 @@ import {ADD_THE_LINK} from '../../checks/_words.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
 import type {Row} from '../../impact/consequence.types.ts';
+import {readEffect} from '../../impact/index.ts';
 import {basisOf, NO_GUEST_NETWORK} from '../../impact/users-summary.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 
@@ -36,9 +37,7 @@ export function gapDrafts(network: Network, rows: readonly Row[]): readonly Find
 			riskPoints: 1,
 		});
 	}
-	if (
-		rows.some(({cells}) => cells.some(cell => cell.aspect === 'storage' && cell.unknown === true))
-	) {
+	if (rows.some(row => readEffect(row).storage?.isPauseUnknown === true)) {
 		drafts.push({
 			...gap,
 			id: 'gap:storage',

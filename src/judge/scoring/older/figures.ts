@@ -2,13 +2,16 @@
 import {sum} from '../../../core/lists.ts';
 import {type AssumptionId, ASSUMPTIONS} from '../../../model/network/assumptions.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
+import {readEffect} from '../../impact/index.ts';
 import type {AnswerFacts, Judged, LoadedRange, RoundTrips} from '../answers/answers.types.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
-import {isWithoutHa, stopCell} from '../answers/stopped-guests.ts';
+import {isWithoutHa} from '../answers/stopped-guests.ts';
 import {rangeOf} from '../answers/latency.ts';
 
 export function factsOfOlderResult(result: Judged): AnswerFacts {
-	const stopped = result.consequences.filter(isWithoutHa).map(row => stopCell(row)?.count ?? 0);
+	const stopped = result.consequences
+		.filter(isWithoutHa)
+		.map(row => readEffect(row).guests.stopped?.count ?? 0);
 	return {trips: roundTripsOf(result), restarts: {besideStopped: [], withoutHa: sum(stopped)}};
 }
 

@@ -19,6 +19,7 @@ import {latencyEffects} from '../../checks/latency/latency-effects.ts';
 import {ringLatency} from '../../checks/latency/ring-latency.ts';
 import {storageLatency} from '../../checks/storage/storage-latency.ts';
 import type {Row} from '../../impact/consequence.types.ts';
+import {describeRow, readEffect} from '../../impact/index.ts';
 import {observationsOf} from '../../impact/observed/fault.ts';
 import {otherHarmOf} from '../../impact/summary.ts';
 import {consequencesOf, isSinglePoint} from '../../impact/table.ts';
@@ -93,14 +94,13 @@ const worstOf = (answers: readonly Answer[]): Answer | undefined =>
 
 /** The longest outage, or `null` if one lasts until the repair. */
 function longestMs(rows: readonly Row[]): number | null {
-	const outages = rows.flatMap(({cells}) => cells).filter(cell => cell.consequence !== 'unnoticed');
-	const longest = Math.max(0, ...outages.map(({lastsMs}) => lastsMs ?? Infinity));
+	const longest = Math.max(0, ...rows.map(row => readEffect(row).longestOutageMs ?? Infinity));
 	return longest === Infinity ? null : longest;
 }
 
-function failureAnswer({network, run}: Input, {status, reason, cells}: Row): Answer {
-	const losses = new Set(cells.flatMap(({text}) => (text === '' ? [] : text)));
-	const found = reason ?? (losses.size === 0 ? 'nothing stops' : [...losses].join('; '));
+function failureAnswer({network, run}: Input, row: Row): Answer {
+	const {status} = row;
+	const found = describeRow(row);
 	if (status !== 'violated') {
 		return {status: status === 'unclear' ? 'unknown' : 'pass', found};
 	}

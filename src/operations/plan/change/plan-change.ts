@@ -6,6 +6,7 @@ import {isSame, keysOf, patchBetween} from '../../../core/merge-patch.ts';
 import type {Mapping} from '../../../core/ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import {freezesCluster, isNoticed} from '../../../judge/impact/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {
 	type ConfigFile,
@@ -310,7 +311,7 @@ function answered(blank: Plan, change: Change, work: Work): Plan {
 	const {steps} = work;
 	const count = blank.sections.flatMap(({lines}) => lines).length;
 	const costly = steps.flatMap(({cost}, index) =>
-		cost === null || cost.consequence === 'unnoticed' ? [] : `step ${index + 1}`,
+		cost === null || !isNoticed(cost) ? [] : `step ${index + 1}`,
 	);
 	const safe = `${steps.length} steps lead to the new design${costly.length === 0 ? ' without an outage' : `, at the cost that is named in ${joined(costly)}`}`;
 	return {
@@ -340,7 +341,7 @@ function frameOf(
 	{stage, first, last, down, dead}: Change,
 	{before, steps, isRescue = false}: Work,
 ): ScenarioFrame {
-	const isFrozen = steps.some(({cost}) => cost?.consequence === 'frozen');
+	const isFrozen = steps.some(({cost}) => cost !== null && freezesCluster(cost));
 	const alive = first.nodes.filter(node => !dead.includes(node));
 	const given: readonly ScenarioStep[] =
 		down.length === 0

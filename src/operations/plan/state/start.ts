@@ -1,4 +1,5 @@
 /** Works out the state in which a plan starts: which parts are down, and where the guests run as a result. */
+import {isGuestLoss} from '../../../judge/impact/index.ts';
 import {allVotes} from '../../../model/network/queries/votes.ts';
 import {bug, invalid} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -53,7 +54,7 @@ export function startOf(given: Given): Start {
 	const failed = forecast(read, failure);
 	const recovered = isHaDisarmed ? read : withGuestsAt(read, failovers(read, failed));
 	const {standing, losses} = recovered === read ? failed : forecast(recovered, failure);
-	const off = new Set(losses.flatMap(({aspect, subject}) => (aspect === 'guests' ? subject : [])));
+	const off = new Set(losses.filter(isGuestLoss).map(({subject}) => subject));
 	const {moves} = evacuate(recovered, {
 		nodes: [...maintenance],
 		standing,

@@ -5,6 +5,7 @@ import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import type {Forecast} from '../../../judge/impact/cost.ts';
 import {removalBy} from '../../../judge/impact/forecast/damage.ts';
 import type {SurvivingState} from '../../../judge/impact/forecast/standing.types.ts';
+import {addedLosses, isAboutGuest} from '../../../judge/impact/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
@@ -59,7 +60,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 			.map(({name}) => name),
 	]);
 	const losses = addedLosses(after.losses, before.losses).filter(
-		({aspect, subject}) => !isAboutGuest(aspect) || !toldElsewhere.has(subject),
+		loss => !isAboutGuest(loss) || !toldElsewhere.has(loss.subject),
 	);
 	return {
 		...evacuation,
@@ -76,19 +77,6 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 		losses: [...losses, ...addedLosses(usersLeftBehind(start.network, evacuation), losses)],
 		allLosses: after.losses,
 	};
-}
-
-const isAboutGuest = (aspect: Loss['aspect']): boolean => aspect === 'guests' || aspect === 'users';
-
-/** Returns the losses that are not in `known`. A guest that is already down has no users to lose. */
-export function addedLosses(losses: readonly Loss[], known: readonly Loss[]): readonly Loss[] {
-	const keys = new Set(known.map(({aspect, subject}) => `${aspect}:${subject}`));
-	return losses.filter(
-		({aspect, subject, consequence}) =>
-			consequence !== 'unnoticed' &&
-			!keys.has(`${aspect}:${subject}`) &&
-			!(aspect === 'users' && keys.has(`guests:${subject}`)),
-	);
 }
 
 /**
@@ -115,10 +103,6 @@ function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Loss[]
 		return tie === null ? [] : [{...addressLeftBehind(guest, tie), ...common}];
 	});
 }
-
-/** Whether a loss counts as harm. A failover of a virtual IP does not, because its users are back within seconds. */
-export const isHarm = ({aspect, consequence}: Loss): boolean =>
-	consequence !== 'interrupted' || (aspect !== 'addresses' && aspect !== 'users');
 
 /** Whether HA must be disarmed, because a node loses quorum or a stopped switch carries corosync (pve-docs, ha-manager). */
 export function needsDisarming({start, parts, outvoted, moves}: Assessment): boolean {

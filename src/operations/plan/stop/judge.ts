@@ -2,6 +2,7 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
+import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
@@ -10,7 +11,7 @@ import {guestWords} from '../../procedures/guests.ts';
 import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';
 import {namesOf, serverPart, together} from '../parts.ts';
 import {hangingGuests, type Start, startOf} from '../state/start.ts';
-import {assess, type Assessment, isHarm} from './assess.ts';
+import {assess, type Assessment} from './assess.ts';
 import {placesByHand} from './by-hand.ts';
 import {removalBy} from '../../../judge/impact/forecast/damage.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
@@ -36,7 +37,7 @@ const harmOf = ({losses}: Assessment): readonly Loss[] =>
 	losses.filter(loss => isHarm(loss) && loss.assumed !== true);
 
 export const lostAlready = ({losses}: Start): readonly Loss[] =>
-	losses.filter(({aspect}) => aspect === 'management' || aspect === 'storage');
+	losses.filter(loss => isQuorumLoss(loss) || isStorageLoss(loss));
 
 function whyNot(assessment: Assessment): string | null {
 	const {start} = assessment;
@@ -74,8 +75,7 @@ function whyHarmful(assessment: Assessment): string | null {
 	const cutOff = outvotedWithGuests(assessment);
 	const outvoted = `${nodesText(network, cutOff)} would lose quorum with guests running`;
 	if (harm !== null) {
-		const isTold =
-			cutOff.length === 0 || harmOf(assessment).some(({aspect}) => aspect === 'management');
+		const isTold = cutOff.length === 0 || harmOf(assessment).some(isQuorumLoss);
 		return isTold ? harm : `${outvoted}; ${harm}`;
 	}
 	const [first, ...others] = stuck;
@@ -119,7 +119,7 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 	}
 	const nodes = nodesInTheWay(assessment).map(node => serverPart(design, node));
 	// With every user of a store shut down, its loss would go unnoticed.
-	const isLocal = !harmOf(assessment).some(({aspect}) => aspect === 'storage');
+	const isLocal = !harmOf(assessment).some(isStorageLoss);
 	if (isLocal && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
 		const flags = shellLine(nodes.flatMap(node => ['--stop', nameInId(node)]));
 		return {
@@ -181,7 +181,7 @@ function generalAdvice(assessment: Assessment): readonly string[] {
 			? []
 			: ['Shut down guests that you can spare, or make a place for them on another node.'];
 	}
-	const losesStorage = harmOf(assessment).some(({aspect}) => aspect === 'storage');
+	const losesStorage = harmOf(assessment).some(isStorageLoss);
 	return [
 		...(losesStorage
 			? ['Shut the guests down before their storage goes: `--shutdown` has the steps.']

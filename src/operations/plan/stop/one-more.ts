@@ -6,11 +6,12 @@ import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
 import {severityOf, stopsMoreThanGuests} from '../../../judge/impact/consequence.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {failuresText} from '../../../judge/impact/failure-names.ts';
+import {addedLosses, damagesData} from '../../../judge/impact/index.ts';
 import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
 import {together} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';
-import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
+import {type Assessment, needsDisarming} from './assess.ts';
 
 export type Further = {readonly failure: Failure; readonly losses: readonly Loss[]};
 
@@ -71,10 +72,6 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 
 /** Damaged data first, then lost quorum or storage, then by how grave and how many the losses are. */
 function weightOf(losses: readonly Loss[]): number {
-	const factor = losses.some(({consequence}) => consequence === 'corrupts')
-		? 1e12
-		: losses.some(stopsMoreThanGuests)
-			? 1e6
-			: 1;
+	const factor = losses.some(damagesData) ? 1e12 : losses.some(stopsMoreThanGuests) ? 1e6 : 1;
 	return factor * losses.reduce((sum, loss) => sum + severityOf(loss) ** 2, 0);
 }

@@ -1,6 +1,7 @@
 /** Plans a stop, and answers whether it is safe now. */
 import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {worstFirst} from '../../../judge/impact/loss-text.ts';
 import {isServer, namesOf} from '../parts.ts';
@@ -8,7 +9,7 @@ import type {Plan, Section} from '../plan.types.ts';
 import {sentence} from '../render/words.ts';
 import type {Start} from '../state/start.ts';
 import {frameOf, healthStep} from '../expected.ts';
-import {assess, type Assessment, isHarm} from './assess.ts';
+import {assess, type Assessment} from './assess.ts';
 import {withMigrationCondition} from '../migrations.ts';
 import {migrationsOf} from './guest-doubts.ts';
 import {objectionTo} from './judge.ts';
@@ -122,9 +123,7 @@ export const lostSection = (start: Start): Section => ({
 
 /** Lists what one more failure would cost. The list is empty if quorum or storage is already lost. */
 export function oneMoreSection(assessment: Assessment, title: string): Section {
-	const isLost = assessment.allLosses.some(
-		({aspect}) => aspect === 'management' || aspect === 'storage',
-	);
+	const isLost = assessment.allLosses.some(loss => isQuorumLoss(loss) || isStorageLoss(loss));
 	return {
 		id: 'one-more-failure',
 		title,

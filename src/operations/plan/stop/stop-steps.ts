@@ -1,5 +1,6 @@
 /** The steps of one stop, each undone in the opposite order. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {guestsText, named} from '../../../engines/outcome/words.ts';
@@ -25,13 +26,12 @@ import {type Bracket, faultId, merged, nested, run} from '../../procedures/shell
 import {quorumCommand} from '../../procedures/health.ts';
 import {type Gate, mayGoDown, serversOff, updateStep} from '../../procedures/power.ts';
 import {partOff} from './part-off.ts';
-import {type Assessment, isHarm, needsDisarming} from './assess.ts';
+import {type Assessment, needsDisarming} from './assess.ts';
 import {copyableGuests, placesByHand} from './by-hand.ts';
 import {outvotedWithGuests} from './judge.ts';
 import {migrationsOf} from './guest-doubts.ts';
 import {checkOfMigrations, type Migration} from '../migrations.ts';
 import {stopCost, tieTexts} from './words.ts';
-import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {joined} from '../../../core/text.ts';
 
 type StopOptions = {
@@ -56,7 +56,7 @@ export function stopSteps(
 		cost: stopCost(assessment),
 		isReboot,
 	};
-	const losesStorage = assessment.losses.some(({aspect}) => aspect === 'storage');
+	const losesStorage = assessment.losses.some(isStorageLoss);
 	const questions = okToStop(start.network, halted);
 	const disarms = isDisarmed !== true && needsDisarming(assessment);
 	const disarmId = faultId(design, 'disarm', first === undefined ? '' : nameInId(first));
@@ -208,13 +208,12 @@ function duringGate(assessment: Assessment): Gate {
 	const {start, standing, outvoted, losses} = assessment;
 	const {design} = start;
 	const running = runningMembers(start).filter(node => standing.powered.has(node));
-	const isLost = (aspect: string): boolean => losses.some(loss => loss.aspect === aspect);
 	const busy = outvotedWithGuests(assessment);
 	const quorate = running.filter(
-		node => isLost('management') || !outvoted.includes(node) || busy.includes(node),
+		node => losses.some(isQuorumLoss) || !outvoted.includes(node) || busy.includes(node),
 	);
 	const hasStorage =
-		isLost('storage') || (hasAllStorage(start) && keepsStorage(start.standing, standing));
+		losses.some(isStorageLoss) || (hasAllStorage(start) && keepsStorage(start.standing, standing));
 	return {
 		check: duringCheck(assessment, running),
 		expect: expectStep(design, {quorate, hasStorage}),
@@ -226,11 +225,12 @@ function duringCheck(
 	{start: {design}, standing, losses}: Assessment,
 	running: readonly DeviceId[],
 ): Instruction {
-	const isLost = (aspect: Loss['aspect']): boolean => losses.some(loss => loss.aspect === aspect);
 	const quorate = running.filter(node => standing.quorate?.has(node) === true);
 	const monitors = (design.workload.ceph?.monitors ?? [])
 		.map(({device}) => device)
-		.filter(device => standing.users.get('ceph')?.has(device) === true && !isLost('storage'));
+		.filter(
+			device => standing.users.get('ceph')?.has(device) === true && !losses.some(isStorageLoss),
+		);
 	const signs = [
 		design.cluster === null
 			? 'The other servers answer'

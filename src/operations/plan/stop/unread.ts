@@ -7,6 +7,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
+import {addedLosses, isHarm, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {removalBy} from '../../../judge/impact/forecast/damage.ts';
@@ -21,7 +22,7 @@ import {together} from '../parts.ts';
 import type {Live} from '../state/live.types.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {osdHostsAmong} from '../../procedures/ceph.ts';
-import {addedLosses, type Assessment, isHarm} from './assess.ts';
+import type {Assessment} from './assess.ts';
 import {isBetween, keepsLink} from './objections.ts';
 import {cutOffHosts} from './stop-steps.ts';
 import {doubtsAboutGuests} from './guest-doubts.ts';
@@ -186,11 +187,9 @@ function gapsOf(doubt: Doubt): readonly (string | Failure)[] {
 	const {design, live, failure, hidden, losesVoter} = doubt;
 	const stores = [
 		...new Set(
-			hidden.flatMap(({store, aspect, subject, cause}) =>
-				cause === 'storage-path' || aspect === 'storage'
-					? (store ?? guestNamed(design, subject)?.storage ?? [])
-					: [],
-			),
+			hidden
+				.filter(loss => loss.cause === 'storage-path' || isStorageLoss(loss))
+				.flatMap(({store, subject}) => store ?? guestNamed(design, subject)?.storage ?? []),
 		),
 	];
 	const isMachine = ['server', 'arbiter', 'daemon'].includes(failure.kind);

@@ -4,6 +4,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import {worstOf} from '../../../judge/impact/consequence.ts';
 import type {Consequence, Loss} from '../../../judge/impact/consequence.types.ts';
+import {addedLosses, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {worstFirst} from '../../../judge/impact/loss-text.ts';
 import {basisOf} from '../../../judge/impact/users-summary.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -18,7 +19,7 @@ import type {StepCost} from '../../procedures/step.types.ts';
 import {sentence} from '../render/words.ts';
 import type {Live} from '../state/live.types.ts';
 import {forecast, type Start} from '../state/start.ts';
-import {addedLosses, type Assessment, needsDisarming} from './assess.ts';
+import {type Assessment, needsDisarming} from './assess.ts';
 import {copyableGuests} from './by-hand.ts';
 import {migrationDelay} from './migration-load.ts';
 
@@ -146,7 +147,7 @@ function redundancyTexts({
 	outvoted,
 	losses,
 }: Assessment): readonly string[] {
-	if (losses.some(({aspect}) => aspect === 'management' || aspect === 'storage')) {
+	if (losses.some(loss => isQuorumLoss(loss) || isStorageLoss(loss))) {
 		return [];
 	}
 	const weakened = sharedStores(start.network).filter(

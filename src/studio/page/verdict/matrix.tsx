@@ -1,14 +1,8 @@
 /** What can fail, and what that costs whom. A click on a line plays that failure in the picture. */
+import {ASPECT_WORDS, cellText, tellingCells} from '../../../judge/impact/index.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {TONE_MARKS} from '../../../report/words.ts';
-import {
-	ASPECT_WORDS,
-	cellText,
-	type FailureLine,
-	failureTable,
-	keyOf,
-	tellingCells,
-} from '../../../report/summary/failure-table.ts';
+import {type FailureLine, failureTable, keyOf} from '../../../report/summary/failure-table.ts';
 import {harmsOfFailure} from '../../play/harms.ts';
 import {playAlone} from '../hands.ts';
 import {stage} from '../store.ts';

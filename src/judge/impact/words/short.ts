@@ -1,15 +1,10 @@
 /** What failures do to quorum and to the workload, in the few words of a table's cell. */
-import {maxOf} from '../../core/lists.ts';
-import {oneOrMany} from '../../core/text.ts';
-import {losesQuorum, severityOf} from '../../judge/impact/consequence.ts';
-import type {Aspect, Cause, Cell, Row} from '../../judge/impact/consequence.types.ts';
-import {
-	gravestFirst,
-	interruptionText,
-	othersPause,
-	roughTime,
-} from '../../judge/impact/interruption-text.ts';
-import {splitsQuorum, waitsForFence} from '../../judge/scoring/answers/quorum.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {oneOrMany} from '../../../core/text.ts';
+import {losesQuorum, severityOf} from '../consequence.ts';
+import type {Aspect, Cause, Cell, Row} from '../consequence.types.ts';
+import {splitsQuorum, waitsForFence} from '../effect.ts';
+import {gravestFirst, interruptionText, othersPause, roughTime} from '../interruption-text.ts';
 
 /** What the table's last column is about: the guests, or in a design without any, its storage or its shared addresses. */
 export type Subject = {readonly aspect: Aspect; readonly title: string; readonly guests: number};

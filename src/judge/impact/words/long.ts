@@ -1,16 +1,11 @@
 /** What a failure means to the people who use the cluster, without the names of guests or stores. */
-import {maxOf} from '../../core/lists.ts';
-import {capital, oneOrMany} from '../../core/text.ts';
-import {severityOf} from '../../judge/impact/consequence.ts';
-import type {Aspect, Cell, Row} from '../../judge/impact/consequence.types.ts';
-import {dataLostOf, dataLostText} from '../../judge/impact/loss-text.ts';
-import {
-	gravestFirst,
-	interruptionText,
-	othersPause,
-	roughTime,
-} from '../../judge/impact/interruption-text.ts';
-import {mayPause, mostOf} from '../summary/short-effects.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {capital, oneOrMany} from '../../../core/text.ts';
+import {severityOf} from '../consequence.ts';
+import type {Aspect, Cell, Row} from '../consequence.types.ts';
+import {gravestFirst, interruptionText, othersPause, roughTime} from '../interruption-text.ts';
+import {dataLostOf, dataLostText} from '../loss-text.ts';
+import {mayPause, mostOf} from './short.ts';
 
 /** Describes the worst effect of these failures. `guests` is the number of guests in the design. */
 export function effectText(rows: readonly Row[], guests: number): string {

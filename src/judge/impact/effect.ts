@@ -1,0 +1,125 @@
+/** The one reader of the impact table. It needs only a stored row, so it serves the saved runs of every release. */
+import {maxOf} from '../../core/lists.ts';
+import {onceEach} from '../../core/once-each.ts';
+import {
+	damagesData,
+	findCell,
+	isAboutGuest,
+	isNoticed,
+	losesQuorum,
+	staysDown,
+	stopsMoreThanGuests,
+} from './consequence.ts';
+import type {Cell, Consequence, Row} from './consequence.types.ts';
+import type {FailureEffect, ServiceEffect, UsersOutage} from './effect.types.ts';
+import {groupGuests} from './guest-groups.ts';
+import {dataLostOf} from './loss-text.ts';
+
+/** Says what a failure does to quorum, to each group of guests, and to what they depend on. */
+export const readEffect = onceEach((row: Row): FailureEffect => {
+	const longestMs = maxOf(
+		row.cells.filter(isNoticed).map(({lastsMs}) => lastsMs ?? Infinity),
+		0,
+	);
+	return {
+		quorum: readQuorum(row),
+		guests: groupGuests(row),
+		usersOutage: readUsersOutage(row),
+		storage: readService(row, 'storage'),
+		addresses: readService(row, 'addresses'),
+		dataLost: dataLostOf(row.cells),
+		longestOutageMs: longestMs === Infinity ? null : longestMs,
+	};
+});
+
+/** Whether both sides of a partition keep quorum, and go on running. */
+export const splitsQuorum = (row: Row): boolean => readEffect(row).quorum?.state === 'split';
+
+export const waitsForFence = (row: Row): boolean =>
+	readEffect(row).quorum?.state === 'awaits-fence';
+
+/** Whether users lose guests for too long. The failure of their own switch does not count. */
+export const takesGuests = (row: Row): boolean =>
+	readEffect(row).usersOutage?.isOwnSwitch === false;
+
+/** Counts the guests that users lose for too long, of the `total` that the design has. */
+export function countLostGuests(row: Row, total: number): number {
+	const count = readEffect(row).usersOutage?.count ?? 0;
+	return count === 'all' ? total : count;
+}
+
+/** Whether users lose every guest of a running cluster for too long. */
+export const takesEveryGuest = (row: Row, total: number): boolean =>
+	takesGuests(row) && readEffect(row).usersOutage?.count === total;
+
+function readQuorum(row: Row): FailureEffect['quorum'] {
+	const cell = findCell(row, 'management');
+	if (cell === undefined) {
+		return null;
+	}
+	const common = {resetsNodes: row.resetsNodes === true, isFrozen: stopsMoreThanGuests(cell)};
+	if (!losesQuorum(row)) {
+		return {state: 'holds', ...common};
+	}
+	if (row.cause === 'split-brain' && !common.resetsNodes) {
+		return {state: 'split', ...common};
+	}
+	return {state: cell.awaitsFence === true ? 'awaits-fence' : 'lost', ...common};
+}
+
+function readUsersOutage(row: Row): UsersOutage | null {
+	const cell = findCell(row, 'users');
+	if (cell === undefined || !isLostForTooLong(row, cell)) {
+		return null;
+	}
+	const {consequence, origin, assumed, count = 0} = cell;
+	const guestsRun = origin !== 'guests';
+	const common = {guestsRun, isOwnSwitch: origin === 'users', isAssumed: assumed === true};
+	return consequence === 'interrupted'
+		? {...common, kind: 'too-slow', count: countLateGuests(row) || count}
+		: {
+				...common,
+				kind: guestsRun ? 'unreachable' : 'stopped',
+				count: row.class === 'cold-start' ? 'all' : count,
+			};
+}
+
+function countLateGuests({cells}: Row): number {
+	const shares = cells.filter(isAboutGuest).flatMap(cell => cell.shares ?? []);
+	return new Set(shares.flatMap(({violates, names}) => (violates === true ? names : []))).size;
+}
+
+const SERVICE_STATES: Readonly<Record<Consequence, ServiceEffect['state']>> = {
+	unnoticed: 'up',
+	frozen: 'up',
+	interrupted: 'paused',
+	down: 'down',
+	corrupts: 'damaged',
+};
+
+function readService(row: Row, aspect: 'storage' | 'addresses'): ServiceEffect | null {
+	const cell = findCell(row, aspect);
+	return cell === undefined
+		? null
+		: {
+				state: SERVICE_STATES[cell.consequence],
+				isLost: isLostForTooLong(row, cell),
+				lastsMs: cell.lastsMs,
+				isPauseUnknown: cell.unknown === true,
+				evidence: cell.evidence,
+			};
+}
+
+function isLostForTooLong({status, cause, isQuorumIgnored}: Row, cell: Cell): boolean {
+	// Such a row blocks for its lost quorum, however soon the guests are back.
+	const blocksForQuorum = isQuorumIgnored === true && cause === 'votes';
+	return cell.consequence === 'interrupted'
+		? status === 'violated' && !blocksForQuorum
+		: staysDown(cell) || damagesData(cell);
+}
+
+/** How long guests are interrupted in a failure that leaves none of them down. */
+export function guestInterruptionMs(row: Row): number {
+	const cell = findCell(row, 'guests');
+	return cell?.consequence === 'interrupted' ? (cell.lastsMs ?? 0) : 0;
+}

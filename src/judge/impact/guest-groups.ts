@@ -1,0 +1,87 @@
+/** Sorts the guests of a row into those that stop, are unreachable, restart and pause. */
+import {damagesData, findCell, staysDown} from './consequence.ts';
+import type {Cell, Row, Share} from './consequence.types.ts';
+import type {GuestGroup, GuestGroups} from './effect.types.ts';
+
+export function groupGuests(row: Row): GuestGroups {
+	const guests = findCell(row, 'guests');
+	if (guests === undefined) {
+		return {stopped: null, unreachable: null, restarted: null, paused: null};
+	}
+	// The first releases had no cell for the users.
+	const users = findCell(row, 'users') ?? {...guests, origin: 'guests'};
+	const cells = {
+		guests: {evidence: row.evidence, ...guests},
+		users: {evidence: row.evidence, ...users},
+	};
+	return (guests.shares ?? users.shares) === undefined ? groupByCounts(cells) : groupByNames(cells);
+}
+
+type GuestCells = {readonly guests: Cell; readonly users: Cell};
+
+const needsPeople = (cost: Cell | Share): boolean => staysDown(cost) || damagesData(cost);
+
+/** A guest can have two shares: its own, and that of the path to it. If it restarts in 2 min and its address follows in 4, it counts as a restart of 4 min. */
+function groupByNames({guests, users}: GuestCells): GuestGroups {
+	const ofGuests = guests.shares ?? [];
+	const ofPaths = (users.shares ?? []).filter(
+		share => users.origin !== 'users' || !staysDown(share),
+	);
+	const interruptions = [...ofGuests, ...ofPaths]
+		.filter(({consequence}) => consequence === 'interrupted')
+		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
+	const grouped = new Set<string>();
+	const take = (shares: readonly Share[], timedBy = shares): GuestGroup | null => {
+		const members = new Set(shares.flatMap(({names}) => names.filter(name => !grouped.has(name))));
+		members.forEach(name => grouped.add(name));
+		const longest = timedBy.find(({names}) => names.some(name => members.has(name)));
+		return longest === undefined ? null : toGroup(longest, members.size);
+	};
+	const stopped = take(ofGuests.filter(needsPeople));
+	return {
+		// The standby of a router VM has no share, but its cell counts it.
+		stopped: stopped && {...stopped, count: Math.max(stopped.count, guests.count ?? 0)},
+		unreachable: take(ofPaths.filter(needsPeople)),
+		restarted: take(
+			ofGuests.filter(({restarts}) => restarts === true),
+			interruptions,
+		),
+		paused: take(interruptions),
+	};
+}
+
+/** Results before 0.9.0 name no guests, and count only those that a failure hits hardest. */
+function groupByCounts({guests, users}: GuestCells): GuestGroups {
+	const stopped = needsPeople(guests) ? toGroup(guests) : null;
+	const cutOffCount = (users.count ?? 0) - (stopped?.count ?? 0);
+	const isCutOff =
+		staysDown(users) && users.origin === undefined && (stopped === null || cutOffCount > 0);
+	return {
+		stopped,
+		unreachable: isCutOff ? toGroup(users, cutOffCount) : null,
+		...splitInterrupted(users.origin === 'users' ? guests : users),
+	};
+}
+
+/** The earliest results do not say whether guests restart or pause. They count as restarted, which is the worse. */
+function splitInterrupted(cell: Cell): Pick<GuestGroups, 'restarted' | 'paused'> {
+	const {consequence, restarts, count = 0, restartCount = count} = cell;
+	if (consequence !== 'interrupted') {
+		return {restarted: null, paused: null};
+	}
+	return restarts === false
+		? {restarted: null, paused: toGroup(cell)}
+		: {
+				restarted: toGroup(cell, restartCount),
+				paused:
+					restartCount < count ? {...toGroup(cell, count - restartCount), lastsMs: null} : null,
+			};
+}
+
+function toGroup(
+	cost: Pick<Cell, 'consequence' | 'lastsMs' | 'evidence' | 'count'>,
+	count = cost.count ?? 0,
+): GuestGroup {
+	const {consequence, lastsMs, evidence = 'static'} = cost;
+	return {count, lastsMs: consequence === 'interrupted' ? lastsMs : null, evidence};
+}

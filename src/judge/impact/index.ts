@@ -1,0 +1,35 @@
+/** The public face of the impact table: what a failure does, and the words for it. */
+export {
+	addedLosses,
+	damagesData,
+	freezesCluster,
+	isAboutGuest,
+	isGuestLoss,
+	isHarm,
+	isNoticed,
+	isQuorumLoss,
+	isStorageLoss,
+	recoversByItself,
+	staysDown,
+} from './consequence.ts';
+export {
+	countLostGuests,
+	guestInterruptionMs,
+	readEffect,
+	splitsQuorum,
+	takesEveryGuest,
+	takesGuests,
+	waitsForFence,
+} from './effect.ts';
+export {
+	ASPECT_WORDS,
+	cellText,
+	CONSEQUENCE_WORDS,
+	describeLastingLoss,
+	describeRow,
+	describeUnreachable,
+	explainCellWords,
+	tellingCells,
+} from './words/cells.ts';
+export {effectText} from './words/long.ts';
+export {mostOf, quorumEffect, type Subject, subjectOf, workloadEffect} from './words/short.ts';
