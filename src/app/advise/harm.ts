@@ -1,8 +1,8 @@
 /** The harm that repairs do on the way: failures that cost more, and risks that are new. Both judgements are forecasts, or both proofs. */
-import {describeHigherCost} from '../../judge/impact/changes/of-rows.ts';
 import {severityOf} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
+import {describeHigherCost} from '../../judge/impact/index.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';

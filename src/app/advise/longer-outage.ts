@@ -2,6 +2,7 @@
 import {maxOf} from '../../core/lists.ts';
 import {forecastLosses} from '../../judge/impact/cost.ts';
 import {guestOutagesOf} from '../../judge/impact/guest-outages.ts';
+import {recoversByItself, staysDown} from '../../judge/impact/index.ts';
 import {awayTimes, downtimeBy} from '../../judge/impact/yearly-downtime.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {comparedDowntime} from '../../report/summary/downtime.ts';
@@ -29,7 +30,7 @@ export function whyDowntimeRises(before: Candidate, after: Candidate): string | 
 	const old = before.judgement.consequences.find(row => row.id === id);
 	return [
 		`The downtime rises mainly because the loss of ${title} now costs more${reason === null ? '' : `: ${reason}`}.`,
-		...(old?.consequence === 'interrupted' && worst.row.consequence === 'down'
+		...(old && recoversByItself(old) && staysDown(worst.row)
 			? ['Without this change, the guests come back by themselves.']
 			: []),
 	].join(' ');

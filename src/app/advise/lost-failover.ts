@@ -1,8 +1,10 @@
 /** The failover that a repair gives up. */
+import {losesRecovery} from '../../judge/impact/index.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
+import {listWorse} from '../compare/changes.ts';
 
 type LostFailover = {
 	readonly text: string;
@@ -11,22 +13,16 @@ type LostFailover = {
 	readonly isOfCables: boolean;
 };
 
-const harmOf = ({cells}: Row) => cells.find(({aspect}) => aspect === 'users')?.consequence;
-
-export function lostFailover(
-	before: Judgement,
-	{consequences: all}: Judgement,
-): LostFailover | null {
-	const restarted = new Set(
-		before.consequences.flatMap(row => (harmOf(row) === 'interrupted' ? row.id : [])),
+export function lostFailover(before: Judgement, after: Judgement): LostFailover | null {
+	const stuck = listWorse('failure', before, after).flatMap(({old, row}) =>
+		old && losesRecovery(old, row) ? row : [],
 	);
-	const stuck = all.filter(row => restarted.has(row.id) && harmOf(row) === 'down');
 	if (stuck.length === 0) {
 		return null;
 	}
 	const isOfCables = stuck.every(row => ['cable', 'uplink'].includes(failureKind(row)));
 	const text = isOfCables
 		? 'A node whose main cable breaks then keeps quorum, so HA does not move its guests.'
-		: `If ${partsText(stuck, all)} fails, guests then no longer restart by themselves.`;
+		: `If ${partsText(stuck, after.consequences)} fails, guests then no longer restart by themselves.`;
 	return {text, rows: stuck, isOfCables};
 }

@@ -3,6 +3,7 @@ import {oneOrMany} from '../../core/text.ts';
 import {named} from '../../judge/advice/_repair.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
+import {readEffect} from '../../judge/impact/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 
@@ -16,9 +17,7 @@ export function needlessHaAdvice(network: Network, rows: readonly Row[]): string
 	const isAnyHit = others.some(guest => managed.some(({server}) => server === guest.server));
 	const isArmed = network.cluster?.haFencing === true && haManagerOf(network) !== 'pacemaker';
 	const resetsOnly = (row: Row): boolean =>
-		row.cause === 'partition' &&
-		losesQuorum(row) &&
-		row.cells.every(({aspect, consequence}) => aspect !== 'storage' || consequence !== 'down');
+		row.cause === 'partition' && losesQuorum(row) && readEffect(row).storage?.state !== 'down';
 	if (!isArmed || !isAnyHit || managed.length > others.length || !rows.some(resetsOnly)) {
 		return null;
 	}

@@ -13,6 +13,7 @@ import {improvesAnswer, newlyFatal, worsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
+import {countLost} from './lost-guests.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */
 export const twinOf = (finding: Finding, other: Judgement): Finding | undefined =>
@@ -163,15 +164,7 @@ const isReduced = (finding: Finding, rest: readonly Finding[]): boolean =>
 
 /** Whether the worst of the nodes' cables now cuts off fewer guests than all, as it does once a router VM has a standby. */
 function isNarrowed(finding: Finding, before: Judgement, after: Judgement): boolean {
-	const cutOff = (rows: readonly Row[]): number =>
-		maxOf(
-			rows
-				.flatMap(({cells}) => cells)
-				.flatMap(({aspect, consequence, count = 0}) =>
-					aspect === 'users' && consequence === 'down' ? count : [],
-				),
-			0,
-		);
+	const cutOff = (rows: readonly Row[]): number => maxOf(rows.map(countLost), 0);
 	const byCable = (judgement: Judgement): number =>
 		cutOff(rowsOf(finding, judgement).filter(({role}) => role !== undefined));
 	return (

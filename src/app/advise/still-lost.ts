@@ -10,20 +10,14 @@ import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {ChangedRow} from './harm.ts';
+import {countLost, countStopped} from './lost-guests.ts';
 import type {Variant} from './search.ts';
 
-const downIn = ({cells}: Row, aspect: 'guests' | 'users') =>
-	cells.find(cell => cell.aspect === aspect && cell.consequence === 'down');
-
-const countIn = (row: Row, aspect: 'guests' | 'users'): number => downIn(row, aspect)?.count ?? 0;
-
-const lostIn = (row: Row): number => Math.max(countIn(row, 'guests'), countIn(row, 'users'));
-
-const isNoBetter = (row: ChangedRow): boolean => lostIn(row) >= lostIn(row.old);
+const isNoBetter = (row: ChangedRow): boolean => countLost(row) >= countLost(row.old);
 
 /** Whether a part that several nodes share cuts users off from guests that run. */
 const cutsUsersOff = (row: Row): boolean =>
-	row.role === undefined && countIn(row, 'users') > countIn(row, 'guests');
+	row.role === undefined && countLost(row) > countStopped(row);
 
 /**
  * Returns the failures that the repairs have eased, but in which users lose as many guests as before, or are cut off from some. A dead
@@ -32,7 +26,7 @@ const cutsUsersOff = (row: Row): boolean =>
 export function stillLost(before: Judgement, after: Judgement): readonly ChangedRow[] {
 	const costly = new Map(
 		before.consequences.flatMap(row =>
-			row.part !== 'node' && lostIn(row) > 0 ? [[row.id, row] as const] : [],
+			row.part !== 'node' && countLost(row) > 0 ? [[row.id, row] as const] : [],
 		),
 	);
 	return after.consequences
@@ -45,9 +39,7 @@ export function stillLost(before: Judgement, after: Judgement): readonly Changed
 
 const isEased = (row: ChangedRow): boolean =>
 	row.status !== 'violated' &&
-	(row.old.status === 'violated' ||
-		gainsQuorum(row) ||
-		countIn(row, 'guests') < countIn(row.old, 'guests'));
+	(row.old.status === 'violated' || gainsQuorum(row) || countStopped(row) < countStopped(row.old));
 
 const gainsQuorum = (row: ChangedRow): boolean => losesQuorum(row.old) && !losesQuorum(row);
 
@@ -67,11 +59,11 @@ export const isOfOnlySite = ({state, failures}: Finding, {design}: Variant): boo
 
 export function stillLostText(rows: readonly ChangedRow[], after: Judgement): string | null {
 	const byEffect = groupBy(rows, row =>
-		countIn(row, 'guests') === lostIn(row) ? 'down' : 'unreachable',
+		countStopped(row) === countLost(row) ? 'down' : 'unreachable',
 	);
 	const sentences = [...byEffect].map(([effect, alike]) => {
-		const most = maxOf(alike.map(lostIn));
-		const count = alike.every(row => lostIn(row) === most) ? most : `up to ${most}`;
+		const most = maxOf(alike.map(countLost));
+		const count = alike.every(row => countLost(row) === most) ? most : `up to ${most}`;
 		const gain = alike.every(gainsQuorum) ? 'quorum then holds, but ' : '';
 		const guests = `${count} ${oneOrMany(most, 'guest is', 'guests are')}`;
 		return `If ${partsText(alike, after.consequences)} fails, ${gain}${guests} still ${effect}.`;

@@ -1,5 +1,6 @@
 /** Decides a pipeline by what got worse since a baseline. `--baseline` and `--against` differ only in where they get theirs. */
 import {EXIT, isFailure} from '../../core/errors.ts';
+import {unpairedNotes} from '../../judge/impact/index.ts';
 import {hasGrown} from '../../judge/scoring/changes/of-checks.ts';
 import {
 	lostTests,
@@ -7,7 +8,6 @@ import {
 	testsOnlyIn,
 	worseExpectations,
 } from '../../judge/scoring/changes/of-tests.ts';
-import {unpairedNotes} from '../../judge/impact/changes/same-guests.ts';
 import {
 	type Blocker,
 	concludePipeline,

@@ -1,19 +1,17 @@
 /** The one answer to "what got worse?". A pipeline blocks on this list, `compare` ranks by it, and advice names drawbacks from it. */
 import {onceEach} from '../../core/once-each.ts';
+import {costlierFailures, type Identified, withRenamedParts} from '../../judge/impact/index.ts';
 import type {
 	ChangeFacts,
 	ChangeKind,
 	DesignChange,
 	WorseHarm,
 } from '../../judge/scoring/changes/change.types.ts';
-import type {Identified} from '../../judge/impact/changes/compared.types.ts';
 import {worseAnswers} from '../../judge/scoring/changes/of-answers.ts';
 import {worseChecks} from '../../judge/scoring/changes/of-checks.ts';
-import {costlierFailures} from '../../judge/impact/changes/of-failures.ts';
 import {graverFindings} from '../../judge/scoring/changes/of-findings.ts';
 import {lostProtections} from '../../judge/scoring/changes/of-protections.ts';
 import {slowerLinks} from '../../judge/scoring/changes/of-round-trips.ts';
-import {withRenamedParts} from '../../judge/impact/changes/renamed.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Blocker} from '../../judge/scoring/pipeline.ts';
 import type {Result, Verdict} from '../../judge/scoring/result.types.ts';

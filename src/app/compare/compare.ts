@@ -3,9 +3,8 @@ import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
-import {hidesCost} from '../../judge/impact/changes/of-rows.ts';
+import {costlierFailures, hidesCost, readEffect} from '../../judge/impact/index.ts';
 import {CONSEQUENCES} from '../../judge/impact/row.schema.ts';
-import {costlierFailures} from '../../judge/impact/changes/of-failures.ts';
 import {graverFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
 import {dataLostOf} from '../../judge/impact/loss-text.ts';
@@ -154,19 +153,15 @@ function compareFigures(one: Result, two: Result): readonly FigureComparison[] {
 
 /** How long running guests wait for their disks in the worst failure, or `null` if no run has timed that. */
 function pauseMs({consequences, engine}: Result): number | null {
-	const cells = consequences.flatMap(row => row.cells).filter(({aspect}) => aspect === 'storage');
-	const pauses = cells.filter(({consequence}) => consequence === 'interrupted');
-	return engine.evidence === 'static' || cells.some(({unknown}) => unknown === true)
-		? null
-		: maxOf(
-				pauses.map(({lastsMs}) => lastsMs ?? 0),
-				0,
-			);
+	const stores = consequences.flatMap(row => readEffect(row).storage ?? []);
+	const pausesMs = stores.map(({state, lastsMs}) => (state === 'paused' ? (lastsMs ?? 0) : 0));
+	const isTimed = engine.evidence !== 'static' && !stores.some(store => store.isPauseUnknown);
+	return isTimed ? maxOf(pausesMs, 0) : null;
 }
 
 /** How much recent data a failure can lose, or `null` if there is no bound, which a finding reports. */
 function dataLostMs({consequences}: Result): number | null {
-	const lost = dataLostOf(consequences.flatMap(({cells}) => cells));
+	const lost = dataLostOf(consequences.map(row => readEffect(row).dataLost));
 	return lost.dataLostUnbounded === true ? null : (lost.dataLostMs ?? 0);
 }
 

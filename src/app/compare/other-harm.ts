@@ -1,16 +1,17 @@
 /** Finds the shipped scenarios outside the table that do more harm than in the earlier design, which runs them again for that. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {backgroundOf} from '../../judge/impact/beyond-required.ts';
-import {worstFirst} from '../../judge/impact/loss-text.ts';
-import {observationsOf} from '../../judge/impact/observed/fault.ts';
-import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
-import type {Identified, WithNetwork} from '../../judge/impact/changes/compared.types.ts';
 import {
 	doesAsMuch,
 	findLostResets,
+	type Identified,
 	lossesIn,
 	otherHarmIn,
-} from '../../judge/impact/changes/of-other-harm.ts';
+	type WithNetwork,
+} from '../../judge/impact/index.ts';
+import {worstFirst} from '../../judge/impact/loss-text.ts';
+import {observationsOf} from '../../judge/impact/observed/fault.ts';
+import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Proof} from '../prove/prove.ts';

@@ -1,4 +1,10 @@
 /** The public face of the impact table: what a failure does, and the words for it. */
+export type {Identified, WithNetwork} from './changes/compared.types.ts';
+export {costlierFailures, findKnownRisks, type CostlierFailure} from './changes/of-failures.ts';
+export {doesAsMuch, findLostResets, lossesIn, otherHarmIn} from './changes/of-other-harm.ts';
+export {describeHigherCost, hidesCost, losesRecovery} from './changes/of-rows.ts';
+export {withRenamedParts} from './changes/renamed.ts';
+export {earlierGuests, pairSameGuests, unpairedNotes} from './changes/same-guests.ts';
 export {
 	addedLosses,
 	damagesData,

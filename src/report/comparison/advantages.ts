@@ -3,6 +3,7 @@ import {stableJson} from '../../core/stable-json.ts';
 import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
+import {staysDown} from '../../judge/impact/index.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
@@ -139,7 +140,7 @@ function quorumAdvantage(
 	const other = pair[otherSide(side)];
 	const told = new Set(avoided.flatMap(({failures}) => failures));
 	const milder = pair[side].result.consequences.filter(
-		row => row.consequence === 'down' && !losesQuorum(row) && !told.has(row.id),
+		row => staysDown(row) && !losesQuorum(row) && !told.has(row.id),
 	);
 	const worse = other.result.consequences.find(
 		row => losesQuorum(row) && milder.some(({id}) => id === row.id),

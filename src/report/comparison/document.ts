@@ -3,7 +3,12 @@ import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {failuresText} from '../../judge/impact/failure-names.ts';
-import {CONSEQUENCE_WORDS} from '../../judge/impact/index.ts';
+import {
+	CONSEQUENCE_WORDS,
+	damagesData,
+	freezesCluster,
+	staysDown,
+} from '../../judge/impact/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scoreText, standingWords, STATUS_WORDS} from '../words.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';
@@ -205,10 +210,8 @@ function changeOf(failure: FailureComparison): Item {
 		return unknown[side] === true ? `${word} or worse` : word;
 	});
 	const isOpen = unknown[1] && worse[1] === null;
-	const isHarm =
-		consequence[1] === 'down' ||
-		consequence[1] === 'corrupts' ||
-		(consequence[1] === 'frozen' && worse[1] !== null);
+	const cost = {consequence: consequence[1] ?? 'unnoticed'};
+	const isHarm = freezesCluster(cost) ? worse[1] !== null : staysDown(cost) || damagesData(cost);
 	// A longer pause within the goal is no risk. A part that is gone is no gain, since the design may only have left it out.
 	const harmless = consequence[1] === null || worse[1] !== null ? null : 'pass';
 	return {

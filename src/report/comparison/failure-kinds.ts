@@ -2,7 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import {capital} from '../../core/text.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
-import {effectText} from '../../judge/impact/index.ts';
+import {effectText, isQuorumLoss} from '../../judge/impact/index.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
 import {STATUS_WORDS} from '../sheet/what-if.ts';
@@ -38,8 +38,8 @@ export function failureKindsOf([first, second]: Side<ReportInput>): readonly Fai
 
 /** What a result warns of beyond a failure's lasting effect, in the words of its own table. */
 function caveatText({warning, cells}: Row): string {
-	const texts = cells.flatMap(({aspect, caveat}) =>
-		caveat === undefined ? [] : `${aspect === 'management' ? 'Quorum: ' : ''}${caveat}.`,
+	const texts = cells.flatMap(cell =>
+		cell.caveat === undefined ? [] : `${isQuorumLoss(cell) ? 'Quorum: ' : ''}${cell.caveat}.`,
 	);
 	return warning === undefined ? '' : [...new Set(texts)].toReversed().map(capital).join(' ');
 }

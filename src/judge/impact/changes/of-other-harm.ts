@@ -5,8 +5,8 @@ import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
+import {isAboutGuest, isRestart, severityOf} from '../consequence.ts';
 import {howSlower} from './of-rows.ts';
-import {severityOf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
 import {observedLosses} from '../observed/cost.ts';
 import {observationsOf} from '../observed/fault.ts';
@@ -26,9 +26,11 @@ export function otherHarmIn(
 	after: WithNetwork,
 ): readonly OtherHarm[] {
 	const losses = lossesIn(after.network, run).filter(isGrave).filter(isOfBoth(before, after));
-	const kinds = groupBy(losses, loss => [victimOf(loss), loss.consequence, isRestart(loss)].join());
+	const kinds = groupBy(losses, loss =>
+		[victimOf(loss), loss.consequence, isFailover(loss)].join(),
+	);
 	// A node that is cut off and reset alone costs what its crash would.
-	return [...kinds.values()].filter(own => !isRestart(own[0]) || widthOf(after.network, own) > 1);
+	return [...kinds.values()].filter(own => !isFailover(own[0]) || widthOf(after.network, own) > 1);
 }
 
 /** Whether a run does about as much harm. It does unless `harm` is graver, much longer, or hits at least twice as many nodes and two more. */
@@ -82,7 +84,7 @@ export function findLostResets(
 	harm: readonly Loss[],
 	{old, now}: {readonly old: ScenarioRun; readonly now: ScenarioRun},
 ): readonly string[] {
-	const stuck = harm.filter(loss => isOfGuest(loss) && loss.consequence === 'down');
+	const stuck = harm.filter(loss => isAboutGuest(loss) && loss.consequence === 'down');
 	const spared = resetNodes(old.events).filter(node =>
 		stuck.some(loss => placeOf(network, loss) === node),
 	);
@@ -91,8 +93,8 @@ export function findLostResets(
 
 function isAsBad(other: Loss, loss: Loss): boolean {
 	// A cluster that only takes no changes is better off than one that stopped guests.
-	if (loss.consequence === 'frozen' && isOfGuest(other)) {
-		return isGrave(other) && !isRestart(other);
+	if (loss.consequence === 'frozen' && isAboutGuest(other)) {
+		return isGrave(other) && !isFailover(other);
 	}
 	const isAsGrave = severityOf(other) >= severityOf(loss) || loss.consequence === 'interrupted';
 	return victimOf(other) === victimOf(loss) && isAsGrave && howSlower(other, loss) === null;
@@ -103,16 +105,15 @@ const isGrave = ({consequence, excuse, lastsMs}: Loss): boolean =>
 		? (lastsMs ?? Infinity) > HARM_MS.diskTimeout
 		: consequence === 'frozen' || (consequence !== 'unnoticed' && excuse !== 'never-promised');
 
-const isOfGuest = ({aspect}: Loss): boolean => aspect === 'guests' || aspect === 'users';
-
-const isRestart = (loss: Loss): boolean =>
-	isOfGuest(loss) && loss.consequence === 'interrupted' && loss.cause !== 'storage-path';
+/** A guest restarts, or its users wait for a path to it. */
+const isFailover = (loss: Loss): boolean =>
+	isAboutGuest(loss) && isRestart({...loss, aspect: 'guests'});
 
 const victimOf = (loss: Loss): string =>
-	isOfGuest(loss) ? 'guests' : `${loss.aspect} ${loss.subject}`;
+	isAboutGuest(loss) ? 'guests' : `${loss.aspect} ${loss.subject}`;
 
 const placeOf = (network: Network, loss: Loss): string =>
-	(isOfGuest(loss) ? guestNamed(network, loss.subject)?.server : undefined) ?? loss.subject;
+	(isAboutGuest(loss) ? guestNamed(network, loss.subject)?.server : undefined) ?? loss.subject;
 
 const widthOf = (network: Network, losses: readonly Loss[]): number =>
 	new Set(losses.map(loss => placeOf(network, loss))).size;

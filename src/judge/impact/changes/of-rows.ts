@@ -1,7 +1,7 @@
 /** Whether a failure costs more than it did. */
 import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {severityOf} from '../consequence.ts';
+import {findCell, severityOf} from '../consequence.ts';
 import type {Aspect, Cell, Row, RowStatus} from '../consequence.types.ts';
 import {dataLostText} from '../loss-text.ts';
 import {ASPECTS} from '../row.schema.ts';
@@ -157,3 +157,8 @@ export function describeHigherCost(old: Row, {reason, cells}: Row): string {
 	}
 	return graver?.gravest ?? graver?.text ?? reason ?? pairs[0]?.cell.text ?? '';
 }
+
+/** Whether users got their guests back without anybody's help, and no longer do. */
+export const losesRecovery = (old: Row, row: Row): boolean =>
+	findCell(old, 'users')?.consequence === 'interrupted' &&
+	findCell(row, 'users')?.consequence === 'down';

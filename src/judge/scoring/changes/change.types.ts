@@ -1,11 +1,10 @@
 /** What differs between two judged designs. */
+import type {CostlierFailure, Identified} from '../../impact/index.ts';
 import type {Compared} from '../judge.ts';
 import type {Verdict} from '../result.types.ts';
 import type {Tally} from './by-chance.ts';
-import type {Identified} from '../../impact/changes/compared.types.ts';
 import type {AnswerChange} from './of-answers.ts';
 import type {WorseCheck} from './of-checks.ts';
-import type {CostlierFailure} from '../../impact/changes/of-failures.ts';
 import type {GraverFinding} from './of-findings.ts';
 import type {LostProtection} from './of-protections.ts';
 import type {SlowerLink} from './of-round-trips.ts';

@@ -1,11 +1,10 @@
 /** How the three answers differ between two judgements. */
 import {maxOf, sum} from '../../../core/lists.ts';
-import {countLostGuests} from '../../impact/index.ts';
+import {countLostGuests, type Identified} from '../../impact/index.ts';
 import {splitCheckOf} from '../answers/quorum.ts';
 import type {Answer, Answers} from '../answers/schema.ts';
 import {isWithoutHa} from '../answers/stopped-guests.ts';
 import type {Result} from '../result.types.ts';
-import type {Identified} from '../../impact/changes/compared.types.ts';
 
 export type Question = keyof Answers;
 

@@ -2,6 +2,7 @@
 import {onceEach} from '../../../core/once-each.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {partName} from '../../impact/failure-names.ts';
+import {findKnownRisks, type Identified} from '../../impact/index.ts';
 import {graverFirst} from '../findings/draft.ts';
 import {
 	type Finding,
@@ -14,8 +15,6 @@ import {
 import type {FindingId} from '../findings/schema.ts';
 import type {Compared} from '../judge.ts';
 import {blockerIdOf} from '../pipeline.ts';
-import type {Identified} from '../../impact/changes/compared.types.ts';
-import {findKnownRisks} from '../../impact/changes/of-failures.ts';
 
 type FindingState = Pick<Finding, 'state' | 'unanswered'>;
 

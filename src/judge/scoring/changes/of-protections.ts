@@ -10,8 +10,7 @@ import {
 	replicationJob,
 	SHUTDOWN_LIMIT_MS,
 } from '../../../model/workload/traffic/jobs.ts';
-import type {Identified, WithNetwork} from '../../impact/changes/compared.types.ts';
-import {pairSameGuests} from '../../impact/changes/same-guests.ts';
+import {type Identified, pairSameGuests, type WithNetwork} from '../../impact/index.ts';
 
 type Edit = {
 	readonly before: Network;

@@ -1,10 +1,10 @@
 /** Finds the expectations that are worse than in a baseline, and the tests that are no longer judged. */
 import {joined} from '../../../core/text.ts';
+import {earlierGuests} from '../../impact/index.ts';
 import {type Blocker, blockerOf, expectationsOf} from '../pipeline.ts';
 import type {Result} from '../result.types.ts';
 import {outcomeOf, testsOf} from '../tests/outcome.ts';
 import {type ClaimResult, REQUIREMENTS_KEY, type TestResult} from '../tests/schema.ts';
-import {earlierGuests} from '../../impact/changes/same-guests.ts';
 
 /** `bySeeds` says for an expectation's id whether further seeds have shown it to be worse. */
 export function worseExpectations(
