@@ -11,7 +11,7 @@ import {
 	stopsMoreThanGuests,
 } from './consequence.ts';
 import type {Cell, Consequence, Row} from './consequence.types.ts';
-import type {FailureEffect, ServiceEffect, UsersOutage} from './effect.types.ts';
+import type {FailureEffect, GuestGroup, ServiceEffect, UsersOutage} from './effect.types.ts';
 import {groupGuests} from './guest-groups.ts';
 import {dataLostOf} from './loss-text.ts';
 
@@ -123,3 +123,9 @@ export function guestInterruptionMs(row: Row): number {
 	const cell = findCell(row, 'guests');
 	return cell?.consequence === 'interrupted' ? (cell.lastsMs ?? 0) : 0;
 }
+
+/** Lists the guests that restart in each of these failures, the slowest group first. */
+export const listRestartedGroups = (rows: readonly Row[]): readonly GuestGroup[] =>
+	rows
+		.flatMap(row => readEffect(row).guests.restarted ?? [])
+		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));

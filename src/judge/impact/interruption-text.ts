@@ -1,4 +1,5 @@
 /** Outages in the words of the one who waits. Timers and the moment of a failure move them by many seconds, so they are rounded up. */
+import {oneOrMany} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {LOCK_LIFETIME_MS, ROUND_MS} from '../../model/cluster/ha/times.ts';
 import {pausedShares} from './consequence.ts';
@@ -26,25 +27,32 @@ const roughPause = (ms: number): string =>
 	ms > 60_000 && ms <= 90_000 ? formatDurationMs(90_000) : roughTime(ms);
 
 /** Describes an interruption, such as `restart within 4 min` or `pause for 30 s`. A forecast knows only its shortest length. */
-export function interruptionText({
-	lastsMs,
-	restarts,
-	unknown,
-	evidence,
-}: Pick<Cell, 'lastsMs' | 'restarts' | 'unknown' | 'evidence'>): string {
+export function interruptionText(
+	{
+		lastsMs,
+		restarts,
+		unknown,
+		evidence,
+	}: Pick<Cell, 'lastsMs' | 'restarts' | 'unknown' | 'evidence'>,
+	guestCount = Infinity,
+): string {
+	const verb =
+		restarts === true
+			? oneOrMany(guestCount, 'restarts', 'restart')
+			: oneOrMany(guestCount, 'pauses', 'pause');
 	if (lastsMs === null) {
-		return restarts === true ? 'restart' : 'pause';
+		return verb;
 	}
 	const time = restarts === false ? roughPause(lastsMs) : roughTime(lastsMs);
 	if (unknown === true || evidence === 'static') {
-		return `${restarts === true ? 'restart in' : 'pause for'} ${time} or more`;
+		return `${verb} ${restarts === true ? 'in' : 'for'} ${time} or more`;
 	}
 	// Results of earlier releases do not tell the two apart.
 	if (restarts === undefined) {
 		return `back within ${time}`;
 	}
 	const slackMs = lastsMs < LOCK_LIFETIME_MS ? 0 : RESTART_SLACK_MS;
-	return restarts ? `restart within ${roughTime(lastsMs + slackMs)}` : `pause for ${time}`;
+	return restarts ? `${verb} within ${roughTime(lastsMs + slackMs)}` : `${verb} for ${time}`;
 }
 
 /** Orders interruptions: restarts before pauses, and of each the longest first. */

@@ -5,13 +5,16 @@ import {onceEach} from '../../../core/once-each.ts';
 import {clip, longestMsOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import {
+	addressDowntime,
 	downtimeOf,
+	type GuestInRun,
 	outagesWithHangs,
 	outageWithin,
-	addressDowntime,
 } from '../../../engines/outcome/harm/downtime.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
+import {whyUnreached} from '../../../model/network/queries/users.ts';
+import {usedGuests} from '../users.ts';
 import {expiredLeases} from './leases.ts';
 import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, toldUsers} from './users.ts';
@@ -22,7 +25,7 @@ import {
 	resetterOf,
 	restartedGuests,
 } from '../../../model/network/queries/moved-guests.ts';
-import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';
+import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/removal.ts';
 import {excuseOfUnreached, groupsOf, isGateway} from '../addresses.ts';
 import {excusedIf} from '../consequence.ts';
 import type {Loss} from '../consequence.types.ts';
@@ -63,7 +66,7 @@ const memoized = onceEach((network: Network) =>
 
 function lossesOfMovedGuests(
 	network: Network,
-	{run}: ObservedFault,
+	{run, removal, lasted}: ObservedFault,
 	within: Span,
 ): readonly Loss[] {
 	const restarted = new Set(restartedGuests(network));
@@ -99,8 +102,11 @@ function lossesOfMovedGuests(
 				},
 			];
 		}
-		const wholeMs = outageWithin(outagesWithHangs(downtime), within).longestMs;
-		const lastsMs = wholeMs + timeMs(network, 'guest-boot');
+		const outageMs = measureOutage(network, downtime, {
+			within,
+			removal: lasted ? removal : NOTHING_REMOVED,
+		});
+		const lastsMs = outageMs + timeMs(network, 'guest-boot');
 		const text = `${name} was down for ${formatDurationMs(lastsMs)}`;
 		const loss: Loss = {
 			...common,
@@ -111,6 +117,27 @@ function lossesOfMovedGuests(
 		};
 		return [clip(failovers, within).length > 0 ? fromReplica(network, loss, guest) : loss];
 	});
+}
+
+/**
+ * Times a guest's outage as its users see it. A node that has lost its only cable runs on for a minute until its watchdog resets it,
+ * but nobody reaches its guests meanwhile, so their outage begins with the fault.
+ */
+function measureOutage(
+	network: Network,
+	downtime: GuestInRun,
+	{within, removal}: {readonly within: Span; readonly removal: Removal},
+): number {
+	const {guest} = downtime;
+	const outages = clip(outagesWithHangs(downtime), within);
+	const isCutOff =
+		whyUnreached(network, {guest, server: guest.server, removal})?.extent === 'all-users' &&
+		usedGuests(network).includes(guest);
+	const [first] = outages;
+	return Math.max(
+		longestMsOf(outages),
+		isCutOff && first !== undefined ? first.toMs - within.fromMs : 0,
+	);
 }
 
 /** The losses of floating addresses. Two holders do harm only if some machine can reach both. */

@@ -3,6 +3,8 @@ import {maxOf} from '../../../core/lists.ts';
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {severityOf} from '../consequence.ts';
 import type {Aspect, Cell, Row} from '../consequence.types.ts';
+import {listRestartedGroups} from '../effect.ts';
+import type {GuestGroup} from '../effect.types.ts';
 import {gravestFirst, interruptionText, othersPause, roughTime} from '../interruption-text.ts';
 import {dataLostOf, dataLostText} from '../loss-text.ts';
 import {mayPause, mostOf} from './short.ts';
@@ -14,7 +16,10 @@ export function effectText(rows: readonly Row[], guests: number): string {
 	const lost = dataLostText(dataLostOf(cells));
 	const outages = rows.every(row => row.class === 'cold-start')
 		? []
-		: outageSentences(cells, guests, othersPause(rows, guests));
+		: outageSentences(cells, guests, {
+				pause: othersPause(rows, guests),
+				restarted: listRestartedGroups(rows),
+			});
 	const stopsAll = cells.some(
 		cell => cell.aspect === 'guests' && cell.consequence === 'down' && cell.count === guests,
 	);
@@ -31,14 +36,17 @@ export function effectText(rows: readonly Row[], guests: number): string {
 	if (sentences.length > 0) {
 		return sentences.join(' ');
 	}
-	return outageSentences(cells, guests, null).join(' ') || briefEffect(cells, guests);
+	return (
+		outageSentences(cells, guests, {pause: null, restarted: []}).join(' ') ||
+		briefEffect(cells, guests)
+	);
 }
 
 /** `pause` is what the other guests do while some stop or restart, if its length is known. */
 function outageSentences(
 	cells: readonly Cell[],
 	guests: number,
-	pause: string | null,
+	{pause, restarted}: {readonly pause: string | null; readonly restarted: readonly GuestGroup[]},
 ): readonly string[] {
 	const down = (aspect: Aspect) =>
 		cells.filter(cell => cell.aspect === aspect && cell.consequence === 'down');
@@ -57,6 +65,9 @@ function outageSentences(
 		stopped.length > 0 &&
 			`${capital(guestShare(stopped, guests))} ${oneOrMany(mostOf(stopped), 'is', 'are')} down until someone acts.`,
 		unreached.length > 0 && `${users} cannot reach ${guestShare(unreached, guests, 'any guest')}.`,
+		stopped.length + unreached.length > 0 &&
+			restarted[0] !== undefined &&
+			`${capital(guestShare(restarted, guests))} will ${interruptionText({...restarted[0], restarts: true})}.`,
 		stopped.length > 0 && pause !== null && `Other guests ${pause}.`,
 		longest !== undefined &&
 			stopped.length + unreached.length === 0 &&
@@ -80,7 +91,7 @@ function interruptionSentence(
 }
 
 /** Says how many guests are affected, such as `all 60 guests` or `up to 15 of 60 guests`. Older results have no counts. */
-function guestShare(cells: readonly Cell[], guests: number, all?: string): string {
+function guestShare(cells: readonly Pick<Cell, 'count'>[], guests: number, all?: string): string {
 	const most = mostOf(cells);
 	if (most === 0) {
 		return 'some guests';

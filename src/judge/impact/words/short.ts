@@ -3,7 +3,7 @@ import {maxOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {losesQuorum, severityOf} from '../consequence.ts';
 import type {Aspect, Cause, Cell, Row} from '../consequence.types.ts';
-import {splitsQuorum, waitsForFence} from '../effect.ts';
+import {listRestartedGroups, splitsQuorum, waitsForFence} from '../effect.ts';
 import {gravestFirst, interruptionText, othersPause, roughTime} from '../interruption-text.ts';
 
 /** What the table's last column is about: the guests, or in a design without any, its storage or its shared addresses. */
@@ -87,7 +87,8 @@ function lastingEffect(rows: readonly Row[], subject: Subject): string {
 	if (stopped !== null) {
 		const pause = othersPause(rows, subject.guests);
 		const why = resumesByHand === true ? ' until started by hand' : because(worst);
-		return `${stopped}${why}${pause === null ? '' : `; others ${pause}`}`;
+		const restarts = describeRestarts(rows, subject.guests);
+		return `${stopped}${why}${restarts === null ? '' : `; ${restarts}`}${pause === null ? '' : `; others ${pause}`}`;
 	}
 	if (subject.aspect === 'guests' && cellsOf(rows, 'storage').some(isDown)) {
 		return 'keep running, but storage stops';
@@ -97,6 +98,15 @@ function lastingEffect(rows: readonly Row[], subject: Subject): string {
 		subject,
 		cause === 'address' || cause === 'slow' ? because(worst) : '',
 	);
+}
+
+/** Guests that stay down do not speak for those that restart in the same failure. */
+function describeRestarts(rows: readonly Row[], guests: number): string | null {
+	const groups = listRestartedGroups(rows);
+	const [longest] = groups;
+	return longest === undefined
+		? null
+		: `${shareText(groups, guests, groups.length === rows.length)} ${interruptionText({...longest, restarts: true}, mostOf(groups))}`;
 }
 
 function because(row: Row | undefined): string {
@@ -130,14 +140,14 @@ function stoppedText(rows: readonly Row[], {aspect, guests}: Subject): string | 
 const isDown = ({consequence}: Cell): boolean => consequence === 'down';
 
 /** The most guests that one of these cells counts. */
-export const mostOf = (cells: readonly Cell[]): number =>
+export const mostOf = (cells: readonly Pick<Cell, 'count'>[]): number =>
 	maxOf(
 		cells.map(({count = 0}) => count),
 		0,
 	);
 
 /** Returns `all 40`, `8` or `up to 8`. Results of the first releases have no counts. */
-function shareText(cells: readonly Cell[], guests: number, isEach = true): string {
+function shareText(cells: readonly Pick<Cell, 'count'>[], guests: number, isEach = true): string {
 	const most = mostOf(cells);
 	if (most === 0) {
 		return 'some';
@@ -160,7 +170,8 @@ function stoppedGuests(rows: readonly Row[], guests: number): string | null {
 		return stopped.length === 0 ? null : stop;
 	}
 	if (unreached.every(({origin}) => origin === 'users')) {
-		return stopped.length === 0 ? 'keep running, but its own users are cut off' : stop;
+		const running = listRestartedGroups(rows).length === 0 ? 'keep running, but ' : '';
+		return stopped.length === 0 ? `${running}its own users are cut off` : stop;
 	}
 	const cutOff = `${shareText(unreached, guests)} ${oneOrMany(mostOf(unreached), 'is', 'are')} unreachable`;
 	return stopped.length === 0 ? cutOff : `${cutOff}, of which ${stop}`;
@@ -180,12 +191,12 @@ function passingEffect(rows: readonly Row[], {aspect, guests}: Subject, why: str
 		const alike = interrupted
 			.filter(({restarts}) => restarts === longest.restarts)
 			.map(cell => ({...cell, count: cell.restartCount ?? cell.count}));
-		const text = interruptionText(longest);
+		const text = interruptionText(longest, mostOf(alike));
 		const pause = othersPause(rows, guests);
 		const isEach = rows.every(row =>
 			row.cells.some(cell => interrupted.includes(cell) && cell.restarts === longest.restarts),
 		);
-		return `${shareText(alike, guests, isEach)} ${mostOf(alike) === 1 ? text.replace(/^(restart|pause)/, '$1s') : text}${why}${pause === null ? '' : `; others ${pause}`}`;
+		return `${shareText(alike, guests, isEach)} ${text}${why}${pause === null ? '' : `; others ${pause}`}`;
 	}
 	const pauses = aspect === 'guests' ? [...cells, ...cellsOf(rows, 'storage')] : cells;
 	const pauseMs = maxOf(

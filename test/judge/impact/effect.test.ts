@@ -1,0 +1,54 @@
+/** A row accounts for every guest that goes down, and times its outage from the fault. */
+import test from 'ava';
+import {effectText, readEffect} from '../../../src/judge/impact/index.ts';
+import {shortTable} from '../../../src/report/summary/short-table.ts';
+import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
+
+const design = (withHa: number, withoutHa: number) => `schemaVersion: 2
+name: rack
+servers:
+  n1..3: {interfaces: {eth0: {}, br0: {kind: bridge, ports: [eth0], address: 10.0.0.$n/24}}}
+switches: {sw: {}}
+cables: {n1..3-lan: {ends: [n$n.eth0, sw]}}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: br0}]}}
+services:
+  web1..${withHa}: {server: n1, highlyAvailable: true, replication: {to: [n2, n3]}}
+  build1..${withoutHa}: {server: n1}
+  dns: {server: n2}
+requirements: {purpose: home-ha}
+`;
+
+test('both forms of a row count the guests that stop and those that restart', t => {
+	for (const [withHa, withoutHa] of [
+		[2, 3],
+		[5, 2],
+	] as const) {
+		const result = withoutAdvice(design(withHa, withoutHa));
+		const rows = result.consequences.filter(({id}) => id === 'server:n1');
+		t.like(
+			rows.map(row => readEffect(row).guests),
+			[{stopped: {count: withoutHa}, restarted: {count: withHa}, unreachable: null, paused: null}],
+		);
+		const line = shortTable(result).lines.find(shown => shown.rows.some(row => rows.includes(row)));
+		t.regex(line?.cells.at(-1) ?? '', new RegExp(`^${withoutHa} stop.*; ${withHa} restart`));
+		const total = withHa + withoutHa + 1;
+		t.regex(effectText(rows, total), new RegExp(`${withHa} of ${total} guests will restart`));
+	}
+});
+
+test('the guests of a node without its only cable are down from the cut on', async t => {
+	const {result, runs} = await proveWithoutAdvice(design(2, 2), {scenario: 'cable-cut', seed: 1});
+	const row = result.consequences.find(({id}) => id === 'cable:n1-lan');
+	const events = runs.find(({id}) => id === row?.runs[0])?.events ?? [];
+	const cutMs = events.find(({kind}) => kind === 'fault')?.atMs ?? NaN;
+	const restart = events.find(
+		event =>
+			event.kind === 'holder' &&
+			event.of === 'service:web1' &&
+			event.node !== 'n1' &&
+			event.atMs > cutMs,
+	);
+	t.true(
+		((row && readEffect(row).guests.restarted?.lastsMs) ?? 0) >= (restart?.atMs ?? NaN) - cutMs,
+	);
+});
