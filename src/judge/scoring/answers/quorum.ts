@@ -54,7 +54,8 @@ export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAns
 	return {
 		...worded(standing, sentencesOf(standing.state, judged, found), earlier),
 		exceptions: lost.map(({id}) => id),
-		splitBrain,
+		// No run has partitioned a cluster that never formed.
+		splitBrain: splitBrain === 'ruled-out' && isUnformed(judged) ? 'not-tested' : splitBrain,
 	};
 }
 
