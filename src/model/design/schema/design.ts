@@ -184,7 +184,10 @@ export const designSchema = z
 		requirements: withoutWork(requirementsSchema).optional(),
 		acceptRegressions: asDescription(
 			z
-				.record(z.string().max(1000), text('Why it is accepted.').regex(/^$|\S/, {error: 'a reason'}))
+				.record(
+					z.string().max(1000),
+					text('Why it is accepted.').regex(/^$|\S/, {error: 'a reason'}),
+				)
 				.meta({
 					description:
 						'Regressions that this edit accepts, by the id that a comparison prints. An entry counts only while the baseline lacks it.',
