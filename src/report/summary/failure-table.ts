@@ -136,7 +136,8 @@ export function toneOf({status, cells, warning}: Row, finding: Finding | undefin
 }
 
 /** What the marks and words of these lines mean. */
-export const keyOf = (lines: readonly FailureLine[]): string =>
-	lines.length === 0
-		? ''
-		: `${[...new Set(lines.map(({tone, outcome}) => `${TONE_MARKS[tone]} ${outcome}`))].reverse().join(' · ')}. ${explainCellWords(lines.flatMap(({cells}) => cells))}`.trim();
+export function keyOf(lines: readonly FailureLine[]): string {
+	const marks = new Set(lines.map(({tone, outcome}) => `${TONE_MARKS[tone]} ${outcome}`));
+	const words = explainCellWords(lines.flatMap(({cells}) => cells));
+	return lines.length === 0 ? '' : `${[...marks].reverse().join(' · ')}. ${words}`.trim();
+}
