@@ -5,6 +5,7 @@ import {MOMENTS, WAITED} from '../../src/engines/interface/stored-words.ts';
 test('the words that saved runs hold as ids stay as they were released', t => {
 	t.deepEqual(WAITED, {
 		settled: 'settled',
+		rampHold: 'the membership changes',
 		allJoined: 'one quorate membership of all',
 		workloadWhole: 'storage and addresses whole',
 		ranOn: 'what was expected, after its limit',

@@ -6,6 +6,7 @@
 /** The conditions of `waited` events. */
 export const WAITED = {
 	settled: 'settled',
+	rampHold: 'the membership changes',
 	/** How the condition begins if the wait was for the whole cluster. The number of its members follows. */
 	allJoined: 'one quorate membership of all',
 	/** The same without corosync. */

@@ -1,4 +1,5 @@
 /** The moments of a run at which the cluster should be at rest, and what every node says there, in words to compare. */
+import {WAITED} from '../../../src/engines/interface/stored-words.ts';
 import type {DeviceId} from '../../../src/core/ids.ts';
 import {type Belief, followBeliefs, isWhole} from '../../../src/engines/interface/beliefs.ts';
 import type {HistoryEvent, Phase} from '../../../src/engines/interface/history.types.ts';
@@ -120,14 +121,15 @@ function atEndOf(phase: Phase, {run, views, isWhole: isWholeAt, isQuiet}: RunWit
 	return isAtRest ? views(end) : NOT_SETTLED;
 }
 
-/** The ends of the waits of this phase, in their order. */
+/** The ends of the waits of this phase, in their order. The simulator’s longer hold of a ramp’s value is no wait for rest. */
 function waitsOf({events}: ScenarioRun, phase: Phase) {
 	return events
 		.slice(
 			events.findIndex(event => isBorder(event, phase)),
 			events.findLastIndex(event => isBorder(event, phase)) + 1,
 		)
-		.filter(event => event.kind === 'waited');
+		.filter(event => event.kind === 'waited')
+		.filter(({condition}) => condition !== WAITED.rampHold);
 }
 
 function isBorder(

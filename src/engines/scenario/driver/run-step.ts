@@ -1,4 +1,5 @@
 /** Carries out one step in a lab. */
+import {WAITED} from '../../interface/stored-words.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {Probe, ProbeResult} from '../../interface/probe.types.ts';
 import {situationAfter} from '../../outcome/situation.ts';
@@ -138,10 +139,7 @@ function startConfirmation({engine, waitFor}: ScenarioLab, confirmMs: number | u
 		hasFailed: (): boolean => applies && holds(engine.history()),
 		holdFrom: async (startedAtMs: number): Promise<void> => {
 			if (applies) {
-				await waitFor(
-					{title: 'the membership changes', holds},
-					startedAtMs + confirmMs - engine.nowMs(),
-				);
+				await waitFor({title: WAITED.rampHold, holds}, startedAtMs + confirmMs - engine.nowMs());
 			}
 		},
 	};
