@@ -26,7 +26,8 @@ export async function readRun(path: string): Promise<ReportInput> {
 		FILE_LIMITS.document,
 	);
 	const network = withRttGate(
-		loadNetwork(designText, join(folder, DESIGN_FILE)),
+		// An error names the saved copy, but a printed command names the owner’s file.
+		{...loadNetwork(designText, join(folder, DESIGN_FILE)), file: result.design.file},
 		rttGateMs(result),
 	);
 	return {result, network, runs: await readRuns(folder), designText, exploration: null};
