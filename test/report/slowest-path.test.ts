@@ -80,6 +80,6 @@ test('the page draws the bar, Markdown has a row for each part, and an older res
 
 test('reports give each transfer its duration and its cable, and say that disks are left out', async t => {
 	for (const format of [html, markdown]) {
-		tells(t, await format.render(checked), ['1 h 20 min', 'cable pbs-slow', 'Disk and CPU speeds']);
+		tells(t, await format.render(checked), ['1 h 20 min', 'cable pbs-slow', 'Slow disks, CPUs']);
 	}
 });

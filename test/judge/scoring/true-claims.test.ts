@@ -198,7 +198,7 @@ test('a pair that fences without wait_for_all can do so in a loop', t => {
 	t.true(looping.answers.quorum?.findings.includes('quorum-configuration'));
 });
 
-test('a fallback link beyond the platform’s limit is an exception to the answer on latency', t => {
+test('a fallback link that misses 2 ms is an exception to the answer on latency', t => {
 	const withSpare = (oneWayDelay: string) =>
 		withoutAdvice(
 			lan({
@@ -213,7 +213,7 @@ test('a fallback link beyond the platform’s limit is an exception to the answe
 				stack: {preset: 'proxmox-ve-9', corosync: {links: [{over: 'eth0'}, {over: 'eth1'}]}},
 			}),
 		).answers.latency?.mark;
-	t.deepEqual(['0.7ms', '7.5ms'].map(withSpare), ['pass', 'accepted']);
+	t.deepEqual(['0.2ms', '0.7ms', '7.5ms'].map(withSpare), ['pass', 'accepted', 'accepted']);
 });
 
 test('the answer names the owner’s limit beside a stricter one of the platform', t => {

@@ -131,7 +131,7 @@ test('nobody is sent to the vendor of a hoster’s switch', t => {
 	);
 	const {assumed = []} = judge({network: networkOf(shared), runs: []});
 	const question = assumed.find(({id}) => id === 'switch-buffer')?.matters?.question ?? '';
-	tells(t, question, ['provider', 'audit --measure --load']);
+	tells(t, question, ['provider', 'audit test.yaml --measure --load']);
 });
 
 test('a route through a provider’s router carries corosync, and a cut private uplink isolates its node', async t => {
