@@ -3,7 +3,7 @@ import type {DeviceId} from '../core/ids.ts';
 import {onceEach} from '../core/once-each.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {arbiterReach} from '../model/network/queries/arbiter.ts';
-import {lastingTieAt, tieText} from '../model/network/queries/guest-address.ts';
+import {lastingTieAt} from '../model/network/queries/guest-address.ts';
 import {type Removal, removal} from '../model/network/queries/removal.ts';
 import {accessOf, type Unreached, whyUnreached} from '../model/network/queries/users.ts';
 import type {Guest} from '../model/network/workload.types.ts';
@@ -26,8 +26,7 @@ export function followReach(network: Network): (guest: Guest, place: Place) => U
 		}
 		const tie = lastingTieAt(network, guest, server);
 		if (tie?.kind === 'subnet') {
-			const plural = `keep their addresses in ${tie.from}, and run in the subnet ${tie.to}`;
-			return {text: tieText(guest, tie), plural, extent: 'all-users'};
+			return {reason: {...tie, kind: 'other-subnet'}, extent: 'all-users'};
 		}
 		const gateway = accessOf(network, guest, server).attachments[0]?.gateway;
 		const held =

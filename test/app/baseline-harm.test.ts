@@ -84,7 +84,7 @@ test('a store’s pause is no worse than an outage of all guests, but worse than
 			consequence: 'interrupted',
 			lastsMs: 3_600_000,
 			excuse: 'none',
-			text: '',
+			detail: {kind: 'store-pauses'},
 		},
 	] as const;
 	for (const [scenario, isAsMuch] of [

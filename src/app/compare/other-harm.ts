@@ -2,6 +2,7 @@
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {backgroundOf} from '../../judge/impact/beyond-required.ts';
 import {
+	describeLoss,
 	doesAsMuch,
 	findLostResets,
 	type Identified,
@@ -86,7 +87,7 @@ async function ifWorse(
 		id: `harm:${plannedId(run)}`,
 		status: 'fail',
 		title: run.title,
-		now: worstFirst(after.network, losses) ?? tally.harm[0].text,
+		now: worstFirst(after.network, losses) ?? describeLoss(after.network, tally.harm[0]),
 		was: worstFirst(before.network, lossesIn(before.network, asLong)),
 		noLongerReset: findLostResets(after.network, losses, {old: asLong, now: run}),
 		// What makes a partition rarer does not undo the edit.

@@ -26,6 +26,7 @@ import {
 } from './_lost-frames.ts';
 import type {MissingPath} from './_missing-path.types.ts';
 import {oddInterface} from './_odd-interface.ts';
+import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
 /** Guests that are attached alike and may run on the same nodes, with their interfaces there. */
 type Attached = {
@@ -119,7 +120,7 @@ function faultAt(network: Network, place: Place): Fault | undefined {
 		return apartFromOthers(network, place) ?? withoutGateway(network, port);
 	}
 	return {
-		why: unreached.text,
+		why: describeUnreached(unreached.reason).text,
 		remedy: `Connect ${port.port} of ${port.device} to the guests’ users or their gateway.`,
 		isCertain: needsNoGuess(guest, unreached),
 	};

@@ -33,15 +33,21 @@ export function addressLosses(network: Network, {damage}: Failure): readonly Los
 		const reached = groups.filter(isReached);
 		const before = groupsOf(network, address, NOTHING_REMOVED).filter(isReached);
 		if (reached.length > 1 && before.length < 2) {
-			const text = `${reached.map(({holders}) => holders[0] ?? '').join(' and ')} both answer for ${address.address}`;
-			return [{...common, consequence: isGateway(network, address) ? 'down' : 'corrupts', text}];
+			const holders = reached.flatMap(group => group.holders.slice(0, 1));
+			const detail = {kind: 'address-held-twice', address: address.address, holders} as const;
+			return [{...common, consequence: isGateway(network, address) ? 'down' : 'corrupts', detail}];
 		}
 		// Holders that still hear each other are on the network, so it is the address's only user that is cut off.
 		const isCore = groups.some(({holders}) => holders.length > 1);
 		if (reached.length === 0 && before.length > 0 && !isCore) {
-			const text = `${address.address} is unreachable`;
+			const detail = {kind: 'address-unreachable', address: address.address} as const;
 			return [
-				{...common, excuse: excuseOfUnreached(network, address, groups), consequence: 'down', text},
+				{
+					...common,
+					excuse: excuseOfUnreached(network, address, groups),
+					consequence: 'down',
+					detail,
+				},
 			];
 		}
 		return [];

@@ -11,11 +11,7 @@ import {isRunningAfter} from '../../model/workload/placement.ts';
 import {type SurvivingState, standings} from './forecast/standing.ts';
 import {fatesAfter} from './guests.ts';
 import {failureFrom} from './catalogue/small-parts.ts';
-
-export type BootDeadlock = {
-	readonly waitsFor: 'quorum' | 'storage';
-	readonly text: string;
-};
+import type {BootDeadlock} from './loss-detail.types.ts';
 
 /** Finds a deadlock in a cold start in which `missing` does not boot. Returns `null` if physical machines would do no better than the guests. */
 export function bootDeadlock(network: Network, missing: DeviceId | null): BootDeadlock | null {
@@ -57,26 +53,23 @@ const lacksQuorum = (
 	needsQuorumToStart(network, guest) &&
 	quorate?.has(guest.server) === false;
 
-/** Describes what the stopped guest machines wait for. One that is merely lost with its host is no deadlock, unless quorum needs it. */
+/** Finds what the stopped guest machines wait for. One that is merely lost with its host is no deadlock, unless quorum needs it. */
 function deadlockOf(
 	network: Network,
 	off: readonly GuestMachine[],
 	standing: SurvivingState,
 ): BootDeadlock | null {
-	const names = off.map(({machine}) => machine).join(' and ');
+	const machines = off.map(({machine}) => machine);
 	const inquorate = off.find(guest => lacksQuorum(network, guest, standing));
 	if (inquorate !== undefined) {
-		const {server, machine} = inquorate;
-		const text = `${server} needs quorum to start its guest ${machine}, and has no quorum without ${names}`;
-		return {waitsFor: 'quorum', text};
+		const {server, machine: guest} = inquorate;
+		return {kind: 'guest-needs-quorum', server, guest, machines};
 	}
 	if (standing.quorate?.size === 0) {
-		return {waitsFor: 'quorum', text: `no node has quorum without ${names}, whose host is down`};
+		return {kind: 'voter-lost-with-host', machines};
 	}
 	const diskless = off.find(({server}) => standing.powered.has(server));
-	if (diskless === undefined) {
-		return null;
-	}
-	const text = `the guest ${diskless.machine} has its disk on ${diskless.storage}, which is unavailable without ${names}`;
-	return {waitsFor: 'storage', text};
+	return diskless === undefined
+		? null
+		: {kind: 'guest-needs-store', guest: diskless.machine, store: diskless.storage, machines};
 }

@@ -10,7 +10,8 @@ import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {aroundPhase} from '../../engines/interface/timeline.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {bootDeadlock} from './boot-order.ts';
-import type {Cause} from './consequence.types.ts';
+import type {Cause, Loss} from './consequence.types.ts';
+import type {ColdStartDetail} from './loss-detail.types.ts';
 
 export type ColdStart = {
 	/** `null`: all servers boot. */
@@ -18,7 +19,7 @@ export type ColdStart = {
 	/** Where it fails. `circular`: a machine that the cluster needs is one of its guests. */
 	readonly cause: Cause;
 	/** Why the others do not start; `null`: they do. */
-	readonly forecast: string | null;
+	readonly forecast: ColdStartDetail | null;
 	/** `null`: no run tried it. */
 	readonly seen: {readonly run: ScenarioRun; readonly isQuorate: boolean} | null;
 };
@@ -29,9 +30,7 @@ export function coldStarts(network: Network, runs: readonly ScenarioRun[]): read
 	const deadlocks = deadlocksOf(network);
 	const always = deadlocks.get(null) ?? null;
 	if (always !== null) {
-		return [
-			{missing: null, cause: 'circular', forecast: always.text, seen: powerCutIn(network, runs)},
-		];
+		return [{missing: null, cause: 'circular', forecast: always, seen: powerCutIn(network, runs)}];
 	}
 	if (cluster === null || config?.ok !== true) {
 		return [];
@@ -43,20 +42,31 @@ export function coldStarts(network: Network, runs: readonly ScenarioRun[]): read
 			members: new Set(others),
 			deviceCasts: cluster.qdevice !== null,
 		});
-		const text = start.waitForAllPending
-			? 'wait_for_all denies the other nodes quorum until the missing one is back'
-			: `the other nodes have ${start.totalVotes} of the ${start.quorumVotes} votes needed for quorum`;
+		const withoutQuorum: ColdStartDetail = start.waitForAllPending
+			? {kind: 'waits-for-all'}
+			: {kind: 'boots-with-too-few-votes', votes: start.totalVotes, needed: start.quorumVotes};
 		const deadlock = start.quorate ? (deadlocks.get(device) ?? null) : null;
 		// The scenario leaves the missing node's storage running, so it tells about quorum only.
-		const shown = deadlock?.waitsFor === 'storage' ? [] : seen;
+		const shown = deadlock?.kind === 'guest-needs-store' ? [] : seen;
 		return {
 			missing: device,
 			cause: deadlock === null ? quorumCause(start) : 'circular',
-			forecast: start.quorate ? (deadlock?.text ?? null) : text,
+			forecast: start.quorate ? deadlock : withoutQuorum,
 			seen: shown.find(({missing}) => missing === device) ?? null,
 		};
 	});
 }
+
+/** What the cluster loses in a cold start that fails. */
+export const coldStartLoss = ({forecast, seen}: ColdStart): Loss => ({
+	aspect: 'management',
+	consequence: 'frozen',
+	subject: 'cluster',
+	excuse: 'none',
+	detail: forecast ?? {kind: 'does-not-form'},
+	lastsMs: null,
+	evidence: seen?.run.evidence ?? 'static',
+});
 
 /** With enough votes, only a run can fail: the nodes do not find each other. */
 function quorumCause({quorate, totalVotes, quorumVotes}: ReturnType<typeof coldStart>): Cause {

@@ -2,6 +2,7 @@
 import type * as z from 'zod';
 import type {DeepReadonly} from '../../core/deep-readonly.types.ts';
 import type {Evidence} from '../../engines/interface/engine.types.ts';
+import type {LossDetail} from './loss-detail.types.ts';
 import type {
 	ASPECTS,
 	CAUSES,
@@ -37,10 +38,8 @@ export type Loss = {
 	/** A guest, a store, an address, or `cluster`. */
 	readonly subject: string;
 	readonly excuse: Excuse;
-	/** A description of the loss, worded to follow "pve1 fails:". */
-	readonly text: string;
-	/** The text for several subjects, to follow their names: `are cut off from ceph`. */
-	readonly plural?: string | undefined;
+	/** What happens to the subject. `describeLoss` puts it into words. */
+	readonly detail: LossDetail;
 	/** The cause is absent if this loss follows from another loss of the same failure. */
 	readonly cause?: Cause | undefined;
 	/** A second cause that would remain once `cause` is repaired. */
@@ -63,16 +62,10 @@ export type Loss = {
 	readonly bySharedPart?: true | undefined;
 	/** Marks a loss of quorum after which running nodes are reset. */
 	readonly resetsNodes?: true | undefined;
-	/** Both sides of a partition keep quorum, but neither can fence the other. */
-	readonly awaitsFence?: true;
-	/** Enough copies are left, but too few hosts to get the lost OSDs marked down. */
-	readonly lacksReporters?: true;
 	/** Storage only paused, but for so long that sanlock killed the guest. */
 	readonly losesLease?: true;
 	/** Marks a loss of the users in a failure that stops their router, which is a guest. */
 	readonly byRouter?: true | undefined;
-	/** Marks the loss of a guest that is the others' gateway. What they lose is told first. */
-	readonly isGateway?: true | undefined;
 	/** Whether no engine models the cause, such as a lack of memory, so that no run can disprove the loss. */
 	readonly forecastOnly?: true;
 	/** The evidence of the run that showed the loss. It is absent for a forecast. */

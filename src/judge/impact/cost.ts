@@ -6,7 +6,7 @@ import {type SurvivingState, type SurvivingStates, standings} from './forecast/s
 import type {Network} from '../../model/network/network.types.ts';
 import {awaitsFence, fenceAgentOf, isFencedFirst} from '../../model/network/queries/fencing.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
-import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
+import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED} from '../../model/network/queries/removal.ts';
 import {addressLosses} from './addresses.ts';
 import {excusedIf} from './consequence.ts';
@@ -15,7 +15,6 @@ import {fencedInSplit, WAITS_FOR_FENCE} from './fenced.ts';
 import {type After, guestLosses, resetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts';
-import {nodesText} from '../../engines/outcome/words.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {withGuestMachines} from './guest-machines.ts';
 import {isLenientHome, withRouterGuest} from './home.ts';
@@ -227,21 +226,21 @@ function managementLosses(
 		}));
 	}
 	if (outcome === 'unsettled') {
-		const text = 'nodes that cannot all reach each other keep re-forming';
-		return [{...common, consequence: 'frozen', cause: 'partition', text}];
+		return [
+			{...common, consequence: 'frozen', cause: 'partition', detail: {kind: 'partly-connected'}},
+		];
 	}
-	const {text, cause} = whyNoQuorum(network, silentVoters(network, dead, damage), removal);
-	const resets =
-		reset.size > 0
-			? `, and ${haManagerOf(network) === 'pacemaker' ? 'fencing' : 'the watchdog'} resets ${nodesText(network, [...reset])}`
-			: '';
+	const {detail, cause} = whyNoQuorum(network, silentVoters(network, dead, damage), removal);
 	return [
 		{
 			...common,
 			consequence: 'frozen',
 			cause,
-			text: text + resets,
-			...(reset.size > 0 && {resetsNodes: true as const}),
+			detail,
+			...(reset.size > 0 && {
+				detail: {...detail, resetNodes: [...reset]},
+				resetsNodes: true as const,
+			}),
 		},
 	];
 }
@@ -262,19 +261,17 @@ function splitLoss(
 		reset,
 		quorate,
 	}: {readonly reset: ReadonlySet<DeviceId>; readonly quorate: ReadonlySet<DeviceId>},
-): readonly (Pick<Loss, 'consequence' | 'text'> & Partial<Loss>)[] {
+): readonly (Pick<Loss, 'consequence' | 'detail'> & Partial<Loss>)[] {
 	if (isFencedFirst(network.cluster) && reset.size > 0) {
 		const isAnyLeft = [...quorate].some(member => !reset.has(member));
-		const text = `${[...reset].join(' and ')} ${network.cluster?.fencing?.agent === 'fence_ipmilan' ? 'fence each other' : 'are both reset by sbd'}`;
-		return isAnyLeft ? [] : [{excuse: 'none', consequence: 'frozen', text, resetsNodes: true}];
+		const detail = {kind: 'fenced-together', nodes: [...reset]} as const;
+		return isAnyLeft ? [] : [{excuse: 'none', consequence: 'frozen', detail, resetsNodes: true}];
 	}
 	if (awaitsFence(network.cluster)) {
 		return [WAITS_FOR_FENCE];
 	}
-	if (!sharesAnything(network)) {
-		const text = 'two partitions have quorum at once: what is changed on one of them is lost later';
-		return [{excuse: 'never-promised', consequence: 'frozen', text}];
-	}
-	const text = 'two partitions have quorum at once, and each starts the other’s guests';
-	return [{consequence: 'corrupts', text}];
+	const detail = {kind: 'split-brain', sharesGuests: sharesAnything(network)} as const;
+	return detail.sharesGuests
+		? [{consequence: 'corrupts', detail}]
+		: [{excuse: 'never-promised', consequence: 'frozen', detail}];
 }

@@ -110,8 +110,7 @@ function explained(loss: Loss, forecast: Loss): Loss {
 	return forecast.consequence === loss.consequence && loss.lastsMs === null
 		? {
 				...loss,
-				text: forecast.text,
-				plural: forecast.plural,
+				detail: forecast.detail,
 				cause: forecast.cause,
 				bySharedPart: forecast.bySharedPart,
 				excuse: forecast.excuse === 'none' ? 'none' : loss.excuse,
@@ -132,7 +131,7 @@ function worstBySubject(losses: readonly Loss[]): readonly Loss[] {
 function worseOf(loss: Loss, known: Loss): Loss {
 	const [worse, other] = replaces(loss, known) ? [loss, known] : [known, loss];
 	return worse.consequence === 'interrupted' && !isRestart(worse) && isRestart(other)
-		? {...other, text: `${worse.text}, and restarted`, lastsMs: worse.lastsMs}
+		? {...other, lastsMs: worse.lastsMs}
 		: worse;
 }
 
@@ -192,8 +191,7 @@ export function costByAnalogy(forecast: Forecast, tested: Cost): Cost {
 				? {
 						...loss,
 						subject: counterparts.get(loss.subject) ?? loss.subject,
-						text: `as with ${title}, ${loss.text}`,
-						...(loss.plural !== undefined && {plural: `(as with ${title}) ${loss.plural}`}),
+						detail: {...loss.detail, seenWith: {part: title, subject: loss.subject}},
 					}
 				: loss,
 		);

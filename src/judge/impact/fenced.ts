@@ -57,8 +57,7 @@ export const WAITS_FOR_FENCE = {
 	excuse: 'never-promised',
 	consequence: 'frozen',
 	cause: 'partition',
-	awaitsFence: true,
-	text: 'both sides keep quorum, but neither can fence the other',
+	detail: {kind: 'awaits-fence'},
 } as const;
 
 /**

@@ -49,8 +49,8 @@ function lossesWithStopped(
 	}
 	const dead = new Set([...failure.dead, ...stopped.map(({machine}) => machine)]);
 	const damage = {...failure.damage, devices: [...dead]};
-	const cause = stopped.map(({machine, server}) => `${machine} is a guest of ${server}`).join(', ');
+	const stoppedMachines = stopped.map(({machine, server}) => ({machine, server}));
 	return lossesAt({failure: {...failure, dead, damage}, standing}).map(loss =>
-		loss.aspect === 'guests' ? loss : {...loss, text: `${loss.text} (${cause})`, plural: undefined},
+		loss.aspect === 'guests' ? loss : {...loss, detail: {...loss.detail, stoppedMachines}},
 	);
 }

@@ -8,14 +8,11 @@ import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests
 import type {Guest} from '../../model/network/workload.types.ts';
 import {guestFates} from '../../model/workload/placement.ts';
 import type {Fate, Refusal} from '../../model/workload/placement.types.ts';
-import {refusalWords} from '../../model/workload/refusal-text.ts';
-import {findStore} from '../../model/workload/storage/index.ts';
 import {excusedIf, startableExcuse} from './consequence.ts';
 import type {Cause, Loss} from './consequence.types.ts';
-import {storeText} from '../../model/workload/store-text.ts';
 import {fencedNodes, isKnownOff, type Lost, recoveryMs} from './fenced.ts';
 import {replicasLag} from '../../model/workload/traffic/jobs.ts';
-import {dataLostText} from './loss-text.ts';
+import type {GuestDetail} from './loss-detail.types.ts';
 import {timeMs} from '../../model/network/times.ts';
 
 /** The time until a lost node's guests restart, which is about two minutes (pve-docs, ha-manager). */
@@ -37,16 +34,12 @@ export function guestLosses(network: Network, after: After): readonly Loss[] {
 	return network.workload.services.flatMap((guest): Loss | readonly Loss[] => {
 		const fate = fates.get(guest);
 		if (fate?.kind === 'stopped') {
-			const text = `${guest.name} is stopped on ${guest.server}, which has no quorum`;
-			return cutOff(
-				{...loss(guest, 'down', text), plural: 'are stopped for lack of quorum'},
-				after,
-			);
+			return cutOff(loss(guest, 'down', {kind: 'stopped-without-quorum'}), after);
 		}
 		if (fate?.kind === 'no-disk') {
 			const isStartable = stranded.size === 1 && fate.target.kind === 'node';
 			const isManaged = guest.highlyAvailable && network.cluster !== null;
-			const found = withoutDisk(network, guest, ` on ${guest.server}`);
+			const found = withoutDisk(guest, guest.server);
 			return isStartable ? {...found, excuse: startableExcuse({isManaged})} : found;
 		}
 		if (fate === undefined) {
@@ -134,16 +127,14 @@ type Restart = {readonly after: After; readonly fate: Fate; readonly reset: Read
 
 /** The loss of a guest whose node is gone. It is restarted by the cluster, by hand, or not at all. */
 function restarted(network: Network, guest: Guest, restart: Restart): Loss {
-	const {name, server} = guest;
+	const {server} = guest;
 	const {after, fate, reset} = restart;
 	const {kind, target} = fate;
 	const isDead = after.dead.has(server);
 	const isNodeLost = isDead || isCutOffAlone(after.standing, reset);
 	const excuse = excusedIf(isNodeLost);
 	if (kind === 'lost' && guest.storage === 'local' && guest.replication === null) {
-		const why = isDead ? 'stays down' : `stops when ${resetText(network, server)}`;
-		const plural = `${isDead ? 'stay down' : 'stop when their node is reset'}, as their disks are local`;
-		return {...loss(guest, 'down', `${name} ${why}, as its disk is local`), plural, excuse};
+		return {...loss(guest, 'down', {kind: 'local-disk', isNodeReset: !isDead}), excuse};
 	}
 	if (target.kind !== 'node') {
 		return refused(network, guest, {...restart, refusal: target});
@@ -151,17 +142,12 @@ function restarted(network: Network, guest: Guest, restart: Restart): Loss {
 	const started =
 		kind === 'failover'
 			? {
-					...loss(guest, 'interrupted', `${name} restarts on another node`),
-					plural: 'restart on other nodes and are down',
+					...loss(guest, 'interrupted', {kind: 'fails-over'}),
 					lastsMs: (recoveryMs(network, server) ?? HA_RESTART_MS) + timeMs(network, 'guest-boot'),
 					mayLastLonger: true as const,
 					isOfLostNode: isNodeLost,
 				}
-			: {
-					...loss(guest, 'down', `${name} is down until somebody starts it elsewhere`),
-					plural: 'are down until somebody starts them elsewhere',
-					excuse,
-				};
+			: {...loss(guest, 'down', {kind: 'needs-manual-start'}), excuse};
 	return fromReplica(network, started, guest);
 }
 
@@ -170,11 +156,16 @@ function refused(
 	guest: Guest,
 	{after, fate, reset, refusal}: Restart & {readonly refusal: Refusal},
 ): Loss {
-	const {text, plural} = refusalWords(network, guest, {refusal, isManual: fate.kind === 'lost'});
 	const isBySbd = refusal.kind === 'no-quorum' && resetsSurvivors(network, after, reset);
 	return {
-		...loss(guest, 'down', text),
-		...(isBySbd ? resetBySbd(guest.name) : {plural, cause: refusalCause(refusal)}),
+		...loss(
+			guest,
+			'down',
+			isBySbd
+				? {kind: 'survivor-reset-by-sbd'}
+				: {kind: 'start-refused', refusal, isManual: fate.kind === 'lost'},
+		),
+		cause: isBySbd ? 'unfenced' : refusalCause(refusal),
 		...(!isShownByRuns(refusal, after) && {forecastOnly: true}),
 	};
 }
@@ -193,12 +184,6 @@ function resetsSurvivors(
 		quorate.every(node => reset.has(node))
 	);
 }
-
-const resetBySbd = (name: string): Pick<Loss, 'text' | 'plural' | 'cause'> => ({
-	text: `${name} stays down, as sbd resets the other node too`,
-	plural: 'stay down, as sbd resets the other node too',
-	cause: 'unfenced',
-});
 
 /** Why a guest cannot restart. There is no cause of its own if every node lost quorum or the storage. */
 function refusalCause(refusal: Refusal): Cause | undefined {
@@ -229,22 +214,12 @@ const isShownByRuns = ({kind}: Refusal, {unpowered, dead}: After): boolean =>
 		? unpowered?.size !== 1 || dead.size > 1
 		: !['no-memory', 'too-large', 'too-wide'].includes(kind);
 
-const resetText = (network: Network, server: DeviceId): string =>
-	haManagerOf(network) === 'pacemaker' ? `${server} is fenced` : `the watchdog resets ${server}`;
-
-/** Returns the loss of a guest that cannot reach its disk. On NFS, or with multipath that queues, the guest waits and then resumes unharmed. */
-export function withoutDisk(network: Network, guest: Guest, where = ''): Loss {
-	const {name, storage} = guest;
-	const disk = storeText(storage);
-	const [one, plural] =
-		findStore(network, storage)?.blocksForever === true
-			? [`is stalled until it reaches ${disk} again`, `are stalled until they reach ${disk} again`]
-			: [`cannot reach ${disk}`, `are cut off from ${disk}`];
-	const text = `${name}${where} ${one}`;
-	return Object.assign(loss(guest, 'down', text), {
-		plural,
+/** Returns the loss of a guest that cannot reach its disk from `server`. */
+export function withoutDisk(guest: Guest, server?: DeviceId): Loss {
+	const detail = {kind: 'cut-off-from-disk', ...(server !== undefined && {server})} as const;
+	return Object.assign(loss(guest, 'down', detail), {
 		cause: 'storage-path',
-		store: storage,
+		store: guest.storage,
 	} as const);
 }
 
@@ -256,9 +231,9 @@ export function fromReplica(network: Network, started: Loss, {replication}: Gues
 	const lost = replicasLag(network)
 		? {dataLostUnbounded: true as const}
 		: {dataLostMs: replication.everyMs};
-	return {...started, ...lost, text: `${started.text}, with ${dataLostText(lost) ?? ''} lost`};
+	return {...started, ...lost};
 }
 
-function loss({name}: Guest, consequence: Loss['consequence'], text: string): Loss {
-	return {aspect: 'guests', consequence, subject: name, excuse: 'none', text, lastsMs: null};
+function loss({name}: Guest, consequence: Loss['consequence'], detail: GuestDetail): Loss {
+	return {aspect: 'guests', consequence, subject: name, excuse: 'none', detail, lastsMs: null};
 }

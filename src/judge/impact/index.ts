@@ -38,4 +38,5 @@ export {
 	tellingCells,
 } from './words/cells.ts';
 export {effectText} from './words/long.ts';
+export {describeLoss} from './words/loss.ts';
 export {mostOf, quorumEffect, type Subject, subjectOf, workloadEffect} from './words/short.ts';

@@ -9,6 +9,8 @@ import {guestsText} from '../../engines/outcome/words.ts';
 import {severityOf, stopsMoreThanGuests} from './consequence.ts';
 import type {Aspect, Cause, Loss} from './consequence.types.ts';
 import {DEFAULT_CAUSES} from './causes.ts';
+import {type DataLost, dataLostText} from './words/amounts.ts';
+import {describeLoss, wordLoss} from './words/loss.ts';
 
 /** Kinds of harm beyond these are left out; the cell has their count. */
 const CLAUSES_MAX = 2;
@@ -23,28 +25,36 @@ export function lossClauses(network: Network, losses: readonly Loss[]): readonly
 		(a, b) =>
 			severityOf(b) - severityOf(a) ||
 			lengthOf(b) - lengthOf(a) ||
-			Number(a.isGateway === true) - Number(b.isGateway === true),
+			Number(isOfGateway(a)) - Number(isOfGateway(b)),
 	);
 	// A run sees only that a store is gone; the count of its copies says why.
 	const explained = new Set(losses.filter(({cause}) => cause === 'copies').map(({store}) => store));
 	const told = sorted.filter(
 		({subject, consequence}) => !explained.has(subject) || consequence === 'corrupts',
 	);
-	const groups = groupBy(told, ({plural, cause, text}) => plural ?? cause ?? text);
+	const groups = groupBy(told, loss => {
+		const [single, plural] = wordLoss(network, loss);
+		return plural ?? loss.cause ?? single;
+	});
 	return [...groups.values()].slice(0, CLAUSES_MAX).map(alike => clause(network, alike));
 }
 
+/** What the other guests lose with their gateway matters more than the gateway itself. */
+const isOfGateway = ({detail}: Loss): boolean =>
+	detail.kind === 'unreachable' && detail.reason.kind === 'is-gateway';
+
 function clause(network: Network, losses: readonly [Loss, ...Loss[]]): string {
 	const [first, ...others] = losses;
+	const [text, plural] = wordLoss(network, first);
 	if (others.length === 0) {
-		return first.text;
+		return text;
 	}
-	const {aspect, plural, text} = first;
+	const {aspect} = first;
 	const isGuests = aspect === 'guests' || aspect === 'users';
 	if (plural === undefined) {
 		return isGuests
 			? `${text}, and ${likewise(others)}`
-			: joined([...new Set(losses.map(loss => loss.text))]);
+			: joined([...new Set(losses.map(loss => describeLoss(network, loss)))]);
 	}
 	const subjects = losses.map(({subject}) => subject);
 	const lost = dataLostText(dataLostOf(losses));
@@ -63,8 +73,6 @@ function durationText({lastsMs, mayLastLonger}: Loss): string {
 	return mayLastLonger === true ? ` for ${time} or more` : ` for up to ${time}`;
 }
 
-type DataLost = Pick<Loss, 'dataLostMs' | 'dataLostUnbounded'>;
-
 /** The most that any of them loses. */
 export function dataLostOf(losses: readonly DataLost[]): DataLost {
 	if (losses.some(({dataLostUnbounded}) => dataLostUnbounded === true)) {
@@ -77,13 +85,7 @@ export function dataLostOf(losses: readonly DataLost[]): DataLost {
 	return dataLostMs === 0 ? {} : {dataLostMs};
 }
 
-/** `up to 15 min of data`; `null`: none is lost. */
-export function dataLostText({dataLostMs, dataLostUnbounded}: DataLost): string | null {
-	if (dataLostUnbounded === true) {
-		return 'any amount of data';
-	}
-	return dataLostMs === undefined ? null : `up to ${formatDurationMs(dataLostMs)} of data`;
-}
+export {dataLostText};
 
 /** Where each guest has figures of its own, the first one's stand for the others. */
 function likewise(others: readonly Loss[]): string {

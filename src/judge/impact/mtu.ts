@@ -30,11 +30,10 @@ export function withMtuCause(network: Network, failureId: string, loss: Loss): L
 	if (narrow === undefined) {
 		return loss;
 	}
-	const why = `, as the remaining path has an MTU of ${narrow.passesBytes} and not ${narrow.sentBytes}`;
+	const {passesBytes, sentBytes} = narrow;
 	return {
 		...loss,
-		text: loss.text + why,
-		plural: loss.plural === undefined ? undefined : loss.plural + why,
+		detail: {...loss.detail, mtu: {passesBytes, sentBytes}},
 		...(loss.aspect === 'storage' && {cause: 'mtu'}),
 	};
 }

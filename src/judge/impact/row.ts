@@ -53,9 +53,12 @@ const marksOf = ({
 	losses,
 }: Cost): Pick<Row, 'resetsNodes' | 'lacksReporters' | 'losesLeases'> => ({
 	...([...forecast.losses, ...losses].some(({resetsNodes}) => resetsNodes) && {resetsNodes: true}),
-	...(forecast.losses.some(({lacksReporters}) => lacksReporters) && {lacksReporters: true}),
+	...(forecast.losses.some(lacksReporters) && {lacksReporters: true}),
 	...(losses.some(({losesLease}) => losesLease) && {losesLeases: true}),
 });
+
+const lacksReporters = ({detail}: Loss): boolean =>
+	detail.kind === 'store-shortage' && detail.shortage.missing === 'reporters';
 
 export function cellsOf(
 	network: Network,
@@ -93,7 +96,9 @@ export function cellsOf(
 }
 
 const fenceMarkOf = (worst: readonly Loss[]): Pick<Cell, 'awaitsFence'> =>
-	worst.length > 0 && worst.every(({awaitsFence}) => awaitsFence) ? {awaitsFence: true} : {};
+	worst.length > 0 && worst.every(({detail}) => detail.kind === 'awaits-fence')
+		? {awaitsFence: true}
+		: {};
 
 function withShares(
 	network: Network,

@@ -1,16 +1,14 @@
 /** What a failure costs the shared stores, and why. */
 import type {DeviceId} from '../../core/ids.ts';
-import {listed} from '../../core/text.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {nodesText} from '../../engines/outcome/words.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import type {StorageState, Store} from '../../model/workload/storage/kind.ts';
+import type {Shortage, StorageState, Store} from '../../model/workload/storage/kind.ts';
 import type {Failure} from './catalogue/failure.types.ts';
-import type {Loss} from './consequence.types.ts';
+import type {Cause, Loss} from './consequence.types.ts';
 import {cutOffVoters} from './cut-off-voters.ts';
 import {removalBy} from './forecast/damage.ts';
-import {storeText} from '../../model/workload/store-text.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
+import type {CutOffVoters} from './loss-detail.types.ts';
 
 type Change = {readonly standing: SurvivingState; readonly whole: SurvivingState};
 
@@ -29,9 +27,9 @@ export function storageLosses(
 			lastsMs: null,
 		} as const;
 		if (standing.apart.has(name) && !whole.apart.has(name)) {
-			const text = `copies of ${storeText(name)} diverge, with no way to tell which is correct`;
-			const plural = 'have copies that diverge, with no way to tell which is correct';
-			return [{...common, consequence: 'corrupts', cause: 'diverged', text, plural}];
+			return [
+				{...common, consequence: 'corrupts', cause: 'diverged', detail: {kind: 'copies-diverge'}},
+			];
 		}
 		const users = standing.users.get(name) ?? new Set();
 		const without = [...(whole.users.get(name) ?? [])].filter(
@@ -42,8 +40,8 @@ export function storageLosses(
 		}
 		if (name === 'ceph' && hasOtherSiteThanQuorum(network, standing)) {
 			// A run shows only one of the monitors' choices.
-			const text = 'Ceph and the QDevice may choose different sites';
-			return [{...common, consequence: 'down', cause: 'storage-side', text, forecastOnly: true}];
+			const detail = {kind: 'sites-disagree'} as const;
+			return [{...common, consequence: 'down', cause: 'storage-side', detail, forecastOnly: true}];
 		}
 		const guests = network.workload.services.filter(({storage}) => storage === name);
 		const isWanted = (server: DeviceId): boolean =>
@@ -58,11 +56,8 @@ export function storageLosses(
 			return [{...common, consequence: 'down', ...why}];
 		}
 		// The design names no guest that could be hurt while others still use the store.
-		const text = `${nodesText(network, without)} can no longer use ${storeText(name)}`;
-		const plural = `are unavailable on ${nodesText(network, without)}`;
-		return [
-			{...common, consequence: 'down', cause: why.cause, text, plural, excuse: 'never-promised'},
-		];
+		const detail = {kind: 'store-lost-on', nodes: without} as const;
+		return [{...common, consequence: 'down', cause: why.cause, detail, excuse: 'never-promised'}];
 	});
 }
 
@@ -103,27 +98,37 @@ function whyLost(
 	network: Network,
 	store: Store,
 	{without, failure, state}: Lost,
-): Pick<Loss, 'text' | 'plural' | 'cause' | 'secondCause' | 'lacksReporters'> &
-	Partial<Pick<Loss, 'subject'>> {
+): Pick<Loss, 'detail' | 'cause' | 'secondCause'> & Partial<Pick<Loss, 'subject'>> {
 	const [shortage, second] = store.shortages?.(network, state) ?? [];
 	if (shortage !== undefined) {
-		return {...shortage, secondCause: second?.cause};
+		const cause = SHORTAGE_CAUSES[shortage.missing];
+		return {
+			detail: {kind: 'store-shortage', shortage},
+			cause,
+			secondCause: second && SHORTAGE_CAUSES[second.missing],
+			// Ceph's monitors do not report missing copies. Under a subject of its own, no run can overrule this forecast.
+			...(cause === 'copies' && {subject: `copies of ${store.name}`}),
+		};
 	}
 	const {users} = store.availability(network)(state);
+	const cutOff = findCutOffVoters(network, store, failure);
 	return {
-		text: `${votersText(network, store, failure)}no node can use ${storeText(store.name)}`,
-		plural: 'are unavailable on every node',
+		detail: {kind: 'store-lost', ...(cutOff !== null && {cutOff})},
 		cause: without.some(server => users.includes(server)) ? 'storage-path' : 'storage-host',
 	};
 }
 
-/** Names the voters whose loss costs the store its majority, as the beginning of a sentence. */
-function votersText(network: Network, store: Store, {damage}: Failure): string {
+const SHORTAGE_CAUSES: Readonly<Record<Shortage['missing'], Cause>> = {
+	copies: 'copies',
+	reporters: 'copies',
+	monitors: 'monitors',
+	witness: 'storage-host',
+};
+
+function findCutOffVoters(network: Network, store: Store, {damage}: Failure): CutOffVoters | null {
 	const {voters = [], networks, serverDaemons} = store;
 	const apart =
 		voters.length > 2 ? cutOffVoters(network, {voters, networks}, removalBy([damage])) : [];
-	const kind = serverDaemons.some(({daemon}) => daemon === 'ceph-mon') ? 'monitors' : 'voters';
-	return apart.length === 0
-		? ''
-		: `${apart.length} of ${voters.length} ${kind} (${listed(apart)}) are cut off, so `;
+	const areMonitors = serverDaemons.some(({daemon}) => daemon === 'ceph-mon');
+	return apart.length === 0 ? null : {voters: apart, total: voters.length, areMonitors};
 }

@@ -11,10 +11,11 @@ import type {Loss, Row} from './consequence.types.ts';
 import {violatingPairs} from './combinations.ts';
 import {type Cost, costByAnalogy, costOf} from './evidence.ts';
 import {cellsOf, rowOf} from './row.ts';
-import {coldStarts} from './cold-start.ts';
+import {coldStartLoss, coldStarts} from './cold-start.ts';
 import {type Forecast, forecastLosses} from './cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
 import {onceEach, onceEachList} from '../../core/once-each.ts';
+import {describeLoss} from './words/loss.ts';
 
 /**
  * Returns the rows of the impact table, or `null` if the design has nothing to lose or corosync refuses its quorum section.
@@ -128,16 +129,16 @@ function coldStartRows(
 		missing !== null && (isMeant || Object.hasOwn(survival.accepted, `server:${missing}`))
 			? 'accept'
 			: survival.survive['cold-start'];
-	return coldStarts(network, runs).flatMap(({missing, forecast, cause, seen}): readonly Row[] => {
+	return coldStarts(network, runs).flatMap((start): readonly Row[] => {
+		const {missing, forecast, cause, seen} = start;
 		const demand = demandOn(missing);
 		const isLost = seen === null ? forecast !== null : !seen.isQuorate;
 		const isDenied = forecast !== null && !isLost;
 		if (!isLost && !isDenied) {
 			return [];
 		}
-		const text = forecast ?? 'the other nodes did not get quorum';
-		const evidence = seen?.run.evidence ?? 'static';
-		const common = {excuse: 'none', text, lastsMs: null, evidence} as const;
+		const loss = coldStartLoss(start);
+		const text = describeLoss(network, loss);
 		return [
 			{
 				...coldStartName(missing),
@@ -146,10 +147,10 @@ function coldStartRows(
 				status: demand === 'accept' ? 'accepted' : isDenied ? 'unclear' : 'violated',
 				consequence: 'down',
 				cells: cellsOf(network, [
-					{...common, aspect: 'guests', consequence: 'down', subject: 'all'},
-					{...common, aspect: 'management', consequence: 'frozen', subject: 'cluster'},
+					{...loss, aspect: 'guests', consequence: 'down', subject: 'all'},
+					loss,
 				]),
-				evidence,
+				evidence: seen?.run.evidence ?? 'static',
 				runs: seen === null ? [] : [seen.run.id],
 				reason: isDenied
 					? `the forecast was that ${text}, but in the run this did not happen`

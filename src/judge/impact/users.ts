@@ -17,6 +17,7 @@ import {
 	needsNoGuess,
 	statesUsers,
 	type Unreached,
+	type UnreachedReason,
 	whyUnreached,
 } from '../../model/network/queries/users.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
@@ -122,9 +123,7 @@ type Cut = {readonly why: Unreached; readonly removal: Removal};
 
 export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cut): Loss {
 	const {name} = guest;
-	const who = why.extent === 'some-users' ? 'some users do not reach' : 'nobody reaches';
-	const asGateway = why.namesGateway === true ? gatewayWords(network, guest, removal) : null;
-	const {text, plural} = asGateway ?? why;
+	const reason = findGatewayReason(network, guest, {why, removal}) ?? why.reason;
 	return {
 		aspect: 'users',
 		consequence: 'down',
@@ -134,26 +133,26 @@ export function unreachedLoss(network: Network, guest: Guest, {why, removal}: Cu
 			why.extent === 'all-users' && needsNoGuess(guest, why)
 				? excuseOfServer(network, guest, removal)
 				: 'never-promised',
-		text: `${who} ${name}: ${text}`,
-		plural,
-		...(asGateway !== null && {isGateway: true}),
+		detail: {kind: 'unreachable', reason, isForAll: why.extent !== 'some-users'},
 		cause: 'users',
 		...(why.extent === 'users-down' && {origin: 'users'}),
 	};
 }
 
 /** Returns the reason for a guest that is the gateway itself, and so is not behind it. For any other guest it returns `null`. */
-function gatewayWords(
+function findGatewayReason(
 	network: Network,
 	{machine, users}: Guest,
-	removal: Removal,
-): Pick<Unreached, 'text' | 'plural'> | null {
+	{why: {reason}, removal}: Cut,
+): UnreachedReason | null {
 	const gateway = users?.gateway ?? null;
-	if (machine === null || gateway === null || !routersOf(network, gateway).includes(machine)) {
-		return null;
-	}
-	const state = removal.devices.has(machine) ? 'down' : 'cut off';
-	return {text: `it is ${machine}, which is ${state}`, plural: `are ${state}`};
+	const blamesGateway = reason.kind === 'no-gateway' || reason.kind === 'gateway-cut-off';
+	return blamesGateway &&
+		machine !== null &&
+		gateway !== null &&
+		routersOf(network, gateway).includes(machine)
+		? {kind: 'is-gateway', machine, isDown: removal.devices.has(machine)}
+		: null;
 }
 
 /** Excuses the loss if only the guest's node, or that of its router VM, is cut off from the users. No more is required than if that node had died. */
@@ -186,7 +185,7 @@ function movedAway(
 	guest: Guest,
 	{removal, quorate, guestLoss}: AfterFailure & {readonly guestLoss: Loss},
 ): UserLoss | null {
-	const {name, tiers, server} = guest;
+	const {tiers, server} = guest;
 	const canStart = (host: DeviceId): boolean =>
 		host !== server && !removal.devices.has(host) && quorate?.has(host) !== false;
 	const places = tiers.map(tier => tier.filter(canStart)).find(tier => tier.length > 0) ?? [];
@@ -198,7 +197,7 @@ function movedAway(
 		const isCertain = lasting.length === places.length;
 		return {
 			...guestLoss,
-			...addressLeftBehind(guest, tie, {isCertain}),
+			...addressLeftBehind(tie, {isCertain}),
 			...atHoster,
 			forecastOnly: true,
 		};
@@ -210,22 +209,20 @@ function movedAway(
 		return {...unreachedLoss(network, guest, {why, removal}), forecastOnly: true};
 	}
 	if (why !== undefined) {
-		const text = `${name} may be started where nobody reaches it: ${why.text}`;
-		const plural = `may be started where they ${why.plural}`;
+		const detail = {kind: 'may-start-unreachable', reason: why.reason} as const;
 		// A run shows only one choice of the HA manager, which may choose another node when other guests are present.
 		const certainty = certaintyOf(guest, why.hasNoLink);
-		return {...guestLoss, ...UNREACHED, text, plural, forecastOnly: true, ...certainty};
+		return {...guestLoss, ...UNREACHED, detail, forecastOnly: true, ...certainty};
 	}
 	return tie === undefined
 		? waitForAddress(network, guest, {places, guestLoss})
-		: {...guestLoss, ...addressLeftBehind(guest, tie), ...atHoster};
+		: {...guestLoss, ...addressLeftBehind(tie), ...atHoster};
 }
 
 type Restart = {readonly places: readonly DeviceId[]; readonly guestLoss: Loss};
 
 /** Returns the users' loss while the address of a restarted guest is rerouted, or `null` if it needs no rerouting. */
 function waitForAddress(network: Network, guest: Guest, {places, guestLoss}: Restart): Loss | null {
-	const {name} = guest;
 	const tied = places.filter(host => addressTieAt(network, guest, host) !== null);
 	const movesMs = guest.users?.addressMovesMs ?? 0;
 	return tied.length === 0
@@ -234,38 +231,17 @@ function waitForAddress(network: Network, guest: Guest, {places, guestLoss}: Res
 				...guestLoss,
 				aspect: 'users',
 				lastsMs: guestLoss.lastsMs === null ? null : guestLoss.lastsMs + movesMs,
-				text: `${name} restarts on another node, and its address follows`,
+				detail: {kind: 'address-follows'},
 				waitsForAddress: true,
 				...(tied.length < places.length && {forecastOnly: true}),
 			};
 }
 
 /** Returns the loss of a moved guest whose address does not follow it. It is not certain if HA may choose a node where it does. */
-export function addressLeftBehind(
-	{name, server}: Guest,
-	tie: AddressTie,
-	{isCertain} = {isCertain: true},
-) {
-	if (tie.kind === 'provider') {
-		return {
-			...UNREACHED,
-			text: `${tie.provider} keeps routing the address of ${name} to ${server}, until somebody moves it`,
-			plural: `keep their addresses at the old node, until somebody moves them at ${tie.provider}`,
-		};
-	}
-	if (tie.kind === 'node') {
-		return {
-			...UNREACHED,
-			text: `the users of ${name} keep calling ${server}, until somebody sends them to its new node`,
-			plural: 'are still called at their old node, until somebody sends their users to the new one',
-		};
-	}
-	const [starts, start] = isCertain ? ['starts', 'start'] : ['may start', 'may start'];
-	const where = `in the subnet ${tie.to}, where nobody reaches`;
+export function addressLeftBehind(tie: AddressTie, {isCertain} = {isCertain: true}) {
 	return {
 		...UNREACHED,
-		cause: 'subnet' as const,
-		text: `${name} ${starts} on ${tie.server} ${where} its address from ${tie.from}`,
-		plural: `${start} ${where} their addresses from ${tie.from}`,
+		...(tie.kind === 'subnet' && {cause: 'subnet' as const}),
+		detail: {kind: 'address-stays', tie, isCertain} as const,
 	};
 }

@@ -17,8 +17,9 @@ import {arbiterReach} from '../../model/network/queries/arbiter.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {stillReaches} from '../../model/network/queries/still-reaches.ts';
 import {NOTHING_REMOVED, type Removal} from '../../model/network/queries/removal.ts';
-import {listed, oneOrMany} from '../../core/text.ts';
+import type {Cause} from './consequence.types.ts';
 import {cutOffVoters} from './cut-off-voters.ts';
+import type {QuorumDetail} from './loss-detail.types.ts';
 
 /**
  * Whether two quorate halves can start the same HA guest or write to the same storage. With fencing first, only one half starts
@@ -94,43 +95,30 @@ export function whyNoQuorum(
 	network: Network,
 	gone: ReadonlySet<DeviceId>,
 	removal = NOTHING_REMOVED,
-) {
+): {readonly cause: Cause; readonly detail: QuorumDetail} {
 	if (losesSbdDisk(network, gone)) {
-		return {
-			text: 'sbd’s disk is lost too, so sbd resets the other node',
-			cause: 'unfenced',
-		} as const;
+		return {cause: 'unfenced', detail: {kind: 'sbd-disk-lost'}};
 	}
-	const left = votesLeft(network, gone);
-	if (left !== null) {
-		return {text: left, cause: 'votes'} as const;
+	const votes = findMissingVotes(network, gone);
+	if (votes !== null) {
+		return {cause: 'votes', detail: votes};
 	}
 	const {members = [], rings = [], qdevice = null} = network.cluster ?? {};
-	if (missesQdevice(network, gone, removal)) {
-		const reason = `no partition has quorum without the QDevice ${qdevice?.device ?? ''}`;
-		return {text: reason, cause: 'qdevice-path'} as const;
+	if (qdevice !== null && missesQdevice(network, gone, removal)) {
+		return {cause: 'qdevice-path', detail: {kind: 'qdevice-unreachable', qdevice: qdevice.device}};
 	}
 	const vote = {
 		voters: members.map(({device}) => device),
 		networks: rings.map(({addresses}) => addresses),
 	};
-	const apart = cutOffVoters(network, vote, removal);
-	const text =
-		apart.length > 1
-			? `${listed(apart)} are cut off, so ${NO_QUORUM}`
-			: partitionText(partitionsOf(network, gone, removal));
-	return {text, cause: 'partition'} as const;
-}
-
-const NO_QUORUM = 'no partition has quorum';
-
-function partitionText([largest = [], ...others]: readonly (readonly DeviceId[])[]): string {
-	if (others.length === 0) {
-		return NO_QUORUM;
-	}
-	return largest.length === 1
-		? `${NO_QUORUM} (corosync connects no two nodes)`
-		: `${listed(largest)} are cut off from ${listed(others.flat())}, so ${NO_QUORUM}`;
+	const nodes = cutOffVoters(network, vote, removal);
+	return {
+		cause: 'partition',
+		detail:
+			nodes.length > 1
+				? {kind: 'nodes-cut-off', nodes}
+				: {kind: 'partitioned', sides: partitionsOf(network, gone, removal)},
+	};
 }
 
 /** The groups of running nodes that reach each other on some corosync link, the largest first. */
@@ -159,7 +147,7 @@ export function partitionsOf(
 /** Whether the surviving nodes need the QDevice's vote, and some of them cannot reach it. */
 function missesQdevice(network: Network, gone: ReadonlySet<DeviceId>, removal: Removal): boolean {
 	const {members = [], qdevice = null} = network.cluster ?? {};
-	if (qdevice === null || votesLeft(network, new Set([...gone, qdevice.device])) === null) {
+	if (qdevice === null || findMissingVotes(network, new Set([...gone, qdevice.device])) === null) {
 		return false;
 	}
 	const inTouch = arbiterReach(network, removal);
@@ -177,8 +165,8 @@ function losesSbdDisk(network: Network, gone: ReadonlySet<DeviceId>): boolean {
 	);
 }
 
-/** Says how many of the needed votes remain, or returns `null` if the dead servers alone do not explain a loss of quorum. */
-function votesLeft({cluster}: Network, dead: ReadonlySet<DeviceId>): string | null {
+/** Counts how many of the needed votes remain, or returns `null` if the dead servers alone do not explain a loss of quorum. */
+function findMissingVotes({cluster}: Network, dead: ReadonlySet<DeviceId>): QuorumDetail | null {
 	const config = cluster === null ? null : quorumConfigOf(cluster);
 	if (cluster === null || config?.ok !== true) {
 		return null;
@@ -189,10 +177,5 @@ function votesLeft({cluster}: Network, dead: ReadonlySet<DeviceId>): string | nu
 		.reduce((sum, {votes}) => sum + votes, 0);
 	const isArbiterDead = cluster.qdevice === null || dead.has(cluster.qdevice.device);
 	const left = nodeVotes + (isArbiterDead || !hasVotingDevice(cluster) ? 0 : deviceVotes);
-	if (left === 0) {
-		return `none of the ${quorumVotes} votes needed for quorum remains`;
-	}
-	return left >= quorumVotes
-		? null
-		: `${left === 0 ? 'none' : `only ${left}`} of the ${quorumVotes} votes needed for quorum ${oneOrMany(left, 'remains', 'remain')}`;
+	return left >= quorumVotes ? null : {kind: 'too-few-votes', left, needed: quorumVotes};
 }

@@ -4,6 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {followScene, type Guest} from '../play/scene.ts';
 import type {Sentence} from './line.types.ts';
 import {namedOrCounted} from './words.ts';
+import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
 /** `null`: users reach every guest that runs. */
 export function unreachedText(guests: readonly Guest[]): string | null {
@@ -20,7 +21,7 @@ export function unreachedText(guests: readonly Guest[]): string | null {
 	const who = lost.every(({unreached}) => unreached?.extent === 'some-users')
 		? 'Some users do not reach'
 		: 'Nobody reaches';
-	return `${who} ${which}: ${why.text}.`;
+	return `${who} ${which}: ${describeUnreached(why.reason).text}.`;
 }
 
 /** Told when a fault, a repair or a gateway's failover changes it; guests that move have sentences of their own. */

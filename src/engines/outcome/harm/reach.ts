@@ -16,6 +16,7 @@ import type {Guest} from '../../../model/network/workload.types.ts';
 import {cripplingBy, losesAll, NEEDED_BYTES} from '../doubts/crippled.ts';
 import type {Situation} from '../situation.ts';
 import {named} from '../words.ts';
+import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 
 /** A guest, and the server that runs it. */
 export type RunningGuest = {readonly guest: Guest; readonly server: DeviceId};
@@ -40,7 +41,9 @@ export function whyCutOff(
 		return gotThrough === false ? 'their packets get no answer' : null;
 	}
 	const port = why.extent === 'all-users' ? silentPort(network, running, situation) : undefined;
-	return port === undefined ? why.text : `${port} of ${server} has a link, but no traffic passes`;
+	return port === undefined
+		? describeUnreached(why.reason).text
+		: `${port} of ${server} has a link, but no traffic passes`;
 }
 
 /** The paths count every cut as a lost link. This returns a guest's port that is cut off although its link is up. */

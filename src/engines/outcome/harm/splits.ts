@@ -39,14 +39,17 @@ export const twoSidedQuorums = (
 	overlapsWithin(network, run, within).filter(span => lengthOf(span) >= HARM_MS.outage);
 
 /** A split brain that only the repair ended has no length of its own, because the scenario chose that moment. */
-export function describeSplitLength(network: Network, run: ScenarioRun, split: Span): string {
+export function endsWithFault(network: Network, run: ScenarioRun, split: Span): boolean {
 	const causes = runTimeline(network, run).faults.filter(
 		({fromMs, toMs}) => fromMs <= split.fromMs && split.fromMs < toMs,
 	);
-	return causes.length > 0 && causes.every(({toMs}) => toMs <= split.toMs)
+	return causes.length > 0 && causes.every(({toMs}) => toMs <= split.toMs);
+}
+
+export const describeSplitLength = (network: Network, run: ScenarioRun, split: Span): string =>
+	endsWithFault(network, run, split)
 		? 'until the fault ended'
 		: `for ${formatDurationMs(lengthOf(split))}`;
-}
 
 /** Describes the longest of these split brains, or returns `null` if there is none. */
 export function describeTwoQuorums(

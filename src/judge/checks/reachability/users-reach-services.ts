@@ -9,6 +9,7 @@ import type {Check} from '../check.types.ts';
 import {missingPathOutcome, missingPathsOf} from '../_missing-path.ts';
 import {evidenceOf, failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {switches} from '../_switches.ts';
+import {describeUnreached} from '../../../model/network/queries/unreached-text.ts';
 
 export const usersReachServices: Check = {
 	id: 'users-reach-services',
@@ -87,7 +88,8 @@ function visitsOf(network: Network, packets: ProbeResults) {
 			}
 			const wasReached = packets.passed.get(`${name} ${place}`);
 			const visit = {guest, server: place, removal: NOTHING_REMOVED};
-			const why = wasReached === true ? null : (whyUnreached(network, visit)?.text ?? null);
+			const unreached = wasReached === true ? null : whyUnreached(network, visit);
+			const why = unreached && describeUnreached(unreached.reason).text;
 			const isObserved = wasReached !== undefined;
 			return {name, place, isObserved, why: wasReached === false ? (why ?? NO_ANSWER) : why};
 		});

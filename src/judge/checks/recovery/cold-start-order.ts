@@ -1,4 +1,5 @@
-import {coldStarts} from '../../impact/cold-start.ts';
+import {coldStartLoss, coldStarts} from '../../impact/cold-start.ts';
+import {describeLoss} from '../../impact/index.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, titled} from '../_outcome.ts';
@@ -33,8 +34,8 @@ export const coldStartOrder: Check = {
 		if (stuck === undefined) {
 			return titled(TEXT.noCircle, passed('static', TEXT.starts(machines)));
 		}
-		const {missing, forecast, seen} = stuck;
-		const reason = TEXT.stuck(missing, forecast ?? '');
+		const {missing, seen} = stuck;
+		const reason = TEXT.stuck(missing, describeLoss(network, coldStartLoss(stuck)));
 		return failed(seen?.isQuorate === false ? seen.run.evidence : 'static', {reason});
 	},
 };

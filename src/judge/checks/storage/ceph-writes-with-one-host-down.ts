@@ -1,6 +1,6 @@
 import {minOf} from '../../../core/lists.ts';
 import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
-import {isStorageLoss, staysDown} from '../../impact/index.ts';
+import {describeLoss, isStorageLoss, staysDown} from '../../impact/index.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {lossesOf} from '../../impact/table.ts';
@@ -50,7 +50,8 @@ export const cephWritesWithOneHostDown: Check = {
 				.map(loss => ({device, loss})),
 		);
 		if (outage !== undefined && left >= minSize) {
-			const {text, evidence = 'static'} = outage.loss;
+			const {evidence = 'static'} = outage.loss;
+			const text = describeLoss(network, outage.loss);
 			return failed(evidence, {reason: TEXT.stopped(outage.device, text)}, values);
 		}
 		const remedy = layout.isStretched ? TEXT.twoHosts : TEXT.remedy;

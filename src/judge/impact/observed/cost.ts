@@ -1,8 +1,7 @@
 /** What runs showed of a single failure, in the same terms as the forecast. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import {onceEach} from '../../../core/once-each.ts';
-import {clip, longestMsOf} from '../../../engines/interface/spans.ts';
+import {clip, lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import {
 	addressDowntime,
@@ -20,11 +19,7 @@ import {hungGuests, observedStorage} from './storage.ts';
 import {observedUsers, toldUsers} from './users.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {FloatingAddress} from '../../../model/network/workload.types.ts';
-import {
-	movedGuests,
-	resetterOf,
-	restartedGuests,
-} from '../../../model/network/queries/moved-guests.ts';
+import {movedGuests, restartedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {NOTHING_REMOVED, type Removal} from '../../../model/network/queries/removal.ts';
 import {excuseOfUnreached, groupsOf, isGateway} from '../addresses.ts';
 import {excusedIf} from '../consequence.ts';
@@ -34,9 +29,8 @@ import {WAITS_FOR_FENCE} from '../fenced.ts';
 import {fromReplica, isCutOffAlone} from '../guests.ts';
 import type {ObservedFault} from './fault.ts';
 import {losesMember, sharesAnything, whyNoQuorum} from '../votes.ts';
-import {describeTwoQuorums, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
+import {endsWithFault, lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
-import {resetText} from '../../../engines/outcome/words.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import {timeMs} from '../../../model/network/times.ts';
 
@@ -55,9 +49,7 @@ const memoized = onceEach((network: Network) =>
 			...hungGuests(network, observation.run, within),
 			// Which holders are reachable is known only if the fault matches a failure of the network.
 			...(observation.failures.length === 0 ? [] : addresses(network, observation, within)),
-			...management(network, observation, within).map(loss =>
-				withResets(network, observation, loss),
-			),
+			...management(network, observation, within).map(loss => withResets(observation, loss)),
 			...resetGuests(network, observation),
 			...expiredLeases(network, observation, within),
 		];
@@ -76,43 +68,24 @@ function lossesOfMovedGuests(
 		const {longestMs, isOpen} = outageWithin(away, within);
 		const common = {aspect: 'guests', subject: name, excuse: 'none'} as const;
 		if (twiceMs > 0) {
-			const text = `${name} ran twice for ${formatDurationMs(twiceMs)}`;
-			return [
-				{
-					...common,
-					consequence: 'corrupts',
-					cause: 'runs-twice',
-					text,
-					plural: 'ran twice',
-					lastsMs: twiceMs,
-				},
-			];
+			const detail = {kind: 'runs-twice'} as const;
+			return [{...common, consequence: 'corrupts', cause: 'runs-twice', detail, lastsMs: twiceMs}];
 		}
 		if (!(isManaged || (isLeased && restarted.has(guest))) || longestMs === 0) {
 			return [];
 		}
 		if (isOpen) {
-			return [
-				{
-					...common,
-					consequence: 'down',
-					text: `${name} did not start again`,
-					plural: 'stayed down',
-					lastsMs: null,
-				},
-			];
+			return [{...common, consequence: 'down', detail: {kind: 'not-started-again'}, lastsMs: null}];
 		}
 		const outageMs = measureOutage(network, downtime, {
 			within,
 			removal: lasted ? removal : NOTHING_REMOVED,
 		});
 		const lastsMs = outageMs + timeMs(network, 'guest-boot');
-		const text = `${name} was down for ${formatDurationMs(lastsMs)}`;
 		const loss: Loss = {
 			...common,
 			consequence: 'interrupted',
-			text,
-			plural: 'were down',
+			detail: {kind: 'down-for-a-time'},
 			lastsMs,
 		};
 		return [clip(failovers, within).length > 0 ? fromReplica(network, loss, guest) : loss];
@@ -148,8 +121,12 @@ function addresses(network: Network, observation: ObservedFault, within: Span): 
 		const doubled = outageWithin(twice, within);
 		const common = {aspect: 'addresses', subject: address.name, excuse: 'none'} as const;
 		if (doubled.longestMs > 0) {
-			const text = `two servers answered for ${address.address} for ${formatDurationMs(doubled.longestMs)}`;
-			return [{...common, ...harmOfTwoHolders(isGateway(network, address), doubled), text}];
+			const detail = {
+				kind: 'address-answered-twice',
+				address: address.address,
+				forMs: doubled.longestMs,
+			} as const;
+			return [{...common, ...harmOfTwoHolders(isGateway(network, address), doubled), detail}];
 		}
 		if (gapMs <= 0) {
 			return [];
@@ -160,7 +137,7 @@ function addresses(network: Network, observation: ObservedFault, within: Span): 
 						...common,
 						excuse: excuseOfUnreached(network, address, groups),
 						consequence: 'down',
-						text: `${address.address} is unreachable`,
+						detail: {kind: 'address-unreachable', address: address.address},
 						lastsMs: null,
 					},
 				]
@@ -168,7 +145,7 @@ function addresses(network: Network, observation: ObservedFault, within: Span): 
 					{
 						...common,
 						consequence: gapMs > HARM_MS.noticed ? 'interrupted' : 'unnoticed',
-						text: `no server held ${address.address} for ${formatDurationMs(gapMs)}`,
+						detail: {kind: 'address-not-held', address: address.address},
 						lastsMs: gapMs,
 					},
 				];
@@ -207,13 +184,17 @@ function harmOfTwoHolders(
 /** What it costs that two sides had quorum. Without HA guests, no engine runs the Pacemaker that would fence one. */
 function splitLosses(
 	network: Network,
-	text: string,
-	lastsMs: number,
-): readonly (Pick<Loss, 'consequence' | 'text' | 'lastsMs'> & Partial<Loss>)[] {
+	run: ScenarioRun,
+	longest: Span,
+): readonly (Pick<Loss, 'consequence' | 'detail' | 'lastsMs'> & Partial<Loss>)[] {
 	if (awaitsFence(network.cluster)) {
 		return movedGuests(network).length === 0 ? [] : [{...WAITS_FOR_FENCE, lastsMs: null}];
 	}
-	const split = {cause: 'split-brain', text, lastsMs} as const;
+	const split = {
+		cause: 'split-brain',
+		detail: {kind: 'split-brain-seen', endsWithFault: endsWithFault(network, run, longest)},
+		lastsMs: lengthOf(longest),
+	} as const;
 	return sharesAnything(network)
 		? [{...split, consequence: 'corrupts'}]
 		: [{...split, consequence: 'frozen', excuse: 'never-promised'}];
@@ -230,16 +211,17 @@ function management(network: Network, observation: ObservedFault, within: Span):
 		subject: 'cluster',
 		excuse: excusedIf(!losesMember(network, dead)),
 	} as const;
-	const splits = lastingSplits(network, observation.run, within);
-	const splitText = describeTwoQuorums(network, observation.run, splits);
-	if (splitText !== null) {
-		return splitLosses(network, splitText, longestMsOf(splits)).map(loss => ({...common, ...loss}));
+	const [longestSplit] = lastingSplits(network, observation.run, within).toSorted(
+		(a, b) => lengthOf(b) - lengthOf(a),
+	);
+	if (longestSplit !== undefined) {
+		return splitLosses(network, observation.run, longestSplit).map(loss => ({...common, ...loss}));
 	}
 	// Storage that keeps electing also runs the wait into its timeout.
 	const hasChanged = timeline.nodes.some(({spans}) => clip(spans, within).length > 1);
 	if (!settled && hasChanged) {
-		const text = 'nodes form a new membership again and again';
-		return [{...common, consequence: 'frozen', cause: 'unstable', text, lastsMs: null}];
+		const detail = {kind: 'membership-flaps'} as const;
+		return [{...common, consequence: 'frozen', cause: 'unstable', detail, lastsMs: null}];
 	}
 	if (quorate.length === 0) {
 		return [{...common, consequence: 'frozen', ...whyNoQuorum(network, dead), lastsMs: null}];
@@ -247,27 +229,16 @@ function management(network: Network, observation: ObservedFault, within: Span):
 	const outage = longestStall(network, observation.run, within);
 	const outMs = outage.toMs - outage.fromMs;
 	if (outMs > HARM_MS.noticed && outage.toMs >= fault.toMs) {
-		const text = `no partition had quorum for ${formatDurationMs(outMs)}, until the repair`;
-		return [{...common, consequence: 'frozen', text, lastsMs: outMs}];
+		const detail = {kind: 'no-quorum-until-repair'} as const;
+		return [{...common, consequence: 'frozen', detail, lastsMs: outMs}];
 	}
 	return outMs <= 0
 		? []
-		: [
-				{
-					...common,
-					consequence: 'unnoticed',
-					text: `the cluster took no changes for ${formatDurationMs(outMs)}`,
-					lastsMs: outMs,
-				},
-			];
+		: [{...common, consequence: 'unnoticed', detail: {kind: 'cluster-pauses'}, lastsMs: outMs}];
 }
 
 /** Quorum has not held if it came back only after every node that was left had been reset. */
-function withResets(
-	network: Network,
-	{run, timeline, domain, endOfStepsMs}: ObservedFault,
-	loss: Loss,
-): Loss {
+function withResets({run, timeline, domain, endOfStepsMs}: ObservedFault, loss: Loss): Loss {
 	const reset = resetNodes(run.events.filter(({atMs}) => atMs < endOfStepsMs));
 	const gone = new Set([...reset, ...(domain?.devices ?? [])]);
 	if (reset.length === 0 || !timeline.nodes.every(({node}) => gone.has(node))) {
@@ -276,9 +247,9 @@ function withResets(
 	if (loss.consequence !== 'unnoticed') {
 		return {...loss, resetsNodes: true};
 	}
-	const text = `${loss.text}, with ${resetText(network, reset)}`;
+	const detail = {...loss.detail, resetNodes: reset};
 	return (loss.lastsMs ?? 0) > HARM_MS.noticed
-		? {...loss, consequence: 'frozen', text, resetsNodes: true}
+		? {...loss, consequence: 'frozen', detail, resetsNodes: true}
 		: loss;
 }
 
@@ -289,13 +260,12 @@ function resetGuests(network: Network, observation: ObservedFault): readonly Los
 	const excuse = excusedIf(isCutOffAlone({quorate: new Set(observation.quorate)}, reset));
 	return network.workload.services
 		.filter(guest => reset.has(guest.server) && !moved.has(guest))
-		.map(({name, server}) => ({
+		.map(({name}) => ({
 			aspect: 'guests',
 			consequence: 'down',
 			subject: name,
 			excuse,
-			text: `${name} stopped when ${server} was reset by ${resetterOf(network)}`,
-			plural: `stopped when their node was reset by ${resetterOf(network)}`,
+			detail: {kind: 'stopped-by-reset'},
 			lastsMs: null,
 		}));
 }

@@ -35,8 +35,7 @@ export function expiredLeases(
 		consequence: 'down',
 		subject: name,
 		excuse: excusedIf(isCutOff && cutOffHosts.size === 1),
-		text: `${name} is killed by sanlock, as its lease expires`,
-		plural: 'are killed by sanlock, as their leases expire',
+		detail: {kind: 'lease-expires'},
 		lastsMs: null,
 		...(isCutOff ? {cause: 'storage-path'} : {cause: 'slow', losesLease: true}),
 	}));

@@ -1,5 +1,4 @@
 /** What a run showed of storage: which stores nobody could use, and which guests hung on theirs. */
-import {formatDurationMs} from '../../../core/units.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {clip} from '../../../engines/interface/spans.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
@@ -16,7 +15,6 @@ import type {Loss} from '../consequence.types.ts';
 import {withoutDisk} from '../guests.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
-import {storeText} from '../../../model/workload/store-text.ts';
 import {hasUnseenPause} from '../../../engines/outcome/ceph/blind-spots.ts';
 import {readOnlyGuests} from '../../../engines/outcome/harm/read-only.ts';
 
@@ -25,33 +23,22 @@ export function observedStorage(network: Network, run: ScenarioRun, within: Span
 	return downtimeOf(network, run).stores.flatMap(({name, away}): readonly Loss[] => {
 		const common = {aspect: 'storage', subject: name, excuse: 'none'} as const;
 		if (diverged.includes(name)) {
-			const text = `the copies of ${storeText(name)} diverged, with no way to tell which is correct`;
-			const plural = 'have copies that diverged, with no way to tell which is correct';
-			return [{...common, consequence: 'corrupts', cause: 'diverged', text, plural, lastsMs: null}];
+			const detail = {kind: 'copies-diverge'} as const;
+			return [{...common, consequence: 'corrupts', cause: 'diverged', detail, lastsMs: null}];
 		}
 		const {longestMs, isOpen} = outageWithin(away, within);
 		if (isOpen) {
-			return [
-				{
-					...common,
-					consequence: 'down',
-					text: `no node can use ${storeText(name)}`,
-					plural: 'are unavailable on every node',
-					lastsMs: null,
-				},
-			];
+			return [{...common, consequence: 'down', detail: {kind: 'store-lost'}, lastsMs: null}];
 		}
 		const consequence = longestMs > HARM_MS.noticed ? 'interrupted' : 'unnoticed';
 		const isUntimed = name === 'ceph' && hasUnseenPause(network, run, within);
-		const text = `no node could use ${storeText(name)} for ${isUntimed ? 'an unknown time' : formatDurationMs(longestMs)}`;
 		return longestMs === 0
 			? []
 			: [
 					{
 						...common,
 						consequence,
-						text,
-						plural: 'were unavailable on every node',
+						detail: {kind: 'store-pauses'},
 						lastsMs: longestMs,
 						...(isUntimed && {mayLastLonger: true}),
 					},
@@ -85,14 +72,12 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 		const {name, storage} = guest;
 		if (!isOpen && !readOnly.has(name)) {
 			const isUntimed = storage === 'ceph' && hasUnseenPause(network, run, within);
-			const text = `${name} could not reach ${storeText(storage)} for ${formatDurationMs(longestMs)}${isUntimed ? ' or more' : ''}`;
 			return {
 				aspect: 'guests',
 				subject: name,
 				excuse: 'none',
 				consequence: 'interrupted',
-				text,
-				plural: `were stalled without ${storeText(storage)}`,
+				detail: {kind: 'waits-for-disk'},
 				cause: 'storage-path',
 				lastsMs: longestMs,
 				...(isUntimed && {mayLastLonger: true}),
@@ -101,10 +86,6 @@ export function hungGuests(network: Network, run: ScenarioRun, within: Span): re
 		// The guest can be started by hand on a node that still reaches the disk.
 		const excuse =
 			isOneServer && !lost.has(storage) ? startableExcuse({isManaged: moved.has(guest)}) : 'none';
-		const afterErrors = {
-			text: `${name} needs a restart, as its writes to ${storeText(storage)} failed`,
-			plural: `need a restart, as their writes to ${storeText(storage)} failed`,
-		};
-		return {...withoutDisk(network, guest), excuse, ...(!isOpen && afterErrors)};
+		return {...withoutDisk(guest), excuse, ...(!isOpen && {detail: {kind: 'writes-fail'}})};
 	});
 }

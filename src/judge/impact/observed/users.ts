@@ -4,7 +4,6 @@
  */
 import {onceEach} from '../../../core/once-each.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {formatDurationMs} from '../../../core/units.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {recordsGuests} from '../../../engines/interface/guest-spans.ts';
@@ -73,21 +72,19 @@ function lossOf(network: Network, look: Look): Loss | null {
 	const tie = lastingTieAt(network, guest, at);
 	// In another subnet, the missing way to the users is only a symptom.
 	if (tie !== null && (why === null || tie.kind === 'subnet')) {
-		return {...common, ...addressLeftBehind(guest, tie)};
+		return {...common, ...addressLeftBehind(tie)};
 	}
 	if (why !== null) {
 		return unreachedLoss(network, guest, {why, removal});
 	}
 	const movesMs = addressMoveMs(network, {guest, server: at});
 	const lastsMs = awayMs + movesMs;
-	const text = `nobody reached ${guest.name} for ${formatDurationMs(lastsMs)}`;
 	return lastsMs <= 0
 		? null
 		: {
 				...common,
 				consequence: lastsMs > HARM_MS.noticed ? 'interrupted' : 'unnoticed',
-				text,
-				plural: 'were unreachable for their users',
+				detail: {kind: 'unreachable-for-a-time'},
 				lastsMs,
 				...(movesMs > 0 && {waitsForAddress: true}),
 			};
@@ -170,17 +167,9 @@ function stateOf(
 	return {at, why: gotThrough === false ? (why ?? NO_ANSWER) : why};
 }
 
-const RUNS_NOWHERE: Unreached = {
-	text: 'it runs nowhere',
-	plural: 'run nowhere',
-	extent: 'all-users',
-};
+const RUNS_NOWHERE: Unreached = {reason: {kind: 'runs-nowhere'}, extent: 'all-users'};
 
-const NO_ANSWER: Unreached = {
-	text: 'its packets get no answer',
-	plural: 'get no answer from their users',
-	extent: 'all-users',
-};
+const NO_ANSWER: Unreached = {reason: {kind: 'no-answer'}, extent: 'all-users'};
 
 /** What a `holder` event's `of` says of the guest's gateway; of nothing where that does not move. */
 function gatewayKey({users}: Guest): string {

@@ -8,6 +8,7 @@ import type {Guest} from '../workload.types.ts';
 import {isBridged} from './guest-network.ts';
 import {deviceOf, lookupOf, portOf, segmentAt} from './lookup.ts';
 import {accessOf} from './users.ts';
+import {describeUnreached} from './unreached-text.ts';
 
 /** Why packets for a moved guest's address do not arrive at its new node, until somebody or something reroutes them. */
 export type AddressTie =
@@ -54,7 +55,7 @@ export function tieText(guest: Guest, tie: AddressTie): string {
 		case 'node':
 			return `their traffic still goes to ${guest.server}`;
 		case 'subnet':
-			return `it keeps its address in ${tie.from}, and ${tie.server} is in the subnet ${tie.to}`;
+			return describeUnreached({...tie, kind: 'other-subnet'}).text;
 	}
 }
 

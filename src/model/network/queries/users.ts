@@ -1,5 +1,4 @@
 /** Whether the users of a guest get to it: over layer 2 to its server, or by way of what routes between. */
-import {joined} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {onceEach} from '../../../core/once-each.ts';
@@ -81,17 +80,36 @@ export type Visit = {
 	readonly holders?: ReadonlySet<DeviceId>;
 };
 
+export type UnreachedReason =
+	| {readonly kind: 'server-down' | 'no-switch'; readonly server: DeviceId}
+	| {readonly kind: 'no-link' | 'network-split' | 'vlan-split'; readonly port: PortRef}
+	| {readonly kind: 'peer-link'; readonly server: DeviceId; readonly member: DeviceId}
+	| {readonly kind: 'no-path'; readonly server: DeviceId; readonly places: readonly DeviceId[]}
+	| {readonly kind: 'no-gateway'; readonly server: DeviceId; readonly gateway: string}
+	| {
+			readonly kind: 'gateway-cut-off';
+			readonly router: DeviceId;
+			readonly holdsAddress: boolean;
+			readonly places: readonly DeviceId[];
+	  }
+	/** The guest is the machine that serves as the others' gateway. */
+	| {readonly kind: 'is-gateway'; readonly machine: DeviceId; readonly isDown: boolean}
+	| {readonly kind: 'users-down'; readonly places: readonly DeviceId[]}
+	| {
+			readonly kind: 'other-subnet';
+			readonly from: string;
+			readonly to: string;
+			readonly server: DeviceId;
+	  }
+	/** Only a run shows these. */
+	| {readonly kind: 'runs-nowhere' | 'no-answer'};
+
 export type Unreached = {
-	/** Why, as a clause. */
-	readonly text: string;
-	/** The same of several guests, in words that follow their names. */
-	readonly plural: string;
+	readonly reason: UnreachedReason;
 	/** `users-down`: the users' own switch or machine failed, and the guest is still on its network. `some-users`: others get there. */
 	readonly extent: 'all-users' | 'some-users' | 'users-down';
 	/** The guest's bridge has no link, so nobody reaches it, wherever its users are. */
 	readonly hasNoLink?: true;
-	/** The reason speaks of the guest's gateway. */
-	readonly namesGateway?: true;
 	/** With `some-users`, where those are who do not get there. */
 	readonly missed?: readonly DeviceId[];
 };
@@ -151,18 +169,18 @@ const usersKey = onceEach(({at, gateway, ports}: NonNullable<Guest['users']>) =>
 	return JSON.stringify([at, gateway, names.size === 1 ? [...names] : ports]);
 });
 
-const cutOff = (text: string, plural: string): Unreached => ({text, plural, extent: 'all-users'});
+const cutOff = (reason: UnreachedReason): Unreached => ({reason, extent: 'all-users'});
 
 function findReason(network: Network, visit: Visit): Unreached | null {
 	const {guest, server, removal} = visit;
 	const {basis, attachments} = accessOf(network, guest, server);
 	if (removal.devices.has(server) || (basis === 'stated' && attachments.length === 0)) {
-		return cutOff(`${server} is down`, 'are down with their server');
+		return cutOff({kind: 'server-down', server});
 	}
 	if (basis === 'unknown') {
 		return attachments.length === 0 || attachments.some(({port}) => hasLink(network, port, removal))
 			? null
-			: cutOff(`${server} has no link to any switch`, 'have no link to any switch');
+			: cutOff({kind: 'no-switch', server});
 	}
 	const why = attachments.map(way => reasonOn(network, way, visit)).find(one => one !== null);
 	const hasNoLink =
@@ -190,28 +208,22 @@ function reasonOn(
 					behindPeerLink(network, places, {port, removal}) ??
 					outsideUsersVlan(network, places, {port, removal}));
 	}
-	const name = gatewayName(gateway);
 	const routers =
 		gateway.kind === 'server' ? [gateway.device] : routersOf(network, gateway.address, visit);
 	const inside = routers.filter(router => hears(network, {from: router, port, removal}));
 	if (inside.length === 0) {
-		const text = `${server} cannot reach its gateway ${name}`;
-		return {...cutOff(text, `cannot reach their gateway ${name}`), namesGateway: true};
+		return cutOff({kind: 'no-gateway', server, gateway: gatewayName(gateway)});
 	}
-	const who = gateway.kind === 'server' ? 'is its gateway' : 'holds its gateway’s address';
+	const holdsAddress = gateway.kind !== 'server';
 	const reasons = inside.map(router =>
 		missedPlaces(network, places, {
 			reaches: from =>
 				portRefsOf(network, router).some(own => hears(network, {from, port: own, removal})) ||
 				isRoutedBy(network, router, {from, port, removal}),
-			words: names => [
-				`${router} ${who} and cannot reach ${names}`,
-				`are behind ${router}, which cannot reach ${names}`,
-			],
+			reason: missed => ({kind: 'gateway-cut-off', router, holdsAddress, places: missed}),
 		}),
 	);
-	const why = reasons.find(one => one !== null);
-	return why === undefined ? null : {...why, namesGateway: true};
+	return reasons.find(why => why !== null) ?? null;
 }
 
 type At = Pick<Call, 'port' | 'removal'>;
@@ -228,7 +240,7 @@ const missedFrom = (network: Network, places: readonly DeviceId[], at: At): Unre
 		reaches: from =>
 			hears(network, {...at, from}) ||
 			isRoutedThroughTunnel(network, {place: from, inside: at.port, removal: at.removal}),
-		words: names => [`${at.port.device} cannot reach ${names}`, `cannot reach ${names}`],
+		reason: missed => ({kind: 'no-path', server: at.port.device, places: missed}),
 	});
 
 /** Users come in at any member of an MLAG pair or a stack, so a peer link that is up has to carry the guest's VLAN. */
@@ -245,10 +257,7 @@ function behindPeerLink(network: Network, places: readonly DeviceId[], at: At): 
 		.find(id => !isReached(id));
 	return missed === undefined
 		? null
-		: cutOff(
-				`the peer link to ${missed} does not carry the VLAN of ${at.port.device}`,
-				`are in a VLAN that the peer link to ${missed} does not carry`,
-			);
+		: cutOff({kind: 'peer-link', server: at.port.device, member: missed});
 }
 
 /**
@@ -266,12 +275,7 @@ function outsideUsersVlan(network: Network, places: readonly DeviceId[], at: At)
 	}
 	const {side, apart} = sidesOf(network, port, removal);
 	const rivals = apart.filter(peer => missedFrom(network, places, {port: peer, removal}) === null);
-	return side.length >= rivals.length
-		? null
-		: cutOff(
-				`${port.port} of ${port.device} is cut off from the VLAN of the other nodes`,
-				'are cut off from the VLAN of the other nodes',
-			);
+	return side.length >= rivals.length ? null : cutOff({kind: 'vlan-split', port});
 }
 
 export function hasVlans(network: Network, id: DeviceId): boolean {
@@ -290,37 +294,29 @@ function usersDown(
 ): Unreached {
 	const isTheirOwn =
 		hasLink(network, port, removal) && at.every(id => deviceOf(network, id).kind !== 'router');
-	const way = joined(at);
 	return {
-		text: `its users come through ${way}`,
-		plural: `are unreachable, as their users come through ${way}`,
+		reason: {kind: 'users-down', places: at},
 		extent: isTheirOwn ? 'users-down' : 'all-users',
 	};
 }
 
 function offItsNetwork(network: Network, port: PortRef, removal: Removal): Unreached | null {
-	const where = `${port.port} of ${port.device}`;
 	if (!hasLink(network, port, removal)) {
-		return cutOff(`${where} has no link`, `are off the network, as ${port.port} has no link`);
+		return cutOff({kind: 'no-link', port});
 	}
-	return isWithMostHosts(network, port, removal)
-		? null
-		: cutOff(
-				`${where} is cut off from the other servers`,
-				`may be unreachable, as their network is split`,
-			);
+	return isWithMostHosts(network, port, removal) ? null : cutOff({kind: 'network-split', port});
 }
 
 type Question = {
 	readonly reaches: (place: DeviceId) => boolean;
-	readonly words: (missed: string) => readonly [text: string, plural: string];
+	readonly reason: (missed: readonly DeviceId[]) => UnreachedReason;
 };
 
 /** Users behind an MLAG pair or a stack need one of its members, and those on the internet one of the providers. */
 function missedPlaces(
 	network: Network,
 	places: readonly DeviceId[],
-	{reaches, words}: Question,
+	{reaches, reason}: Question,
 ): Unreached | null {
 	const groups = groupBy(places, id => {
 		const device = deviceOf(network, id);
@@ -335,10 +331,10 @@ function missedPlaces(
 	if (missed.length === 0) {
 		return null;
 	}
-	const [text, plural] = words(joined(missed.flat(), 'or'));
+	const why = cutOff(reason(missed.flat()));
 	return missed.length === groups.size
-		? cutOff(text, plural)
-		: {text, plural, extent: 'some-users', missed: missed.flat()};
+		? why
+		: {...why, extent: 'some-users', missed: missed.flat()};
 }
 
 /** Who holds the address: as a run says, or the best of those that run and hear each other. */

@@ -5,7 +5,6 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import type {StackEnd, StorageArray} from '../../network/workload.types.ts';
 import type {Shortage, StorageState} from './kind.ts';
-import {storeText} from '../store-text.ts';
 
 /** Returns the networks of the sync links, followed by that of the witness. */
 export function mirrorNetworks([
@@ -46,7 +45,6 @@ export function offlineControllers(
 
 /** Explains why the array that is left does not serve alone. */
 export function takeoverShortages(
-	store: string,
 	arrays: readonly StorageArray[],
 	{isPowered}: StorageState,
 ): readonly Shortage[] {
@@ -59,7 +57,5 @@ export function takeoverShortages(
 	if (witness === null ? left === arrays[0] : isPowered(witness)) {
 		return [];
 	}
-	const why = witness === null ? 'the mirror has no witness' : `its witness ${witness} is lost too`;
-	const text = `the array ${left.name} does not serve ${storeText(store)} alone, as ${why}`;
-	return [{cause: 'storage-host', subject: store, text}];
+	return [{missing: 'witness', array: left.name, witness}];
 }

@@ -62,7 +62,7 @@ export function diskStore(disk: SharedDisk, workload: Workload, traits: Traits):
 		silenceMs: reactionMs,
 		memoryBytes: new Map(),
 		availability: () => state => ({users: usersOf(disk, arrays, state), isSplit: false}),
-		shortages: (_, state) => takeoverShortages(disk.store, arrays, state),
+		shortages: (_, state) => takeoverShortages(arrays, state),
 	};
 }
 

@@ -7,7 +7,6 @@ import {copyLayout, shortageOf} from '../../network/queries/ceph-copies.ts';
 import {cephPool, lacksReporters} from '../../network/queries/ceph-pool.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Ceph} from '../../network/workload.types.ts';
-import {oneOrMany} from '../../../core/text.ts';
 import {harmOfLeader} from './_ceph-election.ts';
 import {
 	type Availability,
@@ -123,46 +122,25 @@ function availability(config: Ceph, network: Network): (state: StorageState) => 
 	};
 }
 
-const TOO_FEW_REPORTERS =
-	'too few nodes are left to report its OSDs down (`mon_osd_min_down_reporters`)';
-
 function shortages(
 	{monitors}: Ceph,
 	network: Network,
 	{runs, isPowered}: Pick<StorageState, 'runs' | 'isPowered'>,
 ): readonly Shortage[] {
 	const found: Shortage[] = [];
-	const copies = copiesLeft(network, isPowered);
+	const layout = copyLayout(network);
+	const copies = layout && shortageOf(layout, isPowered);
 	const pool = cephPool(network);
-	if (copies !== null || (pool !== null && lacksReporters(pool, isPowered))) {
-		// The monitors do not report missing copies, so a run does not show them either.
-		const text = `${copies ?? TOO_FEW_REPORTERS}, so every write to Ceph waits`;
-		found.push({
-			cause: 'copies',
-			subject: 'copies of ceph',
-			text,
-			...(copies === null && {lacksReporters: true}),
-		});
+	if (copies !== null) {
+		found.push({missing: 'copies', ...copies});
+	} else if (pool !== null && lacksReporters(pool, isPowered)) {
+		found.push({missing: 'reporters'});
 	}
 	const left = monitors.filter(({device}) => runs(device, 'ceph-mon')).length;
 	if (2 * left <= monitors.length) {
-		const text = `${left} of ${monitors.length} monitors ${oneOrMany(left, 'remains', 'remain')}, so no node can use Ceph`;
-		found.push({cause: 'monitors', subject: 'ceph', text});
+		found.push({missing: 'monitors', left, total: monitors.length});
 	}
 	return found;
-}
-
-/** Describes the shortage of the worst-hit objects, such as "1 of the 2 copies required by min_size remains". */
-function copiesLeft(network: Network, isUp: (server: DeviceId) => boolean): string | null {
-	const layout = copyLayout(network);
-	const shortage = layout && shortageOf(layout, isUp);
-	if (shortage === null) {
-		return null;
-	}
-	const {site, left, needed} = shortage;
-	return site === null
-		? `${left} of the ${needed} copies required by min_size ${oneOrMany(left, 'remains', 'remain')}`
-		: `some objects have no copy left at ${site}`;
 }
 
 /** Returns the first monitor that reaches a majority, or an equal rival at a worse site. The tiebreaker of a stretch cluster never leads. */

@@ -14,6 +14,7 @@ import type {
 	StorageName,
 	Workload,
 } from '../../network/workload.types.ts';
+import type {CopyShortage} from '../../network/queries/ceph-copies.ts';
 
 /** The compiled settings of one store, by kind. */
 export type StorageConfigs = {
@@ -121,14 +122,14 @@ export type SplitBrainWords = {
 	readonly remedy: string;
 };
 
-export type Shortage = {
-	readonly cause: 'copies' | 'monitors' | 'storage-host';
+/** What a store is missing when it stops although the paths to it work. */
+export type Shortage =
+	| ({readonly missing: 'copies'} & CopyShortage)
 	/** Enough copies are left, but too few hosts to get the lost OSDs marked down. */
-	readonly lacksReporters?: true;
-	/** The name of what is missing if a run would not show it, and otherwise the store's name. */
-	readonly subject: string;
-	readonly text: string;
-};
+	| {readonly missing: 'reporters'}
+	| {readonly missing: 'monitors'; readonly left: number; readonly total: number}
+	/** One array of a mirror is left, and may not serve alone. `witness` is `null` if the mirror has none. */
+	| {readonly missing: 'witness'; readonly array: string; readonly witness: DeviceId | null};
 
 export type PlacedDaemon = {readonly device: DeviceId; readonly daemon: StorageDaemon};
 

@@ -100,7 +100,7 @@ function usersLeftBehind(network: Network, {moves}: Evacuation): readonly Loss[]
 			return [{...unreachedLoss(network, guest, {why, removal}), ...common}];
 		}
 		const tie = lastingTieAt(network, guest, server);
-		return tie === null ? [] : [{...addressLeftBehind(guest, tie), ...common}];
+		return tie === null ? [] : [{...addressLeftBehind(tie), ...common}];
 	});
 }
 

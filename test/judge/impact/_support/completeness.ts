@@ -81,7 +81,7 @@ async function harmWithoutRow(network: Network, rows: readonly Row[]): Promise<r
 			.filter(loss => loss.consequence !== 'unnoticed' && !isListed(loss));
 		if (missing !== undefined) {
 			found.push(
-				`harm without a row: ${id}: ${missing.aspect} ${missing.consequence}: ${missing.text}`,
+				`harm without a row: ${id}: ${missing.aspect} ${missing.consequence}: ${missing.detail.kind}`,
 			);
 		}
 	}
