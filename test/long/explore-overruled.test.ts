@@ -38,7 +38,7 @@ test('explore: a doubled gateway is an outage, a doubled service address is unsa
 	const words = (await run()).stdout.replace(/\s+/g, ' ');
 	// The server that no longer hears its peer takes the address in the simulator too.
 	t.regex(words, /^Unsafe.* The search also tried each direction of every cable/);
-	t.true(words.includes(`${cable}: two servers answered for`), words);
+	t.true(words.includes(`${cable}: two servers answer for`), words);
 	t.regex(
 		words,
 		/overruled the forecast - cable peer\d from \w+ to \w+ only: data at risk; forecast: no harm/,

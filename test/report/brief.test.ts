@@ -114,7 +114,8 @@ test('a lasting loss is told before guests that restart by themselves', t => {
 	const node = check(SAN).result.consequences.find(({part}) => part === 'node');
 	const beside = (aspect: 'addresses' | 'storage', text: string): string => {
 		const lost = {aspect, consequence: 'down', text, lastsMs: null} as const;
-		return effectText(node === undefined ? [] : [{...node, cells: [...node.cells, lost]}], 45);
+		const others = node?.cells.filter(cell => cell.aspect !== aspect) ?? [];
+		return effectText(node === undefined ? [] : [{...node, cells: [...others, lost]}], 45);
 	};
 	t.regex(
 		beside('addresses', 'fw1 and fw2 both answer for 10.0.0.1'),
@@ -125,14 +126,14 @@ test('a lasting loss is told before guests that restart by themselves', t => {
 
 test('an address that makes a failure block is named, also beside guests that stay down', t => {
 	const firewall = check(SAN).result.consequences.find(({id}) => id.endsWith(':fw1'));
-	const text = 'two servers answered for 10.0.0.1 for 5 min';
+	const text = 'two servers answer for 10.0.0.1 for 5 min';
 	const twice = {aspect: 'addresses', consequence: 'interrupted', text, lastsMs: 300_000} as const;
 	const effectIf = (status: 'violated' | 'accepted'): string =>
 		effectText(
 			firewall ? [{...firewall, status, cause: 'address', cells: [...firewall.cells, twice]}] : [],
 			45,
 		);
-	t.regex(effectIf('violated'), /two servers answered.* Users cannot reach/);
+	t.regex(effectIf('violated'), /two servers answer.* Users cannot reach/);
 	t.regex(effectIf('accepted'), /^Users cannot reach/);
 });
 

@@ -4,7 +4,7 @@ import test from 'ava';
 import {advise, check} from '../../src/app/index.ts';
 import {init} from '../../src/app/init/init.ts';
 import type {Cell, Row} from '../../src/judge/impact/consequence.types.ts';
-import {interruptionText, othersPause} from '../../src/judge/impact/interruption-text.ts';
+import {combineEffects, interruptionText} from '../../src/judge/impact/index.ts';
 import {gistOf, toActOn} from '../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../src/judge/scoring/result.types.ts';
 import {sheetBlocks} from '../../src/report/sheet/sheet.ts';
@@ -123,8 +123,8 @@ test('the guests of other nodes pause with the storage, unless all restart', t =
 	const pause: Cell = {...RESTART, aspect: 'storage', lastsMs: 30_000, restarts: false};
 	const rows = (guests: Cell): readonly Row[] =>
 		blocked.consequences.slice(0, 1).map(row => ({...row, cells: [guests, pause]}));
-	t.is(othersPause(rows(RESTART), 6), 'pause for 30 s');
-	t.is(othersPause(rows({...RESTART, restartCount: 6}), 6), null);
+	t.is(combineEffects(rows(RESTART), 6).othersPause?.lastsMs, 30_000);
+	t.is(combineEffects(rows({...RESTART, restartCount: 6}), 6).othersPause, null);
 });
 
 test('page 1 marks the sizes that init made up, and no others', t => {

@@ -7,7 +7,7 @@ import {costlierFailures, hidesCost, readEffect} from '../../judge/impact/index.
 import {CONSEQUENCES} from '../../judge/impact/row.schema.ts';
 import {graverFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
-import {dataLostOf} from '../../judge/impact/loss-text.ts';
+import {dataLostOf} from '../../judge/impact/index.ts';
 import type {
 	CheckComparison,
 	Comparison,

@@ -10,7 +10,7 @@ import {
 	otherHarmIn,
 	type WithNetwork,
 } from '../../judge/impact/index.ts';
-import {worstFirst} from '../../judge/impact/loss-text.ts';
+import {worstFirst} from '../../judge/impact/index.ts';
 import {observationsOf} from '../../judge/impact/observed/fault.ts';
 import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';

@@ -5,7 +5,7 @@ import type {Aspect, Cause, Loss} from './consequence.types.ts';
 export type RootLoss = {readonly cause: Cause; readonly loss: Loss};
 
 /** The cause for a loss that names no cause, and follows from no other. */
-export const DEFAULT_CAUSES: Readonly<Record<Aspect, Cause>> = {
+const DEFAULT_CAUSES: Readonly<Record<Aspect, Cause>> = {
 	management: 'partition',
 	storage: 'storage-path',
 	addresses: 'address',
@@ -55,4 +55,35 @@ function causesOf(loss: Loss): readonly RootLoss[] {
 		cause: one,
 		loss,
 	}));
+}
+
+/** What explains the others comes first: data, then quorum, then storage, then what hangs on them. */
+const ROOTS_FIRST: readonly Aspect[] = ['management', 'storage', 'addresses', 'guests', 'users'];
+
+/** Groups the deciding losses by aspect. Aspects that lose nothing are left out. */
+export function groupDecidingLosses(losses: readonly Loss[]): readonly (readonly Loss[])[] {
+	const corrupting = losses.filter(({consequence}) => consequence === 'corrupts');
+	const harmful = losses.filter(({consequence}) => consequence !== 'unnoticed');
+	return ROOTS_FIRST.map(aspect =>
+		(corrupting.length > 0 ? corrupting : harmful).filter(loss => loss.aspect === aspect),
+	).filter(own => own.length > 0);
+}
+
+/** The cause of `losses`. Those that only follow from others find it among `all` of their failure. */
+export function causeOf(losses: readonly Loss[], all: readonly Loss[]): Cause | undefined {
+	const [root = []] = groupDecidingLosses(losses);
+	const [first] = root;
+	if (first === undefined) {
+		return undefined;
+	}
+	if (root.every(({consequence}) => consequence === 'interrupted')) {
+		return 'slow';
+	}
+	const lasting = groupDecidingLosses(
+		all.filter(({consequence}) => consequence !== 'interrupted'),
+	).flat();
+	return (
+		[...root, ...lasting].find(({cause}) => cause !== undefined)?.cause ??
+		DEFAULT_CAUSES[first.aspect]
+	);
 }

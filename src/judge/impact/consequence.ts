@@ -1,5 +1,15 @@
 /** Compares what failures cost, and says which losses have an excuse. */
-import type {Aspect, Cell, Consequence, Excuse, Loss, Row, Share} from './consequence.types.ts';
+import {maxOf} from '../../core/lists.ts';
+import type {
+	Aspect,
+	Cell,
+	Consequence,
+	DataLost,
+	Excuse,
+	Loss,
+	Row,
+	Share,
+} from './consequence.types.ts';
 import {CONSEQUENCES} from './row.schema.ts';
 
 export const excusedIf = (isExcused: boolean): Excuse => (isExcused ? 'never-promised' : 'none');
@@ -78,6 +88,18 @@ export const pausedShares = ({cells}: Row): readonly Share[] =>
 	(cells.find(({aspect}) => aspect === 'guests')?.shares ?? []).filter(
 		({consequence, restarts}) => consequence === 'interrupted' && restarts !== true,
 	);
+
+/** The most that any of them loses. */
+export function dataLostOf(losses: readonly DataLost[]): DataLost {
+	if (losses.some(({dataLostUnbounded}) => dataLostUnbounded === true)) {
+		return {dataLostUnbounded: true};
+	}
+	const dataLostMs = maxOf(
+		losses.map(loss => loss.dataLostMs ?? 0),
+		0,
+	);
+	return dataLostMs === 0 ? {} : {dataLostMs};
+}
 
 /** What a failure does to the data of the guests that it stops: some lose their last writes, some have their only copy on the failed part. */
 export function dataFateOf({cells}: Row): {

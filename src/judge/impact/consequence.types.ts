@@ -75,6 +75,8 @@ export type Loss = {
 	readonly assumed?: true | undefined;
 };
 
+export type DataLost = Pick<Loss, 'dataLostMs' | 'dataLostUnbounded'>;
+
 export type LossOrigin = (typeof ORIGINS)[number];
 
 export type Cell = DeepReadonly<z.infer<typeof cellSchema>>;

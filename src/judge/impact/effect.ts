@@ -3,6 +3,7 @@ import {maxOf} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {
 	damagesData,
+	dataLostOf,
 	findCell,
 	isAboutGuest,
 	isNoticed,
@@ -11,9 +12,8 @@ import {
 	stopsMoreThanGuests,
 } from './consequence.ts';
 import type {Cell, Consequence, Row} from './consequence.types.ts';
-import type {FailureEffect, GuestGroup, ServiceEffect, UsersOutage} from './effect.types.ts';
+import type {FailureEffect, ServiceEffect, UsersOutage} from './effect.types.ts';
 import {groupGuests} from './guest-groups.ts';
-import {dataLostOf} from './loss-text.ts';
 
 /** Says what a failure does to quorum, to each group of guests, and to what they depend on. */
 export const readEffect = onceEach((row: Row): FailureEffect => {
@@ -21,9 +21,17 @@ export const readEffect = onceEach((row: Row): FailureEffect => {
 		row.cells.filter(isNoticed).map(({lastsMs}) => lastsMs ?? Infinity),
 		0,
 	);
+	const guests = findCell(row, 'guests');
+	const briefPauses = row.cells.filter(cell => isAboutGuest(cell) && !isNoticed(cell));
 	return {
 		quorum: readQuorum(row),
 		guests: groupGuests(row),
+		guestsRunningTwice: guests !== undefined && damagesData(guests) ? (guests.count ?? 0) : null,
+		guestsWithoutCopy: guests?.disks?.withoutCopy ?? 0,
+		unnoticedPauseMs: maxOf(
+			briefPauses.map(({lastsMs}) => lastsMs ?? 0),
+			0,
+		),
 		usersOutage: readUsersOutage(row),
 		storage: readService(row, 'storage'),
 		addresses: readService(row, 'addresses'),
@@ -48,9 +56,14 @@ export function countLostGuests(row: Row, total: number): number {
 	return count === 'all' ? total : count;
 }
 
+/** The part of a row that says what users lose. A run that has no row has only cells. */
+type UsersView = Pick<Row, 'cells'> & Partial<Row>;
+
 /** Whether users lose every guest of a running cluster for too long. */
-export const takesEveryGuest = (row: Row, total: number): boolean =>
-	takesGuests(row) && readEffect(row).usersOutage?.count === total;
+export function takesEveryGuest(row: UsersView, total: number): boolean {
+	const outage = readUsersOutage(row);
+	return outage?.isOwnSwitch === false && outage.count === total;
+}
 
 function readQuorum(row: Row): FailureEffect['quorum'] {
 	const cell = findCell(row, 'management');
@@ -67,7 +80,7 @@ function readQuorum(row: Row): FailureEffect['quorum'] {
 	return {state: cell.awaitsFence === true ? 'awaits-fence' : 'lost', ...common};
 }
 
-function readUsersOutage(row: Row): UsersOutage | null {
+function readUsersOutage(row: UsersView): UsersOutage | null {
 	const cell = findCell(row, 'users');
 	if (cell === undefined || !isLostForTooLong(row, cell)) {
 		return null;
@@ -84,7 +97,7 @@ function readUsersOutage(row: Row): UsersOutage | null {
 			};
 }
 
-function countLateGuests({cells}: Row): number {
+function countLateGuests({cells}: UsersView): number {
 	const shares = cells.filter(isAboutGuest).flatMap(cell => cell.shares ?? []);
 	return new Set(shares.flatMap(({violates, names}) => (violates === true ? names : []))).size;
 }
@@ -110,7 +123,7 @@ function readService(row: Row, aspect: 'storage' | 'addresses'): ServiceEffect |
 			};
 }
 
-function isLostForTooLong({status, cause, isQuorumIgnored}: Row, cell: Cell): boolean {
+function isLostForTooLong({status, cause, isQuorumIgnored}: UsersView, cell: Cell): boolean {
 	// Such a row blocks for its lost quorum, however soon the guests are back.
 	const blocksForQuorum = isQuorumIgnored === true && cause === 'votes';
 	return cell.consequence === 'interrupted'
@@ -124,8 +137,14 @@ export function guestInterruptionMs(row: Row): number {
 	return cell?.consequence === 'interrupted' ? (cell.lastsMs ?? 0) : 0;
 }
 
-/** Lists the guests that restart in each of these failures, the slowest group first. */
-export const listRestartedGroups = (rows: readonly Row[]): readonly GuestGroup[] =>
-	rows
-		.flatMap(row => readEffect(row).guests.restarted ?? [])
-		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
+/** Whether guests may have to wait for this storage. Only a run shows that it does not pause. */
+export const mayPause = (storage: ServiceEffect | null): boolean =>
+	storage !== null &&
+	(storage.state !== 'up' || storage.isPauseUnknown || storage.evidence === 'static');
+
+/** The most guests, stores or addresses that one of these failures hits. */
+export const countMostHit = (rows: readonly Row[]): number =>
+	maxOf(
+		rows.flatMap(({cells}) => cells.map(({count = 0}) => count)),
+		0,
+	);

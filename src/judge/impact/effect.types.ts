@@ -1,11 +1,17 @@
 /** What a failure does, as everything outside this folder reads it. */
 import type {Evidence} from '../../engines/interface/engine.types.ts';
-import type {Cell} from './consequence.types.ts';
+import type {DataLost} from './consequence.types.ts';
 
 export type FailureEffect = {
 	/** `null` if the design has no corosync. */
 	readonly quorum: QuorumEffect | null;
 	readonly guests: GuestGroups;
+	/** How many of the group `stopped` run on two nodes at once, or `null` if none does. */
+	readonly guestsRunningTwice: number | null;
+	/** How many of the guests that stop or restart have their only disk on their own node. */
+	readonly guestsWithoutCopy: number;
+	/** The longest pause of a guest that is too short to put it into a group. */
+	readonly unnoticedPauseMs: number;
 	/** `null` if users get all their guests back in time, and without anybody's help. */
 	readonly usersOutage: UsersOutage | null;
 	/** `null` if the design has no shared storage. */
@@ -13,7 +19,7 @@ export type FailureEffect = {
 	/** `null` if the design has no floating address. */
 	readonly addresses: ServiceEffect | null;
 	/** The most that a guest loses when it starts from a replica. */
-	readonly dataLost: Pick<Cell, 'dataLostMs' | 'dataLostUnbounded'>;
+	readonly dataLost: DataLost;
 	/** The longest outage of anything, or `null` if one lasts until the repair. */
 	readonly longestOutageMs: number | null;
 };
@@ -37,13 +43,21 @@ export type GuestGroups = {
 	readonly paused: GuestGroup | null;
 };
 
-export type GuestGroup = {
-	/** It is 0 in the results of the first releases, which counted no guests. */
-	readonly count: number;
-	/** The longest time until users have one of these guests back, or `null` if it has no known end. */
+export type GuestGroup = Interruption &
+	DataLost & {
+		/** It is 0 in the results of the first releases, which counted no guests. */
+		readonly count: number;
+	};
+
+export type Interruption = {
+	/** The longest time until users have a guest back, or `null` if it has no known end. */
 	readonly lastsMs: number | null;
 	/** What that time rests on. A forecast knows only the least that it can be. */
-	readonly evidence: Evidence;
+	readonly evidence?: Evidence | undefined;
+	/** Whether guests boot again, or only pause. The earliest results do not say. */
+	readonly restarts?: boolean | undefined;
+	/** No model covers a part of the time, so it may be longer. */
+	readonly unknown?: true | undefined;
 };
 
 export type UsersOutage = {

@@ -118,7 +118,7 @@ function explained(loss: Loss, forecast: Loss): Loss {
 		: loss;
 }
 
-function worstBySubject(losses: readonly Loss[]): readonly Loss[] {
+export function worstBySubject(losses: readonly Loss[]): readonly Loss[] {
 	const worst = new Map<string, Loss>();
 	for (const loss of losses) {
 		const known = worst.get(keyOf(loss));

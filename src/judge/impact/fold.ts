@@ -1,10 +1,9 @@
 /** Rows that say the same of things of one kind, as one: twelve cables that nobody would miss are one line. */
 import {sum} from '../../core/lists.ts';
-import {dataFateOf, restartsBeside} from './consequence.ts';
+import {dataFateOf, restartsBeside, dataLostOf} from './consequence.ts';
 import type {Cell, Row} from './consequence.types.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
 import {withoutRepeatedKind} from './failure-names.ts';
-import {dataLostOf} from './loss-text.ts';
 
 export type FoldedRow = {
 	/** `server`, `cable`, `site`: the first word of its failures' ids. */

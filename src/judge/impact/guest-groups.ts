@@ -1,6 +1,6 @@
 /** Sorts the guests of a row into those that stop, are unreachable, restart and pause. */
-import {damagesData, findCell, staysDown} from './consequence.ts';
-import type {Cell, Row, Share} from './consequence.types.ts';
+import {damagesData, dataLostOf, findCell, staysDown} from './consequence.ts';
+import type {Cell, DataLost, Row, Share} from './consequence.types.ts';
 import type {GuestGroup, GuestGroups} from './effect.types.ts';
 
 export function groupGuests(row: Row): GuestGroups {
@@ -31,11 +31,16 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 		.filter(({consequence}) => consequence === 'interrupted')
 		.sort((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0));
 	const grouped = new Set<string>();
-	const take = (shares: readonly Share[], timedBy = shares): GuestGroup | null => {
+	const take = (shares: readonly Share[], restarts?: boolean): GuestGroup | null => {
 		const members = new Set(shares.flatMap(({names}) => names.filter(name => !grouped.has(name))));
 		members.forEach(name => grouped.add(name));
-		const longest = timedBy.find(({names}) => names.some(name => members.has(name)));
-		return longest === undefined ? null : toGroup(longest, members.size);
+		const timedBy = restarts === undefined ? shares : interruptions;
+		const hasMember = ({names}: Share): boolean => names.some(name => members.has(name));
+		const longest = timedBy.find(hasMember);
+		const dataLost = dataLostOf(shares.filter(hasMember));
+		return longest === undefined
+			? null
+			: toGroup({...longest, ...dataLost, restarts}, members.size);
 	};
 	const stopped = take(ofGuests.filter(needsPeople));
 	return {
@@ -44,9 +49,9 @@ function groupByNames({guests, users}: GuestCells): GuestGroups {
 		unreachable: take(ofPaths.filter(needsPeople)),
 		restarted: take(
 			ofGuests.filter(({restarts}) => restarts === true),
-			interruptions,
+			true,
 		),
-		paused: take(interruptions),
+		paused: take(interruptions, false),
 	};
 }
 
@@ -74,14 +79,22 @@ function splitInterrupted(cell: Cell): Pick<GuestGroups, 'restarted' | 'paused'>
 		: {
 				restarted: toGroup(cell, restartCount),
 				paused:
-					restartCount < count ? {...toGroup(cell, count - restartCount), lastsMs: null} : null,
+					restartCount < count
+						? {...toGroup(cell, count - restartCount), lastsMs: null, restarts: false}
+						: null,
 			};
 }
 
 function toGroup(
-	cost: Pick<Cell, 'consequence' | 'lastsMs' | 'evidence' | 'count'>,
+	cost: Pick<Cell, 'consequence' | 'lastsMs' | 'evidence' | 'count' | 'restarts'> & DataLost,
 	count = cost.count ?? 0,
 ): GuestGroup {
-	const {consequence, lastsMs, evidence = 'static'} = cost;
-	return {count, lastsMs: consequence === 'interrupted' ? lastsMs : null, evidence};
+	const {consequence, lastsMs, evidence = 'static', restarts} = cost;
+	return {
+		count,
+		lastsMs: consequence === 'interrupted' ? lastsMs : null,
+		evidence,
+		restarts,
+		...dataLostOf([cost]),
+	};
 }

@@ -4,9 +4,8 @@ import type {Network} from '../../model/network/network.types.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
-import {isRestart} from './consequence.ts';
+import {isRestart, dataLostOf} from './consequence.ts';
 import type {Loss, Share, Subjects} from './consequence.types.ts';
-import {dataLostOf} from './loss-text.ts';
 import {isStoppedStandby} from './standby.ts';
 import {usedGuests} from './users.ts';
 

@@ -12,7 +12,7 @@ import type {Cell, Loss, Row} from './consequence.types.ts';
 import {leftToPeople, beyondDemand} from './demands.ts';
 import {observedLosses} from './observed/cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
-import {worstFirst} from './loss-text.ts';
+import {worstFirst} from './words/losses.ts';
 
 /** Finds the worst outage that is not accepted. A violation comes first, then the most serious, the longest and the widest. */
 export function worstOutageOf(rows: readonly Row[]) {
@@ -67,6 +67,8 @@ function harmIn(network: Network, run: ScenarioRun, longMs: number) {
 	const losses = observationsOf(network, [run])
 		.filter(observation => !stopsEveryNode(network, observation))
 		.flatMap(observation => notable(network, observedLosses(network, observation), longMs))
+		// The text begins with the resets.
+		.map(({detail: {resetNodes: _, ...detail}, ...loss}): Loss => ({...loss, detail}))
 		// What stood still until its node was reset has lost nothing more by that.
 		.filter(
 			({aspect, subject, lastsMs, cause}) =>

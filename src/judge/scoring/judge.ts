@@ -98,7 +98,7 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 		scenarios,
 		...judgeTests(network, runs),
 	};
-	const facts = answerFacts(input, consequences, latency);
+	const facts = answerFacts(input, latency);
 	const answers = decideAnswers({...judged, requirements: network.requirements}, facts);
 	return {
 		...judged,

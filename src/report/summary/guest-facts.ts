@@ -1,10 +1,9 @@
 /** Lists the outages behind the answer about the guests. */
-import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {named} from '../../engines/outcome/words.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {inSentence, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
-import {interruptionText, isTimedInterruption} from '../../judge/impact/interruption-text.ts';
+import {countGuests, interruptionText, readEffect} from '../../judge/impact/index.ts';
 import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
@@ -41,17 +40,6 @@ export function guestFacts(judged: Judged): readonly Fact[] {
 	];
 }
 
-/** Says how many guests an outage hits, such as `all 60 guests` or `up to 15 of 60 guests`. */
-function guestShare(
-	{guests, failures}: UsersOutage,
-	{guests: total}: Pick<UsersSummary, 'guests'>,
-): string {
-	if (guests === total) {
-		return total === 1 ? 'the only guest' : total === 2 ? 'both guests' : `all ${total} guests`;
-	}
-	return `${failures.length > 1 ? 'up to ' : ''}${guests} of ${counted(total, 'guest')}`;
-}
-
 function othersText(outages: readonly UsersOutage[], judged: Judged): string {
 	return [...groupBy(outages, outage => standingText(outage, judged))]
 		.map(([standing, alike]) => `${named(alike.map(({title}) => title))}: ${standing}`)
@@ -60,7 +48,9 @@ function othersText(outages: readonly UsersOutage[], judged: Judged): string {
 
 function outageText(outage: UsersOutage, users: UsersSummary, judged: Judged): string {
 	const state = outage.guestsRun ? 'unreachable' : 'down';
-	return `${outage.title}: ${guestShare(outage, users)} ${state}; ${standingText(outage, judged)}`;
+	const isSame = outage.failures.length === 1 || outage.guests === users.guests;
+	const guests = countGuests({most: outage.guests, isSame}, users.guests, 'long');
+	return `${outage.title}: ${guests} ${state}; ${standingText(outage, judged)}`;
 }
 
 /** The status of an outage, in the words of the impact table. */
@@ -76,15 +66,17 @@ function standingText({failures: [id]}: UsersOutage, judged: Judged): string {
 
 /** Describes the longest interruption from which all guests recover by themselves, if any has a known duration. */
 function longestText(rows: readonly Row[]): string {
-	const [longest = null] = rows
-		.flatMap(row => row.cells.map(cell => ({row, cell})))
-		.filter(({cell}) => isTimedInterruption(cell))
-		.flatMap(({row, cell}) => {
-			const {lastsMs, evidence = row.evidence} = cell;
-			return lastsMs === null ? [] : {title: withoutRepeatedKind(row), lastsMs, evidence, cell};
+	const [longest] = rows
+		.flatMap(row => {
+			const {stopped, unreachable, restarted, paused} = readEffect(row).guests;
+			const groups = (stopped ?? unreachable) === null ? [restarted, paused] : [];
+			return groups.filter(group => group !== null).map(group => ({row, group}));
 		})
-		.sort((a, b) => b.lastsMs - a.lastsMs);
-	return longest === null
-		? ''
-		: `${interruptionText(longest.cell)} if ${inSentence(longest.title)} fails (${EVIDENCE_TAGS[longest.evidence]})`;
+		.filter(({group}) => group.lastsMs !== null)
+		.sort((a, b) => (b.group.lastsMs ?? 0) - (a.group.lastsMs ?? 0));
+	if (longest === undefined) {
+		return '';
+	}
+	const {row, group} = longest;
+	return `${interruptionText(group)} if ${inSentence(withoutRepeatedKind(row))} fails (${EVIDENCE_TAGS[group.evidence ?? row.evidence]})`;
 }

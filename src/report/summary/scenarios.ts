@@ -9,6 +9,7 @@ import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {type FailureLine, failureTable} from './failure-table.ts';
 import {harmsOf} from './harm.ts';
+import {countMostHit} from '../../judge/impact/index.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */
 export type MarkedScenario = ScenarioResult & {readonly tone: Tone | null};
@@ -68,14 +69,12 @@ const mostOf = (
 		0,
 	);
 
-const widthOf = (rows: readonly Row[]): number => mostOf(rows, ({count}) => count);
-
 /** The run behind a line of the table: that of its failure with the longest and widest harm. */
 export function runOfLine({rows}: FailureLine, {scenarios}: Result): string | undefined {
 	const longestMs = (row: Row): number => mostOf([row], ({lastsMs}) => lastsMs);
 	return rows
 		.filter(({sameAs}) => sameAs === undefined)
-		.toSorted((a, b) => longestMs(b) - longestMs(a) || widthOf([b]) - widthOf([a]))
+		.toSorted((a, b) => longestMs(b) - longestMs(a) || countMostHit([b]) - countMostHit([a]))
 		.flatMap(row => [...row.runs.filter(run => isAimedAt(row, run)), ...row.runs])
 		.find(run => scenarios.some(({id, status}) => id === run && status === 'completed'));
 }
@@ -86,7 +85,7 @@ export function gravestRun(result: Result): string | undefined {
 		(a, b) =>
 			Number(b.tone === 'fail') - Number(a.tone === 'fail') ||
 			mostOf(b.rows, severityOf) - mostOf(a.rows, severityOf) ||
-			widthOf(b.rows) - widthOf(a.rows),
+			countMostHit(b.rows) - countMostHit(a.rows),
 	);
 	return lines.flatMap(line => runOfLine(line, result) ?? [])[0];
 }

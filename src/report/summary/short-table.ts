@@ -3,7 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
 import {
 	type Subject,
-	mostOf,
+	countMostHit,
 	quorumEffect,
 	readEffect,
 	recoversByItself,
@@ -61,7 +61,7 @@ export function shortTable(result: Judged): ShortTable {
 	const lines = mergedLines(groupsOf(result, subject, effectsOf), all).toSorted(
 		(a, b) =>
 			toneRank(a.tone) - toneRank(b.tone) ||
-			widthOf(b.rows) - widthOf(a.rows) ||
+			countMostHit(b.rows) - countMostHit(a.rows) ||
 			onlyCutsOff(a) - onlyCutsOff(b) ||
 			Number(hasCaveat(b)) - Number(hasCaveat(a)),
 	);
@@ -113,8 +113,6 @@ const isNeeded = (line: ShortLine): boolean =>
 	) ||
 	hasNode(line);
 
-const widthOf = (rows: readonly Row[]): number => mostOf(rows.flatMap(({cells}) => cells));
-
 /** Parts of one kind share a line if they do the same, whether to seven guests or to eight. What is survived shares a line with its worst case. */
 function groupsOf(
 	result: Judged,
@@ -135,7 +133,7 @@ function groupsOf(
 	);
 	const keyOf = (row: Row): string => {
 		const shape = toneOfRow(row) === 'pass' ? '' : effectsOf([row]).join().replaceAll(/\d+/g, '');
-		const takesAll = widthOf([row]) === subject?.guests && toneOfRow(row) !== 'pass';
+		const takesAll = countMostHit([row]) === subject?.guests && toneOfRow(row) !== 'pass';
 		return JSON.stringify([
 			toneOfRow(row),
 			partName(row),

@@ -173,7 +173,7 @@ test('the power cut before a cold start is no harm of its own', async t => {
 test('guests that stall until slow LACP gives a link up are reported', async t => {
 	const scenarios = [findScenario('storage-cable-one-way')];
 	const {otherHarm = []} = (await prove(companyDesign(5, 20), {scenarios})).result;
-	t.regex(otherHarm[0]?.text ?? '', /guests.* were stalled without Ceph/);
+	t.regex(otherHarm[0]?.text ?? '', /guests.* are stalled without Ceph/);
 });
 
 test('members that all join and fall apart again are not said to be too few (long)', async t => {

@@ -92,11 +92,7 @@ test('guests that stay down with their node are no yes', t => {
 	const judged = withoutFindings();
 	const users = {...judged.users, basis: 'stated', guests: 6} as NonNullable<Judged['users']>;
 	const stateWith = (consequences: Judged['consequences']) =>
-		guestsAnswer(
-			{...judged, consequences},
-			{users, restarts: {besideStopped: [], withoutHa: users.guests}},
-			{},
-		).state;
+		guestsAnswer({...judged, consequences}, {users, guestsWithoutHa: users.guests}, {}).state;
 	const harmless = judged.consequences.filter(row => !takesGuests(row));
 	t.is(stateWith(harmless), 'yes');
 	t.is(stateWith([...harmless, ...judged.consequences.filter(isWithoutHa)]), 'partly');

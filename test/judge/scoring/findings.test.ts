@@ -9,7 +9,7 @@ import {findingsByFailure, toActOn} from '../../../src/judge/scoring/findings/re
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';
 import {answersOf} from '../../../src/report/summary/answers.ts';
-import {roughTime} from '../../../src/judge/impact/interruption-text.ts';
+import {roughTime} from '../../../src/judge/impact/words/interruption.ts';
 import {terminalSummary} from '../../../src/report/terminal.ts';
 import {shippedText} from '../../_support/networks.ts';
 import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';

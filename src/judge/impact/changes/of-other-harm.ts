@@ -12,6 +12,9 @@ import {observedLosses} from '../observed/cost.ts';
 import {observationsOf} from '../observed/fault.ts';
 import type {WithNetwork} from './compared.types.ts';
 import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
+import {takesEveryGuest} from '../effect.ts';
+import {cellsOf} from '../row.ts';
+import {worstBySubject} from '../evidence.ts';
 
 /** Losses of one kind in one run. Timing decides which nodes they hit, so only the number of nodes is compared. */
 export type OtherHarm = readonly [Loss, ...Loss[]];
@@ -47,7 +50,10 @@ export function doesAsMuch(
 	if (
 		harm[0].aspect === 'storage' &&
 		harm[0].consequence === 'interrupted' &&
-		stopsAllGuests(network, run)
+		takesEveryGuest(
+			{cells: cellsOf(network, worstBySubject(lossesIn(network, run)))},
+			network.workload.services.length,
+		)
 	) {
 		return true;
 	}
@@ -68,14 +74,6 @@ export function doesAsMuch(
 		);
 		return width > 0 && index + 1 < Math.max(2 * width, width + 2);
 	});
-}
-
-function stopsAllGuests(network: Network, run: ScenarioRun): boolean {
-	const down = lossesIn(network, run).filter(
-		({aspect, consequence}) => aspect === 'guests' && consequence === 'down',
-	);
-	const names = new Set(down.map(({subject}) => subject));
-	return names.size > 0 && network.workload.services.every(({name}) => names.has(name));
 }
 
 /** Explains harm that comes from a sounder cluster network: the baseline's guests failed over only because their node was reset. */

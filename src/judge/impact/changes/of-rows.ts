@@ -3,7 +3,7 @@ import {oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {findCell, severityOf} from '../consequence.ts';
 import type {Aspect, Cell, Row, RowStatus} from '../consequence.types.ts';
-import {dataLostText} from '../loss-text.ts';
+import {dataLostText} from '../words/amounts.ts';
 import {ASPECTS} from '../row.schema.ts';
 
 const RANKS: Readonly<Record<RowStatus, number>> = {

@@ -1,9 +1,9 @@
 /** The words of the full table, which has a column for each aspect. */
-import {findCell, restartsBeside, staysDown} from '../consequence.ts';
+import {findCell, isQuorumLoss, restartsBeside, staysDown} from '../consequence.ts';
 import type {Aspect, Cell, Consequence, Row} from '../consequence.types.ts';
 import {readEffect} from '../effect.ts';
-import {interruptionText, roughTime} from '../interruption-text.ts';
-import {dataLostText} from '../loss-text.ts';
+import {dataLostText} from './amounts.ts';
+import {interruptionText, roughTime} from './interruption.ts';
 
 export const ASPECT_WORDS: Readonly<Record<Aspect, string>> = {
 	users: 'Users',
@@ -91,6 +91,19 @@ export const describeUnreachable = (row: Row): string | null =>
 	readEffect(row).usersOutage?.kind === 'unreachable'
 		? (findCell(row, 'users')?.text ?? null)
 		: null;
+
+export function describeAddressLoss(row: Row): string {
+	const {gravest, text = ''} = findCell(row, 'addresses') ?? {};
+	return gravest ?? text;
+}
+
+/** Lists what checks know of these failures beyond their effect, either on quorum or on everything else. */
+export function listCaveats(rows: readonly Row[], about: 'quorum' | 'workload'): readonly string[] {
+	const cells = rows
+		.flatMap(row => row.cells)
+		.filter(cell => isQuorumLoss(cell) === (about === 'quorum'));
+	return [...new Set(cells.flatMap(({caveat}) => caveat ?? []))];
+}
 
 export const describeLastingLoss = ({cells}: Row): string | null =>
 	cells.find(staysDown)?.text ?? null;

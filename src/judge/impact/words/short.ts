@@ -1,13 +1,26 @@
 /** What failures do to quorum and to the workload, in the few words of a table's cell. */
 import {maxOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
-import {losesQuorum, severityOf} from '../consequence.ts';
-import type {Aspect, Cause, Cell, Row} from '../consequence.types.ts';
-import {listRestartedGroups, splitsQuorum, waitsForFence} from '../effect.ts';
-import {gravestFirst, interruptionText, othersPause, roughTime} from '../interruption-text.ts';
+import {
+	type CombinedEffect,
+	combineEffects,
+	type GuestCount,
+	pickInterrupted,
+} from '../combined-effect.ts';
+import {damagesData, findCell, severityOf} from '../consequence.ts';
+import type {Cause, Row} from '../consequence.types.ts';
+import {mayPause, readEffect} from '../effect.ts';
+import type {FailureEffect, ServiceEffect} from '../effect.types.ts';
+import {countGuests} from './amounts.ts';
+import {listCaveats} from './cells.ts';
+import {describeOthersPause, interruptionText, roughTime} from './interruption.ts';
 
 /** What the table's last column is about: the guests, or in a design without any, its storage or its shared addresses. */
-export type Subject = {readonly aspect: Aspect; readonly title: string; readonly guests: number};
+export type Subject = {
+	readonly aspect: (typeof TITLES)[number][0];
+	readonly title: string;
+	readonly guests: number;
+};
 
 const TITLES = [
 	['guests', 'Guests'],
@@ -16,21 +29,21 @@ const TITLES = [
 ] as const;
 
 export function subjectOf([first]: readonly Row[], guests: number): Subject | null {
-	const found = TITLES.find(
-		([aspect]) => first?.cells.some(cell => cell.aspect === aspect) === true,
-	);
+	const found = TITLES.find(([aspect]) => first && findCell(first, aspect));
 	return found === undefined ? null : {aspect: found[0], title: found[1], guests};
 }
 
 export function quorumEffect(rows: readonly Row[]): string {
-	const lost = rows.filter(losesQuorum);
+	const lost = rows
+		.flatMap(row => readEffect(row).quorum ?? [])
+		.filter(({state}) => state !== 'holds');
 	if (lost.length === 0) {
-		return caveatsOf(cellsOf(rows, 'management')).join('; ') || 'holds';
+		return listCaveats(rows, 'quorum').join('; ') || 'holds';
 	}
-	if (lost.some(splitsQuorum)) {
+	if (lost.some(({state}) => state === 'split')) {
 		return 'split brain';
 	}
-	if (lost.every(waitsForFence)) {
+	if (lost.every(({state}) => state === 'awaits-fence')) {
 		return 'split, no takeover';
 	}
 	return lost.some(({resetsNodes}) => resetsNodes) ? 'lost, nodes reset' : 'lost';
@@ -59,58 +72,58 @@ const CAUSE_WORDS: Readonly<Partial<Record<Cause, string>>> = {
 	slow: 'too slow',
 };
 
-const cellsOf = (rows: readonly Row[], aspect: Aspect): readonly Cell[] =>
-	rows.flatMap(({cells}) => cells.filter(cell => cell.aspect === aspect));
-
-const caveatsOf = (cells: readonly Cell[]): readonly string[] => [
-	...new Set(cells.flatMap(({caveat}) => caveat ?? [])),
-];
-
 /** A caveat takes the place of `keep running`, and follows any other effect. */
 export function workloadEffect(rows: readonly Row[], subject: Subject): string {
-	const cells = rows.flatMap(row => row.cells).filter(({aspect}) => aspect !== 'management');
-	const caveats = caveatsOf(cells);
-	const isReplaced = caveats.length > 0 && cells.every(cell => severityOf(cell) === 0);
-	return [...(isReplaced ? [] : [lastingEffect(rows, subject)]), ...caveats].join('; ');
+	const combined = combineEffects(rows, subject.guests);
+	const caveats = listCaveats(rows, 'workload');
+	const isReplaced = caveats.length > 0 && !combined.effects.some(hitsWorkload);
+	return [...(isReplaced ? [] : describeEffect(rows, combined, subject)), ...caveats].join('; ');
 }
 
-function lastingEffect(rows: readonly Row[], subject: Subject): string {
-	const [worst] = rows.toSorted((a, b) => severityOf(b) - severityOf(a));
-	const {consequence, status, cause, resumesByHand} = worst ?? {};
-	if (consequence === 'corrupts') {
-		return `data at risk${because(worst)}`;
+const hitsWorkload = ({guests, usersOutage, storage, addresses}: FailureEffect): boolean =>
+	[...Object.values(guests), usersOutage].some(group => group !== null) ||
+	[storage, addresses].some(service => service !== null && service.state !== 'up');
+
+/** Returns a clause for each group that notices the failures. The cause follows the first. */
+function describeEffect(
+	rows: readonly Row[],
+	combined: CombinedEffect,
+	{aspect, guests}: Subject,
+): readonly string[] {
+	const worst = rows.reduce((a, b) => (severityOf(b) > severityOf(a) ? b : a));
+	const [lasting, passing] =
+		aspect === 'guests'
+			? [describeLostGuests(rows, combined, guests), describeInterruptions(combined, guests)]
+			: [stops(combined, aspect) ? ['stops'] : [], []];
+	if (damagesData(worst)) {
+		return [`data at risk${because(worst)}`, ...lasting, ...passing];
 	}
-	if (status === 'unclear') {
-		return 'unknown: forecast and run differ';
+	if (worst.status === 'unclear') {
+		return ['unknown: forecast and run differ'];
 	}
-	const stopped = stoppedText(rows, subject);
-	if (stopped !== null) {
-		const pause = othersPause(rows, subject.guests);
-		const why = resumesByHand === true ? ' until started by hand' : because(worst);
-		const restarts = describeRestarts(rows, subject.guests);
-		return `${stopped}${why}${restarts === null ? '' : `; ${restarts}`}${pause === null ? '' : `; others ${pause}`}`;
+	if (lasting.length > 0) {
+		const why = worst.resumesByHand === true ? ' until started by hand' : because(worst);
+		return withCause([...lasting, ...passing], why);
 	}
-	if (subject.aspect === 'guests' && cellsOf(rows, 'storage').some(isDown)) {
-		return 'keep running, but storage stops';
+	if (aspect === 'guests' && stops(combined, 'storage')) {
+		return [passing.length === 0 ? 'keep running, but storage stops' : 'storage stops', ...passing];
 	}
-	return passingEffect(
-		rows,
-		subject,
-		cause === 'address' || cause === 'slow' ? because(worst) : '',
+	return withCause(
+		passing.length === 0 ? [describeBriefPause(combined, aspect)] : passing,
+		PASSING_CAUSES.has(worst.cause) ? because(worst) : '',
 	);
 }
 
-/** Guests that stay down do not speak for those that restart in the same failure. */
-function describeRestarts(rows: readonly Row[], guests: number): string | null {
-	const groups = listRestartedGroups(rows);
-	const [longest] = groups;
-	return longest === undefined
-		? null
-		: `${shareText(groups, guests, groups.length === rows.length)} ${interruptionText({...longest, restarts: true}, mostOf(groups))}`;
-}
+/** The causes that are worth naming where everything comes back by itself. */
+const PASSING_CAUSES: ReadonlySet<Cause | undefined> = new Set(['address', 'slow'] as const);
 
-function because(row: Row | undefined): string {
-	const words = row && causeWords(row);
+const withCause = ([first = '', ...others]: readonly string[], why: string): readonly string[] => [
+	first + why,
+	...others,
+];
+
+function because(row: Row): string {
+	const words = causeWords(row);
 	return words === undefined ? '' : `: ${words}`;
 }
 
@@ -122,96 +135,69 @@ function causeWords(row: Row): string | undefined {
 	if (cause === 'copies' && lacksReporters === true) {
 		return 'OSDs not marked down';
 	}
-	const [guests] = cellsOf([row], 'guests');
-	const {count = 0, disks} = guests ?? {};
-	if (cause === 'pinned' && disks !== undefined && disks.withoutCopy > 0) {
-		return disks.withoutCopy < count ? 'local disk, or no other node allowed' : 'local disk';
+	const {guestsWithoutCopy, guests} = readEffect(row);
+	if (cause === 'pinned' && guestsWithoutCopy > 0) {
+		return guestsWithoutCopy < (guests.stopped?.count ?? 0)
+			? 'local disk, or no other node allowed'
+			: 'local disk';
 	}
 	return cause && CAUSE_WORDS[cause];
 }
 
-function stoppedText(rows: readonly Row[], {aspect, guests}: Subject): string | null {
-	if (aspect === 'guests') {
-		return stoppedGuests(rows, guests);
-	}
-	return cellsOf(rows, aspect).some(isDown) ? 'stops' : null;
-}
+const stops = ({effects}: CombinedEffect, service: 'storage' | 'addresses'): boolean =>
+	effects.some(effect => effect[service]?.state === 'down');
 
-const isDown = ({consequence}: Cell): boolean => consequence === 'down';
+/** A line stands for several failures, so its count is exact only if each of them hits that many. */
+const countInLine = ({most, isSame, isInEach}: GuestCount, total: number): string =>
+	countGuests({most, isSame: isSame && isInEach}, total, 'short');
 
-/** The most guests that one of these cells counts. */
-export const mostOf = (cells: readonly Pick<Cell, 'count'>[]): number =>
-	maxOf(
-		cells.map(({count = 0}) => count),
-		0,
-	);
-
-/** Returns `all 40`, `8` or `up to 8`. Results of the first releases have no counts. */
-function shareText(cells: readonly Pick<Cell, 'count'>[], guests: number, isEach = true): string {
-	const most = mostOf(cells);
-	if (most === 0) {
-		return 'some';
-	}
-	const isSame = isEach && cells.every(({count}) => count === most);
-	if (most === guests && isSame) {
-		return ['the only one', 'both'][guests - 1] ?? `all ${guests}`;
-	}
-	return isSame || most === 1 ? String(most) : `up to ${most}`;
-}
-
-function stoppedGuests(rows: readonly Row[], guests: number): string | null {
+function describeLostGuests(
+	rows: readonly Row[],
+	{stopped, unreachable, lostToOwnUsers, restarted}: CombinedEffect,
+	total: number,
+): readonly string[] {
 	if (rows.every(row => row.class === 'cold-start')) {
-		return 'none can start';
+		return ['none can start'];
 	}
-	const stopped = cellsOf(rows, 'guests').filter(isDown);
-	const unreached = cellsOf(rows, 'users').filter(cell => isDown(cell) && cell.origin !== 'guests');
-	const stop = `${shareText(stopped, guests)} ${oneOrMany(mostOf(stopped), 'stops', 'stop')}`;
-	if (unreached.length === 0 || (stopped.length > 0 && mostOf(unreached) <= mostOf(stopped))) {
-		return stopped.length === 0 ? null : stop;
-	}
-	if (unreached.every(({origin}) => origin === 'users')) {
-		const running = listRestartedGroups(rows).length === 0 ? 'keep running, but ' : '';
-		return stopped.length === 0 ? `${running}its own users are cut off` : stop;
-	}
-	const cutOff = `${shareText(unreached, guests)} ${oneOrMany(mostOf(unreached), 'is', 'are')} unreachable`;
-	return stopped.length === 0 ? cutOff : `${cutOff}, of which ${stop}`;
+	const stop =
+		stopped && `${countInLine(stopped, total)} ${oneOrMany(stopped.most, 'stops', 'stop')}`;
+	const cutOff =
+		unreachable &&
+		`${countInLine(unreachable, total)} ${oneOrMany(unreachable.most, 'is', 'are')} unreachable`;
+	const running = (stop ?? cutOff ?? restarted) === null ? 'keep running, but ' : '';
+	return [
+		cutOff !== null && stop !== null ? `${cutOff}, of which ${stop}` : (cutOff ?? stop),
+		lostToOwnUsers && `${running}its own users are cut off`,
+	].filter(clause => clause !== null);
 }
 
-/** Describes failures after which everything comes back by itself. */
-function passingEffect(rows: readonly Row[], {aspect, guests}: Subject, why: string): string {
-	const cells =
-		aspect === 'guests'
-			? [...cellsOf(rows, 'guests'), ...cellsOf(rows, 'users')]
-			: cellsOf(rows, aspect);
-	const interrupted = cells
-		.filter(({consequence}) => consequence === 'interrupted')
-		.sort(gravestFirst);
-	const [longest] = interrupted;
-	if (longest !== undefined && aspect === 'guests') {
-		const alike = interrupted
-			.filter(({restarts}) => restarts === longest.restarts)
-			.map(cell => ({...cell, count: cell.restartCount ?? cell.count}));
-		const text = interruptionText(longest, mostOf(alike));
-		const pause = othersPause(rows, guests);
-		const isEach = rows.every(row =>
-			row.cells.some(cell => interrupted.includes(cell) && cell.restarts === longest.restarts),
-		);
-		return `${shareText(alike, guests, isEach)} ${text}${why}${pause === null ? '' : `; others ${pause}`}`;
-	}
-	const pauses = aspect === 'guests' ? [...cells, ...cellsOf(rows, 'storage')] : cells;
+function describeInterruptions(combined: CombinedEffect, total: number): readonly string[] {
+	const {othersPause} = combined;
+	const interrupted = pickInterrupted(combined);
+	return [
+		interrupted &&
+			`${countInLine(interrupted, total)} ${interruptionText(interrupted, interrupted.most)}`,
+		othersPause && `others ${describeOthersPause(othersPause)}`,
+	].filter(clause => clause !== null);
+}
+
+/** Describes failures after which everything goes on by itself, and no guest is interrupted. */
+function describeBriefPause({effects}: CombinedEffect, aspect: Subject['aspect']): string {
+	const isOfGuests = aspect === 'guests';
+	const services = effects.flatMap(
+		(effect): ServiceEffect | [] => effect[isOfGuests ? 'storage' : aspect] ?? [],
+	);
 	const pauseMs = maxOf(
-		pauses.map(({lastsMs}) => lastsMs ?? 0),
+		[
+			...services.map(({lastsMs}) => lastsMs ?? 0),
+			...effects.map(({unnoticedPauseMs}) => unnoticedPauseMs),
+		],
 		0,
 	);
-	const [keep, pausing] = aspect === 'guests' ? ['keep running', 'pause'] : ['stays up', 'pauses'];
+	const [keep, pause] = isOfGuests ? ['keep running', 'pause'] : ['stays up', 'pauses'];
 	if (pauseMs >= 1000) {
-		const isUntimed = pauses.some(cell => cell.aspect === 'storage' && cell.unknown === true);
-		return `${pausing} for ${isUntimed ? 'an unknown time' : `up to ${roughTime(pauseMs)}`}${why}`;
+		const isUnknown = services.some(({isPauseUnknown}) => isPauseUnknown);
+		return `${pause} for ${isUnknown ? 'an unknown time' : `up to ${roughTime(pauseMs)}`}`;
 	}
-	return (pauses.some(mayPause) ? `${keep}, but may pause` : keep) + why;
+	return aspect !== 'addresses' && services.some(mayPause) ? `${keep}, but may pause` : keep;
 }
-
-/** Only a run shows that the storage does not pause. */
-export const mayPause = (cell: Cell): boolean =>
-	severityOf(cell) > 0 ||
-	(cell.aspect === 'storage' && (cell.unknown === true || cell.evidence === 'static'));

@@ -1,5 +1,4 @@
 /** What the three answers are decided from. */
-import type {Cell} from '../../impact/consequence.types.ts';
 import type {WithFindings} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
 import type {LatencyAnswer, LinkFigures, Range} from './schema.ts';
@@ -46,11 +45,5 @@ export type RoundTrips = {
 	};
 };
 
-export type Restarts = {
-	/** What the failure of each node does to the guests that recover by themselves, where others stay down. */
-	readonly besideStopped: readonly Cell[];
-	readonly withoutHa: number;
-};
-
 /** What the answers need beyond the other fields of a result. */
-export type AnswerFacts = {readonly trips: RoundTrips | null; readonly restarts: Restarts};
+export type AnswerFacts = {readonly trips: RoundTrips | null; readonly guestsWithoutHa: number};

@@ -6,7 +6,7 @@ import {quorumAnswer} from './quorum.ts';
 import type {Answers} from './schema.ts';
 import {withUncheckedAccess} from './unchecked-access.ts';
 
-export function decideAnswers(judged: Judged, {trips, restarts}: AnswerFacts): Answers {
+export function decideAnswers(judged: Judged, {trips, guestsWithoutHa}: AnswerFacts): Answers {
 	const hasCluster = !judged.checks.some(
 		({id, status}) => id === 'split-brain-never' && status === 'not-applicable',
 	);
@@ -16,7 +16,7 @@ export function decideAnswers(judged: Judged, {trips, restarts}: AnswerFacts): A
 	const guests =
 		judged.users &&
 		withUncheckedAccess(
-			guestsAnswer(judged, {users: judged.users, restarts}, {latency, quorum}),
+			guestsAnswer(judged, {users: judged.users, guestsWithoutHa}, {latency, quorum}),
 			judged,
 		);
 	return {

@@ -39,13 +39,9 @@ import {
 	isPinged,
 	type PairBudget,
 } from '../../checks/latency/_ranges.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {cellsOf} from '../../impact/row.ts';
-import {lossesOf} from '../../impact/table.ts';
 import type {Latency} from '../latency.schema.ts';
-import type {AnswerFacts, LoadedRange, Restarts, RoundTrips} from './answers.types.ts';
+import type {AnswerFacts, LoadedRange, RoundTrips} from './answers.types.ts';
 import type {LinkFigures, Range} from './schema.ts';
-import {isWithoutHa} from './stopped-guests.ts';
 import {hasRttGate} from '../../../model/network/rtt-gate.ts';
 import {unlimitedOnEveryLink} from '../../../model/workload/traffic/unlimited.ts';
 import {isBelowTarget} from '../../../model/network/two-ms.ts';
@@ -53,26 +49,11 @@ import {storedLoad} from './latency.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {exceedsForecast} from '../../checks/latency/_forecast.ts';
 
-export function answerFacts(
-	input: CheckInput,
-	rows: readonly Row[],
-	latency: Latency | undefined,
-): AnswerFacts {
+export function answerFacts(input: CheckInput, latency: Latency | undefined): AnswerFacts {
 	return {
 		trips: latency === undefined ? null : roundTripsOf(input, latency),
-		restarts: restartsOf(input, rows),
+		guestsWithoutHa: input.network.workload.services.length - restartedGuests(input.network).length,
 	};
-}
-
-function restartsOf({network, runs}: CheckInput, rows: readonly Row[]): Restarts {
-	const moved = new Set(restartedGuests(network).map(({name}) => name));
-	const besideStopped = (moved.size === 0 ? [] : rows.filter(isWithoutHa)).flatMap(({id}) =>
-		cellsOf(
-			network,
-			lossesOf(network, runs, id).filter(({subject}) => moved.has(subject)),
-		),
-	);
-	return {besideStopped, withoutHa: network.workload.services.length - moved.size};
 }
 
 function roundTripsOf(

@@ -2,18 +2,19 @@
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
-import type {Cell, Row} from '../../impact/consequence.types.ts';
-import {takesGuests} from '../../impact/index.ts';
+import type {Row} from '../../impact/consequence.types.ts';
 import {
-	gravestFirst,
+	type CombinedGroup,
+	combineEffects,
+	dataLostText,
 	interruptionText,
-	isTimedInterruption,
-} from '../../impact/interruption-text.ts';
-import {dataLostOf, dataLostText} from '../../impact/loss-text.ts';
+	readEffect,
+	takesGuests,
+} from '../../impact/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
-import type {Judged, Restarts} from './answers.types.ts';
+import type {Judged} from './answers.types.ts';
 import {splitCheckOf} from './quorum.ts';
 import type {GuestsAnswer} from './schema.ts';
 import {
@@ -42,7 +43,7 @@ type Found = {
 	readonly stopping: readonly Row[];
 	readonly behind: readonly Finding[];
 	/** The longest interruption from which guests recover by themselves, or `null` if none may be promised. */
-	readonly comeback: Cell | null;
+	readonly comeback: CombinedGroup | null;
 	readonly withoutHa: number;
 	/** The largest part whose loss they survive: `node`, or `node or site` if no site's loss stops one of them. */
 	readonly part: string;
@@ -50,7 +51,7 @@ type Found = {
 
 export function guestsAnswer(
 	judged: Judged,
-	{users, restarts}: {readonly users: Users; readonly restarts: Restarts},
+	{users, guestsWithoutHa}: {readonly users: Users; readonly guestsWithoutHa: number},
 	earlier: EarlierAnswers,
 ): GuestsAnswer {
 	const stopping = judged.consequences.filter(takesGuests);
@@ -58,13 +59,13 @@ export function guestsAnswer(
 		// What would stop guests says nothing about a design that has none.
 		({id}) => users.guests > 0 || id === 'gap:guests' || id === 'cluster-forms',
 	);
-	const comeback = comebackOf(judged, {stopping, behind}, restarts);
-	const withoutHa = stopping.some(isWithoutHa) ? restarts.withoutHa : 0;
+	const comeback = comebackOf(judged, {users, stopping, behind});
+	const withoutHa = stopping.some(isWithoutHa) ? guestsWithoutHa : 0;
 	const sites = judged.consequences.filter(row => failureKind(row) === 'site');
 	const isSiteSurvived = (row: Row): boolean =>
 		row.status === 'survived' && !stopping.includes(row);
 	// The sites may be those of a QDevice and a backup server only.
-	const hasGuests = sites.some(({cells}) => cells.some(cell => cell.restarts === true));
+	const hasGuests = sites.some(row => readEffect(row).guests.restarted !== null);
 	const part =
 		hasGuests && sites.length > 1 && sites.every(isSiteSurvived) ? 'node or site' : 'node';
 	const found = {users, stopping, behind, comeback, withoutHa, part};
@@ -97,21 +98,15 @@ function findingsBehind(judged: Judged, stopping: readonly Row[]): readonly Find
 /** A restart is promised only if no check denies it, and the loss of each node ends in one for all guests with HA. */
 function comebackOf(
 	judged: Judged,
-	{stopping, behind}: Pick<Found, 'stopping' | 'behind'>,
-	{besideStopped}: Restarts,
-): Cell | null {
+	{users, stopping, behind}: Pick<Found, 'users' | 'stopping' | 'behind'>,
+): CombinedGroup | null {
 	const isDenied =
 		denialAmong(behind) !== undefined ||
 		splitCheckOf(judged.checks)?.gate === true ||
 		stopping.some(row => row.part === 'node' && !isWithoutHa(row));
-	const kept = judged.consequences.filter(row => !stopping.includes(row));
-	const [longest = null] = [...kept.flatMap(({cells}) => cells), ...besideStopped]
-		.filter(isTimedInterruption)
-		.sort(gravestFirst);
-	if (isDenied || longest === null) {
-		return null;
-	}
-	return {...longest, ...dataLostOf([...kept.flatMap(({cells}) => cells), ...besideStopped])};
+	const rows = judged.consequences.filter(row => !stopping.includes(row) || isWithoutHa(row));
+	const {restarted, paused} = combineEffects(rows, users.guests);
+	return isDenied ? null : (restarted ?? paused);
 }
 
 function ownState(judged: Judged, found: Found): State {
@@ -199,8 +194,8 @@ function denialSentence(judged: Judged, {stopping, behind}: Found): Sentence | n
 	if (denial === undefined || (isOutranked && !isFatal(denial))) {
 		return null;
 	}
-	const {dataLostUnbounded} = dataLostOf(judged.consequences.flatMap(({cells}) => cells));
-	return dataLostUnbounded === true && hasCheck(denial.checks, 'jobs-finish-in-time')
+	const isUnbounded = judged.consequences.some(row => readEffect(row).dataLost.dataLostUnbounded);
+	return isUnbounded && hasCheck(denial.checks, 'jobs-finish-in-time')
 		? 'Not assured: replication falls behind, so a restart can lose any amount of data.'
 		: notAssured(denial);
 }

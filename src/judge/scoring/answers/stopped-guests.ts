@@ -1,10 +1,10 @@
 /** Which failures take guests from their users. The gravest ones are named, since a count tells nobody what to do. */
 import {maxOf} from '../../../core/lists.ts';
-import {oneOrMany} from '../../../core/text.ts';
+import {capital, oneOrMany} from '../../../core/text.ts';
 import {losesQuorum} from '../../impact/consequence.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {partName, withoutEchoingDaemons} from '../../impact/failure-names.ts';
-import {readEffect} from '../../impact/index.ts';
+import {countGuests, readEffect} from '../../impact/index.ts';
 import type {Judged} from './answers.types.ts';
 import {decidingParts} from './part-names.ts';
 import {gravestOf, toleratedText} from './standing.ts';
@@ -40,7 +40,9 @@ export function stopSentence(
 	const isAlike = (row: Row): boolean =>
 		widthOf(row) === width || (!stopsAll && widthOf(row) > 0 && partName(row) === partName(first));
 	const alike = gravest.filter(isAlike);
-	const subject = subjectOf(width, guests, alike);
+	const count = {most: width, isSame: alike.every(row => widthOf(row) === width)};
+	// The answer is about guests, so `All 40` needs no noun.
+	const subject = capital(countGuests(count, guests, stopsAll && guests > 2 ? 'short' : 'long'));
 	// A part that stops every guest is named even if a graver one does too.
 	const alsoAll = others.filter(
 		row => stopsAll && widthOf(row) === width && toleratedText(judged, row) === null,
@@ -53,17 +55,6 @@ export function stopSentence(
 function widthOf(row: Row): number {
 	const count = readEffect(row).usersOutage?.count ?? 0;
 	return count === 'all' ? 0 : count;
-}
-
-/** Results of the first releases have no counts. */
-function subjectOf(width: number, guests: number, rows: readonly Row[]): string {
-	if (width === 0) {
-		return 'Some';
-	}
-	if (width === guests) {
-		return ['The only guest', 'Both guests'][guests - 1] ?? `All ${guests}`;
-	}
-	return `${rows.every(row => widthOf(row) === width) ? '' : 'Up to '}${width} of ${guests} guests`;
 }
 
 function verbOf(row: Row, count: number): string {

@@ -12,7 +12,7 @@ export function factsOfOlderResult(result: Judged): AnswerFacts {
 	const stopped = result.consequences
 		.filter(isWithoutHa)
 		.map(row => readEffect(row).guests.stopped?.count ?? 0);
-	return {trips: roundTripsOf(result), restarts: {besideStopped: [], withoutHa: sum(stopped)}};
+	return {trips: roundTripsOf(result), guestsWithoutHa: sum(stopped)};
 }
 
 const valuesOf = ({checks}: Judged, id: CheckId) => checks.find(one => one.id === id)?.values ?? {};

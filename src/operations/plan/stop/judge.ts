@@ -5,7 +5,7 @@ import {shellLine} from '../../../core/shell-line.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
-import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
+import {causeOf, worstFirst} from '../../../judge/impact/index.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
 import {guestWords} from '../../procedures/guests.ts';
 import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';

@@ -7,7 +7,7 @@ import {severityOf, stopsMoreThanGuests} from '../../../judge/impact/consequence
 import type {Loss} from '../../../judge/impact/consequence.types.ts';
 import {failuresText} from '../../../judge/impact/failure-names.ts';
 import {addedLosses, damagesData} from '../../../judge/impact/index.ts';
-import {causeOf, worstFirst} from '../../../judge/impact/loss-text.ts';
+import {causeOf, worstFirst} from '../../../judge/impact/index.ts';
 import {together} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';

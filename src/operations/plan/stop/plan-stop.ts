@@ -3,7 +3,7 @@ import {capital, oneOrMany} from '../../../core/text.ts';
 import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
-import {worstFirst} from '../../../judge/impact/loss-text.ts';
+import {worstFirst} from '../../../judge/impact/index.ts';
 import {isServer, namesOf} from '../parts.ts';
 import type {Plan, Section} from '../plan.types.ts';
 import {sentence} from '../render/words.ts';

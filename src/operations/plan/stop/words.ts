@@ -5,7 +5,7 @@ import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import {worstOf} from '../../../judge/impact/consequence.ts';
 import type {Consequence, Loss} from '../../../judge/impact/consequence.types.ts';
 import {addedLosses, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
-import {worstFirst} from '../../../judge/impact/loss-text.ts';
+import {worstFirst} from '../../../judge/impact/index.ts';
 import {basisOf} from '../../../judge/impact/users-summary.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';

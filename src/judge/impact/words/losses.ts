@@ -1,16 +1,15 @@
 /** Many losses in one sentence: subjects that suffer the same are named or counted together. */
-import {joined, oneOrMany} from '../../core/text.ts';
-import {groupBy} from '../../core/group-by.ts';
-import {maxOf} from '../../core/lists.ts';
-import {formatDurationMs} from '../../core/units.ts';
-import {storeText} from '../../model/workload/store-text.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {guestsText} from '../../engines/outcome/words.ts';
-import {severityOf, stopsMoreThanGuests} from './consequence.ts';
-import type {Aspect, Cause, Loss} from './consequence.types.ts';
-import {DEFAULT_CAUSES} from './causes.ts';
-import {type DataLost, dataLostText} from './words/amounts.ts';
-import {describeLoss, wordLoss} from './words/loss.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {formatDurationMs} from '../../../core/units.ts';
+import {storeText} from '../../../model/workload/store-text.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {guestsText} from '../../../engines/outcome/words.ts';
+import {dataLostOf, severityOf, stopsMoreThanGuests} from '../consequence.ts';
+import type {Loss} from '../consequence.types.ts';
+import {groupDecidingLosses} from '../causes.ts';
+import {dataLostText} from './amounts.ts';
+import {describeLoss, wordLoss} from './loss.ts';
 
 /** Kinds of harm beyond these are left out; the cell has their count. */
 const CLAUSES_MAX = 2;
@@ -73,20 +72,6 @@ function durationText({lastsMs, mayLastLonger}: Loss): string {
 	return mayLastLonger === true ? ` for ${time} or more` : ` for up to ${time}`;
 }
 
-/** The most that any of them loses. */
-export function dataLostOf(losses: readonly DataLost[]): DataLost {
-	if (losses.some(({dataLostUnbounded}) => dataLostUnbounded === true)) {
-		return {dataLostUnbounded: true};
-	}
-	const dataLostMs = maxOf(
-		losses.map(loss => loss.dataLostMs ?? 0),
-		0,
-	);
-	return dataLostMs === 0 ? {} : {dataLostMs};
-}
-
-export {dataLostText};
-
 /** Where each guest has figures of its own, the first one's stand for the others. */
 function likewise(others: readonly Loss[]): string {
 	const who =
@@ -99,21 +84,9 @@ function likewise(others: readonly Loss[]): string {
 		: `${who} ${isOne ? 'is' : 'are'} ${others[0]?.aspect === 'guests' ? 'down' : 'unreachable'} too`;
 }
 
-/** What explains the others comes first: data, then quorum, then storage, then what hangs on them. */
-const ROOTS_FIRST: readonly Aspect[] = ['management', 'storage', 'addresses', 'guests', 'users'];
-
-/** Groups the deciding losses by aspect. Aspects that lose nothing are left out. */
-function decisive(losses: readonly Loss[]): readonly (readonly Loss[])[] {
-	const corrupting = losses.filter(({consequence}) => consequence === 'corrupts');
-	const harmful = losses.filter(({consequence}) => consequence !== 'unnoticed');
-	return ROOTS_FIRST.map(aspect =>
-		(corrupting.length > 0 ? corrupting : harmful).filter(loss => loss.aspect === aspect),
-	).filter(own => own.length > 0);
-}
-
 /** The root of the harm and its first effect; `null`: there is no harm. */
 export function worstFirst(network: Network, losses: readonly Loss[]): string | null {
-	const aspects = decisive(losses);
+	const aspects = groupDecidingLosses(losses);
 	const [gravest] = aspects;
 	// What people feel, rather than the next link of the chain.
 	const effect = aspects.slice(1).find(([first]) => first?.aspect === 'guests') ?? aspects[1];
@@ -151,22 +124,5 @@ function followsFrom(root: readonly Loss[], {aspect, consequence, excuse, cause}
 		consequence === 'down' &&
 		excuse === 'none' &&
 		(cause === undefined || (cause === 'storage-path' && isRootStorage))
-	);
-}
-
-/** The cause of `losses`. Those that only follow from others find it among `all` of their failure. */
-export function causeOf(losses: readonly Loss[], all: readonly Loss[]): Cause | undefined {
-	const [root = []] = decisive(losses);
-	const [first] = root;
-	if (first === undefined) {
-		return undefined;
-	}
-	if (root.every(({consequence}) => consequence === 'interrupted')) {
-		return 'slow';
-	}
-	const lasting = decisive(all.filter(({consequence}) => consequence !== 'interrupted')).flat();
-	return (
-		[...root, ...lasting].find(({cause}) => cause !== undefined)?.cause ??
-		DEFAULT_CAUSES[first.aspect]
 	);
 }

@@ -1,0 +1,111 @@
+/** What several failures do at worst, for a line or a sentence that stands for all of them. */
+import {maxOf, sum} from '../../core/lists.ts';
+import {dataLostOf} from './consequence.ts';
+import type {DataLost, Row} from './consequence.types.ts';
+import {readEffect} from './effect.ts';
+import type {FailureEffect, GuestGroup, Interruption, ServiceEffect} from './effect.types.ts';
+
+/** How many guests some failures hit. Results of the first releases have no counts, so `most` is 0 in them. */
+export type GuestCount = {
+	readonly most: number;
+	/** Whether all failures that hit any guests hit the same number. */
+	readonly isSame: boolean;
+	/** Whether each of the failures hits some. */
+	readonly isInEach: boolean;
+};
+
+export type CombinedGroup = GuestCount & Interruption & DataLost;
+
+/** A group that no failure has is `null`. */
+export type CombinedEffect = {
+	readonly effects: readonly FailureEffect[];
+	/** They are down until somebody acts. Those that run twice are not among them. */
+	readonly stopped: GuestCount | null;
+	/** The running guests that users cannot reach, together with the stopped ones of the same failure. */
+	readonly unreachable: GuestCount | null;
+	/** The guests that only the users of the failed switch lose. */
+	readonly lostToOwnUsers: GuestCount | null;
+	readonly restarted: CombinedGroup | null;
+	readonly paused: CombinedGroup | null;
+	/** How long the guests that keep running wait in the failures that stop or restart others. */
+	readonly othersPause: Interruption | null;
+	readonly dataLost: DataLost;
+};
+
+/** `total` is the number of guests in the design. */
+export function combineEffects(rows: readonly Row[], total: number): CombinedEffect {
+	const effects = rows.map(row => readEffect(row));
+	const count = (countHit: (effect: FailureEffect) => number | null): GuestCount | null =>
+		combineCounts(effects.map(countHit));
+	return {
+		effects,
+		stopped: count(countStopped),
+		unreachable: count(({guests}) =>
+			guests.unreachable === null ? null : countIn([guests.unreachable, guests.stopped]),
+		),
+		lostToOwnUsers: count(({usersOutage: outage}) =>
+			outage?.isOwnSwitch === true && outage.kind === 'unreachable' && outage.count !== 'all'
+				? outage.count
+				: null,
+		),
+		restarted: combineGroups(effects.map(({guests}) => guests.restarted)),
+		paused: combineGroups(effects.map(({guests}) => guests.paused)),
+		othersPause: findLongest(effects.flatMap(effect => listOthersPauses(effect, total))),
+		dataLost: dataLostOf(effects.map(({dataLost}) => dataLost)),
+	};
+}
+
+/** The guests that restart, or else those that pause. Where others are lost, a pause is described by `othersPause` instead. */
+export const pickInterrupted = ({
+	stopped,
+	unreachable,
+	restarted,
+	paused,
+}: CombinedEffect): CombinedGroup | null =>
+	restarted ?? ((stopped ?? unreachable) === null ? paused : null);
+
+/** `counts` has one entry for each failure, which is `null` if it hits none. */
+function combineCounts(counts: readonly (number | null)[]): GuestCount | null {
+	const known = counts.filter(count => count !== null);
+	const most = maxOf(known, 0);
+	return known.length === 0
+		? null
+		: {most, isSame: known.every(count => count === most), isInEach: !counts.includes(null)};
+}
+
+const countIn = (groups: readonly (GuestGroup | null)[]): number =>
+	sum(groups.map(group => group?.count ?? 0));
+
+function countStopped({guests: {stopped}, guestsRunningTwice}: FailureEffect): number | null {
+	if (stopped === null || guestsRunningTwice === null) {
+		return stopped?.count ?? null;
+	}
+	return stopped.count > guestsRunningTwice ? stopped.count - guestsRunningTwice : null;
+}
+
+function combineGroups(groups: readonly (GuestGroup | null)[]): CombinedGroup | null {
+	const count = combineCounts(groups.map(group => group?.count ?? null));
+	const found = groups.filter(group => group !== null);
+	const longest = findLongest(found);
+	return count && longest && {...longest, ...dataLostOf(found), ...count};
+}
+
+const findLongest = (interruptions: readonly Interruption[]): Interruption | null =>
+	interruptions.toSorted((a, b) => (b.lastsMs ?? 0) - (a.lastsMs ?? 0))[0] ?? null;
+
+/** A store counts as back with its first client, and other guests may wait for longer. So both pauses count. */
+function listOthersPauses({guests, storage}: FailureEffect, total: number): Interruption[] {
+	const {stopped, unreachable, restarted, paused} = guests;
+	if ((stopped ?? unreachable ?? restarted) === null) {
+		return [];
+	}
+	const unknown = storage?.isPauseUnknown === true && {unknown: true as const};
+	const leavesSomeRunning =
+		restarted !== null && countIn([restarted, stopped, unreachable]) < total;
+	return [paused, leavesSomeRunning && storage !== null && pauses(storage) ? storage : null]
+		.filter(pause => pause !== null)
+		.map(({lastsMs, evidence}) => ({lastsMs, evidence, restarts: false, ...unknown}));
+}
+
+const pauses = ({state, isPauseUnknown, lastsMs}: ServiceEffect): boolean =>
+	state === 'paused' || (isPauseUnknown && lastsMs !== null);
