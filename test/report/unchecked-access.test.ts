@@ -2,8 +2,9 @@
 import test from 'ava';
 import {advise, check, report} from '../../src/app/index.ts';
 import {adviceDocument} from '../../src/cli/advise/advice-text.ts';
+import {ACCESS_UNCHECKED} from '../../src/judge/scoring/answers/unchecked-access.ts';
+import {upToDate} from '../../src/judge/scoring/older/up-to-date.ts';
 import {documentMarkdown} from '../../src/report/document/markdown.ts';
-import {answersOf} from '../../src/report/summary/answers.ts';
 import {differingFormats} from '../judge/scoring/_support/same-answers.ts';
 
 const design = (nodes: number, purpose: string, guest: string): string => `
@@ -43,13 +44,14 @@ for (const nodes of [2, 3]) {
 	}
 }
 
-test('a stored answer without the caveat is shown with it', t => {
+test('an answer of an earlier release has the caveat once, whether it was stored or not', t => {
 	const {result} = check(design(3, 'home', ''));
-	const guests = result.answers.guests && {...result.answers.guests, text: 'Some stop.'};
-	t.regex(
-		answersOf({...result, answers: {guests}}).at(-1)?.text ?? '',
-		/^Some stop\. .*no guest network/,
-	);
+	const {isAccessUnchecked, ...guests} = result.answers.guests ?? t.fail();
+	t.true(isAccessUnchecked);
+	for (const text of ['Some stop.', `Some stop. ${ACCESS_UNCHECKED}`]) {
+		const {answers} = upToDate({...result, answers: {guests: {...guests, text}}});
+		t.is(answers.guests?.text, `Some stop. ${ACCESS_UNCHECKED}`);
+	}
 });
 
 test('advise has the caveat (long)', async t => {

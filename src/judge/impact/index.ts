@@ -43,6 +43,16 @@ export {
 	tellingCells,
 } from './words/cells.ts';
 export {interruptionText} from './words/interruption.ts';
+export {
+	describeSilentCause,
+	describeSilentGroup,
+	describeSilentQuorum,
+	describeSilentRemedies,
+	describeSilentWorkload,
+	explainSilentCause,
+	groupSilentRows,
+	type SilentGroup,
+} from './words/silent.ts';
 export {effectText} from './words/long.ts';
 export {describeLoss} from './words/loss.ts';
 export {worstFirst} from './words/losses.ts';

@@ -133,6 +133,49 @@ export const cellSchema = z.object({
 		.optional(),
 });
 
+const guestCount = z.int().nonnegative();
+
+const silentSchema = z.object({
+	way: z
+		.enum(['silent-cable', 'one-way-cable', 'hung-switch'])
+		.describe(
+			'The part keeps its links, and passes no frames. Only a run shows `one-way-cable`, which passes them in one direction.',
+		),
+	quorum: z.enum(['holds', 'lost', 'split']),
+	nodesCutOff: z.int().nonnegative().describe('How many running nodes lose quorum.'),
+	guests: z.object({
+		stopped: guestCount.describe('They are down until somebody acts.'),
+		unreachable: guestCount.describe('They run, but their users do not reach them.'),
+		restarted: guestCount,
+	}),
+	stopsStorage: z.boolean(),
+	worseFor: z
+		.array(z.enum(['quorum', 'nodes', 'guests', 'storage']))
+		.describe('What loses more than if the links went down.'),
+	evidence: evidenceSchema,
+	dependsOnChance: z
+		.literal(true)
+		.describe('The cost may be another, by a bond’s hash or the moment of the failure.')
+		.optional(),
+	remedies: z
+		.array(
+			z.object({
+				kind: z.enum([
+					'lacp',
+					'fast-lacp',
+					'arp-monitor',
+					'linux-bond',
+					'probe',
+					'rstp',
+					'routing',
+					'watch',
+				]),
+				bonds: z.array(z.string()).describe('The names of the bonds to change.'),
+			}),
+		)
+		.describe('The cheapest way to make this design notice the failure.'),
+});
+
 export const rowSchema = z.object({
 	/** The failure's id, such as `switch:core1`. */
 	id: z.string(),
@@ -183,6 +226,11 @@ export const rowSchema = z.object({
 			cutsOffNodes: z.literal(true).describe('Nodes can lose each other for a while.').optional(),
 		})
 		.describe('The result warns of this failure, although its status may be `survived`.')
+		.optional(),
+	silent: silentSchema
+		.describe(
+			'What it costs if this cable or switch fails with its links up, where that is more. It has no bearing on `status`.',
+		)
 		.optional(),
 	cause: z.enum(CAUSES).describe('What its harm comes down to.').optional(),
 });

@@ -6,6 +6,7 @@ import {FORM_FIRST, withRemedy, askForRun} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
 import {consequencesOf} from '../impact/table.ts';
 import {subjectsOf} from '../impact/shares.ts';
+import {withSilentCosts} from '../impact/silent/costs.ts';
 import {hasNothingToJudge} from '../impact/subjects.ts';
 import {otherHarmOf, worstOutageOf} from '../impact/summary.ts';
 import {usersSummaryOf} from '../impact/users-summary.ts';
@@ -22,6 +23,7 @@ import {listFindings} from './findings/list.ts';
 import {doubtTitle} from './findings/read.ts';
 import {latencyOf} from './latency.ts';
 import {scoreOf} from './score.ts';
+import {listSlowFailovers} from './slow-failovers.ts';
 import {summariseRun} from './summarise-run.ts';
 import {judgeTests} from './tests/judge-tests.ts';
 import {trusted} from './trust.ts';
@@ -83,7 +85,10 @@ export function judge(input: CheckInput, checks: readonly Check[] = CHECKS): Jud
 	const yearlyDowntime = isBrokenAsBuilt(results) ? undefined : yearlyDowntimeOf(network, runs);
 	const judged = {
 		...scoreOf(findings, results, hasNothingToJudge(network)),
-		consequences,
+		consequences: withSilentCosts(network, consequences, {
+			runs,
+			slowFailovers: listSlowFailovers(network, results),
+		}),
 		// `Judgement` is a published type and stays as it is. Results have this field too.
 		subjects: subjectsOf(network),
 		users: usersSummaryOf(network, consequences),

@@ -17,6 +17,7 @@ import {countedText, downtimeText} from '../summary/downtime.ts';
 import {type FailureLine, failureTable, keyOf} from '../summary/failure-table.ts';
 import {HARM_WORDS, harmsByScenario} from '../summary/harm.ts';
 import {runOfLine} from '../summary/scenarios.ts';
+import {listSilentNotes} from '../summary/silent-failures.ts';
 
 /** The table, and beneath it what follows for a restart of the switches and for a whole year. */
 export function costsSection(result: Result): Section {
@@ -36,7 +37,12 @@ export function failuresSection(result: Result): Section {
 	const columns = ['Failure', ...aspects.map(aspect => ASPECT_WORDS[aspect]), 'Evidence'];
 	const rows = lines.map(line => rowOf(line, runOfLine(line, result)));
 	return {
-		...section('What each failure costs', table(columns, rows), aside(keyOf(lines))),
+		...section(
+			'What each failure costs',
+			table(columns, rows),
+			list(listSilentNotes(result)),
+			aside(keyOf(lines)),
+		),
 		id: 'costs',
 	};
 }

@@ -8,6 +8,7 @@ import {inLabSection} from '../in-lab.ts';
 import {type Markup, markup} from '../markup.ts';
 import {pictureSection} from '../page/picture.ts';
 import type {ReportInput} from '../report.types.ts';
+import {listSilentRemedies} from '../summary/silent-failures.ts';
 import {shownSteps} from '../summary/steps.ts';
 import {goalText, triedText} from '../summary/standing.ts';
 import {dayAndMinute, shownScore} from '../words.ts';
@@ -77,6 +78,7 @@ const whatIfBlocks = (result: Result): Blocks => [
 	whatIfTable(result),
 	list([
 		...shownSteps(result).otherRisks,
+		...listSilentRemedies(result),
 		...gapsOf(result).map(gap => ({tone: 'unknown' as const, text: gap})),
 		...endedSupport(result),
 	]),

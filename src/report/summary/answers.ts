@@ -1,6 +1,5 @@
 /** The three answers of a result as the formats show them: each with its question, and with the figures behind it. */
 import type {Answer} from '../../judge/scoring/answers/schema.ts';
-import {withUncheckedAccess} from '../../judge/scoring/answers/unchecked-access.ts';
 import type {Fact, Judged, QuestionAnswer} from './answer.types.ts';
 import {guestFacts} from './guest-facts.ts';
 import {latencyFacts} from './latency-facts.ts';
@@ -19,8 +18,7 @@ export function answersOf(judged: Judged): readonly QuestionAnswer[] {
 		latency && shown('latency', latency, latencyFacts(judged, latency)),
 		storageLatency && shown('latency', storageLatency, []),
 		quorum && shown('quorum', quorum, quorumFacts(judged, quorum)),
-		// An answer that was stored by 0.9.0 or earlier may lack the caveat.
-		guests && shown('users', withUncheckedAccess(guests, judged), guestFacts(judged)),
+		guests && shown('users', guests, guestFacts(judged)),
 	].filter(answer => answer !== undefined);
 }
 

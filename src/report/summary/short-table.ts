@@ -3,6 +3,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
 import {
 	type Subject,
+	damagesData,
 	countMostHit,
 	quorumEffect,
 	readEffect,
@@ -10,7 +11,7 @@ import {
 	subjectOf,
 	workloadEffect,
 } from '../../judge/impact/index.ts';
-import {failureKind, wholeOf} from '../../model/network/failure-ids.ts';
+import {failureKind, nameInId, wholeOf} from '../../model/network/failure-ids.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {
@@ -26,6 +27,7 @@ import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
 import {findingsByRow, toneOf, toneRank} from './failure-table.ts';
+import {withSilentClauses} from './silent-failures.ts';
 
 export type ShortLine = {
 	readonly tone: Tone;
@@ -46,9 +48,12 @@ type Judged = WithFindings & Pick<Result, 'users'>;
 const LINES_MAX = 6;
 
 type Group = Omit<ShortLine, 'cells'> & {
-	readonly part: string;
+	readonly part: PartName;
 	readonly effects: readonly string[];
 };
+
+/** `isEvery`: the text is a kind of part, such as `switch`, and the line stands for all of that kind. */
+type PartName = {readonly text: string; readonly isEvery: boolean; readonly isSeveral: boolean};
 
 export function shortTable(result: Judged): ShortTable {
 	const {consequences: all} = result;
@@ -58,13 +63,15 @@ export function shortTable(result: Judged): ShortTable {
 		...(hasQuorum ? [quorumEffect(rows)] : []),
 		...(subject === null ? [] : [workloadEffect(rows, subject)]),
 	];
-	const lines = mergedLines(groupsOf(result, subject, effectsOf), all).toSorted(
-		(a, b) =>
-			toneRank(a.tone) - toneRank(b.tone) ||
-			countMostHit(b.rows) - countMostHit(a.rows) ||
-			onlyCutsOff(a) - onlyCutsOff(b) ||
-			Number(hasCaveat(b)) - Number(hasCaveat(a)),
-	);
+	const lines = mergedLines(groupsOf(result, subject, effectsOf), all)
+		.map(line => withSilentClauses(line, {all, hasQuorum, subject}))
+		.toSorted(
+			(a, b) =>
+				toneRank(a.tone) - toneRank(b.tone) ||
+				countMostHit(b.rows) - countMostHit(a.rows) ||
+				onlyCutsOff(a) - onlyCutsOff(b) ||
+				Number(hasCaveat(b)) - Number(hasCaveat(a)),
+		);
 	const needed = lines.filter(isNeeded);
 	const others = lines
 		.filter(line => !isNeeded(line))
@@ -90,7 +97,7 @@ function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
 	}
 	const [parts = '', ...effects] = last.cells;
 	const earlier = lines.slice(0, -1);
-	const isList = parts.includes(',') || parts.length > 24;
+	const isList = parts.length > 24;
 	const namesFirstNode = hasNode(last) && !earlier.some(hasNode);
 	return isList && earlier.length > 0 && !namesFirstNode
 		? [...earlier, {...last, cells: ['any other part', ...effects]}]
@@ -109,7 +116,10 @@ const isNeeded = (line: ShortLine): boolean =>
 	['fail', 'unknown', 'risk'].includes(line.tone) ||
 	line.finding?.harm !== undefined ||
 	line.rows.some(
-		row => row.warning !== undefined || (row.class !== 'cold-start' && losesQuorum(row)),
+		row =>
+			row.warning !== undefined ||
+			row.silent !== undefined ||
+			(row.class !== 'cold-start' && losesQuorum(row)),
 	) ||
 	hasNode(line);
 
@@ -132,7 +142,7 @@ function groupsOf(
 		),
 	);
 	const keyOf = (row: Row): string => {
-		const shape = toneOfRow(row) === 'pass' ? '' : effectsOf([row]).join().replaceAll(/\d+/g, '');
+		const shape = toneOfRow(row) === 'pass' ? null : shapeOf(row, subject);
 		const takesAll = countMostHit([row]) === subject?.guests && toneOfRow(row) !== 'pass';
 		return JSON.stringify([
 			toneOfRow(row),
@@ -150,6 +160,32 @@ function groupsOf(
 		part: partText(rows, result.consequences, toneOfRow(rows[0])),
 		effects: effectsOf(rows),
 	}));
+}
+
+/** What a failure does, without its counts and times. */
+function shapeOf(row: Row, subject: Subject | null): readonly unknown[] {
+	const {quorum, guests, usersOutage, storage, addresses} = readEffect(row);
+	const {consequence, status, cause, resumesByHand, losesLeases, lacksReporters} = row;
+	const isCauseShown = (subject?.guests ?? 0) === 0 || usersOutage !== null || damagesData(row);
+	const isStorageDown = storage?.state === 'down';
+	const groups = [
+		guests.stopped,
+		guests.unreachable,
+		guests.restarted,
+		isStorageDown ? null : guests.paused,
+	];
+	return [
+		[quorum?.state, quorum?.resetsNodes, isStorageDown, addresses?.state],
+		[...groups.map(group => group !== null), usersOutage?.isOwnSwitch],
+		[
+			consequence,
+			status === 'unclear',
+			isCauseShown && cause,
+			resumesByHand,
+			losesLeases,
+			lacksReporters,
+		],
+	];
 }
 
 export const isHardware = (row: Row): boolean =>
@@ -185,16 +221,15 @@ function namedGroups(groups: readonly Group[], all: readonly Row[]): readonly Gr
 }
 
 /** Writes `any switch or cable` in place of `any switch or any cable`. */
-function partsText(parts: readonly string[]): string {
-	const isAny = (part: string): boolean => /^any (?!other|of )/.test(part);
-	const kinds = parts.filter(isAny).map(part => part.slice('any '.length));
+function partsText(parts: readonly PartName[]): string {
+	const kinds = parts.filter(({isEvery}) => isEvery).map(({text}) => text);
+	const named = parts.filter(({isEvery}) => !isEvery);
 	const all = [
-		...parts.filter(part => !isAny(part)),
+		...named.map(({text}) => text),
 		...(kinds.length === 0 ? [] : [`any ${joined(kinds, 'or')}`]),
 	];
-	return all.length > 2 && all.some(part => part.includes(' or '))
-		? all.join('; ')
-		: alternatives(all);
+	const hasInnerList = kinds.length > 1 || named.some(({isSeveral}) => isSeveral);
+	return all.length > 2 && hasInnerList ? all.join('; ') : alternatives(all);
 }
 
 /** These words say too little to stand for a part without its name. */
@@ -207,20 +242,24 @@ const VAGUE_KINDS: ReadonlySet<string> = new Set([
 	'together',
 ]);
 
-function partText(rows: readonly [Row, ...Row[]], all: readonly Row[], tone: Tone): string {
+function partText(rows: readonly [Row, ...Row[]], all: readonly Row[], tone: Tone): PartName {
 	const kind = partName(rows[0]);
 	const count = all.filter(row => partName(row) === kind).length;
 	if (rows.length > 1 && !VAGUE_KINDS.has(kind)) {
 		if (rows.length === count) {
-			return `any ${kindName(kind, 1)}`;
+			return {text: kindName(kind, 1), isEvery: true, isSeveral: true};
 		}
 		// What is survived has one line for each kind, and comes last.
 		if (rows.length > 2 && tone === 'pass') {
-			return `any other ${kindName(kind, 1)}`;
+			return {text: `any other ${kindName(kind, 1)}`, isEvery: false, isSeveral: false};
 		}
 	}
-	return (
+	const [first, ...others] = rows;
+	const text =
 		roleText(rows, all) ??
-		inSentence(failuresText(rows, all)).replaceAll('the provider network', 'network')
-	);
+		inSentence(failuresText([withShortTitle(first), ...others.map(withShortTitle)], all));
+	return {text, isEvery: false, isSeveral: rows.length > 1};
 }
+
+const withShortTitle = (row: Row): Row =>
+	failureKind(row) === 'provider' ? {...row, title: `network ${nameInId(row)}`} : row;

@@ -53,6 +53,7 @@ function mergeDamage(parts: readonly DamageParts[]): Required<DamageParts> {
 		devices: all(part => part.devices),
 		cables: all(part => part.cables),
 		oneWayCuts: all(part => part.oneWayCuts),
+		silentCables: all(part => part.silentCables),
 		overlays: all(part => part.overlays),
 		tunnels: all(part => part.tunnels),
 		multicastBlockedAt: all(part => part.multicastBlockedAt),

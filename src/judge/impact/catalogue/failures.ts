@@ -68,7 +68,7 @@ function domainFailure(network: Network, domain: FailureDomain): Failure {
 		kind,
 		title:
 			kind === 'arbiter'
-				? `arbiter ${devices.join()}`.replace(/^arbiter (?=arbiter)/, '')
+				? nameArbiter(devices.join())
 				: isController
 					? `controller ${devices.join()}`
 					: title,
@@ -86,6 +86,10 @@ function domainFailure(network: Network, domain: FailureDomain): Failure {
 		reliability,
 	};
 }
+
+/** A server that its owner calls `arbiter1` needs no second word for it. */
+const nameArbiter = (name: string): string =>
+	name.startsWith('arbiter') ? name : `arbiter ${name}`;
 
 function kindOf({cluster}: Network, {id}: FailureDomain): FailureKind {
 	if (id === `server:${cluster?.qdevice?.device ?? ''}`) {

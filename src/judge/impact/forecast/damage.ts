@@ -23,6 +23,7 @@ export function removalBy(parts: readonly DamageParts[]): Removal {
 		devices: parts.flatMap(({devices = []}) => [...devices]),
 		cables: [...parts.flatMap(({cables = []}) => [...cables]), ...both.map(([cable]) => cable)],
 		oneWayCuts: cuts,
+		silentCables: parts.flatMap(({silentCables = []}) => [...silentCables]),
 		overlays: parts.flatMap(({overlays = []}) => [...overlays]),
 		tunnels: parts.flatMap(({tunnels = []}) => [...tunnels]),
 		multicastBlockedAt: parts.flatMap(({multicastBlockedAt = []}) => [...multicastBlockedAt]),

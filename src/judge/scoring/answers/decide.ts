@@ -4,7 +4,6 @@ import {guestsAnswer} from './guests.ts';
 import {latencyAnswer} from './latency.ts';
 import {quorumAnswer} from './quorum.ts';
 import type {Answers} from './schema.ts';
-import {withUncheckedAccess} from './unchecked-access.ts';
 
 export function decideAnswers(judged: Judged, {trips, guestsWithoutHa}: AnswerFacts): Answers {
 	const hasCluster = !judged.checks.some(
@@ -14,11 +13,7 @@ export function decideAnswers(judged: Judged, {trips, guestsWithoutHa}: AnswerFa
 	const quorum = hasCluster ? quorumAnswer(judged, {latency}) : undefined;
 	// The first releases did not judge what users notice.
 	const guests =
-		judged.users &&
-		withUncheckedAccess(
-			guestsAnswer(judged, {users: judged.users, guestsWithoutHa}, {latency, quorum}),
-			judged,
-		);
+		judged.users && guestsAnswer(judged, {users: judged.users, guestsWithoutHa}, {latency, quorum});
 	return {
 		...(latency && quorum && {latency, quorum}),
 		...(guests && {guests}),

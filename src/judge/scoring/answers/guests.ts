@@ -16,9 +16,11 @@ import {type Finding, isOpen} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';
 import type {Judged} from './answers.types.ts';
 import {splitCheckOf} from './quorum.ts';
-import type {GuestsAnswer} from './schema.ts';
+import type {Answer, GuestsAnswer} from './schema.ts';
+import {describeException, findGuestsException, qualifyYes} from './silent.ts';
 import {
 	denialAmong,
+	findDenial,
 	gravestSentence,
 	isOutweighed,
 	isUnformed,
@@ -29,11 +31,12 @@ import {
 	type Sentences,
 	standingOf,
 	type State,
+	type UnwordedAnswer,
 	withoutTable,
 	worded,
 } from './standing.ts';
 import {isWithoutHa, stopSentence} from './stopped-guests.ts';
-import {ACCESS_UNCHECKED} from './unchecked-access.ts';
+import {ACCESS_UNCHECKED, isAccessUnchecked} from './unchecked-access.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 
 type Users = NonNullable<Result['users']>;
@@ -47,6 +50,8 @@ type Found = {
 	readonly withoutHa: number;
 	/** The largest part whose loss they survive: `node`, or `node or site` if no site's loss stops one of them. */
 	readonly part: string;
+	/** Whether a cable or a switch does worse if it fails with its links up. */
+	readonly isQualified: boolean;
 };
 
 export function guestsAnswer(
@@ -68,15 +73,36 @@ export function guestsAnswer(
 	const hasGuests = sites.some(row => readEffect(row).guests.restarted !== null);
 	const part =
 		hasGuests && sites.length > 1 && sites.every(isSiteSurvived) ? 'node or site' : 'node';
-	const found = {users, stopping, behind, comeback, withoutHa, part};
+	const isQualified = findGuestsException(judged, users.guests) !== null;
+	const found = {users, stopping, behind, comeback, withoutHa, part, isQualified};
 	const standing = standingOf(ownState(judged, found), behind);
 	const {restarts: isRestart, lastsMs = null, evidence, unknown} = comeback ?? {};
 	const isBounded = isRestart === true && evidence !== 'static' && unknown !== true;
 	return {
-		...worded(standing, sentencesOf(standing.state, judged, found), earlier),
+		...wordWithCaveats(standing, {judged, found}, earlier),
 		exceptions: stopping.map(({id}) => id),
 		restartWithinS: isBounded && lastsMs !== null ? Math.ceil(lastsMs / 1000) : null,
 		withoutHa,
+	};
+}
+
+/** The answer ends with what a silent failure costs, and with what is unknown without a guest network. */
+function wordWithCaveats(
+	standing: UnwordedAnswer,
+	{judged, found}: {readonly judged: Judged; readonly found: Found},
+	earlier: EarlierAnswers,
+): Answer & Pick<GuestsAnswer, 'isAccessUnchecked'> {
+	const sentences = sentencesOf(standing.state, judged, found);
+	const silent = findGuestsException(judged, found.users.guests, findDenial(sentences));
+	const beginsWithAccess =
+		standing.state === 'unknown' &&
+		brokenAnswer(judged, found) === null &&
+		!found.behind.some(isOpen);
+	const access = isAccessUnchecked(judged) && !beginsWithAccess ? ACCESS_UNCHECKED : null;
+	const caveats = [describeException(silent, standing.state), access];
+	return {
+		...worded(qualifyYes(standing, silent), [...sentences, ...caveats], earlier),
+		...(isAccessUnchecked(judged) && {isAccessUnchecked: true}),
 	};
 }
 
@@ -201,7 +227,13 @@ function denialSentence(judged: Judged, {stopping, behind}: Found): Sentence | n
 }
 
 /** What happens to the guests where nothing else is to be said, and how much data a restart loses. */
-function keptClauses({comeback, withoutHa, users, part}: Found): readonly [string, string | null] {
+function keptClauses({
+	comeback,
+	withoutHa,
+	users,
+	part,
+	isQualified,
+}: Found): readonly [string, string | null] {
 	const lost = comeback && dataLostText(comeback);
 	if (comeback?.restarts === true) {
 		const except = withoutHa === 0 ? '' : `, except ${withoutHa} without HA`;
@@ -210,9 +242,10 @@ function keptClauses({comeback, withoutHa, users, part}: Found): readonly [strin
 	if (withoutHa > 0) {
 		return [withoutHaClause(withoutHa, users), null];
 	}
+	const scope = isQualified ? 'if a part loses power or its link' : null;
 	return comeback === null
-		? ['Keep running in any single failure', null]
-		: [`${capital(interruptionText(comeback))} in the worst single failure`, lost];
+		? [`Keep running ${scope ?? 'in any single failure'}`, null]
+		: [`${capital(interruptionText(comeback))} ${scope ?? 'in the worst single failure'}`, lost];
 }
 
 const withoutHaClause = (withoutHa: number, {guests}: Users): string =>

@@ -11,8 +11,10 @@ import type {CheckResult} from '../result.types.ts';
 import type {Judged} from './answers.types.ts';
 import {decidingParts} from './part-names.ts';
 import type {QuorumAnswer} from './schema.ts';
+import {describeException, findQuorumException, qualifyYes} from './silent.ts';
 import {
 	denialAmong,
+	findDenial,
 	findingsOn,
 	gravestOf,
 	gravestSentence,
@@ -38,8 +40,6 @@ const SPLIT_SENTENCES: Readonly<Record<SplitBrain, string>> = {
 	'not-tested': 'Split brain is not tested yet.',
 };
 
-const SURVIVES = 'Survives any single failure.';
-
 export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAnswer {
 	const lost = judged.consequences.filter(losesQuorum);
 	const splitBrain = lost.some(splitsQuorum) ? 'possible' : splitBrainOf(judged.checks);
@@ -49,10 +49,23 @@ export function quorumAnswer(judged: Judged, earlier: EarlierAnswers): QuorumAns
 		failures.some(id => unclear.includes(id)) ||
 		(splitBrain === 'not-tested' && hasCheck(checks, 'split-brain-never'));
 	const behind = judged.findings.filter(isBehind);
-	const found = {lost, splitBrain, behind};
+	const found = {lost, splitBrain, behind, survives: 'Survives any single failure.'};
 	const standing = standingOf(ownState(judged, found), behind);
+	const sentences = sentencesOf(standing.state, judged, found);
+	const silent = findQuorumException(judged, findDenial(sentences));
+	// It is part of the sentence on single failures where it is their only exception.
+	const isOnlyException =
+		silent?.refutes === true &&
+		lost.length === 0 &&
+		(standing.state === 'yes' || isOnlyUntested(standing.state, found));
+	const withSilent = isOnlyException
+		? sentencesOf(standing.state, judged, {
+				...found,
+				survives: `Survives any single failure, ${silent.dependsOnChance === true ? 'but perhaps not' : 'except'} ${silent.cause}.`,
+			})
+		: [...sentences, describeException(silent, standing.state)];
 	return {
-		...worded(standing, sentencesOf(standing.state, judged, found), earlier),
+		...worded(qualifyYes(standing, silent), withSilent, earlier),
 		exceptions: lost.map(({id}) => id),
 		// No run has partitioned a cluster that never formed.
 		splitBrain: splitBrain === 'ruled-out' && isUnformed(judged) ? 'not-tested' : splitBrain,
@@ -77,10 +90,15 @@ type Found = {
 	readonly lost: readonly Row[];
 	readonly splitBrain: SplitBrain;
 	readonly behind: readonly Finding[];
+	/** The sentence for a cluster that keeps quorum in every row of the table. */
+	readonly survives: string;
 };
 
 const lacksLink = (behind: readonly Finding[]): boolean =>
 	behind.some(({id}) => id === LINK_GAP.id);
+
+const isOnlyUntested = (state: State, {behind}: Found): boolean =>
+	state === 'unknown' && !behind.some(isOpen) && !lacksLink(behind);
 
 function ownState(judged: Judged, found: Found): State {
 	const {lost, splitBrain, behind} = found;
@@ -100,10 +118,10 @@ function ownState(judged: Judged, found: Found): State {
 }
 
 function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
-	const {lost, splitBrain, behind} = found;
+	const {lost, splitBrain, behind, survives} = found;
 	const split = SPLIT_SENTENCES[splitBrain];
 	if (state === 'yes') {
-		return [SURVIVES, split];
+		return [survives, split];
 	}
 	if (isUnformed(judged)) {
 		return ['The cluster does not form: not all nodes can join.'];
@@ -120,7 +138,7 @@ function sentencesOf(state: State, judged: Judged, found: Found): Sentences {
 	if (state === 'unknown') {
 		const open = gravestSentence(behind);
 		return open === null
-			? [split, losses ?? SURVIVES]
+			? [split, losses ?? survives]
 			: [open, denialSentence(judged, found) ?? losses];
 	}
 	return exceptionSentences(judged, found);

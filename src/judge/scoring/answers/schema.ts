@@ -13,7 +13,7 @@ const answer = {
 	mark: z
 		.enum(['pass', 'accepted', 'risk', 'unknown', 'fail'])
 		.describe(
-			'What the answer does to the verdict. `pass`: a plain yes. `accepted`: its exceptions are accepted or allowed. ' +
+			'What the answer does to the verdict. `pass`: it holds in every required failure. `accepted`: its exceptions are accepted or allowed. ' +
 				'`risk`: one is to decide. `fail`: one blocks.',
 		),
 	text: z.string().describe('The answer as every format shows it.'),
@@ -111,6 +111,10 @@ export const answersSchema = z
 						'The longest restart after a node fails. null: no run bounds it, or none is promised.',
 					),
 				withoutHa: z.int().describe('How many guests stay down when their node fails.'),
+				isAccessUnchecked: z
+					.literal(true)
+					.describe('The text says that the design has no guest network.')
+					.optional(),
 			})
 			.describe('Do the guests stay available?')
 			.optional(),

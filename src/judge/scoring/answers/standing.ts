@@ -71,6 +71,10 @@ export function standingOf(state: State, behind: readonly Finding[]): UnwordedAn
 	};
 }
 
+/** The failed check that these sentences give as their reason. */
+export const findDenial = (sentences: Sentences): string | undefined =>
+	sentences.find(sentence => sentence !== null && typeof sentence !== 'string')?.deniedBy;
+
 /** Adds the words, which are chosen after the state so that they cannot contradict it. */
 export function worded(
 	standing: UnwordedAnswer,
@@ -78,7 +82,7 @@ export function worded(
 	earlier: EarlierAnswers = {},
 ): Answer {
 	const present = sentences.filter(sentence => sentence !== null);
-	const denial = present.find(sentence => typeof sentence !== 'string');
+	const deniedBy = findDenial(sentences);
 	const texts = present.map((sentence, index) => {
 		if (typeof sentence === 'string') {
 			return sentence;
@@ -90,7 +94,7 @@ export function worded(
 			? `Not assured, for the same reason as ${question}.`
 			: sentence.text;
 	});
-	return {...standing, text: texts.join(' '), ...(denial && {deniedBy: denial.deniedBy})};
+	return {...standing, text: texts.join(' '), ...(deniedBy !== undefined && {deniedBy})};
 }
 
 /** The gravest finding in which a check denies an answer, whatever the table of failures shows. */

@@ -3,6 +3,7 @@ import type {Judged} from '../answers/answers.types.ts';
 import {decideAnswers} from '../answers/decide.ts';
 import type {Answer, Answers} from '../answers/schema.ts';
 import {findingsOn, isUnformed, standingOf, worded} from '../answers/standing.ts';
+import {ACCESS_UNCHECKED, isAccessUnchecked} from '../answers/unchecked-access.ts';
 import {factsOfOlderResult} from './figures.ts';
 
 /** Version 0.1.0 timed round trips without their ranges, and its first builds had no table of failures. */
@@ -26,4 +27,18 @@ function notJudged(result: Judged, question: 'latency' | 'quorum'): Answer {
 			? 'Not assured: this run found a flaw that blocks.'
 			: 'Unknown: the version that saved this run did not judge it.';
 	return worded(standing, [opening, 'Run `ringproof recheck`.']);
+}
+
+/** Results of 0.10.0 have this text in place of `isAccessUnchecked`, and earlier ones may lack both. */
+const OLDER_ACCESS_TEXT = 'Unknown whether users reach them: the design has no guest network.';
+
+export function withAccessCaveat(answers: Answers, result: Pick<Judged, 'users'>): Answers {
+	const {guests} = answers;
+	if (guests === undefined || guests.isAccessUnchecked === true || !isAccessUnchecked(result)) {
+		return answers;
+	}
+	const text = guests.text.includes(OLDER_ACCESS_TEXT)
+		? guests.text
+		: `${guests.text} ${ACCESS_UNCHECKED}`;
+	return {...answers, guests: {...guests, text, isAccessUnchecked: true}};
 }

@@ -4,7 +4,7 @@ import {mainText, toActOn, type WithFindings} from '../findings/read.ts';
 import {shownRemedy} from '../findings/untried.ts';
 import type {NextStep} from '../next-steps.ts';
 import type {Result, StoredResult} from '../result.types.ts';
-import {rebuiltAnswers} from './answers.ts';
+import {rebuiltAnswers, withAccessCaveat} from './answers.ts';
 import {rebuiltFindings} from './findings.ts';
 
 export function upToDate(stored: StoredResult): Result {
@@ -16,7 +16,10 @@ export function upToDate(stored: StoredResult): Result {
 	};
 	return {
 		...found,
-		answers: stored.answers ?? rebuiltAnswers(found),
+		answers:
+			stored.answers === undefined
+				? rebuiltAnswers(found)
+				: withAccessCaveat(stored.answers, stored),
 		nextSteps: stored.nextSteps ?? stepsFromRemedies(found),
 	};
 }

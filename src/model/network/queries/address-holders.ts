@@ -75,13 +75,18 @@ export function activeHolders(
 }
 
 /** A tunnel stays up without its cables, and so does a bridge as long as a guest is in it. */
-function isTrackedUp(network: Network, port: PortRef, {cables, devices}: Removal): boolean {
+function isTrackedUp(
+	network: Network,
+	port: PortRef,
+	{cables, devices, silentCables}: Removal,
+): boolean {
 	const {over, overlay} = portOf(network, port);
 	return (
 		over?.kind === 'bridge' ||
 		overlay !== null ||
 		plugsBeneath(network, port).some(
-			({cable, to}) => !cables.has(cable.id) && !devices.has(to.device),
+			({cable, to}) =>
+				silentCables.has(cable.id) || (!cables.has(cable.id) && !devices.has(to.device)),
 		)
 	);
 }

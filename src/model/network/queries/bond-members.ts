@@ -36,9 +36,24 @@ export function membersInUse(
 		members = isAggregated(over.mode)
 			? largestAggregator(up, nic => logicalSwitch((farEnd(view, nic) ?? nic).device.device))
 			: up.slice(0, over.mode === 'broadcast' ? undefined : 1);
+		members = withSilentFirst(view, members);
 		view.bonds.set(key, members);
 	}
 	return members;
+}
+
+/** A bond that spreads its traffic sends some of it into a silent cable. Paths take the first NIC, so they show that worst case. */
+function withSilentFirst(
+	{lookup, removal}: View,
+	members: readonly NetworkEnd[],
+): readonly NetworkEnd[] {
+	const isSilent = ({key}: NetworkEnd): boolean => {
+		const plug = lookup.plugs.get(key);
+		return plug !== undefined && removal.silentCables.has(plug.cable.id);
+	};
+	return removal.silentCables.size === 0
+		? members
+		: members.toSorted((a, b) => Number(isSilent(b)) - Number(isSilent(a)));
 }
 
 /** Whether a switch's own bond, or its port towards a server's bond, is in use. */
@@ -56,14 +71,16 @@ function farEnd({lookup}: View, {key}: NetworkEnd): NetworkEnd | undefined {
 	return plug && lookup.ends.get(portKey(plug.to));
 }
 
-/** Whether a bond considers a NIC's link up. Only LACP notices a unidirectional failure. */
+/** Whether a bond considers a NIC's link up. Only LACP notices a failure that keeps the link. */
 function isLinkUp({lookup, removal, mlag}: View, nic: NetworkEnd, hasLacp: boolean): boolean {
 	const plug = lookup.plugs.get(nic.key);
-	return (
-		plug !== undefined &&
-		!removal.cables.has(plug.cable.id) &&
-		!mlag.suspended.has(plug.cable.id) &&
-		!removal.devices.has(plug.to.device) &&
-		!(hasLacp && removal.oneWayCuts.has(plug.cable.id))
-	);
+	if (plug === undefined || mlag.suspended.has(plug.cable.id)) {
+		return false;
+	}
+	const {id} = plug.cable;
+	return removal.silentCables.has(id)
+		? !hasLacp
+		: !removal.cables.has(id) &&
+				!removal.devices.has(plug.to.device) &&
+				!(hasLacp && removal.oneWayCuts.has(id));
 }

@@ -9,6 +9,8 @@ export type Removal = {
 	readonly cables: ReadonlySet<CableId>;
 	/** Cables of which only the named direction is cut. */
 	readonly oneWayCuts: ReadonlyMap<CableId, CableDirection>;
+	/** Cables that keep their link, although they are among `cables` or end at a switch among `devices`. */
+	readonly silentCables: ReadonlySet<CableId>;
 	/** Overlays whose daemons are down. */
 	readonly overlays: ReadonlySet<OverlayId>;
 	/** Single tunnels of overlays, by `tunnelName`. */
@@ -26,6 +28,7 @@ export function removal(parts: {
 	readonly devices?: Iterable<DeviceId>;
 	readonly cables?: Iterable<CableId>;
 	readonly oneWayCuts?: Iterable<readonly [CableId, CableDirection]>;
+	readonly silentCables?: Iterable<CableId>;
 	readonly overlays?: Iterable<OverlayId>;
 	readonly tunnels?: Iterable<string>;
 	readonly multicastBlockedAt?: Iterable<DeviceId>;
@@ -34,6 +37,7 @@ export function removal(parts: {
 		devices: new Set(parts.devices),
 		cables: new Set(parts.cables),
 		oneWayCuts: new Map(parts.oneWayCuts),
+		silentCables: new Set(parts.silentCables),
 		overlays: new Set(parts.overlays),
 		tunnels: new Set(parts.tunnels),
 		multicastBlockedAt: new Set(parts.multicastBlockedAt),

@@ -2,6 +2,7 @@
 import type {Network, PortRef} from '../network.types.ts';
 import {passesFramesOn} from './flooded-ports.ts';
 import {deviceOf, lookupOf, portKey} from './lookup.ts';
+import {isAggregated} from './mlag.ts';
 import {broadcastLoops} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {speakingPorts} from './spanning-tree.ts';
@@ -24,6 +25,7 @@ export function onlyTakesAway(
 		!mlag.isDualActive &&
 		mlag.suspended.size === 0 &&
 		!hasLoops(network) &&
+		!(removal.silentCables.size > 0 && bonds.some(nic => isStaticAggregate(network, nic))) &&
 		(bonds.length === 0 || (reachesAll && !bonds.some(bond => mayMoveOthers(network, bond)))) &&
 		keepsTrees(network, removal)
 	);
@@ -50,6 +52,12 @@ function bondsHit(network: Network, {cables, oneWayCuts, devices}: Removal): rea
 		}),
 	);
 	return [...cut, ...unplugged].filter(nic => masters.get(portKey(nic))?.over?.kind === 'bond');
+}
+
+/** Such a bond goes on sending through a silent cable, even if no path of the intact network has it. */
+function isStaticAggregate(network: Network, nic: PortRef): boolean {
+	const over = lookupOf(network).masters.get(portKey(nic))?.over;
+	return over?.kind === 'bond' && over.lacpRate === null && isAggregated(over.mode);
 }
 
 /** Whether a NIC's failure may move other traffic. A bond of three or more NICs may leave a working one for a larger aggregator. */

@@ -3,8 +3,10 @@ import {ASPECT_WORDS, cellText, tellingCells} from '../../../judge/impact/index.
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {TONE_MARKS} from '../../../report/words.ts';
 import {type FailureLine, failureTable, keyOf} from '../../../report/summary/failure-table.ts';
+import {listSilentNotes} from '../../../report/summary/silent-failures.ts';
 import {harmsOfFailure} from '../../play/harms.ts';
 import {playAlone} from '../hands.ts';
+import {Prose} from '../prose.tsx';
 import {stage} from '../store.ts';
 
 export function Matrix({result}: {readonly result: Result}) {
@@ -25,6 +27,11 @@ export function Matrix({result}: {readonly result: Result}) {
 					))}
 				</tbody>
 			</table>
+			{listSilentNotes(result).map(({text}) => (
+				<p key={text}>
+					<Prose text={text} />
+				</p>
+			))}
 			<p class="hint">Click a failure to see it happen. {keyOf(lines)}</p>
 		</section>
 	);

@@ -68,6 +68,11 @@ const sentencesOf = (text: string): readonly string[] => text.split(/(?<=\.) (?=
 const EXCEPTION =
 	/\b(not|but|only|except|exceed|unknown|too|lost|stops?|down|unreachable|possible|both sides|when idle)\b/i;
 
+const SILENT = /with its links? up/;
+
+const hasSilentCost = ({consequences}: Result): boolean =>
+	consequences.some(({silent}) => silent !== undefined);
+
 const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	'the verdict follows from the findings': result => {
 		const states = new Set(result.findings.map(({state}) => state));
@@ -208,11 +213,15 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 		);
 	},
 	'only a yes has a tick, and every other answer has its exception in its first sentence': result =>
-		storedAnswers(result).every(
-			({state, mark, text}) =>
-				(state === 'yes') === (mark === 'pass') &&
-				EXCEPTION.test(sentencesOf(text)[0] ?? '') === (state !== 'yes'),
+		storedAnswers(result).every(({state, mark, text}) =>
+			// A failure with its links up is not required, so it takes no tick away.
+			state === 'partly' && mark === 'pass'
+				? hasSilentCost(result) && SILENT.test(text)
+				: (state === 'yes') === (mark === 'pass') &&
+					EXCEPTION.test(sentencesOf(text)[0] ?? '') === (state !== 'yes'),
 		),
+	'an answer tells of a failure with its links up only if a row has its cost': result =>
+		hasSilentCost(result) || storedAnswers(result).every(({text}) => !SILENT.test(text)),
 	'no answer rules out a split brain in which both sides keep quorum': ({answers, consequences}) =>
 		answers.quorum?.splitBrain !== 'ruled-out' ||
 		!consequences.some(
@@ -224,9 +233,11 @@ const PROPERTIES: Readonly<Record<string, (result: Result) => boolean>> = {
 	}) =>
 		(answers.guests?.text ?? '').includes('no guest network') ===
 		findings.some(({id}) => id === 'gap:guest-network'),
-	'an answer has at most three sentences, and no command': result =>
+	'an answer has at most three sentences beside one on a silent failure, and no command': result =>
 		storedAnswers(result).every(
-			({text}) => sentencesOf(text).length <= 3 && !/ringproof |ping -/.test(text),
+			({text}) =>
+				sentencesOf(text).filter(sentence => !SILENT.test(sentence)).length <= 3 &&
+				!/ringproof |ping -/.test(text),
 		),
 	'an answer with a question mark says that something is unknown': result =>
 		storedAnswers(result).every(

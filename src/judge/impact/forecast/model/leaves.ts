@@ -15,12 +15,14 @@ export type LeafDamage = {
 	readonly multicastBlockedAt: readonly DeviceId[];
 	readonly cables: readonly CableId[];
 	readonly oneWayCuts: readonly (readonly [CableId, CableDirection])[];
+	readonly silentCables: readonly CableId[];
 };
 
 /** `null`: some of the damage is at no leaf, so it may affect anybody. A dead daemon changes no path, and is left out. */
 export function damageByLeaf(network: Network, damage: DamageParts): readonly LeafDamage[] | null {
 	const {servers, byCable} = leavesOf(network);
-	const {devices, cables, oneWayCuts, overlays, tunnels, multicastBlockedAt} = removalBy([damage]);
+	const {devices, cables, oneWayCuts, silentCables, overlays, tunnels, multicastBlockedAt} =
+		removalBy([damage]);
 	const owners = new Set([
 		...[...devices, ...multicastBlockedAt].map(id => (servers.has(id) ? id : undefined)),
 		...[...cables, ...oneWayCuts.keys()].map(id => byCable.get(id)),
@@ -36,6 +38,7 @@ export function damageByLeaf(network: Network, damage: DamageParts): readonly Le
 			multicastBlockedAt: multicastBlockedAt.has(leaf) ? [leaf] : [],
 			cables: [...cables].filter(id => byCable.get(id) === leaf),
 			oneWayCuts: [...oneWayCuts].filter(([id]) => byCable.get(id) === leaf),
+			silentCables: [...silentCables].filter(id => byCable.get(id) === leaf),
 		}));
 }
 

@@ -1,0 +1,125 @@
+/**
+ * The rows of cables and switches are about a lost link. This adds what the same part costs if it fails with its links up, where that is more.
+ * No requirement asks for it, so it changes no row's status.
+ */
+import {onceEach} from '../../../core/once-each.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {restartedGuests} from '../../../model/network/queries/moved-guests.ts';
+import type {Failure} from '../catalogue/failure.types.ts';
+import {tableFailuresOf} from '../catalogue/failures.ts';
+import {keepLinksUp, listSilentCables} from '../catalogue/silent.ts';
+import type {Row} from '../consequence.types.ts';
+import {type Forecast, forecastLosses, forecastOf} from '../cost.ts';
+import {costOf} from '../evidence.ts';
+import {rowOf} from '../row.ts';
+import {compareHarm, countCutOff, type Harm, listWorse, readHarm} from './harm.ts';
+import {chooseRemedies} from './remedy.ts';
+import {findSilentRuns, type ObservedHarm, observeHarm} from './runs.ts';
+import type {SilentCost} from './silent.types.ts';
+import {dependsOnHash, goesUnnoticed} from './watchers.ts';
+
+type Sources = {
+	readonly runs: readonly ScenarioRun[];
+	/** The ids of the parts that corosync gets around only after the watchdog may have fired, if they keep their links. */
+	readonly slowFailovers: ReadonlySet<string>;
+};
+
+export function withSilentCosts(
+	network: Network,
+	rows: readonly Row[],
+	{runs, slowFailovers}: Sources,
+): readonly Row[] {
+	const forecasts = forecastSilently(network);
+	const silentRuns = findSilentRuns(network, runs);
+	if (forecasts.size + silentRuns.size + slowFailovers.size === 0) {
+		return rows;
+	}
+	const withLostLinks = new Map(
+		forecastLosses(network)?.map(forecast => [forecast.failure.id, forecast]),
+	);
+	const rowsById = new Map(rows.map(row => [row.id, row]));
+	const compare = (id: string, harm: Harm): SilentCost['worseFor'] => {
+		const [row, usual] = [rowsById.get(id), withLostLinks.get(id)];
+		return row === undefined || usual === undefined
+			? []
+			: listWorse(harm, readHarm(row, countCutOff(network, usual)));
+	};
+	const observed = observeHarm(network, silentRuns, {
+		findForecast: id => forecasts.get(id) ?? withLostLinks.get(id),
+		isWorse: (id, harm) => compare(id, harm).length > 0,
+	});
+	return rows.map(row => {
+		const {failure} = withLostLinks.get(row.id) ?? {};
+		const sources = {observed: observed.get(row.id) ?? [], slowFailovers, compare};
+		const silent = failure && findSilentCost(network, failure, sources);
+		return silent === undefined ? row : {...row, silent};
+	});
+}
+
+type PartSources = Pick<Sources, 'slowFailovers'> & {
+	readonly observed: readonly ObservedHarm[];
+	/** Lists what loses more by this harm than by a lost link. */
+	readonly compare: (id: string, harm: Harm) => SilentCost['worseFor'];
+};
+
+/** A run that shows less than the forecast may have been lucky, so the forecast then stands. */
+function findSilentCost(
+	network: Network,
+	failure: Failure,
+	{observed, slowFailovers, compare}: PartSources,
+): SilentCost | undefined {
+	const cables = listSilentCables(network, failure);
+	const isSwitch = failure.kind === 'switch';
+	const isSlow = [failure.id, ...cables.map(id => `cable:${id}`)].some(id => slowFailovers.has(id));
+	const forecast = forecastSilently(network).get(failure.id);
+	const [worst]: readonly ObservedHarm[] = [
+		...observed,
+		...(forecast === undefined ? [] : [forecastHarm(network)(forecast)]),
+		// The row of a slow cable has the check's own warning.
+		...(isSwitch && isSlow ? [resetEveryNode(network)] : []),
+	]
+		.filter(harm => cables.length > 0 && compare(failure.id, harm).length > 0)
+		.sort(compareHarm);
+	if (worst === undefined) {
+		return undefined;
+	}
+	const {isOneWay, ...harm} = worst;
+	return {
+		way: isSwitch ? 'hung-switch' : isOneWay === true ? 'one-way-cable' : 'silent-cable',
+		...harm,
+		worseFor: compare(failure.id, harm),
+		...((isSlow || cables.some(id => dependsOnHash(network, id))) && {dependsOnChance: true}),
+		remedies: chooseRemedies(network, cables),
+	};
+}
+
+/** The worst that a failover can do if it takes longer than the watchdog waits. */
+function resetEveryNode(network: Network): Harm {
+	const nodes = memberIds(network);
+	const guests = network.workload.services.filter(({server}) => nodes.includes(server));
+	const restarted = restartedGuests(network).length;
+	return {
+		quorum: 'lost',
+		nodesCutOff: nodes.length,
+		guests: {stopped: Math.max(0, guests.length - restarted), unreachable: 0, restarted},
+		stopsStorage: false,
+		evidence: 'static',
+	};
+}
+
+/** Any other failure settles as it does with a lost link, and needs no second forecast. */
+const forecastSilently = onceEach((network: Network): ReadonlyMap<string, Forecast> => {
+	const unnoticed = tableFailuresOf(network)
+		.filter(failure => listSilentCables(network, failure).some(id => goesUnnoticed(network, id)))
+		.map(failure => keepLinksUp(network, failure));
+	const forecasts = unnoticed.length === 0 ? [] : forecastOf(network, unnoticed);
+	return new Map(forecasts?.map(forecast => [forecast.failure.id, forecast]));
+});
+
+const forecastHarm = onceEach((network: Network) =>
+	onceEach((forecast: Forecast) =>
+		readHarm(rowOf(network, costOf(network, forecast, [])), countCutOff(network, forecast)),
+	),
+);

@@ -1,0 +1,73 @@
+/** The cheapest way to make a design notice silent cables. Each is a setting of hardware that it has. */
+import type {CableId} from '../../../core/ids.ts';
+import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cableOf, deviceOf} from '../../../model/network/queries/lookup.ts';
+import {mastersOf, treeAt} from '../../../model/network/queries/masters.ts';
+import {logicalSwitch} from '../../../model/network/queries/mlag.ts';
+import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
+import type {SilentRemedy} from './silent.types.ts';
+import {type Bond, listBondsOn, trackedCables} from './watchers.ts';
+
+export function chooseRemedies(
+	network: Network,
+	cables: readonly CableId[],
+): readonly SilentRemedy[] {
+	const ofBonds = cables
+		.flatMap(cable => listBondsOn(network, cable))
+		.flatMap(bond => {
+			const kind = chooseForBond(network, bond);
+			return kind === null ? [] : {kind, bond: bond.settings.lag ?? bond.port};
+		});
+	const kinds = [...new Set(ofBonds.map(({kind}) => kind))];
+	if (kinds.length === 0) {
+		return [{kind: chooseWithoutBond(network, cables), bonds: []}];
+	}
+	return kinds.map(kind => ({
+		kind,
+		bonds: [...new Set(ofBonds.flatMap(remedy => (remedy.kind === kind ? remedy.bond : [])))],
+	}));
+}
+
+/** Linux has no ARP monitoring for balance-tlb and balance-alb (bonding.h, bond_mode_uses_arp), and Open vSwitch has none at all. */
+function chooseForBond(network: Network, bond: Bond): SilentRemedy['kind'] | null {
+	const {settings} = bond;
+	if (settings.lacpRate !== null) {
+		return slowerLacpRate(settings) === 'slow' ? 'fast-lacp' : null;
+	}
+	if (canUseLacp(network, bond)) {
+		return 'lacp';
+	}
+	const isInOpenVswitch = mastersOf(network, bond).some(
+		({over}) => over?.kind === 'bridge' && over.implementation === 'openvswitch',
+	);
+	return settings.mode === 'active-backup' && !isInOpenVswitch ? 'arp-monitor' : 'linux-bond';
+}
+
+/** LACP needs one partner that the owner can configure: a server, a managed switch, an MLAG pair or a stack. */
+function canUseLacp(network: Network, bond: Bond): boolean {
+	const partners = plugsBeneath(network, bond).map(({to}) => deviceOf(network, to.device));
+	return (
+		new Set(partners.map(logicalSwitch)).size === 1 &&
+		partners.every(
+			partner =>
+				partner.kind === 'server' ||
+				(partner.kind === 'switch' && partner.managed && partner.scope === 'private'),
+		)
+	);
+}
+
+function chooseWithoutBond(network: Network, cables: readonly CableId[]): SilentRemedy['kind'] {
+	if (cables.some(cable => trackedCables(network).has(cable))) {
+		return 'probe';
+	}
+	const ends = cables.map(id => cableOf(network, id)).flatMap(({a, b}) => [a, b]);
+	const {protocol = 'static', servers = []} = network.routing ?? {};
+	const isRouted = ends.some(end =>
+		servers.some(({device, ports}) => device === end.device && ports.includes(end.port)),
+	);
+	if (isRouted && protocol !== 'static') {
+		return 'routing';
+	}
+	return ends.some(end => treeAt(network, end) === 'stp') ? 'rstp' : 'watch';
+}

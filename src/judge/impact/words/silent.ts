@@ -1,0 +1,144 @@
+/** The words for what cables and switches cost if they fail with their links up. */
+import {groupBy} from '../../../core/group-by.ts';
+import {maxOf} from '../../../core/lists.ts';
+import {capital, joined, oneOrMany} from '../../../core/text.ts';
+import type {Row} from '../consequence.types.ts';
+import {failuresText} from '../failure-names.ts';
+import {compareHarm} from '../silent/harm.ts';
+import type {SilentCost, SilentRemedy} from '../silent/silent.types.ts';
+
+type SilentRow = Row & {readonly silent: SilentCost};
+
+/** Failures of one way that cost the same, apart from their counts. The worst comes first. */
+export type SilentGroup = readonly [SilentRow, ...SilentRow[]];
+
+type Topic = SilentCost['worseFor'][number];
+
+const WAYS: Readonly<Record<SilentCost['way'], string>> = {
+	'silent-cable': 'fails with its link up',
+	'one-way-cable': 'fails one way with its link up',
+	'hung-switch': 'hangs with its links up',
+};
+
+/** Groups the rows whose silent failure is worse for one of these topics, the worst group first. */
+export function groupSilentRows(
+	rows: readonly Row[],
+	topics?: readonly Topic[],
+): readonly SilentGroup[] {
+	const chosen = rows
+		.filter(
+			(row): row is SilentRow =>
+				row.silent?.worseFor.some(topic => topics?.includes(topic) !== false) === true,
+		)
+		.sort((a, b) => compareHarm(a.silent, b.silent));
+	const keyOf = ({
+		silent: {way, quorum, guests, stopsStorage, dependsOnChance},
+	}: SilentRow): string =>
+		[
+			way,
+			quorum,
+			stopsStorage,
+			dependsOnChance,
+			...Object.values(guests).map(count => count > 0),
+		].join();
+	return [...groupBy(chosen, keyOf).values()];
+}
+
+/** Returns `switch1 hangs`. Several cables have no names here, which would mean little. */
+export function describeSilentCause(group: SilentGroup, all: readonly Row[]): string {
+	const [{silent}] = group;
+	const isNamed = group.length === 1 || (silent.way === 'hung-switch' && group.length === 2);
+	if (silent.way === 'hung-switch') {
+		return `${isNamed ? failuresText(group, all) : 'a switch'} hangs`;
+	}
+	return `${isNamed ? failuresText(group, all) : 'a cable'} ${WAYS[silent.way]}`;
+}
+
+/** The same for a sentence, which has room to say what a hang is. */
+export const explainSilentCause = (group: SilentGroup, all: readonly Row[]): string =>
+	`if ${describeSilentCause(group, all)}${group[0].silent.way === 'hung-switch' ? ' with its links up' : ''}`;
+
+/** Returns `lost`, or what happens to single nodes while the others keep quorum. */
+export function describeSilentQuorum([{silent}]: SilentGroup): string {
+	const {quorum, nodesCutOff, dependsOnChance = false} = silent;
+	if (quorum === 'holds') {
+		const verb = dependsOnChance ? 'may drop' : oneOrMany(nodesCutOff, 'drops', 'drop');
+		return `${oneOrMany(nodesCutOff, 'a node', `${nodesCutOff} nodes`)} ${verb} out`;
+	}
+	return quorum === 'split' ? 'split brain' : `${dependsOnChance ? 'may be ' : ''}lost`;
+}
+
+const GUEST_VERBS = [
+	['stopped', 'stops', 'stop', 'may stop'],
+	['unreachable', 'is unreachable', 'are unreachable', 'may be unreachable'],
+	['restarted', 'restarts', 'restart', 'may restart'],
+] as const;
+
+/** Returns `all 3 stop`, or `2 stop and 1 restarts`. With `namesGuests`, the first count has its noun. */
+export function describeSilentWorkload(
+	group: SilentGroup,
+	{total, namesGuests = false}: {readonly total: number; readonly namesGuests?: boolean},
+): string {
+	const clauses = GUEST_VERBS.filter(([key]) => group[0].silent.guests[key] > 0).map(
+		([key, singular, plural, uncertain], index) => {
+			const counts = group.map(({silent}) => silent.guests[key]);
+			const most = maxOf(counts, 0);
+			const isSame = counts.every(count => count === most);
+			const noun = namesGuests && index === 0 ? oneOrMany(most, ' guest', ' guests') : '';
+			const every = total === 2 ? 'both' : `all ${total}`;
+			const share = isSame ? (most === total && total > 1 ? every : most) : `up to ${most}`;
+			const verb =
+				group[0].silent.dependsOnChance === true ? uncertain : oneOrMany(most, singular, plural);
+			return `${share}${noun} ${verb}`;
+		},
+	);
+	return clauses.length === 0 ? 'storage stops' : joined(clauses);
+}
+
+/** Says all that a group costs, in one sentence. */
+export function describeSilentGroup(
+	group: SilentGroup,
+	all: readonly Row[],
+	total: number,
+): string {
+	const topics = new Set(group.flatMap(({silent}) => silent.worseFor));
+	const {way, quorum, dependsOnChance} = group[0].silent;
+	const lost = `quorum ${dependsOnChance === true ? 'may be' : 'is'} lost`;
+	const ofQuorum = {holds: describeSilentQuorum(group), lost, split: 'both sides keep quorum'}[
+		quorum
+	];
+	const costs = [
+		...(topics.has('quorum') || topics.has('nodes') ? [ofQuorum] : []),
+		...(topics.has('guests') || topics.has('storage')
+			? [describeSilentWorkload(group, {total, namesGuests: true})]
+			: []),
+	];
+	return `If ${failuresText(group, all)} ${WAYS[way]}, ${costs.join(', and ')}`;
+}
+
+const ARP_MONITORING = 'ARP monitoring (`arp_interval`, `arp_ip_target`)';
+
+const REMEDIES: Readonly<Record<SilentRemedy['kind'], (bonds: string) => string>> = {
+	lacp: bonds => `run ${bonds} with LACP at the fast rate, at both ends`,
+	'fast-lacp': bonds => `set \`lacpRate: fast\` on ${bonds}, at both ends`,
+	'arp-monitor': bonds => `give ${bonds} ${ARP_MONITORING}, which Ringproof does not simulate`,
+	'linux-bond': bonds =>
+		`run ${bonds} as active-backup in Linux with ${ARP_MONITORING}, which Ringproof does not simulate`,
+	probe: () =>
+		'let the holders of the shared address `probe` their path, and not only track its link',
+	rstp: () => 'use RSTP on every bridge and switch of the loop',
+	routing: () => 'shorten the hello timers in `stack.routing`',
+	watch: () => 'monitor the loss on these ports, and shut a silent one down',
+};
+
+/** Names the cheapest remedy for all these failures, in one sentence. */
+export function describeSilentRemedies(rows: readonly SilentRow[]): string {
+	const byKind = groupBy(
+		rows.flatMap(({silent}) => silent.remedies),
+		({kind}) => kind,
+	);
+	const steps = [...byKind].map(([kind, remedies]) =>
+		REMEDIES[kind](joined([...new Set(remedies.flatMap(({bonds}) => bonds))].sort())),
+	);
+	return `${capital(oneOrMany(steps.length, 'cheapest remedy', 'cheapest remedies'))}: ${steps.join('; ')}.`;
+}

@@ -1,0 +1,82 @@
+/** What an answer says of cables and switches that fail with their links up. No requirement asks for that, so it changes no mark. */
+import {capital} from '../../../core/text.ts';
+import {
+	describeSilentQuorum,
+	describeSilentWorkload,
+	explainSilentCause,
+	groupSilentRows,
+} from '../../impact/index.ts';
+import type {Row} from '../../impact/consequence.types.ts';
+import type {Judged} from './answers.types.ts';
+import {isUnformed, type State, type UnwordedAnswer} from './standing.ts';
+
+type SilentException = {
+	/** Such as `all 3 guests stop`. */
+	readonly cost: string;
+	/** Such as `if switch1 hangs with its links up`. */
+	readonly cause: string;
+	/** Whether the answer does not hold then. A node that drops out, or guests that restart, leave it true. */
+	readonly refutes: boolean;
+	readonly dependsOnChance?: boolean | undefined;
+};
+
+/** It begins with `But` after a plain yes. */
+export function describeException(exception: SilentException | null, state: State): string | null {
+	return (
+		exception &&
+		`${capital(`${state === 'yes' ? 'but ' : ''}${exception.cost}`)} ${exception.cause}.`
+	);
+}
+
+/** An answer that gives a check's warning of a failure as its reason need not name that failure again. */
+const listUnmentioned = (judged: Judged, deniedBy: string | undefined): readonly Row[] =>
+	isUnformed(judged)
+		? []
+		: judged.consequences.filter(
+				({warning}) => warning?.cutsOffNodes !== true || warning.finding !== deniedBy,
+			);
+
+export function findQuorumException(judged: Judged, deniedBy?: string): SilentException | null {
+	const rows = listUnmentioned(judged, deniedBy);
+	// The answer on guests tells of a node that drops out with its guests.
+	const withoutGuests = rows.filter(({silent}) => silent?.worseFor.includes('guests') === false);
+	const [group] = [
+		...groupSilentRows(rows, ['quorum']),
+		...groupSilentRows(withoutGuests, ['nodes']),
+	];
+	if (group === undefined) {
+		return null;
+	}
+	const cause = explainSilentCause(group, judged.consequences);
+	return {
+		cost: describeSilentQuorum(group),
+		cause,
+		refutes: group[0].silent.worseFor.includes('quorum'),
+		dependsOnChance: group[0].silent.dependsOnChance,
+	};
+}
+
+export function findGuestsException(
+	judged: Judged,
+	total: number,
+	deniedBy?: string,
+): SilentException | null {
+	const [group] = groupSilentRows(listUnmentioned(judged, deniedBy), ['guests']);
+	if (group === undefined) {
+		return null;
+	}
+	const cause = explainSilentCause(group, judged.consequences);
+	const {stopped, unreachable} = group[0].silent.guests;
+	return {
+		cost: describeSilentWorkload(group, {total, namesGuests: true}),
+		cause,
+		refutes: stopped + unreachable > 0,
+	};
+}
+
+/** A yes that such a failure refutes holds only partly. It keeps its mark, which is what it does to the verdict. */
+export const qualifyYes = (
+	answer: UnwordedAnswer,
+	exception: SilentException | null,
+): UnwordedAnswer =>
+	answer.state === 'yes' && exception?.refutes === true ? {...answer, state: 'partly'} : answer;

@@ -1,0 +1,36 @@
+/** The parts that corosync gets around only after the watchdog may have fired, if they fail with their links up. */
+import type {Network} from '../../model/network/network.types.ts';
+import {plugsBelow} from '../../model/network/queries/guest-network.ts';
+import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
+import {keepersOf} from '../checks/recovery/_switching.ts';
+import {switchingVsWatchdog} from '../checks/recovery/switching-vs-watchdog.ts';
+import type {CheckResult} from './result.types.ts';
+
+/** Returns the ids of their rows. */
+export function listSlowFailovers(
+	network: Network,
+	checks: readonly CheckResult[],
+): ReadonlySet<string> {
+	const outcome = checks.find(({id}) => id === switchingVsWatchdog.id);
+	const {mendsMs, watchdogMs} = outcome?.values ?? {};
+	if (outcome === undefined || typeof watchdogMs !== 'number' || Number(mendsMs) <= watchdogMs) {
+		return new Set();
+	}
+	const warned = switchingVsWatchdog.caveats?.(network, outcome) ?? [];
+	return new Set([
+		...warned.flatMap(({failures}) => failures),
+		...listSharedSwitches(network, watchdogMs),
+	]);
+}
+
+/** One link covers for another's cables. But if each has a slow bond into one switch, their hashes may all choose that switch. */
+function listSharedSwitches(network: Network, watchdogMs: number): readonly string[] {
+	const [first = [], ...others] = workingLinks(network).map(ring =>
+		keepersOf(network, ring)
+			.filter(({isBond, silentMs}) => isBond === true && silentMs > watchdogMs)
+			.flatMap(({covers}) => covers)
+			.flatMap(part => ('overlay' in part ? [] : plugsBelow(network, part)))
+			.map(({to}) => `switch:${to.device}`),
+	);
+	return first.filter(id => others.every(switches => switches.includes(id)));
+}
