@@ -1,15 +1,24 @@
 /** The claims that most reports make are true, on designs that invite a wrong one and on drawn designs. */
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
-import {prove, report} from '../../src/app/index.ts';
+import {prove} from '../../src/app/index.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {LAWS_BY_DESIGN} from '../report/_support/claims/by-design.ts';
 import {LAWS_BY_HISTORY} from '../report/_support/claims/by-history.ts';
 import {LAWS_BY_TRIAL} from '../report/_support/claims/by-trial.ts';
 import {AWKWARD_DESIGNS} from '../report/_support/claims/designs.ts';
+import {LAWS_OF_ANSWERS} from '../report/_support/claims/of-answers.ts';
+import {LAWS_OF_ROWS} from '../report/_support/claims/of-rows.ts';
+import {writeReport} from '../report/_support/claims/reported.ts';
 import {DRAWS} from './_draws.ts';
 
-const LAWS = {...LAWS_BY_HISTORY, ...LAWS_BY_DESIGN, ...LAWS_BY_TRIAL};
+const LAWS = {
+	...LAWS_BY_HISTORY,
+	...LAWS_BY_DESIGN,
+	...LAWS_BY_TRIAL,
+	...LAWS_OF_ROWS,
+	...LAWS_OF_ANSWERS,
+};
 
 // Each design takes up to two proofs, so this draws a fifth as many as the other tests.
 const drawn = Array.from({length: Math.ceil(DRAWS / 5)}, (_, index) => 701 + index).map(
@@ -23,11 +32,10 @@ for (const [name, design] of [...Object.entries(AWKWARD_DESIGNS), ...drawn]) {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.
 		await setImmediate();
-		const proof = await prove(design);
-		const text = await report(proof, 'markdown');
+		const reported = await writeReport(await prove(design));
 		const refuted: string[] = [];
 		for (const [title, law] of Object.entries(LAWS)) {
-			for (const {words, isTrue} of await law({...proof, text})) {
+			for (const {words, isTrue} of await law(reported)) {
 				applied.add(title);
 				refuted.push(...(isTrue ? [] : [`${title}: ${words}`]));
 			}

@@ -1,6 +1,6 @@
 /** Claims about what happened, held against the raw events of the runs. */
 import {sum} from '../../../../src/core/lists.ts';
-import type {HistoryEvent} from '../../../../src/engines/interface/history.types.ts';
+import {type Events, findHost, findResets, splitHistory} from './history.ts';
 import {
 	type Claim,
 	isAbout,
@@ -10,44 +10,6 @@ import {
 	type Reported,
 	testMatches,
 } from './law.ts';
-
-type Events = readonly HistoryEvent[];
-
-/** Splits a history at the first step and at the repair. */
-function splitHistory(events: Events) {
-	const [begin, end] = events.filter(event => event.kind === 'phase' && event.phase === 'faults');
-	const [from, to] = [begin, end].map(edge => (edge ? events.indexOf(edge) : events.length));
-	return {
-		untilRepair: events.slice(0, to),
-		during: events.slice(from, to),
-		after: events.slice(to),
-		repairMs: end?.atMs ?? NaN,
-	};
-}
-
-const findResets = (events: Events): readonly string[] => [
-	...new Set(
-		events.flatMap(event => (event.kind === 'fence' && event.state === 'reset' ? event.node : [])),
-	),
-];
-
-/** Where a guest runs after these events, if they say so. */
-function findHost(events: Events, guest: string): string | undefined {
-	const start = events.findLast(
-		event => event.kind === 'holder' && event.of === `service:${guest}` && event.held,
-	);
-	if (start?.kind !== 'holder') {
-		return undefined;
-	}
-	const hasEnded = events
-		.slice(events.indexOf(start) + 1)
-		.some(event =>
-			event.kind === 'holder'
-				? event.of === start.of && event.node === start.node
-				: event.kind === 'device' && event.device === start.node && event.state === 'killed',
-		);
-	return hasEnded ? undefined : start.node;
-}
 
 /** A law about one clause of the line that sums up a run. */
 const storyLaw =

@@ -1,8 +1,14 @@
 /** A law reads a claim from a report's words, and tries to refute it without the code that wrote it. */
 import type {ReportInput} from '../../../../src/report/report.types.ts';
 
-/** A proof with its report in Markdown. */
-export type Reported = ReportInput & {readonly text: string};
+/** A line of a table of failures: its title, and the ids of the failures that it stands for. */
+export type LineKey = {readonly title: string; readonly failures: readonly string[]};
+
+/** A proof with its report in Markdown, and the key to the lines of its two tables of failures. */
+export type Reported = ReportInput & {
+	readonly text: string;
+	readonly lineKeys: Readonly<Record<'short' | 'full', readonly LineKey[]>>;
+};
 
 export type Claim = {readonly words: string; readonly isTrue: boolean};
 
