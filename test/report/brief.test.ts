@@ -27,6 +27,15 @@ test('only kinds of parts whose every loss is survived are named, and a forecast
 	t.notRegex(briefOf(check(SAN)).meaning, /survives/);
 });
 
+test('the headline names every part that takes all guests, and not only the first', t => {
+	const unaccepted = SAN.replace(/^requirements:[^]*/m, 'requirements: {purpose: company-ha}');
+	const {meaning} = briefOf(check(unaccepted.replace('power: ups$n', 'power: ups1')));
+	for (const part of [/firewall/, /uplink/, /storage array/, /ups1/]) {
+		t.regex(meaning, part);
+	}
+	t.notRegex(meaning, /ups2|node|switch/);
+});
+
 test('price and downtime say what they leave out', t => {
 	const unpriced = SAN.replaceAll(/(, )?(price: \d+ EUR|monthlyPriceEur: \d+)/g, '');
 	const priced = `${unpriced}\nsharedRisks: {rack: {devices: [fw1], price: 900 EUR}}`;

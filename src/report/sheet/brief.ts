@@ -1,21 +1,29 @@
 /** The verdict for the buyer: what it means, and what the cluster survives. */
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {staysDown} from '../../judge/impact/index.ts';
+import {staysDown, takesEveryGuest} from '../../judge/impact/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
-import {partName} from '../../judge/impact/failure-names.ts';
+import {alternatives, partName} from '../../judge/impact/failure-names.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
-import {foundNoFlaw, isOfCheck, toActOn} from '../../judge/scoring/findings/read.ts';
+import {
+	type Finding,
+	foundNoFlaw,
+	isOfCheck,
+	rowsOf,
+	toActOn,
+} from '../../judge/scoring/findings/read.ts';
 import {VERDICT_MEANINGS, VERDICT_TONES} from '../words.ts';
 import type {ReportInput} from '../report.types.ts';
 import type {Tone} from '../summary/answer.types.ts';
 
 import {failureTable} from '../summary/failure-table.ts';
 import {verdictText} from '../summary/findings.ts';
+import {isHardware} from '../summary/short-table.ts';
 import {findingText, worstFailureText} from './decisions.ts';
+import {kindText, plainPartText} from './part-names.ts';
 
 type Brief = {
 	readonly tone: Tone;
@@ -54,11 +62,29 @@ function meaningOf(input: ReportInput): string {
 			: (survivedText(input) ?? VERDICT_MEANINGS[result.verdict]);
 	}
 	const {quorum, guests} = result.answers;
-	if (!isOfCheck(reason) || ![quorum, guests].some(one => one?.findings[0] === reason.id)) {
-		return findingText(reason, input);
-	}
+	const isInAnswer =
+		isOfCheck(reason) && [quorum, guests].some(answer => answer?.findings[0] === reason.id);
 	// No failure is the reason why a cluster does not form.
-	return (isUnformed(result) ? null : worstFailureText(reason, input)) ?? MISSES_GOAL;
+	if (isInAnswer && isUnformed(result)) {
+		return MISSES_GOAL;
+	}
+	const text = isInAnswer ? worstFailureText(reason, input) : findingText(reason, input);
+	return text === null ? MISSES_GOAL : text + describeOtherOutages(reason, input);
+}
+
+/** One part does not speak for the others that also take every guest, or the reader would repair only that one. */
+function describeOtherOutages({failures: [named]}: Finding, input: ReportInput): string {
+	const {result, network} = input;
+	const rows = toActOn(result)
+		.filter(({unanswered}) => unanswered !== true)
+		.flatMap(finding => rowsOf(finding, result))
+		.filter(row => row.id !== named && takesEveryGuest(row, network.workload.services.length));
+	const parts = [...groupBy(rows.filter(isHardware), partName).values()].flatMap(ofKind =>
+		ofKind.length > 2 ? kindText(ofKind[0], network) : ofKind.map(row => plainPartText(row, input)),
+	);
+	return named === undefined || parts.length === 0
+		? ''
+		: ` Users also lose every guest if ${alternatives([...new Set(parts)])} fails.`;
 }
 
 const NOUNS = ['node', 'controller', 'firewall', 'switch', 'cable', 'power feed', 'uplink', 'site'];
