@@ -92,7 +92,7 @@ test('a tunnel’s line has its time to recover, and a tick only if corosync wai
 		lineOf(withoutAdvice(tunnelledDesign({overlay})), 'tunnel:vpn/n1-n2');
 	// tinc notices a silent peer after its interval of 60 s and two timeouts of 5 s.
 	const [tone, quorum, guests] = lineWith('');
-	t.deepEqual([tone, quorum], ['risk', 'at risk: 1 min 10 s to recover']);
+	t.deepEqual([tone, quorum], ['risk', 'at risk for 1 min 10 s']);
 	t.regex(guests ?? '', /nodes may be reset/);
 	t.deepEqual(lineWith(', pingInterval: 2s, pingTimeout: 2s').slice(0, 2), [
 		'pass',

@@ -26,7 +26,7 @@ type Gap = {
 export const timeoutMs = ({totem}: Cluster): number => totem.effectiveTokenMs + totem.consensusMs;
 
 export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): Caveat {
-	const management = `${isSilent ? 'if links stay up,' : 'at risk:'} ${formatDurationMs(ms)} to recover`;
+	const management = `at risk for ${formatDurationMs(ms)}${isSilent ? ' if it fails silently' : ''}`;
 	return {failures, cells: {management, ...(resetsNodes && RESET_CELLS)}, cutsOffNodes: true};
 }
 
