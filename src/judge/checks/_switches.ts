@@ -17,6 +17,8 @@ type Switches = {
 	readonly followsFrom?: CheckId;
 	/** A link stays full for so long that watchdogs reset nodes. */
 	readonly resetsNodes?: boolean;
+	/** Leases expire, which stops guests and leaves quorum alone. */
+	readonly losesLeases?: boolean;
 	/** The round trip also misses a mandatory limit, which holds for every purpose. */
 	readonly missesRttGate?: boolean;
 	/** A job fills every link, but is not known to outlast a watchdog. */

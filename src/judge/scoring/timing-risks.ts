@@ -33,7 +33,7 @@ export function harmOf(network: Network, run: ScenarioRun, checks: readonly Chec
 	return {
 		dataAtRisk: split !== undefined || (row !== undefined && damagesData(row)),
 		isTooSlow: row?.cause === 'slow',
-		text: row?.reason ?? outcomeOf(split ?? first, input).reason.replace(/\.$/, ''),
+		text: row?.reason ?? outcomeOf(split ?? first, input).reason,
 	};
 }
 

@@ -16,7 +16,7 @@ import type {Block, Item, Section} from '../document/document.types.ts';
 import {anchor} from '../page/parts.ts';
 import {findingTone, fixLabel, isGuess, scoreCostText, stateWords} from '../summary/findings.ts';
 import {purposeText, readyForText} from '../summary/standing.ts';
-import {isUntried, shownRemedy, untried} from '../../judge/scoring/findings/untried.ts';
+import {isUntried, shownRemedy} from '../../judge/scoring/findings/untried.ts';
 import {logLinks} from './logs.ts';
 
 export function stateHeading(finding: Finding): string {
@@ -85,16 +85,15 @@ function wholeItem(finding: Finding, result: Result, runs: readonly ScenarioRun[
 
 /** A remedy that consists of next steps only refers to them. They list what to buy. */
 function fixText(finding: Finding, {nextSteps}: Result): string | null {
-	const {remedy, toBuy, drawback, steps: changes, riskLeft} = finding;
+	const {id, remedy, toBuy, drawback, repair, riskLeft} = finding;
 	if (remedy === null) {
 		return null;
 	}
-	const steps = nextSteps.filter(step =>
-		step.kind === 'repair'
-			? changes?.includes(withPurchase(step.text, step.toBuy)) === true
-			: step.kind === 'advice' && untried(step.text) === remedy,
+	const steps = nextSteps.filter(
+		({kind, change = '', findings}) =>
+			findings.includes(id) && (repair === undefined ? kind === 'advice' : repair.includes(change)),
 	);
-	if (steps.length === 0 || steps.length < (changes?.length ?? 0)) {
+	if (steps.length === 0 || steps.length < (repair?.length ?? 0)) {
 		return withDrawback(withPurchase(remedy, toBuy), {drawback});
 	}
 	const places = steps.map(step => `step ${nextSteps.indexOf(step) + 1} (${step.need})`);

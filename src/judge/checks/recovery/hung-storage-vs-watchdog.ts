@@ -20,6 +20,7 @@ import {
 	storagePauses,
 } from '../../../model/workload/storage-pauses.ts';
 import {pausingFailures} from '../_caveats.ts';
+import {switches} from '../_switches.ts';
 
 const TEXT = {
 	noLeases: 'No watchdog guards leases on a shared disk.',
@@ -95,7 +96,7 @@ function leasesExpire(
 			? `Raise ${longer}${alsoResets ? ` ${ofWatchdog.remedy ?? ''}` : ''}`
 			: `${shorterPingTimeout(volume, Math.min(leaseMs, shortestDiskTimeoutMs(network)))} Or raise ${longer}`;
 	const reason = TEXT.kills(pause, leaseMs) + (alsoResets ? ` ${ofWatchdog.reason}` : '');
-	const values = {...ofWatchdog.values, pauseMs, leaseMs};
+	const values = {...ofWatchdog.values, pauseMs, leaseMs, ...switches({losesLeases: true})};
 	// A pause that not even a fresh lease outlasts needs no bad luck.
 	const gate =
 		pauseMs > renewalFailMs(leased.ioTimeoutMs) &&

@@ -47,11 +47,9 @@ function harmOfRow({workload}: Network, row: Row): Harm | undefined {
 		return 'data';
 	}
 	const total = workload.services.length;
+	// A restart of all guests is within the goal if it is quick, so `takesEveryGuest` leaves it out.
 	const restartsAll = guests.restarted?.count === total && usersOutage?.isOwnSwitch !== true;
-	const keepsOnlyGuestDown = total === 1 && usersOutage?.count === 'all';
-	return takesEveryGuest(row, total) || restartsAll || keepsOnlyGuestDown
-		? 'every-guest'
-		: undefined;
+	return takesEveryGuest(row, total) || restartsAll ? 'every-guest' : undefined;
 }
 
 const GRAVEST_FIRST: readonly Harm[] = ['data', 'every-guest', 'hidden-dependency'];
