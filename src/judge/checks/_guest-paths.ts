@@ -121,10 +121,21 @@ function faultAt(network: Network, place: Place): Fault | undefined {
 	}
 	return {
 		why: describeUnreached(unreached.reason).text,
-		remedy: `Connect ${port.port} of ${port.device} to the guests’ users or their gateway.`,
+		remedy: describeConnection(network, guest, port),
 		isCertain: needsNoGuess(guest, unreached),
 	};
 }
+
+/** A guest that names its users does not take its node's gateway, so a key may be missing and no cable. */
+function describeConnection(network: Network, guest: Guest, port: PortRef): string {
+	const router = findRouter(network, port);
+	return router !== undefined && statesUsers(guest) && guest.users?.gateway === null
+		? `If the guests reach their users through ${router.device}, give them \`gateway: ${router.device}\`.`
+		: `Connect ${port.port} of ${port.device} to the guests’ users or their gateway.`;
+}
+
+const findRouter = (network: Network, port: PortRef): PortRef | undefined =>
+	lookupOf(network).serverPorts.get(portOf(network, port).gateway ?? '');
 
 /** Switches that the design does not join may meet at a router that it leaves out, so only a wrong VLAN is certain. */
 function apartFromOthers(network: Network, {attached, port, ends}: Place): Fault | undefined {
@@ -155,7 +166,7 @@ function apartFromOthers(network: Network, {attached, port, ends}: Place): Fault
 
 /** Finds a gateway that is a server of the design, and does not hear the port. */
 function withoutGateway(network: Network, port: PortRef): Fault | undefined {
-	const router = lookupOf(network).serverPorts.get(portOf(network, port).gateway ?? '');
+	const router = findRouter(network, port);
 	if (router === undefined) {
 		return undefined;
 	}

@@ -102,7 +102,7 @@ function barsOf(answer: LatencyAnswer): readonly Bar[] {
 					{
 						...loaded,
 						label: 'Under load',
-						when: 'under load',
+						when: loaded.cause === null ? 'under load' : `when ${loaded.cause}`,
 						excuse: EXCUSES[loaded.excuse ?? 'lasting'],
 					},
 				]),

@@ -9,6 +9,7 @@ import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {scoreCostText} from '../../../src/report/summary/findings.ts';
 import {riskText} from '../../../src/report/summary/risks.ts';
 import {loadedDesign} from '../../_support/loaded-design.ts';
+import {shippedText} from '../../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 
 const owners = (name: string): string =>
@@ -90,4 +91,29 @@ test('the listed deductions add up to what the score lacks', t => {
 		const points = result.findings.map(one => /\d+/.exec(scoreCostText(one, result) ?? '0')?.[0]);
 		t.is(sum(points.map(Number)), 100 - Math.round(result.score));
 	}
+});
+
+test('a miss of 2 ms says so where its figures are those of the slowest replies', t => {
+	const design = shippedText('gallery/rented-wireguard')
+		.replace(', {over: vpn}', '')
+		.replace('{purpose: company}', '{purpose: company, profile: pve-current}');
+	const missText = (median: string): string => {
+		const ping = `{between: [node1, node2], over: eth1, sent: 1000, received: 1000, min: 2.5ms, mean: 3ms, median: ${median}, p99: 3.4ms, max: 3.4ms}`;
+		const {findings} = withoutAdvice(`${design}\npings: [${ping}]`);
+		return findings.find(({id}) => id === 'misses-2ms')?.text ?? '';
+	};
+	t.regex(missText('2.6ms'), /3\.4 ms \(p99\), which/);
+	t.regex(missText('3.4ms'), /3\.4 ms, which/);
+});
+
+test('guests that name their users, but not the firewall before them, are told the missing key', t => {
+	const findRemedy = (keys: string) =>
+		withoutAdvice(
+			shippedText('gallery/company-san').replace('disk: 150GB', `disk: 150GB, ${keys}`),
+		).checks.find(({id}) => id === 'users-reach-services')?.remedy;
+	t.is(
+		findRemedy('network: vmbr0, users: internet'),
+		'If the guests reach their users through fw1, give them `gateway: fw1`.',
+	);
+	t.is(findRemedy('network: vmbr0, users: internet, gateway: fw1'), null);
 });

@@ -51,7 +51,7 @@ function loadBreaches({checks}: Result, answer: LatencyAnswer): string[] {
 	if (loaded === null || check === undefined) {
 		return [];
 	}
-	const [, stated] = /trips between \S+ and \S+ typically take (\S+ ms)/.exec(check.reason) ?? [];
+	const [, stated] = /trips between \S+ and \S+ typically reach (\S+ ms)/.exec(check.reason) ?? [];
 	const isSameLoad = stated !== undefined && check.values['cause'] === loaded.cause;
 	const isBeyondLimit = loaded.typicalMs >= Math.max(2, limitMs ?? Infinity) && mark !== 'fail';
 	return breaches({
@@ -59,6 +59,8 @@ function loadBreaches({checks}: Result, answer: LatencyAnswer): string[] {
 			!isSameLoad || stated === formatRoundTrips(loaded.typicalMs),
 		'no check has a load beyond the answer’s range':
 			(figuresOf(check).rttMsMax ?? 0) <= highOf(loaded),
+		'page 1 names the traffic whose figure it gives':
+			!isBeyondLimit || String(crossingText(answer)).includes(loaded.cause ?? ''),
 		'page 1 says why a load beyond the limit does not block':
 			!isBeyondLimit || String(crossingText(answer)).includes('does not fail the design'),
 	});

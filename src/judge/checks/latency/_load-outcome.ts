@@ -29,7 +29,7 @@ import {freeLink, remedyFor, trafficRemedy, unlimitedRemedy} from './_load-advic
 import {keptFull, type LoadFigures} from './_load-figures.ts';
 import {exceedsForecast, forecastRttMs} from './_forecast.ts';
 
-/** The figure with typical buffers, or that of a run if it is higher. The answer on latency has the range around it. */
+/** The p99 with typical buffers, or that of a run if it is higher. The answer on latency has the range around it. */
 const typicalText = ({rttMs}: LoadedRoundTrip, seenMs = 0): string =>
 	formatRoundTrips(Math.max(roundedMs(rttMs), seenMs));
 
@@ -54,7 +54,7 @@ const TEXT = {
 		`Round trips are not ${limitText(limit)} even when idle, which the check ring-latency judges.`,
 	shared: (storage: string) => `${storage} shares corosync’s only link. `,
 	forecast: (trip: LoadedRoundTrip, seenMs: number) =>
-		`Round trips between ${trip.pair.join(' and ')} typically take ${typicalText(trip, seenMs)} when ${loadCause(trip)}`,
+		`Round trips between ${trip.pair.join(' and ')} typically reach ${typicalText(trip, seenMs)} when ${loadCause(trip)}`,
 	observed: ({p99Ms}: LoadedAnswer) =>
 		`Under load, one round trip in a hundred takes ${formatRoundTrips(p99Ms)} or more`,
 	observedAtMost: ({p99Ms}: LoadedAnswer) =>
@@ -62,7 +62,7 @@ const TEXT = {
 	required: (limit: Requirement) => `; required: ${limitText(limit)}.`,
 	fallback: ({linkNumber, over}: Ring, trip: LoadedRoundTrip, limit: Requirement) =>
 		`If corosync falls back to link ${linkNumber} (${over}), ` +
-		`its round trips typically take ${typicalText(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
+		`its round trips typically reach ${typicalText(trip)} when ${loadCause(trip)}; required: ${limitText(limit)}.`,
 };
 
 /** An outcome, and what its reason tells already. */

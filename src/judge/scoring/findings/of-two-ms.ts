@@ -12,6 +12,7 @@ import {requirementsFor} from '../../checks/_requirements.ts';
 import {roundLimitMs} from '../../checks/_words.ts';
 import {designedRttMsMax} from '../../checks/latency/_latency.ts';
 import {withPlatformWarning} from '../../checks/latency/_missed-limit.ts';
+import {findUsualReply, ringBudgets} from '../../checks/latency/_ranges.ts';
 import {adviceForTwoMs, ifNotBelowTwoMs} from '../../checks/latency/_way-out.ts';
 import type {Latency} from '../latency.schema.ts';
 import {entryOfCheck} from './accepted-checks.ts';
@@ -82,12 +83,14 @@ function withQuestion(
 function missDraft(network: Network, latency: Latency): FindingDraft {
 	const {from, to, typicalMs, highMs} = latency;
 	const pair = pairRange(latency);
+	const {usualMs = Infinity} = findUsualReply(ringBudgets(network));
+	const statistic = usualMs < pair.lowMs ? ' (p99)' : '';
 	const draft = {
 		...PLAIN,
 		id: 'misses-2ms',
 		title: `Round trips are not below ${TARGET}`,
 		text:
-			`Idle round trips between ${from} and ${to} take ${formatRoundTrips(pair.lowMs, pair.highMs)}, ` +
+			`Idle round trips between ${from} and ${to} take ${formatRoundTrips(pair.lowMs, pair.highMs)}${statistic}, ` +
 			`which is not below ${TARGET}${otherPairsClause(latency)}.`,
 		questions: ['latency'],
 		missesTwoMs: true,

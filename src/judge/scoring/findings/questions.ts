@@ -53,12 +53,12 @@ const BLOCKING_CHECKS: ByCheck = {
 	'ring-on-public-network': [],
 } satisfies Partial<Record<CheckId, Questions>>;
 
-export function questionsOfCheck({id, category, gate, status, values}: CheckResult): Questions {
-	const {isEveryLink, risksQuorum: isAtRisk, losesLeases} = switchesOf({values});
-	if (losesLeases === true) {
-		return ['users'];
-	}
+export const questionsOfCheck = (check: CheckResult): Questions =>
+	switchesOf(check).losesLeases === true ? ['users'] : byTables(check);
+
+function byTables({id, category, gate, status, values}: CheckResult): Questions {
 	// A flaw beneath every corosync link leaves no way to keep quorum.
+	const {isEveryLink, risksQuorum: isAtRisk} = switchesOf({values});
 	const risksQuorum = category === 'split-brain' || isEveryLink === true || isAtRisk === true;
 	const slowsFallback = id === 'spare-links' && switchesOf({values}).isFallback === true && gate;
 	const always =

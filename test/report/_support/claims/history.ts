@@ -94,8 +94,7 @@ function readFate(guest: Guest, events: Events, areJoined: AreJoined): GuestFate
 		return {guest, state: 'stopped', outageMs: Infinity, hasMoved: false};
 	}
 	const hasMoved = host !== guest.server;
-	const places = guest.users?.at ?? [];
-	if (places.length > 0 && !places.some(place => areJoined(host, place))) {
+	if (isCutOff(guest, host, areJoined)) {
 		return {guest, state: 'cut-off', outageMs: Infinity, hasMoved};
 	}
 	const faultMs = during.find(({kind}) => kind === 'fault')?.atMs ?? NaN;
@@ -103,6 +102,11 @@ function readFate(guest: Guest, events: Events, areJoined: AreJoined): GuestFate
 	return start === undefined
 		? {guest, state: 'running', outageMs: waitMs, hasMoved}
 		: {guest, state: 'restarted', outageMs: start.atMs - faultMs, hasMoved};
+}
+
+function isCutOff({users}: Guest, host: string, areJoined: AreJoined): boolean {
+	const places = users?.at ?? [];
+	return places.length > 0 && !places.some(place => areJoined(host, place));
 }
 
 /** The longest time for which a node cannot write to a store. It is infinite if that lasts. */
