@@ -2,6 +2,7 @@
 import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {prove} from '../../src/app/index.ts';
+import {shippedText} from '../_support/networks.ts';
 import {realisticDesign} from '../_support/realistic/design.ts';
 import {LAWS_BY_DESIGN} from '../report/_support/claims/by-design.ts';
 import {LAWS_BY_HISTORY} from '../report/_support/claims/by-history.ts';
@@ -25,9 +26,14 @@ const drawn = Array.from({length: Math.ceil(DRAWS / 5)}, (_, index) => 701 + ind
 	seed => [`design ${seed}`, realisticDesign(seed)] as const,
 );
 
+// Only sound designs get a plain yes, or a line with nothing but a pause.
+const shipped = ['drbd-pair', 'san-two-controllers'].map(
+	name => [name, shippedText(`gallery/${name}`)] as const,
+);
+
 const applied = new Set<string>();
 
-for (const [name, design] of [...Object.entries(AWKWARD_DESIGNS), ...drawn]) {
+for (const [name, design] of [...Object.entries(AWKWARD_DESIGNS), ...shipped, ...drawn]) {
 	test.serial(`no law refutes the report on ${name}`, async t => {
 		t.timeout(600_000);
 		// AVA hears of the tests before this one only when the event loop turns.

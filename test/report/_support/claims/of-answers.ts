@@ -20,7 +20,11 @@ const answerLaw =
 function listAftermaths({result, runs, network}: Reported, part?: string): readonly Aftermath[] {
 	const ids = new Set(
 		result.consequences
-			.filter(row => row.class !== 'cold-start' && (part === undefined || row.part === part))
+			.filter(
+				row =>
+					row.class !== 'cold-start' &&
+					(part === undefined || (row.part ?? row.id.split(':')[0]) === part),
+			)
 			.flatMap(row => row.runs),
 	);
 	return runs.filter(({id}) => ids.has(id)).map(({events}) => readAftermath(network, events));
