@@ -3,11 +3,11 @@ import {setImmediate} from 'node:timers/promises';
 import test from 'ava';
 import {parse, stringify} from 'yaml';
 import {advise, check, openDesign} from '../../src/app/index.ts';
-import {partsAdded} from '../../src/judge/advice/cabling/_cabling.ts';
 import type {Finding} from '../../src/judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../src/model/design/design.types.ts';
 import {specOf} from '../../src/model/design/load-design.ts';
+import {joinsSites} from '../../src/model/edit/routes.ts';
 import {applyEdit} from '../../src/studio/edit/apply-edit.ts';
 import {drawn} from '../judge/advice/_support/cases.ts';
 import {withFlaw} from '../judge/advice/_support/flaws.ts';
@@ -47,10 +47,13 @@ function leavesItsAnswers({id}: Finding, before: Judged, after: Judged): boolean
 	return own.length > 0 && own.every(isSame);
 }
 
+const countLines = (spec: DesignSpec): number =>
+	Object.values(spec.cables ?? {}).filter(({ends}) => joinsSites(spec, ends)).length;
+
 function breachesOf(text: string, finding: Finding, before: Judged): readonly string[] {
 	const changed = applyEdit(openDesign(text), {kind: 'repair', ids: finding.repair ?? []});
 	const after = judge({network: changed.network, runs: []});
-	const {lines} = partsAdded(specOf(text), draft => Object.assign(draft, specOf(changed.text)));
+	const lines = countLines(specOf(changed.text)) - countLines(specOf(text));
 	const namesLines = /\d+ new lines? between/.test(finding.remedy ?? '');
 	return [
 		...spoiledAnswers(before, after).map(question => `makes ${question} worse`),

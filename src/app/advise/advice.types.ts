@@ -33,6 +33,8 @@ export type TriedSet = {
 	readonly monthlyEur: number | null;
 	/** What to buy for all its changes together, such as `1 switch` and `5 cables`. */
 	readonly toBuy: readonly string[];
+	/** The same part by part, with speeds and the ends of cables. It is left out if nothing is bought. */
+	readonly parts?: NonNullable<Result['nextSteps'][number]['parts']>;
 	/** The difference in hardware, price and downtime to the design as it is. */
 	readonly tradeOff?: TradeOff;
 	/** What users still lose in the failures that these changes ease. */

@@ -5,6 +5,7 @@ import {missesTwoMs} from '../../judge/scoring/findings/read.ts';
 import {rttGateMs} from '../../model/network/rtt-gate.ts';
 import {type Advice, ADVICE_SCHEMA_VERSION} from './advice.types.ts';
 import {judgeAsPullRequest} from './as-pull-request.ts';
+import {orderByDowntime} from './benefit.ts';
 import {byEffort, harmlessFirst, includes, unbeatenFirst} from './effort.ts';
 import {lineDiff} from './line-diff.ts';
 import {shellLine} from '../shell-line.ts';
@@ -55,7 +56,10 @@ export async function advise(
 	const turning = turningSets(tried);
 	const {base, candidates} = tried;
 	const improving = isReady(base)
-		? harmlessFirst([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))], base)
+		? harmlessFirst(
+				orderByDowntime([...tried.first.slice(0, 1), ...unbeatenFirst(tried.first.slice(1))]),
+				base,
+			)
 		: [];
 	const {changedText, ...left} = afterChoice([...turning, ...improving], base, options.choose);
 	const offered = [...turning, ...improving];
@@ -112,7 +116,10 @@ function turningSets({base, first: [lead], candidates}: ProvenRepairs): readonly
 				!ready.some(other => other.proposals.length < set.proposals.length && includes(set, other)),
 		)
 		.toSorted((a, b) => byEffort(base)(a, b) || b.judgement.score - a.judgement.score);
-	const all = [...(lead === undefined || isReady(base) ? [] : [lead]), ...unbeatenFirst(others)];
+	const all = [
+		...(lead === undefined || isReady(base) ? [] : [lead]),
+		...unbeatenFirst(orderByDowntime(others)),
+	];
 	return harmlessFirst(all, base);
 }
 

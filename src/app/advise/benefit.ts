@@ -10,7 +10,7 @@ import {witness} from '../../judge/advice/votes/witness.ts';
 import {type Finding, isOfCheck, titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {comparedDowntime} from '../../report/summary/downtime.ts';
-import {isOutOfProportion, rungOfSet} from './effort.ts';
+import {isOutOfProportion, rungOfSet, weightOfSet} from './effort.ts';
 import {addedTo, type Variant} from './search.ts';
 import {isNoCure} from './still-lost.ts';
 
@@ -25,6 +25,29 @@ const minutesOf = ({judgement}: Variant): number =>
 
 export const raisesDowntime = (before: Variant, after: Variant): boolean =>
 	minutesOf(after) > DOWNTIME_RATIO.risen * minutesOf(before);
+
+/** The figure that a suggestion shows. It leaves out the room of a one-room cluster, whose outages no step changes. */
+const shownMinutesOf = (set: Variant): number =>
+	set.judgement.yearlyDowntime?.range?.withoutRoom?.typical ?? minutesOf(set);
+
+/** A set on no higher rung is of like cost if it weighs at most this much more. */
+const LIKE_COST_RATIO = 1.25;
+
+/** Keeps the order of the sets, except that none stands before one of like cost that leaves clearly less downtime. */
+export function orderByDowntime<Set extends Variant>(sets: readonly Set[]): readonly Set[] {
+	const isBetter = (set: Set, other: Set): boolean =>
+		rungOfSet(set) <= rungOfSet(other) &&
+		weightOfSet(set) <= LIKE_COST_RATIO * weightOfSet(other) &&
+		shownMinutesOf(other) > DOWNTIME_RATIO.risen * shownMinutesOf(set);
+	const [head] = sets;
+	if (head === undefined) {
+		return [];
+	}
+	const [first = head] = sets
+		.filter(set => isBetter(set, head))
+		.sort((a, b) => shownMinutesOf(a) - shownMinutesOf(b));
+	return [first, ...orderByDowntime(sets.filter(set => set !== first))];
+}
 
 /** Whether a dearer set of repairs saves so much downtime that it is the better buy. */
 export const isWorthMore = (dearer: Variant, cheaper: Variant): boolean =>

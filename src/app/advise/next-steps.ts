@@ -2,7 +2,7 @@
 import {formerIdsOf} from '../../judge/advice/_change.ts';
 import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
-import {shoppingList} from '../../judge/advice/_purchase.ts';
+import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
 import {adviceForTwoMs} from '../../judge/checks/latency/_way-out.ts';
 import {isLatencyUnknown} from '../../judge/scoring/answers/standing.ts';
@@ -224,7 +224,7 @@ function stepsOf(stage: Stage, plan: RepairPlan, judgement: Judgement): readonly
 		need,
 		text: proposal.title,
 		...(sideEffectReason(stage, index) ?? reason),
-		toBuy: shoppingList(proposal.purchase ?? {}),
+		...listPurchases([proposal]),
 		isFree: isFree({proposals: [proposal]}),
 		...drawbacksOf(proposal, stage, plan),
 		findings: own.map(({id}) => id),

@@ -164,7 +164,7 @@ function isWorthIt(stage: Stage, room: number): boolean {
 		isRepaired(finding, before.judgement, after.judgement) ||
 		leftOf(finding, after.judgement).every(({cause}) => cause !== finding.cause);
 	const isWish = proposals.some(
-		({rungMin, purchase}) => rungMin === RUNGS.feature && (purchase?.switches ?? 0) === 0,
+		({rungMin, purchase}) => rungMin === RUNGS.feature && (purchase.switches ?? 0) === 0,
 	);
 	return (
 		proposals.length <= room && !isWish && (isFree(stage) || (removesRisk && !isBadBuy(stage)))

@@ -270,7 +270,8 @@ function withRepair(
 ): Finding & {readonly remedy: string} {
 	const [rest] = isFatal(finding) ? [] : leftOf(finding, judgement);
 	const caveats = rest === undefined ? [] : [riskLeftText(rest.text)];
-	const {lines = 0} = totalOf(proposals.map(({purchase}) => purchase));
+	const total = totalOf(proposals.map(({purchase}) => purchase));
+	const {lines = 0} = total;
 	// Lines cost more than the rest together, and no title counts them.
 	const needs = lines === 0 ? [] : [`This needs ${counted(lines, 'new line')} between the sites.`];
 	return {
@@ -278,16 +279,10 @@ function withRepair(
 		remedy: [...proposals.map(({title}) => title), ...needs, ...caveats].join(' '),
 		repair: proposals.map(({id}) => id),
 		...formerIdsOf(proposals),
-		...purchaseOf(proposals),
-		steps: proposals.map(({title, purchase = {}}) => withPurchase(title, shoppingList(purchase))),
+		toBuy: shoppingList(total),
+		steps: proposals.map(({title, purchase}) => withPurchase(title, shoppingList(purchase))),
 		...(rest !== undefined && {leavesRisk: true, riskLeft: rest.text}),
 	};
-}
-
-/** Lists the parts to buy. A change that needs no parts may still cost money, and must not be called free. */
-function purchaseOf(proposals: Variant['proposals']): Pick<Finding, 'toBuy'> {
-	const toBuy = shoppingList(totalOf(proposals.map(({purchase}) => purchase)));
-	return toBuy.length > 0 || proposals.every(({monthlyEur}) => monthlyEur === 0) ? {toBuy} : {};
 }
 
 /** A finding without a proven repair keeps its own words, or gets those of its check, or the general advice for its cause. */

@@ -4,6 +4,7 @@
  */
 import type {DesignAsWritten, Proposal} from '../../judge/advice/_change.ts';
 import {type Flaw, problemsOf} from '../../judge/advice/_problems.ts';
+import {refitProposal} from '../../judge/advice/_proposal.ts';
 import {repairsFor} from '../../judge/advice/index.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import {judge, type Judgement} from '../../judge/scoring/judge.ts';
@@ -143,11 +144,11 @@ function variantAfter(search: Search, step: Step): Variant | 'useless' | 'partia
 
 /** Forecasts a set of changes that begins with those of the base, outside the budget. Returns `undefined` if they do not fit. */
 export function withChanges(search: Search, proposals: readonly Proposal[]): Variant | undefined {
-	const design = designWith(search, proposals);
-	if (design === search.base.design) {
+	const changed = applyChanges(search, proposals);
+	if (changed?.design === search.base.design) {
 		return search.base;
 	}
-	return design === null ? undefined : forecastOf(search, design, proposals);
+	return changed && forecastOf(search, changed.design, changed.proposals);
 }
 
 /** Whether a first look shows that a set of changes leaves a problem of a blocker as it is in `before`. That saves a forecast. */
@@ -156,9 +157,9 @@ export function leavesBlocker(
 	proposals: readonly Proposal[],
 	{finding, before}: {readonly finding: Finding; readonly before: Variant},
 ): boolean {
-	const design = designWith(search, proposals);
+	const design = applyChanges(search, proposals)?.design;
 	return (
-		design !== null &&
+		design !== undefined &&
 		!search.variants.has(design) &&
 		problemsOf(before.design.network, before.judgement, finding).some(
 			problem => firstLook({problem, isRequired: true}, design) === 'useless',
@@ -166,13 +167,24 @@ export function leavesBlocker(
 	);
 }
 
-const designWith = (search: Search, proposals: readonly Proposal[]): DesignAsWritten | null =>
-	proposals
-		.slice(search.base.proposals.length)
-		.reduce<DesignAsWritten | null>(
-			(changed, proposal) => changed && designAfter(search, changed, proposal),
-			search.base.design,
-		);
+/** Makes the changes that the base lacks, each with the words and parts for the design that it meets. */
+function applyChanges(
+	search: Search,
+	proposals: readonly Proposal[],
+): Omit<Variant, 'judgement'> | undefined {
+	let {design} = search.base;
+	const made = proposals.slice(0, search.base.proposals.length);
+	for (const proposal of proposals.slice(made.length)) {
+		const fitted = refitProposal(design, proposal);
+		const next = fitted && designAfter(search, design, fitted);
+		if (fitted === null || next === null) {
+			return undefined;
+		}
+		made.push(fitted);
+		design = next;
+	}
+	return {design, proposals: made};
+}
 
 /** Returns `null` if the change does not fit the design, leaves it as it is, or leads to one that cannot be proven. */
 function designAfter(

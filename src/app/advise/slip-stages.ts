@@ -1,12 +1,12 @@
 /** A slip is corrected, and not built around: where one node differs from the others, the plan first makes it like them. */
 import {NO_PROBLEM} from '../../judge/advice/_problems.ts';
+import {proposalsOf} from '../../judge/advice/index.ts';
 import {correctSlip} from '../../judge/advice/slips/correct-slip.ts';
 import {brokenRoutes} from '../../judge/checks/_broken-routes.ts';
 import {missingPathCount} from '../../judge/checks/_needed-paths.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
-import {unlessRefused} from '../../model/edit/spec.ts';
 import {isGoodEnough, leftOf} from './repair-outcome.ts';
 import {type Search, type Variant, withChanges} from './search.ts';
 import {type Stage, stageOf} from './stages.ts';
@@ -35,8 +35,8 @@ function bestCorrection(
 	before: Variant,
 	findings: readonly Finding[],
 ): Stage | undefined {
-	const propose = () => correctSlip.propose(before.design, NO_PROBLEM);
-	const proposals = findings.length === 0 ? [] : (unlessRefused(propose) ?? []);
+	const proposals =
+		findings.length === 0 ? [] : proposalsOf(correctSlip, before.design, NO_PROBLEM);
 	const stages = proposals.flatMap(proposal => {
 		const after = withChanges(search, [...before.proposals, proposal]);
 		const finding = after && findings.find(one => isCorrected(one, before, after));

@@ -1,5 +1,7 @@
 /** The stages of a plan of repairs, and the ways in which a later one makes an earlier one needless. */
 import {isHome, type Proposal} from '../../judge/advice/_change.ts';
+import {deriveProposal} from '../../judge/advice/_proposal.ts';
+import {weightOf} from '../../judge/advice/_purchase.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import {isFree} from './effort.ts';
 import {leftOf, twinOf} from './repair-outcome.ts';
@@ -80,21 +82,47 @@ function asGoodAs(search: Search, stages: readonly Stage[], blockersOf: Blockers
 
 /**
  * Leaves out each needed change that a later one has made needless: with a second firewall, the first needs no second power supply.
- * A slip is corrected anyway.
+ * It does the same with a purchase within a change. A slip is corrected anyway.
  */
 export function withoutSpare(
 	search: Search,
 	stages: readonly Stage[],
 	blockersOf: Blockers,
 ): readonly Stage[] {
-	const last = stages.at(-1)?.after ?? search.base;
 	const isEnough = asGoodAs(search, stages, blockersOf);
-	const spare = addedTo(search.base, last)
-		.proposals.slice(0, -1)
-		.filter(proposal => proposal.correctsSlip !== true)
-		.find(proposal => isEnough(last.proposals.filter(other => other !== proposal)));
-	const kept = spare && withoutChange(search, stages, spare);
-	return kept === undefined ? stages : withoutSpare(search, kept, blockersOf);
+	const changes = stages.flatMap(({proposals}) => proposals);
+	for (const [change, substitutes] of listSavings(stages)) {
+		const others = changes.flatMap(other => (other === change ? substitutes : other));
+		const kept = isEnough([...search.base.proposals, ...others])
+			? replaceChange(search, stages, [change, substitutes])
+			: undefined;
+		if (kept !== undefined) {
+			return withoutSpare(search, kept, blockersOf);
+		}
+	}
+	return stages;
+}
+
+type Replacement = readonly [change: Proposal, substitutes: readonly Proposal[]];
+
+/** Yields each change but the last with no substitute, and then each with one that buys less. */
+function* listSavings(stages: readonly Stage[]): Generator<Replacement> {
+	for (const change of stages.flatMap(({proposals}) => proposals).slice(0, -1)) {
+		if (change.correctsSlip !== true) {
+			yield [change, []];
+		}
+	}
+	for (const {proposals, before, between} of stages) {
+		for (const [index, change] of proposals.entries()) {
+			const {design} = between[index - 1] ?? before;
+			for (const leaner of change.listLeaner?.() ?? []) {
+				const substitute = deriveProposal(design, leaner);
+				if (substitute !== null && weightOf(substitute.purchase) < weightOf(change.purchase)) {
+					yield [change, [substitute]];
+				}
+			}
+		}
+	}
 }
 
 /** Returns `undefined` if the other changes do not fit without this one. */
@@ -102,13 +130,19 @@ export const withoutChange = (
 	search: Search,
 	stages: readonly Stage[],
 	change: Proposal,
-): readonly Stage[] | undefined =>
+): readonly Stage[] | undefined => replaceChange(search, stages, [change, []]);
+
+const replaceChange = (
+	search: Search,
+	stages: readonly Stage[],
+	[change, substitutes]: Replacement,
+) =>
 	restaged(
 		search,
 		search.base,
 		stages.map(({finding, proposals}) => ({
 			finding,
-			proposals: proposals.filter(one => one !== change),
+			proposals: proposals.flatMap(other => (other === change ? substitutes : other)),
 		})),
 	);
 

@@ -1,5 +1,6 @@
 /** A candidate of the search as `advise` reports it. */
 import {formatCommand} from '../../core/design-commands.ts';
+import {listPurchases} from '../../judge/advice/_proposal.ts';
 import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
 import {whyNoRepair} from '../../judge/advice/index.ts';
 import {isCheckId} from '../../model/network/check-ids.ts';
@@ -55,7 +56,7 @@ export function triedSetOf(candidate: Candidate, base: Candidate): TriedSet {
 		),
 		tradeOff: repairTradeOff(candidate, base),
 		...(text !== null && provenDrawbacks(candidate, base)),
-		toBuy: shoppingList(totalOf(proposals.map(({purchase}) => purchase))),
+		...listPurchases(proposals),
 	};
 }
 

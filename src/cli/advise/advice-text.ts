@@ -7,6 +7,7 @@ import {formatLinesToAccept} from '../../report/pipeline-words.ts';
 import {scoreText, standingWords, VERDICT_TONES} from '../../report/words.ts';
 import {aside, commands, list, section, text} from '../../report/document/blocks.ts';
 import type {Blocks, Document, Section} from '../../report/document/document.types.ts';
+import {describePurchase} from '../../report/summary/step-purchase.ts';
 import {repairTradeOffTexts} from '../../report/summary/trade-off.ts';
 import type {Advice, TriedSet} from '../../app/advise/advice.types.ts';
 import {REQUIRED} from '../../judge/scoring/findings/of-failures.ts';
@@ -69,15 +70,8 @@ function conclusionOf(advice: Advice): string {
 		: 'The design is ready, with risks that are left for you to decide.';
 }
 
-function purchasesOf({changes, toBuy, monthlyEur}: TriedSet): string {
-	const bought =
-		toBuy.length > 0 || monthlyEur !== null
-			? toBuy
-			: changes
-					.filter(change => change.monthlyEur === null)
-					.map(({costs}) => costs.replace(/\.$/, ''));
-	return bought.join(', ') || 'nothing';
-}
+const purchasesOf = (set: TriedSet): string =>
+	set.toBuy.length === 0 ? 'nothing' : describePurchase(set);
 
 function withoutTurning(advice: Advice): Blocks {
 	const {improving, nearest, unrepaired} = advice;

@@ -3,13 +3,13 @@ import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Flaw} from './_problems.ts';
-import type {Purchase, Rung} from './_purchase.ts';
+import type {Part, Purchase, Rung} from './_purchase.ts';
 
 export type Change = {
 	/** The name of the change's file, in kebab case. */
 	readonly id: string;
 	/** Proposes edits. It returns none if the change does not fit the design, or does nothing about the problem. */
-	readonly propose: (design: DesignAsWritten, problem: Flaw) => readonly Proposal[];
+	readonly propose: (design: DesignAsWritten, problem: Flaw) => readonly AnyRepair[];
 };
 
 /** The file as it was written, and what it compiles to. */
@@ -23,7 +23,8 @@ export type DesignAsWritten = {
 export const isHome = ({network}: DesignAsWritten): boolean =>
 	network.requirements.survival.purpose.startsWith('home');
 
-export type Proposal = {
+/** An edit of a design. What it buys follows from the edit, in `deriveProposal`. */
+export type Repair = {
 	/** The change's id, and after a colon what it is about where it can be made in several places. */
 	readonly id: string;
 	/** The ids that it had up to 0.4, if those were others. Programs may still look for them. */
@@ -32,12 +33,14 @@ export type Proposal = {
 	readonly title: string;
 	/** The daemons' options whose removal the title asks for. */
 	readonly namedOptions?: readonly string[];
-	/** What has to be bought or done, in words. */
-	readonly costs: string;
-	/** The parts to buy, with their counts. It is left out if nothing is bought. */
-	readonly purchase?: Purchase;
-	/** The monthly cost in euro, or `null` if the design lacks the prices. */
-	readonly monthlyEur: number | null;
+	/** The work that it takes, if it buys nothing. */
+	readonly costs?: string;
+	/** What it buys that no design can show, such as the cable to a router that is not drawn. */
+	readonly outsideDesign?: Purchase;
+	/** A cheaper part than usual that will do: any gigabit switch, a line of 100 Mbit/s, or a new cable on the present ports. */
+	readonly suffices?: 'small-switch' | 'slow-line' | 'cable';
+	/** Lists the same repair without each of its optional purchases, which another step may make needless. */
+	readonly listLeaner?: () => readonly Repair[];
 	/** The drawback, or `null` if there is none. */
 	readonly weakens: string | null;
 	/** The lowest rung that it takes, however little it buys. */
@@ -50,6 +53,25 @@ export type Proposal = {
 	readonly addsCopies?: true;
 	/** Edits the design in place, its ranges written out. */
 	readonly change: (draft: DesignSpec) => void;
+};
+
+/** A repair whose title may be written from the edited design. */
+export type AnyRepair = Omit<Repair, 'title'> & {
+	readonly title: string | ((after: DesignSpec) => string);
+};
+
+/** A repair as it applies to one design. */
+export type Proposal = Omit<Repair, 'costs'> & {
+	readonly repair: AnyRepair;
+	/** The design that its words and parts are true of. */
+	readonly madeFor: DesignSpec;
+	readonly parts: readonly Part[];
+	/** The counts of `parts`. */
+	readonly purchase: Purchase;
+	/** What has to be bought or done, in words. */
+	readonly costs: string;
+	/** The monthly cost in euro, or `null` if the design lacks the prices. */
+	readonly monthlyEur: number | null;
 };
 
 export type CorosyncSpec = NonNullable<DesignSpec['stack']['corosync']>;

@@ -1,5 +1,5 @@
 /** What a repair has to buy, and how much that weighs against other repairs. */
-import {joined, oneOrMany} from '../../core/text.ts';
+import {oneOrMany} from '../../core/text.ts';
 
 /** The ladder of effort. Advice takes the lowest rung that removes the cause. */
 export const RUNGS = {
@@ -59,9 +59,10 @@ const THINGS = {
 		weight: 20,
 		rung: RUNGS.redesign,
 	},
+	// Few boxes with one controller take a second.
 	controllers: {
-		one: 'array controller',
-		many: 'array controllers',
+		one: 'array with two controllers (if yours takes no second one)',
+		many: 'arrays with two controllers (if yours take no second one)',
 		weight: 8,
 		rung: RUNGS.purchase,
 	},
@@ -115,6 +116,17 @@ type PurchaseItem = keyof typeof THINGS;
 
 export type Purchase = Readonly<Partial<Record<PurchaseItem, number>>>;
 
+/** Equal pieces to buy. Each cable is listed alone, with its ends. */
+export type Part = {
+	readonly kind: PurchaseItem;
+	readonly count: number;
+	/** The speed of a cable or port, or of a switch's fastest port. It is left out if the design states none. */
+	readonly rateBps?: number;
+	readonly ends?: readonly string[];
+	/** The rent of a server. */
+	readonly monthlyEur?: number;
+};
+
 const NAMES = Object.keys(THINGS) as readonly PurchaseItem[];
 
 export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase {
@@ -125,16 +137,22 @@ export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase 
 	);
 }
 
-type Ranked = {
-	readonly purchase?: Purchase;
-	readonly monthlyEur: number | null;
-	readonly rungMin?: Rung;
-};
+export const countParts = (parts: readonly Part[]): Purchase =>
+	totalOf(parts.map(({kind, count}) => ({[kind]: count})));
 
-/** The rung of the largest thing that a repair buys. One that only may cost money is never free. */
-export function rungOf({purchase = {}, monthlyEur, rungMin = RUNGS.free}: Ranked): number {
+/** Lists a purchase as parts, in the order of the shopping list. */
+export const listAsParts = (purchase: Purchase = {}): readonly Part[] =>
+	NAMES.map(kind => ({kind, count: purchase[kind] ?? 0})).filter(({count}) => count > 0);
+
+export const inListOrder = (a: Part, b: Part): number =>
+	NAMES.indexOf(a.kind) - NAMES.indexOf(b.kind);
+
+type Ranked = {readonly purchase: Purchase; readonly rungMin?: Rung};
+
+/** The rung of the largest thing that a repair buys. */
+export function rungOf({purchase, rungMin = RUNGS.free}: Ranked): number {
 	const bought = NAMES.filter(name => (purchase[name] ?? 0) > 0).map(name => THINGS[name].rung);
-	return Math.max(rungMin, monthlyEur === 0 ? RUNGS.free : RUNGS.cables, ...bought);
+	return Math.max(rungMin, ...bought);
 }
 
 export function weightOf(purchase: Purchase = {}): number {
@@ -148,13 +166,7 @@ export function buysAll(whole: Purchase, part: Purchase): boolean {
 
 /** Lists a purchase in words, such as `1 switch` and `3 cables`. */
 export function shoppingList(purchase: Purchase): readonly string[] {
-	return NAMES.flatMap(name => {
-		const count = purchase[name] ?? 0;
-		return count === 0 ? [] : [`${count} ${oneOrMany(count, THINGS[name].one, THINGS[name].many)}`];
-	});
-}
-
-export function costText(purchase: Purchase): string {
-	const list = shoppingList(purchase);
-	return list.length === 0 ? 'Nothing to buy.' : `${joined(list)}.`;
+	return listAsParts(purchase).map(
+		({kind, count}) => `${count} ${oneOrMany(count, THINGS[kind].one, THINGS[kind].many)}`,
+	);
 }

@@ -1,22 +1,16 @@
-/** Writes a proposal, and the names in its title. */
+/** Writes a repair, and the names in its title. */
 import {asName, folded, joined} from '../../core/text.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
-import type {Proposal} from './_change.ts';
-import {costText, shoppingList} from './_purchase.ts';
+import type {DesignSpec} from '../../model/design/design.types.ts';
+import type {AnyRepair, Repair} from './_change.ts';
 
-type Repair = Omit<Proposal, 'costs' | 'monthlyEur' | 'weakens'> & {
-	readonly weakens?: string | null;
-};
+export const repair = ({
+	weakens = null,
+	...rest
+}: Omit<Repair, 'weakens'> & Partial<Pick<Repair, 'weakens'>>): Repair => ({...rest, weakens});
 
-export function repair({purchase = {}, weakens = null, ...rest}: Repair): Proposal {
-	return {
-		...rest,
-		costs: costText(purchase),
-		purchase,
-		monthlyEur: shoppingList(purchase).length === 0 ? 0 : null,
-		weakens,
-	};
-}
+export const titleOf = ({title}: AnyRepair, after: DesignSpec): string =>
+	typeof title === 'string' ? title : title(after);
 
 const NAMED_MAX = 8;
 

@@ -4,8 +4,7 @@ import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
 import type {Cause} from '../impact/consequence.types.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type Flaw} from './_problems.ts';
-import {withRemovedOptions} from './votes/_removed-options.ts';
-import {withSupplies} from './shared-risks/_supplies.ts';
+import {deriveProposal} from './_proposal.ts';
 import {anotherNode} from './guests/another-node.ts';
 import {balanceVotes} from './votes/balance-votes.ts';
 import {betterLines} from './cabling/better-lines.ts';
@@ -366,11 +365,15 @@ export function generalProposals(design: DesignAsWritten): readonly Proposal[] {
 }
 
 /** Returns a change's proposals, or none if the edit is refused, for example because a subnet is full. */
-const proposalsOf = (change: Change, design: DesignAsWritten, problem: Flaw) =>
+export const proposalsOf = (
+	change: Change,
+	design: DesignAsWritten,
+	problem: Flaw,
+): readonly Proposal[] =>
 	unlessRefused(() =>
 		change
 			.propose(design, problem)
-			.map(one => withRemovedOptions(design, withSupplies(design, withRoomForCopies(design, one)))),
+			.flatMap(repair => deriveProposal(design, withRoomForCopies(design, repair)) ?? []),
 	) ?? [];
 
 /** Explains why a problem has no repair. Returns `undefined` if repairs exist, even if none fits this design. */

@@ -57,17 +57,21 @@ function beyondLacp(network: Network, {fault, effects}: FaultEvent): FaultBackgr
 			: explainWithoutBond(network, cables);
 }
 
+const hasBondWithoutFastLacp = (network: Network, cables: readonly Cable[]): boolean =>
+	cables
+		.flatMap(({a, b}) => [a, b])
+		.some(end => {
+			const over = lookupOf(network).masters.get(portKey(end))?.over;
+			return over?.kind === 'bond' && over.lacpRate !== 'fast';
+		});
+
 function explainWithoutBond(
 	network: Network,
 	cables: readonly Cable[],
 ): FaultBackground | undefined {
 	const {routing} = network;
 	const ends = cables.flatMap(({a, b}) => [a, b]);
-	const lacksLacp = ends.some(end => {
-		const over = lookupOf(network).masters.get(portKey(end))?.over;
-		return over?.kind === 'bond' && over.lacpRate !== 'fast';
-	});
-	if (lacksLacp) {
+	if (hasBondWithoutFastLacp(network, cables)) {
 		return undefined;
 	}
 	const isRouted = ends.every(
@@ -117,9 +121,12 @@ function backgrounds(network: Network): ReadonlyMap<string, FaultBackground> {
 		how: `${SILENT_CABLE}, so the bond keeps using it.`,
 		helps: `Use LACP with \`lacpRate: fast\`. ${SHUT_PORT}`,
 	};
+	const lacp = hasBondWithoutFastLacp(network, network.cables)
+		? 'LACP with `lacpRate: fast`, '
+		: '';
 	const silentSwitch = {
 		how: 'A firmware fault or a switching loop stops traffic while all links stay up, so nothing fails over by link state.',
-		helps: `${addLink}Use LACP with \`lacpRate: fast\`, spanning tree and storm control, and keep the corosync links on separate switches.`,
+		helps: `${addLink}Use ${lacp}spanning tree and storm control, and keep the corosync links on separate switches.`,
 	};
 	const hungNode = {
 		how: 'A node stops answering without going down, as under memory pressure or with a hung disk.',

@@ -32,6 +32,17 @@ const nextStepSchema = z.object({
 		.describe('Where `reasonOf` is null: the id of that finding after the earlier steps.')
 		.optional(),
 	toBuy: z.array(z.string()).describe('What it buys on top of the steps before it.'),
+	parts: z
+		.array(
+			z.object({
+				kind: z.string().describe('Such as `switches`, `nics` or `cables`.'),
+				count: z.number(),
+				rateBps: z.number().describe('Its speed, if the design states one.').optional(),
+				ends: z.array(z.string()).describe('Where a cable is plugged in.').optional(),
+			}),
+		)
+		.describe('`toBuy` part by part, in the same order. Only a repair that buys something has it.')
+		.optional(),
 	isFree: z.boolean().describe('Whether it is known to cost nothing.'),
 	drawback: z
 		.string()

@@ -23,14 +23,19 @@ export function needsPublicSubnet(network: Network, {id, carriesPublicSubnets}: 
 type FailoverIp = {readonly provider: DeviceId; readonly guests: readonly [Guest, ...Guest[]]};
 
 /** A failover IP goes to one server. So guests behind NAT share one only if HA is certain to restart them on the same node. */
-export function failoverIpsOf(network: Network): readonly FailoverIp[] {
+export function groupByMovedAddress(network: Network): readonly FailoverIp['guests'][] {
 	const moved = movedGuests(network).filter(({users}) => (users?.addressMovesMs ?? null) !== null);
 	const sharers = groupBy(moved, guest =>
 		sharesNodeAddress(network, guest)
 			? `${guest.server} ${destinationOf(network, guest)}`
 			: guest.name,
 	);
-	return [...sharers.values()].flatMap(guests => {
+	return [...sharers.values()];
+}
+
+/** The addresses that a provider routes to one server. */
+export function failoverIpsOf(network: Network): readonly FailoverIp[] {
+	return groupByMovedAddress(network).flatMap(guests => {
 		const [guest] = guests;
 		const tie = possibleHosts(guest)
 			.map(node => addressTieAt(network, guest, node))

@@ -1,9 +1,9 @@
 /** The table of failures and the next steps at a terminal. */
 import type {Result} from '../../judge/scoring/result.types.ts';
-import {isDefaultLimit} from '../../model/network/default-limit.ts';
 import {table} from '../document/blocks.ts';
 import {blockLines} from '../document/terminal.ts';
 import {shortTone} from '../summary/findings.ts';
+import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
 import {hasNode, shortTable} from '../summary/short-table.ts';
 import {type ShownStep, shownSteps} from '../summary/steps.ts';
 import {TONE_MARKS} from '../words.ts';
@@ -42,7 +42,7 @@ export function stepLines(result: Result, screen: Screen): Lines {
 		...under('Needed', [
 			...needed.flatMap(step => linesOf(step, screen)),
 			...outcome.flatMap(text => hanging(needed.length === 0 ? '' : INDENT, text, screen)),
-			...acceptanceLines(result, screen),
+			...hanging(INDENT, describeLatencyWayOut(result, 'engineer') ?? '', screen),
 		]),
 		...under(
 			'Recommended',
@@ -50,15 +50,6 @@ export function stepLines(result: Result, screen: Screen): Lines {
 		),
 		...(closing === null ? [] : hanging('', closing, screen)),
 	];
-}
-
-/** A limit that the owner never wrote must not block without saying how to replace it. */
-function acceptanceLines(result: Result, screen: Screen): Lines {
-	const finding = result.findings.find(
-		({id, state}) => id === 'ring-latency' && state === 'blocks',
-	);
-	const isByDefault = result.requirements?.lines.some(isDefaultLimit) === true;
-	return hanging(INDENT, isByDefault ? (finding?.acceptance ?? '') : '', screen);
 }
 
 function linesOf({number, text, purchase, why, drawback}: ShownStep, screen: Screen): Lines {

@@ -4,7 +4,7 @@ import {aside, section, table, text} from '../document/blocks.ts';
 import type {Blocks, Section, Table} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {hardwareOf} from '../summary/hardware.ts';
-import {orderOf} from '../summary/order.ts';
+import {describeStepsOnTop, orderOf} from '../summary/order.ts';
 import {transfersOf, transferText} from '../summary/transfers.ts';
 import {workloadText} from '../summary/workload.ts';
 
@@ -23,7 +23,12 @@ export function hardwareSection(input: ReportInput): Section {
 		...table(['Item', 'Qty', 'Specification', ...priceColumns], rows),
 		figures: ['Qty', ...priceColumns],
 	};
-	const blocks = [order, text(total), text(workloadText(input)), ...transferBlocks(input.result)];
+	const blocks = [
+		order,
+		text(total === null ? null : [total, ...describeStepsOnTop(input.result)].join(' ')),
+		text(workloadText(input)),
+		...transferBlocks(input.result),
+	];
 	return {...section('Hardware', ...blocks), id: 'hardware'};
 }
 

@@ -14,7 +14,7 @@ import {aside, section, table, text} from '../document/blocks.ts';
 import type {Section} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
 import {type HardwareItem, hardwareOf, isItem} from '../summary/hardware.ts';
-import {isQuote, namesText, orderOf, pieceCount} from '../summary/order.ts';
+import {describeStepsOnTop, isQuote, namesText, orderOf, pieceCount} from '../summary/order.ts';
 
 const STORAGE_WORDS: StorageAdapters<null, string> = {
 	ceph: () => 'Ceph',
@@ -111,11 +111,7 @@ const TIMES = '\u00a0×\u00a0';
 export function priceSection({network, result}: ReportInput): Section {
 	const items = hardwareOf(network);
 	const {amounts, gaps: unpriced} = orderOf(items);
-	const hasPurchases = result.nextSteps.some(({toBuy}) => toBuy.length > 0);
-	const gaps = [
-		...unpriced,
-		...(hasPurchases ? ['The purchases in the steps above come on top.'] : []),
-	];
+	const gaps = [...unpriced, ...describeStepsOnTop(result)];
 	const kinds = [
 		...groupBy(
 			items.filter(item => !isQuote(item)),

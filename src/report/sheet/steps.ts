@@ -4,18 +4,27 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, text} from '../document/blocks.ts';
 import type {Blocks, List} from '../document/document.types.ts';
 import type {ReportInput} from '../report.types.ts';
+import {describeLatencyWayOut} from '../summary/latency-way-out.ts';
 import {asksForRoundTrip, type ShownStep, shownSteps} from '../summary/steps.ts';
 
 /** The steps as they are stored, with their commands and keys. */
 export const stepBlocks = (result: Result): Blocks => blocksOf(result, step => step);
 
 export const buyersStepBlocks = (input: ReportInput): Blocks =>
-	blocksOf(input.result, step => inBuyersWords(step, input));
+	blocksOf(
+		input.result,
+		step => inBuyersWords(step, input),
+		describeLatencyWayOut(input.result, 'buyer'),
+	);
 
-function blocksOf(result: Result, worded: (step: ShownStep) => ShownStep): Blocks {
+function blocksOf(
+	result: Result,
+	worded: (step: ShownStep) => ShownStep,
+	wayOut: string | null = null,
+): Blocks {
 	const {needed, outcome, recommended, closing} = shownSteps(result);
 	return [
-		section('Needed', listOf(needed.map(worded)), ...outcome.map(text)),
+		section('Needed', listOf(needed.map(worded)), ...[...outcome, wayOut].map(text)),
 		section('Recommended', listOf(recommended.map(worded))),
 		text(closing),
 	];

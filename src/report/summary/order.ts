@@ -3,6 +3,7 @@ import {counted, joined} from '../../core/text.ts';
 import {sum} from '../../core/lists.ts';
 import {type Price, priceText, sumsOf, times} from '../../core/money.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
 import {type HardwareItem, isItem} from './hardware.ts';
 
 type OrderLine = {
@@ -60,6 +61,10 @@ export function orderOf(items: readonly HardwareItem[]): Order {
 		...totalTexts(totalOf(items)),
 	};
 }
+
+/** A total is that of the design as it stands. */
+export const describeStepsOnTop = ({nextSteps}: Result): readonly string[] =>
+	nextSteps.some(({toBuy}) => toBuy.length > 0) ? ['The purchases in the steps come on top.'] : [];
 
 export function namesText(names: readonly string[]): string {
 	const ranges = nameRanges(names);

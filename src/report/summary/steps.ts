@@ -1,5 +1,5 @@
 /** A result's next steps, in the words that the terminal, page 1, Markdown and the studio share. */
-import {joined, oneOrMany} from '../../core/text.ts';
+import {oneOrMany} from '../../core/text.ts';
 import {hasCheck} from '../../model/network/check-ids.ts';
 import {type Finding, isOpen, mainText, toActOn} from '../../judge/scoring/findings/read.ts';
 import {type NextStep, NOT_SIMULATED} from '../../judge/scoring/next-steps.ts';
@@ -7,6 +7,7 @@ import type {Result} from '../../judge/scoring/result.types.ts';
 import {TARGET_RTT_MS} from '../../model/network/two-ms.ts';
 import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
+import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
 import {partsText} from '../../judge/impact/failure-names.ts';
 import {losesQuorum} from '../../judge/impact/consequence.ts';
@@ -136,7 +137,7 @@ function shownStep(result: Result, step: NextStep, alsoRemoved: readonly Finding
 	return {
 		number: index + 1,
 		text: isFree && kind === 'repair' ? `${text} Free.` : text,
-		purchase: toBuy.length === 0 ? null : `To buy: ${joined(toBuy)}.`,
+		purchase: toBuy.length === 0 ? null : `To buy: ${describePurchase(step)}.`,
 		why: reasons.filter(Boolean).join(' ') || benefitText(result, step),
 		drawback,
 	};

@@ -4,6 +4,7 @@ import {loadNetwork} from '../../app/design/load-network.ts';
 import {RingproofError} from '../../core/errors.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {editDesignData} from '../../model/edit/edit-design.ts';
+import {withNewPartsUnowned} from '../../model/edit/prices.ts';
 import {
 	addFirewall,
 	addSecondFirewall,
@@ -93,7 +94,7 @@ export function applyEdit(design: Design, edit: Edit): Edited {
 	let note = '';
 	const text = editDesignData(before, spec => {
 		const unedited = copyOf(spec);
-		const run = (): string => editor(spec, edit, design);
+		const run = (): string => withNewPartsUnowned(spec, () => editor(spec, edit, design));
 		note = WIRING_EDITS.has(edit.kind) ? withControllersAsServers(spec, run) : run();
 		dropEmptySections(spec);
 		recountTitle(spec, unedited);

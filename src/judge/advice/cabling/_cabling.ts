@@ -1,7 +1,6 @@
-/** The cables of a design as written: where they lead, and how many a change adds. */
+/** The cables of a design as written: where they lead. */
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
-import {joinsSites} from '../../../model/edit/routes.ts';
-import {copyOf, entryOf} from '../../../model/edit/spec.ts';
+import {entryOf} from '../../../model/edit/spec.ts';
 import {createUnion} from '../../../model/network/compile/union.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {lookupOf, portKey, namesBelow} from '../../../model/network/queries/lookup.ts';
@@ -131,40 +130,4 @@ export function allowTag(draft: DesignSpec, cables: readonly string[], tag: numb
 			vlans.tagged = unique([...(vlans.tagged ?? []), tag]);
 		}
 	}
-}
-
-/** What a change adds to a design, counted by making it on a copy. */
-export function partsAdded(spec: DesignSpec, change: (draft: DesignSpec) => void) {
-	const {services: _, ...hardware} = spec;
-	const draft: DesignSpec = copyOf(hardware);
-	change(draft);
-	const [before, after] = [partsOf(spec), partsOf(draft)];
-	const more = (part: keyof typeof before): number => Math.max(0, after[part] - before[part]);
-	return {
-		switches: more('switches'),
-		nics: more('nics'),
-		hbas: more('hbas'),
-		cables: more('cables'),
-		lines: more('lines'),
-		uplinks: more('uplinks'),
-		sites: more('sites'),
-	};
-}
-
-function partsOf(spec: DesignSpec) {
-	const cables = Object.values(spec.cables ?? {});
-	const lines = cables.filter(({ends}) => joinsSites(spec, ends));
-	const interfaces = Object.values(spec.servers).flatMap(server =>
-		Object.values(server.interfaces),
-	);
-	return {
-		sites: Object.keys(spec.sites ?? {}).length,
-		switches: Object.keys(spec.switches ?? {}).length,
-		nics: interfaces.filter(({kind = 'card'}) => kind === 'card').length,
-		hbas: interfaces.filter(({kind}) => kind === 'hba').length,
-		cables: cables.length - lines.length,
-		// A rented server comes with its port. A switch needs a line to the provider.
-		uplinks: Object.values(spec.uplinks ?? {}).filter(({from}) => isSwitch(spec, from)).length,
-		lines: lines.length,
-	};
 }

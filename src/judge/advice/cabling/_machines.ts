@@ -1,13 +1,21 @@
 /** Lets a repair that cables servers treat an array's controllers like them. */
 import {withControllersAsServers, listingControllers} from '../../../model/edit/arrays.ts';
-import type {Change} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
+import type {Flaw} from '../_problems.ts';
 
-export const withControllers = ({id, propose}: Change): Change => ({
+type CablingChange = {
+	readonly id: string;
+	readonly propose: (design: DesignAsWritten, problem: Flaw) => readonly Repair[];
+};
+
+export const withControllers = ({id, propose}: CablingChange): Change => ({
 	id,
-	propose(design, problem) {
-		return propose({...design, spec: listingControllers(design.spec)}, problem).map(proposal => ({
-			...proposal,
-			change: draft => withControllersAsServers(draft, () => proposal.change(draft)),
-		}));
-	},
+	propose: (design, problem) =>
+		propose({...design, spec: listingControllers(design.spec)}, problem).map(includeControllers),
+});
+
+const includeControllers = ({change, listLeaner, ...repair}: Repair): Repair => ({
+	...repair,
+	...(listLeaner && {listLeaner: () => listLeaner().map(includeControllers)}),
+	change: draft => withControllersAsServers(draft, () => change(draft)),
 });

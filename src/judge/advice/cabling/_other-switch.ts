@@ -13,14 +13,13 @@ import {
 import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
 import {type Lead, leadsAt, siteOf, switchIslands, corosyncSwitches} from './_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
-import {type Purchase, RUNGS} from '../_purchase.ts';
+import {RUNGS} from '../_purchase.ts';
 import {switchText} from '../_names.ts';
 
 export type OtherSwitch = {
 	readonly name: string;
 	/** `switch2`, or `a new switch`. */
 	readonly words: string;
-	readonly purchase: Purchase;
 	readonly add: (draft: DesignSpec) => void;
 };
 
@@ -63,15 +62,11 @@ export function switchesBeside(
 	const bought: OtherSwitch = {
 		name,
 		words: 'a new switch',
-		purchase: {switches: 1},
 		add: draft => set(draft, {path: ['switches', name], value: copyOf({site, kind, mtu, price})}),
 	};
 	return present === undefined || !mayExist
 		? [bought]
-		: [
-				{name: present, words: switchText(design, present), purchase: {}, add: () => undefined},
-				bought,
-			];
+		: [{name: present, words: switchText(design, present), add: () => undefined}, bought];
 }
 
 /** Whether a cable can be moved from one switch to another. Nobody joins two switches by radio or power line that a patch cable could join. */

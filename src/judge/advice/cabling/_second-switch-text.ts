@@ -22,8 +22,8 @@ export type Twin = {
 type Work = {
 	readonly twins: readonly Twin[];
 	readonly legs: readonly SecondLeg[];
-	/** Whether the users' router needs a second cable. */
-	readonly hasRouter: boolean;
+	/** Whether users come in over a cable that the design does not show, and need a second one. */
+	readonly hasUserCable: boolean;
 };
 
 const JOINS = {
@@ -32,7 +32,10 @@ const JOINS = {
 	mlag: (old: string) => `joined to ${old} as an MLAG peer by two cables`,
 };
 
-export function secondSwitchText(design: DesignAsWritten, {twins, legs, hasRouter}: Work): string {
+export function secondSwitchText(
+	design: DesignAsWritten,
+	{twins, legs, hasUserCable}: Work,
+): string {
 	const {spec, network} = design;
 	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
 	const targetOf = ({to}: SecondLeg): string => (isSwitch(spec, to) ? switchText(design, to) : '');
@@ -60,7 +63,7 @@ export function secondSwitchText(design: DesignAsWritten, {twins, legs, hasRoute
 			const servers = own.map(({server}) => server);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each' : `a second port, on ${target}`}.`;
 		}),
-		...(hasRouter ? ['Connect any router to both switches.'] : []),
+		...(hasUserCable ? ['Connect the users’ uplink to both switches.'] : []),
 	].join(' ');
 }
 

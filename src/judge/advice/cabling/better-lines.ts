@@ -6,10 +6,9 @@ import {MEDIUM_DELAYS} from '../../../model/network/delays/table.ts';
 import type {Cable, Impairment} from '../../../model/network/network.types.ts';
 
 import {makeshiftOf} from '../../checks/latency/_distance-advice.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed, pathsFor, withSiblings} from './_lines.ts';
 
-import type {Purchase} from '../_purchase.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {upgrade} from './_upgrade.ts';
 
@@ -24,7 +23,6 @@ export const betterLines: Change = {
 		const where = (isBad: (impairment: Impairment) => boolean) =>
 			cables.filter(({impairment}) => isBad(impairment.aToB) || isBad(impairment.bToA));
 		const lossy = replace(
-			design,
 			where(
 				({lossRatio, burstLoss, corruptRatio}) =>
 					lossRatio + corruptRatio > 0 || burstLoss !== null,
@@ -45,7 +43,6 @@ export const betterLines: Change = {
 			return wired(design, cables);
 		}
 		const steady = replace(
-			design,
 			where(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
 			{
 				id: 'jitter',
@@ -74,7 +71,7 @@ const isProvidersLine = ({spec}: DesignAsWritten, {kind, a, b}: Cable): boolean 
 	kind === 'uplink' || siteOf(spec, a.device) !== siteOf(spec, b.device);
 
 /** A delay that is stated between two sites may be their distance, so such a line is left alone. */
-function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Proposal[] {
+function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const {spec, network} = design;
 	const makeshifts = cables
 		.filter(cable => makeshiftOf(network, cable) !== undefined)
@@ -84,7 +81,7 @@ function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Prop
 		);
 	const media = unique(makeshifts.flatMap(cable => makeshiftOf(network, cable) ?? []));
 	const titles = joined(media.map(medium => MEDIUM_DELAYS[medium].title));
-	return replace(design, makeshifts, {
+	return replace(makeshifts, {
 		id: 'cable',
 		title: names => `Lay an Ethernet cable for ${names}, in place of ${titles}.`,
 		keys: line => ({
@@ -99,7 +96,7 @@ function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Prop
 /** The medium's rate goes with it. Any Ethernet cable carries 1 Gbit/s. */
 const wiredRate = ({rate = ''}: Line): string => ((parseRateBps(rate) ?? 0) > 1e9 ? rate : '1Gbit');
 
-function faster(design: DesignAsWritten, cables: readonly Cable[]): readonly Proposal[] {
+function faster(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const slow = cables
 		.filter(cable => makeshiftOf(design.network, cable) === undefined)
 		.filter(({impairment: {aToB, bToA}}) =>
@@ -107,7 +104,7 @@ function faster(design: DesignAsWritten, cables: readonly Cable[]): readonly Pro
 		);
 	return slow.length === 0
 		? []
-		: [upgrade(design, {id: 'better-lines:rate', slow, gbit: STORAGE_RATE_BPS / 1e9})];
+		: [upgrade({id: 'better-lines:rate', slow, gbit: STORAGE_RATE_BPS / 1e9})];
 }
 
 type Line = ReturnType<typeof lineNamed>;
@@ -118,25 +115,14 @@ type Replacement = {
 	readonly keys: (line: Line) => object;
 };
 
-function replace(
-	design: DesignAsWritten,
-	cables: readonly Cable[],
-	{id, title, keys}: Replacement,
-): readonly Proposal[] {
-	const own = cables.filter(({kind}) => kind !== 'uplink');
-	const lines = own.filter(cable => isProvidersLine(design, cable)).length;
-	const purchase: Purchase = {
-		lines,
-		cables: own.length - lines,
-		uplinks: cables.length - own.length,
-	};
+function replace(cables: readonly Cable[], {id, title, keys}: Replacement): readonly Repair[] {
 	return cables.length === 0
 		? []
 		: [
 				repair({
 					id: `better-lines:${id}`,
 					title: title(named(cables.map(cable => cable.id))),
-					purchase,
+					suffices: 'cable',
 					change: draft =>
 						cables
 							.map(cable => lineNamed(draft, cable.id))

@@ -42,7 +42,6 @@ export const lacpFast: Change = {
 			id: 'lacp-fast',
 			title: `Set the LACP rate of ${joined(parts)} to fast, ${bonds.length > 0 ? 'also on the switches' : 'at both ends'}.`,
 			costs: 'One line for each bond, and the same on the switches.',
-			monthlyEur: 0,
 			weakens: null,
 			change,
 		};

@@ -1,8 +1,8 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
-import {isSwitch, partsAdded, trunksAt} from './_cabling.ts';
-import type {Change, Proposal} from '../_change.ts';
+import {isSwitch, trunksAt} from './_cabling.ts';
+import type {Change, Repair} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {mlagCondition} from './_other-switch.ts';
 import {bondsOf} from './_bond.ts';
@@ -34,7 +34,6 @@ export const mlagPair: Change = {
 			repair({
 				id: 'mlag-pair',
 				title: `Run ${named(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
-				purchase: {mlagSwitches: names.length},
 				change,
 				...mlagCondition(spec),
 				// The shopping list names the condition.
@@ -45,7 +44,7 @@ export const mlagPair: Change = {
 };
 
 /** Independent switches that aggregates are spread over. */
-function pairUp(spec: DesignSpec): readonly Proposal[] {
+function pairUp(spec: DesignSpec): readonly Repair[] {
 	const spans = bondsOf(spec)
 		.filter(({mode}) => mode !== 'active-backup')
 		.map(({fars}) => unique(fars));
@@ -70,7 +69,6 @@ function pairUp(spec: DesignSpec): readonly Proposal[] {
 		repair({
 			id: `mlag-pair:${one}`,
 			title,
-			purchase: {...partsAdded(spec, change), mlagSwitches: 2},
 			change,
 			...mlagCondition(spec),
 		}),

@@ -3,7 +3,7 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {deviceOf, nodesOf} from '../../../model/edit/spec.ts';
 import {isSwitch, type Plug, plugsOf, switchIslands} from './_cabling.ts';
 import {deadOf} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {idWith, isPlacedApart, nodeCorrections} from '../slips/_corrections.ts';
 import {isWithinReach, replug} from './_other-switch.ts';
 import {named, repair, unique} from '../_repair.ts';
@@ -29,7 +29,7 @@ export const moveCables: Change = {
 };
 
 /** Swaps a cable between two nodes that each have all their direct cables in one controller of an array. */
-function crossed(spec: DesignSpec): readonly Proposal[] {
+function crossed(spec: DesignSpec): readonly Repair[] {
 	const moves = Object.values(spec.arrays ?? {}).flatMap(({controllers}) => {
 		const lopsided = nodesOf(spec)
 			.map(node => plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOf(far))))
@@ -50,7 +50,7 @@ function crossed(spec: DesignSpec): readonly Proposal[] {
 }
 
 /** Cables nodes like another. With one cable each, moving most nodes to another switch only moves the weak point. */
-const likeOtherNodes = (design: DesignAsWritten): readonly Proposal[] =>
+const likeOtherNodes = (design: DesignAsWritten): readonly Repair[] =>
 	nodeCorrections(design)
 		.filter(({setting}) => setting === 'switch')
 		.filter(one => one.models[0]?.plugs.length === 1 || !isPlacedApart(design, one))
@@ -60,7 +60,7 @@ const likeOtherNodes = (design: DesignAsWritten): readonly Proposal[] =>
 		)
 		.map(correction => idWith('move-cables', correction));
 
-function awayFrom(design: DesignAsWritten, lost: readonly string[]): readonly Proposal[] {
+function awayFrom(design: DesignAsWritten, lost: readonly string[]): readonly Repair[] {
 	const {spec} = design;
 	const islandOf = switchIslands(spec);
 	const nodes = nodesOf(spec);
@@ -82,7 +82,7 @@ function awayFrom(design: DesignAsWritten, lost: readonly string[]): readonly Pr
 		});
 }
 
-function proposalOf(moves: readonly Move[], ending: string): Proposal {
+function proposalOf(moves: readonly Move[], ending: string): Repair {
 	const byNic = [...groupBy(moves, ({plug, to}) => `${plug.nic} ${to}`).values()].map(own => ({
 		nic: own[0].plug.nic,
 		where: `of ${named(own.map(({plug}) => plug.server))} into ${own[0].to}`,

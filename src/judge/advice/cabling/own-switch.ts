@@ -1,11 +1,11 @@
-import {nicOf} from '../../../model/edit/spec.ts';
+import {drop, nicOf} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {portOf} from '../../../model/network/queries/lookup.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
 import {isSwitch, leadsAt, nicKeysBeneath} from './_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {multipathDisks} from '../storage/_disk-paths.ts';
 import {replug, switchesBeside} from './_other-switch.ts';
 import {named, repair, unique} from '../_repair.ts';
@@ -26,7 +26,7 @@ export const ownSwitch: Change = {
 			.flatMap(hit => moveOnePath(design, hit)),
 };
 
-function moveOnePath(design: DesignAsWritten, hit: CausedLoss): readonly Proposal[] {
+function moveOnePath(design: DesignAsWritten, hit: CausedLoss): readonly Repair[] {
 	const {spec, network} = design;
 	const {store} = hit;
 	const paths: readonly (readonly PortRef[])[] =
@@ -56,17 +56,20 @@ function moveOnePath(design: DesignAsWritten, hit: CausedLoss): readonly Proposa
 		moved: leads,
 		mayExist: true,
 		isForStorage: store !== null,
-	}).map(({name, words, purchase, add}) => {
+	}).map(({name, words, add}) => {
 		const isSmall = isForCorosyncAlone && !isSwitch(spec, name);
 		return repair({
 			id: `own-switch:${store ?? 'corosync'}${isSwitch(spec, name) ? `:${name}` : ''}`,
 			title: `Move ${what} on ${named(moved.map(nicOf))} from ${asName(old)} to ${isSmall ? 'a small switch of its own' : words}.`,
-			purchase: isSmall ? {smallSwitches: 1} : purchase,
+			...(isSmall && {suffices: 'small-switch'}),
 			...(leadsAt(spec, name).length > 0 && {
 				weakens: `It shares ${words} with other traffic, and should get a VLAN of its own there.`,
 			}),
 			change(draft) {
 				add(draft);
+				if (isSmall) {
+					drop(draft.switches?.[name], 'price');
+				}
 				leads.forEach(lead => replug(draft, lead, name));
 			},
 		});

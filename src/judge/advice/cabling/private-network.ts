@@ -9,7 +9,7 @@ import {storeText} from '../../../model/workload/store-text.ts';
 import {isProxmox} from '../../checks/_breach.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from './_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {hasKnet, speakKnet} from '../corosync/_knet.ts';
 import {type MovableStores, storesToMove} from '../traffic/_movable-stores.ts';
 import type {Flaw} from '../_problems.ts';
@@ -77,7 +77,7 @@ function forStorage(
 	{spec, network}: DesignAsWritten,
 	{servers, hasPrivate, condition}: Order,
 	{stores}: MovableStores,
-): Proposal {
+): Repair {
 	// Servers with a private and a public NIC get a second link for free, in a step of its own.
 	const isSpareLink = !hasPrivate && hasKnet(spec) && network.cluster?.rings.length === 1;
 	const users = [...stores.map(storeText), ...(isSpareLink ? ['corosync’s spare link'] : [])];
@@ -91,7 +91,6 @@ function forStorage(
 		title:
 			`Rent ${hasPrivate ? 'another' : 'a'} private network of ${STORAGE_RATE.text} for ${joined(users)}, ` +
 			`with a NIC of its own in each server${condition}.${alternative}`,
-		purchase: {networks: 1, nics: servers.length},
 		change(draft) {
 			const over = addPrivateNetwork(draft, servers, {rate: STORAGE_RATE.key});
 			stores.forEach(store => Object.assign(draft.stack[store] ?? {}, {over}));
@@ -103,14 +102,10 @@ function forStorage(
 	});
 }
 
-function forCorosync(
-	{network}: DesignAsWritten,
-	{servers, hasPrivate, condition}: Order,
-): Proposal {
+function forCorosync({network}: DesignAsWritten, {servers, hasPrivate, condition}: Order): Repair {
 	return repair({
 		id: 'private-network',
 		title: `Rent ${hasPrivate ? 'another' : 'a'} private network with a NIC of its own in each server${condition}, and let corosync prefer it.`,
-		purchase: {networks: 1, nics: servers.length},
 		change(draft) {
 			const over = addPrivateNetwork(draft, servers, {});
 			const links = linksOf(draft, network);

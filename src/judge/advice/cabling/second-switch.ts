@@ -16,20 +16,19 @@ import {controllersOf, diskEnds, pathsOf} from '../../../model/network/queries/d
 import {entriesOf} from '../../../model/network/queries/entry-switches.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import {isOfKind, isOfStack} from '../../../model/network/failure-ids.ts';
-import {addLegs, bondOf, type SecondLeg} from './_bond.ts';
+import {addLegs, bondOf, cablesToMove, type SecondLeg} from './_bond.ts';
 import {
 	nicsBeneath,
 	enableSpanningTree,
 	isSwitch,
 	type Lead,
 	leadsAt,
-	partsAdded,
 	siteOf,
 	switchIslands,
 	trunksAt,
 } from './_cabling.ts';
 import {type CausedLoss, deadOf, isCut, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {multipathDisks, usesBonds} from '../storage/_disk-paths.ts';
 import {withControllers} from './_machines.ts';
 import {repair, unique} from '../_repair.ts';
@@ -76,28 +75,36 @@ function planOf(
 	return plan;
 }
 
-function proposalOf(design: DesignAsWritten, plan: Plan): Proposal | undefined {
+function proposalOf(design: DesignAsWritten, plan: Plan): Repair | undefined {
 	const {spec} = design;
 	const legs = [...plan.legs.values()];
 	if (legs.length + plan.twins.size === 0) {
 		return undefined;
 	}
 	const change = (draft: DesignSpec): void => carryOut(draft, plan);
-	const parts = partsAdded(spec, change);
 	const olds = [...plan.twins.keys()];
 	const twins = olds.map(old => twinOf(spec, old));
 	const routerCables = routerCablesOf(design, plan);
-	const unpaired = twins.filter(
-		({old, join}) => join === 'mlag' && entryOf(spec.switches, old).mlag === undefined,
-	);
 	const place = olds.length > 0 ? olds : unique(legs.map(({to}) => to));
 	return repair({
 		id: `second-switch:${olds.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
-		title: secondSwitchText(design, {twins, legs, hasRouter: routerCables > 0}),
-		purchase: {...parts, mlagPeers: unpaired.length, cables: parts.cables + routerCables},
+		title: secondSwitchText(design, {twins, legs, hasUserCable: routerCables > 0}),
+		outsideDesign: {cables: routerCables},
+		listLeaner: () => listLeanerPlans(spec, plan).flatMap(lean => proposalOf(design, lean) ?? []),
 		...(twins.some(({join}) => join === 'mlag') && mlagCondition(spec)),
 		change,
 	});
+}
+
+/** Returns the plan without each of its bonds, which take a NIC in every server that has that port. Cables that only move stay. */
+function listLeanerPlans(spec: DesignSpec, plan: Plan): readonly Plan[] {
+	const added = [...plan.legs.values()].filter(leg => cablesToMove(spec, leg).length === 0);
+	return [...groupBy(added, ({nic}) => nic).values()]
+		.filter(bond => bond.length < plan.legs.size)
+		.map(bond => ({
+			...plan,
+			legs: new Map([...plan.legs].filter(([, leg]) => !bond.includes(leg))),
+		}));
 }
 
 function twinOf(spec: DesignSpec, old: string): Twin {

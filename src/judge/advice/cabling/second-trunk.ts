@@ -4,14 +4,7 @@ import {addCableLike, freeLag} from '../../../model/edit/cables.ts';
 import {copyOf, freeName, lineNames} from '../../../model/edit/spec.ts';
 import {joinSwitches} from '../../../model/edit/switches.ts';
 import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
-import {
-	enableSpanningTree,
-	isSwitch,
-	partsAdded,
-	siteOf,
-	switchIslands,
-	trunksAt,
-} from './_cabling.ts';
+import {enableSpanningTree, isSwitch, siteOf, switchIslands, trunksAt} from './_cabling.ts';
 import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
 import {unusedTunnel} from '../../checks/_unused-tunnel.ts';
 import type {Change} from '../_change.ts';
@@ -51,7 +44,7 @@ export const secondTrunk: Change = {
 				]),
 			];
 		};
-		const purchase = partsAdded(spec, change);
+		change(copyOf(spec));
 		const route = hits.some(({id}) => isOfKind(id, 'shared-risk'))
 			? 'outside the shared risk'
 			: 'on a route of its own';
@@ -59,7 +52,7 @@ export const secondTrunk: Change = {
 			SENTENCES[kind](pairsText(own, kind === 'peer' ? ', and ' : ', and between '), route),
 		);
 		const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
-		return added.length === 0 ? [] : [repair({id, title: sentences.join(' '), purchase, change})];
+		return added.length === 0 ? [] : [repair({id, title: sentences.join(' '), change})];
 	},
 };
 

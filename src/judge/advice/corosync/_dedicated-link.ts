@@ -10,14 +10,13 @@ import type {PortRef} from '../../../model/network/network.types.ts';
 import {memberIds, portKey, portOf} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {hasNoCable} from '../../checks/_lost-frames.ts';
-import {partsAdded, siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
+import {siteOf, corosyncSwitches} from '../cabling/_cabling.ts';
 import {isDead} from '../_caused-losses.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {nameGuestNetwork} from '../routing/_guest-network.ts';
 import {hasKnet, preferLink} from './_knet.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair} from '../_repair.ts';
-import type {Purchase} from '../_purchase.ts';
 
 type Wiring = {
 	readonly id: string;
@@ -33,7 +32,7 @@ export function dedicatedLinks(
 	design: DesignAsWritten,
 	problem: Flaw,
 	nth: string,
-): readonly Proposal[] {
+): readonly Repair[] {
 	const {spec, network} = design;
 	const cabled = cabledLinks(design, problem);
 	if (cabled.length > 0) {
@@ -55,15 +54,15 @@ export function dedicatedLinks(
 		return repair({
 			id: `second-ring-link:${id}`,
 			title: `Add a ${nth} corosync link over ${words}, on ${ports}${hasKnet(spec) ? ', and let corosync prefer it' : ''}.`,
-			purchase: withSmallSwitches(partsAdded(spec, change)),
+			suffices: 'small-switch',
 			change,
 		});
 	});
 }
 
 /** Proposes cables for a link that has its NICs and addresses, but no cable on any node. Nobody would buy further NICs beside those. */
-export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Proposal[] {
-	const {spec, network} = design;
+export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Repair[] {
+	const {network} = design;
 	const isBareNic = (end: PortRef): boolean =>
 		portOf(network, end).over === null && hasNoCable(network, end);
 	const ring = network.cluster?.rings.find(({addresses}) => addresses.every(isBareNic));
@@ -85,17 +84,11 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Pr
 		return repair({
 			id: `rejoin-network:${id}`,
 			title: `Connect corosync link ${ring.linkNumber} (${ring.over} of ${nodes}) over ${words}.`,
-			purchase: withSmallSwitches(partsAdded(spec, change)),
+			suffices: 'small-switch',
 			change,
 		});
 	});
 }
-
-/** Any gigabit switch will do for corosync alone. */
-const withSmallSwitches = ({switches, ...rest}: ReturnType<typeof partsAdded>): Purchase => ({
-	...rest,
-	smallSwitches: switches,
-});
 
 function wiringsOf(design: DesignAsWritten, {hits}: Flaw): readonly Wiring[] {
 	const {spec, network} = design;

@@ -1,12 +1,12 @@
 /** The change from multicast to `udpu`. */
 import {set} from '../../../model/edit/spec.ts';
 import {isVersionGuessed} from '../../../model/network/queries/guessed-version.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {repair} from '../_repair.ts';
 import {hasKnet} from './_knet.ts';
 
 /** corosync 2 has no knet, and its `udpu` sends each message to every node instead of to a multicast group. */
-export const toUnicast = ({spec, network}: DesignAsWritten): readonly Proposal[] =>
+export const toUnicast = ({spec, network}: DesignAsWritten): readonly Repair[] =>
 	network.cluster?.transport !== 'udp' || hasKnet(spec) || isVersionGuessed(network)
 		? []
 		: [

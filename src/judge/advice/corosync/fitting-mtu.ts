@@ -17,7 +17,6 @@ export const fittingMtu: Change = {
 				id: 'fitting-mtu',
 				title: `Let corosync send no packet above ${fittingBytes} bytes (knet_mtu).`,
 				costs: 'One line in corosync.conf.',
-				monthlyEur: 0,
 				weakens: 'It has to be raised by hand when the path is widened.',
 				change: draft =>
 					set(draft, {path: ['stack', 'corosync', 'totem', 'knet_mtu'], value: fittingBytes}),

@@ -16,7 +16,6 @@ export const knetTransport: Change = {
 						title: `Use the default transport of corosync 3, which ${cluster.transport === 'udp' ? 'needs no multicast, ' : ''}encrypts and takes several links.`,
 						costs: 'A restart of corosync on every node, in one maintenance window.',
 						weakens: null,
-						monthlyEur: 0,
 						change: speakKnet,
 					},
 				],

@@ -1,6 +1,6 @@
 import {set} from '../../../model/edit/spec.ts';
 import {tunnelWithGroup} from '../../checks/recovery/_lost-group.ts';
-import type {Change, Proposal} from '../_change.ts';
+import type {Change, Repair} from '../_change.ts';
 import {toUnicast} from './_unicast.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {editedDesign} from '../_edited.ts';
@@ -16,17 +16,16 @@ export const longerToken: Change = {
 		if (cluster === null || cluster.totem.effectiveTokenMs >= LONGER_TOKEN_MS) {
 			return [];
 		}
-		const change: Proposal['change'] = draft =>
+		const change: Repair['change'] = draft =>
 			set(draft, {path: ['stack', 'corosync', 'totem', 'token'], value: LONGER_TOKEN_MS});
 		const longer = editedDesign(design, {change})?.network.cluster;
 		if (!longer) {
 			return [];
 		}
-		const token: Proposal = {
+		const token: Repair = {
 			id: 'longer-token',
 			title: 'Raise the token to 10 s.',
 			costs: 'One line in corosync.conf.',
-			monthlyEur: 0,
 			weakens: `The loss of a node then stalls the cluster for ${stallText(longer)} instead of ${stallText(cluster)}.`,
 			change,
 		};

@@ -1,4 +1,8 @@
 import {set} from '../../../model/edit/spec.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {cableOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
+import {pathTo} from '../../../model/network/queries/path.ts';
+import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import {type Change, commonPorts, corosyncOf} from '../_change.ts';
 
@@ -19,12 +23,21 @@ export const ringBesideTunnels: Change = {
 				id: 'ring-beside-tunnels',
 				title: `Let corosync run directly over ${networkText(network, port)}, with its own encryption, instead of through the tunnels.`,
 				costs: 'Open UDP 5405 to 5412 between the nodes.',
-				monthlyEur: 0,
-				weakens:
-					'Corosync’s packets then cross the provider’s network, and only its own keys protect them.',
+				weakens: crossesProvider(network, port)
+					? 'Corosync’s packets then cross the provider’s network, and only its own keys protect them.'
+					: null,
 				change: draft =>
 					set(draft, {path: ['stack', 'corosync', 'links', place, 'over'], value: port}),
 			},
 		];
 	},
 };
+
+function crossesProvider(network: Network, port: string): boolean {
+	const [first, ...others] = memberIds(network);
+	return others.some(device => {
+		const address = portOf(network, {device, port}).addresses[0]?.address;
+		const path = first && address !== undefined ? pathTo(network, {from: first, address}) : null;
+		return path !== null && cablesOf(path).some(id => cableOf(network, id).kind === 'uplink');
+	});
+}

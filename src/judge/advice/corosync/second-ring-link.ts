@@ -8,7 +8,7 @@ import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {lookupOf, memberIds, portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
 import {dedicatedLinks} from './_dedicated-link.ts';
 import {hasKnet, preferLink, speakKnet} from './_knet.ts';
@@ -89,7 +89,7 @@ function addAddresses(draft: DesignSpec, network: Network, port: string): void {
 }
 
 /** The new link is preferred if that takes corosync away from storage. */
-function overPresentNetwork(design: DesignAsWritten, port: string, nth: string): Proposal {
+function overPresentNetwork(design: DesignAsWritten, port: string, nth: string): Repair {
 	const {spec, network} = design;
 	const ends = endsOn(design, port);
 	const isPreferred =
@@ -148,7 +148,7 @@ function survives({network}: DesignAsWritten, hits: Flaw['hits'], port: string):
 }
 
 /** Extends a proposal with a change to knet. */
-function withKnet(proposal: Proposal): Proposal {
+function withKnet(proposal: Repair): Repair {
 	return {
 		...proposal,
 		title: `${proposal.title} That needs the default transport of corosync 3.`,

@@ -18,7 +18,6 @@ export const smallerCoefficient: Change = {
 						id: 'smaller-coefficient',
 						title: 'Lower the token coefficient to 125 ms.',
 						costs: 'One line in corosync.conf.',
-						monthlyEur: 0,
 						weakens: 'A ring that is slow by its length tolerates less jitter.',
 						change: draft => {
 							set(draft, {

@@ -4,7 +4,7 @@ import {freeName} from '../../../model/edit/spec.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import {commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 import {DATA_MOVES} from '../storage/_data-move.ts';
 
@@ -12,10 +12,7 @@ import {DATA_MOVES} from '../storage/_data-move.ts';
 const COPIES_MAX = 3;
 
 /** Proposes a resource with a copy on every node. A network without a gateway is private, so that is preferred. */
-export function drbdMirrors(
-	design: DesignAsWritten,
-	guests: readonly Guest[],
-): readonly Proposal[] {
+export function drbdMirrors(design: DesignAsWritten, guests: readonly Guest[]): readonly Repair[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
 	// Two copies have no majority, so only fencing keeps them from diverging.

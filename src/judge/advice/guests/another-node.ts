@@ -1,4 +1,4 @@
-import {minOf, sum} from '../../../core/lists.ts';
+import {minOf} from '../../../core/lists.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.ts';
 import {addServer} from '../../../model/edit/servers.ts';
@@ -33,17 +33,16 @@ export const anotherNode: Change = {
 				? [`Replicate ${named(replicated)} to ${oneOrMany(names, 'it', 'them')} too.`]
 				: []),
 		];
-		const proposal = repair({
-			id: `another-node:${names.join('+')}`,
-			title: sentences.join(' '),
-			purchase: {servers: names.length},
-			change(draft) {
-				templates.forEach((template, index) => addServer(draft, template, names[index]));
-				replicated.forEach(guest => addReplicas(entryOf(draft.services, guest), names));
-			},
-		});
-		const rents = templates.flatMap(template => spec.servers[template]?.monthlyPriceEur ?? []);
-		return [{...proposal, monthlyEur: rents.length === templates.length ? sum(rents) : null}];
+		return [
+			repair({
+				id: `another-node:${names.join('+')}`,
+				title: sentences.join(' '),
+				change(draft) {
+					templates.forEach((template, index) => addServer(draft, template, names[index]));
+					replicated.forEach(guest => addReplicas(entryOf(draft.services, guest), names));
+				},
+			}),
+		];
 	},
 };
 

@@ -6,7 +6,7 @@ import {findStore, sharedStores} from '../../../model/workload/storage/index.ts'
 import {isProxmox} from '../../checks/_breach.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {overWith, rewriteStorageOvers} from '../_over.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair, unique} from '../_repair.ts';
@@ -34,7 +34,7 @@ export const guestDisks: Change = {
 	},
 };
 
-function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): readonly Proposal[] {
+function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): readonly Repair[] {
 	return unique(guests.map(({storage}) => storage)).flatMap(store => {
 		const clients = findStore(network, store)?.clients ?? null;
 		const hosts = unique(
@@ -81,10 +81,7 @@ function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): rea
 	});
 }
 
-function onSharedStorage(
-	{network}: DesignAsWritten,
-	guests: readonly Guest[],
-): readonly Proposal[] {
+function onSharedStorage({network}: DesignAsWritten, guests: readonly Guest[]): readonly Repair[] {
 	const plain = guests.filter(({replication}) => replication === null);
 	const store = sharedStores(network).find(
 		({name, clients}) =>
@@ -110,7 +107,7 @@ function replicas(
 	{spec, network}: DesignAsWritten,
 	guests: readonly Guest[],
 	{hits}: Flaw,
-): readonly Proposal[] {
+): readonly Repair[] {
 	const members = nodesOf(spec);
 	const plans = guests.flatMap(guest => {
 		const at = members.indexOf(guest.server);

@@ -2,7 +2,7 @@ import type {DesignSpec, ServiceSpec} from '../../../model/design/design.types.t
 import {nodesOf} from '../../../model/edit/spec.ts';
 import {togetherSets} from '../../../model/workload/ha-rules.ts';
 import {type RuleConflict, ruleConflicts} from '../../../model/workload/rule-conflicts.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair, unique} from '../_repair.ts';
 
@@ -30,7 +30,7 @@ const each =
 
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
-function widen({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Proposal[] {
+function widen({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Repair[] {
 	const members = nodesOf(spec);
 	const hurt = hits
 		.flatMap(({guests}) => guests)
@@ -56,7 +56,7 @@ function widen({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Proposa
 function resolve(
 	{spec, network}: DesignAsWritten,
 	{kind, guests}: RuleConflict,
-): readonly Proposal[] {
+): readonly Repair[] {
 	const id = `ha-rules:${kind}`;
 	const names = named(guests);
 	const groupOf = (name: string): string[] => [

@@ -31,9 +31,6 @@ export const moreMemory: Change = {
 				totalBytes < sizeGiB * GIB &&
 				(lacking.has(server) || (members.has(server) && sizes.has(totalBytes))),
 		);
-		const memoryGiB = Math.ceil(
-			servers.reduce((sum, [, {totalBytes}]) => sum + sizeGiB - totalBytes / GIB, 0),
-		);
 		const [oldBytes = 0, ...otherSizes] = sizes;
 		const from = otherSizes.length === 0 ? `from ${formatGiB(oldBytes)} ` : '';
 		return needs.length === 0
@@ -42,7 +39,6 @@ export const moreMemory: Change = {
 					repair({
 						id: `more-memory:${sizeGiB}GiB`,
 						title: `Raise the memory ${from}to ${sizeGiB} GiB on ${servers.length > 1 ? 'each of ' : ''}${named(servers.map(([server]) => server))}${need}.`,
-						purchase: {memoryGiB},
 						change: draft =>
 							servers.forEach(([server]) =>
 								Object.assign(draft.servers[server]?.resources ?? {}, {memory: `${sizeGiB}GiB`}),

@@ -27,7 +27,6 @@ export const ownMachine: Change = {
 					repair({
 						id: 'own-machine',
 						title: `Run ${named(guests.map(({machine}) => machine))} on hardware of its own, not as a guest of the cluster.`,
-						purchase: {smallMachines: names.length},
 						// The guest stays, since it may do other work too.
 						change: draft => names.forEach(name => drop(draft.services?.[name], 'machine')),
 					}),

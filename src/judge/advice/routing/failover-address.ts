@@ -11,7 +11,7 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {sharesNodeAddress} from '../../../model/network/queries/guest-address.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {strandedGuests} from './_stranded.ts';
 
@@ -36,7 +36,7 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 	const switched = network.devices.flatMap(device =>
 		device.kind === 'switch' && device.carriesPublicSubnets === true ? device.id : [],
 	);
-	return switched.flatMap((provider): Proposal | readonly Proposal[] => {
+	return switched.flatMap((provider): Repair | readonly Repair[] => {
 		const ports = memberIds(network).map(node => {
 			const from = uplinks.find(one => one.to === provider && deviceOf(one.from) === node)?.from;
 			const nic = from === undefined ? undefined : nicOf(from);
@@ -54,7 +54,6 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 			title:
 				`Have the hoster route a public subnet into the private network ${provider}, as a vSwitch or vRack allows. ` +
 				`Attach ${named(guests)} to ${place}, with addresses from it, which work on every node.`,
-			purchase: {subnets: 1},
 
 			change(draft) {
 				bridgeForGuests(draft, port);
@@ -72,7 +71,7 @@ const namesOf = (guests: readonly Guest[]): readonly string[] => guests.map(({na
  * Guests behind one address need one failover IP, and then have to restart on one node. An IP for each guest comes second, for
  * where no single node has room for them.
  */
-function failoverIps(network: Network, guests: readonly Guest[]): readonly Proposal[] {
+function failoverIps(network: Network, guests: readonly Guest[]): readonly Repair[] {
 	const sharers = groupBy(guests, guest =>
 		sharesNodeAddress(network, guest) ? hostsInOrder(guest).join(' ') : guest.name,
 	);
@@ -81,7 +80,6 @@ function failoverIps(network: Network, guests: readonly Guest[]): readonly Propo
 		title:
 			`Order a failover IP for ${oneOrMany(guests, '', 'each of ')}${named(namesOf(guests))}, ` +
 			'and let a script move the address by the provider’s API when its guest starts.',
-		addresses: guests.length,
 		together: [],
 	});
 	return sharers.size === guests.length
@@ -93,7 +91,7 @@ function failoverIps(network: Network, guests: readonly Guest[]): readonly Propo
 const hostsInOrder = ({server, tiers, replication}: Guest): readonly string[] =>
 	unique([server, ...tiers.flat().filter(node => replication?.devices.includes(node) !== false)]);
 
-function sharedIps(guests: readonly Guest[], sharers: readonly (readonly Guest[])[]): Proposal {
+function sharedIps(guests: readonly Guest[], sharers: readonly (readonly Guest[])[]): Repair {
 	const nodes = unique(guests.map(({server}) => server));
 	const together = sharers
 		.filter(({length}) => length > 1)
@@ -110,21 +108,18 @@ function sharedIps(guests: readonly Guest[], sharers: readonly (readonly Guest[]
 		title:
 			`Order one failover IP for ${whose}, and let a script move it with them by the provider’s API. ` +
 			`Set up their subnet and port forwards on every node.${rule}`,
-		addresses: sharers.length,
 		together,
 	});
 }
 
-type Order = Pick<Proposal, 'id' | 'title'> & {
-	readonly addresses: number;
+type Order = Pick<Repair, 'id' | 'title'> & {
 	/** The guests that share an address, and that HA would spread over several nodes. */
 	readonly together: readonly Guest[];
 };
 
-const moving = (guests: readonly Guest[], {addresses, together, ...words}: Order): Proposal =>
+const moving = (guests: readonly Guest[], {together, ...words}: Order): Repair =>
 	repair({
 		...words,
-		purchase: {addresses},
 		weakens: `Moving an address adds about ${formatDurationMs(FAILOVER_IP_MOVES_MS)} to the restart, and depends on your script.`,
 		change(draft) {
 			for (const {name} of guests) {

@@ -10,7 +10,7 @@ import {
 	set,
 } from '../../../model/edit/spec.ts';
 import {isCut, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 import {kindOf} from '../shared-risks/_supplies.ts';
 import {asName} from '../../../core/text.ts';
@@ -42,32 +42,38 @@ export const secondFirewall: Change = {
 		if (guest !== undefined) {
 			return secondGuest({spec, network}, guest, hits);
 		}
-		const change = (draft: DesignSpec): void => void addSecondFirewall(draft, first);
-		const {services: _, ...draft} = copyOf(spec);
-		change(draft);
-		const second = nextName(first, devicesOf(spec));
-		const cables = linesAt(draft, second).filter(({section}) => section === 'cables');
-		const uplinks = linesAt(draft, second).length - cables.length;
-		const switches = named(cables.map(line => endsFrom(line, second)[1]));
 		return [
-			repair({
+			{
 				id: `second-firewall:${first}`,
-				title:
-					`Add a second firewall, ${second}, on ${switches}${uplinks > 0 ? ' and with a line of its own' : ''}. ` +
-					`It takes the gateway address over from ${first} by VRRP.${vpnNote(spec, first)}`,
-				purchase: {firewalls: 1, uplinks, cables: cables.length},
-				change,
-			}),
+				title: after => describeStandby(after, first),
+				weakens: null,
+				change: draft => void addSecondFirewall(draft, first),
+			},
 		];
 	},
 };
+
+/** The standby is cabled like the first firewall, whose cables another step may change. */
+function describeStandby(after: DesignSpec, first: string): string {
+	const {holders = {}} =
+		Object.values(after.addresses ?? {}).find(address => Object.hasOwn(address.holders, first)) ??
+		{};
+	const [, second = ''] = Object.keys(holders);
+	const lines = linesAt(after, second);
+	const cables = lines.filter(({section}) => section === 'cables');
+	const switches = named(cables.map(line => endsFrom(line, second)[1]));
+	return (
+		`Add a second firewall, ${second}, on ${switches}${lines.length > cables.length ? ' and with a line of its own' : ''}. ` +
+		`It takes the gateway address over from ${first} by VRRP.${vpnNote(after, first)}`
+	);
+}
 
 /** A firewall that is a guest gets a standby on another node, which needs no hardware. */
 function secondGuest(
 	{spec, network}: DesignAsWritten,
 	guest: GuestMachine,
 	hits: Flaw['hits'],
-): readonly Proposal[] {
+): readonly Repair[] {
 	const {name, machine, server} = guest;
 	const others = memberIds(network).filter(node => node !== server);
 	const host = others.find(node => !hits.some(hit => isDead(hit, server) && isDead(hit, node)));

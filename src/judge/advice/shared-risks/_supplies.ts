@@ -1,9 +1,8 @@
 /** What is plugged into which power feed, and where the devices that a repair adds are plugged in. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices, setSupplies} from '../../../model/edit/power.ts';
-import {copyOf, drop} from '../../../model/edit/spec.ts';
+import {drop} from '../../../model/edit/spec.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
 import {unique} from '../_repair.ts';
 import {asName, joined} from '../../../core/text.ts';
 
@@ -73,33 +72,23 @@ const nounOf = (spec: DesignSpec, device: string): string =>
 	({member: 'node', arbiter: 'server', bystander: 'server'})[kindOf(spec, device)] ??
 	kindOf(spec, device);
 
-/** A new device without a feed would survive every feed for no reason. The title says where each is plugged in. */
-export function withSupplies({spec}: DesignAsWritten, proposal: Proposal): Proposal {
-	if (singlyFed(spec).size === 0) {
-		return proposal;
-	}
-	const draft = copyOf(spec);
-	proposal.change(draft);
-	const before = poweredDevices(spec);
-	const added = Object.keys(suppliedOf(draft)).filter(name => !before.has(name));
+/**
+ * Runs an edit, and plugs the devices that it adds into a feed, since they would otherwise survive every feed for no reason.
+ * Returns the sentence that says where.
+ */
+export function powerNewDevices(draft: DesignSpec, edit: () => void): string | null {
+	const before = singlyFed(draft).size === 0 ? null : poweredDevices(draft);
+	edit();
+	const added = before ? [...poweredDevices(draft).keys()].filter(name => !before.has(name)) : [];
 	const plugs = added.flatMap(device => {
 		const feed = bestFeed(draft, device);
 		if (feed === undefined) {
 			return [];
 		}
 		plugInto(draft, device, [feed]);
-		return [{device, feed}];
+		return `the new ${nounOf(draft, device)} from ${asName(feed)}`;
 	});
-	return plugs.length === 0
-		? proposal
-		: {
-				...proposal,
-				title: `${proposal.title} Power ${joined(unique(plugs.map(({device, feed}) => `the new ${nounOf(draft, device)} from ${asName(feed)}`)))}.`,
-				change(changed) {
-					proposal.change(changed);
-					plugs.forEach(({device, feed}) => plugInto(changed, device, [feed]));
-				},
-			};
+	return plugs.length === 0 ? null : `Power ${joined(unique(plugs))}.`;
 }
 
 /** The feed with the fewest of its kind; for a QDevice, with the fewest nodes. `undefined`: it has two supplies, or its site no feed. */

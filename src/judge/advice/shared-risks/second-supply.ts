@@ -2,7 +2,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
 import {copyOf, nextName} from '../../../model/edit/spec.ts';
-import type {Change, Proposal} from '../_change.ts';
+import type {Change, Repair} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
 
@@ -72,7 +72,7 @@ type Plan = {
 	readonly dual: readonly string[];
 };
 
-function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Proposal {
+function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Repair {
 	const sentences = [
 		...(isNew ? [`Add a second power feed, ${other}, beside ${lost}.`] : []),
 		...(dual.length > 0
@@ -83,7 +83,10 @@ function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Prop
 	return repair({
 		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
 		title: sentences.join(' '),
-		purchase: {powerFeeds: Number(isNew), supplies: dual.length},
+		// A shared risk lists only devices with one supply, so a feed that has none is in no design.
+		outsideDesign: {
+			powerFeeds: Number(isNew && spec.power?.[lost] === undefined && moved.length === 0),
+		},
 		change(draft) {
 			const feed = spec.power?.[lost];
 			if (feed !== undefined) {

@@ -34,7 +34,6 @@ export const separateRisk: Change = {
 		const spread = repair({
 			id: `separate-risk:${name}`,
 			title: titleOf(spec, name, groups),
-			purchase: {[separationOf(spec, name).item]: count - 1},
 			change(draft) {
 				const risks = (draft.sharedRisks ??= {});
 				for (const [index, group] of groups.entries()) {
@@ -52,14 +51,14 @@ export const separateRisk: Change = {
 	},
 };
 
-/** What keeps the parts of a shared risk apart, and its name on the shopping list. */
+/** What keeps the parts of a shared risk apart. */
 function separationOf(spec: DesignSpec, name: string) {
 	if (isPowerRisk(spec, name)) {
-		return {item: 'powerFeeds', preposition: 'on', place: 'power feed'} as const;
+		return {preposition: 'on', place: 'power feed'} as const;
 	}
 	return (entryOf(spec.sharedRisks, name).devices ?? []).length === 0
-		? ({item: 'routes', preposition: 'in', place: 'route'} as const)
-		: ({item: 'racks', preposition: 'in', place: 'rack or room'} as const);
+		? ({preposition: 'in', place: 'route'} as const)
+		: ({preposition: 'in', place: 'rack or room'} as const);
 }
 
 function titleOf(

@@ -49,11 +49,7 @@ const vlan: Aspect = {
 		const wanted = vlanOf(model) ?? DEFAULT_VLAN;
 		const tagged = endpoint.layers.find(({over}) => over?.kind === 'vlan');
 		if (tagged?.over?.kind === 'vlan' && tagged.over.tag !== wanted) {
-			return {
-				words: `Give ${textOf(endpoint, [tagged.name])} the VLAN tag ${wanted}`,
-				ports: [tagged.name],
-				change: draft => void (interfaceOf(draft, endpoint, tagged.name).tag = wanted),
-			};
+			return retag(endpoint, tagged.name, tagOf(model.design.network, model.end));
 		}
 		const wrong = switchPlugs(endpoint).filter(plug => vlanBehind(endpoint, plug) !== wanted);
 		const [like] = switchPlugs(model);
@@ -67,6 +63,16 @@ const vlan: Aspect = {
 			: withVlans(endpoint, wrong, isAlike && like ? like.cable.vlans : minimal);
 	},
 };
+
+/** Beside a model that sends no tag, the interface is on another network, and a new tag would take its guests out of their VLAN. */
+const retag = (endpoint: Endpoint, port: string, tag: number): Fix | undefined =>
+	tag === 0
+		? undefined
+		: {
+				words: `Give ${textOf(endpoint, [port])} the VLAN tag ${tag}`,
+				ports: [port],
+				change: draft => void (interfaceOf(draft, endpoint, port).tag = tag),
+			};
 
 type Vlans = NonNullable<CableSpec['vlans']>;
 

@@ -160,7 +160,6 @@ const rateOf = ({cable}: Plug): number => parseRateBps(cable.rate ?? '') ?? Infi
 /** A port that runs below 1 Gbit/s among faster ones has a bad cable. Any other difference in speed is one of hardware. */
 export const rate: Aspect = {
 	id: 'rate',
-	purchase: {cables: 1},
 	valueOf: ({plugs}) => (plugs.some(plug => rateOf(plug) < GIGABIT_BPS) ? '' : 'fast'),
 	fix(endpoint, {plugs: [like]}) {
 		const [slow] = endpoint.plugs.filter(

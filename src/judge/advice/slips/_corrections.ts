@@ -12,8 +12,8 @@ import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {memberIds, portKey} from '../../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {ASPECTS} from './_aspects.ts';
-import {partsAdded, siteOf, switchIslands} from '../cabling/_cabling.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {siteOf, switchIslands} from '../cabling/_cabling.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {repair, unique} from '../_repair.ts';
 import {type Aspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.ts';
 
@@ -23,7 +23,7 @@ type Correction = {
 	readonly odd: readonly Endpoint[];
 	readonly models: readonly Endpoint[];
 	/** Its id has the aspect and the ports, and lacks that of the change. */
-	readonly proposal: Proposal;
+	readonly proposal: Repair;
 };
 
 /** The corrections among the nodes, on each of their networks. */
@@ -34,7 +34,7 @@ export const nodeCorrections = onceEach((design: DesignAsWritten): readonly Corr
 const distinct = (corrections: readonly Correction[]): readonly Correction[] =>
 	firstOfEach(corrections, ({proposal}) => proposal.id);
 
-export const idWith = (change: string, correction: Correction): Proposal => ({
+export const idWith = (change: string, correction: Correction): Repair => ({
 	...correction.proposal,
 	id: `${change}:${correction.proposal.id}`,
 	formerIds: formerIdsFor(correction),
@@ -139,7 +139,7 @@ function correctionsOf(
 			const proposal = repair({
 				id: `${aspect.id}:${ports.toSorted().join('+')}`,
 				title: `${unique(fixes.map(({words}) => words)).join('. ')}, as on ${model}.`,
-				purchase: {...partsAdded(design.spec, change), ...aspect.purchase},
+				suffices: 'cable',
 				change,
 			});
 			return {setting: aspect.id, odd: fixes.map(({endpoint}) => endpoint), models, proposal};

@@ -6,7 +6,6 @@ import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {isSwitch, type Plug, plugsOf} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import {portsText} from '../_names.ts';
-import type {Purchase} from '../_purchase.ts';
 
 /** A server's interface on a network, with all that is beneath it. */
 export type Endpoint = {
@@ -34,8 +33,6 @@ export type Aspect = {
 		| 'tree';
 	/** Whether only the servers of one site are compared. */
 	readonly isLocal?: true;
-	/** What it takes besides the parts that the edit adds. */
-	readonly purchase?: Purchase;
 	/** Equal for endpoints that are alike. It is empty for one that is no model for others, and `undefined` for one that is not compared. */
 	readonly valueOf: (endpoint: Endpoint) => string | undefined;
 	readonly fix: (endpoint: Endpoint, model: Endpoint) => Fix | undefined;

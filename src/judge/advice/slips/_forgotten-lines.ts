@@ -12,15 +12,15 @@ import {isNic} from '../../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../../model/network/queries/ports-beneath.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {brokenRoutes, deadLegs, portsOfLeg} from '../../checks/_broken-routes.ts';
-import {partsAdded, siteOf} from '../cabling/_cabling.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import {siteOf} from '../cabling/_cabling.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {correctionsAmong, idWith} from './_corrections.ts';
 import {repair} from '../_repair.ts';
 
 /** Each far end costs a forecast. */
 const CHOICES_MAX = 2;
 
-export function forgottenLines(design: DesignAsWritten): readonly Proposal[] {
+export function forgottenLines(design: DesignAsWritten): readonly Repair[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
 	const legs = brokenRoutes(network).flatMap(question => deadLegs(network, question));
@@ -42,7 +42,7 @@ export function forgottenLines(design: DesignAsWritten): readonly Proposal[] {
 }
 
 /** Corrects a port that is plugged in, but in another VLAN or switch than the rest of its subnet. */
-const likeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Proposal[] =>
+const likeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Repair[] =>
 	correctionsAmong(design, [...neighboursOf(design.network, end), end])
 		.filter(
 			({setting, odd}) =>
@@ -92,7 +92,7 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 }
 
 /** Each NIC of a bond gets another far end. */
-function connection(spec: DesignSpec, nics: readonly string[], fars: readonly FarEnd[]): Proposal {
+function connection(spec: DesignSpec, nics: readonly string[], fars: readonly FarEnd[]): Repair {
 	const lines = fars.slice(0, nics.length).map(({far, like}, index) => {
 		const ends = [nics[index] ?? '', far] as const;
 		const settings = isProvider(spec, far)
@@ -109,7 +109,6 @@ function connection(spec: DesignSpec, nics: readonly string[], fars: readonly Fa
 	return repair({
 		id: `correct-slip:line:${lines.flatMap(({ends}) => ends).join('+')}`,
 		title: `Connect ${joined(lines.map(({ends}) => ends.map(endText).join(' to ')))}: its ${oneOrMany(lines, `${kind} is`, `${kind}s are`)} missing.`,
-		purchase: partsAdded(spec, change),
 		change,
 	});
 }

@@ -11,11 +11,11 @@ import type {PathQuestion} from '../../../model/network/queries/path.types.ts';
 import {routeOf} from '../../../model/network/queries/routes.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
 import {brokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {repair, unique} from '../_repair.ts';
 
 /** One step has all of them, since a route is no use without the one back. */
-export function forgottenRoutes({network}: DesignAsWritten): readonly Proposal[] {
+export function forgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
 	const all = brokenRoutes(network)
 		.flatMap(question => unrouted(network, question) ?? [])
 		.flatMap(question => routeFor(network, question) ?? []);
@@ -37,7 +37,7 @@ export function forgottenRoutes({network}: DesignAsWritten): readonly Proposal[]
 }
 
 /** Nobody has a sender's gateway address, so a router on its network may have the wrong one. */
-export function forgottenGateways({network}: DesignAsWritten): readonly Proposal[] {
+export function forgottenGateways({network}: DesignAsWritten): readonly Repair[] {
 	const all = brokenRoutes(network).flatMap(({from, address}) => {
 		const {port, gateway = null} = routeOf(network, from, address) ?? {};
 		const own = port?.addresses.find(one => gateway !== null && isInSubnet(gateway, subnetOf(one)));

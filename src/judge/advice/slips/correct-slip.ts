@@ -5,8 +5,8 @@ import {joinsSites} from '../../../model/edit/routes.ts';
 import {entryOf, isDirect, linesAt} from '../../../model/edit/spec.ts';
 import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
 import {isNic} from '../../../model/network/queries/nics.ts';
-import {isSwitch, leadsAt, partsAdded} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {idWith, isPlacedApart, nodeCorrections} from './_corrections.ts';
 import {forgottenLines} from './_forgotten-lines.ts';
 import {forgottenGateways, forgottenRoutes} from './_forgotten-routes.ts';
@@ -36,7 +36,7 @@ export const correctSlip: Change = {
 };
 
 /** A missing direct cable leaves two nodes with a NIC that has no cable, although it is set up or other nodes use theirs. */
-function meshCable({spec, network}: DesignAsWritten): readonly Proposal[] {
+function meshCable({spec, network}: DesignAsWritten): readonly Repair[] {
 	const nodes = memberIds(network);
 	const farsAt = (nic: string) =>
 		nodes.flatMap(node => leadsAt(spec, `${node}.${nic}`)).map(({far}) => far);
@@ -60,14 +60,14 @@ function meshCable({spec, network}: DesignAsWritten): readonly Proposal[] {
 	const title = `Cable ${asName(one.nic)} of ${asName(one.node)} to ${asName(other.nic)} of ${asName(other.node)}, like the other direct cables.`;
 	return like === undefined || isSwitched
 		? []
-		: [repair({id: 'correct-slip:direct', title, purchase: partsAdded(spec, change), change})];
+		: [repair({id: 'correct-slip:direct', title, change})];
 }
 
 /**
  * A direct cable is the same for both of its nodes, so only their own MTU shows that it passes too little. A line between sites
  * may be a carrier's, whose MTU is no slip.
  */
-function narrowCables({spec, network}: DesignAsWritten): readonly Proposal[] {
+function narrowCables({spec, network}: DesignAsWritten): readonly Repair[] {
 	const nodes = memberIds(network);
 	return network.cables.flatMap(({id, a, b}) => {
 		const {ends = [], mtu, medium} = spec.cables?.[id] ?? {};

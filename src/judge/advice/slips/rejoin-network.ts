@@ -8,7 +8,7 @@ import {frameTaker, tagOf} from '../../checks/_lost-frames.ts';
 import {missingPathsOf} from '../../checks/_missing-path.ts';
 import {missingPaths} from '../../checks/_needed-paths.ts';
 import {allowTag, leadsBeneath, switchesBeneath, trunksAt} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {correctionsAmong, idWith} from './_corrections.ts';
 import {cabledLinks} from '../corosync/_dedicated-link.ts';
 import {withControllers} from '../cabling/_machines.ts';
@@ -37,7 +37,7 @@ export const rejoinNetwork: Change = withControllers({
 });
 
 /** Moves each address whose frames another interface takes to that interface, with everything that runs over it. */
-function movedAddresses(network: Network, ends: readonly PortRef[]): readonly Proposal[] {
+function movedAddresses(network: Network, ends: readonly PortRef[]): readonly Repair[] {
 	const moves = ends.flatMap(end => {
 		const to = frameTaker(network, end)?.receiver;
 		const isFree = to !== undefined && portOf(network, {...end, port: to}).addresses.length === 0;
@@ -63,7 +63,7 @@ function movedAddresses(network: Network, ends: readonly PortRef[]): readonly Pr
 }
 
 /** Allows the path's VLAN on the trunks between its switches. */
-function overTrunks(design: DesignAsWritten, ends: readonly PortRef[]): readonly Proposal[] {
+function overTrunks(design: DesignAsWritten, ends: readonly PortRef[]): readonly Repair[] {
 	const leads = ends.flatMap(end => leadsBeneath(design, end));
 	const [end] = ends;
 	const tag = end === undefined ? 0 : tagOf(design.network, end);

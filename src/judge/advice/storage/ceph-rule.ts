@@ -3,7 +3,7 @@ import {addServer} from '../../../model/edit/servers.ts';
 import type {Ceph} from '../../../model/network/workload.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {siteOf} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {templateAmong} from '../votes/_new-node.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {workerNodes} from '../guests/_workers.ts';
@@ -33,7 +33,7 @@ export const cephRule: Change = {
 	},
 };
 
-function threeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Proposal[] {
+function threeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repair[] {
 	const size =
 		domain === 'host' && ceph.osdHosts.length > COPIES ? Math.max(COPIES, ceph.size) : COPIES;
 	const isSo = ceph.size === size && ceph.minSize === 2 && ceph.failureDomain === domain;
@@ -64,7 +64,7 @@ function setRule({stack: {ceph}}: DesignSpec, size: number, domain: 'host' | 'si
 function thirdHost(
 	{spec, network}: DesignAsWritten,
 	{osdHosts, publicNetwork, clusterNetwork}: Ceph,
-): readonly Proposal[] {
+): readonly Repair[] {
 	const hosts: readonly string[] = osdHosts.map(({device}) => device);
 	const missing = COPIES - hosts.length;
 	const idle =
@@ -96,12 +96,11 @@ function thirdHost(
 		setRule(draft, COPIES, 'host');
 	};
 	const title = `Put OSDs on ${where}, and let Ceph keep three copies (size 3, min_size 2).`;
-	const purchase = {servers: bought, osds: missing * (osdHosts[0]?.osds ?? 1)};
 	const [only] =
 		hosts.length === 1 && bought === 0 ? osdHosts.filter(({osds}) => osds >= COPIES) : [];
 	const moving =
 		only === undefined
 			? ''
 			: ` Disks that you move there from ${named([only.device])} will do, if the data still fits.`;
-	return [repair({id: 'ceph-rule:third-host', title: title + moving, purchase, change})];
+	return [repair({id: 'ceph-rule:third-host', title: title + moving, change})];
 }

@@ -1,7 +1,7 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addMirror} from '../../../model/edit/array-mirror.ts';
 import {copyOf, nodesOf} from '../../../model/edit/spec.ts';
-import {partsAdded, siteOf} from '../cabling/_cabling.ts';
+import {siteOf} from '../cabling/_cabling.ts';
 import {isDead} from '../_caused-losses.ts';
 import type {Change} from '../_change.ts';
 import {repair} from '../_repair.ts';
@@ -25,7 +25,6 @@ export const mirrorArray: Change = {
 				title:
 					`Add a second array, ${change(copyOf(spec))}, at ${site}, and mirror ${name} to it synchronously, ` +
 					`with a sync link for each controller and the witness on ${witness}.`,
-				purchase: {...partsAdded(spec, change), arrays: 1},
 				weakens: 'Every write waits for the other site.',
 				change,
 			});

@@ -11,18 +11,17 @@ import {
 import {oneOrMany} from '../../../core/text.ts';
 import {sum} from '../../../core/lists.ts';
 import {capacityWithOneNodeDown} from '../../checks/storage/capacity-with-one-node-down.ts';
-import {type Change, type DesignAsWritten, isHome, type Proposal} from '../_change.ts';
+import {type Change, type DesignAsWritten, isHome, type AnyRepair} from '../_change.ts';
 import {editedDesign} from '../_edited.ts';
 import {type Flaw, NO_PROBLEM} from '../_problems.ts';
-import {totalOf} from '../_purchase.ts';
-import {named, repair} from '../_repair.ts';
+import {named, repair, titleOf} from '../_repair.ts';
 
 const GIB = 2 ** 30;
 const STEP_GIB = 500;
 /** The highest fill level to plan for. ZFS slows down above it, and Ceph warns at 85 %. */
 const FILL_RATIO = 0.8;
 
-export const moreDisk: Change = {
+export const moreDisk = {
 	id: 'more-disk',
 	propose({spec, network}, {cause}) {
 		const disks = new Map(
@@ -37,19 +36,12 @@ export const moreDisk: Change = {
 		const owners = new Map(
 			small.map(server => [arrayWithController(spec, server) ?? server, server]),
 		);
-		const diskGiB = Math.ceil(
-			[...owners.values()].reduce(
-				(total, server) => total + sizeGiB - (disks.get(server) ?? 0) / GIB,
-				0,
-			),
-		);
 		return small.length === 0
 			? []
 			: [
 					repair({
 						id: `more-disk:${sizeGiB}GiB`,
 						title: `Raise the disk space to ${sizeGiB} GiB on ${oneOrMany(owners.size, '', 'each of ')}${named([...owners.keys()])}.`,
-						purchase: {diskGiB},
 						change(draft) {
 							for (const name of owners.keys()) {
 								Object.assign(draft.servers[name]?.resources ?? {}, {disk: `${sizeGiB}GiB`});
@@ -59,10 +51,10 @@ export const moreDisk: Change = {
 					}),
 				];
 	},
-};
+} satisfies Change;
 
 /** A repair that makes Ceph keep more copies buys the disks for them. A home is only told of the risk. A lack of space that blocks gets a step of its own. */
-export function withRoomForCopies(design: DesignAsWritten, proposal: Proposal): Proposal {
+export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair): AnyRepair {
 	const changed =
 		proposal.addsCopies === true && !isHome(design) ? editedDesign(design, proposal) : null;
 	const room = changed && capacityWithOneNodeDown.judge({network: changed.network, runs: []});
@@ -72,15 +64,14 @@ export function withRoomForCopies(design: DesignAsWritten, proposal: Proposal): 
 			: [];
 	return disks === undefined
 		? proposal
-		: repair({
+		: {
 				...proposal,
-				title: `${proposal.title} ${disks.title}`,
-				purchase: totalOf([proposal.purchase, disks.purchase]),
+				title: after => `${titleOf(proposal, after)} ${disks.title}`,
 				change(draft) {
 					proposal.change(draft);
 					disks.change(draft);
 				},
-			});
+			};
 }
 
 type Need = {readonly servers: readonly DeviceId[]; readonly sizeGiB: number};

@@ -1,10 +1,11 @@
+import {oneOrMany} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {addController} from '../../../model/edit/arrays.ts';
-import {partsAdded} from '../cabling/_cabling.ts';
+import {drop} from '../../../model/edit/spec.ts';
 import type {Change} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
-/** An array with one controller gets a second, cabled like the first. Both arrays of a pair get one. A home's NAS cannot take one. */
+/** Few boxes with one controller take a second, so the step is another array. Both arrays of a pair are replaced, and a home's NAS never is. */
 export const secondController: Change = {
 	id: 'second-controller',
 	propose({spec, network}, {hits}) {
@@ -19,12 +20,19 @@ export const secondController: Change = {
 			return [];
 		}
 		const names = single.map(({name}) => name);
-		const change = (draft: DesignSpec): void => names.forEach(name => addController(draft, name));
+		const change = (draft: DesignSpec): void => {
+			for (const name of names) {
+				addController(draft, name);
+				// These are the old box's.
+				['title', 'price'].forEach(key => drop(draft.arrays?.[name], key));
+			}
+		};
 		return [
 			repair({
 				id: 'second-controller',
-				title: `Give ${named(names)} a second controller, cabled like the first.`,
-				purchase: {...partsAdded(spec, change), controllers: names.length},
+				title:
+					`Replace ${named(names)} with ${oneOrMany(names, 'an array that has', 'arrays that have')} two controllers, cabled alike, ` +
+					`or ${oneOrMany(names, 'mirror it to a second box with failover, or ', '')}accept the risk.`,
 				change,
 			}),
 		];

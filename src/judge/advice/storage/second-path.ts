@@ -14,15 +14,8 @@ import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {networkText} from '../../../model/workload/roles.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {addPortLike} from '../cabling/_bond.ts';
-import {
-	nicsBeneath,
-	isSwitch,
-	leadsBeneath,
-	partsAdded,
-	siteOf,
-	switchesBeneath,
-} from '../cabling/_cabling.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {nicsBeneath, isSwitch, leadsBeneath, siteOf, switchesBeneath} from '../cabling/_cabling.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {multipathDisks, portsOf, usesBonds} from './_disk-paths.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {replug, switchesBeside} from '../cabling/_other-switch.ts';
@@ -65,7 +58,7 @@ function addPath(draft: DesignSpec, store: string, port: string): void {
 }
 
 /** Proposes a second path over a subnet that hosts and controllers already share, and that the disk does not use yet. */
-function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
 	const hosts = disk.initiators.map(({device}) => device);
 	const [first] = disk.initiators;
@@ -91,7 +84,7 @@ function overOtherNetwork(design: DesignAsWritten, disk: SharedDisk): readonly P
 		);
 }
 
-function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec} = design;
 	const ports = portsOf(design.spec, disk);
 	const [old, ...others] = switchesBeneath(design, [...ports.values()].flat());
@@ -121,14 +114,13 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Pro
 		return repair({
 			id: `second-path:${disk.store}:${name}`,
 			title: `Give ${storeText(disk.store)} a second path through ${words}: one more port in ${serversText(design.network, [...ports.keys()])}, with multipath.`,
-			purchase: partsAdded(spec, change),
 			change,
 		});
 	});
 }
 
 /** Recables servers whose ports all lead to one switch. Each port moves to the switch of its network, or the whole second network moves. */
-function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
 	const machines = [...portsOf(design.spec, disk).values()];
 	const networkOf = (end: PortRef, index: number): string =>
@@ -178,11 +170,10 @@ function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[
 	const ports = second.map(({device, port}) => ({server: device, nic: port}));
 	const mayExist = !second.some(end => isHbaAt(design, end));
 	return switchesBeside(design, {old, moved, mayExist, isForStorage: true}).map(
-		({name, words, add, purchase}) =>
+		({name, words, add}) =>
 			repair({
 				id: `second-path:${disk.store}:${name}`,
 				title: `Move ${portsText(network, ports)} from ${asName(old)} to ${words}.`,
-				purchase,
 				change(draft) {
 					add(draft);
 					moved.forEach(lead => replug(draft, lead, name));
@@ -192,7 +183,7 @@ function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[
 }
 
 /** Controllers with a port in only one of the hosts' two networks get one in the other. */
-function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Proposal[] {
+function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
 	const ports = portsOf(design.spec, disk);
 	const hostEnds = ports.get(disk.initiators[0]?.device ?? '') ?? [];
@@ -228,7 +219,6 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Pr
 				repair({
 					id: `second-path:${disk.store}:ports`,
 					title: `Give ${named(missing.map(({controller}) => controller))} a port on each of ${named(switchesBeneath(design, hostEnds))}.`,
-					purchase: partsAdded(spec, change),
 					change,
 				}),
 			];

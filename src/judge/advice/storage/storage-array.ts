@@ -3,7 +3,6 @@ import {targetNames} from '../../../model/design/storage.ts';
 import {replaceAllWithArray} from '../../../model/edit/arrays.ts';
 import {linesAt} from '../../../model/edit/spec.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import {partsAdded} from '../cabling/_cabling.ts';
 import type {Change} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
@@ -38,7 +37,6 @@ export const storageArray: Change = {
 			return repair({
 				id: `storage-array:${first}`,
 				title: `Replace ${named(servers)} with an array that has two controllers, each cabled like ${first}.`,
-				purchase: {...partsAdded(spec, change), arrays: 1},
 				weakens: `The array’s chassis remains a single point of failure. ${DATA_MOVES}`,
 				change,
 			});

@@ -10,7 +10,7 @@ import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
 import {storagePaths} from '../../../model/workload/storage-paths.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {failTogether} from './_disk-paths.ts';
 import type {Flaw} from '../_problems.ts';
@@ -94,20 +94,25 @@ function storagePort(design: DesignAsWritten, stores: readonly Store[]): string 
 	);
 }
 
-function toReplication(design: DesignAsWritten, stores: readonly Store[]): Proposal {
+function toReplication(design: DesignAsWritten, stores: readonly Store[]): Repair {
 	const {spec, network} = design;
 	const groups = replicaGroups(design, guestsOf(network, stores));
 	const isRouted = (spec.traffic?.replication?.over ?? spec.traffic?.migration?.over) !== undefined;
 	const over = isRouted ? undefined : storagePort(design, stores);
-	// The disks of a store on the nodes become their pools.
-	const owners = stores.flatMap(({dataHosts}) => dataHosts);
+	// The disks of a store on the nodes become their pools, and a node that replicates has one already.
+	const owners = [
+		...stores.flatMap(({dataHosts}) => dataHosts),
+		...network.workload.services.flatMap(({server, replication}) =>
+			replication === null ? [] : [server, ...replication.devices],
+		),
+	];
 	const hosts = new Set([...groups.values()].flat());
 	return repair({
 		id: 'storage-kind:replication',
 		title:
 			`Replace ${namesOf(stores)} with local ZFS: replicate each guest to another node` +
 			`${over === undefined ? '' : ` over ${over}`}, and restrict it to the nodes that have its disk.`,
-		purchase: {pools: [...hosts].filter(host => !owners.includes(host)).length},
+		outsideDesign: {pools: [...hosts].filter(host => !owners.includes(host)).length},
 		weakens: `A failover loses what was written since the last replication, up to 15 minutes. ${DATA_MOVES}`,
 		change(draft) {
 			for (const [{name, server, highlyAvailable}, group] of groups) {
@@ -126,7 +131,7 @@ function toReplication(design: DesignAsWritten, stores: readonly Store[]): Propo
 	});
 }
 
-function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Proposal[] {
+function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Repair[] {
 	const {network} = design;
 	const nodes = memberIds(network);
 	const move = (draft: DesignSpec): void => {
@@ -151,7 +156,6 @@ function toCeph(design: DesignAsWritten, stores: readonly Store[]): readonly Pro
 		repair({
 			id,
 			title: `Replace ${namesOf(stores)} with Ceph over ${over}, with ${OSDS_PER_NODE} OSDs on each node.`,
-			purchase: {osds: OSDS_PER_NODE * nodes.length},
 			weakens: `Ceph takes memory on every node, and three times the space of the data. ${DATA_MOVES}`,
 			change(draft) {
 				move(draft);

@@ -1,6 +1,6 @@
 import {set} from '../../../model/edit/spec.ts';
 import type {DrbdResource} from '../../../model/network/workload.types.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
 /** Writes go to a majority of the copies: never to two sides, and not to all. */
@@ -32,7 +32,7 @@ export const storageQuorum: Change = {
 };
 
 /** Under Pacemaker with fencing, two copies need no third vote. */
-function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly Proposal[] {
+function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly Repair[] {
 	const value = 'resource-and-stonith';
 	return hasStonith && fencing !== value
 		? [
@@ -50,7 +50,7 @@ function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly
 function withMajority(
 	{spec}: DesignAsWritten,
 	{name, store, nodes, copies}: DrbdResource,
-): readonly Proposal[] {
+): readonly Repair[] {
 	const needsWitness = copies % 2 === 0 && nodes.length === copies;
 	return needsWitness || spec.stack.drbd?.[name]?.quorum === 'majority'
 		? []

@@ -17,7 +17,6 @@ export const igmpQuerier: Change = {
 						id: 'igmp-querier',
 						title: `Switch the IGMP querier on at ${joined(silent)}.`,
 						costs: 'One setting at each switch.',
-						monthlyEur: 0,
 						weakens: null,
 						change: draft => {
 							for (const id of silent) {

@@ -2,7 +2,7 @@ import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts'
 import {deviceOf, nicOf} from '../../../model/edit/spec.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {isSwitch, leadsBeneath} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {portsText} from '../_names.ts';
 import {named, repair, unique} from '../_repair.ts';
 
@@ -18,7 +18,7 @@ export const passFrames: Change = {
 	],
 };
 
-function missingVlans({spec, network}: DesignAsWritten): readonly Proposal[] {
+function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 	const trunks = Object.entries(spec.cables ?? {}).filter(([, {ends}]) =>
 		ends.every(end => isSwitch(spec, end)),
 	);
@@ -65,7 +65,7 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Proposal[] {
 	return missing.length === 0 ? [] : [repair({id: 'pass-frames:vlans', title, change})];
 }
 
-function multicast({spec}: DesignAsWritten): readonly Proposal[] {
+function multicast({spec}: DesignAsWritten): readonly Repair[] {
 	const switches = Object.entries(spec.switches ?? {})
 		.filter(([, one]) => one.multicast === false || one.stormControl?.multicast !== undefined)
 		.map(([name]) => name);
@@ -85,7 +85,7 @@ function multicast({spec}: DesignAsWritten): readonly Proposal[] {
 		: [repair({id: 'pass-frames:multicast', title, change})];
 }
 
-function unicastVrrp({spec}: DesignAsWritten): readonly Proposal[] {
+function unicastVrrp({spec}: DesignAsWritten): readonly Repair[] {
 	const names = Object.entries(spec.addresses ?? {})
 		.filter(([, {kind, unicast}]) => kind === 'keepalived' && unicast !== true)
 		.map(([name]) => name);

@@ -6,7 +6,7 @@ import {lookupOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {carriedBytesMax} from '../../../model/overlays/index.ts';
 import {storagePaths, storageDetours} from '../../../model/workload/storage-paths.ts';
 import {nicsBeneath, isSwitch} from '../cabling/_cabling.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {cablesOn, lineNamed} from '../cabling/_lines.ts';
 import {withControllers} from '../cabling/_machines.ts';
 import {portsText} from '../_names.ts';
@@ -25,7 +25,7 @@ export const pathMtu: Change = withControllers({
 });
 
 /** Lowers the MTU of each tunnel whose software carries less. */
-const withoutJumboFrames = ({network}: DesignAsWritten): readonly Proposal[] =>
+const withoutJumboFrames = ({network}: DesignAsWritten): readonly Repair[] =>
 	network.overlays
 		.filter(overlay => carriedBytesMax(overlay) < overlay.innerMtuBytes)
 		.map(({id}) =>
@@ -49,7 +49,7 @@ function narrowWays(network: Network) {
 }
 
 /** Raises the MTU of the paths, if they use only the owner's switches and cables. */
-function raise({spec, network}: DesignAsWritten, ways: NarrowPaths): readonly Proposal[] {
+function raise({spec, network}: DesignAsWritten, ways: NarrowPaths): readonly Repair[] {
 	const mtu = ways.reduce((most, {sentBytes}) => Math.max(most, sentBytes), 0);
 	const crossed = cablesOn(
 		network,
@@ -74,7 +74,7 @@ function raise({spec, network}: DesignAsWritten, ways: NarrowPaths): readonly Pr
 		: [];
 }
 
-function lower({network}: DesignAsWritten, ways: NarrowPaths): Proposal {
+function lower({network}: DesignAsWritten, ways: NarrowPaths): Repair {
 	const mtu = ways.reduce((least, {passesBytes}) => Math.min(least, passesBytes), Infinity);
 	const titles = new Set(ways.map(({title}) => title));
 	const all = storagePaths(network).filter(({title}) => titles.has(title));

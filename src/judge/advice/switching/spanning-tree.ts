@@ -32,9 +32,7 @@ export const spanningTree: Change = {
 		};
 		const managed = unmanaged.length === 0 ? '' : `; ${named(unmanaged)} must be managed for that`;
 		const title = `Enable RSTP on ${named(names)}${managed}.`;
-		return names.length === 0
-			? []
-			: [repair({id: 'spanning-tree', title, purchase: {switches: unmanaged.length}, change})];
+		return names.length === 0 ? [] : [repair({id: 'spanning-tree', title, change})];
 	},
 };
 

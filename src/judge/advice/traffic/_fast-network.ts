@@ -9,13 +9,13 @@ import {readableAt} from '../../../model/network/queries/readable.ts';
 import type {StackEnd} from '../../../model/network/workload.types.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import {CEPH_RATE_BPS_MIN} from '../../checks/storage/storage-rate.ts';
-import {commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {isPreferredLink} from './_loaded-link.ts';
 import {type Over, portOn} from '../_over.ts';
 import {named, repair} from '../_repair.ts';
 
 /** Every read and write of a guest crosses Ceph's public network, so a slow one gives way to the fastest network that its servers have. */
-export function cephOnFastNetwork(design: DesignAsWritten): readonly Proposal[] {
+export function cephOnFastNetwork(design: DesignAsWritten): readonly Repair[] {
 	const {spec, network} = design;
 	const {ceph} = spec.stack;
 	const [ends = []] = findStore(network, 'ceph')?.networks ?? [];

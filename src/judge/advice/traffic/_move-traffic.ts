@@ -2,7 +2,7 @@
 import {set} from '../../../model/edit/spec.ts';
 import {hasReplicationNetwork} from '../../../model/network/queries/release.ts';
 import {networkText} from '../../../model/workload/roles.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import {repair} from '../_repair.ts';
 
 type Move = {
@@ -11,7 +11,7 @@ type Move = {
 	readonly over: string;
 };
 
-export function movedTraffic({network}: DesignAsWritten, {id, kind, over}: Move): Proposal {
+export function movedTraffic({network}: DesignAsWritten, {id, kind, over}: Move): Repair {
 	const follows = kind === 'replication' && !hasReplicationNetwork(network);
 	const setting = follows ? 'migration' : kind;
 	const target =

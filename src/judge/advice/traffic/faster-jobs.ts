@@ -6,7 +6,7 @@ import {isCable, isTunnel, lanesOf} from '../../../model/workload/traffic/channe
 import {flowsOf} from '../../../model/workload/traffic/flows.ts';
 import {jobsOf} from '../../../model/workload/traffic/jobs.ts';
 import {LIMIT_FIELDS, limitText} from '../../../model/workload/traffic/limit-text.ts';
-import {type Change, commonPorts, type DesignAsWritten, type Proposal} from '../_change.ts';
+import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {movedTraffic} from './_move-traffic.ts';
 import {repair, unique} from '../_repair.ts';
 import {upgrade} from '../cabling/_upgrade.ts';
@@ -38,7 +38,7 @@ export const fasterJobs: Change = {
 		}),
 };
 
-function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Proposal {
+function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Repair {
 	const megabits = Number(((factor * (network.traffic[kind]?.limitBps ?? 0)) / 1e6).toPrecision(2));
 	const inBits = `${megabits} Mbit/s`;
 	const limit =
@@ -50,7 +50,7 @@ function higherLimit({network}: DesignAsWritten, kind: Kind, factor: number): Pr
 	});
 }
 
-function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Proposal[] {
+function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Repair[] {
 	const {backup} = design.spec.traffic ?? {};
 	const receivers = kind === 'backup' && backup !== undefined ? [backup.to] : undefined;
 	return commonPorts(design, receivers).map(over =>
@@ -58,7 +58,7 @@ function otherNetworks(design: DesignAsWritten, kind: Kind): readonly Proposal[]
 	);
 }
 
-function fasterCables(design: DesignAsWritten, kind: Kind, neededBps: number): readonly Proposal[] {
+function fasterCables(design: DesignAsWritten, kind: Kind, neededBps: number): readonly Repair[] {
 	const {network} = design;
 	const flows = flowsOf(network).filter(flow => flow.kind === kind);
 	const channels = lanesOf(network, NOTHING_REMOVED).flatMap(lane =>
@@ -76,5 +76,5 @@ function fasterCables(design: DesignAsWritten, kind: Kind, neededBps: number): r
 			.map(one => one.cable),
 	);
 	const id = `faster-jobs:${kind}:${gbit}Gbit`;
-	return [upgrade(design, {id, slow: slow.map(cable => cableOf(network, cable)), gbit})];
+	return [upgrade({id, slow: slow.map(cable => cableOf(network, cable)), gbit})];
 }

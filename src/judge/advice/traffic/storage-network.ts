@@ -3,7 +3,7 @@ import {devicesOf, freeName} from '../../../model/edit/spec.ts';
 import {addNetwork} from '../../../model/edit/switches.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
-import type {Change, DesignAsWritten} from '../_change.ts';
+import type {Change} from '../_change.ts';
 import {type MovableStores, storesToMove} from './_movable-stores.ts';
 
 /** Gives storage its own switch, so that its traffic no longer delays corosync's token. Rented servers get a private network instead. */
@@ -19,22 +19,12 @@ export const storageNetwork: Change = {
 			{
 				id: 'storage-network',
 				title: `Give ${stores.map(storeText).join(' and ')} a network of its own, with a NIC in each of ${servers.length} servers.`,
-				costs: 'A switch, and a NIC and a cable for each server.',
-				purchase: {switches: 1, nics: servers.length, ...cablesFor(design, servers)},
-				monthlyEur: null,
 				weakens: null,
 				change: draft => addStorageNetwork(draft, moved),
 			},
 		];
 	},
 };
-
-/** The switch stands at the site of the first server, so the servers of other sites each need a line to it. */
-function cablesFor({spec}: DesignAsWritten, servers: readonly string[]) {
-	const sites = servers.map(server => spec.servers[server]?.site);
-	const cables = sites.filter(site => site === sites[0]).length;
-	return {cables, lines: servers.length - cables};
-}
 
 function addStorageNetwork(draft: DesignSpec, {stores, servers}: MovableStores): void {
 	const name = freeName('storage', devicesOf(draft));

@@ -17,7 +17,6 @@ export const mesh: Change = {
 							id: `mesh:${id}`,
 							title: `Make ${id} a mesh: tinc in switch mode instead of an OpenVPN star.`,
 							costs: 'Another daemon on every server, with keys of its own.',
-							monthlyEur: 0,
 							weakens: 'With its default timers tinc goes round a dead line only after a minute.',
 							change: draft => {
 								const {subnet, addresses, device, underlay, title} = overlay;

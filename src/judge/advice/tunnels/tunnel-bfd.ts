@@ -20,7 +20,6 @@ export const tunnelBfd: Change = {
 						id: 'tunnel-bfd',
 						title: `Let BFD watch ${blind.join(', ')}, so that RSTP learns of a dead tunnel within 0.6 s.`,
 						costs: 'One setting of each GRE port, at both ends.',
-						monthlyEur: 0,
 						weakens: 'Three messages lost in a row take a tunnel out of the tree.',
 						change: draft => {
 							for (const id of blind) {

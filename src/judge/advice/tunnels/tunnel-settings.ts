@@ -16,7 +16,6 @@ export const tunnelSettings: Change = {
 					id: `${id}:${name}`,
 					title: title(name),
 					costs,
-					monthlyEur: 0,
 					weakens,
 					change: draft => {
 						for (const [key, value] of Object.entries(keys)) {

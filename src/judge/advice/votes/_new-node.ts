@@ -27,7 +27,7 @@ export function templateWithPort(spec: DesignSpec, nodes: readonly string[]) {
 	const node = templateAmong(spec, nodes);
 	return node === undefined
 		? switchBeforeRouter(spec, nodes)
-		: {node, preparation: '', purchase: {}, prepare: () => undefined};
+		: {node, preparation: '', prepare: () => undefined};
 }
 
 /** Plans a switch between a node and the router that it is plugged into, so that a second node can be connected. */
@@ -41,7 +41,6 @@ function switchBeforeRouter(spec: DesignSpec, nodes: readonly string[]) {
 	return {
 		node,
 		preparation: `Put a switch between ${node} and ${router}. `,
-		purchase: {switches: 1, cables: 1},
 		prepare(draft: DesignSpec): void {
 			const name = addSwitch(draft, copyOf({site: spec.servers[node]?.site}));
 			drop(draft.cables, line.name);

@@ -1,29 +1,22 @@
 /** Whoever follows a step by its words has to end with the configuration that was tried, so it names each option that it deletes. */
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
-import {copyOf} from '../../../model/edit/spec.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
 import {unique} from '../_repair.ts';
 
-export function withRemovedOptions({spec}: DesignAsWritten, proposal: Proposal): Proposal {
-	const unnamed = [...optionsOf(spec)].flatMap(([section, options]) =>
-		options
-			.filter(option => proposal.namedOptions?.includes(option) !== true)
-			.map(option => ({section, option})),
+/** Returns the sentence for the options that an edit deletes and its title does not name. */
+export function describeRemovedOptions(
+	before: DesignSpec,
+	after: DesignSpec,
+	namedOptions: readonly string[] = [],
+): string | null {
+	const kept = optionsOf(after);
+	const removed = [...optionsOf(before)].flatMap(([section, options]) =>
+		options.filter(
+			option => !namedOptions.includes(option) && kept.get(section)?.includes(option) === false,
+		),
 	);
-	if (unnamed.length === 0) {
-		return proposal;
-	}
-	const draft = copyOf(spec);
-	proposal.change(draft);
-	const kept = optionsOf(draft);
-	const removed = unnamed.filter(
-		({section, option}) => kept.get(section)?.includes(option) === false,
-	);
-	const names = unique(removed.map(({option}) => `\`${option}\``));
-	return names.length === 0
-		? proposal
-		: {...proposal, title: `${proposal.title} Remove ${joined(names)}.`};
+	const names = unique(removed.map(option => `\`${option}\``));
+	return names.length === 0 ? null : `Remove ${joined(names)}.`;
 }
 
 /** The daemons' own options that the design sets, by section. A volume that is given up takes its section along. */

@@ -13,20 +13,18 @@ import {
 } from '../../../model/edit/witness.ts';
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
-import {isRented} from '../../../model/network/queries/rented.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {allowsManualTakeover} from '../../impact/demands.ts';
-import {partsAdded, siteOf} from '../cabling/_cabling.ts';
+import {siteOf} from '../cabling/_cabling.ts';
 import {isDead} from '../_caused-losses.ts';
-import type {DesignAsWritten, Proposal} from '../_change.ts';
+import type {DesignAsWritten, Repair} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
-import type {Purchase} from '../_purchase.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {QDEVICE, type Seat, type ThirdVote, thirdVotes} from './_third-votes.ts';
 import {isOnlyWitness, possibleHosts, seatOf} from './_witness-hosts.ts';
 
 /** Proposes the server that is there first, and then the one that has to be bought or moved. */
-export function witnessRepairs(design: DesignAsWritten, problem: Flaw): readonly Proposal[] {
+export function witnessRepairs(design: DesignAsWritten, problem: Flaw): readonly Repair[] {
 	const all = thirdVotes(design, problem);
 	const isLost = (server = ''): boolean => problem.hits.some(hit => isDead(hit, server));
 	const misplaced = all.filter(vote => isMisplaced(design, vote));
@@ -90,15 +88,15 @@ type Step = {
 	readonly id: string;
 	readonly host: string;
 	readonly sentences: readonly (string | undefined)[];
-	readonly purchase?: Purchase;
+	readonly suffices?: 'slow-line';
 	readonly change: (draft: DesignSpec) => void;
 };
 
-function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step): Proposal {
+function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step): Repair {
 	const missing = votes.filter(({isMissing}) => isMissing);
 	const weakens = unique(missing.flatMap(vote => vote.weakens ?? [])).join(' ');
 	const title = unique([...sentences, ...missing.map(({further}) => further?.(host))]);
-	const own = step.purchase === undefined ? host : undefined;
+	const own = step.id === `witness:${host}` ? host : undefined;
 	const formerIds = unique(votes.map(({formerId}) => formerId(own)));
 	return repair({
 		...step,
@@ -115,7 +113,7 @@ function onOwnServer(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 	host: string,
-): Proposal | null {
+): Repair | null {
 	const seated = votes.flatMap(vote => {
 		const seat = seatOf(design, host, vote);
 		return seat === undefined ? [] : [{vote, seat}];
@@ -149,7 +147,7 @@ function onPlacedServer(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 	{present, isLost}: Situation,
-): Proposal | null {
+): Repair | null {
 	const {spec, network} = design;
 	const guest = guestOf(design, present);
 	const leader = votes.find(({isBound}) => isBound) ?? votes[0];
@@ -172,20 +170,13 @@ function onPlacedServer(
 	}
 	const host = present ?? freeName('arbiter', devicesOf(spec));
 	const isMoved = present !== undefined && guest === undefined;
-	const {lines, sites, cables} = partsAdded(spec, draft => addWitness(draft, host, place));
 	return stepFor(votes, {
 		id: 'witness',
 		host,
 		sentences: isMoved
 			? [movedText(design, votes, {host, site: place.site}), pathText(place, isInWritePath)]
 			: addedText(design, votes, {place, guest: guest?.name, isInWritePath}),
-		purchase: {
-			...(isRented(network) || (!isMoved && ON_VPS.has(place.kind))
-				? {smallMachines: 1}
-				: {smallMachines: Number(!isMoved), sites}),
-			[isInWritePath ? 'lines' : 'slowLines']: lines,
-			cables,
-		},
+		...(!isInWritePath && {suffices: 'slow-line'}),
 		change(draft) {
 			if (isMoved && !Object.hasOwn(draft.servers, host)) {
 				refuse(`The design has no witness \`${host}\` to move.`);
@@ -206,8 +197,8 @@ function atOtherLocation(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 	host = '',
-): Proposal | null {
-	const {spec, network} = design;
+): Repair | null {
+	const {spec} = design;
 	const lines = linesAt(spec, host);
 	const isRemote = lines.length > 0 && lines.every(({section}) => section === 'uplinks');
 	const there =
@@ -219,10 +210,6 @@ function atOtherLocation(
 			id: 'witness',
 			host,
 			sentences: [movedText(design, votes, {host, site})],
-			// A rented witness moves by renting another.
-			purchase: isRented(network)
-				? {smallMachines: 1}
-				: {sites: Number(site !== siteWithoutNodes(spec))},
 			change(draft) {
 				moveToSite(draft, host, site);
 				there.change(draft);

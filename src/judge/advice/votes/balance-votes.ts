@@ -9,10 +9,9 @@ import {isOfKind, nameInId} from '../../../model/network/failure-ids.ts';
 import {sum} from '../../../core/lists.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {type CausedLoss, isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {templateWithPort} from './_new-node.ts';
 import type {Flaw} from '../_problems.ts';
-import {totalOf} from '../_purchase.ts';
 import {repair} from '../_repair.ts';
 import {witnessRepairs} from './_witness.ts';
 
@@ -37,7 +36,7 @@ function votesAhead({network}: DesignAsWritten, hit: CausedLoss): number {
 }
 
 /** Adds a node at the smaller of two sites to make the number even, because two sites cannot do without their QDevice. */
-function evenOutSites({spec, network}: DesignAsWritten): readonly Proposal[] {
+function evenOutSites({spec, network}: DesignAsWritten): readonly Repair[] {
 	const sites = [...groupBy(nodesOf(spec), node => siteOf(spec, node))];
 	const [[site, nodes] = [undefined, []]] = sites.toSorted(([, a], [, b]) => a.length - b.length);
 	const lacksOne = sites.length === 2 && nodesOf(spec).length === 2 * nodes.length + 1;
@@ -49,7 +48,6 @@ function evenOutSites({spec, network}: DesignAsWritten): readonly Proposal[] {
 		repair({
 			id: 'balance-votes',
 			title: `${template.preparation}Add a node at ${site}, wired like ${template.node}, so that both sites have the same number of votes.`,
-			purchase: totalOf([{servers: 1}, template.purchase]),
 			change(draft) {
 				template.prepare(draft);
 				addServer(draft, template.node);
@@ -63,7 +61,7 @@ const placeText = (hit: CausedLoss, site: string | undefined): string =>
 		? `at ${asName(site)}`
 		: `outside ${nameInId(hit)}`;
 
-function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): readonly Proposal[] {
+function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): readonly Repair[] {
 	const {spec} = design;
 	const template = templateWithPort(
 		spec,
@@ -87,7 +85,7 @@ function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): read
 	if (witness === undefined && network.cluster?.qdevice === null) {
 		return [];
 	}
-	const {title, purchase, weakens = null, addsCopies} = witness ?? {};
+	const {title, weakens = null, addsCopies, suffices} = witness ?? {};
 	const where = placeText(hit, siteOf(spec, template.node));
 	const nodes = `${oneOrMany(count, 'a node', `${count} nodes`)} ${where}`;
 	return [
@@ -95,9 +93,9 @@ function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): read
 			id: 'balance-votes',
 			title:
 				`${template.preparation}Add ${nodes}, wired like ${template.node}. ${title ?? ''}`.trim(),
-			purchase: totalOf([{servers: count}, purchase, template.purchase]),
 			weakens,
 			...(addsCopies && {addsCopies}),
+			...(suffices && {suffices}),
 			change(draft) {
 				addNodes(draft);
 				witness?.change(draft);

@@ -6,7 +6,7 @@ import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
 import {isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {repair, unique} from '../_repair.ts';
 import {siteWithoutNodes} from '../../../model/edit/witness.ts';
@@ -52,14 +52,14 @@ export const fencing: Change = {
 	},
 };
 
-const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing']>): Proposal =>
+const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing']>): Repair =>
 	repair({
 		id: `fencing:${id}`,
 		title,
 		change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
 	});
 
-function timeouts({qdevice}: Cluster, now: Fencing): readonly Proposal[] {
+function timeouts({qdevice}: Cluster, now: Fencing): readonly Repair[] {
 	if (now.agent === 'fence_sbd') {
 		const delayMs = Math.max(0, ...now.devices.map(device => device.delayMs));
 		const timeout = `${Math.ceil((1.2 * msgwaitMs(now) + delayMs) / 1000)}s`;
@@ -90,7 +90,7 @@ function watchdogTimeouts(qdevice: Cluster['qdevice'], now: Fencing) {
 	};
 }
 
-function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): readonly Proposal[] {
+function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): readonly Repair[] {
 	const first = members[0]?.device ?? '';
 	const isRace =
 		quorum.twoNode &&
@@ -112,7 +112,7 @@ function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): read
 	];
 }
 
-function devices(design: DesignAsWritten, now: Fencing, {cause, hits}: Flaw): readonly Proposal[] {
+function devices(design: DesignAsWritten, now: Fencing, {cause, hits}: Flaw): readonly Repair[] {
 	const {spec, network} = design;
 	const {quorum, qdevice = null} = network.cluster ?? {};
 	const bySbd =
@@ -134,7 +134,7 @@ function devices(design: DesignAsWritten, now: Fencing, {cause, hits}: Flaw): re
 }
 
 /** The step has the settings without which sbd does harm. It follows Pacemaker's policy, and resets no node that ignores a lost quorum. */
-function disklessSbd(qdevice: Cluster['qdevice'], now: Fencing): Proposal {
+function disklessSbd(qdevice: Cluster['qdevice'], now: Fencing): Repair {
 	const ignoresQuorum = now.withoutQuorum === 'ignore';
 	const {keys, title, isFit} = watchdogTimeouts(qdevice, now);
 	const sentences = [
@@ -155,11 +155,11 @@ function disklessSbd(qdevice: Cluster['qdevice'], now: Fencing): Proposal {
 }
 
 /** Rented servers are powered off by their hoster, in place of these devices of the owner's. */
-const poweringOff = (design: DesignAsWritten, own: readonly Proposal[]): readonly Proposal[] =>
+const poweringOff = (design: DesignAsWritten, own: readonly Repair[]): readonly Repair[] =>
 	hasNodeWithoutRack(design.network) ? throughHoster(design) : own;
 
 /** Each node reaches the hoster's API by the routed network that it is plugged into. */
-function throughHoster({spec, network}: DesignAsWritten): readonly Proposal[] {
+function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 	const members = memberIds(network);
 	const routed = network.devices.filter(({kind}) => kind === 'router').map(({id}) => id);
 	const places = members.flatMap(member => {
@@ -191,7 +191,7 @@ function reachableDevice(
 	design: DesignAsWritten,
 	now: Fencing,
 	hits: Flaw['hits'],
-): readonly Proposal[] {
+): readonly Repair[] {
 	const isCutOff = hits.some(hit =>
 		now.devices.some(({at}) => at.length > 0 && at.every(place => isDead(hit, place))),
 	);
@@ -206,15 +206,15 @@ function reachableDevice(
 	];
 }
 
-const switchedPdus = (): Proposal =>
+const switchedPdus = (): Repair =>
 	repair({
 		id: 'fencing:pdu',
 		title: 'Fence through switched PDUs on a feed of their own: a BMC loses power with its server.',
-		purchase: {pdus: 2},
+		outsideDesign: {pdus: 2},
 		change: ({stack}) => Object.assign(stack.fencing ?? {}, {independentPower: true}),
 	});
 
-function managementSwitch({spec, network}: DesignAsWritten): Proposal {
+function managementSwitch({spec, network}: DesignAsWritten): Repair {
 	const members = memberIds(network);
 	const name = freeName('bmc-switch', devicesOf(spec));
 	const sites = new Set(members.map(member => spec.servers[member]?.site));
@@ -224,7 +224,9 @@ function managementSwitch({spec, network}: DesignAsWritten): Proposal {
 	return repair({
 		id: 'fencing:own-switch',
 		title: `Fence through the BMCs, on a management switch of their own that every node is cabled to, ${name}${place}.`,
-		purchase: {smallSwitches: 1, nics: members.length, cables: 2 * members.length},
+		suffices: 'small-switch',
+		// The cables of the BMCs.
+		outsideDesign: {cables: members.length},
 		change(draft) {
 			(draft.switches ??= {})[name] = {site};
 			addNetwork(draft, {servers: members, nic: 'mgmt', to: () => name});

@@ -17,7 +17,6 @@ export const rentNearby: Change = {
 					repair({
 						id: 'rent-nearby',
 						title: `${capital(rentingText(apart))}.`,
-						purchase: {replacements: apart.far.length},
 						weakens: `All nodes are then at one site, so keep backups outside ${asName(apart.site.title)}.`,
 						change: draft => move(draft, apart),
 					}),

@@ -6,7 +6,7 @@ import {isOfKind} from '../../../model/network/failure-ids.ts';
 import {cutOffVoters} from '../../impact/cut-off-voters.ts';
 import {type Lead, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {isWithinReach, replug} from '../cabling/_other-switch.ts';
 import {named, repair} from '../_repair.ts';
 
@@ -30,7 +30,7 @@ function voteOf(network: Network, name: string | null) {
 	return {names: voters, networks, dataHosts: dataHosts.filter(host => host !== arbiter)};
 }
 
-function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly Proposal[] {
+function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly Repair[] {
 	const {spec, network} = design;
 	const {names, networks, dataHosts} = voteOf(network, store);
 	const [ends = []] = networks;

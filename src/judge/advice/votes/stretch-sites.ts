@@ -37,11 +37,10 @@ export const stretchSites: Change = {
 				? [`Run a Ceph monitor on ${named(monitors)} too, so that each site has two.`]
 				: []),
 		].join(' ');
-		const osds = copies.reduce((all, {like}) => all + (spec.stack.ceph?.osds?.[like] ?? 0), 0);
 		const change = (draft: DesignSpec): void => {
 			copies.forEach(({like, name}) => addServer(draft, like, name));
 			draft.stack.ceph?.monitors.push(...monitors);
 		};
-		return [repair({id: 'stretch-sites', title, purchase: {servers: copies.length, osds}, change})];
+		return [repair({id: 'stretch-sites', title, change})];
 	},
 };

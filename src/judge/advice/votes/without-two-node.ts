@@ -14,7 +14,6 @@ export const withoutTwoNode: Change = {
 						title: 'Remove `two_node` from the quorum section of corosync.conf.',
 						namedOptions: ['two_node'],
 						costs: 'One line in corosync.conf.',
-						monthlyEur: 0,
 						weakens: drawbackOf(design.network),
 						change: draft =>
 							set(draft, {path: ['stack', 'corosync', 'quorum', 'two_node'], value: undefined}),

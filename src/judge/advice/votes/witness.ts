@@ -2,9 +2,9 @@ import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {drop, entryOf, nodesOf} from '../../../model/edit/spec.ts';
 import {LINKS_MUST_DROP} from '../../../model/edit/witness.ts';
 import {addLegs} from '../cabling/_bond.ts';
-import {isSwitch, partsAdded, plugsOf, siteOf, switchIslands} from '../cabling/_cabling.ts';
+import {isSwitch, plugsOf, siteOf, switchIslands} from '../cabling/_cabling.ts';
 import {isDead} from '../_caused-losses.ts';
-import type {Change, DesignAsWritten, Proposal} from '../_change.ts';
+import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {repair} from '../_repair.ts';
 import {witnessRepairs} from './_witness.ts';
@@ -21,7 +21,7 @@ export const witness: Change = {
 };
 
 /** With an odd number of nodes, a QDevice is a single point of failure. */
-const withoutQdevice = (host: string): Proposal =>
+const withoutQdevice = (host: string): Repair =>
 	repair({
 		id: 'witness:no-qdevice',
 		formerIds: ['quorum-device:remove'],
@@ -36,7 +36,7 @@ const withoutQdevice = (host: string): Proposal =>
 	});
 
 /** A witness that is cabled to one site alone is lost to the other one with that site's switch. */
-function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Proposal[] {
+function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Repair[] {
 	const server = network.cluster?.qdevice?.device ?? network.workload.ceph?.tiebreaker ?? '';
 	const [only, ...others] = plugsOf(spec, server);
 	const hit = only && hits.find(one => isDead(one, only.far) && !isDead(one, server));
@@ -53,13 +53,12 @@ function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Pr
 		return [];
 	}
 	const change = (draft: DesignSpec): void => addLegs(draft, [{server, nic: only.nic, to}]);
-	const {lines, ...parts} = partsAdded(spec, change);
 	return [
 		repair({
 			id: `witness:line-to-${to}`,
 			formerIds: [`qdevice-line:${to}`],
 			title: `Give the witness ${server}, which depends on ${only.far} alone, a second line to ${to}, and bond the two. A slow one will do. ${LINKS_MUST_DROP}`,
-			purchase: {...parts, slowLines: lines},
+			suffices: 'slow-line',
 			change,
 		}),
 	];

@@ -15,6 +15,7 @@ import {judge, type Judgement} from '../../../../src/judge/scoring/judge.ts';
 import type {DesignSpec} from '../../../../src/model/design/design.types.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {terminalSummary} from '../../../../src/report/terminal.ts';
+import {testEditLaws} from './edit-laws.ts';
 import {fairLaws} from './fair-laws.ts';
 import {untoldIn} from '../../../report/_support/told.ts';
 import {falseCures, hidingDrawbacks} from './worth-laws.ts';
@@ -97,6 +98,7 @@ export function brokenLaws(text: string): readonly string[] {
 			step => !newSwitches.some(name => step.text.includes(` to ${name}`)),
 		),
 		...fairLaws({base, plan, result}),
+		...testEditLaws({base, plan, result}),
 	};
 	return Object.entries(laws).flatMap(([law, holds]) => (holds ? [] : law));
 }

@@ -38,7 +38,7 @@ test('Ceph gets the disks on which its copies fit with one node down', t => {
 	// Three copies of four disks lie on the three nodes that are left, which are filled to at most 80 %.
 	const neededGiB = (3 * 4 * 500) / 3 / 0.8;
 	t.true(sizeGiB >= neededGiB && sizeGiB < 1.5 * neededGiB, String(sizeGiB));
-	t.is(proposal?.purchase?.diskGiB, 4 * (sizeGiB - 1000));
+	t.is(proposal?.purchase.diskGiB, 4 * (sizeGiB - 1000));
 });
 
 const withBackup = (network: string, limit = ''): string =>

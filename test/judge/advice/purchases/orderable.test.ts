@@ -32,7 +32,7 @@ for (const [flaw, text, remedy] of ARRAY_CASES) {
 }
 
 test('an array gets its second controller, and a mirror the witness that is there', t => {
-	t.regex(remedyOf(ONE_CONTROLLER), /^Give “east” a second controller/);
+	t.regex(remedyOf(ONE_CONTROLLER), /^Replace “east” with an array that has two controllers/);
 	const rows = check(repaired(ONE_CONTROLLER, 'second-controller')).result.consequences;
 	t.is(rows.find(({id}) => id === 'server:east1')?.status, 'survived');
 	t.regex(remedyOf(NO_WITNESS), /^Run a witness for the mirror of “east” on “witness”/);
@@ -43,7 +43,7 @@ const HOME = init({nodes: 2, network: 'single', storage: 'zfs', purpose: 'compan
 test('a direct cable between two nodes takes a spare port where they have one', t => {
 	const withSpare = HOME.replaceAll(/^( +)eth0:/gm, '$1eth9: {}\n$1eth0:');
 	const direct = proposalsOf(withSpare).find(({id}) => id === 'second-ring-link:direct');
-	t.like(direct?.purchase, {nics: 0, cables: 1});
+	t.deepEqual(direct?.purchase, {cables: 1});
 	t.regex(direct?.title ?? '', /spare port eth9/);
 });
 
@@ -76,7 +76,7 @@ test('halves on two feeds get two supplies in every node, and a second firewall 
 		needed.map(({change}) => change),
 		['second-supply:node1', 'second-firewall:firewall'],
 	);
-	t.regex(remedyOf(text), /firewall2, on switch1 and switch2 /);
+	t.regex(remedyOf(text), /firewall2, on switch2 /);
 	t.notRegex(remedyOf(text), /requirements\.survive/);
 	const {checks} = check(repaired(text, 'second-supply:node1', 'second-firewall:firewall')).result;
 	t.is(checks.find(({id}) => id === 'required-failures-survived')?.status, 'pass');
@@ -146,7 +146,7 @@ uplinks:
 
 test('a further NIC is advised only where the hoster has one to rent', t => {
 	const rentsNics = (text: string): boolean =>
-		proposalsOf(text).some(({purchase}) => purchase?.networks === 1 && purchase.nics === 3);
+		proposalsOf(text).some(({purchase}) => purchase.networks === 1 && purchase.nics === 3);
 	t.true(rentsNics(CEPH_ON_ONE_NIC.replace('PRESET', 'ovh-vrack')));
 	t.true(rentsNics(BESIDE_A_CLOUD_SERVER));
 	for (const text of [CEPH_ON_ONE_NIC.replace('PRESET', 'scaleway-elastic-metal'), IN_A_CLOUD]) {

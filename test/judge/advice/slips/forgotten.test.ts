@@ -14,7 +14,7 @@ function restores(text: string) {
 	const after = changeDesign(openDesign(text), [step?.change ?? '']);
 	return {
 		change: step?.change?.split(':')[0],
-		toBuy: step?.toBuy.filter(item => item !== '1 cable'),
+		toBuy: step?.toBuy.filter(item => !['1 cable', '1 line to a provider'].includes(item)),
 		broken: after && brokenRoutes(after.network),
 	};
 }

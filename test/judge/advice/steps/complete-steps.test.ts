@@ -46,9 +46,9 @@ const stepOf = (text: string, change: string) =>
 
 const asWritten = (text: string) => ({spec: specOf(text), network: openDesign(text).network});
 
-test('a second switch comes with the bond’s mode, the link between the switches and the router’s cable', t => {
+test('a second switch comes with the bond’s mode, the link between the switches and the users’ cable', t => {
 	const step = stepOf(ONE_SWITCH, 'second-switch');
-	tells(t, step?.text, ['LAG', 'router', 'active-backup']);
+	tells(t, step?.text, ['LAG', 'users’ uplink', 'active-backup']);
 	const [nodes, betweenSwitches, router] = [3, 2, 1];
 	t.is(step?.toBuy.at(-1), `${nodes + betweenSwitches + router} cables`);
 });

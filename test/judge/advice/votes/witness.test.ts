@@ -186,7 +186,7 @@ test('a witness at one of the two sites is moved, and only its paths are bought 
 		Object.assign(stack.corosync ?? {}, {quorum: {device: {net: {host: 'box'}}}});
 	});
 	const {toBuy, network, after} = firstStep(text);
-	t.deepEqual(toBuy, ['1 additional site', '2 slow lines']);
+	t.deepEqual(toBuy, ['1 additional site', '2 slow lines', '1 NIC port']);
 	t.deepEqual(holdersIn(network), ['box', 'box']);
 	t.deepEqual(lostSites(after), []);
 });

@@ -1,0 +1,326 @@
+/** What has to be bought or rented to get from one design to another. */
+import {sum} from '../../core/lists.ts';
+import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.ts';
+import type {DesignSpec} from '../../model/design/design.types.ts';
+import {listingControllers} from '../../model/edit/arrays.ts';
+import {poweredDevices} from '../../model/edit/power.ts';
+import {joinsSites, siteOf} from '../../model/edit/routes.ts';
+import {type CableOrUplink, deviceOf, linesOf} from '../../model/edit/spec.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {isRented} from '../../model/network/queries/rented.ts';
+import {groupByMovedAddress, needsPublicSubnet} from '../../model/workload/public-addresses.ts';
+import type {DesignAsWritten, Repair} from './_change.ts';
+import {compiledSpec} from './_edited.ts';
+import {listAsParts, type Part} from './_purchase.ts';
+import {isPowerRisk, kindOf, singlyFed} from './shared-risks/_supplies.ts';
+
+const GIB = 2 ** 30;
+const GIGABIT_BPS = 1e9;
+
+/** The keys of a cable that only another cable changes. */
+const QUALITY_KEYS = ['rate', 'medium', 'loss', 'burstLoss', 'corrupt', 'jitter', 'reverse'];
+
+type Difference = {
+	/** Both designs list their controllers as servers. */
+	readonly before: DesignSpec;
+	readonly after: DesignSpec;
+	readonly suffices: Repair['suffices'];
+	/** The machines that are bought or rented. Each comes with its ports, memory and disk space. */
+	readonly newMachines: readonly string[];
+	/** The machines of both designs. */
+	readonly keptMachines: readonly string[];
+	readonly lines: readonly CableOrUplink[];
+};
+
+export function listNewParts(
+	{spec, network}: DesignAsWritten,
+	edited: DesignSpec,
+	suffices?: Repair['suffices'],
+): readonly Part[] {
+	const [before, after] = [listingControllers(spec), listingControllers(edited)];
+	const oldMachines = listMachines(before);
+	const machines = listMachines(after);
+	// A rented server moves by renting another.
+	const newMachines = machines.filter(
+		name =>
+			!oldMachines.includes(name) ||
+			(siteOf(before, name) !== siteOf(after, name) && isRented(network)),
+	);
+	const keptMachines = machines.filter(name => !newMachines.includes(name));
+	const difference = {before, after, suffices, newMachines, keptMachines, lines: listLines(after)};
+	return [
+		...[buyMachines, buySwitches, buyLines, buyPorts, buyCapacity, buyPower, buyPlaces].flatMap(
+			buy => buy(difference),
+		),
+		...rentAddresses({spec, network}, edited),
+	];
+}
+
+const listGuestMachines = ({services = {}}: DesignSpec): ReadonlySet<string | undefined> =>
+	new Set(Object.values(services).map(({machine}) => machine));
+
+function listMachines(spec: DesignSpec): readonly string[] {
+	const virtual = listGuestMachines(spec);
+	return Object.keys(spec.servers).filter(name => !virtual.has(name));
+}
+
+/** Leaves out the virtual cables of guests. */
+function listLines(spec: DesignSpec): readonly CableOrUplink[] {
+	const virtual = listGuestMachines(spec);
+	return linesOf(spec).filter(({ends}) => !ends.some(end => virtual.has(deviceOf(end))));
+}
+
+const listAdded = (before: object = {}, after: object = {}): readonly string[] =>
+	Object.keys(after).filter(name => !Object.hasOwn(before, name));
+
+const rateOf = ({settings: {rate}}: CableOrUplink): number =>
+	(typeof rate === 'string' ? parseRateBps(rate) : undefined) ?? 0;
+
+const onePiece = (kind: Part['kind'], rateBps = 0): Part => ({
+	kind,
+	count: 1,
+	...(rateBps > 0 && {rateBps}),
+});
+
+const fastestAt = (lines: readonly CableOrUplink[], end: string): number =>
+	Math.max(0, ...lines.filter(({ends}) => ends.includes(end)).map(rateOf));
+
+function buyMachines({before, after, newMachines}: Difference): readonly Part[] {
+	const arrays = Object.entries(after.arrays ?? {});
+	const controllers = arrays.flatMap(([, array]) => Object.keys(array.controllers));
+	const servers = newMachines
+		.filter(name => !controllers.includes(name))
+		.map(name => {
+			const isPresent = Object.hasOwn(before.servers, name);
+			const {role = 'member', monthlyPriceEur: monthlyEur} = after.servers[name] ?? {};
+			if (role === 'member') {
+				const rent = !isPresent && monthlyEur !== undefined && {monthlyEur};
+				return {...onePiece(isPresent ? 'replacements' : 'servers'), ...rent};
+			}
+			return onePiece(
+				!isPresent && kindOf(after, name) === 'firewall' ? 'firewalls' : 'smallMachines',
+			);
+		});
+	return [
+		...servers,
+		...listAsParts({
+			arrays: listAdded(before.arrays, after.arrays).length,
+			controllers: arrays.filter(([name, array]) => {
+				const old = before.arrays?.[name];
+				return old !== undefined && listAdded(old.controllers, array.controllers).length > 0;
+			}).length,
+		}),
+	];
+}
+
+/** The design does not say whether a present switch supports MLAG, so one that joins a pair may have to be replaced. */
+function buySwitches({before, after, suffices, lines}: Difference): readonly Part[] {
+	const added = listAdded(before.switches, after.switches);
+	return Object.entries(after.switches ?? {}).flatMap(([name, {kind, mlag}]) => {
+		const old = before.switches?.[name];
+		if (old === undefined || (old.kind === 'unmanaged' && kind !== 'unmanaged')) {
+			const item = suffices === 'small-switch' ? 'smallSwitches' : 'switches';
+			return onePiece(item, fastestAt(lines, name));
+		}
+		if (mlag === undefined || old.mlag !== undefined) {
+			return [];
+		}
+		const hasNewPeer = added.some(peer => after.switches?.[peer]?.mlag === mlag);
+		return onePiece(hasNewPeer ? 'mlagPeers' : 'mlagSwitches', fastestAt(lines, name));
+	});
+}
+
+/** A cable that is unplugged is used again, and so is a line between the same two sites. */
+function buyLines(difference: Difference): readonly Part[] {
+	const {before, after, suffices, lines} = difference;
+	const routeOf = (spec: DesignSpec, {section, ends}: CableOrUplink): string =>
+		joinsSites(spec, ends) ? String(ends.map(end => siteOf(spec, end) ?? '').sort()) : section;
+	const oldLines = new Map(listLines(before).map(line => [line.name, line]));
+	const routes = new Map(lines.map(line => [line.name, routeOf(after, line)]));
+	const isKept = (old: CableOrUplink): boolean => routes.get(old.name) === routeOf(before, old);
+	const spare = [...oldLines.values()].filter(old => !isKept(old)).map(old => routeOf(before, old));
+	const bought = lines.flatMap(line => {
+		const old = oldLines.get(line.name);
+		if (old !== undefined && isKept(old)) {
+			return replaceLine(difference, old, line);
+		}
+		const reused = spare.indexOf(routeOf(after, line));
+		if (reused !== -1) {
+			spare.splice(reused, 1);
+			return [];
+		}
+		if (line.section === 'uplinks') {
+			// A rented server comes with its port, and a machine that was a guest keeps its line.
+			const isOrdered =
+				['switch', 'firewall'].includes(kindOf(after, deviceOf(line.ends[0]))) &&
+				before.uplinks?.[line.name] === undefined;
+			return isOrdered ? asPart('uplinks', line) : [];
+		}
+		const longLine = suffices === 'slow-line' ? 'slowLines' : 'lines';
+		return asPart(joinsSites(after, line.ends) ? longLine : 'cables', line);
+	});
+	const upgraded = lines.filter(line =>
+		needsFasterPorts(difference, oldLines.get(line.name), line),
+	);
+	const ends = [...new Set(upgraded.flatMap(line => line.ends))];
+	return [
+		...bought,
+		...ends.map(end =>
+			onePiece(
+				kindOf(after, deviceOf(end)) === 'switch' ? 'fasterSwitches' : 'nics',
+				fastestAt(upgraded, end),
+			),
+		),
+	];
+}
+
+const asPart = (kind: Part['kind'], line: CableOrUplink): Part => ({
+	// Any speed will do for a slow line.
+	...onePiece(kind, kind === 'slowLines' ? 0 : rateOf(line)),
+	ends: line.ends,
+});
+
+function replaceLine(
+	{after, suffices, newMachines}: Difference,
+	old: CableOrUplink,
+	line: CableOrUplink,
+): readonly Part[] {
+	const isSame = QUALITY_KEYS.every(
+		key => JSON.stringify(old.settings[key]) === JSON.stringify(line.settings[key]),
+	);
+	if (isSame || newMachines.includes(deviceOf(line.ends[0]))) {
+		return [];
+	}
+	if (line.section === 'uplinks') {
+		return [
+			asPart(rateOf(line) > rateOf(old) && suffices !== 'cable' ? 'upgrades' : 'uplinks', line),
+		];
+	}
+	return [asPart(joinsSites(after, line.ends) ? 'lines' : 'cables', line)];
+}
+
+/** Any port runs at 1 Gbit/s. */
+const needsFasterPorts = (
+	{suffices}: Difference,
+	old: CableOrUplink | undefined,
+	line: CableOrUplink,
+): boolean =>
+	old?.section === 'cables' &&
+	suffices !== 'cable' &&
+	rateOf(line) > Math.max(GIGABIT_BPS, rateOf(old));
+
+function buyPorts({before, after, keptMachines, lines}: Difference): readonly Part[] {
+	const portsOf = ({servers}: DesignSpec, machine: string, wanted: string): readonly string[] =>
+		Object.entries(servers[machine]?.interfaces ?? {}).flatMap(([name, {kind = 'card'}]) =>
+			kind === wanted ? name : [],
+		);
+	return keptMachines.flatMap(machine =>
+		(['card', 'hba'] as const).flatMap(kind => {
+			const [old, ports] = [portsOf(before, machine, kind), portsOf(after, machine, kind)];
+			return ports
+				.filter(port => !old.includes(port))
+				.slice(0, Math.max(0, ports.length - old.length))
+				.map(port =>
+					onePiece(kind === 'hba' ? 'hbas' : 'nics', fastestAt(lines, `${machine}.${port}`)),
+				);
+		}),
+	);
+}
+
+function buyCapacity({before, after, keptMachines}: Difference): readonly Part[] {
+	const growth = (
+		names: readonly string[],
+		sizeOf: (spec: DesignSpec, name: string) => number | undefined,
+	) =>
+		sum(
+			names.map(name =>
+				Math.max(0, (sizeOf(after, name) ?? 0) - (sizeOf(before, name) ?? Infinity)),
+			),
+		);
+	const memoryBytes = growth(keptMachines, ({servers}, name) =>
+		parseMemoryBytes(servers[name]?.resources?.memory ?? ''),
+	);
+	const diskBytes = growth(
+		[...keptMachines, ...Object.keys(before.arrays ?? {})],
+		({servers, arrays}, name) =>
+			parseSizeBytes(servers[name]?.resources?.disk ?? arrays?.[name]?.capacity ?? ''),
+	);
+	return listAsParts({
+		memoryGiB: Math.ceil(memoryBytes / GIB),
+		diskGiB: Math.ceil(diskBytes / GIB),
+		osds: growth(Object.keys(after.servers), ({stack}, name) => stack.ceph?.osds?.[name] ?? 0),
+	});
+}
+
+/** A device that no longer depends on one feed has got a second supply. */
+function buyPower({before, after}: Difference): readonly Part[] {
+	const onOneFeed = (spec: DesignSpec): readonly string[] => [...singlyFed(spec).values()].flat();
+	const stillSingle = new Set([
+		...onOneFeed(after),
+		...listAdded(before.sharedRisks, after.sharedRisks).flatMap(
+			risk => after.sharedRisks?.[risk]?.devices ?? [],
+		),
+	]);
+	const [was, is] = [poweredDevices(before), poweredDevices(after)];
+	const dual = onOneFeed(before).filter(
+		name => !stillSingle.has(name) && is.has(name) && is.get(name)?.site === was.get(name)?.site,
+	);
+	return listAsParts({
+		powerFeeds: listAdded(before.power, after.power).length,
+		supplies: dual.length,
+	});
+}
+
+/** The new sites, provider networks, and what keeps the parts of a shared risk apart. A rented server comes with its site. */
+function buyPlaces({before, after, newMachines, lines}: Difference): readonly Part[] {
+	const isRentedAt = (site: string): boolean =>
+		newMachines.some(
+			name =>
+				siteOf(after, name) === site &&
+				lines.some(({section, ends}) => section === 'uplinks' && deviceOf(ends[0]) === name),
+		);
+	const separations = listAdded(before.sharedRisks, after.sharedRisks).map(name => {
+		const {devices = [], cables = []} = after.sharedRisks?.[name] ?? {};
+		const [moved = ''] = devices;
+		const leftFeed = Object.entries(before.sharedRisks ?? {}).some(
+			([risk, old]) =>
+				isPowerRisk(before, risk) &&
+				old.devices?.includes(moved) === true &&
+				after.sharedRisks?.[risk]?.devices?.includes(moved) !== true,
+		);
+		return onePiece(
+			leftFeed ? 'powerFeeds' : devices.length === 0 && cables.length > 0 ? 'routes' : 'racks',
+		);
+	});
+	return [
+		...separations,
+		...listAsParts({
+			sites: listAdded(before.sites, after.sites).filter(site => !isRentedAt(site)).length,
+			networks: listAdded(before.providers, after.providers).filter(
+				name => after.providers?.[name]?.preset !== 'internet',
+			).length,
+		}),
+	];
+}
+
+/** Which guests share an address shows only in the compiled design, so that is made only if their access has changed. */
+function rentAddresses({spec, network}: DesignAsWritten, edited: DesignSpec): readonly Part[] {
+	const accessIn = ({services = {}, providers = {}}: DesignSpec): string =>
+		JSON.stringify(
+			Object.values(services).map(({addressMovesIn, users = []}) => [
+				addressMovesIn,
+				[users].flat().filter(place => Object.hasOwn(providers, place)),
+			]),
+		);
+	const isSame = accessIn(spec) === accessIn(edited);
+	const changed = isSame ? undefined : compiledSpec(edited)?.network;
+	const countSubnets = (design: Network): number =>
+		design.devices.filter(device => device.kind === 'switch' && needsPublicSubnet(design, device))
+			.length;
+	return changed === undefined
+		? []
+		: listAsParts({
+				addresses: groupByMovedAddress(changed).length - groupByMovedAddress(network).length,
+				subnets: countSubnets(changed) - countSubnets(network),
+			});
+}

@@ -1,0 +1,56 @@
+/** Makes a repair on a copy of a design, and takes its words, parts and prices from what that changes. */
+import {sum} from '../../core/lists.ts';
+import {joined} from '../../core/text.ts';
+import type {DesignSpec} from '../../model/design/design.types.ts';
+import {withNewPartsUnowned} from '../../model/edit/prices.ts';
+import {copyOf, unlessRefused} from '../../model/edit/spec.ts';
+import type {AnyRepair, DesignAsWritten, Proposal} from './_change.ts';
+import {listNewParts} from './_new-parts.ts';
+import {countParts, inListOrder, listAsParts, shoppingList} from './_purchase.ts';
+import {titleOf} from './_repair.ts';
+import {powerNewDevices} from './shared-risks/_supplies.ts';
+import {describeRemovedOptions} from './votes/_removed-options.ts';
+
+/** Returns `null` if the edit does not fit the design. */
+export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Proposal | null {
+	const edit = (draft: DesignSpec): string | null =>
+		powerNewDevices(draft, () => withNewPartsUnowned(draft, () => repair.change(draft)));
+	return unlessRefused(() => {
+		const after = copyOf(design.spec);
+		const powerText = edit(after);
+		const optionsText = describeRemovedOptions(design.spec, after, repair.namedOptions);
+		const parts = [
+			...listNewParts(design, after, repair.suffices),
+			...listAsParts(repair.outsideDesign),
+		].sort(inListOrder);
+		const purchase = countParts(parts);
+		const rents = parts.flatMap(({monthlyEur}) => monthlyEur ?? []);
+		return {
+			...repair,
+			repair,
+			madeFor: design.spec,
+			title: [titleOf(repair, after), powerText, optionsText].filter(Boolean).join(' '),
+			parts,
+			purchase,
+			costs:
+				parts.length > 0
+					? `${joined(shoppingList(purchase))}.`
+					: (repair.costs ?? 'Nothing to buy.'),
+			monthlyEur: rents.length === parts.length ? sum(rents) : null,
+			change: draft => void edit(draft),
+		};
+	});
+}
+
+/** A step that is made on another design than its own, as when one before it is left out, may need other words and parts. */
+export const refitProposal = (design: DesignAsWritten, proposal: Proposal): Proposal | null =>
+	proposal.madeFor === design.spec ? proposal : deriveProposal(design, proposal.repair);
+
+/** What these changes buy, as a step or a suggestion stores it. */
+export function listPurchases(proposals: readonly Proposal[]) {
+	const parts = proposals
+		.flatMap(proposal => proposal.parts)
+		.sort(inListOrder)
+		.map(({monthlyEur: _, ...part}) => part);
+	return {toBuy: shoppingList(countParts(parts)), ...(parts.length > 0 && {parts})};
+}

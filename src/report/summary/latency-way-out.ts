@@ -1,0 +1,34 @@
+/** The free way out for a design that is blocked by the default of 2 ms, which its owner never wrote. */
+import {formatRoundTrips} from '../../core/quantity-text.ts';
+import type {Result} from '../../judge/scoring/result.types.ts';
+import {PROFILES} from '../../model/design/presets/profiles.ts';
+import {isDefaultLimit} from '../../model/network/default-limit.ts';
+import {findRttLimit} from '../../model/network/platform-limit.ts';
+
+/** The engineer is also told what to write. Returns `null` if that limit does not block, and for the buyer also if the platform's own is missed. */
+export function describeLatencyWayOut(result: Result, reader: 'buyer' | 'engineer'): string | null {
+	const finding = result.findings.find(
+		({id, state}) => id === 'ring-latency' && state === 'blocks',
+	);
+	if (
+		finding?.acceptance === undefined ||
+		result.requirements?.lines.some(isDefaultLimit) !== true
+	) {
+		return null;
+	}
+	const allowance = describeAllowance(result);
+	if (reader === 'engineer') {
+		return [allowance, finding.acceptance].filter(Boolean).join(' ');
+	}
+	return allowance === null ? null : `Or accept this latency, which is free: ${allowance}`;
+}
+
+function describeAllowance({requirements, answers}: Result): string | null {
+	const [, profile] =
+		Object.entries(PROFILES).find(([name]) => name === requirements?.profile) ?? [];
+	const limit = profile && findRttLimit(profile);
+	const {highMs, typicalMs = Infinity} = answers.latency?.idle ?? {};
+	return limit !== undefined && (highMs ?? typicalMs) < limit.value
+		? `${profile?.origin === 'proxmox' ? 'Proxmox VE' : 'Red Hat'} allows ${formatRoundTrips(limit.value)}.`
+		: null;
+}
