@@ -22,7 +22,10 @@ function ready(input: ReportInput): ReportInput {
 test('only kinds of parts whose every loss is survived are named, and a forecast promises none', t => {
 	const {meaning} = briefOf(ready(check(SAN)));
 	t.regex(meaning, /^The cluster survives the loss of any one node, controller, switch/);
-	t.regex(meaning, /Some other failures cause an outage\.$/);
+	t.regex(
+		meaning,
+		/Some other failures cause an outage\. A part that fails with its link up can do more harm\.$/,
+	);
 	t.notRegex(meaning, /firewall|uplink/);
 	t.notRegex(briefOf(check(SAN)).meaning, /survives/);
 });
@@ -157,4 +160,12 @@ test('data at risk heads the sheet before an outage does', t => {
 	const input = check(shippedText('campus-san'));
 	t.is(briefOf(input).meaning, 'As planned, the cluster does not meet its goal.');
 	t.regex(input.result.answers.guests?.text ?? '', /^Not assured: nodes can overwrite each other/);
+});
+
+test('the headline promises no more for a cable than its line in the table', t => {
+	const findMeaning = (design: string): string => briefOf(ready(check(design))).meaning;
+	const withLacp = shippedText('gallery/company');
+	const withoutLacp = withLacp.replaceAll('802.3ad, lacpRate: fast', 'active-backup');
+	t.regex(findMeaning(withoutLacp), /any one .*cable.* fails with its link up can do more harm\.$/);
+	t.notRegex(findMeaning(withLacp), /link up/);
 });

@@ -122,7 +122,9 @@ function survivedText({result, network}: ReportInput): string | null {
 	const known = result.users?.basis === 'unknown' ? '; whether users notice was not judged' : '';
 	const hasOutages = parts.some(({row, isSurvived}) => !isSurvived && staysDown(row));
 	const others = hasOutages ? ' Some other failures cause an outage.' : '';
+	const hasSilentHarm = parts.some(({row, isSurvived}) => isSurvived && row.silent !== undefined);
+	const silent = hasSilentHarm ? ' A part that fails with its link up can do more harm.' : '';
 	return result.verdict.startsWith('ready') && nouns.length > 0
-		? `The cluster survives the loss of any one ${joined(nouns, 'or')}${except}${known}.${others}`
+		? `The cluster survives the loss of any one ${joined(nouns, 'or')}${except}${known}.${others}${silent}`
 		: null;
 }

@@ -13,7 +13,7 @@ const TEXT = {
 	safe: 'No bond under corosync has a mode that Proxmox VE advises against.',
 	balancing: (mode: string, bonds: readonly string[]) =>
 		`The mode of ${listed(bonds)} is ${mode}. If a NIC stops sending but keeps its link, nodes reach different subsets of each other there`,
-	ifSilent: 'may be lost if it fails silently',
+	ifSilent: 'may be lost if it fails with its link up',
 	onlyLink: ', and with no other link the whole cluster can lose quorum and fence itself.',
 	remedy:
 		'Give corosync a dedicated NIC, or use `mode: active-backup`, or `802.3ad` with `lacpRate: fast`.',

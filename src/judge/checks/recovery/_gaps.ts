@@ -26,7 +26,7 @@ type Gap = {
 export const timeoutMs = ({totem}: Cluster): number => totem.effectiveTokenMs + totem.consensusMs;
 
 export function gapCaveat({failures, ms, isSilent}: Gap, resetsNodes = false): Caveat {
-	const management = `at risk for ${formatDurationMs(ms)}${isSilent ? ' if it fails silently' : ''}`;
+	const management = `at risk for ${formatDurationMs(ms)}${isSilent ? ' if it fails with its link up' : ''}`;
 	return {failures, cells: {management, ...(resetsNodes && RESET_CELLS)}, cutsOffNodes: true};
 }
 

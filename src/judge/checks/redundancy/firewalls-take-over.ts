@@ -13,7 +13,7 @@ const TEXT = {
 	fine: 'Firewalls on one line share an outside address, and those on their own lines ping them, unless the loss of the line is accepted.',
 	silent: (names: string, address: string) =>
 		`If a line dies behind its modem, the link stays up and its firewall keeps ${address}: users are cut off, although ${names} each have a line.`,
-	ifSilent: 'users are cut off if it fails silently',
+	ifSilent: 'users are cut off if it fails with its link up',
 	probe: (name: string, port: string) =>
 		`Have keepalived ping the line: set \`track: ${port}\` and \`probe: true\` under \`addresses.${name}\`.`,
 	noOutside: (names: string) =>

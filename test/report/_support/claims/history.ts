@@ -47,6 +47,7 @@ export type GuestFate = {
 	readonly state: 'stopped' | 'cut-off' | 'restarted' | 'running';
 	/** The time from the fault to its last start, or else its longest wait for its disk. */
 	readonly outageMs: number;
+	readonly hasRestarted: boolean;
 	readonly hasMoved: boolean;
 };
 
@@ -91,17 +92,17 @@ function readFate(guest: Guest, events: Events, areJoined: AreJoined): GuestFate
 	const host = untilRepair.some(isStart) ? findHost(untilRepair, guest.name) : unmanagedHost;
 	const waitMs = host === undefined ? Infinity : longestDiskWaitMs(during, host, guest.storage);
 	if (host === undefined || waitMs === Infinity) {
-		return {guest, state: 'stopped', outageMs: Infinity, hasMoved: false};
+		return {guest, state: 'stopped', outageMs: Infinity, hasRestarted: false, hasMoved: false};
 	}
-	const hasMoved = host !== guest.server;
+	const start = during.findLast(isStart);
+	const running = {guest, hasRestarted: start !== undefined, hasMoved: host !== guest.server};
 	if (isCutOff(guest, host, areJoined)) {
-		return {guest, state: 'cut-off', outageMs: Infinity, hasMoved};
+		return {...running, state: 'cut-off', outageMs: Infinity};
 	}
 	const faultMs = during.find(({kind}) => kind === 'fault')?.atMs ?? NaN;
-	const start = during.findLast(isStart);
 	return start === undefined
-		? {guest, state: 'running', outageMs: waitMs, hasMoved}
-		: {guest, state: 'restarted', outageMs: start.atMs - faultMs, hasMoved};
+		? {...running, state: 'running', outageMs: waitMs}
+		: {...running, state: 'restarted', outageMs: start.atMs - faultMs};
 }
 
 function isCutOff({users}: Guest, host: string, areJoined: AreJoined): boolean {

@@ -54,7 +54,8 @@ const cellLaw =
 	(table: Table, column: string, holds: (cell: string, line: Line) => boolean | null): Law =>
 	report =>
 		readLines(report, table).flatMap((line): readonly Claim[] => {
-			const cell = line.cells[column];
+			// A clause with a condition is about another way of failing than these runs.
+			const cell = line.cells[column]?.replaceAll(/; [^;]* if [^;]*/g, '');
 			const isTrue = cell === undefined || line.aftermaths.length === 0 ? null : holds(cell, line);
 			return isTrue === null ? [] : [{words: `${line.title}: ${cell}`, isTrue}];
 		});
@@ -87,10 +88,12 @@ function accountsForGuests(cell: string, line: Line): boolean | null {
 }
 
 /** The count is that of the worst run. Without `up to`, it is that of each. */
-const countLaw = (verb: string, ...states: GuestFate['state'][]): Law =>
+const countLaw = (verb: string, isCounted: (fate: GuestFate, cell: string) => boolean): Law =>
 	cellLaw('short', 'Guests', (cell, line) => {
 		const claimed = readCount(cell, verb);
-		const counts = countGuests(line, ...states);
+		const counts = line.aftermaths.map(
+			({guests}) => guests.filter(fate => isCounted(fate, cell)).length,
+		);
 		const isBound = new RegExp(String.raw`up to \d+ ${verb}`).test(cell) || claimed === 1;
 		return claimed === 0 || !line.isAllSimulated
 			? null
@@ -137,16 +140,18 @@ export const LAWS_OF_ROWS: Readonly<Record<string, Law>> = {
 
 	'a line accounts for every guest that is down': cellLaw('short', 'Guests', accountsForGuests),
 
-	'as many guests stop as a line says': countLaw('stop', 'stopped'),
+	'as many guests stop as a line says': countLaw('stop', ({state}) => state === 'stopped'),
 
-	'as many guests restart as a line says': countLaw('restart', 'restarted'),
+	'as many guests restart as a line says': countLaw('restart', ({state, hasRestarted}, cell) =>
+		cell.includes('its own users') ? hasRestarted : state === 'restarted',
+	),
 
 	'a restart is timed from the fault': timeLaw('short', RESTART, 'restarted'),
 
 	'no guest waits longer for its disk than a line says': timeLaw('short', PAUSE, 'running'),
 
 	'a line without a pause hides none': cellLaw('short', 'Guests', (cell, line) =>
-		saysNothingOfGuests(cell) || /pause|storage stops/.test(cell)
+		saysNothingOfGuests(cell) || /pause|storage stops|all \d+ are unreachable/.test(cell)
 			? null
 			: listFates(line).every(
 					({state, outageMs}) => state !== 'running' || outageMs < PAUSE_MS_MIN,
