@@ -56,7 +56,7 @@ test('the answers and the row name the hang, and keep their marks', t => {
 });
 
 test('a design that notices silent failures gets no further words', t => {
-	const words = /hangs|links? up/;
+	const words = /hangs|keeps its link/;
 	const result = withoutAdvice(twoBonds(FAST_LACP));
 	t.deepEqual(listSilentIds(result), []);
 	t.deepEqual([...listSilentNotes(result), ...listSilentRemedies(result)], []);

@@ -15,8 +15,8 @@ export type SilentGroup = readonly [SilentRow, ...SilentRow[]];
 type Topic = SilentCost['worseFor'][number];
 
 const WAYS: Readonly<Record<SilentCost['way'], string>> = {
-	'silent-cable': 'fails with its link up',
-	'one-way-cable': 'fails one way with its link up',
+	'silent-cable': 'fails but keeps its link',
+	'one-way-cable': 'fails one way but keeps its link',
 	'hung-switch': 'hangs with its links up',
 };
 

@@ -68,7 +68,7 @@ const sentencesOf = (text: string): readonly string[] => text.split(/(?<=\.) (?=
 const EXCEPTION =
 	/\b(not|but|only|except|exceed|unknown|too|lost|stops?|down|unreachable|possible|both sides|when idle)\b/i;
 
-const SILENT = /with its links? up/;
+const SILENT = /with its links up|keeps its link/;
 
 const hasSilentCost = ({consequences}: Result): boolean =>
 	consequences.some(({silent}) => silent !== undefined);
