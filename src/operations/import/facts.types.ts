@@ -77,6 +77,8 @@ export type Interface = {
 	readonly priority: number | null;
 	readonly igmpSnooping: boolean | null;
 	readonly igmpQuerier: boolean | null;
+	/** Whether a Linux bridge filters VLANs, or `null` if no file says. */
+	readonly isVlanAware: boolean | null;
 	/** The VLANs that the bridge passes on this port, or `null` for all. */
 	readonly vlans: PortVlans | null;
 };

@@ -7,7 +7,7 @@ import {valueOf, within} from '../formats/_sections.ts';
 import {EVERYTHING, dropped, serious, type Notes} from '../../../model/draft/import-notes.ts';
 import {canonical} from '../addresses.ts';
 import {nodeSections} from './members.ts';
-import {ownAddresses, resolved, shortName} from './names.ts';
+import {nameInHosts, ownAddresses, resolved, shortName} from './names.ts';
 
 export type ConfiguredNode = {
 	readonly name: string;
@@ -181,7 +181,10 @@ function nameAt(host: string, {facts, machines}: Known): string | undefined {
 	const machine = machines.find(candidate => ownAddresses(candidate.facts).includes(address));
 	return (
 		machine?.facts.hostname[0]?.value ??
-		facts.hosts.find(({value}) => value.address === address)?.value.names[0]
+		facts.hosts.find(({value}) => value.address === address)?.value.names[0] ??
+		// Corosync often has a network of its own, which the hosts files do not list.
+		(machine && nameInHosts(machine.facts)) ??
+		undefined
 	);
 }
 

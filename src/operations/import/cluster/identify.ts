@@ -6,7 +6,7 @@ import {baseName} from '../formats/_options.ts';
 import {joinFacts, type MachineFiles} from '../input/collect.ts';
 import {ANY_FAILURE, dropped, minor, type Notes} from '../../../model/draft/import-notes.ts';
 import type {ConfiguredNode} from './corosync.ts';
-import {ownAddresses, shortName} from './names.ts';
+import {nameInHosts, ownAddresses, shortName} from './names.ts';
 
 /**
  * Returns the facts of each machine by its name, and merges sources about the same machine.
@@ -87,16 +87,6 @@ function nameOf(
 		.replaceAll(/[^a-z0-9]+/g, '-')}-`;
 	const byPart = configured.find(({name}) => words.includes(`-${name.toLowerCase()}-`));
 	return (called(baseName(source)) ?? byAddress ?? byPart)?.name ?? nameInHosts(facts);
-}
-
-function nameInHosts(facts: Facts): string | null {
-	const own = ownAddresses(facts);
-	const line = facts.hosts.find(
-		({value}) => value.address === '127.0.1.1' || own.includes(value.address),
-	);
-	return line === undefined
-		? null
-		: shortName(line.value.names.find(name => !name.startsWith('localhost')) ?? '');
 }
 
 type NamingContext = {

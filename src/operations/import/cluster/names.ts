@@ -36,3 +36,14 @@ export function resolved({hosts}: Facts, host: string): string {
 	);
 	return canonical(bare(host)) ?? line?.value.address ?? host;
 }
+
+/** The name that a machine's own hosts file gives to one of its addresses. */
+export function nameInHosts(facts: Facts): string | null {
+	const own = ownAddresses(facts);
+	const line = facts.hosts.find(
+		({value}) => value.address === '127.0.1.1' || own.includes(value.address),
+	);
+	return line === undefined
+		? null
+		: shortName(line.value.names.find(name => !name.startsWith('localhost')) ?? '');
+}

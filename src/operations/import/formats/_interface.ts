@@ -27,6 +27,7 @@ export const emptyInterface = (name: string, from: Origin): Interface => ({
 	priority: null,
 	igmpSnooping: null,
 	igmpQuerier: null,
+	isVlanAware: null,
 	vlans: null,
 	spanningTree: null,
 	tunnel: null,

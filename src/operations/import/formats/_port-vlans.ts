@@ -70,6 +70,8 @@ export function withBridgeVlans(
 	const bridges = new Map(interfaces.flatMap(it => it.ports.map(port => [port, it] as const)));
 	const withVlan1 = new Set(interfaces.filter(({tag}) => tag === 1).map(({of}) => of));
 	return interfaces.map(it => {
+		if (it.kind === 'bridge' && it.implementation === null)
+			return {...it, isVlanAware: defaultsOf(stanzas.get(it.name)) !== null};
 		const bridge = bridges.get(it.name);
 		const defaults = defaultsOf(stanzas.get(bridge?.name ?? ''));
 		if (bridge === undefined || defaults === null) return it;

@@ -1,5 +1,7 @@
 /** Nodes in different subnets reach each other through routers: a hoster's, or the company's own. */
+import {isIpv6} from '../../../core/address-family.ts';
 import type {UplinkSpec} from '../../../model/design/design.types.ts';
+import {isPrivate} from '../addresses.ts';
 import {type Nic, nicsOf, isInWire, type Wire} from '../cluster/networks.ts';
 import type {Notes} from '../../../model/draft/import-notes.ts';
 import {heldAddresses} from '../cluster/stack.ts';
@@ -42,8 +44,17 @@ export function routedWays(
 			failures: [`provider:${ROUTER}`],
 		});
 	}
+	// The preset is a hoster's public network. A router between private subnets is taken for the owner's.
+	const isOwnRouter = ways.every(({subnets}) => arePrivate(subnets));
+	const title = 'Between the nodes’ subnets';
 	return {
-		providers: {[ROUTER]: {preset: 'routed', title: 'Between the nodes’ subnets'}},
+		providers: {[ROUTER]: {preset: 'routed', title, ...(isOwnRouter && {scope: 'private'})}},
 		uplinks: Object.fromEntries(uplinks),
 	};
+}
+
+/** Private networks often have a global IPv6 prefix as well, so IPv6 decides only where there is no IPv4. */
+function arePrivate(subnets: readonly string[]): boolean {
+	const ipv4 = subnets.filter(subnet => !isIpv6(subnet));
+	return subnets.length > 0 && (ipv4.length > 0 ? ipv4 : subnets).every(isPrivate);
 }

@@ -25,6 +25,7 @@ import {
 	type Obstacle,
 } from './guest-needs.ts';
 import {storageOf, type Doubt} from './guest-storage.ts';
+import {findTagConflicts, reportTagConflicts, type TagConflict} from './guest-tags.ts';
 import {keepApartOrTogether, managedBy, managedIds, nodeRuleOf} from './managed.ts';
 import {gib} from './servers.ts';
 
@@ -86,6 +87,7 @@ export function servicesOf(
 	const names = new Map<string, string>();
 	const open: {question: Question; id: string; service: ServiceSpec}[] = [];
 	const obstacles: Obstacle[] = [];
+	const conflicts: TagConflict[] = [];
 	for (const [id, guest] of guestsOf(cluster, notes)) {
 		const node = nodeOf(id, guest, cluster);
 		const server = node ?? likelyNode(id, services.size, cluster);
@@ -97,7 +99,10 @@ export function servicesOf(
 		);
 		const name = freeName(id, guest, services);
 		const service = withSurroundings({...placed, ...spec}, {guest, cluster, obstacles}, notes);
-		if (guest !== undefined) comment(notes, ['services', name], placeText(guest.from));
+		if (guest !== undefined) {
+			comment(notes, ['services', name], placeText(guest.from));
+			conflicts.push(...findTagConflicts(guest, service, cluster));
+		}
 		services.set(name, {...service, ...vmidOf(name, id, guest)});
 		names.set(id, name);
 		const questions: Question[] =
@@ -120,6 +125,7 @@ export function servicesOf(
 		}
 	}
 	reportObstacles(obstacles, notes);
+	reportTagConflicts(conflicts, notes);
 	if ([...services.values()].every(({machine}) => machine === undefined))
 		askAboutQdevice(cluster, notes);
 	keepApartOrTogether(services, facts, names);
