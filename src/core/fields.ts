@@ -5,6 +5,7 @@ import {
 	DURATION_PATTERN,
 	hasThousandsDot,
 	LENGTH_PATTERN,
+	LIMIT_PATTERN,
 	MEMORY_PATTERN,
 	RATE_PATTERN,
 	RATIO_PATTERN,
@@ -48,6 +49,13 @@ const RATE: WrittenForm = {
 	examples: ['100Mbit', '1Gbit'],
 };
 
+const LIMIT: WrittenForm = {
+	pattern: LIMIT_PATTERN,
+	title: 'limit',
+	phrase: 'a rate such as `400Mbit`, `50MB/s` or `50MiB/s`',
+	examples: ['50MB/s', '400Mbit'],
+};
+
 const SIZE: WrittenForm = {
 	pattern: SIZE_PATTERN,
 	title: 'size',
@@ -88,6 +96,7 @@ const WHOLE_SECONDS: WrittenForm = {
 export const duration = (description: string) => form(DURATION, description);
 export const wholeSeconds = (description: string) => form(WHOLE_SECONDS, description);
 export const rate = (description: string) => form(RATE, description);
+export const rateLimit = (description: string) => form(LIMIT, description);
 export const size = (description: string) => form(SIZE, description);
 export const memorySize = (description: string) =>
 	form({...SIZE, pattern: MEMORY_PATTERN}, description);

@@ -34,6 +34,16 @@ const RATE_BPS: Units = [
 	[`T(?:${BITS})?`, 1e12],
 ];
 
+/** Proxmox VE states limits in bytes. `GB/s` is left out, and so are all of these for a cable, where they are usually a typo for bits. */
+const LIMIT_BPS: Units = [
+	...RATE_BPS,
+	['kB/s', 8e3],
+	['MB/s', 8e6],
+	['KiB/s', 8 * 2 ** 10],
+	['MiB/s', 8 * 2 ** 20],
+	['GiB/s', 8 * 2 ** 30],
+];
+
 /** The units of sizes. `G` and `KB` are left out, because they may count in thousands or in 1024s. */
 const SIZE_BYTES: Units = [
 	['B|[Bb]ytes?', 1],
@@ -75,6 +85,7 @@ const THOUSANDS_DOT = String.raw`[1-9]\d{0,2}\.(?:\d\d0${BLANK}?(?:[KkMm]?[Bb]|M
 
 const DURATION = quantity(DURATION_MS);
 const RATE = quantity(RATE_BPS);
+const LIMIT = quantity(LIMIT_BPS);
 const SIZE = quantity(SIZE_BYTES);
 const MEMORY = quantity(MEMORY_BYTES);
 const RATIO = quantity([['%', 0.01]]);
@@ -82,6 +93,7 @@ const LENGTH = quantity(LENGTH_KM);
 
 export const DURATION_PATTERN = new RegExp(`^(${DURATION.source})(?: ?(${DURATION.source}))?$`);
 export const RATE_PATTERN = RATE.pattern;
+export const LIMIT_PATTERN = LIMIT.pattern;
 export const SIZE_PATTERN = SIZE.pattern;
 export const MEMORY_PATTERN = MEMORY.pattern;
 export const RATIO_PATTERN = RATIO.pattern;
@@ -97,6 +109,11 @@ export function parseDurationMs(text: string): number | undefined {
 /** Parses a rate such as `1Gbit`, `100 Mbit/s` or `10GbE` into bits per second. The prefixes are decimal. */
 export function parseRateBps(text: string): number | undefined {
 	return RATE.parse(text);
+}
+
+/** Parses a bandwidth limit such as `400Mbit` or `50MB/s` into bits per second. */
+export function parseLimitBps(text: string): number | undefined {
+	return LIMIT.parse(text);
 }
 
 /** Parses a size such as `16GiB` or `800GB`. */

@@ -7,6 +7,7 @@ import {
 	formatDurationMs,
 	parseDurationMs,
 	parseMemoryBytes,
+	parseLimitBps,
 	parseRateBps,
 	parseRatio,
 	parseSizeBytes,
@@ -130,4 +131,11 @@ test('a monthly price with a dot before three digits is refused, also where they
 	}
 	t.throws(() => readYaml('{price: 4,200 EUR}', 'a.yaml'), {message: /in quotes/});
 	t.notThrows(() => readYaml('monthlyPriceEur: 12.99', 'a.yaml'));
+});
+
+test('a limit is read in the units of Proxmox VE and of the advice, but a cable’s rate is not', t => {
+	const limits = ['50MB/s', '50 MB/s', '0.5 MiB/s', '51200KiB/s', '400Mbit'];
+	t.deepEqual(limits.map(parseLimitBps), [4e8, 4e8, 2 ** 22, 400 * 2 ** 20, 4e8]);
+	t.deepEqual(['1GB/s', '1.000 MB/s', '50MB'].map(parseLimitBps).filter(Boolean), []);
+	t.is(parseRateBps('100MB/s'), undefined);
 });

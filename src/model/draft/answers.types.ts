@@ -1,6 +1,6 @@
 /** The questions of `ringproof init`. */
 import {LINE_LIMITS} from '../../core/line-limits.ts';
-import {parseDurationMs, parseRateBps} from '../../core/units.ts';
+import {parseDurationMs, parseLimitBps, parseRateBps} from '../../core/units.ts';
 
 export const QUESTIONS = {
 	where: {
@@ -263,7 +263,7 @@ export const TITLE_RULE = 'one line of at most 100 characters';
 export const isTitle = (text: string): boolean =>
 	text.trim() !== '' && /^[^\p{Cc}\p{Zl}\p{Zp}]{1,100}$/u.test(text);
 
-export const isLimit = (text: string): boolean => (parseRateBps(text) ?? 0) >= 10_000;
+export const isLimit = (text: string): boolean => (parseLimitBps(text) ?? 0) >= 10_000;
 
 export type Answers = {
 	readonly nodes: number;

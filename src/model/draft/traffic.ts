@@ -1,6 +1,6 @@
 /** The backup job, and the bandwidth limits of bulk traffic. */
 import {joined} from '../../core/text.ts';
-import {parseRateBps} from '../../core/units.ts';
+import {parseLimitBps} from '../../core/units.ts';
 import type {DesignSpec} from '../design/design.types.ts';
 import {LIMIT_FIELDS, type LimitedKind, limitText} from '../workload/traffic/limit-text.ts';
 import type {Answers} from './answers.types.ts';
@@ -40,4 +40,4 @@ export function trafficOf(
 const assumed = (kind: LimitedKind, rate: string | undefined): readonly string[] =>
 	rate === undefined
 		? []
-		: [`${limitText(kind, parseRateBps(rate) ?? 0)} (${rate}) for ${LIMIT_FIELDS[kind].what}`];
+		: [`${limitText(kind, parseLimitBps(rate) ?? 0)} (${rate}) for ${LIMIT_FIELDS[kind].what}`];

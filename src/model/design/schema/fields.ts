@@ -7,6 +7,7 @@ export {
 	deviceName,
 	duration,
 	rate,
+	rateLimit,
 	memorySize,
 	ratio,
 	reference,

@@ -1,6 +1,6 @@
 /** What a design adds to the traffic that follows from its guests and storage. */
 import * as z from 'zod';
-import {bool, duration, over, rate, ratio, reference, whole} from './fields.ts';
+import {bool, duration, over, rateLimit, ratio, reference, whole} from './fields.ts';
 
 const migrationSchema = z
 	.strictObject({
@@ -8,7 +8,7 @@ const migrationSchema = z
 			'The migration network. Default: what the nodes’ names resolve to: ' +
 				'the addresses under `hosts`, else the interface with the default gateway, else `vmbr0`, else the first one',
 		).optional(),
-		limit: rate('Bandwidth limit of each migration.').optional(),
+		limit: rateLimit('Bandwidth limit of each migration.').optional(),
 		workers: whole('How many run at once on a node (`max_workers`). Default: 4.', {
 			min: 1,
 			max: 1000,
@@ -21,7 +21,7 @@ const replicationSchema = z
 		over: over(
 			'The replication network. Proxmox VE has none before version 9, and ignores it. Default: the migration network',
 		).optional(),
-		limit: rate('Bandwidth limit of each job (`rate` in replication.cfg).').optional(),
+		limit: rateLimit('Bandwidth limit of each job (`rate` in replication.cfg).').optional(),
 	})
 	.meta({description: 'ZFS replication of the guests that have `replication`.'});
 
@@ -32,7 +32,7 @@ const backupSchema = z
 			'Its interface that takes the backups. Default: the first one that a node reaches.',
 		).optional(),
 		every: duration('Time between backups. Default: 1d.').optional(),
-		limit: rate('Bandwidth limit of each node (`bwlimit` of the backup job).').optional(),
+		limit: rateLimit('Bandwidth limit of each node (`bwlimit` of the backup job).').optional(),
 		incremental: bool(
 			'Whether only changed data is sent after the first backup, as with Proxmox Backup Server. Default: no.',
 		).optional(),
@@ -52,7 +52,7 @@ export const trafficSchema = z
 		replication: replicationSchema.optional(),
 		backup: backupSchema.optional(),
 		guests: z
-			.strictObject({limit: rate('Bandwidth limit of each guest’s NIC (`rate`).').optional()})
+			.strictObject({limit: rateLimit('Bandwidth limit of each guest’s NIC (`rate`).').optional()})
 			.meta({description: 'The guests’ own traffic.'})
 			.optional(),
 		changedPerDay: ratio(

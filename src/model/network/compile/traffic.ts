@@ -1,6 +1,6 @@
 /** Networks and limits of migration, replication and backup. */
 import type {DocumentPath} from '../../../core/places.ts';
-import {parseDurationMs, parseRateBps, parseRatio} from '../../../core/units.ts';
+import {parseDurationMs, parseLimitBps, parseRatio} from '../../../core/units.ts';
 import type {Cluster} from '../cluster.types.ts';
 import {
 	MIGRATIONS_AT_ONCE,
@@ -94,7 +94,7 @@ function limitOf(
 	text: string | undefined,
 	path: DocumentPath,
 ): number | null {
-	const limitBps = text === undefined ? null : (parseRateBps(text) ?? 0);
+	const limitBps = text === undefined ? null : (parseLimitBps(text) ?? 0);
 	if (limitBps !== null && limitBps < LIMIT_BPS_MIN) {
 		report(compilation, [...path, 'limit'], {
 			code: 'out-of-range',
