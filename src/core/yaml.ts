@@ -75,7 +75,7 @@ function parse(source: string, file: string, {limits, isText}: Reading): YamlDoc
 	});
 	refuseDeepNesting(tokens, limits.depth, placeAt);
 	const documents = documentsOf(tokens, text.length);
-	const problems = syntaxProblems(documents, placeAt);
+	const problems = syntaxProblems(documents, text, placeAt);
 	if (problems.length > 0) {
 		throw invalidInput(problems);
 	}
@@ -165,6 +165,7 @@ function refuseDeepNesting(
 
 function syntaxProblems(
 	documents: readonly Document.Parsed[],
+	text: string,
 	placeAt: (offset: number) => Place,
 ): readonly Problem[] {
 	const tab = documents.flatMap(({errors}) => errors).find(({code}) => code === 'TAB_AS_INDENT');
@@ -178,6 +179,10 @@ function syntaxProblems(
 				place: placeAt(tab.pos[0]),
 			},
 		];
+	}
+	const unspaced = findMissingSpace(documents, text, placeAt);
+	if (unspaced !== null) {
+		return [unspaced];
 	}
 	const problems = documents.flatMap(document =>
 		[...document.errors, ...document.warnings].map(error => ({
@@ -199,3 +204,33 @@ function syntaxProblems(
 	}
 	return problems;
 }
+
+/** The parser reads `key:value` as a text, and complains that it is no key. */
+function findMissingSpace(
+	documents: readonly Document.Parsed[],
+	text: string,
+	placeAt: (offset: number) => Place,
+): Problem | null {
+	const [error] = documents.flatMap(({errors}) => errors);
+	if (error === undefined || !KEY_ERRORS.includes(error.code)) return null;
+	const lineStart = text.lastIndexOf('\n', error.pos[0]) + 1;
+	const lines = text.slice(lineStart).split('\n', 2).join('\n');
+	const match = /^(?<indent> *(?:- )?)(?<key>[A-Za-z][\w.-]{0,60}):(?<value>[^\s/:]\S{0,40})/m.exec(
+		lines,
+	);
+	const {indent = '', key, value} = match?.groups ?? {};
+	return match === null
+		? null
+		: {
+				code: 'yaml-syntax',
+				message: `A space is missing after the colon of \`${key}\`.`,
+				remedy: `Write \`${key}: ${value}\`.`,
+				place: placeAt(lineStart + match.index + indent.length),
+			};
+}
+
+const KEY_ERRORS: readonly string[] = [
+	'MULTILINE_IMPLICIT_KEY',
+	'MISSING_CHAR',
+	'BLOCK_AS_IMPLICIT_KEY',
+];

@@ -142,3 +142,13 @@ test('a section that was pasted a second time is to be merged, not dropped', t =
 	t.regex(problemsOf('servers: {a: {}}\nservers: {b: {}}\n')[0]?.remedy ?? '', /^Merge the two/);
 	t.is(problemsOf('name: a\nname: b\n')[0]?.remedy, 'Keep one of the two.');
 });
+
+test('a missing space after a colon is named, wherever its line is in the block', t => {
+	const keys = ['server: pve1', 'memory: 4GiB', 'highlyAvailable: true'];
+	keys.forEach((key, index) => {
+		const lines = keys.with(index, key.replace(': ', ':')).map(line => `  ${line}\n`);
+		t.like(problemsOf(`web:\n${lines.join('')}`), [
+			{remedy: `Write \`${key}\`.`, place: {line: index + 2, column: 3}},
+		]);
+	});
+});

@@ -17,7 +17,13 @@ export type Slip = {
 	readonly explainsMin: number;
 };
 
-type Word = {readonly text: string; readonly place: Place; readonly isKey: boolean};
+type Word = {
+	readonly text: string;
+	readonly place: Place;
+	readonly isKey: boolean;
+	/** The lines of the keys directly below a key, whose values may depend on its range. */
+	readonly innerLines: readonly number[];
+};
 
 /** Matches a miswritten range, such as `1-3`, `1...3`, `1:3`, `1 to 3`, `[1-3]`, `{1..3}`, and `node1..node3`. */
 const MISWRITTEN_RANGE =
@@ -52,7 +58,8 @@ export function possibleSlips(source: string, file: string, problems: readonly P
 		const isName = (word.isKey || !word.text.includes(':')) && !isVlanName(word.text, keys);
 		const meant = isName ? asRange(word.text) : null;
 		const isRelated =
-			troubledLines.has(word.place.line) || wanted.some(name => stemOf(name) === stemOf(word.text));
+			[word.place.line, ...word.innerLines].some(line => troubledLines.has(line)) ||
+			wanted.some(name => stemOf(name) === stemOf(word.text));
 		return meant === null || !isRelated
 			? []
 			: [{...slipOf(word, meant, rangeProblem(word.text, meant)), explainsMin: 1}];
@@ -72,16 +79,19 @@ function wordsOf(source: string, file: string): readonly Word[] {
 	const words: Word[] = [];
 	try {
 		const {value: root, placeOf} = readYaml(source, file);
-		const addWord = (text: string, path: DocumentPath, part: 'key' | 'value'): void => {
+		const addWord = (text: string, path: DocumentPath, inner?: unknown): void => {
+			const part = inner === undefined ? 'value' : 'key';
 			const place = placeOf(path, part);
+			const innerKeys = isMapping(inner) ? Object.keys(inner) : [];
+			const innerLines = innerKeys.flatMap(key => placeOf([...path, key], 'key')?.line ?? []);
 			if (place !== undefined && text.length <= WORD_CHARACTERS_MAX)
-				words.push({text, place, isKey: part === 'key'});
+				words.push({text, place, isKey: part === 'key', innerLines});
 		};
 		const walk = (value: unknown, path: DocumentPath): void => {
-			if (typeof value === 'string') addWord(value, path, 'value');
+			if (typeof value === 'string') addWord(value, path);
 			if (Array.isArray(value)) value.forEach((item, index) => walk(item, [...path, index]));
 			for (const [key, inner] of isMapping(value) ? Object.entries(value) : []) {
-				addWord(key, [...path, key], 'key');
+				addWord(key, [...path, key], inner);
 				walk(inner, [...path, key]);
 			}
 		};

@@ -100,3 +100,9 @@ stack: {preset: none}
 		['unknown-key'],
 	);
 });
+
+test('a miswritten range is blamed, and not the value on the next line that needs it', t => {
+	const [withoutGuests] = DESIGN.split('services:');
+	const problems = problemsOf(`${withoutGuests}services:\n  vm1-6:\n    server: node1..3\n`);
+	t.like(problems, [{code: 'wrong-range', remedy: 'Write `vm1..6`.'}]);
+});
