@@ -26,18 +26,23 @@ export const design = z.custom(
 /** The file name that messages show for a text. Note that `texts.map(openDesign)` passes an index here. */
 export const fileName = z.string().optional();
 
+const COMMON_OPTIONS = {
+	file: z.string(),
+	seed: z.number(),
+	clock: callback,
+	workers: callback,
+	hireCrew: callback,
+	onProgress: callback,
+	signal: made('an AbortSignal', ['aborted']),
+};
+
+/** A schema for each key of `Options`. An option without one would be dropped, so the compiler demands them all. */
+export type OptionSchemas<Options> = Record<keyof Options, z.ZodType>;
+
 /** Returns the schema of the options object that most functions take last. Every key is optional. */
-export const options = (own: Signature = {}): z.ZodType =>
-	z.object({
-		file: z.string(),
-		seed: z.number(),
-		clock: callback,
-		workers: callback,
-		hireCrew: callback,
-		onProgress: callback,
-		signal: made('an AbortSignal', ['aborted']),
-		...own,
-	});
+export const options = <Options>(
+	further: OptionSchemas<Omit<Options, keyof typeof COMMON_OPTIONS>>,
+): z.ZodType => z.object({...COMMON_OPTIONS, ...further});
 
 export function checked<Args extends unknown[], Answer>(
 	name: string,

@@ -1,7 +1,7 @@
 /** The use cases with their arguments checked. */
 import * as z from 'zod';
 import {PURPOSES} from '../model/design/presets/purposes.ts';
-import {importFiles as importUnchecked} from '../operations/import/import.ts';
+import {type ImportOptions, importFiles as importUnchecked} from '../operations/import/import.ts';
 import {ROLLING_KINDS} from '../operations/plan/rolling.ts';
 import {loadScenario as loadUnchecked} from '../engines/scenario/load-scenario.ts';
 import {findScenario as findUnchecked} from '../engines/scenario/suite.ts';
@@ -15,12 +15,17 @@ import {
 	made,
 	options,
 } from './arguments.ts';
+import type {AdviseOptions} from './advise/advise.ts';
 import {audit as auditUnchecked} from './audit/audit.ts';
-import {check as checkUnchecked} from './check/check.ts';
+import {type CheckOptions, check as checkUnchecked} from './check/check.ts';
 import {compareResults} from './compare/compare.ts';
 import {type Design, openDesign as openUnchecked} from './design/design.ts';
+import type {ExplainOptions} from './explain/explain.ts';
+import type {ExploreOptions} from './explore/explore.ts';
 import {exportDesign as exportUnchecked} from './export/export.ts';
 import type {PingOptions} from './ping/ping.ts';
+import type {PlanOptions} from './plan/plan.ts';
+import type {ProveOptions} from './prove/prove.ts';
 import {recheck as recheckUnchecked} from './recheck/recheck.ts';
 import {upToDate} from '../judge/scoring/older/up-to-date.ts';
 import type {StoredResult} from '../judge/scoring/result.types.ts';
@@ -58,7 +63,7 @@ const scenarioSource = z.string().or(scenario);
 /** A flag accepts any value, because JavaScript callers pass anything truthy or falsy. */
 const flag = z.unknown();
 
-const proveOptions = options({
+const proveOptions = options<ProveOptions>({
 	scenarios: z.array(scenario),
 	scenario: scenarioSource.or(z.array(scenarioSource)),
 	seeds: z.int().positive(),
@@ -81,7 +86,7 @@ const proveOptions = options({
 	hasRoom: callback,
 });
 
-const exploreOptions = options({
+const exploreOptions = options<ExploreOptions>({
 	depth: z.literal([1, 2, 3]),
 	simulate: z.enum(['none', 'timed', 'all']),
 	schedules: z.int().nonnegative(),
@@ -89,16 +94,18 @@ const exploreOptions = options({
 
 const partNames = z.string().or(z.array(z.string()));
 
-const planOptions = options({
+const planOptions = options<PlanOptions>({
 	stop: partNames,
 	rolling: z.enum(ROLLING_KINDS),
 	shutdown: z.boolean(),
+	to: design,
+	now: z.date(),
 	down: partNames,
 	reports: files,
 	simulate: z.boolean(),
 });
 
-const pingOptions = options({
+const pingOptions = options<PingOptions>({
 	between: z.array(z.string()),
 	over: z.string(),
 	target: z.string(),
@@ -113,11 +120,15 @@ export const addPing = checkedAsync(
 );
 export const advise = checkedAsync(
 	'advise',
-	{design, options: options({alone: flag, choose: z.int()})},
+	{design, options: options<AdviseOptions>({alone: flag, choose: z.int()})},
 	onFirstUse(async () => (await import('./advise/advise.ts')).advise),
 );
-export const audit = checked('audit', {design, files, options: options()}, auditUnchecked);
-export const check = checked('check', {design, options: options()}, checkUnchecked);
+export const audit = checked(
+	'audit',
+	{design, files, options: options<NonNullable<Parameters<typeof auditUnchecked>[2]>>({})},
+	auditUnchecked,
+);
+export const check = checked('check', {design, options: options<CheckOptions>({})}, checkUnchecked);
 export const compare = checked(
 	'compare',
 	{first: result, second: result},
@@ -125,7 +136,7 @@ export const compare = checked(
 );
 export const explain = checkedAsync(
 	'explain',
-	{logs, options: options({design, mask: flag})},
+	{logs, options: options<ExplainOptions>({design, mask: flag})},
 	onFirstUse(async () => (await import('./explain/explain.ts')).explain),
 );
 export const explore = checkedAsync(
@@ -138,10 +149,11 @@ export const importFiles = checked(
 	'importFiles',
 	{
 		files,
-		options: options({
+		options: options<Omit<ImportOptions, 'strictArp'>>({
 			switches: z.string(),
 			purpose: z.enum(Object.keys(PURPOSES)),
 			storages: z.array(z.string()),
+			confirmed: z.array(z.string()),
 		}),
 	},
 	importUnchecked,
@@ -187,7 +199,7 @@ export const report = checkedAsync(
 
 export const exportDesign = checked(
 	'exportDesign',
-	{design, options: options()},
+	{design, options: options<{readonly file?: string}>({})},
 	(source: string | Design, given: {readonly file?: string} = {}) =>
 		exportUnchecked(openUnchecked(source, given.file)),
 );

@@ -116,3 +116,13 @@ test.serial(
 test('a design’s text is exported with its runbook', t => {
 	t.true(library.exportDesign(DESIGN).some(({path}) => path === 'RUNBOOK.md'));
 });
+
+test.serial('`plan` takes the design to change to, and the time', async t => {
+	const now = new Date('2026-03-02T09:00:00Z');
+	const to = DESIGN.replace(/^title: .*$/m, 'title: Renamed');
+	const warnings = await warningsOf(async () => {
+		const planned = await library.plan(DESIGN, {to, now, simulate: false});
+		t.is(planned.plannedAt, now.toISOString());
+	});
+	t.is(warnings, '');
+});

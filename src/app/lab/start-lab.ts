@@ -7,7 +7,13 @@ import type {ScenarioLab} from '../../engines/scenario/lab.ts';
 import type {Patience} from '../../engines/scenario/patience.ts';
 import {openScenario} from '../../engines/scenario/stepwise/open-scenario.ts';
 import {warmUp} from '../../engines/scenario/warm-up.ts';
-import {callback, checkedAsync, design as designArgument, warn} from '../arguments.ts';
+import {
+	callback,
+	checkedAsync,
+	design as designArgument,
+	warn,
+	type OptionSchemas,
+} from '../arguments.ts';
 import {platformClock} from '../clock.ts';
 import {type Design, openDesign} from '../design/design.ts';
 import {requireAble} from '../lacks.ts';
@@ -35,7 +41,7 @@ const OPTIONS = z.object({
 	failOnHarm: z.boolean(),
 	schemaVersion: z.literal([1, 2]),
 	onProgress: callback,
-});
+} satisfies OptionSchemas<StartLabOptions>);
 
 /** Returns `startLab` for an engine, with its arguments checked. */
 export const labStarter = (makeEngine: (options: EngineOptions) => LabEngine): StartLab =>
