@@ -114,7 +114,7 @@ test('a failure that the baseline knows fails nothing, and a new one does (long)
 	t.deepEqual(worse.stdout.match(/✕ \w+, /g), ['✕ new, ']);
 	t.regex(
 		await read('junit.xml'),
-		/<testsuites [^>]*tests="2" failures="1" errors="0" skipped="1"/,
+		/<testsuites [^>]*tests="2" failures="1" errors="0" time="[^"]*">[^]* skipped="1"/,
 	);
 });
 

@@ -60,6 +60,7 @@ test('an expectation that does not hold fails the run, its JUnit test and its li
 	const latest = join(folder, 'latest');
 	const junit = await readFile(join(latest, 'junit.xml'), 'utf8');
 	t.regex(junit, /name="two-die, step 2: quorate: others[^>]*>\s*<failure [^>]*no node has quorum/);
+	t.regex(junit, /<failure [^>]*>[^<]*no node has quorum/);
 	const annotations = await ringproofHere(['report', latest, '--format', 'github']);
 	t.regex(annotations.stdout, /^::error file=[^,]*two-die\.yaml,line=8,col=\d+,title=two-die/m);
 	const result = JSON.parse(await readFile(join(latest, 'result.json'), 'utf8')) as {

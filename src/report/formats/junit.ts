@@ -177,7 +177,7 @@ function suiteElement({name, cases, outcome: ownOutcome}: Suite, result: Result)
 		outcome === null ? {verdict: result.verdict, score: result.score} : {outcome},
 	);
 	const total = cases.reduce((sum, {seconds: own = 0}) => sum + own, 0);
-	return markup`	<testsuite name="${name}" ${counts(cases)} time="${seconds(total * 1000)}" timestamp="${result.startedAt}">
+	return markup`	<testsuite name="${name}" ${counts(cases)} skipped="${countCases(cases, 'skipped')}" time="${seconds(total * 1000)}" timestamp="${result.startedAt}">
 		<properties>
 			<property name="seed" value="${result.seed}"/>
 			<property name="command" value="${result.command}"/>
@@ -193,10 +193,12 @@ function caseElement(
 	suite: string,
 ): Markup {
 	const open = markup`		<testcase classname="ringproof.${suite}" name="${name}" time="${seconds(own * 1000)}"`;
+	// GitLab shows only an element's text, and not its attribute `message`.
+	const text = [message, details].filter(part => part !== '').join('\n');
 	switch (outcome) {
 		case 'passed': {
 			return markup`${open}>
-			<system-out>${[message, details].filter(text => text !== '').join('\n')}</system-out>
+			<system-out>${text}</system-out>
 		</testcase>
 `;
 		}
@@ -208,24 +210,25 @@ function caseElement(
 		}
 		case 'failure': {
 			return markup`${open}>
-			<failure type="requirement-missed" message="${message}">${details}</failure>
+			<failure type="requirement-missed" message="${message}">${text}</failure>
 		</testcase>
 `;
 		}
 		case 'error': {
 			return markup`${open}>
-			<error type="no-answer" message="${message}">${details}</error>
+			<error type="no-answer" message="${message}">${text}</error>
 		</testcase>
 `;
 		}
 	}
 }
 
-function counts(cases: readonly JunitCase[]): Markup {
-	const count = (outcome: JunitCase['outcome']): number =>
-		cases.filter(testCase => testCase.outcome === outcome).length;
-	return markup`tests="${cases.length}" failures="${count('failure')}" errors="${count('error')}" skipped="${count('skipped')}"`;
-}
+const countCases = (cases: readonly JunitCase[], outcome: JunitCase['outcome']): number =>
+	cases.filter(testCase => testCase.outcome === outcome).length;
+
+/** Jenkins's schema (junit-10.xsd of its xUnit plugin) allows `skipped` on a suite, but not on the root. */
+const counts = (cases: readonly JunitCase[]): Markup =>
+	markup`tests="${cases.length}" failures="${countCases(cases, 'failure')}" errors="${countCases(cases, 'error')}"`;
 
 function seconds(ms: number): string {
 	return (ms / 1000).toFixed(3);
