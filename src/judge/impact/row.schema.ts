@@ -141,7 +141,9 @@ const silentSchema = z.object({
 		.describe(
 			'The part keeps its links, and passes no frames. Only a run shows `one-way-cable`, which passes them in one direction.',
 		),
-	quorum: z.enum(['holds', 'lost', 'split']),
+	quorum: z
+		.enum(['holds', 'unstable', 'lost', 'split'])
+		.describe('`unstable`: memberships keep changing.'),
 	nodesCutOff: z.int().nonnegative().describe('How many running nodes lose quorum.'),
 	guests: z.object({
 		stopped: guestCount.describe('They are down until somebody acts.'),

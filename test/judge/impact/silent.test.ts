@@ -4,7 +4,7 @@ import {consequencesOf} from '../../../src/judge/impact/table.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {listSilentNotes, listSilentRemedies} from '../../../src/report/summary/silent-failures.ts';
-import {networkOf} from '../../_support/networks.ts';
+import {networkOf, shippedText} from '../../_support/networks.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 import {twoBonds} from './_support/two-bonds.ts';
 
@@ -103,4 +103,15 @@ test('a run of the hang takes the place of its forecast, and changes nothing els
 		consequences.map(({silent: _, ...row}) => row),
 		rows,
 	);
+});
+
+test('a cut in one direction is named where its run shows more than a lost link costs', async t => {
+	const design = shippedText('campus-san-lacp-fast');
+	const {result} = await proveWithoutAdvice(design, {scenario: 'ring-cable-one-way', seed: 1});
+	t.like(silentCostOf(result, 'cable:hv4-management'), {
+		way: 'one-way-cable',
+		quorum: 'unstable',
+		evidence: 'simulated',
+	});
+	t.is(silentCostOf(withoutAdvice(design), 'cable:hv4-management'), undefined);
 });

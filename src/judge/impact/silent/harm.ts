@@ -15,10 +15,9 @@ export type Harm = Pick<
 const sizeOf = (group: GuestGroup | null): number => group?.count ?? 0;
 
 export function readHarm(row: Row, nodesCutOff: number): Harm {
-	const {quorum, guests, storage} = readEffect(row);
-	const {state = 'holds'} = quorum ?? {};
+	const {guests, storage} = readEffect(row);
 	return {
-		quorum: state === 'awaits-fence' ? 'lost' : state,
+		quorum: readQuorum(row),
 		nodesCutOff,
 		guests: {
 			stopped: sizeOf(guests.stopped),
@@ -32,10 +31,18 @@ export function readHarm(row: Row, nodesCutOff: number): Harm {
 	};
 }
 
+function readQuorum(row: Row): Harm['quorum'] {
+	const {state = 'holds', resetsNodes = false} = readEffect(row).quorum ?? {};
+	if (state === 'lost' && row.cause === 'unstable' && !resetsNodes) {
+		return 'unstable';
+	}
+	return state === 'awaits-fence' ? 'lost' : state;
+}
+
 export const countCutOff = (network: Network, {standing: {quorate}}: Forecast): number =>
 	memberIds(network).filter(node => quorate?.has(node) === false).length;
 
-const QUORUM_RANKS = {holds: 0, lost: 1, split: 2} as const;
+const QUORUM_RANKS = {holds: 0, unstable: 1, lost: 2, split: 3} as const;
 
 /** How many guests stop, how many are lost until somebody acts, and how many are lost at all. */
 const countGuests = ({guests: {stopped, unreachable, restarted}}: Harm): readonly number[] => [

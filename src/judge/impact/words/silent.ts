@@ -65,7 +65,7 @@ export function describeSilentQuorum([{silent}]: SilentGroup): string {
 		const verb = dependsOnChance ? 'may drop' : oneOrMany(nodesCutOff, 'drops', 'drop');
 		return `${oneOrMany(nodesCutOff, 'a node', `${nodesCutOff} nodes`)} ${verb} out`;
 	}
-	return quorum === 'split' ? 'split brain' : `${dependsOnChance ? 'may be ' : ''}lost`;
+	return quorum === 'split' ? 'split brain' : `${dependsOnChance ? 'may be ' : ''}${quorum}`;
 }
 
 const GUEST_VERBS = [
@@ -103,10 +103,13 @@ export function describeSilentGroup(
 ): string {
 	const topics = new Set(group.flatMap(({silent}) => silent.worseFor));
 	const {way, quorum, dependsOnChance} = group[0].silent;
-	const lost = `quorum ${dependsOnChance === true ? 'may be' : 'is'} lost`;
-	const ofQuorum = {holds: describeSilentQuorum(group), lost, split: 'both sides keep quorum'}[
-		quorum
-	];
+	const state = `quorum ${dependsOnChance === true ? 'may be' : 'is'} ${quorum}`;
+	const ofQuorum = {
+		holds: describeSilentQuorum(group),
+		unstable: state,
+		lost: state,
+		split: 'both sides keep quorum',
+	}[quorum];
 	const costs = [
 		...(topics.has('quorum') || topics.has('nodes') ? [ofQuorum] : []),
 		...(topics.has('guests') || topics.has('storage')
