@@ -70,7 +70,7 @@ test('a bar that crosses 2 ms has a sentence with its typical figure, and a load
 	const links = [{link: 1, over: 'vmbr0', use: 'spare', isFallback: true, idle, loaded}] as const;
 	t.regex(
 		crossingText({...ANSWER, mark: 'accepted', idle, loaded}) ?? '',
-		/3 ms under load.*allows/,
+		/3 ms when a backup runs.*allows/,
 	);
 	t.notRegex(crossingText({...ANSWER, mark: 'risk', idle, loaded}) ?? '', /allows/);
 	t.deepEqual(drawn({idle, links}), [['Idle', 0.5, 1]]);
