@@ -52,3 +52,17 @@ test('the guests of a node without its only cable are down from the cut on', asy
 		((row && readEffect(row).guests.restarted?.lastsMs) ?? 0) >= (restart?.atMs ?? NaN) - cutMs,
 	);
 });
+
+test('no failure is blamed for guests that nobody reached before it', async t => {
+	const withUsers = design(2, 2)
+		.replace('switches: {sw: {}}', 'switches: {sw: {}, office: {}}')
+		.replace('highlyAvailable: true,', 'highlyAvailable: true, network: br0, users: office,');
+	const {result} = await proveWithoutAdvice(withUsers, {scenario: 'node-crash', seed: 1});
+	t.is(result.checks.find(({id}) => id === 'users-reach-services')?.status, 'fail');
+	const tested = result.consequences.filter(({runs}) => runs.length > 0);
+	t.true(tested.length > 0);
+	t.deepEqual(
+		tested.filter(row => readEffect(row).guests.unreachable !== null).map(({id}) => id),
+		[],
+	);
+});

@@ -16,7 +16,7 @@ import {statesUsers, type Unreached, whyUnreached} from '../../../model/network/
 import type {Guest} from '../../../model/network/workload.types.ts';
 import type {Loss} from '../consequence.types.ts';
 import type {ObservedFault} from './fault.ts';
-import {addressLeftBehind, unreachedLoss} from '../users.ts';
+import {addressLeftBehind, unreachedLoss, usedGuests} from '../users.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {addressMoveMs} from '../../../engines/outcome/harm/reach.ts';
 import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
@@ -49,10 +49,17 @@ export function observedUsers(
 	observation: ObservedFault,
 	within: Span,
 ): readonly Loss[] {
-	return toldUsers(network, observation.run).flatMap(
-		guest => lossOf(network, {guest, observation, within}) ?? [],
-	);
+	const reached = new Set(usedGuests(network));
+	// No failure is to blame for a guest that nobody reached before it. Real packets outrank the design in that.
+	return toldUsers(network, observation.run)
+		.filter(guest => reached.has(guest) || answeredBefore(observation.run, guest, within.fromMs))
+		.flatMap(guest => lossOf(network, {guest, observation, within}) ?? []);
 }
+
+const answeredBefore = (run: ScenarioRun, guest: Guest, faultMs: number): boolean =>
+	eventsAbout(run, guest).some(
+		event => event.kind === 'reach' && event.reached && event.atMs <= faultMs,
+	);
 
 type Look = {
 	readonly guest: Guest;

@@ -107,7 +107,8 @@ export function worstFirst(network: Network, losses: readonly Loss[]): string | 
 			network,
 			effect.map(({subject}) => subject),
 		);
-		return `${text}; as a result, ${guests} ${oneOrMany(effect, 'is', 'are')} down`;
+		// It claims no cause, because these guests may have stopped with their own nodes.
+		return `${text}; ${guests} ${oneOrMany(effect, 'is', 'are')} down`;
 	}
 	// Users lose what their guests lose, in the same words.
 	return [...new Set([text, lossesText(network, effect)])].join('; ');
