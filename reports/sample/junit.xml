@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<testsuites name="ringproof: openvpn-two-node" tests="129" failures="2" errors="0" skipped="95" time="2.000">
+<testsuites name="ringproof: openvpn-two-node" tests="129" failures="2" errors="0" time="2.000">
 	<testsuite name="Questions" tests="3" failures="0" errors="0" skipped="3" time="0.000" timestamp="2026-03-01T12:00:01.000Z">
 		<properties>
 			<property name="seed" value="1"/>
@@ -277,7 +277,8 @@ pair: from serveur1 to serveur2</system-out>
 			<property name="score" value="14.5"/>
 		</properties>
 		<testcase classname="ringproof.Redundancy" name="required-failures-survived" time="0.000">
-			<failure type="requirement-missed" message="Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.">Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses. To accept it, list `server:serveur1` and `server:serveur2` under `requirements.accept`.
+			<failure type="requirement-missed" message="Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.">Guests do not survive every required failure: If node serveur1 or serveur2 fails, only 1 of the 2 votes needed for quorum remains, so no guest can be started, moved or changed. The result is similar for a cold start without serveur1 or serveur2.
+Remedy: Add a QDevice (corosync-qnetd) on the smallest VPS at another location. The nodes reach it over their public addresses. To accept it, list `server:serveur1` and `server:serveur2` under `requirements.accept`.
 Evidence: simulated
 Source: The design’s requirements (`purpose`, `survive`, `accept`), or the purpose that its guests suggest.
 accepted: 
@@ -422,7 +423,8 @@ samples: 2000</system-out>
 			<property name="score" value="14.5"/>
 		</properties>
 		<testcase classname="ringproof.Recovery" name="outage-after-fault" time="0.000">
-			<failure type="requirement-missed" message="Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s.">Remedy: Shorten the keepalive of vpn, or take corosync off that tunnel.
+			<failure type="requirement-missed" message="Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s.">Quorum returns too late after a fault: In the test “Restart of the VPN server’s daemon”, the cluster had no working quorum for 2 min 2 s; required: below 50 s.
+Remedy: Shorten the keepalive of vpn, or take corosync off that tunnel.
 Evidence: simulated
 Source: Proxmox VE, pve-ha-manager: a node with guests that has no quorum for about 50 to 60 s resets itself.
 limitMs: 50000
