@@ -36,6 +36,7 @@ export const SIDE = [
 	// The manual's examples and pipelines
 	'docs',
 	'live/pipelines',
+	'live/readme-example',
 	'live/service-example',
 	'long/guide',
 	'long/help-examples',

@@ -9,13 +9,15 @@ const INTRODUCTION = `# Methods and regression cases
 
 ## Methods
 
-[The evidence](evidence.md) scored 0.9.0, except for the samples below. A figure stays until a newer sample of its kind replaces it, even if its misses have been fixed.
+[The evidence](evidence.md) scored 0.10.0, except for the samples below. A figure stays until a newer sample of its kind replaces it, even if its misses have been fixed.
 Written tests got their expected result before any run.
 
+- **After 0.10.0:** the 12 reports. The 12 earlier ones are from 0.10.0, and 2 of them had no fault.
+- **0.9.0:** the 36 faults on storage and virtual IPs.
 - **After 0.8.0:** the 20 drafts, with \`prove --quick\` in both engines. One draft's probes overloaded the host, so the last 15 ran with slower probes.
 - **0.8.0:** the 46 faults on tunnels, the 5 sets of files with the 3 pings, and the 2 newer excerpts.
 - **Up to 0.7.0:** the tests over tinc, the random scenarios (\`test/long/drawn-tests.test.ts\` with \`DRAWS=500\`), the library tests, those in version 1, and the 38 excerpts.
-- **Up to 0.5.0:** the 32 varied designs, whose screens two models read without the manual; the scripted mistakes and slips; the 61 ready designs; and the designs on switches (\`npm run task fidelity -- --random 64\`), which have two to four nodes and no storage.
+- **Up to 0.5.0:** the 32 varied designs, whose screens two models read without the manual; the scripted mistakes, and those in one node's port; the 61 ready designs; and the designs on switches (\`npm run task fidelity -- --random 64\`), which have two to four nodes and no storage.
 - **Up to 0.3.0:** vpn-bench's 12 means for three nodes, none of them on OpenVPN; the published pings, of which 41 were new; the compose files, four of them on stand-in images; the 2 ms in a lab (\`npm run bench latency\`); \`plan --stop\`; and the 12 whole logs.
 - **0.1.0:** the other logs, \`plan\`, \`audit\`, the exported designs, the guests' places, the 500 random designs (\`npm run task agreement\`), TCP load (\`npm run task fidelity-load\`), and Linux 6.1 (\`npm run record kernel\` or \`storage\`).
 
