@@ -4,6 +4,7 @@ import {parseMemoryBytes, parseRateBps, parseSizeBytes} from '../../core/units.t
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {listingControllers} from '../../model/edit/arrays.ts';
 import {poweredDevices} from '../../model/edit/power.ts';
+import {QUALITY_KEYS} from '../../model/edit/prices.ts';
 import {joinsSites, siteOf} from '../../model/edit/routes.ts';
 import {type CableOrUplink, deviceOf, linesOf} from '../../model/edit/spec.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -16,9 +17,6 @@ import {isPowerRisk, kindOf, singlyFed} from './shared-risks/_supplies.ts';
 
 const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
-
-/** The keys of a cable that only another cable changes. */
-const QUALITY_KEYS = ['rate', 'medium', 'loss', 'burstLoss', 'corrupt', 'jitter', 'reverse'];
 
 type Difference = {
 	/** Both designs list their controllers as servers. */

@@ -2,7 +2,7 @@
 import {sum} from '../../core/lists.ts';
 import {joined} from '../../core/text.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
-import {withNewPartsUnowned} from '../../model/edit/prices.ts';
+import {withBetterPartsUnpriced, withNewPartsUnowned} from '../../model/edit/prices.ts';
 import {copyOf, unlessRefused} from '../../model/edit/spec.ts';
 import type {AnyRepair, DesignAsWritten, Proposal} from './_change.ts';
 import {listNewParts} from './_new-parts.ts';
@@ -14,7 +14,9 @@ import {describeRemovedOptions} from './votes/_removed-options.ts';
 /** Returns `null` if the edit does not fit the design. */
 export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Proposal | null {
 	const edit = (draft: DesignSpec): string | null =>
-		powerNewDevices(draft, () => withNewPartsUnowned(draft, () => repair.change(draft)));
+		powerNewDevices(draft, () =>
+			withNewPartsUnowned(draft, () => withBetterPartsUnpriced(draft, () => repair.change(draft))),
+		);
 	return unlessRefused(() => {
 		const after = copyOf(design.spec);
 		const powerText = edit(after);

@@ -29,3 +29,37 @@ export function withNewPartsUnowned<Outcome>(spec: DesignSpec, edit: () => Outco
 	}
 	return outcome;
 }
+
+/** The keys of a cable that only another cable changes. */
+export const QUALITY_KEYS = ['rate', 'medium', 'loss', 'burstLoss', 'corrupt', 'jitter', 'reverse'];
+
+const PRICE_KEYS = ['price', 'monthlyPriceEur'];
+
+/** Lists the switches and lines that have a price. Equal parts at an equal price have the same `offer`. */
+const listPricedParts = (spec: DesignSpec) =>
+	(['switches', 'cables', 'uplinks'] as const).flatMap(section =>
+		Object.entries<Readonly<Record<string, unknown>>>(spec[section] ?? {})
+			.filter(([, part]) => PRICE_KEYS.some(key => part[key] !== undefined))
+			.map(([name, part]) => ({
+				id: `${section}.${name}`,
+				part,
+				offer: JSON.stringify([
+					section,
+					part['kind'] === 'unmanaged',
+					...[...PRICE_KEYS, ...QUALITY_KEYS].map(key => part[key]),
+				]),
+			})),
+	);
+
+/** Runs an edit, and leaves a switch or line without a price if it is replaced by a better one, or is new and equals none that has this price. */
+export function withBetterPartsUnpriced<Outcome>(spec: DesignSpec, edit: () => Outcome): Outcome {
+	const oldOffers = new Map(listPricedParts(spec).map(({id, offer}) => [id, offer]));
+	const knownOffers = new Set(oldOffers.values());
+	const outcome = edit();
+	for (const {id, part, offer} of listPricedParts(spec)) {
+		if (!knownOffers.has(offer) || offer !== (oldOffers.get(id) ?? offer)) {
+			PRICE_KEYS.forEach(key => drop(part, key));
+		}
+	}
+	return outcome;
+}

@@ -34,6 +34,7 @@ export function testEditLaws({base, plan, result}: Advice): Readonly<Record<stri
 		'a step has the ends and speed of each new cable': edits.every(listsNewCables),
 		'a new machine is cabled to the switches that its step names': edits.every(namesItsSwitches),
 		'no new part is owned already': countOwned(applyAll(owned, proposals)) <= countOwned(owned),
+		'no replaced part keeps its price': !keepsOldPrice(owned, applyAll(owned, proposals)),
 		'no needed bond can be left out': !hasSpareBond(spec, plan.unblocked),
 		'a step names no provider, router, bond or LACP that the design lacks': result.nextSteps.every(
 			step => namesWhatExists(step, [spec, plan.whole.design.spec]),
@@ -157,6 +158,16 @@ function markAllOwned(spec: DesignSpec): DesignSpec {
 
 const countOwned = (spec: DesignSpec): number =>
 	listPriceable(spec).filter(({price}) => price === '0 EUR').length;
+
+const keepsOldPrice = (before: DesignSpec, after: DesignSpec): boolean =>
+	listCables(before).some(([name, {rate}]) => {
+		const cable = after.cables?.[name];
+		return cable?.price !== undefined && cable.rate !== rate;
+	}) ||
+	Object.entries(before.switches ?? {}).some(([name, {kind}]) => {
+		const replacement = after.switches?.[name];
+		return kind === 'unmanaged' && replacement?.price !== undefined && replacement.kind !== kind;
+	});
 
 const listBlockers = ({findings}: Judgement): readonly string[] =>
 	findings.filter(({state}) => state === 'blocks').flatMap(({id, failures}) => [id, ...failures]);
