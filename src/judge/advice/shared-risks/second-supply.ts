@@ -1,9 +1,10 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {poweredDevices} from '../../../model/edit/power.ts';
-import {copyOf, nextName} from '../../../model/edit/spec.ts';
+import {copyOf, deviceOf, nextName} from '../../../model/edit/spec.ts';
 import type {Change, Repair} from '../_change.ts';
-import {named, repair} from '../_repair.ts';
+import {named, repair, unique} from '../_repair.ts';
+import {isSwitch, leadsAt} from '../cabling/_cabling.ts';
 import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
 
 /**
@@ -61,7 +62,41 @@ function secondsOfPairs(spec: DesignSpec, {devices, onOther}: Sides): readonly s
 	const paired = devices.filter(device => ['switch', 'firewall'].includes(kindOf(spec, device)));
 	return [...groupBy(paired, jobOf)]
 		.filter(([job]) => !onOther.some(device => jobOf(device) === job))
-		.flatMap(([, own]) => own.filter((_, index) => index % 2 === 1));
+		.flatMap(([, peers]) => pickOneOfEachPair(spec, peers));
+}
+
+/** Takes every second device, but never both or neither of two switches that stand in for each other. */
+function pickOneOfEachPair(spec: DesignSpec, devices: readonly string[]): readonly string[] {
+	const picked = new Set(devices.filter((_, index) => index % 2 === 1));
+	for (const [first, second] of listSwitchPairs(spec, devices)) {
+		if (picked.has(first) === picked.has(second)) {
+			picked.delete(first);
+			picked.add(second);
+		}
+	}
+	return devices.filter(device => picked.has(device));
+}
+
+/** Two switches are a pair if a bond spans them, or else if they alone serve the same machines, as the two paths to an array do. */
+function listSwitchPairs(spec: DesignSpec, devices: readonly string[]) {
+	const switches = devices.filter(device => isSwitch(spec, device));
+	const ofBonds = Object.entries(spec.servers).flatMap(([server, {interfaces}]) =>
+		Object.values(interfaces)
+			.filter(({kind}) => kind === 'bond')
+			.map(({ports = []}) => ports.flatMap(port => leadsAt(spec, `${server}.${port}`)))
+			.map(leads => switches.filter(name => leads.some(({far}) => far === name))),
+	);
+	const listMachinesAt = (name: string): readonly string[] =>
+		unique(leadsAt(spec, name).map(({far}) => deviceOf(far))).filter(far => !isSwitch(spec, far));
+	const unbonded = switches.filter(
+		name => !ofBonds.some(spanned => spanned.length > 1 && spanned.includes(name)),
+	);
+	const ofMachines = groupBy(unbonded, name => String(listMachinesAt(name).toSorted())).values();
+	return [...ofBonds, ...ofMachines].flatMap(([first, second, ...others]) =>
+		first === undefined || second === undefined || others.length > 0
+			? []
+			: [[first, second] as const],
+	);
 }
 
 type Plan = {

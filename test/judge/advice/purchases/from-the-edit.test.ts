@@ -6,6 +6,8 @@ import {searchFrom, withChanges} from '../../../../src/app/advise/search.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
 import type {Change} from '../../../../src/judge/advice/_change.ts';
 import {NO_PROBLEM, problemsOf} from '../../../../src/judge/advice/_problems.ts';
+import {deriveProposal} from '../../../../src/judge/advice/_proposal.ts';
+import {upgrade} from '../../../../src/judge/advice/cabling/_upgrade.ts';
 import {ringBesideTunnels} from '../../../../src/judge/advice/corosync/ring-beside-tunnels.ts';
 import {proposalsOf, repairsFor} from '../../../../src/judge/advice/index.ts';
 import {correctSlip} from '../../../../src/judge/advice/slips/correct-slip.ts';
@@ -13,6 +15,7 @@ import {secondController} from '../../../../src/judge/advice/storage/second-cont
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import {specOf} from '../../../../src/model/design/load-design.ts';
 import {editDesignData} from '../../../../src/model/edit/edit-design.ts';
+import {copyOf} from '../../../../src/model/edit/spec.ts';
 import {describeLatencyWayOut} from '../../../../src/report/summary/latency-way-out.ts';
 import {describePurchase} from '../../../../src/report/summary/step-purchase.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
@@ -82,6 +85,53 @@ test('a second switch has the price of the first, unless that is owned already',
 		['0 EUR', undefined],
 		['700 EUR', '700 EUR'],
 	]);
+});
+
+test('a faster cable has neither the price of the one that it replaces, nor is it owned already', t => {
+	for (const price of ['0 EUR', '5 EUR']) {
+		const design = readDesign(ONE_SWITCH.replaceAll('rate: 1Gbit', `rate: 1Gbit, price: ${price}`));
+		const slow = design.network.cables.filter(({id}) => id === 'node1-lan');
+		const after = copyOf(design.spec);
+		deriveProposal(design, upgrade({id: 'faster', slow, gbit: 10}))?.change(after);
+		t.deepEqual(
+			['node1-lan', 'node2-lan'].map(name => after.cables?.[name]?.price),
+			[undefined, price],
+		);
+	}
+});
+
+const TWO_PAIRS_ON_ONE_FEED = `schemaVersion: 2
+name: sample
+power: {ups: {}}
+servers:
+  pve1..3:
+    power: ups
+    interfaces:
+      eno1: {}
+      eno2: {}
+      bond0: {kind: bond, ports: [eno1, eno2], mode: active-backup, address: 10.0.0.$n/24}
+      sfp1: {address: 10.1.0.$n/24}
+      sfp2: {address: 10.2.0.$n/24}
+switches: {lan: {power: ups}, san: {power: ups}, lan2: {power: ups}, san2: {power: ups}}
+cables:
+  trunk: {ends: [lan, lan2]}
+  pve1..3-lan: {ends: [pve$n.eno1, lan]}
+  pve1..3-lan2: {ends: [pve$n.eno2, lan2]}
+  pve1..3-san: {ends: [pve$n.sfp1, san]}
+  pve1..3-san2: {ends: [pve$n.sfp2, san2]}
+stack: {preset: proxmox-ve-9, corosync: {links: [{over: bond0}]}}
+services:
+  vm1..3: {server: pve1..3}
+requirements: {purpose: company-ha}
+`;
+
+test('a second power feed takes one switch of each pair, in whichever order they are written', t => {
+	const id = 'second-supply:pve1';
+	const {switches = {}} = searchRepairs(TWO_PAIRS_ON_ONE_FEED).apply(id)?.design.spec ?? {};
+	t.deepEqual(
+		Object.keys(switches).filter(name => String(switches[name]?.power) === 'ups2'),
+		['lan2', 'san2'],
+	);
 });
 
 test('a node that is copied in the studio is not owned already', t => {
