@@ -4,7 +4,7 @@
  * other words.
  */
 import {maxOf} from '../../../core/lists.ts';
-import {joined} from '../../../core/text.ts';
+import {joined, oneOrMany} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {FAILOVER_IP_MOVES_MS} from '../../../model/design/presets/providers.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -20,6 +20,7 @@ import type {Cause, Row} from '../../impact/consequence.types.ts';
 import {isRented} from '../../../model/network/queries/rented.ts';
 import {type Harm, harmOf} from './_harm.ts';
 import {isProxmox} from '../../checks/_breach.ts';
+import {readEffect} from '../../impact/effect.ts';
 import {takeoverVotes} from '../../impact/takeover-votes.ts';
 import {named} from '../_repair.ts';
 import {strandedGuests} from '../routing/_stranded.ts';
@@ -49,7 +50,7 @@ const ADVICE: Readonly<Record<Cause, (harm: Harm) => string | null>> = {
 	memory: ({guests, part}) =>
 		`Add memory or a node, so that there is room for ${namesOf(guests)} after the loss of ${part}.`,
 	subnet: ({guests}) =>
-		`Give ${namesOf(guests)} a bridge of their own on a VLAN or VXLAN that reaches all these nodes, ` +
+		`Give ${namesOf(guests)} a bridge of ${oneOrMany(guests, 'its', 'their')} own on a VLAN or VXLAN that reaches all these nodes, ` +
 		'or let each guest run only on nodes of its own subnet.',
 	users: usersAdvice,
 	address: addressAdvice,
@@ -144,7 +145,7 @@ function anotherNodeAdvice({network, guests, part}: Harm): string {
 	}
 	const node = `a node that survives the loss of ${part}`;
 	return local.length > 0
-		? `Keep a replica of ${namesOf(local)} on ${node}, and let each run on exactly the nodes that have its disk.`
+		? `Keep a replica of ${namesOf(local)} on ${node}, and let ${oneOrMany(local, 'it', 'each')} run on exactly the nodes that have its disk.`
 		: `Let ${namesOf(guests)} run on ${node} and has access to the storage.`;
 }
 
@@ -182,7 +183,7 @@ function usersAdvice({network, rows, isLost}: Harm): string | null {
 			guest.group.some(node => lastingTieAt(network, guest, node)?.kind === 'node'),
 	);
 	if (behindNodes.length > 0) {
-		return `Attach ${namesOf(behindNodes)} to a bridge that has a port, so that their addresses work on every node.`;
+		return `Attach ${namesOf(behindNodes)} to a bridge that has a port, so that ${oneOrMany(behindNodes, 'its address works', 'their addresses work')} on every node.`;
 	}
 	const isFirewall = (machine: string): boolean =>
 		network.devices.some(
@@ -225,7 +226,7 @@ const OR_ALLOW = 'or allow the longer outage with `service-away` under `requirem
 function slowAdvice(harm: Harm): string {
 	const {network, rows, part} = harm;
 	const movesMs = maxOf(network.workload.services.map(({users}) => users?.addressMovesMs ?? 0));
-	const restarts = rows.some(({cells}) => cells.some(cell => cell.restarts === true));
+	const restarts = rows.some(row => readEffect(row).guests.restarted !== null);
 	const bootMs = restarts ? timeMs(network, 'guest-boot') : 0;
 	const isAddressSlow = movesMs > (bootMs > 0 ? FAILOVER_IP_MOVES_MS : 0);
 	if (isRented(network) && isAddressSlow && hasPublicSubnets(network)) {

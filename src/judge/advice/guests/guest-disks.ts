@@ -1,3 +1,4 @@
+import {oneOrMany} from '../../../core/text.ts';
 import {writtenStores} from '../../../model/design/storage.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {nodesOf} from '../../../model/edit/spec.ts';
@@ -145,8 +146,8 @@ function replicas(
 				repair({
 					id: 'guest-disks:replicas',
 					title: isNew
-						? `Replicate the disks of ${names} to another node with ZFS, and restrict each to the nodes that have its disk.`
-						: `Restrict each of ${names} to the nodes that have a replica of its disk, with a strict node rule.`,
+						? `Replicate the disks of ${names} to another node with ZFS, and restrict ${oneOrMany(plans, 'it', 'each')} to the nodes that have its disk.`
+						: `Restrict ${oneOrMany(plans, '', 'each of ')}${names} to the nodes that have a replica of its disk, with a strict node rule.`,
 					...(isNew && {
 						weakens:
 							'A failover loses what was written since the last replication. Data that is not on ZFS has to move there.',
