@@ -30,7 +30,7 @@ export const hasToSplit = ({design, judgement}: Variant): boolean =>
 /**
  * Corrects the slips, and then repairs the gravest blocker first. That can make the next repair dearer than the one that its
  * finding names, so a list that buys more than small parts is also tried with each of those repairs first. A setting that changes
- * no failure's cost makes nothing dearer.
+ * no failure's cost makes nothing dearer. The first repair can also rule out the only cure of another failure, which then goes first.
  */
 export function neededStages(search: Search, blockersOf: Blockers): readonly Stage[] {
 	const endOf = (stages: readonly Stage[]): Variant => stages.at(-1)?.after ?? search.base;
@@ -43,17 +43,23 @@ export function neededStages(search: Search, blockersOf: Blockers): readonly Sta
 		.slice(slips.length)
 		.filter(({before, after}) => !hasSameCosts(before, after));
 	const hasChoice = rivals.length > 1 && rungOfSet(endOf(usual)) >= RUNGS.purchase;
-	const reordered = (hasChoice ? repairable(endOf(slips), blockersOf) : [])
+	const leftBy = (stages: readonly Stage[]): number => blockersOf(endOf(stages)).length;
+	const isStuck =
+		rivals.length > 0 && blockersOf(endOf(usual)).some(({cause}) => cause !== undefined);
+	const isWayOut = (other: readonly Stage[]): boolean => isStuck && leftBy(other) === 0;
+	const reordered = (hasChoice || isStuck ? repairable(endOf(slips), blockersOf) : [])
 		.filter(({id}) => id !== usual[slips.length]?.finding.id)
 		.slice(0, OTHER_ORDERS_MAX)
 		.flatMap(finding => stageFor(search, endOf(slips), finding) ?? [])
-		.map(first => completed(search, [...slips, first], blockersOf));
-	const others = reordered.filter(other => isWorthReordering(endOf(other), endOf(usual)));
+		.map(first => completed(search, [...slips, first], blockersOf))
+		.filter(other => hasChoice || isWayOut(other));
+	const others = reordered.filter(
+		other => isWayOut(other) || isWorthReordering(endOf(other), endOf(usual)),
+	);
 	// A slip that is only a risk goes first too, if the other steps would build around it.
 	const lesser = slipStages(searchFrom(endOf(slips), search), NEEDED_MAX);
 	const corrected =
 		lesser.length === 0 ? [] : [completed(search, [...slips, ...lesser], blockersOf)];
-	const leftBy = (stages: readonly Stage[]): number => blockersOf(endOf(stages)).length;
 	const [lightest = usual] = [...corrected, usual, ...others].toSorted(
 		(a, b) => leftBy(a) - leftBy(b) || weightOfSet(endOf(a)) - weightOfSet(endOf(b)),
 	);

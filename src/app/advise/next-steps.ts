@@ -1,5 +1,5 @@
 /** Writes a plan of repairs as `nextSteps`, together with the open questions and the advice that no forecast can try. */
-import {formerIdsOf} from '../../judge/advice/_change.ts';
+import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {manualTakeover} from '../../judge/advice/general/_general-advice.ts';
 import {pairTakeover} from '../../judge/advice/general/_pair-takeover.ts';
 import {listPurchases} from '../../judge/advice/_proposal.ts';
@@ -47,6 +47,8 @@ type Need = NextStep['need'];
 type WithRemedies = Judgement & {
 	/** The findings whose remedy is advice, in place of what the judge asked for. */
 	readonly advisedIds?: readonly Finding['id'][];
+	/** The changes of each finding's repair. */
+	readonly changesByFinding?: ReadonlyMap<Finding['id'], readonly Proposal[]>;
 };
 
 /** There is no plan for a design that is too large to search, or that only an earlier version could read. */
@@ -73,6 +75,7 @@ export function nextStepsOf(
 			const speaker = speakerFor(finding, others.filter(isWanted), built.judgement);
 			return untriedStep({judgement, built}, speaker, need).map(step => ({
 				...step,
+				...describeUnplanned(judgement.changesByFinding?.get(speaker.id), step, plan),
 				findings: [finding.id],
 			}));
 		});
@@ -98,6 +101,20 @@ export function nextStepsOf(
 			asked.length === 0 &&
 			afterNeeded(judgement, plan, covered)),
 	};
+}
+
+/** A blocker's own repair may share changes with the needed steps. Its step names and buys only the others. */
+function describeUnplanned(
+	changes: readonly Proposal[] | undefined,
+	{need, kind}: NextStep,
+	plan: RepairPlan | null,
+): Partial<Pick<NextStep, 'text' | 'toBuy' | 'parts'>> {
+	const planned = new Set(plan?.unblocked.proposals.map(({id}) => id));
+	const others = changes?.filter(({id}) => !planned.has(id)) ?? [];
+	const isShared = others.length > 0 && others.length !== changes?.length;
+	return need === 'needed' && kind === 'advice' && isShared
+		? {text: others.map(({title}) => title).join(' '), ...listPurchases(others)}
+		: {};
 }
 
 /** A blocker that only runs show is unknown to the forecast. If the proof of the steps no longer has it, the last of them stands for it. */

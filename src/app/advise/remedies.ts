@@ -144,7 +144,14 @@ function withSearched(network: Network, judgement: Judgement, searched: Searched
 	const findings = afterSplit(advised, network, plan);
 	const own = new Map(judgement.findings.map(({id, remedy}) => [id, remedy]));
 	const advisedIds = findings.filter(({id, remedy}) => remedy !== own.get(id)).map(({id}) => id);
-	const steps = nextStepsOf(network, {...judgement, findings, advisedIds}, plan);
+	const changesByFinding = new Map(
+		[...(fixes ?? [])]
+			.filter(([finding]) =>
+				findings.some(({id, repair}) => id === finding.id && repair !== undefined),
+			)
+			.map(([{id}, {repaired}]) => [id, repaired.proposals]),
+	);
+	const steps = nextStepsOf(network, {...judgement, findings, advisedIds, changesByFinding}, plan);
 	return {
 		...judgement,
 		findings: findings.map(finding => withStepsDrawback(finding, steps.nextSteps)),

@@ -39,6 +39,9 @@ export function testEditLaws({base, plan, result}: Advice): Readonly<Record<stri
 		'a step names no provider, router, bond or LACP that the design lacks': result.nextSteps.every(
 			step => namesWhatExists(step, [spec, plan.whole.design.spec]),
 		),
+		'no step repeats an earlier one': edits.every(({step}) =>
+			result.nextSteps.every(other => other.kind === 'repair' || !other.text.includes(step.text)),
+		),
 		'a step changes the design': edits.every(
 			({before, after}) => JSON.stringify(before) !== JSON.stringify(after),
 		),

@@ -291,3 +291,41 @@ test('a failover IP is bought also where the guests’ subnet ties them to their
 		['2 failover IPs'],
 	);
 });
+
+const RENTED_PAIR = `schemaVersion: 2
+name: shop
+sites:
+  fsn: {place: fsn1}
+providers:
+  hetzner: {preset: routed}
+  vswitch: {preset: hetzner-vswitch}
+servers:
+  ax1..2:
+    site: fsn
+    monthlyPriceEur: 109
+    resources: {cpuCores: 16, memory: 128GiB, disk: 1900GB}
+    interfaces:
+      eth0: {}
+      vmbr0: {kind: bridge, ports: [eth0], address: 198.18.$n.10/26, gateway: 198.18.$n.1}
+      eth0.4000: {kind: vlan, of: eth0, tag: 4000, mtu: 1400, address: 10.0.100.$n/24}
+uplinks:
+  ax1..2-public: {from: ax$n.eth0, to: hetzner, rate: 1Gbit}
+  ax1..2-private: {from: ax$n.eth0.4000, to: vswitch, rate: 1Gbit}
+stack:
+  preset: proxmox-ve-9
+  corosync: {links: [{over: eth0.4000}]}
+services:
+  shop: {server: ax1, memory: 32GiB, disk: 300GiB, highlyAvailable: true, replication: {to: [ax2], every: 5min}, users: hetzner}
+  wiki: {server: ax2, memory: 8GiB, disk: 50GiB, highlyAvailable: true, replication: {to: [ax1], every: 15min}, users: hetzner}
+requirements:
+  purpose: company-ha
+`;
+
+test('a cheaper repair gives way where it would leave another blocker without a cure (long)', t => {
+	const {nextSteps, afterNeededSteps} = check(RENTED_PAIR).result;
+	t.deepEqual(
+		nextSteps.filter(({need}) => need === 'needed').flatMap(({toBuy}) => toBuy),
+		['1 small server', '2 failover IPs'],
+	);
+	t.is(afterNeededSteps?.blocker, null);
+});
