@@ -51,6 +51,7 @@ export {
 	describeSilentWorkload,
 	explainSilentCause,
 	groupSilentRows,
+	onlyPauses,
 	type SilentGroup,
 } from './words/silent.ts';
 export {effectText} from './words/long.ts';

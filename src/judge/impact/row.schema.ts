@@ -150,9 +150,16 @@ const silentSchema = z.object({
 		unreachable: guestCount.describe('They run, but their users do not reach them.'),
 		restarted: guestCount,
 	}),
+	pause: z
+		.object({
+			guests: guestCount,
+			lastsMs: z.number().positive().describe('The longest wait. A forecast gives the least.'),
+		})
+		.describe('Further guests keep running, but wait so long that their disks can time out.')
+		.optional(),
 	stopsStorage: z.boolean(),
 	worseFor: z
-		.array(z.enum(['quorum', 'nodes', 'guests', 'storage']))
+		.array(z.enum(['quorum', 'nodes', 'guests', 'pause', 'storage']))
 		.describe('What loses more than if the links went down.'),
 	evidence: evidenceSchema,
 	dependsOnChance: z

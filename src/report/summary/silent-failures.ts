@@ -9,6 +9,7 @@ import {
 	describeSilentWorkload,
 	groupSilentRows,
 	isQuorumLoss,
+	onlyPauses,
 	type SilentGroup,
 	type Subject,
 } from '../../judge/impact/index.ts';
@@ -45,7 +46,7 @@ export function withSilentClauses<Shown extends Line>(
 		describeSilentQuorum,
 	);
 	const ofWorkload = listClauses(
-		groupSilentRows(listUnwarned(false), ['guests', 'storage']),
+		groupSilentRows(listUnwarned(false), ['guests', 'pause', 'storage']),
 		all,
 		group => describeSilentWorkload(group, {total: subject?.guests ?? 0}),
 	);
@@ -62,7 +63,9 @@ function listClauses(
 	all: readonly Row[],
 	describeCost: (group: SilentGroup) => string,
 ): readonly string[] {
-	const byPart = groupBy(worstFirst, ([{silent}]) => silent.way === 'hung-switch');
+	const byPart = groupBy(worstFirst, group =>
+		[group[0].silent.way === 'hung-switch', onlyPauses(group)].join(),
+	);
 	const worst = [...byPart.values()].map(([group]) => group);
 	return [...groupBy(worst, describeCost)].map(
 		([cost, groups]) =>

@@ -18,6 +18,7 @@ import {compareHarm, countCutOff, type Harm, listWorse, readHarm} from './harm.t
 import {chooseRemedies} from './remedy.ts';
 import {findSilentRuns, type ObservedHarm, observeHarm} from './runs.ts';
 import type {SilentCost} from './silent.types.ts';
+import {forecastPause, hasStorageOnSlowLacp} from './slow-lacp.ts';
 import {dependsOnHash, goesUnnoticed} from './watchers.ts';
 
 type Sources = {
@@ -33,7 +34,10 @@ export function withSilentCosts(
 ): readonly Row[] {
 	const forecasts = forecastSilently(network);
 	const silentRuns = findSilentRuns(network, runs);
-	if (forecasts.size + silentRuns.size + slowFailovers.size === 0) {
+	if (
+		forecasts.size + silentRuns.size + slowFailovers.size === 0 &&
+		!hasStorageOnSlowLacp(network)
+	) {
 		return rows;
 	}
 	const withLostLinks = new Map(
@@ -51,15 +55,24 @@ export function withSilentCosts(
 		isWorse: (id, harm) => compare(id, harm).length > 0,
 	});
 	return rows.map(row => {
-		const {failure} = withLostLinks.get(row.id) ?? {};
-		const sources = {observed: observed.get(row.id) ?? [], slowFailovers, compare};
-		const silent = failure && findSilentCost(network, failure, sources);
+		const usual = withLostLinks.get(row.id);
+		if (usual === undefined) {
+			return row;
+		}
+		const silent = findSilentCost(network, usual.failure, {
+			observed: observed.get(row.id) ?? [],
+			slowFailovers,
+			compare,
+			readUsual: () => readHarm(row, countCutOff(network, usual)),
+		});
 		return silent === undefined ? row : {...row, silent};
 	});
 }
 
 type PartSources = Pick<Sources, 'slowFailovers'> & {
 	readonly observed: readonly ObservedHarm[];
+	/** Reads the harm of a lost link. */
+	readonly readUsual: () => Harm;
 	/** Lists what loses more by this harm than by a lost link. */
 	readonly compare: (id: string, harm: Harm) => SilentCost['worseFor'];
 };
@@ -68,15 +81,17 @@ type PartSources = Pick<Sources, 'slowFailovers'> & {
 function findSilentCost(
 	network: Network,
 	failure: Failure,
-	{observed, slowFailovers, compare}: PartSources,
+	{observed, slowFailovers, compare, readUsual}: PartSources,
 ): SilentCost | undefined {
 	const cables = listSilentCables(network, failure);
 	const isSwitch = failure.kind === 'switch';
 	const isSlow = [failure.id, ...cables.map(id => `cable:${id}`)].some(id => slowFailovers.has(id));
 	const forecast = forecastSilently(network).get(failure.id);
+	const paused = forecastPause(network, cables, readUsual);
 	const [worst]: readonly ObservedHarm[] = [
 		...observed,
 		...(forecast === undefined ? [] : [forecastHarm(network)(forecast)]),
+		...(paused === null ? [] : [paused]),
 		// The row of a slow cable has the check's own warning.
 		...(isSwitch && isSlow ? [resetEveryNode(network)] : []),
 	]
@@ -85,12 +100,15 @@ function findSilentCost(
 	if (worst === undefined) {
 		return undefined;
 	}
-	const {isOneWay, ...harm} = worst;
+	const {isOneWay, pause, ...harm} = worst;
+	const worseFor = compare(failure.id, worst);
+	const isUncertain = isSlow || worst === paused || cables.some(id => dependsOnHash(network, id));
 	return {
 		way: isSwitch ? 'hung-switch' : isOneWay === true ? 'one-way-cable' : 'silent-cable',
 		...harm,
-		worseFor: compare(failure.id, harm),
-		...((isSlow || cables.some(id => dependsOnHash(network, id))) && {dependsOnChance: true}),
+		...(worseFor.includes('pause') && {pause}),
+		worseFor,
+		...(isUncertain && {dependsOnChance: true}),
 		remedies: chooseRemedies(network, cables),
 	};
 }

@@ -1,6 +1,9 @@
 /** Reads what a failure costs in the terms of a silent one, and compares two such costs. */
+import {maxOf} from '../../../core/lists.ts';
+import {HARM_MS} from '../../../engines/outcome/thresholds.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
+import {pausedShares} from '../consequence.ts';
 import type {Row} from '../consequence.types.ts';
 import type {Forecast} from '../cost.ts';
 import {readEffect} from '../effect.ts';
@@ -9,7 +12,7 @@ import type {SilentCost} from './silent.types.ts';
 
 export type Harm = Pick<
 	SilentCost,
-	'quorum' | 'nodesCutOff' | 'guests' | 'stopsStorage' | 'evidence'
+	'quorum' | 'nodesCutOff' | 'guests' | 'pause' | 'stopsStorage' | 'evidence'
 >;
 
 const sizeOf = (group: GuestGroup | null): number => group?.count ?? 0;
@@ -24,11 +27,21 @@ export function readHarm(row: Row, nodesCutOff: number): Harm {
 			unreachable: sizeOf(guests.unreachable),
 			restarted: sizeOf(guests.restarted),
 		},
+		pause: readLongPause(row),
 		// A row is survived if only nodes lose the store whose guests do not use it.
 		stopsStorage:
 			(storage?.state === 'down' || storage?.state === 'damaged') && row.status !== 'survived',
 		evidence: row.evidence,
 	};
+}
+
+/** A guest that also stops, restarts or is unreachable counts only there. */
+function readLongPause(row: Row): Harm['pause'] {
+	const shares = pausedShares(row).filter(({lastsMs}) => (lastsMs ?? 0) > HARM_MS.diskTimeout);
+	const waiting = new Set(shares.flatMap(({names}) => names));
+	const guests = Math.min(waiting.size, sizeOf(readEffect(row).guests.paused));
+	const waitsMs = shares.map(({lastsMs}) => lastsMs ?? 0);
+	return guests === 0 ? undefined : {guests, lastsMs: maxOf(waitsMs, 0)};
 }
 
 function readQuorum(row: Row): Harm['quorum'] {
@@ -45,20 +58,31 @@ export const countCutOff = (network: Network, {standing: {quorate}}: Forecast): 
 const QUORUM_RANKS = {holds: 0, unstable: 1, lost: 2, split: 3} as const;
 
 /** How many guests stop, how many are lost until somebody acts, and how many are lost at all. */
-const countGuests = ({guests: {stopped, unreachable, restarted}}: Harm): readonly number[] => [
+const countLosses = ({guests: {stopped, unreachable, restarted}}: Harm): readonly number[] => [
 	stopped,
 	stopped + unreachable,
 	stopped + unreachable + restarted,
 ];
 
+const countPaused = ({pause}: Harm): number => pause?.guests ?? 0;
+
+export const countLost = ({guests}: Harm): number =>
+	guests.stopped + guests.unreachable + guests.restarted;
+
+/** A pause is no worse for a guest that a lost link would stop. */
+const pausesMore = (harm: Harm, usual: Harm): boolean =>
+	countPaused(harm) > countPaused(usual) &&
+	countLost(harm) + countPaused(harm) > countLost(usual) + countPaused(usual);
+
 export function listWorse(harm: Harm, usual: Harm): SilentCost['worseFor'] {
-	const usualCounts = countGuests(usual);
+	const usualCounts = countLosses(usual);
 	return [
 		...(QUORUM_RANKS[harm.quorum] > QUORUM_RANKS[usual.quorum] ? (['quorum'] as const) : []),
 		...(harm.nodesCutOff > usual.nodesCutOff ? (['nodes'] as const) : []),
-		...(countGuests(harm).some((count, index) => count > (usualCounts[index] ?? 0))
+		...(countLosses(harm).some((count, index) => count > (usualCounts[index] ?? 0))
 			? (['guests'] as const)
 			: []),
+		...(pausesMore(harm, usual) ? (['pause'] as const) : []),
 		...(harm.stopsStorage && !usual.stopsStorage ? (['storage'] as const) : []),
 	];
 }
@@ -66,7 +90,7 @@ export function listWorse(harm: Harm, usual: Harm): SilentCost['worseFor'] {
 /** Orders harm, the worst first. */
 export function compareHarm(a: Harm, b: Harm): number {
 	const weigh = (harm: Harm): readonly number[] => {
-		const [stopped = 0, lasting = 0, all = 0] = countGuests(harm);
+		const [stopped = 0, lasting = 0, all = 0] = countLosses(harm);
 		return [
 			QUORUM_RANKS[harm.quorum],
 			lasting,
@@ -74,6 +98,8 @@ export function compareHarm(a: Harm, b: Harm): number {
 			all,
 			Number(harm.stopsStorage),
 			harm.nodesCutOff,
+			countPaused(harm),
+			harm.pause?.lastsMs ?? 0,
 		];
 	};
 	const weights = weigh(b);

@@ -6,6 +6,8 @@ import type {Row} from '../consequence.types.ts';
 import {failuresText} from '../failure-names.ts';
 import {compareHarm} from '../silent/harm.ts';
 import type {SilentCost, SilentRemedy} from '../silent/silent.types.ts';
+import {countGuests} from './amounts.ts';
+import {interruptionText} from './interruption.ts';
 
 type SilentRow = Row & {readonly silent: SilentCost};
 
@@ -31,17 +33,29 @@ export function groupSilentRows(
 				row.silent?.worseFor.some(topic => topics?.includes(topic) !== false) === true,
 		)
 		.sort((a, b) => compareHarm(a.silent, b.silent));
-	const keyOf = ({
-		silent: {way, quorum, guests, stopsStorage, dependsOnChance},
-	}: SilentRow): string =>
-		[
-			way,
-			quorum,
-			stopsStorage,
-			dependsOnChance,
-			...Object.values(guests).map(count => count > 0),
-		].join();
-	return [...groupBy(chosen, keyOf).values()];
+	return [...groupBy(chosen, ({silent}) => keyOf(silent)).values()];
+}
+
+/** A run tries one cable of many. Its pause shares a group with the forecast ones, or only that cable would be named. */
+function keyOf({
+	way,
+	quorum,
+	guests,
+	pause,
+	worseFor,
+	stopsStorage,
+	dependsOnChance,
+}: SilentCost): string {
+	const losses = Object.values(guests).map(count => count > 0);
+	const manner = worseFor.every(topic => topic === 'pause')
+		? [way === 'hung-switch']
+		: [way, dependsOnChance];
+	return [...manner, quorum, pause !== undefined, stopsStorage, ...losses].join();
+}
+
+function describeWay(group: SilentGroup): string {
+	const [{silent: worst}] = group;
+	return WAYS[group.every(({silent}) => silent.way === worst.way) ? worst.way : 'silent-cable'];
 }
 
 /** Returns `switch1 hangs`. Several cables have no names here, which would mean little. */
@@ -51,7 +65,7 @@ export function describeSilentCause(group: SilentGroup, all: readonly Row[]): st
 	if (silent.way === 'hung-switch') {
 		return `${isNamed ? failuresText(group, all) : 'a switch'} hangs`;
 	}
-	return `${isNamed ? failuresText(group, all) : 'a cable'} ${WAYS[silent.way]}`;
+	return `${isNamed ? failuresText(group, all) : 'a cable'} ${describeWay(group)}`;
 }
 
 /** The same for a sentence, which has room to say what a hang is. */
@@ -79,21 +93,40 @@ export function describeSilentWorkload(
 	group: SilentGroup,
 	{total, namesGuests = false}: {readonly total: number; readonly namesGuests?: boolean},
 ): string {
-	const clauses = GUEST_VERBS.filter(([key]) => group[0].silent.guests[key] > 0).map(
-		([key, singular, plural, uncertain], index) => {
-			const counts = group.map(({silent}) => silent.guests[key]);
+	const costs = group.map(({silent}) => silent);
+	const isUncertain = group[0].silent.dependsOnChance === true;
+	const losses = GUEST_VERBS.map(([key, singular, plural, uncertain]) => ({
+		counts: costs.map(({guests}) => guests[key]),
+		verbFor: (most: number) => (isUncertain ? uncertain : oneOrMany(most, singular, plural)),
+	}));
+	const pauses = {
+		counts: costs.map(({pause}) => pause?.guests ?? 0),
+		verbFor: (most: number) => describePause(group, most),
+	};
+	const clauses = [...losses, pauses]
+		.filter(({counts}) => counts.some(count => count > 0))
+		.map(({counts, verbFor}, index) => {
 			const most = maxOf(counts, 0);
 			const isSame = counts.every(count => count === most);
-			const noun = namesGuests && index === 0 ? oneOrMany(most, ' guest', ' guests') : '';
-			const every = total === 2 ? 'both' : `all ${total}`;
-			const share = isSame ? (most === total && total > 1 ? every : most) : `up to ${most}`;
-			const verb =
-				group[0].silent.dependsOnChance === true ? uncertain : oneOrMany(most, singular, plural);
-			return `${share}${noun} ${verb}`;
-		},
-	);
+			const form = namesGuests && index === 0 ? 'long' : 'short';
+			return `${countGuests({most, isSame}, total, form)} ${verbFor(most)}`;
+		});
 	return clauses.length === 0 ? 'storage stops' : joined(clauses);
 }
+
+/** Returns the longest pause of a group, such as `pause for 2 min`. */
+function describePause(group: SilentGroup, guestCount: number): string {
+	const lengthOf = ({silent}: SilentRow): number => silent.pause?.lastsMs ?? 0;
+	const [longest = group[0]] = group.toSorted((a, b) => lengthOf(b) - lengthOf(a));
+	const pause = {lastsMs: lengthOf(longest), restarts: false, evidence: longest.silent.evidence};
+	return group.some(({silent}) => silent.dependsOnChance === true)
+		? `may ${interruptionText(pause)}`
+		: interruptionText(pause, guestCount);
+}
+
+/** Whether guests only wait for their disks. A graver failure of another part does not speak for that one. */
+export const onlyPauses = ([{silent}]: SilentGroup): boolean =>
+	silent.pause !== undefined && !silent.worseFor.includes('guests');
 
 /** Says all that a group costs, in one sentence. */
 export function describeSilentGroup(
@@ -102,7 +135,7 @@ export function describeSilentGroup(
 	total: number,
 ): string {
 	const topics = new Set(group.flatMap(({silent}) => silent.worseFor));
-	const {way, quorum, dependsOnChance} = group[0].silent;
+	const {quorum, dependsOnChance} = group[0].silent;
 	const state = `quorum ${dependsOnChance === true ? 'may be' : 'is'} ${quorum}`;
 	const ofQuorum = {
 		holds: describeSilentQuorum(group),
@@ -112,11 +145,11 @@ export function describeSilentGroup(
 	}[quorum];
 	const costs = [
 		...(topics.has('quorum') || topics.has('nodes') ? [ofQuorum] : []),
-		...(topics.has('guests') || topics.has('storage')
+		...(topics.has('guests') || topics.has('pause') || topics.has('storage')
 			? [describeSilentWorkload(group, {total, namesGuests: true})]
 			: []),
 	];
-	return `If ${failuresText(group, all)} ${WAYS[way]}, ${costs.join(', and ')}`;
+	return `If ${failuresText(group, all)} ${describeWay(group)}, ${costs.join(', and ')}`;
 }
 
 const ARP_MONITORING = 'ARP monitoring (`arp_interval`, `arp_ip_target`)';

@@ -5,6 +5,7 @@ import {
 	describeSilentWorkload,
 	explainSilentCause,
 	groupSilentRows,
+	onlyPauses,
 } from '../../impact/index.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import type {Judged} from './answers.types.ts';
@@ -15,17 +16,21 @@ type SilentException = {
 	readonly cost: string;
 	/** Such as `if switch1 hangs with its links up`. */
 	readonly cause: string;
-	/** Whether the answer does not hold then. A node that drops out, or guests that restart, leave it true. */
+	/** Whether the answer does not hold then. A node that drops out, or guests that restart or pause, leave it true. */
 	readonly refutes: boolean;
+	/** The long pause that another failure causes, with that failure. */
+	readonly otherPause?: string | undefined;
 	readonly dependsOnChance?: boolean | undefined;
 };
 
 /** It begins with `But` after a plain yes. */
 export function describeException(exception: SilentException | null, state: State): string | null {
-	return (
-		exception &&
-		`${capital(`${state === 'yes' ? 'but ' : ''}${exception.cost}`)} ${exception.cause}.`
-	);
+	if (exception === null) {
+		return null;
+	}
+	const {cost, cause, otherPause} = exception;
+	const rest = otherPause === undefined ? '' : `; ${otherPause}`;
+	return `${capital(`${state === 'yes' ? 'but ' : ''}${cost}`)} ${cause}${rest}.`;
 }
 
 /** An answer that gives a check's warning of a failure as its reason need not name that failure again. */
@@ -61,16 +66,21 @@ export function findGuestsException(
 	total: number,
 	deniedBy?: string,
 ): SilentException | null {
-	const [group] = groupSilentRows(listUnmentioned(judged, deniedBy), ['guests']);
+	const groups = groupSilentRows(listUnmentioned(judged, deniedBy), ['guests', 'pause']);
+	const [group] = groups;
 	if (group === undefined) {
 		return null;
 	}
 	const cause = explainSilentCause(group, judged.consequences);
 	const {stopped, unreachable} = group[0].silent.guests;
+	const pausing = group[0].silent.pause === undefined ? groups.find(onlyPauses) : undefined;
 	return {
 		cost: describeSilentWorkload(group, {total, namesGuests: true}),
 		cause,
 		refutes: stopped + unreachable > 0,
+		otherPause:
+			pausing &&
+			`${describeSilentWorkload(pausing, {total})} ${explainSilentCause(pausing, judged.consequences)}`,
 	};
 }
 

@@ -8,6 +8,7 @@ import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
 import {readEffect} from '../../../../src/judge/impact/index.ts';
 import {withSilentCosts} from '../../../../src/judge/impact/silent/costs.ts';
 import {findSilentRuns} from '../../../../src/judge/impact/silent/runs.ts';
+import type {SilentCost} from '../../../../src/judge/impact/silent/silent.types.ts';
 import {consequencesOf} from '../../../../src/judge/impact/table.ts';
 import {judge} from '../../../../src/judge/scoring/judge.ts';
 import type {Network} from '../../../../src/model/network/network.types.ts';
@@ -41,9 +42,14 @@ export async function listSilentBreaches(network: Network): Promise<readonly str
 	});
 }
 
-/** Such a row says what may happen, and no run can refute that. */
+/** Such a row says what may happen, and no run can refute that. A pause that may happen excuses no other harm. */
 const isLeftOpen = ({warning, silent}: Row): boolean =>
-	warning?.cutsOffNodes === true || silent?.dependsOnChance === true;
+	warning?.cutsOffNodes === true || (silent?.dependsOnChance === true && !isOnlyPause(silent));
+
+const isOnlyPause = ({worseFor}: SilentCost): boolean => worseFor.every(topic => topic === 'pause');
+
+const keepsForecast = ({silent}: Row): boolean =>
+	silent?.evidence === 'static' && !isOnlyPause(silent);
 
 function findBreach(expected: Row, seen: Row, hasQuorum: boolean): string | null {
 	if (isLeftOpen(expected)) {
@@ -53,7 +59,7 @@ function findBreach(expected: Row, seen: Row, hasQuorum: boolean): string | null
 	if (!hasQuorum && (quorum === 'holds' || quorum === undefined)) {
 		return 'no node has quorum, and the forecast does not say so';
 	}
-	if (seen.silent?.evidence === 'static') {
+	if (keepsForecast(seen)) {
 		return `the run shows less than ${describeCost(seen)}`;
 	}
 	// Where a lost link is worse in its run than by its forecast, the silent failure may add nothing any more.
@@ -62,8 +68,9 @@ function findBreach(expected: Row, seen: Row, hasQuorum: boolean): string | null
 		: `the forecast is ${describeCost(expected)}, and the run ${describeCost(seen)}`;
 }
 
+/** It leaves pauses out, because only those of some stores are forecast. */
 const describeCost = ({silent}: Row): string =>
-	silent === undefined
+	silent === undefined || isOnlyPause(silent)
 		? 'no more than a lost link'
 		: JSON.stringify([silent.quorum, silent.nodesCutOff, silent.guests, silent.stopsStorage]);
 

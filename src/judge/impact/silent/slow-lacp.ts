@@ -1,0 +1,59 @@
+/** Forecasts how guests wait for their disks while a bond with slow LACP still sends into a silent cable. */
+import type {CableId} from '../../../core/ids.ts';
+import {onceEach} from '../../../core/once-each.ts';
+import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
+import {sharedStores} from '../../../model/workload/storage/index.ts';
+import {guestsOn, type Store} from '../../../model/workload/storage/kind.ts';
+import {countLost, type Harm} from './harm.ts';
+import {listBondsOn} from './watchers.ts';
+
+/** LACP gives a cable up 90 s after its last frame, which may have come 30 s before the failure (IEEE 802.1AX, 6.4.4). */
+const SLOW_LACP_MS_MIN = 60_000;
+
+/** Adds that pause to the harm of a lost link. Returns `null` if no further guest waits. */
+export function forecastPause(
+	network: Network,
+	cables: readonly CableId[],
+	readUsual: () => Harm,
+): Harm | null {
+	const waiting = new Set(cables.flatMap(cable => waitingGuests(network).get(cable) ?? []));
+	if (waiting.size === 0) {
+		return null;
+	}
+	const usual = readUsual();
+	const guests = waiting.size - countLost(usual);
+	return guests > 0
+		? {...usual, pause: {guests, lastsMs: SLOW_LACP_MS_MIN}, evidence: 'static'}
+		: null;
+}
+
+export const hasStorageOnSlowLacp = (network: Network): boolean => waitingGuests(network).size > 0;
+
+/** The names of the guests that wait, by cable. */
+const waitingGuests = onceEach((network: Network): ReadonlyMap<CableId, readonly string[]> => {
+	const byCable = new Map<CableId, readonly string[]>();
+	for (const store of sharedStores(network).filter(store => waitsForNetwork(network, store))) {
+		const guests = guestsOn(network.workload, store.name);
+		for (const end of store.networks.flat()) {
+			const names = guests
+				.filter(({server}) => server === end.device || store.dataHosts.includes(end.device))
+				.map(({name}) => name);
+			for (const {cable} of plugsBeneath(network, end)) {
+				if (hasSlowLacp(network, cable.id)) {
+					byCable.set(cable.id, [...(byCable.get(cable.id) ?? []), ...names]);
+				}
+			}
+		}
+	}
+	return byCable;
+});
+
+/** Ceph and file shares have no other way to their data. Multipath, DRBD and Gluster give up on one by their timers, which only a run shows. */
+const waitsForNetwork = ({workload}: Network, {name}: Store): boolean =>
+	name === 'ceph' ||
+	workload.sharedDisks.some(({store, protection}) => store === name && protection === 'files');
+
+const hasSlowLacp = (network: Network, cable: CableId): boolean =>
+	listBondsOn(network, cable).some(({settings}) => slowerLacpRate(settings) === 'slow');
