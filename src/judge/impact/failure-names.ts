@@ -14,6 +14,23 @@ import {
 
 type Named = Pick<Row, 'id' | 'title' | 'part'>;
 
+/** The words for some parts. `hasOr` says that they are alternatives themselves, such as `pve1 or pve2`. */
+export type Phrase = {readonly text: string; readonly hasOr: boolean};
+
+export const plainPhrase = (text: string): Phrase => ({text, hasOr: false});
+
+/** Joins phrases with `or`, and sets them apart with commas where one has an `or` of its own. */
+export function alternatives(phrases: readonly Phrase[]): Phrase {
+	const texts = phrases.map(({text}) => text);
+	const isNested = phrases.some(({hasOr}) => hasOr);
+	return {
+		text: isNested ? texts.join(', or ') : joined(texts, 'or'),
+		hasOr: isNested || phrases.length > 1,
+	};
+}
+
+export const anyOf = (names: readonly string[]): Phrase => alternatives(names.map(plainPhrase));
+
 /** A longer list of names is replaced by a count. */
 const NAMES_MAX = 3;
 
@@ -32,14 +49,26 @@ export function kindName(kind: string, count: number): string {
 }
 
 /** Names failures of one kind among `all`: `node pve1 or pve2`, `any of the 16 nodes`, `corosync on any of 5 nodes`. */
-export function failuresText(
+export const failuresText = (
 	rows: readonly [Named, ...Named[]],
 	all: readonly Named[],
 	example = rows[0],
-): string {
+): string => nameFailures(rows, all, example).text;
+
+/** The same for the middle of a sentence, where it may be one of several alternatives. */
+export function failuresPhrase(rows: readonly [Named, ...Named[]], all: readonly Named[]): Phrase {
+	const {text, hasOr} = nameFailures(rows, all, rows[0]);
+	return {text: inSentence(text), hasOr};
+}
+
+function nameFailures(
+	rows: readonly [Named, ...Named[]],
+	all: readonly Named[],
+	example: Named,
+): Phrase {
 	const [first] = rows;
 	if (rows.length === 1) {
-		return withoutRepeatedKind(first);
+		return plainPhrase(withoutRepeatedKind(first));
 	}
 	const kindOf = commonName(rows);
 	const kind = kindOf(first);
@@ -48,17 +77,18 @@ export function failuresText(
 	// Nobody knows what “either of the 2 shared risks” are.
 	const lengthMax = kind === 'shared-risk' ? 80 : 40;
 	if (names.length <= NAMES_MAX - Number(isWhole) && names.join('').length <= lengthMax) {
-		return withKind(prefix, names);
+		return {text: withKind(prefix, names), hasOr: true};
 	}
 	const any = rows.length === 2 ? 'either' : 'any';
 	if (prefix !== '' && (kind === 'daemon' || kind === 'cold-start')) {
-		return `${prefix}${any}${kind === 'daemon' ? '' : ' one'} of ${rows.length} nodes`;
+		return plainPhrase(`${prefix}${any}${kind === 'daemon' ? '' : ' one'} of ${rows.length} nodes`);
 	}
 	const things = kindName(kind, rows.length);
 	if (isWhole) {
-		return `${any} of the ${rows.length} ${things}`;
+		return plainPhrase(`${any} of the ${rows.length} ${things}`);
 	}
-	return `${any} of ${rows.length} ${things} (${rangeOrExample(names, rows.indexOf(example))})`;
+	const hint = rangeOrExample(names, rows.indexOf(example));
+	return plainPhrase(`${any} of ${rows.length} ${things} (${hint})`);
 }
 
 function rangeOrExample(names: readonly string[], example: number): string {
@@ -78,22 +108,25 @@ export function withoutEchoingDaemons(rows: readonly Row[]): readonly Row[] {
 }
 
 /** Names failures of several kinds: `switch1 or any of the 3 nodes`. */
-export function partsText(rows: readonly Row[], all: readonly Named[]): string {
+export function partsPhrase(rows: readonly Row[], all: readonly Named[]): Phrase {
 	const kinds = [...groupBy(withoutEchoingDaemons(rows), partName).values()];
-	const texts = kinds.map(alike =>
-		failureKind(alike[0]) === 'cold-start'
-			? `${missingText(alike.map(nameInId))} in a cold start`
-			: inSentence(failuresText(alike, all)),
+	return alternatives(
+		kinds.map(alike =>
+			failureKind(alike[0]) === 'cold-start'
+				? nameMissingNodes(alike.map(nameInId))
+				: failuresPhrase(alike, all),
+		),
 	);
-	return alternatives(texts);
 }
 
-/** Joins names with `or`, and sets them apart with commas where one has an `or` of its own. */
-export const alternatives = (texts: readonly string[]): string =>
-	texts.some(text => text.includes(' or ')) ? texts.join(', or ') : joined(texts, 'or');
+export const partsText = (rows: readonly Row[], all: readonly Named[]): string =>
+	partsPhrase(rows, all).text;
 
-const missingText = (nodes: readonly string[]): string =>
-	nodes.length <= NAMES_MAX ? joined(nodes, 'or') : `any one of ${nodes.length} nodes`;
+function nameMissingNodes(nodes: readonly string[]): Phrase {
+	const {text, hasOr} =
+		nodes.length <= NAMES_MAX ? anyOf(nodes) : plainPhrase(`any one of ${nodes.length} nodes`);
+	return {text: `${text} in a cold start`, hasOr};
+}
 
 /** Chooses how to name the rows: by their part if all have the same, or else by kind. Nodes and firewalls together are called servers. */
 const commonName = (rows: readonly Named[]) =>

@@ -2,16 +2,17 @@
 import {asName, joined} from '../../core/text.ts';
 import {failureKind, partInId} from '../../model/network/failure-ids.ts';
 import type {Row} from './consequence.types.ts';
+import {type Phrase, plainPhrase} from './failure-names.ts';
 
 /** More nodes than this are counted. */
 const NODES_MAX = 3;
 
 /** Returns `null` unless the roles tell these failures of one kind from the others in `all`. */
-export function roleText(rows: readonly [Row, ...Row[]], all: readonly Row[]): string | null {
+export function rolePhrase(rows: readonly [Row, ...Row[]], all: readonly Row[]): Phrase | null {
 	const kind = failureKind(rows[0]);
 	const [overlay = '', ...otherOverlays] = new Set(rows.map(row => partInId(row).name));
 	if (kind === 'tunnel' && rows.length > 1 && otherOverlays.length === 0) {
-		return `one of ${rows.length} tunnels of ${asName(overlay)}`;
+		return plainPhrase(`one of ${rows.length} tunnels of ${asName(overlay)}`);
 	}
 	const uses = [...new Set(rows.flatMap(({role}) => role?.use ?? []))];
 	const nodes = [...new Set(rows.flatMap(({role}) => role?.node ?? []))];
@@ -22,13 +23,17 @@ export function roleText(rows: readonly [Row, ...Row[]], all: readonly Row[]): s
 		row => failureKind(row) === kind && uses.includes(row.role?.use ?? '') && !rows.includes(row),
 	);
 	const thing = `${joined(uses, 'or')} ${kind}`;
+	const hasOr = uses.length > 1;
 	if (others.length === 0 && nodes.length > 1) {
-		return `a node’s ${thing}`;
+		return {text: `a node’s ${thing}`, hasOr};
 	}
 	if (others.some(({role}) => nodes.includes(role?.node ?? ''))) {
 		return null;
 	}
 	return nodes.length > NODES_MAX
-		? `the ${thing} of any of ${nodes.length} nodes`
-		: `the ${thing} of ${joined(nodes.map(asName), 'or')}`;
+		? {text: `the ${thing} of any of ${nodes.length} nodes`, hasOr}
+		: {
+				text: `the ${thing} of ${joined(nodes.map(asName), 'or')}`,
+				hasOr: hasOr || nodes.length > 1,
+			};
 }

@@ -80,11 +80,14 @@ function describeOtherOutages({failures: [named]}: Finding, input: ReportInput):
 		.flatMap(finding => rowsOf(finding, result))
 		.filter(row => row.id !== named && takesEveryGuest(row, network.workload.services.length));
 	const parts = [...groupBy(rows.filter(isHardware), partName).values()].flatMap(ofKind =>
-		ofKind.length > 2 ? kindText(ofKind[0], network) : ofKind.map(row => plainPartText(row, input)),
+		ofKind.length > 2
+			? {text: kindText(ofKind[0], network), hasOr: partName(ofKind[0]) === 'array'}
+			: ofKind.map(row => ({text: plainPartText(row, input), hasOr: false})),
 	);
+	const distinct = new Map(parts.map(part => [part.text, part]));
 	return named === undefined || parts.length === 0
 		? ''
-		: ` Users also lose every guest if ${alternatives([...new Set(parts)])} fails.`;
+		: ` Users also lose every guest if ${alternatives([...distinct.values()]).text} fails.`;
 }
 
 const NOUNS = ['node', 'controller', 'firewall', 'switch', 'cable', 'power feed', 'uplink', 'site'];

@@ -16,13 +16,14 @@ import {losesQuorum} from '../../judge/impact/consequence.ts';
 import type {Row} from '../../judge/impact/consequence.types.ts';
 import {
 	alternatives,
-	failuresText,
-	inSentence,
+	failuresPhrase,
 	kindName,
 	partName,
+	type Phrase,
+	plainPhrase,
 	withoutEchoingDaemons,
 } from '../../judge/impact/failure-names.ts';
-import {roleText} from '../../judge/impact/role-names.ts';
+import {rolePhrase} from '../../judge/impact/role-names.ts';
 import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';
@@ -53,7 +54,7 @@ type Group = Omit<ShortLine, 'cells'> & {
 };
 
 /** `isEvery`: the text is a kind of part, such as `switch`, and the line stands for all of that kind. */
-type PartName = {readonly text: string; readonly isEvery: boolean; readonly isSeveral: boolean};
+type PartName = Phrase & {readonly isEvery: boolean; readonly isSeveral: boolean};
 
 export function shortTable(result: Judged): ShortTable {
 	const {consequences: all} = result;
@@ -64,6 +65,7 @@ export function shortTable(result: Judged): ShortTable {
 		...(subject === null ? [] : [workloadEffect(rows, subject)]),
 	];
 	const lines = mergedLines(groupsOf(result, subject, effectsOf), all)
+		.filter(({tone}) => tone !== 'pass' || !isFlooded(result))
 		.map(line => withSilentClauses(line, {all, hasQuorum, subject}))
 		.toSorted(
 			(a, b) =>
@@ -88,6 +90,13 @@ export function shortTable(result: Judged): ShortTable {
 				: lines.filter(line => needed.includes(line) || others.includes(line)),
 	};
 }
+
+/** A loop takes the network before anything fails. A failure that adds nothing to that leaves no guest running. */
+const isFlooded = ({checks}: Judged): boolean =>
+	checks.some(
+		({id, status, evidence}) =>
+			id === 'broadcast-loops' && status === 'fail' && evidence === 'static',
+	);
 
 /** Where no line is left out, the harmless last one needs no list of names. */
 function withShortEnd(lines: readonly ShortLine[]): readonly ShortLine[] {
@@ -225,11 +234,13 @@ function partsText(parts: readonly PartName[]): string {
 	const kinds = parts.filter(({isEvery}) => isEvery).map(({text}) => text);
 	const named = parts.filter(({isEvery}) => !isEvery);
 	const all = [
-		...named.map(({text}) => text),
-		...(kinds.length === 0 ? [] : [`any ${joined(kinds, 'or')}`]),
+		...named,
+		...(kinds.length === 0 ? [] : [{text: `any ${joined(kinds, 'or')}`, hasOr: kinds.length > 1}]),
 	];
 	const hasInnerList = kinds.length > 1 || named.some(({isSeveral}) => isSeveral);
-	return all.length > 2 && hasInnerList ? all.join('; ') : alternatives(all);
+	return all.length > 2 && hasInnerList
+		? all.map(({text}) => text).join('; ')
+		: alternatives(all).text;
 }
 
 /** These words say too little to stand for a part without its name. */
@@ -247,18 +258,18 @@ function partText(rows: readonly [Row, ...Row[]], all: readonly Row[], tone: Ton
 	const count = all.filter(row => partName(row) === kind).length;
 	if (rows.length > 1 && !VAGUE_KINDS.has(kind)) {
 		if (rows.length === count) {
-			return {text: kindName(kind, 1), isEvery: true, isSeveral: true};
+			return {...plainPhrase(kindName(kind, 1)), isEvery: true, isSeveral: true};
 		}
 		// What is survived has one line for each kind, and comes last.
 		if (rows.length > 2 && tone === 'pass') {
-			return {text: `any other ${kindName(kind, 1)}`, isEvery: false, isSeveral: false};
+			return {...plainPhrase(`any other ${kindName(kind, 1)}`), isEvery: false, isSeveral: false};
 		}
 	}
 	const [first, ...others] = rows;
-	const text =
-		roleText(rows, all) ??
-		inSentence(failuresText([withShortTitle(first), ...others.map(withShortTitle)], all));
-	return {text, isEvery: false, isSeveral: rows.length > 1};
+	const phrase =
+		rolePhrase(rows, all) ??
+		failuresPhrase([withShortTitle(first), ...others.map(withShortTitle)], all);
+	return {...phrase, isEvery: false, isSeveral: rows.length > 1};
 }
 
 const withShortTitle = (row: Row): Row =>

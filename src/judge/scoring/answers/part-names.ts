@@ -1,16 +1,17 @@
 /** Names the parts whose failure decides an answer: at most three kinds of them. */
 import {groupBy} from '../../../core/group-by.ts';
-import {joined} from '../../../core/text.ts';
 import type {Row} from '../../impact/consequence.types.ts';
 import {
 	alternatives,
+	anyOf,
 	inSentence,
 	partName,
-	partsText,
+	partsPhrase,
+	plainPhrase,
 	withoutEchoingDaemons,
 	withoutRepeatedKind,
 } from '../../impact/failure-names.ts';
-import {roleText} from '../../impact/role-names.ts';
+import {rolePhrase} from '../../impact/role-names.ts';
 
 const NAMES_MAX = 3;
 
@@ -37,21 +38,24 @@ export function decidingParts(
 	]).filter(row => row.class !== 'cold-start');
 	const kinds = [...groupBy(parts, partName).values()];
 	const isMixedFew = kinds.length > 1 && parts.length <= NAMES_MAX;
-	const texts = kinds.map(
+	const phrases = kinds.map(
 		alike =>
-			roleText(alike, all) ??
+			rolePhrase(alike, all) ??
 			// A count would hide which providers are meant, so they are named however long that is.
 			(isMixedFew || (partName(alike[0]) === 'provider' && alike.length <= NAMES_MAX)
-				? joined(alike.map(nameOf), 'or')
-				: partsText(alike, all)),
+				? anyOf(alike.map(nameOf))
+				: partsPhrase(alike, all)),
 	);
-	const fitting = texts.filter(
+	const texts = phrases.map(({text}) => text);
+	const fitting = phrases.filter(
 		(_, index) => index === 0 || texts.slice(0, index + 1).join(', ').length <= LENGTH_MAX,
 	);
 	const isWhole = texts.length <= Math.min(NAMES_MAX, fitting.length + 1);
 	return alternatives(
-		isWhole ? texts : [...fitting.slice(0, NAMES_MAX - 1), 'another part in the table'],
-	);
+		isWhole
+			? phrases
+			: [...fitting.slice(0, NAMES_MAX - 1), plainPhrase('another part in the table')],
+	).text;
 }
 
 const nameOf = (row: Row): string => inSentence(withoutRepeatedKind(row));
