@@ -183,7 +183,8 @@ function usersAdvice({network, rows, isLost}: Harm): string | null {
 			guest.group.some(node => lastingTieAt(network, guest, node)?.kind === 'node'),
 	);
 	if (behindNodes.length > 0) {
-		return `Attach ${namesOf(behindNodes)} to a bridge that has a port, so that ${oneOrMany(behindNodes, 'its address works', 'their addresses work')} on every node.`;
+		const result = oneOrMany(behindNodes, 'its address works', 'their addresses work');
+		return `Attach ${namesOf(behindNodes)} to a bridge that has a port, so that ${result} on every node.`;
 	}
 	const isFirewall = (machine: string): boolean =>
 		network.devices.some(
