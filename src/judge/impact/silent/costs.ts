@@ -18,7 +18,7 @@ import {compareHarm, countCutOff, type Harm, listWorse, readHarm} from './harm.t
 import {chooseRemedies} from './remedy.ts';
 import {findSilentRuns, type ObservedHarm, observeHarm} from './runs.ts';
 import type {SilentCost} from './silent.types.ts';
-import {forecastPause, hasStorageOnSlowLacp} from './slow-lacp.ts';
+import {forecastPauses, hasStorageOnSlowLacp} from './slow-lacp.ts';
 import {dependsOnHash, goesUnnoticed} from './watchers.ts';
 
 type Sources = {
@@ -87,11 +87,12 @@ function findSilentCost(
 	const isSwitch = failure.kind === 'switch';
 	const isSlow = [failure.id, ...cables.map(id => `cable:${id}`)].some(id => slowFailovers.has(id));
 	const forecast = forecastSilently(network).get(failure.id);
-	const paused = forecastPause(network, cables, readUsual);
+	// A failover that is too slow for corosync risks more than a pause.
+	const paused = isSlow ? [] : forecastPauses(network, cables, readUsual);
 	const [worst]: readonly ObservedHarm[] = [
 		...observed,
 		...(forecast === undefined ? [] : [forecastHarm(network)(forecast)]),
-		...(paused === null ? [] : [paused]),
+		...paused,
 		// The row of a slow cable has the check's own warning.
 		...(isSwitch && isSlow ? [resetEveryNode(network)] : []),
 	]
@@ -102,7 +103,8 @@ function findSilentCost(
 	}
 	const {isOneWay, pause, ...harm} = worst;
 	const worseFor = compare(failure.id, worst);
-	const isUncertain = isSlow || worst === paused || cables.some(id => dependsOnHash(network, id));
+	const isUncertain =
+		isSlow || paused.includes(worst) || cables.some(id => dependsOnHash(network, id));
 	return {
 		way: isSwitch ? 'hung-switch' : isOneWay === true ? 'one-way-cable' : 'silent-cable',
 		...harm,

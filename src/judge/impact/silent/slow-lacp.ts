@@ -12,21 +12,21 @@ import {listBondsOn} from './watchers.ts';
 /** LACP gives a cable up 90 s after its last frame, which may have come 30 s before the failure (IEEE 802.1AX, 6.4.4). */
 const SLOW_LACP_MS_MIN = 60_000;
 
-/** Adds that pause to the harm of a lost link. Returns `null` if no further guest waits. */
-export function forecastPause(
+/** Adds that pause to the harm of a lost link. The list is empty if no further guest waits. */
+export function forecastPauses(
 	network: Network,
 	cables: readonly CableId[],
 	readUsual: () => Harm,
-): Harm | null {
+): readonly Harm[] {
 	const waiting = new Set(cables.flatMap(cable => waitingGuests(network).get(cable) ?? []));
 	if (waiting.size === 0) {
-		return null;
+		return [];
 	}
 	const usual = readUsual();
 	const guests = waiting.size - countLost(usual);
 	return guests > 0
-		? {...usual, pause: {guests, lastsMs: SLOW_LACP_MS_MIN}, evidence: 'static'}
-		: null;
+		? [{...usual, pause: {guests, lastsMs: SLOW_LACP_MS_MIN}, evidence: 'static'}]
+		: [];
 }
 
 export const hasStorageOnSlowLacp = (network: Network): boolean => waitingGuests(network).size > 0;
