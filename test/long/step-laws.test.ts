@@ -9,7 +9,7 @@ import {designOf} from '../judge/advice/_support/remedies-work.ts';
 import {brokenLaws} from '../judge/advice/_support/step-laws.ts';
 import {DRAWS} from './_draws.ts';
 
-const written = ['topology/gallery', 'test/fixtures/reality/flawed'].flatMap(folder =>
+const written = ['topology', 'topology/gallery', 'test/fixtures/reality/flawed'].flatMap(folder =>
 	readdirSync(folder)
 		.filter(name => name.endsWith('.yaml'))
 		.map(name => ({name, text: readFileSync(`${folder}/${name}`, 'utf8')})),
