@@ -1,6 +1,6 @@
 /** Which parts of the plan are single points of failure. */
 import {toActOn} from '../judge/scoring/findings/read.ts';
-import {isSinglePoint} from '../judge/impact/table.ts';
+import {isSinglePoint} from '../judge/impact/index.ts';
 import type {FailureDomain, Network} from '../model/network/network.types.ts';
 import type {CheckResult, Result} from '../judge/scoring/result.types.ts';
 

@@ -6,7 +6,7 @@ import {openDesign} from '../../src/app/design/design.ts';
 import {advise} from '../../src/app/index.ts';
 import {compareBySeeds} from '../../src/app/compare/by-seeds.ts';
 import {findScenario} from '../../src/engines/scenario/suite.ts';
-import {doesAsMuch} from '../../src/judge/impact/index.ts';
+import {doesAsMuch} from '../../src/judge/impact/changes/of-other-harm.ts';
 import {shippedText} from '../_support/networks.ts';
 import {ACTIVE_BACKUP_OFFICE, LACP_OFFICE} from '../_support/office.ts';
 import {proveWithoutAdvice} from '../_support/without-advice.ts';

@@ -137,6 +137,11 @@ const FORBIDDEN = [
 			target => sibling.test(target),
 		);
 	}),
+	rule(
+		'Import the impact table through one of its entry points: an index.ts, or judging.ts.',
+		/^src\/(?!judge\/impact\/)/,
+		target => /^src\/judge\/impact\/(?!([a-z]+\/)?index\.ts$|judging\.ts$)/.test(target),
+	),
 	rule('The tool runs without its tests.', /^src\//, target => target.startsWith('test/')),
 	rule(
 		'What the tool needs at run time is bundled with it, and listed under BUNDLED in test/lint/layers.mjs.',

@@ -1,6 +1,6 @@
 import test from 'ava';
 import {check} from '../../src/app/check/check.ts';
-import {effectText} from '../../src/judge/impact/index.ts';
+import {effectText} from '../../src/judge/impact/words/long.ts';
 import {markdown} from '../../src/report/formats/markdown.ts';
 import type {ReportInput} from '../../src/report/report.types.ts';
 import {costsSection} from '../../src/report/sections/failures.ts';

@@ -7,7 +7,7 @@ import {distanceAdvice} from '../../judge/checks/latency/_distance-advice.ts';
 import {designedRttMsMax} from '../../judge/checks/latency/_latency.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
-import type {Cause} from '../../judge/impact/consequence.types.ts';
+import type {Cause} from '../../judge/impact/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, toActOn} from '../../judge/scoring/findings/read.ts';
 import {untried} from '../../judge/scoring/findings/untried.ts';

@@ -1,8 +1,7 @@
 /** The harm that repairs do on the way: failures that cost more, and risks that are new. Both judgements are forecasts, or both proofs. */
-import {severityOf} from '../../judge/impact/consequence.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {partsText} from '../../judge/impact/failure-names.ts';
-import {describeHigherCost} from '../../judge/impact/index.ts';
+import {describeHigherCost} from '../../judge/impact/changes/index.ts';
+import {type Row, severityOf} from '../../judge/impact/index.ts';
+import {partsText} from '../../judge/impact/words/index.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {type Finding, gistOf, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';

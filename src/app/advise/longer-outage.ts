@@ -1,9 +1,7 @@
 /** Why a repair raises the yearly downtime. */
 import {maxOf} from '../../core/lists.ts';
-import {forecastLosses} from '../../judge/impact/cost.ts';
-import {guestOutagesOf} from '../../judge/impact/guest-outages.ts';
-import {recoversByItself, staysDown} from '../../judge/impact/index.ts';
-import {awayTimes, downtimeBy} from '../../judge/impact/yearly-downtime.ts';
+import {awayTimes, downtimeBy, recoversByItself, staysDown} from '../../judge/impact/index.ts';
+import {forecastLosses, guestOutagesOf} from '../../judge/impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {comparedDowntime} from '../../report/summary/downtime.ts';
 import type {Candidate} from './prove-repairs.ts';

@@ -1,8 +1,8 @@
 /** The failover that a repair gives up. */
-import {losesRecovery} from '../../judge/impact/index.ts';
+import {losesRecovery} from '../../judge/impact/changes/index.ts';
+import type {Row} from '../../judge/impact/index.ts';
+import {partsText} from '../../judge/impact/words/index.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {partsText} from '../../judge/impact/failure-names.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {listWorse} from '../compare/changes.ts';
 

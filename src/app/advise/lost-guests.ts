@@ -1,6 +1,5 @@
 /** Counts the guests that a failure takes until somebody acts. */
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {readEffect} from '../../judge/impact/index.ts';
+import {readEffect, type Row} from '../../judge/impact/index.ts';
 
 export const countStopped = (row: Row): number => readEffect(row).guests.stopped?.count ?? 0;
 

@@ -1,9 +1,7 @@
 /** Advice for a cluster in which a few HA guests cost all the others a reset. */
 import {oneOrMany} from '../../core/text.ts';
 import {named} from '../../judge/advice/_repair.ts';
-import {losesQuorum} from '../../judge/impact/consequence.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {readEffect} from '../../judge/impact/index.ts';
+import {losesQuorum, readEffect, type Row} from '../../judge/impact/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf, movedGuests} from '../../model/network/queries/moved-guests.ts';
 

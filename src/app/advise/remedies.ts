@@ -5,13 +5,12 @@
 import {counted} from '../../core/text.ts';
 import {formerIdsOf, type Proposal} from '../../judge/advice/_change.ts';
 import {generalAdvice, manualTakeover} from '../../judge/advice/general/_general-advice.ts';
-import {CAUSES} from '../../judge/impact/row.schema.ts';
+import {type Cause, CAUSES, type Row} from '../../judge/impact/index.ts';
+import {remedyText} from '../../judge/impact/words/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {REPAIRED_NOTES} from '../../judge/advice/_problems.ts';
 import {shoppingList, totalOf} from '../../judge/advice/_purchase.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
-import {type Cause, type Row} from '../../judge/impact/consequence.types.ts';
-import {remedyText} from '../../judge/impact/remedies.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {
 	type Finding,

@@ -11,8 +11,7 @@ import type {Judgement} from '../../judge/scoring/judge.ts';
 import {scoreGain} from '../../judge/scoring/score.ts';
 import {improvesAnswer, newlyFatal, worsenedAnswers} from './answer-changes.ts';
 import {checkHasRepairs} from '../../judge/advice/index.ts';
-import {losesQuorum} from '../../judge/impact/consequence.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
+import {losesQuorum, type Row} from '../../judge/impact/index.ts';
 import {countLost} from './lost-guests.ts';
 
 /** The same finding in another judgement of the design, such as the forecast for a proof's finding. */

@@ -2,10 +2,9 @@
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {oneOrMany} from '../../core/text.ts';
-import {failuresOf} from '../../judge/impact/catalogue/failures.ts';
-import {losesQuorum} from '../../judge/impact/consequence.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {partsText} from '../../judge/impact/failure-names.ts';
+import {failuresOf} from '../../judge/impact/catalogue/index.ts';
+import {losesQuorum, type Row} from '../../judge/impact/index.ts';
+import {partsText} from '../../judge/impact/words/index.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';
 import type {Judgement} from '../../judge/scoring/judge.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';

@@ -1,6 +1,6 @@
 /** Decides a pipeline by what got worse since a baseline. `--baseline` and `--against` differ only in where they get theirs. */
 import {EXIT, isFailure} from '../../core/errors.ts';
-import {unpairedNotes} from '../../judge/impact/index.ts';
+import {unpairedNotes} from '../../judge/impact/changes/index.ts';
 import {hasGrown} from '../../judge/scoring/changes/of-checks.ts';
 import {
 	lostTests,

@@ -6,7 +6,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {onceEach} from '../../core/once-each.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {earlierGuests} from '../../judge/impact/index.ts';
+import {earlierGuests} from '../../judge/impact/changes/index.ts';
 import {statusesIn} from '../../judge/scoring/changes/of-tests.ts';
 import {judge} from '../../judge/scoring/judge.ts';
 import {type Blocker, expectationId, expectationsOf} from '../../judge/scoring/pipeline.ts';

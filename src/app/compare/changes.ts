@@ -1,6 +1,10 @@
 /** The one answer to "what got worse?". A pipeline blocks on this list, `compare` ranks by it, and advice names drawbacks from it. */
 import {onceEach} from '../../core/once-each.ts';
-import {costlierFailures, type Identified, withRenamedParts} from '../../judge/impact/index.ts';
+import {
+	costlierFailures,
+	type Identified,
+	withRenamedParts,
+} from '../../judge/impact/changes/index.ts';
 import type {
 	ChangeFacts,
 	ChangeKind,

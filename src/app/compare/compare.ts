@@ -3,11 +3,10 @@ import {bug} from '../../core/errors.ts';
 import {maxOf} from '../../core/lists.ts';
 import {capital} from '../../core/text.ts';
 import type {Status} from '../../judge/checks/check.types.ts';
-import {costlierFailures, hidesCost, readEffect} from '../../judge/impact/index.ts';
-import {CONSEQUENCES} from '../../judge/impact/row.schema.ts';
+import {costlierFailures, hidesCost} from '../../judge/impact/changes/index.ts';
+import {CONSEQUENCES, dataLostOf, readEffect} from '../../judge/impact/index.ts';
 import {graverFindings, isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import {type Finding, foundNoFlaw} from '../../judge/scoring/findings/read.ts';
-import {dataLostOf} from '../../judge/impact/index.ts';
 import type {
 	CheckComparison,
 	Comparison,

@@ -1,17 +1,16 @@
 /** Finds the shipped scenarios outside the table that do more harm than in the earlier design, which runs them again for that. */
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {backgroundOf} from '../../judge/impact/beyond-required.ts';
 import {
-	describeLoss,
+	backgroundOf,
 	doesAsMuch,
 	findLostResets,
 	type Identified,
 	lossesIn,
 	otherHarmIn,
 	type WithNetwork,
-} from '../../judge/impact/index.ts';
-import {worstFirst} from '../../judge/impact/index.ts';
-import {observationsOf} from '../../judge/impact/observed/fault.ts';
+} from '../../judge/impact/changes/index.ts';
+import {observationsOf} from '../../judge/impact/judging.ts';
+import {describeLoss, worstFirst} from '../../judge/impact/words/index.ts';
 import type {WorseHarm} from '../../judge/scoring/changes/change.types.ts';
 import type {Compared} from '../../judge/scoring/judge.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';

@@ -1,6 +1,6 @@
 /** Plans work on a running cluster: whether it is safe, and which steps it takes. It changes nothing on the cluster. */
 import {EXIT, isFailure, usage} from '../../core/errors.ts';
-import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
+import type {Failure} from '../../judge/impact/catalogue/index.ts';
 import type {InputFile} from '../../operations/import/import.ts';
 import {findPart, namesOf, uniqueParts} from '../../operations/plan/parts.ts';
 import type {Plan} from '../../operations/plan/plan.types.ts';

@@ -1,7 +1,7 @@
 /** Renders advice as text: the sets of repairs that make the design ready, or why there are none. */
 import {counted, oneOrMany} from '../../core/text.ts';
 import {CHECKS} from '../../judge/checks/index.ts';
-import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
+import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
 import {titleAsClause} from '../../judge/scoring/findings/read.ts';
 import {formatLinesToAccept} from '../../report/pipeline-words.ts';
 import {scoreText, standingWords, VERDICT_TONES} from '../../report/words.ts';

@@ -4,7 +4,7 @@ import {suggest} from '../../core/nearest.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {PlannedFault} from '../../engines/scenario/plan.types.ts';
-import {stepsOfDomain} from '../../judge/impact/catalogue/steps.ts';
+import {stepsOfDomain} from '../../judge/impact/catalogue/index.ts';
 import {effectsOfSteps} from '../../engines/scenario/step-effects.ts';
 
 export type BreakablePart = PlannedFault & {

@@ -1,18 +1,28 @@
 /** The losses of the impact table, sorted by their causes, with what a repair has to know of each. */
 import {groupBy} from '../../core/group-by.ts';
-import {tableFailuresOf} from '../impact/catalogue/failures.ts';
+import {tableFailuresOf} from '../impact/catalogue/index.ts';
+import {removalBy} from '../impact/forecast/index.ts';
+import {
+	type Cause,
+	isGuestLoss,
+	type Loss,
+	type Row,
+	stopsMoreThanGuests,
+} from '../impact/index.ts';
+import {
+	type After,
+	beyondDemand,
+	demandOn,
+	type Forecast,
+	forecastLosses,
+	forecastOf,
+	leftToPeople,
+	rootLosses,
+	violatingPairs,
+} from '../impact/judging.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
-import {violatingPairs} from '../impact/combinations.ts';
-import {stopsMoreThanGuests} from '../impact/consequence.ts';
-import type {Cause, Loss, Row} from '../impact/consequence.types.ts';
-import {type Forecast, forecastLosses, forecastOf} from '../impact/cost.ts';
-import {demandOn, leftToPeople, beyondDemand} from '../impact/demands.ts';
-import {removalBy} from '../impact/forecast/damage.ts';
-import type {After} from '../impact/guests.ts';
-import {rootLosses} from '../impact/causes.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
-import {isGuestLoss} from '../impact/index.ts';
 import {portsAffectedBy} from './_ports.ts';
 
 /** One cause of what one failure costs. */

@@ -1,6 +1,6 @@
 /** The interfaces that a repair has to look at, where a failure cuts a path. */
-import type {Cause} from '../impact/consequence.types.ts';
-import {usedGuests} from '../impact/users.ts';
+import type {Cause} from '../impact/index.ts';
+import {usedGuests} from '../impact/judging.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {
 	deviceOf,

@@ -2,9 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
-import {type Cause, type Row} from '../impact/consequence.types.ts';
-import {isNoticed} from '../impact/index.ts';
-import {CAUSES} from '../impact/row.schema.ts';
+import {type Cause, CAUSES, isNoticed, type Row} from '../impact/index.ts';
 import type {Finding} from '../scoring/findings/read.ts';
 import type {FindingId} from '../scoring/findings/schema.ts';
 import type {CheckResult, Result} from '../scoring/result.types.ts';

@@ -1,7 +1,7 @@
 /** Every change that `ringproof advise` knows, and which of them are tried for which problem. */
 import {unlessRefused} from '../../model/edit/spec.ts';
 import {type CheckId, isCheckId} from '../../model/network/check-ids.ts';
-import type {Cause} from '../impact/consequence.types.ts';
+import type {Cause} from '../impact/index.ts';
 import type {Change, DesignAsWritten, Proposal} from './_change.ts';
 import {NO_PROBLEM, type Flaw} from './_problems.ts';
 import {deriveProposal} from './_proposal.ts';

@@ -16,11 +16,8 @@ import {
 import {guestFates} from '../../model/workload/placement.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {guestsFitInMemory} from '../checks/configuration/guests-fit-in-memory.ts';
-import {tableFailuresOf} from '../impact/catalogue/failures.ts';
-import {forecastOf} from '../impact/cost.ts';
-import {costOf} from '../impact/evidence.ts';
-import {rowOf} from '../impact/row.ts';
-import {consequencesOf} from '../impact/table.ts';
+import {tableFailuresOf} from '../impact/catalogue/index.ts';
+import {consequencesOf, costOf, forecastOf, rowOf} from '../impact/judging.ts';
 import type {Tipping} from './assumed.schema.ts';
 import {lastHolding} from './tipping.ts';
 

@@ -1,6 +1,6 @@
 /** What runs showed of HA guests: how long each was down, and which nodes' watchdogs fired. */
 import {formatCommand} from '../../core/design-commands.ts';
-import {acceptedRuns} from '../impact/table.ts';
+import {acceptedRuns, observationsOf, type ObservedFault} from '../impact/judging.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {followBeliefs, isQuorate} from '../../engines/interface/beliefs.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -8,7 +8,6 @@ import {recordsGuests} from '../../engines/interface/guest-spans.ts';
 import {inOrder, type Span} from '../../engines/interface/timeline.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
-import {observationsOf, type ObservedFault} from '../impact/observed/fault.ts';
 import {
 	downtimeOf,
 	type GuestInRun,

@@ -4,7 +4,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {portKey} from '../../model/network/queries/lookup.ts';
 import {isNic} from '../../model/network/queries/nics.ts';
 import {portsBeneath} from '../../model/network/queries/ports-beneath.ts';
-import type {Cause} from '../impact/consequence.types.ts';
+import type {Cause} from '../impact/index.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {MissingPath, PathUse} from './_missing-path.types.ts';
 import {missingPaths} from './_needed-paths.ts';

@@ -4,7 +4,7 @@ import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {CheckOutcome} from './check.types.ts';
-import {remedyText} from '../impact/remedies.ts';
+import {remedyText} from '../impact/words/index.ts';
 import {switches} from './_switches.ts';
 
 type Values = CheckOutcome['values'];

@@ -1,5 +1,5 @@
 /** The findings of the impact table, as the reason of a check. */
-import type {RowFinding} from '../impact/findings.ts';
+import type {RowFinding} from '../impact/judging.ts';
 import {listed} from '../../core/text.ts';
 
 /** Further findings are counted; the table has them all. */

@@ -2,7 +2,7 @@
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 import {removalOf} from '../../model/network/queries/removal.ts';
 import {strangersAmong} from '../../model/network/queries/strangers.ts';
-import {singleFailures} from '../impact/single-failures.ts';
+import {singleFailures} from '../impact/judging.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
 

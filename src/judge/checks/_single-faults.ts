@@ -1,7 +1,6 @@
 /** Faults that a cluster should get over by itself. */
 import type {Network} from '../../model/network/network.types.ts';
-import {singleFailures} from '../impact/single-failures.ts';
-import type {ObservedFault} from '../impact/observed/fault.ts';
+import {type ObservedFault, singleFailures} from '../impact/judging.ts';
 
 /** What takes away exactly one failure domain, or only one daemon. A cut made of several cables is no single failure, and traffic is none. */
 export function singleFaults(

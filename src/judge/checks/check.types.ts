@@ -2,7 +2,7 @@
 import type {Evidence} from '../../engines/interface/engine.types.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import type {Aspect, Cause} from '../impact/consequence.types.ts';
+import type {Aspect, Cause} from '../impact/index.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
 import type {RoundTripRequest} from './_request.ts';
 

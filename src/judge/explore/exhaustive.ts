@@ -3,12 +3,13 @@
  * none of their pairs does.
  */
 import {
-	outcomeOf,
 	CLUSTER_OUTCOMES,
+	createWalker,
 	type OutcomeCode,
-} from '../impact/forecast/model/cluster-outcome.ts';
-import type {StaticModel} from '../impact/forecast/model/model.ts';
-import {createWalker, type Walker} from '../impact/forecast/model/walker.ts';
+	outcomeOf,
+	type StaticModel,
+	type Walker,
+} from '../impact/forecast/index.ts';
 
 /** What a cut set brings about. An unsettled cluster has no quorum that it could rely on. */
 export const EVENTS = ['no-quorum', 'split-brain'] as const;

@@ -4,7 +4,7 @@ import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
 import {comparedCost, severityOf, stopsMoreThanGuests} from './consequence.ts';
 import type {Cause, Row} from './consequence.types.ts';
-import {failuresText, inSentence, partName, withoutEchoingDaemons} from './failure-names.ts';
+import {failuresText, inSentence, partName, withoutEchoingDaemons} from './words/failure-names.ts';
 import {failureKind, partInId, wholeOf} from '../../model/network/failure-ids.ts';
 
 export type RowFinding = {

@@ -3,7 +3,7 @@ import {sum} from '../../core/lists.ts';
 import {dataFateOf, restartsBeside, dataLostOf} from './consequence.ts';
 import type {Cell, Row} from './consequence.types.ts';
 import {failureKind} from '../../model/network/failure-ids.ts';
-import {withoutRepeatedKind} from './failure-names.ts';
+import {withoutRepeatedKind} from './words/failure-names.ts';
 
 export type FoldedRow = {
 	/** `server`, `cable`, `site`: the first word of its failures' ids. */

@@ -1,14 +1,9 @@
-/** The public face of the impact table: what a failure does, and the words for it. */
+/** Reading the impact table: its types, and what a stored row means for quorum, storage and guests. */
 export {causeOf} from './causes.ts';
-export type {Identified, WithNetwork} from './changes/compared.types.ts';
-export {costlierFailures, findKnownRisks, type CostlierFailure} from './changes/of-failures.ts';
-export {doesAsMuch, findLostResets, lossesIn, otherHarmIn} from './changes/of-other-harm.ts';
-export {describeHigherCost, hidesCost, losesRecovery} from './changes/of-rows.ts';
-export {withRenamedParts} from './changes/renamed.ts';
-export {earlierGuests, pairSameGuests, unpairedNotes} from './changes/same-guests.ts';
 export {type CombinedGroup, combineEffects} from './combined-effect.ts';
 export {
 	addedLosses,
+	comparedCost,
 	damagesData,
 	dataLostOf,
 	freezesCluster,
@@ -18,9 +13,15 @@ export {
 	isNoticed,
 	isQuorumLoss,
 	isStorageLoss,
+	losesQuorum,
+	pausedShares,
 	recoversByItself,
+	severityOf,
 	staysDown,
+	stopsMoreThanGuests,
+	worstOf,
 } from './consequence.ts';
+export type {Aspect, Cause, Cell, Consequence, Loss, Row} from './consequence.types.ts';
 export {
 	countLostGuests,
 	countMostHit,
@@ -31,30 +32,31 @@ export {
 	takesGuests,
 	waitsForFence,
 } from './effect.ts';
-export {countGuests, dataLostText} from './words/amounts.ts';
+export {foldRows, pickExample, worstCells} from './fold.ts';
 export {
-	ASPECT_WORDS,
-	cellText,
-	CONSEQUENCE_WORDS,
-	describeLastingLoss,
-	describeRow,
-	describeUnreachable,
-	explainCellWords,
-	tellingCells,
-} from './words/cells.ts';
-export {interruptionText} from './words/interruption.ts';
+	ASPECTS,
+	CAUSES,
+	CONSEQUENCES,
+	costSchema,
+	evidenceSchema,
+	rowSchema,
+	subjectsSchema,
+} from './row.schema.ts';
+export {isCombination, isSinglePoint} from './table.ts';
 export {
-	describeSilentCause,
-	describeSilentGroup,
-	describeSilentQuorum,
-	describeSilentRemedies,
-	describeSilentWorkload,
-	explainSilentCause,
-	groupSilentRows,
-	onlyPauses,
-	type SilentGroup,
-} from './words/silent.ts';
-export {effectText} from './words/long.ts';
-export {describeLoss} from './words/loss.ts';
-export {worstFirst} from './words/losses.ts';
-export {quorumEffect, type Subject, subjectOf, workloadEffect} from './words/short.ts';
+	basisOf,
+	NO_GUEST_NETWORK,
+	OUTAGE_STANDINGS,
+	USERS_BASES,
+	usersSummaryOf,
+} from './users-summary.ts';
+export {
+	awayTimes,
+	type AwayTimes,
+	downtimeBy,
+	MINUTES_A_YEAR,
+	type MinutesRange,
+	unratedAmong,
+	type YearlyDowntime,
+	yearlyDowntimeOf,
+} from './yearly-downtime.ts';

@@ -6,7 +6,7 @@ import {peakWords} from '../../engines/outcome/harm/outages.ts';
 import {resetText} from '../../engines/outcome/words.ts';
 import {resetNodes} from '../../engines/outcome/harm/incidents.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
-import {backgroundOf} from './beyond-required.ts';
+import {backgroundOf} from './changes/beyond-required.ts';
 import {severityOf, worse, worstOf} from './consequence.ts';
 import type {Cell, Loss, Row} from './consequence.types.ts';
 import {leftToPeople, beyondDemand} from './demands.ts';

@@ -10,7 +10,7 @@ import {named} from '../../engines/outcome/words.ts';
 import type {Row} from './consequence.types.ts';
 import {countLostGuests, readEffect} from './effect.ts';
 import type {UsersOutage} from './effect.types.ts';
-import {failuresText, withoutEchoingDaemons} from './failure-names.ts';
+import {failuresText, withoutEchoingDaemons} from './words/failure-names.ts';
 import {wholeOf, failureKind} from '../../model/network/failure-ids.ts';
 
 /**

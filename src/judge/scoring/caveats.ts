@@ -9,9 +9,7 @@ import type {Network} from '../../model/network/network.types.ts';
 import {mayMissTarget} from '../../model/network/two-ms.ts';
 import {withAlike} from '../checks/_caveats.ts';
 import type {Caveat, Check} from '../checks/check.types.ts';
-import {losesQuorum} from '../impact/consequence.ts';
-import type {Cell, Row} from '../impact/consequence.types.ts';
-import {staysDown} from '../impact/index.ts';
+import {type Cell, losesQuorum, type Row, staysDown} from '../impact/index.ts';
 import {judgedDetours, slowestOf} from './answers/facts.ts';
 import type {LatencyAnswer} from './answers/schema.ts';
 import {

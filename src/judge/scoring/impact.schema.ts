@@ -1,7 +1,12 @@
 /** The impact table and its summaries, as results and explorations store them. */
 import * as z from 'zod';
-import {ASPECTS, costSchema, evidenceSchema} from '../impact/row.schema.ts';
-import {OUTAGE_STANDINGS, USERS_BASES} from '../impact/users-summary.ts';
+import {
+	ASPECTS,
+	costSchema,
+	evidenceSchema,
+	OUTAGE_STANDINGS,
+	USERS_BASES,
+} from '../impact/index.ts';
 
 const otherHarmSchema = z.object({
 	scenario: z.string(),

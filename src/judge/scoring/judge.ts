@@ -4,13 +4,15 @@ import {assumedOf} from '../assumptions/index.ts';
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {FORM_FIRST, withRemedy, askForRun} from '../checks/_outcome.ts';
 import {CHECKS} from '../checks/index.ts';
-import {consequencesOf} from '../impact/table.ts';
-import {subjectsOf} from '../impact/shares.ts';
-import {withSilentCosts} from '../impact/silent/costs.ts';
-import {hasNothingToJudge} from '../impact/subjects.ts';
-import {otherHarmOf, worstOutageOf} from '../impact/summary.ts';
-import {usersSummaryOf} from '../impact/users-summary.ts';
-import {yearlyDowntimeOf} from '../impact/yearly-downtime.ts';
+import {usersSummaryOf, yearlyDowntimeOf} from '../impact/index.ts';
+import {
+	consequencesOf,
+	hasNothingToJudge,
+	otherHarmOf,
+	subjectsOf,
+	withSilentCosts,
+	worstOutageOf,
+} from '../impact/judging.ts';
 import {decideAnswers} from './answers/decide.ts';
 import {answerFacts} from './answers/facts.ts';
 import {storageLatencyAnswer} from './answers/storage-latency.ts';

@@ -1,6 +1,6 @@
 /** The schema of the result document, for reading saved runs and for the published JSON Schema. */
 import {assumedSchema} from '../assumptions/assumed.schema.ts';
-import {evidenceSchema, rowSchema, subjectsSchema} from '../impact/row.schema.ts';
+import {evidenceSchema, rowSchema, subjectsSchema} from '../impact/index.ts';
 import {impactFields} from './impact.schema.ts';
 import * as z from 'zod';
 import {checkIdSchema} from '../../model/network/check-ids.ts';

@@ -3,17 +3,17 @@
  * guest until somebody acts. Points only add up, so that harm is never offset by something that passes.
  */
 import type {CheckId} from '../../model/network/check-ids.ts';
-import type {Row} from '../impact/consequence.types.ts';
-import {HA_RESTART_MS} from '../impact/guests.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import {failureKind} from '../../model/network/failure-ids.ts';
 import {
 	countLostGuests,
 	damagesData,
 	guestInterruptionMs,
 	readEffect,
+	type Row,
 	takesGuests,
 } from '../impact/index.ts';
+import {HA_RESTART_MS} from '../impact/judging.ts';
+import type {Network} from '../../model/network/network.types.ts';
+import {failureKind} from '../../model/network/failure-ids.ts';
 import {isNoted} from './findings/read.ts';
 import type {CheckResult} from './result.types.ts';
 import {CATEGORY_WEIGHTS} from './weights.ts';

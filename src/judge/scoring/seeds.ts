@@ -5,7 +5,7 @@
 import type {Check, CheckInput} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {limitUsed} from '../impact/margin.ts';
+import {limitUsed} from '../impact/judging.ts';
 import {failsGate, outcomeOf} from './ask.ts';
 import {harmOf, isRare} from './timing-risks.ts';
 

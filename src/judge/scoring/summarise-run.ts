@@ -3,7 +3,7 @@ import {isQuorate} from '../../engines/interface/beliefs.ts';
 import {isRecoveryCutShort} from '../../engines/outcome/doubts/recovery.ts';
 import {runTimeline, type RunTimeline} from '../../engines/interface/timeline.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import {cameToRest} from '../impact/observed/fault.ts';
+import {cameToRest} from '../impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {storyOf} from '../../engines/outcome/story/story.ts';
 import type {NodeSummary, ScenarioResult} from './result.types.ts';

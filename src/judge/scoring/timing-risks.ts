@@ -6,7 +6,7 @@ import {sum} from '../../core/lists.ts';
 import {onceEach} from '../../core/once-each.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {damagesData} from '../impact/index.ts';
-import {consequencesOf} from '../impact/table.ts';
+import {consequencesOf} from '../impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {failsGate, outcomeOf} from './ask.ts';
 import type {Result} from './result.types.ts';

@@ -2,8 +2,7 @@
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {escapeMarkdown} from '../../core/markdown.ts';
-import {forecastLosses} from '../../judge/impact/cost.ts';
-import {type TakeoverVotes, takeoverVotes} from '../../judge/impact/takeover-votes.ts';
+import {forecastLosses, type TakeoverVotes, takeoverVotes} from '../../judge/impact/judging.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {deviceOf, memberIds} from '../../model/network/queries/lookup.ts';
 import {allVotes} from '../../model/network/queries/votes.ts';

@@ -1,8 +1,8 @@
 /** Describes the state in which a plan expects to start, as checks for the admin and as scenario steps. */
 import {joined} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
-import type {SurvivingState} from '../../judge/impact/forecast/standing.types.ts';
+import type {Failure} from '../../judge/impact/catalogue/index.ts';
+import type {SurvivingState} from '../../judge/impact/forecast/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import {startObstacle} from '../../model/workload/ha-rules.ts';

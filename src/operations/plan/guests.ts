@@ -1,7 +1,7 @@
 /** Finds where the guests of a node go when it is emptied, and the network that results. */
 import {joined} from '../../core/text.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import type {SurvivingState} from '../../judge/impact/forecast/standing.types.ts';
+import type {SurvivingState} from '../../judge/impact/forecast/index.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';

@@ -6,11 +6,13 @@ import {suggest} from '../../core/nearest.ts';
 import {shortened} from '../../core/visible.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import {chassisName} from '../../model/design/arrays.ts';
-import {combine} from '../../judge/impact/catalogue/combine.ts';
-import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
-import {findFailure} from '../../judge/impact/catalogue/failures.ts';
-import {failureFrom} from '../../judge/impact/catalogue/small-parts.ts';
-import {stepsOfDomain} from '../../judge/impact/catalogue/steps.ts';
+import {
+	combine,
+	type Failure,
+	failureFrom,
+	findFailure,
+	stepsOfDomain,
+} from '../../judge/impact/catalogue/index.ts';
 import type {FailureDomain, Network} from '../../model/network/network.types.ts';
 
 export const namesOf = (parts: readonly Failure[]): string => joined(parts.map(nameInId));

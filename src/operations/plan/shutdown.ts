@@ -5,7 +5,7 @@ import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {worstFirst} from '../../judge/impact/index.ts';
+import {worstFirst} from '../../judge/impact/words/index.ts';
 import {idsOf, proxmoxVersion, serversOf} from '../procedures/servers.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';

@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../core/units.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {lengthOf} from '../../engines/interface/spans.ts';
 import {runTimeline} from '../../engines/interface/timeline.ts';
-import type {Failure} from '../../judge/impact/catalogue/failure.types.ts';
+import type {Failure} from '../../judge/impact/catalogue/index.ts';
 import {carrierDelayMs} from '../../model/network/bond-timing.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {switchGroups} from '../../model/network/queries/mlag.ts';

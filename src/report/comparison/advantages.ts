@@ -2,8 +2,7 @@
 import {stableJson} from '../../core/stable-json.ts';
 import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {losesQuorum} from '../../judge/impact/consequence.ts';
-import {staysDown} from '../../judge/impact/index.ts';
+import {losesQuorum, staysDown} from '../../judge/impact/index.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';

@@ -3,7 +3,7 @@ import {formatRoundTrips} from '../../core/quantity-text.ts';
 import {capital, listed} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {named} from '../../engines/outcome/words.ts';
-import {withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
+import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
 import {rangeText} from '../../judge/scoring/answers/latency-case.ts';
 import type {Tally} from '../../judge/scoring/changes/by-chance.ts';
 import type {DesignChange, WorseHarm} from '../../judge/scoring/changes/change.types.ts';

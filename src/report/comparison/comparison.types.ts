@@ -1,6 +1,6 @@
 /** Two results side by side, as `compare --json` prints them. */
 import type {Status} from '../../judge/checks/check.types.ts';
-import type {Consequence} from '../../judge/impact/consequence.types.ts';
+import type {Consequence} from '../../judge/impact/index.ts';
 import type {LatencyAnswer} from '../../judge/scoring/answers/schema.ts';
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import type {Finding} from '../../judge/scoring/findings/read.ts';

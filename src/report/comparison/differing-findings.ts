@@ -2,7 +2,7 @@
 import type {DesignChange} from '../../judge/scoring/changes/change.types.ts';
 import {isOnlyHere} from '../../judge/scoring/changes/of-findings.ts';
 import type {CheckId} from '../../model/network/check-ids.ts';
-import {partName} from '../../judge/impact/failure-names.ts';
+import {partName} from '../../judge/impact/words/index.ts';
 import {isFatal} from '../../judge/scoring/findings/draft.ts';
 import {type Finding, rowsOf} from '../../judge/scoring/findings/read.ts';
 import type {ComparedPair, Comparison} from './comparison.types.ts';

@@ -2,13 +2,8 @@
 import {counted} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {failuresText} from '../../judge/impact/failure-names.ts';
-import {
-	CONSEQUENCE_WORDS,
-	damagesData,
-	freezesCluster,
-	staysDown,
-} from '../../judge/impact/index.ts';
+import {damagesData, freezesCluster, staysDown} from '../../judge/impact/index.ts';
+import {CONSEQUENCE_WORDS, failuresText} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, scoreText, standingWords, STATUS_WORDS} from '../words.ts';
 import {aside, facts, list, section, table} from '../document/blocks.ts';

@@ -1,8 +1,8 @@
 /** What the failure of each kind of part does in two designs. Two quotes seldom name their parts alike, so they are matched by kind. */
 import {groupBy} from '../../core/group-by.ts';
 import {capital} from '../../core/text.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {effectText, isQuorumLoss} from '../../judge/impact/index.ts';
+import {isQuorumLoss, type Row} from '../../judge/impact/index.ts';
+import {effectText} from '../../judge/impact/words/index.ts';
 import type {ReportInput} from '../report.types.ts';
 import {kindText} from '../sheet/part-names.ts';
 import {STATUS_WORDS} from '../sheet/what-if.ts';

@@ -3,7 +3,7 @@ import {counted, joined} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {isHarmful} from '../../judge/explore/random/properties.ts';
 import {unsafeFinding} from '../../judge/explore/conclude/unsafe.ts';
-import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
+import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import type {Verdict} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS, standingWords, VERDICT_TONES} from '../words.ts';

@@ -4,7 +4,7 @@ import {maxOf} from '../../core/lists.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {named} from '../../engines/outcome/words.ts';
-import type {Consequence} from '../../judge/impact/consequence.types.ts';
+import type {Consequence} from '../../judge/impact/index.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {list, section} from '../document/blocks.ts';
 import type {Block, Item} from '../document/document.types.ts';

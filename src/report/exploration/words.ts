@@ -5,8 +5,8 @@ import {nameRanges} from '../../core/name-ranges.ts';
 import {named} from '../../engines/outcome/words.ts';
 import {maxOf} from '../../core/lists.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import {withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
-import {MINUTES_A_YEAR} from '../../judge/impact/yearly-downtime.ts';
+import {MINUTES_A_YEAR} from '../../judge/impact/index.ts';
+import {withoutRepeatedKind} from '../../judge/impact/words/index.ts';
 import type {Exploration} from '../../judge/scoring/exploration.schema.ts';
 import {HARM_MS} from '../../engines/outcome/thresholds.ts';
 

@@ -7,7 +7,7 @@ import {bytesToHex, utf8ToBytes} from '@noble/hashes/utils.js';
 import type {Location, Log, ReportingDescriptor, Result as SarifResult} from 'sarif';
 import type {Place} from '../../core/errors.ts';
 import {stableJson} from '../../core/stable-json.ts';
-import {NO_GUEST_NETWORK} from '../../judge/impact/users-summary.ts';
+import {NO_GUEST_NETWORK} from '../../judge/impact/index.ts';
 import {isAccessUnchecked} from '../../judge/scoring/answers/unchecked-access.ts';
 import {pipelineOf} from '../../judge/scoring/pipeline.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';

@@ -1,13 +1,7 @@
 /** The table that the verdict rests on: each thing that can fail, and what becomes of what people use. */
 import {safeOutageText} from '../../judge/checks/recovery/token-vs-watchdog.ts';
-import type {Cell} from '../../judge/impact/consequence.types.ts';
-import {
-	ASPECT_WORDS,
-	cellText,
-	damagesData,
-	isNoticed,
-	recoversByItself,
-} from '../../judge/impact/index.ts';
+import {type Cell, damagesData, isNoticed, recoversByItself} from '../../judge/impact/index.ts';
+import {ASPECT_WORDS, cellText} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {aside, list, section, table, text} from '../document/blocks.ts';
 import type {Section, TableRow} from '../document/document.types.ts';

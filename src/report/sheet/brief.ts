@@ -1,12 +1,11 @@
 /** The verdict for the buyer: what it means, and what the cluster survives. */
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {staysDown, takesEveryGuest} from '../../judge/impact/index.ts';
+import {type Row, staysDown, takesEveryGuest} from '../../judge/impact/index.ts';
+import {alternatives, partName} from '../../judge/impact/words/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {feedsOf} from '../../model/network/queries/power.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {alternatives, partName} from '../../judge/impact/failure-names.ts';
 import {isUnformed} from '../../judge/scoring/answers/standing.ts';
 import {
 	type Finding,

@@ -1,6 +1,6 @@
 /** A finding in a buyer's words, for the verdict's reason and for comparisons. */
 import {groupBy} from '../../core/group-by.ts';
-import {effectText} from '../../judge/impact/index.ts';
+import {effectText} from '../../judge/impact/words/index.ts';
 import {type Finding, isOfCheck} from '../../judge/scoring/findings/read.ts';
 import type {ReportInput} from '../report.types.ts';
 import {plainPartText} from './part-names.ts';

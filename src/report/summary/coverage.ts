@@ -2,8 +2,8 @@
 import {formatCommand} from '../../core/design-commands.ts';
 import {counted, oneOrMany} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
-import {partName, failuresText} from '../../judge/impact/failure-names.ts';
-import {basisOf} from '../../judge/impact/users-summary.ts';
+import {basisOf} from '../../judge/impact/index.ts';
+import {failuresText, partName} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {ReportInput} from '../report.types.ts';
 

@@ -1,7 +1,7 @@
 /** The downtime of a year in words: a range, what it counts, and how two designs are compared by it. */
 import {formatDurationMs} from '../../core/units.ts';
 import {named} from '../../engines/outcome/words.ts';
-import type {MinutesRange, YearlyDowntime} from '../../judge/impact/yearly-downtime.ts';
+import type {MinutesRange, YearlyDowntime} from '../../judge/impact/index.ts';
 
 type Side = YearlyDowntime | null;
 type Pair = readonly [first: Side, second: Side];

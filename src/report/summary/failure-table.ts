@@ -1,14 +1,21 @@
 /** The table of what fails and what that costs, in the words that every format uses. */
-import {severityOf} from '../../judge/impact/consequence.ts';
-import type {Aspect, Cell, Row} from '../../judge/impact/consequence.types.ts';
-import {failuresText, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
-import {foldRows, pickExample, worstCells} from '../../judge/impact/fold.ts';
+import {
+	type Aspect,
+	type Cell,
+	foldRows,
+	freezesCluster,
+	pickExample,
+	type Row,
+	severityOf,
+	staysDown,
+	worstCells,
+} from '../../judge/impact/index.ts';
 import {
 	ASPECT_WORDS,
 	explainCellWords,
-	freezesCluster,
-	staysDown,
-} from '../../judge/impact/index.ts';
+	failuresText,
+	withoutRepeatedKind,
+} from '../../judge/impact/words/index.ts';
 import {EVIDENCE_TAGS, TONE_MARKS} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {groupBy} from '../../core/group-by.ts';

@@ -1,9 +1,13 @@
 /** Lists the outages behind the answer about the guests. */
 import {groupBy} from '../../core/group-by.ts';
 import {named} from '../../engines/outcome/words.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {inSentence, withoutRepeatedKind} from '../../judge/impact/failure-names.ts';
-import {countGuests, interruptionText, readEffect} from '../../judge/impact/index.ts';
+import {readEffect, type Row} from '../../judge/impact/index.ts';
+import {
+	countGuests,
+	inSentence,
+	interruptionText,
+	withoutRepeatedKind,
+} from '../../judge/impact/words/index.ts';
 import {findingsByFailure} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';

@@ -2,9 +2,8 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {formatDurationMs} from '../../core/units.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
-import {failuresText, kindName, partName} from '../../judge/impact/failure-names.ts';
-import {splitsQuorum} from '../../judge/impact/index.ts';
+import {type Row, splitsQuorum} from '../../judge/impact/index.ts';
+import {failuresText, kindName, partName} from '../../judge/impact/words/index.ts';
 import {splitCheckOf} from '../../judge/scoring/answers/quorum.ts';
 import type {QuorumAnswer} from '../../judge/scoring/answers/schema.ts';
 import type {CheckResult} from '../../judge/scoring/result.types.ts';

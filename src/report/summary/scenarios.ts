@@ -1,15 +1,13 @@
 /** The scenarios that ran, each with the mark of what it showed. */
 import {maxOf} from '../../core/lists.ts';
-import {describeUnreachable} from '../../judge/impact/index.ts';
+import {type Cell, countMostHit, type Row, severityOf} from '../../judge/impact/index.ts';
+import {describeUnreachable} from '../../judge/impact/words/index.ts';
 import {nameInId} from '../../model/network/failure-ids.ts';
-import {severityOf} from '../../judge/impact/consequence.ts';
-import type {Cell, Row} from '../../judge/impact/consequence.types.ts';
 import type {Result, ScenarioResult} from '../../judge/scoring/result.types.ts';
 import {scenarioTitle} from '../words.ts';
 import type {Tone} from './answer.types.ts';
 import {type FailureLine, failureTable} from './failure-table.ts';
 import {harmsOf} from './harm.ts';
-import {countMostHit} from '../../judge/impact/index.ts';
 
 /** A scenario with its mark. `tone` is `null` if neither the failure table nor a list of harm mentions it. */
 export type MarkedScenario = ScenarioResult & {readonly tone: Tone | null};

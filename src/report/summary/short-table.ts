@@ -2,18 +2,13 @@
 import {groupBy} from '../../core/group-by.ts';
 import {joined} from '../../core/text.ts';
 import {
-	type Subject,
-	damagesData,
 	countMostHit,
-	quorumEffect,
+	damagesData,
+	losesQuorum,
 	readEffect,
 	recoversByItself,
-	subjectOf,
-	workloadEffect,
+	type Row,
 } from '../../judge/impact/index.ts';
-import {failureKind, nameInId, wholeOf} from '../../model/network/failure-ids.ts';
-import {losesQuorum} from '../../judge/impact/consequence.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
 import {
 	alternatives,
 	failuresPhrase,
@@ -21,9 +16,14 @@ import {
 	partName,
 	type Phrase,
 	plainPhrase,
+	quorumEffect,
+	rolePhrase,
+	type Subject,
+	subjectOf,
 	withoutEchoingDaemons,
-} from '../../judge/impact/failure-names.ts';
-import {rolePhrase} from '../../judge/impact/role-names.ts';
+	workloadEffect,
+} from '../../judge/impact/words/index.ts';
+import {failureKind, nameInId, wholeOf} from '../../model/network/failure-ids.ts';
 import type {Finding, WithFindings} from '../../judge/scoring/findings/read.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import type {Tone} from './answer.types.ts';

@@ -1,6 +1,6 @@
 /** Where the tables tell of cables and switches that cost more if they fail with their links up. */
 import {groupBy} from '../../core/group-by.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
+import {isQuorumLoss, type Row} from '../../judge/impact/index.ts';
 import {
 	describeSilentCause,
 	describeSilentGroup,
@@ -8,11 +8,10 @@ import {
 	describeSilentRemedies,
 	describeSilentWorkload,
 	groupSilentRows,
-	isQuorumLoss,
 	onlyPauses,
 	type SilentGroup,
 	type Subject,
-} from '../../judge/impact/index.ts';
+} from '../../judge/impact/words/index.ts';
 import type {Result} from '../../judge/scoring/result.types.ts';
 import {EVIDENCE_TAGS} from '../words.ts';
 

@@ -9,9 +9,8 @@ import type {Tone} from './answer.types.ts';
 import {findingTone} from './findings.ts';
 import {describePurchase} from './step-purchase.ts';
 import {countedRisks, isToldAbove, reasonOf, riskText, untoldRisks} from './risks.ts';
-import {partsText} from '../../judge/impact/failure-names.ts';
-import {losesQuorum} from '../../judge/impact/consequence.ts';
-import type {Row} from '../../judge/impact/consequence.types.ts';
+import {losesQuorum, type Row} from '../../judge/impact/index.ts';
+import {partsText} from '../../judge/impact/words/index.ts';
 import {isOfKind} from '../../model/network/failure-ids.ts';
 
 export type ShownStep = {

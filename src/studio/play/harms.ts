@@ -5,10 +5,14 @@ import {isOfKind} from '../../model/network/failure-ids.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {haManagerOf} from '../../model/network/queries/moved-guests.ts';
 import {hasDaemon} from '../../model/overlays/index.ts';
-import {powerOffStep, unplugStep} from '../../judge/impact/catalogue/steps.ts';
-import {findCombination} from '../../judge/impact/catalogue/combine.ts';
-import type {FaultStep} from '../../judge/impact/catalogue/failure.types.ts';
-import {findFailure, tableFailuresOf} from '../../judge/impact/catalogue/failures.ts';
+import {
+	type FaultStep,
+	findCombination,
+	findFailure,
+	powerOffStep,
+	tableFailuresOf,
+	unplugStep,
+} from '../../judge/impact/catalogue/index.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 
 /** A fault step, without the id by which it is later repaired. */

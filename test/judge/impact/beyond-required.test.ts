@@ -2,7 +2,7 @@
 import test from 'ava';
 import {init, openDesign} from '../../../src/app/index.ts';
 import type {ScenarioRun} from '../../../src/engines/interface/run.types.ts';
-import {backgroundOf} from '../../../src/judge/impact/beyond-required.ts';
+import {backgroundOf} from '../../../src/judge/impact/changes/beyond-required.ts';
 import type {Network} from '../../../src/model/network/network.types.ts';
 
 function helpsAgainstSilent(network: Network, name: RegExp): string {

@@ -1,6 +1,7 @@
 /** A row accounts for every guest that goes down, and times its outage from the fault. */
 import test from 'ava';
-import {effectText, readEffect} from '../../../src/judge/impact/index.ts';
+import {readEffect} from '../../../src/judge/impact/effect.ts';
+import {effectText} from '../../../src/judge/impact/words/long.ts';
 import {shortTable} from '../../../src/report/summary/short-table.ts';
 import {proveWithoutAdvice, withoutAdvice} from '../../_support/without-advice.ts';
 

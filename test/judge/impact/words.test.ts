@@ -3,7 +3,8 @@ import {readFileSync} from 'node:fs';
 import test from 'ava';
 import fc from 'fast-check';
 import type {Cell, Row, Share} from '../../../src/judge/impact/consequence.types.ts';
-import {effectText, workloadEffect} from '../../../src/judge/impact/index.ts';
+import {effectText} from '../../../src/judge/impact/words/long.ts';
+import {workloadEffect} from '../../../src/judge/impact/words/short.ts';
 import {proveWithoutAdvice} from '../../_support/without-advice.ts';
 
 /** Each group has a size that no other has, and that is no sum of others or a duration. */

@@ -1,6 +1,6 @@
 /** Which figures give which answer. Most have no finding behind them, so that the figures alone have to prevent a yes. */
 import test from 'ava';
-import {takesGuests} from '../../../src/judge/impact/index.ts';
+import {takesGuests} from '../../../src/judge/impact/effect.ts';
 import type {Judged, RoundTrips} from '../../../src/judge/scoring/answers/answers.types.ts';
 import {guestsAnswer} from '../../../src/judge/scoring/answers/guests.ts';
 import {latencyAnswer} from '../../../src/judge/scoring/answers/latency.ts';

@@ -3,7 +3,7 @@ import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {askForRun} from '../../../src/judge/checks/_outcome.ts';
 import {CONFIRM} from '../../../src/judge/checks/_words.ts';
-import {waitsForFence} from '../../../src/judge/impact/index.ts';
+import {waitsForFence} from '../../../src/judge/impact/effect.ts';
 import {upToDate} from '../../../src/judge/scoring/older/up-to-date.ts';
 import {meshDesign} from '../../_support/mesh-design.ts';
 import {withoutAdvice} from '../../_support/without-advice.ts';

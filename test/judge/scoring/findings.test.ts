@@ -4,7 +4,7 @@ import {advise} from '../../../src/app/advise/advise.ts';
 import {init} from '../../../src/app/init/init.ts';
 import {check} from '../../../src/app/check/check.ts';
 import {prove} from '../../../src/app/prove/prove.ts';
-import {cellText} from '../../../src/judge/impact/index.ts';
+import {cellText} from '../../../src/judge/impact/words/cells.ts';
 import {findingsByFailure, toActOn} from '../../../src/judge/scoring/findings/read.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {editDesignData} from '../../../src/model/edit/edit-design.ts';

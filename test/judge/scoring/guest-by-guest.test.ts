@@ -2,7 +2,7 @@
 import test from 'ava';
 import {decideByBaseline} from '../../../src/app/compare/baseline.ts';
 import {openDesign} from '../../../src/app/design/design.ts';
-import {cellText} from '../../../src/judge/impact/index.ts';
+import {cellText} from '../../../src/judge/impact/words/cells.ts';
 import {lostProtections} from '../../../src/judge/scoring/changes/of-protections.ts';
 import type {Result} from '../../../src/judge/scoring/result.types.ts';
 import {failureTable} from '../../../src/report/summary/failure-table.ts';

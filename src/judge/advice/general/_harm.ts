@@ -3,8 +3,8 @@ import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {storeText} from '../../../model/workload/store-text.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
-import type {Cause, Row} from '../../impact/consequence.types.ts';
-import {partsText} from '../../impact/failure-names.ts';
+import type {Cause, Row} from '../../impact/index.ts';
+import {partsText} from '../../impact/words/index.ts';
 import {causedLossesOf, deadOf} from '../_caused-losses.ts';
 import {named, unique} from '../_repair.ts';
 

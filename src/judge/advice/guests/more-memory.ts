@@ -1,5 +1,5 @@
 import type {DeviceId} from '../../../core/ids.ts';
-import {fatesAfter} from '../../impact/guests.ts';
+import {fatesAfter} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {serverMemory, formatGiB} from '../../../model/workload/capacity.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';

@@ -1,6 +1,6 @@
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf, freeName} from '../../../model/edit/spec.ts';
-import {findFailure} from '../../impact/catalogue/failures.ts';
+import {findFailure} from '../../impact/catalogue/index.ts';
 import {isSwitch} from '../cabling/_cabling.ts';
 import type {Change} from '../_change.ts';
 import {named, repair} from '../_repair.ts';

@@ -2,10 +2,10 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {oneOrMany} from '../../../core/text.ts';
 import {PER_SITE} from '../../checks/storage/stretch-sites-redundant.ts';
-import {tableFailuresOf} from '../../impact/catalogue/failures.ts';
+import {tableFailuresOf} from '../../impact/catalogue/index.ts';
+import {removalBy} from '../../impact/forecast/index.ts';
+import {demandOn} from '../../impact/judging.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
-import {demandOn} from '../../impact/demands.ts';
-import {removalBy} from '../../impact/forecast/damage.ts';
 import {siteOf, switchesBeneath} from '../cabling/_cabling.ts';
 import type {DesignAsWritten} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';

@@ -14,7 +14,7 @@ import {
 import type {PortRef} from '../../../model/network/network.types.ts';
 import {deviceOf, portOf} from '../../../model/network/queries/lookup.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
-import {allowsManualTakeover} from '../../impact/demands.ts';
+import {allowsManualTakeover} from '../../impact/judging.ts';
 import {siteOf} from '../cabling/_cabling.ts';
 import {isDead} from '../_caused-losses.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';

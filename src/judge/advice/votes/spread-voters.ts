@@ -3,7 +3,7 @@ import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {findStore} from '../../../model/workload/storage/index.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
-import {cutOffVoters} from '../../impact/cut-off-voters.ts';
+import {cutOffVoters} from '../../impact/judging.ts';
 import {type Lead, leadsBeneath, switchIslands} from '../cabling/_cabling.ts';
 import type {CausedLoss} from '../_caused-losses.ts';
 import type {Change, DesignAsWritten, Repair} from '../_change.ts';

@@ -1,7 +1,7 @@
 import {counted} from '../../../core/text.ts';
 import type {Network, Overlay} from '../../../model/network/network.types.ts';
 import {losesNoSize, pathFigures} from '../../../model/network/queries/figures.ts';
-import {packetSizes} from '../../impact/mtu.ts';
+import {packetSizes} from '../../impact/judging.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
 import {distinctStorageDetours, storagePaths} from '../../../model/workload/storage-paths.ts';

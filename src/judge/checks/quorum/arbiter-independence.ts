@@ -5,8 +5,7 @@ import type {FailureDomain, Network} from '../../../model/network/network.types.
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED, type Removal, removalOf} from '../../../model/network/queries/removal.ts';
-import {singleFailures, wholeClusterDomains} from '../../impact/single-failures.ts';
-import {isQuorateAlone} from '../../impact/votes.ts';
+import {isQuorateAlone, singleFailures, wholeClusterDomains} from '../../impact/judging.ts';
 import {failed, notApplicable, passed, titled} from '../_outcome.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import {listed} from '../../../core/text.ts';

@@ -1,13 +1,12 @@
 import {memberVotes} from '../../../model/network/queries/votes.ts';
 import {isFencedFirst} from '../../../model/network/queries/fencing.ts';
+import {removalBy} from '../../impact/forecast/index.ts';
 import {isQuorumLoss} from '../../impact/index.ts';
+import {forecastLosses, partitionsOf} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
 import {addVote} from '../_words.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {forecastLosses} from '../../impact/cost.ts';
-import {removalBy} from '../../impact/forecast/damage.ts';
-import {partitionsOf} from '../../impact/votes.ts';
 import {asNote} from '../_breach.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';

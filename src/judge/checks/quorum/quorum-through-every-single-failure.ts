@@ -1,7 +1,7 @@
 import {counted, listed, oneOrMany} from '../../../core/text.ts';
-import {losesQuorum} from '../../impact/consequence.ts';
-import {withoutRepeatedKind} from '../../impact/failure-names.ts';
-import {consequencesOf, isCombination} from '../../impact/table.ts';
+import {isCombination, losesQuorum} from '../../impact/index.ts';
+import {consequencesOf} from '../../impact/judging.ts';
+import {withoutRepeatedKind} from '../../impact/words/index.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed, titled} from '../_outcome.ts';
 import {requirementsFor} from '../_requirements.ts';

@@ -1,7 +1,7 @@
 import {counted} from '../../../core/text.ts';
 import {maxOf, unorderedPairs} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {standings} from '../../impact/forecast/standing.ts';
+import {standings} from '../../impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {startsOf, type Start} from './_formation.ts';

@@ -1,5 +1,5 @@
-import {coldStartLoss, coldStarts} from '../../impact/cold-start.ts';
-import {describeLoss} from '../../impact/index.ts';
+import {coldStartLoss, coldStarts} from '../../impact/judging.ts';
+import {describeLoss} from '../../impact/words/index.ts';
 import {guestMachines} from '../../../model/workload/guest-machines.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed, titled} from '../_outcome.ts';

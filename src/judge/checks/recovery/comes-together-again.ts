@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {reconnectMsMax} from '../../../model/overlays/index.ts';
 import type {Check} from '../check.types.ts';
-import {observationsOf} from '../../impact/observed/fault.ts';
+import {observationsOf} from '../../impact/judging.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown} from '../_outcome.ts';
 import {roundedMs, testsText} from '../_words.ts';
 import {tunnelWithGroup} from './_lost-group.ts';

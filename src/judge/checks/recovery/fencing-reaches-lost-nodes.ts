@@ -1,4 +1,4 @@
-import {unfencedFailures} from '../../impact/unfenced.ts';
+import {unfencedFailures} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {listed} from '../../../core/text.ts';

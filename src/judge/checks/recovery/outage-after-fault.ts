@@ -4,7 +4,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {SAFE_WITHOUT_QUORUM_MS} from '../../../model/cluster/ha/times.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
-import {observationsOf, type ObservedFault} from '../../impact/observed/fault.ts';
+import {observationsOf, type ObservedFault} from '../../impact/judging.ts';
 import {evidenceOf, failed, notApplicable, passed, unknown, titled} from '../_outcome.ts';
 import {isMet, limitText, lowestLimit} from '../_requirements.ts';
 import {singleFaults} from '../_single-faults.ts';

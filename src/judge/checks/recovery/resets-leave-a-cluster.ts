@@ -1,5 +1,5 @@
 import {resetNodes} from '../../../engines/outcome/harm/incidents.ts';
-import {consequencesOf} from '../../impact/table.ts';
+import {consequencesOf} from '../../impact/judging.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, titled} from '../_outcome.ts';

@@ -1,7 +1,15 @@
 import {counted, listed} from '../../../core/text.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
-import {isGuestLoss, readEffect, staysDown} from '../../impact/index.ts';
+import {
+	isCombination,
+	isGuestLoss,
+	type Loss,
+	readEffect,
+	type Row,
+	staysDown,
+} from '../../impact/index.ts';
+import {consequencesOf, findingsOf, lossesOf} from '../../impact/judging.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {evidenceOf, failed, notApplicable, passed, untested} from '../_outcome.ts';
 import {
@@ -15,11 +23,7 @@ import {
 import {guestsText} from '../../../engines/outcome/words.ts';
 import {findingsText} from '../_remedies.ts';
 import {roundedMs, testsText, describeWorstRun} from '../_words.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {findingsOf} from '../../impact/findings.ts';
-import {consequencesOf, isCombination, lossesOf} from '../../impact/table.ts';
 import {titlesOf} from '../storage/_storage-outages.ts';
-import type {Loss} from '../../impact/consequence.types.ts';
 
 const TEXT = {
 	noServices: 'The cluster moves no guests of this design.',

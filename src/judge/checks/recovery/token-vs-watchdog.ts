@@ -1,6 +1,6 @@
 import {formatDurationMs} from '../../../core/units.ts';
 import {SAFE_STALL_MS, safeOutageMs} from '../../../model/cluster/ha/times.ts';
-import {oneNodeCanKeepQuorum} from '../../impact/votes.ts';
+import {oneNodeCanKeepQuorum} from '../../impact/judging.ts';
 import type {Check, CheckOutcome} from '../check.types.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import {reformMsOf, reformRemedy, reformText} from './_reform.ts';

@@ -1,6 +1,7 @@
 import {counted, listed, oneOrMany, joined, folded} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {type SurvivingState, standings} from '../../impact/forecast/standing.ts';
+import {type Failure, failuresOf, isSmallPart} from '../../impact/catalogue/index.ts';
+import {standings, type SurvivingState} from '../../impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {controllersOf, pathsOf} from '../../../model/network/queries/disk-paths.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
@@ -8,8 +9,6 @@ import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, notApplicable, passed, titled} from '../_outcome.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
-import {failuresOf, isSmallPart} from '../../impact/catalogue/failures.ts';
 
 const TEXT = {
 	onePath: 'No shared disk has several paths.',

@@ -1,6 +1,6 @@
 import {listed} from '../../../core/text.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
-import {withoutRepeatedKind} from '../../impact/failure-names.ts';
+import {inSentence, withoutRepeatedKind} from '../../impact/words/index.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import type {Network, Port} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -9,7 +9,6 @@ import {isRented} from '../../../model/network/queries/rented.ts';
 import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
 import {shareSegment} from '../../../model/network/queries/shared-segments.ts';
 import type {Check} from '../check.types.ts';
-import {inSentence} from '../../impact/failure-names.ts';
 import {asNote} from '../_breach.ts';
 import {failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {sharedParts} from '../_shared-parts.ts';

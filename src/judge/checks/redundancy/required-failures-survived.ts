@@ -1,14 +1,11 @@
 import {counted} from '../../../core/text.ts';
-import {staysDown} from '../../impact/index.ts';
-import {hasNothingToJudge} from '../../impact/subjects.ts';
-import {findingsOf} from '../../impact/findings.ts';
-import {consequencesOf} from '../../impact/table.ts';
-import type {Row} from '../../impact/consequence.types.ts';
+import {type Row, staysDown} from '../../impact/index.ts';
+import {consequencesOf, findingsOf, hasNothingToJudge} from '../../impact/judging.ts';
+import {acceptanceOf} from '../../impact/words/index.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, passed, unknown, titled} from '../_outcome.ts';
 import {causesValue, findingsText} from '../_remedies.ts';
 import {testedText} from '../_words.ts';
-import {acceptanceOf} from '../../impact/remedies.ts';
 
 const TEXT = {
 	nothing: 'Nothing to judge: no two servers form a cluster, or share storage or an address.',

@@ -3,9 +3,9 @@ import {controllersOf} from '../../../model/network/queries/disk-paths.ts';
 import type {SharedDisk} from '../../../model/network/workload.types.ts';
 import {guestsText} from '../../../engines/outcome/words.ts';
 import {staysDown} from '../../impact/index.ts';
+import {lossesOf} from '../../impact/judging.ts';
 import type {Check, CheckInput} from '../check.types.ts';
 import {failed, notApplicable, passed, titled} from '../_outcome.ts';
-import {lossesOf} from '../../impact/table.ts';
 import {joined, folded, oneOrMany} from '../../../core/text.ts';
 
 const TEXT = {

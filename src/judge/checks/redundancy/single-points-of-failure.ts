@@ -1,8 +1,6 @@
 import {counted} from '../../../core/text.ts';
-import {consequencesOf, isSinglePoint, isCombination} from '../../impact/table.ts';
-import {findingsOf} from '../../impact/findings.ts';
-import {isOnlySite} from '../../impact/standing.ts';
-import {wholeClusterDomains} from '../../impact/single-failures.ts';
+import {isCombination, isSinglePoint} from '../../impact/index.ts';
+import {consequencesOf, findingsOf, isOnlySite, wholeClusterDomains} from '../../impact/judging.ts';
 import type {Check} from '../check.types.ts';
 import {CANNOT_START, failed, NO_CLUSTER, passed} from '../_outcome.ts';
 import {causesValue, findingsText} from '../_remedies.ts';

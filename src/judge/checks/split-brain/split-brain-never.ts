@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {awaitsFence, isFencedFirst} from '../../../model/network/queries/fencing.ts';
-import {sharesAnything} from '../../impact/votes.ts';
+import {sharesAnything} from '../../impact/judging.ts';
 import type {Check, CheckInput, CheckOutcome} from '../check.types.ts';
 import {evidenceOf, failed, NO_CLUSTER, passed, unknown, titled} from '../_outcome.ts';
 import {roundedMs, testsText} from '../_words.ts';

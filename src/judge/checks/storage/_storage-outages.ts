@@ -1,10 +1,9 @@
 /** The rows of the impact table in which shared storage stops. */
-import type {Row} from '../../impact/consequence.types.ts';
-import {readEffect} from '../../impact/index.ts';
-import {consequencesOf} from '../../impact/table.ts';
+import {readEffect, type Row} from '../../impact/index.ts';
+import {consequencesOf} from '../../impact/judging.ts';
+import {withoutRepeatedKind} from '../../impact/words/index.ts';
 import type {CheckInput} from '../check.types.ts';
 import {joined, folded} from '../../../core/text.ts';
-import {withoutRepeatedKind} from '../../impact/failure-names.ts';
 
 export type StorageOutages = {
 	readonly all: readonly Row[];

@@ -1,9 +1,10 @@
 import {minOf} from '../../../core/lists.ts';
 import {copyLayout, shortageOf} from '../../../model/network/queries/ceph-copies.ts';
-import {describeLoss, isStorageLoss, staysDown} from '../../impact/index.ts';
+import {isStorageLoss, staysDown} from '../../impact/index.ts';
+import {lossesOf} from '../../impact/judging.ts';
+import {describeLoss} from '../../impact/words/index.ts';
 import {failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
-import {lossesOf} from '../../impact/table.ts';
 import {oneOrMany} from '../../../core/text.ts';
 
 const TEXT = {

@@ -1,7 +1,7 @@
 import {maxOf} from '../../../core/lists.ts';
 import {storesOf} from '../../../engines/interface/workload-state.ts';
 import {readEffect} from '../../impact/index.ts';
-import {consequencesOf} from '../../impact/table.ts';
+import {consequencesOf} from '../../impact/judging.ts';
 import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import {roundedMs} from '../_words.ts';
 import type {Check} from '../check.types.ts';

@@ -4,7 +4,7 @@ import {CANNOT_START, failed, notApplicable, passed} from '../_outcome.ts';
 import type {Check} from '../check.types.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import {removal} from '../../../model/network/queries/removal.ts';
-import {cutOffVoters} from '../../impact/cut-off-voters.ts';
+import {cutOffVoters} from '../../impact/judging.ts';
 import {storageOutages, titlesOf} from './_storage-outages.ts';
 
 const TEXT = {

@@ -1,11 +1,11 @@
 /** Estimates the minutes per year without quorum, from the failure rates of the parts and the effects of their failures. */
 import {groupBy} from '../../../core/group-by.ts';
 import {createPrng} from '../../../core/prng.ts';
-import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
+import {MINUTES_A_YEAR} from '../../impact/index.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {liveThrough} from './long-run.ts';
 import {meanTimeToStop, standstillOf, type System} from './markov.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 type Availability = NonNullable<Exploration['availability']>;
 

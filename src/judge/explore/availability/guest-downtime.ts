@@ -9,16 +9,16 @@
 import {sum} from '../../../core/lists.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
-import type {GuestOutage} from '../../impact/guest-outages.ts';
-import {basisOf} from '../../impact/users-summary.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
 import {
-	MINUTES_A_YEAR,
 	awayTimes,
 	type AwayTimes,
+	basisOf,
 	downtimeBy,
+	MINUTES_A_YEAR,
 	unratedAmong,
-} from '../../impact/yearly-downtime.ts';
+} from '../../impact/index.ts';
+import type {GuestOutage} from '../../impact/judging.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import type {Cut, EventCuts} from '../conclude/cut-sets.ts';
 import {anyOverlapMinutes, type CutSet, overlapDowntime} from './overlapping-failures.ts';

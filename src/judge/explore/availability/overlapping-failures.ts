@@ -5,11 +5,9 @@
 import {sum, unorderedPairs} from '../../../core/lists.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {combine} from '../../impact/catalogue/combine.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
-import {forecastOf} from '../../impact/cost.ts';
-import {guestOutagesOf} from '../../impact/guest-outages.ts';
-import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
+import {combine, type Failure} from '../../impact/catalogue/index.ts';
+import {MINUTES_A_YEAR} from '../../impact/index.ts';
+import {forecastOf, guestOutagesOf} from '../../impact/judging.ts';
 import {shareOfTimeFailed} from './availability.ts';
 
 /** A smallest set of failures that together stop a guest. */

@@ -6,7 +6,7 @@ import {bug} from '../../../core/errors.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {silentCableFailoverMs} from '../../../engines/scenario/patience.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
-import {rowOfElement} from '../../impact/beyond.ts';
+import {rowOfElement} from '../../impact/judging.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import {splitBrainSpans} from '../../../engines/interface/quorum-time.ts';

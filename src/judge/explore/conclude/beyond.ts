@@ -1,11 +1,10 @@
 /** What a search tried beyond `prove`, where it costs more than the same requirements allow. */
-import {rowOfElement, rowsOfCombinations} from '../../impact/beyond.ts';
-import {severityOf} from '../../impact/consequence.ts';
-import type {Row} from '../../impact/consequence.types.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
+import {type Row, severityOf} from '../../impact/index.ts';
+import {rowOfElement, rowsOfCombinations} from '../../impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type TaskResults, caseAnswer, guestsAnswer} from '../run/tasks.ts';
 import type {EventCuts} from './cut-sets.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 export type Search = {
 	readonly network: Network;

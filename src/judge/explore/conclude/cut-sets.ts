@@ -3,10 +3,9 @@ import {groupBy} from '../../../core/group-by.ts';
 import {onceEach} from '../../../core/once-each.ts';
 import {type QuorumForecast as Static, EVENTS, type Event} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
-import type {WorkloadEvent} from '../../impact/forecast/workload/subjects.ts';
+import {type Failure, isSmallPart} from '../../impact/catalogue/index.ts';
+import type {WorkloadEvent} from '../../impact/forecast/index.ts';
 import type {CaseVerdict, Verdicts} from './verdicts.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
-import {isSmallPart} from '../../impact/catalogue/failures.ts';
 
 type Evidence = 'static' | 'simulated';
 

@@ -1,5 +1,7 @@
 /** Derives the findings of an exploration from the answers of its search. */
-import type {Row} from '../../impact/consequence.types.ts';
+import {CLUSTER_OUTCOMES, type ClusterOutcome, type Subject} from '../../impact/forecast/index.ts';
+import type {Row} from '../../impact/index.ts';
+import {type GuestOutage, usedGuests} from '../../impact/judging.ts';
 import {beyondOf} from './beyond.ts';
 import {overruledOf} from './overruled.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -7,20 +9,13 @@ import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {availabilityOf, type AvailabilityRequest} from '../availability/availability.ts';
 import {guestDowntimeOf} from '../availability/guest-downtime.ts';
-import type {GuestOutage} from '../../impact/guest-outages.ts';
 import type {SearchOptions, SearchPlan} from '../run/search-plan.ts';
 import {type TaskResults, caseAnswer} from '../run/tasks.ts';
-import {
-	CLUSTER_OUTCOMES,
-	type ClusterOutcome,
-} from '../../impact/forecast/model/cluster-outcome.ts';
 import {samplingOf} from '../sample/summary.ts';
 import {bringsAbout, countCuts, cutSetsOf, listedCuts} from './cut-sets.ts';
-import type {Subject} from '../../impact/forecast/workload/subjects.ts';
 import {type CaseVerdict, type Verdicts, verdictsOf} from './verdicts.ts';
 import {weakPointsOf} from './weak-points.ts';
 import {workloadOf} from './workload-minutes.ts';
-import {usedGuests} from '../../impact/users.ts';
 import {statesUsers} from '../../../model/network/queries/users.ts';
 
 export type Findings = Pick<

@@ -1,6 +1,6 @@
 /** Single failures beyond `prove` that the forecast and the simulator judge differently. */
-import {rowOfElement} from '../../impact/beyond.ts';
-import {severityOf} from '../../impact/consequence.ts';
+import {severityOf} from '../../impact/index.ts';
+import {rowOfElement} from '../../impact/judging.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {caseAnswer, guestsAnswer} from '../run/tasks.ts';
 import type {Search} from './beyond.ts';

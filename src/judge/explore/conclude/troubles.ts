@@ -3,9 +3,8 @@ import {onceEach} from '../../../core/once-each.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {storesOf} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
-import {type Bits, hasBit} from '../../impact/forecast/bits.ts';
+import {type Bits, hasBit, type Subject} from '../../impact/forecast/index.ts';
 import type {CaseFinding, GuestFinding} from '../cases/finding.schema.ts';
-import type {Subject} from '../../impact/forecast/workload/subjects.ts';
 
 /** The subjects in trouble, by their numbers, each with what says so. */
 export type Troubles = ReadonlyMap<number, 'static' | 'simulated'>;

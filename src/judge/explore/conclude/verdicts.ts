@@ -8,12 +8,12 @@ import type {Network} from '../../../model/network/network.types.ts';
 import {pairsOf, type SearchOptions, type SearchPlan} from '../run/search-plan.ts';
 import {type TaskResults, caseAnswer, guestsAnswer} from '../run/tasks.ts';
 import {
+	CLUSTER_OUTCOMES,
 	type ClusterOutcome,
 	outcomeOf,
-	CLUSTER_OUTCOMES,
-} from '../../impact/forecast/model/cluster-outcome.ts';
+	outcomeOfTroubles,
+} from '../../impact/forecast/index.ts';
 import {mergedTroubles, type Troubles} from './troubles.ts';
-import {outcomeOfTroubles} from '../../impact/forecast/workload/troubles.ts';
 
 export type CaseVerdict = {
 	/** The case's failures, as indices into `plan.elements`. */

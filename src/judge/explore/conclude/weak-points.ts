@@ -1,15 +1,18 @@
 /** The single points of failure of the impact table with their rates, the one that costs most first. */
 import {FAILURE_KINDS} from '../../../model/network/failure-ids.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {readEffect, staysDown} from '../../impact/index.ts';
-import {isSinglePoint} from '../../impact/table.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
+import {
+	isSinglePoint,
+	MINUTES_A_YEAR,
+	readEffect,
+	type Row,
+	staysDown,
+} from '../../impact/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {participants} from '../../../model/workload/participants.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
-import {MINUTES_A_YEAR} from '../../impact/yearly-downtime.ts';
 import {shareOfTimeFailed} from '../availability/availability.ts';
 import type {FoundCut} from './cut-sets.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 type WeakPoint = Exploration['weakPoints'][number];
 

@@ -5,10 +5,10 @@ import {storesOf} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
 import {answeringMinutes, standstillMinutes} from '../availability/availability.ts';
-import type {Subject} from '../../impact/forecast/workload/subjects.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
+import type {Subject} from '../../impact/forecast/index.ts';
 import type {Cut, EventCuts} from './cut-sets.ts';
 import type {Verdicts} from './verdicts.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 export type WorkloadRequest = {
 	readonly network: Network;

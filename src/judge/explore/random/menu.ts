@@ -2,9 +2,12 @@
 import type {Network} from '../../../model/network/network.types.ts';
 import type {SingleStep} from './schedule.types.ts';
 import {isRealisable} from './try-schedule.ts';
-import type {FaultStep} from '../../impact/catalogue/failure.types.ts';
-import {failuresOf} from '../../impact/catalogue/failures.ts';
-import {powerOffStep, unplugStep} from '../../impact/catalogue/steps.ts';
+import {
+	failuresOf,
+	type FaultStep,
+	powerOffStep,
+	unplugStep,
+} from '../../impact/catalogue/index.ts';
 
 export type MenuGroup = {
 	readonly name: string;

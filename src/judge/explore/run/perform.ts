@@ -9,8 +9,7 @@ import {trySchedule} from '../random/try-schedule.ts';
 import {proveNetwork} from './prove-network.ts';
 import {simulatorFor} from './simulator-jobs.ts';
 import type {PoolSetting, Job, JobAnswer} from './worker-pool.types.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
-import {failuresOf} from '../../impact/catalogue/failures.ts';
+import {type Failure, failuresOf} from '../../impact/catalogue/index.ts';
 
 export type Performer = <J extends Job>(job: J) => Promise<JobAnswer<J>>;
 

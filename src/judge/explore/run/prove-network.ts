@@ -12,8 +12,7 @@ import {
 import {judge, type Judgement} from '../../scoring/judge.ts';
 import {isSimulated} from '../../../engines/simulator/lacks.ts';
 import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
-import {type GuestOutage, guestOutagesOf} from '../../impact/guest-outages.ts';
-import {costsOf} from '../../impact/table.ts';
+import {costsOf, type GuestOutage, guestOutagesOf} from '../../impact/judging.ts';
 import {loadDefaultSuite} from '../../../engines/scenario/suite.ts';
 import {predictedHarm} from '../../scoring/predicted-harm.ts';
 import {simulatorFor} from './simulator-jobs.ts';

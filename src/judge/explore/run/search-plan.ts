@@ -5,15 +5,13 @@ import {dualSuppliedBy} from '../../../model/network/queries/power.ts';
 import {closureOf} from '../cases/closure.ts';
 import {whyTimed} from '../cases/timed.ts';
 import {type Depth, exploreAll, type QuorumForecast} from '../exhaustive.ts';
-import {outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
-import {compileStatic} from '../../impact/forecast/model/model.ts';
+import {type Failure, failuresOf, isSmallPart} from '../../impact/catalogue/index.ts';
+import {compileStatic, outcomeOf} from '../../impact/forecast/index.ts';
 import {forecastWorkload, type WorkloadForecast} from '../workload/exhaustive.ts';
 import {type CaseGroup, groupCases} from '../sample/groups.ts';
 import type {SearchProgress} from './search.ts';
 import type {Task} from './tasks.ts';
 import {timedTriples, type TripleForecast} from './triples.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
-import {failuresOf, isSmallPart} from '../../impact/catalogue/failures.ts';
 
 /** `timed`: simulate single failures, and of the double ones those whose outcome depends on time. */
 export const SIMULATE_CHOICES = ['none', 'timed', 'all'] as const;

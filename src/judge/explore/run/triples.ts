@@ -1,11 +1,14 @@
 /** Which sets of three failures are worth a simulation: those that the forecast tells of and that hang on time. */
 import type {Network} from '../../../model/network/network.types.ts';
-import type {Bits} from '../../impact/forecast/bits.ts';
+import {
+	type Bits,
+	type ClusterOutcome,
+	createWalker,
+	outcomeOf,
+	type StaticModel,
+} from '../../impact/forecast/index.ts';
 import {whyTimed} from '../cases/timed.ts';
 import type {QuorumForecast} from '../exhaustive.ts';
-import {type ClusterOutcome, outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
-import type {StaticModel} from '../../impact/forecast/model/model.ts';
-import {createWalker} from '../../impact/forecast/model/walker.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 
 export type TripleForecast = {

@@ -2,7 +2,7 @@
  * What is simulated after the samples. No case takes its outcome from another: one that is not simulated keeps its own
  * forecast. So where a sample is not what the forecast says, the rest of its group is simulated too.
  */
-import {CLUSTER_OUTCOMES, outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
+import {CLUSTER_OUTCOMES, outcomeOf} from '../../impact/forecast/index.ts';
 import {type CaseVerdict, verdictOf, type VerdictRequest} from '../conclude/verdicts.ts';
 import {tasksOf} from '../run/search-plan.ts';
 import type {Task} from '../run/tasks.ts';

@@ -3,14 +3,13 @@
  * into groups of similar failures with the same forecast, and one of each group is simulated first.
  */
 import {groupBy} from '../../../core/group-by.ts';
-import {type Bits, hasBit, isSame} from '../../impact/forecast/bits.ts';
-import {outcomeOf} from '../../impact/forecast/model/cluster-outcome.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
+import {type Bits, hasBit, isSame, outcomeOf} from '../../impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {whyTimed} from '../cases/timed.ts';
 import type {QuorumForecast} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {similarityOf} from './similarity.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
 
 /** Numbers of elements, ascending. */
 type Case = readonly number[];

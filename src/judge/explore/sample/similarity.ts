@@ -10,7 +10,7 @@ import {coloursOf} from '../../../model/network/symmetry/colours.ts';
 import {graphOf, nameKey} from '../../../model/network/symmetry/graph.ts';
 import {namelessForm} from '../../../model/network/symmetry/nameless.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
-import type {Failure} from '../../impact/catalogue/failure.types.ts';
+import type {Failure} from '../../impact/catalogue/index.ts';
 
 /** In each function, `failing` holds one or two indices into the list of failures. */
 export type Similarity = {

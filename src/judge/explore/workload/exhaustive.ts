@@ -1,18 +1,19 @@
 /** Every set of up to `depth` failures, judged for storage and guests. */
 import {
 	add,
-	bitsOf,
 	type Bits,
+	bitsOf,
 	copy,
+	createWalker,
 	hasBit,
 	isEmpty,
 	remove,
+	type StaticModel,
+	type Subject,
+	type Walker,
 	wordsFor,
-} from '../../impact/forecast/bits.ts';
+} from '../../impact/forecast/index.ts';
 import {type Depth, type WalkOptions, progressTick} from '../exhaustive.ts';
-import type {StaticModel} from '../../impact/forecast/model/model.ts';
-import {createWalker, type Walker} from '../../impact/forecast/model/walker.ts';
-import type {Subject} from '../../impact/forecast/workload/subjects.ts';
 
 export type WorkloadForecast = {
 	readonly subjects: readonly Subject[];

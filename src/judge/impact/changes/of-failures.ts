@@ -4,7 +4,7 @@ import {named} from '../../../engines/outcome/words.ts';
 import type {Identified, WithTable} from './compared.types.ts';
 import {howWorse, worseCell, worseStatus} from './of-rows.ts';
 import type {Aspect, Row} from '../consequence.types.ts';
-import {partName} from '../failure-names.ts';
+import {partName} from '../words/failure-names.ts';
 import {earlierGuests, guestsOf, staysPut} from './same-guests.ts';
 import {didCostAsMuch, howCostlier, shareOf, type Subject, tableOf} from './subject-costs.ts';
 

@@ -5,7 +5,7 @@ import {formatDurationMs} from '../../../core/units.ts';
 import {dataLostMsOf, howSlower, lacksPauses} from './of-rows.ts';
 import {severityOf} from '../consequence.ts';
 import type {Aspect, Row, Share, Subjects} from '../consequence.types.ts';
-import {partName} from '../failure-names.ts';
+import {partName} from '../words/failure-names.ts';
 import {dataLostText} from '../words/amounts.ts';
 
 export type Guest = Subjects['guests'][number];

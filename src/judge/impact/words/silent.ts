@@ -3,7 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
 import type {Row} from '../consequence.types.ts';
-import {failuresText} from '../failure-names.ts';
+import {failuresText} from './failure-names.ts';
 import {compareHarm} from '../silent/harm.ts';
 import type {SilentCost, SilentRemedy} from '../silent/silent.types.ts';
 import {countGuests} from './amounts.ts';

@@ -2,15 +2,14 @@
 import {capital, oneOrMany} from '../../../core/text.ts';
 import {hasCheck} from '../../../model/network/check-ids.ts';
 import {failureKind} from '../../../model/network/failure-ids.ts';
-import type {Row} from '../../impact/consequence.types.ts';
 import {
 	type CombinedGroup,
 	combineEffects,
-	dataLostText,
-	interruptionText,
 	readEffect,
+	type Row,
 	takesGuests,
 } from '../../impact/index.ts';
+import {dataLostText, interruptionText} from '../../impact/words/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {type Finding, isOpen} from '../findings/read.ts';
 import type {Result} from '../result.types.ts';

@@ -1,6 +1,6 @@
 /** Names the parts whose failure decides an answer: at most three kinds of them. */
 import {groupBy} from '../../../core/group-by.ts';
-import type {Row} from '../../impact/consequence.types.ts';
+import type {Row} from '../../impact/index.ts';
 import {
 	alternatives,
 	anyOf,
@@ -8,10 +8,10 @@ import {
 	partName,
 	partsPhrase,
 	plainPhrase,
+	rolePhrase,
 	withoutEchoingDaemons,
 	withoutRepeatedKind,
-} from '../../impact/failure-names.ts';
-import {rolePhrase} from '../../impact/role-names.ts';
+} from '../../impact/words/index.ts';
 
 const NAMES_MAX = 3;
 

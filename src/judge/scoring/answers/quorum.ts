@@ -1,9 +1,7 @@
 /** Does quorum hold in every single failure, and is split brain possible? */
 import {hasCheck} from '../../../model/network/check-ids.ts';
-import {losesQuorum} from '../../impact/consequence.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {failuresText} from '../../impact/failure-names.ts';
-import {splitsQuorum, waitsForFence} from '../../impact/index.ts';
+import {losesQuorum, type Row, splitsQuorum, waitsForFence} from '../../impact/index.ts';
+import {failuresText} from '../../impact/words/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {LINK_GAP} from '../findings/of-gaps.ts';
 import {type Finding, isOpen, titleAsClause} from '../findings/read.ts';

@@ -1,13 +1,13 @@
 /** What an answer says of cables and switches that fail with their links up. No requirement asks for that, so it changes no mark. */
 import {capital} from '../../../core/text.ts';
+import type {Row} from '../../impact/index.ts';
 import {
 	describeSilentQuorum,
 	describeSilentWorkload,
 	explainSilentCause,
 	groupSilentRows,
 	onlyPauses,
-} from '../../impact/index.ts';
-import type {Row} from '../../impact/consequence.types.ts';
+} from '../../impact/words/index.ts';
 import type {Judged} from './answers.types.ts';
 import {isUnformed, type State, type UnwordedAnswer} from './standing.ts';
 

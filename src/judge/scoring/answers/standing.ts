@@ -1,5 +1,5 @@
 /** What the findings behind an answer make of its state and its mark. */
-import type {Row} from '../../impact/consequence.types.ts';
+import type {Row} from '../../impact/index.ts';
 import {isFatal} from '../findings/draft.ts';
 import {isGap} from '../findings/of-gaps.ts';
 import {

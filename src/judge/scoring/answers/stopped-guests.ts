@@ -1,10 +1,8 @@
 /** Which failures take guests from their users. The gravest ones are named, since a count tells nobody what to do. */
 import {maxOf} from '../../../core/lists.ts';
 import {capital, oneOrMany} from '../../../core/text.ts';
-import {losesQuorum} from '../../impact/consequence.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {partName, withoutEchoingDaemons} from '../../impact/failure-names.ts';
-import {countGuests, readEffect} from '../../impact/index.ts';
+import {losesQuorum, readEffect, type Row} from '../../impact/index.ts';
+import {countGuests, partName, withoutEchoingDaemons} from '../../impact/words/index.ts';
 import type {Judged} from './answers.types.ts';
 import {decidingParts} from './part-names.ts';
 import {gravestOf, toleratedText} from './standing.ts';

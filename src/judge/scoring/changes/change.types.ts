@@ -1,5 +1,5 @@
 /** What differs between two judged designs. */
-import type {CostlierFailure, Identified} from '../../impact/index.ts';
+import type {CostlierFailure, Identified} from '../../impact/changes/index.ts';
 import type {Compared} from '../judge.ts';
 import type {Verdict} from '../result.types.ts';
 import type {Tally} from './by-chance.ts';

@@ -1,6 +1,7 @@
 /** How the three answers differ between two judgements. */
 import {maxOf, sum} from '../../../core/lists.ts';
-import {countLostGuests, type Identified} from '../../impact/index.ts';
+import type {Identified} from '../../impact/changes/index.ts';
+import {countLostGuests} from '../../impact/index.ts';
 import {splitCheckOf} from '../answers/quorum.ts';
 import type {Answer, Answers} from '../answers/schema.ts';
 import {isWithoutHa} from '../answers/stopped-guests.ts';

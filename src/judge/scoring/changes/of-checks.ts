@@ -1,7 +1,7 @@
 /** Finds the checks that got worse between two judgements. */
 import type {CheckId} from '../../../model/network/check-ids.ts';
 import type {Status} from '../../checks/check.types.ts';
-import type {Identified} from '../../impact/index.ts';
+import type {Identified} from '../../impact/changes/index.ts';
 import {isNoted} from '../findings/read.ts';
 import type {Compared} from '../judge.ts';
 import type {CheckResult} from '../result.types.ts';

@@ -1,8 +1,8 @@
 /** The one rule for "the same finding", and the findings to act on that an earlier judgement lacks or has in a milder state. */
 import {onceEach} from '../../../core/once-each.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {partName} from '../../impact/failure-names.ts';
-import {findKnownRisks, type Identified} from '../../impact/index.ts';
+import {findKnownRisks, type Identified} from '../../impact/changes/index.ts';
+import type {Row} from '../../impact/index.ts';
+import {partName} from '../../impact/words/index.ts';
 import {graverFirst} from '../findings/draft.ts';
 import {
 	type Finding,

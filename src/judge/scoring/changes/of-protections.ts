@@ -10,7 +10,7 @@ import {
 	replicationJob,
 	SHUTDOWN_LIMIT_MS,
 } from '../../../model/workload/traffic/jobs.ts';
-import {type Identified, pairSameGuests, type WithNetwork} from '../../impact/index.ts';
+import {type Identified, pairSameGuests, type WithNetwork} from '../../impact/changes/index.ts';
 
 type Edit = {
 	readonly before: Network;

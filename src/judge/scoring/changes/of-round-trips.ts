@@ -6,7 +6,7 @@ import {totalOf} from '../../../model/network/delays/ranges.ts';
 import {rttLimitsIn} from '../../../model/network/stored-requirements.ts';
 import {isBelowTarget, TARGET_RTT_MS} from '../../../model/network/two-ms.ts';
 import {isMet} from '../../checks/_requirements.ts';
-import type {Identified} from '../../impact/index.ts';
+import type {Identified} from '../../impact/changes/index.ts';
 import type {LinkFigures, Range} from '../answers/schema.ts';
 import type {Compared} from '../judge.ts';
 

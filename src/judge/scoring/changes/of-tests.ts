@@ -1,6 +1,6 @@
 /** Finds the expectations that are worse than in a baseline, and the tests that are no longer judged. */
 import {joined} from '../../../core/text.ts';
-import {earlierGuests} from '../../impact/index.ts';
+import {earlierGuests} from '../../impact/changes/index.ts';
 import {type Blocker, blockerOf, expectationsOf} from '../pipeline.ts';
 import type {Result} from '../result.types.ts';
 import {outcomeOf, testsOf} from '../tests/outcome.ts';

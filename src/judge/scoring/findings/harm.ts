@@ -1,8 +1,7 @@
 /** Marks the findings that no short list may leave out, whatever their points are. */
 import type {Network} from '../../../model/network/network.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {damagesData, readEffect, takesEveryGuest} from '../../impact/index.ts';
+import {damagesData, readEffect, type Row, takesEveryGuest} from '../../impact/index.ts';
 import type {CheckResult} from '../result.types.ts';
 import type {FindingDraft} from './draft.ts';
 import type {Finding} from './schema.ts';

@@ -1,7 +1,7 @@
 /** Builds the list of findings, on which the verdict, the score and every report are based. */
 import type {Check, CheckInput} from '../../checks/check.types.ts';
 import {isOfKind} from '../../../model/network/failure-ids.ts';
-import {consequencesOf} from '../../impact/table.ts';
+import {consequencesOf} from '../../impact/judging.ts';
 import {expectationDrafts} from '../expectations.ts';
 import type {Result} from '../result.types.ts';
 import {withAcceptedChecks} from './accepted-checks.ts';

@@ -4,9 +4,7 @@ import {lacksLinkInUse} from '../../../model/network/delays/open-path.ts';
 import {ADD_THE_LINK} from '../../checks/_words.ts';
 import {whyNoOsds} from '../../../model/network/queries/ceph-pool.ts';
 import {feedsOf} from '../../../model/network/queries/power.ts';
-import type {Row} from '../../impact/consequence.types.ts';
-import {readEffect} from '../../impact/index.ts';
-import {basisOf, NO_GUEST_NETWORK} from '../../impact/users-summary.ts';
+import {basisOf, NO_GUEST_NETWORK, readEffect, type Row} from '../../impact/index.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 
 export const isGap = ({id}: Pick<FindingDraft, 'id'>): boolean => id.startsWith('gap:');

@@ -5,7 +5,7 @@ import {joined, oneOrMany} from '../../../core/text.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {isOwnersLimit, isRttGate} from '../../../model/network/rtt-gate.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
-import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/combinations.ts';
+import {FAILURES_JUDGED_MAX, failuresDemanded} from '../../impact/judging.ts';
 import type {CheckResult} from '../result.types.ts';
 import {type FindingDraft, PLAIN} from './draft.ts';
 import {switchesOf} from '../../checks/_switches.ts';

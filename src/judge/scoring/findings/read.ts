@@ -4,7 +4,7 @@ import type {CheckResult, Result} from '../result.types.ts';
 
 import {questionsOfCheck} from './questions.ts';
 import type {Finding} from './schema.ts';
-import {findingsOf} from '../../impact/findings.ts';
+import {findingsOf} from '../../impact/judging.ts';
 import {switchesOf} from '../../checks/_switches.ts';
 import {joined} from '../../../core/text.ts';
 

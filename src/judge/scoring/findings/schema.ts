@@ -2,7 +2,7 @@
 import * as z from 'zod';
 import type {DeepReadonly} from '../../../core/deep-readonly.types.ts';
 import type {CheckId} from '../../../model/network/check-ids.ts';
-import {CAUSES, evidenceSchema} from '../../impact/row.schema.ts';
+import {CAUSES, evidenceSchema} from '../../impact/index.ts';
 import {requestSchema} from '../../checks/_request.ts';
 
 /** The states of a finding, the most serious first. */

@@ -1,5 +1,5 @@
 /** Rebuilds the findings of a result that was saved without them. */
-import {losesQuorum} from '../../impact/consequence.ts';
+import {losesQuorum} from '../../impact/index.ts';
 import {graverFirst, PLAIN} from '../findings/draft.ts';
 import {type Finding, findingOfCheck, UNTESTED} from '../findings/read.ts';
 import type {CheckResult, StoredResult} from '../result.types.ts';

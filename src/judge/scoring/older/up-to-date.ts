@@ -1,5 +1,5 @@
 /** Gives a result of an earlier release what every later one has, so that no reader has to know its age. */
-import type {Row} from '../../impact/consequence.types.ts';
+import type {Row} from '../../impact/index.ts';
 import {mainText, toActOn, type WithFindings} from '../findings/read.ts';
 import {shownRemedy} from '../findings/untried.ts';
 import type {NextStep} from '../next-steps.ts';

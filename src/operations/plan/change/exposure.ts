@@ -2,9 +2,8 @@
 import {joined} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
-import {failuresText} from '../../../judge/impact/failure-names.ts';
+import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
+import {failuresText} from '../../../judge/impact/words/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {clusterIn, type ConfigFile} from '../../../engines/scenario/config/config-file.ts';
 import {serverPart, together} from '../parts.ts';

@@ -5,7 +5,7 @@ import type {DeviceId} from '../../../core/ids.ts';
 import {isSame, keysOf, patchBetween} from '../../../core/merge-patch.ts';
 import type {Mapping} from '../../../core/ranges.ts';
 import {shellLine} from '../../../core/shell-line.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {freezesCluster, isNoticed} from '../../../judge/impact/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {

@@ -1,8 +1,8 @@
 /** Finds the reasons for which a change is refused without any steps. */
 import {joined} from '../../../core/text.ts';
 import {clusterIn} from '../../../engines/scenario/config/config-file.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import {removalBy} from '../../../judge/impact/forecast/damage.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
+import {removalBy} from '../../../judge/impact/forecast/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {arbiterReach} from '../../../model/network/queries/arbiter.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';

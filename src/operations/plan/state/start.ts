@@ -1,14 +1,11 @@
 /** Works out the state in which a plan starts: which parts are down, and where the guests run as a result. */
-import {isGuestLoss} from '../../../judge/impact/index.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
+import {removalBy, type SurvivingState} from '../../../judge/impact/forecast/index.ts';
+import {isGuestLoss, type Loss} from '../../../judge/impact/index.ts';
+import {fatesAfter, type Forecast, forecastOf} from '../../../judge/impact/judging.ts';
 import {allVotes} from '../../../model/network/queries/votes.ts';
 import {bug, invalid} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import type {Loss} from '../../../judge/impact/consequence.types.ts';
-import {type Forecast, forecastOf} from '../../../judge/impact/cost.ts';
-import {removalBy} from '../../../judge/impact/forecast/damage.ts';
-import type {SurvivingState} from '../../../judge/impact/forecast/standing.types.ts';
-import {fatesAfter} from '../../../judge/impact/guests.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Ceph, Guest} from '../../../model/network/workload.types.ts';

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {guestsText, named, nodesText} from '../../../engines/outcome/words.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {sharedStores} from '../../../model/workload/storage/index.ts';
 import type {Plan} from '../plan.types.ts';

@@ -1,16 +1,18 @@
 /** Forecasts the cost of an orderly stop. Servers are emptied first, and earlier losses do not count. */
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import type {Loss} from '../../../judge/impact/consequence.types.ts';
-import type {Forecast} from '../../../judge/impact/cost.ts';
-import {removalBy} from '../../../judge/impact/forecast/damage.ts';
-import type {SurvivingState} from '../../../judge/impact/forecast/standing.types.ts';
-import {addedLosses, isAboutGuest} from '../../../judge/impact/index.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
+import {removalBy, type SurvivingState} from '../../../judge/impact/forecast/index.ts';
+import {addedLosses, isAboutGuest, type Loss} from '../../../judge/impact/index.ts';
+import {
+	addressLeftBehind,
+	type Forecast,
+	unreachedLoss,
+	usedGuests,
+} from '../../../judge/impact/judging.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Removal} from '../../../model/network/queries/removal.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import {statesUsers, whyUnreached} from '../../../model/network/queries/users.ts';
-import {addressLeftBehind, unreachedLoss, usedGuests} from '../../../judge/impact/users.ts';
 import {evacuate, type Evacuation, withGuestsAt} from '../guests.ts';
 import {isServer, together} from '../parts.ts';
 import {forecastAll, type Start, underHa} from '../state/start.ts';

@@ -2,10 +2,16 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {shellLine} from '../../../core/shell-line.ts';
-import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
+import {removalBy} from '../../../judge/impact/forecast/index.ts';
+import {
+	causeOf,
+	isHarm,
+	isQuorumLoss,
+	isStorageLoss,
+	type Loss,
+} from '../../../judge/impact/index.ts';
+import {worstFirst} from '../../../judge/impact/words/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
-import type {Loss} from '../../../judge/impact/consequence.types.ts';
-import {causeOf, worstFirst} from '../../../judge/impact/index.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';
 import {guestWords} from '../../procedures/guests.ts';
 import {whyStuck, withGuestsAt, withoutGuests} from '../guests.ts';
@@ -13,7 +19,6 @@ import {namesOf, serverPart, together} from '../parts.ts';
 import {hangingGuests, type Start, startOf} from '../state/start.ts';
 import {assess, type Assessment} from './assess.ts';
 import {placesByHand} from './by-hand.ts';
-import {removalBy} from '../../../judge/impact/forecast/damage.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {migrationPairs} from '../../../model/workload/traffic/networks.ts';

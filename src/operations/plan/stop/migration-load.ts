@@ -1,6 +1,6 @@
 /** Warns if the migrations that empty a node would fill the queues of all remaining corosync links. */
 import {formatDurationMs} from '../../../core/units.ts';
-import {removalBy} from '../../../judge/impact/forecast/damage.ts';
+import {removalBy} from '../../../judge/impact/forecast/index.ts';
 import {ringPath} from '../../../model/network/queries/reach.ts';
 import {loadsOf, loadTitle} from '../../../model/workload/traffic/loads.ts';
 import {fullestTitle, worstRoundTrip} from '../../../model/workload/traffic/round-trips.ts';

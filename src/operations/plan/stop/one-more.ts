@@ -1,13 +1,16 @@
 /** What one more failure would cost while the part is stopped. */
 import {capital} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
-import {severityOf, stopsMoreThanGuests} from '../../../judge/impact/consequence.ts';
-import type {Loss} from '../../../judge/impact/consequence.types.ts';
-import {failuresText} from '../../../judge/impact/failure-names.ts';
-import {addedLosses, damagesData} from '../../../judge/impact/index.ts';
-import {causeOf, worstFirst} from '../../../judge/impact/index.ts';
+import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
+import {
+	addedLosses,
+	causeOf,
+	damagesData,
+	type Loss,
+	severityOf,
+	stopsMoreThanGuests,
+} from '../../../judge/impact/index.ts';
+import {failuresText, worstFirst} from '../../../judge/impact/words/index.ts';
 import {together} from '../parts.ts';
 import {forecastAll, underHa} from '../state/start.ts';
 import {failureKind, nameInId} from '../../../model/network/failure-ids.ts';

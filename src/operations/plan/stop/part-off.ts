@@ -2,7 +2,7 @@
 import {nameInId} from '../../../model/network/failure-ids.ts';
 import {bracket, type Bracket, faultId} from '../../procedures/shell.ts';
 import {AWAY, type PlannedOutage} from '../../procedures/power.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {DeviceId} from '../../../core/ids.ts';

@@ -1,9 +1,9 @@
 /** Plans a stop, and answers whether it is safe now. */
 import {capital, oneOrMany} from '../../../core/text.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
+import type {Failure} from '../../../judge/impact/catalogue/index.ts';
 import {isHarm, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
+import {worstFirst} from '../../../judge/impact/words/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
-import {worstFirst} from '../../../judge/impact/index.ts';
 import {isServer, namesOf} from '../parts.ts';
 import type {Plan, Section} from '../plan.types.ts';
 import {sentence} from '../render/words.ts';

@@ -5,12 +5,10 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import type {Failure} from '../../../judge/impact/catalogue/failure.types.ts';
-import {tableFailuresOf} from '../../../judge/impact/catalogue/failures.ts';
-import {addedLosses, isHarm, isStorageLoss} from '../../../judge/impact/index.ts';
+import {type Failure, tableFailuresOf} from '../../../judge/impact/catalogue/index.ts';
+import {removalBy} from '../../../judge/impact/forecast/index.ts';
+import {addedLosses, isHarm, isStorageLoss, type Loss} from '../../../judge/impact/index.ts';
 import {nameInId} from '../../../model/network/failure-ids.ts';
-import type {Loss} from '../../../judge/impact/consequence.types.ts';
-import {removalBy} from '../../../judge/impact/forecast/damage.ts';
 import {reachesArbiter} from '../../../model/network/queries/arbiter.ts';
 import {portKey} from '../../../model/network/queries/lookup.ts';
 import {NOTHING_REMOVED} from '../../../model/network/queries/removal.ts';

@@ -2,11 +2,16 @@
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {capital, joined, oneOrMany} from '../../../core/text.ts';
-import {worstOf} from '../../../judge/impact/consequence.ts';
-import type {Consequence, Loss} from '../../../judge/impact/consequence.types.ts';
-import {addedLosses, isQuorumLoss, isStorageLoss} from '../../../judge/impact/index.ts';
-import {worstFirst} from '../../../judge/impact/index.ts';
-import {basisOf} from '../../../judge/impact/users-summary.ts';
+import {
+	addedLosses,
+	basisOf,
+	type Consequence,
+	isQuorumLoss,
+	isStorageLoss,
+	type Loss,
+	worstOf,
+} from '../../../judge/impact/index.ts';
+import {worstFirst} from '../../../judge/impact/words/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';
 import {named, nodesText} from '../../../engines/outcome/words.ts';

@@ -1,7 +1,7 @@
 /** Writes failures or a check under `requirements.accept` with the owner's reason, and takes them out again. */
 import {useState} from 'preact/hooks';
-import type {Row} from '../../../judge/impact/consequence.types.ts';
-import {acceptableIds} from '../../../judge/impact/remedies.ts';
+import type {Row} from '../../../judge/impact/index.ts';
+import {acceptableIds} from '../../../judge/impact/words/index.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {entryOfCheck} from '../../../judge/scoring/findings/accepted-checks.ts';
 import {setTo} from '../properties/fields.tsx';

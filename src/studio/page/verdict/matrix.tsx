@@ -1,5 +1,5 @@
 /** What can fail, and what that costs whom. A click on a line plays that failure in the picture. */
-import {ASPECT_WORDS, cellText, tellingCells} from '../../../judge/impact/index.ts';
+import {ASPECT_WORDS, cellText, tellingCells} from '../../../judge/impact/words/index.ts';
 import type {Result} from '../../../judge/scoring/result.types.ts';
 import {TONE_MARKS} from '../../../report/words.ts';
 import {type FailureLine, failureTable, keyOf} from '../../../report/summary/failure-table.ts';

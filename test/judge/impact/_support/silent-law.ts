@@ -5,7 +5,7 @@ import type {ScenarioRun} from '../../../../src/engines/interface/run.types.ts';
 import {aroundPhase} from '../../../../src/engines/interface/timeline.ts';
 import {findScenario} from '../../../../src/engines/scenario/suite.ts';
 import type {Row} from '../../../../src/judge/impact/consequence.types.ts';
-import {readEffect} from '../../../../src/judge/impact/index.ts';
+import {readEffect} from '../../../../src/judge/impact/effect.ts';
 import {withSilentCosts} from '../../../../src/judge/impact/silent/costs.ts';
 import {findSilentRuns} from '../../../../src/judge/impact/silent/runs.ts';
 import type {SilentCost} from '../../../../src/judge/impact/silent/silent.types.ts';

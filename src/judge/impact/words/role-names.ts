@@ -1,7 +1,7 @@
 /** Names cables by what they are for, such as `a node’s Ceph cable`. Their own names mean little to whoever has not written the design. */
-import {asName, joined} from '../../core/text.ts';
-import {failureKind, partInId} from '../../model/network/failure-ids.ts';
-import type {Row} from './consequence.types.ts';
+import {asName, joined} from '../../../core/text.ts';
+import {failureKind, partInId} from '../../../model/network/failure-ids.ts';
+import type {Row} from '../consequence.types.ts';
 import {type Phrase, plainPhrase} from './failure-names.ts';
 
 /** More nodes than this are counted. */

@@ -1,16 +1,16 @@
 /** One name for several failures of a kind, as tables and findings use it. */
-import {asName, joined} from '../../core/text.ts';
-import {groupBy} from '../../core/group-by.ts';
-import {nameRanges} from '../../core/name-ranges.ts';
-import {severityOf} from './consequence.ts';
-import type {Row} from './consequence.types.ts';
+import {asName, joined} from '../../../core/text.ts';
+import {groupBy} from '../../../core/group-by.ts';
+import {nameRanges} from '../../../core/name-ranges.ts';
+import {severityOf} from '../consequence.ts';
+import type {Row} from '../consequence.types.ts';
 import {
 	daemonInId,
 	failureKind,
 	nameInId,
 	partInId,
 	wholeOf,
-} from '../../model/network/failure-ids.ts';
+} from '../../../model/network/failure-ids.ts';
 
 type Named = Pick<Row, 'id' | 'title' | 'part'>;
 

@@ -1,13 +1,19 @@
 /** How the faults come about that no requirement asks for, and what helps against them. */
-import {formatCommand} from '../../core/design-commands.ts';
-import type {FaultEvent} from '../../engines/interface/history.types.ts';
-import type {ScenarioRun} from '../../engines/interface/run.types.ts';
-import type {Cable, Network} from '../../model/network/network.types.ts';
-import {plugsBelow} from '../../model/network/queries/guest-network.ts';
-import {cableOf, portOf, lookupOf, portKey, deviceOf} from '../../model/network/queries/lookup.ts';
-import {hasNodeWithoutRack} from '../../model/network/queries/rented.ts';
-import {workingLinks} from '../../model/network/queries/unjoined-pairs.ts';
-import {findStore} from '../../model/workload/storage/index.ts';
+import {formatCommand} from '../../../core/design-commands.ts';
+import type {FaultEvent} from '../../../engines/interface/history.types.ts';
+import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
+import type {Cable, Network} from '../../../model/network/network.types.ts';
+import {plugsBelow} from '../../../model/network/queries/guest-network.ts';
+import {
+	cableOf,
+	portOf,
+	lookupOf,
+	portKey,
+	deviceOf,
+} from '../../../model/network/queries/lookup.ts';
+import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
+import {workingLinks} from '../../../model/network/queries/unjoined-pairs.ts';
+import {findStore} from '../../../model/workload/storage/index.ts';
 
 export type FaultBackground = {readonly how: string; readonly helps: string};
 

@@ -1,8 +1,8 @@
 /** The text of a remedy, and how to accept a risk instead. `src/judge/advice` has the repairs. */
-import {joined} from '../../core/text.ts';
-import type {Network} from '../../model/network/network.types.ts';
-import type {Row} from './consequence.types.ts';
-import {wholeOf} from '../../model/network/failure-ids.ts';
+import {joined} from '../../../core/text.ts';
+import type {Network} from '../../../model/network/network.types.ts';
+import type {Row} from '../consequence.types.ts';
+import {wholeOf} from '../../../model/network/failure-ids.ts';
 
 export type Remedy = {
 	/** Sentences, the most urgent first. */
