@@ -14,7 +14,7 @@ import {
 	type YAMLMap,
 } from 'yaml';
 import type {Place, Problem} from './errors.ts';
-import {onceEach} from './once-each.ts';
+import {memoize} from './memoize.ts';
 import {createPlaces, formatPath, type DocumentPath, type PlaceOf} from './places.ts';
 import {dotProblem} from './thousands-dots.ts';
 import {shortened} from './visible.ts';
@@ -77,7 +77,7 @@ export function plainValue(document: Document.Parsed, options: Options): PlainVa
 }
 
 /** Finds the nearest anchor above each alias in one pass. The library would search the whole document for each. */
-const aliasTargets = onceEach((document: Document.Parsed): ReadonlyMap<Alias, Node | undefined> => {
+const aliasTargets = memoize((document: Document.Parsed): ReadonlyMap<Alias, Node | undefined> => {
 	const anchors = new Map<string, Node>();
 	const targets = new Map<Alias, Node | undefined>();
 	visit(document, (_, node) => {

@@ -2,7 +2,7 @@
  * Replays as the page's script reads them: every distinct look once, and for each moment only what changed, so that an
  * hour of 64 nodes stays a small part of the page.
  */
-import {onceEach} from '../core/once-each.ts';
+import {memoize} from '../core/memoize.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {type Look, looksOf} from './drawing/replay.ts';
 import {TIME_AXIS} from './drawing/timeline.ts';
@@ -41,7 +41,7 @@ export function replayData(
 	anchorOf: (id: string) => string,
 ): ReplayData {
 	const looks = new Map<string, {readonly number: number; readonly look: Look}>();
-	const numberOf = onceEach((look: Look): number => {
+	const numberOf = memoize((look: Look): number => {
 		const key = [look.classes, look.word, look.sentence].join('\u0000');
 		const known = looks.get(key) ?? {number: looks.size, look};
 		looks.set(key, known);

@@ -1,7 +1,7 @@
 /** Where each guest ran in a scenario, and whether it was of use there. A guest that runs can still wait for its disk or be out of reach. */
 import {groupBy} from '../core/group-by.ts';
 import type {DeviceId} from '../core/ids.ts';
-import {onceEach} from '../core/once-each.ts';
+import {memoize} from '../core/memoize.ts';
 import {guestTimelines, type Held} from '../engines/interface/guest-spans.ts';
 import type {HistoryEvent} from '../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../engines/interface/run.types.ts';
@@ -62,7 +62,7 @@ function split(
 }
 
 /** Guests with the same home and the same users are reached alike, so that one of them stands for all. */
-const attachmentOf = onceEach(({server, users, machine}: Guest) =>
+const attachmentOf = memoize(({server, users, machine}: Guest) =>
 	JSON.stringify([server, users, machine]),
 );
 
@@ -116,4 +116,4 @@ function cutOffSpans(
 	return (guest, on) => places.get(keyOf(guest, on))?.spans ?? [];
 }
 
-const reachIn = onceEach(followReach);
+const reachIn = memoize(followReach);

@@ -1,6 +1,6 @@
 /** Whether users get to each guest, and nodes to the QDevice, at one moment of a run, over what is left of the network. */
 import type {DeviceId} from '../core/ids.ts';
-import {onceEach} from '../core/once-each.ts';
+import {memoize} from '../core/memoize.ts';
 import type {Network} from '../model/network/network.types.ts';
 import {arbiterReach} from '../model/network/queries/arbiter.ts';
 import {lastingTieAt} from '../model/network/queries/guest-address.ts';
@@ -43,7 +43,7 @@ export function followReach(network: Network): (guest: Guest, place: Place) => U
 /** What is out of order at a moment. The queries remember their answers for one removal, so the same damage is the same object. */
 export function followRemoval(network: Network): (moment: Moment) => Removal {
 	const removals = new Map<string, Removal>();
-	return onceEach((moment: Moment) => {
+	return memoize((moment: Moment) => {
 		const devices = network.devices
 			.filter((_, index) => moment.devices[index] !== 'running')
 			.map(({id}) => id);
@@ -60,7 +60,7 @@ export function followRemoval(network: Network): (moment: Moment) => Removal {
 /** The running nodes that do not reach the QDevice. Empty without one. */
 export function followQdevice(network: Network): (moment: Moment) => readonly DeviceId[] {
 	const removalAt = followRemoval(network);
-	const cutOff = onceEach((gone: Removal) => {
+	const cutOff = memoize((gone: Removal) => {
 		const reached = arbiterReach(network, gone);
 		const members = network.cluster?.qdevice ? network.cluster.members : [];
 		return members

@@ -3,7 +3,7 @@
  * is clear whether the earlier one does so as often. The result itself stays as it is, so a test still fails on one seed.
  */
 import {groupBy} from '../../core/group-by.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {listed} from '../../core/text.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {earlierGuests} from '../../judge/impact/changes/index.ts';
@@ -162,8 +162,8 @@ function harmInSomeSeeds(run: ScenarioRun, changed: Changed): readonly Suspect[]
 const keyOf = ({moment, key, claim}: Part, guest: string | undefined): string =>
 	[moment, key, guest ?? claim].join();
 
-const partsIn = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun) =>
+const partsIn = memoize((network: Network) =>
+	memoize((run: ScenarioRun) =>
 		groupBy(assessRun(network, run).expectations, part => keyOf(part, part.guest)),
 	),
 );

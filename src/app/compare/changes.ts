@@ -1,5 +1,5 @@
 /** The one answer to "what got worse?". A pipeline blocks on this list, `compare` ranks by it, and advice names drawbacks from it. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {
 	costlierFailures,
 	type Identified,
@@ -65,13 +65,13 @@ export const listWorse = <Kind extends ChangeKind>(kind: Kind, before: Compared,
 
 type Rule<Facts, Side = JudgedDesign> = (before: Side, after: Side) => readonly Identified<Facts>[];
 
-const renamed = onceEach((before: Compared) =>
-	onceEach((after: Compared) => withRenamedParts(before, after)),
+const renamed = memoize((before: Compared) =>
+	memoize((after: Compared) => withRenamedParts(before, after)),
 );
 
 function onResults<Facts>(rule: Rule<Facts, Compared>): Rule<Facts> {
-	const known = onceEach((before: Compared) =>
-		onceEach((after: Compared) => rule(renamed(before)(after), after)),
+	const known = memoize((before: Compared) =>
+		memoize((after: Compared) => rule(renamed(before)(after), after)),
 	);
 	return (before, after) => known(before.result)(after.bySeeds?.steady ?? after.result);
 }

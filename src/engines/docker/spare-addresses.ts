@@ -2,7 +2,7 @@
 import {Address4} from 'ip-address';
 import {unavailable} from '../../core/errors.ts';
 import {isIpv6} from '../../core/address-family.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {overlaps, subnetOf} from '../../model/network/subnet.ts';
 
@@ -27,7 +27,7 @@ export function spareAddress(network: Network, instrument: Instrument, offset: n
 	return Address4.fromBigInt(start + BigInt(FIRST_OFFSET[instrument] + offset)).correctForm();
 }
 
-const spareBlock = onceEach((network: Network): string => {
+const spareBlock = memoize((network: Network): string => {
 	const used = [...new Set(usedSubnets(network))].filter(subnet => !isIpv6(subnet));
 	const block = BLOCKS.find(one => !used.some(subnet => overlaps(one, subnet)));
 	if (block === undefined) {

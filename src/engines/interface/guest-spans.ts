@@ -1,6 +1,6 @@
 /** Reads from a history which nodes held each guest, lease and address over time. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {ScenarioRun} from './run.types.ts';
@@ -39,7 +39,7 @@ export function heldSpans({events}: History, kind: HeldKind, name: string): read
 
 type Draft = {nodes: readonly DeviceId[]; sinceMs: number; readonly spans: Held[]};
 
-const folded = onceEach((history: ScenarioRun['events']) => {
+const folded = memoize((history: ScenarioRun['events']) => {
 	const events = inOrder(history);
 	const drafts = new Map<string, Draft>();
 	const draftOf = (of: string): Draft => {

@@ -1,5 +1,5 @@
 /** How a history shows the migrations of HA guests: the node that a guest leaves holds `migration:GUEST` until it has arrived or failed. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {removal} from '../../model/network/queries/removal.ts';
 import type {Effect} from './effect.types.ts';
 import type {WorkloadState} from './workload-state.ts';
@@ -27,7 +27,7 @@ export function migratingGuests({holders}: WorkloadState): readonly string[] {
 }
 
 /** The cables and devices that a migration has to get around. A node that is to shut down still sends its guests away. */
-export const removalUnder = onceEach((effects: readonly Effect[]) =>
+export const removalUnder = memoize((effects: readonly Effect[]) =>
 	removal({
 		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),
 		devices: effects.flatMap(effect =>

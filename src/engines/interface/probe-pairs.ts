@@ -1,6 +1,6 @@
 /** Chooses the pairs of a probe. Both engines use this, so that their results have the same order. */
 import {maxOf, unorderedPairs} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
 export function orderedPairs<End>(ends: readonly End[]): readonly (readonly [End, End])[] {
@@ -11,7 +11,7 @@ export function orderedPairs<End>(ends: readonly End[]): readonly (readonly [End
 const JUMBO_BYTES = 9216;
 
 /** The largest packet that a probe of the MTU tries. */
-export const probedBytesMax = onceEach(({devices}: Network): number => {
+export const probedBytesMax = memoize(({devices}: Network): number => {
 	const nics = devices.flatMap(({ports}) => ports.filter(({cable}) => cable !== null));
 	return maxOf(
 		nics.map(({mtuBytes}) => mtuBytes),

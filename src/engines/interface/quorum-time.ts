@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../core/ids.ts';
 import {isQuorate} from './beliefs.ts';
 import type {NodeTimeline, RunTimeline, Span} from './timeline.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 
 /** A span of time in which partitions without a common member all had quorum. */
 export type Overlap = Span & {
@@ -41,7 +41,7 @@ export function splitBrainSpans(timeline: RunTimeline): readonly Overlap[] {
 type Moment = Span & {readonly witnesses: readonly QuorateNode[]};
 
 /** Cuts the timeline into spans in which no belief changes, each with its quorate nodes. */
-const moments = onceEach(findMoments);
+const moments = memoize(findMoments);
 
 function findMoments({nodes, fromMs, toMs}: RunTimeline): readonly Moment[] {
 	const edges = new Set([fromMs, toMs]);

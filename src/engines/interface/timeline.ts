@@ -8,7 +8,7 @@ import {type Belief, DOWN, believe, sameBelief, subjectOf} from './beliefs.ts';
 import type {Effect} from './effect.types.ts';
 import type {HistoryEvent, Phase} from './history.types.ts';
 import type {ScenarioRun} from './run.types.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 
 export type Span = {readonly fromMs: number; readonly toMs: number};
 
@@ -43,8 +43,8 @@ export type RunTimeline = Span & {
 type Events = readonly HistoryEvent[];
 
 /** A cache of timelines, because every check asks for the same few. */
-const timelinesOf = onceEach((network: Network) =>
-	onceEach((events: Events) => foldRun(network, inOrder(events))),
+const timelinesOf = memoize((network: Network) =>
+	memoize((events: Events) => foldRun(network, inOrder(events))),
 );
 
 /** Returns the timeline of a finished run. An empty history gives one of no length. */

@@ -11,7 +11,7 @@ import {movedGuests} from '../../model/network/queries/moved-guests.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import type {Happening, HistoryEvent, StoreState} from './history.types.ts';
 import {keyJoiner} from '../../core/key-joiner.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {haGuests} from '../../model/workload/ha-rules.ts';
 import {lacksPathToDisk, storageGaps, usersAsBuilt} from '../../model/workload/storage-gaps.ts';
 import {sharedStores} from '../../model/workload/storage/index.ts';
@@ -288,7 +288,7 @@ export function storesOf(network: Pick<Network, 'workload'>): readonly Store[] {
 	return storesIn(network.workload);
 }
 
-const storesIn = onceEach((workload: Network['workload']): readonly Store[] => {
+const storesIn = memoize((workload: Network['workload']): readonly Store[] => {
 	const stores = sharedStores({workload}).map(({name, status}) => ({store: name, ...status}));
 	const hosts = leasedDisk(workload)?.hosts.map(({device}) => device) ?? [];
 	const leases = {store: 'sanlock', nodes: hosts, members: () => hosts.length};

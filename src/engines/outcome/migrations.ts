@@ -1,5 +1,5 @@
 /** Lists the migrations of a run, whether the HA manager ordered them or an admin. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {guestNamed} from '../../model/network/queries/moved-guests.ts';
 import {migrationsMs} from '../../model/workload/traffic/migration-rates.ts';
@@ -21,8 +21,8 @@ export type MigrationInRun = Move &
 export const migrationsOf = (network: Network, run: ScenarioRun): readonly MigrationInRun[] =>
 	memoized(network)(run);
 
-const memoized = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun) => [...byManager(network, run), ...byHand(network, run)]),
+const memoized = memoize((network: Network) =>
+	memoize((run: ScenarioRun) => [...byManager(network, run), ...byHand(network, run)]),
 );
 
 /** The effects of the faults that were active at any time of a span. */

@@ -1,6 +1,6 @@
 /** Computes the state of the cluster and its workload at a moment, from the history. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach, onceEachList} from '../../core/once-each.ts';
+import {memoize, memoizeByList} from '../../core/memoize.ts';
 import {type Belief, followBeliefs, isQuorate} from '../interface/beliefs.ts';
 import type {Effect} from '../interface/effect.types.ts';
 import {followGuestsByHand, type GuestsByHand} from './guests-by-hand.ts';
@@ -98,8 +98,8 @@ function brokenOf(
 	return broken;
 }
 
-const statesOf = onceEach<Network, (effects: Broken['effects']) => Map<string, Broken>>(() =>
-	onceEachList(() => new Map()),
+const statesOf = memoize<Network, (effects: Broken['effects']) => Map<string, Broken>>(() =>
+	memoizeByList(() => new Map()),
 );
 
 /** Whether the event can change who may use a store. */

@@ -1,6 +1,6 @@
 /** What the paths alone say about a TCP connection between two addresses while faults are active. */
 import type {CableId, DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {cablesBeneath} from '../../model/network/queries/cables-beneath.ts';
 import {pathTo} from '../../model/network/queries/path.ts';
@@ -41,8 +41,8 @@ const isSshPort = (port: number): boolean => port === 22;
 type IsPort = (port: number) => boolean;
 
 function pathsToPorts(isPort: IsPort): (network: Network, broken: Broken) => TcpPaths {
-	const memoized = onceEach((network: Network) =>
-		onceEach((broken: Broken) => pathsUnder(network, broken, isPort)),
+	const memoized = memoize((network: Network) =>
+		memoize((broken: Broken) => pathsUnder(network, broken, isPort)),
 	);
 	return (network, broken) => memoized(network)(broken);
 }

@@ -10,7 +10,7 @@ import {
 	portRefsOf,
 } from '../../model/network/queries/lookup.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {isInSubnet, subnetOf} from '../../model/network/subnet.ts';
 import {findStore} from '../../model/workload/storage/index.ts';
 import {allNetworksOf} from '../../model/workload/storage/kind.ts';
@@ -47,7 +47,7 @@ function qdevicePorts(network: Network): readonly PortRef[] {
 }
 
 /** Returns the interfaces between guests and users: on every node that may run a guest, on the gateways, and on the users' servers. */
-const userPorts = onceEach((network: Network): readonly PortRef[] => {
+const userPorts = memoize((network: Network): readonly PortRef[] => {
 	const ways = usedGuests(network).flatMap(guest =>
 		guest.group.flatMap(server => accessOf(network, guest, server).attachments),
 	);

@@ -1,6 +1,6 @@
 /** Whether the answers hold at the slow end of the published delays, and with any distance that nobody has stated. */
 import {maxOf, sum} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {capital} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {type Budget, budgetOf} from '../../model/network/delays/budget.ts';
@@ -95,7 +95,7 @@ type OpenClaim = Pick<Tipping, 'check' | 'isDemanded'> & {
 };
 
 /** Returns the most important claim that the ranges leave open. One that the owner demanded comes first. */
-const openClaim = onceEach((network: Network): OpenClaim | null => {
+const openClaim = memoize((network: Network): OpenClaim | null => {
 	const limits = requirementsFor(network, 'rtt').toSorted((a, b) => a.value - b.value);
 	const claims = [
 		...limits.flatMap(limit => atRest(network, limit) ?? []),
@@ -153,7 +153,7 @@ function underLoad(network: Network, limit: Requirement): OpenClaim | null {
 }
 
 /** The budgets of the paths that corosync takes after a single failure. */
-export const detourBudgets = onceEach((network: Network): readonly PairBudget[] =>
+export const detourBudgets = memoize((network: Network): readonly PairBudget[] =>
 	judgedRingDetours(network).map(way => ({...way, ...budgetOf(network, way.path)})),
 );
 

@@ -1,7 +1,7 @@
 /** The assumptions that a design uses, each forecast at the unfavourable end of its range. */
 import {joined} from '../../core/text.ts';
 import {maxOf, minOf} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {formatBytes, formatRateBps} from '../../core/quantity-text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import {
@@ -122,7 +122,7 @@ function tippingOf(network: Network, {tipping}: Use): Tipping | null {
 }
 
 /** Lists the design's assumptions, those that affect the result first. */
-export const assumedOf = onceEach((network: Network): readonly Assumed[] =>
+export const assumedOf = memoize((network: Network): readonly Assumed[] =>
 	(Object.keys(USES) as (keyof typeof USES)[])
 		.flatMap((id): Assumed[] => {
 			const matters = tippingOf(network, USES[id]);

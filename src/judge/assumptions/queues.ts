@@ -3,7 +3,7 @@
  * limit is mandatory. Queue sizes change no route, so the routes are reused.
  */
 import {formatCommand} from '../../core/design-commands.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {formatBytes} from '../../core/quantity-text.ts';
 import {ASSUMPTIONS, bufferBytesMax} from '../../model/network/assumptions.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
@@ -92,7 +92,7 @@ export const extremeSizes = (network: Network) => ({
 	largest: sizes(network, SWITCH.range[1], SERVER.range[1]),
 });
 
-const knownSizes = onceEach<Network, Map<string, Sizes>>(() => new Map());
+const knownSizes = memoize<Network, Map<string, Sizes>>(() => new Map());
 
 /** Equal sizes give the same function, so that the search for the worst round trip runs once for them. */
 function sizes(network: Network, switchBytes: number, serverBytes: number): Sizes {

@@ -1,7 +1,7 @@
 /** Whether the answers hold if a tunnel's software carries less, or queues more, than is typical of its kind. */
 import {formatCommand} from '../../core/design-commands.ts';
 import {maxOf, minOf} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {formatRateBps} from '../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../core/text.ts';
 import type {Network, Overlay} from '../../model/network/network.types.ts';
@@ -30,7 +30,7 @@ export function tunnelRatesText(network: Network): string | null {
 }
 
 /** Returns the network with its loaded tunnels at the slow end of their ranges, or the network itself if it has none. */
-export const withSlowestTunnels = onceEach((network: Network): Network =>
+export const withSlowestTunnels = memoize((network: Network): Network =>
 	loadedTunnels(network).length === 0 ? network : withTunnelsAt(network, 0),
 );
 
@@ -100,7 +100,7 @@ function lowestBpsOf({guesses}: Network, overlay: Overlay): number {
 }
 
 /** The overlays that bulk traffic crosses, and whose throughput or queue is a guess. */
-const loadedTunnels = onceEach((network: Network): readonly Overlay[] => {
+const loadedTunnels = memoize((network: Network): readonly Overlay[] => {
 	const guessed = network.overlays.filter(
 		({id, queue}) => network.guesses['tunnel-rate'].includes(id) || queue.bytes < queue.bytesMax,
 	);

@@ -1,5 +1,5 @@
 /** The connections that a design needs and lacks before anything fails, followed from router to router and beneath tunnels. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {virtualGateways} from '../../model/network/queries/address-holders.ts';
 import {arbiterReach} from '../../model/network/queries/arbiter.ts';
@@ -14,7 +14,7 @@ import {storageGaps} from '../../model/workload/storage-gaps.ts';
 import {hasNoCable, type LostFrames, lostFrames} from './_lost-frames.ts';
 
 /** Each direction of corosync, storage, a pair of routers and the QDevice in which no packet arrives. */
-export const brokenRoutes = onceEach((network: Network): readonly PathQuestion[] => {
+export const brokenRoutes = memoize((network: Network): readonly PathQuestion[] => {
 	const ofRings = (network.cluster?.rings ?? []).flatMap(ring =>
 		unjoinedPairs(network)(ring).map(pair =>
 			ring.addresses.filter(({device}) => pair.includes(device)),

@@ -1,6 +1,6 @@
 /** Nodes behind different NAT routers reach each other only through a tunnel. No route helps, and nobody lays lines between clouds. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {courseOf} from '../../model/network/queries/legs.ts';
 import {cableOf} from '../../model/network/queries/lookup.ts';
@@ -11,7 +11,7 @@ export const ADD_A_TUNNEL =
 	'or `wireguard` between their routers. Ping through it before you buy anything.';
 
 /** Whether the design has no tunnel, and each of two nodes sends the other's packets through a router to a provider. */
-export const lacksTunnel = onceEach((network: Network): boolean => {
+export const lacksTunnel = memoize((network: Network): boolean => {
 	const rings = network.cluster?.rings ?? [];
 	const endsAtProvider = (from: DeviceId, to: DeviceId): boolean => {
 		const address = rings[0]?.addresses.find(({device}) => device === to)?.address;

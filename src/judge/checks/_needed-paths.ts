@@ -1,7 +1,7 @@
 /** The one list of the paths that a design needs and lacks. What the design leaves unsaid is assumed to be there. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {listed, oneOrMany} from '../../core/text.ts';
 import type {Network, PortRef} from '../../model/network/network.types.ts';
 import {withoutWayToCeph} from '../../model/network/queries/ceph-clients.ts';
@@ -37,11 +37,11 @@ export const missingPathCount = (network: Network): number =>
 	Object.values(FINDERS).flatMap(find => find(network)).length;
 
 const FINDERS: Readonly<Record<PathUse, (network: Network) => readonly MissingPath[]>> = {
-	corosync: onceEach(ofCorosync),
-	storage: onceEach((network: Network) => [...ofStorage(network), ...ofCephClients(network)]),
-	replication: onceEach(ofReplication),
-	guests: onceEach(missingGuestPaths),
-	backup: onceEach(ofBackup),
+	corosync: memoize(ofCorosync),
+	storage: memoize((network: Network) => [...ofStorage(network), ...ofCephClients(network)]),
+	replication: memoize(ofReplication),
+	guests: memoize(missingGuestPaths),
+	backup: memoize(ofBackup),
 };
 
 type Gap = {

@@ -1,5 +1,5 @@
 /** The storage's round trips, and the limits on them. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {budgetOf} from '../../model/network/delays/budget.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
 import type {StoragePath} from '../../model/network/queries/storage-paths.ts';
@@ -37,6 +37,6 @@ export const awaitedBudgets = (
 		.filter(({isAsynchronous}) => isAsynchronous !== true)
 		.map(way => ({...way, ...budgetOf(network, way.path)}));
 
-export const storageBudgets = onceEach((network: Network) =>
+export const storageBudgets = memoize((network: Network) =>
 	awaitedBudgets(network, storagePaths(network)),
 );

@@ -1,5 +1,5 @@
 /** Rows for what `explore` tries, judged by the same requirements as the table. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {combine} from './catalogue/combine.ts';
@@ -31,7 +31,7 @@ export function rowOfElement(
 
 const isJudged = ({judgedBy}: Failure): boolean => judgedBy !== 'never';
 
-const forecastsById = onceEach((network: Network) => {
+const forecastsById = memoize((network: Network) => {
 	const forecasts = forecastOf(network, failuresOf(network).filter(isJudged)) ?? [];
 	return new Map(forecasts.map(forecast => [forecast.failure.id, forecast]));
 });

@@ -5,7 +5,7 @@ import type {DeviceId} from '../../core/ids.ts';
 import {followBeliefs} from '../../engines/interface/beliefs.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
 import {aroundPhase} from '../../engines/interface/timeline.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
@@ -73,7 +73,7 @@ function quorumCause({quorate, totalVotes, quorumVotes}: ReturnType<typeof coldS
 	return quorate ? 'unstable' : totalVotes < quorumVotes ? 'votes' : 'wait-for-all';
 }
 
-const deadlocksOf = onceEach((network: Network) => {
+const deadlocksOf = memoize((network: Network) => {
 	const missing = [null, ...memberIds(network)];
 	return new Map(missing.map(server => [server, bootDeadlock(network, server)]));
 });

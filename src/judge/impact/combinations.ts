@@ -1,6 +1,6 @@
 /** The pairs of failures that a design has to survive and does not. */
 import {pushAll} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network, Requirement} from '../../model/network/network.types.ts';
 import {type Forecast, forecastLosses, forecastOf} from './cost.ts';
 import {demandOn, beyondDemand} from './demands.ts';
@@ -18,7 +18,7 @@ export const failuresDemanded = ({relation, value}: Requirement): number =>
 	relation === '>' ? value + 1 : value;
 
 /** Where `failures-survived` asks for two: pairs that cost too much, of failures that are survived alone. */
-export const violatingPairs = onceEach((network: Network): readonly Forecast[] => {
+export const violatingPairs = memoize((network: Network): readonly Forecast[] => {
 	const {lines, survival} = network.requirements;
 	if (!lines.some(line => line.metric === 'failures-survived' && failuresDemanded(line) >= 2)) {
 		return [];

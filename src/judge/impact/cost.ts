@@ -15,7 +15,7 @@ import {fencedInSplit, WAITS_FOR_FENCE} from './fenced.ts';
 import {type After, guestLosses, resetNodes} from './guests.ts';
 import {userLosses} from './users.ts';
 import {losesMember, partitionsOf, sharesAnything, whyNoQuorum} from './votes.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {withGuestMachines} from './guest-machines.ts';
 import {isLenientHome, withRouterGuest} from './home.ts';
 import type {Failure} from './catalogue/failure.types.ts';
@@ -36,7 +36,7 @@ export type Forecast = {
 type Forecasts = readonly Forecast[] | null;
 
 /** Forecasts the failures of the impact table. Returns `null` if the design has nothing to lose or corosync refuses its quorum section. */
-export const forecastLosses = onceEach((network: Network) =>
+export const forecastLosses = memoize((network: Network) =>
 	forecastOf(network, tableFailuresOf(network)),
 );
 

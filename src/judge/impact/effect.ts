@@ -1,6 +1,6 @@
 /** The one reader of the impact table. It needs only a stored row, so it serves the saved runs of every release. */
 import {maxOf} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {
 	damagesData,
 	dataLostOf,
@@ -16,7 +16,7 @@ import type {FailureEffect, ServiceEffect, UsersOutage} from './effect.types.ts'
 import {groupGuests} from './guest-groups.ts';
 
 /** Says what a failure does to quorum, to each group of guests, and to what they depend on. */
-export const readEffect = onceEach((row: Row): FailureEffect => {
+export const readEffect = memoize((row: Row): FailureEffect => {
 	const longestMs = maxOf(
 		row.cells.filter(isNoticed).map(({lastsMs}) => lastsMs ?? Infinity),
 		0,

@@ -1,6 +1,6 @@
 /** What a failure costs the guests: the result of placement, as losses. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {SurvivingState} from './forecast/standing.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {ignoresQuorum} from '../../model/network/queries/fencing.ts';
@@ -111,7 +111,7 @@ function resetByWatchdog(
 	);
 }
 
-const armedNodes = onceEach((network: Network) => [
+const armedNodes = memoize((network: Network) => [
 	...new Set(movedGuests(network).map(({server}) => server)),
 ]);
 

@@ -3,7 +3,7 @@
  * cables, and the router with its cables and its line.
  */
 import type {CableId, DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {FailureDomain, Network, SurvivalDemands} from '../../model/network/network.types.ts';
 import {plugsBelow, routersOf} from '../../model/network/queries/guest-network.ts';
 import {deviceOf, lookupOf, portKey} from '../../model/network/queries/lookup.ts';
@@ -45,12 +45,12 @@ export function withRouterGuest(network: Network, losses: readonly Loss[]): read
 		: losses;
 }
 
-const routerGuests = onceEach((network: Network) =>
+const routerGuests = memoize((network: Network) =>
 	guestMachines(network).filter(({machine}) => gatewayRouters(network).has(machine)),
 );
 
 /** The servers that are the gateway of guests or of another server, and that are no node and hold no guests or disks. */
-const gatewayRouters = onceEach((network: Network): ReadonlySet<DeviceId> => {
+const gatewayRouters = memoize((network: Network): ReadonlySet<DeviceId> => {
 	const {devices, workload} = network;
 	const {serverPorts} = lookupOf(network);
 	const ofGuests = differentlyAttached(workload.services)
@@ -72,7 +72,7 @@ const gatewayRouters = onceEach((network: Network): ReadonlySet<DeviceId> => {
 });
 
 /** The cables of switches and routers. A router that is a guest also has those of the node's bridges that it is connected to. */
-const networkCables = onceEach((network: Network): ReadonlySet<CableId> => {
+const networkCables = memoize((network: Network): ReadonlySet<CableId> => {
 	const {masters} = lookupOf(network);
 	const forwards = (id: DeviceId): boolean =>
 		deviceOf(network, id).kind === 'switch' || gatewayRouters(network).has(id);

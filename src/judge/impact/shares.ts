@@ -1,5 +1,5 @@
 /** A cell shows the worst that a failure does. Its shares keep what it costs each guest, store or address, so that the worst hides no other. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf} from '../../model/network/queries/users.ts';
 import {lacksPathToDisk} from '../../model/workload/storage-gaps.ts';
@@ -50,7 +50,7 @@ const costsTheSame = (one: Loss, other: Loss): boolean =>
 	isRestart(one) === isRestart(other);
 
 /** A guest without a path to its disk is left out. It never runs, so no failure costs it anything. */
-export const subjectsOf = onceEach((network: Network): Subjects => {
+export const subjectsOf = memoize((network: Network): Subjects => {
 	const {services, addresses} = network.workload;
 	const used = new Set(usedGuests(network));
 	return {

@@ -1,5 +1,5 @@
 /** The standby of a router VM serves nobody, so it needs no restart. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {rankedHolders} from '../../model/network/queries/address-holders.ts';
 import {guestMachines} from '../../model/workload/guest-machines.ts';
@@ -24,7 +24,7 @@ export function withoutStandbys(network: Network, losses: readonly Loss[]): read
 export const isStoppedStandby = (network: Network, {subject, consequence, excuse}: Loss): boolean =>
 	consequence === 'down' && excuse === 'never-promised' && standbysOf(network).has(subject);
 
-const standbysOf = onceEach((network: Network): ReadonlySet<string> => {
+const standbysOf = memoize((network: Network): ReadonlySet<string> => {
 	const machines = network.workload.addresses
 		.filter(address => isGateway(network, address))
 		.flatMap(address => rankedHolders(address).slice(1))

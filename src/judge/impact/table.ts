@@ -14,7 +14,7 @@ import {cellsOf, rowOf} from './row.ts';
 import {coldStartLoss, coldStarts} from './cold-start.ts';
 import {type Forecast, forecastLosses} from './cost.ts';
 import {type ObservedFault, observationsOf} from './observed/fault.ts';
-import {onceEach, onceEachList} from '../../core/once-each.ts';
+import {memoize, memoizeByList} from '../../core/memoize.ts';
 import {describeLoss} from './words/loss.ts';
 
 /**
@@ -30,10 +30,10 @@ export function consequencesOf(
 }
 
 /** Caches the tables, because several checks and the report ask for the same rows. */
-const tables = onceEach((network: Network) =>
-	onceEachList((runs: readonly ScenarioRun[]) => {
+const tables = memoize((network: Network) =>
+	memoizeByList((runs: readonly ScenarioRun[]) => {
 		const costs = costsOf(network, runs);
-		return onceEach(
+		return memoize(
 			(demands: SurvivalDemands) =>
 				costs && [
 					...costs.map(cost => knownRows(network)(demands)(cost)),
@@ -71,23 +71,23 @@ export function lossesOf(
 	return costsOf(network, runs)?.find(({forecast}) => forecast.failure.id === id)?.losses ?? [];
 }
 
-const knownCosts = onceEach((network: Network) =>
-	onceEachList((runs: readonly ScenarioRun[]) => workOutCosts(network, runs)),
+const knownCosts = memoize((network: Network) =>
+	memoizeByList((runs: readonly ScenarioRun[]) => workOutCosts(network, runs)),
 );
 
 /** Caches each failure's cost. A proof makes tables for the forecast, for all runs and for single runs, and most costs are the same in each. */
-const knownCost = onceEach((network: Network) =>
-	onceEach((forecast: Forecast) =>
-		onceEachList((seen: readonly ObservedFault[]) => costOf(network, forecast, seen)),
+const knownCost = memoize((network: Network) =>
+	memoize((forecast: Forecast) =>
+		memoizeByList((seen: readonly ObservedFault[]) => costOf(network, forecast, seen)),
 	),
 );
 
-const knownAnalogy = onceEach((forecast: Forecast) =>
-	onceEach((tested: Cost) => costByAnalogy(forecast, tested)),
+const knownAnalogy = memoize((forecast: Forecast) =>
+	memoize((tested: Cost) => costByAnalogy(forecast, tested)),
 );
 
-const knownRows = onceEach((network: Network) =>
-	onceEach((demands: SurvivalDemands) => onceEach((cost: Cost) => rowOf(network, cost, demands))),
+const knownRows = memoize((network: Network) =>
+	memoize((demands: SurvivalDemands) => memoize((cost: Cost) => rowOf(network, cost, demands))),
 );
 
 function workOutCosts(network: Network, runs: readonly ScenarioRun[]): readonly Cost[] | null {

@@ -2,7 +2,7 @@
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {maxOf} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {PURPOSES} from '../../model/design/presets/purposes.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {accessOf, gatewayName, statesUsers} from '../../model/network/queries/users.ts';
@@ -113,7 +113,7 @@ type Basis = {
 
 export const NO_GUEST_NETWORK = 'The design has no guest network, so user access was not checked.';
 
-export const basisOf = onceEach(findBasis);
+export const basisOf = memoize(findBasis);
 
 function findBasis(network: Network): Basis {
 	const {services} = network.workload;

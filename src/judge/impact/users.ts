@@ -1,6 +1,6 @@
 /** Forecasts whether users still reach their guests. A guest may stop, be cut off while it runs, or restart elsewhere without its address. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {
 	type AddressTie,
@@ -29,7 +29,7 @@ import type {Loss} from './consequence.types.ts';
  * The guests that users reach while nothing is broken, whether the design names these users or not. A guest that is a machine
  * of the design, such as a virtual firewall, has interfaces of its own instead.
  */
-export const usedGuests = onceEach((network: Network): readonly Guest[] =>
+export const usedGuests = memoize((network: Network): readonly Guest[] =>
 	network.workload.services.filter(
 		guest =>
 			(guest.machine === null || statesUsers(guest)) &&
@@ -71,8 +71,8 @@ export function userLosses(network: Network, after: AfterFailure): readonly Loss
 }
 
 /** Returns the guests that still run or restart. It caches, because thousands of failures share one list of the guests' losses. */
-const exposedGuests = onceEach((network: Network) =>
-	onceEach((losses: readonly Loss[]) => {
+const exposedGuests = memoize((network: Network) =>
+	memoize((losses: readonly Loss[]) => {
 		const bySubject = new Map(losses.map(loss => [loss.subject, loss]));
 		const running = usedGuests(network)
 			.map(guest => ({guest, guestLoss: bySubject.get(guest.name)}))

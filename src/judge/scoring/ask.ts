@@ -1,6 +1,6 @@
 /** Evaluates one check on the runs that count for it. */
 import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
-import {onceEach, onceEachList} from '../../core/once-each.ts';
+import {memoize, memoizeByList} from '../../core/memoize.ts';
 import {isFillIn} from '../../engines/interface/fill-in.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {switchesOf} from '../checks/_switches.ts';
@@ -48,14 +48,14 @@ export function failsGate(check: Check, input: CheckInput): boolean {
 	return status === 'fail' && gate;
 }
 
-const byEngine = onceEach((runs: Runs) => ({
+const byEngine = memoize((runs: Runs) => ({
 	measured: runs.filter(({evidence}) => evidence === 'measured'),
 	simulated: runs.filter(({evidence}) => evidence !== 'measured'),
 	eachScenarioOnce: runs.filter(run => !isFillIn(run)),
 }));
 
-const memoized = onceEach((network: Network) =>
-	onceEachList((runs: Runs) => onceEach((check: Check) => guarded(check, {network, runs}))),
+const memoized = memoize((network: Network) =>
+	memoizeByList((runs: Runs) => memoize((check: Check) => guarded(check, {network, runs}))),
 );
 
 /** Runs a check, and turns a crash into the status `unknown`, so that the other checks still run. */

@@ -1,10 +1,10 @@
 /** A check that predicts resets does not block, so the test that would show them has to run. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {CHECKS} from '../checks/index.ts';
 
 /** The names of the scenarios in which the design's checks expect harm. */
-export const predictedHarm = onceEach(
+export const predictedHarm = memoize(
 	(network: Network): ReadonlySet<string> =>
 		new Set(
 			CHECKS.flatMap(check =>

@@ -3,7 +3,7 @@ import type {Check, CheckInput, CheckOutcome} from '../checks/check.types.ts';
 import {CHECKS} from '../checks/index.ts';
 import {testsText} from '../checks/_words.ts';
 import {sum} from '../../core/lists.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
 import {damagesData} from '../impact/index.ts';
 import {consequencesOf} from '../impact/judging.ts';
@@ -13,7 +13,7 @@ import type {Result} from './result.types.ts';
 import {predictedHarm} from './predicted-harm.ts';
 
 /** The same arrays each time, since answers are memoized by them. */
-const alone = onceEach((run: ScenarioRun) => [run]);
+const alone = memoize((run: ScenarioRun) => [run]);
 const NO_RUNS: readonly ScenarioRun[] = [];
 
 /** Why this run by itself fails one of the mandatory checks; `null`: it does not. */

@@ -1,5 +1,5 @@
 /** A limit on round trips that binds in the idle cluster, after any single failure and under load. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network, Requirement} from './network.types.ts';
 import {rttLimitsIn, setBy, type WithRequirements} from './stored-requirements.ts';
 
@@ -28,7 +28,7 @@ export function withRttGate(network: Network, maxRttMs: number | undefined): Net
 }
 
 /** The same network as it would be judged without its mandatory limits. */
-export const withoutRttGate = onceEach((network: Network): Network => {
+export const withoutRttGate = memoize((network: Network): Network => {
 	const {requirements} = network;
 	const lines = requirements.lines.filter(line => !isRttGate(line));
 	return {...network, requirements: {...requirements, lines}};

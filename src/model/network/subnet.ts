@@ -2,7 +2,7 @@
 import {Address4, Address6} from 'ip-address';
 import {Netmask} from 'netmask';
 import {isIpv6} from '../../core/address-family.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {InterfaceAddress} from './network.types.ts';
 
 /**
@@ -28,7 +28,7 @@ export function parseAddress(
 }
 
 /** `10.1.0.0/24` for `10.1.0.1/24`. */
-export const subnetOf = onceEach((address: InterfaceAddress): string => {
+export const subnetOf = memoize((address: InterfaceAddress): string => {
 	if (address.family === 4) {
 		const block = new Netmask(`${address.address}/${address.prefixLength}`);
 		return `${block.base}/${address.prefixLength}`;

@@ -4,7 +4,7 @@
  */
 import {sum} from '../../core/lists.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {ASSUMPTIONS, MONITOR_MEMORY_BYTES} from '../network/assumptions.ts';
 import type {Network} from '../network/network.types.ts';
 import {fullCopiesOf, sharedStores} from './storage/index.ts';
@@ -18,7 +18,7 @@ export type ServerMemory = {
 };
 
 /** The memory use of each server that states its memory. */
-export const serverMemory = onceEach((network: Network): ReadonlyMap<DeviceId, ServerMemory> => {
+export const serverMemory = memoize((network: Network): ReadonlyMap<DeviceId, ServerMemory> => {
 	const memory = new Map<DeviceId, ServerMemory>();
 	for (const {id, resources} of network.devices.filter(device => device.kind === 'server')) {
 		const totalBytes = resources?.memoryBytes ?? null;

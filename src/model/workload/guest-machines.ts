@@ -1,6 +1,6 @@
 /** Guests that the cluster itself depends on: a firewall, QDevice, monitor or NAS that runs on one of its servers. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../network/network.types.ts';
 import {hasHaManager} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
@@ -14,7 +14,7 @@ import {
 
 export type GuestMachine = Guest & {readonly machine: DeviceId};
 
-export const guestMachines = onceEach(({workload}: Network): readonly GuestMachine[] =>
+export const guestMachines = memoize(({workload}: Network): readonly GuestMachine[] =>
 	workload.services.filter((guest): guest is GuestMachine => guest.machine !== null),
 );
 
@@ -33,7 +33,7 @@ export function needsQuorumToStart({cluster}: Network, {server, highlyAvailable}
  * Returns the ids of the failure domains that cannot fail by themselves: a guest that the HA manager restarts at once,
  * and virtual cables.
  */
-export const virtualParts = onceEach((network: Network): ReadonlySet<string> => {
+export const virtualParts = memoize((network: Network): ReadonlySet<string> => {
 	const guests = guestMachines(network);
 	const cables = [
 		...guests.flatMap(({machine, server}) =>

@@ -1,7 +1,7 @@
 /** The design's HA guests as the manager sees them, with the rules that it infers. Forecast and simulator both start from here. */
 import type {HaService} from '../cluster/ha/ha.types.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../network/network.types.ts';
 import {withoutWayToCeph} from '../network/queries/ceph-clients.ts';
 import {haManagerOf, movedGuests, reachableHosts} from '../network/queries/moved-guests.ts';
@@ -17,7 +17,7 @@ export type HaGuest = HaService<DeviceId> & {readonly guest: Guest};
  * verdict should rest on neither, so the unlucky choice is assumed: the largest guest first, and of equal nodes the
  * one that is least able to run it.
  */
-export const haGuests = onceEach((network: Network): readonly HaGuest[] => {
+export const haGuests = memoize((network: Network): readonly HaGuest[] => {
 	const sets = togetherSets(network);
 	const namesWith = (name: string): readonly string[] =>
 		sets.get(name)?.map(guest => guest.name) ?? [];
@@ -105,7 +105,7 @@ function sharedTiers(guest: Guest, set: readonly Guest[]): Guest['tiers'] {
 }
 
 /** Counts each node's guests outside HA. They count as load only since pve-ha-manager 5.1.2, in Proxmox VE 9. */
-export const unmanagedLoad = onceEach((network: Network): ReadonlyMap<string, number> => {
+export const unmanagedLoad = memoize((network: Network): ReadonlyMap<string, number> => {
 	const counts = new Map<string, number>();
 	if (network.cluster?.preset === 'proxmox-ve-9') {
 		for (const {server} of network.workload.services.filter(guest => !guest.highlyAvailable)) {

@@ -6,7 +6,7 @@
 import {type ClusterView, nodeToKeep, selectNode} from '../cluster/ha/select-node.ts';
 import {RELOCATIONS_MAX} from '../cluster/ha/times.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../network/network.types.ts';
 import {reachableHosts, restartedGuests} from '../network/queries/moved-guests.ts';
 import type {Guest} from '../network/workload.types.ts';
@@ -60,7 +60,7 @@ type Context = {
 	readonly lostStores: Map<Guest['storage'], boolean>;
 };
 
-const indexOf = onceEach((network: Network) => {
+const indexOf = memoize((network: Network) => {
 	const {services} = network.workload;
 	const counts = new Map(unmanagedLoad(network));
 	for (const {home} of haGuests(network)) {

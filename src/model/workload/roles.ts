@@ -1,5 +1,5 @@
 /** What an interface or a cable is for, in the word that its owner would use: the `Ceph` cable, the `iSCSI` network. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {asName} from '../../core/text.ts';
 import type {NamedKind} from '../design/storage.ts';
 import type {Network, PortRef} from '../network/network.types.ts';
@@ -38,7 +38,7 @@ export function networkText(network: Network, port: string, servers = memberIds(
 type Use = {readonly role: string; readonly end: PortRef};
 
 /** An interface's own use decides, and then that of the interfaces above it. */
-const rolesByPort = onceEach((network: Network): ReadonlyMap<string, string> => {
+const rolesByPort = memoize((network: Network): ReadonlyMap<string, string> => {
 	const own = usesOf(network).filter(({end}) => lookupOf(network).ports.has(portKey(end)));
 	const beneath = own.flatMap(({role, end}) =>
 		portsBeneath(network, end).map(({name}) => ({role, end: {device: end.device, port: name}})),

@@ -1,7 +1,7 @@
 /** The ends of a storage network that cannot exchange packets while nothing has failed. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../network/network.types.ts';
 import {withoutWayToCeph} from '../network/queries/ceph-clients.ts';
 import {hasLink} from '../network/queries/guest-network.ts';
@@ -20,7 +20,7 @@ export type StorageGap = {
 	readonly pairs: readonly EndPair[];
 };
 
-export const storageGaps = onceEach((network: Network): readonly StorageGap[] =>
+export const storageGaps = memoize((network: Network): readonly StorageGap[] =>
 	sharedStores(network).flatMap(store =>
 		trafficOf(store).flatMap(traffic => {
 			const pairs = unjoinedEnds(network, traffic);
@@ -60,8 +60,8 @@ export function oddPair<End>(
 }
 
 /** Returns the servers that can use each store while nothing has failed. */
-export const usersAsBuilt = onceEach((network: Network) =>
-	onceEach((store: Store): ReadonlySet<DeviceId> => {
+export const usersAsBuilt = memoize((network: Network) =>
+	memoize((store: Store): ReadonlySet<DeviceId> => {
 		const connected = (one: DeviceId, other: DeviceId, index = 0): boolean => {
 			const [from, to] = [one, other].map(id =>
 				allNetworksOf(store)[index]?.find(({device}) => device === id),

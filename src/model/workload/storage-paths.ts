@@ -1,5 +1,5 @@
 /** The paths that the design's storage traffic takes. */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../network/network.types.ts';
 import {type Detour, detoursOf} from '../network/queries/detours.ts';
 import {pathTo} from '../network/queries/path.ts';
@@ -8,7 +8,7 @@ import type {StoragePath} from '../network/queries/storage-paths.ts';
 import {sharedStores} from './storage/index.ts';
 
 /** Returns the paths between every two ends that exchange data; pairs that do not reach each other are left out. */
-export const storagePaths = onceEach((network: Network): readonly StoragePath[] =>
+export const storagePaths = memoize((network: Network): readonly StoragePath[] =>
 	sharedStores(network)
 		.flatMap(({name: store, traffic}) => traffic.map(one => ({...one, store})))
 		.flatMap(({froms, tos, ...traffic}) =>
@@ -24,11 +24,11 @@ export const storagePaths = onceEach((network: Network): readonly StoragePath[] 
 );
 
 /** Returns the storage paths that remain after each single failure. */
-export const storageDetours = onceEach((network: Network): readonly Detour[] =>
+export const storageDetours = memoize((network: Network): readonly Detour[] =>
 	detoursOf(network, storagePaths(network), 'all'),
 );
 
 /** Returns the storage paths that remain after one failure of each kind. */
-export const distinctStorageDetours = onceEach((network: Network): readonly Detour[] =>
+export const distinctStorageDetours = memoize((network: Network): readonly Detour[] =>
 	detoursOf(network, storagePaths(network), 'distinct'),
 );

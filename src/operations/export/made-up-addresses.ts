@@ -1,6 +1,6 @@
 /** The addresses that `init`, `import` or a repair made up, where a hoster or an existing network decides the real ones. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {listed} from '../../core/text.ts';
 import {
 	DRAFT_LAN,
@@ -23,7 +23,7 @@ type MadeUpAddress = {
 	readonly key: string;
 };
 
-export const madeUpAddresses = onceEach((network: Network): readonly MadeUpAddress[] => {
+export const madeUpAddresses = memoize((network: Network): readonly MadeUpAddress[] => {
 	const {assumptions, workload} = network;
 	const subnets = [
 		PLACEHOLDER_RANGE,

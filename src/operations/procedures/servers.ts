@@ -1,6 +1,6 @@
 /** Which servers the runbook sets up, by which tools, and at which address it finds them. */
 import type {DeviceId} from '../../core/ids.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network, Server} from '../../model/network/network.types.ts';
 import {controllersOf} from '../../model/network/queries/disk-paths.ts';
 import {isHba} from '../../model/network/queries/hbas.ts';
@@ -10,7 +10,7 @@ import {proxmoxVersion} from '../../model/network/queries/release.ts';
 export {proxmoxVersion};
 
 /** Returns the servers without their HBAs, which have no settings of a network interface. */
-export const serversOf = onceEach(({devices}: Network): readonly Server[] =>
+export const serversOf = memoize(({devices}: Network): readonly Server[] =>
 	devices
 		.filter(device => device.kind === 'server')
 		.map(server => ({...server, ports: server.ports.filter(port => !isHba(port))})),

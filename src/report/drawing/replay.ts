@@ -2,7 +2,7 @@
  * Draws the network at one moment of a scenario: partitions as tints with a letter, nodes without quorum hatched, broken links
  * crossed out, and what each node believes. The replay's script changes the classes and words of this very drawing.
  */
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import {groupBy} from '../../core/group-by.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {type Markup, markup} from '../markup.ts';
@@ -74,7 +74,7 @@ function hardwareLook(power: Moment['devices'][number], kind: string): Look {
 	}
 }
 
-const memberLook = onceEach((view: NodeView): Look => {
+const memberLook = memoize((view: NodeView): Look => {
 	const letter = partitionLetter(view);
 	const part = letter === '' ? '' : `${letter} · `;
 	const sentence = part + viewWords(view);

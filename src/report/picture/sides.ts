@@ -9,7 +9,7 @@
  */
 import {groupBy} from '../../core/group-by.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Device, Network} from '../../model/network/network.types.ts';
 import {deviceOf} from '../../model/network/queries/lookup.ts';
 import type {Group} from './picture.types.ts';
@@ -23,7 +23,7 @@ export const isMember = (device: Device): boolean =>
 	device.kind === 'server' && device.role === 'member';
 
 /** The devices at the other ends of a device's cables. */
-export const neighboursIn = onceEach((network: Network) => {
+export const neighboursIn = memoize((network: Network) => {
 	const ends = groupBy(
 		network.cables.flatMap(({a, b}) => [
 			[a.device, b.device] as const,
@@ -36,7 +36,7 @@ export const neighboursIn = onceEach((network: Network) => {
 });
 
 /** Sites without nodes that are cabled to the sites with nodes. They stand above those, in the middle. */
-export const witnessSites = onceEach((network: Network): ReadonlySet<string> => {
+export const witnessSites = memoize((network: Network): ReadonlySet<string> => {
 	const rooms = new Set(network.devices.filter(isMember).map(({site}) => site));
 	const isWitness = (own: readonly Device[]): boolean =>
 		own.length <= 3 &&

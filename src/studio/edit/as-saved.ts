@@ -1,6 +1,6 @@
 /** The commands in a result name the file as which the studio saves the design. */
 import type {Design} from '../../app/design/design.ts';
-import {onceEach} from '../../core/once-each.ts';
+import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';
 
 export const asSaved = ({text, network}: Design): Design => ({
@@ -12,4 +12,4 @@ export const asSaved = ({text, network}: Design): Design => ({
 const fileOf = ({name}: Network): string => `${name}.yaml`;
 
 /** A repair is looked up by the network that was forecast, so each gets only one copy. */
-const renamed = onceEach((network: Network): Network => ({...network, file: fileOf(network)}));
+const renamed = memoize((network: Network): Network => ({...network, file: fileOf(network)}));

@@ -1,6 +1,6 @@
 /** The control plane of MLAG pairs and stacks: when a port comes or goes, every member gets the flows that fit. */
 import {unavailable} from '../../../core/errors.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {effectiveCable} from '../../interface/effective.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
@@ -15,7 +15,7 @@ const INSTALL = `printf '%s\\n' "$@" | ovs-ofctl --timeout=30 replace-flows ${SW
 
 type Updates = {last: Promise<void>; isQueued: boolean};
 
-const updatesOf = onceEach<Lab, Updates>(() => ({last: Promise.resolve(), isQueued: false}));
+const updatesOf = memoize<Lab, Updates>(() => ({last: Promise.resolve(), isQueued: false}));
 
 /** Resolves when the switches have the flows for the present state. Calls during an update share the next one. */
 export function updateMlag(lab: Lab): Promise<void> {

@@ -1,6 +1,6 @@
 /** The MLAG pairs and stacks of a design, with the role of each bridge port in the lab. */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, Switch} from '../../../model/network/network.types.ts';
 import {switchGroups, type SwitchGroup} from '../../../model/network/queries/mlag.ts';
 import {switchPorts, type SwitchPort} from './aggregates.ts';
@@ -21,7 +21,7 @@ export type MemberPort = SwitchPort & {
 };
 
 /** A group without shared aggregates and without a ring of peer links forwards like separate switches, and is built so. */
-export const mlagGroups = onceEach((network: Network): readonly (readonly Member[])[] =>
+export const mlagGroups = memoize((network: Network): readonly (readonly Member[])[] =>
 	switchGroups(network)
 		.map(group => membersOf(network, group))
 		.filter(members => {

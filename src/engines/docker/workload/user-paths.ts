@@ -1,7 +1,7 @@
 /** Guests on one bridge with the same users and gateway send their packets along one path, so one probe answers for all of them. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {
 	userRoutes,
@@ -15,7 +15,7 @@ export type UserPath = Omit<UserRoute, 'service'> & {
 	readonly services: readonly [string, ...string[]];
 };
 
-export const userPaths = onceEach((network: Network): readonly UserPath[] => {
+export const userPaths = memoize((network: Network): readonly UserPath[] => {
 	const alike = groupBy(userRoutes(network), ({guest, users, gateway}) =>
 		JSON.stringify([guest, users, gateway]),
 	);
@@ -38,7 +38,7 @@ export type AddressedRoute = {
 };
 
 /** Gives each path the two addresses of its probe, from a block of four. */
-export const addressedRoutes = onceEach((network: Network): readonly AddressedRoute[] =>
+export const addressedRoutes = memoize((network: Network): readonly AddressedRoute[] =>
 	userPaths(network).map((way, index) => {
 		const at = (offset: number): string => spareAddress(network, 'users', 4 * index + offset);
 		return {way, addresses: {guest: at(1), users: at(2)}};

@@ -2,7 +2,7 @@
 import type {DeviceId} from '../../../core/ids.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cephPool} from '../../../model/network/queries/ceph-pool.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
@@ -49,8 +49,8 @@ export const hasUnseenPause = (network: Network, run: ScenarioRun, {toMs}: Span)
 	cephPool(network) === null &&
 	blindSpots(network, run).some(({kind, fromMs}) => kind === 'osds' && fromMs < toMs);
 
-const memoized = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun): readonly BlindSpot[] => {
+const memoized = memoize((network: Network) =>
+	memoize((run: ScenarioRun): readonly BlindSpot[] => {
 		const {ceph} = network.workload;
 		if (ceph === null) {
 			return [];
@@ -136,8 +136,8 @@ function lostOsds(
 }
 
 /** The running hosts of OSDs that may have lost others. Of two that have lost each other, it is the one that has lost more. */
-const cutOffHosts = onceEach((network: Network) =>
-	onceEach((broken: Broken): readonly DeviceId[] => {
+const cutOffHosts = memoize((network: Network) =>
+	memoize((broken: Broken): readonly DeviceId[] => {
 		const {ceph} = network.workload;
 		const running = (ceph === null ? [] : osdHostsOf(network, ceph)).filter(
 			host => !broken.devices.includes(host),

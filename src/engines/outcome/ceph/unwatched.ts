@@ -4,7 +4,7 @@
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
 import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
@@ -36,7 +36,7 @@ export function monitorsInQuorum(
 }
 
 /** The servers that hold Ceph's data or may run one of its guests, as far as the design gives them a way to it. */
-export const cephClients = onceEach((network: Network): readonly DeviceId[] => {
+export const cephClients = memoize((network: Network): readonly DeviceId[] => {
 	const store = findStore(network, 'ceph');
 	const hosts = guestsOn(network.workload, 'ceph').flatMap(possibleHosts);
 	return store === undefined
@@ -58,11 +58,11 @@ export function cephUsers(
 	return users;
 }
 
-const usersByQuorum = onceEach<ReturnType<typeof cephPaths>, Map<string, CephUsers>>(
+const usersByQuorum = memoize<ReturnType<typeof cephPaths>, Map<string, CephUsers>>(
 	() => new Map(),
 );
 
-const ruleOf = onceEach((network: Network) => findStore(network, 'ceph')?.availability(network));
+const ruleOf = memoize((network: Network) => findStore(network, 'ceph')?.availability(network));
 
 function findUsers(network: Network, broken: Broken, quorum: readonly DeviceId[]): CephUsers {
 	const {ceph} = network.workload;

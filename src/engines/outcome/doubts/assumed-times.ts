@@ -2,7 +2,7 @@
  * A run gives a boot or a fence its typical time, unless the design or the scenario states one. An outage that waited for it would
  * be longer with a slower machine, so its limit is confirmed only if it also holds at the slow end of the assumption's range.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {fastestMs, slowestMs, TIME_ASSUMPTIONS, timeMs} from '../../../model/network/times.ts';
@@ -91,8 +91,8 @@ export function hasWaitedFor(
 	);
 }
 
-export const assumedWaits = onceEach((network: Network) =>
-	onceEach(({events}: ScenarioRun): readonly AssumedWait[] =>
+export const assumedWaits = memoize((network: Network) =>
+	memoize(({events}: ScenarioRun): readonly AssumedWait[] =>
 		events.flatMap((event): readonly AssumedWait[] => {
 			if (event.kind === 'fault' && event.action === 'start' && event.bootTime !== undefined) {
 				return [{...waitFrom(network, event.bootTime, event.atMs), isRestart: true}];

@@ -1,5 +1,5 @@
 /** Ceph marks a lost host out after ten minutes, and then copies its data. "Settled" does not wait for that, so a pass says what it has not seen. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {ringPaths} from '../../../model/network/queries/reach.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -32,7 +32,7 @@ function isExposed(network: Network, claim: Claim): boolean {
 		: claim.kind === 'round-trip' || claim.kind === 'stall';
 }
 
-const sharesCables = onceEach((network: Network): boolean => {
+const sharesCables = memoize((network: Network): boolean => {
 	const ofStorage = new Set(storagePaths(network).flatMap(({path}) => cablesOf(path)));
 	return ringPaths(network)
 		.flatMap(cablesOf)

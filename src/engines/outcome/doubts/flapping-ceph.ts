@@ -1,5 +1,5 @@
 /** Real Ceph can wait longer than the simulated one when a cable fails again before Ceph has recovered. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {CEPH_POOL} from '../../../model/network/queries/ceph-pool.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
@@ -33,7 +33,7 @@ export function unlessCephFlaps(answer: ClaimAnswer, claim: Claim, one: Case): C
 }
 
 /** The first cut of a flapping cable during which Ceph was blocked. It is infinite if there was none. */
-const flapsSinceMs = onceEach(({events}: ScenarioRun): number => {
+const flapsSinceMs = memoize(({events}: ScenarioRun): number => {
 	const blocks = events.filter(
 		event =>
 			event.kind === 'storage' &&

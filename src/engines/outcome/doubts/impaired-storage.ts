@@ -2,7 +2,7 @@
  * The simulator sends the small messages of a store's daemons, but not the guests' writes. A path that passes the first
  * and stalls the second would look healthy, so it confirms nothing about that store.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesBeneath} from '../../../model/network/queries/cables-beneath.ts';
 import {possibleHosts} from '../../../model/network/queries/moved-guests.ts';
@@ -39,8 +39,8 @@ export function unlessStorageIsImpaired(answer: ClaimAnswer, claim: Claim, one: 
 const NOW = {hasEnded: false};
 const EVER = {hasEnded: true};
 
-const doubtsOf = onceEach(({network, run, mark}: Case) =>
-	onceEach(({hasEnded}: typeof NOW) => {
+const doubtsOf = memoize(({network, run, mark}: Case) =>
+	memoize(({hasEnded}: typeof NOW) => {
 		const faults = runTimeline(network, run).faults.filter(
 			({fromMs, toMs}) => fromMs <= mark.atMs && (hasEnded || toMs >= mark.atMs),
 		);

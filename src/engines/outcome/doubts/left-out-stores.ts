@@ -1,5 +1,5 @@
 /** A live lab leaves out the storage that needs a kernel module or firmware. Nobody sees such a store fail, so it confirms nothing. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
 import {storesOf} from '../../interface/workload-state.ts';
@@ -50,7 +50,7 @@ export function storesBehind(
 		: [];
 }
 
-const reportedStores = onceEach(
+const reportedStores = memoize(
 	({events}: ScenarioRun): ReadonlySet<string> =>
 		new Set(events.flatMap(event => (event.kind === 'storage' ? event.store : []))),
 );

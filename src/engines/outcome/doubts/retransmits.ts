@@ -2,7 +2,7 @@
  * A ring whose messages do not arrive keeps its quorum while the token still goes round, as under blocked multicast. It
  * falls apart only after 2500 rotations (totemsrp.c, fail_to_recv_const), so its quorum says nothing until then.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Claim} from '../../interface/expectation.types.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import type {Case, ClaimAnswer} from '../expectations/answer.types.ts';
@@ -38,7 +38,7 @@ const OF_THE_RING: ReadonlySet<Claim['kind']> = new Set([
 	'users',
 ]);
 
-const isStuck = onceEach(({events, mark}: Case) => isRetransmitting(events, mark.atMs));
+const isStuck = memoize(({events, mark}: Case) => isRetransmitting(events, mark.atMs));
 
 export function unlessRetransmitting(answer: ClaimAnswer, claim: Claim, one: Case): ClaimAnswer {
 	return answer.status === 'pass' && OF_THE_RING.has(claim.kind) && isStuck(one)

@@ -1,6 +1,6 @@
 /** Answers that rest on a part of a store which the engine ran, but did not watch. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cablesOf} from '../../../model/network/queries/storage-paths.ts';
@@ -78,7 +78,7 @@ const withPause = (answer: ClaimAnswer, spot: BlindSpot | undefined): ClaimAnswe
 		? answer
 		: {caveat: blindSpotWords(spot), ...answer};
 
-const situationOf = onceEach(({network, events}: Case) => situationAfter(network, events));
+const situationOf = memoize(({network, events}: Case) => situationAfter(network, events));
 
 function unprovenNodes({kind, name, at}: Extract<Claim, {at: unknown}>, one: Case) {
 	const now = situationOf(one);

@@ -1,6 +1,6 @@
 /** Describes claims about a single moment, and checks them against the cluster's state. */
 import {isQuorate} from '../../interface/beliefs.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim, Expectation} from '../../interface/expectation.types.ts';
@@ -116,7 +116,7 @@ function differenceOf(quorate: readonly DeviceId[], wanted: readonly DeviceId[])
 		: `${named(quorate.filter(node => !wanted.includes(node)))} should not be`;
 }
 
-const idsOf = onceEach((members: readonly number[]): string =>
+const idsOf = memoize((members: readonly number[]): string =>
 	members.toSorted((a, b) => a - b).join(' '),
 );
 

@@ -1,5 +1,5 @@
 /** Judges each claim of a scenario's expectations against the run's history. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import type {Claim, Expectation} from '../../interface/expectation.types.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
@@ -54,8 +54,8 @@ export function judgeExpectations(network: Network, run: ScenarioRun): readonly 
 	return memoized(network)(run);
 }
 
-const memoized = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun) =>
+const memoized = memoize((network: Network) =>
+	memoize((run: ScenarioRun) =>
 		(run.expectations ?? []).flatMap(expectation => judgeOne(network, run, expectation)),
 	),
 );

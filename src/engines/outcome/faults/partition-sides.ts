@@ -3,7 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {unorderedPairs} from '../../../core/lists.ts';
 import {nameRanges} from '../../../core/name-ranges.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {pathTo} from '../../../model/network/queries/path.ts';
@@ -34,8 +34,8 @@ type Parted = {
 export const isPartition = ({fault}: {readonly fault: string}): boolean =>
 	fault === 'partition' || fault === 'non-transitive-partition';
 
-const partedBy = onceEach((network: Network) =>
-	onceEach((effects: readonly Effect[]): Parted => {
+const partedBy = memoize((network: Network) =>
+	memoize((effects: readonly Effect[]): Parted => {
 		const cut = removal({cables: effects.flatMap(one => (one.kind === 'cut' ? one.cable : []))});
 		const nodes = nodesOf(network);
 		const dropped = new Map(nodes.map(node => [node, droppedAddresses(network, node, effects)]));

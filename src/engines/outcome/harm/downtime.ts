@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {HistoryEvent} from '../../interface/history.types.ts';
 import {migrationKey} from '../../interface/migrations.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
@@ -134,8 +134,8 @@ function twiceIn(spans: readonly Held[], harmlessMs: number): readonly Held[] {
 		});
 }
 
-const memoized = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun): Downtime => {
+const memoized = memoize((network: Network) =>
+	memoize((run: ScenarioRun): Downtime => {
 		const spansOf = conditionSpans(network, run);
 		return {
 			guests: guestsOf(network, run, spansOf),

@@ -3,7 +3,7 @@
  * the remaining paths.
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Effect} from '../../interface/effect.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {addressTieAt, lastingTieAt, tieText} from '../../../model/network/queries/guest-address.ts';
@@ -134,8 +134,8 @@ export function doubtAbout(
 		: null;
 }
 
-const cripplingOfUsers = onceEach((network: Network) =>
-	onceEach(({effects}: Situation['broken']) => cripplingBy(network, effects, NEEDED_BYTES.user)),
+const cripplingOfUsers = memoize((network: Network) =>
+	memoize(({effects}: Situation['broken']) => cripplingBy(network, effects, NEEDED_BYTES.user)),
 );
 
 /** Returns a remark if the location of these guests' users is assumed, and otherwise an empty string. */
@@ -162,7 +162,7 @@ function keepsLinksUp(effect: Effect): boolean {
 		: effect.kind === 'swap' || 'servers' in effect;
 }
 
-const removalIn = onceEach(({effects, devices}: Situation['broken']) =>
+const removalIn = memoize(({effects, devices}: Situation['broken']) =>
 	removal({
 		devices,
 		cables: effects.flatMap(effect => (effect.kind === 'cut' ? effect.cable : [])),

@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {slowestMs} from '../../../model/network/times.ts';
@@ -33,7 +33,7 @@ export function bootsOf(network: Network, {events}: History, guest: string): rea
 	});
 }
 
-const holderChanges = onceEach((events: History['events']) =>
+const holderChanges = memoize((events: History['events']) =>
 	groupBy(
 		inOrder(events).filter(event => event.kind === 'holder'),
 		({of}) => of,

@@ -1,7 +1,7 @@
 /** How many of its writes a guest lacks when it starts from a replica. No engine replicates, so this follows from the paths. */
 import {maxOf} from '../../../core/lists.ts';
 import {formatDurationMs} from '../../../core/units.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {replicasLag} from '../../../model/workload/traffic/jobs.ts';
 import {type Move, replicationPairs} from '../../../model/workload/traffic/networks.ts';
@@ -103,8 +103,8 @@ function hasPath(network: Network, move: Move, broken: Broken): boolean {
 }
 
 /** What was broken, from each change to the next. */
-const statesOf = onceEach((network: Network) =>
-	onceEach(({events}: ScenarioRun) => {
+const statesOf = memoize((network: Network) =>
+	memoize(({events}: ScenarioRun) => {
 		const situation = followSituation(network);
 		const changes = inOrder(events).filter(({kind}) => kind === 'fault' || kind === 'device');
 		return changes.map((event, index) => ({

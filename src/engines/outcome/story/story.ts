@@ -1,6 +1,6 @@
 /** Summarizes a run's history in one line: who kept quorum, who was reset, what stalled and what came back. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {followBeliefs, isQuorate} from '../../interface/beliefs.ts';
 import type {ScenarioRun} from '../../interface/run.types.ts';
@@ -22,8 +22,8 @@ export function storyOf(network: Network, run: ScenarioRun): string | null {
 	return memoized(network)(run);
 }
 
-const memoized = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun) => writeStory(network, run)),
+const memoized = memoize((network: Network) =>
+	memoize((run: ScenarioRun) => writeStory(network, run)),
 );
 
 function writeStory(network: Network, run: ScenarioRun): string | null {

@@ -1,6 +1,6 @@
 /** What is broken at a moment of a run, as far as it can start a timer. */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {cableOf} from '../../../model/network/queries/lookup.ts';
 import {type Removal, removal} from '../../../model/network/queries/removal.ts';
@@ -52,7 +52,7 @@ function replaced<Key, Value>(
 	return new Map(value === null ? others : [...others, [key, value]]);
 }
 
-export const effectsOf = onceEach(({faults}: Damage): readonly Effect[] =>
+export const effectsOf = memoize(({faults}: Damage): readonly Effect[] =>
 	[...faults.values()].flat(),
 );
 
@@ -71,7 +71,7 @@ export function cableCondition(network: Network, damage: Damage, id: CableId): C
 }
 
 /** The parts that pass no frames, or no multicast. A frozen device is not among them, because its kernel forwards. */
-export const removalBy = onceEach((damage: Damage): Removal => {
+export const removalBy = memoize((damage: Damage): Removal => {
 	const effects = effectsOf(damage);
 	const cuts = effects.flatMap(effect =>
 		effect.kind === 'cut' || (effect.kind === 'impair' && effect.settings.lossRatio === 1)
@@ -96,6 +96,6 @@ export const removalBy = onceEach((damage: Damage): Removal => {
 export function byDamage<List>(
 	listOf: (damage: Damage) => List,
 ): (now: {readonly damage: Damage}) => List {
-	const known = onceEach(listOf);
+	const known = memoize(listOf);
 	return ({damage}) => known(damage);
 }

@@ -3,7 +3,7 @@
  * for. What counts is a tunnel that could work and does not yet, or that still works in one direction and soon will not.
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, Overlay, Tunnel} from '../../../model/network/network.types.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
 import {tunnelName} from '../../../model/network/queries/removal.ts';
@@ -78,6 +78,6 @@ function openWays({network, overlay, tunnel: {a, b}}: Place, damage: Damage): nu
 	return Number(isOpen(a, b)) + Number(isOpen(b, a));
 }
 
-const reachIn = onceEach((network: Network) =>
-	onceEach((damage: Damage) => stillReaches(network, removalBy(damage))),
+const reachIn = memoize((network: Network) =>
+	memoize((damage: Damage) => stillReaches(network, removalBy(damage))),
 );

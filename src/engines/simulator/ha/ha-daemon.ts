@@ -19,7 +19,7 @@ import {
 	type Watchdog,
 } from '../../../model/cluster/ha/watchdog.ts';
 import {deviceId, type DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {firstMaster} from '../../../model/network/queries/moved-guests.ts';
 import type {Corosync} from '../hosts/corosync.types.ts';
@@ -215,12 +215,12 @@ function nodeOf(world: World, host: Host, {context, watchdog, guard, pmxcfs}: No
 		world.journal.record({kind: 'holder', node: on, of: `ha-lock:${on}`, held});
 	};
 	const quorate = (): boolean => corosync()?.quorum.quorate === true;
-	const devicesIn = onceEach((members: readonly number[]) =>
+	const devicesIn = memoize((members: readonly number[]) =>
 		cluster.members
 			.filter(({nodeid, device}) => device === on || members.includes(nodeid))
 			.map(({device}) => device),
 	);
-	const lowestOf = onceEach((members: readonly number[]) =>
+	const lowestOf = memoize((members: readonly number[]) =>
 		cluster.members.find(({nodeid}) => nodeid === Math.min(...members)),
 	);
 	const online = (): readonly DeviceId[] => devicesIn(corosync()?.quorum.members ?? []);

@@ -7,7 +7,7 @@ import {quorumConfigOf} from '../../../model/cluster/votequorum/section.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import type {World} from '../world.ts';
 import type {Host} from './host.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 export function totemConfig(world: World, host: Host, cluster: Cluster): TotemConfig {
 	const nodeid = nodeidOf(cluster, host);
@@ -27,7 +27,7 @@ export function timersOf({totem, members}: Cluster): TotemConfig['timers'] {
 }
 
 /** The quorum section as votequorum resolves it at its start. */
-export const quorumConfig = onceEach((cluster: Cluster): QuorumConfig => {
+export const quorumConfig = memoize((cluster: Cluster): QuorumConfig => {
 	const result = quorumConfigOf(cluster);
 	return result.ok ? result.config : bug(`corosync would not start: ${result.error.message}`);
 });

@@ -2,7 +2,7 @@
 import {framingOf, pingPacketBytes} from '../../../model/cluster/knet/sizes.ts';
 import type {KnetPacket, KnetDestination} from '../../../model/cluster/knet/state.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Cluster, Ring} from '../../../model/network/cluster.types.ts';
 import {blockedPorts} from '../../interface/effective.ts';
 import {createExpress, takeEquallyLong, transitOf, type Timing} from '../net/express.ts';
@@ -210,6 +210,6 @@ export function addressOn(ring: Ring, device: DeviceId): string | null {
 	return addressesOf(ring).get(device) ?? null;
 }
 
-const addressesOf = onceEach(
+const addressesOf = memoize(
 	({addresses}: Ring) => new Map(addresses.map(({device, address}) => [device, address])),
 );

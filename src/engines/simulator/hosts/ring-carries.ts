@@ -1,4 +1,4 @@
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {sameRing} from '../../../model/cluster/totem/messages.ts';
 import type {Fabric} from '../net/fabric.ts';
 import {isLossy} from '../net/wire.ts';
@@ -28,8 +28,8 @@ export function ringCarries({totem, cluster, processes}: Corosync): boolean {
 	return true;
 }
 
-const devicesIn = onceEach(({members}: Corosync['cluster']) =>
-	onceEach((nodeids: readonly number[]) =>
+const devicesIn = memoize(({members}: Corosync['cluster']) =>
+	memoize((nodeids: readonly number[]) =>
 		members.filter(({nodeid}) => nodeids.includes(nodeid)).map(({device}) => device),
 	),
 );
@@ -47,7 +47,7 @@ export function isRingLossy({world, totem, processes}: Corosync): boolean {
 	);
 }
 
-const lastSearch = onceEach(() => ({settings: -1, hasLossyWire: false}));
+const lastSearch = memoize(() => ({settings: -1, hasLossyWire: false}));
 
 /** Most scenarios have no loss, so the wires are searched only after their settings have changed. */
 function hasLossyWire(fabric: Fabric): boolean {

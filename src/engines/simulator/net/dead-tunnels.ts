@@ -2,7 +2,7 @@
  * The ports of a dead tunnel stay up and keep forwarding, also once a spanning tree has opened the spare one. That looks like a
  * loop and is none, so a walk that finds a loop is repeated without the tunnels that carry no frames.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Fabric} from './fabric.ts';
 import type {Gate, RouteNode} from './frames.ts';
 import {isWayOpen} from './way.ts';
@@ -25,7 +25,7 @@ const SMALLEST_PACKET_BYTES = 46;
 const searches = new WeakMap<Fabric, {hasMetLoop: boolean}>();
 
 /** The version of the network in which each tunnel's search last met a loop. Every walk through a looping mesh asks for all its tunnels. */
-const loopsMet = onceEach<Fabric, Map<string, number>>(() => new Map());
+const loopsMet = memoize<Fabric, Map<string, number>>(() => new Map());
 
 /**
  * Repeats a walk that found a loop. Returns `null` if that walk is itself the search for a tunnel's underlay. Such a tunnel counts

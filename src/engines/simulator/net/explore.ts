@@ -1,7 +1,7 @@
 /** Finds the routes of frames through the simulated network. They are valid until its topology changes. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {floodedPorts, portsTowards} from '../../../model/network/queries/flooded-ports.ts';
 import {lookupOf, portKey} from '../../../model/network/queries/lookup.ts';
@@ -170,7 +170,7 @@ function tunnelCrosser(
 	};
 }
 
-const unbridgedOverlays = onceEach((network: Network) => {
+const unbridgedOverlays = memoize((network: Network) => {
 	const {masters, vlanPorts} = lookupOf(network);
 	const isBare = (tap: string): boolean =>
 		!masters.has(tap) && ![...vlanPorts.keys()].some(key => key.startsWith(`${tap} `));

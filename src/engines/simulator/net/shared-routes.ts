@@ -4,7 +4,7 @@
  * everything that decides it: the core of the network, and the two servers at its ends if they are leaves.
  */
 import {bug} from '../../../core/errors.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {leavesOf} from '../../../model/network/queries/leaves.ts';
 import type {Bond} from './bond.ts';
 import type {LayerTwo} from './explore.types.ts';
@@ -24,7 +24,7 @@ type SenderRoutes = Map<SenderRoutes, Map<string, StoredRoute>>;
 /** Limits the memory of a search through thousands of failures. A full cache is emptied when the next simulation starts. */
 const STORED_ROUTES_MAX = 100_000;
 
-const storeOf = onceEach(() => ({byState: new Map<string, Map<string, SenderRoutes>>(), count: 0}));
+const storeOf = memoize(() => ({byState: new Map<string, Map<string, SenderRoutes>>(), count: 0}));
 
 /** Returns a function that answers as `find` does, but asks it only for routes that no simulation has found yet. */
 export function withSharedRoutes(net: LayerTwo, find: FindRoute): FindRoute {

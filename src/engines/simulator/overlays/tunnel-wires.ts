@@ -1,6 +1,6 @@
 /** The queues of tunnels' software as wires. They pass every packet at once, until bulk traffic fills them. */
 import {bug} from '../../../core/errors.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {defaultImpairment} from '../../../model/network/compile/impairment.ts';
 import {
 	tunnelChannelsAt,
@@ -11,24 +11,22 @@ import type {RouteNode} from '../net/frames.ts';
 import {createWire, type Wire} from '../net/wire.ts';
 import type {World} from '../world.ts';
 
-export const tunnelWiresOf = onceEach(
-	({network, prng}: World): ReadonlyMap<TunnelChannel, Wire> => {
-		const idle = changedWireState(defaultImpairment(Infinity), {
-			oneWayDelayMs: 0,
-			jitterMs: 0,
-			rateBps: null,
-		});
-		const channels = network.overlays.flatMap(overlay =>
-			overlay.members.flatMap(({device}) => Object.entries(tunnelChannelsAt(overlay, device))),
-		);
-		return new Map(
-			channels.map(([direction, channel]) => [
-				channel,
-				createWire(`${channel.title} ${direction}`, idle, prng),
-			]),
-		);
-	},
-);
+export const tunnelWiresOf = memoize(({network, prng}: World): ReadonlyMap<TunnelChannel, Wire> => {
+	const idle = changedWireState(defaultImpairment(Infinity), {
+		oneWayDelayMs: 0,
+		jitterMs: 0,
+		rateBps: null,
+	});
+	const channels = network.overlays.flatMap(overlay =>
+		overlay.members.flatMap(({device}) => Object.entries(tunnelChannelsAt(overlay, device))),
+	);
+	return new Map(
+		channels.map(([direction, channel]) => [
+			channel,
+			createWire(`${channel.title} ${direction}`, idle, prng),
+		]),
+	);
+});
 
 /** Puts a queue of a tunnel's software in front of a route. */
 export function throughQueue(world: World, channel: TunnelChannel, next: RouteNode): RouteNode {

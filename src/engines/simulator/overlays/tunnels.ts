@@ -1,7 +1,7 @@
 /** Builds the parts of routes that cross a tunnel, where each frame becomes a packet on the underlay. */
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {DaemonName} from '../../interface/effect.types.ts';
 import type {Overlay} from '../../../model/network/network.types.ts';
 import {underlayQuestion} from '../../../model/network/queries/nat.ts';
@@ -32,7 +32,7 @@ type Options = {
 };
 
 /** It is the same string each time, which every packet of the daemon looks up. */
-export const daemonName = onceEach(({id}: Pick<Overlay, 'id'>): DaemonName => `overlay:${id}`);
+export const daemonName = memoize(({id}: Pick<Overlay, 'id'>): DaemonName => `overlay:${id}`);
 
 /** A round trip passes the software at each of the two ends twice. */
 export const daemonPassMs = ({addedRttMs}: Overlay): number => addedRttMs / 4;

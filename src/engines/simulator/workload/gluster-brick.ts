@@ -2,7 +2,7 @@
 import type {GlusterVolume} from '../../../model/network/workload.types.ts';
 import type {Host} from '../hosts/host.ts';
 import type {World} from '../world.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {mayBeWrittenApart} from '../../../model/workload/storage/gluster.ts';
 import {addProcess, type DaemonLogic, type Process} from './process.ts';
 
@@ -41,7 +41,7 @@ export function addBricks(world: World, host: Host, volumes: readonly GlusterVol
 }
 
 /** By volume and brick: whom it blames. */
-const blamesIn = onceEach(
+const blamesIn = memoize(
 	({network}: World) =>
 		new Map(
 			network.workload.gluster.map(({name, bricks}) => [name, bricks.map(() => new Set<number>())]),

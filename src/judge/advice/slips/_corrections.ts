@@ -3,7 +3,7 @@
  * network and not by their names, so a NIC may be called differently on each server.
  */
 import {firstOfEach, groupBy} from '../../../core/group-by.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {asName} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {linesAt} from '../../../model/edit/spec.ts';
@@ -27,7 +27,7 @@ type Correction = {
 };
 
 /** The corrections among the nodes, on each of their networks. */
-export const nodeCorrections = onceEach((design: DesignAsWritten): readonly Correction[] =>
+export const nodeCorrections = memoize((design: DesignAsWritten): readonly Correction[] =>
 	distinct(networksOfNodes(design).flatMap(ends => correctionsAmong(design, ends))),
 );
 

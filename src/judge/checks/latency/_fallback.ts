@@ -1,6 +1,6 @@
 /** The state of each corosync link, the links that corosync falls back to after one failure, and how bulk traffic delays them. */
 import {unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {distinctFailures} from '../../../model/network/queries/distinct-failures.ts';
@@ -29,7 +29,7 @@ export function linkUse(network: Network, ring: Ring): 'active' | 'spare' | 'dea
 }
 
 /** The spare links that may take over. A later link counts only if one failure takes all the links before it. */
-export const fallbackLinks = onceEach((network: Network): readonly Ring[] => {
+export const fallbackLinks = memoize((network: Network): readonly Ring[] => {
 	const spare = linksByPriority(network.cluster?.rings ?? []).filter(
 		ring => linkUse(network, ring) === 'spare',
 	);
@@ -40,7 +40,7 @@ export const fallbackLinks = onceEach((network: Network): readonly Ring[] => {
 });
 
 /** The paths that single failures leave on the links in use. Those of spare links count only against a limit of the owner's. */
-export const judgedRingDetours = onceEach((network: Network): readonly Detour[] => {
+export const judgedRingDetours = memoize((network: Network): readonly Detour[] => {
 	const addresses = new Set(
 		linksInUse(network).flatMap(ring => ring.addresses.map(end => end.address)),
 	);

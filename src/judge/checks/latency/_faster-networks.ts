@@ -1,6 +1,6 @@
 /** The other networks between the nodes on which corosync would be faster. */
 import {maxOf} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {deviceOf, memberIds, portOf} from '../../../model/network/queries/lookup.ts';
@@ -12,7 +12,7 @@ import {linksInUse} from '../../../model/workload/traffic/round-trips.ts';
 export const DELAY_SHARE_MAX = 0.5;
 
 /** Returns the interfaces of one name that join all nodes within 2 ms, and much faster than the link in use. */
-export const fasterNetworks = onceEach((network: Network) => {
+export const fasterNetworks = memoize((network: Network) => {
 	const nodes = memberIds(network);
 	const [names = [], ...others] = nodes.map(node =>
 		deviceOf(network, node).ports.flatMap(({name, addresses}) =>

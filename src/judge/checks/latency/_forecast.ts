@@ -1,6 +1,6 @@
 /** The idle round trip that `check` and a simulated `prove` both give, so that the two never differ at the edge of a limit. */
 import {maxOf, sum} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, Requirement} from '../../../model/network/network.types.ts';
 import {impairmentsOn, overlaysOn, pathFigures} from '../../../model/network/queries/figures.ts';
 import type {Path} from '../../../model/network/queries/path.types.ts';
@@ -50,8 +50,8 @@ export function exceedsForecast(
 	});
 }
 
-const splitTrip = onceEach((network: Network) =>
-	onceEach(({path, back}: LinkBudget) => {
+const splitTrip = memoize((network: Network) =>
+	memoize(({path, back}: LinkBudget) => {
 		const ways = [path, back];
 		const jittersMs = ways
 			.flatMap(way => impairmentsOn(network, way))

@@ -1,6 +1,6 @@
 /** The effects of latency on corosync, based on measurements over delayed cables. */
 import {maxOf, unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {areSkewed} from '../../../engines/interface/busyness.ts';
 import {pathEnds} from '../../../engines/interface/probe-ends.ts';
@@ -57,7 +57,7 @@ export type SlowestPair = {
 };
 
 /** The slowest pair of nodes on each link in use, according to the design. A link on which no pair has a path is left out. */
-export const slowestPairs = onceEach((network: Network): readonly SlowestPair[] =>
+export const slowestPairs = memoize((network: Network): readonly SlowestPair[] =>
 	linksInUse(network).flatMap(({addresses}) => slowestAmong(network, addresses) ?? []),
 );
 

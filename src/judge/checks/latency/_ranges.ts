@@ -1,6 +1,6 @@
 /** The range of the idle round trips between nodes, the part that decides, and how to settle it. */
 import {maxOf, sum, unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatRoundTrips} from '../../../core/quantity-text.ts';
 import {capital, counted} from '../../../core/text.ts';
 import type {Ring} from '../../../model/network/cluster.types.ts';
@@ -28,8 +28,8 @@ export type PairBudget = Budget & {
 export type LinkBudget = PairBudget & {readonly back: Path};
 
 /** The budget of each pair of nodes on one link. */
-export const linkBudgets = onceEach((network: Network) =>
-	onceEach(({addresses}: Ring): readonly LinkBudget[] =>
+export const linkBudgets = memoize((network: Network) =>
+	memoize(({addresses}: Ring): readonly LinkBudget[] =>
 		unorderedPairs(addresses).flatMap(([from, to]) => {
 			const path = ringPath(network, {from, to});
 			const back = ringPath(network, {from: to, to: from});
@@ -40,7 +40,7 @@ export const linkBudgets = onceEach((network: Network) =>
 );
 
 /** The same on the links that corosync uses. */
-export const ringBudgets = onceEach((network: Network): readonly LinkBudget[] =>
+export const ringBudgets = memoize((network: Network): readonly LinkBudget[] =>
 	linksInUse(network).flatMap(ring => linkBudgets(network)(ring)),
 );
 

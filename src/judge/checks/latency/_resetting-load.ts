@@ -3,7 +3,7 @@
  * such a cluster does: the simulator's full queues only delay them, and the lab runs one TCP stream for each flow.
  */
 import {deviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Effect} from '../../../engines/interface/effect.types.ts';
 import type {Claim} from '../../../engines/interface/expectation.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -140,7 +140,7 @@ export function unlessLoadResets(
 }
 
 /** Returns the id of the check which says that load can reset this design's nodes, or `null`. */
-const warningCheck = onceEach((network: Network): string | null => {
+const warningCheck = memoize((network: Network): string | null => {
 	if (!resetsNodes(network)) {
 		return null;
 	}

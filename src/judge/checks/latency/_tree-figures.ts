@@ -1,6 +1,6 @@
 /** Compares the spanning trees that different roots give, by the figures that the answers rest on. */
 import {maxOf, minOf, sum} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatRateBps, formatRoundTrips} from '../../../core/quantity-text.ts';
 import {budgetOf} from '../../../model/network/delays/budget.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -30,7 +30,7 @@ export type TreeFigure = {
 export type Tree = RootChoice & {readonly figures: readonly TreeFigure[]};
 
 /** Returns the design's own tree and the others whose answers differ from it, the best first, or none if the root changes nothing. */
-export const differingTrees = onceEach((network: Network): readonly Tree[] => {
+export const differingTrees = memoize((network: Network): readonly Tree[] => {
 	const others = otherTrees(network);
 	const own = others.length === 0 ? [] : figuresOf(network);
 	const differing = others

@@ -7,7 +7,7 @@
  * The search may miss combinations, so that sum is a lower bound. The upper bound assumes that any two failures stop the guest.
  */
 import {sum} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Failure} from '../../impact/catalogue/index.ts';
 import {
@@ -82,7 +82,7 @@ const atMostAYear = (minutes: number): number => Math.min(minutes, MINUTES_A_YEA
 
 /** Replaces the search's indexes by failures. Guests that are placed alike share one list, which is converted only once. */
 function cutSetsByGuest({failures, cuts: searchResults}: GuestDowntimeRequest): CutSetsByGuest {
-	const toCutSets = onceEach((cuts: readonly Cut[]) =>
+	const toCutSets = memoize((cuts: readonly Cut[]) =>
 		cuts.map(({elements}) => elements.flatMap(index => failures[index] ?? [])),
 	);
 	return new Map(
@@ -105,7 +105,7 @@ function singleFailureOutages(
 		const failure = failuresById.get(outage.failure);
 		return failure === undefined ? [] : {...outage, failure};
 	});
-	const singleFailuresIn = onceEach((sets: readonly CutSet[]) =>
+	const singleFailuresIn = memoize((sets: readonly CutSet[]) =>
 		sets.filter(set => set.length === 1).flat(),
 	);
 	const fromSearch = [...cutSets].flatMap(([guest, sets]) =>

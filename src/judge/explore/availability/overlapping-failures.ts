@@ -3,7 +3,7 @@
  * the year in which several parts are broken is the product of their own shares.
  */
 import {sum, unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {combine, type Failure} from '../../impact/catalogue/index.ts';
 import {MINUTES_A_YEAR} from '../../impact/index.ts';
@@ -38,7 +38,7 @@ export function overlapDowntime(
 		pair,
 		lostGuests: guestsLostIn(network, pair),
 	}));
-	const summaryOf = onceEach((cutSets: readonly CutSet[]) => ({
+	const summaryOf = memoize((cutSets: readonly CutSet[]) => ({
 		searchedMinutes: sum(cutSets.filter(set => set.length > 1).map(overlapMinutes)),
 		unsearched: forecasts.filter(({pair}) => !cutSets.some(set => isSameSet(set, pair))),
 	}));

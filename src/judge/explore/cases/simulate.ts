@@ -19,7 +19,7 @@ import {runScenarios} from '../../../engines/scenario/runner.ts';
 import {createSimulator} from '../../../engines/simulator/simulator.ts';
 import type {CaseFinding} from './finding.schema.ts';
 import {restsOf} from './rest.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {lastingSplits} from '../../../engines/outcome/harm/splits.ts';
 import {divergedStores} from '../../../engines/outcome/harm/incidents.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -75,7 +75,7 @@ export async function runPlan(
 }
 
 /** Guests stay, since they decide which node writes to a disk. Leases would move them, at the same cost as the HA manager. */
-const withoutHa = onceEach((network: Network): Network => ({
+const withoutHa = memoize((network: Network): Network => ({
 	...network,
 	workload: {
 		...network.workload,

@@ -1,6 +1,6 @@
 /** The smallest sets of failures behind each event, once the simulator has had its say. */
 import {groupBy} from '../../../core/group-by.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {type QuorumForecast as Static, EVENTS, type Event} from '../exhaustive.ts';
 import type {WorkloadForecast} from '../workload/exhaustive.ts';
 import {type Failure, isSmallPart} from '../../impact/catalogue/index.ts';
@@ -146,7 +146,7 @@ export function listedCuts(all: readonly EventCuts[]): readonly FoundCut[] {
 			.filter(({event}) => isFolded && event !== 'service-down')
 			.flatMap(({cuts}) => cuts.map(({elements}) => elements.join())),
 	);
-	const withoutCauses = onceEach((cuts: readonly Cut[]) =>
+	const withoutCauses = memoize((cuts: readonly Cut[]) =>
 		cuts.filter(({elements}) => elements.length === 1 || !causes.has(elements.join())),
 	);
 	return all.flatMap(({event, subject, cuts}) =>

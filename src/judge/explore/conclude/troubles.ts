@@ -1,5 +1,5 @@
 /** Which stores and guests a case loses, by the forecast and by the simulator where that runs the store's daemons. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {movedGuests} from '../../../model/network/queries/moved-guests.ts';
 import {storesOf} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -34,7 +34,7 @@ export function mergedTroubles(
 	return troubles;
 }
 
-const forecastTroubles = onceEach<readonly Subject[], Map<string, Troubles>>(() => new Map());
+const forecastTroubles = memoize<readonly Subject[], Map<string, Troubles>>(() => new Map());
 
 function troublesOf(
 	network: Pick<Network, 'workload' | 'cluster'>,

@@ -1,6 +1,6 @@
 /** What each store and guest is expected to be away, and what that rests on. */
 import {groupBy} from '../../../core/group-by.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {storesOf} from '../../../engines/interface/workload-state.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Exploration} from '../../scoring/exploration.schema.ts';
@@ -21,7 +21,7 @@ export type WorkloadRequest = {
 
 export function workloadOf(request: WorkloadRequest): Exploration['workload'] {
 	const {network, subjects, cuts: all, verdicts} = request;
-	const standstillOf = onceEach((cuts: readonly Cut[]) => ({
+	const standstillOf = memoize((cuts: readonly Cut[]) => ({
 		minutes: standstillMinutes({...request, cutSets: cuts.map(cut => cut.elements)}),
 	}));
 	const findings = verdicts.singles.map(({simulated}) =>

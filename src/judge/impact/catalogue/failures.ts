@@ -3,7 +3,7 @@
  * and the studio all read this list.
  */
 import {bug} from '../../../core/errors.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Device, FailureDomain, Network} from '../../../model/network/network.types.ts';
 import {deviceOf} from '../../../model/network/queries/lookup.ts';
 import {virtualParts} from '../../../model/workload/guest-machines.ts';
@@ -15,7 +15,7 @@ import {smallPartFailures} from './small-parts.ts';
 import {stepsOfDomain} from './steps.ts';
 
 /** Lists all failures in a fixed order: the network's failure domains, and then the small parts by kind. */
-export const failuresOf = onceEach((network: Network): readonly Failure[] => {
+export const failuresOf = memoize((network: Network): readonly Failure[] => {
 	const domains = network.failureDomains
 		.filter(domain => !isOnlooker(network, domain) && !virtualParts(network).has(domain.id))
 		.map(domain => domainFailure(network, domain));
@@ -23,7 +23,7 @@ export const failuresOf = onceEach((network: Network): readonly Failure[] => {
 });
 
 /** Lists the failures that have a row in the impact table. */
-export const tableFailuresOf = onceEach((network: Network) =>
+export const tableFailuresOf = memoize((network: Network) =>
 	failuresOf(network).filter(({judgedBy}) => judgedBy === 'table'),
 );
 
@@ -31,7 +31,7 @@ export function findFailure(network: Network, id: string): Failure | undefined {
 	return failuresById(network).get(id);
 }
 
-const failuresById = onceEach(
+const failuresById = memoize(
 	(network: Network) => new Map(failuresOf(network).map(failure => [failure.id, failure])),
 );
 

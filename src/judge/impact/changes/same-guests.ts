@@ -1,5 +1,5 @@
 /** Finds each guest of a judgement in an earlier one. A guest that is gone is taken to have been renamed only if a new one looks like it. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {named} from '../../../engines/outcome/words.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
 import type {WithNetwork, WithTable} from './compared.types.ts';
@@ -12,8 +12,8 @@ export const earlierGuests = (before: WithTable, after: WithTable): ReadonlyMap<
 export const guestsOf = ({subjects, consequences}: WithTable): readonly Subject[] =>
 	(subjects?.guests ?? []).map(guest => ({...guest, table: tableOf(consequences)}));
 
-const known = onceEach((before: WithTable) =>
-	onceEach((after: WithTable) => {
+const known = memoize((before: WithTable) =>
+	memoize((after: WithTable) => {
 		const gone = new Map(guestsOf(before).map(guest => [guest.name, guest]));
 		const found = new Map<string, Subject>();
 		for (const fits of MATCHES) {

@@ -1,6 +1,6 @@
 /** What each failure costs one guest, store or address, and whether that is more than it was. */
 import {groupBy} from '../../../core/group-by.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {dataLostMsOf, howSlower, lacksPauses} from './of-rows.ts';
 import {severityOf} from '../consequence.ts';
@@ -18,12 +18,12 @@ export type Table = {
 	readonly byKind: ReadonlyMap<string, readonly Row[]>;
 };
 
-export const tableOf = onceEach((rows: readonly Row[]): Table => ({
+export const tableOf = memoize((rows: readonly Row[]): Table => ({
 	rows: new Map(rows.map(row => [row.id, row])),
 	byKind: groupBy(rows, partName),
 }));
 
-const sharesByName = onceEach(
+const sharesByName = memoize(
 	({cells}: Row) =>
 		new Map(
 			cells.map(({aspect, shares = []}) => [

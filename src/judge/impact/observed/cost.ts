@@ -1,6 +1,6 @@
 /** What runs showed of a single failure, in the same terms as the forecast. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {clip, lengthOf, longestMsOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import {
@@ -39,8 +39,8 @@ export function observedLosses(network: Network, observation: ObservedFault): re
 	return memoized(network)(observation);
 }
 
-const memoized = onceEach((network: Network) =>
-	onceEach((observation: ObservedFault): readonly Loss[] => {
+const memoized = memoize((network: Network) =>
+	memoize((observation: ObservedFault): readonly Loss[] => {
 		const within: Span = {fromMs: observation.fault.fromMs, toMs: observation.endOfStepsMs};
 		return [
 			...observedUsers(network, observation, within),

@@ -3,7 +3,7 @@ import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {followBeliefs, isQuorate, isWhole} from '../../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {
@@ -53,12 +53,12 @@ export function observationsOf(
 	return runs.flatMap(run => observations(network)(run) ?? []);
 }
 
-const observations = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun) => observe(network, run)),
+const observations = memoize((network: Network) =>
+	memoize((run: ScenarioRun) => observe(network, run)),
 );
 
 /** Groups the failure domains that remove the same parts, as a site and its only server do. */
-const domainsBySignature = onceEach((network: Network) =>
+const domainsBySignature = memoize((network: Network) =>
 	groupBy(network.failureDomains, domain => signatureOfDomain(network, domain)),
 );
 

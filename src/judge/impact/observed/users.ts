@@ -2,7 +2,7 @@
  * Whether users got through in a run: by their packets where those were real, else by where the guest ran and who held its
  * gateway's address, over what was left of the network.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import type {HistoryEvent} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -201,7 +201,7 @@ function eventsAbout(run: ScenarioRun, guest: Guest): readonly HistoryEvent[] {
 	return inOrder(keys.flatMap(key => eventIndex(run).byKey.get(key) ?? []));
 }
 
-const eventIndex = onceEach((run: Pick<ScenarioRun, 'events'>) => {
+const eventIndex = memoize((run: Pick<ScenarioRun, 'events'>) => {
 	const byKey = new Map<string, HistoryEvent[]>();
 	for (const event of run.events) {
 		const key =

@@ -2,7 +2,7 @@
  * The rows of cables and switches are about a lost link. This adds what the same part costs if it fails with its links up, where that is more.
  * No requirement asks for it, so it changes no row's status.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
@@ -130,7 +130,7 @@ function resetEveryNode(network: Network): Harm {
 }
 
 /** Any other failure settles as it does with a lost link, and needs no second forecast. */
-const forecastSilently = onceEach((network: Network): ReadonlyMap<string, Forecast> => {
+const forecastSilently = memoize((network: Network): ReadonlyMap<string, Forecast> => {
 	const unnoticed = tableFailuresOf(network)
 		.filter(failure => listSilentCables(network, failure).some(id => goesUnnoticed(network, id)))
 		.map(failure => keepLinksUp(network, failure));
@@ -138,8 +138,8 @@ const forecastSilently = onceEach((network: Network): ReadonlyMap<string, Foreca
 	return new Map(forecasts?.map(forecast => [forecast.failure.id, forecast]));
 });
 
-const forecastHarm = onceEach((network: Network) =>
-	onceEach((forecast: Forecast) =>
+const forecastHarm = memoize((network: Network) =>
+	memoize((forecast: Forecast) =>
 		readHarm(rowOf(network, costOf(network, forecast, [])), countCutOff(network, forecast)),
 	),
 );

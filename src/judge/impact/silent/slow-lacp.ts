@@ -1,6 +1,6 @@
 /** Forecasts how guests wait for their disks while a bond with slow LACP still sends into a silent cable. */
 import type {CableId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {slowerLacpRate} from '../../../model/network/bond-timing.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {plugsBeneath} from '../../../model/network/queries/ports-beneath.ts';
@@ -32,7 +32,7 @@ export function forecastPauses(
 export const hasStorageOnSlowLacp = (network: Network): boolean => waitingGuests(network).size > 0;
 
 /** The names of the guests that wait, by cable. */
-const waitingGuests = onceEach((network: Network): ReadonlyMap<CableId, readonly string[]> => {
+const waitingGuests = memoize((network: Network): ReadonlyMap<CableId, readonly string[]> => {
 	const byCable = new Map<CableId, readonly string[]>();
 	for (const store of sharedStores(network).filter(store => waitsForNetwork(network, store))) {
 		const guests = guestsOn(network.workload, store.name);

@@ -1,6 +1,6 @@
 /** What goes by the link state of a cable alone, and so keeps using one that is silent. */
 import type {CableId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {BondPort} from '../../../model/network/layer2.types.ts';
 import type {Network, PortRef} from '../../../model/network/network.types.ts';
 import {membersInUse} from '../../../model/network/queries/bond-members.ts';
@@ -32,7 +32,7 @@ function isInUse(network: Network, bond: PortRef, nic: PortRef): boolean {
 }
 
 /** The cables whose lost link makes a server give up a floating address. */
-export const trackedCables = onceEach(
+export const trackedCables = memoize(
 	(network: Network): ReadonlySet<CableId> =>
 		new Set(
 			network.workload.addresses

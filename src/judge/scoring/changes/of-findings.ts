@@ -1,5 +1,5 @@
 /** The one rule for "the same finding", and the findings to act on that an earlier judgement lacks or has in a milder state. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {findKnownRisks, type Identified} from '../../impact/changes/index.ts';
 import type {Row} from '../../impact/index.ts';
 import {partName} from '../../impact/words/index.ts';
@@ -99,7 +99,7 @@ function ofFailures(finding: Finding, before: Compared, after: Compared): readon
 }
 
 /** A row that breaks the requirements blocks, whichever finding reports it. */
-const indexOf = onceEach((judged: WithFindings) => {
+const indexOf = memoize((judged: WithFindings) => {
 	const violated = judged.consequences.filter(({status}) => status === 'violated');
 	return {
 		rows: new Map(judged.consequences.map(row => [row.id, row])),

@@ -1,6 +1,6 @@
 /** Which run of the suite answers each of the lab's questions. */
 import type {CableId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
 import {lengthOf} from '../../../engines/interface/spans.ts';
 import {longestStall} from '../../../engines/interface/stalls.ts';
@@ -19,7 +19,7 @@ export const SPLIT_SCENARIOS = ['halves-apart', 'servers-apart'] as const;
 export const CUT_SCENARIOS: readonly string[] = ['cable-cut', 'uplink-down'];
 
 /** The cables between the first node and the others, on the link that corosync uses. */
-export const cablesInUse = onceEach((network: Network): ReadonlySet<CableId> => {
+export const cablesInUse = memoize((network: Network): ReadonlySet<CableId> => {
 	const [from, ...others] = linksInUse(network)[0]?.addresses ?? [];
 	const paths = others.flatMap(to => (from && ringPath(network, {from, to})) ?? []);
 	return new Set(paths.flatMap(cablesOf));

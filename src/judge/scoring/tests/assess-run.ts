@@ -1,6 +1,6 @@
 /** Assesses one run as a test: its answers, their reliability, and any harm that they do not mention. */
 import {counted} from '../../../core/text.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {
 	besideUsersContainers,
@@ -57,8 +57,8 @@ export const isTest = ({test, expectations = []}: ScenarioRun): boolean =>
 
 export const assessRun = (network: Network, run: ScenarioRun): Assessed => memoized(network)(run);
 
-const memoized = onceEach((network: Network) =>
-	onceEach((run: ScenarioRun): Assessed => {
+const memoized = memoize((network: Network) =>
+	memoize((run: ScenarioRun): Assessed => {
 		if (!isTest(run)) {
 			return {run, expectations: [], rows: [], harm: [], unwatched: null};
 		}

@@ -7,7 +7,7 @@
  * Hosts are named by numbers. Those with an OSD come first, and all have a client.
  */
 import {indexesWhere} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {
 	BEACON_TIMEOUT_MS,
 	GRACE_MS,
@@ -129,7 +129,7 @@ export function blockedClients(
 }
 
 /** Pings go over both networks, and both have to be answered. */
-const unheardPeers = onceEach(({osds, apart}: Surroundings): readonly ReadonlySet<number>[] => {
+const unheardPeers = memoize(({osds, apart}: Surroundings): readonly ReadonlySet<number>[] => {
 	const gone = indexesWhere(osds, state => state !== 'runs');
 	const unheard = osds.map(() => new Set(gone));
 	for (const [from, to] of [...apart.front, ...apart.back].filter(

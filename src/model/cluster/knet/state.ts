@@ -10,7 +10,7 @@
  * Written from the behaviour of kronosnet 1.25, the version of Debian 12; line numbers refer to its libknet folder.
  * Later versions (from 1.26) also take a link for up when data arrives after the first pong.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {TotemMessage} from '../totem/messages.ts';
 import {smallestUserBytes, type KnetFraming} from './sizes.ts';
 
@@ -202,7 +202,7 @@ export function createPeers(config: KnetConfig): readonly KnetPeer[] {
 }
 
 /** The links to all peers share one object, because the heartbeat reads it for each of them in turn. */
-const withDefaults = onceEach((timers: KnetTimers): Required<KnetTimers> => {
+const withDefaults = memoize((timers: KnetTimers): Required<KnetTimers> => {
 	const {pingIntervalMs, pingTimeoutMs, pongCount, latencySamplesMax = LATENCY_SAMPLES} = timers;
 	return {pingIntervalMs, pingTimeoutMs, pongCount, latencySamplesMax};
 });

@@ -1,5 +1,5 @@
 /** Which guests the HA manager keeps apart or together; what one says of another holds for both. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {DocumentPath} from '../../../core/places.ts';
 import type {Guest} from '../workload.types.ts';
 import {isKnown, own, report, type Compilation} from './compilation.ts';
@@ -46,7 +46,7 @@ function namesOf(
 	);
 }
 
-const namedInRules = onceEach(
+const namedInRules = memoize(
 	(guests: NonNullable<Compilation['spec']['services']>) =>
 		new Set(
 			Object.values(guests).flatMap(({apartFrom = [], togetherWith = []}) => [

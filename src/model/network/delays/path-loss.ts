@@ -2,7 +2,7 @@
  * The packet loss of a path, and where that figure comes from. The engines spread a ping's loss over its cables, which other pairs
  * cross too. That is a guess of where the packets were lost, so a pair's own ping overrules it.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import {pathFigures} from '../queries/figures.ts';
 import type {Path} from '../queries/path.types.ts';
@@ -49,7 +49,7 @@ export function pathLoss(network: Network, there: Path, back?: Path): PathLoss {
 const combined = (ratios: readonly number[]): number =>
 	ratios.reduce((lost, ratio) => lost + ratio - lost * ratio, 0);
 
-const withStatedLoss = onceEach((network: Network): Network => {
+const withStatedLoss = memoize((network: Network): Network => {
 	const {statedLoss} = network.delays;
 	if (statedLoss === undefined) {
 		return network;

@@ -1,5 +1,5 @@
 /** Finds the ping that stands for a path, and says what it shows. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {formatDurationMs} from '../../../core/units.ts';
 import {SLOW_REPLY_MS} from '../../design/schema/pings.ts';
 import type {Cable, Network} from '../network.types.ts';
@@ -12,8 +12,8 @@ import type {DelayRange, Ping} from './delays.types.ts';
 export const pingOn = (network: Network, path: Path): Ping | undefined =>
 	network.delays.pings.length === 0 ? undefined : (knownPings(network)(path) ?? undefined);
 
-const knownPings = onceEach((network: Network) =>
-	onceEach((path: Path): Ping | null => {
+const knownPings = memoize((network: Network) =>
+	memoize((path: Path): Ping | null => {
 		const hops = hopsOf(network, path);
 		const standing = standingFor(network, path, network.delays.pings);
 		const crossedAll = standing.filter(({cables}) =>
@@ -63,8 +63,8 @@ export function pingsAlong(network: Network, path: Path, pings: readonly Ping[])
  */
 export const makeUpOf = (network: Network, path: Path): string => knownMakeUps(network)(path);
 
-const knownMakeUps = onceEach((network: Network) =>
-	onceEach((path: Path) =>
+const knownMakeUps = memoize((network: Network) =>
+	memoize((path: Path) =>
 		JSON.stringify([
 			overlaysOn(network, path).map(({id}) => id),
 			carriersOf(network, path).sort(),

@@ -15,7 +15,7 @@ import {readTownTable} from '#town-table';
 import {distance} from 'fastest-levenshtein';
 import {unavailable} from '../../../core/errors.ts';
 import {groupBy} from '../../../core/group-by.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 /** A country, or a state or province of one. */
 export type Area = {
@@ -105,7 +105,7 @@ export const areasCalled = (key: string): readonly Area[] =>
 type Spelling = {readonly key: string; readonly isMain: boolean; readonly line: string};
 
 /** Every name of every town, by its length. */
-const spellingsOf = onceEach(({towns}: Table) =>
+const spellingsOf = memoize(({towns}: Table) =>
 	groupBy(
 		towns
 			.split('\n')

@@ -1,7 +1,7 @@
 /** Which machine holds a virtual IP, and so forwards the packets of those that have it as their gateway. */
 import {isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {AddressHolder, FloatingAddress} from '../workload.types.ts';
 import {deviceOf, portOf} from './lookup.ts';
@@ -39,14 +39,12 @@ export function forwards(network: Network, id: DeviceId): boolean {
 }
 
 /** The virtual IPs whose holders all forward packets, by their addresses. */
-export const virtualGateways = onceEach(
-	(network: Network): ReadonlyMap<string, FloatingAddress> => {
-		const gateways = network.workload.addresses.filter(({holders}) =>
-			holders.every(({device}) => forwards(network, device)),
-		);
-		return new Map(gateways.map(gateway => [gateway.address, gateway]));
-	},
-);
+export const virtualGateways = memoize((network: Network): ReadonlyMap<string, FloatingAddress> => {
+	const gateways = network.workload.addresses.filter(({holders}) =>
+		holders.every(({device}) => forwards(network, device)),
+	);
+	return new Map(gateways.map(gateway => [gateway.address, gateway]));
+});
 
 type Surroundings = {
 	readonly removal: Removal;

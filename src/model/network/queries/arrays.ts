@@ -1,13 +1,13 @@
 /** The storage arrays of a network, and which machines are their controllers. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, Server} from '../network.types.ts';
 import type {SharedDisk, StorageArray, Workload} from '../workload.types.ts';
 import {controllersOf} from './disk-paths.ts';
 
 /** Lists the entries of `arrays`, and then the arrays written as servers. Those are targets that do nothing else, grouped by site. */
-export const arraysOf = onceEach((network: Network): readonly StorageArray[] => {
+export const arraysOf = memoize((network: Network): readonly StorageArray[] => {
 	const {arrays, sharedDisks} = network.workload;
 	const all = [...arrays];
 	for (const disk of sharedDisks) {

@@ -1,6 +1,6 @@
 /** The servers that cannot be clients of Ceph. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import {portOf} from './lookup.ts';
 import {pathTo} from './path.ts';
@@ -10,7 +10,7 @@ import {routeOf} from './routes.ts';
  * Returns the servers that have no address on Ceph's public network, and no route to it and back. A design need not describe the
  * routers, so a gateway at both ends is enough. The monitors' default route counts only if it is on that network.
  */
-export const withoutWayToCeph = onceEach((network: Network): ReadonlySet<DeviceId> => {
+export const withoutWayToCeph = memoize((network: Network): ReadonlySet<DeviceId> => {
 	const {monitors = [], publicNetwork = []} = network.workload.ceph ?? {};
 	const isRouted = (server: DeviceId): boolean =>
 		monitors.some(monitor => {

@@ -1,6 +1,6 @@
 /** Which Ceph clusters the engines run with OSDs and a client on each node, and not as monitors alone. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import type {Ceph, StackEnd} from '../workload.types.ts';
 import {type CopyLayout, copyLayout} from './ceph-copies.ts';
@@ -20,7 +20,7 @@ export type CephPool = {
 export type PoolOsd = {readonly device: DeviceId; readonly front: string; readonly back: string};
 
 /** `null`: the design names no OSDs, or `whyNoOsds` has a reason. */
-export const cephPool = onceEach((network: Network): CephPool | null => {
+export const cephPool = memoize((network: Network): CephPool | null => {
 	const {ceph, services} = network.workload;
 	const layout = copyLayout(network);
 	if (ceph === null || layout === null || whyNoOsds(network) !== null) {

@@ -1,5 +1,5 @@
 /** Finds interfaces that lead nowhere on one node, while the same interface of another node does. On all nodes, that may be meant. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {cableOf, deviceOf, memberIds, namesBelow, portKey, portOf, portRefsOf} from './lookup.ts';
 
@@ -15,7 +15,7 @@ export function deadEndAt(network: Network, port: PortRef): DeadEnd | undefined 
 	return all.size === 0 ? undefined : all.get(portKey(port));
 }
 
-const deadEnds = onceEach((network: Network): ReadonlyMap<string, DeadEnd> => {
+const deadEnds = memoize((network: Network): ReadonlyMap<string, DeadEnd> => {
 	const ends = memberIds(network)
 		.flatMap(node => portRefsOf(network, node))
 		.map(port => ({port, last: lastOf(network, port)}));

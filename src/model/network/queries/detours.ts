@@ -1,6 +1,6 @@
 /** Finds the paths that traffic takes after a single failure. They may carry less than the usual ones. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {FailureDomain, Network} from '../network.types.ts';
 import type {StackEnd} from '../workload.types.ts';
 import {distinctFailures} from './distinct-failures.ts';
@@ -38,7 +38,7 @@ export function ringDetours(network: Network, tried: FailureSelection = 'all'): 
 }
 
 /** The same after one failure of each kind. */
-export const distinctRingDetours = onceEach((network: Network) => ringDetours(network, 'distinct'));
+export const distinctRingDetours = memoize((network: Network) => ringDetours(network, 'distinct'));
 
 /** Finds new paths for those that each failure touches. Pairs without any remaining path are left out. */
 export function detoursOf(

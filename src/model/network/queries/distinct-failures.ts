@@ -1,16 +1,16 @@
 /** Single failures that differ by more than their names. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {FailureDomain, Network} from '../network.types.ts';
 import {interchangeable} from './interchangeable.ts';
 
 /** The network's failure domains, in groups of interchangeable ones. */
-export const interchangeableDomains = onceEach((network: Network) =>
+export const interchangeableDomains = memoize((network: Network) =>
 	interchangeable(network, network.failureDomains),
 );
 
 /** The first of each group in the design's order, with the size of its group. */
-export const distinctFailures = onceEach((network: Network): ReadonlyMap<FailureDomain, number> => {
+export const distinctFailures = memoize((network: Network): ReadonlyMap<FailureDomain, number> => {
 	const groupOf = new Map(
 		interchangeableDomains(network).flatMap(group => group.map(one => [one, group] as const)),
 	);

@@ -1,7 +1,7 @@
 /** Calculates what a path does to packets: delay, jitter, loss, rate and MTU, from the settings of every cable that it crosses. */
 import type {CableId} from '../../../core/ids.ts';
 import {minOf} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Impairment, Network, Overlay, PortRef} from '../network.types.ts';
 import {pieceBytesMax, carriedBytesMax} from '../../overlays/index.ts';
 import {paddingOf, wholeBytesMax} from '../padding.ts';
@@ -25,8 +25,8 @@ export function pathFigures(network: Network, path: Path): PathFigures {
 	return knownFigures(network)(path);
 }
 
-const knownFigures = onceEach((network: Network) =>
-	onceEach((path: Path) => figuresOf(network, path)),
+const knownFigures = memoize((network: Network) =>
+	memoize((path: Path) => figuresOf(network, path)),
 );
 
 function figuresOf(network: Network, path: Path): PathFigures {

@@ -3,7 +3,7 @@
  * neighbour or the gateway, through a provider's router, and from each server that forwards to the next.
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {AddressHolder, FloatingAddress} from '../workload.types.ts';
 import {activeHolders, type HolderOf} from './address-holders.ts';
@@ -147,7 +147,7 @@ function acrossServers(view: View, ends: RoutedEnds): Path | null {
 			};
 }
 
-const hasRouters = onceEach(({devices}: Network) => devices.some(({kind}) => kind === 'router'));
+const hasRouters = memoize(({devices}: Network) => devices.some(({kind}) => kind === 'router'));
 
 type Journey = {
 	readonly fromPort: PortRef;

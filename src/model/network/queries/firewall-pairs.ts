@@ -1,5 +1,5 @@
 /** Addresses that guests have as their gateway, and that move between machines with a line to the outside. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {FloatingAddress} from '../workload.types.ts';
 import {deviceOf, portKey} from './lookup.ts';
@@ -14,7 +14,7 @@ export type FirewallPair = {
 	readonly outsideAddress: FloatingAddress | undefined;
 };
 
-export const firewallPairs = onceEach((network: Network): readonly FirewallPair[] => {
+export const firewallPairs = memoize((network: Network): readonly FirewallPair[] => {
 	const {addresses, services} = network.workload;
 	const gateways = (addresses.length === 0 ? [] : differentlyAttached(services))
 		.flatMap(guest => accessOf(network, guest, guest.server).attachments)

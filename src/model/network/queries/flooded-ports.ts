@@ -1,11 +1,11 @@
 /** Which ports of a switch a search has to follow. Most lead to a server that passes nothing on. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network} from '../network.types.ts';
 import {deviceOf, lookupOf, portKey} from './lookup.ts';
 import {bridgedPorts} from './masters.ts';
 
-export const floodedPorts = onceEach((device: Device) => bridgedPorts(device));
+export const floodedPorts = memoize((device: Device) => bridgedPorts(device));
 
 /** Returns the ports behind which the target or a loop may be, in the device's order. Without a target, only loops count. */
 export function portsTowards(
@@ -26,7 +26,7 @@ export function portsTowards(
 	return ports;
 }
 
-const cacheOf = onceEach(
+const cacheOf = memoize(
 	({devices}: Network) =>
 		new Map(devices.map(({id}) => [id, new Map<DeviceId | null, readonly string[]>()])),
 );

@@ -1,6 +1,6 @@
 /** Whether a guest's address still works on another node. A guest keeps its address when it moves. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {broadcastDomains} from '../compile/segments.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {isPrivateAddress, overlaps, subnetOf} from '../subnet.ts';
@@ -69,9 +69,9 @@ export function sharesNodeAddress(network: Network, guest: Guest): boolean {
 }
 
 /** The guests of one server that have the same users share their answers. */
-const knownTies = onceEach<Network, (guest: Guest) => Map<DeviceId, AddressTie | null>>(() => {
+const knownTies = memoize<Network, (guest: Guest) => Map<DeviceId, AddressTie | null>>(() => {
 	const byKind = new Map<string, Map<DeviceId, AddressTie | null>>();
-	return onceEach((guest: Guest) => {
+	return memoize((guest: Guest) => {
 		const kind = JSON.stringify([guest.server, guest.users]);
 		const ties = byKind.get(kind) ?? new Map<DeviceId, AddressTie | null>();
 		byKind.set(kind, ties);
@@ -152,6 +152,6 @@ export function areJoined(
 
 const UNTAGGED = 0;
 
-const domainsOf = onceEach((network: Network) =>
+const domainsOf = memoize((network: Network) =>
 	broadcastDomains({...network, devices: lookupOf(network).devices}),
 );

@@ -3,7 +3,7 @@
  * Everything here is a guess, and reports state it as one.
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import type {GuestGateway} from '../workload.types.ts';
 import {deadEndAt} from './dead-ends.ts';
@@ -34,8 +34,8 @@ export function guestPortsOf(network: Network, server: DeviceId): GuestPorts {
 }
 
 /** A bridge that guests use on other nodes is theirs on this one too, even if it has no cable here. */
-const guestPorts = onceEach((network: Network) =>
-	onceEach((device: Device): GuestPorts => {
+const guestPorts = memoize((network: Network) =>
+	memoize((device: Device): GuestPorts => {
 		const isUsedElsewhere = (name: string): boolean =>
 			hostsOf(network)
 				.map(host => cabledGuestPorts(network)(deviceOf(network, host)))
@@ -59,8 +59,8 @@ export function isBridged(network: Network, ref: PortRef): boolean {
 }
 
 /** The first rule that any port meets decides. */
-const cabledGuestPorts = onceEach((network: Network) =>
-	onceEach(({id: server, ports}: Device): GuestPorts => {
+const cabledGuestPorts = memoize((network: Network) =>
+	memoize(({id: server, ports}: Device): GuestPorts => {
 		const {masters} = lookupOf(network);
 		const refOf = ({name}: Port): PortRef => ({device: server, port: name});
 		const leadsTo = (port: Port) =>
@@ -121,7 +121,7 @@ export function attachmentAt(network: Network, port: PortRef): Attachment {
 	return found;
 }
 
-const attachments = onceEach<Network, Map<string, Attachment>>(() => new Map());
+const attachments = memoize<Network, Map<string, Attachment>>(() => new Map());
 
 function guessAttachment(network: Network, port: PortRef): Attachment {
 	const [gateway, ...others] = gatewaysAt(network, port);
@@ -164,11 +164,11 @@ function gatewaysAt(network: Network, ref: PortRef): readonly GuestGateway[] {
 }
 
 /** Most designs have neither a gateway nor a provider, and need no search through a broadcast domain for one. */
-const hasForwarder = onceEach((network: Network) =>
+const hasForwarder = memoize((network: Network) =>
 	network.devices.some(({id}) => routes(network, id)),
 );
 
-const hasProvider = onceEach(({devices}: Network) => devices.some(({kind}) => kind === 'router'));
+const hasProvider = memoize(({devices}: Network) => devices.some(({kind}) => kind === 'router'));
 
 function routes(network: Network, id: DeviceId): boolean {
 	const device = deviceOf(network, id);
@@ -264,8 +264,8 @@ export function sidesOf(network: Network, port: PortRef, removal: Removal) {
 	};
 }
 
-const majorities = onceEach<Network, (removal: Removal) => Map<string, boolean>>(() =>
-	onceEach(() => new Map()),
+const majorities = memoize<Network, (removal: Removal) => Map<string, boolean>>(() =>
+	memoize(() => new Map()),
 );
 
 /** The guest ports of other servers that hear this one while nothing is broken. */
@@ -282,6 +282,6 @@ function hostPortsBeside(network: Network, port: PortRef): readonly PortRef[] {
 }
 
 /** The servers that may run a guest. */
-export const hostsOf = onceEach(({workload}: Network): readonly DeviceId[] => [
+export const hostsOf = memoize(({workload}: Network): readonly DeviceId[] => [
 	...new Set(workload.services.flatMap(({server, group}) => [server, ...group])),
 ]);

@@ -9,7 +9,7 @@ import {canExchange, grouped, groupsOf, type ColouredGraph} from '../symmetry/ex
 import {graphOf, nameKey, type Graph} from '../symmetry/graph.ts';
 import {covers, heaviestFirst, loadOf, type ToPlace} from '../symmetry/guests.ts';
 import {namelessForm} from '../symmetry/nameless.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {movedGuests} from './moved-guests.ts';
 
 /** Anything that is made of devices, cables and overlays: a failure domain, a fault's target. */
@@ -81,7 +81,7 @@ function verticesOf(
 
 type Symmetry = {readonly graph: ColouredGraph; readonly names: Graph['names']};
 
-const symmetryOf = onceEach((network: Network): Symmetry => {
+const symmetryOf = memoize((network: Network): Symmetry => {
 	const graph = graphOf(namelessForm(network));
 	return {graph: grouped(graph, coloursOf(graph)), names: graph.names};
 });

@@ -3,14 +3,14 @@
  * one of its cables changes only that leaf's own connections, whatever bonds, VLANs and MLAG pairs are involved.
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network} from '../network.types.ts';
 import {virtualGateways} from './address-holders.ts';
 import {passesFramesOn} from './flooded-ports.ts';
 import {deviceOf, lookupOf, portKey} from './lookup.ts';
 import type {Removal} from './removal.ts';
 
-export const leavesOf = onceEach((network: Network) =>
+export const leavesOf = memoize((network: Network) =>
 	withCables(
 		network.devices.filter(
 			device => device.ports.every(({overlay}) => overlay === null) && isLeaf(network, device),
@@ -19,7 +19,7 @@ export const leavesOf = onceEach((network: Network) =>
 );
 
 /** The servers that are leaves of the cables. They may have tunnels, and relay between those. */
-const underlayLeavesOf = onceEach((network: Network) =>
+const underlayLeavesOf = memoize((network: Network) =>
 	withCables(network.devices.filter(device => isLeaf(network, device))),
 );
 

@@ -5,7 +5,7 @@
  *   node ──leg──▶ firewall ──leg, through a tunnel──▶ firewall ──leg──▶ node
  */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
 import {type HolderOf, preferredHolder, virtualGateways} from './address-holders.ts';
@@ -39,7 +39,7 @@ export function courseOf(network: Network, question: PathQuestion): Course {
 	return course;
 }
 
-const coursesOf = onceEach(
+const coursesOf = memoize(
 	({devices}: Network) => new Map(devices.map(({id}) => [id, new Map<string, Course>()])),
 );
 

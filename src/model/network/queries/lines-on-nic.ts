@@ -1,6 +1,6 @@
 /** A hoster's private network is a VLAN on a NIC that has another line too: one plug, two uplinks. */
 import type {CableId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Device, Network} from '../network.types.ts';
 
 /** The uplinks that run as VLANs over the NICs at this cable's ends, and are lost with it. */
@@ -16,6 +16,6 @@ export function linesOnNic(devices: readonly Device[], {a, b}: Cable): readonly 
 export const cablesLostWith = (network: Network, {kind, id}: Cable): readonly CableId[] =>
 	cablesByDomain(network).get(`${kind}:${id}`) ?? [id];
 
-const cablesByDomain = onceEach(
+const cablesByDomain = memoize(
 	({failureDomains}: Network) => new Map(failureDomains.map(({id, cables}) => [id, cables])),
 );

@@ -14,7 +14,7 @@ import type {
 } from '../network.types.ts';
 import type {CableDirection} from './removal.ts';
 import {keyJoiner} from '../../../core/key-joiner.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 export type Lookup = {
 	readonly devices: ReadonlyMap<DeviceId, Device>;
@@ -49,7 +49,7 @@ export type Plug = {
 };
 
 /** Made once a network and kept as long as it lives. */
-export const lookupOf = onceEach(buildLookup);
+export const lookupOf = memoize(buildLookup);
 
 /** The cluster's nodes in nodeid order; none without a cluster. */
 export function memberIds({cluster}: Pick<Network, 'cluster'>): readonly DeviceId[] {
@@ -79,7 +79,7 @@ export function segmentAt(network: Network, port: PortRef): Segment | undefined 
 	return segmentsByPort(network).get(portKey(port));
 }
 
-const segmentsByPort = onceEach(
+const segmentsByPort = memoize(
 	({segments}: Network) =>
 		new Map(segments.flatMap(segment => segment.ports.map(port => [portKey(port), segment]))),
 );

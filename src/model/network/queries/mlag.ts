@@ -8,7 +8,7 @@
  *                   its ports. Without one both stay active under one LACP system id, and each reaches only its own ports.
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {BondMode} from '../layer2.types.ts';
 import type {Device, Network, PortRef, Switch, SwitchUnion} from '../network.types.ts';
 import {cableOf, deviceOf, lookupOf, portKey} from './lookup.ts';
@@ -40,7 +40,7 @@ export function logicalSwitch(device: Device): string {
 	return union === null ? device.id : `${union.kind} ${union.name}`;
 }
 
-export const switchGroups = onceEach((network: Network): readonly SwitchGroup[] => {
+export const switchGroups = memoize((network: Network): readonly SwitchGroup[] => {
 	const switches = network.devices.filter(device => device.kind === 'switch');
 	return switches.flatMap(first => {
 		const members = switches.filter(other => logicalSwitch(other) === logicalSwitch(first));
@@ -153,7 +153,7 @@ export function mlagState(network: Network, outage: Breakage): MlagState {
 	};
 }
 
-const portRoles = onceEach((network: Network) => {
+const portRoles = memoize((network: Network) => {
 	const groups = switchGroups(network);
 	return {
 		peerPorts: new Set(groups.flatMap(({peerPorts}) => peerPorts.map(portKey))),
@@ -203,4 +203,4 @@ export function suspendedBy(
 const cablesAt = (network: Network, device: DeviceId): readonly CableId[] =>
 	cablesOfDevice(deviceOf(network, device));
 
-const cablesOfDevice = onceEach(({ports}: Device) => ports.flatMap(({cable}) => cable ?? []));
+const cablesOfDevice = memoize(({ports}: Device) => ports.flatMap(({cable}) => cable ?? []));

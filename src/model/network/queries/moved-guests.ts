@@ -1,6 +1,6 @@
 /** Finds the guests that a cluster restarts elsewhere when their node is lost. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import type {Guest} from '../workload.types.ts';
 import {leasedDisk} from './leases.ts';
@@ -14,7 +14,7 @@ export function movedGuests({
 }
 
 /** The guests that restart elsewhere by themselves. Without a cluster, any host that gets a guest's sanlock lease starts it. */
-export const restartedGuests = onceEach((network: Network): readonly Guest[] => {
+export const restartedGuests = memoize((network: Network): readonly Guest[] => {
 	if (network.cluster !== null) {
 		return movedGuests(network);
 	}
@@ -22,7 +22,7 @@ export const restartedGuests = onceEach((network: Network): readonly Guest[] => 
 	return leased.flatMap(({name}) => guestNamed(network, name) ?? []);
 });
 
-const highlyAvailable = onceEach((guests: readonly Guest[]) =>
+const highlyAvailable = memoize((guests: readonly Guest[]) =>
 	guests.filter(guest => guest.highlyAvailable),
 );
 
@@ -30,7 +30,7 @@ export function guestNamed({workload}: Pick<Network, 'workload'>, name: string):
 	return byName(workload.services).get(name);
 }
 
-const byName = onceEach(
+const byName = memoize(
 	(guests: readonly Guest[]) => new Map(guests.map(guest => [guest.name, guest])),
 );
 
@@ -38,7 +38,7 @@ const byName = onceEach(
  * Any node may be the HA manager's master, and its guests wait longest when it fails. So that this case is always tried, a
  * simulated cluster starts with the first member that has HA guests.
  */
-export const firstMaster = onceEach((network: Network): DeviceId | null => {
+export const firstMaster = memoize((network: Network): DeviceId | null => {
 	const homes = new Set(movedGuests(network).map(({server}) => server));
 	return network.cluster?.members.find(({device}) => homes.has(device))?.device ?? null;
 });

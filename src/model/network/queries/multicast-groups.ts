@@ -1,6 +1,6 @@
 /** Bridges that look into multicast and forget who listens. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Ring} from '../cluster.types.ts';
 import type {Device, Network, PortRef, Segment} from '../network.types.ts';
 import {floodBy} from './flood.ts';
@@ -26,7 +26,7 @@ export function forgetsListeners(
 export const GROUP_MEMBERSHIP_MS = 260_000;
 
 /** Whether corosync sends multicast, and a querier keeps a bridge from forgetting who listens. */
-export const canLoseQuerier = onceEach(
+export const canLoseQuerier = memoize(
 	(network: Network): boolean =>
 		network.cluster?.transport === 'udp' &&
 		network.segments.some(segment => {
@@ -55,7 +55,7 @@ function isForgotten(view: View, port: PortRef): boolean {
 	return answer;
 }
 
-const forgottenIn = onceEach<View, Map<string, boolean>>(() => new Map());
+const forgottenIn = memoize<View, Map<string, boolean>>(() => new Map());
 
 function lacksQuerier(view: View, port: PortRef): boolean {
 	const met = {forgets: false, asks: false};

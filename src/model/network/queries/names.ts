@@ -1,6 +1,6 @@
 /** Which address a server's name resolves to. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, Server} from '../network.types.ts';
 import {LOOPBACK} from '../routing.types.ts';
 import {pathTo} from './path.ts';
@@ -9,7 +9,7 @@ import {pathTo} from './path.ts';
  * What a server's name means unless the design says so: the address beside its gateway, as the installer has it, or else its first one that all members
  * reach. SSH and migration follow the name. corosync 2 may do so too, and gets its first ring.
  */
-const managementAddresses = onceEach(
+const managementAddresses = memoize(
 	(network: Network): ReadonlyMap<DeviceId, string> =>
 		new Map(
 			network.devices.flatMap(server => {

@@ -10,7 +10,7 @@
  */
 import {familyOf, isIpv6} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {memberOf} from '../../overlays/_common.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {isInSubnet} from '../subnet.ts';
@@ -120,7 +120,7 @@ function calls(network: Network, overlay: Overlay, {end, router}: HiddenEnd): bo
 type NatConnection = {readonly toAddress: string; readonly routers: readonly NatRouter[]};
 
 /** Returns the tunnels and the connections to the QDevice that pass NAT, with each holder of a virtual gateway. */
-export const natConnections = onceEach((network: Network): readonly NatConnection[] => {
+export const natConnections = memoize((network: Network): readonly NatConnection[] => {
 	const standbys = [...virtualGateways(network).values()]
 		.flatMap(({holders}) => holders)
 		.map(

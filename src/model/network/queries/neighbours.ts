@@ -7,7 +7,7 @@ import {isIpv6} from '../../../core/address-family.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import {portOf} from './lookup.ts';
 import {serversWithStrictArp} from './shared-segments.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 /** The owner's port that packets for the address come to, asked for from `asking`; where they belong unless that is elsewhere. */
 export function answeringPort(
@@ -32,7 +32,7 @@ export function answeringPort(
 }
 
 /** Returns all ports of each port's segment, by device and port. */
-const segmentsOf = onceEach(({devices, segments}: Network) => {
+const segmentsOf = memoize(({devices, segments}: Network) => {
 	const byDevice = new Map(devices.map(({id}) => [id, new Map<string, readonly PortRef[]>()]));
 	for (const {ports} of segments) {
 		for (const {device, port} of ports) {

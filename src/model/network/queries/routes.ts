@@ -1,7 +1,7 @@
 /** The routing tables of servers, as far as a design can fill them: connected subnets, static routes, one default gateway a family. */
 import {familyOf} from '../../../core/address-family.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network, Port, PortRef} from '../network.types.ts';
 import {isInSubnet, subnetOf} from '../subnet.ts';
 import {deviceOf, pathAddresses, portKey} from './lookup.ts';
@@ -37,7 +37,7 @@ export function routerTakes(port: Port, {gateway}: Route, address: string): bool
 }
 
 /** The longest prefixes first. */
-const tableOf = onceEach((device: Device): readonly TableEntry[] => {
+const tableOf = memoize((device: Device): readonly TableEntry[] => {
 	const written = device.kind === 'server' ? device.routes : [];
 	return device.ports
 		.flatMap((port): readonly TableEntry[] => [
@@ -50,7 +50,7 @@ const tableOf = onceEach((device: Device): readonly TableEntry[] => {
 });
 
 /** Whether an address lies in a subnet, which every server asks about the same few. */
-const subnetTests = onceEach<Network, (subnet: string, address: string) => boolean>(() => {
+const subnetTests = memoize<Network, (subnet: string, address: string) => boolean>(() => {
 	const known = new Map<string, Map<string, boolean>>();
 	return (subnet, address) => {
 		const answers = known.get(subnet) ?? new Map<string, boolean>();
@@ -75,7 +75,7 @@ export function questionFrom(network: Network, from: PortRef, address: string): 
 }
 
 /** Returns the ports that share a subnet with another port of their server, by `portKey`. Only arrays, HBAs and a disk's NICs may do so. */
-export const portsSharingSubnets = onceEach(
+export const portsSharingSubnets = memoize(
 	({devices}: Network): ReadonlyMap<string, PortRef> =>
 		new Map(
 			devices

@@ -5,7 +5,7 @@
  *   broadcast bond   Every frame is sent through all NICs, so whatever fills one of their queues fills all.
  */
 import type {CableId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Device, Network, Port} from '../network.types.ts';
 import {lookupOf, portKey} from './lookup.ts';
 import type {CableDirection} from './removal.ts';
@@ -16,7 +16,7 @@ type DirectedCable = {readonly cable: Cable; readonly direction: CableDirection}
 const queueOwner = (network: Network, own: DirectedCable): DirectedCable =>
 	ownersOf(network)[own.direction].get(own.cable.id) ?? own;
 
-const ownersOf = onceEach((network: Network) => {
+const ownersOf = memoize((network: Network) => {
 	const owners = {aToB: new Map<CableId, DirectedCable>(), bToA: new Map<CableId, DirectedCable>()};
 	for (const [owner, ...others] of network.devices.flatMap(device => groupsAt(network, device))) {
 		if (owner !== undefined) {

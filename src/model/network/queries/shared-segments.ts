@@ -5,7 +5,7 @@
  */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef, Segment} from '../network.types.ts';
 import {subnetOf} from '../subnet.ts';
 import {deviceOf, portOf} from './lookup.ts';
@@ -20,7 +20,7 @@ export type SharedSegment = {
 	readonly subnets: readonly string[];
 };
 
-export const sharedSegments = onceEach((network: Network): readonly SharedSegment[] =>
+export const sharedSegments = memoize((network: Network): readonly SharedSegment[] =>
 	network.segments.flatMap(segment => {
 		const addressed = segment.ports.filter(port => ipv4SubnetsOf(network, port).length > 0);
 		return [...groupBy(addressed, ({device}) => device)].flatMap(([server, ports]) => {
@@ -41,7 +41,7 @@ export const sharedSegments = onceEach((network: Network): readonly SharedSegmen
  * The servers that export and lab set to answer ARP only on the interface that has the address (arp_ignore 1). An interface
  * without an address answers too unless rp_filter is on, so it counts here.
  */
-export const serversWithStrictArp = onceEach(
+export const serversWithStrictArp = memoize(
 	(network: Network): ReadonlySet<DeviceId> =>
 		new Set([
 			...network.devices.flatMap(device =>

@@ -11,7 +11,7 @@ import {deviceOf, lookupOf, portKey, portOf} from './lookup.ts';
 import {bridgedPorts} from './masters.ts';
 import {switchGroups} from './mlag.ts';
 import type {View} from './view.types.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 /** A switch, an MLAG pair, a stack or a server's bridge that speaks the protocol. */
 export type SpeakingBridge = {
@@ -40,7 +40,7 @@ type BridgePort = {
 };
 
 /** All ports of bridges that speak STP or RSTP, as `device.port`. */
-export const speakingPorts = onceEach(
+export const speakingPorts = memoize(
 	(network: Network): ReadonlySet<string> =>
 		new Set(speakingBridges(network).flatMap(({ports}) => ports.flat().map(portKey))),
 );
@@ -75,7 +75,7 @@ function isDisputed(
 }
 
 /** The best one first: its rank is what bridges compare. */
-export const speakingBridges = onceEach(findSpeakingBridges);
+export const speakingBridges = memoize(findSpeakingBridges);
 
 function findSpeakingBridges(network: Network): readonly SpeakingBridge[] {
 	const bridges = network.devices.flatMap((device): readonly SpeakingBridge[] => {

@@ -1,6 +1,6 @@
 /** A guest machine's cable to a switch or provider does not exist in reality. It stands for the cables that its node has to there. */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Network} from '../network.types.ts';
 import type {Guest} from '../workload.types.ts';
 import {cableOf, deviceOf} from './lookup.ts';
@@ -14,7 +14,7 @@ export type StandIn = {
 	readonly real: readonly Cable[];
 };
 
-export const standInCables = onceEach(({workload, cables}: Network): readonly StandIn[] =>
+export const standInCables = memoize(({workload, cables}: Network): readonly StandIn[] =>
 	workload.services.flatMap(guest => {
 		const {machine, server} = guest;
 		return machine === null
@@ -32,7 +32,7 @@ export const standInCables = onceEach(({workload, cables}: Network): readonly St
  * The stand-ins of routers and firewalls, which fail only with their node's cable. One whose failure the design accepts by name
  * stays a failure of its own.
  */
-export const routerStandIns = onceEach((network: Network): readonly StandIn[] =>
+export const routerStandIns = memoize((network: Network): readonly StandIn[] =>
 	standInCables(network).filter(({guest: {machine}, cable: {kind, id}, real}) => {
 		const device = machine && deviceOf(network, machine);
 		const isAccepted = Object.hasOwn(network.requirements.survival.accepted, `${kind}:${id}`);

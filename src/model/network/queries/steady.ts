@@ -7,7 +7,7 @@ import {broadcastLoops} from './path.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {speakingPorts} from './spanning-tree.ts';
 import {viewOf} from './view.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 /**
  * New ways open where a loop is broken that drowned everything, where a spanning tree settles on other ports, and where a
@@ -32,7 +32,7 @@ export function onlyTakesAway(
 }
 
 /** A router that forwards multicast can close a loop that broadcasts do not find. */
-const hasLoops = onceEach(
+const hasLoops = memoize(
 	(network: Network) =>
 		network.devices.some(device => device.kind === 'router' && device.carriesMulticast) ||
 		broadcastLoops(network).length > 0,

@@ -1,5 +1,5 @@
 /** Whether packets get through, for many pairs under one removal. Only paths that need what is removed are looked for again. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import {virtualGateways} from './address-holders.ts';
 import {courseOf, type Course} from './legs.ts';
@@ -31,7 +31,7 @@ const mayChangeGateway = (network: Network, question: PathQuestion): boolean =>
 	(network.overlays.length > 0 || courseOf(network, question).legs.length > 1);
 
 /** What a path needs while nothing is broken; `null`: there is none. */
-const intactNeeds = onceEach((network: Network) => {
+const intactNeeds = memoize((network: Network) => {
 	const known = new Map<Course, readonly Need[] | null>();
 	return (question: PathQuestion): readonly Need[] | null => {
 		const course = courseOf(network, question);

@@ -13,7 +13,7 @@ import {canLoseQuerier} from './multicast-groups.ts';
 import {NOTHING_REMOVED, type Removal} from './removal.ts';
 import {onlyTakesAway} from './steady.ts';
 import {hitBy, type Need} from './ways.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {memberIds} from './lookup.ts';
 
 /** For every running member the others that it does not exchange messages with; itself is not among them. */
@@ -102,7 +102,7 @@ function parted(network: Network, whole: Whole, {pairs, removal, hits}: Doubt): 
 	});
 }
 
-const wholeOf = onceEach(
+const wholeOf = memoize(
 	(network: Network) => network.cluster && askWhole(network, network.cluster),
 );
 

@@ -2,7 +2,7 @@
  * The spanning trees that a design leaves to chance. Of bridges with the same priority, the lowest hardware address wins. On real
  * switches that is any of them, and in a design it is the first in the file.
  */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Device, Network} from '../network.types.ts';
 import {lookupOf} from './lookup.ts';
 import {NOTHING_REMOVED} from './removal.ts';
@@ -15,7 +15,7 @@ export type RootChoice = {readonly root: SpeakingBridge; readonly network: Netwo
 const TREES_MAX = 6;
 
 /** Returns the network under each other root that may win, if that blocks other cables. Of equal trees only one is listed. */
-export const otherTrees = onceEach((network: Network): readonly RootChoice[] => {
+export const otherTrees = memoize((network: Network): readonly RootChoice[] => {
 	const own = blockedCables(network);
 	const trees = new Map<string, RootChoice>();
 	for (const root of own === '' ? [] : possibleRoots(network)) {

@@ -1,6 +1,6 @@
 /** The tunnels that begin at a member of an overlay, and whether their packets get through. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {memberOf} from '../../overlays/_common.ts';
 import type {Network, Overlay, PortRef} from '../network.types.ts';
 import {underlayQuestion} from './nat.ts';
@@ -21,7 +21,7 @@ export function tunnelsFrom(overlay: Overlay, member: DeviceId): readonly Outgoi
 	return tunnelsByMember(overlay).get(member) ?? [];
 }
 
-const tunnelsByMember = onceEach((overlay: Overlay) => {
+const tunnelsByMember = memoize((overlay: Overlay) => {
 	const byMember = new Map(overlay.members.map(({device}) => [device, [] as OutgoingTunnel[]]));
 	for (const tunnel of overlay.tunnels) {
 		const name = tunnelName(overlay.id, tunnel);
@@ -51,8 +51,8 @@ export function stepThrough(view: View, tunnel: OutgoingTunnel): PathStep | null
 }
 
 /** The steps through the living tunnels that lie in no other tunnel. Most failures leave nearly all of them alone. */
-const stepsOnCables = onceEach((whole: View) =>
-	onceEach((tunnel: OutgoingTunnel): PathStep | null => {
+const stepsOnCables = memoize((whole: View) =>
+	memoize((tunnel: OutgoingTunnel): PathStep | null => {
 		const found = findStep(whole, tunnel);
 		const isOnCables = ({steps}: Path): boolean => steps.every(({kind}) => kind === 'cable');
 		return found?.paths.every(isOnCables) === true ? found.step : null;
@@ -76,8 +76,8 @@ function findStep(
 		: {step: {kind: 'tunnel', overlay: id, from, to: to.device, path}, paths: [path, back]};
 }
 
-const questionsOf = onceEach((network: Network) =>
-	onceEach(({overlay, from, to}: OutgoingTunnel): Record<'there' | 'back', PathQuestion> => ({
+const questionsOf = memoize((network: Network) =>
+	memoize(({overlay, from, to}: OutgoingTunnel): Record<'there' | 'back', PathQuestion> => ({
 		there: underlayQuestion(network, overlay, {from, to: to.device}),
 		back: underlayQuestion(network, overlay, {from: to.device, to: from}),
 	})),

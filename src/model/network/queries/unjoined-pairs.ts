@@ -1,6 +1,6 @@
 /** The pairs of nodes that a corosync link does not connect. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Ring} from '../cluster.types.ts';
 import type {Network} from '../network.types.ts';
 import {ringPath} from './reach.ts';
@@ -8,8 +8,8 @@ import {ringPath} from './reach.ts';
 export type NodePair = readonly [DeviceId, DeviceId];
 
 /** A link connects two nodes only if packets pass in both directions. */
-export const unjoinedPairs = onceEach((network: Network) =>
-	onceEach(({addresses}: Ring): readonly NodePair[] =>
+export const unjoinedPairs = memoize((network: Network) =>
+	memoize(({addresses}: Ring): readonly NodePair[] =>
 		addresses.flatMap((from, index) =>
 			addresses
 				.slice(index + 1)
@@ -37,7 +37,7 @@ export function unjoinedByAll(
 }
 
 /** The links that connect all nodes. If none does, all are returned, because they may do so together. */
-export const workingLinks = onceEach((network: Network): readonly Ring[] => {
+export const workingLinks = memoize((network: Network): readonly Ring[] => {
 	const rings = network.cluster?.rings ?? [];
 	const whole = rings.filter(ring => unjoinedPairs(network)(ring).length === 0);
 	return whole.length > 0 ? whole : rings;

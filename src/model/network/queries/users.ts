@@ -1,7 +1,7 @@
 /** Whether the users of a guest get to it: over layer 2 to its server, or by way of what routes between. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../network.types.ts';
 import type {Guest, GuestGateway} from '../workload.types.ts';
 import {holdersIn} from './find-path.ts';
@@ -141,8 +141,8 @@ export function whyUnreached(network: Network, visit: Visit): Unreached | null {
 }
 
 /** Guests that are attached alike share one answer for each server. */
-const answers = onceEach<Network, (removal: Removal) => Map<string, ByServer>>(() =>
-	onceEach(() => new Map()),
+const answers = memoize<Network, (removal: Removal) => Map<string, ByServer>>(() =>
+	memoize(() => new Map()),
 );
 
 type ByServer = Map<DeviceId, Unreached | null>;
@@ -158,13 +158,13 @@ export function differentlyAttached(guests: readonly Guest[]): readonly Guest[] 
 const lacksPortOn = ({users}: Guest, server: DeviceId): boolean =>
 	users !== null && users.ports.length > 0 && !serversOf(users).has(server);
 
-const serversOf = onceEach(
+const serversOf = memoize(
 	({ports}: NonNullable<Guest['users']>) => new Set(ports.map(({device}) => device)),
 );
 
 const attachmentKey = ({users}: Guest): string => (users === null ? '' : usersKey(users));
 
-const usersKey = onceEach(({at, gateway, ports}: NonNullable<Guest['users']>) => {
+const usersKey = memoize(({at, gateway, ports}: NonNullable<Guest['users']>) => {
 	const names = new Set(ports.map(({port}) => port));
 	return JSON.stringify([at, gateway, names.size === 1 ? [...names] : ports]);
 });

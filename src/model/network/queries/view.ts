@@ -1,6 +1,6 @@
 /** Views are kept for the whole network, for the removal that is asked about at present, and for a few that concern all servers. */
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../network.types.ts';
 import {entangledOverlays} from './entangled-overlays.ts';
 import {findPath} from './find-path.ts';
@@ -108,7 +108,7 @@ function likenessOf(network: Network, removal: Removal): View['like'] {
 /** How deeply the tunnels of entangled overlays may lie in each other. It is a guess; GRE in tinc is two deep. */
 const NESTING_MAX = 4;
 
-const entangledIn = onceEach((network: Network): ReadonlySet<OverlayId> =>
+const entangledIn = memoize((network: Network): ReadonlySet<OverlayId> =>
 	entangledOverlays(newView(network, NOTHING_REMOVED, new Set())),
 );
 

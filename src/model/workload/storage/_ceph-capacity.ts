@@ -5,7 +5,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import {sum} from '../../../core/lists.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {copyLayout, type CopyLayout} from '../../network/queries/ceph-copies.ts';
 
@@ -25,7 +25,7 @@ export type RebuildGroup = {
 };
 
 /** The groups of hosts within which Ceph rebuilds. If every site has a fixed share of the copies, each site is a group. */
-export const rebuildGroups = onceEach((network: Network): readonly RebuildGroup[] => {
+export const rebuildGroups = memoize((network: Network): readonly RebuildGroup[] => {
 	const {places = [], copies = 0} = copyLayout(network) ?? {};
 	return places.length > 1 && copies === sum(places.map(({copiesMax}) => copiesMax))
 		? places.map(place => groupOf(place.title, [place], place.copiesMax))

@@ -1,5 +1,5 @@
 /** The registry of storage kinds. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import type {Workload} from '../../network/workload.types.ts';
 import {ceph} from './ceph.ts';
@@ -54,7 +54,7 @@ export function fullCopiesOf({workload}: Pick<Network, 'workload'>): readonly Fu
 	});
 }
 
-const storesIn = onceEach((workload: Workload) =>
+const storesIn = memoize((workload: Workload) =>
 	STORAGE_KINDS.flatMap(name => {
 		const {configs, store} = kindNamed(name);
 		return configs(workload).flatMap(config => store?.(config, workload) ?? []);

@@ -4,7 +4,7 @@
  */
 import type {CableId, DeviceId} from '../../../core/ids.ts';
 import {maxOf} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Cable, Network} from '../../network/network.types.ts';
 import {stepsOf} from '../../network/queries/arrival.ts';
 import {membersInUse} from '../../network/queries/bond-members.ts';
@@ -69,7 +69,7 @@ function isPrioritised(network: Network, {a, b}: Cable): boolean {
 	return others.length > 0 && others.every(id => network.traffic.prioritySwitches.includes(id));
 }
 
-const lanesIn = onceEach((view: View): readonly Lane[] => {
+const lanesIn = memoize((view: View): readonly Lane[] => {
 	const bonds = [...view.lookup.ends.values()]
 		.filter(({port}) => port.over?.kind === 'bond')
 		.map(end => ({key: end.key, members: membersInUse(view, end)}));
@@ -202,7 +202,7 @@ function chosenChannel(view: View, channel: PluggedChannel): PluggedChannel {
 	return (plug && channelsOf(view.network)[towards].get(plug.cable.id)) ?? channel;
 }
 
-const channelsOf = onceEach((network: Network) => {
+const channelsOf = memoize((network: Network) => {
 	const along = (direction: CableDirection): ReadonlyMap<CableId, PluggedChannel> =>
 		new Map(
 			network.cables.map(cable => {

@@ -1,7 +1,7 @@
 /** The bulk flows that follow from a design. The guests of a node share its flows, so their number grows with the nodes only. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../network/network.types.ts';
 import {pathFigures} from '../../network/queries/figures.ts';
 import {guestPortsOf} from '../../network/queries/guest-network.ts';
@@ -14,7 +14,7 @@ import type {Guest, StackEnd} from '../../network/workload.types.ts';
 import {backupEnd, migrationEnds, replicationEnds} from './networks.ts';
 import {storageExchanges} from './storage-flows.ts';
 
-export const flowsOf = onceEach((network: Network): readonly Flow[] => {
+export const flowsOf = memoize((network: Network): readonly Flow[] => {
 	const flows = [
 		...[...guestsByNode(network)].flatMap(([node, guests]) => [
 			...migrationFlows(network, node, guests),
@@ -27,7 +27,7 @@ export const flowsOf = onceEach((network: Network): readonly Flow[] => {
 	return [...new Map(flows.map(flow => [flow.id, flow])).values()];
 });
 
-export const guestsByNode = onceEach(
+export const guestsByNode = memoize(
 	({workload}: Network): ReadonlyMap<DeviceId, readonly Guest[]> =>
 		groupBy(workload.services, ({server}) => server),
 );

@@ -5,7 +5,7 @@
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
 import {maxOf, sum} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {distinctServers} from '../../network/queries/distinct-failures.ts';
 import {NOTHING_REMOVED} from '../../network/queries/removal.ts';
@@ -196,7 +196,7 @@ export function replicationJob(network: Network): Job | null {
 }
 
 /** Whether a repeat of the replication takes longer than its interval, so that replicas never catch up. */
-export const replicasLag = onceEach((network: Network): boolean => {
+export const replicasLag = memoize((network: Network): boolean => {
 	const repeat =
 		network.traffic.changedPerDayRatio === null ? null : replicationJob(network)?.repeat;
 	return repeat !== null && repeat !== undefined && repeat.durationMs > repeat.everyMs;

@@ -1,6 +1,6 @@
 /** Finds which kinds of bulk traffic a cable can carry, whatever fails. */
 import type {CableId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, PortRef} from '../../network/network.types.ts';
 import {deviceOf} from '../../network/queries/lookup.ts';
 import {mastersOf} from '../../network/queries/masters.ts';
@@ -14,7 +14,7 @@ import {flowsOf} from './flows.ts';
  * and ARP put packets on a server's NIC that is in no bond or bridge, and no failure changes either. So such a NIC
  * carries at most what it carries while all is well. Tunnels and routing protocols can move traffic anywhere.
  */
-export const kindsOnCables = onceEach(
+export const kindsOnCables = memoize(
 	(network: Network): ReadonlyMap<CableId, ReadonlySet<TrafficKind>> => {
 		if (network.routing !== null || network.overlays.length > 0) {
 			return new Map();

@@ -1,7 +1,7 @@
 /** The sets of flows that run at the same time. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {hasRttGate} from '../../network/rtt-gate.ts';
 import {TRAFFIC_KINDS, type Flow, type TrafficKind} from '../../network/traffic.types.ts';
@@ -20,7 +20,7 @@ export type Load = {
  * backup has the server to itself and only then fills its own cable. Limited kinds also run together, because their
  * limits add up.
  */
-export const loadsOf = onceEach((network: Network): readonly Load[] => {
+export const loadsOf = memoize((network: Network): readonly Load[] => {
 	const flows = flowsOf(network);
 	const byKind = groupBy(flows, ({kind}) => kind);
 	const limited = flows.filter(({limitBps}) => limitBps !== null);
@@ -61,7 +61,7 @@ function toOneTarget(load: Load): readonly Load[] {
  * Returns the loads that count against a design: those that follow from what it says. Guests' traffic that nobody declared is a
  * what-if, and so are a home's undeclared migrations. A mandatory round-trip limit is held against all of them.
  */
-export const judgedLoadsOf = onceEach((network: Network): readonly Load[] => {
+export const judgedLoadsOf = memoize((network: Network): readonly Load[] => {
 	const {requirements, traffic} = network;
 	const {ends, limitBps} = traffic.migration;
 	const isHome = requirements.survival.purpose.startsWith('home');

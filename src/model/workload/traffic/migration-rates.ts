@@ -1,6 +1,6 @@
 /** How fast migrations to known targets run. As in `jobs.ts`, nothing else uses their cables, and they spread evenly over a bond. */
 import {minOf} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {NOTHING_REMOVED, type Removal} from '../../network/queries/removal.ts';
 import type {StackEnd} from '../../network/workload.types.ts';
@@ -62,6 +62,6 @@ function routesOf(
 }
 
 /** A lane remembers its routes by this object. */
-const flowEnds = onceEach((from: StackEnd) =>
-	onceEach((to: StackEnd): FlowEnds => ({from, to, address: to.address})),
+const flowEnds = memoize((from: StackEnd) =>
+	memoize((to: StackEnd): FlowEnds => ({from, to, address: to.address})),
 );

@@ -1,6 +1,6 @@
 /** Finds which addresses migration, replication and backup use. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {lookupOf, memberIds} from '../../network/queries/lookup.ts';
 import {hasHaManager} from '../../network/queries/moved-guests.ts';
@@ -10,7 +10,7 @@ import {hasReplicationNetwork} from '../../network/queries/release.ts';
 import type {EndPair, Guest, StackEnd} from '../../network/workload.types.ts';
 
 /** Returns the addresses that the nodes' names resolve to. */
-export const managementEnds = onceEach((network: Network): readonly StackEnd[] => {
+export const managementEnds = memoize((network: Network): readonly StackEnd[] => {
 	const {cluster, workload} = network;
 	const nodes =
 		cluster === null

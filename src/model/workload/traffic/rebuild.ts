@@ -1,6 +1,6 @@
 /** Calculates the data and flows of Ceph's rebuild after the loss of a host. Guests' disks count as full. */
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../network/network.types.ts';
 import {deviceOf} from '../../network/queries/lookup.ts';
 import type {Flow} from '../../network/traffic.types.ts';
@@ -22,8 +22,8 @@ export type Rebuild = {
 };
 
 /** Caches a group's usable space, which is expensive to calculate and the same for every lost host. */
-const usableBytesOf = onceEach((network: Network) =>
-	onceEach((group: RebuildGroup) => {
+const usableBytesOf = memoize((network: Network) =>
+	memoize((group: RebuildGroup) => {
 		const disks = hostsOf(group.places).map(host => [host, diskBytesOf(network, host)] as const);
 		return usableBytes(group, new Map(disks));
 	}),

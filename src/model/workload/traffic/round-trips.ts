@@ -4,7 +4,7 @@
  */
 import type {DeviceId} from '../../../core/ids.ts';
 import {maxOf, sum, unorderedPairs} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Ring} from '../../network/cluster.types.ts';
 import type {FailureDomain, Network} from '../../network/network.types.ts';
 import {interchangeableDomains} from '../../network/queries/distinct-failures.ts';
@@ -93,9 +93,9 @@ function changedLoads(
 }
 
 /** Returns the traffic that can share a cable with a link while the link stays on the cables of this lane. */
-const kindsBeside = onceEach((network: Network) =>
-	onceEach((ring: Ring) =>
-		onceEach((lane: Lane): ReadonlySet<TrafficKind> => {
+const kindsBeside = memoize((network: Network) =>
+	memoize((ring: Ring) =>
+		memoize((lane: Lane): ReadonlySet<TrafficKind> => {
 			const cables = new Set(endsOf(ring).flatMap(ends => lane(ends)?.channels ?? []));
 			return new Set(
 				[...cables]
@@ -107,7 +107,7 @@ const kindsBeside = onceEach((network: Network) =>
 );
 
 /** The worst loaded round trip on each corosync link while nothing has failed. */
-export const healthyRoundTrips = onceEach(
+export const healthyRoundTrips = memoize(
 	(network: Network): ReadonlyMap<Ring, LoadedRoundTrip | null> =>
 		new Map(
 			(network.cluster?.rings ?? []).map(ring => [
@@ -141,9 +141,9 @@ function congestionsInUse(
 }
 
 /** The worst round trip on the links in use under the judged loads, for any queue sizes. The same queues fill at every size. */
-export const worstWithSizes = onceEach((network: Network) => {
+export const worstWithSizes = memoize((network: Network) => {
 	const congestions = congestionsInUse(network, {loads: judgedLoadsOf(network)});
-	return onceEach((sizeOf: Sizes) => slowestIn(congestions, sizeOf));
+	return memoize((sizeOf: Sizes) => slowestIn(congestions, sizeOf));
 });
 
 export const roundTripInUse = (network: Network): LoadedRoundTrip | null =>
@@ -175,7 +175,7 @@ export function slowest(trips: readonly (LoadedRoundTrip | null)[]): LoadedRound
  * kronosnet sends on all, so the fastest counts. Both choose for each pair of nodes, so the next link counts too if
  * the earlier ones miss a pair that it connects.
  */
-export const linksInUse = onceEach((network: Network): readonly Ring[] => {
+export const linksInUse = memoize((network: Network): readonly Ring[] => {
 	const {transport, linkMode, rings = []} = network.cluster ?? {};
 	const working = rings.filter(ring => unjoinedPairs(network)(ring).length < pairsOf(ring).length);
 	if (working.length === 0) {
@@ -272,8 +272,8 @@ function slowestIn(
 	return worst;
 }
 
-const knownPairsByChannel = onceEach((lane: Lane) =>
-	onceEach((ring: Ring) => pairsByChannel(lane, ring)),
+const knownPairsByChannel = memoize((lane: Lane) =>
+	memoize((ring: Ring) => pairsByChannel(lane, ring)),
 );
 
 function pairsByChannel(lane: Lane, ring: Ring): ReadonlyMap<RouteChannel, readonly RoutedPair[]> {
@@ -298,7 +298,7 @@ function pairsByChannel(lane: Lane, ring: Ring): ReadonlyMap<RouteChannel, reado
 const endsOf = (ring: Ring): readonly FlowEnds[] =>
 	pairsOf(ring).flatMap(({there, back}) => [there, back]);
 
-const pairsOf = onceEach(({addresses}: Ring) =>
+const pairsOf = memoize(({addresses}: Ring) =>
 	unorderedPairs(addresses).map(([one, other]) => ({
 		pair: [one.device, other.device] as const,
 		there: {from: one, to: other, address: other.address},

@@ -4,7 +4,7 @@
  */
 import {bug} from '../../../core/errors.ts';
 import type {DeviceId, OverlayId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network, Overlay} from '../../network/network.types.ts';
 import {overlayOf} from '../../network/queries/lookup.ts';
 import type {Path} from '../../network/queries/path.types.ts';
@@ -38,7 +38,7 @@ export function tunnelChannelsOn(network: Network, {steps}: Path): readonly Tunn
 		]);
 }
 
-const endsOf = onceEach(
+const endsOf = memoize(
 	(overlay: Overlay): ReadonlyMap<DeviceId, TunnelEnd> =>
 		new Map(
 			overlay.members.map(({device}) => {

@@ -4,13 +4,13 @@ import type {Network} from '../../network/network.types.ts';
 import {judgedLoadsOf, type Load} from './loads.ts';
 import {healthyRoundTrips, worstRoundTrip, type LoadedRoundTrip} from './round-trips.ts';
 import {workingLinks} from '../../network/queries/unjoined-pairs.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 
 /**
  * Finds one kind of traffic that fills all of corosync's links at once. Returns `null` if there is none or corosync
  * has priority. Storage traffic also gives `null`, because ring-and-storage reports it.
  */
-export const unlimitedOnEveryLink = onceEach((network: Network): LoadedRoundTrip | null => {
+export const unlimitedOnEveryLink = memoize((network: Network): LoadedRoundTrip | null => {
 	const links = [...healthyRoundTrips(network)].filter(([ring]) =>
 		workingLinks(network).includes(ring),
 	);

@@ -1,7 +1,7 @@
 /** Each interface's MAC address and counters, and the kernel's table of neighbours. */
 import * as z from 'zod';
 import {maxOf} from '../../../core/lists.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import {type CommandResults, jsonIn, outputOf, run} from '../../collect/script.ts';
 
 export type IpLink = {
@@ -37,7 +37,7 @@ const linksSchema = z.array(
 );
 
 /** Returns the interfaces by name. The map is empty if `ip` gave no answer. */
-export const linksIn = onceEach((answers: CommandResults): ReadonlyMap<string, IpLink> => {
+export const linksIn = memoize((answers: CommandResults): ReadonlyMap<string, IpLink> => {
 	const links = linksSchema.safeParse(jsonIn(outputOf(answers, LINKS))).data ?? [];
 	return new Map(
 		links.map(({ifindex, ifname, address, stats64: {rx, tx}}) => [
@@ -70,7 +70,7 @@ const neighboursSchema = z.array(
 
 type NeighbourEntry = z.infer<typeof neighboursSchema>[number];
 
-export const neighboursIn = onceEach(
+export const neighboursIn = memoize(
 	(answers: CommandResults): readonly NeighbourEntry[] =>
 		neighboursSchema.safeParse(jsonIn(outputOf(answers, NEIGHBOURS))).data ?? [],
 );

@@ -6,7 +6,7 @@ import type {Nodelist} from '../reading/nodelist.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 import {capital} from '../../../core/text.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
 import {lostStorageClause, pathName} from './storage-names.ts';
 
@@ -356,7 +356,7 @@ export function opening(log: ClusterLog, clause: string): string {
 
 const PROGRAMS = ['corosync', 'pmxcfs', 'sbd'];
 
-const namesIn = onceEach(
+const namesIn = memoize(
 	(observations: readonly Observation[]) =>
 		new Set(
 			observations.flatMap(({node, names = [], what = ''}) => [node, ...names, what.split(':')[0]]),

@@ -1,7 +1,7 @@
 /** Whom a server has to reach, and with how large a packet. */
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {InterfaceAddress, Network, Server} from '../../../model/network/network.types.ts';
 import {pathFigures} from '../../../model/network/queries/figures.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
@@ -28,7 +28,7 @@ const SMALL_BYTES = 1280;
 export const pingsOf = (network: Network, {id}: Server): readonly PingCheck[] =>
 	pingsByServer(network).get(id) ?? [];
 
-const pingsByServer = onceEach((network: Network): ReadonlyMap<DeviceId, readonly PingCheck[]> => {
+const pingsByServer = memoize((network: Network): ReadonlyMap<DeviceId, readonly PingCheck[]> => {
 	const groups = peerGroups(network);
 	return new Map(
 		serversOf(network).map(server => {

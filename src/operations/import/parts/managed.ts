@@ -1,6 +1,6 @@
 /** Imports a guest's HA settings: whether it is managed, where it may run, and which guests it must avoid. */
 import {listed} from '../../../core/text.ts';
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {ServiceSpec} from '../../../model/design/design.types.ts';
 import type {Node} from '../cluster/cluster.types.ts';
 import type {ImportedCluster} from '../cluster/cluster.ts';
@@ -90,7 +90,7 @@ function noteOldScheduler({versions}: Facts, notes: Notes): void {
  * Returns the node rules that share a guest. The HA manager drops them all (Rules/NodeAffinity.pm,
  * check_single_resource_reference).
  */
-const overlappingRules = onceEach(({haRules}: Facts): ReadonlySet<Said<HaRule>> => {
+const overlappingRules = memoize(({haRules}: Facts): ReadonlySet<Said<HaRule>> => {
 	const rules = haRules.filter(isNodeRule);
 	return new Set(
 		rules.filter(({value: {name, resources}}) =>

@@ -1,5 +1,5 @@
 /** Finds the corosync addresses that a change adds to interfaces or removes from them. */
-import {onceEach} from '../../../core/once-each.ts';
+import {memoize} from '../../../core/memoize.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {lookupOf} from '../../../model/network/queries/lookup.ts';
 import {isInSubnet, subnetOf} from '../../../model/network/subnet.ts';
@@ -53,7 +53,7 @@ export function addressChanges(
 		}));
 }
 
-const usesOf = onceEach(({workload, overlays}: Network): string =>
+const usesOf = memoize(({workload, overlays}: Network): string =>
 	JSON.stringify([{...workload, services: []}, overlays.flatMap(({members}) => members)]),
 );
 

@@ -5,7 +5,7 @@
  */
 import {groupBy} from '../../../../core/group-by.ts';
 import type {DeviceId} from '../../../../core/ids.ts';
-import {onceEach} from '../../../../core/once-each.ts';
+import {memoize} from '../../../../core/memoize.ts';
 import {type Bits, clearBit, hasBit, setBit} from '../bits.ts';
 import type {StaticModel} from './model.ts';
 import {arbiterTraffic, corosyncTraffic, type PairTraffic, trafficAmong} from './packets.ts';
@@ -21,7 +21,7 @@ const CACHE_ENTRIES_MAX = 200_000;
 const LEAVES_MAX = 3;
 
 /** Shared by all walkers of a model. */
-export const connectionsOf = onceEach((model: StaticModel) => {
+export const connectionsOf = memoize((model: StaticModel) => {
 	const {network, workload} = model;
 	const pieces = piecesOf(model);
 	const arbiter = network.cluster?.qdevice?.device;
@@ -57,7 +57,7 @@ function connections(
 			}
 			return table;
 		});
-	const matters = onceEach((piece: Piece) => mayAffect(traffic, piece));
+	const matters = memoize((piece: Piece) => mayAffect(traffic, piece));
 	const answer = empty();
 	const rows = rowsOf(answer);
 	return failed => {

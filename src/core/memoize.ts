@@ -1,25 +1,25 @@
 /** Memoizes a function of one immutable object. The result is kept for as long as the object lives. */
-export function onceEach<Key extends object, Answer>(
-	workOut: (key: Key) => Answer,
+export function memoize<Key extends object, Answer>(
+	compute: (key: Key) => Answer,
 ): (key: Key) => Answer {
-	const known = new WeakMap<Key, Answer>();
+	const cache = new WeakMap<Key, Answer>();
 	return key => {
-		let answer = known.get(key);
+		let answer = cache.get(key);
 		if (answer === undefined) {
-			answer = workOut(key);
-			known.set(key, answer);
+			answer = compute(key);
+			cache.set(key, answer);
 		}
 		return answer;
 	};
 }
 
-/** Works the answer out once for each list. Lists with the same items in the same order count as one. */
-export function onceEachList<Item extends object, Answer>(
-	workOut: (list: readonly Item[]) => Answer,
+/** Memoizes a function of a list. Lists with the same items in the same order count as one. */
+export function memoizeByList<Item extends object, Answer>(
+	compute: (list: readonly Item[]) => Answer,
 ): (list: readonly Item[]) => Answer {
-	const memoized = onceEach(workOut);
+	const memoized = memoize(compute);
 	const root: ListPrefix<Item> = {list: [], longer: new WeakMap()};
-	return onceEach((list: readonly Item[]) => {
+	return memoize((list: readonly Item[]) => {
 		let prefix = root;
 		for (const item of list) {
 			const longer = prefix.longer.get(item) ?? {longer: new WeakMap()};
