@@ -1,4 +1,4 @@
-/** Logs on the studio's page: the outage is told, and played on the cluster that wrote them. */
+/** Logs on the studio's page: the outage is described, and played on the cluster that wrote them. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {forecastOf} from '../../src/studio/play/forecast.ts';
@@ -68,9 +68,9 @@ test('logs that are dropped are explained, and play who had quorum when (long)',
 	const sees = (name: string): Promise<void> => page.getByRole('button', {name}).first().waitFor();
 
 	await chooseFiles(page, LOGS);
-	const told = page.getByRole('complementary', {name: 'What the logs show'});
-	await told.getByText('What happened on 2026-11-21').waitFor();
-	t.regex((await told.textContent()) ?? '', /without quorum for 3 min 7 s.*NIC Link is Down/);
+	const notice = page.getByRole('complementary', {name: 'What the logs show'});
+	await notice.getByText('What happened on 2026-11-21').waitFor();
+	t.regex((await notice.textContent()) ?? '', /without quorum for 3 min 7 s.*NIC Link is Down/);
 
 	await sees('node pve1: quorate, 3 of 3 members');
 	const sawNoQuorum = await watchFor(page, /node pve1: no quorum, 1 of 3 members/);

@@ -348,7 +348,7 @@ test.serial(
 
 /** Servers on one switch, each with a guest. */
 function lanOf(count: number): string {
-	const each = (write: (name: string, number: number) => readonly [string, object]): object =>
+	const mapNames = (write: (name: string, number: number) => readonly [string, object]): object =>
 		Object.fromEntries(
 			Array.from({length: count}, (_, index) => write(`n${String(index + 1)}`, index + 1)),
 		);
@@ -357,12 +357,12 @@ function lanOf(count: number): string {
 		name: 'lan',
 		title: 'A large cluster',
 		switches: {sw: {}},
-		servers: each((name, number) => [
+		servers: mapNames((name, number) => [
 			name,
 			{interfaces: {eth0: {address: `10.0.0.${String(number)}/24`}}},
 		]),
-		cables: each(name => [`${name}-sw`, {ends: [`${name}.eth0`, 'sw']}]),
-		services: each((name, number) => [`vm${String(number)}`, {server: name}]),
+		cables: mapNames(name => [`${name}-sw`, {ends: [`${name}.eth0`, 'sw']}]),
+		services: mapNames((name, number) => [`vm${String(number)}`, {server: name}]),
 		stack: {preset: 'proxmox-ve-9'},
 	});
 }

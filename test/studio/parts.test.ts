@@ -20,13 +20,13 @@ const violated = ({text}: Design): readonly string[] =>
 	check(text).result.consequences.flatMap(({id, status}) => (status === 'violated' ? id : []));
 
 test('one firewall and its line are single points of failure, and a pair is none', t => {
-	const one = edited(drafted({...COMPANY, power: 'two'}), {kind: 'add-firewall'});
-	t.deepEqual(violated(one), ['server:fw1', 'uplink:uplink1']);
-	const pair = edited(one, {kind: 'add-firewall'});
+	const withFirewall = edited(drafted({...COMPANY, power: 'two'}), {kind: 'add-firewall'});
+	t.deepEqual(violated(withFirewall), ['server:fw1', 'uplink:uplink1']);
+	const pair = edited(withFirewall, {kind: 'add-firewall'});
 	t.deepEqual(violated(pair), []);
 	t.like(pair.network.workload.services[0]?.users, {gateway: {address: 'vip'}});
 	const back = edited(pair, {kind: 'remove-device', id: 'fw2'});
-	t.deepEqual(specOf(back.text), specOf(one.text));
+	t.deepEqual(specOf(back.text), specOf(withFirewall.text));
 	t.is(specOf(edited(back, {kind: 'remove-device', id: 'fw1'}).text).providers, undefined);
 });
 
@@ -40,9 +40,9 @@ test('a second firewall ends the acceptance of the first, and a shared line can 
 
 test('one UPS stops everything, and a second one gives each device another supply', t => {
 	const before = drafted(COMPANY);
-	const one = edited(before, {kind: 'add-ups'});
-	t.deepEqual(violated(one), ['shared-risk:ups1']);
-	const two = edited(one, {kind: 'add-ups'});
+	const withUps = edited(before, {kind: 'add-ups'});
+	t.deepEqual(violated(withUps), ['shared-risk:ups1']);
+	const two = edited(withUps, {kind: 'add-ups'});
 	t.deepEqual(violated(two), []);
 	t.deepEqual(specOf(two.text).arrays?.['san']?.power, ['ups1', 'ups2']);
 	const none = edited(

@@ -1,4 +1,4 @@
-/** The cluster beneath the page: what is clicked twice happens twice the same, and is told in sentences. */
+/** The cluster beneath the page: what is clicked twice happens twice the same, and is described in sentences. */
 import {readdirSync, readFileSync} from 'node:fs';
 import test from 'ava';
 import {init} from '../../src/app/init/init.ts';
@@ -229,7 +229,9 @@ for (const [title, switchWord, cableWord] of [
 		const file = 'topology/gallery/two-nodes-and-a-pi.yaml';
 		const pair = loadNetwork(readFileSync(file, 'utf8'), file);
 		const play = await openPlay({network: pair, seed: 1});
-		const way = waysFor(pair, {kind: 'switch', id: 'switch1'}).find(one => one.title === title);
+		const way = waysFor(pair, {kind: 'switch', id: 'switch1'}).find(
+			failureMode => failureMode.title === title,
+		);
 		for (const harm of way?.harms ?? []) {
 			await play.act({...harm, id: 'b1'});
 		}

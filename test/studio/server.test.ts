@@ -82,15 +82,15 @@ test('no file outside the page is handed out', async t => {
 	}
 });
 
-test('why there is no lab is told to the page', async t => {
+test('the page learns why there is no lab', async t => {
 	const {address} = await started(t);
 	const stream = await fetch(`${address}live`);
 	await fetch(`${address}live`, {method: 'POST', body: JSON.stringify({design: 'x'})});
 	const reader = stream.body?.pipeThrough(new TextDecoderStream()).getReader();
-	let told = '';
-	while (!told.includes('data: ')) {
-		told += (await reader?.read())?.value ?? '';
+	let received = '';
+	while (!received.includes('data: ')) {
+		received += (await reader?.read())?.value ?? '';
 	}
-	t.regex(told, /"kind":"failed","message":"No lab here"/);
+	t.regex(received, /"kind":"failed","message":"No lab here"/);
 	await reader?.cancel();
 });

@@ -25,7 +25,7 @@ import type {Network, PortRef} from '../../model/network/network.types.ts';
 import type {Guest} from '../../model/network/workload.types.ts';
 import {portsAffectedBy} from './_ports.ts';
 
-/** One cause of what one failure costs. */
+/** What one failure costs for one cause. A dead switch that splits corosync and cuts Ceph's paths yields two of these. */
 export type CausedLoss = {
 	/** The id of the failure's row, such as `switch:core1`. */
 	readonly id: string;
@@ -33,11 +33,11 @@ export type CausedLoss = {
 	readonly store: string | null;
 	/** The guests that are lost for this cause alone. */
 	readonly guests: readonly Guest[];
-	/** `null`: a cold start. */
+	/** The state of the cluster after the failure. It is `null` for a cold start, where no part has failed. */
 	readonly after: After | null;
-	/** The interfaces whose traffic it cuts. */
+	/** The interfaces whose traffic matters for this cause, such as those of corosync's first link for a partition. */
 	readonly ports: readonly PortRef[];
-	/** The same for all causes of the failure. */
+	/** The `ports` of all causes of this failure together. */
 	readonly cutPorts: readonly PortRef[];
 };
 
@@ -51,27 +51,29 @@ export const deadOf = ({after}: CausedLoss): readonly string[] => [
 	...(after?.removal.devices ?? []),
 ];
 
-/** `isRequired`: only what costs more than the requirements allow counts. */
+/** Returns the losses behind these rows. With `isRequired`, only a loss that the requirements do not allow counts. */
 export function causedLossesOf(
 	network: Network,
 	rows: readonly Row[],
 	isRequired: boolean,
 ): readonly CausedLoss[] {
 	const ids = new Set(rows.map(({id}) => id));
-	const found = [...(forecastLosses(network) ?? []), ...violatingPairs(network)]
+	const causedLosses = [...(forecastLosses(network) ?? []), ...violatingPairs(network)]
 		.filter(({failure}) => ids.has(failure.id))
 		.flatMap(forecast =>
-			causesOfFailure(network, forecast, harmfulOf(network, forecast, isRequired)),
+			causesOfFailure(network, forecast, findLossesToRepair(network, forecast, isRequired)),
 		);
 	// The vote that lets the cluster survive the loss of a server also lets it start without one.
-	const lacksVotes = found.some(({cause, id}) => cause === 'votes' && isOfKind(id, 'server'));
+	const lacksVotes = causedLosses.some(
+		({cause, id}) => cause === 'votes' && isOfKind(id, 'server'),
+	);
 	const coldStarts = rows
 		.filter(row => row.class === 'cold-start' && !lacksVotes)
 		.map(({id, cause = 'votes'}) => ({...NOTHING_KNOWN, id, cause}));
-	return [...found, ...coldStarts];
+	return [...causedLosses, ...coldStarts];
 }
 
-function harmfulOf(
+function findLossesToRepair(
 	network: Network,
 	{failure, losses}: Forecast,
 	isRequired: boolean,
@@ -96,7 +98,7 @@ export function causesByFailure(
 	return new Map(
 		(forecastOf(network, failures) ?? []).map(forecast => [
 			forecast.failure.id,
-			rootLosses(network, harmfulOf(network, forecast, isRequired), forecast.losses).map(
+			rootLosses(network, findLossesToRepair(network, forecast, isRequired), forecast.losses).map(
 				({cause}) => cause,
 			),
 		]),
@@ -113,20 +115,22 @@ function causesOfFailure(
 	const {id, dead, unpowered, damage} = failure;
 	const after = {standing, dead, unpowered, removal: removalBy([damage])};
 	if (harmful.length === 0) {
-		// Only a run showed it, so a path is left and is taken too late.
+		// The forecast finds no loss, so only a run showed it. That means that another path is left, but is taken too late.
 		return [{...NOTHING_KNOWN, id, cause: 'slow', after}];
 	}
 	const roots = groupBy(
 		rootLosses(network, harmful, losses),
 		({cause, loss}) => `${cause} ${loss.store ?? ''}`,
 	);
-	const found = [...roots.values()].map(alike => {
-		const [{cause, loss}] = alike;
-		const names = new Set(alike.flatMap(one => (isGuestLoss(one.loss) ? one.loss.subject : [])));
+	const causedLosses = [...roots.values()].map(sameCause => {
+		const [{cause, loss}] = sameCause;
+		const names = new Set(
+			sameCause.flatMap(root => (isGuestLoss(root.loss) ? root.loss.subject : [])),
+		);
 		const store = loss.store ?? null;
 		const guests = network.workload.services.filter(({name}) => names.has(name));
 		return {id, cause, store, guests, after, ports: portsAffectedBy(network, cause, store)};
 	});
-	const cutPorts = found.flatMap(({ports}) => ports);
-	return found.map(one => ({...one, cutPorts}));
+	const cutPorts = causedLosses.flatMap(({ports}) => ports);
+	return causedLosses.map(caused => ({...caused, cutPorts}));
 }

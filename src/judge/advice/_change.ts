@@ -1,10 +1,11 @@
-/** What a change to a design is: when it makes sense, what it edits, and what it costs besides money. */
+/** The types of advice: a `RepairKind` proposes `Repair`s for a design, and each becomes a `Proposal` once its words and parts are derived. */
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {memberIds} from '../../model/network/queries/lookup.ts';
 import type {Flaw} from './_problems.ts';
 import type {Part, Purchase, Rung} from './_purchase.ts';
 
+/** A kind of repair, such as `second-switch`, with a file of its own. Results call it a change. */
 export type Change = {
 	/** The name of the change's file, in kebab case. */
 	readonly id: string;
@@ -43,15 +44,15 @@ export type Repair = {
 	readonly listLeaner?: () => readonly Repair[];
 	/** The drawback, or `null` if there is none. */
 	readonly weakens: string | null;
-	/** The lowest rung that it takes, however little it buys. */
+	/** The lowest cost tier that it counts as, however little it buys. */
 	readonly rungMin?: Rung;
-	/** Whether it makes one node like the others. Such a step is never replaced by one that builds around the slip. */
+	/** Whether it corrects a misconfiguration, such as one node's wrong VLAN. Such a step is never replaced by one that works around the mistake. */
 	readonly correctsSlip?: true;
-	/** It is worth a forecast even if every failure still harms some guests. */
+	/** Whether it saves some guests, and so is worth a forecast even if every failure still harms others. */
 	readonly sparesGuests?: true;
 	/** Whether Ceph keeps more copies afterwards, which may take more disks. */
 	readonly addsCopies?: true;
-	/** Edits the design in place, its ranges written out. */
+	/** Edits the design in place. The draft has its ranges of names written out. */
 	readonly change: (draft: DesignSpec) => void;
 };
 
@@ -63,7 +64,7 @@ export type AnyRepair = Omit<Repair, 'title'> & {
 /** A repair as it applies to one design. */
 export type Proposal = Omit<Repair, 'costs'> & {
 	readonly repair: AnyRepair;
-	/** The design that its words and parts are true of. */
+	/** The design from which its title and parts were derived. */
 	readonly madeFor: DesignSpec;
 	readonly parts: readonly Part[];
 	/** The counts of `parts`. */
@@ -80,7 +81,7 @@ export function corosyncOf({spec}: DesignAsWritten): CorosyncSpec {
 	return spec.stack.corosync ?? {};
 }
 
-/** Interfaces that all these servers have, each with an address; by default the members. */
+/** Returns the names of the interfaces that have an address on each of these servers, by default on each member of the cluster. */
 export function commonPorts(
 	{spec, network}: DesignAsWritten,
 	servers: readonly string[] = memberIds(network),

@@ -1,4 +1,4 @@
-/** Carries out a change without writing and reading text, which takes longer than a forecast. */
+/** Applies a repair to the parsed design. Writing it as text and loading that again would take longer than a forecast. */
 import {NO_PLACES} from '../../core/places.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {designSchema} from '../../model/design/schema/design.ts';

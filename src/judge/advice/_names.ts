@@ -12,7 +12,7 @@ import {named, unique} from './_repair.ts';
 
 type ServerPort = {readonly server: string; readonly nic: string};
 
-/** `each node and backup1`, or the names if some node is not among them. */
+/** Returns a text such as `each node and backup1`, or lists the names if some node is not among the servers. */
 export function serversText(network: Network, servers: readonly string[]): string {
 	const nodes: readonly string[] = memberIds(network);
 	const others = servers.filter(server => !nodes.includes(server));
@@ -22,22 +22,23 @@ export function serversText(network: Network, servers: readonly string[]): strin
 	return joined(['each node', ...nameRanges(unique(others)).map(asName)]);
 }
 
-/** `the Ceph port (ens1) of each node`, or `eth0 of node2` where a server's ports all have one role. */
+/** Returns a text such as `the Ceph port (ens1) of each node`, or `eth0 of node2` if a server's ports all have the same role. */
 export function portsText(network: Network, ports: readonly ServerPort[]): string {
-	const byNic = [...groupBy(ports, ({nic}) => nic)].map(([nic, own]) => {
-		const role = tellingRole(network, own[0]);
-		const servers = own.map(({server}) => server);
+	const byNic = [...groupBy(ports, ({nic}) => nic)].map(([nic, nicPorts]) => {
+		const role = findDistinguishingRole(network, nicPorts[0]);
+		const servers = nicPorts.map(({server}) => server);
 		return {
 			what: role === null ? asName(nic) : `the ${role} port (${nic})`,
 			whose: serversText(network, servers),
 		};
 	});
 	return [...groupBy(byNic, ({whose}) => whose)]
-		.map(([whose, own]) => `${joined(own.map(({what}) => what))} of ${whose}`)
+		.map(([whose, nics]) => `${joined(nics.map(({what}) => what))} of ${whose}`)
 		.join(', and ');
 }
 
-function tellingRole(network: Network, {server, nic}: ServerPort): string | null {
+/** Returns the role of a port, such as Ceph, or `null` if its server has no port with another role. */
+function findDistinguishingRole(network: Network, {server, nic}: ServerPort): string | null {
 	const roles = new Map(
 		network.devices
 			.filter(({id}) => id === server)
@@ -49,10 +50,10 @@ function tellingRole(network: Network, {server, nic}: ServerPort): string | null
 	return known.length > 1 ? (roles.get(nic) ?? null) : null;
 }
 
-/** The owner does not know the name of a switch that an earlier step adds. */
+/** Names a switch. One that an earlier step adds is called `the new switch`, because the owner does not know its name. */
 export function switchText({spec, original = spec}: DesignAsWritten, name: string): string {
 	const added = Object.keys(spec.switches ?? {}).filter(
-		one => !Object.hasOwn(original.switches ?? {}, one),
+		candidate => !Object.hasOwn(original.switches ?? {}, candidate),
 	);
 	if (!added.includes(name)) {
 		return asName(name);
@@ -65,17 +66,17 @@ export function switchText({spec, original = spec}: DesignAsWritten, name: strin
 /** A cable that is plugged into another switch, and the words for that switch. */
 type Move = {readonly lead: Lead; readonly target: string};
 
-/** `Cable each node to both switches: move eno2 to switch2.` */
+/** Returns a sentence such as `Cable each node to both switches: move eno2 to switch2.` */
 export function movesText(network: Network, moves: readonly Move[]): string {
 	const ports = moves.map(({lead: {cable, far}, target}) => {
-		const end = cable.ends.find(one => one !== far) ?? '';
+		const end = cable.ends.find(cableEnd => cableEnd !== far) ?? '';
 		return {server: deviceOf(end), nic: nicOf(end), target};
 	});
 	const servers = unique(ports.map(({server}) => server));
-	const parts = [...groupBy(ports, ({target}) => target)].map(([target, own]) => {
-		const nics = unique(own.map(({nic}) => nic));
-		const isOnAll = own.length === nics.length * servers.length;
-		return `${isOnAll ? named(nics) : portsText(network, own)} to ${target}`;
+	const parts = [...groupBy(ports, ({target}) => target)].map(([target, targetPorts]) => {
+		const nics = unique(targetPorts.map(({nic}) => nic));
+		const isOnAll = targetPorts.length === nics.length * servers.length;
+		return `${isOnAll ? named(nics) : portsText(network, targetPorts)} to ${target}`;
 	});
 	return `Cable ${serversText(network, servers)} to both switches: move ${joined(parts)}.`;
 }

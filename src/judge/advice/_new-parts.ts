@@ -19,13 +19,13 @@ const GIB = 2 ** 30;
 const GIGABIT_BPS = 1e9;
 
 type Difference = {
-	/** Both designs list their controllers as servers. */
+	/** In `before` and `after`, the controllers of arrays are listed as servers. */
 	readonly before: DesignSpec;
 	readonly after: DesignSpec;
 	readonly suffices: Repair['suffices'];
 	/** The machines that are bought or rented. Each comes with its ports, memory and disk space. */
 	readonly newMachines: readonly string[];
-	/** The machines of both designs. */
+	/** The machines that are in both designs. */
 	readonly keptMachines: readonly string[];
 	readonly lines: readonly CableOrUplink[];
 };
@@ -38,7 +38,7 @@ export function listNewParts(
 	const [before, after] = [listingControllers(spec), listingControllers(edited)];
 	const oldMachines = listMachines(before);
 	const machines = listMachines(after);
-	// A rented server moves by renting another.
+	// A rented server cannot be carried to another site, so moving it counts as renting a new one.
 	const newMachines = machines.filter(
 		name =>
 			!oldMachines.includes(name) ||
@@ -117,8 +117,8 @@ function buySwitches({before, after, suffices, lines}: Difference): readonly Par
 	return Object.entries(after.switches ?? {}).flatMap(([name, {kind, mlag}]) => {
 		const old = before.switches?.[name];
 		if (old === undefined || (old.kind === 'unmanaged' && kind !== 'unmanaged')) {
-			const item = suffices === 'small-switch' ? 'smallSwitches' : 'switches';
-			return onePiece(item, fastestAt(lines, name));
+			const switchKind = suffices === 'small-switch' ? 'smallSwitches' : 'switches';
+			return onePiece(switchKind, fastestAt(lines, name));
 		}
 		if (mlag === undefined || old.mlag !== undefined) {
 			return [];
@@ -197,7 +197,7 @@ function replaceLine(
 	return [asPart(joinsSites(after, line.ends) ? 'lines' : 'cables', line)];
 }
 
-/** Any port runs at 1 Gbit/s. */
+/** Whether a cable's higher rate takes new ports at its ends. Every port is assumed to manage 1 Gbit/s. */
 const needsFasterPorts = (
 	{suffices}: Difference,
 	old: CableOrUplink | undefined,
@@ -259,17 +259,20 @@ function buyPower({before, after}: Difference): readonly Part[] {
 			risk => after.sharedRisks?.[risk]?.devices ?? [],
 		),
 	]);
-	const [was, is] = [poweredDevices(before), poweredDevices(after)];
-	const dual = onOneFeed(before).filter(
-		name => !stillSingle.has(name) && is.has(name) && is.get(name)?.site === was.get(name)?.site,
+	const [poweredBefore, poweredAfter] = [poweredDevices(before), poweredDevices(after)];
+	const dualFed = onOneFeed(before).filter(
+		name =>
+			!stillSingle.has(name) &&
+			poweredAfter.has(name) &&
+			poweredAfter.get(name)?.site === poweredBefore.get(name)?.site,
 	);
 	return listAsParts({
 		powerFeeds: listAdded(before.power, after.power).length,
-		supplies: dual.length,
+		supplies: dualFed.length,
 	});
 }
 
-/** The new sites, provider networks, and what keeps the parts of a shared risk apart. A rented server comes with its site. */
+/** Lists the new sites and provider networks, and the racks, routes or feeds that split a shared risk. A rented server comes with its site. */
 function buyPlaces({before, after, newMachines, lines}: Difference): readonly Part[] {
 	const isRentedAt = (site: string): boolean =>
 		newMachines.some(
@@ -301,7 +304,7 @@ function buyPlaces({before, after, newMachines, lines}: Difference): readonly Pa
 	];
 }
 
-/** Which guests share an address shows only in the compiled design, so that is made only if their access has changed. */
+/** Lists the failover IPs and public subnets to rent. Counting them means compiling the design, which is skipped unless the guests' access changed. */
 function rentAddresses({spec, network}: DesignAsWritten, edited: DesignSpec): readonly Part[] {
 	const accessIn = ({services = {}, providers = {}}: DesignSpec): string =>
 		JSON.stringify(

@@ -1,12 +1,13 @@
-/** The places where a design says which interface something runs over. */
+/** Rewrites the keys with which a design says which interface corosync, storage, guests, jobs and tunnels use. Most are called `over`. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
 import {nodesOf} from '../../model/edit/spec.ts';
 import {HBA_KINDS, writtenStores} from '../../model/design/storage.ts';
 
+/** One interface name for all servers, such as `eth1`, or a name for each, such as `{node1: 'eth1', node2: 'eno2'}`. */
 export type Over = string | Record<string, string>;
 
-/** `users`: the servers that it has to name an interface for. */
+/** Returns the new value of one key. `users` are the servers for which it has to name an interface. */
 type Rewrite = (over: Over, users: readonly string[]) => Over;
 
 export function rewriteOvers(draft: DesignSpec, rewrite: Rewrite): void {
@@ -51,7 +52,7 @@ function rewriteTrafficOvers(draft: DesignSpec, rewrite: Rewrite): void {
 	}
 }
 
-/** `only`: the name of a store, such as `nfs:guests`. */
+/** Rewrites the interfaces of all stores, or with `only` those of one store, such as `nfs:guests`. */
 export function rewriteStorageOvers(
 	{stack, ...draft}: DesignSpec,
 	rewrite: Rewrite,
@@ -65,7 +66,7 @@ export function rewriteStorageOvers(
 		ceph.over = rewrite(ceph.over, [...nodesOf({stack, ...draft}), ...ceph.monitors, ...hosts]);
 		ceph.cluster_network &&= rewrite(ceph.cluster_network, hosts);
 	}
-	// Gluster's volumes share one network. HBAs are no interfaces that anything else could use.
+	// Stores are grouped because Gluster's volumes share one network. Stores on HBAs are skipped, since nothing else can use an HBA.
 	const stores = writtenStores({stack}).filter(({kind}) => !HBA_KINDS.includes(kind));
 	for (const [network, sharing] of groupBy(stores, store => store.network)) {
 		if (sharing.some(({kind, store}) => isMeant(store) || only === kind)) {

@@ -37,31 +37,33 @@ export function portsAffectedBy(
 function qdevicePorts(network: Network): readonly PortRef[] {
 	const {serverPorts} = lookupOf(network);
 	const address = network.cluster?.qdevice?.address ?? '';
-	const own = serverPorts.get(address);
-	const written = own && portOf(network, own).addresses.find(one => one.address === address);
-	if (own === undefined || written === undefined) {
+	const qdevicePort = serverPorts.get(address);
+	const written =
+		qdevicePort &&
+		portOf(network, qdevicePort).addresses.find(candidate => candidate.address === address);
+	if (qdevicePort === undefined || written === undefined) {
 		return [];
 	}
 	const near = [...serverPorts].filter(([other]) => isInSubnet(other, subnetOf(written)));
-	return [own, ...near.map(([, port]) => port)];
+	return [qdevicePort, ...near.map(([, port]) => port)];
 }
 
 /** Returns the interfaces between guests and users: on every node that may run a guest, on the gateways, and on the users' servers. */
 const userPorts = memoize((network: Network): readonly PortRef[] => {
-	const ways = usedGuests(network).flatMap(guest =>
+	const attachments = usedGuests(network).flatMap(guest =>
 		guest.group.flatMap(server => accessOf(network, guest, server).attachments),
 	);
 	const between = new Set(
-		ways.flatMap(({at, gateway}) => [
+		attachments.flatMap(({at, gateway}) => [
 			...at,
 			...(gateway?.kind === 'server' ? [gateway.device] : []),
 		]),
 	);
-	const theirs = [...between]
+	const remotePorts = [...between]
 		.filter(id => deviceOf(network, id).kind === 'server')
 		.flatMap(id => addressedPorts(network, id));
 	const holders = network.workload.addresses.flatMap(address => address.holders);
-	const all = [...ways.map(({port}) => port), ...holders, ...theirs];
+	const all = [...attachments.map(({port}) => port), ...holders, ...remotePorts];
 	return [...new Map(all.map(ref => [portKey(ref), ref])).values()];
 });
 

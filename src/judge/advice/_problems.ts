@@ -14,9 +14,11 @@ export type Flaw = {
 	readonly cause: Cause | CheckId;
 	/** The failed check that reports it. */
 	readonly check: CheckId;
+	/** The losses that have this cause. The list is empty if the cause is a check. */
 	readonly hits: readonly CausedLoss[];
+	/** The figures that the check reported. It is empty for a problem from the impact table. */
 	readonly values: Readonly<Record<string, unknown>>;
-	/** What is wrong, item by item. A repair that removes none of them has done nothing. */
+	/** One key for each thing that is wrong, such as each guest that a failure stops. A repair after which all keys remain has done nothing. */
 	readonly items: readonly string[];
 };
 
@@ -26,7 +28,7 @@ type Judged = Pick<Result, 'checks' | 'consequences'>;
 /** An empty problem, which is passed to a change that no finding calls for. */
 export const NO_PROBLEM: Flaw = {cause: REQUIRED, check: REQUIRED, hits: [], values: {}, items: []};
 
-/** Returns the problems of the failed gates. A cluster that does not form fails many other checks for that reason alone. */
+/** Returns the problems of the failed checks that block, and of the failures that violate the requirements. */
 export function blockingProblems(
 	network: Network,
 	{checks, consequences}: Judged,
@@ -39,7 +41,7 @@ export function blockingProblems(
 	];
 }
 
-/** The notes that get a repair, each with the check whose repairs it takes. */
+/** The findings that are only notes and still get a repair, each with the check whose repairs apply to it. */
 export const REPAIRED_NOTES: Readonly<Partial<Record<string, CheckId>>> = {
 	'needs-multicast': 'multicast-where-needed',
 	'corosync-lacp-rate': 'corosync-lacp-rate',
@@ -70,7 +72,7 @@ function lostDiskPaths(network: Network, rows: readonly Row[]): readonly Flaw[] 
 	return problemsOfRows(network, harmful, false).filter(({cause}) => cause === 'storage-path');
 }
 
-/** What a check found, by its figures. A repair that leaves all of them as they are has done nothing for it. */
+/** Returns a check's key for `items`. It contains the check's figures, so it changes if a repair changes any of them. */
 export const checkItem = ({id, values}: Pick<CheckResult, 'id' | 'values'>): string =>
 	`${id}: ${JSON.stringify(values)}`;
 
@@ -82,15 +84,17 @@ function problemsOfRows(
 	rows: readonly Row[],
 	isRequired: boolean,
 ): readonly Flaw[] {
-	const hits = groupBy(
+	const losses = groupBy(
 		rows.length === 0 ? [] : causedLossesOf(network, rows, isRequired),
 		({cause}) => cause,
 	);
 	return CAUSES.flatMap(cause => {
-		const own = hits.get(cause) ?? [];
-		const items = own.flatMap(({id, store, guests}) =>
+		const causeHits = losses.get(cause) ?? [];
+		const items = causeHits.flatMap(({id, store, guests}) =>
 			['', ...guests.map(({name}) => name)].map(guest => `${cause} ${id} ${store ?? ''} ${guest}`),
 		);
-		return own.length === 0 ? [] : [{cause, check: REQUIRED, hits: own, values: {}, items}];
+		return causeHits.length === 0
+			? []
+			: [{cause, check: REQUIRED, hits: causeHits, values: {}, items}];
 	});
 }

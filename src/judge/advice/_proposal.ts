@@ -44,7 +44,7 @@ export function deriveProposal(design: DesignAsWritten, repair: AnyRepair): Prop
 	});
 }
 
-/** A step that is made on another design than its own, as when one before it is left out, may need other words and parts. */
+/** Derives a proposal again if it was made for another design. When an earlier step is left out, a later one may need other words and parts. */
 export const refitProposal = (design: DesignAsWritten, proposal: Proposal): Proposal | null =>
 	proposal.madeFor === design.spec ? proposal : deriveProposal(design, proposal.repair);
 

@@ -1,7 +1,7 @@
 /** What a repair has to buy, and how much that weighs against other repairs. */
 import {oneOrMany} from '../../core/text.ts';
 
-/** The ladder of effort. Advice takes the lowest rung that removes the cause. */
+/** The tiers of cost and effort, the cheapest first. Advice takes the lowest tier that removes the cause. */
 export const RUNGS = {
 	/** A setting, or another use of parts that are there. */
 	free: 0,
@@ -19,100 +19,130 @@ export const RUNGS = {
 export type Rung = (typeof RUNGS)[keyof typeof RUNGS];
 
 /** The items that a repair can buy. The weights are not prices: they only rank repairs, and a setting weighs 1. */
-const THINGS = {
-	sites: {one: 'additional site', many: 'additional sites', weight: 6, rung: RUNGS.redesign},
-	servers: {one: 'server', many: 'servers', weight: 12, rung: RUNGS.redesign},
+const PURCHASE_ITEMS = {
+	sites: {one: 'additional site', many: 'additional sites', weight: 6, costTier: RUNGS.redesign},
+	servers: {one: 'server', many: 'servers', weight: 12, costTier: RUNGS.redesign},
 	// The rent of the server that it replaces ends, so it weighs nothing.
 	replacements: {
 		one: 'rented server in place of a present one',
 		many: 'rented servers in place of present ones',
 		weight: 0,
-		rung: RUNGS.cables,
+		costTier: RUNGS.cables,
 	},
-	smallMachines: {one: 'small server', many: 'small servers', weight: 2, rung: RUNGS.smallParts},
-	switches: {one: 'switch', many: 'switches', weight: 3, rung: RUNGS.purchase},
-	// The repair sets the rung, since it knows whether the present switches are likely to do.
+	smallMachines: {
+		one: 'small server',
+		many: 'small servers',
+		weight: 2,
+		costTier: RUNGS.smallParts,
+	},
+	switches: {one: 'switch', many: 'switches', weight: 3, costTier: RUNGS.purchase},
+	// This tier is low because the repair raises it with `costTierMin`: only the repair knows whether the present switches are likely to do.
 	mlagSwitches: {
 		one: 'MLAG switch (if yours lacks MLAG)',
 		many: 'MLAG switches (if yours lack MLAG)',
 		weight: 3,
-		rung: RUNGS.cables,
+		costTier: RUNGS.cables,
 	},
-	// These two replace present switches that may do. The repair's rung stands for that doubt.
+	// The next two replace present switches, which may turn out to be good enough. So they weigh nothing, and only the cost tier counts them.
 	mlagPeers: {
 		one: 'more switch (if yours lacks MLAG)',
 		many: 'more switches (if yours lack MLAG)',
 		weight: 0,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
 	fasterSwitches: {
 		one: 'faster switch (if yours lacks such ports)',
 		many: 'faster switches (if yours lack such ports)',
 		weight: 0,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
-	smallSwitches: {one: 'small switch', many: 'small switches', weight: 0.5, rung: RUNGS.smallParts},
-	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, rung: RUNGS.purchase},
+	smallSwitches: {
+		one: 'small switch',
+		many: 'small switches',
+		weight: 0.5,
+		costTier: RUNGS.smallParts,
+	},
+	firewalls: {one: 'firewall', many: 'firewalls', weight: 4, costTier: RUNGS.purchase},
 	arrays: {
 		one: 'array with two controllers',
 		many: 'arrays with two controllers',
 		weight: 20,
-		rung: RUNGS.redesign,
+		costTier: RUNGS.redesign,
 	},
 	// Few boxes with one controller take a second.
 	controllers: {
 		one: 'array with two controllers (if yours takes no second one)',
 		many: 'arrays with two controllers (if yours take no second one)',
 		weight: 8,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
-	uplinks: {one: 'line to a provider', many: 'lines to providers', weight: 4, rung: RUNGS.redesign},
+	uplinks: {
+		one: 'line to a provider',
+		many: 'lines to providers',
+		weight: 4,
+		costTier: RUNGS.redesign,
+	},
 	upgrades: {
 		one: 'faster port at the provider',
 		many: 'faster ports at the provider',
 		weight: 4,
-		rung: RUNGS.redesign,
+		costTier: RUNGS.redesign,
 	},
-	networks: {one: 'provider network', many: 'provider networks', weight: 4, rung: RUNGS.purchase},
-	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, rung: RUNGS.purchase},
-	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, rung: RUNGS.purchase},
-	lines: {one: 'line between sites', many: 'lines between sites', weight: 4, rung: RUNGS.redesign},
-	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, rung: RUNGS.redesign},
-	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, rung: RUNGS.purchase},
+	networks: {
+		one: 'provider network',
+		many: 'provider networks',
+		weight: 4,
+		costTier: RUNGS.purchase,
+	},
+	subnets: {one: 'public subnet', many: 'public subnets', weight: 0.15, costTier: RUNGS.purchase},
+	addresses: {one: 'failover IP', many: 'failover IPs', weight: 0.2, costTier: RUNGS.purchase},
+	lines: {
+		one: 'line between sites',
+		many: 'lines between sites',
+		weight: 4,
+		costTier: RUNGS.redesign,
+	},
+	slowLines: {one: 'slow line', many: 'slow lines', weight: 2, costTier: RUNGS.redesign},
+	racks: {one: 'rack or room', many: 'racks or rooms', weight: 2, costTier: RUNGS.purchase},
 	routes: {
 		one: 'separate cable route',
 		many: 'separate cable routes',
 		weight: 2,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
-	powerFeeds: {one: 'UPS or circuit', many: 'UPSs or circuits', weight: 2, rung: RUNGS.purchase},
-	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, rung: RUNGS.smallParts},
-	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, rung: RUNGS.purchase},
-	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, rung: RUNGS.purchase},
+	powerFeeds: {
+		one: 'UPS or circuit',
+		many: 'UPSs or circuits',
+		weight: 2,
+		costTier: RUNGS.purchase,
+	},
+	supplies: {one: 'power supply', many: 'power supplies', weight: 0.3, costTier: RUNGS.smallParts},
+	pdus: {one: 'switched PDU', many: 'switched PDUs', weight: 2, costTier: RUNGS.purchase},
+	osds: {one: 'disk for an OSD', many: 'disks for OSDs', weight: 0.5, costTier: RUNGS.purchase},
 	pools: {
 		one: 'set of disks for a ZFS pool',
 		many: 'sets of disks for ZFS pools',
 		weight: 0.5,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
-	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, rung: RUNGS.smallParts},
-	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, rung: RUNGS.purchase},
-	cables: {one: 'cable', many: 'cables', weight: 0.05, rung: RUNGS.cables},
+	nics: {one: 'NIC port', many: 'NIC ports', weight: 0.2, costTier: RUNGS.smallParts},
+	hbas: {one: 'HBA port', many: 'HBA ports', weight: 0.4, costTier: RUNGS.purchase},
+	cables: {one: 'cable', many: 'cables', weight: 0.05, costTier: RUNGS.cables},
 	memoryGiB: {
 		one: 'GiB of memory',
 		many: 'GiB of memory in total',
 		weight: 1 / 128,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
 	diskGiB: {
 		one: 'GiB of disk space',
 		many: 'GiB of disk space',
 		weight: 1 / 2000,
-		rung: RUNGS.purchase,
+		costTier: RUNGS.purchase,
 	},
 } as const;
 
-type PurchaseItem = keyof typeof THINGS;
+type PurchaseItem = keyof typeof PURCHASE_ITEMS;
 
 export type Purchase = Readonly<Partial<Record<PurchaseItem, number>>>;
 
@@ -127,12 +157,13 @@ export type Part = {
 	readonly monthlyEur?: number;
 };
 
-const NAMES = Object.keys(THINGS) as readonly PurchaseItem[];
+const ITEM_KINDS = Object.keys(PURCHASE_ITEMS) as readonly PurchaseItem[];
 
 export function totalOf(purchases: readonly (Purchase | undefined)[]): Purchase {
 	return Object.fromEntries(
-		NAMES.map(
-			name => [name, purchases.reduce((sum, one) => sum + (one?.[name] ?? 0), 0)] as const,
+		ITEM_KINDS.map(
+			name =>
+				[name, purchases.reduce((sum, purchase) => sum + (purchase?.[name] ?? 0), 0)] as const,
 		).filter(([, count]) => count > 0),
 	);
 }
@@ -142,31 +173,37 @@ export const countParts = (parts: readonly Part[]): Purchase =>
 
 /** Lists a purchase as parts, in the order of the shopping list. */
 export const listAsParts = (purchase: Purchase = {}): readonly Part[] =>
-	NAMES.map(kind => ({kind, count: purchase[kind] ?? 0})).filter(({count}) => count > 0);
+	ITEM_KINDS.map(kind => ({kind, count: purchase[kind] ?? 0})).filter(({count}) => count > 0);
 
 export const inListOrder = (a: Part, b: Part): number =>
-	NAMES.indexOf(a.kind) - NAMES.indexOf(b.kind);
+	ITEM_KINDS.indexOf(a.kind) - ITEM_KINDS.indexOf(b.kind);
 
 type Ranked = {readonly purchase: Purchase; readonly rungMin?: Rung};
 
-/** The rung of the largest thing that a repair buys. */
-export function rungOf({purchase, rungMin = RUNGS.free}: Ranked): number {
-	const bought = NAMES.filter(name => (purchase[name] ?? 0) > 0).map(name => THINGS[name].rung);
-	return Math.max(rungMin, ...bought);
+/** Returns the highest cost tier among the things that a repair buys, or its `costTierMin` if that is higher. */
+export function rungOf({purchase, rungMin: costTierMin = RUNGS.free}: Ranked): number {
+	const bought = ITEM_KINDS.filter(name => (purchase[name] ?? 0) > 0).map(
+		name => PURCHASE_ITEMS[name].costTier,
+	);
+	return Math.max(costTierMin, ...bought);
 }
 
 export function weightOf(purchase: Purchase = {}): number {
-	return NAMES.reduce((sum, name) => sum + THINGS[name].weight * (purchase[name] ?? 0), 1);
+	return ITEM_KINDS.reduce(
+		(sum, name) => sum + PURCHASE_ITEMS[name].weight * (purchase[name] ?? 0),
+		1,
+	);
 }
 
-/** Whether `whole` has everything of `part`. */
-export function buysAll(whole: Purchase, part: Purchase): boolean {
-	return NAMES.every(name => (whole[name] ?? 0) >= (part[name] ?? 0));
+/** Whether `larger` has at least as many of each item as `smaller`. */
+export function buysAll(larger: Purchase, smaller: Purchase): boolean {
+	return ITEM_KINDS.every(name => (larger[name] ?? 0) >= (smaller[name] ?? 0));
 }
 
 /** Lists a purchase in words, such as `1 switch` and `3 cables`. */
 export function shoppingList(purchase: Purchase): readonly string[] {
 	return listAsParts(purchase).map(
-		({kind, count}) => `${count} ${oneOrMany(count, THINGS[kind].one, THINGS[kind].many)}`,
+		({kind, count}) =>
+			`${count} ${oneOrMany(count, PURCHASE_ITEMS[kind].one, PURCHASE_ITEMS[kind].many)}`,
 	);
 }

@@ -1,4 +1,4 @@
-/** Writes a repair, and the names in its title. */
+/** Helpers for defining a repair, and for listing names in its title. */
 import {asName, folded, joined} from '../../core/text.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
 import type {DesignSpec} from '../../model/design/design.types.ts';
@@ -14,7 +14,7 @@ export const titleOf = ({title}: AnyRepair, after: DesignSpec): string =>
 
 const NAMED_MAX = 8;
 
-/** `node1 to node16`, `“lan” and “core”`, `vm1, web2, db3 and 9 more`. */
+/** Lists names briefly, as in `node1 to node16`, `“lan” and “core”` or `vm1, web2, db3 and 9 more`. */
 export function named(names: readonly string[]): string {
 	const all = unique(names);
 	const ranges = nameRanges(all);

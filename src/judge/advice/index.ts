@@ -167,7 +167,7 @@ const BY_CAUSE: Readonly<Record<Cause, readonly Change[]>> = {
 		mirrorArray,
 	],
 	diverged: STORAGE_VOTE,
-	// The check path-mtu has the repair.
+	// The repair for this cause is listed under the check `path-mtu`.
 	mtu: [],
 	'storage-side': [...ANOTHER_PATH, secondSwitch, ...SPREAD],
 	'storage-path': [
@@ -376,5 +376,5 @@ export const proposalsOf = (
 			.flatMap(repair => deriveProposal(design, withRoomForCopies(design, repair)) ?? []),
 	) ?? [];
 
-/** Explains why a problem has no repair. Returns `undefined` if repairs exist, even if none fits this design. */
+/** Returns the explanation to show when a problem stays unrepaired, or `undefined` if there is none for this cause. */
 export const whyNoRepair = (cause: Cause | CheckId): string | undefined => NO_REPAIR[cause];

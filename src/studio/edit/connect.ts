@@ -11,7 +11,7 @@ export function connect(
 	spec: DesignSpec,
 	{subnet, ...ends}: Ends & {readonly subnet: string | null},
 ): string {
-	const choice = cableChoices(spec, ends).find(one => one.subnet === subnet);
+	const choice = cableChoices(spec, ends).find(candidate => candidate.subnet === subnet);
 	if (choice === undefined && subnet !== null) {
 		refuse(`No switch carries \`${subnet}\`.`);
 	}

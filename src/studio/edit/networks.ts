@@ -42,15 +42,15 @@ function choicesIn(
 	const all = Object.keys(spec.servers).flatMap(name => attachmentsOf(spec, name));
 	return [...groupBy(all, ({subnet}) => subnet)].flatMap(
 		([subnet, found]): readonly CableChoice[] => {
-			const own = found.filter(one => one.server === server);
+			const onServer = found.filter(entry => entry.server === server);
 			const peer =
 				found.find(({lead}) => lead?.to === to) ?? found.findLast(({lead}) => lead !== null);
-			const loose = own.find(({lead}) => lead === null);
+			const loose = onServer.find(({lead}) => lead === null);
 			if (loose !== undefined) {
 				return [{subnet, way: 'plug', like: {...loose, lead: peer?.lead ?? null}}];
 			}
-			if (own[0] !== undefined && !isController) {
-				return [{subnet, way: 'bond', like: own[0]}];
+			if (onServer[0] !== undefined && !isController) {
+				return [{subnet, way: 'bond', like: onServer[0]}];
 			}
 			return peer === undefined ? [] : [{subnet, way: 'join', like: peer}];
 		},
@@ -94,10 +94,10 @@ function nicsOf(
 	interfaces: ServerSpec['interfaces'],
 	name: string,
 ): readonly Pick<Attachment, 'nic' | 'mtu' | 'tag'>[] {
-	const own: InterfaceSpec | undefined = interfaces[name];
-	const {kind = 'card', of, ports = [], tag, mtu} = own ?? {};
+	const present: InterfaceSpec | undefined = interfaces[name];
+	const {kind = 'card', of, ports = [], tag, mtu} = present ?? {};
 	if (kind === 'card') {
-		return own === undefined ? [] : [{nic: name, mtu, tag: undefined}];
+		return present === undefined ? [] : [{nic: name, mtu, tag: undefined}];
 	}
 	return (of === undefined ? ports : [of])
 		.flatMap(port => nicsOf(interfaces, port))

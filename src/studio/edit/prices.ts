@@ -55,14 +55,14 @@ export function priceEdit(spec: DesignSpec, pieces: Pieces, {text, currency}: Ty
 
 function readAmount(text: string, currency: string) {
 	const written = /^[\d\s.,'’]+$/.test(text) ? `${text} ${currency}` : text;
-	const [, whole, rest] = /^\D*(\d{1,3})\.(\d{3})\D*$/.exec(text) ?? [];
+	const [, thousands, rest] = /^\D*(\d{1,3})\.(\d{3})\D*$/.exec(text) ?? [];
 	return (
 		parsePrice(written) ??
 		parsePrice(written.toUpperCase()) ??
 		refuse(
-			whole === undefined
+			thousands === undefined
 				? 'This is not a price. Write it like `9800`, `9800 USD` or `89 a month`.'
-				: `The dot could be a decimal point. For thousands, write \`${whole}${rest}\`.`,
+				: `The dot could be a decimal point. For thousands, write \`${thousands}${rest}\`.`,
 		)
 	);
 }

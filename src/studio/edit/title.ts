@@ -20,17 +20,18 @@ export function recountTitle(spec: DesignSpec, before: DesignSpec): void {
 	if (spec.title === undefined || spec.title !== before.title) {
 		return;
 	}
-	for (const {one, many, of} of COUNTED) {
+	for (const {one: singular, many: plural, of} of COUNTED) {
 		const [old, count] = [of(before), of(spec)];
 		const spellings = [old, ...NUMBER_WORDS.slice(old, old + 1)].join('|');
 		const phrase = new RegExp(
-			`(?<=^|[ (])(${spellings}) ${oneOrMany(old, one, many)}(?![\\w-])`,
+			`(?<=^|[ (])(${spellings}) ${oneOrMany(old, singular, plural)}(?![\\w-])`,
 			'i',
 		);
 		if (count !== old) {
 			spec.title = spec.title.replace(
 				phrase,
-				(_, written: string) => `${spelledLike(written, count)} ${oneOrMany(count, one, many)}`,
+				(_, written: string) =>
+					`${spelledLike(written, count)} ${oneOrMany(count, singular, plural)}`,
 			);
 		}
 	}

@@ -10,9 +10,9 @@ type Designs = readonly [first: string, second: string];
 
 async function compare([first, second]: Designs): Promise<ComparerReply> {
 	try {
-		const one = await prove(first, {file: 'Design A'});
-		const two = await prove(second, {file: 'Design B'});
-		const {title, blocks} = comparisonDocument(await rankProofs([one, two]), {
+		const firstProof = await prove(first, {file: 'Design A'});
+		const secondProof = await prove(second, {file: 'Design B'});
+		const {title, blocks} = comparisonDocument(await rankProofs([firstProof, secondProof]), {
 			all: false,
 			changes: [],
 			isPage: true,

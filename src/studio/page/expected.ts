@@ -1,4 +1,4 @@
-/** What the simulator says of the same clicks while the live lab is in the picture. */
+/** The simulator's prediction for the same clicks, while the picture shows the live lab. */
 import {signal} from '@preact/signals';
 import type {Reply} from '../play/messages.types.ts';
 import {followScene, type SceneFollower} from '../play/scene.ts';
@@ -25,9 +25,9 @@ export function expect(reply: Reply): void {
 		const {follower, narrator} = readers;
 		const {events, nowMs, resetsDueMs} = reply;
 		events.forEach(follower.see);
-		const told = events.flatMap(event => narrator.see(event)).filter(({atMs}) => atMs >= 0);
-		if (told.length > 0) {
-			expectedLines.value = [...expectedLines.value, ...told];
+		const newLines = events.flatMap(event => narrator.see(event)).filter(({atMs}) => atMs >= 0);
+		if (newLines.length > 0) {
+			expectedLines.value = [...expectedLines.value, ...newLines];
 		}
 		expected.value = headlineOf(network, {
 			scene: follower.scene(nowMs),

@@ -1,4 +1,4 @@
-/** What the visitor does to the running cluster. */
+/** The visitor's actions on the running cluster: selecting, breaking and repairing its parts. */
 import {signal} from '@preact/signals';
 import type {FaultStep} from '../play/clicks.ts';
 import {type HarmfulStep, plainHarm, type BreakablePart, type FailureMode} from '../play/harms.ts';
@@ -16,26 +16,26 @@ export function isSelected({kind, id}: BreakablePart): boolean {
 	return mode.value === 'build' && chosen.value?.kind === kind && chosen.value.id === id;
 }
 
-export function press(thing: BreakablePart): void {
-	chosen.value = thing;
+export function press(part: BreakablePart): void {
+	chosen.value = part;
 	tab.value = 'mode';
 	if (mode.value === 'break') {
-		toggle(thing);
+		toggle(part);
 	}
 }
 
 /** Breaks a part, or repairs it if it has any fault. */
-function toggle(thing: BreakablePart): void {
+function toggle(part: BreakablePart): void {
 	const network = stage.value?.network;
 	if (network === undefined) {
 		return;
 	}
-	const plain = plainHarm(network, thing);
-	const own = broken.value.filter(step => step.target === plain.target);
-	if (own.length === 0) {
+	const plain = plainHarm(network, part);
+	const partFaults = broken.value.filter(step => step.target === plain.target);
+	if (partFaults.length === 0) {
 		harm(plain);
 	} else {
-		own.forEach(repair);
+		partFaults.forEach(repair);
 	}
 }
 
@@ -43,16 +43,16 @@ export function isInForce({harms}: FailureMode): boolean {
 	return harms.every(wanted => stepOf(wanted) !== undefined);
 }
 
-export function switchWay(way: FailureMode): void {
-	const steps = way.harms.map(stepOf);
-	if (isInForce(way)) {
+export function switchWay(failureMode: FailureMode): void {
+	const steps = failureMode.harms.map(stepOf);
+	if (isInForce(failureMode)) {
 		steps.forEach(step => {
 			if (step !== undefined) {
 				repair(step);
 			}
 		});
 	} else {
-		way.harms.filter((_, index) => steps[index] === undefined).forEach(harm);
+		failureMode.harms.filter((_, index) => steps[index] === undefined).forEach(harm);
 	}
 }
 
@@ -68,11 +68,11 @@ function stepOf(wanted: HarmfulStep): FaultStep | undefined {
 	return broken.value.find(({id: _, ...step}) => JSON.stringify(step) === JSON.stringify(wanted));
 }
 
-let named = 0;
+let lastFaultNumber = 0;
 
 export function harm(wanted: HarmfulStep): void {
-	named = Math.max(named, allClicks.value.length) + 1;
-	act({...wanted, id: `b${named}`});
+	lastFaultNumber = Math.max(lastFaultNumber, allClicks.value.length) + 1;
+	act({...wanted, id: `b${lastFaultNumber}`});
 }
 
 export function repair({id}: FaultStep): void {

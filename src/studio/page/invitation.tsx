@@ -57,7 +57,7 @@ const VERBS: Readonly<Record<string, string>> = {
 function triesFor(): readonly Try[] {
 	const rows = forecast.value?.result.consequences ?? [];
 	const tries = Object.entries(VERBS).flatMap(([kind, verb]): readonly Try[] => {
-		const row = rows.find(one => failureKind(one) === kind);
+		const row = rows.find(candidate => failureKind(candidate) === kind);
 		return row === undefined ? [] : [{id: row.id, title: `${verb} ${nameInId(row)}`}];
 	});
 	return tries.slice(0, TRIES_MAX);

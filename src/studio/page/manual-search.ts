@@ -22,7 +22,7 @@ function search(query: string): readonly HTMLElement[] {
 		.search(query, {boost: {heading: 3, page: 2}, prefix: true, fuzzy: 0.2, combineWith: 'AND'})
 		.slice(0, RESULTS_MAX)
 		.flatMap(({id, terms}) => {
-			const section = MANUAL_SECTIONS.find(one => one.id === id);
+			const section = MANUAL_SECTIONS.find(candidate => candidate.id === id);
 			return section === undefined ? [] : resultItem(section, terms);
 		});
 }
@@ -36,9 +36,9 @@ function resultItem(
 	link.textContent = heading === page ? page : `${page} › ${heading}`;
 	const excerpt = document.createElement('p');
 	excerpt.textContent = excerptOf(text, terms);
-	const item = document.createElement('li');
-	item.append(link, excerpt);
-	return item;
+	const listItem = document.createElement('li');
+	listItem.append(link, excerpt);
+	return listItem;
 }
 
 /** Returns whole words around the first match. */

@@ -16,7 +16,7 @@ export function Notice() {
 	}
 	switch (now.kind) {
 		case 'incident':
-			return <Told {...now.incident} />;
+			return <IncidentNotice {...now.incident} />;
 		case 'explained':
 			return <Explained {...now.outage} />;
 		case 'assumed':
@@ -69,11 +69,11 @@ function Explained({title, lost, first, line, nextTime, unread}: ReplayedOutage)
 	);
 }
 
-function Told({title, told, lesson, source}: Incident) {
+function IncidentNotice({title, told: account, lesson, source}: Incident) {
 	return (
 		<Frame label="What is played" title={title}>
 			<p>
-				<Prose text={told} />{' '}
+				<Prose text={account} />{' '}
 				<a href={source} rel="noreferrer" target="_blank">
 					Source
 				</a>

@@ -16,14 +16,14 @@ export const record = {
 	},
 	/** What the new events tell the visitor. */
 	add(events: readonly HistoryEvent[]): readonly Line[] {
-		const told: Line[] = [];
+		const newLines: Line[] = [];
 		for (const event of events) {
 			this.events.push(event);
 			this.readers?.follower.see(event);
-			told.push(...(this.readers?.narrator.see(event) ?? []));
+			newLines.push(...(this.readers?.narrator.see(event) ?? []));
 		}
 		// What the cluster did before the visitor came is no news.
-		return told.filter(({atMs}) => atMs > 0);
+		return newLines.filter(({atMs}) => atMs > 0);
 	},
 	scene(atMs: number): Scene | null {
 		return this.readers?.follower.scene(atMs) ?? null;

@@ -21,7 +21,7 @@ export function setMode(mode: 'break' | 'build'): void {
 	keepPace();
 }
 
-/** Breaks or repairs; whoever does that in the past goes on from there. */
+/** Breaks or repairs a part. If an earlier moment is shown, the simulation continues from that moment. */
 export function act(step: Click['step']): void {
 	returnToPast();
 	store.message.value = null;
@@ -68,7 +68,7 @@ export function startAfresh(): void {
 	setPaused(false);
 }
 
-/** Both clusters begin with the same moment, and their time passes alike. */
+/** Both clusters begin at the same moment, and their time passes at the same speed. */
 export function enterLab(): void {
 	store.pastMs.value = null;
 	store.message.value = null;
@@ -161,7 +161,7 @@ function begin(clicks: readonly Click[]): void {
 }
 
 function hearTime({nowMs, events, resetsDueMs}: Reply & {readonly kind: 'passed'}): void {
-	const told = record.add(events);
+	const newLines = record.add(events);
 	if (record.events.length > EVENTS_MAX && !store.isPaused.value && lab.value === 'off') {
 		store.complain('The cluster keeps flapping, so the simulation is paused.');
 		setPaused(true);
@@ -174,8 +174,8 @@ function hearTime({nowMs, events, resetsDueMs}: Reply & {readonly kind: 'passed'
 		if (events.length > 0) {
 			store.presentScene.value = record.scene(nowMs);
 		}
-		if (told.length > 0) {
-			store.allLines.value = [...store.allLines.value, ...told];
+		if (newLines.length > 0) {
+			store.allLines.value = [...store.allLines.value, ...newLines];
 		}
 	});
 }

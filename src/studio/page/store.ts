@@ -86,7 +86,7 @@ export const allClicks = signal<readonly Click[]>([]);
 export const sent = signal<readonly Click['step'][]>([]);
 
 export const shownMs = computed(() => pastMs.value ?? nowMs.value);
-const toldScene = computed<Scene | null>(() =>
+const recordedScene = computed<Scene | null>(() =>
 	pastMs.value === null || stage.value === null
 		? presentScene.value
 		: sceneAt(stage.value.network, record.events, pastMs.value),
@@ -98,18 +98,21 @@ const clicks = computed(() => untilShown(allClicks.value));
 const inForce = computed<readonly FaultStep[]>(() => stepsInForce(clicks.value));
 /** What is broken, oldest first; some faults end by themselves. */
 export const broken = computed<readonly FaultStep[]>(() =>
-	inForce.value.filter(({id}) => toldScene.value?.faults.has(id) ?? false),
+	inForce.value.filter(({id}) => recordedScene.value?.faults.has(id) ?? false),
 );
 export const scene = computed<Scene | null>(() =>
-	toldScene.value === null || stage.value === null
+	recordedScene.value === null || stage.value === null
 		? null
-		: anticipate(stage.value.network, toldScene.value, {sent: sent.value, inForce: inForce.value}),
+		: anticipate(stage.value.network, recordedScene.value, {
+				sent: sent.value,
+				inForce: inForce.value,
+			}),
 );
 
 /** The guests: on their designed nodes in build mode, and where they currently run in break mode. */
 export const guests = computed<readonly Guest[]>(() =>
 	mode.value === 'break'
-		? (toldScene.value?.guests ?? [])
+		? (recordedScene.value?.guests ?? [])
 		: (opened.value?.network.workload.services ?? []).map(({name, server}) => ({
 				name,
 				on: server,

@@ -1,4 +1,4 @@
-/** A result with what the reports say of it. Workers make it, so that the page loads none of the checks. */
+/** A result, with the texts that the reports derive from it. Workers build it, so that the page loads none of the checks. */
 import {groupBy} from '../../core/group-by.ts';
 import {latencyBars} from '../../report/drawing/latency-bars.ts';
 import {stateHeading} from '../../report/sections/findings.ts';
@@ -20,11 +20,11 @@ export type Assessment = {
 	readonly steps: ShownSteps;
 	/** The findings under their headings, in the order of their harm. */
 	readonly findings: readonly (readonly [heading: string, findings: readonly Finding[]])[];
-	/** How many findings block or are to decide. */
+	/** How many findings block or need a decision. */
 	readonly toActOn: number;
 	readonly verdict: string;
 	/** What the verdict means, and for which purpose it holds. */
-	readonly standing: string;
+	readonly verdictMeaning: string;
 };
 
 export function assess(result: Result): Assessment {
@@ -48,6 +48,6 @@ export function assess(result: Result): Assessment {
 		],
 		toActOn: toActOn(result).length,
 		verdict: verdictText(result),
-		standing: [meaning, purposeText(result), readyForText(result)].join(' ').trim(),
+		verdictMeaning: [meaning, purposeText(result), readyForText(result)].join(' ').trim(),
 	};
 }

@@ -43,10 +43,14 @@ export function layoutIn(room: Room, network: Network, hidesRisks = false): Layo
 	const seats = seatsOf(network, room.width);
 	const options = optionsOf(network, seats, room.width);
 	const layouts = [...STRETCHES, 1 / SCALE.min].map(stretch => {
-		const own = {...options, hidesRisks, width: Math.max(360, room.width) * stretch};
-		const plan = pictureOf(network, own);
+		const stretchedOptions = {...options, hidesRisks, width: Math.max(360, room.width) * stretch};
+		const plan = pictureOf(network, stretchedOptions);
 		const {width, height} = plan.view;
-		return {own, plan, scale: Math.min(SCALE.max, room.width / width, room.height / height)};
+		return {
+			own: stretchedOptions,
+			plan,
+			scale: Math.min(SCALE.max, room.width / width, room.height / height),
+		};
 	});
 	// Straight cables are easier to follow than larger boxes, as long as the labels can be read.
 	const straight = layouts.filter(
@@ -57,7 +61,8 @@ export function layoutIn(room: Room, network: Network, hidesRisks = false): Layo
 		.filter(({scale}) => scale >= SHORTER_SCALE_MIN)
 		.sort((a, b) => a.plan.view.height - b.plan.view.height);
 	const best =
-		shortest ?? candidates.reduce((one, other) => (other.scale > one.scale ? other : one));
+		shortest ??
+		candidates.reduce((largest, other) => (other.scale > largest.scale ? other : largest));
 	const scale = Math.max(isNarrow(room) ? PHONE_SCALE_MIN : SCALE.min, best.scale);
 	const spareHeight = room.height / scale - best.plan.view.height;
 	const isTaller = Number.isFinite(spareHeight) && spareHeight >= 1;

@@ -93,9 +93,9 @@ function outageOf(explanation: Explanation): ReplayedOutage {
 		text,
 		line: quote?.text.trim() ?? null,
 	}));
-	const told = outage ?? unrest;
-	const title = `What happened${onDay(logs, told?.fromMs ?? logs.fromMs)}`;
-	if (told === null) {
+	const episode = outage ?? unrest;
+	const title = `What happened${onDay(logs, episode?.fromMs ?? logs.fromMs)}`;
+	if (episode === null) {
 		return {
 			title,
 			lost: [noLossText(explanation), ...warnings.map(({text}) => text)],
@@ -105,7 +105,7 @@ function outageOf(explanation: Explanation): ReplayedOutage {
 			unread,
 		};
 	}
-	const {lost, first, nextTime} = told;
+	const {lost, first, nextTime} = episode;
 	return {
 		title,
 		lost,

@@ -7,7 +7,7 @@ import {type FaultStep, scenarioText} from './clicks.ts';
 
 export type PlannedClick = {readonly fault: PlannedFault; readonly forMs: number | null};
 
-/** The effects of a step on this network. Throws what a scenario file with this step would be told (exit code 65). */
+/** Returns the effects of a step on this network. Throws the error that a scenario file with this step would get (exit code 65). */
 export function plannedClick(network: Network, step: FaultStep): PlannedClick {
 	const scenario = loadScenario(scenarioText(network, [{atMs: 0, step}]), 'clicks');
 	const [run] = planRuns([scenario], {network, seed: 1});

@@ -13,7 +13,7 @@ export type Play = {
 	/** Since the visitor first saw the cluster; what it took to form is before 0. */
 	readonly nowMs: () => number;
 	readonly pass: (durationMs: number) => Promise<void>;
-	/** Breaks or repairs now. Throws what a scenario file with this step would be told. */
+	/** Breaks or repairs a part now. Throws the error that a scenario file with this step would get. */
 	readonly act: (step: Click['step']) => Promise<Click>;
 	/** Times count from the same moment as `nowMs`. */
 	readonly eventsFrom: (seq: number) => readonly HistoryEvent[];

@@ -55,13 +55,13 @@ export function followScene(network: Network): SceneFollower {
 	const off = new Set<DeviceId>();
 	const resetting = new Set<DeviceId>();
 	const faults = new Set<string>();
-	/** Only an HA manager says where guests are; all others stay on their server and share its fate. */
+	/** Only an HA manager reports where a guest runs. A guest without such a report stays on its server, and stops with it. */
 	const placeOf = ({name, at}: Guest): DeviceId | null => {
-		const told = holders.get(`service:${name}`);
-		if (told === undefined) {
+		const reportedHolders = holders.get(`service:${name}`);
+		if (reportedHolders === undefined) {
 			return off.has(at) ? null : at;
 		}
-		return [...told][0] ?? null;
+		return [...reportedHolders][0] ?? null;
 	};
 	const reach = followReach(network);
 	const qdevice = followQdevice(network);

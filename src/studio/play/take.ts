@@ -3,7 +3,7 @@ import {importFiles, type InputFile} from '../../operations/import/import.ts';
 
 export type Taken = {readonly design: string; readonly questions: readonly string[]};
 
-/** `null`: nobody here can make anything of it. Whether a design is a valid one, its reader says. */
+/** Returns a design file as it is, and imports any other files. Returns `null` if they yield no design. A design is validated later, when it is opened. */
 export function takeFiles(files: readonly InputFile[]): Taken | null {
 	const [only] = files;
 	if (only !== undefined && files.length === 1 && isDesign(only.text)) {

@@ -124,8 +124,8 @@ function qdeviceCard(network: Network, {moment, withoutQdevice}: Scene, card: Ma
 function sideName(network: Network, side: readonly DeviceId[]): string {
 	const nodes = network.devices.filter(device => placeAmongMembers(network, device) !== -1);
 	const first = nodes.find(({id}) => side.includes(id));
-	const isWholeSite = nodes.every(({id, site}) => side.includes(id) === (site === first?.site));
-	const name = side.length === 1 ? first?.id : isWholeSite ? first?.site : null;
+	const isEntireSite = nodes.every(({id, site}) => side.includes(id) === (site === first?.site));
+	const name = side.length === 1 ? first?.id : isEntireSite ? first?.site : null;
 	return name ?? counted(side.length, 'node');
 }
 

@@ -13,7 +13,7 @@ type FaultCaptions = {
 	readonly source: SourceId | null;
 };
 
-/** Kinds of effects for which `effectsTold` has no words. */
+/** Kinds of effects for which `describeEffects` has no words. */
 const KINDS_WITHOUT_WORDS = [
 	'supply',
 	'ha-disarmed',
@@ -48,13 +48,13 @@ export function faultSentence(
 function tellingOf(network: Network, effects: readonly Effect[]): FaultCaptions | null {
 	const supply = effects.find(effect => effect.kind === 'supply');
 	if (supply !== undefined) {
-		return feedTold(supply.feed, effects);
+		return describeFeedLoss(supply.feed, effects);
 	}
 	const [first] = effects;
 	if (first === undefined || effects.some(({kind}) => kind !== first.kind)) {
 		return null;
 	}
-	return hasOwnWords(first) ? effectsTold(network, first, effects) : null;
+	return hasOwnWords(first) ? describeEffects(network, first, effects) : null;
 }
 
 function hasOwnWords(effect: Effect): effect is WordedEffect {
@@ -62,24 +62,24 @@ function hasOwnWords(effect: Effect): effect is WordedEffect {
 }
 
 /** Returns the captions for effects that are all of the same kind as `first`. */
-function effectsTold(
+function describeEffects(
 	network: Network,
 	first: WordedEffect,
 	effects: readonly Effect[],
 ): FaultCaptions {
 	switch (first.kind) {
 		case 'cut':
-			return cutTold(network, first, effects);
+			return describeCut(network, first, effects);
 		case 'device':
-			return powerTold(first.action, effects);
+			return describePowerAction(first.action, effects);
 		case 'impair':
-			return impairTold(first);
+			return describeImpairment(first);
 		case 'drop':
 		case 'part': {
-			const [one, other] = first.servers;
+			const [firstServer, secondServer] = first.servers;
 			return {
-				broken: `${one} and ${other} no longer reach each other, though both reach everybody else`,
-				repaired: `${one} and ${other} reach each other again`,
+				broken: `${firstServer} and ${secondServer} no longer reach each other, though both reach everybody else`,
+				repaired: `${firstServer} and ${secondServer} reach each other again`,
 				source: 'token',
 			};
 		}
@@ -113,7 +113,7 @@ function effectsTold(
 	}
 }
 
-function cutTold(
+function describeCut(
 	{cables}: Network,
 	{cable, direction}: Effect & {readonly kind: 'cut'},
 	effects: readonly Effect[],
@@ -132,8 +132,10 @@ function cutTold(
 	return {broken: `${what} cut`, repaired: `${what} back`, source: 'token'};
 }
 
-function feedTold(feed: string, effects: readonly Effect[]): FaultCaptions {
-	const alone = effects.some(({kind}) => kind === 'device') ? powerTold('kill', effects) : null;
+function describeFeedLoss(feed: string, effects: readonly Effect[]): FaultCaptions {
+	const alone = effects.some(({kind}) => kind === 'device')
+		? describePowerAction('kill', effects)
+		: null;
 	return {
 		broken: `The power feed ${feed} fails${alone === null ? '' : `: ${alone.broken}`}`,
 		repaired: `The power feed ${feed} is back`,
@@ -141,7 +143,7 @@ function feedTold(feed: string, effects: readonly Effect[]): FaultCaptions {
 	};
 }
 
-function powerTold(
+function describePowerAction(
 	action: (Effect & {readonly kind: 'device'})['action'],
 	effects: readonly Effect[],
 ): FaultCaptions {
@@ -153,9 +155,9 @@ function powerTold(
 		freeze: ['is stalled', 'are stalled'],
 	} as const;
 	const who = namedOrCounted(names, 'devices');
-	const [one, many] = words[action];
+	const [singular, plural] = words[action];
 	return {
-		broken: `${who} ${oneOrMany(names, one, many)}`,
+		broken: `${who} ${oneOrMany(names, singular, plural)}`,
 		repaired:
 			action === 'freeze'
 				? `${who} ${oneOrMany(names, 'goes', 'go')} on`
@@ -164,7 +166,7 @@ function powerTold(
 	};
 }
 
-function impairTold({
+function describeImpairment({
 	cable,
 	settings,
 	extraDelay,

@@ -1,9 +1,9 @@
 import type {Line} from './line.types.ts';
 
-/** Up to so many are told one by one. */
-const ALIKE_MAX = 3;
+/** Up to this many similar sentences in a row are shown one by one. */
+const UNFOLDED_MAX = 3;
 
-/** A longer row of sentences that differ only in a name becomes one, at the time of the last. */
+/** Folds a longer row of sentences that differ only in a name into one, which gets the time of the last. */
 export function foldLines(lines: readonly Line[]): readonly Line[] {
 	const rows: [Line, ...Line[]][] = [];
 	for (const line of lines) {
@@ -17,7 +17,7 @@ export function foldLines(lines: readonly Line[]): readonly Line[] {
 	return rows.flatMap(row => {
 		const [first] = row;
 		const {atMs} = row.at(-1) ?? first;
-		return row.length > ALIKE_MAX
+		return row.length > UNFOLDED_MAX
 			? {...first, atMs, text: `${row.length} ${first.many ?? ''}`}
 			: row;
 	});

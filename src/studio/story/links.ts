@@ -19,10 +19,10 @@ export function followLinks(network: Network): (event: HistoryEvent) => readonly
 	let damage = NO_DAMAGE;
 	/** The links that are up, by node and peer. */
 	const up = new Map<string, Set<number>>();
-	const toldMs = new Map<string, number>();
+	const reportedMs = new Map<string, number>();
 	const once = (key: string, atMs: number, sentence: Sentence): readonly Sentence[] => {
-		const lastMs = toldMs.get(key) ?? -Infinity;
-		toldMs.set(key, atMs);
+		const lastMs = reportedMs.get(key) ?? -Infinity;
+		reportedMs.set(key, atMs);
 		return atMs - lastMs < SAME_FAILURE_MS ? [] : [sentence];
 	};
 	const ofLink = (event: HistoryEvent & {readonly kind: 'knet-link'}): readonly Sentence[] => {

@@ -1,7 +1,4 @@
-/**
- * Turns the history into sentences that need no manual: what several daemons say about one thing is told once, when it is
- * plain what came of it.
- */
+/** Turns the history into sentences that need no manual. What several daemons log about one thing is reported once, when its outcome is clear. */
 import {followBeliefs} from '../../engines/interface/beliefs.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
@@ -27,33 +24,33 @@ export function createNarrator(network: Network): Narrator {
 		followGuests(network),
 		followUsers(network),
 	];
-	/** What has been told of the present memberships, and whether the token's loss has. */
-	const told = new Set<string>();
+	/** The keys of the present memberships that have been reported, and `token` if the loss of the token has been. */
+	const reported = new Set<string>();
 
 	const ofCluster = (event: HistoryEvent): readonly Sentence[] => {
-		if (event.kind === 'token-lost' && !told.has('token')) {
-			told.add('token');
+		if (event.kind === 'token-lost' && !reported.has('token')) {
+			reported.add('token');
 			return [tokenSentence(network, event.node)];
 		}
 		const held = beliefs.see(event);
 		const belief = 'node' in event ? held.get(event.node) : undefined;
 		if (event.kind === 'membership') {
-			told.delete('token');
+			reported.delete('token');
 		}
 		if (event.kind !== 'quorum' || belief === undefined) {
 			return [];
 		}
 		const key = `${belief.members.join(' ')} ${event.quorate}`;
-		if (told.has(key)) {
+		if (reported.has(key)) {
 			return [];
 		}
-		for (const other of told) {
-			// Whoever is in this membership has left the one that was told before.
+		for (const other of reported) {
+			// The nodes of this membership have left the one that was reported before.
 			if (other.split(' ').some(id => belief.members.includes(Number(id)))) {
-				told.delete(other);
+				reported.delete(other);
 			}
 		}
-		told.add(key);
+		reported.add(key);
 		return [memberSentence(network, belief.members, event.quorate)];
 	};
 

@@ -10,15 +10,15 @@ import {namedOrCounted} from './words.ts';
 export function followVote(network: Network): (event: HistoryEvent) => readonly Sentence[] {
 	const run = followRun(network, {events: []});
 	const cutOffAt = followQdevice(network);
-	let told: readonly string[] = [];
+	let reportedCutOff: readonly string[] = [];
 	return event => {
 		if (event.kind !== 'fault' && event.kind !== 'device') {
 			return [];
 		}
 		run.see(event);
 		const moment = run.moment(event.atMs);
-		const [before, now] = [told, cutOffAt(moment)];
-		told = now;
+		const [before, now] = [reportedCutOff, cutOffAt(moment)];
+		reportedCutOff = now;
 		const lost = now.filter(node => !before.includes(node));
 		if (lost.length > 0) {
 			const text = `${namedOrCounted(lost)} no longer ${oneOrMany(lost, 'reaches', 'reach')} the QDevice, and cannot get its vote.`;

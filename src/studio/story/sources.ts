@@ -45,7 +45,7 @@ const SOURCES = {
 	vrrp: {title: 'RFC 3768', url: 'https://www.rfc-editor.org/rfc/rfc3768'},
 } as const satisfies Readonly<Record<string, Source>>;
 
-/** `null`: nothing is written about it. */
+/** Returns `null` if there is no source for this id. */
 export function sourceOf(id: SourceId): Source | null {
 	return id in SOURCES
 		? SOURCES[id as keyof typeof SOURCES]

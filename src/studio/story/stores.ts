@@ -11,7 +11,7 @@ import {namedOrCounted} from './words.ts';
 export function followStores(network: Network): (event: HistoryEvent) => readonly Sentence[] {
 	const workload = followWorkload();
 	/** The last reported state of each store. */
-	const told = new Map<string, 'open' | 'closed' | 'split-brain'>();
+	const reportedStates = new Map<string, 'open' | 'closed' | 'split-brain'>();
 	return event => {
 		const seen = workload.see(event);
 		if (event.kind !== 'storage') {
@@ -24,8 +24,8 @@ export function followStores(network: Network): (event: HistoryEvent) => readonl
 			: views.some(view => view.state === 'available')
 				? 'open'
 				: 'closed';
-		const before = told.get(store) ?? 'open';
-		told.set(store, state);
+		const before = reportedStates.get(store) ?? 'open';
+		reportedStates.set(store, state);
 		return state === before ? [] : [sentenceOf(network, event, state)];
 	};
 }
@@ -66,6 +66,6 @@ function sentenceOf(
 }
 
 function titleOf(kind: string, name: string): string {
-	const named = NAMED_KINDS.find(one => one === kind);
+	const named = NAMED_KINDS.find(namedKind => namedKind === kind);
 	return named === undefined ? 'Ceph' : `The ${WRITTEN_KINDS[named].noun} “${name}”`;
 }

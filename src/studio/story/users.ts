@@ -24,10 +24,10 @@ export function unreachedText(guests: readonly Guest[]): string | null {
 	return `${who} ${which}: ${describeUnreached(why.reason).text}.`;
 }
 
-/** Told when a fault, a repair or a gateway's failover changes it; guests that move have sentences of their own. */
+/** Reports the users' access when a fault, a repair or a gateway's failover changes it. Guests that move have sentences of their own. */
 export function followUsers(network: Network): (event: HistoryEvent) => readonly Sentence[] {
 	const follower = followScene(network);
-	let told: string | null = null;
+	let reportedText: string | null = null;
 	return event => {
 		follower.see(event);
 		const isChange =
@@ -39,10 +39,10 @@ export function followUsers(network: Network): (event: HistoryEvent) => readonly
 		}
 		const {guests} = follower.scene(event.atMs);
 		const text = unreachedText(guests);
-		if (text === told) {
+		if (text === reportedText) {
 			return [];
 		}
-		told = text;
+		reportedText = text;
 		if (text !== null) {
 			return [{text, tone: 'bad', source: null}];
 		}

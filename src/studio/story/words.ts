@@ -35,9 +35,9 @@ export type Ballot = {
 export function ballotOf({cluster}: Network, nodeids: readonly number[]): Ballot {
 	const config = cluster === null ? null : quorumConfigOf(cluster);
 	const sums = config?.ok === true ? quorumFor(config.config) : null;
-	const own = cluster?.members.filter(({nodeid}) => nodeids.includes(nodeid)) ?? [];
+	const members = cluster?.members.filter(({nodeid}) => nodeids.includes(nodeid)) ?? [];
 	return {
-		votes: sum(own.map(({votes}) => votes)),
+		votes: sum(members.map(({votes}) => votes)),
 		total: sums?.expectedVotes ?? 0,
 		needed: sums?.quorumVotes ?? 0,
 	};

@@ -45,7 +45,7 @@ for (const name of DESIGNS) {
 			t.not(changed, null, id);
 			t.notThrows(() => networkOf(changed?.text ?? ''), id);
 			if (!id.startsWith('mesh:')) {
-				// Another kind of tunnel has other settings: what was said about those of the star goes with them.
+				// Another kind of tunnel has other settings: what was stated about those of the star goes with them.
 				t.deepEqual(commentsIn(changed?.text ?? ''), commentsIn(design.text), id);
 			}
 			t.not(changed?.text, design.text, id);

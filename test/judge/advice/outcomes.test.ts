@@ -219,7 +219,8 @@ test('tunnel-keepalive replaces a keepalive that OpenVPN refuses', t => {
 
 test('tunnel-retry brings a tunnel back sooner after a long outage', t => {
 	const text = shippedText('openvpn-three-node-client-to-client');
-	const times = (network: Network) => network.overlays.map(one => reconnectMsMax(network, one));
+	const times = (network: Network) =>
+		network.overlays.map(overlay => reconnectMsMax(network, overlay));
 	t.deepEqual(times(networkOf(text)), [30_000 + 300_000]);
 	// What remains is the keepalive's timeout.
 	t.deepEqual(times(carriedOut(text, 'tunnel-retry:vpn').network), [120_000]);
@@ -242,7 +243,7 @@ test('every change of the catalogue has its outcome here', t => {
 		'priority-queue',
 		'traffic-limit',
 		'traffic-network',
-		// This one has its outcomes in slips.test.ts.
+		// This one has its outcomes in misconfigurations.test.ts.
 		'correct-slip',
 		// This one has its outcome in next-steps.test.ts.
 		'strict-arp',

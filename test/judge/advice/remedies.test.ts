@@ -97,7 +97,7 @@ for (const [flaw, text, id] of CASES) {
 	test(`${flaw} gets a repair that works`, async t => {
 		const repairs = repairsOf(text);
 		t.true(
-			repairs.some(one => (typeof id === 'string' ? one === id : id.test(one))),
+			repairs.some(repairId => (typeof id === 'string' ? repairId === id : id.test(repairId))),
 			String(repairs),
 		);
 		t.deepEqual(await faultsOf(text), []);

@@ -57,7 +57,7 @@ for (const [flaw, shape, id] of CASES) {
 		t.truthy(
 			changed,
 			proposalsFor(text, openDesign(text).network)
-				.map(one => one.id)
+				.map(proposal => proposal.id)
 				.join(),
 		);
 		t.deepEqual(
@@ -112,7 +112,8 @@ test('a design with ranges keeps them and its comments', t => {
 	const {text} = init(answers);
 	const design = openDesign(text);
 	const id =
-		proposalsFor(text, design.network).find(one => one.id.startsWith('second-switch'))?.id ?? '';
+		proposalsFor(text, design.network).find(proposal => proposal.id.startsWith('second-switch'))
+			?.id ?? '';
 	const changed = changeDesign(design, [id])?.text ?? '';
 	const comments = (of: string) => of.split('\n').filter(line => line.trimStart().startsWith('#'));
 	t.deepEqual(comments(changed), comments(text));
@@ -140,7 +141,7 @@ test('no remedy of a table check is a generality', t => {
 		({id}) => id,
 	);
 	for (const {id, remedy} of check(START).result.checks.filter(
-		one => tableChecks.includes(one.id) && one.status === 'fail',
+		checked => tableChecks.includes(checked.id) && checked.status === 'fail',
 	)) {
 		t.regex(remedy ?? '', /second switch .* switch1/, id);
 	}

@@ -1,25 +1,26 @@
-/** The mode that suits a bond's far side. */
+/** Chooses the bond mode that suits the switches which a bond is cabled to. */
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {deviceOf} from '../../../model/edit/spec.ts';
 import type {bondsOf} from './_bond.ts';
 import {unique} from '../_repair.ts';
 
-/** `null`: it has that mode. */
+/** Returns LACP if the switches are managed and act as one, and otherwise active-backup. Returns `null` if the present mode will do. */
 export function fittingMode(
 	spec: DesignSpec,
-	{server, mode, fars}: ReturnType<typeof bondsOf>[number],
+	{server, mode, farEnds}: ReturnType<typeof bondsOf>[number],
 ): '802.3ad' | 'active-backup' | null {
 	const isInOvs = hasOpenVswitch(spec, server);
 	if (mode === 'active-backup' || (isInOvs && mode === 'balance-slb')) {
 		return null;
 	}
-	const far = fars.map(deviceOf);
-	const units = far.map(
+	const farDevices = farEnds.map(deviceOf);
+	const units = farDevices.map(
 		name => spec.switches?.[name]?.mlag ?? spec.switches?.[name]?.stack ?? name,
 	);
-	const isOne =
-		unique(units).length <= 1 && far.every(name => spec.switches?.[name]?.kind !== 'unmanaged');
-	if (!isOne) {
+	const actsAsOneSwitch =
+		unique(units).length <= 1 &&
+		farDevices.every(name => spec.switches?.[name]?.kind !== 'unmanaged');
+	if (!actsAsOneSwitch) {
 		return 'active-backup';
 	}
 	return mode === '802.3ad' || (isInOvs && mode === 'balance-tcp') ? null : '802.3ad';

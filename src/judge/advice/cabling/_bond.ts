@@ -1,4 +1,4 @@
-/** A second NIC beside a server's only one, and a bond of both. */
+/** Adds a second NIC and cable beside a server's only one, and bonds the two. Such a second connection is called a leg. */
 import type {CableSpec, DesignSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
 import {nextAddress} from '../../../model/edit/addresses.ts';
 import {makeBond} from '../../../model/edit/bonds.ts';
@@ -8,17 +8,17 @@ import {type Lead, leadsAt} from './_cabling.ts';
 import {replug} from './_other-switch.ts';
 import {overWith, rewriteOvers} from '../_over.ts';
 
-/** `to`: a switch, or the NIC of another server that gets a second one too. */
+/** A second connection beside `nic`. `to` is a switch, or the NIC of another server (`node2.eth1`), which gets a second one too. */
 export type SecondLeg = {
 	readonly server: string;
 	readonly nic: string;
 	readonly to: string;
-	/** The ports of a controller that serve a disk: they are paths of their own, and are never bonded. */
+	/** If the server is an array's controller, its ports that serve a disk. Each is a path of its own, so they are never bonded. */
 	readonly portals?: readonly string[] | undefined;
 };
 
 export function addLegs(draft: DesignSpec, legs: readonly SecondLeg[]): void {
-	// The same name on every server, so that `over` can stay one word.
+	// A new interface gets the same name on every server, so that the design's `over` keys can remain a single name.
 	const taken = new Set(
 		Object.values(draft.servers).flatMap(({interfaces}) => Object.keys(interfaces)),
 	);
@@ -78,7 +78,7 @@ type NewPort = {
 	readonly cable: CableSpec;
 };
 
-/** A spare or new port with an address of its own in the subnet of `like`. */
+/** Cables a spare port, or else a new one, and gives it an address of its own in the subnet of `like`. */
 export function addPortLike(draft: DesignSpec, {server, name, like, to, cable}: NewPort): void {
 	const {interfaces} = entryOf(draft.servers, server);
 	const [port = Object.hasOwn(interfaces, name) ? freeInterface(draft, [server], name) : name] =
@@ -96,24 +96,26 @@ export const bondOf = (
 		({kind, ports}) => kind === 'bond' && ports?.includes(nic) === true,
 	);
 
-/** Every bond of a design. `fars` are the far ends of its cables. */
+/** Lists every bond of a design, with the far ends of its cables. */
 export const bondsOf = (spec: DesignSpec) =>
 	Object.entries(spec.servers).flatMap(([server, {interfaces}]) =>
 		Object.entries(interfaces)
 			.filter(([, {kind}]) => kind === 'bond')
 			.map(([nic, {mode = 'active-backup', ports = []}]) => {
-				const fars = ports.flatMap(port => leadsAt(spec, `${server}.${port}`)).map(({far}) => far);
-				return {server, nic, mode, fars};
+				const farEnds = ports
+					.flatMap(port => leadsAt(spec, `${server}.${port}`))
+					.map(({far}) => far);
+				return {server, nic, mode, farEnds};
 			}),
 	);
 
-/** Where a bond has several cables and none to the target switch, half of them are plugged in there. */
+/** Returns the cables that move to the leg's switch in place of a new one: half of a bond's cables, if it has several and none leads there. */
 export function cablesToMove(
 	spec: DesignSpec,
 	{server, nic, to, portals}: SecondLeg,
 ): readonly Lead[] {
 	const nics = portals ?? bondOf(spec, server, nic)?.ports ?? [];
-	const leads = nics.flatMap(one => leadsAt(spec, `${server}.${one}`));
+	const leads = nics.flatMap(member => leadsAt(spec, `${server}.${member}`));
 	return to.includes('.') || leads.some(({far}) => far === to)
 		? []
 		: leads.slice(Math.ceil(leads.length / 2));

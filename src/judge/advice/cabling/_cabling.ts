@@ -1,4 +1,4 @@
-/** The cables of a design as written: where they lead. */
+/** Follows the cables of a design as written, and edits the spanning tree and the VLANs on them. */
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
 import {entryOf} from '../../../model/edit/spec.ts';
 import {createUnion} from '../../../model/network/compile/union.ts';
@@ -9,7 +9,7 @@ import {unique} from '../_repair.ts';
 
 export {siteOf} from '../../../model/edit/routes.ts';
 
-/** A cable, seen from one of its ends. */
+/** A cable, seen from one of its ends. `far` is the other end: a switch such as `switch1`, or a NIC such as `node2.eth1`. */
 export type Lead = {readonly name: string; readonly cable: CableSpec; readonly far: string};
 
 export function leadsAt(spec: DesignSpec, end: string): readonly Lead[] {
@@ -32,7 +32,7 @@ export const isSwitch = (spec: DesignSpec, name: string): boolean =>
 export const trunksAt = (spec: DesignSpec, name: string): readonly Lead[] =>
 	leadsAt(spec, name).filter(({far}) => isSwitch(spec, far));
 
-/** The NICs that carry an interface's frames, also those of a tunnel. */
+/** Returns the NICs that carry an interface's frames, through any bridges, bonds, VLANs and tunnels. */
 export function nicsBeneath(network: Network, ref: PortRef): readonly PortRef[] {
 	const {ports, serverPorts, overlays} = lookupOf(network);
 	const port = ports.get(portKey(ref));
@@ -60,7 +60,7 @@ export function nicsBeneath(network: Network, ref: PortRef): readonly PortRef[] 
 		.flatMap(name => nicsBeneath(network, {device: ref.device, port: name}));
 }
 
-/** The same for several interfaces, as `server.nic`. */
+/** Returns the NICs beneath several interfaces, each as `server.nic`. */
 export const nicKeysBeneath = (network: Network, ends: readonly PortRef[]): readonly string[] =>
 	ends.flatMap(end => nicsBeneath(network, end)).map(portKey);
 
@@ -87,9 +87,9 @@ export function switchIslands(
 ) {
 	const union = createUnion();
 	for (const [name, cable] of Object.entries(spec.cables ?? {})) {
-		const [one = '', other = ''] = cable.ends;
-		if (isSwitch(spec, one) && isSwitch(spec, other) && isUp(name, cable)) {
-			union.join(one, other);
+		const [first = '', second = ''] = cable.ends;
+		if (isSwitch(spec, first) && isSwitch(spec, second) && isUp(name, cable)) {
+			union.join(first, second);
 		}
 	}
 	return union.find;

@@ -10,7 +10,7 @@ import {storagePaths, storageDetours} from '../../../model/workload/storage-path
 import type {Flaw} from '../_problems.ts';
 import {unique} from '../_repair.ts';
 
-/** The limit for a design that states none. It is Proxmox VE's limit for corosync, and the usual one for synchronous replication. */
+/** The round-trip limit for a design that states none. It is Proxmox VE's limit for corosync, and the usual one for synchronous replication. */
 export const RTT_MS_MAX = 5;
 
 /** The paths that a check is about. */
@@ -51,8 +51,12 @@ export const lineNamed = (draft: DesignSpec, id: string): Partial<CableSpec & Up
 	draft.cables?.[id] ?? draft.uplinks?.[id] ?? {};
 
 /** The paths between two nodes, one for each corosync link that joins them. */
-export const ringPathsBetween = (network: Network, one: string, other: string): readonly Path[] =>
+export const ringPathsBetween = (
+	network: Network,
+	first: string,
+	second: string,
+): readonly Path[] =>
 	(network.cluster?.rings ?? []).flatMap(({addresses}) => {
-		const [from, to] = [one, other].map(node => addresses.find(({device}) => device === node));
+		const [from, to] = [first, second].map(node => addresses.find(({device}) => device === node));
 		return (from && to && from !== to ? ringPath(network, {from, to}) : null) ?? [];
 	});

@@ -18,28 +18,31 @@ import {switchText} from '../_names.ts';
 
 export type OtherSwitch = {
 	readonly name: string;
-	/** `switch2`, or `a new switch`. */
+	/** How a title names it: `switch2`, or `a new switch`. */
 	readonly words: string;
 	readonly add: (draft: DesignSpec) => void;
 };
 
-type Wanted = {
+type SwitchRequest = {
 	readonly old: string;
 	readonly moved: readonly Lead[];
-	/** `false`: it has to be a switch of its own, as for Fibre Channel. */
+	/** Whether a switch that the design has will do. Fibre Channel, for example, needs a new one. */
 	readonly mayExist: boolean;
 	/** Storage does not move onto corosync's switches, unless it is on one already. */
 	readonly isForStorage: boolean;
 };
 
-/** One that is there has to stand at the same site, run ports as fast, pass frames as large, and restart by itself. */
+/**
+ * Lists the switches that can take cables from `old`: a present one if any fits, and then a new one. A present one has to be within reach and
+ * outside the stack of `old`, and have ports as fast and an MTU as large.
+ */
 export function switchesBeside(
 	design: DesignAsWritten,
-	{old, moved, mayExist, isForStorage}: Wanted,
+	{old, moved, mayExist, isForStorage}: SwitchRequest,
 ): readonly OtherSwitch[] {
 	const {spec} = design;
-	const ofCorosync = corosyncSwitches(design);
-	const avoided = isForStorage && !ofCorosync.includes(old) ? ofCorosync : [];
+	const usedByCorosync = corosyncSwitches(design);
+	const avoided = isForStorage && !usedByCorosync.includes(old) ? usedByCorosync : [];
 	const {site, kind, mtu, stack, price} = entryOf(spec.switches, old);
 	const fastest = (leads: readonly Lead[]): number =>
 		Math.max(0, ...leads.map(({cable}) => parseRateBps(cable.rate ?? '') ?? 0));
@@ -69,7 +72,10 @@ export function switchesBeside(
 		: [{name: present, words: switchText(design, present), add: () => undefined}, bought];
 }
 
-/** Whether a cable can be moved from one switch to another. Nobody joins two switches by radio or power line that a patch cable could join. */
+/**
+ * Whether a cable can be moved from one switch to another. They have to be at one site. Two switches that only a radio or a power line joins
+ * are out of reach, since the owner would have used a patch cable if one could be laid.
+ */
 export function isWithinReach({spec, network}: DesignAsWritten, from: string, to: string): boolean {
 	const makeshifts: readonly string[] = network.cables.flatMap(cable =>
 		makeshiftOf(network, cable) === undefined ? [] : cable.id,
@@ -87,7 +93,10 @@ export function replug(draft: DesignSpec, {name, far}: Lead, to: string): void {
 	cable.ends = cable.ends.map(end => (end === far ? to : end));
 }
 
-/** A design that has an MLAG pair already is likely to have switches that can do it. */
+/**
+ * Returns the cost tier and drawback of a repair that needs MLAG. A design that already has an MLAG pair is likely to have such switches, and
+ * gets neither.
+ */
 export const mlagCondition = ({switches = {}}: DesignSpec) =>
 	Object.values(switches).some(({mlag}) => mlag !== undefined)
 		? {}

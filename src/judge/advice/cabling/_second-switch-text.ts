@@ -1,4 +1,4 @@
-/** Says all that it takes to add a second switch, or to cable servers to one that is there. */
+/** Writes the title of `second-switch`: all that it takes to add a second switch, or to cable servers to one that the design has. */
 import {groupBy} from '../../../core/group-by.ts';
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
@@ -10,6 +10,7 @@ import type {DesignAsWritten} from '../_change.ts';
 import {movesText, portsText, serversText, switchText} from '../_names.ts';
 import {named, unique} from '../_repair.ts';
 
+/** A switch that is bought to stand beside a present one. */
 export type Twin = {
 	/** The switch that gets a second one. */
 	readonly old: string;
@@ -19,8 +20,8 @@ export type Twin = {
 	readonly needsRstp: boolean;
 };
 
-type Work = {
-	readonly twins: readonly Twin[];
+type SecondSwitchWork = {
+	readonly newSwitches: readonly Twin[];
 	readonly legs: readonly SecondLeg[];
 	/** Whether users come in over a cable that the design does not show, and need a second one. */
 	readonly hasUserCable: boolean;
@@ -34,7 +35,7 @@ const JOINS = {
 
 export function secondSwitchText(
 	design: DesignAsWritten,
-	{twins, legs, hasUserCable}: Work,
+	{newSwitches, legs, hasUserCable}: SecondSwitchWork,
 ): string {
 	const {spec, network} = design;
 	const added = legs.filter(leg => cablesToMove(spec, leg).length === 0);
@@ -44,8 +45,8 @@ export function secondSwitchText(
 		leg => {
 			const target = targetOf(leg);
 			const cable = `with a second cable${target === '' ? '' : ` to ${target}`}`;
-			const isToTwin = target === '' && !leg.to.includes('.');
-			return `${isToTwin ? 'across both' : cable} (${modeOf(spec, leg)})`;
+			const isToNewSwitch = target === '' && !leg.to.includes('.');
+			return `${isToNewSwitch ? 'across both' : cable} (${modeOf(spec, leg)})`;
 		},
 	);
 	const moves = legs.flatMap(leg =>
@@ -56,11 +57,11 @@ export function secondSwitchText(
 		targetOf,
 	);
 	return [
-		...(twins.length === 0 ? [] : [twinsText(spec, twins, legs)]),
+		...(newSwitches.length === 0 ? [] : [describeNewSwitches(spec, newSwitches, legs)]),
 		...(moves.length === 0 ? [] : [movesText(network, moves)]),
-		...[...bonds].map(([how, own]) => `Bond ${portsText(network, own)} ${how}.`),
-		...[...portals].map(([target, own]) => {
-			const servers = own.map(({server}) => server);
+		...[...bonds].map(([how, bondLegs]) => `Bond ${portsText(network, bondLegs)} ${how}.`),
+		...[...portals].map(([target, portalLegs]) => {
+			const servers = portalLegs.map(({server}) => server);
 			return `Give ${serversText(network, servers)} ${target === '' ? 'a port on each' : `a second port, on ${target}`}.`;
 		}),
 		...(hasUserCable ? ['Connect the users’ uplink to both switches.'] : []),
@@ -72,7 +73,11 @@ function modeOf(spec: DesignSpec, {server, nic}: SecondLeg): string {
 	return mode === '802.3ad' ? 'LACP' : mode;
 }
 
-function twinsText(spec: DesignSpec, twins: readonly Twin[], legs: readonly SecondLeg[]): string {
+function describeNewSwitches(
+	spec: DesignSpec,
+	newSwitches: readonly Twin[],
+	legs: readonly SecondLeg[],
+): string {
 	const [rateBps, ...otherRates] = unique(
 		legs.flatMap(({server, nic}) =>
 			leadsAt(spec, `${server}.${nic}`).map(({cable}) => parseRateBps(cable.rate ?? '')),
@@ -80,15 +85,15 @@ function twinsText(spec: DesignSpec, twins: readonly Twin[], legs: readonly Seco
 	);
 	const speed =
 		otherRates.length === 0 && typeof rateBps === 'number' ? ` of ${formatRateBps(rateBps)}` : '';
-	const sentences = [...groupBy(twins, ({join}) => join)].map(([join, own]) => {
-		const olds = named(own.map(({old}) => old));
-		const place = own.length === 1 ? '' : ` beside each of ${olds}`;
+	const sentences = [...groupBy(newSwitches, ({join}) => join)].map(([join, sameJoin]) => {
+		const oldNames = named(sameJoin.map(({old}) => old));
+		const place = sameJoin.length === 1 ? '' : ` beside each of ${oldNames}`;
 		const extras = [
-			...(own.some(({hasUplinks}) => hasUplinks) ? ['the same uplinks'] : []),
-			...(own.some(({needsRstp}) => needsRstp) ? ['RSTP'] : []),
+			...(sameJoin.some(({hasUplinks}) => hasUplinks) ? ['the same uplinks'] : []),
+			...(sameJoin.some(({needsRstp}) => needsRstp) ? ['RSTP'] : []),
 		];
 		const rest = extras.length === 0 ? '' : `, with ${joined(extras)}`;
-		return `Add a second switch${speed}${place}, ${JOINS[join](oneOrMany(own, olds, 'it'))}${rest}.`;
+		return `Add a second switch${speed}${place}, ${JOINS[join](oneOrMany(sameJoin, oldNames, 'it'))}${rest}.`;
 	});
 	return sentences.join(' ');
 }

@@ -9,7 +9,7 @@ type Upgrade = {readonly id: string; readonly slow: readonly Cable[]; readonly g
 
 /** The owner replaces cables and NICs, but the rate of an uplink is the provider's. */
 export function upgrade({id, slow, gbit}: Upgrade): Repair {
-	const own = slow.filter(({kind}) => kind !== 'uplink');
+	const ownersCables = slow.filter(({kind}) => kind !== 'uplink');
 	const uplinks = slow.filter(({kind}) => kind === 'uplink');
 	const sentence = (cables: readonly Cable[], text: (names: string) => string) =>
 		cables.length === 0 ? [] : [text(named(cables.map(cable => cable.id)))];
@@ -17,7 +17,7 @@ export function upgrade({id, slow, gbit}: Upgrade): Repair {
 		id,
 		title: [
 			...sentence(
-				own,
+				ownersCables,
 				names => `Upgrade ${names} to ${gbit} Gbit/s, with their NICs and switch ports.`,
 			),
 			...sentence(uplinks, names => `Order ${gbit} Gbit/s from the provider for ${names}.`),

@@ -20,10 +20,10 @@ export const betterLines: Change = {
 	propose(design, {cause}) {
 		const {network} = design;
 		const cables = withSiblings(network, cablesOn(network, pathsFor(network, cause)));
-		const where = (isBad: (impairment: Impairment) => boolean) =>
+		const cablesWhere = (isBad: (impairment: Impairment) => boolean) =>
 			cables.filter(({impairment}) => isBad(impairment.aToB) || isBad(impairment.bToA));
-		const lossy = replace(
-			where(
+		const lossy = proposeReplacement(
+			cablesWhere(
 				({lossRatio, burstLoss, corruptRatio}) =>
 					lossRatio + corruptRatio > 0 || burstLoss !== null,
 			),
@@ -37,13 +37,13 @@ export const betterLines: Change = {
 			return lossy;
 		}
 		if (cause === 'storage-rate') {
-			return [...wired(design, cables), ...faster(design, cables)];
+			return [...proposeEthernet(design, cables), ...proposeFasterLines(design, cables)];
 		}
 		if (cause === 'ring-under-load') {
-			return wired(design, cables);
+			return proposeEthernet(design, cables);
 		}
-		const steady = replace(
-			where(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
+		const steady = proposeReplacement(
+			cablesWhere(({jitterMs}) => jitterMs > 0).filter(cable => !isProvidersLine(design, cable)),
 			{
 				id: 'jitter',
 				title: names => `Replace ${names} by dedicated lines without jitter.`,
@@ -52,7 +52,7 @@ export const betterLines: Change = {
 		);
 		return [
 			...(cause === 'figures-after-failure' ? lossy : []),
-			...wired(design, cables),
+			...proposeEthernet(design, cables),
 			...steady,
 		];
 	},
@@ -70,8 +70,8 @@ function reverseWith({reverse}: Line, keys: object): object | undefined {
 const isProvidersLine = ({spec}: DesignAsWritten, {kind, a, b}: Cable): boolean =>
 	kind === 'uplink' || siteOf(spec, a.device) !== siteOf(spec, b.device);
 
-/** A delay that is stated between two sites may be their distance, so such a line is left alone. */
-function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
+/** Replaces radios and power lines with Ethernet. A line between two sites that states its delay is left alone, since that may be their distance. */
+function proposeEthernet(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const {spec, network} = design;
 	const makeshifts = cables
 		.filter(cable => makeshiftOf(network, cable) !== undefined)
@@ -81,7 +81,7 @@ function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Repa
 		);
 	const media = unique(makeshifts.flatMap(cable => makeshiftOf(network, cable) ?? []));
 	const titles = joined(media.map(medium => MEDIUM_DELAYS[medium].title));
-	return replace(makeshifts, {
+	return proposeReplacement(makeshifts, {
 		id: 'cable',
 		title: names => `Lay an Ethernet cable for ${names}, in place of ${titles}.`,
 		keys: line => ({
@@ -93,10 +93,10 @@ function wired(design: DesignAsWritten, cables: readonly Cable[]): readonly Repa
 	});
 }
 
-/** The medium's rate goes with it. Any Ethernet cable carries 1 Gbit/s. */
+/** Returns the rate of the cable that replaces a radio or power line: 1 Gbit/s, or the old rate if that was higher. */
 const wiredRate = ({rate = ''}: Line): string => ((parseRateBps(rate) ?? 0) > 1e9 ? rate : '1Gbit');
 
-function faster(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
+function proposeFasterLines(design: DesignAsWritten, cables: readonly Cable[]): readonly Repair[] {
 	const slow = cables
 		.filter(cable => makeshiftOf(design.network, cable) === undefined)
 		.filter(({impairment: {aToB, bToA}}) =>
@@ -115,7 +115,10 @@ type Replacement = {
 	readonly keys: (line: Line) => object;
 };
 
-function replace(cables: readonly Cable[], {id, title, keys}: Replacement): readonly Repair[] {
+function proposeReplacement(
+	cables: readonly Cable[],
+	{id, title, keys}: Replacement,
+): readonly Repair[] {
 	return cables.length === 0
 		? []
 		: [

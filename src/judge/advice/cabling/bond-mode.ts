@@ -4,7 +4,7 @@ import {portsText} from '../_names.ts';
 import {repair, unique} from '../_repair.ts';
 import {bondsOf} from './_bond.ts';
 
-/** LACP where the far side acts as one switch, active-backup where it does not. */
+/** Sets bonds to LACP where their switches act as one, and to active-backup where they do not. */
 export const bondMode: Change = {
 	id: 'bond-mode',
 	propose({spec, network}) {
@@ -13,14 +13,14 @@ export const bondMode: Change = {
 			return mode === null ? [] : [{...bond, mode}];
 		});
 		return unique(wrong.map(({mode}) => mode)).map(mode => {
-			const own = wrong.filter(bond => bond.mode === mode);
-			const bonds = portsText(network, own);
+			const modeBonds = wrong.filter(bond => bond.mode === mode);
+			const bonds = portsText(network, modeBonds);
 			return repair({
 				id: `bond-mode:${mode}`,
 				title: `Run ${bonds} ${mode === '802.3ad' ? 'with LACP (802.3ad, fast rate), also on the switches' : 'as active-backup'}.`,
 				...(mode === 'active-backup' && {weakens: 'Only one NIC of each bond carries traffic.'}),
 				change(draft) {
-					for (const {server, nic} of own) {
+					for (const {server, nic} of modeBonds) {
 						const lacpRate = mode === '802.3ad' ? 'fast' : undefined;
 						Object.assign(draft.servers[server]?.interfaces[nic] ?? {}, {mode, lacpRate});
 					}

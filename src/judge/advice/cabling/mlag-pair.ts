@@ -7,17 +7,17 @@ import {named, repair, unique} from '../_repair.ts';
 import {mlagCondition} from './_other-switch.ts';
 import {bondsOf} from './_bond.ts';
 
-/** The switches of a stack restart together, those of an MLAG pair one at a time. */
+/** Makes an MLAG pair of a stack, or of two independent switches. The switches of a stack restart together, those of a pair one at a time. */
 export const mlagPair: Change = {
 	id: 'mlag-pair',
-	propose({spec}, {cause, hits}) {
+	propose({spec}, {cause, hits: losses}) {
 		const switches = Object.entries(spec.switches ?? {});
 		if (cause === 'bonds-meet-one-switch') {
-			return pairUp(spec);
+			return proposeNewPair(spec);
 		}
 		const stacks = [...groupBy(switches, ([, {stack}]) => stack)].filter(
 			([stack, members]) =>
-				members.length === 2 && hits.some(({id}) => id === `shared-risk:stack-${stack ?? ''}`),
+				members.length === 2 && losses.some(({id}) => id === `shared-risk:stack-${stack ?? ''}`),
 		);
 		const names = stacks.flatMap(([, members]) => members.map(([name]) => name));
 		if (names.length === 0) {
@@ -36,38 +36,38 @@ export const mlagPair: Change = {
 				title: `Run ${named(names)} as an MLAG pair instead of a stack, or accept that a firmware update restarts both at once.`,
 				change,
 				...mlagCondition(spec),
-				// The shopping list names the condition.
+				// The shopping list already says that the switches need MLAG, so the drawback is dropped.
 				weakens: null,
 			}),
 		];
 	},
 };
 
-/** Independent switches that aggregates are spread over. */
-function pairUp(spec: DesignSpec): readonly Repair[] {
+/** Pairs two independent switches that an aggregating bond, such as one with LACP, is cabled to. */
+function proposeNewPair(spec: DesignSpec): readonly Repair[] {
 	const spans = bondsOf(spec)
 		.filter(({mode}) => mode !== 'active-backup')
-		.map(({fars}) => unique(fars));
+		.map(({farEnds}) => unique(farEnds));
 	const isFree = (name: string): boolean => {
 		const {mlag, stack, kind} = spec.switches?.[name] ?? {};
 		return isSwitch(spec, name) && (mlag ?? stack) === undefined && kind !== 'unmanaged';
 	};
-	const [one, other] = spans.find(span => span.length === 2 && span.every(isFree)) ?? [];
-	if (one === undefined || other === undefined) {
+	const [first, second] = spans.find(span => span.length === 2 && span.every(isFree)) ?? [];
+	if (first === undefined || second === undefined) {
 		return [];
 	}
 	const change = (draft: DesignSpec): void => {
-		for (const name of [one, other]) {
-			Object.assign(draft.switches?.[name] ?? {}, {mlag: `${one}-pair`, keepalive: true});
+		for (const name of [first, second]) {
+			Object.assign(draft.switches?.[name] ?? {}, {mlag: `${first}-pair`, keepalive: true});
 		}
-		if (!trunksAt(draft, one).some(({far}) => far === other)) {
-			joinSwitches(draft, one, other);
+		if (!trunksAt(draft, first).some(({far}) => far === second)) {
+			joinSwitches(draft, first, second);
 		}
 	};
-	const title = `Run ${one} and ${other} as an MLAG pair.`;
+	const title = `Run ${first} and ${second} as an MLAG pair.`;
 	return [
 		repair({
-			id: `mlag-pair:${one}`,
+			id: `mlag-pair:${first}`,
 			title,
 			change,
 			...mlagCondition(spec),

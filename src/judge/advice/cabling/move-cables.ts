@@ -18,26 +18,30 @@ const SERVERS_MAX = 3;
  */
 export const moveCables: Change = {
 	id: 'move-cables',
-	propose(design, {hits}) {
+	propose(design, {hits: losses}) {
 		const {spec} = design;
-		const lost = unique(hits.flatMap(deadOf)).filter(id => isSwitch(spec, id));
+		const lost = unique(losses.flatMap(deadOf)).filter(id => isSwitch(spec, id));
 		return [
-			...crossed(spec),
-			...(lost.length === 0 ? [] : [...likeOtherNodes(design), ...awayFrom(design, lost)]),
+			...proposeControllerSwap(spec),
+			...(lost.length === 0
+				? []
+				: [...proposeCablingLikeOtherNodes(design), ...proposeMoveOffLostSwitch(design, lost)]),
 		];
 	},
 };
 
 /** Swaps a cable between two nodes that each have all their direct cables in one controller of an array. */
-function crossed(spec: DesignSpec): readonly Repair[] {
+function proposeControllerSwap(spec: DesignSpec): readonly Repair[] {
 	const moves = Object.values(spec.arrays ?? {}).flatMap(({controllers}) => {
 		const lopsided = nodesOf(spec)
 			.map(node => plugsOf(spec, node).filter(({far}) => Object.hasOwn(controllers, deviceOf(far))))
 			.filter(plugs => plugs.length > 1 && unique(plugs.map(({far}) => deviceOf(far))).length === 1)
 			.flatMap(plugs => plugs.slice(-1));
-		const [ones = [], others = []] = groupBy(lopsided, ({far}) => deviceOf(far)).values();
-		return ones.flatMap((plug, index) => {
-			const other = others[index];
+		const [onFirstController = [], onSecondController = []] = groupBy(lopsided, ({far}) =>
+			deviceOf(far),
+		).values();
+		return onFirstController.flatMap((plug, index) => {
+			const other = onSecondController[index];
 			return other === undefined
 				? []
 				: [
@@ -46,21 +50,28 @@ function crossed(spec: DesignSpec): readonly Repair[] {
 					];
 		});
 	});
-	return moves.length === 0 ? [] : [proposalOf(moves, ', so that each reaches both controllers')];
+	return moves.length === 0
+		? []
+		: [buildMoveRepair(moves, ', so that each reaches both controllers')];
 }
 
 /** Cables nodes like another. With one cable each, moving most nodes to another switch only moves the weak point. */
-const likeOtherNodes = (design: DesignAsWritten): readonly Repair[] =>
+const proposeCablingLikeOtherNodes = (design: DesignAsWritten): readonly Repair[] =>
 	nodeCorrections(design)
 		.filter(({setting}) => setting === 'switch')
-		.filter(one => one.models[0]?.plugs.length === 1 || !isPlacedApart(design, one))
+		.filter(
+			candidate => candidate.models[0]?.plugs.length === 1 || !isPlacedApart(design, candidate),
+		)
 		.filter(
 			({odd, models}) =>
 				models.length >= odd.length || plugsOf(design.spec, models[0]?.server ?? '').length > 1,
 		)
 		.map(correction => idWith('move-cables', correction));
 
-function awayFrom(design: DesignAsWritten, lost: readonly string[]): readonly Repair[] {
+function proposeMoveOffLostSwitch(
+	design: DesignAsWritten,
+	lost: readonly string[],
+): readonly Repair[] {
 	const {spec} = design;
 	const islandOf = switchIslands(spec);
 	const nodes = nodesOf(spec);
@@ -78,17 +89,17 @@ function awayFrom(design: DesignAsWritten, lost: readonly string[]): readonly Re
 					islandOf(name) === islandOf(plug.far) &&
 					isWithinReach(design, plug.far, name),
 			);
-			return to === undefined ? [] : [proposalOf([{plug, to}], '')];
+			return to === undefined ? [] : [buildMoveRepair([{plug, to}], '')];
 		});
 }
 
-function proposalOf(moves: readonly Move[], ending: string): Repair {
-	const byNic = [...groupBy(moves, ({plug, to}) => `${plug.nic} ${to}`).values()].map(own => ({
-		nic: own[0].plug.nic,
-		where: `of ${named(own.map(({plug}) => plug.server))} into ${own[0].to}`,
+function buildMoveRepair(moves: readonly Move[], ending: string): Repair {
+	const byNic = [...groupBy(moves, ({plug, to}) => `${plug.nic} ${to}`).values()].map(nicMoves => ({
+		nic: nicMoves[0].plug.nic,
+		where: `of ${named(nicMoves.map(({plug}) => plug.server))} into ${nicMoves[0].to}`,
 	}));
 	const parts = [...groupBy(byNic, ({where}) => where)].map(
-		([where, own]) => `${named(own.map(({nic}) => nic))} ${where}`,
+		([where, nics]) => `${named(nics.map(({nic}) => nic))} ${where}`,
 	);
 	return repair({
 		id: `move-cables:${unique(moves.map(({plug}) => plug.server)).join('+')}`,

@@ -13,33 +13,33 @@ import {asName} from '../../../core/text.ts';
 import {type CausedLoss, isDead} from '../_caused-losses.ts';
 import {carriesStorage} from '../traffic/_loaded-link.ts';
 
-/** Two corosync links or two networks of a store that end at one switch or stack: the cables of one of them move to another switch. */
+/** Where two corosync links, or two networks of a store, end at the same switch or stack, moves the cables of one of them to another switch. */
 export const ownSwitch: Change = {
 	id: 'own-switch',
-	propose: (design, {hits}) =>
-		hits
-			// Moving corosync's link brings no user back.
+	propose: (design, {hits: losses}) =>
+		losses
+			// Moving corosync's link does not help users who are cut off.
 			.filter(({cause}) => cause !== 'users')
 			.filter(({id, store}) => (isOfKind(id, 'switch') || isOfStack(id)) && store !== 'ceph')
 			.filter(({store}) => !multipathDisks(design).some(disk => disk.store === store))
 			.slice(0, 1)
-			.flatMap(hit => moveOnePath(design, hit)),
+			.flatMap(loss => moveOnePath(design, loss)),
 };
 
-function moveOnePath(design: DesignAsWritten, hit: CausedLoss): readonly Repair[] {
+function moveOnePath(design: DesignAsWritten, loss: CausedLoss): readonly Repair[] {
 	const {spec, network} = design;
-	const {store} = hit;
+	const {store} = loss;
 	const paths: readonly (readonly PortRef[])[] =
 		(store === null
 			? network.cluster?.rings.map(({addresses}) => addresses)
 			: findStore(network, store)?.networks) ?? [];
 	const nicsOf = (path: readonly PortRef[]) => unique(nicKeysBeneath(network, path));
-	// A link on a bridge or a bond would take the guests with it.
+	// A corosync link on a bridge or a bond stays, because moving its cables would move the guests' traffic too.
 	const isMovable = (path: readonly PortRef[]): boolean =>
 		(store !== null || path.every(end => portOf(network, end).over === null)) &&
 		nicsOf(path).every(
 			nic =>
-				isDead(hit, leadsAt(spec, nic)[0]?.far ?? '') &&
+				isDead(loss, leadsAt(spec, nic)[0]?.far ?? '') &&
 				paths.every(other => other === path || !nicsOf(other).includes(nic)),
 		);
 	const path = paths.length > 1 ? paths.findLast(isMovable) : undefined;

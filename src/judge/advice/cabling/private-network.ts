@@ -19,8 +19,8 @@ import {repair, unique} from '../_repair.ts';
 const STORAGE_RATE = {key: '10Gbit', text: '10 Gbit/s'} as const;
 
 /**
- * Rents a private layer-2 network on a NIC of its own (vRack, RPN, a switch in the rack). Storage that shares its way with
- * corosync gets it, since that relieves both. Otherwise it becomes corosync's first link.
+ * Rents a private layer-2 network on a NIC of its own (vRack, RPN, a switch in the rack). If storage shares a network with corosync, storage
+ * moves there, which relieves both. Otherwise it becomes corosync's first link.
  */
 export const privateNetwork: Change = {
 	id: 'private-network',
@@ -41,11 +41,11 @@ export const privateNetwork: Change = {
 			condition: linesOnPublicNics(design).length > 0 ? ', all in one rack' : '',
 		};
 		if (moved.stores.length > 0) {
-			return [forStorage(design, order, moved)];
+			return [proposeForStorage(design, order, moved)];
 		}
 		return network.cluster === null || !isWantedByCorosync(problem, hasPrivate)
 			? []
-			: [forCorosync(design, order)];
+			: [proposeForCorosync(design, order)];
 	},
 };
 
@@ -53,10 +53,11 @@ type Order = {
 	readonly servers: readonly string[];
 	/** Whether the servers have a private network on a NIC of its own already. */
 	readonly hasPrivate: boolean;
+	/** The end of the title that states the hoster's condition, such as `, all in one rack`. It is empty if there is none. */
 	readonly condition: string;
 };
 
-/** A VLAN on the public NIC, as a vSwitch is, fails and fills with that NIC. */
+/** Lists the lines that are only a VLAN on the public NIC, as Hetzner's vSwitch is. They fail with that NIC, and share its bandwidth. */
 const linesOnPublicNics = ({network}: DesignAsWritten): readonly string[] =>
 	network.cables.flatMap(cable => linesOnNic(network.devices, cable));
 
@@ -68,12 +69,12 @@ function canRentPrivateNetwork(design: DesignAsWritten, servers: readonly string
 }
 
 /** A second private network only helps against the loss of the first. */
-const isWantedByCorosync = ({cause, hits}: Flaw, hasPrivate: boolean): boolean =>
+const isWantedByCorosync = ({cause, hits: losses}: Flaw, hasPrivate: boolean): boolean =>
 	cause !== 'storage-rate' &&
 	cause !== 'ring-on-public-network' &&
-	(!hasPrivate || hits.some(({id}) => isOfKind(id, 'provider')));
+	(!hasPrivate || losses.some(({id}) => isOfKind(id, 'provider')));
 
-function forStorage(
+function proposeForStorage(
 	{spec, network}: DesignAsWritten,
 	{servers, hasPrivate, condition}: Order,
 	{stores}: MovableStores,
@@ -102,7 +103,10 @@ function forStorage(
 	});
 }
 
-function forCorosync({network}: DesignAsWritten, {servers, hasPrivate, condition}: Order): Repair {
+function proposeForCorosync(
+	{network}: DesignAsWritten,
+	{servers, hasPrivate, condition}: Order,
+): Repair {
 	return repair({
 		id: 'private-network',
 		title: `Rent ${hasPrivate ? 'another' : 'a'} private network with a NIC of its own in each server${condition}, and let corosync prefer it.`,

@@ -38,65 +38,66 @@ import {secondSwitchText, type Twin} from './_second-switch-text.ts';
 /** Gives each server that depends on one switch or cable a bond with a second NIC, cabled to a switch that survives the failure. */
 export const secondSwitch: Change = withControllers({
 	id: 'second-switch',
-	propose(design, {hits}) {
+	propose(design, {hits: losses}) {
 		const proposals = [true, false].flatMap(
-			usesNeighbours => proposalOf(design, planOf(design, hits, usesNeighbours)) ?? [],
+			usesNeighbours => buildRepair(design, buildPlan(design, losses, usesNeighbours)) ?? [],
 		);
 		return firstOfEach(proposals, ({id}) => id);
 	},
 });
 
-function planOf(
+/** Plans the switches and cables for all these losses. With `usesNeighbours`, a switch that is joined to a lost one may serve in place of a new one. */
+function buildPlan(
 	design: DesignAsWritten,
-	hits: readonly CausedLoss[],
+	losses: readonly CausedLoss[],
 	usesNeighbours: boolean,
 ): Plan {
 	const {spec} = design;
-	const neighbourOf = (name: string, hit: CausedLoss): string | undefined =>
+	const neighbourOf = (name: string, loss: CausedLoss): string | undefined =>
 		trunksAt(spec, name).find(
-			({far}) => usesNeighbours && !isDead(hit, far) && isWithinReach(design, name, far),
+			({far}) => usesNeighbours && !isDead(loss, far) && isWithinReach(design, name, far),
 		)?.far;
 	const plan: Plan = {
 		partners: new Map(),
-		twins: new Map(),
+		newSwitches: new Map(),
 		legs: new Map(),
 		lost: new Set(),
 		neighbourOf,
 	};
 	// Switch failures come first, so that a second cable goes to the new switch and not to the old one.
-	const isOfSwitch = (hit: CausedLoss): number =>
-		Number(deadOf(hit).some(id => isSwitch(spec, id)));
+	const isOfSwitch = (loss: CausedLoss): number =>
+		Number(deadOf(loss).some(id => isSwitch(spec, id)));
 	// A stack has its second switch already.
-	const single = hits.filter(({id}) => !isOfStack(id));
-	for (const hit of single.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
-		addHit(design, plan, hit);
+	const single = losses.filter(({id}) => !isOfStack(id));
+	for (const loss of single.toSorted((a, b) => isOfSwitch(b) - isOfSwitch(a))) {
+		planForLoss(design, plan, loss);
 	}
 	addEqualNodes(spec, plan);
 	return plan;
 }
 
-function proposalOf(design: DesignAsWritten, plan: Plan): Repair | undefined {
+function buildRepair(design: DesignAsWritten, plan: Plan): Repair | undefined {
 	const {spec} = design;
 	const legs = [...plan.legs.values()];
-	if (legs.length + plan.twins.size === 0) {
+	if (legs.length + plan.newSwitches.size === 0) {
 		return undefined;
 	}
-	const change = (draft: DesignSpec): void => carryOut(draft, plan);
-	const olds = [...plan.twins.keys()];
-	const twins = olds.map(old => twinOf(spec, old));
-	const routerCables = routerCablesOf(design, plan);
-	const place = olds.length > 0 ? olds : unique(legs.map(({to}) => to));
+	const change = (draft: DesignSpec): void => applyPlan(draft, plan);
+	const oldSwitches = [...plan.newSwitches.keys()];
+	const newSwitches = oldSwitches.map(old => specifyNewSwitch(spec, old));
+	const routerCables = countRouterCables(design, plan);
+	const place = oldSwitches.length > 0 ? oldSwitches : unique(legs.map(({to}) => to));
 	return repair({
-		id: `second-switch:${olds.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
-		title: secondSwitchText(design, {twins, legs, hasUserCable: routerCables > 0}),
+		id: `second-switch:${oldSwitches.length > 0 ? '' : 'cable-to-'}${place.join('+')}`,
+		title: secondSwitchText(design, {newSwitches, legs, hasUserCable: routerCables > 0}),
 		outsideDesign: {cables: routerCables},
-		listLeaner: () => listLeanerPlans(spec, plan).flatMap(lean => proposalOf(design, lean) ?? []),
-		...(twins.some(({join}) => join === 'mlag') && mlagCondition(spec)),
+		listLeaner: () => listLeanerPlans(spec, plan).flatMap(lean => buildRepair(design, lean) ?? []),
+		...(newSwitches.some(({join}) => join === 'mlag') && mlagCondition(spec)),
 		change,
 	});
 }
 
-/** Returns the plan without each of its bonds, which take a NIC in every server that has that port. Cables that only move stay. */
+/** Returns cheaper variants of the plan, each without one of its new bonds, which takes a NIC in every server. Cables that only move stay in all. */
 function listLeanerPlans(spec: DesignSpec, plan: Plan): readonly Plan[] {
 	const added = [...plan.legs.values()].filter(leg => cablesToMove(spec, leg).length === 0);
 	return [...groupBy(added, ({nic}) => nic).values()]
@@ -107,7 +108,7 @@ function listLeanerPlans(spec: DesignSpec, plan: Plan): readonly Plan[] {
 		}));
 }
 
-function twinOf(spec: DesignSpec, old: string): Twin {
+function specifyNewSwitch(spec: DesignSpec, old: string): Twin {
 	const {kind, spanningTree} = entryOf(spec.switches, old);
 	const isMlag = needsMlag(spec, old);
 	const hasTrunks = trunksAt(spec, old).length > 0;
@@ -119,13 +120,16 @@ function twinOf(spec: DesignSpec, old: string): Twin {
 	};
 }
 
-/** Counts the switches at which the changed design takes users to come in, and the present one does not. Their router is in no design. */
-function routerCablesOf({network}: DesignAsWritten, {partners, twins, legs}: Plan): number {
+/** Counts the switches at which users come in only after the repair. Each needs a cable to the users' router, which no design shows. */
+function countRouterCables(
+	{network}: DesignAsWritten,
+	{partners, newSwitches, legs}: Plan,
+): number {
 	const entries = entriesOf(network);
 	const present: readonly string[] = entries.flatMap(({switches}) => switches);
 	const added = entries.flatMap(({port, switches, isStated}) =>
 		isStated
-			? switches.flatMap(name => twins.get(name) ?? [])
+			? switches.flatMap(name => newSwitches.get(name) ?? [])
 			: nicsBeneath(network, port)
 					.flatMap(nic => legs.get(portKey(nic))?.to ?? [])
 					.filter(to => switches.some(name => partners.get(name) === to)),
@@ -136,22 +140,24 @@ function routerCablesOf({network}: DesignAsWritten, {partners, twins, legs}: Pla
 type Plan = {
 	/** For each switch, the partner switch that the bonds' second cables go to. */
 	readonly partners: Map<string, string>;
-	/** The partner switches that have to be bought. */
-	readonly twins: Map<string, string>;
+	/** For each switch whose partner has to be bought, the name of the new switch. */
+	readonly newSwitches: Map<string, string>;
+	/** The second cables to add, by `server.nic`, or by the server alone for an array's controller. */
 	readonly legs: Map<string, SecondLeg>;
-	/** Switches whose site is lost with them. */
+	/** The switches that fail with their entire site. A new partner goes to the site of the first server that is cabled to it. */
 	readonly lost: Set<string>;
 	/** Finds a switch that is joined to this one, and that the bonds' second cables can go to. */
-	readonly neighbourOf: (name: string, hit: CausedLoss) => string | undefined;
+	readonly neighbourOf: (name: string, loss: CausedLoss) => string | undefined;
 };
 
-function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
+function planForLoss(design: DesignAsWritten, plan: Plan, loss: CausedLoss): void {
 	const {spec, network} = design;
 	const disks = multipathDisks(design);
 	const portsOnDisks = (isBonded: boolean) =>
 		disks.filter(disk => usesBonds(design, disk) === isBonded).flatMap(diskEnds);
-	// Separate paths are repaired by another path, and not by a bond. Multipath does nothing for guests on the same port.
-	const forGuests = hit.cause === 'users' ? hit.ports.map(portKey) : [];
+	// A port that is one path of a multipath disk gets no bond, since `second-path` repairs it. The exception is a port that also connects guests to their
+	// users, whom multipath does not help.
+	const forGuests = loss.cause === 'users' ? loss.ports.map(portKey) : [];
 	const paths = new Set(
 		portsOnDisks(false)
 			.map(portKey)
@@ -173,46 +179,46 @@ function addHit(design: DesignAsWritten, plan: Plan, hit: CausedLoss): void {
 		const key = portals === undefined ? from : server;
 		plan.legs.set(key, plan.legs.get(key) ?? {server, nic, to, portals});
 	};
-	const cut = new Map(hit.cutPorts.map(port => [portKey(port), port]));
+	const cut = new Map(loss.cutPorts.map(port => [portKey(port), port]));
 	for (const port of [...cut.values()].filter(
-		one => !isDead(hit, one.device) && !paths.has(portKey(one)),
+		end => !isDead(loss, end.device) && !paths.has(portKey(end)),
 	)) {
 		// A controller is cut off only with all of its ports.
-		const own = targets.filter(({device}) => device === port.device);
-		const ports = own.some(end => end.port === port.port) ? own : [port];
+		const targetPorts = targets.filter(({device}) => device === port.device);
+		const ports = targetPorts.some(end => end.port === port.port) ? targetPorts : [port];
 		const leads = ports
-			.flatMap(one => nicsBeneath(network, one))
+			.flatMap(end => nicsBeneath(network, end))
 			.flatMap(nic => leadsAt(spec, portKey(nic)).map(lead => ({...lead, from: portKey(nic)})));
-		const isLost = leads.every(({far, name}) => isDead(hit, far) || isCut(hit, name));
+		const isLost = leads.every(({far, name}) => isDead(loss, far) || isCut(loss, name));
 		for (const {from, far} of leads.slice(0, Number(isLost))) {
 			if (isSwitch(spec, far)) {
-				addLeg(from, partnerOf(spec, plan, {name: far, hit}));
-			} else if (!isDead(hit, deviceOf(far))) {
+				addLeg(from, findOrPlanPartner(spec, plan, {name: far, hit: loss}));
+			} else if (!isDead(loss, deviceOf(far))) {
 				addLeg(from, far);
 				addLeg(far, from);
 			}
 		}
 	}
-	// A core switch, or the one with the only uplink, may have no server on it that the failure cuts off.
+	// A core switch, or the one with the only uplink, needs a partner even if the failure cuts off no server that is plugged into it.
 	const isCore = (name: string): boolean =>
 		trunksAt(spec, name).length + uplinksAt(spec, name).length > 0;
-	if (isOfKind(hit.id, 'switch') && hit.cutPorts.length > 0) {
-		deadOf(hit)
+	if (isOfKind(loss.id, 'switch') && loss.cutPorts.length > 0) {
+		deadOf(loss)
 			.filter(isCore)
-			.forEach(name => partnerOf(spec, plan, {name, hit}));
+			.forEach(name => findOrPlanPartner(spec, plan, {name, hit: loss}));
 	}
 }
 
-/** Adds a second cable for the same NIC on every node, so that nodes which are wired alike stay alike, even across sites. */
+/** Adds a second cable for the same NIC on every node, so that nodes which have the same wiring keep it, even across sites. */
 function addEqualNodes(spec: DesignSpec, plan: Plan): void {
 	const nodes = nodesOf(spec);
 	const legs = [...plan.legs.values()].filter(
 		({server, to}) => nodes.includes(server) && !to.includes('.'),
 	);
 	for (const [nic, [{to}]] of groupBy(legs, leg => leg.nic)) {
-		const isToTwin = [...plan.twins.values()].includes(to);
+		const isToNewSwitch = [...plan.newSwitches.values()].includes(to);
 		for (const server of nodes.filter(node => !plan.legs.has(`${node}.${nic}`))) {
-			addEqualLeg(spec, plan, {server, nic, isToTwin});
+			addEqualLeg(spec, plan, {server, nic, isToTwin: isToNewSwitch});
 		}
 	}
 }
@@ -221,44 +227,48 @@ function addEqualNodes(spec: DesignSpec, plan: Plan): void {
 function addEqualLeg(
 	spec: DesignSpec,
 	plan: Plan,
-	{server, nic, isToTwin}: Pick<SecondLeg, 'server' | 'nic'> & {readonly isToTwin: boolean},
+	{
+		server,
+		nic,
+		isToTwin: isToNewSwitch,
+	}: Pick<SecondLeg, 'server' | 'nic'> & {readonly isToTwin: boolean},
 ): void {
 	const nics = bondOf(spec, server, nic)?.ports ?? [nic];
-	const leads = nics.flatMap(one => leadsAt(spec, `${server}.${one}`));
+	const leads = nics.flatMap(member => leadsAt(spec, `${server}.${member}`));
 	const [far = '', ...others] = unique(leads.map(lead => lead.far));
-	const hasLeg = nics.some(one => plan.legs.has(`${server}.${one}`));
+	const hasLeg = nics.some(member => plan.legs.has(`${server}.${member}`));
 	if (isSwitch(spec, far) && others.length === 0 && !hasLeg) {
-		const known = plan.partners.get(far) ?? existingPartner(spec, far, new Set());
-		const partner = known ?? (isToTwin ? newTwin(spec, plan, far) : far);
+		const known = plan.partners.get(far) ?? findExistingPartner(spec, far, new Set());
+		const partner = known ?? (isToNewSwitch ? planNewSwitch(spec, plan, far) : far);
 		if (partner !== far || leads.length === 1) {
 			plan.legs.set(`${server}.${nic}`, {server, nic, to: partner});
 		}
 	}
 }
 
-function newTwin(spec: DesignSpec, {twins, partners}: Plan, name: string): string {
-	const twin = nextName(name, [...devicesOf(spec), ...twins.values()]);
-	twins.set(name, twin);
-	partners.set(name, twin);
-	return twin;
+function planNewSwitch(spec: DesignSpec, {newSwitches, partners}: Plan, name: string): string {
+	const newSwitch = nextName(name, [...devicesOf(spec), ...newSwitches.values()]);
+	newSwitches.set(name, newSwitch);
+	partners.set(name, newSwitch);
+	return newSwitch;
 }
 
 /** Finds or plans the partner of a switch. Returns the switch itself if it has no partner and only a cable to it fails. */
-function partnerOf(
+function findOrPlanPartner(
 	spec: DesignSpec,
 	plan: Plan,
-	{name, hit}: {readonly name: string; readonly hit: CausedLoss},
+	{name, hit: loss}: {readonly name: string; readonly hit: CausedLoss},
 ): string {
 	const found =
 		plan.partners.get(name) ??
-		existingPartner(spec, name, new Set(deadOf(hit))) ??
-		(isDead(hit, name) ? plan.neighbourOf(name, hit) : undefined);
-	if (found === undefined && !isDead(hit, name)) {
+		findExistingPartner(spec, name, new Set(deadOf(loss))) ??
+		(isDead(loss, name) ? plan.neighbourOf(name, loss) : undefined);
+	if (found === undefined && !isDead(loss, name)) {
 		return name;
 	}
-	const partner = found ?? newTwin(spec, plan, name);
+	const partner = found ?? planNewSwitch(spec, plan, name);
 	plan.partners.set(name, partner);
-	if (isOfKind(hit.id, 'site')) {
+	if (isOfKind(loss.id, 'site')) {
 		plan.lost.add(name);
 	}
 	return partner;
@@ -268,7 +278,7 @@ const uplinksAt = (spec: DesignSpec, name: string) =>
 	Object.entries(spec.uplinks ?? {}).filter(([, {from}]) => from === name);
 
 /** Finds an existing partner for a switch: its MLAG peer, the other switch of its bonds, or one at another site if its own is lost. */
-function existingPartner(
+function findExistingPartner(
 	spec: DesignSpec,
 	name: string,
 	dead: ReadonlySet<string>,
@@ -276,14 +286,14 @@ function existingPartner(
 	const switches = spec.switches ?? {};
 	const {mlag, site} = switches[name] ?? {};
 	const others = Object.keys(switches).filter(other => other !== name && !dead.has(other));
-	const mates = leadsAt(spec, name).flatMap(({far}) => {
+	const bondedSwitches = leadsAt(spec, name).flatMap(({far}) => {
 		const [server = '', nic = ''] = far.split('.');
 		const machine = spec.servers[server];
 		// A witness is bonded to both sites, which does not make their switches a pair.
 		const isLocal =
 			machine !== undefined && (site === undefined || (machine.site ?? site) === site);
 		const nics = isLocal ? (bondOf(spec, server, nic)?.ports ?? []) : [];
-		return nics.flatMap(one => leadsAt(spec, `${server}.${one}`).map(lead => lead.far));
+		return nics.flatMap(member => leadsAt(spec, `${server}.${member}`).map(lead => lead.far));
 	});
 	const islandOf = switchIslands(spec);
 	const isSiteLost =
@@ -292,31 +302,31 @@ function existingPartner(
 		dead.size > 1;
 	return (
 		others.find(other => mlag !== undefined && switches[other]?.mlag === mlag) ??
-		others.find(other => mates.includes(other)) ??
+		others.find(other => bondedSwitches.includes(other)) ??
 		others.find(other => isSiteLost && islandOf(other) === islandOf(name))
 	);
 }
 
-function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void {
-	const trunks = new Map([...twins.keys()].map(name => [name, trunksAt(draft, name)]));
-	for (const [name, twin] of twins) {
-		const settings = addTwin(draft, name, twin);
-		const leg = [...legs.values()].find(({to}) => to === twin);
+function applyPlan(draft: DesignSpec, {partners, newSwitches, legs, lost}: Plan): void {
+	const trunks = new Map([...newSwitches.keys()].map(name => [name, trunksAt(draft, name)]));
+	for (const [name, newSwitch] of newSwitches) {
+		const settings = addNewSwitch(draft, name, newSwitch);
+		const leg = [...legs.values()].find(({to}) => to === newSwitch);
 		if (leg !== undefined && lost.has(name)) {
 			settings.site = siteOf(draft, leg.server);
 		}
 	}
-	for (const [name, twin] of twins) {
+	for (const [name, newSwitch] of newSwitches) {
 		for (const trunk of trunks.get(name) ?? []) {
-			copyTrunk(draft, trunk, [twin, twins.get(trunk.far) ?? trunk.far]);
+			copyTrunk(draft, trunk, [newSwitch, newSwitches.get(trunk.far) ?? trunk.far]);
 		}
 	}
 	partners.forEach((partner, name) => copyUplinks(draft, name, partner));
 	addLegs(draft, [...legs.values()]);
-	// The twin gets the same uplinks, so users who come in at a switch come in there too.
+	// The new switch gets the same uplinks, so users who come in at the old switch come in there too.
 	for (const guest of Object.values(draft.services ?? {})) {
 		const places = [guest.users ?? []].flat();
-		const added = places.flatMap(place => twins.get(place) ?? []);
+		const added = places.flatMap(place => newSwitches.get(place) ?? []);
 		if (added.length > 0) {
 			guest.users = [...places, ...added];
 		}
@@ -327,19 +337,19 @@ function carryOut(draft: DesignSpec, {partners, twins, legs, lost}: Plan): void 
 function copyTrunk(
 	draft: DesignSpec,
 	{cable, far}: Lead,
-	[twin, to]: readonly [string, string],
+	[newSwitch, to]: readonly [string, string],
 ): void {
-	if (trunksAt(draft, twin).some(lead => lead.far === to)) {
+	if (trunksAt(draft, newSwitch).some(lead => lead.far === to)) {
 		return;
 	}
-	const second = addCableLike(draft, [twin, to], cable);
+	const second = addCableLike(draft, [newSwitch, to], cable);
 	const isPaired = (id: string): boolean => draft.switches?.[id]?.mlag !== undefined;
-	const isFarAble = to === far ? draft.switches?.[far]?.kind !== 'unmanaged' : isPaired(to);
-	if (isPaired(twin) && isFarAble) {
+	const farEndTakesLag = to === far ? draft.switches?.[far]?.kind !== 'unmanaged' : isPaired(to);
+	if (isPaired(newSwitch) && farEndTakesLag) {
 		cable.lag ??= freeLag(draft, `${far}-lag`);
 		second.lag = cable.lag;
 	} else {
-		enableSpanningTree(draft, twin);
+		enableSpanningTree(draft, newSwitch);
 	}
 }
 
@@ -354,7 +364,7 @@ function copyUplinks(draft: DesignSpec, name: string, partner: string): void {
 	}
 }
 
-/** Whether a switch and its twin need MLAG. They do if aggregating bonds end at the switch, or if it has trunks and no spanning tree. */
+/** Whether a switch and its new partner need MLAG. They do if aggregating bonds end at the switch, or if it has trunks and no spanning tree. */
 function needsMlag(spec: DesignSpec, name: string): boolean {
 	const {stack, kind, spanningTree} = entryOf(spec.switches, name);
 	const hasAggregates = leadsAt(spec, name).some(({far}) => {
@@ -367,18 +377,18 @@ function needsMlag(spec: DesignSpec, name: string): boolean {
 	return stack === undefined && (hasAggregates || joinsOthers);
 }
 
-function addTwin(draft: DesignSpec, name: string, twin: string): SwitchSpec {
+function addNewSwitch(draft: DesignSpec, name: string, newSwitch: string): SwitchSpec {
 	const switches = (draft.switches ??= {});
 	const old = switches[name] ?? {};
 	if (old.mlag === undefined && needsMlag(draft, name)) {
 		Object.assign(old, {mlag: `${name}-pair`, keepalive: true});
 	}
 	const settings = copyOf({...old, title: undefined, priority: undefined, stack: undefined});
-	switches[twin] = settings;
+	switches[newSwitch] = settings;
 	if (old.kind === 'unmanaged') {
-		addCableLike(draft, [name, twin]);
+		addCableLike(draft, [name, newSwitch]);
 	} else {
-		joinSwitches(draft, name, twin);
+		joinSwitches(draft, name, newSwitch);
 	}
 	return settings;
 }

@@ -20,78 +20,82 @@ const SENTENCES = {
 	uplink: (ends: string, route: string) => `Add a second uplink between ${ends}, ${route}.`,
 };
 
-type Added = {readonly kind: keyof typeof SENTENCES; readonly ends: readonly [string, string]};
+type AddedCable = {readonly kind: keyof typeof SENTENCES; readonly ends: readonly [string, string]};
 
-const pairsText = (added: readonly Added[], separator: string): string =>
+const pairsText = (added: readonly AddedCable[], separator: string): string =>
 	unique(added.map(({ends}) => named(ends))).join(separator);
 
-/** Switches that a failure separates get a cable that it leaves alone: beside the one that is cut, or around the switch that is lost. */
+/** Adds a cable between switches that a failure separates: beside the cable that is cut, or around the switch that is lost. */
 export const secondTrunk: Change = {
 	id: 'second-trunk',
-	propose({spec, network}, {cause, hits}) {
+	propose({spec, network}, {cause, hits: losses}) {
 		// Nobody buys a line between two homes that a tunnel joins.
 		if (cause === 'cluster-forms' && unusedTunnel(network) !== null) {
 			return [];
 		}
-		let added: readonly Added[] = [];
+		let added: readonly AddedCable[] = [];
 		const change = (draft: DesignSpec): void => {
 			added = [
 				...joinPartners(draft),
-				...hits.flatMap(hit => [
-					...doubleCables(draft, hit),
-					...doubleUplinks(draft, hit),
-					...bypass(draft, hit),
+				...losses.flatMap(loss => [
+					...doubleCables(draft, loss),
+					...doubleUplinks(draft, loss),
+					...bypassLostSwitches(draft, loss),
 				]),
 			];
 		};
 		change(copyOf(spec));
-		const route = hits.some(({id}) => isOfKind(id, 'shared-risk'))
+		const route = losses.some(({id}) => isOfKind(id, 'shared-risk'))
 			? 'outside the shared risk'
 			: 'on a route of its own';
-		const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, own]) =>
-			SENTENCES[kind](pairsText(own, kind === 'peer' ? ', and ' : ', and between '), route),
+		const sentences = [...groupBy(added, ({kind}) => kind)].map(([kind, sameKind]) =>
+			SENTENCES[kind](pairsText(sameKind, kind === 'peer' ? ', and ' : ', and between '), route),
 		);
 		const id = `second-trunk:${added.map(({ends}) => ends.join('–')).join('+')}`;
 		return added.length === 0 ? [] : [repair({id, title: sentences.join(' '), change})];
 	},
 };
 
-/** Switches that share bonds or an MLAG pair and have no cable between them. */
-function joinPartners(draft: DesignSpec): readonly Added[] {
-	return bondsOf(draft).flatMap(({fars: [one = '', other = '']}) => {
+/** Joins switches that one bond is cabled to, and that are not connected to each other. */
+function joinPartners(draft: DesignSpec): readonly AddedCable[] {
+	return bondsOf(draft).flatMap(({farEnds: [first = '', second = '']}) => {
 		const islandOf = switchIslands(draft);
-		if (!isSwitch(draft, one) || !isSwitch(draft, other) || islandOf(one) === islandOf(other)) {
+		if (
+			!isSwitch(draft, first) ||
+			!isSwitch(draft, second) ||
+			islandOf(first) === islandOf(second)
+		) {
 			return [];
 		}
-		joinSwitches(draft, one, other);
-		return [{kind: 'peer', ends: [one, other]}];
+		joinSwitches(draft, first, second);
+		return [{kind: 'peer', ends: [first, second]}];
 	});
 }
 
-function doubleCables(draft: DesignSpec, hit: CausedLoss): readonly Added[] {
+function doubleCables(draft: DesignSpec, loss: CausedLoss): readonly AddedCable[] {
 	const trunks = Object.entries(draft.cables ?? {}).filter(
 		([name, {ends}]) =>
-			isCut(hit, name) && ends.every(end => isSwitch(draft, end) && !isDead(hit, end)),
+			isCut(loss, name) && ends.every(end => isSwitch(draft, end) && !isDead(loss, end)),
 	);
 	return trunks.flatMap(([, cable]) => {
-		const [one = '', other = ''] = cable.ends;
-		if (trunksAt(draft, one).some(({far, name}) => far === other && !isCut(hit, name))) {
+		const [first = '', second = ''] = cable.ends;
+		if (trunksAt(draft, first).some(({far, name}) => far === second && !isCut(loss, name))) {
 			return [];
 		}
-		const second = addCableLike(draft, [one, other], cable);
+		const addedCable = addCableLike(draft, [first, second], cable);
 		const switches = cable.ends.map(end => draft.switches?.[end] ?? {});
 		const isLeftToTree =
 			switches.every(({spanningTree}) => spanningTree === 'rstp') &&
 			!switches.every(({mlag, stack}) => (mlag ?? stack) !== undefined);
 		if (cable.lag !== undefined || !isLeftToTree) {
-			cable.lag ??= freeLag(draft, `${one}-lag`);
-			second.lag = cable.lag;
+			cable.lag ??= freeLag(draft, `${first}-lag`);
+			addedCable.lag = cable.lag;
 		}
-		return [{kind: second.lag === undefined ? 'tree' : 'lag', ends: [one, other]}];
+		return [{kind: addedCable.lag === undefined ? 'tree' : 'lag', ends: [first, second]}];
 	});
 }
 
-function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly Added[] {
+function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly AddedCable[] {
 	const name = nameInId({id});
 	const uplink = isOfKind(id, 'uplink') ? draft.uplinks?.[name] : undefined;
 	if (uplink === undefined || !isSwitch(draft, uplink.from)) {
@@ -105,8 +109,11 @@ function doubleUplinks(draft: DesignSpec, {id}: CausedLoss): readonly Added[] {
 	return [{kind: 'uplink', ends: [from, uplink.to]}];
 }
 
-/** Closes a ring of sites. A switch that joins others within one site is a spine, and gets a second spine instead. */
-function bypass(draft: DesignSpec, {id, after}: CausedLoss): readonly Added[] {
+/**
+ * Joins the neighbours of a lost switch, which closes a chain of sites into a ring. A switch that only joins others within its own site is
+ * left to `second-switch`.
+ */
+function bypassLostSwitches(draft: DesignSpec, {id, after}: CausedLoss): readonly AddedCable[] {
 	const dead: ReadonlySet<string> = after?.removal.devices ?? new Set();
 	const cut: ReadonlySet<string> = after?.removal.cables ?? new Set();
 	const before = switchIslands(draft);

@@ -41,7 +41,7 @@ export function dedicatedLinks(
 	const servers = memberIds(network);
 	const spare = commonSpareNic(spec, servers);
 	const ports = spare === undefined ? 'a new NIC in each node' : `the spare port ${spare}`;
-	return wiringsOf(design, problem).map(({id, words, switchOf, addSwitches}) => {
+	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
 			const over = addNetwork(draft, {servers, nic: 'ring', ...(switchOf && {to: switchOf})});
@@ -71,7 +71,7 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Re
 	}
 	const nics = ring.addresses.map(portKey);
 	const nodes = named(ring.addresses.map(({device}) => device));
-	return wiringsOf(design, problem).map(({id, words, switchOf, addSwitches}) => {
+	return listWirings(design, problem).map(({id, words, switchOf, addSwitches}) => {
 		const change = (draft: DesignSpec): void => {
 			addSwitches?.(draft);
 			const lines =
@@ -90,7 +90,7 @@ export function cabledLinks(design: DesignAsWritten, problem: Flaw): readonly Re
 	});
 }
 
-function wiringsOf(design: DesignAsWritten, {hits}: Flaw): readonly Wiring[] {
+function listWirings(design: DesignAsWritten, {hits: losses}: Flaw): readonly Wiring[] {
 	const {spec, network} = design;
 	const nodes = memberIds(network);
 	const [site, ...otherSites] = new Set(nodes.map(node => siteOf(spec, node)));
@@ -105,8 +105,8 @@ function wiringsOf(design: DesignAsWritten, {hits}: Flaw): readonly Wiring[] {
 		name =>
 			siteOf(spec, name) === site &&
 			!used.includes(name) &&
-			!isWayOut(design, name) &&
-			!hits.some(hit => isDead(hit, name)),
+			!isInternetRouter(design, name) &&
+			!losses.some(loss => isDead(loss, name)),
 	);
 	return [
 		...(nodes.length === 2 && !isRented
@@ -121,9 +121,9 @@ function wiringsOf(design: DesignAsWritten, {hits}: Flaw): readonly Wiring[] {
 }
 
 /** Whether users come in at a switch that only some nodes are plugged into. That is a modem or a router, and not the cluster's LAN. */
-function isWayOut({spec, network}: DesignAsWritten, name: string): boolean {
+function isInternetRouter({spec, network}: DesignAsWritten, name: string): boolean {
 	const hasUsers = network.workload.services.some(
-		({users}) => users?.at.some(one => one === name) === true,
+		({users}) => users?.at.some(place => place === name) === true,
 	);
 	const plugged = memberIds(network).filter(node =>
 		linesAt(spec, node).some(({ends}) => ends.includes(name)),
@@ -143,7 +143,7 @@ function newSwitch(spec: DesignSpec, site: string | undefined): Wiring {
 	};
 }
 
-/** Plans a new switch at each site, with lines in a star around the first. Each takes the route of a line that is there. */
+/** Plans a new switch at each site, with lines in a star around the first. Each new line takes the route of a present one. */
 function switchAtEachSite({spec, network}: DesignAsWritten): Wiring {
 	const switchOf = (node: string): string =>
 		freeName(`ring-${siteOf(spec, node) ?? 'switch'}`, devicesOf(spec));

@@ -1,7 +1,7 @@
 import {type Change, corosyncOf} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
-/** corosync's own timers suit a local network, and fit each other. */
+/** Removes tuned timers, because corosync's defaults suit a local network and fit each other. */
 export const defaultTimers: Change = {
 	id: 'default-timers',
 	propose(design, {cause}) {

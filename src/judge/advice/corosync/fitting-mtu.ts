@@ -3,7 +3,7 @@ import {hasKnetMtu} from '../../../model/network/queries/release.ts';
 import {ringMtus} from '../../../model/network/queries/ring-mtu.ts';
 import type {Change} from '../_change.ts';
 
-/** A path that carries less than the ring sends, without a word to the sender, costs kronosnet up to minutes. */
+/** Lowers `knet_mtu` to what the path carries. If a path drops large packets without telling the sender, kronosnet takes up to minutes to adapt. */
 export const fittingMtu: Change = {
 	id: 'fitting-mtu',
 	propose: ({network}) => {

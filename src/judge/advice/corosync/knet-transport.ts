@@ -1,7 +1,7 @@
 import type {Change} from '../_change.ts';
 import {hasKnet, speakKnet} from './_knet.ts';
 
-/** kronosnet needs no multicast and carries up to eight links. */
+/** Switches corosync to kronosnet, which needs no multicast and carries up to eight links. */
 export const knetTransport: Change = {
 	id: 'knet-transport',
 	propose: ({spec, network: {cluster}}, {cause}) =>

@@ -5,10 +5,13 @@ import {toUnicast} from './_unicast.ts';
 import type {Cluster} from '../../../model/network/cluster.types.ts';
 import {editedDesign} from '../_edited.ts';
 
-/** Outlasts pauses of servers and short outages of lines, and still answers well before a watchdog of 60 s. */
+/** This timeout outlasts pauses of servers and short outages of lines, and still expires well before a watchdog of 60 s. */
 const LONGER_TOKEN_MS = 10_000;
 
-/** A token that outlasts the restart of a tunnel's daemon keeps corosync out of its multicast group. There it comes only with unicast. */
+/**
+ * Raises the token timeout. Over a tunnel with multicast, it also switches to unicast: a token that outlasts the restart of the tunnel's
+ * daemon would keep corosync out of its multicast group.
+ */
 export const longerToken: Change = {
 	id: 'longer-token',
 	propose(design) {

@@ -8,6 +8,7 @@ import {guestPortsOf} from '../../../model/network/queries/guest-network.ts';
 import {lookupOf, memberIds, portOf, segmentAt} from '../../../model/network/queries/lookup.ts';
 import {stillReaches} from '../../../model/network/queries/still-reaches.ts';
 import {networkText} from '../../../model/workload/roles.ts';
+import type {CausedLoss} from '../_caused-losses.ts';
 import {type Change, commonPorts, type DesignAsWritten, type Repair} from '../_change.ts';
 import {lacksTunnel} from '../../checks/_missing-tunnel.ts';
 import {dedicatedLinks} from './_dedicated-link.ts';
@@ -38,9 +39,9 @@ export const secondRingLink: Change = {
 		const nth = cluster.rings.length > 1 ? 'third' : 'second';
 		const taken = cluster.rings.flatMap(({addresses}) => nicKeysBeneath(design.network, addresses));
 		const unused = commonPorts(design).filter(port => !used.includes(port));
-		const hits = withoutHopeless(design, problem, unused);
-		const addressed = unused.filter(port => survives(design, hits, port));
-		const overNics = [...addressed, ...bareBridges(design)]
+		const losses = dropUnsurvivableRisks(design, problem, unused);
+		const addressed = unused.filter(port => survives(design, losses, port));
+		const overNics = [...addressed, ...listBridgesWithoutAddress(design)]
 			// Another VLAN on the same NIC is no second link, unless it leads to another network that survives.
 			.filter(
 				port =>
@@ -60,8 +61,8 @@ export const secondRingLink: Change = {
 const endsOn = ({network}: DesignAsWritten, port: string): readonly PortRef[] =>
 	memberIds(network).map(device => ({device, port}));
 
-/** The bridges that join all nodes and have no address on any, as that of the guests often is. */
-function bareBridges({spec, network}: DesignAsWritten): readonly string[] {
+/** Lists the bridges that join all nodes and have no address on any, as is common for the guests' bridge. */
+function listBridgesWithoutAddress({spec, network}: DesignAsWritten): readonly string[] {
 	const nodes = memberIds(network);
 	return Object.keys(spec.servers[nodes[0] ?? '']?.interfaces ?? {}).filter(port => {
 		const isBare = nodes.every(node => {
@@ -73,7 +74,10 @@ function bareBridges({spec, network}: DesignAsWritten): readonly string[] {
 	});
 }
 
-/** An address in a bridge would change the guess of where the guests are, so that is written down. */
+/**
+ * Gives each node an address on the bridge. That would change which interface the guests are assumed to use, so their network is written into
+ * the design.
+ */
 function addAddresses(draft: DesignSpec, network: Network, port: string): void {
 	const subnet = freshSubnet(draft);
 	for (const [index, node] of memberIds(network).entries()) {
@@ -117,23 +121,27 @@ function overPresentNetwork(design: DesignAsWritten, port: string, nth: string):
 const lacksKnet = ({spec, network}: DesignAsWritten): boolean =>
 	network.cluster?.transport !== 'knet' && hasKnet(spec);
 
-/** Leaves out the shared risks that take every present network along, such as the feed of all switches, unless nothing else fails. */
-function withoutHopeless(
+/** Leaves out the shared risks that no unused network survives, such as the power feed of all switches. If that leaves no loss, all are kept. */
+function dropUnsurvivableRisks(
 	design: DesignAsWritten,
-	{hits}: Flaw,
+	{hits: losses}: Flaw,
 	ports: readonly string[],
-): Flaw['hits'] {
-	const left = hits.filter(
-		hit => !isOfKind(hit.id, 'shared-risk') || ports.some(port => survives(design, [hit], port)),
+): readonly CausedLoss[] {
+	const left = losses.filter(
+		loss => !isOfKind(loss.id, 'shared-risk') || ports.some(port => survives(design, [loss], port)),
 	);
-	return left.length > 0 ? left : hits;
+	return left.length > 0 ? left : losses;
 }
 
 /** Whether the nodes that survive each failure still reach each other over this interface. */
-function survives({network}: DesignAsWritten, hits: Flaw['hits'], port: string): boolean {
+function survives(
+	{network}: DesignAsWritten,
+	losses: readonly CausedLoss[],
+	port: string,
+): boolean {
 	const addressOf = ({device}: Pick<PortRef, 'device'>): string =>
 		lookupOf(network).ports.get(`${device}.${port}`)?.addresses[0]?.address ?? '';
-	return hits
+	return losses
 		.flatMap(({after}) => after ?? [])
 		.every(({removal, dead}) => {
 			const [first, ...others] = (network.cluster?.members ?? []).filter(

@@ -16,7 +16,7 @@ export const sharedVlan: Change = {
 		const routersOf = (paths: ReturnType<typeof ringPaths>) =>
 			unique(paths.flatMap(({legs = []}) => legs.slice(1).map(({fromPort}) => fromPort.device)));
 		const ring = network.cluster?.rings.find(
-			one => routersOf(ringPaths(network, [one])).length > 0,
+			candidate => routersOf(ringPaths(network, [candidate])).length > 0,
 		);
 		if (ring === undefined) {
 			return [];
@@ -25,7 +25,7 @@ export const sharedVlan: Change = {
 		const leads = ring.addresses.map(end => leadsBeneath(design, end));
 		const [island, ...others] = unique(leads.flat().map(({far}) => islandOf(far)));
 		const isSwitched = leads.every(
-			own => own.length > 0 && own.every(({far}) => isSwitch(spec, far)),
+			nodeLeads => nodeLeads.length > 0 && nodeLeads.every(({far}) => isSwitch(spec, far)),
 		);
 		if (
 			!isSwitched ||

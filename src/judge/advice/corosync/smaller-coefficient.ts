@@ -6,6 +6,7 @@ const SMALLER_COEFFICIENT_MS = 125;
 /** With fewer members the coefficient adds next to nothing. */
 const MEMBERS_MIN = 5;
 
+/** Lowers `token_coefficient`, the time that each further node adds to the token timeout. */
 export const smallerCoefficient: Change = {
 	id: 'smaller-coefficient',
 	propose: ({network: {cluster}}) =>

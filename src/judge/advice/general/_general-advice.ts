@@ -1,7 +1,6 @@
 /**
- * What a consultant would say about each cause of harm. It is shown, marked as not tried, where no repair was proven. It names
- * the parts and a means, and asks for nothing that the design has. Where no means is known, it is `null`, and never the goal in
- * other words.
+ * General advice for each cause of harm. It is shown, marked as not tried, where no repair was proven. It names the parts and a way to fix
+ * them, and asks for nothing that the design already has. Where no way is known it is `null`, and does not merely restate the goal.
  */
 import {maxOf} from '../../../core/lists.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
@@ -29,7 +28,7 @@ import {STORAGE_ADVICE, witnessAdvice} from './_storage-advice.ts';
 /** The token timeout that corosync has had by default since version 3.1. */
 const DEFAULT_TOKEN_MS = 3000;
 
-const ADVICE: Readonly<Record<Cause, (harm: Harm) => string | null>> = {
+const ADVICE: Readonly<Record<Cause, (facts: Harm) => string | null>> = {
 	...STORAGE_ADVICE,
 	votes: votesAdvice,
 	'split-brain': splitBrainAdvice,
@@ -62,19 +61,22 @@ const ADVICE: Readonly<Record<Cause, (harm: Harm) => string | null>> = {
 	slow: slowAdvice,
 };
 
-/** Returns the advice for the rows of one finding. Storage or a mirror's witness that is lost with them is named whatever their first cause is. */
+/**
+ * Returns the advice for the rows of one finding. If the worst failure also takes storage or a mirror's witness, advice for that is added to
+ * that for `cause`.
+ */
 export function generalAdvice(
 	network: Network,
 	cause: Cause | undefined,
 	rows: readonly Row[],
 ): string | null {
-	const harm = harmOf(network, rows);
-	const causes = cause === undefined ? [] : [cause, ...harm.storageCauses];
-	const known = [...causes.map(one => ADVICE[one](harm)), witnessAdvice(harm)];
+	const facts = harmOf(network, rows);
+	const causes = cause === undefined ? [] : [cause, ...facts.storageCauses];
+	const known = [...causes.map(knownCause => ADVICE[knownCause](facts)), witnessAdvice(facts)];
 	return [...new Set(known.filter(advice => advice !== null))].join(' ') || null;
 }
 
-/** The step with which a site that has no majority takes over, and its danger. */
+/** Describes how a site without a majority is made to take over by hand, and the danger of doing so. */
 export function manualTakeover(network: Network, rows: readonly Row[]) {
 	const {part, isLost} = harmOf(network, rows);
 	const left = memberIds(network).filter(node => !isLost(node));
@@ -148,9 +150,11 @@ function anotherNodeAdvice({network, guests, part}: Harm): string {
 		: `Let ${namesOf(guests)} run on ${node} and has access to the storage.`;
 }
 
-function restartAdvice({network, guests: own, isLost}: Harm): string | null {
+function restartAdvice({network, guests: affectedGuests, isLost}: Harm): string | null {
 	const guests =
-		own.length > 0 ? own : network.workload.services.filter(({server}) => isLost(server));
+		affectedGuests.length > 0
+			? affectedGuests
+			: network.workload.services.filter(({server}) => isLost(server));
 	if (network.cluster === null && leasedDisk(network.workload) === null) {
 		return 'Run a second instance of each service on another server, behind a load balancer or a floating address.';
 	}
@@ -215,16 +219,16 @@ function usersAdvice({network, rows, isLost}: Harm): string | null {
 
 function addressAdvice({network}: Harm): string | null {
 	const holders = network.workload.addresses.flatMap(address => address.holders);
-	const blind = holders.filter(({tracked}) => tracked.length === 0).map(({device}) => device);
-	return blind.length === 0
+	const untracked = holders.filter(({tracked}) => tracked.length === 0).map(({device}) => device);
+	return untracked.length === 0
 		? null
-		: `Let ${named(blind)} give the shared address up when an uplink fails.`;
+		: `Let ${named(untracked)} give the shared address up when an uplink fails.`;
 }
 
 const OR_ALLOW = 'or allow the longer outage with `service-away` under `requirements.lines`.';
 
-function slowAdvice(harm: Harm): string {
-	const {network, rows, part} = harm;
+function slowAdvice(facts: Harm): string {
+	const {network, rows, part} = facts;
 	const movesMs = maxOf(network.workload.services.map(({users}) => users?.addressMovesMs ?? 0));
 	const restarts = rows.some(row => readEffect(row).guests.restarted !== null);
 	const bootMs = restarts ? timeMs(network, 'guest-boot') : 0;
@@ -238,7 +242,7 @@ function slowAdvice(harm: Harm): string {
 	const means = [
 		...(bootMs > 0
 			? [`guests that boot faster (now ${formatDurationMs(bootMs)})`]
-			: fasterSwitching(harm)),
+			: fasterSwitching(facts)),
 		...(hasLongToken(network) ? ['corosync’s default timers'] : []),
 	];
 	return means.length === 0
@@ -249,7 +253,10 @@ function slowAdvice(harm: Harm): string {
 const hasLongToken = ({cluster}: Network): boolean =>
 	(cluster?.totem.tokenMs ?? 0) > DEFAULT_TOKEN_MS;
 
-/** The restart of a dead node's guests waits for no bond and no spanning tree. */
+/**
+ * Lists the settings that make the network fail over faster. None helps if a node died, since the restart of its guests waits for no bond or
+ * spanning tree.
+ */
 function fasterSwitching({network: {devices}, rows}: Harm): readonly string[] {
 	if (rows[0]?.part === 'node') {
 		return [];

@@ -19,7 +19,7 @@ export type Harm = {
 	readonly guests: readonly Guest[];
 	/** The stores that the failures stop, in words. */
 	readonly stores: string;
-	/** Why the worst failure stops storage whatever becomes of the network. */
+	/** The causes for which the worst failure stops storage even with a working network, such as too few monitors. */
 	readonly storageCauses: readonly Cause[];
 };
 
@@ -27,20 +27,21 @@ const STORAGE_SHORTAGES = ['monitors', 'copies', 'storage-host'] as const;
 
 export function harmOf(network: Network, rows: readonly Row[]): Harm {
 	const [worst] = rows;
-	const hits = causedLossesOf(network, rows, worst?.status === 'violated');
-	const lost = new Set(hits.filter(({id}) => id === worst?.id).flatMap(deadOf));
+	const losses = causedLossesOf(network, rows, worst?.status === 'violated');
+	const lost = new Set(losses.filter(({id}) => id === worst?.id).flatMap(deadOf));
 	const kind = worst === undefined ? 'part' : failureKind(worst);
-	const isAlike = rows.filter(row => failureKind(row) === kind).length > 1;
-	const isUnnamed = kind === 'cable' || kind === 'uplink' || (kind === 'server' && isAlike);
+	const hasSeveralOfKind = rows.filter(row => failureKind(row) === kind).length > 1;
+	const isUnnamed =
+		kind === 'cable' || kind === 'uplink' || (kind === 'server' && hasSeveralOfKind);
 	return {
 		network,
 		rows,
 		part: isUnnamed ? `any one ${kind}` : partsText(rows.slice(0, 1), rows),
 		isLost: device => lost.has(device),
-		guests: unique(hits.flatMap(({guests}) => guests)),
-		stores: named(hits.flatMap(({store}) => store ?? []).map(storeText)) || 'the storage',
-		storageCauses: STORAGE_SHORTAGES.filter(one =>
-			hits.some(({id, cause}) => id === worst?.id && cause === one),
+		guests: unique(losses.flatMap(({guests}) => guests)),
+		stores: named(losses.flatMap(({store}) => store ?? []).map(storeText)) || 'the storage',
+		storageCauses: STORAGE_SHORTAGES.filter(shortage =>
+			losses.some(({id, cause}) => id === worst?.id && cause === shortage),
 		),
 	};
 }

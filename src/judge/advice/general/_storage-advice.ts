@@ -13,9 +13,9 @@ import {named} from '../_repair.ts';
 const CEPH_HOSTS_MIN = 3;
 
 export const STORAGE_ADVICE = {
-	monitors: (harm: Harm) => smallCephAdvice(harm.network) ?? monitorsAdvice(harm),
+	monitors: (facts: Harm) => smallCephAdvice(facts.network) ?? monitorsAdvice(facts),
 	copies: ({network}: Harm) => smallCephAdvice(network),
-	'storage-host': (harm: Harm) => witnessAdvice(harm) ?? storageHostAdvice(harm),
+	'storage-host': (facts: Harm) => witnessAdvice(facts) ?? storageHostAdvice(facts),
 	diverged: ({network, stores}: Harm) =>
 		sharedStores(network).some(({mayDiverge, voters = []}) => mayDiverge && voters.length > 2)
 			? `Let only a majority of the servers of ${stores} write.`

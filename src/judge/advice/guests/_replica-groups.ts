@@ -26,7 +26,7 @@ export function replicaGroups(
 		placed.set(guest.server, turn + 1);
 		const target = targets[turn % targets.length] ?? guest.server;
 		const group = unique([...together.map(({server}) => server), target]);
-		together.filter(one => guests.includes(one)).forEach(one => groups.set(one, group));
+		together.filter(member => guests.includes(member)).forEach(member => groups.set(member, group));
 	}
 	return groups;
 }
@@ -58,7 +58,7 @@ export function nodesOfRivals(network: Network, guest: Guest): readonly string[]
 	return network.workload.services
 		.filter(other =>
 			together.some(
-				one => one.apartFrom.includes(other.name) || other.apartFrom.includes(one.name),
+				member => member.apartFrom.includes(other.name) || other.apartFrom.includes(member.name),
 			),
 		)
 		.map(({server}) => server);

@@ -14,8 +14,8 @@ import {named, repair, unique} from '../_repair.ts';
 /** Adds a spare node, wired and sized like the one whose guests cannot restart. Each site that must take over for another gets one. */
 export const anotherNode: Change = {
 	id: 'another-node',
-	propose({spec, network}, {hits}) {
-		const templates = templatesFor(spec, hits);
+	propose({spec, network}, {hits: losses}) {
+		const templates = templatesFor(spec, losses);
 		if (templates.length === 0) {
 			return [];
 		}
@@ -23,7 +23,7 @@ export const anotherNode: Change = {
 		for (const template of templates) {
 			names.push(nextName(template, [...devicesOf(spec), ...names]));
 		}
-		const replicated = replicatedGuests(network, hits);
+		const replicated = replicatedGuests(network, losses);
 		const sentences = [
 			...templates.map(
 				(template, index) =>
@@ -46,15 +46,15 @@ export const anotherNode: Change = {
 	},
 };
 
-function templatesFor(spec: DesignSpec, hits: readonly CausedLoss[]): readonly string[] {
+function templatesFor(spec: DesignSpec, losses: readonly CausedLoss[]): readonly string[] {
 	const nodes = nodesOf(spec);
-	const lostSites = hits.filter(({id}) => isOfKind(id, 'site'));
+	const lostSites = losses.filter(({id}) => isOfKind(id, 'site'));
 	if (lostSites.length > 0) {
-		const survivors = lostSites.map(hit => nodes.filter(node => !isDead(hit, node)));
+		const survivors = lostSites.map(loss => nodes.filter(node => !isDead(loss, node)));
 		const templates = survivors.map(some => templateAmong(spec, some));
 		return nodes.filter(node => templates.includes(node));
 	}
-	const homes = hits
+	const homes = losses
 		.flatMap(({guests}) => guests.map(({server}) => server))
 		.filter(home => nodes.includes(home));
 	const template = templateAmong(spec, homes) ?? templateAmong(spec);
@@ -62,9 +62,9 @@ function templatesFor(spec: DesignSpec, hits: readonly CausedLoss[]): readonly s
 }
 
 /** The guests that can use a new node only with a replica there, and those that have to run beside them. */
-const replicatedGuests = (network: Network, hits: readonly CausedLoss[]): readonly string[] =>
+const replicatedGuests = (network: Network, losses: readonly CausedLoss[]): readonly string[] =>
 	unique(
-		hits
+		losses
 			.flatMap(({guests}) => guests)
 			.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])])
 			.filter(({replication}) => replication !== null)

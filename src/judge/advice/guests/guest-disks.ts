@@ -18,31 +18,34 @@ import {nodesOfRivals} from './_replica-groups.ts';
 export const guestDisks: Change = {
 	id: 'guest-disks',
 	propose(design, problem) {
-		const hurt = problem.hits.flatMap(({guests}) => guests);
+		const affected = problem.hits.flatMap(({guests}) => guests);
 		const guests =
-			hurt.length > 0
-				? unique(hurt)
+			affected.length > 0
+				? unique(affected)
 				: design.network.workload.services.filter(({highlyAvailable}) => highlyAvailable);
 		const local = guests.filter(({storage}) => storage === 'local');
-		// Whoever replicates already has the tools for it.
+		// Proxmox VE can replicate with ZFS, and so can an owner who already replicates all these guests. Others get DRBD.
 		const hasReplicas =
 			isProxmox(design.network) || local.every(({replication}) => replication !== null);
 		return [
-			...access(design, guests),
-			...onSharedStorage(design, local),
-			...(hasReplicas ? replicas(design, local, problem) : drbdMirrors(design, local)),
+			...proposeAccess(design, guests),
+			...proposeSharedStorage(design, local),
+			...(hasReplicas ? proposeReplicas(design, local, problem) : drbdMirrors(design, local)),
 		];
 	},
 };
 
-function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): readonly Repair[] {
+function proposeAccess(
+	{spec, network}: DesignAsWritten,
+	guests: readonly Guest[],
+): readonly Repair[] {
 	return unique(guests.map(({storage}) => storage)).flatMap(store => {
 		const clients = findStore(network, store)?.clients ?? null;
 		const hosts = unique(
 			guests.filter(({storage}) => storage === store).flatMap(({group}) => group),
 		);
-		const blind = hosts.filter(host => clients?.includes(host) === false);
-		if (clients === null || blind.length === 0) {
+		const withoutAccess = hosts.filter(host => clients?.includes(host) === false);
+		if (clients === null || withoutAccess.length === 0) {
 			return [];
 		}
 		const like = findStore(network, store)
@@ -50,12 +53,12 @@ function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): rea
 			.find(({device}) => hosts.includes(device))?.port;
 		const connect = repair({
 			id: `guest-disks:${store}`,
-			title: `Give ${named(blind)} access to ${storeText(store)}.`,
+			title: `Give ${named(withoutAccess)} access to ${storeText(store)}.`,
 			change(draft) {
 				writtenStores(draft)
-					.find(one => one.store === store)
+					.find(written => written.store === store)
 					?.editClients()
-					.push(...blind);
+					.push(...withoutAccess);
 				rewriteStorageOvers(
 					draft,
 					(over, users) => overWith(over, users, (_, port) => port ?? like),
@@ -76,13 +79,16 @@ function access({spec, network}: DesignAsWritten, guests: readonly Guest[]): rea
 					),
 				),
 		});
-		return blind.every(host => spec.servers[host]?.interfaces[like ?? ''] !== undefined)
+		return withoutAccess.every(host => spec.servers[host]?.interfaces[like ?? ''] !== undefined)
 			? [connect, restrict]
 			: [restrict];
 	});
 }
 
-function onSharedStorage({network}: DesignAsWritten, guests: readonly Guest[]): readonly Repair[] {
+function proposeSharedStorage(
+	{network}: DesignAsWritten,
+	guests: readonly Guest[],
+): readonly Repair[] {
 	const plain = guests.filter(({replication}) => replication === null);
 	const store = sharedStores(network).find(
 		({name, clients}) =>
@@ -104,17 +110,17 @@ function onSharedStorage({network}: DesignAsWritten, guests: readonly Guest[]): 
 }
 
 /** Replicates each guest to a node that survives the failures which hit it, and restricts HA to the nodes that have its disk. */
-function replicas(
+function proposeReplicas(
 	{spec, network}: DesignAsWritten,
 	guests: readonly Guest[],
-	{hits}: Flaw,
+	{hits: losses}: Flaw,
 ): readonly Repair[] {
 	const members = nodesOf(spec);
 	const plans = guests.flatMap(guest => {
 		const at = members.indexOf(guest.server);
 		const others = [...members.slice(at + 1), ...members.slice(0, at)];
-		const losses = hits
-			.filter(hit => hit.guests.includes(guest))
+		const survivalTests = losses
+			.filter(loss => loss.guests.includes(guest))
 			.map(
 				({after}) =>
 					(host: string) =>
@@ -126,17 +132,17 @@ function replicas(
 			guest.replication?.devices.filter(host => host !== guest.server) ?? [];
 		const barred = nodesOfRivals(network, guest);
 		const isSafe = (host: string): boolean =>
-			!barred.includes(host) && losses.every(isLeft => isLeft(host));
+			!barred.includes(host) && survivalTests.every(survives => survives(host));
 		const isElsewhere = (host: string): boolean =>
 			siteOf(spec, host) !== siteOf(spec, guest.server);
 		const safe = others.filter(isSafe);
 		const added = present.some(isSafe) ? [] : [...safe.filter(isElsewhere), ...safe].slice(0, 1);
 		const to = [...present, ...added];
-		const isSo =
+		const isAlreadySo =
 			added.length === 0 &&
 			guest.group.length === to.length + 1 &&
-			to.every(host => guest.group.some(one => one === host));
-		return to.length === 0 || isSo ? [] : [{guest, to, isNew: added.length > 0}];
+			to.every(host => guest.group.some(member => member === host));
+		return to.length === 0 || isAlreadySo ? [] : [{guest, to, isNew: added.length > 0}];
 	});
 	const names = named(plans.map(({guest}) => guest.name));
 	const isNew = plans.some(plan => plan.isNew);

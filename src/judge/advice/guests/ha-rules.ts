@@ -6,18 +6,18 @@ import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {named, repair, unique} from '../_repair.ts';
 
-/** Node rules that leave a guest no node, and affinity rules that the HA manager refuses. */
+/** Removes node rules that leave a guest no node to restart on, and resolves affinity rules that the HA manager refuses. */
 export const haRules: Change = {
 	id: 'ha-rules',
 	propose: (design, problem) =>
 		problem.cause === 'ha-rules-valid'
 			? (ruleConflicts(design.network) ?? [])
 					.slice(0, 1)
-					.flatMap(conflict => resolve(design, conflict))
-			: widen(design, problem),
+					.flatMap(conflict => resolveConflict(design, conflict))
+			: proposeAnyNode(design, problem),
 };
 
-const each =
+const editEachGuest =
 	(names: readonly string[], change: (guest: ServiceSpec, name: string) => void) =>
 	(draft: DesignSpec) => {
 		for (const name of names) {
@@ -30,12 +30,12 @@ const each =
 
 const NO_NODE_RULE = {group: undefined, strict: undefined, failback: undefined};
 
-function widen({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Repair[] {
+function proposeAnyNode({spec, network}: DesignAsWritten, {hits: losses}: Flaw): readonly Repair[] {
 	const members = nodesOf(spec);
-	const hurt = hits
+	const affected = losses
 		.flatMap(({guests}) => guests)
 		.flatMap(guest => [guest, ...(togetherSets(network).get(guest.name) ?? [])]);
-	const names = unique(hurt)
+	const names = unique(affected)
 		.filter(({storage, tiers}) => storage !== 'local' && (tiers[0]?.length ?? 0) < members.length)
 		.map(({name}) => name)
 		.filter(
@@ -48,12 +48,12 @@ function widen({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Repair[
 				repair({
 					id: `ha-rules:any-node:${names[0] ?? ''}`,
 					title: `Let ${named(names)} run on any node: remove the node affinity rule.`,
-					change: each(names, guest => Object.assign(guest, NO_NODE_RULE)),
+					change: editEachGuest(names, guest => Object.assign(guest, NO_NODE_RULE)),
 				}),
 			];
 }
 
-function resolve(
+function resolveConflict(
 	{spec, network}: DesignAsWritten,
 	{kind, guests}: RuleConflict,
 ): readonly Repair[] {
@@ -65,7 +65,7 @@ function resolve(
 	switch (kind) {
 		case 'priorities': {
 			const isOpen = (name: string): boolean => groupOf(name).length === nodesOf(spec).length;
-			const change = each(guests, (guest, name) =>
+			const change = editEachGuest(guests, (guest, name) =>
 				Object.assign(guest, NO_NODE_RULE, isOpen(name) ? {} : {group: groupOf(name)}),
 			);
 			return [
@@ -81,7 +81,7 @@ function resolve(
 		case 'too-few-nodes': {
 			const isLocal = guests.some(name => spec.services?.[name]?.replication !== undefined);
 			const group = unique(guests.flatMap(groupOf));
-			const change = each(guests, guest => {
+			const change = editEachGuest(guests, guest => {
 				Object.assign(guest, NO_NODE_RULE, isLocal ? {group} : {});
 				guest.replication &&= {
 					...guest.replication,
@@ -95,7 +95,7 @@ function resolve(
 				? [repair({id, title, change})]
 				: [];
 		}
-		// No repair upgrades the platform. Which of two contradicting rules is meant, only their author knows.
+		// These get no repair: none upgrades the platform, and only the author of two contradicting rules knows which one is meant.
 		case 'unsupported':
 		case 'together-and-apart':
 		case 'misplaced':

@@ -14,22 +14,22 @@ const HEADROOM = 1.1;
 /** Gives each node enough memory for its own guests and for those that a failover brings to it. */
 export const moreMemory: Change = {
 	id: 'more-memory',
-	propose({network}, {hits}) {
+	propose({network}, {hits: losses}) {
 		const memory = serverMemory(network);
-		const needs = [ownLoads(network), ...loadsAfter(network, hits)]
+		const needs = [memoryBeforeFailure(network), ...memoryAfterFailures(network, losses)]
 			.flatMap(loads => [...loads])
 			.filter(([server, bytes]) => bytes > (memory.get(server)?.totalBytes ?? Infinity));
 		const needGiB = Math.ceil(Math.max(0, ...needs.map(([, bytes]) => bytes / GIB)));
 		const sizeGiB = orderableGiB(needGiB);
 		const need = sizeGiB > needGiB ? `; a node needs ${needGiB} GiB` : '';
-		const lacking = new Set(needs.map(([server]) => server));
-		const sizes = new Set([...lacking].map(server => memory.get(server)?.totalBytes));
-		// Where the HA manager puts a guest depends on what else runs, so equal nodes stay equal.
+		const tooSmall = new Set(needs.map(([server]) => server));
+		const sizes = new Set([...tooSmall].map(server => memory.get(server)?.totalBytes));
+		// Nodes of the same size grow together, because the node that the HA manager picks for a guest depends on what else runs.
 		const members = new Set(memberIds(network));
 		const servers = [...memory].filter(
 			([server, {totalBytes}]) =>
 				totalBytes < sizeGiB * GIB &&
-				(lacking.has(server) || (members.has(server) && sizes.has(totalBytes))),
+				(tooSmall.has(server) || (members.has(server) && sizes.has(totalBytes))),
 		);
 		const [oldBytes = 0, ...otherSizes] = sizes;
 		const from = otherSizes.length === 0 ? `from ${formatGiB(oldBytes)} ` : '';
@@ -48,7 +48,7 @@ export const moreMemory: Change = {
 	},
 };
 
-const ownLoads = (network: Network): Map<DeviceId, number> =>
+const memoryBeforeFailure = (network: Network): Map<DeviceId, number> =>
 	new Map(
 		[...serverMemory(network)].map(([server, {reservedBytes, guestBytes}]) => [
 			server,
@@ -56,10 +56,13 @@ const ownLoads = (network: Network): Map<DeviceId, number> =>
 		]),
 	);
 
-/** The HA manager chooses without regard to memory; an admin takes the emptiest node. */
-function loadsAfter(
+/**
+ * Returns the memory that each node needs after each failure. The HA manager places a guest without regard to memory, while an admin picks the
+ * emptiest node.
+ */
+function memoryAfterFailures(
 	network: Network,
-	hits: readonly CausedLoss[],
+	losses: readonly CausedLoss[],
 ): readonly ReadonlyMap<DeviceId, number>[] {
 	const devices = network.devices.map(device =>
 		device.kind === 'server' ? {...device, resources: null} : device,
@@ -69,10 +72,10 @@ function loadsAfter(
 		...network.workload.services.map(({server}) => server),
 		...memberIds(network),
 	]);
-	return hits
+	return losses
 		.flatMap(({after}) => after ?? [])
 		.map(after => {
-			const loads = ownLoads(network);
+			const loads = memoryBeforeFailure(network);
 			const loadOf = (server: DeviceId): number => loads.get(server) ?? 0;
 			for (const [guest, {kind, target}] of fatesAfter(unlimited, after)) {
 				if (target.kind === 'node') {
@@ -91,7 +94,7 @@ function loadsAfter(
 		});
 }
 
-/** 2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB, or fewer modules of 32 GiB if those leave some room for the guessed overhead. */
+/** Rounds up to a usual size (2, 3, 4, 6, 8, 12, 16, 24, 32, 48 … GiB), or to a multiple of 32 GiB with 10 % to spare if that is less. */
 function orderableGiB(needGiB: number): number {
 	const power = 2 ** Math.max(1, Math.floor(Math.log2(Math.max(1, needGiB))));
 	const usualGiB = [power, 1.5 * power].find(size => size >= needGiB) ?? 2 * power;

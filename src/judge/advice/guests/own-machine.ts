@@ -6,11 +6,11 @@ import {thirdVotes} from '../votes/_third-votes.ts';
 import {isOnlyWitness} from '../votes/_witness-hosts.ts';
 import {drop} from '../../../model/edit/spec.ts';
 
-/** A firewall or NAS that is a guest of the cluster stops with the node that it is meant to outlive. A witness has its own repair. */
+/** Moves a firewall or NAS from a guest to hardware of its own, since a guest stops with its node. A server that only votes is left to `witness`. */
 export const ownMachine: Change = {
 	id: 'own-machine',
 	propose(design, problem) {
-		const {cause, hits} = problem;
+		const {cause, hits: losses} = problem;
 		const witnesses = thirdVotes(design, problem).map(({holder}) => holder);
 		const guests = guestMachines(design.network)
 			.filter(({machine}) => !witnesses.includes(machine) || !isOnlyWitness(design, machine))
@@ -18,7 +18,7 @@ export const ownMachine: Change = {
 				({server}) =>
 					cause === 'circular' ||
 					cause === 'cold-start-order' ||
-					hits.some(hit => isDead(hit, server)),
+					losses.some(loss => isDead(loss, server)),
 			);
 		const names = guests.map(({name}) => name);
 		return names.length === 0

@@ -5,7 +5,7 @@ import type {Change} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 import {replicaGroups} from './_replica-groups.ts';
 
-/** Where all replicas of a node are on one neighbour, that neighbour alone needs the memory for its guests. */
+/** Spreads the replicas of a node's guests over the other nodes. If all are on one neighbour, it alone needs the memory for all those guests. */
 export const spreadReplicas: Change = {
 	id: 'spread-replicas',
 	propose(design) {

@@ -8,7 +8,7 @@ import {unique} from '../_repair.ts';
 /** Writes the guests' network into the design. A plain NIC is assumed to carry the guests only while it is the node's only network. */
 export function nameGuestNetwork(draft: DesignSpec, before: Network): void {
 	const found = memberIds(before).map(node => guestPortsOf(before, node));
-	const ports = found.flatMap(one => one.ports).map(port => portOf(before, port));
+	const ports = found.flatMap(guestPorts => guestPorts.ports).map(port => portOf(before, port));
 	const [name, ...others] = unique(ports.map(port => port.name));
 	const isPlain = ports.every(({over, gateway}) => over?.kind !== 'bridge' && gateway === null);
 	if (isPlain && others.length === 0 && found.every(({isKnown}) => isKnown)) {

@@ -1,4 +1,4 @@
-/** The guests that HA restarts on a node to which their hoster does not send their address. */
+/** Finds the guests that HA may restart on a node where their address does not work, because the hoster does not route it there. */
 import type {Network} from '../../../model/network/network.types.ts';
 import {lastingTieAt} from '../../../model/network/queries/guest-address.ts';
 import type {Guest} from '../../../model/network/workload.types.ts';

@@ -15,7 +15,7 @@ import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {strandedGuests} from './_stranded.ts';
 
-/** Gives guests addresses that work on any of the rented servers. A subnet needs no switching, so it comes first. */
+/** Gives guests addresses that work on any of the rented servers. A public subnet comes first, since no address has to be moved after a restart. */
 export const failoverAddress: Change = {
 	id: 'failover-address',
 	propose(design) {
@@ -38,7 +38,9 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 	);
 	return switched.flatMap((provider): Repair | readonly Repair[] => {
 		const ports = memberIds(network).map(node => {
-			const from = uplinks.find(one => one.to === provider && deviceOf(one.from) === node)?.from;
+			const from = uplinks.find(
+				uplink => uplink.to === provider && deviceOf(uplink.from) === node,
+			)?.from;
 			const nic = from === undefined ? undefined : nicOf(from);
 			const interfaces = Object.entries(spec.servers[node]?.interfaces ?? {});
 			return interfaces.find(([, above]) => above.ports?.includes(nic ?? '') === true)?.[0] ?? nic;
@@ -68,42 +70,45 @@ function publicSubnets({spec, network}: DesignAsWritten, guests: readonly string
 const namesOf = (guests: readonly Guest[]): readonly string[] => guests.map(({name}) => name);
 
 /**
- * Guests behind one address need one failover IP, and then have to restart on one node. An IP for each guest comes second, for
- * where no single node has room for them.
+ * Proposes failover IPs. Guests that share an address need only one, but then have to restart on the same node. An IP for each guest is the
+ * second choice, in case no single node has room for them all.
  */
 function failoverIps(network: Network, guests: readonly Guest[]): readonly Repair[] {
-	const sharers = groupBy(guests, guest =>
+	const guestsByAddress = groupBy(guests, guest =>
 		sharesNodeAddress(network, guest) ? hostsInOrder(guest).join(' ') : guest.name,
 	);
-	const forEach = moving(guests, {
+	const forEach = buildMovingAddressRepair(guests, {
 		id: 'failover-address',
 		title:
 			`Order a failover IP for ${oneOrMany(guests, '', 'each of ')}${named(namesOf(guests))}, ` +
 			'and let a script move the address by the provider’s API when its guest starts.',
 		together: [],
 	});
-	return sharers.size === guests.length
+	return guestsByAddress.size === guests.length
 		? [forEach]
-		: [sharedIps(guests, [...sharers.values()]), forEach];
+		: [sharedIps(guests, [...guestsByAddress.values()]), forEach];
 }
 
 /** The guest's own node, and then those that can restart it, the preferred ones first. */
 const hostsInOrder = ({server, tiers, replication}: Guest): readonly string[] =>
 	unique([server, ...tiers.flat().filter(node => replication?.devices.includes(node) !== false)]);
 
-function sharedIps(guests: readonly Guest[], sharers: readonly (readonly Guest[])[]): Repair {
+function sharedIps(
+	guests: readonly Guest[],
+	guestsByAddress: readonly (readonly Guest[])[],
+): Repair {
 	const nodes = unique(guests.map(({server}) => server));
-	const together = sharers
+	const together = guestsByAddress
 		.filter(({length}) => length > 1)
 		.flat()
 		.filter(({server, tiers}) => tiers.some(tier => tier.filter(id => id !== server).length > 1));
 	const whose =
-		sharers.length === nodes.length
+		guestsByAddress.length === nodes.length
 			? `the guests of ${oneOrMany(nodes, '', 'each of ')}${named(nodes)}`
 			: 'each group of guests that restart together';
 	const rule =
 		together.length > 0 ? ' Rank the nodes in HA, so that they restart on the same one.' : '';
-	return moving(guests, {
+	return buildMovingAddressRepair(guests, {
 		id: 'failover-address:shared',
 		title:
 			`Order one failover IP for ${whose}, and let a script move it with them by the provider’s API. ` +
@@ -117,7 +122,7 @@ type Order = Pick<Repair, 'id' | 'title'> & {
 	readonly together: readonly Guest[];
 };
 
-const moving = (guests: readonly Guest[], {together, ...words}: Order): Repair =>
+const buildMovingAddressRepair = (guests: readonly Guest[], {together, ...words}: Order): Repair =>
 	repair({
 		...words,
 		weakens: `Moving an address adds about ${formatDurationMs(FAILOVER_IP_MOVES_MS)} to the restart, and depends on your script.`,

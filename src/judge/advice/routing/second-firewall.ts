@@ -9,7 +9,7 @@ import {
 	nextName,
 	set,
 } from '../../../model/edit/spec.ts';
-import {isCut, isDead} from '../_caused-losses.ts';
+import {type CausedLoss, isCut, isDead} from '../_caused-losses.ts';
 import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 import {kindOf} from '../shared-risks/_supplies.ts';
@@ -21,18 +21,18 @@ import type {Flaw} from '../_problems.ts';
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
 export const secondFirewall: Change = {
 	id: 'second-firewall',
-	propose({spec, network}, {hits}) {
+	propose({spec, network}, {hits: losses}) {
 		const hostOf = (name: string): string =>
 			guestMachines(network).find(({machine}) => machine === name)?.server ?? name;
 		const first = Object.keys(spec.servers).find(
 			name =>
 				kindOf(spec, name) === 'firewall' &&
 				!Object.values(spec.addresses ?? {}).some(({holders}) => Object.hasOwn(holders, name)) &&
-				hits.some(
-					hit =>
-						isDead(hit, name) ||
-						isDead(hit, hostOf(name)) ||
-						linesAt(spec, name).some(line => isCut(hit, line.name)),
+				losses.some(
+					loss =>
+						isDead(loss, name) ||
+						isDead(loss, hostOf(name)) ||
+						linesAt(spec, name).some(line => isCut(loss, line.name)),
 				),
 		);
 		if (first === undefined) {
@@ -40,7 +40,7 @@ export const secondFirewall: Change = {
 		}
 		const guest = guestMachines(network).find(({machine}) => machine === first);
 		if (guest !== undefined) {
-			return secondGuest({spec, network}, guest, hits);
+			return secondGuest({spec, network}, guest, losses);
 		}
 		return [
 			{
@@ -53,7 +53,7 @@ export const secondFirewall: Change = {
 	},
 };
 
-/** The standby is cabled like the first firewall, whose cables another step may change. */
+/** Writes the title from the edited design, because the standby is cabled like the first firewall, whose cables another step may change. */
 function describeStandby(after: DesignSpec, first: string): string {
 	const {holders = {}} =
 		Object.values(after.addresses ?? {}).find(address => Object.hasOwn(address.holders, first)) ??
@@ -72,11 +72,13 @@ function describeStandby(after: DesignSpec, first: string): string {
 function secondGuest(
 	{spec, network}: DesignAsWritten,
 	guest: GuestMachine,
-	hits: Flaw['hits'],
+	losses: readonly CausedLoss[],
 ): readonly Repair[] {
 	const {name, machine, server} = guest;
 	const others = memberIds(network).filter(node => node !== server);
-	const host = others.find(node => !hits.some(hit => isDead(hit, server) && isDead(hit, node)));
+	const host = others.find(
+		node => !losses.some(loss => isDead(loss, server) && isDead(loss, node)),
+	);
 	if (host === undefined) {
 		return [];
 	}

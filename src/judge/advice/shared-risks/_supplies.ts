@@ -6,15 +6,15 @@ import {isSwitch} from '../cabling/_cabling.ts';
 import {unique} from '../_repair.ts';
 import {asName, joined} from '../../../core/text.ts';
 
-const suppliedOf = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
+const poweredDevicesByName = (spec: DesignSpec) => Object.fromEntries(poweredDevices(spec));
 
-/** A shared risk does not say what it is, so its name has to. */
+/** Whether a shared risk is a power feed. Shared risks have no kind, so this is guessed from the name and the title. */
 export const isPowerRisk = ({sharedRisks = {}}: DesignSpec, name: string): boolean =>
 	/(?<![a-z])(ups|pdu|feed|power|strip)/i.test(`${name} ${sharedRisks[name]?.title ?? ''}`);
 
 /** Returns, for each power feed, the devices that have no other feed. A feed is listed under `power` or written as a shared risk. */
 export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string[]> {
-	const devices = Object.entries(suppliedOf(spec));
+	const devices = Object.entries(poweredDevicesByName(spec));
 	const on = (feed: string): readonly string[] =>
 		devices.filter(([, {power}]) => String(power) === feed).map(([name]) => name);
 	return new Map([
@@ -27,7 +27,7 @@ export function singlyFed(spec: DesignSpec): ReadonlyMap<string, readonly string
 
 /** The feeds that supply this site, and those that supply nothing yet. */
 export function feedsAt(spec: DesignSpec, site: string | undefined): readonly string[] {
-	const supplied = suppliedOf(spec);
+	const supplied = poweredDevicesByName(spec);
 	return [...singlyFed(spec)].flatMap(([feed, single]) => {
 		const plugged = Object.keys(supplied).filter(
 			name => single.includes(name) || [supplied[name]?.power].flat().includes(feed),
@@ -38,7 +38,10 @@ export function feedsAt(spec: DesignSpec, site: string | undefined): readonly st
 	});
 }
 
-/** A shared risk lists only devices with one supply. */
+/**
+ * Plugs a device into these feeds. A feed that is written as a shared risk lists only the devices that depend on it alone, so one with two
+ * feeds is in neither list.
+ */
 export function plugInto(draft: DesignSpec, device: string, feeds: readonly string[]): void {
 	const [first = ''] = feeds;
 	if (Object.hasOwn(draft.power ?? {}, first)) {
@@ -56,7 +59,7 @@ export function plugInto(draft: DesignSpec, device: string, feeds: readonly stri
 	}
 }
 
-/** The servers of a kind stand in for each other. */
+/** Returns `switch`, `array`, `firewall` or a server's role. Devices of the same kind can stand in for each other. */
 export function kindOf(spec: DesignSpec, device: string): string {
 	const {role = 'member', forwards} = spec.servers[device] ?? {};
 	if (isSwitch(spec, device)) {
@@ -91,15 +94,19 @@ export function powerNewDevices(draft: DesignSpec, edit: () => void): string | n
 	return plugs.length === 0 ? null : `Power ${joined(unique(plugs))}.`;
 }
 
-/** The feed with the fewest of its kind; for a QDevice, with the fewest nodes. `undefined`: it has two supplies, or its site no feed. */
+/**
+ * Picks the feed that has the fewest devices of the same kind for a switch or firewall, and the fewest nodes for anything else, such as a
+ * QDevice. Returns `undefined` if the device has two supplies, or its site has no feed.
+ */
 function bestFeed(draft: DesignSpec, device: string): string | undefined {
-	const {power, site} = suppliedOf(draft)[device] ?? {};
+	const {power, site} = poweredDevicesByName(draft)[device] ?? {};
 	const kind = kindOf(draft, device);
-	const rivals = kind === 'switch' || kind === 'firewall' ? kind : 'member';
+	const kindToAvoid = kind === 'switch' || kind === 'firewall' ? kind : 'member';
 	const single = singlyFed(draft);
 	const countOn = (feed: string): number =>
-		(single.get(feed) ?? []).filter(other => other !== device && kindOf(draft, other) === rivals)
-			.length;
+		(single.get(feed) ?? []).filter(
+			other => other !== device && kindOf(draft, other) === kindToAvoid,
+		).length;
 	return [power].flat().length > 1
 		? undefined
 		: feedsAt(draft, site).toSorted((a, b) => countOn(a) - countOn(b))[0];

@@ -13,10 +13,10 @@ import {feedsAt, kindOf, plugInto, singlyFed} from './_supplies.ts';
  */
 export const secondSupply: Change = {
 	id: 'second-supply',
-	propose({spec}, {hits}) {
+	propose({spec}, {hits: losses}) {
 		const single = singlyFed(spec);
 		const failed = [...single.keys()].filter(feed =>
-			hits.some(({id}) => id === `shared-risk:${feed}`),
+			losses.some(({id}) => id === `shared-risk:${feed}`),
 		);
 		const [lost] = failed;
 		const devices = single.get(lost ?? '') ?? [];
@@ -30,32 +30,37 @@ export const secondSupply: Change = {
 		);
 		const other = present ?? nextName(lost, Object.keys({...spec.power, ...spec.sharedRisks}));
 		const sides = {devices, onOther: single.get(other) ?? []};
-		const moved = secondsOfPairs(spec, sides);
+		const moved = pickDevicesToMove(spec, sides);
 		const plan = {lost, other, isNew: present === undefined, moved};
-		return dualChoices(spec, sides, moved.length > 0).map(dual => rewire(spec, {...plan, dual}));
+		return listDualSupplyChoices(spec, sides, moved.length > 0).map(dual =>
+			rewire(spec, {...plan, dual}),
+		);
 	},
 };
 
 /** The devices whose only power supply is on the lost feed, and those whose only one is on the other feed. */
 type Sides = Readonly<Record<'devices' | 'onOther', readonly string[]>>;
 
-/** Lists the choices of devices to get two supplies: none if plugs can move, servers and arrays, or those without a standby on the other feed. */
-function dualChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boolean) {
+/**
+ * Lists alternative sets of devices to get two supplies: the empty set if moving plugs is possible, and the servers and arrays. If neither
+ * applies, it is the devices that have no standby on the other feed.
+ */
+function listDualSupplyChoices(spec: DesignSpec, {devices, onOther}: Sides, canMove: boolean) {
 	const isKindAmong = (some: readonly string[], device: string): boolean =>
-		some.some(one => kindOf(spec, one) === kindOf(spec, device));
-	// Equal servers stay equal, whichever of the two feeds they are on.
-	const alike = (some: readonly string[]): readonly string[] =>
+		some.some(other => kindOf(spec, other) === kindOf(spec, device));
+	// All devices of one kind are treated the same, whichever of the two feeds they are on.
+	const allOfSameKinds = (some: readonly string[]): readonly string[] =>
 		[...devices, ...onOther].filter(device => isKindAmong(some, device));
-	const servers = alike(
+	const servers = allOfSameKinds(
 		devices.filter(device => !['switch', 'firewall', 'arbiter'].includes(kindOf(spec, device))),
 	);
 	const choices = [...(canMove ? [[]] : []), ...(servers.length > 0 ? [servers] : [])];
 	const alone = devices.filter(device => !isKindAmong(onOther, device));
-	return choices.length > 0 ? choices : [alone.length > 0 ? alone : alike(devices)];
+	return choices.length > 0 ? choices : [alone.length > 0 ? alone : allOfSameKinds(devices)];
 }
 
-/** Every second switch and firewall, where the other feed has none of their kind. */
-function secondsOfPairs(spec: DesignSpec, {devices, onOther}: Sides): readonly string[] {
+/** Picks every second switch and firewall to move to the other feed, unless that feed already has one of their kind. */
+function pickDevicesToMove(spec: DesignSpec, {devices, onOther}: Sides): readonly string[] {
 	// A router inside the cluster does not stand in for a firewall.
 	const jobOf = (device: string): string =>
 		`${kindOf(spec, device)} ${spec.servers[device]?.role ?? ''}`;
@@ -118,7 +123,7 @@ function rewire(spec: DesignSpec, {lost, other, isNew, moved, dual}: Plan): Repa
 	return repair({
 		id: `second-supply:${dual[0] ?? `move-${moved.join('+')}`}`,
 		title: sentences.join(' '),
-		// A shared risk lists only devices with one supply, so a feed that has none is in no design.
+		// A feed that is a shared risk appears in the design only if some device depends on it alone. Otherwise its purchase has to be stated here.
 		outsideDesign: {
 			powerFeeds: Number(isNew && spec.power?.[lost] === undefined && moved.length === 0),
 		},

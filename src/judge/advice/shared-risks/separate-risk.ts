@@ -12,9 +12,9 @@ const GROUPS = 3;
 /** Spreads the parts that share a rack, a power feed or a duct over several of them. Each of those can still fail. */
 export const separateRisk: Change = {
 	id: 'separate-risk',
-	propose({spec, network}, {hits}) {
+	propose({spec, network}, {hits: losses}) {
 		const name = Object.keys(spec.sharedRisks ?? {}).find(risk =>
-			hits.some(({id}) => id === `shared-risk:${risk}`),
+			losses.some(({id}) => id === `shared-risk:${risk}`),
 		);
 		const {devices = [], cables = []} = spec.sharedRisks?.[name ?? ''] ?? {};
 		// The controllers of one array cannot be taken apart.
@@ -41,9 +41,9 @@ export const separateRisk: Change = {
 						list.some(part => group.includes(part))
 							? list.filter(part => group.includes(part))
 							: undefined;
-					const own = index === 0 ? name : freeName(name, Object.keys(risks));
+					const riskName = index === 0 ? name : freeName(name, Object.keys(risks));
 					const before = index === 0 ? risks[name] : {reliability: risks[name]?.reliability};
-					risks[own] = {...before, devices: only(devices), cables: only(cables)};
+					risks[riskName] = {...before, devices: only(devices), cables: only(cables)};
 				}
 			},
 		});

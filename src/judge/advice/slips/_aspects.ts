@@ -1,4 +1,7 @@
-/** The ways in which one server's attachment to a network can differ from another's, each with the edit that makes them alike. */
+/**
+ * The aspects in which one server's attachment to a network can differ from another's, such as the VLAN or the MTU. Each has a fix that makes
+ * an endpoint match a model, which is the same attachment on a server that is taken to be correct.
+ */
 import {minOf} from '../../../core/lists.ts';
 import {asName, joined} from '../../../core/text.ts';
 import type {CableSpec, InterfaceSpec} from '../../../model/design/design.types.ts';
@@ -53,18 +56,21 @@ const vlan: Aspect = {
 		}
 		const wrong = switchPlugs(endpoint).filter(plug => vlanBehind(endpoint, plug) !== wanted);
 		const [like] = switchPlugs(model);
-		const isAlike =
+		const hasSameTag =
 			tagOf(endpoint.design.network, endpoint.end) === tagOf(endpoint.design.network, model.end);
 		const minimal = tagged
 			? {untagged: wrong[0]?.cable.vlans?.untagged, tagged: [wanted]}
 			: {untagged: wanted};
 		return wrong.length === 0
 			? undefined
-			: withVlans(endpoint, wrong, isAlike && like ? like.cable.vlans : minimal);
+			: withVlans(endpoint, wrong, hasSameTag && like ? like.cable.vlans : minimal);
 	},
 };
 
-/** Beside a model that sends no tag, the interface is on another network, and a new tag would take its guests out of their VLAN. */
+/**
+ * Gives a VLAN interface the model's tag. If the model sends no tag (0), there is no fix: the interface is on another network, and a new tag
+ * would take its guests out of their VLAN.
+ */
 const retag = (endpoint: Endpoint, port: string, tag: number): Fix | undefined =>
 	tag === 0
 		? undefined
@@ -78,14 +84,17 @@ type Vlans = NonNullable<CableSpec['vlans']>;
 
 const tagsIn = ({tagged = []}: Vlans = {}): readonly number[] => (tagged === 'all' ? [] : tagged);
 
-/** Gives the switch ports of these plugs the VLANs of another port, and leaves them their own tagged ones. `undefined` passes all. */
+/**
+ * Gives the switch ports of these plugs the VLANs of another port, and keeps their own tagged ones. If `vlans` is `undefined`, the ports pass
+ * every VLAN.
+ */
 function withVlans(endpoint: Endpoint, plugs: readonly Plug[], vlans: CableSpec['vlans']): Fix {
 	const {untagged} = vlans ?? {untagged: DEFAULT_VLAN};
-	const own: Vlans = plugs[0]?.cable.vlans ?? {untagged: DEFAULT_VLAN};
+	const presentVlans: Vlans = plugs[0]?.cable.vlans ?? {untagged: DEFAULT_VLAN};
 	const ports = textOf(endpoint, nicsOf(plugs));
-	const added = tagsIn(vlans).filter(tag => !tagsIn(own).includes(tag));
+	const added = tagsIn(vlans).filter(tag => !tagsIn(presentVlans).includes(tag));
 	const allowed = added.length === 0 ? 'every VLAN' : `VLAN ${joined(added.map(String))}`;
-	const isMoved = untagged !== undefined && untagged !== own.untagged;
+	const isMoved = untagged !== undefined && untagged !== presentVlans.untagged;
 	const words = isMoved
 		? `put ${ports} into VLAN ${untagged}${added.length === 0 ? '' : `, with ${allowed} tagged`}`
 		: `allow ${allowed} for ${ports}`;
@@ -115,7 +124,7 @@ const address: Aspect = {
 			: `${subnetAt(endpoint) ?? ''} ${endpoint.layers[0]?.gateway ?? ''}`,
 	fix(endpoint, model) {
 		const {spec, network} = endpoint.design;
-		const [own, like] = [
+		const [present, like] = [
 			interfaceOf(spec, endpoint, endpoint.end.port),
 			interfaceOf(spec, model, model.end.port),
 		];
@@ -125,7 +134,7 @@ const address: Aspect = {
 		if (segment !== segmentAt(network, model.end) || (isInside && like.gateway === undefined)) {
 			return undefined;
 		}
-		const host = (own.address ?? '').replace(/\/.*/, '');
+		const host = (present.address ?? '').replace(/\/.*/, '');
 		return {
 			words: `Give ${port} ${isInside ? `the gateway ${like.gateway ?? ''}` : `an address in ${subnet}`}`,
 			ports: [endpoint.end.port],
@@ -134,7 +143,7 @@ const address: Aspect = {
 				written.address = isInSubnet(host, subnet)
 					? subnet.replace(/.*(?=\/)/, host)
 					: nextAddress(draft, like.address ?? '');
-				written.gateway = isInside || own.gateway !== undefined ? like.gateway : undefined;
+				written.gateway = isInside || present.gateway !== undefined ? like.gateway : undefined;
 			},
 		};
 	},
@@ -145,7 +154,7 @@ const mtuOf = ({layers, plugs}: Endpoint): number =>
 
 const mtu: Aspect = {
 	id: 'mtu',
-	// An interface that sends more than its own NICs or cables pass is no model.
+	// The empty value marks an interface as broken: its MTU is larger than its own NICs or cables pass.
 	valueOf: endpoint =>
 		mtuOf(endpoint) === endpoint.layers[0]?.mtuBytes ? String(mtuOf(endpoint)) : '',
 	fix(endpoint, model) {
@@ -172,7 +181,10 @@ const mtu: Aspect = {
 	},
 };
 
-/** The settings of a bond or bridge. The first key is compared, and the others go with it. */
+/**
+ * The settings of a bond or bridge. Only the first of `keys` is compared, and all are copied. `usual` is the value that applies if the design
+ * states none.
+ */
 const SETTINGS = [
 	{
 		id: 'mode',
@@ -219,7 +231,7 @@ function settingAspect({id, kind, keys, words, usual}: Setting): Aspect {
 	};
 }
 
-/** Of several corrections that remove a finding, the first is taken. */
+/** The order matters: of several corrections that remove a finding, the first is taken. */
 export const ASPECTS: readonly Aspect[] = [
 	swap,
 	directSwap,

@@ -1,4 +1,4 @@
-/** The ways in which one server's cables can differ from another's. */
+/** The aspects in which one server's cables can differ from those of a model, which is a server that is taken to be correct. */
 import {formatRateBps} from '../../../core/quantity-text.ts';
 import {asName, capital, joined} from '../../../core/text.ts';
 import {parseRateBps} from '../../../core/units.ts';
@@ -22,7 +22,7 @@ import {
 } from './_endpoint.ts';
 import {type Plug, plugsOf} from '../cabling/_cabling.ts';
 
-/** The plugs that are left once each of `others` has taken away one with the same key. */
+/** Returns the plugs without a counterpart in `others`, each of which matches only once. For the keys `a, a, b` and `a, b`, one `a` is left. */
 function unmatched(plugs: readonly Plug[], others: readonly Plug[], keyOf: (plug: Plug) => string) {
 	const keys = others.map(keyOf);
 	return plugs.filter(plug => {
@@ -31,8 +31,8 @@ function unmatched(plugs: readonly Plug[], others: readonly Plug[], keyOf: (plug
 	});
 }
 
-/** Where a cable leads. All direct cables count as alike, since each ends at another server. */
-const socketOf = ({far, cable: {vlans}}: Plug): string =>
+/** Returns a key for the switch and VLANs that a cable leads to. All direct cables get the same key, since each ends at another server. */
+const destinationOf = ({far, cable: {vlans}}: Plug): string =>
 	far.includes('.')
 		? 'direct'
 		: `${far} ${vlans?.untagged ?? DEFAULT_VLAN} ${String(vlans?.tagged)}`;
@@ -65,9 +65,12 @@ const swapBy = (keyOf: (plug: Plug) => string): Aspect => ({
 	},
 });
 
-export const swap: Aspect = {...swapBy(socketOf), isLocal: true};
+export const swap: Aspect = {...swapBy(destinationOf), isLocal: true};
 
-/** Servers at different sites have different switches and VLANs, but a network is on a direct cable for all of them or for none. */
+/**
+ * Finds a direct cable that is swapped with a cable to a switch. This works across sites, where switches and VLANs differ, because a network
+ * is on direct cables for all servers or for none.
+ */
 export const directSwap = swapBy(({far}) => (far.includes('.') ? 'direct' : 'switch'));
 
 /** A cable is missing, or in another switch. */
@@ -76,26 +79,28 @@ export const switches: Aspect = {
 	isLocal: true,
 	valueOf: endpoint => switchPlugs(endpoint).map(farOf).toSorted().join(),
 	fix(endpoint, model) {
-		// Of two cables in one switch, that one stays which the model has in the same NIC.
-		const unlike = unmatched(
+		// If two cables are in one switch, the one in the same NIC as on the model stays. Sorting it first makes it match first.
+		const differing = unmatched(
 			switchPlugs(endpoint),
 			switchPlugs(model),
 			({nic, far}) => `${nic} ${far}`,
 		);
-		const own = switchPlugs(endpoint).toSorted(
-			(a, b) => Number(unlike.includes(a)) - Number(unlike.includes(b)),
+		const sortedPlugs = switchPlugs(endpoint).toSorted(
+			(a, b) => Number(differing.includes(a)) - Number(differing.includes(b)),
 		);
-		const wrong = unmatched(own, switchPlugs(model), farOf);
+		const wrong = unmatched(sortedPlugs, switchPlugs(model), farOf);
 		const bare = endpoint.layers.filter(port => isNic(port) && port.cable === null);
 		const fixes = unmatched(switchPlugs(model), switchPlugs(endpoint), farOf).flatMap(
 			(like, index) => {
 				const [plug, nic] = [wrong[index], bare[index - wrong.length]?.name];
 				if (plug !== undefined) {
 					return isWithinReach(endpoint.design, plug.far, like.far)
-						? moved(endpoint, plug, like)
+						? fixByMoving(endpoint, plug, like)
 						: [];
 				}
-				return nic === undefined ? (bonded(endpoint, like) ?? []) : cabled(endpoint, nic, like);
+				return nic === undefined
+					? (fixByBonding(endpoint, like) ?? [])
+					: fixByCabling(endpoint, nic, like);
 			},
 		);
 		return fixes.length === 0
@@ -111,7 +116,7 @@ export const switches: Aspect = {
 const placeOf = ({far, cable: {vlans}}: Plug): string =>
 	`${asName(far)}${(vlans?.untagged ?? DEFAULT_VLAN) === DEFAULT_VLAN ? '' : `, in VLAN ${vlans?.untagged ?? ''}`}`;
 
-const moved = (endpoint: Endpoint, plug: Plug, like: Plug): Fix => ({
+const fixByMoving = (endpoint: Endpoint, plug: Plug, like: Plug): Fix => ({
 	words: `move ${textOf(endpoint, [plug.nic])} from ${asName(plug.far)} to ${placeOf(like)}`,
 	ports: [plug.nic],
 	change(draft) {
@@ -123,14 +128,14 @@ const moved = (endpoint: Endpoint, plug: Plug, like: Plug): Fix => ({
 	},
 });
 
-const cabled = (endpoint: Endpoint, nic: string, like: Plug): Fix => ({
+const fixByCabling = (endpoint: Endpoint, nic: string, like: Plug): Fix => ({
 	words: `cable ${textOf(endpoint, [nic])} to ${placeOf(like)}`,
 	ports: [nic],
 	change: draft => void addCableLike(draft, [`${endpoint.server}.${nic}`, like.far], like.cable),
 });
 
-/** The bond lacks a member: a NIC that is cabled and unused, or one that has yet to be cabled. */
-function bonded(endpoint: Endpoint, like: Plug): Fix | undefined {
+/** Adds the member that a bond lacks: a NIC that is cabled and unused, or else one that has yet to be cabled. */
+function fixByBonding(endpoint: Endpoint, like: Plug): Fix | undefined {
 	const {design, server, layers, plugs} = endpoint;
 	const bond = layers.find(({over}) => over?.kind === 'bond')?.name;
 	const [first] = plugs;
@@ -139,7 +144,7 @@ function bonded(endpoint: Endpoint, like: Plug): Fix | undefined {
 	}
 	const idle = plugsOf(design.spec, server).find(
 		plug =>
-			socketOf(plug) === socketOf(like) &&
+			destinationOf(plug) === destinationOf(like) &&
 			!lookupOf(design.network).masters.has(`${server}.${plug.nic}`) &&
 			interfaceOf(design.spec, endpoint, plug.nic).address === undefined,
 	)?.nic;

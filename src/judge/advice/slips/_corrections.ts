@@ -19,10 +19,10 @@ import {type Aspect, type Endpoint, endpointAt, switchPlugs} from './_endpoint.t
 
 type Correction = {
 	readonly setting: Aspect['id'];
-	/** The servers that are changed, and those that they are made like. */
+	/** `odd` are the endpoints that are changed, and `models` those that they are made to match. */
 	readonly odd: readonly Endpoint[];
 	readonly models: readonly Endpoint[];
-	/** Its id has the aspect and the ports, and lacks that of the change. */
+	/** Its id is only the aspect and the ports, such as `vlan:node3.eth1`. `correctionAsRepair` puts the kind of repair in front. */
 	readonly proposal: Repair;
 };
 
@@ -51,7 +51,7 @@ function formerIdsFor({setting, odd}: Correction): readonly string[] {
 	return byAspect[setting] ?? [];
 }
 
-/** A node with a switch to itself that leads on to the others', such as a blade in its chassis, is there on purpose. */
+/** Whether the odd node is on another switch on purpose: no other node uses that switch, and it leads on to theirs, as with a blade in its chassis. */
 export function isPlacedApart(
 	{spec, network}: DesignAsWritten,
 	{setting, odd, models}: Correction,
@@ -68,12 +68,15 @@ export function isPlacedApart(
 	);
 }
 
-/** The interfaces of one name, and those of one use, whatever their names. */
+/** Groups the nodes' interfaces into networks in two ways: by their name, and by their use for a corosync link, a store or the guests. */
 function networksOfNodes({spec, network}: DesignAsWritten): readonly (readonly PortRef[])[] {
 	const nodes = memberIds(network);
-	const tops = nodes.flatMap(device =>
+	const usedPorts = nodes.flatMap(device =>
 		Object.entries(spec.servers[device]?.interfaces ?? {})
-			.filter(([, {kind = '', address}]) => address !== undefined || USED_BARE.includes(kind))
+			.filter(
+				([, {kind = '', address}]) =>
+					address !== undefined || KINDS_USED_WITHOUT_ADDRESS.includes(kind),
+			)
 			.map(([port]) => ({device, port})),
 	);
 	const uses = [
@@ -83,14 +86,14 @@ function networksOfNodes({spec, network}: DesignAsWritten): readonly (readonly P
 	]
 		.map(ends => ends.filter(({device}) => nodes.includes(device)))
 		.filter(ends => unique(ends.map(({device}) => device)).length === ends.length);
-	const all = [...groupBy(tops, ({port}) => port).values(), ...uses];
+	const all = [...groupBy(usedPorts, ({port}) => port).values(), ...uses];
 	return [...new Map(all.map(ends => [ends.map(portKey).join(), ends])).values()];
 }
 
 /** The kinds of interface that are in use without an address. */
-const USED_BARE = ['bridge', 'vlan', 'hba'];
+const KINDS_USED_WITHOUT_ADDRESS = ['bridge', 'vlan', 'hba'];
 
-/** Compares the servers of each site, and for what does not depend on the place also all of them. */
+/** Compares the endpoints within each site. Aspects that do not depend on the site, such as the MTU, are also compared across all sites. */
 export function correctionsAmong(
 	design: DesignAsWritten,
 	ends: readonly PortRef[],
@@ -99,22 +102,26 @@ export function correctionsAmong(
 	const sites = [...groupBy(endpoints, ({server}) => siteOf(design.spec, server)).values()];
 	const all = ASPECTS.flatMap(aspect =>
 		(aspect.isLocal === true || sites.length === 1 ? sites : [endpoints, ...sites]).flatMap(peers =>
-			correctionsOf(design, aspect, peers),
+			findCorrectionsInAspect(design, aspect, peers),
 		),
 	);
 	return distinct(all);
 }
 
-/** Both of the two most common ways are tried: a pair has no majority, and a majority may be wrong. */
-function correctionsOf(
+/** Tries each of the two most common values as the correct one, because a pair has no majority, and a majority may be wrong. */
+function findCorrectionsInAspect(
 	design: DesignAsWritten,
 	aspect: Aspect,
 	endpoints: readonly Endpoint[],
 ): readonly Correction[] {
-	const ways = groupBy(endpoints, endpoint => aspect.valueOf(endpoint));
-	const compared = endpoints.filter(endpoint => ways.get(undefined)?.includes(endpoint) !== true);
-	const sound = [...ways].flatMap(([value = '', alike]) => (value === '' ? [] : [alike]));
-	return sound
+	const byValue = groupBy(endpoints, endpoint => aspect.valueOf(endpoint));
+	const compared = endpoints.filter(
+		endpoint => byValue.get(undefined)?.includes(endpoint) !== true,
+	);
+	const modelGroups = [...byValue].flatMap(([value = '', equivalent]) =>
+		value === '' ? [] : [equivalent],
+	);
+	return modelGroups
 		.toSorted((a, b) => b.length - a.length)
 		.slice(0, 2)
 		.flatMap(models => {
@@ -124,7 +131,7 @@ function correctionsOf(
 					const fix = aspect.fix(endpoint, models[0]);
 					return fix === undefined ? [] : {endpoint, ...fix};
 				});
-			// Servers may be spread over two switches or VLANs on purpose, but none is left off its network on purpose.
+			// If some endpoints are broken, only those are fixed. The others may be on another switch or VLAN on purpose.
 			const broken = all.filter(({endpoint}) => aspect.valueOf(endpoint) === '');
 			const fixes = broken.length > 0 ? broken : all;
 			if (fixes.length === 0) {
@@ -133,8 +140,8 @@ function correctionsOf(
 			const change = (draft: DesignSpec): void => fixes.forEach(fix => fix.change(draft));
 			const areAll = models.length > 1 && models.length + 1 === memberIds(design.network).length;
 			const model = areAll && fixes.length === 1 ? 'the other nodes' : asName(models[0].server);
-			const ports = fixes.flatMap(({endpoint, ports: own}) =>
-				own.map(port => `${endpoint.server}.${port}`),
+			const ports = fixes.flatMap(({endpoint, ports: fixedPorts}) =>
+				fixedPorts.map(port => `${endpoint.server}.${port}`),
 			);
 			const proposal = repair({
 				id: `${aspect.id}:${ports.toSorted().join('+')}`,

@@ -17,6 +17,7 @@ export type Endpoint = {
 	readonly plugs: readonly Plug[];
 };
 
+/** One respect in which endpoints are compared, with the edit that makes an endpoint match a model, which is one that is taken to be correct. */
 export type Aspect = {
 	readonly id:
 		| 'swap'
@@ -33,7 +34,7 @@ export type Aspect = {
 		| 'tree';
 	/** Whether only the servers of one site are compared. */
 	readonly isLocal?: true;
-	/** Equal for endpoints that are alike. It is empty for one that is no model for others, and `undefined` for one that is not compared. */
+	/** Returns a value that is equal for endpoints that match. The empty string means broken, so never a model, and `undefined` means not compared at all. */
 	readonly valueOf: (endpoint: Endpoint) => string | undefined;
 	readonly fix: (endpoint: Endpoint, model: Endpoint) => Fix | undefined;
 };

@@ -1,4 +1,7 @@
-/** Puts back the uplink or cable that a needed route lacks. A witness or a router has no twin to be compared with, so the addresses say where it goes. */
+/**
+ * Adds the uplink or cable that a needed route lacks. A witness or a router has no counterpart to be compared with, so its addresses decide
+ * where the line goes.
+ */
 import {firstOfEach} from '../../../core/group-by.ts';
 import {asName, joined, oneOrMany} from '../../../core/text.ts';
 import type {CableSpec, DesignSpec} from '../../../model/design/design.types.ts';
@@ -17,7 +20,7 @@ import type {DesignAsWritten, Repair} from '../_change.ts';
 import {correctionsAmong, idWith} from './_corrections.ts';
 import {repair} from '../_repair.ts';
 
-/** Each far end costs a forecast. */
+/** How many far ends are proposed for one interface. Each costs a forecast. */
 const CHOICES_MAX = 2;
 
 export function forgottenLines(design: DesignAsWritten): readonly Repair[] {
@@ -30,19 +33,21 @@ export function forgottenLines(design: DesignAsWritten): readonly Repair[] {
 		const isNode = nodes.includes(end.device);
 		const nics = unpluggedNics(network, end);
 		if (nics.length === 0) {
-			return isNode ? [] : likeNeighbours(design, end);
+			return isNode ? [] : proposeLikeNeighbours(design, end);
 		}
 		const present = plugsBeneath(spec, end).map(({far}) => far);
-		// A node's cables are compared with those of the other nodes.
-		const fars = farEnds(design, end).filter(
+		// A node only gets uplinks here. Its missing cables are found by comparing it with the other nodes.
+		const candidates = farEnds(design, end).filter(
 			({far}) => !present.includes(far) && (!isNode || isProvider(spec, far)),
 		);
-		return fars.slice(0, CHOICES_MAX).map((_, first) => connection(spec, nics, fars.slice(first)));
+		return candidates
+			.slice(0, CHOICES_MAX)
+			.map((_, first) => proposeConnection(spec, nics, candidates.slice(first)));
 	});
 }
 
 /** Corrects a port that is plugged in, but in another VLAN or switch than the rest of its subnet. */
-const likeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Repair[] =>
+const proposeLikeNeighbours = (design: DesignAsWritten, end: PortRef): readonly Repair[] =>
 	correctionsAmong(design, [...neighboursOf(design.network, end), end])
 		.filter(
 			({setting, odd}) =>
@@ -70,7 +75,10 @@ const unpluggedNics = (network: Network, end: PortRef): readonly string[] =>
 
 type FarEnd = {readonly far: string; readonly like?: Partial<CableSpec>};
 
-/** Where the rest of its subnet is plugged in, its own site first. Without that, its only neighbour, or the provider of its gateway. */
+/**
+ * Lists where an interface could be plugged in: where the rest of its subnet is, its own site first. Failing that, it is an unplugged NIC of
+ * its only neighbour, or a provider's network if it has a gateway.
+ */
 function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEnd[] {
 	const neighbours = neighboursOf(network, end);
 	const isElsewhere = ({far}: FarEnd): number =>
@@ -83,7 +91,9 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 		return firstOfEach(shared, ({far}) => far).toSorted((a, b) => isElsewhere(a) - isElsewhere(b));
 	}
 	const direct =
-		neighbours.length === 1 ? neighbours.flatMap(one => unpluggedNics(network, one)) : [];
+		neighbours.length === 1
+			? neighbours.flatMap(neighbour => unpluggedNics(network, neighbour))
+			: [];
 	const routers =
 		portOf(network, end).gateway === null
 			? []
@@ -92,8 +102,12 @@ function farEnds({spec, network}: DesignAsWritten, end: PortRef): readonly FarEn
 }
 
 /** Each NIC of a bond gets another far end. */
-function connection(spec: DesignSpec, nics: readonly string[], fars: readonly FarEnd[]): Repair {
-	const lines = fars.slice(0, nics.length).map(({far, like}, index) => {
+function proposeConnection(
+	spec: DesignSpec,
+	nics: readonly string[],
+	candidates: readonly FarEnd[],
+): Repair {
+	const lines = candidates.slice(0, nics.length).map(({far, like}, index) => {
 		const ends = [nics[index] ?? '', far] as const;
 		const settings = isProvider(spec, far)
 			? {}

@@ -14,10 +14,10 @@ import {brokenRoutes, senderAddress} from '../../checks/_broken-routes.ts';
 import type {DesignAsWritten, Repair} from '../_change.ts';
 import {repair, unique} from '../_repair.ts';
 
-/** One step has all of them, since a route is no use without the one back. */
+/** Proposes all missing routes as one repair, since a route is of no use without the route back. */
 export function forgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
 	const all = brokenRoutes(network)
-		.flatMap(question => unrouted(network, question) ?? [])
+		.flatMap(question => findMissingRoute(network, question) ?? [])
 		.flatMap(question => routeFor(network, question) ?? []);
 	const routes = firstOfEach(all, ({at, subnet}) => `${at} ${subnet}`);
 	if (routes.length === 0) {
@@ -36,18 +36,20 @@ export function forgottenRoutes({network}: DesignAsWritten): readonly Repair[] {
 	];
 }
 
-/** Nobody has a sender's gateway address, so a router on its network may have the wrong one. */
+/** If no server has the address that a sender uses as its gateway, proposes to give it to a router on the sender's network. */
 export function forgottenGateways({network}: DesignAsWritten): readonly Repair[] {
 	const all = brokenRoutes(network).flatMap(({from, address}) => {
 		const {port, gateway = null} = routeOf(network, from, address) ?? {};
-		const own = port?.addresses.find(one => gateway !== null && isInSubnet(gateway, subnetOf(one)));
+		const addressNearGateway = port?.addresses.find(
+			candidate => gateway !== null && isInSubnet(gateway, subnetOf(candidate)),
+		);
 		const isTaken =
 			lookupOf(network).serverPorts.has(gateway ?? '') ||
 			virtualGateways(network).has(gateway ?? '');
-		if (port === undefined || own === undefined || isTaken) {
+		if (port === undefined || addressNearGateway === undefined || isTaken) {
 			return [];
 		}
-		const value = `${gateway}/${own.prefixLength}`;
+		const value = `${gateway}/${addressNearGateway.prefixLength}`;
 		return (segmentAt(network, {device: from, port: port.name})?.ports ?? [])
 			.filter(({device}) => device !== from && forwards(network, device))
 			.map(end =>
@@ -63,7 +65,10 @@ export function forgottenGateways({network}: DesignAsWritten): readonly Repair[]
 }
 
 /** Returns the server on the way that lacks a route, and the address that it lacks it for. */
-function unrouted(network: Network, {from, address}: PathQuestion): PathQuestion | undefined {
+function findMissingRoute(
+	network: Network,
+	{from, address}: PathQuestion,
+): PathQuestion | undefined {
 	const {legs, drop} = courseOf(network, {from, address});
 	if (drop !== null) {
 		const wanted =
@@ -78,7 +83,8 @@ function unrouted(network: Network, {from, address}: PathQuestion): PathQuestion
 function routeFor(network: Network, {from, address}: PathQuestion) {
 	const {serverPorts} = lookupOf(network);
 	const target = serverPorts.get(address);
-	const written = target && portOf(network, target).addresses.find(one => one.address === address);
+	const written =
+		target && portOf(network, target).addresses.find(candidate => candidate.address === address);
 	if (target === undefined || written === undefined) {
 		return undefined;
 	}
@@ -87,13 +93,13 @@ function routeFor(network: Network, {from, address}: PathQuestion) {
 		([hop, {device}]) =>
 			device !== from &&
 			routeOf(network, from, hop)?.gateway === null &&
-			leadsOn(network, {from: device, address}, from),
+			forwardsOnward(network, {from: device, address}, from),
 	);
 	const [hop] =
 		hops.find(([, {device}]) => [from, target.device].map(siteOf).includes(siteOf(device))) ??
 		hops[0] ??
 		[];
-	// Each site of a stretched subnet has its own router.
+	// If the subnet spans several sites, each has its own router, so the route is for the single address.
 	const isStretched = [...serverPorts].some(
 		([other, {device}]) =>
 			isInSubnet(other, subnetOf(written)) && siteOf(device) !== siteOf(target.device),
@@ -103,7 +109,7 @@ function routeFor(network: Network, {from, address}: PathQuestion) {
 }
 
 /** Whether a server passes packets on to an address, without handing them back to `sender` or to a provider. */
-function leadsOn(network: Network, question: PathQuestion, sender: DeviceId): boolean {
+function forwardsOnward(network: Network, question: PathQuestion, sender: DeviceId): boolean {
 	if (!forwards(network, question.from)) {
 		return false;
 	}

@@ -12,8 +12,8 @@ import {forgottenLines} from './_forgotten-lines.ts';
 import {forgottenGateways, forgottenRoutes} from './_forgotten-routes.ts';
 import {repair} from '../_repair.ts';
 
-/** Nodes that differ in more ways than this were not meant to be alike. */
-const SLIPS_MAX = 8;
+/** The most corrections that are proposed. Nodes that differ in more ways than this were not meant to be the same. */
+const CORRECTIONS_MAX = 8;
 
 /** Restores a forgotten line or route, and makes a node like the others where it alone differs. The forecast shows which of these matter. */
 export const correctSlip: Change = {
@@ -27,47 +27,47 @@ export const correctSlip: Change = {
 			...forgottenGateways(design),
 			...forgottenRoutes(design),
 			...corrections,
-			...meshCable(design),
-			...narrowCables(design),
+			...proposeMissingDirectCable(design),
+			...proposeLargerCableMtu(design),
 		]
-			.slice(0, SLIPS_MAX)
+			.slice(0, CORRECTIONS_MAX)
 			.map(proposal => ({...proposal, correctsSlip: true}));
 	},
 };
 
-/** A missing direct cable leaves two nodes with a NIC that has no cable, although it is set up or other nodes use theirs. */
-function meshCable({spec, network}: DesignAsWritten): readonly Repair[] {
+/** Finds a missing direct cable: exactly two nodes each have a NIC without a cable, although it is configured or other nodes use theirs. */
+function proposeMissingDirectCable({spec, network}: DesignAsWritten): readonly Repair[] {
 	const nodes = memberIds(network);
-	const farsAt = (nic: string) =>
+	const farEndsAt = (nic: string) =>
 		nodes.flatMap(node => leadsAt(spec, `${node}.${nic}`)).map(({far}) => far);
-	const [one, other, ...more] = nodes.flatMap(node =>
+	const [first, second, ...more] = nodes.flatMap(node =>
 		deviceOf(network, node)
 			.ports.filter(port => isNic(port) && port.cable === null)
-			.filter(({name}) => !spareNics(spec, node).includes(name) || farsAt(name).length > 0)
+			.filter(({name}) => !spareNics(spec, node).includes(name) || farEndsAt(name).length > 0)
 			.map(({name}) => ({node, nic: name})),
 	);
-	if (!one || !other || one.node === other.node || more.length > 0) {
+	if (!first || !second || first.node === second.node || more.length > 0) {
 		return [];
 	}
-	const like = linesAt(spec, one.node).find(line => isDirect(spec, line));
-	const isSwitched = farsAt(one.nic).some(far => isSwitch(spec, far));
+	const like = linesAt(spec, first.node).find(line => isDirect(spec, line));
+	const isSwitched = farEndsAt(first.nic).some(far => isSwitch(spec, far));
 	const change = (draft: DesignSpec): void =>
 		void addCableLike(
 			draft,
-			[`${one.node}.${one.nic}`, `${other.node}.${other.nic}`],
+			[`${first.node}.${first.nic}`, `${second.node}.${second.nic}`],
 			spec.cables?.[like?.name ?? ''],
 		);
-	const title = `Cable ${asName(one.nic)} of ${asName(one.node)} to ${asName(other.nic)} of ${asName(other.node)}, like the other direct cables.`;
+	const title = `Cable ${asName(first.nic)} of ${asName(first.node)} to ${asName(second.nic)} of ${asName(second.node)}, like the other direct cables.`;
 	return like === undefined || isSwitched
 		? []
 		: [repair({id: 'correct-slip:direct', title, change})];
 }
 
 /**
- * A direct cable is the same for both of its nodes, so only their own MTU shows that it passes too little. A line between sites
- * may be a carrier's, whose MTU is no slip.
+ * Raises the MTU of a direct cable that passes less than the ports at its ends. Comparing nodes cannot find this, since both share the cable.
+ * A line between sites is left alone, because a carrier may set its MTU.
  */
-function narrowCables({spec, network}: DesignAsWritten): readonly Repair[] {
+function proposeLargerCableMtu({spec, network}: DesignAsWritten): readonly Repair[] {
 	const nodes = memberIds(network);
 	return network.cables.flatMap(({id, a, b}) => {
 		const {ends = [], mtu, medium} = spec.cables?.[id] ?? {};

@@ -15,7 +15,10 @@ import {withControllers} from '../cabling/_machines.ts';
 import {overWith, rewriteOvers} from '../_over.ts';
 import {named, repair, unique} from '../_repair.ts';
 
-/** Brings the servers that a needed path misses back onto it, by correcting what loses their frames. They may be several, or no nodes. */
+/**
+ * Reconnects the servers that a needed path does not reach, by correcting whatever drops their frames. Unlike `correct-slip`, it may correct
+ * several servers at once, and servers that are not nodes.
+ */
 export const rejoinNetwork: Change = withControllers({
 	id: 'rejoin-network',
 	propose(design, problem) {
@@ -25,26 +28,26 @@ export const rejoinNetwork: Change = withControllers({
 			...missingPaths(network, 'corosync'),
 		];
 		const ends = path?.ends ?? [];
-		const moved = movedAddresses(network, ends);
+		const moved = proposeAddressMoves(network, ends);
 		return moved.length > 0
 			? moved
 			: [
-					...correctionsAmong(design, ends).map(one => idWith('rejoin-network', one)),
-					...overTrunks(design, ends),
+					...correctionsAmong(design, ends).map(correction => idWith('rejoin-network', correction)),
+					...proposeVlanOnTrunks(design, ends),
 					...(path?.use === 'corosync' ? cabledLinks(design, problem) : []),
 				];
 	},
 });
 
-/** Moves each address whose frames another interface takes to that interface, with everything that runs over it. */
-function movedAddresses(network: Network, ends: readonly PortRef[]): readonly Repair[] {
+/** If another interface receives the frames that are meant for an address, moves the address there, with everything that runs over it. */
+function proposeAddressMoves(network: Network, ends: readonly PortRef[]): readonly Repair[] {
 	const moves = ends.flatMap(end => {
 		const to = frameTaker(network, end)?.receiver;
 		const isFree = to !== undefined && portOf(network, {...end, port: to}).addresses.length === 0;
 		return isFree ? {...end, to} : [];
 	});
 	const words = [...groupBy(moves, ({port, to}) => `${port} to ${to}`)].map(
-		([what, own]) => `${what} on ${named(own.map(({device}) => device))}`,
+		([what, portMoves]) => `${what} on ${named(portMoves.map(({device}) => device))}`,
 	);
 	const change = (draft: DesignSpec): void => {
 		for (const {device, port, to} of moves) {
@@ -63,7 +66,7 @@ function movedAddresses(network: Network, ends: readonly PortRef[]): readonly Re
 }
 
 /** Allows the path's VLAN on the trunks between its switches. */
-function overTrunks(design: DesignAsWritten, ends: readonly PortRef[]): readonly Repair[] {
+function proposeVlanOnTrunks(design: DesignAsWritten, ends: readonly PortRef[]): readonly Repair[] {
 	const leads = ends.flatMap(end => leadsBeneath(design, end));
 	const [end] = ends;
 	const tag = end === undefined ? 0 : tagOf(design.network, end);

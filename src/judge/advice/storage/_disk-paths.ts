@@ -57,7 +57,7 @@ export function usesBonds({spec, network}: DesignAsWritten, disk: SharedDisk): b
 export const failTogether = (
 	network: Network,
 	{dataHosts}: Store,
-	hits: readonly CausedLoss[],
+	losses: readonly CausedLoss[],
 ): boolean =>
 	dataHosts.every(host => arrayOf(network, host)?.controllers.length === 1) &&
-	hits.some(hit => dataHosts.every(host => isDead(hit, host)));
+	losses.some(loss => dataHosts.every(host => isDead(loss, host)));

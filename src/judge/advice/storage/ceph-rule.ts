@@ -10,33 +10,33 @@ import {workerNodes} from '../guests/_workers.ts';
 
 const COPIES = 3;
 
-/** Gives Ceph three copies on separate hosts or sites, of which a write needs two. The loss of one of two sites takes a witness. */
+/** Gives Ceph three copies on separate hosts or sites, of which a write needs two. Surviving the loss of one of two sites is left to `witness`. */
 export const cephRule: Change = {
 	id: 'ceph-rule',
-	propose(design, {hits}) {
+	propose(design, {hits: losses}) {
 		const {ceph} = design.network.workload;
 		if (ceph?.tiebreaker !== null) {
 			return [];
 		}
 		const sites = unique(ceph.osdHosts.map(({device}) => siteOf(design.spec, device)));
-		const losesSite = hits.some(({id}) => isOfKind(id, 'site'));
+		const losesSite = losses.some(({id}) => isOfKind(id, 'site'));
 		if (losesSite && sites.length === 2) {
 			return [];
 		}
 		if (ceph.osdHosts.length > 0 && ceph.osdHosts.length < COPIES) {
-			return thirdHost(design, ceph);
+			return proposeThirdHost(design, ceph);
 		}
-		return threeCopies(
+		return proposeThreeCopies(
 			ceph,
 			sites.length >= COPIES && (losesSite || ceph.failureDomain === 'site') ? 'site' : 'host',
 		);
 	},
 };
 
-function threeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repair[] {
+function proposeThreeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repair[] {
 	const size =
 		domain === 'host' && ceph.osdHosts.length > COPIES ? Math.max(COPIES, ceph.size) : COPIES;
-	const isSo = ceph.size === size && ceph.minSize === 2 && ceph.failureDomain === domain;
+	const isAlreadySo = ceph.size === size && ceph.minSize === 2 && ceph.failureDomain === domain;
 	const title =
 		`Let Ceph keep ${size} copies, each on another ${domain}: \`size ${size}\` and \`min_size 2\` on the pool, ` +
 		`\`${domain === 'host' ? 'host' : 'datacenter'}\` in the CRUSH rule.`;
@@ -47,7 +47,7 @@ function threeCopies(ceph: Ceph, domain: 'host' | 'site'): readonly Repair[] {
 					addsCopies: true as const,
 				}
 			: {};
-	return isSo
+	return isAlreadySo
 		? []
 		: [repair({id: 'ceph-rule', title, ...weakens, change: draft => setRule(draft, size, domain)})];
 }
@@ -61,7 +61,7 @@ function setRule({stack: {ceph}}: DesignSpec, size: number, domain: 'host' | 'si
 }
 
 /** Proposes a third OSD host, by adding disks to a node that has none or by adding a node. */
-function thirdHost(
+function proposeThirdHost(
 	{spec, network}: DesignAsWritten,
 	{osdHosts, publicNetwork, clusterNetwork}: Ceph,
 ): readonly Repair[] {

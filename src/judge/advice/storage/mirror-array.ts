@@ -9,12 +9,12 @@ import {repair} from '../_repair.ts';
 /** Mirrors an array that is lost with its site to the site of the surviving nodes. The QDevice's host is the witness. */
 export const mirrorArray: Change = {
 	id: 'mirror-array',
-	propose({spec, network}, {hits}) {
+	propose({spec, network}, {hits: losses}) {
 		const witness = network.cluster?.qdevice?.device;
 		const unmirrored = network.workload.arrays.filter(({mirror}) => mirror === null);
 		return unmirrored.flatMap(({name, site: lost}) => {
-			const hit = hits.find(({id}) => id === `site:${lost ?? ''}`);
-			const survivor = hit && nodesOf(spec).find(node => !isDead(hit, node));
+			const loss = losses.find(({id}) => id === `site:${lost ?? ''}`);
+			const survivor = loss && nodesOf(spec).find(node => !isDead(loss, node));
 			const site = survivor === undefined ? undefined : siteOf(spec, survivor);
 			if (site === undefined || witness === undefined) {
 				return [];

@@ -21,6 +21,7 @@ const STEP_GIB = 500;
 /** The highest fill level to plan for. ZFS slows down above it, and Ceph warns at 85 %. */
 const FILL_RATIO = 0.8;
 
+/** Raises the disk space of the servers or arrays that are too small for what the failed check needs. */
 export const moreDisk = {
 	id: 'more-disk',
 	propose({spec, network}, {cause}) {
@@ -30,7 +31,7 @@ export const moreDisk = {
 				return typeof bytes === 'number' ? [[device.id, bytes] as const] : [];
 			}),
 		);
-		const {servers, sizeGiB} = (NEEDS[cause] ?? forCeph)(network, disks);
+		const {servers, sizeGiB} = (NEEDS[cause] ?? sizeForCeph)(network, disks);
 		const small = servers.filter(server => (disks.get(server) ?? Infinity) < sizeGiB * GIB);
 		// The controllers of an array have one capacity.
 		const owners = new Map(
@@ -53,7 +54,10 @@ export const moreDisk = {
 	},
 } satisfies Change;
 
-/** A repair that makes Ceph keep more copies buys the disks for them. A home is only told of the risk. A lack of space that blocks gets a step of its own. */
+/**
+ * Adds the disks that a repair needs if it makes Ceph keep more copies. A home cluster is only warned of the risk, and a shortage that blocks
+ * gets a step of its own.
+ */
 export function withRoomForCopies(design: DesignAsWritten, proposal: AnyRepair): AnyRepair {
 	const changed =
 		proposal.addsCopies === true && !isHome(design) ? editedDesign(design, proposal) : null;
@@ -79,19 +83,19 @@ type Need = {readonly servers: readonly DeviceId[]; readonly sizeGiB: number};
 const roundedUp = (bytes: number): number =>
 	Math.ceil(bytes / FILL_RATIO / GIB / STEP_GIB) * STEP_GIB;
 
-const NEEDS: Readonly<Partial<Record<Flaw['cause'], typeof forCeph>>> = {
-	'disks-fit': forWholeDisks,
-	'stretch-sites-equal': forEqualSites,
+const NEEDS: Readonly<Partial<Record<Flaw['cause'], typeof sizeForCeph>>> = {
+	'disks-fit': sizeForFullDisks,
+	'stretch-sites-equal': sizeForEqualSites,
 };
 
 /** Returns the disk size for each host of the smaller site that gives both sites the same capacity. */
-function forEqualSites(network: Network): Need {
+function sizeForEqualSites(network: Network): Need {
 	const sites = stretchSites(network).toSorted((a, b) => (a.diskBytes ?? 0) - (b.diskBytes ?? 0));
 	const servers = sites[0]?.hosts ?? [];
 	return {servers, sizeGiB: Math.round((sites[1]?.diskBytes ?? 0) / servers.length / GIB)};
 }
 
-function forWholeDisks(network: Network): Need {
+function sizeForFullDisks(network: Network): Need {
 	const full = diskUsage(network).filter(
 		({totalBytes, localBytes, copyBytes}) => localBytes + copyBytes > (totalBytes ?? Infinity),
 	);
@@ -100,7 +104,7 @@ function forWholeDisks(network: Network): Need {
 }
 
 /** Returns the disk size at which equal OSD hosts would hold all the data. Usable space is proportional to that size. */
-function forCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): Need {
+function sizeForCeph(network: Network, disks: ReadonlyMap<DeviceId, number>): Need {
 	const {ceph, services} = network.workload;
 	const servers = (ceph?.osdHosts ?? [])
 		.map(({device}) => device)

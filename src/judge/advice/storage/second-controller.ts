@@ -5,17 +5,17 @@ import {drop} from '../../../model/edit/spec.ts';
 import type {Change} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
-/** Few boxes with one controller take a second, so the step is another array. Both arrays of a pair are replaced, and a home's NAS never is. */
+/** Replaces each array that has one controller, since few of them take a second. Both arrays of a mirror are replaced, and a home's NAS never is. */
 export const secondController: Change = {
 	id: 'second-controller',
-	propose({spec, network}, {hits}) {
+	propose({spec, network}, {hits: losses}) {
 		const {purpose} = network.requirements.survival;
 		const isHome = purpose === 'home' || purpose === 'home-ha';
 		const single = Object.entries(spec.arrays ?? {})
 			.map(([name, {controllers}]) => ({name, controllers: Object.keys(controllers)}))
 			.filter(({controllers}) => controllers.length === 1);
 		const isLost = (controller: string): boolean =>
-			hits.length === 0 || hits.some(({id}) => id === `server:${controller}`);
+			losses.length === 0 || losses.some(({id}) => id === `server:${controller}`);
 		if (isHome || !single.some(({controllers}) => controllers.some(isLost))) {
 			return [];
 		}
@@ -23,7 +23,7 @@ export const secondController: Change = {
 		const change = (draft: DesignSpec): void => {
 			for (const name of names) {
 				addController(draft, name);
-				// These are the old box's.
+				// The title and the price describe the array that is replaced.
 				['title', 'price'].forEach(key => drop(draft.arrays?.[name], key));
 			}
 		};

@@ -25,16 +25,16 @@ import {named, repair} from '../_repair.ts';
 /** Every host and every controller gets a path through another switch: by a setting, by moving cables, or by a second network. */
 export const secondPath: Change = withControllers({
 	id: 'second-path',
-	propose: (design, {hits}) =>
+	propose: (design, {hits: losses}) =>
 		multipathDisks(design)
-			.filter(disk => hits.length === 0 || hits.some(({store}) => store === disk.store))
+			.filter(disk => losses.length === 0 || losses.some(({store}) => store === disk.store))
 			.filter(disk => !usesBonds(design, disk) && !isOverTunnel(design.spec, disk))
 			.flatMap(disk => {
 				const ports = portsOf(design.spec, disk);
 				const hasOneNetwork = disk.initiators.every(({device}) => ports.get(device)?.length === 1);
 				return hasOneNetwork
 					? [...overOtherNetwork(design, disk), ...overNewNetwork(design, disk)]
-					: [...recabled(design, disk), ...withSecondPorts(design, disk)];
+					: [...proposeRecabling(design, disk), ...withSecondPorts(design, disk)];
 			}),
 });
 
@@ -120,40 +120,42 @@ function overNewNetwork(design: DesignAsWritten, disk: SharedDisk): readonly Rep
 }
 
 /** Recables servers whose ports all lead to one switch. Each port moves to the switch of its network, or the whole second network moves. */
-function recabled(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
+function proposeRecabling(design: DesignAsWritten, disk: SharedDisk): readonly Repair[] {
 	const {spec, network} = design;
 	const machines = [...portsOf(design.spec, disk).values()];
 	const networkOf = (end: PortRef, index: number): string =>
 		isHbaAt(design, end) ? String(index % 2) : subnetAt(network, end);
-	const ends = machines.flatMap(own =>
-		own.map((end, index) => ({
+	const ends = machines.flatMap(machinePorts =>
+		machinePorts.map((end, index) => ({
 			end,
 			network: networkOf(end, index),
-			isSingle: own.length > 1 && switchesBeneath(design, own).length === 1,
+			isSingle: machinePorts.length > 1 && switchesBeneath(design, machinePorts).length === 1,
 		})),
 	);
-	const byNetwork = [...groupBy(ends, one => one.network).values()];
-	const strays = byNetwork.flatMap(own => {
-		const [right] = switchesBeneath(
+	const byNetwork = [...groupBy(ends, entry => entry.network).values()];
+	const miscabled = byNetwork.flatMap(networkEnds => {
+		const [rightSwitch] = switchesBeneath(
 			design,
-			own.filter(({isSingle}) => !isSingle).map(({end}) => end),
+			networkEnds.filter(({isSingle: isOnOneSwitch}) => !isOnOneSwitch).map(({end}) => end),
 		);
-		return own
-			.filter(({isSingle}) => isSingle)
+		return networkEnds
+			.filter(({isSingle: isOnOneSwitch}) => isOnOneSwitch)
 			.flatMap(({end}) => leadsBeneath(design, end))
 			.flatMap(lead =>
-				right !== undefined && right !== lead.far && siteOf(spec, right) === siteOf(spec, lead.far)
-					? [{lead, to: right}]
+				rightSwitch !== undefined &&
+				rightSwitch !== lead.far &&
+				siteOf(spec, rightSwitch) === siteOf(spec, lead.far)
+					? [{lead, to: rightSwitch}]
 					: [],
 			);
 	});
-	if (strays.length > 0) {
-		const moves = strays.map(({lead, to}) => ({lead, target: switchText(design, to)}));
+	if (miscabled.length > 0) {
+		const moves = miscabled.map(({lead, to}) => ({lead, target: switchText(design, to)}));
 		return [
 			repair({
 				id: `second-path:${disk.store}:recable`,
 				title: movesText(network, moves),
-				change: draft => strays.forEach(({lead, to}) => replug(draft, lead, to)),
+				change: draft => miscabled.forEach(({lead, to}) => replug(draft, lead, to)),
 			}),
 		];
 	}
@@ -193,7 +195,7 @@ function withSecondPorts(design: DesignAsWritten, disk: SharedDisk): readonly Re
 			.filter(
 				end =>
 					!(ports.get(controller) ?? []).some(
-						own => subnetAt(network, own) === subnetAt(network, end),
+						controllerPort => subnetAt(network, controllerPort) === subnetAt(network, end),
 					),
 			)
 			.flatMap(end => leadsBeneath(design, end).map(lead => ({controller, end, lead})))

@@ -3,7 +3,7 @@ import type {Change} from '../_change.ts';
 import {DATA_MOVES} from './_data-move.ts';
 import {named, repair} from '../_repair.ts';
 
-/** Locks on a disk that several servers write to, and requests that wait for a path instead of failing. */
+/** Puts cluster locks on a disk that several servers write to, or lets a disk's requests wait for a path instead of failing. */
 export const sharedDisk: Change = {
 	id: 'shared-disk',
 	propose({network}, {cause}) {

@@ -11,8 +11,8 @@ import {named, repair, unique} from '../_repair.ts';
 /** Replaces a single storage server with an array, unless it is rented or its guests can move to Proxmox VE's replication or Ceph. */
 export const storageArray: Change = {
 	id: 'storage-array',
-	propose({spec, network}, {hits}) {
-		const holdsGuests = hits.every(
+	propose({spec, network}, {hits: losses}) {
+		const holdsGuests = losses.every(
 			({store}) =>
 				store === null || network.workload.services.some(({storage}) => storage === store),
 		);
@@ -25,10 +25,10 @@ export const storageArray: Change = {
 				linesAt(spec, server).every(({section}) => section === 'cables'),
 		);
 		const single = plain.filter(
-			server => hits.length === 0 || hits.some(({id}) => id === `server:${server}`),
+			server => losses.length === 0 || losses.some(({id}) => id === `server:${server}`),
 		);
 		const groups = sharedStores(network)
-			.filter(store => failTogether(network, store, hits))
+			.filter(store => failTogether(network, store, losses))
 			.map(({dataHosts}) => dataHosts)
 			.filter(hosts => hosts.length > 1 && hosts.every(host => plain.includes(host)));
 		return [...single.map(server => [server]), ...groups].map(servers => {

@@ -37,7 +37,7 @@ export const storageKind: Change = {
 			return [];
 		}
 		const ceph = stores.some(({name}) => name === 'ceph') ? [] : toCeph(design, stores);
-		// With a node to rebuild on, people choose Ceph, which loses no writes.
+		// With a fourth node to rebuild on, Ceph is preferred to replication, because it loses no writes.
 		const prefersCeph = ceph.length > 0 && nodes > CEPH_MIN.nodes;
 		return [
 			...ceph.map(proposal => ({...proposal, rungMin: RUNGS.redesign})),
@@ -58,7 +58,7 @@ const isSlowAtHoster = (network: Network): boolean =>
  * Whether a store must be replaced: Gluster on Proxmox VE 9, Ceph on two nodes or on a hoster's slow ports, or a store whose
  * servers are lost in one failure. An array gets a second controller instead.
  */
-function isUnfit(network: Network, store: Store, {cause, hits}: Flaw): boolean {
+function isUnfit(network: Network, store: Store, {cause, hits: losses}: Flaw): boolean {
 	const {name, dataHosts} = store;
 	if (cause === 'features-supported') {
 		return network.cluster?.preset === 'proxmox-ve-9' && name.startsWith('gluster:');
@@ -66,7 +66,7 @@ function isUnfit(network: Network, store: Store, {cause, hits}: Flaw): boolean {
 	if (LOAD_CAUSES.has(cause)) {
 		return name === 'ceph' && isSlowAtHoster(network);
 	}
-	if (hits.some(hit => hit.store !== null) && hits.every(hit => hit.store !== name)) {
+	if (losses.some(loss => loss.store !== null) && losses.every(loss => loss.store !== name)) {
 		return false;
 	}
 	const controllers = network.workload.arrays.flatMap(array => array.controllers);
@@ -74,7 +74,7 @@ function isUnfit(network: Network, store: Store, {cause, hits}: Flaw): boolean {
 		return Math.max(workerNodes(network).length, dataHosts.length) < CEPH_MIN.nodes;
 	}
 	return (
-		(dataHosts.length === 1 || failTogether(network, store, hits)) &&
+		(dataHosts.length === 1 || failTogether(network, store, losses)) &&
 		!dataHosts.some(host => controllers.includes(host))
 	);
 }

@@ -3,7 +3,7 @@ import type {DrbdResource} from '../../../model/network/workload.types.ts';
 import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
-/** Writes go to a majority of the copies: never to two sides, and not to all. */
+/** Sets the quorum or fencing of Gluster and DRBD, so that two partitions never both write, and a write does not need every copy. */
 export const storageQuorum: Change = {
 	id: 'storage-quorum',
 	propose(design) {
@@ -46,7 +46,7 @@ function withStonith({name, store, hasStonith, fencing}: DrbdResource): readonly
 		: [];
 }
 
-/** With an even number of nodes, a majority takes a witness. */
+/** Turns DRBD's quorum on. An even number of copies without a diskless node needs a tie-breaker first, which `witness` adds. */
 function withMajority(
 	{spec}: DesignAsWritten,
 	{name, store, nodes, copies}: DrbdResource,

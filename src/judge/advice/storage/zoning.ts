@@ -5,21 +5,21 @@ import {writtenDisks} from '../../../model/design/storage.ts';
 import type {Change} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 
-/** Hosts that see one port or one controller are zoned to all of its array; those that see one array of a pair, to both. */
+/** Widens the zoning. A host that sees one port or controller gets all of that array, and one that sees one array of a mirror gets both. */
 export const zoning: Change = {
 	id: 'zoning',
-	propose: ({spec}, {hits}) =>
+	propose: ({spec}, {hits: losses}) =>
 		writtenDisks(spec).flatMap(({kind, name, disk}) => {
 			const store = `${kind}:${name}`;
 			const zones = Object.entries(disk.zoning ?? {});
-			if (zones.length === 0 || !hits.some(hit => hit.store === store)) {
+			if (zones.length === 0 || !losses.some(loss => loss.store === store)) {
 				return [];
 			}
 			const wider = zones.map(
 				([host, targets]) =>
 					[
 						host,
-						unique(targets.map(one => arrayWithController(spec, deviceOf(one)) ?? one)),
+						unique(targets.map(target => arrayWithController(spec, deviceOf(target)) ?? target)),
 					] as const,
 			);
 			const narrow = wider.filter(

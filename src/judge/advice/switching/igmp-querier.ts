@@ -3,23 +3,26 @@ import {set} from '../../../model/edit/spec.ts';
 import {forgetfulBridges} from '../../../model/network/queries/multicast-groups.ts';
 import type {Change} from '../_change.ts';
 
-/** Open vSwitch forgets who listens after 260 s in which nobody asks, and the next membership does not form. */
+/**
+ * Turns the IGMP querier on. Without queries, Open vSwitch forgets a multicast group's listeners after 260 s, and corosync's next membership
+ * does not form.
+ */
 export const igmpQuerier: Change = {
 	id: 'igmp-querier',
 	propose({spec, network}) {
 		const {transport, rings = []} = network.cluster ?? {};
 		const forgetful = new Set<string>(rings.flatMap(ring => forgetfulBridges(network, ring)));
-		const silent = Object.keys(spec.switches ?? {}).filter(id => forgetful.has(id));
-		return transport !== 'udp' || silent.length === 0
+		const withoutQuerier = Object.keys(spec.switches ?? {}).filter(id => forgetful.has(id));
+		return transport !== 'udp' || withoutQuerier.length === 0
 			? []
 			: [
 					{
 						id: 'igmp-querier',
-						title: `Switch the IGMP querier on at ${joined(silent)}.`,
+						title: `Switch the IGMP querier on at ${joined(withoutQuerier)}.`,
 						costs: 'One setting at each switch.',
 						weakens: null,
 						change: draft => {
-							for (const id of silent) {
+							for (const id of withoutQuerier) {
 								set(draft, {path: ['switches', id, 'igmpQuerier'], value: true});
 							}
 						},

@@ -31,10 +31,10 @@ export const ownVlans: Change = {
 		const words = moves.map(({subnet}, index) => `${subnet} into VLAN ${vlans[index] ?? ''}`);
 		const vlanOf = (address: string): number | undefined =>
 			vlans[moves.findIndex(({subnet}) => isInSubnet(address.replace(/\/.*/, ''), subnet))];
-		const seconds = segments
+		const furtherAddresses = segments
 			.flatMap(({ports}) => ports)
 			.flatMap(port => secondAddresses(design, port, vlanOf));
-		const tags = seconds.map(
+		const tags = furtherAddresses.map(
 			({device, port, address, tag}) =>
 				` Move ${address} of ${device} to the tagged VLAN ${tag} on its ${port}.`,
 		);
@@ -42,7 +42,7 @@ export const ownVlans: Change = {
 			for (const [index, {leads}] of moves.entries()) {
 				moveInto(draft, leads, vlans[index] ?? DEFAULT_VLAN);
 			}
-			seconds.forEach(second => moveToTag(draft, second));
+			furtherAddresses.forEach(second => moveToTag(draft, second));
 		};
 		return [
 			repair({

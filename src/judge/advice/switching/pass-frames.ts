@@ -6,7 +6,7 @@ import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {portsText} from '../_names.ts';
 import {named, repair, unique} from '../_repair.ts';
 
-/** Settings that drop what the cluster needs: a VLAN missing from a port, a filter or limit on multicast. */
+/** Corrects settings that drop frames which the cluster needs: a VLAN that is missing from a port, or a filter or limit on multicast. */
 export const passFrames: Change = {
 	id: 'pass-frames',
 	propose: (design, {cause}) => [
@@ -22,7 +22,7 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 	const trunks = Object.entries(spec.cables ?? {}).filter(([, {ends}]) =>
 		ends.every(end => isSwitch(spec, end)),
 	);
-	const lacks = ({vlans}: CableSpec, tag: number): boolean =>
+	const lacksTag = ({vlans}: CableSpec, tag: number): boolean =>
 		vlans !== undefined &&
 		vlans.tagged !== 'all' &&
 		vlans.untagged !== tag &&
@@ -39,7 +39,7 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 		);
 		const onward = trunks.filter(([, {ends}]) => ends.every(end => users.has(end)));
 		return [...leads, ...onward.map(([name, cable]) => ({name, cable}))]
-			.filter(({cable}) => lacks(cable, tag))
+			.filter(({cable}) => lacksTag(cable, tag))
 			.map(({name}) => ({name, tag}));
 	});
 	const change = (draft: DesignSpec): void => {
@@ -67,10 +67,13 @@ function missingVlans({spec, network}: DesignAsWritten): readonly Repair[] {
 
 function multicast({spec}: DesignAsWritten): readonly Repair[] {
 	const switches = Object.entries(spec.switches ?? {})
-		.filter(([, one]) => one.multicast === false || one.stormControl?.multicast !== undefined)
+		.filter(
+			([, settings]) =>
+				settings.multicast === false || settings.stormControl?.multicast !== undefined,
+		)
 		.map(([name]) => name);
 	const cables = Object.entries(spec.cables ?? {})
-		.filter(([, one]) => one.multicast === false)
+		.filter(([, cable]) => cable.multicast === false)
 		.map(([name]) => name);
 	const change = (draft: DesignSpec): void => {
 		for (const name of switches) {

@@ -16,10 +16,12 @@ import {named, repair, unique} from '../_repair.ts';
 export const pathMtu: Change = withControllers({
 	id: 'path-mtu',
 	propose(design) {
-		const ways = narrowWays(design.network);
+		const narrowPaths = findNarrowPaths(design.network);
 		return [
 			...withoutJumboFrames(design),
-			...(ways.length === 0 ? [] : [...raise(design, ways), lower(design, ways)]),
+			...(narrowPaths.length === 0
+				? []
+				: [...raise(design, narrowPaths), lower(design, narrowPaths)]),
 		];
 	},
 });
@@ -36,9 +38,9 @@ const withoutJumboFrames = ({network}: DesignAsWritten): readonly Repair[] =>
 			}),
 		);
 
-type NarrowPaths = ReturnType<typeof narrowWays>;
+type NarrowPaths = ReturnType<typeof findNarrowPaths>;
 
-function narrowWays(network: Network) {
+function findNarrowPaths(network: Network) {
 	return [...storagePaths(network), ...storageDetours(network)]
 		.map(way => ({
 			...way,
@@ -49,19 +51,19 @@ function narrowWays(network: Network) {
 }
 
 /** Raises the MTU of the paths, if they use only the owner's switches and cables. */
-function raise({spec, network}: DesignAsWritten, ways: NarrowPaths): readonly Repair[] {
-	const mtu = ways.reduce((most, {sentBytes}) => Math.max(most, sentBytes), 0);
+function raise({spec, network}: DesignAsWritten, narrowPaths: NarrowPaths): readonly Repair[] {
+	const mtu = narrowPaths.reduce((most, {sentBytes}) => Math.max(most, sentBytes), 0);
 	const crossed = cablesOn(
 		network,
-		ways.map(({path}) => path),
+		narrowPaths.map(({path}) => path),
 	);
 	const switches = unique(crossed.flatMap(({a, b}) => [a.device, b.device])).filter(
 		name => isSwitch(spec, name) && (spec.switches?.[name]?.mtu ?? 1500) < mtu,
 	);
 	const cables = crossed.map(({id}) => id).filter(id => (lineNamed(spec, id).mtu ?? mtu) < mtu);
-	const isOwn =
+	const isOwnersHardware =
 		crossed.every(({kind}) => kind === 'cable') &&
-		ways.every(({path}) => path.steps.every(({kind}) => kind === 'cable'));
+		narrowPaths.every(({path}) => path.steps.every(({kind}) => kind === 'cable'));
 	const change = (draft: DesignSpec): void => {
 		[
 			...switches.map(name => draft.switches?.[name] ?? {}),
@@ -69,14 +71,14 @@ function raise({spec, network}: DesignAsWritten, ways: NarrowPaths): readonly Re
 		].forEach(part => Object.assign(part, {mtu}));
 	};
 	const title = `Raise the MTU of ${named([...switches, ...cables])} to ${mtu}.`;
-	return isOwn && switches.length + cables.length > 0
+	return isOwnersHardware && switches.length + cables.length > 0
 		? [repair({id: 'path-mtu:raise', title, change})]
 		: [];
 }
 
-function lower({network}: DesignAsWritten, ways: NarrowPaths): Repair {
-	const mtu = ways.reduce((least, {passesBytes}) => Math.min(least, passesBytes), Infinity);
-	const titles = new Set(ways.map(({title}) => title));
+function lower({network}: DesignAsWritten, narrowPaths: NarrowPaths): Repair {
+	const mtu = narrowPaths.reduce((least, {passesBytes}) => Math.min(least, passesBytes), Infinity);
+	const titles = new Set(narrowPaths.map(({title}) => title));
 	const all = storagePaths(network).filter(({title}) => titles.has(title));
 	const ends: readonly PortRef[] = unique(all.flatMap(({from, to}) => [from, to]));
 	const ports = ends.map(({device, port}) => ({server: device, nic: port}));
@@ -88,10 +90,10 @@ function lower({network}: DesignAsWritten, ways: NarrowPaths): Repair {
 			for (const end of ends) {
 				const {overlay = null, over = null} =
 					lookupOf(network).ports.get(`${end.device}.${end.port}`) ?? {};
-				const own = over?.kind === 'bond' ? [end, ...nicsBeneath(network, end)] : [end];
+				const lowered = over?.kind === 'bond' ? [end, ...nicsBeneath(network, end)] : [end];
 				const parts =
 					overlay === null
-						? own.map(({device, port}) => draft.servers[device]?.interfaces[port])
+						? lowered.map(({device, port}) => draft.servers[device]?.interfaces[port])
 						: [draft.overlays?.[overlay]];
 				parts.forEach(part => Object.assign(part ?? {}, {mtu}));
 			}

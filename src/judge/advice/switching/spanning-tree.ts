@@ -4,7 +4,7 @@ import {enableSpanningTree} from '../cabling/_cabling.ts';
 import type {Change} from '../_change.ts';
 import {named, repair} from '../_repair.ts';
 
-/** RSTP where a loop is open, and in place of STP, which needs 30 to 50 s for another path. */
+/** Enables RSTP where nothing breaks a loop, and in place of STP, which needs 30 to 50 s to switch to another path. */
 export const spanningTree: Change = {
 	id: 'spanning-tree',
 	propose({spec, network}, {cause}) {

@@ -4,7 +4,7 @@ import type {Change} from '../_change.ts';
 import {named, repair, unique} from '../_repair.ts';
 import {switchesBeneath} from '../cabling/_cabling.ts';
 
-const FOR_MESH =
+const MESH_WARNING =
 	'First add each node’s loopback address to its mesh NICs too, or the routed mesh stops working.';
 
 /** An unmanaged switch has no VLANs to keep subnets apart, so each NIC answers ARP only for its own addresses (ip-sysctl.rst of Linux). */
@@ -24,7 +24,7 @@ export const strictArp: Change = {
 		return [
 			repair({
 				id: 'strict-arp',
-				title: hasMesh === true ? `${title} ${FOR_MESH}` : title,
+				title: hasMesh === true ? `${title} ${MESH_WARNING}` : title,
 				change(draft) {
 					for (const server of servers) {
 						entryOf(draft.servers, server).strictArp = true;

@@ -25,7 +25,7 @@ export function cephOnFastNetwork(design: DesignAsWritten): readonly Repair[] {
 	}
 	const {over: present, cluster_network: ofCluster} = ceph;
 	const portsOf = (over: Over) => ends.flatMap(({device}) => portOn(over, device) ?? []);
-	// Where Ceph is on the preferred link already, the move frees another one for corosync.
+	// If Ceph's public network carries a corosync link, it may move to the cluster network even if corosync prefers that, since the move frees a link.
 	const freesLink =
 		network.cluster?.rings.some(({over}) => portsOf(present).includes(over)) === true;
 	const sparesCorosync = (over: Over): boolean =>

@@ -17,7 +17,7 @@ const SPEEDS_GBIT = [1, 2.5, 10, 25, 100];
 /** The spare speed that leaves a pause between two runs of a job. */
 const MARGIN = 1.25;
 
-/** A backup or replication that takes longer than its interval loses its limit, moves to another network, or gets faster cables. */
+/** Speeds up a backup or replication that takes longer than its interval, with a higher limit, another network or faster cables. */
 export const fasterJobs: Change = {
 	id: 'faster-jobs',
 	propose: design =>
@@ -73,7 +73,7 @@ function fasterCables(design: DesignAsWritten, kind: Kind, neededBps: number): r
 		channels
 			.filter(isCable)
 			.filter(({rateBps}) => (rateBps ?? Infinity) < gbit * 1e9)
-			.map(one => one.cable),
+			.map(channel => channel.cable),
 	);
 	const id = `faster-jobs:${kind}:${gbit}Gbit`;
 	return [upgrade({id, slow: slow.map(cable => cableOf(network, cable)), gbit})];

@@ -37,7 +37,9 @@ export const priorityQueue: Change = {
 			repair({
 				id: 'priority-queue',
 				title: `Set up QoS on ${named(switches)}, with a strict priority queue for corosync.`,
-				...(Object.values(spec.switches ?? {}).every(one => one.corosyncPriority !== true) && {
+				...(Object.values(spec.switches ?? {}).every(
+					settings => settings.corosyncPriority !== true,
+				) && {
 					rungMin: RUNGS.feature,
 					weakens:
 						'This needs managed switches with priority queues. Measure the effect under load.',

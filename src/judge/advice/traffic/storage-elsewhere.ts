@@ -17,10 +17,10 @@ import {repair, unique} from '../_repair.ts';
 import {RUNGS} from '../_purchase.ts';
 import {isPreferredLink} from './_loaded-link.ts';
 
-/** One way, within a campus. */
+/** The longest one-way delay that still counts as local, as within a campus. */
 const LOCAL_DELAY_MS = 1;
 
-/** Storage moves to a private network that its servers have already, which is no slower, and bonded where a failure is the problem. */
+/** Moves storage to a private network that its servers already have and that is no slower. If the problem is a failure, that network has to be bonded. */
 export const storageElsewhere: Change = {
 	id: 'storage-elsewhere',
 	propose(design, problem) {
@@ -65,9 +65,9 @@ export const storageElsewhere: Change = {
 function isBetter(
 	network: Network,
 	{ends, port}: {readonly ends: readonly StackEnd[]; readonly port: string},
-	{hits, cause}: Flaw,
+	{hits: losses, cause}: Flaw,
 ): boolean {
-	const removals = [NOTHING_REMOVED, ...hits.flatMap(({after}) => after?.removal ?? [])];
+	const removals = [NOTHING_REMOVED, ...losses.flatMap(({after}) => after?.removal ?? [])];
 	return removals.every(removal => {
 		const [first, ...others] = ends.filter(({device}) => !removal.devices.has(device));
 		// With several paths to a store, a server has several ends.
@@ -84,16 +84,16 @@ function isBetter(
 				if (path === null || before === null || readableAt(network, path).length > 0) {
 					return false;
 				}
-				const [now, then] = [pathFigures(network, path), pathFigures(network, before)];
+				const [proposed, present] = [pathFigures(network, path), pathFigures(network, before)];
 				return (
-					isNoWorse(now, then) &&
-					(cause !== 'storage-latency' || now.oneWayDelayMs < LOCAL_DELAY_MS)
+					isNoWorse(proposed, present) &&
+					(cause !== 'storage-latency' || proposed.oneWayDelayMs < LOCAL_DELAY_MS)
 				);
 			});
 	});
 }
 
-const isNoWorse = (now: PathFigures, then: PathFigures): boolean =>
-	now.lossRatio === 0 &&
-	now.oneWayDelayMs <= then.oneWayDelayMs + 0.1 &&
-	(now.rateBps ?? then.rateBps ?? 0) >= (then.rateBps ?? 0);
+const isNoWorse = (proposed: PathFigures, present: PathFigures): boolean =>
+	proposed.lossRatio === 0 &&
+	proposed.oneWayDelayMs <= present.oneWayDelayMs + 0.1 &&
+	(proposed.rateBps ?? present.rateBps ?? 0) >= (present.rateBps ?? 0);

@@ -14,7 +14,10 @@ import {kindsIn, loadedTrip} from './_loaded-link.ts';
 import {repair, unique} from '../_repair.ts';
 import {RUNGS} from '../_purchase.ts';
 
-/** A limit lets a queue drain between bursts, but makes no burst smaller than the queue. Limits add up, so every kind gets a part. */
+/**
+ * Limits the bandwidth of bulk traffic. That lets a queue drain between bursts, but makes no burst smaller than the queue. Limits add up, so
+ * each kind of traffic gets a share.
+ */
 export const trafficLimit: Change = {
 	id: 'traffic-limit',
 	propose({network}) {

@@ -11,7 +11,7 @@ import {named, repair, unique} from '../_repair.ts';
 import {RUNGS} from '../_purchase.ts';
 import {isCorosyncExposed} from '../../checks/configuration/ring-on-public-network.ts';
 
-/** corosync's own encryption, and WireGuard for storage, which has none. */
+/** Encrypts traffic that crosses a public network: corosync with its own encryption, and storage, which has none, with WireGuard. */
 export const encryption: Change = {
 	id: 'encryption',
 	propose({spec, network}) {
@@ -26,9 +26,11 @@ export const encryption: Change = {
 				}),
 			];
 		}
-		const open = storagePaths(network).filter(({path}) => readableAt(network, path).length > 0);
+		const unencrypted = storagePaths(network).filter(
+			({path}) => readableAt(network, path).length > 0,
+		);
 		const stores = sharedStores(network).filter(({networks}) =>
-			networks.flat().some(end => open.some(({to}) => to.address === end.address)),
+			networks.flat().some(end => unencrypted.some(({to}) => to.address === end.address)),
 		);
 		const members = unique(
 			stores.flatMap(({networks}) => networks.flat().map(({device}) => device)),

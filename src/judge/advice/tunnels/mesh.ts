@@ -2,15 +2,15 @@ import {copyOf} from '../../../model/edit/spec.ts';
 import {isDead} from '../_caused-losses.ts';
 import type {Change} from '../_change.ts';
 
-/** A mesh has no server that all tunnels end at, and passes frames on where a direct tunnel is dead. */
+/** Replaces an OpenVPN star with a tinc mesh, which has no central server, and forwards frames around a dead tunnel. */
 export const mesh: Change = {
 	id: 'mesh',
-	propose: ({spec}, {hits}) =>
+	propose: ({spec}, {hits: losses}) =>
 		Object.entries(spec.overlays ?? {}).flatMap(([id, overlay]) =>
 			!('clients' in overlay) ||
 			overlay.clients.length < 2 ||
-			(hits.length > 0 &&
-				!hits.some(hit => hit.id === `overlay-server:${id}` || isDead(hit, overlay.server)))
+			(losses.length > 0 &&
+				!losses.some(loss => loss.id === `overlay-server:${id}` || isDead(loss, overlay.server)))
 				? []
 				: [
 						{

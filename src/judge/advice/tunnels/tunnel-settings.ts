@@ -26,13 +26,19 @@ export const tunnelSettings: Change = {
 		),
 };
 
-/** This asks the design and not the finding, so that no step undoes the timers of another. */
+/**
+ * Whether this tunnel relays CARP, which needs other timers. It depends on the design and not on the finding, so that no step undoes the
+ * timers of another.
+ */
 const relaysCarp = (network: Network, name: string): boolean =>
 	network.workload.addresses
 		.filter(({kind}) => kind === 'ucarp')
 		.flatMap(({holders}) => broadcastRelays(network, holders))
 		.some(({overlay}) => overlay.id === name);
 
-/** Relaying joins members that do not reach each other; the other settings are timers. */
+/**
+ * Whether a setting helps against a cause. `client-to-client` helps where members do not reach each other, and the other settings, which are
+ * timers, everywhere else.
+ */
 const helps = (setting: string, cause: string): boolean =>
 	(setting === 'client-to-client') === /^(cluster-forms|multicast-)/.test(cause);

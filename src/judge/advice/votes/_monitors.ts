@@ -11,10 +11,13 @@ import type {DesignAsWritten} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {named} from '../_repair.ts';
 
-/** The monitors of stretch mode beside its tie-breaker, or `null` unless Ceph has to survive the loss of one of two sites and can. */
+/**
+ * Returns the hosts for the monitors of stretch mode, without the tie-breaker. Returns `null` unless Ceph has to survive the loss of one of
+ * two sites, and both have enough OSD hosts.
+ */
 export function stretchMonitors(
 	{spec, network}: DesignAsWritten,
-	{hits}: Flaw,
+	{hits: losses}: Flaw,
 ): readonly string[] | null {
 	const {osdHosts = [], monitors = []} = network.workload.ceph ?? {};
 	const hasMonitor = (host: string): number => Number(monitors.some(({device}) => device === host));
@@ -22,19 +25,19 @@ export function stretchMonitors(
 	const sites = [...groupBy(hosts, host => siteOf(spec, host)).values()];
 	const isWanted =
 		network.requirements.survival.survive.site !== 'accept' ||
-		hits.some(({id}) => isOfKind(id, 'site'));
+		losses.some(({id}) => isOfKind(id, 'site'));
 	return isWanted && sites.length === 2 && sites.every(({length}) => length >= PER_SITE)
-		? sites.flatMap(own => own.slice(0, PER_SITE))
+		? sites.flatMap(siteHosts => siteHosts.slice(0, PER_SITE))
 		: null;
 }
 
-/** Picks servers in their order, and skips each one that a required failure takes together with an earlier pick. */
+/** Picks servers in their order, and skips each one that fails together with an earlier pick in a failure that has to be survived. */
 export function independentServers(
 	design: DesignAsWritten,
 	servers: readonly string[],
 	{withSwitches = false} = {},
 ): readonly string[] {
-	const failures = lossesOf(design, withSwitches);
+	const failures = listLostServerSets(design, withSwitches);
 	const chosen: string[] = [];
 	for (const server of servers) {
 		if (!failures.some(dead => dead.has(server) && chosen.some(other => dead.has(other)))) {
@@ -44,8 +47,14 @@ export function independentServers(
 	return chosen;
 }
 
-/** The servers that each required failure takes. `withSwitches` adds those whose only switch it takes. */
-function lossesOf(design: DesignAsWritten, withSwitches: boolean): readonly ReadonlySet<string>[] {
+/**
+ * Lists the servers that are lost in each failure that has to be survived. `withSwitches` adds those that lose all their switches on Ceph's
+ * public network.
+ */
+function listLostServerSets(
+	design: DesignAsWritten,
+	withSwitches: boolean,
+): readonly ReadonlySet<string>[] {
 	const {network} = design;
 	const ends = withSwitches ? (network.workload.ceph?.publicNetwork ?? []) : [];
 	const plugs = ends.map(end => ({server: end.device, switches: switchesBeneath(design, [end])}));

@@ -33,7 +33,7 @@ export function templateWithPort(spec: DesignSpec, nodes: readonly string[]) {
 /** Plans a switch between a node and the router that it is plugged into, so that a second node can be connected. */
 function switchBeforeRouter(spec: DesignSpec, nodes: readonly string[]) {
 	const node = nodes.at(-1) ?? '';
-	const [line, ...others] = linesAt(spec, node).filter(one => isDirect(spec, one));
+	const [line, ...others] = linesAt(spec, node).filter(candidate => isDirect(spec, candidate));
 	const router = line?.ends.map(deviceOf).find(device => !nodesOf(spec).includes(device));
 	if (line === undefined || router === undefined || others.length > 0) {
 		return undefined;

@@ -1,4 +1,4 @@
-/** Whoever follows a step by its words has to end with the configuration that was tried, so it names each option that it deletes. */
+/** Makes a repair's title name each option that it deletes, so that an owner who follows the words ends up with the configuration that was tried. */
 import {joined} from '../../../core/text.ts';
 import type {DesignSpec} from '../../../model/design/design.types.ts';
 import {unique} from '../_repair.ts';

@@ -21,16 +21,17 @@ export type ThirdVote = {
 	/** The server that holds it today, or that is meant for it. */
 	readonly holder: string | undefined;
 	readonly isMissing: boolean;
-	/** The id that its repair had up to 0.4. `own` is the design's server that gets the vote, if none is added or moved. */
-	readonly formerId: (own?: string) => string;
+	/** Returns the id that its repair had up to release 0.4. `existingHost` is the design's server that gets the vote, if none is added or moved. */
+	readonly formerId: (existingHost?: string) => string;
 	/** The networks over which the other voters may reach it, the best first. */
 	readonly networks: readonly (readonly PortRef[])[];
-	/** Whether it has to be on one of these networks. Otherwise any route will do. */
+	/** Whether the witness needs an address on one of these networks. Otherwise any route to it will do. */
 	readonly isBound: boolean;
+	/** Whether every write waits for the witness, which then needs a fast line. */
 	readonly isInWritePath?: boolean;
 	/** What may hold it besides a spare server. */
 	readonly mayBeOn?: 'node' | 'file-server';
-	/** What else has to be done when a missing vote goes to `host`, in sentences, and the drawback. */
+	/** Returns the sentences on what else has to be done when a missing vote goes to `host`. The next three fields are those of `Repair`. */
 	readonly further?: (host: string) => string;
 	readonly weakens?: string;
 	readonly namedOptions?: readonly string[];
@@ -38,7 +39,7 @@ export type ThirdVote = {
 	readonly assign: (draft: DesignSpec, host: string, seat: Seat) => void;
 };
 
-/** How the other voters, at `ends`, reach the witness. */
+/** How the other voters, whose interfaces are `ends`, reach the witness. `port` and `address` are the witness's. */
 export type Seat = {
 	readonly ends: readonly End[];
 	readonly port: string;
@@ -51,12 +52,12 @@ export type Seat = {
 export const QDEVICE = 'QDevice (corosync-qnetd)';
 
 export const thirdVotes = (design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] =>
-	[qdevice, cephMonitor, drbdTieBreaker, glusterArbiter, mirrorWitnesses].flatMap(votesOf =>
+	[qdeviceVote, cephMonitorVote, drbdTieBreaker, glusterArbiter, mirrorWitnesses].flatMap(votesOf =>
 		votesOf(design, problem),
 	);
 
-/** The problems for which a missing QDevice is left out, unless the cluster needs one anyway. */
-const OF_STORAGE: ReadonlySet<Flaw['cause']> = new Set([
+/** For these storage problems, a missing QDevice is only added if the cluster needs one anyway. */
+const STORAGE_CAUSES: ReadonlySet<Flaw['cause']> = new Set([
 	'monitors',
 	'copies',
 	'diverged',
@@ -67,7 +68,7 @@ const OF_STORAGE: ReadonlySet<Flaw['cause']> = new Set([
 	'monitors-odd',
 ]);
 
-function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
+function qdeviceVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 	const {cluster} = design.network;
 	const holder = cluster?.qdevice?.device;
 	if (cluster === null || (holder === undefined && !lacksQdevice(design, problem))) {
@@ -79,15 +80,15 @@ function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 	return [
 		{
 			name: QDEVICE,
-			formerId: own =>
-				own === undefined
+			formerId: existingHost =>
+				existingHost === undefined
 					? holder === undefined
 						? 'quorum-device'
 						: 'arbiter-elsewhere'
-					: `quorum-device:${own}`,
+					: `quorum-device:${existingHost}`,
 			holder,
 			isMissing: holder === undefined,
-			networks: networksOf(design, memberIds({cluster}), {first: rings, hits: problem.hits}),
+			networks: rankNetworks(design, memberIds({cluster}), {first: rings, hits: problem.hits}),
 			isBound: false,
 			mayBeOn: 'file-server',
 			further: () =>
@@ -107,23 +108,26 @@ function qdevice(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 	];
 }
 
-/** A QDevice decides between equal halves. It does not help where a failure takes more than half of the nodes. */
-function lacksQdevice({spec, network}: DesignAsWritten, {cause, hits}: Flaw): boolean {
+/** Whether a QDevice should be added. It decides between equal halves, so it does not help where a failure takes more than half of the nodes. */
+function lacksQdevice({spec, network}: DesignAsWritten, {cause, hits: losses}: Flaw): boolean {
 	const nodes = memberIds(network);
 	const takesMost = ({after}: CausedLoss): boolean =>
 		2 * nodes.filter(node => after?.dead.has(node) === true).length > nodes.length;
 	const isFencedPair = network.cluster?.quorum.twoNode === true && network.cluster.fencing !== null;
 	const splitsInHalves =
 		nodes.length === 2 ? !isFencedPair : unique(nodes.map(node => siteOf(spec, node))).length === 2;
-	const isWanted = !OF_STORAGE.has(cause) || splitsInHalves;
-	return nodes.length > 0 && nodes.length % 2 === 0 && isWanted && !hits.some(takesMost);
+	const isWanted = !STORAGE_CAUSES.has(cause) || splitsInHalves;
+	return nodes.length > 0 && nodes.length % 2 === 0 && isWanted && !losses.some(takesMost);
 }
 
-/** The networks of these machines: `first`, the one with their gateways, and the others. Those that the failures break come last. */
-function networksOf(
+/** Lists the networks of these machines, the best first: `first`, the one with their gateways, and the others. Those that the failures break come last. */
+function rankNetworks(
 	design: DesignAsWritten,
 	machines: readonly PortRef['device'][],
-	{first, hits}: {readonly first: ThirdVote['networks']; readonly hits: readonly CausedLoss[]},
+	{
+		first,
+		hits: losses,
+	}: {readonly first: ThirdVote['networks']; readonly hits: readonly CausedLoss[]},
 ): ThirdVote['networks'] {
 	const {spec, network} = design;
 	const ports = machines.flatMap(device => addressedPorts(network, device));
@@ -134,24 +138,26 @@ function networksOf(
 					device === machine && spec.servers[device]?.interfaces[port]?.gateway !== undefined,
 			) ?? [],
 	);
-	const alike = unique(ports.map(({port}) => port)).map(name =>
+	const byPortName = unique(ports.map(({port}) => port)).map(name =>
 		ports.filter(({port}) => port === name),
 	);
-	const isCutOff = (end: PortRef, hit: CausedLoss): boolean =>
-		!isDead(hit, end.device) &&
-		leadsBeneath(design, end).every(({far, name}) => isDead(hit, far) || isCut(hit, name));
+	const isCutOff = (end: PortRef, loss: CausedLoss): boolean =>
+		!isDead(loss, end.device) &&
+		leadsBeneath(design, end).every(({far, name}) => isDead(loss, far) || isCut(loss, name));
 	const isBroken = (ends: readonly PortRef[]): number =>
-		Number(hits.some(hit => ends.some(end => isCutOff(end, hit))));
-	return [...first, ...[routed, ...alike].filter(({length}) => length === machines.length)].sort(
-		(a, b) => isBroken(a) - isBroken(b),
-	);
+		Number(losses.some(loss => ends.some(end => isCutOff(end, loss))));
+	return [
+		...first,
+		...[routed, ...byPortName].filter(({length}) => length === machines.length),
+	].sort((a, b) => isBroken(a) - isBroken(b));
 }
 
 /** Names the witness's interface in a store's `over`. The store has to list the witness. */
 const connect = (draft: DesignSpec, store: string, {host, port}: Record<'host' | 'port', string>) =>
 	rewriteStorageOvers(
 		draft,
-		(over, users) => overWith(over, users, (server, own) => (server === host ? port : own)),
+		(over, users) =>
+			overWith(over, users, (server, presentPort) => (server === host ? port : presentPort)),
 		store,
 	);
 
@@ -162,8 +168,8 @@ function stretchModeText({spec}: DesignAsWritten): string {
 	return `Run Ceph in stretch mode${instead}, with two copies and two monitors at each site. Stretch mode needs SSDs.`;
 }
 
-/** The tie-breaker of stretch mode, or the third monitor where only two nodes can fail apart. */
-function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
+/** Returns Ceph's third vote: the tie-breaker of stretch mode, or the third monitor if only two of the present servers fail independently. */
+function cephMonitorVote(design: DesignAsWritten, problem: Flaw): readonly ThirdVote[] {
 	const {ceph} = design.network.workload;
 	if (ceph === null) {
 		return [];
@@ -172,7 +178,7 @@ function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 	const hosts = unique([...nodesOf(design.spec), ...ceph.osdHosts.map(({device}) => device)]);
 	const holder = ceph.tiebreaker ?? monitors.find(monitor => !hosts.includes(monitor));
 	const others = monitors.filter(monitor => monitor !== holder);
-	const beside = (kept: readonly string[], isStretched: boolean, further = ''): ThirdVote => ({
+	const monitorVote = (kept: readonly string[], isStretched: boolean, further = ''): ThirdVote => ({
 		name: isStretched ? 'tie-breaker monitor for Ceph' : 'third Ceph monitor',
 		formerId: () => (isStretched ? 'ceph-rule:stretch-mode' : 'ceph-monitors:own-machine'),
 		holder,
@@ -193,29 +199,36 @@ function cephMonitor(design: DesignAsWritten, problem: Flaw): readonly ThirdVote
 		},
 	});
 	if (ceph.tiebreaker !== null) {
-		return [beside(others, true)];
+		return [monitorVote(others, true)];
 	}
 	const stretched = stretchMonitors(design, problem);
 	if (stretched !== null) {
-		return [beside(stretched, true, stretchModeText(design))];
+		return [monitorVote(stretched, true, stretchModeText(design))];
 	}
 	if (holder !== undefined && others.length > 0 && others.length % 2 === 0) {
-		return [beside(others, false)];
+		return [monitorVote(others, false)];
 	}
 	const kept = independentServers(design, unique([...others, ...hosts]));
 	return kept.length === 2
-		? [beside(kept, false, `Run the other monitors on ${named(kept)}.`)]
+		? [monitorVote(kept, false, `Run the other monitors on ${named(kept)}.`)]
 		: [];
 }
 
 const SET_BY_STRETCH_MODE = ['size', 'min_size', 'failure_domain', 'election_strategy'];
 
-/** Under Pacemaker with fencing, two copies need no third vote. A diskless cluster node uses the resource, and stays. */
-function drbdTieBreaker(design: DesignAsWritten, {cause, hits}: Flaw): readonly ThirdVote[] {
+/**
+ * Returns DRBD's tie-breakers. Under Pacemaker with fencing, two copies need none. A diskless node of the cluster uses the resource, so it is
+ * not moved.
+ */
+function drbdTieBreaker(
+	design: DesignAsWritten,
+	{cause, hits: losses}: Flaw,
+): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.drbd.flatMap(({name, store, nodes, copies, hasStonith, fencing}) => {
 		const [holder, ...more] = nodes.slice(copies).map(({device}) => device);
-		const isFenced = hasStonith && (fencing === 'resource-and-stonith' || !OF_STORAGE.has(cause));
+		const isFenced =
+			hasStonith && (fencing === 'resource-and-stonith' || !STORAGE_CAUSES.has(cause));
 		const isSettled = holder === undefined ? isFenced : nodesOf(spec).includes(holder);
 		if (copies % 2 === 1 || more.length > 0 || isSettled) {
 			return [];
@@ -228,7 +241,7 @@ function drbdTieBreaker(design: DesignAsWritten, {cause, hits}: Flaw): readonly 
 			formerId: () => `storage-quorum:${store}`,
 			holder,
 			isMissing: holder === undefined,
-			networks: networksOf(design, machines, {first: [ends], hits}),
+			networks: rankNetworks(design, machines, {first: [ends], hits: losses}),
 			isBound: false,
 			mayBeOn: 'node',
 			further: () => (hasMajority ? '' : 'Turn DRBD’s quorum on (`quorum majority`).'),
@@ -240,7 +253,7 @@ function drbdTieBreaker(design: DesignAsWritten, {cause, hits}: Flaw): readonly 
 	});
 }
 
-/** Two copies cannot tell which is right once each was written alone. A third brick that has only the names can. */
+/** Returns Gluster's arbiters. Two copies that were each written alone cannot tell which is right, but a third brick that holds only metadata can. */
 function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
 	return network.workload.gluster
 		.filter(({bricks, arbiter}) => bricks.length === 2 || arbiter)
@@ -266,7 +279,7 @@ function glusterArbiter({network}: DesignAsWritten): readonly ThirdVote[] {
 }
 
 /** Without a witness, only the preferred array of a pair ever continues alone. */
-function mirrorWitnesses(design: DesignAsWritten, {hits}: Flaw): readonly ThirdVote[] {
+function mirrorWitnesses(design: DesignAsWritten, {hits: losses}: Flaw): readonly ThirdVote[] {
 	const {spec, network} = design;
 	return network.workload.arrays.flatMap(({name, mirror}) => {
 		if (mirror?.isPreferred !== true) {
@@ -278,13 +291,16 @@ function mirrorWitnesses(design: DesignAsWritten, {hits}: Flaw): readonly ThirdV
 		const present = mirror.witnessNetwork.slice(1);
 		return {
 			name: `witness for the mirror of ${asName(name)}`,
-			formerId: own =>
-				own === undefined && mirror.witness !== null
+			formerId: existingHost =>
+				existingHost === undefined && mirror.witness !== null
 					? 'arbiter-elsewhere:witness'
 					: `storage-quorum:${name}`,
 			holder: mirror.witness ?? undefined,
 			isMissing: mirror.witness === null,
-			networks: present.length > 0 ? [present] : networksOf(design, controllers, {first: [], hits}),
+			networks:
+				present.length > 0
+					? [present]
+					: rankNetworks(design, controllers, {first: [], hits: losses}),
 			isBound: true,
 			assign(draft, host, {port, ends}) {
 				const over = [{device: host, port}, ...ends].map(end => [end.device, end.port] as const);

@@ -63,9 +63,15 @@ export function isOnlyWitness({spec}: DesignAsWritten, server: string): boolean 
 /** Returns how the voters reach a server: in their subnet, by a route, or once it has joined their network. */
 export function seatOf(design: DesignAsWritten, server: string, vote: ThirdVote): Seat | undefined {
 	const {network} = design;
-	const own = [...lookupOf(network).serverPorts].filter(([, {device}]) => device === server);
+	const serverPorts = [...lookupOf(network).serverPorts].filter(
+		([, {device}]) => device === server,
+	);
 	const seats = vote.networks.flatMap(ends =>
-		own.map(([address, end]) => ({ends, address, port: portOf(network, end).overlay ?? end.port})),
+		serverPorts.map(([address, end]) => ({
+			ends,
+			address,
+			port: portOf(network, end).overlay ?? end.port,
+		})),
 	);
 	const addressesOf = (ends: readonly PortRef[]) =>
 		ends.flatMap(end => portOf(network, end).addresses.slice(0, 1));
@@ -78,7 +84,7 @@ export function seatOf(design: DesignAsWritten, server: string, vote: ThirdVote)
 		);
 	return (
 		seats.find(isBeside) ??
-		(vote.isBound ? joinedSeat(design, server, vote.networks[0] ?? []) : undefined) ??
+		(vote.isBound ? planJoiningNetwork(design, server, vote.networks[0] ?? []) : undefined) ??
 		seats.find(isRouted)
 	);
 }
@@ -102,7 +108,7 @@ function fileServers({spec, network}: DesignAsWritten): readonly string[] {
 }
 
 /** A server that is already cabled to this network's switches needs only a VLAN or an address there. */
-function joinedSeat(
+function planJoiningNetwork(
 	design: DesignAsWritten,
 	server: string,
 	ends: readonly PortRef[],
@@ -120,30 +126,35 @@ function joinedSeat(
 		leadsBeneath(design, port).some(
 			({far}) => isSwitch(spec, far) && islandOf(far) === islandOf(lead.far),
 		);
-	const own = addressedPorts(design.network, server as DeviceId).find(isBeside);
-	if (own === undefined || address === undefined) {
+	const hostPort = addressedPorts(design.network, server as DeviceId).find(isBeside);
+	if (hostPort === undefined || address === undefined) {
 		return undefined;
 	}
 	const joined =
 		tag === undefined
-			? withSecondAddress(design, own, address)
-			: withVlan(design, own, {tag, address, mtu});
+			? withSecondAddress(design, hostPort, address)
+			: withVlan(design, hostPort, {tag, address, mtu});
 	return joined && {...joined, ends};
 }
 
-type Joined = Omit<Seat, 'ends'>;
+type JoinedAccess = Omit<Seat, 'ends'>;
 
 type Vlan = {readonly tag: number; readonly address: string; readonly mtu: number | undefined};
 
-function withVlan(design: DesignAsWritten, own: PortRef, {tag, address, mtu}: Vlan): Joined {
-	const {of = own.port} = design.spec.servers[own.device]?.interfaces[own.port] ?? {};
+function withVlan(
+	design: DesignAsWritten,
+	hostPort: PortRef,
+	{tag, address, mtu}: Vlan,
+): JoinedAccess {
+	const {of = hostPort.port} =
+		design.spec.servers[hostPort.device]?.interfaces[hostPort.port] ?? {};
 	const port = `vlan${tag}`;
-	const cables = leadsBeneath(design, own).map(({name}) => name);
+	const cables = leadsBeneath(design, hostPort).map(({name}) => name);
 	return {
 		port,
 		how: `Give it VLAN ${tag} on its ${of}.`,
 		join(draft) {
-			const {interfaces} = entryOf(draft.servers, own.device);
+			const {interfaces} = entryOf(draft.servers, hostPort.device);
 			interfaces[port] = {kind: 'vlan', of, tag, address: nextAddress(draft, address)};
 			for (const lower of [port, of, ...(interfaces[of]?.ports ?? [])]) {
 				Object.assign(interfaces[lower] ?? {}, mtu !== undefined && {mtu});
@@ -156,16 +167,19 @@ function withVlan(design: DesignAsWritten, own: PortRef, {tag, address, mtu}: Vl
 /** Gives the QDevice's host a new first address, to which storage binds. Only a QDevice can be configured to keep using the old one. */
 function withSecondAddress(
 	{network}: DesignAsWritten,
-	own: PortRef,
+	hostPort: PortRef,
 	like: string,
-): Joined | undefined {
+): JoinedAccess | undefined {
 	const qdevice = network.cluster?.qdevice;
-	return qdevice?.device === own.device
+	return qdevice?.device === hostPort.device
 		? {
-				port: own.port,
-				how: `Give it a second address on its ${own.port}.`,
+				port: hostPort.port,
+				how: `Give it a second address on its ${hostPort.port}.`,
 				join(draft) {
-					const written = entryOf(entryOf(draft.servers, own.device).interfaces, own.port);
+					const written = entryOf(
+						entryOf(draft.servers, hostPort.device).interfaces,
+						hostPort.port,
+					);
 					written.moreAddresses = [written.address ?? [], written.moreAddresses ?? []].flat();
 					written.address = nextAddress(draft, like);
 					set(draft, {

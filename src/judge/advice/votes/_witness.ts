@@ -23,48 +23,53 @@ import {named, repair, unique} from '../_repair.ts';
 import {QDEVICE, type Seat, type ThirdVote, thirdVotes} from './_third-votes.ts';
 import {isOnlyWitness, possibleHosts, seatOf} from './_witness-hosts.ts';
 
-/** Proposes the server that is there first, and then the one that has to be bought or moved. */
+/** Proposes a server that the design has first, and then one that has to be bought or moved. */
 export function witnessRepairs(design: DesignAsWritten, problem: Flaw): readonly Repair[] {
 	const all = thirdVotes(design, problem);
-	const isLost = (server = ''): boolean => problem.hits.some(hit => isDead(hit, server));
+	const isLost = (server = ''): boolean => problem.hits.some(loss => isDead(loss, server));
 	const misplaced = all.filter(vote => isMisplaced(design, vote));
-	const open = all.filter(
+	const unplaced = all.filter(
 		vote => vote.isMissing || misplaced.includes(vote) || isLost(vote.holder),
 	);
-	if (open.length === 0) {
+	if (unplaced.length === 0) {
 		return [];
 	}
-	const votes = atOneSiteIfEnough(design, open);
-	const [own] = possibleHosts(design, votes)
+	const votes = atOneSiteIfEnough(design, unplaced);
+	const [onExisting] = possibleHosts(design, votes)
 		.filter(host => !isLost(host))
-		.flatMap(host => onOwnServer(design, votes, host) ?? []);
+		.flatMap(host => proposeOnExistingServer(design, votes, host) ?? []);
 	const present = all
 		.flatMap(({holder}) => holder ?? [])
 		.find(holder => isOnlyWitness(design, holder));
-	const isServed = present !== undefined && own?.id === `witness:${present}`;
-	if (isServed || (misplaced.length === 0 && !open.some(({isMissing}) => isMissing))) {
-		return own === undefined ? [] : [own];
+	const isServed = present !== undefined && onExisting?.id === `witness:${present}`;
+	if (isServed || (misplaced.length === 0 && !unplaced.some(({isMissing}) => isMissing))) {
+		return onExisting === undefined ? [] : [onExisting];
 	}
-	const staying = all.filter(vote => !open.includes(vote) && vote.holder === (present ?? null));
+	const staying = all.filter(vote => !unplaced.includes(vote) && vote.holder === (present ?? null));
 	const moving = [...staying, ...votes];
 	const placed =
-		atOtherLocation(design, moving, present) ?? onPlacedServer(design, moving, {present, isLost});
-	return [own ?? [], placed ?? []].flat();
+		proposeOtherLocation(design, moving, present) ??
+		proposeOnNewOrMovedServer(design, moving, {present, isLost});
+	return [onExisting ?? [], placed ?? []].flat();
 }
 
 const guestOf = ({network}: DesignAsWritten, server: string | undefined) =>
 	guestMachines(network).find(({machine}) => machine === server);
 
-/** A guest is lost with its node, and a server at one of the voters' sites with that site, just when its vote is needed. */
+/** Whether a vote is lost just when it is needed: its holder is a guest, which fails with its node, or stands at one of the voters' several sites. */
 function isMisplaced(design: DesignAsWritten, {holder, networks: [ends = []]}: ThirdVote): boolean {
 	const sites = unique(ends.map(({device}) => deviceOf(design.network, device).site));
 	const site = siteOf(design.spec, holder ?? '');
 	return (
-		guestOf(design, holder) !== undefined || (sites.length > 1 && sites.some(one => one === site))
+		guestOf(design, holder) !== undefined ||
+		(sites.length > 1 && sites.some(voterSite => voterSite === site))
 	);
 }
 
-/** Where a lost site is taken over by hand, a new QDevice only has to outlive a node, and can stand beside one. */
+/**
+ * Restricts the votes' networks to the first site if a lost site is taken over by hand. A new QDevice then only has to outlive a node, and can
+ * stand beside one.
+ */
 function atOneSiteIfEnough(
 	{spec, network}: DesignAsWritten,
 	votes: readonly ThirdVote[],
@@ -80,7 +85,7 @@ function atOneSiteIfEnough(
 		: votes;
 }
 
-/** `a QDevice (corosync-qnetd) and the third Ceph monitor`. */
+/** Returns a text such as `a QDevice (corosync-qnetd) and the third Ceph monitor`. */
 const votesText = (votes: readonly ThirdVote[]): string =>
 	joined(unique(votes.map(({name, isMissing}) => `${isMissing ? 'a' : 'the'} ${name}`)));
 
@@ -92,12 +97,12 @@ type Step = {
 	readonly change: (draft: DesignSpec) => void;
 };
 
-function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step): Repair {
+function buildWitnessRepair(votes: readonly ThirdVote[], {host, sentences, ...step}: Step): Repair {
 	const missing = votes.filter(({isMissing}) => isMissing);
 	const weakens = unique(missing.flatMap(vote => vote.weakens ?? [])).join(' ');
 	const title = unique([...sentences, ...missing.map(({further}) => further?.(host))]);
-	const own = step.id === `witness:${host}` ? host : undefined;
-	const formerIds = unique(votes.map(({formerId}) => formerId(own)));
+	const existingHost = step.id === `witness:${host}` ? host : undefined;
+	const formerIds = unique(votes.map(({formerId}) => formerId(existingHost)));
 	return repair({
 		...step,
 		formerIds,
@@ -109,31 +114,31 @@ function stepFor(votes: readonly ThirdVote[], {host, sentences, ...step}: Step):
 }
 
 /** Returns `null` if the voters cannot reach this server. */
-function onOwnServer(
+function proposeOnExistingServer(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 	host: string,
 ): Repair | null {
-	const seated = votes.flatMap(vote => {
-		const seat = seatOf(design, host, vote);
-		return seat === undefined ? [] : [{vote, seat}];
+	const reachable = votes.flatMap(vote => {
+		const access = seatOf(design, host, vote);
+		return access === undefined ? [] : [{vote, seat: access}];
 	});
 	// Volumes that share a network join it once.
-	const joins = new Map(seated.map(({seat}) => [seat.how, seat.join]));
-	return seated.length < votes.length
+	const joins = new Map(reachable.map(({seat: access}) => [access.how, access.join]));
+	return reachable.length < votes.length
 		? null
-		: stepFor(votes, {
+		: buildWitnessRepair(votes, {
 				id: `witness:${host}`,
 				host,
 				sentences: [`Run ${votesText(votes)} on ${asName(host)}.`, ...joins.keys()],
 				change(draft) {
 					joins.forEach(join => join?.(draft));
-					seated.forEach(({vote, seat}) => vote.assign(draft, host, seat));
+					reachable.forEach(({vote, seat: access}) => vote.assign(draft, host, access));
 				},
 			});
 }
 
-/** A VPS comes with its site. */
+/** The kinds of place at which the witness is a rented VPS, so that the owner needs no further site. */
 const ON_VPS: ReadonlySet<WitnessPlace['kind']> = new Set(['vps', 'internet']);
 
 type Situation = {
@@ -142,25 +147,28 @@ type Situation = {
 	readonly isLost: (device: string) => boolean;
 };
 
-/** The most demanding vote chooses the network, and the others reach the witness there too. */
-function onPlacedServer(
+/**
+ * Puts the votes on a new server, or moves the present witness. The first vote that is bound to a network chooses it, and the other votes use
+ * that network too.
+ */
+function proposeOnNewOrMovedServer(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 	{present, isLost}: Situation,
 ): Repair | null {
 	const {spec, network} = design;
 	const guest = guestOf(design, present);
-	const leader = votes.find(({isBound}) => isBound) ?? votes[0];
-	if (leader === undefined) {
+	const mostDemanding = votes.find(({isBound}) => isBound) ?? votes[0];
+	if (mostDemanding === undefined) {
 		return null;
 	}
 	const isInWritePath = votes.some(vote => vote.isInWritePath === true);
-	const networks = leader.networks.map(ends =>
+	const networks = mostDemanding.networks.map(ends =>
 		ends.map(end => ({...end, port: portOf(network, end).overlay ?? end.port})),
 	);
 	const place = placeWitness(spec, {
 		networks,
-		isBound: leader.isBound,
+		isBound: mostDemanding.isBound,
 		isInWritePath,
 		worksBehindNat: votes.every(({name}) => name === QDEVICE),
 		isLost,
@@ -170,7 +178,7 @@ function onPlacedServer(
 	}
 	const host = present ?? freeName('arbiter', devicesOf(spec));
 	const isMoved = present !== undefined && guest === undefined;
-	return stepFor(votes, {
+	return buildWitnessRepair(votes, {
 		id: 'witness',
 		host,
 		sentences: isMoved
@@ -184,8 +192,8 @@ function onPlacedServer(
 			// The guest stays, since it may do other work too.
 			drop(draft.services?.[guest?.name ?? ''], 'machine');
 			const address = addWitness(draft, host, place);
-			for (const {assign, networks: own} of votes) {
-				const ends = own === leader.networks ? place.ends : (own[0] ?? []);
+			for (const {assign, networks: voteNetworks} of votes) {
+				const ends = voteNetworks === mostDemanding.networks ? place.ends : (voteNetworks[0] ?? []);
 				assign(draft, host, {ends, port: place.port, address} satisfies Seat);
 			}
 		},
@@ -193,7 +201,7 @@ function onPlacedServer(
 }
 
 /** A witness that is reached through a provider keeps its addresses, and only changes its location. */
-function atOtherLocation(
+function proposeOtherLocation(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
 	host = '',
@@ -202,11 +210,13 @@ function atOtherLocation(
 	const lines = linesAt(spec, host);
 	const isRemote = lines.length > 0 && lines.every(({section}) => section === 'uplinks');
 	const there =
-		isRemote && guestOf(design, host) === undefined ? onOwnServer(design, votes, host) : null;
+		isRemote && guestOf(design, host) === undefined
+			? proposeOnExistingServer(design, votes, host)
+			: null;
 	const site = thirdSite(spec);
 	return (
 		there &&
-		stepFor(votes, {
+		buildWitnessRepair(votes, {
 			id: 'witness',
 			host,
 			sentences: [movedText(design, votes, {host, site})],
@@ -252,7 +262,7 @@ function addedText(
 	];
 }
 
-/** `the smallest VPS at another location`, `one small server at a third site`. */
+/** Returns a text such as `the smallest VPS at another location` or `one small server at a third site`. */
 function machineText(
 	design: DesignAsWritten,
 	votes: readonly ThirdVote[],
@@ -261,8 +271,8 @@ function machineText(
 	const isElsewhere =
 		site !== undefined && ends.every(({device}) => siteOf(design.spec, device) !== site);
 	if (ON_VPS.has(kind)) {
-		const own = siteWithoutNodes(design.spec);
-		return `the smallest VPS at ${own === undefined ? (kind === 'vps' ? 'another location' : 'a third site') : asName(own)}`;
+		const emptySite = siteWithoutNodes(design.spec);
+		return `the smallest VPS at ${emptySite === undefined ? (kind === 'vps' ? 'another location' : 'a third site') : asName(emptySite)}`;
 	}
 	const isSeveral = unique(votes.map(({name}) => name)).length > 1;
 	return `${isSeveral ? 'one' : 'a'} small server${isElsewhere ? ` at ${siteText(design, site)}` : ''}`;

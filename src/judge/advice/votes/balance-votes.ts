@@ -22,16 +22,16 @@ export const balanceVotes: Change = {
 		problem.cause === 'even-votes'
 			? evenOutSites(design)
 			: problem.hits
-					.filter(hit => votesAhead(design, hit) > 0 && !isOfKind(hit.id, 'server', 'daemon'))
+					.filter(loss => votesAhead(design, loss) > 0 && !isOfKind(loss.id, 'server', 'daemon'))
 					.slice(0, 1)
-					.flatMap(hit => outweigh(design, problem, hit)),
+					.flatMap(loss => proposeNodesOutside(design, problem, loss)),
 };
 
-/** The votes of the members that a failure takes, less those of the others. */
-function votesAhead({network}: DesignAsWritten, hit: CausedLoss): number {
+/** Returns the votes of the members that a failure takes, minus the votes of those that survive. */
+function votesAhead({network}: DesignAsWritten, loss: CausedLoss): number {
 	const members = network.cluster?.members ?? [];
 	return sum(
-		members.map(({device, votes}) => (hit.after?.dead.has(device) === true ? votes : -votes)),
+		members.map(({device, votes}) => (loss.after?.dead.has(device) === true ? votes : -votes)),
 	);
 }
 
@@ -56,21 +56,25 @@ function evenOutSites({spec, network}: DesignAsWritten): readonly Repair[] {
 	];
 }
 
-const placeText = (hit: CausedLoss, site: string | undefined): string =>
-	site !== undefined && isOfKind(hit.id, 'site')
+const placeText = (loss: CausedLoss, site: string | undefined): string =>
+	site !== undefined && isOfKind(loss.id, 'site')
 		? `at ${asName(site)}`
-		: `outside ${nameInId(hit)}`;
+		: `outside ${nameInId(loss)}`;
 
-function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): readonly Repair[] {
+function proposeNodesOutside(
+	design: DesignAsWritten,
+	problem: Flaw,
+	loss: CausedLoss,
+): readonly Repair[] {
 	const {spec} = design;
 	const template = templateWithPort(
 		spec,
-		nodesOf(spec).filter(member => !isDead(hit, member)),
+		nodesOf(spec).filter(member => !isDead(loss, member)),
 	);
 	if (template === undefined) {
 		return [];
 	}
-	const count = votesAhead(design, hit);
+	const count = votesAhead(design, loss);
 	const addNodes = (draft: DesignSpec): void => {
 		template.prepare(draft);
 		for (let added = 0; added < count; added += 1) {
@@ -81,12 +85,12 @@ function outweigh(design: DesignAsWritten, problem: Flaw, hit: CausedLoss): read
 	addNodes(larger);
 	const {network, problems} = compileDraft(larger, {placeOf: NO_PLACES});
 	const [witness] =
-		problems.length > 0 ? [] : witnessRepairs({spec: larger, network}, {...problem, hits: [hit]});
+		problems.length > 0 ? [] : witnessRepairs({spec: larger, network}, {...problem, hits: [loss]});
 	if (witness === undefined && network.cluster?.qdevice === null) {
 		return [];
 	}
 	const {title, weakens = null, addsCopies, suffices} = witness ?? {};
-	const where = placeText(hit, siteOf(spec, template.node));
+	const where = placeText(loss, siteOf(spec, template.node));
 	const nodes = `${oneOrMany(count, 'a node', `${count} nodes`)} ${where}`;
 	return [
 		repair({

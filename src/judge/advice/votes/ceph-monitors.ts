@@ -4,7 +4,7 @@ import {independentServers, removalText, stretchMonitors} from './_monitors.ts';
 import {overWith} from '../_over.ts';
 import {named, repair, unique} from '../_repair.ts';
 
-/** Three monitors of which no required failure takes two, on servers that there are. Two sites get a witness and stretch mode instead. */
+/** Places three monitors on present servers, so that no failure that has to be survived takes two. Two sites get `witness` and stretch mode instead. */
 export const cephMonitors: Change = {
 	id: 'ceph-monitors',
 	propose(design, problem) {

@@ -56,7 +56,9 @@ export const farNodes: Change = {
 				weakens: `No guest can fail over to ${named(far)} any more.`,
 				change(draft) {
 					far.forEach(node => takeOut(draft, node, near));
-					for (const {name, server} of guestsAt(network, far).filter(one => !needsCluster(one))) {
+					for (const {name, server} of guestsAt(network, far).filter(
+						farGuest => !needsCluster(farGuest),
+					)) {
 						const guest = entryOf(draft.services, name);
 						guest.server = server;
 						drop(guest, 'group');
@@ -82,7 +84,7 @@ type Groups = Readonly<Record<'far' | 'near', readonly string[]>>;
 const guestsAt = ({workload}: Network, nodes: readonly string[]): readonly Guest[] =>
 	workload.services.filter(({server}) => nodes.includes(server));
 
-/** Any other guest stays on its node when that leaves. */
+/** Whether a guest has to stay in the cluster. Any other guest remains on its node when that leaves. */
 const needsCluster = ({highlyAvailable, storage, replication}: Guest): boolean =>
 	highlyAvailable || storage !== 'local' || replication !== null;
 
@@ -168,8 +170,10 @@ function replaceNode(guest: ServiceSpec, node: string, candidates: readonly stri
 	if (!holders.includes(node)) {
 		return;
 	}
-	const added = candidates.filter(one => !holders.includes(one)).slice(0, 1);
-	const [server = guest.server, ...to] = holders.flatMap(one => (one === node ? added : one));
+	const added = candidates.filter(candidate => !holders.includes(candidate)).slice(0, 1);
+	const [server = guest.server, ...to] = holders.flatMap(holder =>
+		holder === node ? added : holder,
+	);
 	guest.server = server;
 	guest.replication &&= {...guest.replication, to};
 	guest.group &&= guest.replication === undefined ? [...candidates] : [server, ...to];

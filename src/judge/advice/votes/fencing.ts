@@ -5,7 +5,7 @@ import type {Cluster, Fencing} from '../../../model/network/cluster.types.ts';
 import {msgwaitMs} from '../../../model/network/queries/fencing.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {hasNodeWithoutRack} from '../../../model/network/queries/rented.ts';
-import {isDead} from '../_caused-losses.ts';
+import {type CausedLoss, isDead} from '../_caused-losses.ts';
 import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import type {Flaw} from '../_problems.ts';
 import {repair, unique} from '../_repair.ts';
@@ -45,9 +45,9 @@ export const fencing: Change = {
 			];
 		}
 		return [
-			...timeouts(cluster, cluster.fencing),
-			...policies(cluster, cluster.fencing, problem),
-			...devices(design, cluster.fencing, problem),
+			...proposeTimeouts(cluster, cluster.fencing),
+			...proposePolicies(cluster, cluster.fencing, problem),
+			...proposeDevices(design, cluster.fencing, problem),
 		];
 	},
 };
@@ -59,11 +59,11 @@ const setting = (id: string, title: string, keys: NonNullable<StackSpec['fencing
 		change: ({stack}) => Object.assign((stack.fencing ??= {}), keys),
 	});
 
-function timeouts({qdevice}: Cluster, now: Fencing): readonly Repair[] {
-	if (now.agent === 'fence_sbd') {
-		const delayMs = Math.max(0, ...now.devices.map(device => device.delayMs));
-		const timeout = `${Math.ceil((1.2 * msgwaitMs(now) + delayMs) / 1000)}s`;
-		return now.timeoutMs > msgwaitMs(now) + delayMs
+function proposeTimeouts({qdevice}: Cluster, present: Fencing): readonly Repair[] {
+	if (present.agent === 'fence_sbd') {
+		const delayMs = Math.max(0, ...present.devices.map(device => device.delayMs));
+		const timeout = `${Math.ceil((1.2 * msgwaitMs(present) + delayMs) / 1000)}s`;
+		return present.timeoutMs > msgwaitMs(present) + delayMs
 			? []
 			: [
 					setting('stonith-timeout', `Set \`stonith-timeout: ${timeout}\`, above sbd’s msgwait.`, {
@@ -71,13 +71,13 @@ function timeouts({qdevice}: Cluster, now: Fencing): readonly Repair[] {
 					}),
 				];
 	}
-	const {keys, title, isFit} = watchdogTimeouts(qdevice, now);
-	return now.agent !== 'fence_watchdog' || isFit ? [] : [setting('sbd-timeouts', title, keys)];
+	const {keys, title, isFit} = watchdogTimeouts(qdevice, present);
+	return present.agent !== 'fence_watchdog' || isFit ? [] : [setting('sbd-timeouts', title, keys)];
 }
 
-function watchdogTimeouts(qdevice: Cluster['qdevice'], now: Fencing) {
+function watchdogTimeouts(qdevice: Cluster['qdevice'], present: Fencing) {
 	const watchdogS = Math.max(
-		Math.ceil(now.watchdogMs / 1000),
+		Math.ceil(present.watchdogMs / 1000),
 		qdevice === null ? 0 : WATCHDOG_BESIDE_QDEVICE_S,
 	);
 	return {
@@ -86,18 +86,23 @@ function watchdogTimeouts(qdevice: Cluster['qdevice'], now: Fencing) {
 			'stonith-watchdog-timeout': `${2 * watchdogS}s`,
 		},
 		title: `Set \`stonith-watchdog-timeout: ${2 * watchdogS}s\`, with \`SBD_WATCHDOG_TIMEOUT: ${watchdogS}s\`.`,
-		isFit: now.watchdogMs >= 1000 * watchdogS && now.assumedAfterMs >= 2 * now.watchdogMs,
+		isFit:
+			present.watchdogMs >= 1000 * watchdogS && present.assumedAfterMs >= 2 * present.watchdogMs,
 	};
 }
 
-function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): readonly Repair[] {
+function proposePolicies(
+	{members, quorum}: Cluster,
+	present: Fencing,
+	{cause}: Flaw,
+): readonly Repair[] {
 	const first = members[0]?.device ?? '';
 	const isRace =
 		quorum.twoNode &&
-		now.agent !== null &&
-		now.devices.every(({delayMs}) => delayMs === now.devices[0]?.delayMs);
+		present.agent !== null &&
+		present.devices.every(({delayMs}) => delayMs === present.devices[0]?.delayMs);
 	return [
-		...(now.withoutQuorum === 'ignore' && !quorum.twoNode
+		...(present.withoutQuorum === 'ignore' && !quorum.twoNode
 			? [setting('no-quorum-policy', 'Set `no-quorum-policy: stop`.', {'no-quorum-policy': 'stop'})]
 			: []),
 		...(isRace && (cause === 'split-brain' || cause === 'fencing-race')
@@ -112,31 +117,40 @@ function policies({members, quorum}: Cluster, now: Fencing, {cause}: Flaw): read
 	];
 }
 
-function devices(design: DesignAsWritten, now: Fencing, {cause, hits}: Flaw): readonly Repair[] {
+function proposeDevices(
+	design: DesignAsWritten,
+	present: Fencing,
+	{cause, hits: losses}: Flaw,
+): readonly Repair[] {
 	const {spec, network} = design;
 	const {quorum, qdevice = null} = network.cluster ?? {};
 	const bySbd =
-		quorum?.twoNode === true || now.agent === 'fence_watchdog' ? [] : [disklessSbd(qdevice, now)];
-	if (now.agent === null) {
+		quorum?.twoNode === true || present.agent === 'fence_watchdog'
+			? []
+			: [disklessSbd(qdevice, present)];
+	if (present.agent === null) {
 		const enable = setting('stonith-enabled', 'Enable fencing: set `stonith-enabled: true`.', {
 			'stonith-enabled': true,
 		});
 		return spec.stack.fencing?.agent === undefined
-			? [...bySbd, ...poweringOff(design, [managementSwitch(design)])]
+			? [...bySbd, ...hosterOrOwnDevices(design, [managementSwitch(design)])]
 			: [enable];
 	}
 	if (cause === 'fencing-reaches-lost-nodes') {
-		return [...bySbd, ...poweringOff(design, [switchedPdus(), managementSwitch(design)])];
+		return [...bySbd, ...hosterOrOwnDevices(design, [switchedPdus(), managementSwitch(design)])];
 	}
 	return cause === 'unfenced'
-		? [...poweringOff(design, reachableDevice(design, now, hits)), ...bySbd]
+		? [...hosterOrOwnDevices(design, reachableDevice(design, present, losses)), ...bySbd]
 		: [];
 }
 
-/** The step has the settings without which sbd does harm. It follows Pacemaker's policy, and resets no node that ignores a lost quorum. */
-function disklessSbd(qdevice: Cluster['qdevice'], now: Fencing): Repair {
-	const ignoresQuorum = now.withoutQuorum === 'ignore';
-	const {keys, title, isFit} = watchdogTimeouts(qdevice, now);
+/**
+ * Proposes diskless sbd, with the timeouts and the policy that it needs to be safe. sbd follows Pacemaker's policy, and resets no node that
+ * ignores a lost quorum.
+ */
+function disklessSbd(qdevice: Cluster['qdevice'], present: Fencing): Repair {
+	const ignoresQuorum = present.withoutQuorum === 'ignore';
+	const {keys, title, isFit} = watchdogTimeouts(qdevice, present);
 	const sentences = [
 		'Fence with diskless sbd: every node resets itself by its hardware watchdog when it loses quorum.',
 		...(isFit ? [] : [title]),
@@ -154,9 +168,12 @@ function disklessSbd(qdevice: Cluster['qdevice'], now: Fencing): Repair {
 	});
 }
 
-/** Rented servers are powered off by their hoster, in place of these devices of the owner's. */
-const poweringOff = (design: DesignAsWritten, own: readonly Repair[]): readonly Repair[] =>
-	hasNodeWithoutRack(design.network) ? throughHoster(design) : own;
+/** Returns `ownersDevices`, unless the nodes are rented. Those are powered off through their hoster instead. */
+const hosterOrOwnDevices = (
+	design: DesignAsWritten,
+	ownersDevices: readonly Repair[],
+): readonly Repair[] =>
+	hasNodeWithoutRack(design.network) ? throughHoster(design) : ownersDevices;
 
 /** Each node reaches the hoster's API by the routed network that it is plugged into. */
 function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
@@ -189,18 +206,18 @@ function throughHoster({spec, network}: DesignAsWritten): readonly Repair[] {
 
 function reachableDevice(
 	design: DesignAsWritten,
-	now: Fencing,
-	hits: Flaw['hits'],
+	present: Fencing,
+	losses: readonly CausedLoss[],
 ): readonly Repair[] {
-	const isCutOff = hits.some(hit =>
-		now.devices.some(({at}) => at.length > 0 && at.every(place => isDead(hit, place))),
+	const isCutOff = losses.some(loss =>
+		present.devices.some(({at}) => at.length > 0 && at.every(place => isDead(loss, place))),
 	);
 	const isUnpowered =
-		now.devices.some(({sharesPower}) => sharesPower) &&
-		hits.some(({after}) => (after?.unpowered?.size ?? 0) > 0);
+		present.devices.some(({sharesPower}) => sharesPower) &&
+		losses.some(({after}) => (after?.unpowered?.size ?? 0) > 0);
 	return [
 		...(isUnpowered ? [switchedPdus()] : []),
-		...(now.agent === 'fence_ipmilan' && (isCutOff || !isUnpowered)
+		...(present.agent === 'fence_ipmilan' && (isCutOff || !isUnpowered)
 			? [managementSwitch(design)]
 			: []),
 	];

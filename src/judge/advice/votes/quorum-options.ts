@@ -12,6 +12,7 @@ const TOO_EAGER = [
 	'auto_tie_breaker',
 ] as const;
 
+/** The options that only configure one of those above, and are removed with them. */
 const COMPANIONS = ['last_man_standing_window', 'auto_tie_breaker_node'];
 
 const SUSPECTS: Partial<Record<Flaw['cause'], readonly string[]>> = {

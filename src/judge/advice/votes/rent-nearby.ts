@@ -49,7 +49,7 @@ function move(draft: DesignSpec, {site, near, far}: RentedApart): void {
 	}
 }
 
-/** A delay that is stated for a node's uplink is its distance. At the new site, it has that of its neighbour's uplink to the same provider. */
+/** Gives a moved node's uplinks the delays of its new neighbour's uplinks to the same providers, since the stated delays were those of its old site. */
 function takeDelaysOf({uplinks = {}}: DesignSpec, neighbour: string, node: string): void {
 	const uplinksOf = (server: string) =>
 		Object.values(uplinks).filter(({from}) => from.startsWith(`${server}.`));

@@ -10,17 +10,17 @@ import type {Change, DesignAsWritten, Repair} from '../_change.ts';
 import {isWithinReach, replug} from '../cabling/_other-switch.ts';
 import {named, repair} from '../_repair.ts';
 
-/** Where half of the voters of a store or of corosync are behind one switch, some are plugged into the switches that have the fewest. */
+/** Where half or more of the voters of a store or of corosync are behind one switch, plugs some of them into the switches that have the fewest. */
 export const spreadVoters: Change = {
 	id: 'spread-voters',
-	propose: (design, {hits}) =>
-		hits.flatMap(hit => (isOfKind(hit.id, 'switch') ? spread(design, hit) : [])).slice(0, 1),
+	propose: (design, {hits: losses}) =>
+		losses.flatMap(loss => (isOfKind(loss.id, 'switch') ? spread(design, loss) : [])).slice(0, 1),
 };
 
 type Voter = PortRef & {readonly leads: readonly Lead[]};
 
 /** Who votes in a store, or else in corosync, over which networks, and which of them hold data. */
-function voteOf(network: Network, name: string | null) {
+function findVoters(network: Network, name: string | null) {
 	const store = name === null ? undefined : findStore(network, name);
 	if (store === undefined) {
 		const networks = network.cluster?.rings.map(({addresses}) => addresses) ?? [];
@@ -32,7 +32,7 @@ function voteOf(network: Network, name: string | null) {
 
 function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly Repair[] {
 	const {spec, network} = design;
-	const {names, networks, dataHosts} = voteOf(network, store);
+	const {names, networks, dataHosts} = findVoters(network, store);
 	const [ends = []] = networks;
 	if (after === null || names.length < 3) {
 		return [];
@@ -49,7 +49,10 @@ function spread(design: DesignAsWritten, {store, after}: CausedLoss): readonly R
 		.sort((a, b) => holdsData(b) - holdsData(a))
 		.slice(mayShare);
 	const counts = new Map(
-		[...groupBy(voters, ({leads}) => leads[0]?.far)].map(([at, own]) => [at, own.length]),
+		[...groupBy(voters, ({leads}) => leads[0]?.far)].map(([at, switchVoters]) => [
+			at,
+			switchVoters.length,
+		]),
 	);
 	const islandOf = switchIslands(spec);
 	const moves = movers.flatMap(({device, leads}) => {

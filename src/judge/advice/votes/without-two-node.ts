@@ -2,7 +2,7 @@ import {set} from '../../../model/edit/spec.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import {type Change, corosyncOf} from '../_change.ts';
 
-/** two_node makes a lone node quorate: that is a split brain waiting for a cable. */
+/** Removes `two_node`. It gives a lone node quorum, so one cut cable can cause a split brain. */
 export const withoutTwoNode: Change = {
 	id: 'without-two-node',
 	propose: design =>
@@ -21,13 +21,13 @@ export const withoutTwoNode: Change = {
 				],
 };
 
-/** Only a pair without a QDevice loses anything. */
+/** Returns the drawback, which only a pair of nodes without a QDevice has. */
 function drawbackOf({cluster}: Network): string | null {
-	const [one, other, ...more] = cluster?.members ?? [];
-	if (one === undefined || other === undefined || more.length > 0 || cluster?.qdevice !== null) {
+	const [first, second, ...more] = cluster?.members ?? [];
+	if (first === undefined || second === undefined || more.length > 0 || cluster?.qdevice !== null) {
 		return null;
 	}
-	return one.votes === other.votes
+	return first.votes === second.votes
 		? 'With two votes, the loss of either node then stops the other one too.'
 		: 'The loss of the node with more votes then stops the other one too.';
 }

@@ -9,7 +9,7 @@ import type {Flaw} from '../_problems.ts';
 import {repair} from '../_repair.ts';
 import {witnessRepairs} from './_witness.ts';
 
-/** One server holds every third vote: the QDevice, Ceph's tie-breaker, DRBD's diskless node, Gluster's arbiter and a mirror's witness. */
+/** Puts every third vote on one server: the QDevice, Ceph's tie-breaker, DRBD's diskless node, Gluster's arbiter and a mirror's witness. */
 export const witness: Change = {
 	id: 'witness',
 	propose(design, problem) {
@@ -35,12 +35,13 @@ const withoutQdevice = (host: string): Repair =>
 		},
 	});
 
-/** A witness that is cabled to one site alone is lost to the other one with that site's switch. */
-function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Repair[] {
+/** Gives a second line to a witness that is cabled to one site alone. When that site's switch fails, the other site cannot reach it. */
+function secondLine({spec, network}: DesignAsWritten, {hits: losses}: Flaw): readonly Repair[] {
 	const server = network.cluster?.qdevice?.device ?? network.workload.ceph?.tiebreaker ?? '';
 	const [only, ...others] = plugsOf(spec, server);
-	const hit = only && hits.find(one => isDead(one, only.far) && !isDead(one, server));
-	if (only === undefined || hit === undefined || others.length > 0) {
+	const loss =
+		only && losses.find(candidate => isDead(candidate, only.far) && !isDead(candidate, server));
+	if (only === undefined || loss === undefined || others.length > 0) {
 		return [];
 	}
 	const islandOf = switchIslands(spec);
@@ -48,7 +49,7 @@ function secondLine({spec, network}: DesignAsWritten, {hits}: Flaw): readonly Re
 		.flatMap(node => plugsOf(spec, node))
 		.map(({far}) => far)
 		.filter(far => isSwitch(spec, far) && islandOf(far) === islandOf(only.far))
-		.find(far => !isDead(hit, far) && siteOf(spec, far) !== siteOf(spec, only.far));
+		.find(far => !isDead(loss, far) && siteOf(spec, far) !== siteOf(spec, only.far));
 	if (to === undefined) {
 		return [];
 	}

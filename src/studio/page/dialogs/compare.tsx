@@ -56,17 +56,17 @@ export function Compare({onClose}: DialogProps) {
 
 function listCandidates(): readonly Candidate[] {
 	const {id, texts = [], at = 0} = current.value ?? {};
-	const own = (title: string, text: string | undefined): Candidate => ({
+	const ownDesign = (title: string, text: string | undefined): Candidate => ({
 		group: 'Your designs',
 		title,
 		read: () => Promise.resolve(text ?? null),
 	});
 	return [
-		...(at > 0 ? [own('This design before the last change', texts[at - 1])] : []),
-		...(at > 1 ? [own(`This design ${at} changes ago`, texts[0])] : []),
+		...(at > 0 ? [ownDesign('This design before the last change', texts[at - 1])] : []),
+		...(at > 1 ? [ownDesign(`This design ${at} changes ago`, texts[0])] : []),
 		...savedWorks()
 			.filter(work => work.id !== id)
-			.map(work => own(work.title, work.texts[work.at])),
+			.map(work => ownDesign(work.title, work.texts[work.at])),
 		...gallery.flatMap(({name, title, group}) =>
 			group === undefined ? [] : [{group, title, read: () => exampleText(name)}],
 		),

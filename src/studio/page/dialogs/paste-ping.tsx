@@ -9,10 +9,13 @@ import {Dialog, type DialogProps} from './dialog.tsx';
 export function PastePing({onClose}: DialogProps) {
 	const [answer, setAnswer] = useState<PingAnswer | null>(null);
 	const add = async (form: FormData): Promise<void> => {
-		const [output = '', one = '', other = '', over = ''] = ['output', 'one', 'other', 'over'].map(
-			name => form.get(name) as string,
-		);
-		const between = [one, other].filter(name => name !== '');
+		const [output = '', first = '', second = '', over = ''] = [
+			'output',
+			'one',
+			'other',
+			'over',
+		].map(name => form.get(name) as string);
+		const between = [first, second].filter(name => name !== '');
 		setAnswer(
 			await addPing({
 				output,

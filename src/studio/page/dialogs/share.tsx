@@ -64,14 +64,14 @@ async function downloadOrder(network: Network): Promise<void> {
 
 function Link({design}: {readonly design: string}) {
 	const [link, setLink] = useState('');
-	const [said, say] = useState('');
+	const [feedback, setFeedback] = useState('');
 	useEffect(() => void linkTo(design).then(setLink), [design]);
 	const copy = async (): Promise<void> => {
 		try {
 			await navigator.clipboard.writeText(link);
-			say('Copied. ');
+			setFeedback('Copied. ');
 		} catch {
-			say('The browser does not allow copying: copy the link from the field. ');
+			setFeedback('The browser does not allow copying: copy the link from the field. ');
 		}
 	};
 	return (
@@ -88,7 +88,7 @@ function Link({design}: {readonly design: string}) {
 				</button>
 			</div>
 			<p class="hint" role="status">
-				<strong>{said}</strong>The link holds the design and what was broken, in the part that
+				<strong>{feedback}</strong>The link holds the design and what was broken, in the part that
 				browsers send to no server.
 				{hasLab && ' It has no access to the live lab. On another machine, paste it into a studio.'}
 			</p>

@@ -1,4 +1,4 @@
-/** What makes a group of an SVG a button for mouse, keyboard and screen reader alike. */
+/** The attributes that make an SVG group a button for the mouse, the keyboard and screen readers. */
 export type ButtonProps = {
 	readonly role: 'button';
 	readonly tabindex: 0;

@@ -9,7 +9,7 @@ const GAP = 4;
 /** The size of a chip's text, and the width of a letter in the widest of the page's fonts. */
 const TEXT = {px: 11, letterEm: 0.62};
 
-/** What keeps a guest from its work, the gravest first. */
+/** What keeps a guest from its work, the worst first. */
 const HARMS = [
 	{class: 'away', word: 'down', hits: ({on}: Guest) => on === null},
 	{class: 'stalled', word: 'stalled', hits: ({stalledBy}: Guest) => stalledBy !== undefined},
@@ -31,7 +31,7 @@ type Chip = {
 /** Guests stand in their server and travel to the next one; those that run nowhere wait, crossed out, where they were. */
 export function Guests({drawn}: {readonly drawn: Stage}) {
 	const chips = [...groupBy(guests.value, ({at}) => at)]
-		.flatMap(([server, own]) => chipsOf(drawn, server, own))
+		.flatMap(([server, serverGuests]) => chipsOf(drawn, server, serverGuests))
 		// An element that changes its place in the document is not animated.
 		.sort((a, b) => a.key.localeCompare(b.key));
 	return (
@@ -58,20 +58,21 @@ export function Guests({drawn}: {readonly drawn: Stage}) {
 function chipsOf(
 	{plan, seats, network}: Stage,
 	server: string,
-	own: readonly Guest[],
+	serverGuests: readonly Guest[],
 ): readonly Chip[] {
 	const box = plan.devices.get(server);
 	if (box === undefined) {
 		return [];
 	}
 	const {rows, aRow} = seats;
-	const whole = box.width - 2 * MARGIN;
-	const width = (whole - (aRow - 1) * GAP) / aRow;
+	const usableWidth = box.width - 2 * MARGIN;
+	const width = (usableWidth - (aRow - 1) * GAP) / aRow;
 	const placeOf = (seat: number): {x: number; y: number} => ({
 		x: box.x + MARGIN + (seat % aRow) * (width + GAP),
 		y: box.y + GUESTS_TOP + Math.floor(seat / aRow) * GUEST_HEIGHT,
 	});
-	const named = own.length <= rows * aRow ? own : own.slice(0, (rows - 1) * aRow);
+	const named =
+		serverGuests.length <= rows * aRow ? serverGuests : serverGuests.slice(0, (rows - 1) * aRow);
 	const shortName = shortNames(
 		named.length === 0 ? [] : network.workload.services.map(({name}) => name),
 		Math.floor((width - 6) / 6),
@@ -89,7 +90,7 @@ function chipsOf(
 			...placeOf(seat),
 		};
 	});
-	const rest = own.slice(named.length);
+	const rest = serverGuests.slice(named.length);
 	const harms = HARMS.map(harm => ({...harm, count: rest.filter(harm.hits).length})).filter(
 		({count}) => count > 0,
 	);
@@ -97,14 +98,14 @@ function chipsOf(
 	const counted = `${rest.length} ${named.length === 0 ? 'guests' : 'more'}`;
 	const states = harms.map(({count, word}) => `${count} ${word}`).join(', ');
 	const text = worst === undefined ? counted : `${worst.count} ${worst.word}`;
-	const fittingPx = (whole - 2 * GAP) / (text.length * TEXT.letterEm);
+	const fittingPx = (usableWidth - 2 * GAP) / (text.length * TEXT.letterEm);
 	const count = {
 		key: `count ${server}`,
 		text,
 		...(fittingPx < TEXT.px && {fontSize: `${fittingPx.toFixed(1)}px`}),
 		label: `${counted} on ${server}: ${states || 'all run'}`,
 		class: `counted ${worst?.class ?? ''}`,
-		width: whole,
+		width: usableWidth,
 		...placeOf(named.length),
 	};
 	return rest.length === 0 ? chips : [...chips, count];

@@ -184,11 +184,11 @@ function Cables({spec, id}: Props) {
 		<Group title="Cables">
 			<ul class="entries">
 				{linesAt(spec, id).map(line => {
-					const [own, far] = endsFrom(line, id);
+					const [near, far] = endsFrom(line, id);
 					return (
 						<li key={line.name}>
 							<button type="button" onClick={() => choose(line.name)}>
-								{own === id ? '' : nicOf(own)} → {far} <span class="hint">{line.name}</span>
+								{near === id ? '' : nicOf(near)} → {far} <span class="hint">{line.name}</span>
 							</button>
 						</li>
 					);

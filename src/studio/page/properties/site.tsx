@@ -6,10 +6,10 @@ import {setOne, TextField} from './fields.tsx';
 
 type Props = Pick<Stage, 'spec' | 'network'> & {readonly id: string};
 
-/** A site that the design lacks is added. Other devices show nothing. */
+/** Entering a site that the design does not have adds it. Nothing is shown for a device that is neither a server nor a switch. */
 export function Site({spec, network, id}: Props) {
-	const section = (['servers', 'switches'] as const).find(one =>
-		Object.hasOwn(spec[one] ?? {}, id),
+	const section = (['servers', 'switches'] as const).find(key =>
+		Object.hasOwn(spec[key] ?? {}, id),
 	);
 	if (section === undefined) {
 		return null;

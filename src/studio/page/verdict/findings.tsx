@@ -23,17 +23,18 @@ export function Findings({network}: Stage) {
 	if (assessment.value === null) {
 		return <p class="hint">Checking …</p>;
 	}
-	const {result, answers, latencyDrawings, steps, findings, standing, toActOn} = assessment.value;
+	const {result, answers, latencyDrawings, steps, findings, verdictMeaning, toActOn} =
+		assessment.value;
 	return (
 		<>
-			<Paragraph text={standing} />
+			<Paragraph text={verdictMeaning} />
 			<Steps {...steps} />
 			{toActOn > 0 && <Advised />}
-			{findings.map(([heading, own]) => (
+			{findings.map(([heading, group]) => (
 				<section key={heading}>
 					<h2>{heading}</h2>
 					<ul class="checks">
-						{own.map(finding => (
+						{group.map(finding => (
 							<Entry key={finding.id} network={network} result={result} finding={finding} />
 						))}
 					</ul>

@@ -22,7 +22,7 @@ const isSmall = ({cluster, devices, workload}: Network): boolean =>
 
 /** What is being tried; `null`: nothing. */
 export const work = signal<Work | null>(null);
-/** What the whole suite said of the design as it stands; `null`: nobody asked yet. */
+/** The result of all simulated tests for the present design, or `null` if they have not been run on it. */
 export const proved = signal<Assessment | null>(null);
 export const assessment = computed(() => proved.value ?? forecast.value);
 export const advised = signal<{

@@ -10,7 +10,7 @@ export function layCable(between: readonly [string, string]): void {
 	const {spec, network} = opened.value ?? {};
 	const to = between.find(id => Object.hasOwn(spec?.switches ?? {}, id));
 	const server = between.find(
-		id => network?.devices.some(one => one.id === id && one.kind === 'server') === true,
+		id => network?.devices.some(device => device.id === id && device.kind === 'server') === true,
 	);
 	if (to === undefined || server === undefined) {
 		void edit({kind: 'add-cable', between});

@@ -229,7 +229,7 @@ function hearOpened({origin, design, network}: Reply & {readonly kind: 'opened'}
 }
 
 function hearProblems({origin, design, problems}: Reply & {readonly kind: 'refused'}): void {
-	const said = problems.map(({message}) => message).join(' ');
+	const messages = problems.map(({message}) => message).join(' ');
 	if (origin === 'typed') {
 		store.problems.value = draft.value === null ? [] : problems;
 	} else if (origin === 'own' && draft.value === null) {
@@ -237,7 +237,7 @@ function hearProblems({origin, design, problems}: Reply & {readonly kind: 'refus
 		showInEditor(design);
 		store.problems.value = problems;
 	} else {
-		store.complain(`This design cannot be opened. ${said}`);
+		store.complain(`This design cannot be opened. ${messages}`);
 		if (store.opened.value === null || origin === 'history') {
 			openDesign(firstDesign, 'example');
 		}

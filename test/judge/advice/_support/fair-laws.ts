@@ -47,7 +47,7 @@ export function fairLaws({base, plan, result}: Planned): Record<string, boolean>
 			const claim = step.why?.split('Also removes')[1] ?? '';
 			const index = repairs.indexOf(step);
 			return toActOn(result)
-				.filter(one => claim.includes(riskText(one, result)))
+				.filter(finding => claim.includes(riskText(finding, result)))
 				.every(
 					({id}) => index >= 0 && hasFinding(upTo(index), id) && !hasFinding(upTo(index + 1), id),
 				);
@@ -87,5 +87,5 @@ const stackedIn = (variant: Variant | undefined): number =>
 
 const hasFinding = (variant: Variant | undefined, id: string): boolean =>
 	variant?.judgement.findings.some(
-		one => one.state !== 'note' && (one.id === id || one.checks.includes(id)),
+		finding => finding.state !== 'note' && (finding.id === id || finding.checks.includes(id)),
 	) === true;

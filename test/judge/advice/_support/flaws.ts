@@ -25,7 +25,9 @@ const FLAWS: Record<string, (design: DesignSpec) => unknown> = {
 		design.switches = {switch1: {site: design.switches?.['switch1']?.site}};
 	},
 	'a stack': design =>
-		all(design.switches).forEach(one => set([one], {stack: one.mlag, mlag: undefined})),
+		all(design.switches).forEach(settings =>
+			set([settings], {stack: settings.mlag, mlag: undefined}),
+		),
 	'a trunk less'(design) {
 		const last = all(design.cables).length - 1;
 		keepCables(design, (cable, index) => index < last || !isTrunk(cable));

@@ -81,19 +81,20 @@ function untoldHarm(before: Judgement, after: Judgement, steps: readonly NextSte
 	if (isUnformed(before) || before.consequences.length === 0) {
 		return [];
 	}
-	const told = steps.map(({drawback}) => drawback).join(' ');
-	const isCostTold = /costs more|no longer restart|does not move its guests/.test(told);
+	const drawbacks = steps.map(({drawback}) => drawback).join(' ');
+	const isCostStated = /costs more|no longer restart|does not move its guests/.test(drawbacks);
 	const [failures, findings] = [
 		listWorse('failure', before, after),
 		listWorse('finding', before, after),
 	];
 	return [
 		...failures.flatMap(({row, old, how}) =>
-			old === undefined || isCostTold ? [] : `${row.id} costs more: ${how}`,
+			old === undefined || isCostStated ? [] : `${row.id} costs more: ${how}`,
 		),
 		...findings.flatMap(({finding, isNewHarm}) => {
-			const isTold = told.includes(gistOf(finding, after)) || (!isOfCheck(finding) && isCostTold);
-			return isNewHarm && finding.state !== 'blocks' && !isTold ? `${finding.id} is new` : [];
+			const isStated =
+				drawbacks.includes(gistOf(finding, after)) || (!isOfCheck(finding) && isCostStated);
+			return isNewHarm && finding.state !== 'blocks' && !isStated ? `${finding.id} is new` : [];
 		}),
 	];
 }

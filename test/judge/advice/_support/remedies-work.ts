@@ -87,7 +87,7 @@ function isStillThere(
 	return toActOn(after).some(other =>
 		failures.length === 0 || id === checks[0]
 			? other.id === id && other.state === state && !(admitsRest && id === 'ring-under-load')
-			: other.failures.some(one => failures.includes(one)) &&
+			: other.failures.some(failure => failures.includes(failure)) &&
 				(other.cause === cause || (other.state === state && !admitsRest)),
 	);
 }

@@ -1,4 +1,4 @@
-/** Puts a slip into one port of one node of a sound design, and grades the first step. */
+/** Puts a misconfiguration into one port of one node of a sound design, and grades the first step. */
 import {stringify} from 'yaml';
 import {changeDesign} from '../../../../src/app/design/changed-design.ts';
 import {check, openDesign} from '../../../../src/app/index.ts';
@@ -57,9 +57,9 @@ export const SLIPS = {
 			cableAt(spec, {...place, nic}),
 		);
 		const nic = nics[(nics.indexOf(place.nic) + 1) % nics.length] ?? '';
-		const [own, next] = [`${place.node}.${place.nic}`, `${place.node}.${nic}`];
-		for (const one of new Set([cable, cableAt(spec, {...place, nic})?.[1] ?? cable])) {
-			one.ends = one.ends.map(end => (end === own ? next : end === next ? own : end));
+		const [nicEnd, next] = [`${place.node}.${place.nic}`, `${place.node}.${nic}`];
+		for (const swapped of new Set([cable, cableAt(spec, {...place, nic})?.[1] ?? cable])) {
+			swapped.ends = swapped.ends.map(end => (end === nicEnd ? next : end === next ? nicEnd : end));
 		}
 	}),
 	'a small MTU on the switch port': onCable(cable => (cable.mtu = 1400)),
@@ -76,13 +76,13 @@ export const SLIPS = {
 	},
 };
 
-/** All that a slip can change, for each interface of each server. */
+/** All that a misconfiguration can change, for each interface of each server. */
 function wiringOf(text: string): string {
 	const {network} = openDesign(text);
 	const ports = network.devices
 		.filter(({kind}) => kind === 'server')
-		.flatMap(({id, ports: own}) =>
-			own.map(({name, mtuBytes, over, addresses}) => {
+		.flatMap(({id, ports: serverPorts}) =>
+			serverPorts.map(({name, mtuBytes, over, addresses}) => {
 				const plug = lookupOf(network).plugs.get(`${id}.${name}`);
 				const far = plug && [
 					plug.to.device,
@@ -100,14 +100,18 @@ const openIn = (result: Result): readonly string[] =>
 	toActOn(result).map(({id, state, failures}) => `${id} ${state} ${failures.length}`);
 
 type Grade = {
-	/** `harmless`: the slip adds no finding. `corrected`: the first step names the node, and restores the sound design. */
+	/** `harmless`: the misconfiguration adds no finding. `corrected`: the first step names the node, and restores the sound design. */
 	readonly grade: 'harmless' | 'corrected' | 'missed';
 	readonly step: string | undefined;
 };
 
-export function withSlip(sound: string, slip: keyof typeof SLIPS, place: Place): string {
+export function withSlip(
+	sound: string,
+	misconfiguration: keyof typeof SLIPS,
+	place: Place,
+): string {
 	const spec = copyOf(specOf(sound));
-	SLIPS[slip](spec, place);
+	SLIPS[misconfiguration](spec, place);
 	return stringify(copyOf(spec), {aliasDuplicateObjects: false});
 }
 

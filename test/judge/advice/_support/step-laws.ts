@@ -28,8 +28,9 @@ const blockersIn = (judgement: Judgement): readonly string[] =>
 		.filter(({state}) => state === 'blocks')
 		.flatMap(({id, failures}) => [id, ...failures]);
 
-/** A slip is corrected even where another step would cover it up, or would cost less. */
-const isNoSlip = ({correctsSlip}: Proposal): boolean => correctsSlip !== true;
+/** A misconfiguration is corrected even where another step would cover it up, or would cost less. */
+const isNoCorrection = ({correctsSlip: correctsMisconfiguration}: Proposal): boolean =>
+	correctsMisconfiguration !== true;
 
 /** Says which laws a design's steps break. */
 export function brokenLaws(text: string): readonly string[] {
@@ -75,15 +76,15 @@ export function brokenLaws(text: string): readonly string[] {
 		),
 		'nothing more is to buy only where no blocker stays':
 			left.length === 0 || !screen.includes('Nothing more to buy'),
-		'no needed step can be left out': !needed.filter(isNoSlip).some(isSpare),
+		'no needed step can be left out': !needed.filter(isNoCorrection).some(isSpare),
 		'the recommended steps bring no blocker': blockersIn(
 			after(plan.whole.proposals) ?? base.judgement,
 		).every(id => left.includes(id)),
 		'at most three steps are recommended':
 			nextSteps.filter(({need}) => need === 'recommended').length <= 3,
-		'no lower rung removes the same cause': ![...plan.needed, ...plan.recommended]
-			.filter(({proposals}) => proposals.every(isNoSlip))
-			.some(hasLowerRung),
+		'no lower cost tier removes the same cause': ![...plan.needed, ...plan.recommended]
+			.filter(({proposals}) => proposals.every(isNoCorrection))
+			.some(hasLowerCostTier),
 		'no step has a stray space': nextSteps.every(step => !/\s[\s.,;:]|^\s|\s$/.test(step.text)),
 		'no reason breaks off': nextSteps.every(({why}) => !why.includes(', .')),
 		'nothing is bought for a free step': nextSteps.every(
@@ -103,8 +104,8 @@ export function brokenLaws(text: string): readonly string[] {
 	return Object.entries(laws).flatMap(([law, holds]) => (holds ? [] : law));
 }
 
-/** Tries every single repair on a lower rung, whatever the search's budget and its first look would say. One that cures less does not count. */
-function hasLowerRung(stage: Stage): boolean {
+/** Tries every single repair in a lower cost tier, even those that the search would skip. One that repairs less does not count. */
+function hasLowerCostTier(stage: Stage): boolean {
 	const {finding, before} = stage;
 	const {design, judgement} = before;
 	return problemsOf(design.network, judgement, finding)

@@ -56,8 +56,8 @@ function isForTheOwner(
 		id.endsWith(':not-restarted') && hasGuestsWithoutHa,
 		cause === 'storage-host' &&
 			hasDualControllers &&
-			failures.every(one => /^(shared-risk|site):/.test(one)),
-		cause === 'users' && failures.every(one => one.startsWith('provider:')),
+			failures.every(failure => /^(shared-risk|site):/.test(failure)),
+		cause === 'users' && failures.every(failure => failure.startsWith('provider:')),
 	];
 	return state === 'to-decide' && repair === undefined && reasons.includes(true);
 }

@@ -53,7 +53,7 @@ export function falseCures(
 	after: Judgement,
 	steps: readonly NextStep[],
 ): readonly string[] {
-	const told = steps.flatMap(({stillLost = [], drawback}) =>
+	const statedLosses = steps.flatMap(({stillLost = [], drawback}) =>
 		drawback?.includes(' still ') === true ? stillLost : [],
 	);
 	return before.consequences
@@ -62,5 +62,5 @@ export function falseCures(
 			const row = after.consequences.find(({id, status}) => id === old.id && status !== 'violated');
 			return row !== undefined && lostGuests(old).every(name => lostGuests(row).includes(name));
 		})
-		.flatMap(({id}) => (told.includes(id) ? [] : id));
+		.flatMap(({id}) => (statedLosses.includes(id) ? [] : id));
 }

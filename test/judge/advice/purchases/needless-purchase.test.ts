@@ -38,7 +38,7 @@ test('the advice not to stretch comes first, and nothing is bought for the stret
 	const {advice} = await advise(pairOver('20ms'), {alone: true});
 	t.is(advice.nearest, null);
 	t.deepEqual(
-		advice.unrepaired.map(one => one.check),
+		advice.unrepaired.map(problem => problem.check),
 		['ring-latency'],
 	);
 });
@@ -135,7 +135,7 @@ test('a missing second link is accepted with its switch and cables, whatever the
 test('a check that finds the same under an accepted failure is not repaired', t => {
 	const judgement = forecastOf(weighted(1));
 	const id = 'redundant-ring-links';
-	const text = judgement.checks.find(one => one.id === id)?.reason ?? '';
+	const text = judgement.checks.find(checked => checked.id === id)?.reason ?? '';
 	const [any] = judgement.findings;
 	const risk = any && ({...any, id, text, state: 'to-decide', checks: [id], failures: []} as const);
 	t.false(toActOn(judgement).some(({checks}) => checks.includes(id)));

@@ -25,7 +25,7 @@ for (const [flaw, text, remedy] of ARRAY_CASES) {
 	test(`an array with ${flaw} gets its repair`, t => {
 		const remedies = toActOn(check(text).result).map(finding => finding.remedy ?? '');
 		t.true(
-			remedies.some(one => remedy.test(one)),
+			remedies.some(offered => remedy.test(offered)),
 			remedies.join('\n'),
 		);
 	});
@@ -82,7 +82,7 @@ test('halves on two feeds get two supplies in every node, and a second firewall 
 	t.is(checks.find(({id}) => id === 'required-failures-survived')?.status, 'pass');
 });
 
-test('a bond for some nodes is a bond for all that are wired alike', t => {
+test('a bond for some nodes is a bond for all that have the same wiring', t => {
 	// Only switch1 takes quorum with it.
 	const text = `
 schemaVersion: 1

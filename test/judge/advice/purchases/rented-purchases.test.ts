@@ -14,7 +14,7 @@ const changed = (text: string, id: string): string =>
 	changeDesign(openDesign(text), [id])?.text ?? text;
 
 const statusOf = (text: string, id: string) =>
-	check(text).result.checks.find(one => one.id === id)?.status;
+	check(text).result.checks.find(checked => checked.id === id)?.status;
 
 const cephAt = (hoster: 'hetzner' | 'scaleway'): string =>
 	init({where: 'rented', hoster, nodes: 3, storage: 'ceph', purpose: 'company-ha'}).text;
@@ -84,13 +84,16 @@ requirements: {purpose: company-ha}
 `;
 
 test('a second link that saves quorum raises the score, and a comparison does not reject it', t => {
-	const [one, two] = [atHetzner('[{over: vmbr1}]'), atHetzner('[{over: vmbr1}, {over: eth0}]')];
-	const [before, after] = [check(one).result, check(two).result];
+	const [oneLink, twoLinks] = [
+		atHetzner('[{over: vmbr1}]'),
+		atHetzner('[{over: vmbr1}, {over: eth0}]'),
+	];
+	const [before, after] = [check(oneLink).result, check(twoLinks).result];
 	t.true(before.nextSteps.some(({change}) => change === 'second-ring-link:eth0'));
 	t.true(after.score > before.score);
 	t.false(toActOn(after).some(({id}) => id === 'redundant-ring-links'));
-	t.not(betterOf(one, two), 0);
-	t.not(betterOf(two, one), 1);
+	t.not(betterOf(oneLink, twoLinks), 0);
+	t.not(betterOf(twoLinks, oneLink), 1);
 });
 
 test('an assumption that names no check gets a note', t => {

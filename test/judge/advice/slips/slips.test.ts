@@ -1,4 +1,4 @@
-/** A slip in one port of one node of a sound design is corrected by the first step, and not built around. */
+/** A misconfiguration in one port of one node of a sound design is corrected by the first step, and not built around. */
 import {readFileSync} from 'node:fs';
 import test from 'ava';
 import {check} from '../../../../src/app/index.ts';
@@ -41,7 +41,7 @@ requirements: {purpose: company-ha}
 
 const grade = graderFor(SOUND);
 
-for (const [slip, node, nic] of [
+for (const [misconfiguration, node, nic] of [
 	['a wrong VLAN', 'node2', 'eth3'],
 	['a missing cable', 'node1', 'eth3'],
 	['a wrong switch', 'node3', 'eth2'],
@@ -51,15 +51,15 @@ for (const [slip, node, nic] of [
 	['a NIC that is left out of its bond', 'node2', 'eth2'],
 	['a mistyped subnet', 'node1', 'eth1'],
 ] as const) {
-	test(`the first step corrects ${slip} at ${nic} of ${node}`, t => {
-		const {grade: found, step} = grade(withSlip(SOUND, slip, {node, nic}), {node, nic});
+	test(`the first step corrects ${misconfiguration} at ${nic} of ${node}`, t => {
+		const {grade: found, step} = grade(withSlip(SOUND, misconfiguration, {node, nic}), {node, nic});
 		t.is(found, 'corrected', step);
 	});
 }
 
-test('a slip is found where the odd node’s NICs have other names', t => {
+test('a misconfiguration is found where the odd node’s NICs have other names', t => {
 	const text = withSlip(SOUND, 'a wrong VLAN', {node: 'node3', nic: 'eth3'})
-		.replace(/node3:\n[^]*?(?=\nswitches:)/, own => own.replaceAll('eth3', 'enp3s0'))
+		.replace(/node3:\n[^]*?(?=\nswitches:)/, section => section.replaceAll('eth3', 'enp3s0'))
 		.replace('node3.eth3', 'node3.enp3s0');
 	t.is(check(text).result.nextSteps[0]?.change, 'correct-slip:vlan:node3.enp3s0');
 });
@@ -69,7 +69,7 @@ test('a difference that no finding depends on gets no step', t => {
 	t.deepEqual(check(text).result.nextSteps, check(SOUND).result.nextSteps);
 });
 
-test('a blade on the switches of its own chassis is no slip', t => {
+test('a blade on the switches of its own chassis is no misconfiguration', t => {
 	const design = {spec: specOf(shippedText('campus-san')), network: shippedNetwork('campus-san')};
 	t.deepEqual(correctSlip.propose(design, NO_PROBLEM), []);
 });

@@ -36,7 +36,7 @@ test('a home’s second corosync link is left to advise, with its drawback (long
 	tells(t, first?.lostFailover, ['does not move']);
 });
 
-test('the failover that a second link gives up is told on the first screen too', t => {
+test('the failover that a second link gives up is stated on the first screen too', t => {
 	const text = minis({guest: 'highlyAvailable: true, storage: ceph'}).replace(
 		'stack: {',
 		'$&ceph: {monitors: [m1..3], osds: {m1..3: 1}, over: vmbr0}, ',

@@ -59,11 +59,11 @@ test('an offer to accept a latency names the platform’s limit only if it is be
 test('the answer names the platform’s limit after a laxer one has replaced it', t => {
 	const answerWith = (oneWay: string, requirements: string): string =>
 		resultOf(pair(oneWay, PROXMOX, `requirements: {${requirements}}`)).answers.latency?.text ?? '';
-	const own = 'lines: ["rtt: p99 < 200ms"]';
-	for (const requirements of [own, 'profile: rhel-ha', 'profile: none']) {
+	const ownLimit = 'lines: ["rtt: p99 < 200ms"]';
+	for (const requirements of [ownLimit, 'profile: rhel-ha', 'profile: none']) {
 		tells(t, answerWith('20ms', requirements), ['less than 5 ms']);
 	}
-	t.notRegex(answerWith('1.2ms', own), /less than 5 ms/);
+	t.notRegex(answerWith('1.2ms', ownLimit), /less than 5 ms/);
 });
 
 test('a miss of 2 ms within the platform’s limit keeps every repair', t => {

@@ -169,9 +169,9 @@ test('a repair that removes only the cause of a risk says what remains (long)', 
 test('a firewall that ends a VPN gets a standby, and the VPN is routed through its own address', t => {
 	const spec = specOf(readFileSync('topology/gallery/site-to-site-vpn.yaml', 'utf8'));
 	t.regex(addSecondFirewall(spec, 'firewall1'), /The VPN does not fail over/);
-	const own = spec.servers['firewall1']?.interfaces['lan']?.address?.split('/')[0];
-	const routes = {'10.2.0.0/24': own, '10.99.0.0/24': own};
-	t.not(own, '10.1.0.1');
+	const firewallAddress = spec.servers['firewall1']?.interfaces['lan']?.address?.split('/')[0];
+	const routes = {'10.2.0.0/24': firewallAddress, '10.99.0.0/24': firewallAddress};
+	t.not(firewallAddress, '10.1.0.1');
 	t.like(spec.servers, {node1: {routes}, firewall3: {routes}, node3: {routes: undefined}});
 	t.deepEqual(Object.keys(spec.overlays?.['vpn']?.addresses ?? {}), ['firewall1', 'firewall2']);
 });

@@ -1,4 +1,4 @@
-/** Nodes that are too far apart get one answer, and a takeover by hand is told whole. */
+/** Nodes that are too far apart get one answer, and a takeover by hand is described in full. */
 import test from 'ava';
 import {check, openDesign} from '../../../../src/app/index.ts';
 import {applyEdit} from '../../../../src/studio/edit/apply-edit.ts';
