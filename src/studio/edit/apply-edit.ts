@@ -1,4 +1,4 @@
-/** Writes an edit into a design's text, comments and ranges kept. The result loads, or the edit is refused with its obstacle. */
+/** Writes an edit into a design's text, and keeps its comments and ranges. If the result would not load, the edit is refused with the reason. */
 import type {Design} from '../../app/design/design.ts';
 import {loadNetwork} from '../../app/design/load-network.ts';
 import {RingproofError} from '../../core/errors.ts';
@@ -29,7 +29,7 @@ import {repair} from './repair.ts';
 import {recountTitle} from './title.ts';
 
 export type Edited = Design & {
-	/** What was done beyond the obvious, in one sentence; empty where there is nothing to say. */
+	/** One sentence on what else the edit changed. It is empty if there is nothing to say. */
 	readonly note: string;
 };
 
@@ -77,7 +77,7 @@ const EDITORS: Editors = {
 	'remove-storage': (spec, {storage}) => removeStorage(spec, storage),
 };
 
-/** They treat an array's controller like any other machine. */
+/** These edits treat an array's controller like any other machine. */
 const WIRING_EDITS: ReadonlySet<Edit['kind']> = new Set([
 	'rename',
 	'remove-device',
@@ -106,7 +106,7 @@ export function applyEdit(design: Design, edit: Edit): Edited {
 		if (problem === undefined) {
 			throw error;
 		}
-		// The line's number is of a text that nobody has seen, so the line is quoted.
+		// The user has never seen the edited text, so the line is quoted in place of its number.
 		const line = text.split('\n')[(problem.place?.line ?? 0) - 1]?.trim() ?? '';
 		const quote = edit.kind === 'set' || line === '' ? '' : `It would leave \`${line}\`.`;
 		return refuse([quote, problem.message, problem.remedy].join(' ').trim());

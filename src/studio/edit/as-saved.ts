@@ -1,4 +1,4 @@
-/** The commands in a result name the file as which the studio saves the design. */
+/** Gives a design the file name under which the studio saves it, so that the commands in a result name that file. */
 import type {Design} from '../../app/design/design.ts';
 import {memoize} from '../../core/memoize.ts';
 import type {Network} from '../../model/network/network.types.ts';

@@ -1,4 +1,4 @@
-/** Guests: how many, where they run, and where their disks are. */
+/** Edits a design's guests: how many there are, where they run, and where their disks are. */
 import type {DesignSpec, ServiceSpec} from '../../model/design/design.types.ts';
 import {DESIGN_LIMITS} from '../../model/design/limits.ts';
 import type {Edit} from './edit.types.ts';
@@ -7,7 +7,7 @@ import {copyOf, drop, entryOf, nextName, nodesOf, refuse} from '../../model/edit
 import {DISK_KINDS, storeNames} from '../../model/design/storage.ts';
 import {ensureStorage, removeStorage, usersOf} from './storage.ts';
 
-/** New guests are like the last one and go to the emptiest nodes; the last ones are removed first. */
+/** Sets the number of guests. New ones copy the last guest and go to the emptiest nodes, and the last ones are removed first. */
 export function setGuestCount(spec: DesignSpec, count: number): string {
 	if (!Number.isInteger(count) || count < 0 || count > DESIGN_LIMITS.services) {
 		refuse(`A design has from 0 to ${DESIGN_LIMITS.services} guests.`);

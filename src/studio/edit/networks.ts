@@ -1,4 +1,4 @@
-/** The networks that the switches carry, as a new cable can join them. */
+/** Lists the networks on the switches that a new cable can join. */
 import {groupBy} from '../../core/group-by.ts';
 import type {
 	CableSpec,
@@ -19,7 +19,7 @@ type Attachment = {
 	readonly mtu: number | undefined;
 	/** The tag of the VLAN interface between the address and the NIC. */
 	readonly tag: number | undefined;
-	/** The switch, and the cable to it; `null`: the NIC has no cable. */
+	/** The switch and the cable to it, or `null` if the NIC has no cable. */
 	readonly lead: {readonly to: string; readonly cable: CableSpec} | null;
 };
 
@@ -57,7 +57,7 @@ function choicesIn(
 	);
 }
 
-/** The server's own networks first. */
+/** Lists the networks that a new cable can be for, those that the server already has first. */
 export function cableChoices(written: DesignSpec, ends: Ends): readonly CableChoice[] {
 	const {services: _, ...hardware} = written;
 	const spec: DesignSpec = copyOf(hardware);

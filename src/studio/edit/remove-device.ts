@@ -11,7 +11,7 @@ import {devicesOf, drop, entryOf, linesAt, refuse, set} from '../../model/edit/s
 import {removeStorage} from './storage.ts';
 import {unpair} from '../../model/edit/switches.ts';
 
-/** What a design can do without. */
+/** The references to a device that can be dropped along with it. */
 const OPTIONAL = /^services\.[^.]+\.(machine|users|gateway)$|\.tiebreaker_mon$/;
 const STORAGE_HOST = new RegExp(
 	`^stack\\.(${[...DISK_KINDS, ...SHARE_KINDS].join('|')})\\.([^.]+)\\.(server|target)$`,
@@ -93,7 +93,7 @@ function dropEmptyRisks({sharedRisks = {}}: DesignSpec): void {
 	}
 }
 
-/** A storage that it alone holds goes with it. Whatever else cannot do without it is in the way. */
+/** Removes a storage that only this device holds. Anything else that cannot do without the device prevents its removal. */
 function releaseDependants(spec: DesignSpec, id: string): readonly string[] {
 	return deviceReferences(spec, id).flatMap(({path, as}) => {
 		const [, kind, name = ''] = STORAGE_HOST.exec(path) ?? [];

@@ -1,4 +1,4 @@
-/** The worker that edits and simulates, for all parts of the page. */
+/** The connection to the worker that edits and simulates. All parts of the page share it. */
 import {batch} from '@preact/signals';
 import type {Reply, Request} from '../play/messages.types.ts';
 
@@ -14,7 +14,7 @@ export function listen(hear: (reply: Reply) => void): void {
 	listeners.push(hear);
 }
 
-/** The page is drawn once, when all have heard. */
+/** Passes a reply to all listeners. The page is redrawn only once, after the last of them. */
 function dispatch(reply: Reply): void {
 	batch(() => listeners.forEach(hear => hear(reply)));
 }

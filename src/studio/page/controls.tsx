@@ -1,4 +1,4 @@
-/** Time: stop it, speed it up, drag it back. */
+/** The controls that pause the simulated time, speed it up, and drag it back. */
 import {stopwatchText} from '../../core/units.ts';
 import {hasLab, lab} from './live.ts';
 import {enterLab, leaveLab, lookBack, setFactor, setPaused, startOver} from './simulation.ts';
@@ -10,7 +10,7 @@ export function Controls() {
 	return lab.value === 'off' ? <SimulatedTime /> : <RealTime />;
 }
 
-/** Nobody can stop or turn back real daemons. */
+/** Replaces the controls in the live lab, since real daemons cannot be paused or turned back. */
 function RealTime() {
 	return (
 		<div class="controls" role="group" aria-label="Time">

@@ -6,7 +6,7 @@ import {forecast, stage} from './store.ts';
 import {assessment} from './verdict/judging.ts';
 
 /** The most failures to suggest. The picture offers many, so only the most instructive are listed. */
-const TRIES_MAX = 3;
+const SUGGESTIONS_MAX = 3;
 
 export function Invitation() {
 	const network = stage.value?.network;
@@ -30,7 +30,7 @@ export function Invitation() {
 			)}
 			<h3>Try this</h3>
 			<ul>
-				{triesFor().map(({id, title}) => (
+				{listSuggestions().map(({id, title}) => (
 					<li key={id}>
 						<button type="button" onClick={() => harmsOfFailure(network, id).forEach(harm)}>
 							{title}
@@ -42,7 +42,7 @@ export function Invitation() {
 	);
 }
 
-type Try = {readonly id: string; readonly title: string};
+type Suggestion = {readonly id: string; readonly title: string};
 
 /** The kinds of failure to suggest, the most telling first, each with its verb. */
 const VERBS: Readonly<Record<string, string>> = {
@@ -54,11 +54,11 @@ const VERBS: Readonly<Record<string, string>> = {
 };
 
 /** The first failure of each kind. */
-function triesFor(): readonly Try[] {
+function listSuggestions(): readonly Suggestion[] {
 	const rows = forecast.value?.result.consequences ?? [];
-	const tries = Object.entries(VERBS).flatMap(([kind, verb]): readonly Try[] => {
+	const tries = Object.entries(VERBS).flatMap(([kind, verb]): readonly Suggestion[] => {
 		const row = rows.find(candidate => failureKind(candidate) === kind);
 		return row === undefined ? [] : [{id: row.id, title: `${verb} ${nameInId(row)}`}];
 	});
-	return tries.slice(0, TRIES_MAX);
+	return tries.slice(0, SUGGESTIONS_MAX);
 }

@@ -10,7 +10,7 @@ export const lab = signal<'off' | 'building' | 'running'>('off');
 
 let stream: EventSource | null = null;
 
-/** What the lab says, in the words of the simulation's worker. */
+/** Receives the lab's messages, which have the same form as those of the simulation's worker. */
 type Hear = (reply: Reply) => void;
 
 export function startLab(hear: Hear): void {

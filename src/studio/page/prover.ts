@@ -1,4 +1,4 @@
-/** Proves and improves a design beside the running cluster. A worker of its own: whoever changes the design ends it. */
+/** The worker that runs `prove` and `advise` beside the running cluster. It is separate, so that it can be ended when the design changes. */
 import {advise} from '../../app/advise/advise.ts';
 import {type Proof, prove} from '../../app/prove/prove.ts';
 import {report} from '../../app/report/report.ts';

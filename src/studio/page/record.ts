@@ -1,4 +1,4 @@
-/** The history so far, and those who read it as it grows. It is no signal: thousands of events are read, not compared. */
+/** The history so far, and the readers that follow it. It is not a signal, because its thousands of events should not be compared. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {followScene, type Scene, type SceneFollower} from '../play/scene.ts';
@@ -14,7 +14,7 @@ export const record = {
 		this.events = [];
 		this.readers = {follower: followScene(network), narrator: createNarrator(network)};
 	},
-	/** What the new events tell the visitor. */
+	/** Records new events, and returns the sentences that describe them. */
 	add(events: readonly HistoryEvent[]): readonly Line[] {
 		const newLines: Line[] = [];
 		for (const event of events) {
@@ -22,7 +22,7 @@ export const record = {
 			this.readers?.follower.see(event);
 			newLines.push(...(this.readers?.narrator.see(event) ?? []));
 		}
-		// What the cluster did before the visitor came is no news.
+		// Events up to time 0 belong to the cluster's start, before the visitor saw it, and are not shown.
 		return newLines.filter(({atMs}) => atMs > 0);
 	},
 	scene(atMs: number): Scene | null {

@@ -1,4 +1,4 @@
-/** The page's end of the cluster: what the visitor wants goes to the simulation or the live lab, what happens comes back. */
+/** Sends the visitor's actions to the simulation or the live lab, and writes their replies into the page's state. */
 import {batch} from '@preact/signals';
 import type {Click} from '../play/clicks.ts';
 import type {Reply} from '../play/messages.types.ts';
@@ -8,13 +8,13 @@ import {actInLab, endLab, lab, startLab} from './live.ts';
 import {record} from './record.ts';
 import * as store from './store.ts';
 
-/** A cluster that flaps for days would fill the memory. Whoever has seen a thousand new memberships has seen enough. */
+/** The limit of the history, which a cluster that flaps for days would grow until the memory is full. It is enough for about a thousand memberships. */
 const EVENTS_MAX = 100_000;
 
 // Beside the live lab the simulator only says what it would have expected.
 listen(reply => (lab.value === 'running' ? expect(reply) : hear(reply)));
 
-/** Time stands still while somebody builds. */
+/** Switches the mode. Simulated time stands still in build mode. */
 export function setMode(mode: 'break' | 'build'): void {
 	store.mode.value = mode;
 	store.tab.value = 'mode';
@@ -45,7 +45,7 @@ export function setFactor(factor: number): void {
 	keepPace();
 }
 
-/** Time stands still while somebody looks back. */
+/** Shows an earlier moment. Simulated time stands still meanwhile. */
 export function lookBack(atMs: number): void {
 	store.pastMs.value = atMs >= store.nowMs.value ? null : atMs;
 	store.isPaused.value = true;
@@ -58,7 +58,7 @@ export function startOver(): void {
 	setPaused(false);
 }
 
-/** The same cluster with nothing broken, and without the rest of an incident. */
+/** Restarts the same cluster with nothing broken, and drops the rest of an incident. */
 export function startAfresh(): void {
 	leaveLab();
 	store.isReplay.value = false;
@@ -106,7 +106,7 @@ function hear(reply: Reply): void {
 			batch(() => {
 				const {design, spec, network} = reply;
 				store.opened.value = {design, spec, network};
-				// Time stood still for the past's sake only.
+				// A pause that only came from looking at the past ends here.
 				store.isPaused.value &&= store.pastMs.value === null;
 				begin([]);
 				store.nowMs.value = 0;
@@ -141,7 +141,7 @@ function hear(reply: Reply): void {
 		case 'explained':
 		case 'forecast':
 		case 'refused':
-			// These are about the design: work/editing.ts hears them.
+			// These replies are about the design, and work/editing.ts handles them.
 			break;
 	}
 }

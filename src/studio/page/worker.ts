@@ -32,7 +32,7 @@ async function openRun(opening: Opening): Promise<Run> {
 }
 
 // Handles a request. Code that most visitors never need is imported on first use.
-async function obey(request: Request): Promise<void> {
+async function handleRequest(request: Request): Promise<void> {
 	switch (request.kind) {
 		case 'open':
 			open(request);
@@ -180,7 +180,7 @@ async function live(): Promise<never> {
 		const dueMs = Math.min(beganMs - lastMs, 3 * FRAME_MS) * pace.factor;
 		lastMs = beganMs;
 		const request = requests.shift();
-		await (request === undefined ? work(dueMs) : obey(request)).catch(complain);
+		await (request === undefined ? work(dueMs) : handleRequest(request)).catch(complain);
 		await rest(FRAME_MS - (performance.now() - beganMs));
 	}
 }

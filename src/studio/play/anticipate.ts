@@ -1,6 +1,6 @@
 /**
- * What a click does by itself is known before the simulator has seen it: the cable is cut, the power is gone. The picture
- * shows that in the next frame; everything that follows from it is the simulator's to say.
+ * Predicts the direct effect of a click, such as a cut cable, so that the picture shows it in the next frame. Everything that follows from it
+ * comes from the simulator.
  */
 import type {Network} from '../../model/network/network.types.ts';
 import {type Click, type FaultStep, isHeal} from './clicks.ts';

@@ -48,26 +48,26 @@ export function plainHarm(network: Network, {kind, id}: BreakablePart): HarmfulS
 }
 
 /** Lists all failure modes of a part, starting with that of a plain click. */
-export function waysFor(network: Network, thing: BreakablePart): readonly FailureMode[] {
-	const plain = plainHarm(network, thing);
-	switch (thing.kind) {
+export function waysFor(network: Network, part: BreakablePart): readonly FailureMode[] {
+	const plain = plainHarm(network, part);
+	switch (part.kind) {
 		case 'cable':
-			return cableWays(network, thing.id, plain);
+			return cableWays(network, part.id, plain);
 		case 'server':
 			return [
 				{title: 'No power', harms: [plain]},
 				{title: 'Shut down cleanly', harms: [{...plain, fault: 'node-stop'}]},
 				{title: 'Frozen', harms: [{...plain, fault: 'node-freeze'}]},
-				...(network.devices.some(({id}) => id === thing.id && isHaManaged(network, id))
+				...(network.devices.some(({id}) => id === part.id && isHaManaged(network, id))
 					? [{title: 'In maintenance', harms: [{...plain, fault: 'node-maintenance'}]}]
 					: []),
-				...daemonWays(network, thing.id),
-				...nicHarms(network, thing.id),
+				...daemonWays(network, part.id),
+				...nicHarms(network, part.id),
 			];
 		case 'switch':
 		case 'router':
 			return [
-				{title: thing.kind === 'switch' ? 'No power' : 'Outage', harms: [plain]},
+				{title: part.kind === 'switch' ? 'No power' : 'Outage', harms: [plain]},
 				...(plain.fault === 'switch-down'
 					? [
 							{title: 'Reboots', harms: [{...plain, fault: 'switch-restart'}]},

@@ -1,4 +1,4 @@
-/** Failures that really happened, to be played: a design, what befell it, and what there is to learn. */
+/** The types of incidents: real failures that the page can replay, each with its design, its faults and its lesson. */
 import type {Click} from './clicks.ts';
 
 /** An incident, as the page lists it. */
@@ -10,7 +10,7 @@ export type Incident = {
 	readonly told: string;
 	/** What one may take from it. */
 	readonly lesson: string;
-	/** Where they tell it. */
+	/** Where they published their account. */
 	readonly source: string;
 };
 

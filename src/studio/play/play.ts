@@ -1,4 +1,4 @@
-/** A cluster that runs while somebody clicks at it: an engine from its first formation on, and nothing besides. */
+/** Runs a cluster on an engine from its first formation on, and applies the visitor's clicks to it. */
 import type {DeviceId} from '../../core/ids.ts';
 import type {Engine} from '../../engines/interface/engine.types.ts';
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
@@ -10,18 +10,18 @@ import {type Click, isHeal} from './clicks.ts';
 import type {Reply} from './messages.types.ts';
 
 export type Play = {
-	/** Since the visitor first saw the cluster; what it took to form is before 0. */
+	/** The time since the visitor first saw the cluster. Its formation lies before 0. */
 	readonly nowMs: () => number;
 	readonly pass: (durationMs: number) => Promise<void>;
 	/** Breaks or repairs a part now. Throws the error that a scenario file with this step would get. */
 	readonly act: (step: Click['step']) => Promise<Click>;
 	/** Times count from the same moment as `nowMs`. */
 	readonly eventsFrom: (seq: number) => readonly HistoryEvent[];
-	/** What a page wants to know of it that has seen the events before this one. */
+	/** Returns the update for a page that has seen all events before `seq`. */
 	readonly newsFrom: (seq: number) => Reply & {readonly kind: 'passed'};
 };
 
-/** The live lab has watchdogs that nobody can look into. */
+/** `resetsDueMs` is optional, because the live lab's watchdogs cannot be inspected. */
 export type PlayedEngine = Engine & {readonly resetsDueMs?: () => ReadonlyMap<DeviceId, number>};
 
 /** Returns when the cluster has formed and its guests run, or when it has had time enough for that. */
@@ -46,7 +46,7 @@ export async function playOn(engine: PlayedEngine, network: Network): Promise<Pl
 		act: async step => {
 			// The scenario planner is large, and the page's first view does not need it.
 			const {plannedClick} = await import('./planned-click.ts');
-			// An orderly end takes a while: what is repeated has to begin when this began.
+			// The time is read first: an orderly shutdown takes a while, and a replay has to start it at the same moment.
 			const atMs = nowMs();
 			if (isHeal(step)) {
 				await lab.heal(step.heal);
@@ -74,7 +74,7 @@ export function openPlay({network, seed}: PlayOptions): Promise<Play> {
 	return playOn(createSimulator({network, seed, onProgress: () => undefined}), network);
 }
 
-/** The same cluster with the same clicks at the same times, up to a moment: the way back into the past. */
+/** Replays the same clicks at the same times on a new cluster, up to a moment. This is how the page goes back in time. */
 export async function repeatPlay(
 	options: PlayOptions,
 	{clicks, untilMs}: {readonly clicks: readonly Click[]; readonly untilMs: number},

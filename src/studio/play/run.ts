@@ -13,15 +13,15 @@ export type Run = {
 	readonly passUntil: (untilMs: number, goesOn: () => boolean) => Promise<readonly Click[]>;
 	/** What happened since the last call. */
 	readonly news: () => Reply & {readonly kind: 'passed'};
-	/** The same cluster at an earlier moment; what was clicked later by hand never happens, what the incident does will. */
+	/** Returns the same cluster at an earlier moment. Later clicks by hand are dropped, while the later steps of an incident still happen. */
 	readonly back: (atMs: number) => Promise<Run>;
 };
 
-/** The same for everybody, so that a link shows the one who opens it what its sender saw. */
+/** The seed is fixed, so that whoever opens a link sees what its sender saw. */
 const SEED = 1;
 /** Time that is simulated between two looks at the clock. */
 const PIECE_MS = 100;
-/** Times are sums of fractions: what is due so soon is due now. */
+/** Times are sums of fractions, so anything that is due within this margin is due now. */
 const SAME_MOMENT_MS = 0.001;
 
 export type Opening = {

@@ -2,7 +2,7 @@
 import type {Network} from '../../model/network/network.types.ts';
 import type {Click} from './clicks.ts';
 
-/** It expects what anybody wants of a cluster, and not what happened: an outage must not be saved as a pass. */
+/** Returns the test's text. It expects what anybody wants of a cluster, and not what happened, so that an outage is not saved as a pass. */
 export function savedTest(network: Network, clicks: readonly Click[]): string {
 	const firstMs = clicks[0]?.atMs ?? 0;
 	const steps = clicks.map(({atMs, step}) => ({...step, at: `${Math.round(atMs - firstMs)}ms`}));

@@ -10,7 +10,7 @@ import {followQdevice, followReach} from '../../report/replay-reach.ts';
 
 export type Guest = {
 	readonly name: string;
-	/** `null`: it runs nowhere. */
+	/** The server that runs it, or `null` if it runs nowhere. */
 	readonly on: DeviceId | null;
 	/** Where it runs, or ran last. */
 	readonly at: DeviceId;
@@ -129,7 +129,7 @@ function outOfReachOf(
 	};
 }
 
-/** `instances` of `gluster:instances`; what there is one of goes by its kind. */
+/** Returns the name in a subject, such as `instances` for `gluster:instances`. A subject without a name, such as `ceph`, is returned as it is. */
 const nameIn = (subject: string): string => subject.replace(/^.*:(?=.)/, '');
 
 /** The scene at a moment of the past. */

@@ -11,11 +11,11 @@ export type CableStep = {readonly cable: Cable['id']; readonly direction: CableD
 
 export type Hop = {
 	readonly from: DeviceId;
-	/** `null`: nothing gets through, so the token goes no further than here. */
+	/** The cables of this hop, or `null` if nothing gets through, so that the token goes no further. */
 	readonly cables: readonly CableStep[] | null;
 };
 
-/** One round for each group of servers that believe in each other; a server alone passes nothing on. */
+/** Returns one round for each group of servers that count each other as members. A server that is alone passes no token. */
 export function tokenRounds(network: Network, {moment}: Scene): readonly (readonly Hop[])[] {
 	const members = network.cluster?.members ?? [];
 	const groups = new Map<string, readonly number[]>();

@@ -59,7 +59,7 @@ export function openLiveRoom(startLab: StartLab): LiveRoom {
 		response.on('close', () => {
 			listeners.delete(response);
 			if (listeners.size === 0) {
-				// Nobody looks any more, so nobody would end it.
+				// The page has gone, so nobody else would end the lab.
 				void close();
 			}
 		});

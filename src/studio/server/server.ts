@@ -13,9 +13,9 @@ import {type LiveRoom, openLiveRoom, type StartLab} from './live-room.ts';
 export type StudioOptions = {
 	/** A file of the built page; rejects where there is none. */
 	readonly readPage: (name: string) => Promise<Uint8Array>;
-	/** The text that the page opens on; `null`: its own first design. */
+	/** The design that the page opens with, or `null` for the page's own first design. */
 	readonly design: string | null;
-	/** 0: any free one. */
+	/** The port to listen on, or 0 for any free one. */
 	readonly port: number;
 	readonly startLab: StartLab;
 };
@@ -72,7 +72,7 @@ async function answer(
 	const {pathname} = new URL(request.url ?? '/', 'http://studio');
 	const [, secret, ...rest] = pathname.split('/');
 	const isShared = secret === 'shared' && request.method === 'GET';
-	if (!isOwn(request) || (secret !== context.secret && !isShared)) {
+	if (!isSameOrigin(request) || (secret !== context.secret && !isShared)) {
 		refuse(response, 403);
 		return;
 	}
@@ -102,8 +102,8 @@ const marked =
 			new TextDecoder().decode(await readPage(name)).replace('<html ', '<html data-studio '),
 		);
 
-/** A page of another origin names itself; a name that leads here by a trick is not ours. */
-function isOwn({headers: {host, origin}, socket}: IncomingMessage): boolean {
+/** Checks `Origin`, which gives away another site's page, and `Host`, which gives away a foreign name that was pointed at this machine. */
+function isSameOrigin({headers: {host, origin}, socket}: IncomingMessage): boolean {
 	const port = String(socket.localPort);
 	const hosts = [`127.0.0.1:${port}`, `localhost:${port}`];
 	return (

@@ -34,7 +34,7 @@ export function faultSentence(
 ): Sentence {
 	const {broken, repaired, source} = (fault === 'switch-hang'
 		? null
-		: tellingOf(network, effects)) ?? {
+		: describeFault(network, effects)) ?? {
 		broken: title,
 		repaired: `Over: ${title}`,
 		source: null,
@@ -45,7 +45,7 @@ export function faultSentence(
 }
 
 /** Returns a fault's captions, or `null` if its effects are mixed or have no wording. The fault's title is used then. */
-function tellingOf(network: Network, effects: readonly Effect[]): FaultCaptions | null {
+function describeFault(network: Network, effects: readonly Effect[]): FaultCaptions | null {
 	const supply = effects.find(effect => effect.kind === 'supply');
 	if (supply !== undefined) {
 		return describeFeedLoss(supply.feed, effects);

@@ -1,4 +1,4 @@
-/** What becomes of guests and of addresses that move, and of the servers that are reset for their sake. */
+/** Describes what happens to guests and floating addresses, and to the servers that are reset for their sake. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {resetterOf} from '../../model/network/queries/moved-guests.ts';

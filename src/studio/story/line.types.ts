@@ -3,10 +3,10 @@ import type {SourceId} from './sources.ts';
 
 export type Sentence = {
 	readonly text: string;
-	/** `broken`, `repaired`: by the visitor. `bad`, `good`: what came of it. */
+	/** `broken` and `repaired` mark the visitor's own actions, and `bad` and `good` their consequences. */
 	readonly tone: 'broken' | 'repaired' | 'bad' | 'good' | 'plain';
 	readonly source: SourceId | null;
-	/** What follows their number where many such sentences stand in a row: `guests run again.` */
+	/** The words after the count when many such sentences in a row are folded into one, such as `guests run again.` */
 	readonly many?: string;
 };
 

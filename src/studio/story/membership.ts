@@ -38,10 +38,10 @@ export function memberSentence(
 				source: 'quorum',
 			}
 		: {
-				text: `${who} ${isAlone ? 'is alone' : 'see only each other'}: ${minority(network, nodeids)}${fate(network)}`,
-				...(isAlone && {many: `nodes are alone, without quorum${fate(network)}`}),
+				text: `${who} ${isAlone ? 'is alone' : 'see only each other'}: ${minority(network, nodeids)}${describeQuorumLoss(network)}`,
+				...(isAlone && {many: `nodes are alone, without quorum${describeQuorumLoss(network)}`}),
 				tone: 'bad',
-				source: fate(network) === '.' ? 'quorum' : 'fencing',
+				source: describeQuorumLoss(network) === '.' ? 'quorum' : 'fencing',
 			};
 }
 
@@ -70,7 +70,7 @@ function minority(network: Network, nodeids: readonly number[]): string {
  * Ends the sentence about lost quorum. Without quorum a node cannot renew its lock, so its watchdog fires (watchdog-mux.c: 60
  * s, plus the device's 10 s).
  */
-function fate(network: Network): string {
+function describeQuorumLoss(network: Network): string {
 	return network.cluster?.haFencing === true && movedGuests(network).length > 0
 		? '. A node that runs guests is reset by its watchdog within about a minute, unless it finds the others before.'
 		: '.';

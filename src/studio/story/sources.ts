@@ -1,4 +1,4 @@
-/** Where the rules stand that the page's sentences tell: the upstream documents, for whoever wants to read on. */
+/** Links to the upstream documents that state the rules behind the page's sentences. */
 import {kindOf, type OverlayKind} from '../../model/overlays/index.ts';
 
 export type SourceId = keyof typeof SOURCES | OverlayKind;

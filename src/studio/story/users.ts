@@ -1,4 +1,4 @@
-/** What users lose of guests that run. */
+/** Describes which running guests their users cannot reach. */
 import type {HistoryEvent} from '../../engines/interface/history.types.ts';
 import type {Network} from '../../model/network/network.types.ts';
 import {followScene, type Guest} from '../play/scene.ts';
@@ -6,7 +6,7 @@ import type {Sentence} from './line.types.ts';
 import {namedOrCounted} from './words.ts';
 import {describeUnreached} from '../../model/network/queries/unreached-text.ts';
 
-/** `null`: users reach every guest that runs. */
+/** Returns `null` if users reach every guest that runs. */
 export function unreachedText(guests: readonly Guest[]): string | null {
 	const lost = guests.filter(({unreached}) => unreached !== undefined);
 	const why = lost[0]?.unreached;

@@ -218,7 +218,7 @@ function addEqualNodes(spec: DesignSpec, plan: Plan): void {
 	for (const [nic, [{to}]] of groupBy(legs, leg => leg.nic)) {
 		const isToNewSwitch = [...plan.newSwitches.values()].includes(to);
 		for (const server of nodes.filter(node => !plan.legs.has(`${node}.${nic}`))) {
-			addEqualLeg(spec, plan, {server, nic, isToTwin: isToNewSwitch});
+			addEqualLeg(spec, plan, {server, nic, isToNewSwitch});
 		}
 	}
 }
@@ -230,8 +230,8 @@ function addEqualLeg(
 	{
 		server,
 		nic,
-		isToTwin: isToNewSwitch,
-	}: Pick<SecondLeg, 'server' | 'nic'> & {readonly isToTwin: boolean},
+		isToNewSwitch,
+	}: Pick<SecondLeg, 'server' | 'nic'> & {readonly isToNewSwitch: boolean},
 ): void {
 	const nics = bondOf(spec, server, nic)?.ports ?? [nic];
 	const leads = nics.flatMap(member => leadsAt(spec, `${server}.${member}`));

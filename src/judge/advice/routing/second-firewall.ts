@@ -16,7 +16,6 @@ import {kindOf} from '../shared-risks/_supplies.ts';
 import {asName} from '../../../core/text.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {type GuestMachine, guestMachines} from '../../../model/workload/guest-machines.ts';
-import type {Flaw} from '../_problems.ts';
 
 /** Adds a standby firewall with its own uplink, if users are cut off when a firewall, its cable or its uplink fails. */
 export const secondFirewall: Change = {

@@ -1,4 +1,4 @@
-/** Which network a new cable is for. */
+/** The dialog that asks which network a new cable is for. */
 import {capital} from '../../../core/text.ts';
 import {type CableChoice, cableChoices, type Ends} from '../../edit/networks.ts';
 import type {Stage} from '../store.ts';

@@ -1,4 +1,4 @@
-/** Other clusters: saved ones, one's own files, examples, and failures that really happened. */
+/** The dialog that opens another cluster: a saved one, the user's files, an example, or a failure that really happened. */
 import {useState} from 'preact/hooks';
 import {groupBy} from '../../../core/group-by.ts';
 import {standingWords, VERDICT_TONES} from '../../../report/words.ts';

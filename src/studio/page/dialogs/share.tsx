@@ -1,4 +1,4 @@
-/** The link that holds design and clicks, and everything that can be downloaded. */
+/** The dialog with the link that holds the design and the clicks, and with everything that can be downloaded. */
 import {useEffect, useState} from 'preact/hooks';
 import type {Network} from '../../../model/network/network.types.ts';
 import {savedTest} from '../../play/saved-test.ts';
@@ -98,7 +98,7 @@ function Link({design}: {readonly design: string}) {
 
 function linkTo(design: string): Promise<string> {
 	const atMs = nowMs.peek();
-	// Whoever shares right after a click wants that click in the link, answered or not.
+	// The link includes the latest clicks, even if the worker has not answered them yet.
 	const clicks = [...allClicks.peek(), ...sent.peek().map(step => ({atMs, step}))];
 	// The path under which `ringproof studio` serves this page is its secret.
 	const page = location.origin + (hasLab ? '/shared/' : location.pathname);

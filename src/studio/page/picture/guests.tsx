@@ -10,7 +10,7 @@ const GAP = 4;
 const TEXT = {px: 11, letterEm: 0.62};
 
 /** What keeps a guest from its work, the worst first. */
-const HARMS = [
+const GUEST_PROBLEMS = [
 	{class: 'away', word: 'down', hits: ({on}: Guest) => on === null},
 	{class: 'stalled', word: 'stalled', hits: ({stalledBy}: Guest) => stalledBy !== undefined},
 	{class: 'unreached', word: 'unreachable', hits: ({unreached}: Guest) => unreached !== undefined},
@@ -28,7 +28,7 @@ type Chip = {
 	readonly fontSize?: string;
 };
 
-/** Guests stand in their server and travel to the next one; those that run nowhere wait, crossed out, where they were. */
+/** Draws each guest in its server, and animates its move to another. A guest that runs nowhere stays where it was, crossed out. */
 export function Guests({drawn}: {readonly drawn: Stage}) {
 	const chips = [...groupBy(guests.value, ({at}) => at)]
 		.flatMap(([server, serverGuests]) => chipsOf(drawn, server, serverGuests))
@@ -79,7 +79,7 @@ function chipsOf(
 	);
 	const chips = named.map((guest, seat) => {
 		const {name, on} = guest;
-		const harm = HARMS.find(({hits}) => hits(guest));
+		const harm = GUEST_PROBLEMS.find(({hits}) => hits(guest));
 		const state = [on === null ? null : `runs on ${on}`, harm?.word].filter(Boolean).join(', ');
 		return {
 			key: `guest ${name}`,
@@ -91,9 +91,10 @@ function chipsOf(
 		};
 	});
 	const rest = serverGuests.slice(named.length);
-	const harms = HARMS.map(harm => ({...harm, count: rest.filter(harm.hits).length})).filter(
-		({count}) => count > 0,
-	);
+	const harms = GUEST_PROBLEMS.map(harm => ({
+		...harm,
+		count: rest.filter(harm.hits).length,
+	})).filter(({count}) => count > 0);
 	const [worst] = harms;
 	const counted = `${rest.length} ${named.length === 0 ? 'guests' : 'more'}`;
 	const states = harms.map(({count, word}) => `${count} ${word}`).join(', ');

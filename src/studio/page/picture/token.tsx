@@ -29,7 +29,7 @@ export function Token({drawn}: {readonly drawn: Stage}) {
 	);
 }
 
-/** The way changes with these only; a new line for every word in the history would make the token stumble. */
+/** Returns a key for all that the token's path depends on. Computing the path anew for every event would make the animation stutter. */
 function wayKey({moment: {nodes, cables, devices}}: NonNullable<typeof scene.value>): string {
 	const groups = nodes.map(({state, members}) => `${state} ${members.join(' ')}`);
 	return [...groups, cables.join(), devices.join()].join('|');

@@ -1,6 +1,6 @@
 /**
- * Drawing by hand: each device has a dot from which a new cable is drawn to another one, the selected cable two ends that can be
- * plugged in elsewhere. The same can be done in the properties, so that nobody has to drag.
+ * Cabling by dragging. Each device has a dot from which a new cable is drawn, and the selected cable has two ends that can be plugged in
+ * elsewhere. The same can be done in the properties, so that nobody has to drag.
  */
 import {signal} from '@preact/signals';
 import type {Cable} from '../../../model/network/network.types.ts';
@@ -14,7 +14,7 @@ import {layCable} from '../work/cabling.ts';
 /** What follows the pointer: the line from `from`, and what becomes of it at a device. */
 type Drag = {readonly from: Point; readonly to: Point; readonly drop: (device: string) => void};
 
-/** Less is a click on the dot. */
+/** A shorter drag counts as a click on the dot. */
 const DRAG_MIN = 8;
 
 const drag = signal<Drag | null>(null);

@@ -1,7 +1,13 @@
-/** Why the verdict is what it is: the next steps, the findings with what can be done about each, the three questions, each failure. */
+/** The panel that explains the verdict: the next steps, the findings with their remedies, the three questions, and each failure. */
 import {Fragment} from 'preact';
-import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
+import {useState} from 'preact/hooks';
+import {type Finding, wholeRemedy} from '../../../judge/scoring/findings/read.ts';
+import type {Result} from '../../../judge/scoring/result.types.ts';
 import type {QuestionAnswer} from '../../../report/summary/answer.types.ts';
+import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
+import type {ShownStep, ShownSteps} from '../../../report/summary/steps.ts';
+import {EVIDENCE_TAGS, TONE_MARKS} from '../../../report/words.ts';
+import {PastePing} from '../dialogs/paste-ping.tsx';
 import {CheckField, setTo} from '../properties/fields.tsx';
 import {Paragraph, Prose} from '../prose.tsx';
 import {isForecastOld, problems, type Stage} from '../store.ts';
@@ -10,11 +16,55 @@ import {AcceptRisk} from './accept-risk.tsx';
 import {Advised, purchaseText} from './advised.tsx';
 import {assessment, proved} from './judging.ts';
 import {Matrix} from './matrix.tsx';
-import {SlowestPath} from './slowest-path.tsx';
-import {type Finding, wholeRemedy} from '../../../judge/scoring/findings/read.ts';
-import type {Result} from '../../../judge/scoring/result.types.ts';
-import {findingTone, fixLabel, scoreCostText} from '../../../report/summary/findings.ts';
-import {Steps} from './steps.tsx';
+
+/** The result's next steps, as the terminal and the report list them. */
+function Steps({needed, outcome, recommended, closing}: ShownSteps) {
+	return (
+		<section class="steps" aria-label="Next steps">
+			{needed.length + outcome.length > 0 && <h2>Needed</h2>}
+			<NumberedSteps steps={needed} />
+			{outcome.map(text => (
+				<Paragraph key={text} text={text} />
+			))}
+			{recommended.length > 0 && <h2>Recommended</h2>}
+			<NumberedSteps steps={recommended} />
+			{closing !== null && <p>{closing}</p>}
+		</section>
+	);
+}
+
+function NumberedSteps({steps}: {readonly steps: readonly ShownStep[]}) {
+	return steps.length === 0 ? null : (
+		<ol start={steps[0]?.number}>
+			{steps.map(({number, text, purchase, why, drawback}) => (
+				<li key={number}>
+					<p>
+						<Prose text={text} /> {purchase}
+					</p>
+					<p class="hint">
+						<Prose
+							text={[why, drawback !== null && `Drawback: ${drawback}`].filter(Boolean).join(' ')}
+						/>
+					</p>
+				</li>
+			))}
+		</ol>
+	);
+}
+
+/** Shows the slowest path beneath the answer on latency, with a button to replace its figures with a real ping. */
+function SlowestPath({drawing}: {readonly drawing: string}) {
+	const [isPasting, setPasting] = useState(false);
+	return (
+		<div class="beneath-answer">
+			<div dangerouslySetInnerHTML={{__html: drawing}} />
+			<button type="button" onClick={() => setPasting(true)}>
+				Paste a ping
+			</button>
+			{isPasting && <PastePing onClose={() => setPasting(false)} />}
+		</div>
+	);
+}
 
 export function Findings({network}: Stage) {
 	if (problems.value.length > 0) {
@@ -86,7 +136,7 @@ function Entry({network, result, finding}: EntryProps) {
 	const remedy = wholeRemedy(finding);
 	return (
 		<li class={`is-${findingTone(finding)}`}>
-			<Found finding={finding} result={result} />
+			<FindingView finding={finding} result={result} />
 			{remedy !== null && (
 				<p class="remedy">
 					{repair !== undefined && `${fixLabel(finding, result)}: `}
@@ -113,7 +163,7 @@ function Entry({network, result, finding}: EntryProps) {
 }
 
 /** Shows one finding. Of an accepted risk, the title is enough. */
-function Found({finding, result}: Pick<EntryProps, 'finding' | 'result'>) {
+function FindingView({finding, result}: Pick<EntryProps, 'finding' | 'result'>) {
 	const {state, title, text, evidence} = finding;
 	const tone = findingTone(finding);
 	// The score of a forecast says little.

@@ -1,4 +1,4 @@
-/** The page's end of the worker that proves and improves the design; a new design ends whatever it was at. */
+/** Controls the worker that runs `prove` and `advise`. A change to the design cancels its work. */
 import {computed, effect, signal} from '@preact/signals';
 import type {Advice} from '../../../app/advise/advice.types.ts';
 import type {Network} from '../../../model/network/network.types.ts';
@@ -20,7 +20,7 @@ type Work = {
 const isSmall = ({cluster, devices, workload}: Network): boolean =>
 	(cluster?.members ?? devices).length <= 8 && workload.services.length <= 100;
 
-/** What is being tried; `null`: nothing. */
+/** What the worker is doing, or `null` if it is idle. */
 export const work = signal<Work | null>(null);
 /** The result of all simulated tests for the present design, or `null` if they have not been run on it. */
 export const proved = signal<Assessment | null>(null);
@@ -43,7 +43,7 @@ effect(() => {
 	}
 });
 
-// While text is typed or has a mistake, the stage holds an earlier design, and nobody gets that one's report.
+// While text is typed or has a mistake, `stage` holds an earlier design, whose report must not be delivered.
 effect(() => {
 	if (draft.value !== null && work.value?.isUnasked === false) {
 		cancel();

@@ -1,6 +1,6 @@
 /**
- * Design and clicks in the address's fragment, which no browser sends to any server. What a link holds comes from a
- * stranger: here only its form is looked at, the text and the steps then go through the readers of files.
+ * Stores a design and its clicks in the address's fragment, which no browser sends to a server. A link is untrusted: only its form is checked
+ * here, and its text and steps then go through the same readers as files.
  */
 import {
 	type Click,
@@ -20,7 +20,7 @@ export type Shared = {
 const BYTES_MAX = 300_000;
 const CLICKS_MAX = 300;
 
-/** `#cluster=…`. */
+/** Returns the fragment, `#cluster=…`. */
 export async function fragmentOf(shared: Shared): Promise<string> {
 	const packed = new Blob([JSON.stringify({...shared, ...withinReach(shared)})])
 		.stream()
@@ -31,7 +31,7 @@ export async function fragmentOf(shared: Shared): Promise<string> {
 	return `#cluster=${text}`;
 }
 
-/** `null`: the address holds none. Throws when it holds something else. */
+/** Returns `null` if the fragment is not a link to a design. Throws if it is one, but cannot be read. */
 export async function readLink(fragment: string): Promise<Shared | null> {
 	const [, text] = /^#cluster=([\w-]+)$/.exec(fragment) ?? [];
 	if (text === undefined) {

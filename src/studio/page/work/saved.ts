@@ -1,7 +1,7 @@
 /** Designs in the browser's storage. Each tab also keeps the one that it shows, so that a reload returns to it. */
 import type {Signal} from '@preact/signals';
 
-/** A design with its way back. */
+/** A design with its undo history. */
 export type Work = {
 	readonly id: string;
 	readonly title: string;
@@ -12,7 +12,7 @@ export type Work = {
 	readonly draft: string | null;
 	/** The file that `ringproof studio` was given, as it was. */
 	readonly file: string | null;
-	/** `null`: an example that nobody has changed. */
+	/** When it was last saved, or `null` for an example that nobody has changed. */
 	readonly savedAtMs: number | null;
 };
 
@@ -21,7 +21,7 @@ const TAB_KEY = `ringproof.tab.${location.pathname}`;
 /** The size limit of one design's history. Browsers give a site about five million characters. */
 const CHARACTERS_MAX = 500_000;
 
-/** Returns whether the browser has it. */
+/** Saves a design, and returns whether the browser accepted it. */
 export function store(work: Work): boolean {
 	keepInTab(work);
 	return write(work, json => localStorage.setItem(PREFIX + work.id, json));
@@ -31,18 +31,18 @@ export function keepInTab(work: Work): void {
 	write(work, json => sessionStorage.setItem(TAB_KEY, json));
 }
 
-/** Where room is short, the history gives way. */
+/** Writes a design. If the storage is short of room, the undo history is cut. */
 function write(work: Work, put: (json: string) => void): boolean {
 	return [CHARACTERS_MAX, 0].some(limit =>
 		attempt(() => {
-			put(JSON.stringify(within(work, limit)));
+			put(JSON.stringify(trimHistory(work, limit)));
 			return true;
 		}, false),
 	);
 }
 
-/** The steps furthest from the shown one go first. */
-function within(work: Work, limit: number): Work {
+/** Cuts the undo history to a size limit. The versions furthest from the shown one go first. */
+function trimHistory(work: Work, limit: number): Work {
 	const texts = [...work.texts];
 	let {at} = work;
 	while (texts.length > 1 && texts.reduce((sum, {length}) => sum + length, 0) > limit) {
@@ -60,7 +60,7 @@ export const workOfTab = (): Work | null => read(() => sessionStorage.getItem(TA
 
 export const savedWork = (id: string): Work | null => read(() => localStorage.getItem(PREFIX + id));
 
-/** The newest first. */
+/** Returns the saved designs, the newest first. */
 export function savedWorks(): readonly Work[] {
 	return attempt(() => Object.keys(localStorage), [])
 		.filter(key => key.startsWith(PREFIX))
