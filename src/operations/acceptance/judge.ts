@@ -69,7 +69,7 @@ function headlineOf(checks: readonly AcceptanceCheck[], {nodes}: Measured): stri
 		: `Accepted: all ${checks.length} checks on ${counted(nodes.length, 'node')} match the design.`;
 }
 
-/** One for each cause. A node that was not read, or does not answer, is reported by one check for all. */
+/** Returns one finding for each cause. A node that was not read, or does not answer, is reported by only one of the checks. */
 function findingsOf(
 	checks: readonly AcceptanceCheck[],
 	status: AcceptanceFinding['status'],
@@ -79,10 +79,10 @@ function findingsOf(
 	);
 	const reported = status === 'fail' ? [] : [NOT_READ, ...(isSilent ? [NO_ANSWER] : [])];
 	const all = checks.flatMap(check => {
-		const own = check.items.filter(
+		const unreported = check.items.filter(
 			item => item.status === status && !reported.includes(item.measured),
 		);
-		const causes = groupBy(own, ({remedy, measured}) => remedy ?? measured);
+		const causes = groupBy(unreported, ({remedy, measured}) => remedy ?? measured);
 		return [...causes.values()].map(same => ({check, text: sentencesOf(same)}));
 	});
 	return [...groupBy(all, ({text}) => text)].map(([text, same]) => ({

@@ -35,9 +35,11 @@ export function loadsOf({network, nodes}: Matched, pairs: readonly Pair[]): read
 	const ready = pairs.filter(({obstacle, to}) => obstacle === null && ids.includes(to));
 	const loaded = new Set(flowsOf(network).map(({address}) => address));
 	const all = [...groupBy(ready, pair => pair.network)];
-	const bulk = all.filter(([, own]) => own.some(({address}) => loaded.has(address)));
-	return (bulk.length > 0 ? bulk : all).map(([title, own]) => {
-		const streams = [...groupBy(own, ({from}) => from.server.id)].map(
+	const bulk = all.filter(([, networkPairs]) =>
+		networkPairs.some(({address}) => loaded.has(address)),
+	);
+	return (bulk.length > 0 ? bulk : all).map(([title, networkPairs]) => {
+		const streams = [...groupBy(networkPairs, ({from}) => from.server.id)].map(
 			([id, mine]) => mine.find(({to}) => ids.indexOf(to) > ids.indexOf(id)) ?? mine[0],
 		);
 		// A receiver takes one stream.
@@ -72,7 +74,7 @@ const receiver = ({address}: Pair): Command => [
 	address,
 ];
 
-/** Marked for low delay, as corosync's packets are (kronosnet, transport_common.c), so that the server queues both alike. */
+/** The ping under load. It is marked for low delay, as corosync's packets are (kronosnet, transport_common.c), so that the server queues both in the same way. */
 export const loadedPing = (pair: Pair): Command => [
 	'sh',
 	'-c',
@@ -115,7 +117,7 @@ export function iperfThreads({machine}: MatchedNode, tools: CommandResults): num
 	return minor < 16 ? 1 : Math.min(STREAMS, processors);
 }
 
-/** Or iperf3's complaint. */
+/** Returns a stream's throughput, or iperf3's error message. */
 export function throughputIn(answers: CommandResults, stream: Pair): Throughput | string {
 	const json = jsonIn(answerTo(answers, sender(stream))?.output);
 	const error = z.object({error: z.string()}).safeParse(json).data?.error;
@@ -131,7 +133,7 @@ export function designedRateBps(network: Network, {streams}: LoadTest, {path}: P
 	const passed = streams.flatMap(stream => tunnelChannelsOn(network, stream.path));
 	return minOf([
 		...tunnelChannelsOn(network, path).map(
-			channel => channel.rateBps / passed.filter(one => one === channel).length,
+			channel => channel.rateBps / passed.filter(other => other === channel).length,
 		),
 		...cableSteps(path).map(({cable, direction}) => {
 			const sharing = crossed.filter(step => step.cable === cable && step.direction === direction);

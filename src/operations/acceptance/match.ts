@@ -62,7 +62,7 @@ export function match(network: Network, machines: readonly Machine[]): Matched {
 	return {network, nodes, deviceNames, nics: groups.flatMap(group => paired(group, deviceNames))};
 }
 
-/** Unmanaged switches, a provider's networks and storage arrays are not expected to. */
+/** Whether the other end of a NIC's cable should send LLDP. Unmanaged switches, a provider's networks and storage arrays are not expected to. */
 export const speaksLldp = ({peer, cable}: DesignedNic, nodes: readonly MatchedNode[]): boolean =>
 	peer.kind === 'switch'
 		? peer.managed && cable.kind === 'cable'
@@ -130,11 +130,11 @@ function groupsOf(network: Network, {server, machine}: MatchedNode): readonly Gr
 		});
 }
 
-/** In a routed mesh several NICs have the same address. A hoster's VLAN has a cable too, but is no NIC. */
+/** Lists the design's NICs that carry a port's address. In a routed mesh several have it. A hoster's VLAN has a cable too, but is no NIC. */
 export function designedBelow({ports}: Server, port: Port): readonly Port[] {
 	const address = port.addresses[0]?.address;
 	return ports
-		.filter(other => other === port || other.addresses.some(own => own.address === address))
+		.filter(other => other === port || other.addresses.some(held => held.address === address))
 		.flatMap(holder => nicsOf(holder, ports))
 		.filter(({cable, over}) => cable !== null && over === null);
 }
@@ -151,7 +151,8 @@ export function foundBelow(machine: Machine, server: Server, port: Port): readon
 	const isOpaque =
 		port.over !== null &&
 		leaves.some(
-			it => tops.includes(it) && it.name === port.name && (it.kind ?? 'tunnel') === 'tunnel',
+			leaf =>
+				tops.includes(leaf) && leaf.name === port.name && (leaf.kind ?? 'tunnel') === 'tunnel',
 		);
 	const nics = isOpaque
 		? designedBelow(server, port).flatMap(({name}) => interfaceNamed(machine, name) ?? [])
@@ -183,8 +184,10 @@ function paired({node, designed, found}: Candidates, deviceNames: Matched['devic
 		() => true,
 	];
 	for (const fits of rules) {
-		for (const nic of designed.filter(one => !pairs.has(one))) {
-			const real = found.find(one => ![...pairs.values()].includes(one) && fits(nic, one));
+		for (const nic of designed.filter(unpaired => !pairs.has(unpaired))) {
+			const real = found.find(
+				candidate => ![...pairs.values()].includes(candidate) && fits(nic, candidate),
+			);
 			if (real !== undefined) pairs.set(nic, real);
 		}
 	}

@@ -72,18 +72,22 @@ export async function measure(network: Network, options: MeasureOptions): Promis
 	const matched = match(network, await readMachines(options, failures));
 	const round: RunRound = async (title, scriptOf) => {
 		const jobs = matched.nodes.flatMap(node => {
-			const own = node.machine && scriptOf(node);
-			return node.machine && own !== null ? [{node, host: node.machine.host, script: own}] : [];
+			const nodeScript = node.machine && scriptOf(node);
+			return node.machine && nodeScript !== null
+				? [{node, host: node.machine.host, script: nodeScript}]
+				: [];
 		});
 		if (jobs[0] !== undefined)
 			options.onRound?.({title, host: jobs[0].host, script: jobs[0].script.text});
-		const answers = jobs.map(async ({node, host, script: own}) => {
+		const answers = jobs.map(async ({node, host, script: nodeScript}) => {
 			// Each further round would wait for it again.
 			if (failures.has(host)) return [node, readAnswers('')] as const;
-			const text = await options.ask(host, own.text, own.limitSeconds).catch((error: unknown) => {
-				failures.set(host, messageOf(error));
-				return '';
-			});
+			const text = await options
+				.ask(host, nodeScript.text, nodeScript.limitSeconds)
+				.catch((error: unknown) => {
+					failures.set(host, messageOf(error));
+					return '';
+				});
 			return [node, readAnswers(text)] as const;
 		});
 		return new Map(await Promise.all(answers));
@@ -92,8 +96,10 @@ export async function measure(network: Network, options: MeasureOptions): Promis
 	const pinged = await sendPings(matched, pairs, round);
 	const memberProbes = memberProbesOf(matched, pairs, pinged);
 	const probed = await round('Pings over each member of a bond', node => {
-		const own = memberProbes.filter(({nic}) => nic.node === node);
-		const commands = own.flatMap(({command}) => (typeof command === 'string' ? [] : [command]));
+		const nodeProbes = memberProbes.filter(({nic}) => nic.node === node);
+		const commands = nodeProbes.flatMap(({command}) =>
+			typeof command === 'string' ? [] : [command],
+		);
 		return commands.length === 0 ? null : memberScript(commands);
 	});
 	const loaded = options.load === true ? await sendLoad(matched, pairs, round) : null;
@@ -131,7 +137,9 @@ export function clockPairs({nodes}: Matched, pairs: readonly Pair[]): readonly P
 			read.some(({server}) => server.id === to),
 	);
 	// Two networks, in case one is broken.
-	return [...groupBy(usable, ({to}) => to).values()].flatMap(own => own.slice(0, 2));
+	return [...groupBy(usable, ({to}) => to).values()].flatMap(pairsToTarget =>
+		pairsToTarget.slice(0, 2),
+	);
 }
 
 /** The short pings come first, so that no sample waits for ARP, or for a peer that never answers. */
@@ -144,10 +152,10 @@ async function sendPings(
 		all.filter(pair => pair.from === node && pair.obstacle === null);
 	const clocks = clockPairs(matched, pairs);
 	const short = await round('Pings for MTU, ARP and clocks', node => {
-		const own = from(node, pairs);
+		const nodePairs = from(node, pairs);
 		const pings = [
-			...own.map(smallPing),
-			...own.map(fullSizePing),
+			...nodePairs.map(smallPing),
+			...nodePairs.map(fullSizePing),
 			...from(node, clocks).map(clockPing),
 		];
 		return script([atOnce(pings), run(NEIGHBOURS)]);
@@ -180,13 +188,16 @@ async function sendLoad(
 	const sent: Loaded['sent'][number][] = [];
 	const tools = await round('Looks for iperf3', () => script([run(IPERF)]));
 	const threads = new Map(
-		[...tools].map(([node, own]) => [node.server.id, iperfThreads(node, own)]),
+		[...tools].map(([node, toolAnswers]) => [node.server.id, iperfThreads(node, toolAnswers)]),
 	);
 	for (const load of loadsOf(matched, pairs)) {
 		const watchdogs = await round('Reads the watchdogs', () => WATCHDOG_SCRIPT);
 		const refusals = matched.nodes.flatMap(node => {
-			const [own, tool = new Map()] = [watchdogs.get(node), tools.get(node)];
-			const obstacle = own === undefined ? 'its watchdog cannot be read' : loadObstacle(own);
+			const [watchdogAnswers, tool = new Map()] = [watchdogs.get(node), tools.get(node)];
+			const obstacle =
+				watchdogAnswers === undefined
+					? 'its watchdog cannot be read'
+					: loadObstacle(watchdogAnswers);
 			if (obstacle !== null) return [{node, measured: `not sent, as ${obstacle}`, remedy: DISARM}];
 			return outputOf(tool, IPERF) === null ? [{node, ...gapOf(tool, IPERF)}] : [];
 		});

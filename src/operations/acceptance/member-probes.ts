@@ -83,32 +83,34 @@ export const bondStateOf = (machine: Machine, nics: readonly Nic[]): BondState |
 		value.members.some(member => nics.some(({name}) => name === member.nic)),
 	)?.value;
 
-/** Each goes to a peer that has answered an ordinary ping. */
+/** Plans the probes through single members of bonds. Each goes to a peer that has answered an ordinary ping. */
 export function memberProbesOf(
 	matched: Matched,
 	pairs: readonly Pair[],
 	pinged: ReadonlyMap<MatchedNode, CommandResults>,
 ): readonly MemberProbe[] {
 	const direct = pairs.filter(({isDirect}) => isDirect);
-	return [...groupBy(direct, ({port}) => port)].flatMap(([port, own]) => {
-		const node = own[0].from;
+	return [...groupBy(direct, ({port}) => port)].flatMap(([port, portPairs]) => {
+		const node = portPairs[0].from;
 		const answers = pinged.get(node) ?? new Map();
 		// Each node takes the next one, so that a fault is not blamed on all.
 		const later = matched.nodes.slice(matched.nodes.indexOf(node)).map(({server}) => server.id);
-		const inTurn = own.toSorted(
+		const inTurn = portPairs.toSorted(
 			(a, b) => Number(later.includes(b.to)) - Number(later.includes(a.to)),
 		);
-		const pair = inTurn.find(one => (pingIn(answers, fullSizePing(one))?.received ?? 0) > 0);
+		const pair = inTurn.find(
+			candidate => (pingIn(answers, fullSizePing(candidate))?.received ?? 0) > 0,
+		);
 		const below = nicsBelow(matched, node, port);
 		return bondsOf(node)
 			.flatMap(bond => nicsBelow(matched, node, bond))
 			.filter(nic => below.includes(nic))
 			.map(nic => ({
 				nic,
-				pair: pair ?? own[0],
+				pair: pair ?? portPairs[0],
 				command:
 					pair === undefined
-						? (own[0].obstacle ?? 'no peer answers at the full MTU')
+						? (portPairs[0].obstacle ?? 'no peer answers at the full MTU')
 						: commandOf(nic, pair, answeringMac(pair, answers)),
 			}));
 	});
@@ -117,17 +119,17 @@ export function memberProbesOf(
 function commandOf(nic: Nic, pair: Pair, targetMac: string | undefined): Command | string {
 	const {machine, server} = nic.node;
 	const bond = machine && bondStateOf(machine, [nic]);
-	const member = bond?.members.find(one => one.nic === nic.name);
+	const member = bond?.members.find(candidate => candidate.nic === nic.name);
 	if (!machine || !bond || !member) return 'it is in no bond of the kernel';
 	if (!isInUse(bond, member)) return 'the bond is not known to use it';
-	const own = sourceOf(pair.port, pair.address);
-	if (own?.family !== 4) return 'the probe needs IPv4';
+	const sourceAddress = sourceOf(pair.port, pair.address);
+	if (sourceAddress?.family !== 4) return 'the probe needs IPv4';
 	return probeCommand([
 		machine.links.get(member.nic)?.index,
 		sourceMacOf(machine, bond, member),
 		targetMac,
 		tagOf(server.ports, pair.port, nic.port),
-		own.address,
+		sourceAddress.address,
 		pair.address,
 		pair.designed.mtuBytes,
 	]);
@@ -144,12 +146,14 @@ const probeCommand = (words: readonly (string | number | null | undefined)[]): C
 
 /** A standby member sends with a factory address that is not in use, or the switch would move the bond's traffic to it. */
 function sourceMacOf({links}: Machine, bond: BondState, member: BondMember) {
-	const own = links.get(member.nic)?.mac;
+	const currentMac = links.get(member.nic)?.mac;
 	const active = bond.members.find(({nic}) => nic === bond.activeMember);
-	if (bond.mode !== 'active-backup' || active === member) return own;
-	if (own !== links.get(active?.nic ?? '')?.mac) return own;
+	if (bond.mode !== 'active-backup' || active === member) return currentMac;
+	if (currentMac !== links.get(active?.nic ?? '')?.mac) return currentMac;
 	const inUse = [...links.values()].map(({mac}) => mac);
-	return [member, active].map(one => one?.permanentMac ?? null).find(mac => !inUse.includes(mac));
+	return [member, active]
+		.map(bondMember => bondMember?.permanentMac ?? null)
+		.find(mac => !inUse.includes(mac));
 }
 
 /** The VLAN tag that frames from a port have on one NIC below it; 0: none. */

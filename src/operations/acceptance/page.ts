@@ -74,8 +74,8 @@ ${more.length === 0 ? null : markup`<section class="more"><h2>More findings: ${d
 const table = (checks: readonly AcceptanceCheck[]): Markup =>
 	markup`<table><thead><tr><th>Check</th><th>Designed</th><th>Measured</th><th>Result</th></tr></thead>
 ${[...groupBy(checks, ({network}) => network)].map(
-	([network, own]) =>
-		markup`<tbody>${network === null ? null : markup`<tr><th colspan="4">${network}</th></tr>`}${own.map(
+	([network, networkChecks]) =>
+		markup`<tbody>${network === null ? null : markup`<tr><th colspan="4">${network}</th></tr>`}${networkChecks.map(
 			check =>
 				markup`<tr><th>${check.title}</th><td>${check.designed}</td><td>${prose(check.measured)}</td><td class="${check.status}">${MARKS[check.status]} ${resultText(check)}</td></tr>\n`,
 		)}</tbody>`,

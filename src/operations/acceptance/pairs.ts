@@ -58,10 +58,11 @@ export function pairsOf(matched: Matched): readonly Pair[] {
 	);
 	return pairs.map(pair => {
 		const {from, to, network, obstacle} = pair;
-		const [own, other] = [order.indexOf(from.server.id), order.indexOf(to)];
+		const [fromIndex, other] = [order.indexOf(from.server.id), order.indexOf(to)];
 		// The earlier and the later node take turns, which gives each node half of its pairs.
-		const sampler = (own + other) % 2 === 0 ? Math.min(own, other) : Math.max(own, other);
-		const hasTurn = other === -1 || sampler === own;
+		const sampler =
+			(fromIndex + other) % 2 === 0 ? Math.min(fromIndex, other) : Math.max(fromIndex, other);
+		const hasTurn = other === -1 || sampler === fromIndex;
 		const isSentBack = sent.has(`${to} ${from.server.id} ${network}`);
 		const isSent = obstacle === null;
 		// Where only one direction can be pinged, that one is sampled.
@@ -80,8 +81,9 @@ function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
 		const path = pathTo(network, {from: id, address});
 		if (target === undefined || path === null) return [];
 		const port = portOf(network, path.fromPort);
-		const own = sourceOf(port, address);
-		const back = own && pathTo(network, {from: target.device, address: own.address});
+		const sourceAddress = sourceOf(port, address);
+		const back =
+			sourceAddress && pathTo(network, {from: target.device, address: sourceAddress.address});
 		const pair = {
 			from,
 			to: target.device,
@@ -90,7 +92,9 @@ function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
 			path,
 			isDirect,
 			network:
-				own !== undefined && isShared(own, address) ? subnetOf(own) : 'routed or point to point',
+				sourceAddress !== undefined && isShared(sourceAddress, address)
+					? subnetOf(sourceAddress)
+					: 'routed or point to point',
 			link: linkOf(network, id, address),
 			isStorage: storage.some(way => way.from.address === address || way.to.address === address),
 			designed: {...roundTripOf(network, path, back ?? path), mtuBytes: bytes},
@@ -101,7 +105,7 @@ function pairsFrom(matched: Matched, from: MatchedNode): readonly Pair[] {
 }
 
 export const sourceOf = ({addresses}: Port, address: string): InterfaceAddress | undefined =>
-	addresses.find(own => isInSubnet(address, subnetOf(own))) ??
+	addresses.find(local => isInSubnet(address, subnetOf(local))) ??
 	addresses.find(({family}) => family === familyOf(address));
 
 /** The MAC address that the pings went to. Other interfaces may have overheard another one. */
@@ -117,8 +121,8 @@ export function answeringMac(
 }
 
 /** A subnet with room for more than two. */
-const isShared = (own: InterfaceAddress, address: string): boolean =>
-	own.prefixLength < (own.family === 4 ? 30 : 126) && isInSubnet(address, subnetOf(own));
+const isShared = (local: InterfaceAddress, address: string): boolean =>
+	local.prefixLength < (local.family === 4 ? 30 : 126) && isInSubnet(address, subnetOf(local));
 
 const linkOf = ({cluster}: Network, from: DeviceId, address: string): number | null =>
 	cluster?.rings.find(
@@ -139,8 +143,10 @@ function roundTripOf(network: Network, way: Path, wayBack: Path) {
 function obstacleOf(matched: Matched, {from, to, address, port}: Omit<Pair, 'obstacle'>) {
 	const {machine, server} = from;
 	if (machine === null) return NOT_READ;
-	const own = (port.addresses.length > 0 ? [port] : server.ports).flatMap(it => it.addresses);
-	const absent = own.find(one => !hasAddress(machine, one.address));
+	const localAddresses = (port.addresses.length > 0 ? [port] : server.ports).flatMap(
+		holder => holder.addresses,
+	);
+	const absent = localAddresses.find(local => !hasAddress(machine, local.address));
 	if (absent !== undefined) return `${server.id} does not have ${absent.address}`;
 	const peer = nodeNamed(matched, to)?.machine ?? null;
 	return peer === null || hasAddress(peer, address) ? null : `${to} does not have ${address}`;

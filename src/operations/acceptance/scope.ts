@@ -11,13 +11,13 @@ import {SAMPLES} from './read/pings.ts';
 
 /** `eno1 and eno2 of node1 to node16`. */
 function nicsText(nics: readonly Nic[]): string {
-	const byNode = [...groupBy(nics, ({node}) => node.server.id)].map(([id, own]) => ({
+	const byNode = [...groupBy(nics, ({node}) => node.server.id)].map(([id, nodeNics]) => ({
 		id,
-		names: listed(own.map(({name, port}) => name ?? port.name)),
+		names: listed(nodeNics.map(({name, port}) => name ?? port.name)),
 	}));
-	const alike = [...groupBy(byNode, ({names}) => names)];
+	const byNames = [...groupBy(byNode, ({names}) => names)];
 	return listed(
-		alike.map(([names, nodes]) => `${names} of ${listed(nameRanges(nodes.map(({id}) => id)))}`),
+		byNames.map(([names, nodes]) => `${names} of ${listed(nameRanges(nodes.map(({id}) => id)))}`),
 		3,
 	);
 }
@@ -64,7 +64,7 @@ export function notCoveredOf(measured: Measured): readonly string[] {
 	].filter(text => text !== false);
 }
 
-/** It has no address above it, or spanning tree blocks it. */
+/** Whether a NIC carried none of the test's packets, because it has no address above it or spanning tree blocks it. */
 function isIdle(measured: Measured, nic: Nic): boolean {
 	const {node, name} = nic;
 	if (node.machine === null || name === null) return false;

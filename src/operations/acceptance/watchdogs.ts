@@ -20,7 +20,7 @@ const READ = {
 
 export const WATCHDOG_SCRIPT = script(Object.values(READ).map(run));
 
-/** Why load must not be sent; `null`: it may. */
+/** Says why load must not be sent, or returns `null` if it may. */
 export function loadObstacle(answers: CommandResults): string | null {
 	const marker = answerTo(answers, READ.marker)?.exitCode;
 	const daemons = answerTo(answers, READ.daemons);

@@ -1,4 +1,4 @@
-/** What the terminal and the page say alike. */
+/** The wording that the terminal and the page share. */
 import {oneOrMany} from '../../core/text.ts';
 import type {AcceptanceCheck, ItemStatus} from './acceptance.types.ts';
 

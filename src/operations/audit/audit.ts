@@ -35,9 +35,9 @@ export function compareWithRunning(
 ): Comparison {
 	const {reported, formats} = imported;
 	const parts = PARTS.filter(({isIn}) => isIn(proven));
-	const told = parts.filter(
+	const described = parts.filter(
 		part =>
-			part.isTold?.(formats) ??
+			part.isDescribed?.(formats) ??
 			part.formats?.every(name => formats.includes(name)) ??
 			part.isIn(found),
 	);
@@ -67,10 +67,11 @@ export function compareWithRunning(
 			for (const {what, value} of kept) add('minor', `${what} of ${id}`, value);
 		}
 	};
-	const differences = [...told, {addTraits: ofMachines, isOptional: false}].flatMap(
+	const differences = [...described, {addTraits: ofMachines, isOptional: false}].flatMap(
 		({addTraits, isOptional}) =>
 			differencesOf(traitsOf(proven, addTraits), traitsOf(found, addTraits)).filter(
-				one => isOptional !== true || (one.proven !== null && one.found !== null),
+				difference =>
+					isOptional !== true || (difference.proven !== null && difference.found !== null),
 			),
 	);
 	const recorded = new Map(proven.unconfirmed.map(({text, confirmed}) => [text, confirmed]));
@@ -81,7 +82,7 @@ export function compareWithRunning(
 		differences: [...differences, ...cables.differences].toSorted((a, b) => rank(a) - rank(b)),
 		untold: [
 			...machines,
-			...parts.filter(part => !told.includes(part)).map(({title}) => title),
+			...parts.filter(part => !described.includes(part)).map(({title}) => title),
 			...cables.untold,
 		],
 		defects: open.filter(({kind}) => kind === 'conflict').map(({text}) => text),
@@ -94,18 +95,18 @@ export function compareWithRunning(
 function differencesOf(wanted: Traits, there: Traits): readonly Difference[] {
 	const names = [...new Set([...wanted.keys(), ...there.keys()])];
 	return names.flatMap(what => {
-		const [one, other] = [wanted.get(what), there.get(what)];
-		const weight = weightOf(one, other);
+		const [provenTrait, other] = [wanted.get(what), there.get(what)];
+		const weight = weightOf(provenTrait, other);
 		return weight === null
 			? []
-			: [{weight, what, proven: one?.text ?? null, found: other?.text ?? null}];
+			: [{weight, what, proven: provenTrait?.text ?? null, found: other?.text ?? null}];
 	});
 }
 
 /** Firmware and the kernel keep some memory back, and people write GB for GiB. */
 const AMOUNT_TOLERANCE = 0.1;
 
-/** `null`: no difference. */
+/** Returns how much the difference in one trait matters, or `null` if there is none. */
 function weightOf(proven: Trait | undefined, found: Trait | undefined): Weight | null {
 	if (proven === undefined || found === undefined) return (proven ?? found)?.weight ?? null;
 	if (proven.amount === undefined || found.amount === undefined)

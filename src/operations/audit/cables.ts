@@ -67,7 +67,7 @@ function nicsByAddress(proven: Network, found: Network): readonly Below[] {
 	return firstOfEach(all, below => below.found.map(({id}) => id).join(' '));
 }
 
-/** A guests' bridge has no address, and the same name everywhere. */
+/** Returns the keys by which a port is matched: its addresses, or the name of a bridge for guests, which has none. */
 const keysOf = ({name, addresses, over}: Port): readonly string[] =>
 	addresses.length === 0 && over?.kind === 'bridge'
 		? [name]
@@ -89,7 +89,7 @@ function nicAt(
 	const cable = cables.find(({id}) => id === port.cable);
 	if (cable === undefined) return null;
 	const {device} = cable.a.device === node ? cable.b : cable.a;
-	const whole = failureDomains.find(
+	const splitSwitch = failureDomains.find(
 		({id, devices: parts}) => isOfSplitSwitch(id) && parts.includes(device),
 	);
 	return {
@@ -97,7 +97,7 @@ function nicAt(
 		name: port.name,
 		rateBps: cable.impairment.aToB.rateBps,
 		medium: delays.cables[cable.id]?.medium ?? 'ethernet',
-		peer: whole?.devices[0] ?? device,
+		peer: splitSwitch?.devices[0] ?? device,
 		isToSwitch: devices.find(({id}) => id === device)?.kind !== 'server',
 	};
 }

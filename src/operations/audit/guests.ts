@@ -12,7 +12,9 @@ export function addBridges({workload, devices}: Network, add: Add): void {
 	for (const {name, users} of workload.services) {
 		for (const {device, port} of users?.ports ?? []) {
 			const ports = devices.find(({id}) => id === device)?.ports ?? [];
-			const bridge = ports.find(own => own.name === port && own.over?.kind === 'bridge');
+			const bridge = ports.find(
+				candidate => candidate.name === port && candidate.over?.kind === 'bridge',
+			);
 			if (bridge === undefined) continue;
 			add('serious', `bridge of guest ${name}`, port);
 			add('serious', `what carries ${port} on ${device}`, stackOf(bridge, ports));

@@ -20,7 +20,7 @@ export function addInterfaces(
 				other =>
 					other !== port && nicsOf(other, ports).some(nic => nicsOf(port, ports).includes(nic)),
 			);
-			const others = sharing.flatMap(other => other.addresses.map(own => own.address)).toSorted();
+			const others = sharing.flatMap(other => other.addresses.map(held => held.address)).toSorted();
 			if (others.length > 0)
 				add('serious', `addresses that share a NIC with ${what}`, others.join(', '));
 		}
@@ -100,8 +100,9 @@ export function addSwitchRate({id, ports}: Device, found: Network, add: Add): vo
 
 /** Adds `arp_ignore` where the design asks for it. Its absence is minor, because it can also be set for each NIC, which is not read. */
 export function addStrictArp(device: Device, proven: Network, add: Add): void {
-	const isStrict = (one: Device): boolean => one.kind === 'server' && one.strictArp;
-	if (proven.devices.some(one => one.id === device.id && isStrict(one)))
+	const isStrict = (candidate: Device): boolean =>
+		candidate.kind === 'server' && candidate.strictArp;
+	if (proven.devices.some(candidate => candidate.id === device.id && isStrict(candidate)))
 		add('minor', `arp_ignore of ${device.id}`, isStrict(device));
 }
 
@@ -162,11 +163,11 @@ export function addVirtualIps({workload}: Network, add: Add): void {
 			`/${prefixLength}, ${unicast ? 'unicast' : 'multicast'} every ${intervalMs} ms`,
 		);
 		add('minor', `router id of ${what}`, routerId);
-		for (const {device, address: own, priority, tracked} of holders) {
+		for (const {device, address: holderAddress, priority, tracked} of holders) {
 			add(
 				'serious',
 				`${what} on ${device}`,
-				`from ${own}, priority ${priority}, ${tracked.length} tracked`,
+				`from ${holderAddress}, priority ${priority}, ${tracked.length} tracked`,
 			);
 		}
 	}

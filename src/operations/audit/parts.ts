@@ -26,7 +26,7 @@ const hasPacemaker = ({cluster}: Network): boolean => (cluster?.fencing ?? null)
 const hasHa = ({workload}: Network): boolean =>
 	workload.services.some(({highlyAvailable}) => highlyAvailable);
 
-/** No file that is read tells these apart from iSCSI, or shows their paths. */
+/** Whether the design has shared disks that the audit cannot check. No file that is read tells them apart from iSCSI, or shows their paths. */
 const hasUnreadDisks = ({workload}: Network): boolean =>
 	workload.sharedDisks.some(disk => ['nvmet', 'scsi-target'].includes(diskServer(disk)));
 
@@ -102,7 +102,7 @@ export const PARTS: readonly Part[] = [
 	{
 		title: 'shared storage over NVMe/TCP, Fibre Channel or SAS',
 		isIn: hasUnreadDisks,
-		isTold: () => false,
+		isDescribed: () => false,
 		addTraits: () => undefined,
 	},
 	{
@@ -129,7 +129,7 @@ export const PARTS: readonly Part[] = [
 	{
 		title: 'which guests HA manages',
 		isIn: hasGuests,
-		isTold: knowsHa,
+		isDescribed: knowsHa,
 		isOptional: true,
 		addTraits: addHaState,
 	},

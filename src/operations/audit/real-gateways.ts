@@ -39,6 +39,6 @@ function asWritten(port: Port, [first = '', second = '']: readonly string[] = []
 		: {
 				...port,
 				gateway,
-				addresses: port.addresses.map(own => (own.address === real.address ? real : own)),
+				addresses: port.addresses.map(held => (held.address === real.address ? real : held)),
 			};
 }

@@ -19,7 +19,7 @@ export type Part = {
 	/** The formats that describe it. With them, its absence from the cluster is a difference. */
 	readonly formats?: readonly string[];
 	/** Whether the files describe this part. It replaces `formats` where one of several formats is enough. */
-	readonly isTold?: (formats: readonly string[]) => boolean;
+	readonly isDescribed?: (formats: readonly string[]) => boolean;
 	/** Only values that both sides have are compared: guests come and go, and a design may leave sizes out. */
 	readonly isOptional?: true;
 	readonly addTraits: (network: Network, add: Add) => void;

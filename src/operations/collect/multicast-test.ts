@@ -53,17 +53,17 @@ export function multicastPlans(
 ): readonly MulticastPlan[] {
 	const ends = devices
 		.filter(({id}) => nodes.includes(id))
-		.flatMap(({id, ports}) => ports.flatMap(port => port.addresses.map(own => ({node: id, own}))))
-		.filter(({own}) => own.family === 4);
+		.flatMap(({id, ports}) => ports.flatMap(port => port.addresses.map(held => ({node: id, held}))))
+		.filter(({held}) => held.family === 4);
 	return nodes
 		.map(node => ({
 			node,
 			addresses: ends
 				.filter(end => end.node === node)
-				.filter(({own}) =>
-					ends.some(end => end.node !== node && isInSubnet(end.own.address, subnetOf(own))),
+				.filter(({held}) =>
+					ends.some(end => end.node !== node && isInSubnet(end.held.address, subnetOf(held))),
 				)
-				.map(({own}) => own.address),
+				.map(({held}) => held.address),
 		}))
 		.filter(({addresses}) => addresses.length > 0);
 }

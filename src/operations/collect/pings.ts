@@ -15,8 +15,8 @@ const LARGE_PINGS = 3;
 export function pingPlans({devices}: Network, nodes: readonly string[]): readonly PingPlan[] {
 	const ports = devices
 		.filter(({id}) => nodes.includes(id))
-		.flatMap(({id, ports: own}) =>
-			own.flatMap(({addresses, mtuBytes}) =>
+		.flatMap(({id, ports: serverPorts}) =>
+			serverPorts.flatMap(({addresses, mtuBytes}) =>
 				addresses.map(address => ({node: id, mtuBytes, address})),
 			),
 		);
@@ -24,15 +24,15 @@ export function pingPlans({devices}: Network, nodes: readonly string[]): readonl
 		from,
 		commands: ports
 			.filter(({node}) => node === from)
-			.flatMap(own =>
+			.flatMap(source =>
 				ports
 					.filter(
 						({node, address}) =>
-							nodes.indexOf(node) > index && isInSubnet(address.address, subnetOf(own.address)),
+							nodes.indexOf(node) > index && isInSubnet(address.address, subnetOf(source.address)),
 					)
 					.flatMap(({address: {address}}) => [
 						`ping -n -i 0.02 -c ${PINGS} ${address}`,
-						`ping -n -q -i 0.2 -c ${LARGE_PINGS} -W 1 -M do -s ${own.mtuBytes - PING_HEADERS_BYTES[own.address.family]} ${address}`,
+						`ping -n -q -i 0.2 -c ${LARGE_PINGS} -W 1 -M do -s ${source.mtuBytes - PING_HEADERS_BYTES[source.address.family]} ${address}`,
 					]),
 			),
 	}));

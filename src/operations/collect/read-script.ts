@@ -1,5 +1,5 @@
 /**
- * The script that `--ssh` runs on a node, for `import`, `audit` and `plan` alike. It only reads. `pvereport` is not
+ * The script that `--ssh` runs on a node, for `import`, `audit` and `plan`. It only reads. `pvereport` is not
  * used: it prints the subscription key and guests' notes and password hashes, and lacks HA rules, tunnels and, before
  * version 9, line speeds.
  */

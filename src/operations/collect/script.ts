@@ -40,7 +40,7 @@ const STARTS = {
 
 type ScriptOptions = {readonly limitSeconds?: number; readonly start?: keyof typeof STARTS};
 
-/** `beside` runs the commands of a pipeline at the same time, and prints their outputs in turn. */
+/** Builds a node's shell script. In it, `beside` runs the commands of a pipeline at the same time, and prints their outputs in turn. */
 export function script(
 	lines: readonly string[],
 	{limitSeconds = 20, start = 'plain'}: ScriptOptions = {},
@@ -89,13 +89,13 @@ export function readAnswers(text: string): CommandResults {
 export const answerTo = (answers: CommandResults, command: Command): CommandResult | undefined =>
 	answers.get(command.join(' '));
 
-/** `null`: the command failed. */
+/** Returns a command's output, or `null` if it failed. */
 export function outputOf(answers: CommandResults, command: Command): string | null {
 	const answer = answerTo(answers, command);
 	return answer?.exitCode === 0 ? answer.output : null;
 }
 
-/** For the readers of `import`. */
+/** Wraps a command's output in the form that the readers of `import` take. */
 export const excerptOf = (command: string, output: string): Excerpt => ({
 	what: command,
 	file: '',
@@ -147,7 +147,7 @@ export function gapOf(answers: CommandResults, command: Command): Gap {
 		: {measured: `\`${tool}\` failed${last === '' ? '' : ` (${last})`}`};
 }
 
-/** `undefined`: the text is no JSON. */
+/** Parses JSON, and returns `undefined` for any other text. */
 export function jsonIn(text: string | null | undefined): unknown {
 	try {
 		return JSON.parse(text ?? '');

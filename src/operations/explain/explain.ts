@@ -58,7 +58,7 @@ export function explain(
 		ports: unblamedPorts(main, suspicions, log),
 		...(worst === undefined ? unfinishedStarts(state) : {uncovered: [], waiting: []}),
 	});
-	const told = story && {...story, open: questions.open};
+	const explained = story && {...story, open: questions.open};
 	const explanation: Explanation = {
 		schemaVersion: EXPLANATION_SCHEMA_VERSION,
 		logs: {
@@ -75,8 +75,8 @@ export function explain(
 				clockAheadMs: clocks.aheadMs.get(name) ?? 0,
 			})),
 		},
-		outage: isOutage ? told : null,
-		unrest: isOutage ? null : told,
+		outage: isOutage ? explained : null,
+		unrest: isOutage ? null : explained,
 		warnings,
 		isAllClear: isAllClear(main, questions.open, merged),
 		cause: null,

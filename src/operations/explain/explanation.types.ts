@@ -7,7 +7,7 @@ export const EXPLANATION_SCHEMA_VERSION = 1;
 /** A log line, with its file and line number. */
 export type Quote = {readonly file: string; readonly line: number; readonly text: string};
 
-/** A kind of line, or a node that went down without one. */
+/** What caused an outage: the kind of log line that shows it, or `machine-gone` for a node that went down without logging why. */
 export type LoggedCause = LogEventKind | 'machine-gone';
 
 export type ChainStep = {
@@ -33,7 +33,7 @@ export type Entry = {
 };
 
 /**
- * What the losses show where no line names a cause. `node-network`: one node ran on without its peers, who kept each other.
+ * What the losses show if no line names a cause. `node-network`: one node ran on without its peers, which still reached each other.
  * `shared-network`: all lost each other. `partition`: some did. `one-link`: one of corosync’s links failed, and another carried on.
  */
 export type Pattern = 'node-network' | 'shared-network' | 'partition' | 'packet-loss' | 'one-link';
@@ -165,7 +165,7 @@ export type Explanation = {
 	readonly fetch?: {
 		readonly on: string;
 		readonly command: string;
-		/** Whether the given journals are whole, and only cover too little time. */
+		/** Whether the given journals have the lines of all programs, and only cover too little time. */
 		readonly isUnfiltered?: boolean;
 	};
 };

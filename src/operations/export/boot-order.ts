@@ -60,7 +60,9 @@ function waitsForPeer(network: Network, at: PortRef): boolean {
 }
 
 function after(overlays: readonly Overlay[]): readonly string[] {
-	const units = new Set(overlays.flatMap(one => kindOf(one).packaged?.units?.(one.id) ?? []));
+	const units = new Set(
+		overlays.flatMap(overlay => kindOf(overlay).packaged?.units?.(overlay.id) ?? []),
+	);
 	return when(units.size > 0, `After=${[...units].map(unit => `${unit}.service`).join(' ')}`);
 }
 
@@ -97,7 +99,7 @@ function ceph(network: Network, device: DeviceId): readonly DropIn[] {
 		publicNetwork = [],
 		clusterNetwork = [],
 	} = network.workload.ceph ?? {};
-	const isHere = (one: {readonly device: DeviceId}): boolean => one.device === device;
+	const isHere = (end: {readonly device: DeviceId}): boolean => end.device === device;
 	const ends = [...monitors, ...publicNetwork, ...clusterNetwork].filter(isHere);
 	const unit = [
 		...after(ends.flatMap(end => makersOf(network, end))),

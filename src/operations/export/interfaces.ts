@@ -24,15 +24,17 @@ export function interfacesText(
 	spec: ServerSpec | undefined,
 ): string {
 	const loopback = server.ports.find(({name}) => name === LOOPBACK);
-	const own = server.ports.filter(port => port.overlay === null && port !== loopback);
+	const mainPorts = server.ports.filter(port => port.overlay === null && port !== loopback);
 	const isNode = isProxmoxNode(network, server.id);
 	const optionsOf = (port: Port): readonly string[] => [
-		...portOptions(port, own).map(option => (isNode ? lastingSpelling(port, option) : option)),
+		...portOptions(port, mainPorts).map(option =>
+			isNode ? lastingSpelling(port, option) : option,
+		),
 		...routedOptions(network, server, port),
 	];
 	const designed = new Map([
 		[LOOPBACK, addressOptions(loopback)],
-		...own.map(port => [port.name, optionsOf(port)] as const),
+		...mainPorts.map(port => [port.name, optionsOf(port)] as const),
 	]);
 	const extras = [...new Set(spec?.extraStanzas)].map(text => ({
 		text,
@@ -60,16 +62,17 @@ export function interfacesText(
 
 /** Returns the options of an interface that is part of a routed mesh, or leads to a static route's next hop. */
 function routedOptions(network: Network, server: Server, {name}: Port): readonly string[] {
-	const own = network.routing?.servers.find(({device}) => device === server.id)?.address ?? '';
+	const routedAddress =
+		network.routing?.servers.find(({device}) => device === server.id)?.address ?? '';
 	const hasStrictArp = serversWithStrictArp(network).has(server.id);
 	const {borrowing, fixed} = routedKernel(network, server, hasStrictArp);
 	return [
-		...(borrowing.includes(name) ? [`address ${own}/${addressBits(own)}`] : []),
+		...(borrowing.includes(name) ? [`address ${routedAddress}/${addressBits(routedAddress)}`] : []),
 		...fixed
 			.filter(({port}) => port === name)
 			.map(
 				({address}) =>
-					`up ip route replace ${address}/${addressBits(address)} dev ${name} src ${own}`,
+					`up ip route replace ${address}/${addressBits(address)} dev ${name} src ${routedAddress}`,
 			),
 		...routeCommands(network, {device: server.id, port: name}).map(command => `up ${command}`),
 	];

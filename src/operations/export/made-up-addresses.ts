@@ -37,13 +37,15 @@ export const madeUpAddresses = memoize((network: Network): readonly MadeUpAddres
 		(FRESH_SUBNETS.some(subnet => routedPlaceholder(subnet) === address) &&
 			isPublic(network, port));
 	return serversOf(network).flatMap(({id, ports}) => {
-		const array = workload.arrays.find(one => one.isDeclared && one.controllers.includes(id));
+		const array = workload.arrays.find(
+			candidate => candidate.isDeclared && candidate.controllers.includes(id),
+		);
 		const section = array === undefined ? 'servers' : `arrays.${array.name}.controllers`;
 		return ports.flatMap(({name, addresses, gateway, overlay}) => {
 			const key = overlay === null ? `${section}.${id}.interfaces.${name}` : `overlays.${overlay}`;
-			const address = [...addresses.map(one => one.address), gateway]
-				.filter(one => one !== null)
-				.find(one => isMadeUp(one, {device: id, port: name}));
+			const address = [...addresses.map(held => held.address), gateway]
+				.filter(candidate => candidate !== null)
+				.find(candidate => isMadeUp(candidate, {device: id, port: name}));
 			return address === undefined ? [] : {server: id, address, key};
 		});
 	});

@@ -61,10 +61,10 @@ function stepParagraphs(step: SetupStep, index: number): readonly string[] {
 	return [
 		`## ${index + 1}. ${escapeMarkdown(title)}`,
 		text,
-		...tables.flatMap(one => [
-			one.title === undefined ? '' : `### ${one.title}`,
-			one.text ?? '',
-			table(one),
+		...tables.flatMap(stepTable => [
+			stepTable.title === undefined ? '' : `### ${stepTable.title}`,
+			stepTable.text ?? '',
+			table(stepTable),
 		]),
 		...commands.map(box),
 		...(check === undefined ? [] : [`Check: ${check.text}`, ...check.commands.map(box)]),

@@ -84,12 +84,14 @@ function guestSteps(network: Network, sides: Sides): readonly Instruction[] {
 	const byTarget = groupBy(guests, guest => targetOf(network, guest, sides));
 	const withoutCopy: readonly Guest[] = byTarget.get(undefined) ?? [];
 	const managed = guests.filter(guest => guest.highlyAvailable && !withoutCopy.includes(guest));
-	const commands = [...byTarget].flatMap(([to, own]) =>
+	const commands = [...byTarget].flatMap(([to, movedGuests]) =>
 		to === undefined || !isProxmox(network)
 			? []
 			: run(
 					[to],
-					own.filter(guest => !guest.highlyAvailable).flatMap(guest => recoveryLines(guest, to)),
+					movedGuests
+						.filter(guest => !guest.highlyAvailable)
+						.flatMap(guest => recoveryLines(guest, to)),
 				),
 	);
 	const sentences = [

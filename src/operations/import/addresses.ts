@@ -29,8 +29,8 @@ export function networkOf(address: string): string {
 	return parsed === null ? '' : subnetOf(parsed);
 }
 
-export const isOnLink = (address: string, own: string): boolean =>
-	isInSubnet(bare(address), networkOf(own));
+export const isOnLink = (address: string, localAddress: string): boolean =>
+	isInSubnet(bare(address), networkOf(localAddress));
 
 export const numberOf = (address: string): bigint =>
 	(isIpv6(address) ? new Address6(address) : new Address4(address)).bigInt();
@@ -42,9 +42,9 @@ export function shifted(address: string, by: bigint): string {
 }
 
 /** Returns the first free host address in the subnet of `own`, or `null` if there is none. */
-export function freeAddress(own: string, taken: ReadonlySet<string>): string | null {
-	const start = parseAddress(networkOf(own));
-	return start && freeHostFrom(start, host => taken.has(host) || host === bare(own));
+export function freeAddress(localAddress: string, taken: ReadonlySet<string>): string | null {
+	const start = parseAddress(networkOf(localAddress));
+	return start && freeHostFrom(start, host => taken.has(host) || host === bare(localAddress));
 }
 
 /** Removes the port from `10.0.0.1:3260`, `[fd00::1]:3260` or `nas:3260`. */

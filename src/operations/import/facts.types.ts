@@ -9,6 +9,7 @@ import type {FrrConfig, HostRoute, SubnetRoute} from './routing.types.ts';
 
 export type {Origin};
 
+/** A value with the file and line from which it was read. */
 export type Said<Value> = {readonly value: Value; readonly from: Origin};
 
 /** A file, or the output of one command within a report. */

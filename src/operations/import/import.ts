@@ -151,8 +151,8 @@ function cablingOf(
 	cluster: ImportedCluster,
 	wired: Wired | null,
 ): Pick<Imported, 'seen' | 'openNetworks'> {
-	const {told = [], open = []} = wired ?? {};
-	const neighbours = nicsIn(cluster, 'neighbours').filter(nic => told.includes(nic));
+	const {told: knownNics = [], open = []} = wired ?? {};
+	const neighbours = nicsIn(cluster, 'neighbours').filter(nic => knownNics.includes(nic));
 	return {seen: {speeds: nicsIn(cluster, 'speeds'), neighbours}, openNetworks: open};
 }
 
@@ -228,13 +228,13 @@ function askAboutStack(
 
 /** Returns a valid design. If the cluster cannot be described, it falls back on a design with only the machines. */
 function designOf(draft: DesignSpec, notes: Notes): Valid | null {
-	const whole = validDesign(draft, notes);
-	if ('spec' in whole) {
-		return whole;
+	const complete = validDesign(draft, notes);
+	if ('spec' in complete) {
+		return complete;
 	}
 	dropped(
 		notes,
-		`The cluster is left out, and the design has only the servers. ${whole.obstacle}`,
+		`The cluster is left out, and the design has only the servers. ${complete.obstacle}`,
 		EVERYTHING,
 	);
 	const servers = Object.entries(draft.servers).map(

@@ -2,7 +2,7 @@
 
 export type FrrInterface = {
 	readonly name: string;
-	/** `null`: not said at the interface. */
+	/** The routing protocol, or `null` if the interface's section names none. */
 	readonly protocol: 'openfabric' | 'ospf' | null;
 	/** Whether the interface's address is announced without looking for neighbours there. */
 	readonly isPassive: boolean;

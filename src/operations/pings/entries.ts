@@ -27,8 +27,8 @@ export function putPings(
 ): readonly OlderPings[] {
 	const written = spec.pings ?? [];
 	const setAside = new Set(network.delays.pingsSetAside.map(({index}) => written[index]));
-	const byPlace = groupBy(written, ({between: [one = '', other = ''], over}) =>
-		keyOfPlace(network, {between: [one, other], over}),
+	const byPlace = groupBy(written, ({between: [from = '', other = ''], over}) =>
+		keyOfPlace(network, {between: [from, other], over}),
 	);
 	return measurements.map(measurement => {
 		const run = entryOf(network, measurement);
@@ -39,8 +39,10 @@ export function putPings(
 		// A new entry that replaces all older ones takes the first one's place, and so its comments.
 		spec.pings =
 			replaced.length === 0 || staysLast
-				? [...entries.filter(one => !replaced.includes(one)), entry]
-				: entries.flatMap(one => (one === replaced[0] ? entry : replaced.includes(one) ? [] : one));
+				? [...entries.filter(existing => !replaced.includes(existing)), entry]
+				: entries.flatMap(existing =>
+						existing === replaced[0] ? entry : replaced.includes(existing) ? [] : existing,
+					);
 		return {replaced, addedTo};
 	});
 }
@@ -69,9 +71,9 @@ function olderPings(
 		: {replaced: dropped, addedTo: effect === 'adds-up' ? counting : [], staysLast: true};
 }
 
-const isSameRun = (one: PingSpec, other: PingSpec): boolean =>
+const isSameRun = (ping: PingSpec, other: PingSpec): boolean =>
 	(['sent', 'received', 'min', 'mean', 'median', 'max'] as const).every(
-		key => one[key] === other[key],
+		key => ping[key] === other[key],
 	);
 
 function entryOf(network: Network, measurement: Measurement): PingSpec {
@@ -118,18 +120,25 @@ export function measurementsOf(
 		const [{from: sender, run, source}] = group;
 		const [from, to] = [endNamed(network, [sender])?.server, endNamed(network, run.to)];
 		if (from === undefined || to === null || to.server === from) return [];
-		const runs = withoutCopies(group.map(one => one.run)).filter(one => flawOf(one) === null);
+		const runs = withoutCopies(group.map(placedRun => placedRun.run)).filter(
+			candidate => flawOf(candidate) === null,
+		);
 		const between = [from.id, to.server.id] as const;
 		return {between, over: overOf(network, from, to), source, runs};
 	});
-	const all = [...groupBy(placed, one => keyOfPlace(network, one)).values()].flatMap(group => {
-		const [first, ...rest] = group.flatMap(({runs}) => runs);
-		const runs = first === undefined ? [] : withSmallestPackets([first, ...rest]);
-		const [{between, over, source}] = group;
-		return runs.some(hasTimes) ? {between, over, source, figures: figuresOf(runs)} : [];
-	});
+	const all = [...groupBy(placed, placedRun => keyOfPlace(network, placedRun)).values()].flatMap(
+		group => {
+			const [first, ...rest] = group.flatMap(({runs}) => runs);
+			const runs = first === undefined ? [] : withSmallestPackets([first, ...rest]);
+			const [{between, over, source}] = group;
+			return runs.some(hasTimes) ? {between, over, source, figures: figuresOf(runs)} : [];
+		},
+	);
 	const worst = new Set(all.toSorted(worstFirst).slice(0, COLLECTED_PINGS_MAX));
-	return {measurements: all.filter(one => worst.has(one)), leftOut: all.length - worst.size};
+	return {
+		measurements: all.filter(measurement => worst.has(measurement)),
+		leftOut: all.length - worst.size,
+	};
 }
 
 const worstFirst = ({figures: a}: Measurement, {figures: b}: Measurement): number =>

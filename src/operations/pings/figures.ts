@@ -106,11 +106,11 @@ function runFigures(run: PingRun): RunFigures {
 	}
 	if (run.program !== 'windows') return printed;
 	// The minimum stays, because it is the lower end of the range. All else takes the upper end.
-	const wholeMeanMs =
+	const truncatedMeanMs =
 		run.samplesMs.length === received
 			? sum(run.samplesMs) / received
 			: Math.min(maxMs, meanMs + WINDOWS_STEP_MS);
-	return {...printed, meanMs: wholeMeanMs + WINDOWS_STEP_MS, maxMs: maxMs + WINDOWS_STEP_MS};
+	return {...printed, meanMs: truncatedMeanMs + WINDOWS_STEP_MS, maxMs: maxMs + WINDOWS_STEP_MS};
 }
 
 function printedFigures(run: PingRun): RunFigures {

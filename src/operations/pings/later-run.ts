@@ -43,10 +43,10 @@ const hasLoss = ({sent = 1, received = sent}: PingSpec): boolean => received < s
 const msOf = (text = ''): number | undefined => parseDurationMs(text) ?? undefined;
 
 /** Whether one run's usual round trip or its p99 is beyond what the other allows. */
-function isSlower(one: PingSpec, other: PingSpec): boolean {
-	const [ms = 0, otherMs = 0] = [one, other].map(({median, mean}) => msOf(median ?? mean));
+function isSlower(ping: PingSpec, other: PingSpec): boolean {
+	const [ms = 0, otherMs = 0] = [ping, other].map(({median, mean}) => msOf(median ?? mean));
 	const isClearlyMore = (a: number, b: number): boolean =>
 		a > CHANGE.factor * b && a > b + CHANGE.ms;
 	const otherTopMs = msOf(other.p99AtMost ?? other.max) ?? Infinity;
-	return isClearlyMore(ms, otherMs) || isClearlyMore(msOf(one.p99AtLeast) ?? 0, otherTopMs);
+	return isClearlyMore(ms, otherMs) || isClearlyMore(msOf(ping.p99AtLeast) ?? 0, otherTopMs);
 }

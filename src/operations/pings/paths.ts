@@ -26,7 +26,8 @@ export function overFromOtherEnd(
 ): string {
 	const back = pathsBetween(network, to, from).find(({fromPort}) => fromPort.port === over);
 	const path =
-		back && pathsBetween(network, from, to).find(one => keyOfPath(one) === keyOfPath(back));
+		back &&
+		pathsBetween(network, from, to).find(candidate => keyOfPath(candidate) === keyOfPath(back));
 	return path === undefined ? over : (overlayOf(path) ?? path.fromPort.port);
 }
 
@@ -76,9 +77,12 @@ export function overlaysBetween(
 }
 
 /** Any server stands for its site. */
-function endsOf(network: Network, [one, other]: PingPlace['between']) {
-	const from = serversOf(network).find(server => standsFor(one, server));
-	return {from, to: serversOf(network).find(server => server !== from && standsFor(other, server))};
+function endsOf(network: Network, [fromName, toName]: PingPlace['between']) {
+	const from = serversOf(network).find(server => standsFor(fromName, server));
+	return {
+		from,
+		to: serversOf(network).find(server => server !== from && standsFor(toName, server)),
+	};
 }
 
 const pathsBetween = (network: Network, from: Server, to: Server): readonly Path[] =>

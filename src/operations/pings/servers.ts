@@ -18,7 +18,7 @@ export function endNamed(network: Network, names: readonly string[]): End | null
 		const address = parseAddress(name.replace(/%.*/, ''), 'host')?.address ?? null;
 		const id =
 			address === null ? name.split('.')[0] : lookupOf(network).serverPorts.get(address)?.device;
-		const server = servers.find(one => one.id.toLowerCase() === id?.toLowerCase());
+		const server = servers.find(candidate => candidate.id.toLowerCase() === id?.toLowerCase());
 		if (server !== undefined) return {server, address};
 	}
 	return null;
@@ -49,11 +49,11 @@ export const standsFor = (name: string, {id, site}: Server): boolean =>
 export function endsWithin(
 	network: Network,
 	run: PingRun,
-	[one, other]: readonly [string, string],
+	[first, other]: readonly [string, string],
 ): {readonly from: Server; readonly to: End} | null {
 	const to = endNamed(network, run.to);
-	if (to === null || !(standsFor(one, to.server) || standsFor(other, to.server))) return null;
-	const sender = standsFor(other, to.server) ? one : other;
+	if (to === null || !(standsFor(first, to.server) || standsFor(other, to.server))) return null;
+	const sender = standsFor(other, to.server) ? first : other;
 	const named = endNamed(network, run.from)?.server;
 	const from = (named === undefined ? serversOf(network) : [named]).find(
 		server => server !== to.server && standsFor(sender, server),

@@ -1,4 +1,4 @@
-/** In a large cluster most turns of a rolling update are alike, and the simulator runs one of each kind. */
+/** A turn of a rolling update stops one node or switch. In a large cluster most turns are equivalent, and the simulator runs one of each kind. */
 import {joined} from '../../core/text.ts';
 import {groupBy} from '../../core/group-by.ts';
 import {nameRanges} from '../../core/name-ranges.ts';
@@ -25,8 +25,8 @@ export function sampleOf(
 	if (kind === 'switches' || turns.length <= FULLY_SIMULATED_MAX || dependsOnEarlierTurns) {
 		return turns;
 	}
-	return [...groupBy(turns, kindOf).values()].map(alike =>
-		alike.reduce((a, b) => (b.moves.size > a.moves.size ? b : a)),
+	return [...groupBy(turns, kindOf).values()].map(similarTurns =>
+		similarTurns.reduce((a, b) => (b.moves.size > a.moves.size ? b : a)),
 	);
 }
 

@@ -138,7 +138,7 @@ export function whyStuck(network: Network, {guest, refusal}: Evacuation['stuck']
 	}
 }
 
-/** A replicated guest could still be copied to a node without a replica, so it is not said that it cannot leave. */
+/** Says why no node can take a guest. It does not claim that a replicated guest cannot leave, since that could be copied to any node. */
 const whyNoNode = ({name, server, replication}: Guest): string =>
 	replication === null
 		? `${name} cannot leave ${server}, as no other node that may run it is in service`

@@ -1,4 +1,4 @@
-/** A plan promises no migration. Each one is a condition of its yes, which a step puts to Proxmox VE before the guest moves. */
+/** A plan cannot promise that a migration works. Each one is a condition of the answer "yes", and a step asks Proxmox VE before the guest moves. */
 import {groupBy} from '../../core/group-by.ts';
 import type {DeviceId} from '../../core/ids.ts';
 import {naturalOrder} from '../../core/name-ranges.ts';
@@ -20,7 +20,7 @@ export type Migration = {
 	readonly targets: readonly [DeviceId, ...DeviceId[]];
 };
 
-/** What to do with a guest that stays, by whether its node comes back. */
+/** The advice for a guest that cannot migrate. It depends on whether its node is only stopped, or is removed. */
 const IF_IT_STAYS = {
 	stop:
 		'Remove what is in the way, or let that guest stay: leave it out of the migrations, ' +
@@ -59,7 +59,7 @@ export function withMigrationCondition(
 					`The configuration of ${guestsText(design, unread)} was not read, and a design does not show what ties a guest to its node.`,
 				]),
 	];
-	const doubted = namesOf(migrations.filter(one => doubtsAbout(one, live).length > 0));
+	const doubted = namesOf(migrations.filter(migration => doubtsAbout(migration, live).length > 0));
 	const conditional = withCondition(plan, {
 		onlyIf: `${guestsText(design, namesOf(migrations))} can migrate`,
 		...(doubted.length > 0 && {
@@ -83,7 +83,9 @@ function doubtsAbout({guest, targets}: Migration, live: Live | null): readonly s
 
 /** One sentence for all guests that have the same obstacle. */
 function obstacleLines(migrations: readonly Migration[], live: Live | null): readonly string[] {
-	const pairs = migrations.flatMap(one => doubtsAbout(one, live).map(why => ({...one, why})));
+	const pairs = migrations.flatMap(migration =>
+		doubtsAbout(migration, live).map(why => ({...migration, why})),
+	);
 	return [...groupBy(pairs, ({why}) => why)].map(
 		([why, same]) => `${named(namesOf(same))} may not migrate: ${why}.`,
 	);
@@ -95,13 +97,13 @@ export function checkOfMigrations(
 	migrations: readonly Migration[],
 	work: keyof typeof IF_IT_STAYS,
 ): PlanStep | null {
-	const own = migrations.filter(({guest}) => isProxmoxNode(network, guest.server));
-	return own.length === 0
+	const onProxmox = migrations.filter(({guest}) => isProxmoxNode(network, guest.server));
+	return onProxmox.length === 0
 		? null
 		: migrationCheck(network, {
-				guests: own.map(({guest}) => guest),
-				targets: [...new Set(own.flatMap(({targets}) => targets))].sort(naturalOrder),
-				obstacles: obstacleLines(own, live),
+				guests: onProxmox.map(({guest}) => guest),
+				targets: [...new Set(onProxmox.flatMap(({targets}) => targets))].sort(naturalOrder),
+				obstacles: obstacleLines(onProxmox, live),
 				ifFails: IF_IT_STAYS[work],
 			});
 }

@@ -40,7 +40,7 @@ export function findPart(network: Network, name: string): Failure {
 		);
 	}
 	if (others.length > 0) {
-		const ids = found.map(one => `\`${one.id}\``);
+		const ids = found.map(candidate => `\`${candidate.id}\``);
 		throw usage(
 			'ambiguous-name',
 			`Several parts of the design are called "${name}".`,
@@ -58,7 +58,7 @@ function cableAt({cables, failureDomains}: Network, nic: string): readonly Failu
 	return failureDomains.filter(({id}) => cable !== undefined && id === `${cable.kind}:${cable.id}`);
 }
 
-/** The catalogue leaves out what nothing depends on, and what is virtual. People may still stop it. */
+/** Returns a part as a failure. The catalogue of failures leaves out virtual parts and those that nothing depends on, so it builds those itself. */
 function partOf(network: Network, domain: FailureDomain): Failure {
 	const {id, kind, title, devices, cables} = domain;
 	return (
@@ -75,7 +75,7 @@ function partOf(network: Network, domain: FailureDomain): Failure {
 
 const NOTHING = failureFrom({id: 'nothing', kind: 'combination', title: '', damage: {}, steps: []});
 
-/** Any number of parts as one failure. */
+/** Combines any number of parts into one failure. */
 export function together(network: Network, [first, ...others]: readonly Failure[]): Failure {
 	if (first === undefined) {
 		return NOTHING;

@@ -8,13 +8,13 @@ export type Plan = {
 	readonly schemaVersion: 1;
 	/** Small letters, digits and `-`, at most 60. It names the scenario. */
 	readonly name: string;
-	/** `Stop node2`. */
+	/** The plan's heading, such as `Stop node2`. */
 	readonly title: string;
 	/** The file of the design that the scenario starts from. */
 	readonly design: string;
 	/** Says that plans are experimental, and why. */
 	readonly experimental?: string;
-	/** ISO 8601. */
+	/** When the plan was made, in ISO 8601. */
 	readonly plannedAt?: string;
 	/** When the oldest report was taken, if one says so: `2025-03-04 09:12 +0100`. */
 	readonly readAt?: string;
@@ -23,7 +23,7 @@ export type Plan = {
 	readonly onlyIf?: string;
 	/** Follows "Yes: ", "No: " or "Cannot tell: ", and has no full stop. */
 	readonly reason: string;
-	/** `static` is a forecast. */
+	/** What the answer rests on. `static` means the forecast alone. */
 	readonly evidence: 'static' | 'simulated';
 	/** Printed between the answer and the steps. One without lines is left out. */
 	readonly sections: readonly Section[];
@@ -45,7 +45,7 @@ export type Section = {
 export type ScenarioFrame = {
 	/** Steps that make the state that the plan starts from, such as parts that are down already. */
 	readonly before: readonly ScenarioStep[];
-	/** The numbers of steps that repeat others for an alike node. The simulator runs them only when asked to. */
+	/** The numbers of steps that repeat others for an equivalent node. The simulator runs them only when asked to. */
 	readonly repeated?: readonly number[];
 	/** Further top-level keys, such as `expect` and `failOnHarm`. */
 	readonly keys: Readonly<Record<string, unknown>>;

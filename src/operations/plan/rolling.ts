@@ -33,7 +33,7 @@ export function planRolling(start: Start, kind: RollingKind): Plan {
 	const verdicts = turns.map(turn => ({turn, ...verdictOn(turn)}));
 	const refused = verdicts.filter(({answer}) => answer === 'no');
 	const decisive = refused[0] ?? verdicts.find(({answer}) => answer === 'cannot-tell');
-	const worst = refused[0]?.turn ?? turns.reduce((a, b) => (isGraver(b, a) ? b : a));
+	const worst = refused[0]?.turn ?? turns.reduce((a, b) => (isWorse(b, a) ? b : a));
 	const unforeseen = refused[0]?.unforeseen ?? null;
 	const sample = sampleOf(turns, kind);
 	const {steps, repeated} = rollingSteps(start, {turns, sample}, kind);
@@ -149,7 +149,7 @@ function nodesOf(design: Network): readonly Failure[] {
 /** Returns the switches to reboot. A stack restarts as one, and a provider's switches are left out. */
 function switchesOf(design: Network): readonly Failure[] {
 	const isOwn = (id: DeviceId): boolean =>
-		design.failureDomains.some(one => one.id === `switch:${id}`);
+		design.failureDomains.some(domain => domain.id === `switch:${id}`);
 	return uniqueParts(
 		design.devices
 			.filter(device => device.kind === 'switch')
@@ -163,14 +163,14 @@ function switchesOf(design: Network): readonly Failure[] {
 	);
 }
 
-function isGraver(one: Assessment, other: Assessment): boolean {
-	const [a, b] = [gravityOf(one), gravityOf(other)];
+function isWorse(assessment: Assessment, other: Assessment): boolean {
+	const [a, b] = [severityFigures(assessment), severityFigures(other)];
 	const index = a.findIndex((figure, position) => figure !== b[position]);
 	return index !== -1 && (a[index] ?? 0) > (b[index] ?? 0);
 }
 
 /** The figures that rank how disruptive a turn is, the most important first. */
-function gravityOf(turn: Assessment): readonly number[] {
+function severityFigures(turn: Assessment): readonly number[] {
 	const {losses, pinned, moves, halted, network, failure} = turn;
 	const daemons = sharedStores(network).flatMap(({serverDaemons}) => serverDaemons);
 	return [

@@ -62,10 +62,10 @@ export function planShutdown(start: Start): Plan {
 				text,
 				cost: null,
 				during: {check: {text: 'They are off.', commands: []}, expect: {wait: 'settled'}},
-				after: index === 0 ? wholeAgain(start) : PARTLY_BACK,
+				after: index === 0 ? healthyAgain(start) : PARTLY_BACK,
 			}),
 		),
-	].filter(one => one !== null);
+	].filter(candidate => candidate !== null);
 	const steps = [
 		healthStep(start, {isNetwork: false}),
 		...(isFrozen(start) ? [disarming(start, DISARMED_BEFORE).close] : []),
@@ -73,7 +73,7 @@ export function planShutdown(start: Start): Plan {
 	];
 	const {answer, reason, sections} = verdictOnShutdown(start);
 	const lengthOf = (half: 'open' | 'close'): string =>
-		roundedDuration(sum(brackets.map(one => ('open' in one ? (one[half].durationMs ?? 0) : 0))));
+		roundedDuration(sum(brackets.map(part => ('open' in part ? (part[half].durationMs ?? 0) : 0))));
 	const duration = durationSection(network, steps);
 	return {
 		schemaVersion: 1,
@@ -169,7 +169,7 @@ const PARTLY_BACK: Gate = {
 	expect: {wait: '2min'},
 };
 
-const wholeAgain = (start: Start): Gate => ({
+const healthyAgain = (start: Start): Gate => ({
 	check: healthCheck(start, {
 		isNetwork: true,
 		without: guestMachines(start.design).map(({name}) => name),

@@ -1,4 +1,4 @@
-/** A plan after the simulator has run its scenario. The simulator can take a yes away, and never gives one. */
+/** Adds the result of simulating a plan's scenario to the plan. It can turn a "yes" into another answer, but never the reverse. */
 import {capital} from '../../core/text.ts';
 import {formatDurationMs} from '../../core/units.ts';
 import type {ScenarioRun} from '../../engines/interface/run.types.ts';
@@ -16,9 +16,9 @@ import {isServer} from './parts.ts';
 import type {Plan} from './plan.types.ts';
 
 /**
- * The forecast knows the state after a failover, and not its length. A link that goes down ends a bond member or a corosync link at
- * once. Everything listed here waits for timers, and so does whatever a server other than a node carries, and a node that holds an
- * address or storage other than Ceph's.
+ * Whether stopping these parts starts a failover that waits for timers. The forecast knows only the state after a failover, not how long it takes.
+ * A bond or corosync notices a link that goes down at once. Routing, tunnels and spanning trees take time, and so does moving an address
+ * or storage other than Ceph. Bond delays and LACP renegotiation matter only if something other than a node stops.
  */
 export function dependsOnTimers(network: Network, parts: readonly Failure[]): boolean {
 	const {devices, routing, overlays, workload, cluster} = network;
@@ -93,7 +93,7 @@ const wrongLines = (wrong: TestResult['claims'], cause: string | null): readonly
 const firstFinding = (wrong: TestResult['claims'], reason: TestResult['reason']): string =>
 	wrong[0]?.found ?? reason?.replace(/\.$/, '') ?? 'the steps did not run to their end';
 
-/** The simulator had to run the steps, and could not. */
+/** Notes in the plan that the simulator could not run its steps. A "yes" becomes "cannot tell". */
 export function withoutProof(plan: Plan, why: string): Plan {
 	const reason = 'the forecast finds no harm, but the simulator could not run the steps';
 	return {

@@ -68,10 +68,9 @@ export const seconds = (ms: number): string => String(ms / 1000);
 /** Formats a size in the unit that the design is likely to have. */
 export function sizeText(bytes: number | null): string {
 	const units = {TiB: 2 ** 40, TB: 1e12, GiB: 2 ** 30, GB: 1e9, MiB: 2 ** 20};
-	const [unit, size] = Object.entries(units).find(([, one]) => (bytes ?? 0) % one === 0) ?? [
-		'GB',
-		1e9,
-	];
+	const [unit, size] = Object.entries(units).find(
+		([, unitBytes]) => (bytes ?? 0) % unitBytes === 0,
+	) ?? ['GB', 1e9];
 	return bytes === null || bytes === 0 ? '' : `${Number((bytes / size).toFixed(2))} ${unit}`;
 }
 

@@ -71,16 +71,16 @@ function forEach(
 		}
 		return verb === 'shutdown' && isKilledWhenSlow(network, guest) ? ` ${HA_SHUTDOWN_OPTION}` : '';
 	};
-	const alike = groupBy(guests, guest => guest.kind + optionsOf(guest));
-	const lines = [...alike.values()].flatMap(own => {
-		const {tool} = TOOLS[own[0].kind];
-		const rest = optionsOf(own[0]);
+	const byOptions = groupBy(guests, guest => guest.kind + optionsOf(guest));
+	const lines = [...byOptions.values()].flatMap(group => {
+		const {tool} = TOOLS[group[0].kind];
+		const rest = optionsOf(group[0]);
 		// `qm start` fails for a guest that has started with its node.
 		const command = (id: string): string =>
 			verb === 'start' ? `pvenode startall --force 1 --vms ${id}` : `${tool} ${verb} ${id}${rest}`;
-		const ids = own.flatMap(({vmid}) => vmid ?? []);
-		const names = own.filter(({vmid}) => vmid === undefined).map(nameInProxmox);
-		const byName = (name: string): string => command(`"${vmidLookup(own[0].kind, name)}"`);
+		const ids = group.flatMap(({vmid}) => vmid ?? []);
+		const names = group.filter(({vmid}) => vmid === undefined).map(nameInProxmox);
+		const byName = (name: string): string => command(`"${vmidLookup(group[0].kind, name)}"`);
 		return [
 			...ids.map(id => command(String(id))),
 			...(names.length < 2
@@ -158,9 +158,9 @@ export function guestsMigrated(
 ): Bracket {
 	const who = guestsText(network, namesOf(moves.map(([guest]) => guest)));
 	const id = faultId(network, 'migrated', from);
-	const targets = [...groupBy(moves, ([, to]) => to)].map(([to, own]) => ({
+	const targets = [...groupBy(moves, ([, to]) => to)].map(([to, targetMoves]) => ({
 		to,
-		guests: own.map(([guest]) => guest),
+		guests: targetMoves.map(([guest]) => guest),
 	}));
 	const places = targets.map(({to, guests}) => `${guestWords(network, guests)} to ${to}`);
 	const byTarget = Object.fromEntries(

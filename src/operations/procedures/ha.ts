@@ -83,7 +83,7 @@ type Disarming = {
  */
 export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarming): Bracket {
 	const hasCommand = proxmoxVersion(network) >= 9 && !lacksCommand;
-	const one = nodes.slice(0, 1);
+	const firstNode = nodes.slice(0, 1);
 	const guests = (verb: string, names: readonly string[]) =>
 		names.flatMap(name => run(nodes, `systemctl ${verb} pve-ha-${name}`));
 	return bracket(
@@ -97,12 +97,12 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 						: ' A node that boots meanwhile starts both services again.'
 				}`,
 			commands: hasCommand
-				? run(one, 'ha-manager crm-command disarm-ha freeze')
+				? run(firstNode, 'ha-manager crm-command disarm-ha freeze')
 				: guests('stop', ['lrm', 'crm']),
 			check: hasCommand
 				? {
 						text: 'The `fencing` line says `disarmed`. `disarming` is not safe yet.',
-						commands: run(one, 'ha-manager status'),
+						commands: run(firstNode, 'ha-manager status'),
 					}
 				: {
 						text: 'Both are `inactive` on every node.',
@@ -116,11 +116,11 @@ export function disarmedHa(network: Network, {nodes, id, lacksCommand}: Disarmin
 		{
 			title: 'Arm HA',
 			commands: hasCommand
-				? run(one, 'ha-manager crm-command arm-ha')
+				? run(firstNode, 'ha-manager crm-command arm-ha')
 				: guests('start', ['crm', 'lrm']),
 			check: {
 				text: 'The master is active, and no guest is frozen.',
-				commands: run(one, 'ha-manager status'),
+				commands: run(firstNode, 'ha-manager status'),
 			},
 			durationMs: HA_ROUNDS_MS,
 			scenario: [{heal: id}, HA_ROUNDS],
@@ -136,16 +136,16 @@ export function pausedPacemaker({cluster}: Network, nodes: readonly DeviceId[]):
 			'maintenance-mode': isPaused,
 			...(agent !== null && {'stonith-enabled': !isPaused}),
 		});
-		const each = (words: (value: boolean) => string) =>
+		const runForProperties = (words: (value: boolean) => string) =>
 			run(
 				nodes.slice(0, 1),
 				values.map(([name, value]) => `crm_attribute --name ${name} ${words(value)}`),
 			);
 		return {
-			commands: each(value => `--update ${value}`),
+			commands: runForProperties(value => `--update ${value}`),
 			check: {
 				text: `${joined(values.map(([name, value]) => `\`${name}\` is \`${value}\``))}.`,
-				commands: each(() => '--query'),
+				commands: runForProperties(() => '--query'),
 			},
 			durationMs: 0,
 			scenario: [],

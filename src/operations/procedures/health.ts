@@ -47,7 +47,7 @@ export function redundancyCheck(
 	{members, off, isNetwork}: CheckScope,
 ): Instruction {
 	const {cluster, workload, devices} = design;
-	const one = members.slice(0, 1);
+	const firstMember = members.slice(0, 1);
 	const up = (ends: readonly {readonly device: DeviceId}[]) =>
 		[...new Set(ends.map(({device}) => device))].filter(id => !off.has(id));
 	const bonded = members.filter(id =>
@@ -57,11 +57,11 @@ export function redundancyCheck(
 	);
 	const multipath = workload.sharedDisks.filter(disk => disk.multipath !== null);
 	const signs: readonly HealthCheck[] = [
-		[cluster !== null, 'all votes are there', one, quorumCommand(design)],
+		[cluster !== null, 'all votes are there', firstMember, quorumCommand(design)],
 		[
 			cluster?.transport === 'knet',
 			'every link is `connected`',
-			isNetwork ? members : one,
+			isNetwork ? members : firstMember,
 			'corosync-cfgtool -n',
 		],
 		[

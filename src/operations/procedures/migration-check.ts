@@ -66,8 +66,11 @@ export function migrationCheck(
 		check: {
 			text: texts.filter(text => text !== false).join(' '),
 			commands: [
-				...[...byNode].flatMap(([node, own]) =>
-					run([node], [...new Set(own.map(({kind}) => queryLoop(node, kind, hasContainerQuery)))]),
+				...[...byNode].flatMap(([node, nodeGuests]) =>
+					run(
+						[node],
+						[...new Set(nodeGuests.map(({kind}) => queryLoop(node, kind, hasContainerQuery)))],
+					),
 				),
 				...run([...new Set([...byNode.keys(), ...targets])], NODE_COMMANDS),
 			],

@@ -23,7 +23,7 @@ export const isProxmoxNode = (network: Network, device: DeviceId): boolean =>
 
 export const isRhel = ({cluster}: Network): boolean => cluster?.preset === 'rhel-ha';
 
-/** A SAN or NAS outside the cluster has its own interface, and no shell to count on. */
+/** Returns the SANs and NASes outside the cluster. They have their own management interface, and may have no shell. */
 export function appliancesOf(network: Network): readonly Server[] {
 	const targets = new Set([
 		...network.workload.sharedDisks.flatMap(controllersOf),

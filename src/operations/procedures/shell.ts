@@ -32,7 +32,7 @@ export function merged(blocks: readonly Commands[]): readonly Commands[] {
 	return [...byServers.values()];
 }
 
-/** A step that only looks. */
+/** Builds a step that checks something and changes nothing. */
 export const checkStep = (
 	step: Pick<PlanStep, 'title' | 'text' | 'check' | 'ifFails'>,
 ): PlanStep => ({
@@ -54,20 +54,20 @@ export function bracket(open: Half, close: Half): Bracket {
 	return {open: {cost: null, ...open, wayBack}, close: {cost: null, ...close, wayBack: null}};
 }
 
-/** The first to be opened is the last to be closed. */
+/** Wraps steps in brackets, each of which has an opening and a closing step. The first to be opened is the last to be closed. */
 export function nested(
 	parts: readonly (Bracket | PlanStep | null)[],
 	inner: readonly PlanStep[] = [],
 ): readonly PlanStep[] {
-	const used = parts.filter(one => one !== null);
+	const used = parts.filter(part => part !== null);
 	return [
-		...used.map(one => ('open' in one ? one.open : one)),
+		...used.map(part => ('open' in part ? part.open : part)),
 		...inner,
-		...used.flatMap(one => ('open' in one ? one.close : [])).reverse(),
+		...used.flatMap(part => ('open' in part ? part.close : [])).reverse(),
 	];
 }
 
-/** The whole sequence: each way back names the later step that it is, and each step says what to do when its check fails. */
+/** Links the steps of a finished plan: a rollback that is also a later step names that step, and each step says what to do if its check fails. */
 export function linked(steps: readonly PlanStep[]): readonly PlanStep[] {
 	const numbers = new Map(steps.map(({commands}, index) => [commands, index + 1]));
 	return steps.map(step => {
@@ -94,7 +94,7 @@ export function nodeSelector({cluster}: Network, nodes: readonly DeviceId[]): st
 	if (
 		nodes.length > 1 &&
 		nodes.length === members.length &&
-		nodes.every(one => members.includes(one))
+		nodes.every(node => members.includes(node))
 	) {
 		return 'members';
 	}

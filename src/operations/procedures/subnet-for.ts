@@ -5,12 +5,12 @@ import type {StackEnd} from '../../model/network/workload.types.ts';
 
 /** Returns the smallest subnet with all these addresses, which on a routed mesh is larger than each interface's. */
 export function subnetFor(network: Network, ends: readonly StackEnd[]): string | null {
-	const [own] = ends.slice(0, 1).flatMap(end => portOf(network, end).addresses);
-	if (own === undefined) {
+	const [firstAddress] = ends.slice(0, 1).flatMap(end => portOf(network, end).addresses);
+	if (firstAddress === undefined) {
 		return null;
 	}
-	const subnets = Array.from({length: own.prefixLength + 1}, (_, shorter) =>
-		subnetOf({...own, prefixLength: own.prefixLength - shorter}),
+	const subnets = Array.from({length: firstAddress.prefixLength + 1}, (_, shorter) =>
+		subnetOf({...firstAddress, prefixLength: firstAddress.prefixLength - shorter}),
 	);
 	return subnets.find(subnet => ends.every(({address}) => isInSubnet(address, subnet))) ?? null;
 }

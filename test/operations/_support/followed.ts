@@ -100,7 +100,7 @@ export function clusterAfter(done: Exported): {name: string; text: string}[] {
 			]),
 		),
 	};
-	const own = (network.cluster?.members ?? []).flatMap(({device}) => [
+	const memberFiles = (network.cluster?.members ?? []).flatMap(({device}) => [
 		[`${device}/pveversion.txt`, `pve-manager/${proxmoxVersion(network)}.2.1/0a1b2c3d\n`],
 		[
 			`${device}/sessions.txt`,
@@ -117,7 +117,7 @@ export function clusterAfter(done: Exported): {name: string; text: string}[] {
 	return [
 		...files.map(({path, text}) => [path, text]),
 		...Object.entries(shared).map(([path, text]) => [`${first}/${path}`, text]),
-		...own,
+		...memberFiles,
 		...neighbours,
 	].flatMap(([name = '', text = '']) => (text === '' ? [] : [{name, text}]));
 }

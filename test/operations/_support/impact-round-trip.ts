@@ -50,6 +50,6 @@ function rowsByFailure(network: Network): Map<string, Row> {
 		const isUnseen = /^(shared-risk|site):/.test(id) || (id.startsWith('switch:') && !seen.has(id));
 		return isUnseen ? [] : [[id, row]];
 	});
-	const isWhole = ([, {id}]: [string, Row]): number => Number(id.startsWith('shared-risk:'));
-	return new Map(rows.toSorted((a, b) => isWhole(a) - isWhole(b)));
+	const isSharedRisk = ([, {id}]: [string, Row]): number => Number(id.startsWith('shared-risk:'));
+	return new Map(rows.toSorted((a, b) => isSharedRisk(a) - isSharedRisk(b)));
 }

@@ -14,7 +14,7 @@ type Parameters = {
 };
 
 const listOf = (item: Format): Format => ({
-	test: value => value.split(',').every(one => item.test(one)),
+	test: value => value.split(',').every(part => item.test(part)),
 });
 const between = (min: number, max: number): Format => ({
 	test: value => /^\d+$/.test(value) && +value >= min && +value <= max,
@@ -35,7 +35,7 @@ const SIZES = {size: between(1, 7), min_size: between(1, 7)};
 
 const numbered = (count: number, name: string) =>
 	Array.from({length: count}, (_, at) => name.replace('#', String(at)));
-const each = <Value>(names: string[], value: Value) =>
+const sameForAll = <Value>(names: string[], value: Value) =>
 	Object.fromEntries(names.map(name => [name, value]));
 const [LINKS, RINGS, BINDNETS] = [
 	numbered(8, 'link#'),
@@ -45,12 +45,12 @@ const [LINKS, RINGS, BINDNETS] = [
 const MEMBER = {
 	nodeid: between(1, Infinity),
 	votes: between(1, Infinity),
-	...each(LINKS, LINK),
-	...each(RINGS, IP),
+	...sameForAll(LINKS, LINK),
+	...sameForAll(RINGS, IP),
 };
 const LINK_VERSIONS = {
-	...each<[number, number]>(LINKS, [6, 9]),
-	...each<[number, number]>([...RINGS, ...BINDNETS], [5, 5]),
+	...sameForAll<[number, number]>(LINKS, [6, 9]),
+	...sameForAll<[number, number]>([...RINGS, ...BINDNETS], [5, 5]),
 };
 
 const storage = (
@@ -67,7 +67,7 @@ const GUEST_DISKS = /^(images|rootdir)$/;
 const COMMANDS: Record<string, Parameters> = {
 	'pvecm create': {
 		args: [{test: name => name.length <= 15 && NODE.test(name)}],
-		options: {...MEMBER, ...each(BINDNETS, IP), 'token-coefficient': between(0, Infinity)},
+		options: {...MEMBER, ...sameForAll(BINDNETS, IP), 'token-coefficient': between(0, Infinity)},
 		versions: {...LINK_VERSIONS, 'token-coefficient': [9, 9]},
 	},
 	'pvecm add': {

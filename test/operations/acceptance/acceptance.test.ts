@@ -106,15 +106,15 @@ const macOf = (host: string, name: string): string =>
 	)?.[1] ?? '';
 
 test('case 9: a swap fails without LLDP, although every ping passes', async t => {
-	const [own, other] = [macOf('node1', 'bond0'), macOf('node1', 'bond1')];
+	const [bondMac, other] = [macOf('node1', 'bond0'), macOf('node1', 'bond1')];
 	// The right address is known too, but on the interface that the pings do not use.
-	const overheard = `{"dst":"10.1.0.1","dev":"vmbr0.20","lladdr":"${own}"},{"dst":"10.1.0.1"`;
+	const overheard = `{"dst":"10.1.0.1","dev":"vmbr0.20","lladdr":"${bondMac}"},{"dst":"10.1.0.1"`;
 	const result = await replay({
 		edit: (output, host, isFirst) =>
 			isFirst || host === 'node1'
 				? without('lldpctl', output)
 				: output
-						.replace(`"lladdr":"${own}"`, `"lladdr":"${other}"`)
+						.replace(`"lladdr":"${bondMac}"`, `"lladdr":"${other}"`)
 						.replace('{"dst":"10.1.0.1"', overheard),
 	});
 	t.deepEqual(checksOf(result, 'fail'), ['swapped-cables']);

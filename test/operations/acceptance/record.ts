@@ -45,19 +45,19 @@ async function makeInitrd(): Promise<void> {
 	if (!existsSync(join(folder, 'root.cpio'))) {
 		execFileSync('bash', ['test/kernel/_support/initramfs.sh', folder], {stdio: 'inherit'});
 	}
-	const own = join(folder, 'acceptance');
-	mkdirSync(own, {recursive: true});
+	const acceptanceFolder = join(folder, 'acceptance');
+	mkdirSync(acceptanceFolder, {recursive: true});
 	const inImage = ['run', '--rm', '--network=none', await sshImage(), 'sh', '-c', EXPORT];
-	execFileSync('tar', ['-x', '-C', own], {
+	execFileSync('tar', ['-x', '-C', acceptanceFolder], {
 		input: execFileSync('docker', inImage, {maxBuffer: Infinity}),
 	});
-	writeFileSync(join(own, 'init'), INIT, {mode: 0o755});
+	writeFileSync(join(acceptanceFolder, 'init'), INIT, {mode: 0o755});
 	const archive = execFileSync('sh', ['-c', 'find . | cpio --quiet -o -H newc'], {
-		cwd: own,
+		cwd: acceptanceFolder,
 		maxBuffer: Infinity,
 	});
 	writeFileSync(
-		join(own, '../acceptance.initrd'),
+		join(acceptanceFolder, '../acceptance.initrd'),
 		Buffer.concat([readFileSync(join(folder, 'root.cpio')), archive]),
 	);
 }

@@ -57,10 +57,10 @@ const OPPOSITES = new Map(
 		['fast', 'slow'],
 		['1', '0'],
 	].flatMap(
-		([one = '', other = '']) =>
+		([first = '', other = '']) =>
 			[
-				[one, other],
-				[other, one],
+				[first, other],
+				[other, first],
 			] as const,
 	),
 );
@@ -75,7 +75,7 @@ const changesOf = (line: string): readonly string[] =>
 		'',
 	].filter(changed => changed !== line);
 
-/** Lines that are alike but for their numbers, or one whole block of statistics, are of one kind. */
+/** Lines that differ only in their numbers, or one whole block of statistics, are of one kind. */
 const kindOf = (line: string): string =>
 	line
 		.replaceAll(/[\d.:/]+/g, '')

@@ -94,8 +94,8 @@ test('a slower link is serious, a faster one is not, and one without ethtool is 
 
 test('a cable that was moved to the other switch is serious, whatever the design calls its switches', t => {
 	const {switches = {}} = imported(HARBOUR).spec;
-	const [one = '', other = ''] = Object.keys(switches);
-	const design = designOf(HARBOUR).replaceAll(one, 'left').replaceAll(other, 'right');
+	const [firstSwitch = '', other = ''] = Object.keys(switches);
+	const design = designOf(HARBOUR).replaceAll(firstSwitch, 'left').replaceAll(other, 'right');
 	t.deepEqual(audit(design, HARBOUR)?.differences, []);
 	const moved = HARBOUR.map(({name, text}) => ({
 		name,

@@ -165,7 +165,7 @@ test('the SCSI result tells a lost connection from a bad disk', async t => {
 	t.is(await causeOf(badSector, [0, 'beta', 'multipathd[3]: sdf: mark as failed']), 'path-down');
 });
 
-test('no path is said to be left if another failed after the last count', async t => {
+test('no path is reported as remaining if another failed after the last count', async t => {
 	const lines = [
 		'checker failed path 8:32 in map lun',
 		'lun: remaining active paths: 1',

@@ -36,11 +36,11 @@ for (const hosts of [3, 4]) {
 			const {outage, unrest, planned} = await explainFiles(
 				Object.fromEntries(nodes.map(node => [`${node}.log`, journalOf(recording, node)])),
 			);
-			const [said, wanted] = [(outage ?? unrest)?.first?.text, FIRST[fault] ?? null];
+			const [stated, wanted] = [(outage ?? unrest)?.first?.text, FIRST[fault] ?? null];
 			if (wanted === null) {
-				t.is(said, undefined);
+				t.is(stated, undefined);
 			} else {
-				t.regex(said ?? '', new RegExp(wanted.replace('VICTIM', victim)));
+				t.regex(stated ?? '', new RegExp(wanted.replace('VICTIM', victim)));
 			}
 			t.is(planned.length, Number(fault === 'osd-stop'));
 		});

@@ -205,7 +205,7 @@ test('of two long absences, the longer is explained', async t => {
 	t.is((outage?.toMs ?? 0) - (outage?.fromMs ?? 0), 9_992_000);
 });
 
-test('one link is not said to have failed alone where the other fails much later', async t => {
+test('one link is not reported to have failed alone where the other fails much later', async t => {
 	const flaps = Array.from({length: 150}, (_, index) => [
 		corosync(20 * index, 'alpha', '[KNET  ] link: host: 2 link: 1 is down'),
 		corosync(20 * index + 1, 'alpha', '[KNET  ] rx: host: 2 link: 1 is up'),

@@ -24,7 +24,7 @@ const until = (lines: readonly Line[], ends: Record<string, number>) =>
 	explainFiles(filesOf(lines.filter(([second, node]) => second <= (ends[node] ?? Infinity))));
 
 const allApart = NODES.flatMap(node =>
-	misses(0, node, [NODES.filter(one => one !== node), [node]]),
+	misses(0, node, [NODES.filter(peer => peer !== node), [node]]),
 );
 
 test('links show that all lost each other, where one log alone reaches the new membership', async t => {
@@ -130,8 +130,8 @@ test('a port is the sure cause only if corosync lost its links while it was down
 });
 
 test('a stop is surely planned only if the node’s own log goes on until it is back', async t => {
-	const whole = await explainLines(reboots(0, 'gamma'));
-	t.like(whole, {open: [], planned: [{certainty: 'sure'}]});
+	const complete = await explainLines(reboots(0, 'gamma'));
+	t.like(complete, {open: [], planned: [{certainty: 'sure'}]});
 	const cut = await until(reboots(0, 'gamma'), {gamma: 0});
 	t.like(cut, {outage: null, planned: [{certainty: 'likely'}]});
 	t.regex(cut.open.at(-1) ?? '', /`journalctl --since "2026-06-09 13:45"/);

@@ -151,9 +151,9 @@ Jun 09 14:00:09 alpha stonith-ng[20]: notice: log_operation: Operation 'reboot' 
 test('two nodes that each keep quorum alone are a split brain', async t => {
 	const side = (
 		node: string,
-		own: number,
-	) => `Jun 09 14:00:05 ${node} corosync\\[9\\]: \\[TOTEM \\] A new membership (192.0.2.${own}:44) was formed. Members left: ${3 - own}
-Jun 09 14:00:05 ${node} corosync\\[9\\]: \\[QUORUM\\] Members\\[1\\]: ${own}`;
+		nodeid: number,
+	) => `Jun 09 14:00:05 ${node} corosync\\[9\\]: \\[TOTEM \\] A new membership (192.0.2.${nodeid}:44) was formed. Members left: ${3 - nodeid}
+Jun 09 14:00:05 ${node} corosync\\[9\\]: \\[QUORUM\\] Members\\[1\\]: ${nodeid}`;
 	const {outage} = await answer(`${side('alpha', 1)}\n${side('beta', 2)}`);
 	t.regex(outage?.lost.join() ?? '', /Two parts of the cluster had quorum/);
 });
@@ -240,7 +240,7 @@ ${AT} pmxcfs[9]: [dcdb] notice: members: 1/9`);
 	);
 });
 
-test('the first membership of an excerpt is not said to have the same members as before', async t => {
+test('the first membership of an excerpt is not reported to have the same members as before', async t => {
 	const retransmit = (minute: number) =>
 		`Jun 09 14:0${minute}:30 alpha corosync[9]: [TOTEM ] Retransmit List: 3f`;
 	const explanation = await answer(

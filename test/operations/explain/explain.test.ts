@@ -26,7 +26,7 @@ async function explained(...names: readonly string[]): Promise<Explained> {
 	return explain(logs, {clock: () => NOW});
 }
 
-const told = async (text: string): Promise<Explained> =>
+const explainText = async (text: string): Promise<Explained> =>
 	explain([{name: 'node.log', text: [text]}], {clock: () => NOW});
 
 test('a switch that took all nodes down is found, with the resets that followed', async t => {
@@ -63,7 +63,7 @@ test('one log claims nothing about nodes that it cannot know', async t => {
 });
 
 test('each form of journalctl and syslog gives the same answer', async t => {
-	const said = [
+	const messages = [
 		['kernel', 'e1000e 0000:00:1f.6 eno1: Detected Hardware Unit Hang:'],
 		['corosync[7]', '[KNET  ] link: host: 2 link: 0 is down'],
 		['corosync[7]', '[KNET  ] link: host: 3 link: 0 is down'],
@@ -93,17 +93,19 @@ test('each form of journalctl and syslog gives the same answer', async t => {
 			}),
 	};
 	for (const [form, write] of Object.entries(forms)) {
-		const lines = said.map(([program, text], index) => write(times[index] ?? '', program, text));
-		const {outage} = (await told(lines.join('\n'))).explanation;
+		const lines = messages.map(([program, text], index) =>
+			write(times[index] ?? '', program, text),
+		);
+		const {outage} = (await explainText(lines.join('\n'))).explanation;
 		t.is(outage?.first?.cause, 'card-hangs', form);
 		t.is(outage?.first?.atMs, at(3, 0, 0), form);
 		t.is(outage?.fromMs, at(3, 0, 9), form);
 	}
 });
 
-test('a node that is reset while it has quorum is told, with the writes that were stuck', async t => {
+test('a node that is reset while it has quorum is reported, with the writes that were stuck', async t => {
 	const {outage} = (
-		await told(`Nov 21 03:00:16 pve2 corosync[27]:   [QUORUM] Sync members[2]: 2 3
+		await explainText(`Nov 21 03:00:16 pve2 corosync[27]:   [QUORUM] Sync members[2]: 2 3
 Nov 21 03:00:16 pve2 corosync[27]:   [TOTEM ] A new membership (2.77e) was formed. Members
 Nov 21 03:00:17 pve2 pmxcfs[18]: [status] notice: cpg_send_message retry 80
 Nov 21 03:00:34 pve2 watchdog-mux[16]: client watchdog expired - disable watchdog updates`)
@@ -129,7 +131,7 @@ Nov 21 03:00:09 pve1 corosync[12]:   [QUORUM] Members[1]: 1`;
 
 test('where one of three went silent, nothing is claimed about its cables', async t => {
 	const {outage} = (
-		await told(`Nov 21 03:00:38 pve1 corosync[12]:   [KNET  ] link: host: 3 link: 0 is down
+		await explainText(`Nov 21 03:00:38 pve1 corosync[12]:   [KNET  ] link: host: 3 link: 0 is down
 Nov 21 03:00:38 pve1 corosync[12]:   [KNET  ] link: host: 3 link: 1 is down
 Nov 21 03:00:44 pve1 corosync[12]:   [QUORUM] Sync members[2]: 1 2
 Nov 21 03:00:44 pve1 corosync[12]:   [TOTEM ] A new membership (1.5a) was formed. Members left: 3

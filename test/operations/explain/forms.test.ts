@@ -24,14 +24,14 @@ const night: Line[] = [
 	...rejoins(185, 'beta'),
 ];
 const plain = filesOf(night);
-const each = (change: (lines: readonly string[]) => readonly string[]): Files =>
+const mapFiles = (change: (lines: readonly string[]) => readonly string[]): Files =>
 	Object.fromEntries(Object.entries(plain).map(([name, lines]) => [name, change(lines)]));
 const beta = plain['beta.log'] ?? [];
 const changeAt = (changeMs: number, byMs: number) => (second: number) =>
 	stampOf(changeMs + (second - 30) * 1000 + (second < 30 ? 0 : byMs));
 
 const FORMS: Record<string, Files> = {
-	'backwards, as by journalctl -r': each(lines => lines.toReversed()),
+	'backwards, as by journalctl -r': mapFiles(lines => lines.toReversed()),
 	'all nodes in one file': {'all.txt': Object.values(plain).flat()},
 	'rotated files in the wrong order': {
 		...plain,
@@ -48,17 +48,17 @@ const FORMS: Record<string, Files> = {
 		...plain,
 		'beta.txt': ['[Tue Jun  9 14:03:55 2026] Linux version 6.8.12-4-pve'],
 	},
-	'Korean months': each(lines => lines.map(line => line.replace('Jun', ' 6월'))),
-	'Finnish months': each(lines => lines.map(line => line.replace('Jun', 'kesä'))),
-	'months of no known language': each(lines => lines.map(line => line.replace('Jun', 'Xyz'))),
-	'a quoted mail, broken at blanks': each(lines =>
+	'Korean months': mapFiles(lines => lines.map(line => line.replace('Jun', ' 6월'))),
+	'Finnish months': mapFiles(lines => lines.map(line => line.replace('Jun', 'kesä'))),
+	'months of no known language': mapFiles(lines => lines.map(line => line.replace('Jun', 'Xyz'))),
+	'a quoted mail, broken at blanks': mapFiles(lines =>
 		lines.flatMap(line => line.match(/\S.{0,59}(?= |$)/g) ?? []).map(line => `> ${line}`),
 	),
-	'a terminal that breaks words': each(lines =>
+	'a terminal that breaks words': mapFiles(lines =>
 		lines.flatMap(line => line.match(/.{1,70}/g) ?? []),
 	),
-	'a page that lost its line breaks': each(lines => [lines.join(' ')]),
-	'non-breaking spaces': each(lines => lines.map(line => line.replaceAll(' ', '\u00A0'))),
+	'a page that lost its line breaks': mapFiles(lines => [lines.join(' ')]),
+	'non-breaking spaces': mapFiles(lines => lines.map(line => line.replaceAll(' ', '\u00A0'))),
 	'the night in which summer time ends': filesOf(
 		night,
 		changeAt(Date.UTC(2026, 9, 25, 3), -3_600_000),
@@ -111,12 +111,12 @@ test('every form of journalctl is read', async t => {
 	}
 });
 
-test('entries of several lines are read alike with a terminal’s colours and padding', async t => {
+test('entries of several lines are read the same with a terminal’s colours and padding', async t => {
 	for (const form of ['verbose', 'json-pretty', 'json']) {
 		const text = await readFile(`test/fixtures/logs/journal/${form}.log`, 'utf8');
 		const pasted = text.replaceAll(/^.+$/gm, '\u001B[32m$&\u001B[0m  ');
 		const [clean, coloured] = await Promise.all(
-			[text, pasted].map(async one => (await explainFiles({'a.log': [one]})).outage),
+			[text, pasted].map(async logText => (await explainFiles({'a.log': [logText]})).outage),
 		);
 		t.deepEqual(coloured, clean, form);
 	}

@@ -121,7 +121,7 @@ test('the HA manager’s line about a guest on a lost node is understood, and is
 	t.true(logs.programs?.every(({unknownCount}) => unknownCount === 0));
 });
 
-test('a whole journal is not asked for again', async t => {
+test('an unfiltered journal is not asked for again', async t => {
 	const nodes = ['alpha', 'beta', 'gamma'];
 	const rest = (node: string): Line[] => [
 		kernel(-900, node, 'audit: backlog limit'),

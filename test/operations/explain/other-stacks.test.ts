@@ -135,7 +135,7 @@ test('a port that flaps and slows down is named, though corosync did not notice'
 	);
 });
 
-test('nothing is said of the quorum of a peer that is first heard of when it joins', async t => {
+test('nothing is claimed about the quorum of a peer that is first heard of when it joins', async t => {
 	const {outage} = await explainOnly(
 		...ring(0, 'alpha', {members: ['alpha'], joined: ['alpha']}),
 		corosync(
@@ -184,14 +184,14 @@ test('lines without a cluster daemon do not deny a loss of quorum', async t => {
 	t.notRegex(text, /show no loss/);
 });
 
-test('a monitor that shuts down for want of space is told with its cause', async t => {
+test('a monitor that shuts down for want of space is reported with its cause', async t => {
 	const line =
 		'ceph-mon[9]: 2026-06-09T14:00:00.000+0000 7f00aa0006c0 -1 mon.beta@0(leader).data_health(44) ' +
 		'reached critical levels of available space on local monitor storage -- shutdown!';
 	t.regex(printed(await explainOnly([0, 'beta', line])), /lost mon\.beta[^]*disk of beta was full/);
 });
 
-test('a decision to fence is not told as its outcome', async t => {
+test('a decision to fence is not reported as its outcome', async t => {
 	const {outage} = await explainOnly(
 		pacemaker(0, 'controld', 'error: Result of stop operation for data on alpha: Timed Out'),
 		pacemaker(1, 'schedulerd', 'warning: Cluster node alpha will be fenced: data failed there'),

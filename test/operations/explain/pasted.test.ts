@@ -33,7 +33,7 @@ const ALL_RESET = ['pve1.log', 'pve2.log', 'pve3.log'].map(name => ({
 for (const [title, paste] of Object.entries(PASTES)) {
 	test(`logs that are ${title} give the same answer, or none`, async t => {
 		const prng = createPrng(1);
-		const all = recordings.map(one => journalsOf(one, 'excerpts of all nodes', prng));
+		const all = recordings.map(recording => journalsOf(recording, 'excerpts of all nodes', prng));
 		for (const logs of [ALL_RESET, ...all]) {
 			const change = paste(prng);
 			const pasted = logs.map(({name, text}) => ({
@@ -46,8 +46,8 @@ for (const [title, paste] of Object.entries(PASTES)) {
 						.join('\n'),
 				],
 			}));
-			const [whole, now] = [gistOf(await explained(logs)), gistOf(await explained(pasted))];
-			t.true([whole, 'cannot tell'].includes(now), `${whole} became ${now}`);
+			const [original, now] = [gistOf(await explained(logs)), gistOf(await explained(pasted))];
+			t.true([original, 'cannot tell'].includes(now), `${original} became ${now}`);
 		}
 	});
 }
@@ -81,11 +81,11 @@ test('a daemon’s own reason outranks its exit, and an exit alone is no cause',
 	const exit =
 		'Jun 09 14:00:01 ash systemd[1]: ceph-mon@ash.service: Main process exited, code=exited, status=1/FAILURE';
 	const firstAfter = async (...errors: string[]) => {
-		const own = errors.map(
+		const errorLines = errors.map(
 			error =>
 				`Jun 09 14:00:01 ash ceph-mon[7]: 2026-06-09T14:00:01.100+0000 7f00aa1b2640 -1 ${error}`,
 		);
-		return (await ofLines(...own, exit)).unrest?.first;
+		return (await ofLines(...errorLines, exit)).unrest?.first;
 	};
 	t.like(await firstAfter(), {cause: null, text: 'mon.ash on ash exited.'});
 	t.regex(

@@ -40,7 +40,7 @@ for (const [title, rows] of groupBy(journal, titleOf)) {
 		const {outage, unrest, isAllClear} = await explainFiles({
 			'host.log': rows.map(({line}) => line),
 		});
-		const answer = answers.find(one => titleOf(one) === title);
+		const answer = answers.find(candidate => titleOf(candidate) === title);
 		t.false(isAllClear);
 		// These NFS faults and the shortest cuts end before any timeout.
 		if (answer === undefined || /^nfs|for 4 s/.test(title)) {

@@ -177,17 +177,17 @@ test('DRBD’s lost quorum is an outage, unless the resource was taken down', as
 	t.like(await disconnected('Disconnecting'), {outage: null, unrest: null});
 });
 
-test('only a DRBD node that shows no second peer is told of a third node', async t => {
+test('only a DRBD node that shows no second peer is advised to add a third node', async t => {
 	const losing = (...peers: readonly string[]) =>
 		explainLines([
 			...peers.map(peer => kernel(0, 'beta', `drbd r0 ${peer}: PingAck did not arrive in time.`)),
 			kernel(1, 'beta', 'drbd r0/0 drbd1: quorum( yes -> no )'),
 		]);
-	const [one, two] = [await losing('alpha'), await losing('gamma', 'alpha')];
-	t.regex(one.outage?.nextTime.join() ?? '', /diskless third node/);
-	t.notRegex(two.outage?.nextTime.join() ?? '', /diskless third node/);
-	t.regex(two.outage?.first?.text ?? '', /lost its connection to alpha and gamma; then/);
-	t.is(two.logs.members.length, 3);
+	const [onePeer, twoPeers] = [await losing('alpha'), await losing('gamma', 'alpha')];
+	t.regex(onePeer.outage?.nextTime.join() ?? '', /diskless third node/);
+	t.notRegex(twoPeers.outage?.nextTime.join() ?? '', /diskless third node/);
+	t.regex(twoPeers.outage?.first?.text ?? '', /lost its connection to alpha and gamma; then/);
+	t.is(twoPeers.logs.members.length, 3);
 });
 
 test('a reservation conflict is not blamed on the disk', async t => {

@@ -1,4 +1,4 @@
-/** The whole logs of a node hold reboots, spare ports and other routine, which must raise no alarm. */
+/** The complete logs of a node hold reboots, spare ports and other routine, which must raise no alarm. */
 import test from 'ava';
 import {
 	corosync,

@@ -39,7 +39,7 @@ function roundTrip(text: string) {
 			...meaningOf(withRealGateways(second.network, spec, network)),
 			written: addressesIn(second.files.map(file => ({...file, text: afterSave(file.text)}))),
 		},
-		told: findings.map(finding => finding.text).join('\n'),
+		findingsText: findings.map(finding => finding.text).join('\n'),
 	};
 }
 
@@ -50,8 +50,8 @@ const routed = Object.entries(OTHER_TUNNELS).map(([kind, keys]) => ({
 
 for (const {name, text} of [...shipped, ...routed]) {
 	test(`${name} comes back as it went out`, t => {
-		const {before, after, told} = roundTrip(text);
-		t.deepEqual(after, before, told);
+		const {before, after, findingsText} = roundTrip(text);
+		t.deepEqual(after, before, findingsText);
 	});
 }
 
@@ -60,8 +60,8 @@ test('of an arbiter with several addresses, the one that the members ask comes b
 	const text = readFileSync(file, 'utf8')
 		.replace('eth0: {address: 203.0.113.5/24', 'eth1: {address: 10.9.0.5/24}\n      $&')
 		.replace('{host: arbiter,', '{host: arbiter, address: 10.9.0.5,');
-	const {before, after, told} = roundTrip(text);
-	t.deepEqual(after, before, told);
+	const {before, after, findingsText} = roundTrip(text);
+	t.deepEqual(after, before, findingsText);
 	t.regex(JSON.stringify(after), /10\.9\.0\.5/);
 });
 
@@ -92,8 +92,8 @@ for (const [what, draw] of DRAWN) {
 	test(`${what}: designs drawn by chance come back as they went out`, t => {
 		for (let index = 0; index < DRAWS; index += 1) {
 			const text = draw(createPrng(SEED, `round trip ${index}`));
-			const {before, after, told} = roundTrip(text);
-			t.deepEqual(after, before, `draw ${index}: ${told}\n${text}`);
+			const {before, after, findingsText} = roundTrip(text);
+			t.deepEqual(after, before, `draw ${index}: ${findingsText}\n${text}`);
 		}
 	});
 }

@@ -52,13 +52,13 @@ test('the table of parameters refuses what Proxmox VE does', t => {
 	}
 });
 
-test('only Proxmox VE 9 is told of the multipath that it can manage itself', t => {
+test('only the runbook for Proxmox VE 9 mentions the multipath that it can manage itself', t => {
 	for (const protocol of ['iscsi', 'fc'] as const) {
-		const isTold = (preset: string): boolean =>
+		const isMentioned = (preset: string): boolean =>
 			JSON.stringify(exported(withPreset(arrayDesign({protocol}), preset))).includes(
 				'/etc/pve/multipath.cfg',
 			);
-		t.deepEqual(['proxmox-ve-8', 'proxmox-ve-9'].map(isTold), [false, true], protocol);
+		t.deepEqual(['proxmox-ve-8', 'proxmox-ve-9'].map(isMentioned), [false, true], protocol);
 	}
 });
 
@@ -351,7 +351,7 @@ test('replication on a corosync link is limited by its jobs, whatever limit migr
 	t.notRegex(runbookWith('{replication: {limit: 80Mbit}}').runbook, /pvesr update <JOB>/);
 });
 
-test('firewalls are told to pass storage, backups, VRRP and ICMP', t => {
+test('the runbook has firewalls pass storage, backups, VRRP and ICMP', t => {
 	const needs = {
 		'company-san': /3260.*ICMP/,
 		company: /8007/,

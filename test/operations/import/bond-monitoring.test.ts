@@ -32,7 +32,7 @@ test('miimon and downdelay of an imported bond decide its failover', t => {
 	t.is(delayMsOf('01.yaml', netplan(', mii-monitor-interval: 100, down-delay: 2s')), 2000);
 });
 
-test('systemd-networkd counts in seconds, and monitors no link unless it is told to', t => {
+test('systemd-networkd counts in seconds, and monitors no link unless it is configured to', t => {
 	const networkd = (lines: string) =>
 		delayMsOf(
 			'ash/bond0.netdev',

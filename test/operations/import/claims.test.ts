@@ -14,11 +14,11 @@ function corosyncConf({
 	links = {0: '10.0.0.1'},
 	totem = PROXMOX,
 }: Conf): InputFile {
-	const nodes = votes.map((own, index) => {
+	const nodes = votes.map((nodeVotes, index) => {
 		const addresses = Object.entries(links).map(
 			([link, start]) => `ring${link}_addr: ${start}${index + 1}`,
 		);
-		return `node {\nname: n${index + 1}\nnodeid: ${index + 1}\nquorum_votes: ${own}\n${addresses.join('\n')}\n}`;
+		return `node {\nname: n${index + 1}\nnodeid: ${index + 1}\nquorum_votes: ${nodeVotes}\n${addresses.join('\n')}\n}`;
 	});
 	const text = `totem {\nversion: 2\n${totem}\n}\nquorum {\nprovider: corosync_votequorum\n}\nnodelist {\n${nodes.join('\n')}\n}\n`;
 	return {name: 'corosync.conf', text};
@@ -79,7 +79,7 @@ const OLD_RING = 'interface {\nringnumber: 0\nbindnetaddr: 10.0.0.0\nmcastaddr: 
 const advisesUnicast = (design: string): boolean =>
 	JSON.stringify(check(design).result).includes('transport: udpu');
 
-test('old keys only suggest corosync 2, and nobody is told to change the transport before that is confirmed', t => {
+test('old keys only suggest corosync 2, and nobody is advised to change the transport before that is confirmed', t => {
 	for (const totem of [OLD_RING, `${PROXMOX}\n${OLD_RING}`]) {
 		const design = designOf({totem});
 		t.regex(design, /text: "?Which version of corosync/);

@@ -16,7 +16,7 @@ const filesIn = (path: string): readonly InputFile[] =>
 
 const HARBOUR = imported(filesIn(join(FOLDER, 'harbour')));
 
-test('ifupdown2, netplan and systemd-networkd say the same of three machines that are alike', t => {
+test('ifupdown2, netplan and systemd-networkd say the same of three equivalent machines', t => {
 	const [first, ...others] = Object.entries(HARBOUR.spec.servers).map(([, {interfaces}]) => ({
 		...interfaces,
 		br0: {...interfaces['br0'], address: ''},
@@ -133,10 +133,10 @@ verb 3
 	t.true(findings.some(({text}) => text.includes('dev tun')));
 });
 
-test('a WireGuard peer that is missing on one side is told', t => {
-	const wg = (own: number, peers: readonly number[]): string =>
+test('a WireGuard peer that is missing on one side is reported', t => {
+	const wg = (number: number, peers: readonly number[]): string =>
 		[
-			`[Interface]\nAddress = 10.7.0.${String(own)}/32\nListenPort = 51820\nPrivateKey = x`,
+			`[Interface]\nAddress = 10.7.0.${String(number)}/32\nListenPort = 51820\nPrivateKey = x`,
 			...peers.map(
 				peer =>
 					`[Peer]\nPublicKey = y\nAllowedIPs = 10.7.0.${String(peer)}/32\nEndpoint = 203.0.113.${String(peer)}:51820`,

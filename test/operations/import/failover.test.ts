@@ -105,14 +105,14 @@ const PINNED: Readonly<Record<string, readonly [Change, RegExp]>> = {
 	],
 };
 
-for (const [title, [change, said]] of Object.entries(PINNED)) {
+for (const [title, [change, expected]] of Object.entries(PINNED)) {
 	test(`${title} keeps an HA guest from failing over`, t => {
 		const files = cluster(change);
 		const {record, result, rows} = judged(files);
 		t.regex(record, /conflict: The HA guest 100 \(shop\) .* on birch and cedar/);
-		t.regex(record, said);
+		t.regex(record, expected);
 		t.like({result, rows}, {result: {verdict: 'not-ready'}, rows: {'server:ash': 'violated'}});
-		t.regex(audit(importFiles(cluster()).text ?? '', files)?.defects.join() ?? '', said);
+		t.regex(audit(importFiles(cluster()).text ?? '', files)?.defects.join() ?? '', expected);
 	});
 }
 
@@ -216,8 +216,8 @@ const lldp = (heard: Readonly<Record<string, readonly string[]>>) => ({
 		.join(''),
 });
 
-const both = (one: string, other: string) => () =>
-	lldp({eno1: [one], eno2: [other], ens1: [one], ens2: [other]});
+const both = (first: string, other: string) => () =>
+	lldp({eno1: [first], eno2: [other], ens1: [first], ens2: [other]});
 
 test('LLDP gives one switch for each chassis, and none where a NIC hears several machines', t => {
 	t.like(wired(undefined, {more: both('a', 'b')}), {switches: ['a mlag', 'b mlag']});

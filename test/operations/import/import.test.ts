@@ -1,4 +1,4 @@
-/** Whole reports: what a cluster's owner gets back. */
+/** Complete reports: what a cluster's owner gets back. */
 import test from 'ava';
 import {loadNetwork} from '../../../src/app/design/load-network.ts';
 import {importFiles} from '../../../src/operations/import/import.ts';
@@ -156,8 +156,8 @@ test('one report of a cluster over WireGuard is enough for the whole of it', t =
 	t.true(questions.some(({text}) => text.startsWith('Which address does atoll have outside')));
 });
 
-test('what nodes say differently is told', t => {
-	const told = imported(reportsOf('office')).findings.map(({text}) => text);
+test('differences between the reports of nodes are reported', t => {
+	const findingTexts = imported(reportsOf('office')).findings.map(({text}) => text);
 	for (const pattern of [
 		/^corosync\.conf differs between nodes: version 4 in oak\.txt, older in elm\.txt/,
 		/^The name oak means 10\.0\.5\.11, but 10\.0\.5\.110 on elm/,
@@ -165,8 +165,8 @@ test('what nodes say differently is told', t => {
 		/^The MTUs in 10\.0\.5\.0\/24 differ: 1500 on oak and 9000 on elm/,
 	]) {
 		t.true(
-			told.some(text => pattern.test(text)),
-			`${String(pattern)}\n${told.join('\n')}`,
+			findingTexts.some(text => pattern.test(text)),
+			`${String(pattern)}\n${findingTexts.join('\n')}`,
 		);
 	}
 });

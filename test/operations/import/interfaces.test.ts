@@ -72,8 +72,8 @@ test('a second default gateway is reported', t => {
 	const stanza = (index: number): string =>
 		`auto eth${index}\niface eth${index} inet static\n address 10.${index}.0.2/24\n gateway 10.${index}.0.1\n`;
 	const reportsOf = (text: string) =>
-		imported([{name: 'interfaces', text}]).findings.filter(one =>
-			one.text.includes('second default'),
+		imported([{name: 'interfaces', text}]).findings.filter(finding =>
+			finding.text.includes('second default'),
 		);
 	t.regex(reportsOf(stanza(0) + stanza(1))[0]?.text ?? '', /10\.1\.0\.1 on eth1/);
 	t.deepEqual(reportsOf(stanza(0)), []);

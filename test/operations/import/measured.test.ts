@@ -71,7 +71,7 @@ test('a ping that ends before its times is named as left out', t => {
 	const cut = pingText('pve1', 'pve2').replace(/rtt.*/, '');
 	const {text, findings} = importFiles([report('pve1', cut), report('pve2')]);
 	t.is(specOf(text ?? '').pings, undefined);
-	t.true(findings.some(({kind, text: said}) => kind === 'dropped' && said.includes('ping')));
+	t.true(findings.some(({kind, text: message}) => kind === 'dropped' && message.includes('ping')));
 });
 
 /** What `from` are heard of at this node, each with the packets that arrived out of 200. */
@@ -83,15 +83,15 @@ const heard = (at: Name, from: Partial<Record<Name, number>>): string =>
 		),
 	].join('\n');
 
-test('multicast that does not get from one node to another is told, and so is its loss', t => {
+test('multicast that does not get from one node to another is reported, and so is its loss', t => {
 	const {text, findings} = importFiles([
 		report('pve1', heard('pve1', {pve2: 200, pve3: 200})),
 		report('pve2', heard('pve2', {pve1: 150, pve3: 200})),
 		report('pve3', heard('pve3', {pve2: 200})),
 	]);
-	const told = findings.map(finding => finding.text).join('\n');
-	t.regex(told, /does not get from pve1 to pve3\./);
-	t.regex(told, /is lost on the way from pve1 to pve2 \(25\.0%\)/);
+	const findingsText = findings.map(finding => finding.text).join('\n');
+	t.regex(findingsText, /does not get from pve1 to pve3\./);
+	t.regex(findingsText, /is lost on the way from pve1 to pve2 \(25\.0%\)/);
 	t.notRegex(text ?? '', /multicast: false/);
 });
 

@@ -53,6 +53,6 @@ test('nodes without files are assumed to have the migration network of the one w
 	t.notRegex(findings, /migration fails/);
 });
 
-test('migration is said to fail only on a node whose files lack the network', t => {
+test('migration is reported to fail only on a node whose files lack the network', t => {
 	t.regex(migratingOver('10.8.0.0/24').findings, /in it on pve1\. Without one, migration fails/);
 });

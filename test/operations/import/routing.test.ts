@@ -83,14 +83,15 @@ ${SERVERS.map(
 /** Three servers with a LAN on eno1; what `files` returns is added to each. */
 const cluster = (files: (number: string) => Own): readonly InputFile[] =>
 	SERVERS.flatMap(number => {
-		const {interfaces = 'iface eno2 inet manual\niface eno3 inet manual\n', ...own} = files(number);
+		const {interfaces = 'iface eno2 inet manual\niface eno3 inet manual\n', ...otherFiles} =
+			files(number);
 		const lan = `iface eno1 inet static\n\taddress 10.1.0.${number}/24\n\tgateway 10.1.0.254\n`;
 		const texts = {
 			'etc/hostname': `pve${number}\n`,
 			'etc/network/interfaces': `auto lo\niface lo inet loopback\n${lan}${interfaces}`,
 			'etc/corosync/corosync.conf': COROSYNC,
-			...(own.frr !== undefined && {'etc/frr/frr.conf': own.frr}),
-			...(own.route !== undefined && {'ip-route.txt': own.route}),
+			...(otherFiles.frr !== undefined && {'etc/frr/frr.conf': otherFiles.frr}),
+			...(otherFiles.route !== undefined && {'ip-route.txt': otherFiles.route}),
 		};
 		return Object.entries(texts).map(([name, text]) => ({name: `pve${number}/${name}`, text}));
 	});
@@ -206,14 +207,14 @@ const ELSEWHERE: readonly (readonly [string, (number: string) => string])[] = [
 ];
 
 for (const [what, frr] of ELSEWHERE) {
-	test(`${what} is said and left out`, t => {
+	test(`${what} is reported and left out`, t => {
 		const {spec, findings} = imported(cluster(number => ({frr: frr(number)})));
 		t.is(spec.stack.routing, undefined);
 		t.true(findings.some(({text}) => text.startsWith('FRR on pve1, pve2 and pve3 is left out')));
 	});
 }
 
-test('timers that keep OSPF’s neighbours apart are told', t => {
+test('timers that keep OSPF’s neighbours apart are reported', t => {
 	const {findings} = imported(
 		cluster(number => {
 			const hello = ` ip ospf area 0\n ip ospf hello-interval ${number}\n`;

@@ -68,7 +68,9 @@ const HANDS: readonly (readonly [string, (text: string) => string])[] = [
 
 for (const [what, pass] of HANDS) {
 	test(`through ${what} a report says the same`, t => {
-		const {text} = importFiles(USUAL.map(({name, text: own}) => ({name, text: pass(own)})));
+		const {text} = importFiles(
+			USUAL.map(({name, text: fileText}) => ({name, text: pass(fileText)})),
+		);
 		t.is(text?.replaceAll(/ *#.*$/gm, ''), EXPECTED);
 	});
 }
@@ -286,7 +288,7 @@ test('an interface that Tailscale has made is an overlay of its kind', t => {
 test('damaged reports give a design that loads, nearly always with its cluster (long)', t => {
 	const clusters = ['grove', 'rented', 'office', 'islands'].map(reportsOf);
 	const DAMAGED = 60;
-	let whole = 0;
+	let withCluster = 0;
 	for (let index = 0; index < DAMAGED; index += 1) {
 		const prng = createPrng(1, `damage ${index}`);
 		const files = (clusters[index % clusters.length] ?? []).map(({name, text}) => ({
@@ -294,12 +296,12 @@ test('damaged reports give a design that loads, nearly always with its cluster (
 			text: prng.below(2) === 0 ? text : mutateText(mutateText(text, prng), prng),
 		}));
 		const {text} = importFiles(files);
-		whole += loadNetwork(text ?? '', `damaged-${index}.yaml`).cluster === null ? 0 : 1;
+		withCluster += loadNetwork(text ?? '', `damaged-${index}.yaml`).cluster === null ? 0 : 1;
 	}
-	t.true(whole > 0.9 * DAMAGED, `${whole} of ${DAMAGED}`);
+	t.true(withCluster > 0.9 * DAMAGED, `${withCluster} of ${DAMAGED}`);
 });
 
-test('a cluster larger than any design is cut, and that is told', t => {
+test('a cluster larger than any design is cut, and that is reported', t => {
 	const nodes = Array.from(
 		{length: 200},
 		(_, index) => [`pve${index + 1}`, `10.0.${index >> 7}.${(index & 127) + 1}`] as const,

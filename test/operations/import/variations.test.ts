@@ -342,7 +342,7 @@ test('a link on loopback addresses runs over the cables that its static routes n
 					const other = end % 2 === 0 ? end + 1 : end - 1;
 					const to = of(
 						'10.77.0.@',
-						ends.findIndex(own => own.includes(other)),
+						ends.findIndex(group => group.includes(other)),
 					);
 					return `${nic(`tb${port}`, `10.76.0.${end}/31`)}\tup ${route(to, `10.76.0.${other}`, `tb${port}`)}\n`;
 				});

@@ -24,7 +24,7 @@ function read(text: string) {
 	};
 }
 
-test('each translation of iputils is read, whole and without its summary', t => {
+test('each translation of iputils is read, complete and without its summary', t => {
 	t.true(TRANSLATIONS.length >= 17);
 	for (const text of TRANSLATIONS) {
 		const run = {to: '10.1.0.2', sent: 10, received: 8, shown: 8};

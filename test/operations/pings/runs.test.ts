@@ -71,7 +71,11 @@ test('a single reply bounds the p99 by nothing', t => {
 });
 
 test('among the replies of Windows, half a reply or half a count is not passed over', t => {
-	const whole = 'Reply from 10.1.0.2: bytes=32 time=1ms TTL=64';
-	const unreadWith = (line: string) => readPings([whole, line, whole]).unread.length;
-	t.deepEqual([whole, 'time=900ms TTL=64', 'Lost = 3 (75% loss),'].map(unreadWith), [0, 1, 1]);
+	const completeReply = 'Reply from 10.1.0.2: bytes=32 time=1ms TTL=64';
+	const unreadWith = (line: string) =>
+		readPings([completeReply, line, completeReply]).unread.length;
+	t.deepEqual(
+		[completeReply, 'time=900ms TTL=64', 'Lost = 3 (75% loss),'].map(unreadWith),
+		[0, 1, 1],
+	);
 });

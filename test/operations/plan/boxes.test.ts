@@ -74,8 +74,10 @@ test('a folded line means the same to the shell', t => {
 		const folded = foldedLine(line)
 			.map(({text, fold}) => text + (fold === null ? '' : ON_PAPER[fold]))
 			.join('');
-		const [own, other] = [line, folded].map(text => execFileSync('bash', ['-c', text]).toString());
-		t.is(other, own);
+		const [lineOutput, foldedOutput] = [line, folded].map(text =>
+			execFileSync('bash', ['-c', text]).toString(),
+		);
+		t.is(foldedOutput, lineOutput);
 		t.true(folded.split('\n').every(piece => piece.length <= 94));
 	}
 });

@@ -28,11 +28,16 @@ const commandsOf = ({steps}: Plan): string =>
 	steps.flatMap(({commands}) => commands.flatMap(({lines}) => lines)).join('\n');
 
 /** The plan's scenario with two of its steps exchanged. */
-function exchanged(planned: Plan, one: RegExp, other: RegExp): string {
+function exchanged(planned: Plan, firstTitle: RegExp, secondTitle: RegExp): string {
 	const find = (title: RegExp): PlanStep | undefined =>
 		planned.steps.find(step => title.test(step.title));
 	const steps = planned.steps.map(
-		step => (step === find(one) ? find(other) : step === find(other) ? find(one) : step) ?? step,
+		step =>
+			(step === find(firstTitle)
+				? find(secondTitle)
+				: step === find(secondTitle)
+					? find(firstTitle)
+					: step) ?? step,
 	);
 	return scenarioText({...planned, steps});
 }

@@ -87,8 +87,8 @@ function designWith(keys: Keys): string {
 }
 
 /** Each change in both directions. */
-const PAIRS = Object.entries(CHANGES).flatMap(([key, [one, other, beside]]) => {
-	const [before = '', after = ''] = [one, other].map(value =>
+const PAIRS = Object.entries(CHANGES).flatMap(([key, [firstValue, secondValue, beside]]) => {
+	const [before = '', after = ''] = [firstValue, secondValue].map(value =>
 		designWith({...beside, [key]: value}),
 	);
 	return [

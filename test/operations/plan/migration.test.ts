@@ -120,10 +120,10 @@ test('containers are asked about from Proxmox VE 9 on', async t => {
 });
 
 test('different versions are named, also when the guest has to come back to the older one', async t => {
-	const outcomeWith = async (own: string, others: string) => {
+	const outcomeWith = async (sourceText: string, others: string) => {
 		const reports = withGuest('cores: 2').map(({name, text}, index) => ({
 			name,
-			text: `${text}\n# pveversion --verbose\npve-qemu-kvm: ${index === 0 ? own : others}\n`,
+			text: `${text}\n# pveversion --verbose\npve-qemu-kvm: ${index === 0 ? sourceText : others}\n`,
 		}));
 		return outcomeOf(await forecast(three, {stop: 'node1', reports}));
 	};

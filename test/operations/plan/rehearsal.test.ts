@@ -39,14 +39,14 @@ test('every kind of step holds once, pasted twice, after a failure and with its 
 		rehearsed(withStorageVm.text, {shutdown: true}, 'four-ways'),
 	]);
 	t.deepEqual(
-		done.map(one => one?.faults),
+		done.map(result => result?.faults),
 		[[], []],
 	);
-	const taken = done.flatMap(one => one?.taken ?? []);
+	const taken = done.flatMap(result => result?.taken ?? []);
 	const missing = KINDS.flatMap(([kind, ways]) =>
 		ways
 			.split(' ')
-			.filter(way => !taken.some(one => one.way === way && kind.test(one.title)))
+			.filter(way => !taken.some(taking => taking.way === way && kind.test(taking.title)))
 			.map(way => `${kind.source}: ${way}`),
 	);
 	t.deepEqual(missing, []);

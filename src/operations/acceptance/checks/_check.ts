@@ -28,7 +28,7 @@ export const unmeasured = (gap: Gap | string): Measurement => ({
 type Head = Pick<AcceptanceCheck, 'id' | 'title'> &
 	Partial<Pick<AcceptanceCheck, 'network' | 'designed' | 'measured'>>;
 
-/** No check where there are no items. Its two texts are counts of the items' own, unless the head has them. */
+/** Builds a check, or none if there are no items. Its `designed` and `measured` texts sum up those of the items, unless `head` gives them. */
 export function checkOf(head: Head, items: readonly Item[]): readonly AcceptanceCheck[] {
 	const measured = items.filter(({status}) => status !== 'unmeasured');
 	const check = {
@@ -47,7 +47,7 @@ export const worstOf = (all: readonly {readonly status: ItemStatus}[]): ItemStat
 	(['fail', 'unmeasured'] as const).find(worst => all.some(({status}) => status === worst)) ??
 	'pass';
 
-/** `32 × 1 Gbit/s and 2 × 100 Mbit/s`. */
+/** Counts equal texts, as in `32 × 1 Gbit/s and 2 × 100 Mbit/s`. */
 function tally(texts: readonly string[]): string {
 	const groups = [...groupBy(texts, text => text)];
 	const counted = groups.map(([text, same]) =>

@@ -19,7 +19,7 @@ type Place = {readonly matched: Matched; readonly node: MatchedNode; readonly po
 export function addressChecks(matched: Matched): readonly AcceptanceCheck[] {
 	const items = matched.nodes.flatMap(node =>
 		node.server.ports.flatMap(port =>
-			port.addresses.map(own => itemOf({matched, node, port}, own)),
+			port.addresses.map(designedAddress => itemOf({matched, node, port}, designedAddress)),
 		),
 	);
 	const head = {id: 'addresses', title: 'Addresses and interfaces'};
@@ -27,12 +27,14 @@ export function addressChecks(matched: Matched): readonly AcceptanceCheck[] {
 	return checkOf({...head, designed, measured: `${passing(items)} as designed`}, items);
 }
 
-function itemOf(place: Place, own: InterfaceAddress): Item {
+function itemOf(place: Place, designedAddress: InterfaceAddress): Item {
 	const {server} = place.node;
 	const nics = designedBelow(server, place.port).length;
-	const subject = `${own.address} on ${server.id}`;
-	const designed = `/${own.prefixLength}${nics === 0 ? '' : `, MTU ${place.port.mtuBytes}, on ${counted(nics, 'NIC')}`}`;
-	return nodeItem(place.node, {subject, designed}, machine => judge(place, machine, own));
+	const subject = `${designedAddress.address} on ${server.id}`;
+	const designed = `/${designedAddress.prefixLength}${nics === 0 ? '' : `, MTU ${place.port.mtuBytes}, on ${counted(nics, 'NIC')}`}`;
+	return nodeItem(place.node, {subject, designed}, machine =>
+		judge(place, machine, designedAddress),
+	);
 }
 
 const CORRECT = 'Correct /etc/network/interfaces.';
@@ -70,8 +72,10 @@ function judgeNics(place: Place, machine: Machine, holder: string): Measurement 
 			? holder
 			: `${holder} on ${found.length === 0 ? 'no NIC' : listed(found)}`;
 	if (found.length !== designed.length) return fail(text, renameRemedy(place, machine));
-	const own = matched.nics.filter(nic => designed.includes(nic.port)).map(({name}) => name);
-	return found.every(name => own.includes(name))
+	const designedNicNames = matched.nics
+		.filter(nic => designed.includes(nic.port))
+		.map(({name}) => name);
+	return found.every(name => designedNicNames.includes(name))
 		? pass(text)
 		: fail(`${text}, so networks share NICs otherwise than designed`, CORRECT);
 }

@@ -67,7 +67,7 @@ function judgeBond(machine: Machine, designed: BondPort, nics: readonly Nic[]): 
 	return (bond.mode === '802.3ad' ? judgeLacp(bond, designed) : null) ?? pass(text);
 }
 
-/** `null`: nothing is wrong. */
+/** Judges a bond's LACP state, and returns `null` if nothing is wrong. */
 function judgeLacp({hasPartner, members}: BondState, designed: BondPort): Measurement | null {
 	if (hasPartner === null) {
 		return unmeasured({measured: 'only root sees the LACP partner', remedy: 'Log in as root.'});

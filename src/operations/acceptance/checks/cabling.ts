@@ -28,7 +28,7 @@ function judge({deviceNames}: Matched, {peer, farEnds}: Nic, {answers}: Machine)
 	if (end === undefined) return unmeasured(SILENT);
 	// Nodes hear each other through a switch that takes no part.
 	if (farEnds.length > 1 || (!end.isToSwitch && peer.kind !== 'server')) {
-		const heard = listed(farEnds.map(one => one.peer));
+		const heard = listed(farEnds.map(farEnd => farEnd.peer));
 		return unmeasured({
 			...SILENT,
 			measured: `LLDP shows ${heard}, so a silent switch may be between`,

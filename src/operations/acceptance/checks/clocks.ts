@@ -50,7 +50,7 @@ function offsetsOf(measured: Measured): ReadonlyMap<MatchedNode, number> {
 const trackingOf = (machine: Machine | null | undefined): string =>
 	(machine && outputOf(machine.answers, READ.chrony)) ?? '';
 
-/** `NaN`: not known. */
+/** Returns the clock's offset as chrony reports it, or `NaN` if it is not known. */
 function chronyOffsetMs(node: MatchedNode | undefined): number {
 	const tracking = trackingOf(node?.machine);
 	const [, seconds, direction] =
@@ -60,7 +60,7 @@ function chronyOffsetMs(node: MatchedNode | undefined): number {
 		: NaN;
 }
 
-/** 7F7F0101 is its own clock. */
+/** Whether chrony follows a time source. The reference id 7F7F0101 is the machine's own clock, and does not count. */
 const isChronySynchronised = (tracking: string): boolean =>
 	/^Leap status\s*: (Normal|Insert|Delete)/m.test(tracking) && !tracking.includes('7F7F0101');
 

@@ -9,9 +9,9 @@ import {checkOf, fail, nicItem, type Measurement, pass, passing, unmeasured} fro
 export function counterChecks({nics, counted: answers}: Measured): readonly AcceptanceCheck[] {
 	const items = nics.map(nic =>
 		nicItem(nic, 'no errors', (machine, name) => {
-			const own = answers.get(nic.node) ?? new Map();
-			const [before, after] = [machine.links.get(name), linksIn(own).get(name)];
-			return before && after ? judge(before, after) : unmeasured(gapOf(own, LINKS));
+			const nodeAnswers = answers.get(nic.node) ?? new Map();
+			const [before, after] = [machine.links.get(name), linksIn(nodeAnswers).get(name)];
+			return before && after ? judge(before, after) : unmeasured(gapOf(nodeAnswers, LINKS));
 		}),
 	);
 	const measured = `${passing(items)} of ${counted(items.length, 'NIC')} clean`;

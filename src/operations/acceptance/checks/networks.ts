@@ -49,12 +49,12 @@ export function worstTexts(items: readonly Item[], value: string) {
 const pinged =
 	({pinged: answers}: Measured, pair: Pair) =>
 	(command: Command, judge: (ping: Ping) => Measurement): Measurement => {
-		const own = answers.get(pair.from) ?? new Map();
-		const ping = pingIn(own, command);
-		return ping === undefined ? unmeasured(gapOf(own, command)) : judge(ping);
+		const senderAnswers = answers.get(pair.from) ?? new Map();
+		const ping = pingIn(senderAnswers, command);
+		return ping === undefined ? unmeasured(gapOf(senderAnswers, command)) : judge(ping);
 	};
 
-/** Where the short ping had no answer, no samples were taken. */
+/** Judges a pair by its long ping. If the short ping had no answer, no long one was sent, and the short one is judged. */
 const sampled = (measured: Measured, pair: Pair, judge: (ping: Ping) => Measurement): Measurement =>
 	pinged(measured, pair)(smallPing(pair), short =>
 		short.received === 0

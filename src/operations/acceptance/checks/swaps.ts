@@ -44,8 +44,8 @@ type ArpReply = {readonly peer: Machine; readonly mac: string};
 
 function judgeAnswer({network}: Measured, {to, address}: Pair, {peer, mac}: ArpReply): Measurement {
 	const owners = [...peer.links].filter(([, link]) => link.mac === mac).map(([name]) => name);
-	const own = holdersOf(peer, address).flatMap(({name}) => stackFrom(peer, name));
-	const right = own.find(name => owners.includes(name));
+	const holderStack = holdersOf(peer, address).flatMap(({name}) => stackFrom(peer, name));
+	const right = holderStack.find(name => owners.includes(name));
 	if (right !== undefined) return pass(`${right} answers`);
 	if (owners[0] === undefined) {
 		return fail(`${mac} answers, which is not ${to}`, 'Look for another device with this address.');

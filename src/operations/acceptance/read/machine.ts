@@ -58,7 +58,7 @@ export function readMachine(host: string, text: string): Machine {
 	const readings = [...answers].flatMap(([command, {output}]) => {
 		const format = command.includes('/etc/network/interfaces')
 			? interfaces
-			: [ipAddress, ethtool, bonding, lldp].find(one => one.command.test(command));
+			: [ipAddress, ethtool, bonding, lldp].find(candidate => candidate.command.test(command));
 		return format?.read(excerptOf(command, output)).facts ?? [];
 	});
 	const pinned = [...answers].find(([command]) => command.includes('^Name='))?.[1].output ?? '';
@@ -81,26 +81,26 @@ export function processorsOf({answers}: Machine): {cores: number; threads: numbe
 	return threads.length === 0 ? undefined : {cores: cores.size, threads: threads.length};
 }
 
-/** `pve1` for `PVE1.example.org`. An IP address stays whole. */
+/** `pve1` for `PVE1.example.org`. An IP address is left as it is. */
 export const shortName = (name: string): string =>
 	/^[\d.]+$/.test(name) ? name : name.replace(/\..*/, '').toLowerCase();
 
 export const interfaceNamed = ({facts}: Machine, name: string): Interface | undefined =>
-	facts.running.find(it => it.name === name || it.otherNames.includes(name));
+	facts.running.find(iface => iface.name === name || iface.otherNames.includes(name));
 
 const isSame = (prefixed: string, address: string): boolean =>
 	parseAddress(prefixed)?.address === address;
 
 export const holdersOf = ({facts}: Machine, address: string): readonly Interface[] =>
-	facts.running.filter(({addresses}) => addresses.some(own => isSame(own, address)));
+	facts.running.filter(({addresses}) => addresses.some(held => isSame(held, address)));
 
 /** Finds an address's prefix length on any interface, the loopback too. */
 export function prefixLengthOf({facts}: Machine, address: string): number | undefined {
 	const all = [
-		...facts.running.flatMap(it => it.addresses),
-		...facts.loopbacks.map(it => it.value),
+		...facts.running.flatMap(iface => iface.addresses),
+		...facts.loopbacks.map(loopback => loopback.value),
 	];
-	return parseAddress(all.find(own => isSame(own, address)) ?? '')?.prefixLength;
+	return parseAddress(all.find(held => isSame(held, address)) ?? '')?.prefixLength;
 }
 
 export const hasAddress = (machine: Machine, address: string): boolean =>
@@ -115,10 +115,10 @@ export function stackFrom(machine: Machine, top: string): readonly string[] {
 
 export function namesBelow(machine: Machine, name: string): readonly string[] {
 	const running = interfaceNamed(machine, name);
-	const it = (running?.kind ?? null) === null ? configuredAs(machine, name) : running;
-	const names = it === undefined ? [] : it.of === null ? it.ports : [it.of];
+	const iface = (running?.kind ?? null) === null ? configuredAs(machine, name) : running;
+	const names = iface === undefined ? [] : iface.of === null ? iface.ports : [iface.of];
 	return names.map(below => interfaceNamed(machine, below)?.name ?? below);
 }
 
 export const configuredAs = ({facts}: Machine, name: string): Interface | undefined =>
-	facts.configured.find(it => it.name === name);
+	facts.configured.find(iface => iface.name === name);

@@ -37,7 +37,7 @@ const pingCommand = (count: number, intervalSeconds: number, ...rest: Command): 
 export const roundTripPing = ({address}: Pair, samples: number, ...flags: Command): Command =>
 	pingCommand(samples, INTERVAL_SECONDS, ...flags, address);
 
-/** Some tunnels split large packets by design. */
+/** The ping with the largest packet of the design. It may be fragmented only if its path is not all cables, since some tunnels split packets by design. */
 export function fullSizePing({address, designed, path}: Pair): Command {
 	const payloadBytes = designed.mtuBytes - PING_HEADERS_BYTES[familyOf(address)];
 	const fragments = path.steps.every(({kind}) => kind === 'cable') ? 'do' : 'dont';

@@ -1,6 +1,6 @@
 /**
- * Reduces logs to marks that can be compared: which node lost which on which link, the remaining memberships, NICs that lost
- * their link, and nodes that fell silent. Times and durations are left out, since they differ between outages.
+ * Reduces logs to log signatures, which are short strings that can be compared: which node lost which on which link, the remaining memberships,
+ * NICs that lost their link, and nodes that fell silent. Times and durations are left out, since they differ between outages.
  */
 import {sum} from '../../../core/lists.ts';
 import type {NodeStop} from '../timeline/node-stops.ts';
@@ -8,38 +8,51 @@ import type {ClusterLog} from '../reading/cluster-log.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {LogEventKind} from '../../../engines/logs/words/sign.types.ts';
 
-/** A set of marks. For example, `1 link 2/0` means that node 1 lost node 2 on link 0. */
+/**
+ * A set of log signatures. Each begins with the id of the node that logged it: `1 link 2/0` means that node 1 lost node 2 on link 0,
+ * and `1 without 2` that node 1 formed a membership without node 2. `app/explain/name-cause.ts` parses these strings too.
+ */
 export type Marks = ReadonlySet<string>;
 
-/** The period that marks are taken from. It covers all corosync timers, and ends before the HA watchdog makes all failures look alike. */
+/** The period that signatures are taken from. It covers all corosync timers, and ends before the HA watchdog makes all failures look the same. */
 const WINDOW_MS = 50_000;
 /** How far before the first event to look, since a line about the cause may precede it. */
 const BEFORE_MS = 3000;
 
-/** Returns the marks of the nodes that have a log, each prefixed with the node's id. */
+/** Returns the signatures of the nodes that have a log, each prefixed with the node's id. */
 export function marksOf(
 	{nodelist, observations}: ClusterLog,
 	ends: readonly NodeStop[],
 	firstMs: number,
 ): Marks {
-	const marks = new Set<string>();
+	const signatures = new Set<string>();
 	for (const {name, nodeid, hasLog} of nodelist.members) {
 		if (!hasLog) {
 			continue;
 		}
-		const own = observations.filter(
+		const nodeLines = observations.filter(
 			({node, atMs}) => node === name && atMs >= firstMs - BEFORE_MS && atMs <= firstMs + WINDOW_MS,
 		);
 		const end = ends.find(
 			({node, atMs}) => node === name && Math.abs(atMs - firstMs) <= WINDOW_MS / 2,
 		);
-		const told = [...own.flatMap(markOf), ...habits(own), ...(end === undefined ? [] : [end.how])];
-		told.forEach(mark => marks.add(`${nodeid} ${mark}`));
+		const nodeSignatures = [
+			...nodeLines.flatMap(signaturesOfLine),
+			...frequencySignatures(nodeLines),
+			...(end === undefined ? [] : [end.how]),
+		];
+		nodeSignatures.forEach(signature => signatures.add(`${nodeid} ${signature}`));
 	}
-	return marks;
+	return signatures;
 }
 
-function markOf({kind, nodes = [], left = [], link = 0, what}: Observation): readonly string[] {
+function signaturesOfLine({
+	kind,
+	nodes = [],
+	left = [],
+	link = 0,
+	what,
+}: Observation): readonly string[] {
 	if (kind === 'link-down') {
 		return nodes.map(peer => `link ${peer}/${link}`);
 	}
@@ -50,10 +63,10 @@ function markOf({kind, nodes = [], left = [], link = 0, what}: Observation): rea
 		return ['nic', `port ${what ?? ''}`];
 	}
 	const isCorosyncs = kind === 'daemon-stopped' || kind === 'daemon-died';
-	return PLAIN.has(kind) || (isCorosyncs && what === 'corosync') ? [kind] : [];
+	return SIGNATURE_KINDS.has(kind) || (isCorosyncs && what === 'corosync') ? [kind] : [];
 }
 
-const PLAIN: ReadonlySet<LogEventKind> = new Set<LogEventKind>([
+const SIGNATURE_KINDS: ReadonlySet<LogEventKind> = new Set<LogEventKind>([
 	'quorum-lost',
 	'token-lost',
 	'messages-lost',
@@ -63,11 +76,11 @@ const PLAIN: ReadonlySet<LogEventKind> = new Set<LogEventKind>([
 	'card-hangs',
 ]);
 
-/** Returns the marks that depend on how often something happened, such as flapping links. */
-function habits(own: readonly Observation[]): readonly string[] {
+/** Returns the signatures that depend on how often something happened, such as flapping links. */
+function frequencySignatures(nodeLines: readonly Observation[]): readonly string[] {
 	const timesOf = (wanted: LogEventKind): number =>
-		sum(own.filter(({kind}) => kind === wanted).map(({count}) => count));
-	const downs = own.filter(({kind}) => kind === 'link-down');
+		sum(nodeLines.filter(({kind}) => kind === wanted).map(({count}) => count));
+	const downs = nodeLines.filter(({kind}) => kind === 'link-down');
 	const links = new Set(downs.map(({nodes = [], link}) => `${nodes.join()}/${link}`));
 	return [
 		...(downs.length > links.size ? ['links-flap'] : []),
@@ -76,22 +89,24 @@ function habits(own: readonly Observation[]): readonly string[] {
 	];
 }
 
-/** Whether a failure leaves different marks each time, as when a spanning tree is recomputed or links flap. */
+/** Whether a failure leaves different signatures each time, as when a spanning tree is recomputed or links flap. */
 export const isByChance = (outcomes: readonly Marks[]): boolean =>
-	new Set(outcomes.map(marks => [...marks].sort().join())).size > 1 ||
-	outcomes.some(marks => [...marks].some(mark => /(?:flaps?|retransmits)$/.test(mark)));
+	new Set(outcomes.map(signatures => [...signatures].sort().join())).size > 1 ||
+	outcomes.some(signatures =>
+		[...signatures].some(signature => /(?:flaps?|retransmits)$/.test(signature)),
+	);
 
-/** How alike two sets of marks are, from 0 to 1. */
-export function likeness(one: Marks, two: Marks): number {
-	const all = new Set([...one, ...two]);
-	const weigh = (marks: Iterable<string>): number => sum([...marks].map(weightOf));
-	const shared = [...all].filter(mark => one.has(mark) && two.has(mark));
+/** How similar two sets of signatures are, from 0 to 1: the weight of the shared signatures, divided by the weight of all. */
+export function likeness(first: Marks, second: Marks): number {
+	const all = new Set([...first, ...second]);
+	const weigh = (signatures: Iterable<string>): number => sum([...signatures].map(weightOf));
+	const shared = [...all].filter(signature => first.has(signature) && second.has(signature));
 	return all.size === 0 ? 0 : weigh(shared) / weigh(all);
 }
 
-/** Returns a mark's weight. One that is specific to a kind of failure weighs more than one that all failures leave. */
-export function weightOf(mark: string): number {
-	const [, kind = ''] = mark.split(' ');
+/** Returns a signature's weight. One that is specific to a kind of failure weighs more than one that all failures leave. */
+export function weightOf(signature: string): number {
+	const [, kind = ''] = signature.split(' ');
 	return WEIGHTS.get(kind) ?? 1;
 }
 

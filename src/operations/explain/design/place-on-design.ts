@@ -33,12 +33,15 @@ export function placeOnDesign(merged: MergedLog, {cluster, name}: Network): Name
 		);
 	}
 	const names = new Map<string, string>(
-		nodelist.members.map(({name: own, nodeid}) => [
-			own,
-			members.find(member => member.nodeid === nodeid)?.device ?? own,
+		nodelist.members.map(({name: loggedName, nodeid}) => [
+			loggedName,
+			members.find(member => member.nodeid === nodeid)?.device ?? loggedName,
 		]),
 	);
-	const placed = renamed({merged, nodelist}, {nameOf: own => names.get(own) ?? own});
+	const placed = renamed(
+		{merged, nodelist},
+		{nameOf: loggedName => names.get(loggedName) ?? loggedName},
+	);
 	const silent = members
 		.filter(({nodeid}) => !nodelist.members.some(member => member.nodeid === nodeid))
 		.map(({device, nodeid}) => ({name: device, nodeid, hasLog: false, isWitness: false}));

@@ -11,7 +11,7 @@ import type {Observation} from '../reading/observation.types.ts';
 
 export function settingsIn({cluster}: Network, {observations}: ClusterLog): readonly string[] {
 	const nodesWith = (kind: LogEventKind): readonly string[] => [
-		...new Set(observations.filter(one => one.kind === kind).map(({node}) => node)),
+		...new Set(observations.filter(line => line.kind === kind).map(({node}) => node)),
 	];
 	const refused = observations.find(({kind}) => kind === 'settings-refused');
 	const strangers = nodesWith('key-differs');
@@ -54,7 +54,7 @@ function tokenLine(designMs: number, observations: readonly Observation[]): read
 
 type Cluster = NonNullable<Network['cluster']>;
 
-/** Whether nothing but a majority decides. */
+/** Whether quorum is a plain majority of votes, without a QDevice or one of votequorum's special options. */
 const isPlain = ({quorum, qdevice}: Cluster): boolean =>
 	qdevice === null &&
 	!quorum.twoNode &&
@@ -86,12 +86,12 @@ function votesLine(cluster: Cluster, observations: readonly Observation[]): read
 
 const COUNTED_WITHIN_MS = 2500;
 
-/** Whether a node had quorum in a membership, where its log says so. */
+/** Whether a node had quorum in a membership, or `null` if its log does not say. */
 function answerAfter(observations: readonly Observation[], index: number): boolean | null {
 	const {node, atMs = 0} = observations[index] ?? {};
-	const own = observations
+	const nodeLines = observations
 		.slice(index + 1)
-		.filter(one => one.node === node && one.atMs - atMs <= COUNTED_WITHIN_MS);
-	const told = own.find(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
-	return told === undefined ? null : told.kind === 'quorum';
+		.filter(line => line.node === node && line.atMs - atMs <= COUNTED_WITHIN_MS);
+	const quorumLine = nodeLines.find(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
+	return quorumLine === undefined ? null : quorumLine.kind === 'quorum';
 }

@@ -138,7 +138,7 @@ function writeDevice({nodes, say}: Writer, event: HistoryEvent & {readonly kind:
 }
 
 type Tell = (part: string, words: string) => void;
-type Said<Kind extends HistoryEvent['kind']> = HistoryEvent & {readonly kind: Kind};
+type EventOfKind<Kind extends HistoryEvent['kind']> = HistoryEvent & {readonly kind: Kind};
 
 function writeCorosync(writer: Writer, event: HistoryEvent & {readonly node: DeviceId}): void {
 	const {nodes, say, network} = writer;
@@ -182,7 +182,11 @@ function writeRing({cluster}: Network, event: HistoryEvent, tell: Tell): void {
 	}
 }
 
-function writeMembership({members, ringId}: Said<'membership'>, node: Node, tell: Tell): void {
+function writeMembership(
+	{members, ringId}: EventOfKind<'membership'>,
+	node: Node,
+	tell: Tell,
+): void {
 	const part = (word: string, ids: readonly number[]): string =>
 		ids.length === 0 ? '' : ` ${word}: ${ids.join(' ')}`;
 	const joined = members.filter(id => !node.members.includes(id));
@@ -196,7 +200,7 @@ function writeMembership({members, ringId}: Said<'membership'>, node: Node, tell
 	node.members = members;
 }
 
-function writeQuorum({quorate}: Said<'quorum'>, node: Node, tell: Tell): void {
+function writeQuorum({quorate}: EventOfKind<'quorum'>, node: Node, tell: Tell): void {
 	if (quorate !== node.quorate) {
 		tell(
 			'QUORUM',
@@ -209,7 +213,7 @@ function writeQuorum({quorate}: Said<'quorum'>, node: Node, tell: Tell): void {
 	tell('QUORUM', `Members[${node.members.length}]: ${node.members.join(' ')}`);
 }
 
-function writeDaemon({state, atMs}: Said<'daemon'>, node: Node, tell: Tell): void {
+function writeDaemon({state, atMs}: EventOfKind<'daemon'>, node: Node, tell: Tell): void {
 	if (state === 'started') {
 		tell('MAIN', 'Corosync Cluster Engine 3.1.7 started and ready to provide service.');
 	} else if (state === 'stopped') {

@@ -4,14 +4,14 @@ import {likeness, type Marks, weightOf} from './marks.ts';
 
 export type SimulatedFailure<Failure> = {
 	readonly failure: Failure;
-	/** The marks that the failure leaves in the logs of all nodes. */
+	/** The log signatures that the failure leaves in the logs of all nodes. */
 	readonly marks: Marks;
 };
 
 export type Suspect<Failure> = {
 	/** The failures that these logs cannot tell apart. */
 	readonly failures: readonly Failure[];
-	/** The share of marks that the logs and the failures have in common, from 0 to 1. */
+	/** The share of signatures that the logs and the failures have in common, from 0 to 1. */
 	readonly likeness: number;
 	/** The missing log that would tell some of the failures apart, or `null` if none would. */
 	readonly decider: Decider | null;
@@ -19,27 +19,29 @@ export type Suspect<Failure> = {
 
 export type Decider = {
 	readonly nodeid: number;
-	/** The mark that only some of the failures would leave in that log. */
+	/** The signature that only some of the failures would leave in that log, without its node id, such as `link 2/0`. */
 	readonly mark: string;
 };
 
 /** Below this likeness, there is more evidence against a failure than for it. */
 const LIKENESS_MIN = 0.5;
 
-/** Returns the failures that resemble the logs, the likeliest first. `speaking` holds the ids of the nodes whose logs were given. */
+/** Returns the failures that resemble the logs, the likeliest first. `nodesWithLog` holds the ids of the nodes whose logs were given. */
 export function rank<Failure extends {readonly title: string}>(
 	seen: Marks,
 	tried: readonly SimulatedFailure<Failure>[],
-	speaking: ReadonlySet<number>,
+	nodesWithLog: ReadonlySet<number>,
 ): readonly Suspect<Failure>[] {
-	const groups = groupBy(tried, ({marks}) => [...ofNodes(marks, speaking)].sort().join('\n'));
+	const groups = groupBy(tried, ({marks: signatures}) =>
+		[...ofNodes(signatures, nodesWithLog)].sort().join('\n'),
+	);
 	const named = new Set<string>();
 	return (
 		[...groups.values()]
 			.map(group => ({
 				failures: group.map(({failure}) => failure),
-				likeness: likeness(seen, ofNodes(group[0].marks, speaking)),
-				decider: deciderIn(group),
+				likeness: likeness(seen, ofNodes(group[0].marks, nodesWithLog)),
+				decider: findDecider(group),
 			}))
 			.filter(suspect => suspect.likeness >= LIKENESS_MIN)
 			.sort((a, b) => b.likeness - a.likeness)
@@ -55,22 +57,22 @@ export function rank<Failure extends {readonly title: string}>(
 const isNew = (known: Set<string>, title: string): boolean =>
 	!known.has(title) && known.add(title).size > 0;
 
-export const nodeOf = (mark: string): number => Number(mark.split(' ', 1)[0]);
+export const nodeOf = (signature: string): number => Number(signature.split(' ', 1)[0]);
 
-const ofNodes = (marks: Marks, nodes: ReadonlySet<number>): Marks =>
-	new Set([...marks].filter(mark => nodes.has(nodeOf(mark))));
+const ofNodes = (signatures: Marks, nodes: ReadonlySet<number>): Marks =>
+	new Set([...signatures].filter(signature => nodes.has(nodeOf(signature))));
 
-/** Finds a mark that only some of these failures leave in a missing log. It prefers the weightiest, then the one that splits them most evenly. */
-function deciderIn(group: readonly SimulatedFailure<unknown>[]): Decider | null {
+/** Finds a signature that only some of these failures leave in a missing log. It prefers the heaviest, then the one that splits them most evenly. */
+function findDecider(group: readonly SimulatedFailure<unknown>[]): Decider | null {
 	const counts = new Map<string, number>();
-	for (const {marks} of group) {
-		marks.forEach(mark => counts.set(mark, (counts.get(mark) ?? 0) + 1));
+	for (const {marks: signatures} of group) {
+		signatures.forEach(signature => counts.set(signature, (counts.get(signature) ?? 0) + 1));
 	}
 	const [best] = [...counts]
 		.filter(([, count]) => count < group.length)
 		.sort(
-			([one, a], [two, b]) =>
-				weightOf(two) - weightOf(one) ||
+			([signatureA, a], [signatureB, b]) =>
+				weightOf(signatureB) - weightOf(signatureA) ||
 				Math.abs(a - group.length / 2) - Math.abs(b - group.length / 2),
 		);
 	return best === undefined ? null : {nodeid: nodeOf(best[0]), mark: best[0].replace(/^\d+ /, '')};

@@ -5,10 +5,11 @@
 import type {MergedLog, Observation} from './observation.types.ts';
 import {indexAt} from './time-search.ts';
 
-/** Members log a membership within a second of each other, and many logs know whole seconds only. */
-const ALIKE_MS = 2500;
+/** Members log a membership within a second of each other, and many logs have a resolution of one second. */
+const SAME_MOMENT_MS = 2500;
 const ZONE_MS = 1_800_000;
 
+/** One comparison of clocks: when a node's clock showed `atMs`, it was `aheadMs` ahead of the reference clock. */
 type Anchor = {readonly atMs: number; readonly aheadMs: number};
 
 export type Clocks = {
@@ -28,7 +29,7 @@ export function compareClocks({observations}: Pick<MergedLog, 'observations'>): 
 	);
 	const agreeing = (name: string): number => {
 		const ownMs = offsets.find(([node]) => node === name)?.[1] ?? Infinity;
-		return offsets.filter(([, aheadMs]) => Math.abs(aheadMs - ownMs) <= ALIKE_MS).length;
+		return offsets.filter(([, aheadMs]) => Math.abs(aheadMs - ownMs) <= SAME_MOMENT_MS).length;
 	};
 	const anchors = anchorsFrom(
 		formed,
@@ -37,22 +38,22 @@ export function compareClocks({observations}: Pick<MergedLog, 'observations'>): 
 	const aheadMs = new Map(
 		[...anchors]
 			.map(([node, list]) => [node, typical(list)] as const)
-			.filter(([, ms]) => Math.abs(ms) > ALIKE_MS),
+			.filter(([, ms]) => Math.abs(ms) > SAME_MOMENT_MS),
 	);
 	return {aheadMs, correct: (node, atMs) => atMs - aheadAt(anchors.get(node) ?? [], atMs)};
 }
 
 const typical = (anchors: readonly Anchor[]): number => median(anchors.map(({aheadMs}) => aheadMs));
 
-/** Against the clock of the first node. Two nodes without a common membership may still be compared through a third. */
+/** Compares each node's clock with that of the first node. Two nodes without a common membership may still be compared through a third. */
 function anchorsFrom(
 	formed: ReadonlyMap<string, ReadonlyMap<string, number>>,
 	nodes: readonly string[],
 ): ReadonlyMap<string, readonly Anchor[]> {
 	const anchors = new Map<string, readonly Anchor[]>(nodes.slice(0, 1).map(node => [node, []]));
-	for (const [known, own] of anchors) {
-		for (const node of nodes.filter(one => !anchors.has(one))) {
-			const found = anchorsBetween(formed, node, {known, anchors: own});
+	for (const [known, knownAnchors] of anchors) {
+		for (const node of nodes.filter(candidate => !anchors.has(candidate))) {
+			const found = anchorsBetween(formed, node, {known, anchors: knownAnchors});
 			if (found.length > 0) {
 				anchors.set(node, found);
 			}
@@ -61,17 +62,17 @@ function anchorsFrom(
 	return anchors;
 }
 
-/** When each node logged each ring’s begin. */
+/** Returns the time at which each node first logged each membership, by node and then by ring id. */
 function formedWhen(
 	observations: readonly Observation[],
 ): ReadonlyMap<string, ReadonlyMap<string, number>> {
 	const formed = new Map<string, Map<string, number>>();
 	for (const {kind, ring, node, atMs} of observations) {
 		if (kind === 'membership' && ring !== undefined) {
-			const own = formed.get(node) ?? new Map<string, number>();
-			formed.set(node, own);
-			if (!own.has(ring)) {
-				own.set(ring, atMs);
+			const nodeRings = formed.get(node) ?? new Map<string, number>();
+			formed.set(node, nodeRings);
+			if (!nodeRings.has(ring)) {
+				nodeRings.set(ring, atMs);
 			}
 		}
 	}
@@ -84,17 +85,17 @@ function anchorsBetween(
 	{known, anchors}: {readonly known: string; readonly anchors: readonly Anchor[]},
 ): readonly Anchor[] {
 	const theirs = formed.get(known);
-	const own = [...(formed.get(node) ?? [])];
+	const nodeRings = [...(formed.get(node) ?? [])];
 	const anchorOf = (atMs: number, at: number | undefined): readonly Anchor[] =>
 		at === undefined ? [] : [{atMs, aheadMs: atMs - (at - aheadAt(anchors, at))}];
-	const common = own.flatMap(([ring, atMs]) => anchorOf(atMs, theirs?.get(ring)));
+	const common = nodeRings.flatMap(([ring, atMs]) => anchorOf(atMs, theirs?.get(ring)));
 	if (common.length > 0) {
 		return common;
 	}
 	// The sides of a partition share no ring, but mostly its number. That is enough to recognise another time zone.
 	const numberOf = (ring: string): string => ring.replace(/^.*[.:]/, '');
 	const byNumber = new Map([...(theirs ?? [])].map(([ring, atMs]) => [numberOf(ring), atMs]));
-	return own
+	return nodeRings
 		.flatMap(([ring, atMs]) => anchorOf(atMs, byNumber.get(numberOf(ring))))
 		.map(({atMs, aheadMs}) => ({
 			atMs,
@@ -107,13 +108,13 @@ function anchorsBetween(
 		);
 }
 
-/** By the anchor nearest in time: a clock may be set while the log goes on, mostly after a start of the node. */
+/** Returns how far a clock was ahead, by the anchor nearest in time. A clock may be set in the middle of a log, mostly after a boot. */
 function aheadAt(anchors: readonly Anchor[], atMs: number): number {
 	const index = indexAt(anchors, atMs);
 	const [before, after] = [anchors[index - 1], anchors[index]];
 	const nearest =
 		atMs - (before?.atMs ?? -Infinity) <= (after?.atMs ?? Infinity) - atMs ? before : after;
-	return nearest === undefined || Math.abs(nearest.aheadMs) <= ALIKE_MS ? 0 : nearest.aheadMs;
+	return nearest === undefined || Math.abs(nearest.aheadMs) <= SAME_MOMENT_MS ? 0 : nearest.aheadMs;
 }
 
 function median(values: readonly number[]): number {

@@ -16,7 +16,7 @@ export type ClusterLog = {
 	readonly observations: readonly Observation[];
 	/** The boots of each node, in time order. */
 	readonly bootSpans: readonly BootSpan[];
-	/** Whether the logs have times. Without them, lines stand for seconds. */
+	/** Whether the logs have times. Without them, each line counts as one second. */
 	readonly isTimed: boolean;
 	readonly stack: Stack;
 	readonly localhosts: MergedLog['localhosts'];
@@ -39,8 +39,8 @@ export function clusterLogOf(merged: MergedLog, nodelist: Nodelist, {correct}: C
 	};
 	// Lines of one second keep the order in which they were logged.
 	const observations = [...groupBy(merged.observations, ({node}) => node).values()]
-		.map(own => own.map(corrected).sort((a, b) => a.atMs - b.atMs))
-		.flatMap(own => withMembers(withoutKills(withoutSecondInstances(own))))
+		.map(nodeLines => nodeLines.map(corrected).sort((a, b) => a.atMs - b.atMs))
+		.flatMap(nodeLines => withMembers(withoutKills(withoutSecondInstances(nodeLines))))
 		.sort((a, b) => a.atMs - b.atMs);
 	const byKind = groupBy(observations, ({kind}) => kind);
 	const ofKind = (kind: LogEventKind): readonly Observation[] => byKind.get(kind) ?? [];
@@ -74,9 +74,9 @@ export const hasCorosyncLines = ({bootSpans}: ClusterLog, name: string): boolean
 export const SHUTDOWN_MS = 900_000;
 
 /** Drops the deaths of daemons during a shutdown. systemd kills those that delay it, which is not a crash. */
-function withoutKills(own: readonly Observation[]): readonly Observation[] {
+function withoutKills(nodeLines: readonly Observation[]): readonly Observation[] {
 	let shutdownMs = -Infinity;
-	return own.filter(({kind, atMs}) => {
+	return nodeLines.filter(({kind, atMs}) => {
 		if (kind === 'shutdown' || kind === 'boot' || kind === 'daemon-started') {
 			shutdownMs = kind === 'shutdown' ? atMs : -Infinity;
 		}
@@ -85,9 +85,9 @@ function withoutKills(own: readonly Observation[]): readonly Observation[] {
 }
 
 /** A corosync that finds another one running exits at once. Its start and its end say nothing about the node. */
-function withoutSecondInstances(own: readonly Observation[]): readonly Observation[] {
-	const refusals = own.filter(({detail}) => detail === 'second-instance');
-	return own.filter(
+function withoutSecondInstances(nodeLines: readonly Observation[]): readonly Observation[] {
+	const refusals = nodeLines.filter(({detail}) => detail === 'second-instance');
+	return nodeLines.filter(
 		({kind, what, atMs}) =>
 			what !== 'corosync' ||
 			kind === 'daemon-stopped' ||
@@ -125,7 +125,7 @@ function detectionMsOf(ofKind: ClusterLog['ofKind'], {members}: Nodelist): numbe
 	);
 }
 
-/** Returns the search for what one node logged of a kind, between two times. */
+/** Returns a function that finds one node's observations of a given kind between two times. */
 export const linesBy =
 	({ofKind}: ClusterLog, node: string) =>
 	(kind: LogEventKind, fromMs: number, toMs: number): readonly Observation[] =>

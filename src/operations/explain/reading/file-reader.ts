@@ -34,7 +34,7 @@ export type FileLine = {
 
 export type Take = {
 	readonly line: (line: FileLine) => void;
-	/** Called for journalctl’s mark between two boots. */
+	/** Called for the separator that journalctl prints between two boots. */
 	readonly bootMark: () => void;
 	/** Called for a shell prompt, which shows the host that printed the following lines. */
 	readonly prompt: (host: string) => void;
@@ -75,7 +75,7 @@ export function fileReader(
 	};
 	const release = (): void => {
 		if (held !== null) {
-			const {logged, text} = held.rest.length === 0 ? held : mended(held, read);
+			const {logged, text} = held.rest.length === 0 ? held : rejoinWrapped(held, read);
 			emit(logged, text, held.number);
 			held = null;
 		}
@@ -83,7 +83,7 @@ export function fileReader(
 	const readUnstamped = (text: string, number: number): void => {
 		const host = PROMPT.exec(text)?.[1];
 		take.aside(text);
-		const logged = host === undefined ? counted(text, number) : null;
+		const logged = host === undefined ? readUntimedLine(text, number) : null;
 		if (held !== null && host === undefined && isRest(text, held, logged)) {
 			held.rest.push(text.replace(/^>[\s>]*/, ''));
 			return;
@@ -99,8 +99,8 @@ export function fileReader(
 			take.stray(text, number);
 		}
 	};
-	const readOne = (whole: string, number: number): void => {
-		const text = whole.length > LINE_MAX ? whole.slice(0, LINE_MAX) : whole;
+	const readOne = (rawLine: string, number: number): void => {
+		const text = rawLine.length > LINE_MAX ? rawLine.slice(0, LINE_MAX) : rawLine;
 		const logged = read(text);
 		if (logged === null) {
 			readUnstamped(text, number);
@@ -144,10 +144,10 @@ function withProgram(line: LogLine): LogLine {
 		return line;
 	}
 	// What looked like a host and a program may be the first words of the message.
-	const whole =
+	const fullMessage =
 		program === '' ? message : `${host === null ? '' : `${host} `}${program}: ${message}`;
-	const guess = guessProgram(whole);
-	return guess === undefined ? line : {...line, host: null, program: guess, message: whole};
+	const guess = guessProgram(fullMessage);
+	return guess === undefined ? line : {...line, host: null, program: guess, message: fullMessage};
 }
 
 /** The events in a log line, or `null` if no rule knows the line. */
@@ -171,8 +171,8 @@ function meaningOf(
 /** Matches a timestamp of unknown format before `host program[pid]: `. */
 const UNKNOWN_STAMP = /^[^[]{1,40}? (?=[A-Za-z][\w.-]* [\w-]+\[\d+\]: )/;
 
-/** Reads a line without a time. Its number stands for seconds, which keeps the order. Returns `null` if it is no log line. */
-function counted(text: string, number: number): LogLine | null {
+/** Reads a line without a time. Its line number is used as its time in seconds, which keeps the order. Returns `null` if it is no log line. */
+function readUntimedLine(text: string, number: number): LogLine | null {
 	const line = withProgram({
 		unixMs: number * 1000,
 		zoneMinutes: null,
@@ -182,7 +182,7 @@ function counted(text: string, number: number): LogLine | null {
 	return isKnownProgram(line.program) ? line : null;
 }
 
-/** Whether a line without a time goes on with the one before: it is neither indented nor a mark or a message of its own. */
+/** Whether a line without a time continues the one before: it is not indented, not a separator, and not a message of its own. */
 const isRest = (text: string, {rest}: Held, alone: LogLine | null): boolean =>
 	rest.length < PIECES_MAX - 1 &&
 	/^[\s>]{0,7}[^\s>]/.test(text) &&
@@ -191,7 +191,7 @@ const isRest = (text: string, {rest}: Held, alone: LogLine | null): boolean =>
 	alone?.program !== TASK;
 
 /** Rejoins a line that may have been wrapped at a space or within a word. The reading that yields the most information wins. */
-function mended(held: Held, read: ReadLine): Pick<Held, 'logged' | 'text'> {
+function rejoinWrapped(held: Held, read: ReadLine): Pick<Held, 'logged' | 'text'> {
 	const pieces = [held.text, ...held.rest];
 	const richness = (logged: LogLine): number =>
 		JSON.stringify(

@@ -17,8 +17,7 @@ const GENERIC =
 	/^(?:corosync|pacemaker|syslog|messages|daemon|kern(?:el)?|dmesg|journal(?:ctl)?|cluster|openvpn|stdin|logs?|txt|json|var|tmp|gz|xz|zst|bz2|\d{1,8}|)$/i;
 
 /**
- * The node of lines that name none: one that the path names (`pve1/corosync.log`, `dmesg-pve1.txt`), the only one of the
- * file, or the file’s own name.
+ * Finds the node for lines that name no host: the one that the path names (`pve1/corosync.log`, `dmesg-pve1.txt`), else the file's only host, else the file’s name.
  */
 export function hostOfFile(
 	file: string,
@@ -26,7 +25,7 @@ export function hostOfFile(
 ): string {
 	const [base = '', folder = ''] = file.split(/[\\/]/).toReversed();
 	const longestFirst = inAll.toSorted((a, b) => b.length - a.length);
-	const own = base.split(/[._-]/).some(part => !GENERIC.test(part))
+	const specificName = base.split(/[._-]/).some(part => !GENERIC.test(part))
 		? base.replace(
 				/^(?:corosync|dmesg|syslog|journal)[._-]|[_-](?:corosync|dmesg|syslog|journal)/,
 				'',
@@ -37,7 +36,7 @@ export function hostOfFile(
 		longestFirst.find(isIn(base)) ??
 		only(inFile) ??
 		longestFirst.find(isIn(folder)) ??
-		nameOf(own ?? only(inAll) ?? (GENERIC.test(folder) ? '' : folder))
+		nameOf(specificName ?? only(inAll) ?? (GENERIC.test(folder) ? '' : folder))
 	);
 }
 
@@ -55,7 +54,9 @@ export function namesOfLocalhosts(files: readonly string[]): ReadonlyMap<string,
 	});
 	const differ = (names: readonly string[]): boolean => new Set(names).size > 1;
 	const byFolder = [...groupBy(paths, ({folder}) => folder).values()];
-	const isByBase = byFolder.some(own => differ(own.map(({base}) => base).filter(Boolean)));
+	const isByBase = byFolder.some(folderFiles =>
+		differ(folderFiles.map(({base}) => base).filter(Boolean)),
+	);
 	const names = paths.map(({file, base, folder}) => {
 		const name = isByBase || byFolder.length === 1 ? base : folder || base;
 		return [file, nameOf(name)] as const;

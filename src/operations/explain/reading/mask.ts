@@ -1,5 +1,5 @@
 /**
- * Logs that can be shown to strangers: hosts, addresses and people get other names, the same ones everywhere, so that
+ * Masks logs so that they can be shown to strangers: hosts, addresses and people get other names, the same ones everywhere, so that
  * the story can still be followed.
  */
 import {type NamedLog, renamed} from './rename.ts';
@@ -33,7 +33,7 @@ export function masked({merged, nodelist}: NamedLog): NamedLog {
 	);
 }
 
-/** Each with what stands for it: the ranges that are kept for examples (RFC 5737, 3849, 7042, 2606). */
+/** What is masked, each with a function that makes its replacement. Those come from the ranges that are reserved for examples (RFC 5737, 3849, 7042, 2606). */
 const PATTERNS: readonly (readonly [RegExp, (number: number) => string])[] = [
 	[/\b[\w.+-]+@[\w-]+(?:\.[\w-]+)+\b/g, number => `person${number}@example.org`],
 	[/\b(?:[0-9a-f]{2}:){5}[0-9a-f]{2}\b/gi, number => `00:00:5e:00:53:${hex(number)}`],
@@ -71,6 +71,6 @@ function textMask(names: ReadonlyMap<string, string>): (text: string) => string 
 				}),
 			names.size === 0
 				? text
-				: text.replace(hostNames, (whole, name: string) => standIns.get(keyOf(name)) ?? whole),
+				: text.replace(hostNames, (matched, name: string) => standIns.get(keyOf(name)) ?? matched),
 		);
 }

@@ -1,6 +1,5 @@
 /**
- * Finds the nodes of each membership. corosync logs them in several lines, in another order from version to version, and people
- * post some of them:
+ * Finds the nodes of each membership. corosync logs them in several lines, in another order from version to version, and an excerpt may have only some of them:
  *
  *   version 3    Sync members[1]: 1 · A new membership (1.5) was formed. Members left: 2 · Members[1]: 1
  *   version 2.4  A new membership (10.0.0.1:8) was formed. Members left: 2 · Members[1]: 1
@@ -17,23 +16,23 @@ const NEAR = 40;
 type Members = readonly number[];
 
 /** Completes one node's observations, given in time order: adds the members to each membership, and inserts missing memberships. */
-export function withMembers(own: readonly Observation[]): readonly Observation[] {
+export function withMembers(nodeLines: readonly Observation[]): readonly Observation[] {
 	let members: Members | null = null;
-	const logsSync = own.some(({kind}) => kind === 'synced');
-	return own.flatMap((observation, index) => {
+	const logsSync = nodeLines.some(({kind}) => kind === 'synced');
+	return nodeLines.flatMap((observation, index) => {
 		members = STARTS.has(observation.kind) ? null : members;
 		if (observation.kind === 'membership') {
 			const complete: Observation = {
-				...completed(observation, listOf(own, index), members),
+				...completed(observation, listOf(nodeLines, index), members),
 				...unknownChange(observation, members),
 			};
 			members = complete.nodes ?? members;
-			return logsSync && isStuck(own, index)
+			return logsSync && isStuck(nodeLines, index)
 				? [complete, {...complete, kind: 'sync-stuck'}]
 				: [complete];
 		}
 		const change = changeIn(observation, members);
-		if (change === null || hasMembershipNear(own, index)) {
+		if (change === null || hasMembershipNear(nodeLines, index)) {
 			return [observation];
 		}
 		const isNews = members === null || change.left.length + change.joined.length > 0;
@@ -78,13 +77,13 @@ function changeIn({kind, nodes = []}: Observation, members: Members | null): Cha
 const SYNC_MS_MAX = 20_000;
 
 /** Whether a membership got stuck in synchronisation, in a log that reports when that completes. */
-function isStuck(own: readonly Observation[], index: number): boolean {
-	const {atMs = 0} = own[index] ?? {};
-	const later = own.slice(index + 1, index + NEAR);
+function isStuck(nodeLines: readonly Observation[], index: number): boolean {
+	const {atMs = 0} = nodeLines[index] ?? {};
+	const later = nodeLines.slice(index + 1, index + NEAR);
 	const next = later.find(({kind}) => kind === 'synced' || ENDS.has(kind));
 	// An excerpt may leave the line out; a node that is stuck complains.
 	const isWaiting = later.some(
-		one => one.kind === 'writes-stuck' && one.atMs <= (next?.atMs ?? Infinity),
+		line => line.kind === 'writes-stuck' && line.atMs <= (next?.atMs ?? Infinity),
 	);
 	return isWaiting && (next?.atMs ?? later.at(-1)?.lastMs ?? atMs) - atMs > SYNC_MS_MAX;
 }
@@ -114,9 +113,9 @@ function completed(
 	};
 }
 
-function listOf(own: readonly Observation[], index: number): readonly number[] | null {
-	const {atMs = 0, joined} = own[index] ?? {};
-	const before = own
+function listOf(nodeLines: readonly Observation[], index: number): readonly number[] | null {
+	const {atMs = 0, joined} = nodeLines[index] ?? {};
+	const before = nodeLines
 		.slice(Math.max(0, index - NEAR), index)
 		.filter(other => atMs - other.atMs <= TOGETHER_MS);
 	const isOldForm = joined === undefined;
@@ -124,7 +123,7 @@ function listOf(own: readonly Observation[], index: number): readonly number[] |
 	if (synced?.kind === 'ring-members' || (isOldForm && synced?.kind === 'members')) {
 		return synced.nodes ?? null;
 	}
-	const rest = own.slice(index + 1, index + NEAR);
+	const rest = nodeLines.slice(index + 1, index + NEAR);
 	const end = rest.findIndex(({kind}) => ENDS.has(kind));
 	const behind = (end < 0 ? rest : rest.slice(0, end)).filter(
 		({kind, nodes = []}) => kind === 'members' && nodes.length > 0,
@@ -136,10 +135,10 @@ const STARTS: ReadonlySet<LogEventKind> = new Set(['boot', 'daemon-started']);
 const LISTS: ReadonlySet<LogEventKind> = new Set(['members', 'ring-members']);
 const ENDS: ReadonlySet<LogEventKind> = new Set(['membership', 'ring-members', 'boot']);
 
-const hasMembershipNear = (own: readonly Observation[], index: number): boolean =>
-	own
+const hasMembershipNear = (nodeLines: readonly Observation[], index: number): boolean =>
+	nodeLines
 		.slice(Math.max(0, index - NEAR), index + NEAR)
 		.some(
 			({kind, atMs}) =>
-				kind === 'membership' && Math.abs(atMs - (own[index]?.atMs ?? 0)) <= TOGETHER_MS,
+				kind === 'membership' && Math.abs(atMs - (nodeLines[index]?.atMs ?? 0)) <= TOGETHER_MS,
 		);

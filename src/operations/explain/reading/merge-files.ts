@@ -24,7 +24,7 @@ type Writing = {
 	/** The node id that a track's node has logged as its own. */
 	readonly nodeids: Map<TrackWriter, number>;
 	readonly peerNames: Map<number, string>;
-	/** What is left to do when all files have been read. */
+	/** The callbacks to run when all files have been read. */
 	readonly atEnd: (() => void)[];
 	readonly programs: ProgramCounter;
 	lineCount: number;
@@ -111,8 +111,8 @@ function learnNames(
 			nodes.forEach((id, index) => peerNames.set(id, nameOf(names[index] ?? '')));
 		} else if (kind === 'own-id' && logged.host !== null) {
 			// In a list such as `2/1697, 3/1701`, find the member whose process wrote the line. Two nodes may use the same process id.
-			const own = what.split(',').filter(member => ids(member)[1] === logged.pid);
-			const [id] = own.length === 1 ? ids(own[0]) : [];
+			const entriesWithPid = what.split(',').filter(member => ids(member)[1] === logged.pid);
+			const [id] = entriesWithPid.length === 1 ? ids(entriesWithPid[0]) : [];
 			if (id !== undefined) {
 				nodeids.set(track, id);
 			}
@@ -131,7 +131,9 @@ function mergeTracks({
 }: Writing): MergedLog {
 	const all = writers.map(writer => writer.finish());
 	const telling = all.filter(({observations}) => observations.length > 0);
-	const since = SINCE.find(one => (telling.length > 0 ? telling : all).some(t => t.since === one));
+	const since = SINCE.find(candidate =>
+		(telling.length > 0 ? telling : all).some(t => t.since === candidate),
+	);
 	const localhosts = namesOfLocalhosts(filesOfLocalhost(all));
 	const nodeOf = nodeNamer(all, localhosts);
 	all.forEach(track => {
@@ -148,7 +150,9 @@ function mergeTracks({
 			timed.lastMs -= (zoneMinutes ?? 0) * 60_000;
 		}
 	}
-	const byNode = [...groupBy(tracks, nodeOf)].map(([node, own]) => nodeLogOf(node, own));
+	const byNode = [...groupBy(tracks, nodeOf)].map(([node, nodeTracks]) =>
+		nodeLogOf(node, nodeTracks),
+	);
 	const others = all.filter(track => track.since !== since);
 	return {
 		nodeids: new Map(
@@ -178,8 +182,8 @@ const hostsOf = (tracks: readonly Track[]): readonly string[] => [
 ];
 
 const filesOfLocalhost = (all: readonly Track[]): readonly string[] =>
-	[...groupBy(all, ({file}) => file)].flatMap(([file, own]) =>
-		hostsOf(own).join() === UNNAMED ? file : [],
+	[...groupBy(all, ({file}) => file)].flatMap(([file, fileTracks]) =>
+		hostsOf(fileTracks).join() === UNNAMED ? file : [],
 	);
 
 function nodeNamer(
@@ -188,7 +192,7 @@ function nodeNamer(
 ): (track: Track) => string {
 	const inAll = [...new Set(all.flatMap(({host, file}) => localhosts.get(file) ?? host ?? []))];
 	return ({host, file}) => {
-		const inFile = hostsOf(all.filter(one => one.file === file));
+		const inFile = hostsOf(all.filter(other => other.file === file));
 		// A file that begins with a boot has lines of `localhost` before the node knows its name.
 		return host === UNNAMED && inFile.length === 2
 			? (inFile.find(name => name !== UNNAMED) ?? host)
@@ -220,7 +224,7 @@ function nodeLogOf(
 		.map(boot => beginOfBoot(boot, observations));
 	return {
 		observations,
-		bootSpans: bootSpansOf(pulses, bootsMs).map(one => ({...one, node, sources})),
+		bootSpans: bootSpansOf(pulses, bootsMs).map(bootSpan => ({...bootSpan, node, sources})),
 	};
 }
 
@@ -230,15 +234,15 @@ const BOOT_SKEW_MS = 120_000;
 function withEachBootOnce(fullestFirst: readonly Track[]): Observation[] {
 	const known: number[] = [];
 	return fullestFirst.flatMap(({observations}) => {
-		const own = observations.filter(
+		const keptLines = observations.filter(
 			({kind, atMs}) =>
 				kind !== 'boot' || known.every(bootMs => Math.abs(bootMs - atMs) > BOOT_SKEW_MS),
 		);
 		pushAll(
 			known,
-			own.filter(({kind}) => kind === 'boot').map(({atMs}) => atMs),
+			keptLines.filter(({kind}) => kind === 'boot').map(({atMs}) => atMs),
 		);
-		return own;
+		return keptLines;
 	});
 }
 
@@ -247,9 +251,12 @@ const COPY_WITHIN_MS = 2000;
 /** One boot announces itself in several lines. */
 const SAME_BOOT_MS = 30_000;
 
-function withoutCopies(own: readonly Observation[], isMerged: boolean): readonly Observation[] {
+function withoutCopies(
+	nodeLines: readonly Observation[],
+	isMerged: boolean,
+): readonly Observation[] {
 	const seen = new Map<string, Observation>();
-	return own.filter(observation => {
+	return nodeLines.filter(observation => {
 		const {kind, nodes, link, what, ring, atMs, quote} = observation;
 		// corosync may log to syslog twice, directly and through its standard error.
 		const isOnce = kind === 'boot' || ring !== undefined;

@@ -26,7 +26,7 @@ type Clues = {
 	/** The ids that this node logs as those of its peers. */
 	readonly others: Set<number>;
 	/** The ids that were in every membership that the node logged, or `null` if none is known. */
-	own: ReadonlySet<number> | null;
+	ownIds: ReadonlySet<number> | null;
 };
 
 export function nodelistOf(merged: MergedLog, given = new Map<string, number>()): Nodelist {
@@ -43,7 +43,7 @@ export function nodelistOf(merged: MergedLog, given = new Map<string, number>())
 		idsIn(observation).forEach(id => everybody.add(id));
 		linkCount = Math.max(linkCount, (observation.link ?? 0) + 1);
 		if (isOfMember(observation)) {
-			const known = clues.get(observation.node) ?? {others: new Set(), own: null};
+			const known = clues.get(observation.node) ?? {others: new Set(), ownIds: null};
 			clues.set(observation.node, known);
 			takeClue(known, observation);
 		}
@@ -68,7 +68,7 @@ function withSilent(
 	const taken = new Set(ids.values());
 	const silentIds = [...everybody].filter(id => !taken.has(id));
 	const strangers = [...new Set([...heard, ...namesOf(observations)])];
-	const left = new Set(observations.flatMap(one => [...(one.left ?? []), ...leftSilently(one)]));
+	const left = new Set(observations.flatMap(line => [...(line.left ?? []), ...leftSilently(line)]));
 	const groups = [silentIds, silentIds.filter(id => left.has(id))];
 	const all = new Map(ids);
 	let isAllNamed = true;
@@ -77,7 +77,7 @@ function withSilent(
 			peerNames.get(id) ??
 			guessed(
 				id,
-				strangers.filter(one => !all.has(one)),
+				strangers.filter(stranger => !all.has(stranger)),
 				groups,
 			);
 		isAllNamed &&= name !== undefined;
@@ -163,10 +163,10 @@ function takeClue(clues: Clues, {kind, nodes = [], left = []}: Observation): voi
 	} else if (kind === 'went-silent' || kind === 'ring-left') {
 		nodes.forEach(id => clues.others.add(id));
 	} else if ((kind === 'members' || kind === 'ring-members') && nodes.length > 0) {
-		const {own} = clues;
-		const common = nodes.filter(id => own?.has(id) ?? true);
+		const {ownIds} = clues;
+		const common = nodes.filter(id => ownIds?.has(id) ?? true);
 		// A node that was set up again has another id.
-		clues.own = new Set(common.length > 0 ? common : nodes);
+		clues.ownIds = new Set(common.length > 0 ? common : nodes);
 	}
 }
 
@@ -182,9 +182,9 @@ function assign(
 		[...new Map([...known].map(([name, id]) => [id, name]))].map(([id, name]) => [name, id]),
 	);
 	const possible = (name: string): readonly number[] => {
-		const {others = new Set<number>(), own = null} = clues.get(name) ?? {};
+		const {others = new Set<number>(), ownIds = null} = clues.get(name) ?? {};
 		const taken = new Set(ids.values());
-		return [...(own ?? everybody)].filter(id => !others.has(id) && !taken.has(id));
+		return [...(ownIds ?? everybody)].filter(id => !others.has(id) && !taken.has(id));
 	};
 	const open = [...clues.keys()].filter(name => !ids.has(name)).sort();
 	const settle = (choose: (name: string) => number | undefined): void => {

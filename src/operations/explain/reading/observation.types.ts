@@ -38,7 +38,7 @@ export type MergedLog = {
 	readonly bootSpans: readonly BootSpan[];
 	/** The observations from lines whose times cannot be compared with the others’. */
 	readonly unplaced: readonly Observation[];
-	/** The node id of a node, where a line told it. */
+	/** The node ids by node name, as far as log lines state them. */
 	readonly nodeids: ReadonlyMap<string, number>;
 	/** The nodes' names by node id, including nodes whose log is missing. */
 	readonly peerNames: ReadonlyMap<number, string>;

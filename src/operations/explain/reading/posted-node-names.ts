@@ -1,5 +1,5 @@
 /**
- * Who is who, from what people post beside their logs: the nodelist of corosync.conf, and the tables of `pvecm nodes`,
+ * Reads node ids and names from what people post beside their logs: the nodelist of corosync.conf, and the tables of `pvecm nodes`,
  * `pvecm status` and `corosync-quorumtool`.
  */
 import {nameOf} from './host-names.ts';

@@ -1,11 +1,11 @@
-/** The logs with other names for the nodes, in all that is made of them. */
+/** Renames the nodes in everything that was read from the logs. */
 import type {Nodelist} from './nodelist.ts';
 import type {MergedLog, Observation} from './observation.types.ts';
 import type {Quote} from '../explanation.types.ts';
 
 export type Renaming = {
 	readonly nameOf: (name: string) => string;
-	/** For what people read; not given: as it stands in the log. */
+	/** Rewrites free text from the logs, such as a line's detail. By default it stays as it is. */
 	readonly textOf?: (text: string) => string;
 	readonly quoteOf?: (quote: Quote) => Quote;
 };
@@ -27,7 +27,7 @@ export function renamed(
 	return {
 		nodelist: {
 			...nodelist,
-			members: nodelist.members.map(one => ({...one, name: nameOf(one.name)})),
+			members: nodelist.members.map(member => ({...member, name: nameOf(member.name)})),
 		},
 		merged: {
 			...merged,

@@ -6,7 +6,7 @@ import type {ClockChange} from './observation.types.ts';
 
 const HOUR_MS = 3_600_000;
 const DAY_MS = 24 * HOUR_MS;
-/** Months from 0 and the first day of the week in which Europe, North America and Australia change their clocks. */
+/** The weeks in which Europe, North America and Australia change their clocks, as `[month from 0, first day]`. `[9, 25]` is 25 to 31 October. */
 const BACK = [
 	[9, 25],
 	[10, 1],
@@ -58,7 +58,7 @@ export function undoClockChanges(lists: readonly (readonly Timed[])[]): readonly
 
 const hourOf = (atMs: number): number => atMs - (atMs % HOUR_MS);
 
-/** The year is often a guess, so the weekday is not asked. */
+/** Whether the clock was set back between two lines. The weekday is not checked, because the year is often a guess. */
 const isSetBack = (beforeMs: number, atMs: number): boolean =>
 	beforeMs - atMs > 120_000 &&
 	hourOf(beforeMs) === hourOf(atMs) &&

@@ -101,7 +101,7 @@ const REPEATS: ReadonlySet<LogEventKind> = new Set([
 	'monitor-out',
 	'monitor-without-quorum',
 ]);
-/** A line of the one kind ends the repeats of the other, so that each loss and each return keeps its place. */
+/** Pairs of opposite events. A line of one kind ends the counted repeats of the other, so that each loss and each return keeps its place. */
 const OPPOSITES: ReadonlyMap<LogEventKind, LogEventKind> = new Map([
 	['storage-away', 'storage-back'],
 	['storage-back', 'storage-away'],
@@ -125,7 +125,7 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 	const observations: Growing[] = [];
 	const latest = new Map<string, Growing>();
 	const kept = new Set<FileLine>();
-	const marks: (readonly [FileLine, FileLine])[] = [];
+	const bootSeparators: (readonly [FileLine, FileLine])[] = [];
 	let [previous, earliest, last] = [first, first, first];
 	// Some of a boot’s lines stand before the one that names the kernel, so the silence before them is looked for.
 	let silence: readonly FileLine[] = [];
@@ -147,13 +147,13 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 		backwards += Number(stepMs < 0);
 		if (Math.abs(stepMs) >= RESTART_MS_MIN) noteSilence(line);
 		if (isMarked) {
-			marks.push([previous, line]);
+			bootSeparators.push([previous, line]);
 			kept.add(previous).add(line);
 		}
 		sourcesOf(line.logged.program).forEach(source => sources.add(source));
 		for (const sign of line.signs) {
 			if (sign.kind === 'boot') {
-				[...silence, previous].forEach(one => kept.add(one));
+				[...silence, previous].forEach(keptPulse => kept.add(keptPulse));
 				isAtBoot = true;
 			}
 			joinMs = (sign.joined?.length ?? 0) > 0 ? timeOf(line) : joinMs;
@@ -166,7 +166,7 @@ export function trackWriter(file: string, host: string | null, first: FileLine):
 	};
 	const finish = (): Track => {
 		const isBackwards = backwards > forwards && backwards > 1;
-		for (const [above, below] of marks) {
+		for (const [above, below] of bootSeparators) {
 			observe({kind: 'boot'}, {file, line: isBackwards ? above : below}, {observations, latest});
 		}
 		// A boot sorts before any other event from the same line.

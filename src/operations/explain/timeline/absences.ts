@@ -81,72 +81,72 @@ const EMERGENCIES: readonly LogEventKind[] = ['power-out', 'overheated'];
 function judged(run: Run & {readonly node: string}, log: ClusterLog): readonly Absence[] {
 	const {node, fromMs, toMs, isBack, states} = run;
 	const [{status, isOrderly} = {status: 'out' as const, isOrderly: false}] = states;
-	const whole = {node, fromMs, toMs, isBack, status, isPlanned: false, isFailedReturn: false};
+	const absence = {node, fromMs, toMs, isBack, status, isPlanned: false, isFailedReturn: false};
 	if ((!isOrderly && status !== 'starting') || isEmergency(run, log)) {
-		return [whole];
+		return [absence];
 	}
-	const failedMs = failedReturnMs(whole, log);
+	const failedMs = failedReturnMs(absence, log);
 	if (failedMs === null) {
-		return status === 'starting' ? [] : [{...whole, isPlanned: true}];
+		return status === 'starting' ? [] : [{...absence, isPlanned: true}];
 	}
 	return [
-		...(failedMs > fromMs ? [{...whole, toMs: failedMs, isPlanned: true}] : []),
-		{...whole, fromMs: failedMs, status: 'starting', isFailedReturn: true},
+		...(failedMs > fromMs ? [{...absence, toMs: failedMs, isPlanned: true}] : []),
+		{...absence, fromMs: failedMs, status: 'starting', isFailedReturn: true},
 	];
 }
 
 function isEmergency({node, fromMs}: Run & {readonly node: string}, {ofKind}: ClusterLog): boolean {
-	const own = (kind: LogEventKind) =>
-		within(ofKind(kind), fromMs - 3_600_000, fromMs + 5000).findLast(one => one.node === node);
+	const lastLineOf = (kind: LogEventKind) =>
+		within(ofKind(kind), fromMs - 3_600_000, fromMs + 5000).findLast(line => line.node === node);
 	return EMERGENCIES.some(
-		kind => (own(kind)?.atMs ?? -Infinity) > (own('power-back')?.atMs ?? -Infinity),
+		kind => (lastLineOf(kind)?.atMs ?? -Infinity) > (lastLineOf('power-back')?.atMs ?? -Infinity),
 	);
 }
 
-/** Whether the node’s own log goes from its stop to its return: only that would show a start that failed. */
+/** Whether the node’s own log covers the time from its stop to its return. Only such a log would show a failed start. */
 export function isCovered({node, fromMs, toMs, isBack}: Absence, {bootSpans}: ClusterLog): boolean {
-	const own = bootSpans.filter(one => one.node === node);
+	const nodeSpans = bootSpans.filter(bootSpan => bootSpan.node === node);
 	return (
 		isBack &&
-		own.some(one => one.fromMs <= fromMs + NOTICEABLE_MS) &&
-		own.some(one => one.toMs >= toMs - NOTICEABLE_MS)
+		nodeSpans.some(bootSpan => bootSpan.fromMs <= fromMs + NOTICEABLE_MS) &&
+		nodeSpans.some(bootSpan => bootSpan.toMs >= toMs - NOTICEABLE_MS)
 	);
 }
 
-/** When the node was started, if it then stayed out. */
+/** Returns when the node was started, if it then failed to rejoin the cluster. */
 export function failedReturnMs(
 	{node, fromMs, toMs, status}: Span & {readonly node: string; readonly status: NodeStatus},
 	log: ClusterLog,
 ): number | null {
 	const of = (kinds: readonly LogEventKind[], sinceMs: number) =>
 		kinds.flatMap(kind => within(log.ofKind(kind), sinceMs, toMs)).sort((a, b) => a.atMs - b.atMs);
-	const own = ({node: who}: {readonly node: string}): boolean => who === node;
+	const isOfNode = ({node: who}: {readonly node: string}): boolean => who === node;
 	const starts = of(['boot', 'daemon-started', 'membership', 'quorum-lost'], fromMs).filter(
-		one =>
-			own(one) &&
-			(one.kind === 'boot' ||
-				one.kind === 'daemon-started' ||
-				(one.atMs === fromMs && (one.kind === 'membership' || status === 'starting'))),
+		line =>
+			isOfNode(line) &&
+			(line.kind === 'boot' ||
+				line.kind === 'daemon-started' ||
+				(line.atMs === fromMs && (line.kind === 'membership' || status === 'starting'))),
 	);
 	// The fault that began the absence does not count as an obstacle, but a start can fail within the same second.
 	const obstacle = of(OBSTACLES, fromMs + Number(status !== 'starting')).find(
-		one => own(one) || one.kind === 'key-differs' || one.kind === 'packets-rejected',
+		line => isOfNode(line) || line.kind === 'key-differs' || line.kind === 'packets-rejected',
 	);
 	if (obstacle !== undefined) {
 		return starts.findLast(({atMs}) => atMs <= obstacle.atMs)?.atMs ?? obstacle.atMs;
 	}
 	const last = starts.at(-1);
-	const isStoppedAgain = of(['daemon-stopped', 'shutdown'], last?.atMs ?? toMs).some(own);
-	const logEndMs = maxOf(log.bootSpans.filter(own).map(bootSpan => bootSpan.toMs));
+	const isStoppedAgain = of(['daemon-stopped', 'shutdown'], last?.atMs ?? toMs).some(isOfNode);
+	const logEndMs = maxOf(log.bootSpans.filter(isOfNode).map(bootSpan => bootSpan.toMs));
 	if (last === undefined || isStoppedAgain) {
 		return null;
 	}
 	const isRefused = of(['not-quorate'], last.atMs).some(
-		one => own(one) && one.lastMs - last.atMs >= REFUSED_MS,
+		line => isOfNode(line) && line.lastMs - last.atMs >= REFUSED_MS,
 	);
 	const isLate = Math.min(toMs, logEndMs) - last.atMs > JOINS_WITHIN_MS;
 	const isCircling =
-		of(['membership'], last.atMs).filter(one => own(one) && isSameRingAgain(one)).length >=
+		of(['membership'], last.atMs).filter(line => isOfNode(line) && isSameRingAgain(line)).length >=
 		FUTILE_RINGS_MIN;
 	return isLate || ((isRefused || isCircling) && toMs > logEndMs) ? last.atMs : null;
 }

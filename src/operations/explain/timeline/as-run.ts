@@ -1,4 +1,4 @@
-/** The logs as a run, as both engines write it, so that the report and the studio can draw and play an outage. */
+/** Converts the logs into a scenario run, in the form that both engines write, so that the report and the studio can draw and play an outage. */
 import {deviceId} from '../../../core/ids.ts';
 import type {Happening} from '../../../engines/interface/history.types.ts';
 import type {ScenarioRun} from '../../../engines/interface/run.types.ts';
@@ -35,7 +35,7 @@ export function runOf(
 		title,
 		effects: [],
 	} as const;
-	const told: readonly TimedHappening[] = [
+	const happenings: readonly TimedHappening[] = [
 		{atMs: beginMs, happening: {kind: 'scenario', scenario: 'logs', state: 'begin'}},
 		...log.nodelist.members.flatMap(({name, nodeid}) => {
 			const states = timelines.get(name) ?? [];
@@ -52,7 +52,7 @@ export function runOf(
 			.between(beginMs, endMs)
 			.slice(0, LINES_MAX)
 			.filter(({node}) => timelines.has(node))
-			.flatMap(one => plainHappenings(one).map(happening => ({atMs: one.atMs, happening}))),
+			.flatMap(line => plainHappenings(line).map(happening => ({atMs: line.atMs, happening}))),
 		...(outage === null
 			? []
 			: ([
@@ -70,7 +70,7 @@ export function runOf(
 		status: 'completed',
 		reason: null,
 		durationMs: endMs - beginMs,
-		events: told
+		events: happenings
 			.toSorted((a, b) => a.atMs - b.atMs)
 			.map(({atMs, happening}, seq) => ({seq, atMs, ...happening})),
 	};

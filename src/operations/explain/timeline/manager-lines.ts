@@ -12,7 +12,7 @@ import {type ClusterLog, hasCorosyncLines, SHUTDOWN_MS} from '../reading/cluster
 import type {Observation} from '../reading/observation.types.ts';
 import {indexAt, within} from '../reading/time-search.ts';
 
-/** Pacemaker and the HA manager call nodes by name, and later than corosync does. */
+/** Updates a peer's state from a line of Pacemaker or the HA manager. They refer to nodes by name, and report a change later than corosync. */
 export const followNamed: Follow = (node, observation, {nodes, log}) => {
 	const {kind, atMs} = observation;
 	const peer = peerOf(node, observation, nodes);
@@ -90,11 +90,14 @@ export const followFencing: Follow = (node, observation, sweep) => {
 /** A node of which nothing else is known counts as without quorum for as long as its commands fail for that reason. */
 export const followRefusal: Follow = (node, {atMs, lastMs}, {log}) => {
 	const isBrief = within(log.ofKind('quorum'), atMs, atMs + BOOT_WAIT_MS).some(
-		one => one.node === node.name,
+		quorumLine => quorumLine.node === node.name,
 	);
 	if (now(node).status === 'unknown' && !isBrief) {
 		set(node, atMs, {status: 'no-quorum'});
-		if (node.untilMs > lastMs + BOOT_WAIT_MS && node.formed.every(one => one.atMs < lastMs)) {
+		if (
+			node.untilMs > lastMs + BOOT_WAIT_MS &&
+			node.formed.every(membership => membership.atMs < lastMs)
+		) {
 			set(node, lastMs + REFUSALS_APART_MS, UNKNOWN);
 		}
 	}

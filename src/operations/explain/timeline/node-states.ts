@@ -1,4 +1,4 @@
-/** The states of one node, as they are set line by line. */
+/** Tracks the states of one node while the log lines are read in time order. */
 import type {Member} from '../reading/nodelist.ts';
 import type {Observation} from '../reading/observation.types.ts';
 import type {ClusterLog} from '../reading/cluster-log.ts';
@@ -9,19 +9,20 @@ export type NodeStatus = 'unknown' | 'quorate' | 'no-quorum' | 'out' | 'down' | 
 export type LoggedState = {
 	readonly atMs: number;
 	readonly status: NodeStatus;
-	/** `null`: not known. */
+	/** The node ids in its membership, or `null` if they are not known. */
 	readonly members: readonly number[] | null;
-	/** It was stopped on purpose. */
+	/** Whether the node was stopped on purpose. */
 	readonly isOrderly: boolean;
 };
 
 export type TrackedNode = Member & {
 	readonly states: LoggedState[];
-	/** Its own memberships. */
+	/** The memberships that this node logged itself. */
 	readonly formed: readonly Observation[];
-	/** When its own log ends. */
+	/** The time at which this node's own log ends. */
 	readonly untilMs: number;
 };
+/** The context of one pass over all log lines. */
 export type Sweep = {readonly log: ClusterLog; readonly nodes: ReadonlyMap<string, TrackedNode>};
 export type StateChange = Partial<Omit<LoggedState, 'atMs'>>;
 
@@ -32,6 +33,7 @@ export const UNKNOWN: LoggedState = {
 	isOrderly: false,
 };
 
+/** Updates the nodes' states for one observation, which `node` logged. */
 export type Follow = (node: TrackedNode, observation: Observation, sweep: Sweep) => void;
 
 export const now = ({states}: TrackedNode): LoggedState => states.at(-1) ?? UNKNOWN;

@@ -1,4 +1,4 @@
-/** How and when nodes went down. A quiet journal says little about the time: what the peers saw bounds it. */
+/** How and when nodes went down. The last line of a quiet journal may be long before the stop, so the peers' logs narrow the time down. */
 import {groupBy} from '../../../core/group-by.ts';
 import {maxOf} from '../../../core/lists.ts';
 import type {Observation, BootSpan} from '../reading/observation.types.ts';
@@ -44,8 +44,8 @@ const ROOT_MOUNTED_MS = 30_000;
 const INITRAMFS_MS = 15_000;
 
 export function nodeStopsOf(log: ClusterLog): readonly NodeStop[] {
-	const ends = [...groupBy(log.bootSpans, ({node}) => node).values()].flatMap(own =>
-		own.flatMap((bootSpan, index) => endOf(log, bootSpan, own[index + 1]) ?? []),
+	const ends = [...groupBy(log.bootSpans, ({node}) => node).values()].flatMap(nodeSpans =>
+		nodeSpans.flatMap((bootSpan, index) => endOf(log, bootSpan, nodeSpans[index + 1]) ?? []),
 	);
 	const unseen = ends.filter(({silentMs}) => silentMs !== undefined);
 	return ends.map(end => together(end, unseen)).sort((a, b) => a.atMs - b.atMs);
@@ -68,42 +68,44 @@ function together({silentMs, ...end}: Found, unseen: readonly Found[]): NodeStop
 function endOf(log: ClusterLog, bootSpan: BootSpan, next: BootSpan | undefined): Found | null {
 	const {node, toMs, last} = bootSpan;
 	const bootMs = next?.fromMs ?? null;
-	const own = log
+	const nodeLines = log
 		.between(Math.max(bootSpan.fromMs, toMs - SHUTDOWN_MS), toMs)
 		.filter(observation => observation.node === node);
 	// The kernel may survive an oops, so a log that ends with one shows a stop only if a boot follows.
-	const told = ownWord(
-		own.filter(({detail}) => detail !== 'oops' || bootMs !== null),
+	const loggedKind = loggedStopKind(
+		nodeLines.filter(({detail}) => detail !== 'oops' || bootMs !== null),
 		toMs,
 	);
-	if (told !== null || bootMs === null) {
-		return told === null ? null : {node, atMs: toMs, isDated: true, bootMs, how: told, last};
+	if (loggedKind !== null || bootMs === null) {
+		return loggedKind === null
+			? null
+			: {node, atMs: toMs, isDated: true, bootMs, how: loggedKind, last};
 	}
-	const dueMs = watchdogDueMs(own, bootSpan, bootMs);
+	const dueMs = watchdogDueMs(nodeLines, bootSpan, bootMs);
 	if (dueMs !== null) {
 		return {node, atMs: dueMs, isDated: true, bootMs, how: 'silence-after-quorum', last};
 	}
-	return endBeforeBoot(log, bootSpan, {own, bootMs});
+	return endBeforeBoot(log, bootSpan, {nodeLines, bootMs});
 }
 
 function endBeforeBoot(
 	log: ClusterLog,
 	bootSpan: BootSpan,
-	{own, bootMs}: {readonly own: readonly Observation[]; readonly bootMs: number},
+	{nodeLines, bootMs}: {readonly nodeLines: readonly Observation[]; readonly bootMs: number},
 ): Found {
 	const {node, toMs, last} = bootSpan;
 	const seen = seenByPeers(log, bootSpan, bootMs);
-	const inferred = howByOthers(log, bootSpan, {seen, own});
+	const inferred = howByOthers(log, bootSpan, {seen, nodeLines});
 	const isUnclean = loggedBy(log, node)('unclean-boot', bootMs, bootMs + ROOT_MOUNTED_MS);
 	const how = inferred === 'unknown' && isUnclean ? 'abrupt' : inferred;
-	const isAsleep = own.some(({kind, atMs}) => kind === 'suspended' && toMs - atMs <= 1000);
+	const isAsleep = nodeLines.some(({kind, atMs}) => kind === 'suspended' && toMs - atMs <= 1000);
 	const isDated =
 		seen.length > 0 || how === 'shutdown' || isAsleep || bootMs - toMs <= SILENCE_MS_MAX;
 	const atMs = Math.min(
 		bootMs - 1,
 		isDated
 			? maxOf(
-					seen.slice(0, 1).map(one => one.atMs),
+					seen.slice(0, 1).map(line => line.atMs),
 					toMs,
 				)
 			: bootMs,
@@ -119,17 +121,17 @@ function endBeforeBoot(
 	};
 }
 
-function ownWord(own: readonly Observation[], endMs: number): StopKind | null {
+function loggedStopKind(nodeLines: readonly Observation[], endMs: number): StopKind | null {
 	const has = (kind: Observation['kind'], withinMs: number): boolean =>
-		own.some(one => one.kind === kind && endMs - one.lastMs <= withinMs);
+		nodeLines.some(line => line.kind === kind && endMs - line.lastMs <= withinMs);
 	if (has('watchdog-expired', WATCHDOG_MS.max)) {
 		return 'watchdog';
 	}
 	// A power key may be ignored, and the kernel survives many an oops: then corosync goes on.
 	const goesOn = (kind: Observation['kind']): boolean =>
-		own
-			.slice(own.findLastIndex(one => one.kind === kind))
-			.some(one => one.kind === 'daemon-started');
+		nodeLines
+			.slice(nodeLines.findLastIndex(line => line.kind === kind))
+			.some(line => line.kind === 'daemon-started');
 	if (has('shutdown', SHUTDOWN_MS) && !goesOn('shutdown')) {
 		return 'shutdown';
 	}
@@ -138,11 +140,11 @@ function ownWord(own: readonly Observation[], endMs: number): StopKind | null {
 
 /** When the HA watchdog would have fired, if the log ends in time for that. */
 function watchdogDueMs(
-	own: readonly Observation[],
+	nodeLines: readonly Observation[],
 	{toMs, sources}: BootSpan,
 	bootMs: number,
 ): number | null {
-	const recent = own.slice(own.findLastIndex(({kind}) => SAFE_AGAIN.has(kind)) + 1);
+	const recent = nodeLines.slice(nodeLines.findLastIndex(({kind}) => SAFE_AGAIN.has(kind)) + 1);
 	const warning = recent.findLast(({kind}) => kind === 'watchdog-warns');
 	if (warning !== undefined && toMs - warning.atMs <= 30_000) {
 		return toMs;
@@ -188,13 +190,18 @@ const ABOUT_A_PEER: ReadonlySet<LogEventKind> = new Set([
 function howByOthers(
 	log: ClusterLog,
 	{node, fromMs, toMs, hasBoot, sources}: BootSpan,
-	{seen, own}: {readonly seen: readonly Observation[]; readonly own: readonly Observation[]},
+	{
+		seen,
+		nodeLines,
+	}: {readonly seen: readonly Observation[]; readonly nodeLines: readonly Observation[]},
 ): StopKind {
-	const stop = own.findLast(({kind, what}) => kind.startsWith('daemon-') && what === 'corosync');
+	const stop = nodeLines.findLast(
+		({kind, what}) => kind.startsWith('daemon-') && what === 'corosync',
+	);
 	// The initramfs also stops its targets and its journal, before it switches to the real root.
 	const bootedMs = hasBoot ? fromMs + INITRAMFS_MS : fromMs;
 	// A log of one unit shows no more of a shutdown than that the unit was stopped.
-	const wasStopping = own.some(
+	const wasStopping = nodeLines.some(
 		({kind, atMs}) =>
 			(kind === 'daemon-stopped' || (kind === 'log-closed' && atMs >= bootedMs)) &&
 			toMs - atMs <= 10_000,
@@ -212,7 +219,7 @@ function howByOthers(
 		toMs - WATCHDOG_MS.max,
 		seen[0]?.atMs ?? toMs + 30_000,
 	).some(({names = [], what}) => what !== undefined && names.includes(node));
-	if (isFenced || own.some(({kind}) => kind === 'was-fenced')) {
+	if (isFenced || nodeLines.some(({kind}) => kind === 'was-fenced')) {
 		return 'fenced';
 	}
 	return wouldShowShutdown(sources, seen) && !mayBeFiltered(stop, {seen, toMs})

@@ -122,11 +122,11 @@ function statusOf(
 /** Whether the node has quorum after a membership change. votequorum logs only changes, and if its lines were left out, the votes are counted. */
 function quorumAfter(node: TrackedNode, observation: Observation, {log}: Sweep): boolean | null {
 	const {atMs, nodes: members = [], left = []} = observation;
-	const near = log.between(atMs - 1000, atMs + 1500).filter(one => one.node === node.name);
-	const told = near.findLast(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
+	const near = log.between(atMs - 1000, atMs + 1500).filter(line => line.node === node.name);
+	const quorumLine = near.findLast(({kind}) => kind === 'quorum' || kind === 'quorum-lost');
 	const isAlone = near.filter(({kind}) => kind === 'membership').length === 1;
-	if (told !== undefined && isAlone) {
-		return told.kind === 'quorum';
+	if (quorumLine !== undefined && isAlone) {
+		return quorumLine.kind === 'quorum';
 	}
 	const {status} = now(node);
 	const isCounted = near.some(({kind}) => kind === 'members');
@@ -226,8 +226,8 @@ function leftOrderly(
 	log: ClusterLog,
 ): boolean {
 	const all = log.between(atMs - 30_000, atMs + 1500);
-	const near = all.filter(one => one.node === node);
-	if (all.some(one => one.node === name && FORCED.has(one.kind))) {
+	const near = all.filter(line => line.node === node);
+	if (all.some(line => line.node === name && FORCED.has(line.kind))) {
 		return false;
 	}
 	if (near.some(({kind, nodes = []}) => kind === 'peer-stopped' && nodes.includes(nodeid))) {
@@ -278,7 +278,7 @@ const hasJustStarted = (node: TrackedNode, atMs: number, log: ClusterLog): boole
 const followStart: Follow = (node, {atMs}, {log}) => {
 	const isFiltered =
 		node.untilMs > atMs + START_MS &&
-		!log.between(atMs, atMs + START_MS).some(one => one.node === node.name && showsStart(one));
+		!log.between(atMs, atMs + START_MS).some(line => line.node === node.name && showsStart(line));
 	set(node, atMs, isFiltered ? UNKNOWN : {status: 'starting', members: []});
 };
 
@@ -301,7 +301,7 @@ const AFTER_A_START: ReadonlySet<LogEventKind> = new Set([
 const showsStart = ({kind, what = ''}: Observation): boolean =>
 	AFTER_A_START.has(kind) || (kind !== 'daemon-started' && what.startsWith('corosync'));
 
-/** Only a log with corosync’s lines would show the node join again. */
+/** Sets a booting node to `down`. If no log has corosync’s lines, none would show it rejoin, so its state becomes unknown instead. */
 const followBoot: Follow = (node, {atMs}, {nodes}) => {
 	const isWatched = [...nodes.values()].some(({isWitness}) => isWitness);
 	if (now(node).status !== 'unknown') {
@@ -312,10 +312,10 @@ const followBoot: Follow = (node, {atMs}, {nodes}) => {
 const followStop: Follow = (node, {kind, atMs, what}, sweep) => {
 	const {log} = sweep;
 	if (what === 'corosync') {
-		const near = log.between(atMs - 5000, atMs + 5000).filter(one => one.node === node.name);
+		const near = log.between(atMs - 5000, atMs + 5000).filter(line => line.node === node.name);
 		const isOrderly =
-			(kind === 'daemon-stopped' || near.some(one => STOPS.has(one.kind))) &&
-			!near.some(one => FORCED.has(one.kind));
+			(kind === 'daemon-stopped' || near.some(line => STOPS.has(line.kind))) &&
+			!near.some(line => FORCED.has(line.kind));
 		set(node, atMs, {status: 'down', members: [], isOrderly});
 		forgetUnwitnessed(node, atMs, sweep);
 	}

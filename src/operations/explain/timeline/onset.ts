@@ -46,7 +46,7 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 	const {detectionMs, nodelist} = log;
 	// A node that dies is down before its peers form a new membership, and a node that is stopped can take quorum with it.
 	const lost = absences
-		.map(one => (one === loss ? {...one, fromMs: atMs} : one))
+		.map(absence => (absence === loss ? {...absence, fromMs: atMs} : absence))
 		.filter(
 			({fromMs, toMs}) =>
 				toMs >= atMs && fromMs >= atMs - 5000 && fromMs <= atMs + detectionMs + 2000,
@@ -65,7 +65,7 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 	const near = log.between(Math.max(atMs - 2 * detectionMs - 5000, returnMs), formedMs + 2000);
 	const reach =
 		reachByQDevice(present, atMs, log) ?? reachOf(present, witnessesOf(present, near, log));
-	const suspects = new Map(lost.map(one => [one.node, mannersOf(one, state)]));
+	const suspects = new Map(lost.map(absence => [absence.node, lossKindsOf(absence, state)]));
 	// Either of two nodes may have lost the other.
 	if (present.length === 2 && suspects.get(loss.node)?.includes('cut') === true) {
 		present
@@ -78,7 +78,7 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 		(loss.status === 'out' && near.every(({kind}) => kind !== 'membership'));
 	const symptoms = symptomsBefore(log, {atMs, isReset}).filter(({lastMs}) => lastMs >= returnMs);
 	const recent = symptoms.filter(
-		one => one.atMs >= atMs - (isReset ? WATCHDOG_MS.max : detectionMs + 2000),
+		symptom => symptom.atMs >= atMs - (isReset ? WATCHDOG_MS.max : detectionMs + 2000),
 	);
 	return {
 		atMs,
@@ -86,7 +86,7 @@ export function onsetOf(loss: Absence, state: ClusterState): Onset {
 		suspects,
 		reach,
 		breakMs: minOf(
-			recent.map(one => one.atMs),
+			recent.map(symptom => symptom.atMs),
 			atMs,
 		),
 	};
@@ -104,7 +104,7 @@ function beginOf({node, status, fromMs}: Absence, log: ClusterLog): number {
 	return status === 'no-quorum' && last?.left?.[0] !== undefined ? last.atMs : fromMs;
 }
 
-/** Of two nodes that lost each other, the one at fault also loses the QDevice, whose vote the other one keeps. */
+/** Finds which of two nodes that lost each other is at fault. That node also loses the QDevice, whose vote the other one keeps. */
 function reachByQDevice(
 	present: ClusterLog['nodelist']['members'],
 	atMs: number,
@@ -126,14 +126,14 @@ function reachByQDevice(
 		: null;
 }
 
-function mannersOf(
+function lossKindsOf(
 	{node, fromMs, status}: Absence,
 	{log, ends}: ClusterState,
 ): readonly LossKind[] {
 	const near = log.between(fromMs - log.detectionMs - 2000, fromMs + 2000);
 	const has = (...kinds: readonly string[]): boolean =>
-		near.some(one => one.node === node && kinds.includes(one.kind));
-	const end = within(ends, fromMs - 2000, fromMs + 2000).find(one => one.node === node);
+		near.some(line => line.node === node && kinds.includes(line.kind));
+	const end = within(ends, fromMs - 2000, fromMs + 2000).find(stop => stop.node === node);
 	if (wasFencedFirst(node, fromMs, log)) {
 		return ['reset', 'fenced'];
 	}
@@ -159,14 +159,14 @@ const hasNoticedNothing = (
 	{bootSpans, between, detectionMs}: ClusterLog,
 ): boolean =>
 	bootSpans.some(
-		one =>
-			one.node === node &&
-			one.sources.has('corosync') &&
-			one.fromMs < atMs - detectionMs &&
-			one.toMs > atMs + detectionMs,
+		bootSpan =>
+			bootSpan.node === node &&
+			bootSpan.sources.has('corosync') &&
+			bootSpan.fromMs < atMs - detectionMs &&
+			bootSpan.toMs > atMs + detectionMs,
 	) &&
 	!between(atMs - 2 * detectionMs, atMs).some(
-		one => one.node === node && (one.kind === 'link-down' || one.kind === 'token-lost'),
+		line => line.node === node && (line.kind === 'link-down' || line.kind === 'token-lost'),
 	);
 
 const mannersOfEnd = (end: NodeStop | undefined, wasCut: boolean): readonly LossKind[] =>
@@ -216,7 +216,7 @@ function symptomsBefore(
 ): readonly Observation[] {
 	const found: Observation[] = [];
 	let beginMs = atMs;
-	for (const one of between(atMs - LEAD_MS_MAX, atMs)
+	for (const line of between(atMs - LEAD_MS_MAX, atMs)
 		.filter(isSymptom)
 		.toReversed()) {
 		// The watchdog fires a minute after whatever kept the HA manager from renewing it.
@@ -224,9 +224,9 @@ function symptomsBefore(
 			isReset && beginMs > atMs - WATCHDOG_MS.usual
 				? WATCHDOG_MS.usual + 20_000
 				: detectionMs + 2000;
-		if (beginMs - one.lastMs <= pauseMs) {
-			found.push(one);
-			beginMs = Math.min(beginMs, one.atMs);
+		if (beginMs - line.lastMs <= pauseMs) {
+			found.push(line);
+			beginMs = Math.min(beginMs, line.atMs);
 		}
 	}
 	return found.toReversed();

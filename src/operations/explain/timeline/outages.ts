@@ -1,4 +1,4 @@
-/** Absences that nobody planned, grouped into outages and ranked by their harm. */
+/** Groups the unplanned absences of nodes into outages, and ranks those by severity. */
 import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import {type Absence, NOTICEABLE_MS} from './absences.ts';
@@ -34,7 +34,7 @@ type Context = {
 /** Groups the unplanned absences into outages, the worst first. */
 export function outagesOf(absences: readonly Absence[], context: Context): readonly Outage[] {
 	const {dark, split} = clusterSpans(context);
-	const groups = grouped(absences.filter(absence => !isMeant(absence, {absences, ...context})));
+	const groups = grouped(absences.filter(absence => !isIntended(absence, {absences, ...context})));
 	// Both sides of a two-node cluster may keep quorum. No node is then absent, but the split brain is worse.
 	const touches = (a: Span, b: Span): boolean => overlap(a, b) >= 0;
 	const alone = split.filter(span => !groups.some(group => touches(span, group)));
@@ -61,7 +61,7 @@ export function outagesOf(absences: readonly Absence[], context: Context): reado
 		};
 	});
 	return outages
-		.map(outage => ({outage, harm: harmOf(outage)}))
+		.map(outage => ({outage, harm: rateOutageSeverity(outage)}))
 		.sort((a, b) => b.harm - a.harm || lengthOf(b.outage) - lengthOf(a.outage))
 		.map(({outage}) => outage);
 }
@@ -72,7 +72,7 @@ const overlap = (a: Span, b: Span): number =>
 	Math.min(a.toMs, b.toMs) - Math.max(a.fromMs, b.fromMs);
 
 /** Whether an absence was intended. When a whole cluster is shut down, the last nodes lose quorum before they stop. */
-function isMeant(
+function isIntended(
 	{isPlanned, node, status, fromMs, toMs}: Absence,
 	{absences, timelines}: Context & {readonly absences: readonly Absence[]},
 ): boolean {
@@ -121,8 +121,8 @@ function clusterSpans({timelines, nodelist, endMs}: Context): {
 	const [dark, split] = [new Array<Timed>(), new Array<Timed>()];
 	edges.forEach((fromMs, index) => {
 		const toMs = edges[index + 1] ?? maxOf([endMs, fromMs]);
-		const states = lists.map(own => own[indexAt(own, fromMs + 0.01) - 1]);
-		// A minority of which nothing is known has no quorum either. One node says nothing of a whole cluster.
+		const states = lists.map(timeline => timeline[indexAt(timeline, fromMs + 0.01) - 1]);
+		// Nodes in an unknown state cannot have quorum if they are a minority. One node's log is no evidence about the whole cluster.
 		const rest = nodelist.members.filter((_, at) => !isAway(states[at]?.status ?? 'unknown'));
 		const isDark =
 			states.length > 1 &&
@@ -152,10 +152,10 @@ function areSplit(states: readonly (LoggedState | undefined)[]): boolean {
 }
 
 /**
- * The weights of harm, in seconds of one node's absence. A node that is reset kills its guests, and a cluster without quorum
+ * The weights of an outage's severity, in seconds of one node's absence. A node that is reset kills its guests, and a cluster without quorum
  * can recover none; a node that stays out does little more harm after the first half hour.
  */
-const HARM = {
+const SEVERITY_WEIGHTS = {
 	split: 1e7,
 	reset: 3600,
 	noQuorum: 1200,
@@ -164,15 +164,18 @@ const HARM = {
 	openMin: 300,
 };
 
-function harmOf({losses, ends, nobodyMs, nobodySinceMs, isSplit}: Outage): number {
+function rateOutageSeverity({losses, ends, nobodyMs, nobodySinceMs, isSplit}: Outage): number {
 	const seconds = losses.reduce((sum, {fromMs, toMs, isBack}) => {
-		const lasted = Math.max((toMs - fromMs) / 1000, isBack ? 0 : HARM.openMin);
-		return sum + Math.min(HARM.lossMax, lasted);
+		const lasted = Math.max((toMs - fromMs) / 1000, isBack ? 0 : SEVERITY_WEIGHTS.openMin);
+		return sum + Math.min(SEVERITY_WEIGHTS.lossMax, lasted);
 	}, 0);
 	return (
-		(isSplit ? HARM.split : 0) +
-		ends.filter(({how}) => how !== 'shutdown' && how !== 'unknown').length * HARM.reset +
-		(nobodySinceMs === null ? 0 : HARM.noQuorum + (HARM.noQuorumFactor * nobodyMs) / 1000) +
+		(isSplit ? SEVERITY_WEIGHTS.split : 0) +
+		ends.filter(({how}) => how !== 'shutdown' && how !== 'unknown').length *
+			SEVERITY_WEIGHTS.reset +
+		(nobodySinceMs === null
+			? 0
+			: SEVERITY_WEIGHTS.noQuorum + (SEVERITY_WEIGHTS.noQuorumFactor * nobodyMs) / 1000) +
 		seconds
 	);
 }

@@ -1,40 +1,41 @@
-/** Who lost whom: the pattern of it shows where a network broke, without any knowledge of its cables. */
+/** Classifies which nodes lost contact with which. That shows where a network broke, without any knowledge of its cables. */
 import type {Member} from '../reading/nodelist.ts';
 import type {Witness, Witnesses} from './witnesses.ts';
 
 export type Reach =
-	/** Everybody lost this one, and nobody anybody else. */
+	/** The other nodes lost this node, and still reached each other. */
 	| {readonly kind: 'one-node'; readonly node: string; readonly isSure: boolean}
-	/** All lost each other: what they share failed. */
+	/** All nodes lost each other, so something that they share has failed. */
 	| {readonly kind: 'everybody'}
-	/** These lost each other while others heard both. */
+	/** The two `nodes` lost each other, while those in `between` still reached both. */
 	| {
 			readonly kind: 'pair';
 			readonly nodes: readonly [string, string];
 			readonly between: readonly string[];
 	  }
-	/** The first did not hear the second, who heard the first. */
+	/** The node `deaf` no longer heard the node `to`, which still heard it. */
 	| {readonly kind: 'one-way'; readonly deaf: string; readonly to: string}
+	/** The cluster split into groups whose nodes reached only each other. */
 	| {readonly kind: 'sides'; readonly sides: readonly (readonly string[])[]}
-	/** Only one log, and it lost all others: they may be apart too, or not. */
+	/** This node lost all others, and no other log shows whether they also lost each other. */
 	| {readonly kind: 'one-log'; readonly node: string}
 	| {readonly kind: 'unclear'};
 
-/** `null`: nobody lost anybody, as far as the witnesses tell. */
+/** Classifies the break, or returns `null` if no log shows that a node lost a peer. */
 export function reachOf(
 	members: readonly Member[],
 	{byLinks, byMemberships}: Witnesses,
 ): Reach | null {
-	const links = patternOf(members, byLinks);
+	const links = classifyLosses(members, byLinks);
 	// Links show who could not hear whom; memberships only whom corosync then left out.
 	return links?.kind === 'pair' || links?.kind === 'one-way'
 		? links
-		: patternOf(members, byMemberships);
+		: classifyLosses(members, byMemberships);
 }
 
 type Loss = {readonly from: Member; readonly to: Member};
 
-function patternOf(members: readonly Member[], witnesses: readonly Witness[]): Reach | null {
+function classifyLosses(members: readonly Member[], witnesses: readonly Witness[]): Reach | null {
 	const losses = witnesses.flatMap(({member, lost}) => lost.map(to => ({from: member, to})));
 	const [first] = losses;
 	if (first === undefined) {
@@ -42,11 +43,17 @@ function patternOf(members: readonly Member[], witnesses: readonly Witness[]): R
 	}
 	const others = members.length - 1;
 	const alone = witnesses.filter(({lost}) => lost.length === others && others > 1);
-	if (alone.length > 1 && witnesses.every(one => alone.includes(one) || !one.isComplete)) {
+	if (
+		alone.length > 1 &&
+		witnesses.every(witness => alone.includes(witness) || !witness.isComplete)
+	) {
 		return {kind: 'everybody'};
 	}
-	// What the others lost before their logs end fits a fault at this node as well as one of all.
-	if (alone.length === 1 && witnesses.every(one => alone.includes(one) || !one.isComplete)) {
+	// The other logs are incomplete, so they fit a fault at this node as well as a fault that hit all nodes.
+	if (
+		alone.length === 1 &&
+		witnesses.every(witness => alone.includes(witness) || !witness.isComplete)
+	) {
 		return {kind: 'one-log', node: alone[0]?.member.name ?? ''};
 	}
 	const complete = witnesses.filter(({isComplete}) => isComplete);
@@ -62,17 +69,19 @@ function oneNode(
 	losses: readonly Loss[],
 	complete: readonly Witness[],
 ): Reach | null {
-	// Of two that lost each other, the one that most others lost.
+	// If two nodes lost each other, prefer the one that more nodes lost.
 	const timesLost = (member: Member): number => losses.filter(({to}) => to === member).length;
 	const node = members
 		.toSorted((a, b) => timesLost(b) - timesLost(a))
 		.find(
-			one =>
+			candidate =>
 				members.length > 2 &&
-				timesLost(one) > 0 &&
-				losses.every(({from, to}) => from === one || to === one) &&
+				timesLost(candidate) > 0 &&
+				losses.every(({from, to}) => from === candidate || to === candidate) &&
 				complete.every(({member, lost}) =>
-					member === one ? [0, members.length - 1].includes(lost.length) : lost.includes(one),
+					member === candidate
+						? [0, members.length - 1].includes(lost.length)
+						: lost.includes(candidate),
 				),
 		);
 	return node === undefined
@@ -88,7 +97,7 @@ function onePair(
 	const [first] = losses;
 	if (
 		first === undefined ||
-		!losses.every(({from, to}) => [from, to].every(one => one === first.from || one === first.to))
+		!losses.every(({from, to}) => [from, to].every(end => end === first.from || end === first.to))
 	) {
 		return null;
 	}
@@ -97,7 +106,7 @@ function onePair(
 	if (losses.length === 1 && heard.includes(to)) {
 		return {kind: 'one-way', deaf: from.name, to: to.name};
 	}
-	// Each of the two shows whom else it kept.
+	// If the logs of both are complete, they show that both still reached every other member.
 	const between = (heard.includes(from) && heard.includes(to) ? members : heard).filter(
 		member => member !== from && member !== to,
 	);
@@ -106,7 +115,7 @@ function onePair(
 		: null;
 }
 
-/** Groups that hear each other within and nobody beyond. */
+/** Recognises a split into groups whose nodes reach each other and nobody else. */
 function sidesOf(
 	members: readonly Member[],
 	losses: readonly Loss[],
@@ -115,18 +124,18 @@ function sidesOf(
 	const sides = complete.map(({lost}) =>
 		members.filter(member => !lost.includes(member)).map(({name}) => name),
 	);
-	// Those that no complete log counts to its side are one of their own, if each ran on and lost somebody.
+	// The nodes that no complete log has on its side form one more side, if each of them logged the loss of a peer.
 	const rest = members.filter(({name}) => !sides.some(side => side.includes(name)));
 	if (rest.length > 0 && rest.every(member => losses.some(({from}) => from === member))) {
 		sides.push(rest.map(({name}) => name));
 	}
 	const distinct = [...new Map(sides.map(side => [side.join(' '), side])).values()];
-	const isWhole =
+	const isCleanSplit =
 		distinct.length > 1 &&
 		distinct.flat().length === new Set(distinct.flat()).size &&
 		!losses.some(({from, to}) =>
 			distinct.some(side => side.includes(from.name) && side.includes(to.name)),
 		);
 	// Either of two nodes may be at fault.
-	return isWhole && members.length > 2 ? {kind: 'sides', sides: distinct} : null;
+	return isCleanSplit && members.length > 2 ? {kind: 'sides', sides: distinct} : null;
 }

@@ -4,22 +4,22 @@ import {maxOf} from '../../../core/lists.ts';
 import type {Span} from '../../../engines/interface/timeline.ts';
 import type {Observation} from '../reading/observation.types.ts';
 
-/** Marks those that come with a node’s joining, and say nothing about the network. */
+/** The `what` of retransmits that were logged while a node joined. They say nothing about the network. */
 export const AT_A_JOIN = 'join';
 
-/** A broken link loses everything at once; a lossy or congested one makes corosync ask again, over and over. */
+/** The fewest retransmits that point to a lossy or congested link. A broken link loses everything at once, and causes only a few. */
 export const RETRANSMITS_MIN = 5;
 
-/** Every node that the token passes logs its list, so the node that logged most counts. */
+/** Counts the retransmits in a period. Every node that the token passes logs the same list, so it takes the highest count of any one node. */
 export function retransmitsIn(observations: readonly Observation[], span: Span): number {
 	const lines = observations.filter(({kind, what}) => kind === 'retransmit' && what !== AT_A_JOIN);
-	const counts = [...groupBy(lines, ({node}) => node).values()].map(own =>
-		own.reduce((sum, one) => sum + countWithin(one, span), 0),
+	const counts = [...groupBy(lines, ({node}) => node).values()].map(nodeLines =>
+		nodeLines.reduce((sum, line) => sum + countWithin(line, span), 0),
 	);
 	return maxOf(counts, 0);
 }
 
-/** Lines that were counted together may have trickled in over minutes: those of this time count. */
+/** Returns the share of an observation's lines that falls into the period. Of 60 lines over 60 s, a period that overlaps by 10 s gets 10. */
 function countWithin({atMs, lastMs, count}: Observation, {fromMs, toMs}: Span): number {
 	const shareMs = Math.min(lastMs, toMs) - Math.max(atMs, fromMs);
 	if (shareMs < 0) {

@@ -67,11 +67,12 @@ function incidentOf(interruptions: readonly Interruption[], log: ClusterLog): St
 	const lines = ABOUT_STORAGE.flatMap(kind => within(log.ofKind(kind), beginMs, endMs))
 		.filter(({node}) => nodes.has(node))
 		.sort((a, b) => a.atMs - b.atMs || a.quote.line - b.quote.line);
-	const byNode = [...groupBy(interruptions, ({first}) => first.node)].map(([node, own]) =>
-		effectsOn(
-			own,
-			lines.filter(line => line.node === node),
-		),
+	const byNode = [...groupBy(interruptions, ({first}) => first.node)].map(
+		([node, nodeInterruptions]) =>
+			effectsOn(
+				nodeInterruptions,
+				lines.filter(line => line.node === node),
+			),
 	);
 	const losses = byNode.flatMap(effects => effects.losses).sort((a, b) => a.fromMs - b.fromMs);
 	const failures = byNode.flatMap(effects => effects.failures);
@@ -109,8 +110,11 @@ function effectsOn(
 			(line.kind === 'disk-error' && isErrorOf(paths, line, hasMultipath)),
 	);
 	const storages = interruptions
-		.filter(one => isLostStorage(one) || (paths.length === 0 && isLateStorage(one, lines)))
-		.map(one => sinceLastPath(one, paths));
+		.filter(
+			interruption =>
+				isLostStorage(interruption) || (paths.length === 0 && isLateStorage(interruption, lines)),
+		)
+		.map(interruption => sinceLastPath(interruption, paths));
 	const isOnlySession = ({first, isGivenUp, isBack, fromMs, toMs}: Interruption): boolean =>
 		!hasMultipath &&
 		first.detail === 'iscsi' &&

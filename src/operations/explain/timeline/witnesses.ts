@@ -13,7 +13,7 @@ export type Witness = {
 	readonly isComplete: boolean;
 };
 
-/** What each witness says by its links alone, and by its memberships where it logged any. */
+/** A witness is a node whose log has corosync's lines. `byLinks` uses only its lost links, and `byMemberships` its memberships if it logged any. */
 export type Witnesses = {
 	readonly byLinks: readonly Witness[];
 	readonly byMemberships: readonly Witness[];
@@ -40,21 +40,21 @@ export function witnessesOf(
 	const isFormed = observations.some(({left = []}) => left.length > 0);
 	const [byLinks, byMemberships] = [new Array<Witness>(), new Array<Witness>()];
 	for (const member of members) {
-		const own = byNode.get(member.name) ?? [];
-		if (!own.some(({kind}) => OF_COROSYNC.has(kind))) {
+		const nodeLines = byNode.get(member.name) ?? [];
+		if (!nodeLines.some(({kind}) => OF_COROSYNC.has(kind))) {
 			continue;
 		}
 		const peers = members.filter(peer => peer !== member);
-		const ownDown = own.filter(({kind}) => kind === 'link-down');
+		const ownDown = nodeLines.filter(({kind}) => kind === 'link-down');
 		const links = {
 			member,
 			lost: peers.filter(peer => linkCount > 0 && linksTo(peer, ownDown) === linkCount),
-			isComplete: coversLinks(own, {
+			isComplete: coversLinks(nodeLines, {
 				bootSpans: bootSpans.filter(({node}) => node === member.name),
 				breakMs: down[0]?.atMs ?? Infinity,
 			}),
 		};
-		const rings = own.filter(one => one.kind === 'membership' && !isStart(one, member));
+		const rings = nodeLines.filter(line => line.kind === 'membership' && !isStart(line, member));
 		const lost = peers.filter(peer => rings.some(ring => isWithout(ring, peer)));
 		byLinks.push(links);
 		byMemberships.push(isFormed && rings.length > 0 ? {member, lost, isComplete: true} : links);
@@ -64,17 +64,17 @@ export function witnessesOf(
 
 /** Whether a node’s log begins in time for the first lost link, and goes on beyond the last. */
 function coversLinks(
-	own: readonly Observation[],
+	nodeLines: readonly Observation[],
 	{bootSpans, breakMs}: {readonly bootSpans: readonly BootSpan[]; readonly breakMs: number},
 ): boolean {
-	const firstMs = own.find(({kind}) => kind === 'link-down')?.atMs;
+	const firstMs = nodeLines.find(({kind}) => kind === 'link-down')?.atMs;
 	const beginMs = minOf(bootSpans.map(({fromMs}) => fromMs));
 	if (firstMs === undefined) {
 		return beginMs < breakMs;
 	}
 	return (
 		maxOf(bootSpans.map(({toMs}) => toMs)) > firstMs + LINKS_APART_MS ||
-		own.some(({kind, atMs}) => AFTER_THE_LINKS.has(kind) && atMs >= firstMs)
+		nodeLines.some(({kind, atMs}) => AFTER_THE_LINKS.has(kind) && atMs >= firstMs)
 	);
 }
 

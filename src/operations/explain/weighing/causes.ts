@@ -38,7 +38,7 @@ export type CauseRule = {
 	readonly isDatedBack?: true;
 	/** The event that ends the cause. A restart of the node ends it too. */
 	readonly until?: LogEventKind;
-	/** Set if a reboot does not cure the fault. */
+	/** Set if a reboot does not end the fault. */
 	readonly outlastsBoot?: true;
 	/** Set if any node may log the fault, and not only the one that has it. */
 	readonly isAnywhere?: true;

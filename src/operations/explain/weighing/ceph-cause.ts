@@ -154,7 +154,7 @@ const ENDS: ReadonlySet<LogEventKind> = new Set(['ceph-died', 'ceph-start-failed
 function reasonFor({kind, node, atMs}: Observation, log: ClusterLog): Observation | undefined {
 	return ENDS.has(kind)
 		? linesBy(log, node)('unknown-error', atMs - STOP_MS, atMs + 1000).find(
-				one => one.what?.startsWith('ceph') === true,
+				errorLine => errorLine.what?.startsWith('ceph') === true,
 			)
 		: undefined;
 }
@@ -199,9 +199,9 @@ function silentOsds(
 		early.filter(({kind}) => kind === 'osd-no-reply'),
 		({what = ''}) => what,
 	);
-	const counts = [...complaints].map(([osd, own]) => ({
+	const counts = [...complaints].map(([osd, osdComplaints]) => ({
 		osd,
-		count: new Set(own.map(({daemon, node}) => daemon ?? node)).size,
+		count: new Set(osdComplaints.map(({daemon, node}) => daemon ?? node)).size,
 	}));
 	const most = maxOf(counts.map(({count}) => count));
 	const reported = counts.filter(({count}) => count === most).map(({osd}) => osd);

@@ -28,9 +28,9 @@ const withLastError: Refine = (suspicion, {atMs, what = '', quote}, {log}) => {
 	const [daemon = ''] = what.split(':');
 	// What a daemon writes as it aborts is stamped when journald reads it.
 	const errors = linesBy(log, suspicion.node)('unknown-error', atMs - STOP_MS, atMs + 1000).filter(
-		one =>
-			one.what?.startsWith(`${daemon}: `) === true &&
-			(one.quote.file === quote.file ? one.quote.line < quote.line : one.atMs <= atMs),
+		other =>
+			other.what?.startsWith(`${daemon}: `) === true &&
+			(other.quote.file === quote.file ? other.quote.line < quote.line : other.atMs <= atMs),
 	);
 	const [error] = errors;
 	// An agent's own verdict often stands before the error of the program that it called.
@@ -52,16 +52,16 @@ const AGENT_ERRORS_MAX = 3;
 
 /** Pacemaker moves a resource that does not start, and fences nobody for it. With `on-fail=fence`, its scheduler says so in another line. */
 const asReasonToFence: Refine = (suspicion, line, state) => {
-	const told = withLastError(suspicion, line, state);
+	const withError = withLastError(suspicion, line, state);
 	return /^(?:start|probe)/.test(line.detail ?? '')
-		? {...told, rule: {...told.rule, explains: []}}
-		: told;
+		? {...withError, rule: {...withError.rule, explains: []}}
+		: withError;
 };
 
-/** A driver also logs a link as down when it sets up a port that has no cable. */
+/** Rewords a lost link that was not up since the boot. A driver also logs a link as down when it sets up a port that has no cable. */
 const sinceBoot: Refine = (suspicion, {node, what = '', atMs}, {log}) => {
 	const before = (kind: LogEventKind) => linesBy(log, node)(kind, atMs - EARLY_BOOT_MS, atMs);
-	return before('boot').length > 0 && before('port-up').every(one => one.what !== what)
+	return before('boot').length > 0 && before('port-up').every(other => other.what !== what)
 		? {...suspicion, text: () => `the network port ${what} of ${node} had no link after the boot`}
 		: suspicion;
 };
@@ -79,8 +79,8 @@ const unlessLinkWasLost: Refine = (suspicion, {node, what, atMs, quote, ms}, {lo
 /** Adds whether the port's bond failed over to another port or had none left. */
 const withBondOutcome: Refine = (suspicion, {node, what = '', atMs}, {log}) => {
 	const near = (kind: LogEventKind) =>
-		linesBy(log, node)(kind, atMs - 1000, atMs + 1000).filter(one => one.what !== what);
-	const bond = near('port-down').find(one => one.what?.startsWith('bond') === true);
+		linesBy(log, node)(kind, atMs - 1000, atMs + 1000).filter(other => other.what !== what);
+	const bond = near('port-down').find(other => other.what?.startsWith('bond') === true);
 	const [failover] = near('bond-failover');
 	if (what.startsWith('bond') || (bond ?? failover) === undefined) {
 		return suspicion;
@@ -110,11 +110,11 @@ function endedWithoutAWord({node, atMs}: Observation, log: ClusterLog): boolean 
 	return (
 		missed.some(({nodes = []}) => nodes.includes(id)) ||
 		bootSpans.some(
-			one =>
-				one.node === node &&
-				one.sources.has('corosync') &&
-				one.fromMs <= atMs - STOP_MS &&
-				one.toMs >= atMs + STOP_MS,
+			bootSpan =>
+				bootSpan.node === node &&
+				bootSpan.sources.has('corosync') &&
+				bootSpan.fromMs <= atMs - STOP_MS &&
+				bootSpan.toMs >= atMs + STOP_MS,
 		)
 	);
 }
@@ -144,7 +144,7 @@ const ofTheBootBefore: Refine = (suspicion, {node, atMs}, {ends}) => {
 
 /** Discounts a slow loop after a clock step, because the HA manager times its loop by the wall clock. */
 const unlessClockJumped: Refine = (suspicion, {node, atMs, ms = 0}, {log}) =>
-	linesBy(log, node)('clock-stepped', atMs - 30_000, atMs).some(one => (one.ms ?? 0) > ms / 2)
+	linesBy(log, node)('clock-stepped', atMs - 30_000, atMs).some(other => (other.ms ?? 0) > ms / 2)
 		? weighing(suspicion, 0)
 		: suspicion;
 

@@ -46,9 +46,13 @@ function silentRestarts({log, absences}: ClusterState): readonly Suspicion[] {
 		const {node, status, fromMs, toMs, isPlanned} = loss;
 		const start =
 			status === 'out' && !isPlanned
-				? log.between(fromMs, toMs).find(one => one.node === node && STARTS_OR_RUNS.has(one.kind))
+				? log
+						.between(fromMs, toMs)
+						.find(line => line.node === node && STARTS_OR_RUNS.has(line.kind))
 				: undefined;
-		const before = log.bootSpans.findLast(one => one.node === node && one.fromMs < fromMs);
+		const before = log.bootSpans.findLast(
+			bootSpan => bootSpan.node === node && bootSpan.fromMs < fromMs,
+		);
 		if (start?.kind === 'boot' && before === undefined) {
 			return [bootedSoon(start, loss, log)];
 		}
@@ -59,7 +63,10 @@ function silentRestarts({log, absences}: ClusterState): readonly Suspicion[] {
 	});
 }
 
-/** The log of a quiet node may begin with corosync's start. That counts if it comes too soon for a reset. */
+/**
+ * Finds the boot whose log runs from before the loss to corosync's start, or returns `undefined`. The log of a quiet node may begin
+ * only with that start. It counts too if the start came too soon after the loss for a watchdog or fencing to have reset the node.
+ */
 function spanWithoutStop(
 	{node, atMs}: Observation,
 	loss: Absence,
@@ -146,20 +153,20 @@ function startsWithoutStop({observations, bootSpans}: ClusterLog): readonly Susp
 	const found: Suspicion[] = [];
 	const running = new Map<string, Observation>();
 	const troubled = new Set<string>();
-	for (const one of observations) {
-		const {node, kind, atMs} = one;
+	for (const line of observations) {
+		const {node, kind, atMs} = line;
 		const last = running.get(node);
 		const bootSpan =
 			kind === 'daemon-started' && last !== undefined && !troubled.has(node)
 				? bootSpans.find(its => its.node === node && its.fromMs <= last.atMs && its.toMs >= atMs)
 				: undefined;
 		if (bootSpan !== undefined) {
-			found.push(restarted(one, bootSpan, {fromMs: atMs, toMs: atMs}));
+			found.push(restarted(line, bootSpan, {fromMs: atMs, toMs: atMs}));
 		}
 		if (ENDS.has(kind)) {
 			running.delete(node);
 		} else if (RUNS.has(kind)) {
-			running.set(node, one);
+			running.set(node, line);
 		}
 		if (TROUBLES.has(kind)) {
 			troubled.add(node);

@@ -12,7 +12,7 @@ import {TOGETHER_MS, type Weighed} from './fit.ts';
 import {commonEndOf, isOfTunnel} from './tunnels.ts';
 import {whereOf} from '../wording/where.ts';
 
-/** Below the first, the answer is "cannot tell"; below the second, "likely". */
+/** The lowest scores at which a cause is named as likely, is called sure, and is listed as a runner-up. */
 const SCORE = {named: 0.5, sure: 0.72, shown: 0.15};
 /** A cause on another node that weighs nearly as much leaves the answer open. */
 const MARGIN = 0.1;
@@ -23,7 +23,7 @@ export type CauseRanking = {
 	readonly runnersUp: readonly RunnerUp[];
 };
 
-/** `sign`: what is quoted where no cause is named. */
+/** Picks the first cause and its runners-up from `weighed`, which has the best first. `sign` is the line to quote if no cause is named. */
 export function rankCauses(
 	weighed: readonly Weighed[],
 	{
@@ -48,11 +48,13 @@ export function rankCauses(
 		other.cause === cause &&
 		(other.node === node || Math.abs(other.fromMs - fromMs) <= TOGETHER_MS);
 	const together = weighed
-		.filter(one => isSame(one) && one.score >= SCORE.named)
-		.map(one => one.suspicion);
-	const nodes = [...new Set(together.map(one => one.node))].sort();
+		.filter(candidate => isSame(candidate) && candidate.score >= SCORE.named)
+		.map(candidate => candidate.suspicion);
+	const nodes = [...new Set(together.map(candidate => candidate.node))].sort();
 	const others = weighed.filter(
-		one => !isSame(one) && !(nodes.includes(one.suspicion.node) && ECHOES.has(one.suspicion.cause)),
+		candidate =>
+			!isSame(candidate) &&
+			!(nodes.includes(candidate.suspicion.node) && ECHOES.has(candidate.suspicion.cause)),
 	);
 	const isContested = others.some(
 		({score, suspicion}) => !nodes.includes(suspicion.node) && score > best.score - MARGIN,
@@ -77,11 +79,14 @@ const BY_ABSENCE: ReadonlySet<LoggedCause> = new Set([
 	'peer-stopped',
 ]);
 
-/** Where no node was lost, only corosync's lines tell a port that it uses from a spare one. */
+/**
+ * Whether a cause is convincing by itself. A port that went down is not if no node was lost, because only corosync's lines
+ * would show that it is in use and not a spare one.
+ */
 const standsAlone = ({score, suspicion: {cause}}: Weighed, {suspects}: Onset): boolean =>
 	score >= SCORE.sure && !BY_ABSENCE.has(cause) && (cause !== 'port-down' || suspects.size > 0);
 
-/** They repeat in other words that corosync ended. */
+/** These causes only repeat in other words that corosync ended. */
 const ECHOES: ReadonlySet<LoggedCause> = new Set([
 	'daemon-stopped',
 	'peer-stopped',
@@ -95,7 +100,7 @@ function firstCause(
 	log: ClusterLog,
 ): Omit<FirstCause, 'certainty'> {
 	const {cause, fromMs, quote, text, rule} = suspicion;
-	// Those who log a complaint about a peer are not at fault.
+	// A node that logs a complaint about a peer is not itself at fault.
 	const isComplaint = rule.isAnywhere === true && !isOfTunnel(suspicion);
 	const base = {
 		atMs: fromMs,

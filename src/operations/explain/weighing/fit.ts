@@ -1,19 +1,20 @@
-/** How well a suspicion fits in one respect, and what all respects make of its weight. */
+/** Scores a suspicion, which is a possible cause: its rule's weight is multiplied by one factor for each test of how well it fits. */
 import type {Suspicion} from './suspicion.types.ts';
 
 export type Weighed = {
 	readonly suspicion: Suspicion;
 	/** From 0 to 1. */
 	readonly score: number;
-	/** What speaks against it most; `null`: nothing does. */
+	/** The strongest argument against it, or `null` if there is none. */
 	readonly doubt: string | null;
 };
 
+/** The result of one test: a factor from 0 to 1, and the reason why it is below 1, such as `[0.9, 'it was logged after the first symptom']`. */
 export type Fit = readonly [share: number, doubt: string | null];
 export const FITS: Fit = [1, null];
 export const NEVER: Fit = [0, null];
 
-/** Stamps have whole seconds, and clocks differ a little. */
+/** The tolerance for comparing times. Timestamps have a resolution of one second, and clocks differ a little. */
 export const SLACK_MS = 2000;
 
 /** Suspicions that are further away in time are not looked at. */

@@ -45,7 +45,7 @@ function isStillConnecting(suspicion: Suspicion, state: ClusterState): boolean {
 		const endMs = log.bootSpans.findLast(span => span.node === node)?.toMs ?? toMs;
 		return isOfPlannedStop({...suspicion, toMs: Math.min(toMs, endMs)}, state);
 	}
-	// A line with a reason, such as an expired certificate, reports a fault that waiting does not cure.
+	// A line with a reason, such as an expired certificate, reports a fault that waiting does not end.
 	return (
 		cause === 'device-vote-lost' &&
 		what === '' &&
@@ -88,10 +88,10 @@ function isUncabled({cause, node, what, fromMs}: Suspicion, log: ClusterLog): bo
 /** Whether the node’s cluster daemons are in its log, which goes on for long enough that they would have complained. */
 const isWatched = ({node, fromMs}: Suspicion, {bootSpans, detectionMs}: ClusterLog): boolean =>
 	bootSpans.some(
-		one =>
-			one.node === node &&
-			one.toMs > fromMs + detectionMs &&
-			(one.sources.has('corosync') || one.sources.has('cluster')),
+		bootSpan =>
+			bootSpan.node === node &&
+			bootSpan.toMs > fromMs + detectionMs &&
+			(bootSpan.sources.has('corosync') || bootSpan.sources.has('cluster')),
 	);
 
 /** A node has closed its connections this long after corosync has stopped, and opened them this long after it has joined. */

@@ -14,8 +14,10 @@ function relapsesIn(observations: readonly Observation[]): number {
 	const changes = observations.filter(({kind}) => kind === 'link-down' || kind === 'link-up');
 	const links = groupBy(changes, ({node, nodes, link}) => [node, nodes, link].join());
 	const downs = [...links.values()].map(
-		own =>
-			own.filter(({kind}, index) => kind === 'link-down' && own[index - 1]?.kind !== kind).length,
+		linkLines =>
+			linkLines.filter(
+				({kind}, index) => kind === 'link-down' && linkLines[index - 1]?.kind !== kind,
+			).length,
 	);
 	return maxOf(downs, 1) - 1;
 }
@@ -46,19 +48,26 @@ function isOfOneLink({suspects, symptoms}: Onset, log: ClusterLog): boolean {
 	// The token may be late while kronosnet changes over to another link.
 	const hasChangedOver = log
 		.ofKind('link-chosen')
-		.some(one => one.node === node && one.link !== link && Math.abs(one.atMs - atMs) <= SLACK_MS);
+		.some(
+			line => line.node === node && line.link !== link && Math.abs(line.atMs - atMs) <= SLACK_MS,
+		);
 	const isAlone = symptoms
 		.filter(({kind}) => kind !== 'token-late' || !hasChangedOver)
-		.every(one => (one.kind === 'link-down' || one.kind === 'ring-faulty') && one.link === link);
+		.every(
+			line => (line.kind === 'link-down' || line.kind === 'ring-faulty') && line.link === link,
+		);
 	const wasLast = log
 		.ofKind('no-links')
-		.some(one => one.node === node && one.atMs <= atMs + SLACK_MS && one.lastMs >= atMs);
-	const own = log.bootSpans.filter(one => one.node === node);
-	const goesOn = (ms: number): boolean => own.some(({toMs}) => toMs >= atMs + ms);
+		.some(line => line.node === node && line.atMs <= atMs + SLACK_MS && line.lastMs >= atMs);
+	const nodeSpans = log.bootSpans.filter(bootSpan => bootSpan.node === node);
+	const goesOn = (ms: number): boolean => nodeSpans.some(({toMs}) => toMs >= atMs + ms);
 	const {tokenMs} = log;
-	const isBack = within(log.ofKind('link-up'), atMs, atMs + tokenMs).some(one => one.node === node);
+	const isBack = within(log.ofKind('link-up'), atMs, atMs + tokenMs).some(
+		line => line.node === node,
+	);
 	// If the only link stays down, the token is lost, unless the peer had left before the log begins.
-	const staysDown = goesOn(tokenMs) && !isBack && own.some(({fromMs}) => fromMs <= atMs - tokenMs);
+	const staysDown =
+		goesOn(tokenMs) && !isBack && nodeSpans.some(({fromMs}) => fromMs <= atMs - tokenMs);
 	const hasAnother = log.nodelist.linkCount > 1 || first.kind === 'ring-faulty' || staysDown;
 	return isAlone && !wasLast && hasAnother && (isBack || goesOn(SLACK_MS));
 }

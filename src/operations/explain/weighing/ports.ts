@@ -27,8 +27,8 @@ export const portFits = (port: Suspicion, around: Around): readonly Fit[] => [
 
 function carriesRing(port: Suspicion, {log, all}: Around): Fit {
 	const {cause, node, what} = port;
-	const own = all.filter(other => other.cause === cause && other.node === node);
-	if (hasFailedOver(port, own, log)) {
+	const nodeSuspicions = all.filter(other => other.cause === cause && other.node === node);
+	if (hasFailedOver(port, nodeSuspicions, log)) {
 		return [FACTORS.bondFailedOver, 'its bond failed over to another port'];
 	}
 	const isIgnored = (other: Suspicion): boolean =>
@@ -37,7 +37,7 @@ function carriesRing(port: Suspicion, {log, all}: Around): Fit {
 		within(log.ofKind('link-down'), other.fromMs - SLACK_MS, other.fromMs + log.detectionMs)
 			.length === 0;
 	const isWatched = log.ofKind('link-down').length > 0;
-	return isWatched && own.some(other => other !== port && isIgnored(other))
+	return isWatched && nodeSuspicions.some(other => other !== port && isIgnored(other))
 		? [
 				FACTORS.portIgnoredBefore,
 				`${what} was down at other times too, and corosync did not notice`,
@@ -95,10 +95,10 @@ function promptness({what, fromMs, toMs}: Suspicion, {log, symptoms}: Around): F
 		: FITS;
 }
 
-/** corosync’s links may share a port, but mostly do not. */
+/** Discounts a single port if corosync lost several links. Its links may share a port, but mostly do not. */
 function explainsLinks({cause, node, what, fromMs}: Suspicion, {log, all}: Around): Fit {
 	const links = within(log.ofKind('link-down'), fromMs - SLACK_MS, fromMs + log.detectionMs)
-		.filter(one => one.node === node)
+		.filter(line => line.node === node)
 		.map(({link}) => link);
 	const isOnlyPort = all.every(
 		other =>
@@ -109,7 +109,7 @@ function explainsLinks({cause, node, what, fromMs}: Suspicion, {log, all}: Aroun
 		: FITS;
 }
 
-/** A lost port takes down the links to all peers, except in a full mesh. */
+/** Discounts a port if only two nodes lost each other. A lost port takes down the links to all peers, except in a full mesh. */
 const explainsReach = ({node}: Suspicion, {reach}: Around): Fit =>
 	reach?.kind === 'pair'
 		? [
@@ -121,7 +121,7 @@ const explainsReach = ({node}: Suspicion, {reach}: Around): Fit =>
 /** A switch port with classic spanning tree forwards this long after its link is up. */
 const SPANNING_TREE_MS = 50_000;
 
-/** Whether the cluster came back when the port did. */
+/** Rates a port by whether the cluster recovered when the port came back. */
 export function recovery(
 	{node, what, fromMs, toMs}: Suspicion,
 	{
@@ -134,7 +134,7 @@ export function recovery(
 		return [FACTORS.portUpBeforeSymptom, `${what} was up again before corosync noticed anything`];
 	}
 	const boot = log.bootSpans.find(
-		one => one.node === node && one.fromMs <= fromMs && one.toMs >= fromMs,
+		bootSpan => bootSpan.node === node && bootSpan.fromMs <= fromMs && bootSpan.toMs >= fromMs,
 	);
 	const loggedMs = boot?.toMs ?? toMs;
 	const backMs = Math.min(loss.toMs, loggedMs);

@@ -124,15 +124,15 @@ function endTimesOf(
 	const changes = [...ofKind('boot'), ...ofKind(kind), ...ofKind(until)].sort(
 		(a, b) => a.atMs - b.atMs,
 	);
-	for (const one of changes) {
-		const key = `${one.node} ${one.what ?? ''} ${one.names?.join() ?? ''}`;
-		if (one.kind === kind) {
-			open.set(key, open.get(key) ?? one);
+	for (const change of changes) {
+		const key = `${change.node} ${change.what ?? ''} ${change.names?.join() ?? ''}`;
+		if (change.kind === kind) {
+			open.set(key, open.get(key) ?? change);
 			continue;
 		}
 		for (const [other, begun] of open) {
-			if (other === key || (one.kind === 'boot' && begun.node === one.node)) {
-				spans.set(begun, one.atMs);
+			if (other === key || (change.kind === 'boot' && begun.node === change.node)) {
+				spans.set(begun, change.atMs);
 				open.delete(other);
 			}
 		}
@@ -204,7 +204,7 @@ const ROUTINE: ReadonlyMap<LogEventKind, IsRoutine> = new Map<LogEventKind, IsRo
 /** The time in which a port negotiates its link. */
 const LINK_UP_MS = 15_000;
 
-/** systemd-networkd gives an interface's lease up when it is told to configure the interface again. */
+/** systemd-networkd gives an interface's lease up when it is asked to configure the interface again. */
 const isLeaseGivenUp = (
 	{kind, node, what, atMs}: Observation,
 	restarts: readonly Observation[],
@@ -219,7 +219,9 @@ function isRoutine(line: Observation, toMs: number, log: ClusterLog): boolean {
 	// If the node's log ends right after the event, a missing end does not mean that the event lasted.
 	const isCutShort =
 		toMs === Infinity &&
-		!bootSpans.some(one => one.node === line.node && one.toMs >= line.atMs + LINK_UP_MS);
+		!bootSpans.some(
+			bootSpan => bootSpan.node === line.node && bootSpan.toMs >= line.atMs + LINK_UP_MS,
+		);
 	if (isLeaseGivenUp(line, ofKind('network-restarted'))) return true;
 	return (
 		ROUTINE.get(line.kind)?.(

@@ -8,7 +8,7 @@ import {FACTORS} from './factors.ts';
 import {type Fit, FITS, SLACK_MS} from './fit.ts';
 import type {Suspicion} from './suspicion.types.ts';
 
-/** Each symptom is the beginning of some kinds of loss, and has the same causes as those. */
+/** The kinds of loss that each symptom can lead to. A fault can explain a symptom if it can explain one of them. */
 const BEGINS: ReadonlyMap<LogEventKind, readonly LossKind[]> = new Map([
 	['link-down', ['cut']],
 	['ring-faulty', ['cut']],

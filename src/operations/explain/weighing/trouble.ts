@@ -22,15 +22,18 @@ import {FACTORS} from './factors.ts';
 import {symptomFit} from './symptom-fit.ts';
 
 export type Trouble = Span & {
-	readonly said: readonly string[];
+	readonly sentences: readonly string[];
 	readonly onset: Onset;
 	readonly weighed: readonly Weighed[];
 	readonly sign: Observation | undefined;
 };
 
-type Say = (times: string, list: readonly Observation[]) => string;
+type DescribeLines = (times: string, list: readonly Observation[]) => string;
 
-const SAID: ReadonlyMap<LogEventKind, Say> = new Map<LogEventKind, Say>([
+const SENTENCES_BY_KIND: ReadonlyMap<LogEventKind, DescribeLines> = new Map<
+	LogEventKind,
+	DescribeLines
+>([
 	[
 		'membership',
 		(times, list) =>
@@ -82,7 +85,9 @@ function notable(
 	const isShort = bootSpans.every(({fromMs, toMs}) => toMs - fromMs < 60_000);
 	const isStray = ({kind, count, what}: Observation): boolean =>
 		kind === 'retransmit' && (count < RETRANSMITS_MIN || what === AT_A_JOIN);
-	return isShort && symptoms.every(isStray) ? symptoms : symptoms.filter(one => !isStray(one));
+	return isShort && symptoms.every(isStray)
+		? symptoms
+		: symptoms.filter(symptom => !isStray(symptom));
 }
 
 /** A port may flap thousands of times: the first few stand for the rest. */
@@ -92,10 +97,10 @@ function withPortFits(weighed: readonly Weighed[], around: Around): readonly Wei
 	const isPort = ({suspicion, doubt}: Weighed): boolean =>
 		suspicion.cause === 'port-down' && doubt === null;
 	const byPort = groupBy(weighed.filter(isPort), ({suspicion: {node, what}}) => `${node} ${what}`);
-	const flaps = [...byPort.values()].flatMap(own => own.slice(0, PORT_FLAPS_MAX));
+	const flaps = [...byPort.values()].flatMap(portFlaps => portFlaps.slice(0, PORT_FLAPS_MAX));
 	return [
 		...flaps.map(({suspicion}) => weighedPort(suspicion, around)),
-		...weighed.filter(one => !isPort(one)),
+		...weighed.filter(candidate => !isPort(candidate)),
 	].sort((a, b) => b.score - a.score || a.suspicion.fromMs - b.suspicion.fromMs);
 }
 
@@ -125,7 +130,7 @@ export function troubleIn(
 	const {log} = state;
 	const isPlanned = plannedTimes(state);
 	const symptoms = notable(
-		log.observations.filter(one => isSymptom(one) && !isPlanned(one.atMs)),
+		log.observations.filter(line => isSymptom(line) && !isPlanned(line.atMs)),
 		log,
 	);
 	const reach = firstBreak(symptoms, log);
@@ -152,14 +157,15 @@ export function troubleIn(
 	if (atMs === undefined) {
 		return null;
 	}
-	const told = [...troubles, ...strayRetransmitsNear(troubles, log)];
-	const said = [...groupBy(told, ({kind}) => kind)].flatMap(
-		([kind, list]) => SAID.get(kind)?.(often(kind, list), list) ?? [],
+	const troubleLines = [...troubles, ...strayRetransmitsNear(troubles, log)];
+	const sentences = [...groupBy(troubleLines, ({kind}) => kind)].flatMap(
+		([kind, list]) => SENTENCES_BY_KIND.get(kind)?.(often(kind, list), list) ?? [],
 	);
 	return {
 		weighed,
 		sign,
-		said: said.length > 0 || best === undefined ? said : [`${opening(log, best.text())}.`],
+		sentences:
+			sentences.length > 0 || best === undefined ? sentences : [`${opening(log, best.text())}.`],
 		onset: {
 			atMs,
 			breakMs: atMs,
@@ -177,7 +183,7 @@ export function troubleIn(
 
 const STRAY_NEAR_MS = 600_000;
 
-/** Retransmits that trickle in decide nothing. Several of them around other trouble are still worth telling. */
+/** Finds scattered retransmits near other trouble. They are no trouble by themselves, but several of them are worth reporting. */
 function strayRetransmitsNear(
 	troubles: readonly Observation[],
 	log: ClusterLog,

@@ -47,8 +47,8 @@ export function weigh(
 	return all
 		.map(suspicion =>
 			weighedBy(suspicion, [
-				...[order, nearness, stillInEffect, place, spread, complaintFit, mtuFit].map(judge =>
-					judge(suspicion, known),
+				...[orderFit, nearnessFit, stillInEffect, placeFit, spreadFit, complaintFit, mtuFit].map(
+					judge => judge(suspicion, known),
 				),
 				tunnelFit(suspicion, onset, given),
 				...(suspicion.cause === 'port-down' ? ofPort(suspicion, known) : []),
@@ -59,7 +59,7 @@ export function weigh(
 }
 
 /** Rates the order of events: a cause comes before its effect, though it may be logged later. */
-function order({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: Case): Fit {
+function orderFit({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: Case): Fit {
 	if (loss.isFailedReturn) {
 		return toMs >= loss.fromMs - SLACK_MS ? FITS : NEVER;
 	}
@@ -76,7 +76,7 @@ function order({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: Case):
 }
 
 /** Rates how soon the loss followed. It should come within corosync's timeouts, or the watchdog's. */
-function nearness({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: Case): Fit {
+function nearnessFit({fromMs, toMs, rule, node}: Suspicion, {onset, loss, log}: Case): Fit {
 	const {atMs, breakMs, symptoms, suspects} = onset;
 	const reachMs = log.detectionMs + SLACK_MS + (rule.leadMs ?? 0);
 	const isReset = suspects.get(node)?.[0] === 'reset';
@@ -118,23 +118,23 @@ function stillInEffect({node, cause, toMs, rule}: Suspicion, {onset, loss, log}:
 /** The causes that are orderly stops. Stops of other nodes are listed as planned. */
 const STOPS: ReadonlySet<LoggedCause> = new Set(['shutdown', 'daemon-stopped', 'peer-stopped']);
 
-function place({rule, node, cause}: Suspicion, {onset: {suspects}, log}: Case): Fit {
-	const manners = rule.isAnywhere === true ? [...suspects.values()].flat() : suspects.get(node);
-	if (manners === undefined && STOPS.has(cause)) {
+function placeFit({rule, node, cause}: Suspicion, {onset: {suspects}, log}: Case): Fit {
+	const lossKinds = rule.isAnywhere === true ? [...suspects.values()].flat() : suspects.get(node);
+	if (lossKinds === undefined && STOPS.has(cause)) {
 		return NEVER;
 	}
-	if (manners === undefined) {
+	if (lossKinds === undefined) {
 		return log.nodelist.members.some(({name}) => name === node)
 			? [FACTORS.nodeNotLost, `${node} was not lost at that time`]
 			: [FACTORS.notAMember, `${node} is not known as a member`];
 	}
-	return manners.some(manner => rule.explains.includes(manner))
+	return lossKinds.some(lossKind => rule.explains.includes(lossKind))
 		? FITS
 		: [FACTORS.otherKindOfLoss, 'it does not lead to this kind of loss'];
 }
 
 /** Rates whether a fault on a node that kept running explains which nodes lost contact. */
-function spread(suspicion: Suspicion, {onset: {suspects, reach}, all}: Case): Fit {
+function spreadFit(suspicion: Suspicion, {onset: {suspects, reach}, all}: Case): Fit {
 	const {rule, node} = suspicion;
 	if (rule.isAnywhere === true || suspects.get(node)?.join() !== 'cut') {
 		return FITS;
@@ -175,7 +175,7 @@ const COMPLAINTS: ReadonlySet<LoggedCause> = new Set([
 	'packets-rejected',
 ]);
 
-/** A complaint about the network explains no node that stopped running, and no loss that was over before it. */
+/** Discounts a complaint about the network if a lost node had stopped running, or was back before the complaint. */
 function complaintFit(
 	{cause, fromMs}: Suspicion,
 	{onset: {breakMs, suspects}, loss, log, all}: Case,

@@ -62,7 +62,7 @@ const CAUSES: ReadonlySet<LogEventKind> = new Set([
 	'osd-refused',
 ]);
 
-/** A planned stop is the cause where clients then had to wait, and nothing else failed. */
+/** Finds a planned stop that caused the incident: clients had to wait after it, and nothing else failed. */
 function stopThatCaused(
 	{lead, hosts}: CephCause,
 	incident: CephIncident,
@@ -251,12 +251,12 @@ export function cephLosses({lines, toMs}: CephIncident, log: ClusterLog): readon
 			({what = ''}) => what,
 		),
 	];
-	const isBack = ([daemon, own]: readonly [string, readonly Observation[]]): boolean =>
-		within(log.ofKind('osd-up'), own.at(-1)?.atMs ?? toMs, Infinity).some(
+	const isBack = ([daemon, downLines]: readonly [string, readonly Observation[]]): boolean =>
+		within(log.ofKind('osd-up'), downLines.at(-1)?.atMs ?? toMs, Infinity).some(
 			({what}) => what === daemon,
 		);
 	const [back = [], gone = []] = [true, false].map(wanted =>
-		down.filter(one => isBack(one) === wanted).map(([daemon]) => placed(daemon)),
+		down.filter(entry => isBack(entry) === wanted).map(([daemon]) => placed(daemon)),
 	);
 	const alone = [
 		...new Set(
@@ -283,8 +283,8 @@ export function cephLosses({lines, toMs}: CephIncident, log: ClusterLog): readon
 		[back.length > 0, () => `Ceph lost ${named(back)} for a while.`],
 		[checks.length > 0, () => `Ceph reported ${checks.slice(0, STEPS_MAX).join('; ')}.`],
 	];
-	const said = sentences.flatMap(([applies, text]) => (applies ? [text()] : []));
-	return said.length > 0 ? said : ['Ceph’s daemons logged errors.'];
+	const applicable = sentences.flatMap(([applies, text]) => (applies ? [text()] : []));
+	return applicable.length > 0 ? applicable : ['Ceph’s daemons logged errors.'];
 }
 
 /** The daemon, systemd and the monitors all log one stop within this time. */

@@ -68,7 +68,7 @@ const PLAIN: readonly LogEventKind[] = [
 ];
 
 const plainSteps = (facts: OutageFacts): readonly ChainStep[] =>
-	PLAIN.flatMap(kind => ofKind(facts.during, kind).slice(0, 1)).map(one => stepOf(facts, one));
+	PLAIN.flatMap(kind => ofKind(facts.during, kind).slice(0, 1)).map(line => stepOf(facts, line));
 
 function syncStep({nodelist}: OutageFacts, during: readonly Observation[]): readonly ChainStep[] {
 	const stuck = ofKind(during, 'sync-stuck');

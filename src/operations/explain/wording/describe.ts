@@ -367,7 +367,7 @@ const namesIn = memoize(
 export const sentenceOf = (log: ClusterLog, observation: Observation): string =>
 	`${opening(log, describe(observation, log.nodelist))}.`;
 
-/** A line as a step of a story, in its own words or in others. */
+/** Builds a step of the chain of events, with a log line's time and quote. */
 export const stepAt = ({atMs, quote}: Observation, text: string): ChainStep => ({
 	atMs,
 	text,

@@ -44,13 +44,13 @@ export function failedFencingLines(facts: OutageFacts): readonly string[] {
 		({names = []}) => names[0] ?? 'a node',
 	);
 	const error = fenceAgentError(facts)?.what?.replace(/\.$/, '');
-	return [...failures].map(([target, own]) => {
-		const lastMs = own.at(-1)?.lastMs ?? 0;
+	return [...failures].map(([target, targetFailures]) => {
+		const lastMs = targetFailures.at(-1)?.lastMs ?? 0;
 		const isSettled = lines.some(
 			({kind, names = [], lastMs: atMs}) =>
 				kind === 'fenced' && names.includes(target) && atMs >= lastMs,
 		);
-		const hasGivenUp = own.some(({detail}) => detail === 'gave-up');
+		const hasGivenUp = targetFailures.some(({detail}) => detail === 'gave-up');
 		const outcome = isSettled
 			? 'failed at first, which delayed the recovery of its resources'
 			: `failed${hasGivenUp ? ' until Pacemaker stopped trying' : ''}, so its resources were not recovered`;

@@ -155,7 +155,7 @@ function outLines(facts: OutageFacts): readonly string[] {
 				facts.ends.every(end => end.node !== node),
 		)
 		.sort();
-	const isWhole =
+	const isTotalOutage =
 		back.length === 0 && facts.outage.nobodySinceMs !== null && losses.every(({isBack}) => !isBack);
 	const failed = [...new Set(losses.filter(loss => loss.isFailedReturn).map(({node}) => node))];
 	const dropOuts = losses.length > byNode.size ? `, in ${losses.length} drop-outs` : '';
@@ -172,7 +172,7 @@ function outLines(facts: OutageFacts): readonly string[] {
 						back.map(([, ms]) => ms),
 					)}${dropOuts}.`,
 				]),
-		...(gone.length === 0 || isWhole
+		...(gone.length === 0 || isTotalOutage
 			? []
 			: [
 					`${named(gone)} ${oneOrMany(gone, 'was', 'were')} still out of the quorate cluster when ${lastSeen(facts)}.`,

@@ -65,14 +65,14 @@ export function openQuestions(
 		...firstOfEach(unplaced, ({kind}) => kind)
 			.slice(0, 2)
 			.map(
-				one =>
-					`Not weighed, because its time cannot be compared (${one.quote.file}:${one.quote.line}): ${describe(one, log.nodelist)}.`,
+				line =>
+					`Not weighed, because its time cannot be compared (${line.quote.file}:${line.quote.line}): ${describe(line, log.nodelist)}.`,
 			),
 	];
 	const filtered = log.nodelist.members
 		.map(({name}) => name)
-		.filter(node => !hasWholeJournal(log, node));
-	// A whole journal that lacks a program's lines would lack them again.
+		.filter(node => !hasUnfilteredJournal(log, node));
+	// If an unfiltered journal has no lines of a program, fetching it again would not help.
 	const wanted = gaps.flatMap(({nodes, isOfProgram}) =>
 		nodes.filter(node => isOfProgram !== true || filtered.includes(node)),
 	);
@@ -90,8 +90,8 @@ export function openQuestions(
 export const fetchAdvice = ({isUnfiltered}: NonNullable<Explanation['fetch']>): string =>
 	isUnfiltered === true ? 'Fetch a longer stretch of the journal' : 'Fetch the whole journal';
 
-/** A journal counts as whole if it has lines of the kernel, of the system's services and of the cluster. */
-const hasWholeJournal = ({bootSpans}: ClusterLog, name: string): boolean =>
+/** A journal counts as unfiltered if it has lines of the kernel, of the system's services and of the cluster. */
+const hasUnfilteredJournal = ({bootSpans}: ClusterLog, name: string): boolean =>
 	bootSpans.some(
 		({node, sources}) =>
 			node === name &&
@@ -131,9 +131,9 @@ const beginningOf = ({first, fromMs}: NonNullable<Asked['about']>): number => fi
 
 function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about']): readonly Gap[] {
 	const logged = nodelist.members.filter(({hasLog}) => hasLog).map(({name}) => name);
-	const own = (name: string) => bootSpans.filter(({node}) => node === name);
+	const bootSpansOfNode = (name: string) => bootSpans.filter(({node}) => node === name);
 	const lacking = (source: 'corosync' | 'kernel'): readonly string[] =>
-		logged.filter(name => own(name).every(({sources}) => !sources.has(source)));
+		logged.filter(name => bootSpansOfNode(name).every(({sources}) => !sources.has(source)));
 	const silent = nodelist.members.filter(({hasLog}) => !hasLog).map(({name}) => name);
 	const noCorosync =
 		needsCorosync(about) && lacking('corosync').length === logged.length ? logged : [];
@@ -156,11 +156,12 @@ function gapsIn({nodelist, bootSpans, isTimed}: ClusterLog, about: Asked['about'
 	const firstMs = beginningOf(about);
 	const noKernel = about.first?.certainty === 'sure' ? [] : lacking('kernel').filter(isConcerned);
 	const late = logged.filter(
-		name => isConcerned(name) && (!isTimed || (own(name)[0]?.fromMs ?? 0) > firstMs - 5000),
+		name =>
+			isConcerned(name) && (!isTimed || (bootSpansOfNode(name)[0]?.fromMs ?? 0) > firstMs - 5000),
 	);
 	return [
 		...gap(noCorosync, 'No line is from corosync, so these logs do not show who was a member.').map(
-			one => ({...one, isOfProgram: true}),
+			openQuestion => ({...openQuestion, isOfProgram: true}),
 		),
 		...(missing.length > 0
 			? gap(missing, `The log of ${named(missing)} would help most; it is not among the files.`)

@@ -9,11 +9,11 @@ export type OutageFacts = ClusterLog & {
 	readonly outage: Outage;
 	/** Nodes that went down during the outage, or began it. */
 	readonly ends: readonly NodeStop[];
-	/** Of nodes that were away already, on purpose or not. */
+	/** The absences of nodes that were already away when the outage began, on purpose or not. */
 	readonly earlier: readonly Absence[];
-	/** Some node is known to have had quorum all the time. */
+	/** Whether some node is known to have had quorum all the time. */
 	readonly isRestQuorate: boolean;
-	/** Who lost whom when the outage began. */
+	/** Which nodes lost contact with which when the outage began, or `null` if the logs do not show it. */
 	readonly reach: Reach | null;
 	/** The observations from its first sign to its end. */
 	readonly during: ClusterLog['observations'];

@@ -25,14 +25,14 @@ export function portTroubles(
 		portOf,
 	);
 	return [...downs]
-		.flatMap(([port, own]) => {
-			const first = own.at(0);
-			const hasFlapped = own.some(
+		.flatMap(([port, portDowns]) => {
+			const first = portDowns.at(0);
+			const hasFlapped = portDowns.some(
 				({fromMs}, index) =>
-					(own[index + FLAPS_MIN - 1]?.fromMs ?? Infinity) - fromMs <= FLAPS_WITHIN_MS,
+					(portDowns[index + FLAPS_MIN - 1]?.fromMs ?? Infinity) - fromMs <= FLAPS_WITHIN_MS,
 			);
 			const slower = slowdownOf(ups.get(port) ?? []);
-			const times = own.length === 1 ? '' : ` ${own.length} times`;
+			const times = portDowns.length === 1 ? '' : ` ${portDowns.length} times`;
 			if (first?.what.startsWith('bond') === true) {
 				const length =
 					log.isTimed && Number.isFinite(first.toMs)
@@ -41,7 +41,7 @@ export function portTroubles(
 				return [
 					{
 						first,
-						text: `The bond ${port} had no working port${own.length === 1 ? length : times}.`,
+						text: `The bond ${port} had no working port${portDowns.length === 1 ? length : times}.`,
 					},
 				];
 			}

@@ -129,25 +129,29 @@ function placeText({first}: Interruption, nodes: readonly string[]): string {
 const PATH_LAYERS: readonly PathProtocol[] = ['iscsi', 'nvme', 'fc', 'multipath', 'device-mapper'];
 
 function withoutEchoes(interruptions: readonly Interruption[]): readonly Interruption[] {
-	return [...groupBy(interruptions, ({first}) => first.node).values()].flatMap(own => {
-		const layer = PATH_LAYERS.find(protocol =>
-			own.some(one => isOfPath(one) && one.first.detail === protocol),
-		);
-		return own.filter(one =>
-			isOfPath(one)
-				? one.first.detail === layer
-				: one.first.kind !== 'connect-failed' || layer === undefined,
-		);
-	});
+	return [...groupBy(interruptions, ({first}) => first.node).values()].flatMap(
+		nodeInterruptions => {
+			const layer = PATH_LAYERS.find(protocol =>
+				nodeInterruptions.some(
+					interruption => isOfPath(interruption) && interruption.first.detail === protocol,
+				),
+			);
+			return nodeInterruptions.filter(interruption =>
+				isOfPath(interruption)
+					? interruption.first.detail === layer
+					: interruption.first.kind !== 'connect-failed' || layer === undefined,
+			);
+		},
+	);
 }
 
 export function storageLosses(incident: StorageIncident, log: ClusterLog): readonly string[] {
 	const {interruptions, losses, failures} = incident;
 	const shown = withoutEchoes(losses.length > 0 ? losses : interruptions);
 	const subjects = [...groupBy(shown, ({first}) => lostStorageClause(first)).entries()];
-	const sentences = subjects.slice(0, LOSSES_MAX).map(([clause, own]) => {
-		const nodes = [...new Set(own.map(({first}) => first.node))].sort();
-		return `${named(nodes)} ${clause}${lengthText(own, log)}.`;
+	const sentences = subjects.slice(0, LOSSES_MAX).map(([clause, group]) => {
+		const nodes = [...new Set(group.map(({first}) => first.node))].sort();
+		return `${named(nodes)} ${clause}${lengthText(group, log)}.`;
 	});
 	const more = subjects.length - sentences.length;
 	const failedOn = [...new Set(failures.map(({node}) => node))].sort();
@@ -188,11 +192,11 @@ const MEASURABLE_MS = 1000;
 
 function lengthText(interruptions: readonly Interruption[], {isTimed}: ClusterLog): string {
 	const byNode = [...groupBy(interruptions, ({first}) => first.node).values()];
-	const times = maxOf(byNode.map(own => own.length));
+	const times = maxOf(byNode.map(nodeInterruptions => nodeInterruptions.length));
 	const lengthMs =
 		maxOf(interruptions.map(({toMs}) => toMs)) - minOf(interruptions.map(({fromMs}) => fromMs));
 	const length = isTimed && lengthMs >= MEASURABLE_MS ? formatDurationMs(lengthMs) : null;
-	const isBack = byNode.every(own => own.at(-1)?.isBack === true);
+	const isBack = byNode.every(nodeInterruptions => nodeInterruptions.at(-1)?.isBack === true);
 	const end = isBack || interruptions.every(isProbed) ? '' : '; the logs do not show a return';
 	if (length === null) {
 		return end;

@@ -57,7 +57,7 @@ export function outageStory(
 		return sinceMs === null ? [] : [of({...loss, fromMs: sinceMs, isFailedReturn: true})];
 	});
 	const further = [early, late, ...returns].filter(
-		one => isNamed(one) && one.first?.quote !== main.first?.quote,
+		candidate => isNamed(candidate) && candidate.first?.quote !== main.first?.quote,
 	);
 	const facts = factsOf(outage, main, state);
 	const story = storyOf(facts, main, lostIn(facts));
@@ -101,7 +101,7 @@ export function troubleStory(state: ClusterState, suspicions: readonly Suspicion
 	if (unrest === null) {
 		return null;
 	}
-	const {said, onset, weighed, sign, fromMs, toMs} = unrest;
+	const {sentences, onset, weighed, sign, fromMs, toMs} = unrest;
 	const verdict = rankCauses(weighed, {onset, log: state.log, sign});
 
 	const outage = {
@@ -115,7 +115,7 @@ export function troubleStory(state: ClusterState, suspicions: readonly Suspicion
 	};
 	const diagnosis = {...verdict, onset};
 	return storyOf(factsOf(outage, diagnosis, state), diagnosis, [
-		...said,
+		...sentences,
 		...ports.map(({text}) => text),
 	]);
 }
@@ -126,7 +126,7 @@ function factsOf(
 	{log, absences, timelines}: ClusterState,
 ): OutageFacts {
 	const {fromMs, toMs, ends, losses} = outage;
-	const own = new Set(losses);
+	const outageLosses = new Set(losses);
 	const beginMs = Math.max(Math.min(first?.atMs ?? fromMs, fromMs), fromMs - BESIDES_MS);
 	return {
 		...log,
@@ -145,7 +145,8 @@ function factsOf(
 		}),
 		during: log.between(Math.min(beginMs, onset.breakMs) - 2000, toMs + 5000),
 		earlier: absences.filter(
-			one => !own.has(one) && one.fromMs <= fromMs + 5000 && one.toMs > fromMs,
+			absence =>
+				!outageLosses.has(absence) && absence.fromMs <= fromMs + 5000 && absence.toMs > fromMs,
 		),
 	};
 }
@@ -158,7 +159,7 @@ function storyOf(
 	const {fromMs, toMs} = facts.outage;
 	const firstMs = Math.min(first?.atMs ?? fromMs, fromMs);
 	const around = facts.between(firstMs - 60_000, toMs + 30_000);
-	const quoted = new Set([first, ...runnersUp, fenceAgentError(facts)].map(one => one?.quote));
+	const quoted = new Set([first, ...runnersUp, fenceAgentError(facts)].map(cited => cited?.quote));
 	return {
 		fromMs,
 		toMs,
@@ -198,7 +199,7 @@ function besidesOf(facts: OutageFacts, firstMs: number): readonly ChainStep[] {
 		.sort((a, b) => Math.abs(a.atMs - firstMs) - Math.abs(b.atMs - firstMs));
 	return [...firstFew(before), ...firstFew(errors)]
 		.sort((a, b) => a.atMs - b.atMs)
-		.map(one => stepOf(facts, one));
+		.map(line => stepOf(facts, line));
 }
 
 const UNTOLD: ReadonlySet<LogEventKind> = new Set([

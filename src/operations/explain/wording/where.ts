@@ -1,4 +1,4 @@
-/** What the pattern of losses says about the place of the fault, and no more than that. */
+/** Describes where the fault was, as far as the pattern of losses shows it. */
 import {named} from '../../../engines/outcome/words.ts';
 import type {Pattern} from '../explanation.types.ts';
 import type {Reach} from '../timeline/reach.ts';
@@ -45,9 +45,9 @@ function byReach(reach: Reach): string | null {
 		case 'everybody':
 			return 'All nodes lost each other at once, so what they share failed: the switch, network or VPN hub that corosync runs over.';
 		case 'pair': {
-			const [one, two] = reach.nodes;
+			const [first, second] = reach.nodes;
 			return (
-				`${one} and ${two} lost each other while ${named(reach.between)} still heard both. ` +
+				`${first} and ${second} lost each other while ${named(reach.between)} still heard both. ` +
 				'corosync needs every node to hear every other; it cannot form a lasting cluster like this.'
 			);
 		}

@@ -27,7 +27,7 @@ export function applyScript(
 		NODE: id,
 		NICS: nics.map(({name}) => name).join(' '),
 		MADE_UP: madeUpAddresses(network)
-			.flatMap(one => (one.server === id ? one.address : []))
+			.flatMap(madeUp => (madeUp.server === id ? madeUp.address : []))
 			.join(' '),
 		VPS: isVps(network, server) ? 'yes' : '',
 		BRIDGEABLE: bridgeable(network, server).join(' '),

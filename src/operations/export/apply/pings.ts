@@ -32,10 +32,12 @@ const pingsByServer = memoize((network: Network): ReadonlyMap<DeviceId, readonly
 	const groups = peerGroups(network);
 	return new Map(
 		serversOf(network).map(server => {
-			const own = addressesOf(server).map(({address}) => address);
-			const peers = new Set(groups.filter(group => group.some(one => own.includes(one))).flat());
+			const serverAddresses = addressesOf(server).map(({address}) => address);
+			const peers = new Set(
+				groups.filter(group => group.some(address => serverAddresses.includes(address))).flat(),
+			);
 			const pings = [...peers]
-				.filter(address => !own.includes(address))
+				.filter(address => !serverAddresses.includes(address))
 				.flatMap(address => peerPing(network, server.id, address));
 			return [server.id, [...pings, ...virtualGateways(network, server)]];
 		}),

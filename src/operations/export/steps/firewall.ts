@@ -72,6 +72,6 @@ const STORAGE_PORTS: StorageAdapters<Network, readonly string[]> = {
 	replicated: () => [],
 };
 
-/** Where it is dropped, every holder takes the address. */
+/** Names the protocol of a virtual address. If a firewall drops it, every holder takes the address. */
 const addressProtocol = ({kind, unicast}: FloatingAddress): string =>
 	`IP protocol 112${unicast ? '' : ' to 224.0.0.18'} (${kind === 'ucarp' ? 'CARP' : 'VRRP'})`;

@@ -17,7 +17,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 	if (services.length === 0) {
 		return null;
 	}
-	const alike = groupBy(services, guest => cellsOf(network, guest).join('\n'));
+	const byCells = groupBy(services, guest => cellsOf(network, guest).join('\n'));
 	const moves = groupBy(
 		services.filter(({users}) => (users?.addressMovesMs ?? null) !== null),
 		({users}) => users?.addressMovesMs ?? 0,
@@ -46,7 +46,7 @@ export function guestsStep({network}: ExportContext): SetupStep | null {
 		tables: [
 			{
 				head: ['Node', 'Kind', 'Cores', 'Memory', 'Disk', 'Storage', 'Network', 'Guests'],
-				rows: [...alike.values()].map(guests => [
+				rows: [...byCells.values()].map(guests => [
 					...cellsOf(network, guests[0]),
 					listed(namesOf(guests)),
 				]),

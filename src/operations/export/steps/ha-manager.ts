@@ -55,8 +55,8 @@ const sids = (names: readonly string[]): readonly string[] =>
 
 const add = (guests: readonly Guest[], flags: readonly string[]): readonly string[] =>
 	[...groupBy(guests, guest => [...flags, ...startLimits(guest)].join(' '))].flatMap(
-		([options, alike]) =>
-			forEach('guest', namesOf(alike), name => [
+		([options, group]) =>
+			forEach('guest', namesOf(group), name => [
 				['ha-manager add', ...sids([name]), options].join(' ').trimEnd(),
 			]),
 	);

@@ -72,10 +72,13 @@ function unlimitedOnLinks(network: Network): readonly string[] {
 function optionsOf(network: Network): readonly string[] {
 	const {migration, migrationsAtOnce, replication} = network.traffic;
 	const subnet = subnetFor(network, migration.ends ?? []);
-	const own = proxmoxVersion(network) < 9 ? null : subnetFor(network, replication.ends ?? []);
+	const replicationSubnet =
+		proxmoxVersion(network) < 9 ? null : subnetFor(network, replication.ends ?? []);
 	return [
 		...(subnet === null ? [] : [`--migration type=secure,network=${subnet}`]),
-		...(own === null ? [] : [`--replication type=secure,network=${own}`]),
+		...(replicationSubnet === null
+			? []
+			: [`--replication type=secure,network=${replicationSubnet}`]),
 		...(migration.limitBps === null
 			? []
 			: [`--bwlimit migration=${kibPerSecond(migration.limitBps)}`]),

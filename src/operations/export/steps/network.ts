@@ -164,7 +164,9 @@ const strictArp = (machines: readonly DeviceId[]): readonly Commands[] =>
 /** Lists the design's bridges and bonds that Debian's kernel and packages cannot provide. */
 function unmatched(network: Network): readonly string[] {
 	const having = (isIt: (port: Port, server: Server) => boolean): string =>
-		listed(idsOf(serversOf(network).filter(one => one.ports.some(port => isIt(port, one)))));
+		listed(
+			idsOf(serversOf(network).filter(server => server.ports.some(port => isIt(port, server)))),
+		);
 	const rapid = having(
 		({over}) =>
 			over?.kind === 'bridge' &&

@@ -10,12 +10,12 @@ export function powerStep({network}: ExportContext): SetupStep | null {
 	if (plugged.length === 0) {
 		return null;
 	}
-	const alike = groupBy(plugged, device =>
+	const byFeeds = groupBy(plugged, device =>
 		feedsOf(network, device)
 			.map(({id}) => id)
 			.join(),
 	);
-	const rows = [...alike.values()].map(devices => [
+	const rows = [...byFeeds.values()].map(devices => [
 		listed(devices),
 		...feedsOf(network, devices[0]).map(({title}) => title),
 	]);

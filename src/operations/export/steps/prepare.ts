@@ -82,10 +82,10 @@ function serverTable(network: Network): Table {
 			cabledNics(server.ports).join(', '),
 		];
 	};
-	const alike = groupBy(serversOf(network), server => cells(server).join('\n'));
+	const byCells = groupBy(serversOf(network), server => cells(server).join('\n'));
 	return {
 		head: ['Server', 'Site', 'Cores', 'Memory', 'Disk', 'NICs'],
-		rows: [...alike.values()].map(servers => [listed(idsOf(servers)), ...cells(servers[0])]),
+		rows: [...byCells.values()].map(servers => [listed(idsOf(servers)), ...cells(servers[0])]),
 	};
 }
 

@@ -31,7 +31,7 @@ export function clientsOf(network: Network, ends: readonly StackEnd[]): Clients 
 	};
 }
 
-/** Nothing where all members use it. */
+/** Returns the `--nodes` option for a storage. It is empty if all members use the storage. */
 export const nodesFlag = (network: Network, nodes: readonly DeviceId[]): string =>
 	memberIds(network).every(member => nodes.includes(member)) ? '' : ` --nodes ${nodes.join(',')}`;
 

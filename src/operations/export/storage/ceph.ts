@@ -68,7 +68,8 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 	);
 	const sizes = `--size ${size} --min_size ${minSize}`;
 	const rule = crushRule(ceph);
-	const isWhole = monitors.length + hosts.length === ceph.monitors.length + ceph.osdHosts.length;
+	const coversAllDaemons =
+		monitors.length + hosts.length === ceph.monitors.length + ceph.osdHosts.length;
 	// `pveceph init` takes one subnet for each network.
 	const several = networkLines(network, ceph).filter(line => line.includes(','));
 	return [
@@ -108,7 +109,7 @@ function byPveceph(network: Network, ceph: Ceph): readonly Commands[] {
 				...placementCommands(network, ceph),
 				`pveceph pool create ${storageId(network, 'ceph')} ${sizes}${rule === null ? '' : ` --crush_rule ${rule}`} --add_storages 1`,
 			],
-			isWhole ? undefined : 'once you have added the daemons of the table above',
+			coversAllDaemons ? undefined : 'once you have added the daemons of the table above',
 		),
 	];
 }

@@ -29,7 +29,7 @@ const STORAGE: StorageAdapters<ExportContext, StorageSteps> = {
 	nvme: (disks, context) => first(nvmeStep(disks, context)),
 	hba: (disks, context) => first(hbaStep(disks, context)),
 	nas: (shares, context) => first(nasStep(shares, context)),
-	drbd: (resources, context) => first(...resources.map(one => drbdStep(one, context))),
+	drbd: (resources, context) => first(...resources.map(resource => drbdStep(resource, context))),
 	replicated: (guests, context) => ({
 		beforeGuests: [zfsPoolStep(guests, context)],
 		afterGuests: [replicationStep(guests, context)],

@@ -120,7 +120,9 @@ function login(network: Network, disk: SharedDisk, device: DeviceId): readonly s
 		}),
 	};
 	const paths = pathsFrom(disk, device);
-	const bound = new Set(paths.flatMap(({own}) => when(needsBinding(network, own), own.port)));
+	const bound = new Set(
+		paths.flatMap(({own: initiator}) => when(needsBinding(network, initiator), initiator.port)),
+	);
 	const portals = portalsOf(network, disk, device);
 	return [
 		...Object.entries(settings).map(
@@ -132,8 +134,8 @@ function login(network: Network, disk: SharedDisk, device: DeviceId): readonly s
 		]),
 		// One discovery covers all NICs, because it deletes the portal's records for any other NIC.
 		...[...groupBy(paths, ({target}) => target.address)].map(
-			([address, own]) =>
-				`iscsiadm -m discovery -t sendtargets -p ${bracketed(address)}${own.map(path => ifaceFlag(network, path.own)).join('')}`,
+			([address, portalPaths]) =>
+				`iscsiadm -m discovery -t sendtargets -p ${bracketed(address)}${portalPaths.map(path => ifaceFlag(network, path.own)).join('')}`,
 		),
 		...portals.map(portal => `iscsiadm -m node -p ${portal} --login`),
 	];
@@ -142,11 +144,11 @@ function login(network: Network, disk: SharedDisk, device: DeviceId): readonly s
 /** Returns the arguments that follow `iscsiadm -p` for each path. */
 const portalsOf = (network: Network, disk: SharedDisk, device: DeviceId): readonly string[] =>
 	pathsFrom(disk, device).map(
-		({own, target}) => `${bracketed(target.address)}${ifaceFlag(network, own)}`,
+		({own: initiator, target}) => `${bracketed(target.address)}${ifaceFlag(network, initiator)}`,
 	);
 
-const ifaceFlag = (network: Network, own: StackEnd): string =>
-	needsBinding(network, own) ? ` -I ${own.port}` : '';
+const ifaceFlag = (network: Network, initiator: StackEnd): string =>
+	needsBinding(network, initiator) ? ` -I ${initiator.port}` : '';
 
 function differ(disks: readonly SharedDisk[]): boolean {
 	const single = disks.filter(({multipath}) => multipath === null);

@@ -42,11 +42,11 @@ export function zfsPoolStep(guests: readonly Guest[], {network}: ExportContext):
 }
 
 export function replicationStep(guests: readonly Guest[], {network}: ExportContext): SetupStep {
-	const alike = (some: readonly Guest[]) => [
+	const groupByReplication = (some: readonly Guest[]) => [
 		...groupBy(some, ({replication}) => JSON.stringify(replication)).values(),
 	];
 	if (proxmoxVersion(network) === 0) {
-		const left = alike(guests).map(group => {
+		const left = groupByReplication(guests).map(group => {
 			const {devices, everyMs} = group[0].replication;
 			return `Copy the disks of ${listed(namesOf(group))} to ${listed(devices)} every ${formatDurationMs(everyMs)}.`;
 		});
@@ -54,10 +54,12 @@ export function replicationStep(guests: readonly Guest[], {network}: ExportConte
 	}
 	return {
 		title: TITLE,
-		commands: [...groupBy(guests, ({server}) => server)].flatMap(([server, own]) =>
+		commands: [...groupBy(guests, ({server}) => server)].flatMap(([server, serverGuests]) =>
 			run(
 				[server],
-				alike(own).flatMap(group => jobs(group, network.traffic.replication.limitBps)),
+				groupByReplication(serverGuests).flatMap(group =>
+					jobs(group, network.traffic.replication.limitBps),
+				),
 			),
 		),
 		check: check('`pvesr status` shows `OK` for every job after its first run.'),

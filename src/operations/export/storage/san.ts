@@ -56,8 +56,8 @@ export function nvmeStep(disks: readonly SharedDisk[], {network}: ExportContext)
 				tests: retried
 					.flatMap(disk => pathsFrom(disk, device))
 					.map(
-						({own, target}) =>
-							`grep -qsw traddr=${target.address},trsvcid=${NVME_PORT},host_traddr=${own.address} /sys/class/nvme/*/address`,
+						({own: initiator, target}) =>
+							`grep -qsw traddr=${target.address},trsvcid=${NVME_PORT},host_traddr=${initiator.address} /sys/class/nvme/*/address`,
 					),
 			}),
 		]),
@@ -81,9 +81,9 @@ const timeout = (ms: number | null): string => (ms === null ? '-1' : seconds(ms)
 
 const discoveryLines = (network: Network, disk: SharedDisk, host: DeviceId): readonly string[] =>
 	pathsFrom(disk, host).map(
-		({own, target}) =>
-			`--transport=tcp --traddr=${target.address} --trsvcid=${NVME_PORT} --host-traddr=${own.address}` +
-			`${needsBinding(network, own) ? ` --host-iface=${own.port}` : ''} --ctrl-loss-tmo=${timeout(tryingMsOf(disk).again)}`,
+		({own: initiator, target}) =>
+			`--transport=tcp --traddr=${target.address} --trsvcid=${NVME_PORT} --host-traddr=${initiator.address}` +
+			`${needsBinding(network, initiator) ? ` --host-iface=${initiator.port}` : ''} --ctrl-loss-tmo=${timeout(tryingMsOf(disk).again)}`,
 	);
 
 /** Returns udev rules that set how long requests wait without a path. nvme-cli 2.3 of Debian 12 has no option for that. */
@@ -141,7 +141,11 @@ export function hbaStep(disks: readonly SharedDisk[], {network}: ExportContext):
 
 function pathRows(disk: SharedDisk): readonly (readonly string[])[] {
 	return disk.initiators.flatMap(({device}) =>
-		pathsFrom(disk, device).map(({own, target}) => [disk.name, portKey(own), portKey(target)]),
+		pathsFrom(disk, device).map(({own: initiator, target}) => [
+			disk.name,
+			portKey(initiator),
+			portKey(target),
+		]),
 	);
 }
 

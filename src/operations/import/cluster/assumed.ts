@@ -43,12 +43,12 @@ export function withAssumedNodes(
 	const assume = (node: Node): Node => {
 		let made: Node = {...node, isAssumed: true, interfaces: []};
 		for (const [index, link] of links.entries()) {
-			const own = link.addresses.get(node.name);
-			if (own === undefined || holderOf(made, own) !== undefined) continue;
-			const model = modelOnLink(link, known) ?? modelNear(own, [...known, made]);
+			const linkAddress = link.addresses.get(node.name);
+			if (linkAddress === undefined || holderOf(made, linkAddress) !== undefined) continue;
+			const model = modelOnLink(link, known) ?? modelNear(linkAddress, [...known, made]);
 			made = withAddress(
 				made,
-				`${own}/${model === undefined ? (prefixes[index] ?? 24) : prefixOf(model.address)}`,
+				`${linkAddress}/${model === undefined ? (prefixes[index] ?? 24) : prefixOf(model.address)}`,
 				model,
 			);
 		}
@@ -83,7 +83,7 @@ function withWayTo(node: Node, target: string, {known, taken, link}: Around): No
 	return withAddress(node, `${address}/${prefixOf(like)}`, model);
 }
 
-/** Guesses a node's address in a subnet. It assumes that nodes are numbered alike in every network. */
+/** Guesses a node's address in a subnet. It assumes that nodes are numbered the same way in every network. */
 function likelyAddress(
 	node: Node,
 	{subnet, model, link}: {subnet: string; model: Model | undefined; link: RingLink | undefined},
@@ -95,9 +95,9 @@ function likelyAddress(
 }
 
 function withAddress(node: Node, address: string, model: Model | undefined): Node {
-	const made = new Map(node.interfaces.map(it => [it.name, it]));
-	const copy = (it: Interface): Interface => ({
-		...it,
+	const made = new Map(node.interfaces.map(iface => [iface.name, iface]));
+	const copy = (iface: Interface): Interface => ({
+		...iface,
 		addresses: [],
 		gateway: null,
 		otherGateway: null,
@@ -145,15 +145,15 @@ const modelWithGateway = (known: readonly Node[]) =>
  * that would include another link's.
  */
 function guessedPrefix(link: RingLink, links: readonly RingLink[]): number {
-	const own = [...link.addresses.values()];
-	const [first = ''] = own;
+	const linkAddresses = [...link.addresses.values()];
+	const [first = ''] = linkAddresses;
 	const usual = usualPrefix(first);
 	const others = links
 		.flatMap(({addresses}) => [...addresses.values()])
-		.filter(address => !own.includes(address));
+		.filter(address => !linkAddresses.includes(address));
 	const wider = isPrivate(first) ? Array.from({length: 16}, (_, index) => usual - index - 1) : [];
 	const holdsOwnOnly = (length: number): boolean =>
-		own.every(address => isOnLink(address, `${first}/${length}`)) &&
+		linkAddresses.every(address => isOnLink(address, `${first}/${length}`)) &&
 		!others.some(address => isOnLink(address, `${first}/${length}`));
 	return [usual, ...wider, 25, 26, 27, 28, 29].find(holdsOwnOnly) ?? usual;
 }

@@ -30,7 +30,7 @@ export function broadcastGroups(nodes: readonly Node[]): readonly (readonly Broa
 				node,
 				bond,
 				above: node.interfaces.filter(
-					it => it === bond || partsBelow(it, node.interfaces).includes(bond),
+					iface => iface === bond || partsBelow(iface, node.interfaces).includes(bond),
 				),
 			})),
 	);
@@ -56,8 +56,8 @@ export function withBroadcastMeshes(nodes: readonly Node[], notes: Notes): reado
 	});
 	return nodes.map(node => ({
 		...node,
-		interfaces: node.interfaces.map(it =>
-			switched.includes(it) ? {...it, mode: 'active-backup'} : it,
+		interfaces: node.interfaces.map(iface =>
+			switched.includes(iface) ? {...iface, mode: 'active-backup'} : iface,
 		),
 	}));
 }

@@ -59,11 +59,11 @@ export function clusterOf(
 			: [{name: 'backup', role: 'bystander', hosts: [backup.address], from: backup.job.from}];
 	const outsiders = [...device, ...servers, ...backupServer];
 	const {nodes: all, addresses} = withOutsiders(inside, outsiders, notes);
-	const whole = withBroadcastMeshes(all, notes).map((node, index) =>
+	const connected = withBroadcastMeshes(all, notes).map((node, index) =>
 		withOuterNetwork(grounded(node, links, notes), index, notes),
 	);
 	const {nodes: joined, tunnels} = joinTunnels(
-		withGatewaysInside(withProviderRoutes(whole), notes),
+		withGatewaysInside(withProviderRoutes(connected), notes),
 	);
 	const {nodes: split, vlans} = splitRented(joined);
 	const nodes = withRouters(
@@ -129,8 +129,8 @@ function withGuestBridges(nodes: readonly Node[], {guests}: Facts): readonly Nod
 	const used = new Set(guests.flatMap(({nics}) => nics.map(({bridge}) => bridge)));
 	const bridgesOf = ({interfaces, role}: Node): readonly string[] =>
 		interfaces
-			.filter(it => role === 'member' && it.kind === 'bridge' && used.has(it.name))
-			.filter(it => nicsOf(it, interfaces).length > 0)
+			.filter(iface => role === 'member' && iface.kind === 'bridge' && used.has(iface.name))
+			.filter(iface => nicsOf(iface, interfaces).length > 0)
 			.map(({name}) => name);
 	const all = nodes.flatMap(bridgesOf);
 	return nodes.map(node => ({

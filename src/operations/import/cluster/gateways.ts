@@ -23,43 +23,50 @@ import {isInWire, wiresOf} from './networks.ts';
  */
 export function withGatewaysInside(nodes: readonly Node[], notes: Notes): readonly Node[] {
 	const owned = new Set(nodes.flatMap(addressesOfNode));
-	const paired = (own: string): string => `${bare(own)}/${addressBits(own) - 1}`;
+	const paired = (held: string): string => `${bare(held)}/${addressBits(held) - 1}`;
 	const singles = nodes.flatMap(({interfaces}) =>
-		interfaces.flatMap(it => (it.gateway === null ? [] : it.addresses.filter(isSingle))),
+		interfaces.flatMap(iface => (iface.gateway === null ? [] : iface.addresses.filter(isSingle))),
 	);
-	const areAdjacent = singles.some(own => freeAddress(paired(own), owned) === null);
-	const inside = (node: Node, it: Interface): Interface => {
-		const {gateway, addresses} = it;
-		if (gateway === null || addresses.some(own => isOnLink(gateway, own))) return it;
-		const own = addresses.find(text => addressBits(text) === addressBits(gateway));
-		if (own === undefined) return {...it, gateway: null, otherGateway: gateway};
-		const widened = areAdjacent ? `${bare(own)}/${usualPrefix(own)}` : paired(own);
-		const address = isSingle(own) ? widened : own;
+	const areAdjacent = singles.some(held => freeAddress(paired(held), owned) === null);
+	const inside = (node: Node, iface: Interface): Interface => {
+		const {gateway, addresses} = iface;
+		if (gateway === null || addresses.some(held => isOnLink(gateway, held))) return iface;
+		const localAddress = addresses.find(text => addressBits(text) === addressBits(gateway));
+		if (localAddress === undefined) return {...iface, gateway: null, otherGateway: gateway};
+		const widened = areAdjacent
+			? `${bare(localAddress)}/${usualPrefix(localAddress)}`
+			: paired(localAddress);
+		const address = isSingle(localAddress) ? widened : localAddress;
 		const standIn = freeAddress(address, owned);
 		if (!node.isAssumed)
 			minor(
 				notes,
-				`${node.name}: the gateway ${gateway} is outside ${own}. In the design, ${standIn ?? 'none'} stands for it.`,
-				it.from,
+				`${node.name}: the gateway ${gateway} is outside ${localAddress}. In the design, ${standIn ?? 'none'} stands for it.`,
+				iface.from,
 			);
 		return {
-			...it,
-			addresses: addresses.map(text => (text === own ? address : text)),
+			...iface,
+			addresses: addresses.map(text => (text === localAddress ? address : text)),
 			gateway: standIn,
-			extraLines: node.isAssumed ? [] : [`address ${own}`, `gateway ${gateway}`, ...it.extraLines],
+			extraLines: node.isAssumed
+				? []
+				: [`address ${localAddress}`, `gateway ${gateway}`, ...iface.extraLines],
 		};
 	};
-	return nodes.map(node => ({...node, interfaces: node.interfaces.map(it => inside(node, it))}));
+	return nodes.map(node => ({
+		...node,
+		interfaces: node.interfaces.map(iface => inside(node, iface)),
+	}));
 }
 
-const isSingle = (own: string): boolean => prefixOf(own) === addressBits(own);
+const isSingle = (held: string): boolean => prefixOf(held) === addressBits(held);
 
 /** A machine, by name, that has to reach an address. `source`: its own address on the same corosync link. */
 export type Need = {readonly node: string; readonly to: string; readonly source?: string};
 
 type Hop = {
 	readonly node: Node;
-	readonly it: Interface;
+	readonly iface: Interface;
 	readonly via: string;
 	readonly isStatic: boolean;
 };
@@ -85,13 +92,13 @@ export function withRouters(
 	const isWithinOne = vias.length > 1 && wiresOf(nodes).some(wire => vias.every(isInWire(wire)));
 	if (
 		!isWithinOne &&
-		!hops.some(({node, it, isStatic}) => isStatic || wireTag(it, node.interfaces) !== null)
+		!hops.some(({node, iface, isStatic}) => isStatic || wireTag(iface, node.interfaces) !== null)
 	)
 		return nodes;
 	const ports = new Map<string, Interface>();
-	for (const {it, via} of hops) {
-		const address = `${via}/${prefixOf(it.addresses.find(own => isOnLink(via, own)) ?? via)}`;
-		const port = ports.get(networkOf(address)) ?? emptyInterface(`eth${ports.size}`, it.from);
+	for (const {iface, via} of hops) {
+		const address = `${via}/${prefixOf(iface.addresses.find(held => isOnLink(via, held)) ?? via)}`;
+		const port = ports.get(networkOf(address)) ?? emptyInterface(`eth${ports.size}`, iface.from);
 		ports.set(networkOf(address), {...port, addresses: [...new Set([...port.addresses, address])]});
 	}
 	const router = outsideNode(
@@ -107,7 +114,7 @@ export function withRouters(
 	return [...nodes, router];
 }
 
-/** Tunnels, meshes and a provider's routed private network bring their own routes. */
+/** Whether a node needs a gateway to reach another machine's address. Tunnels, meshes and a provider's private network bring their own routes. */
 function isBeyond(node: Node, {to}: Need, nodes: readonly Node[]): boolean {
 	return (
 		(node.providerRoutes ?? []).every(({subnet}) => !isOnLink(to, subnet)) &&
@@ -127,8 +134,8 @@ function hopTo(node: Node, to: string): Hop | undefined {
 			.flatMap(({gateway}) => gateway ?? [])
 			.find(gateway => addressBits(gateway) === addressBits(to));
 	if (via === undefined) return undefined;
-	const it = interfaceOn(node, via);
-	return it === undefined ? undefined : {node, it, via, isStatic: route !== undefined};
+	const iface = interfaceOn(node, via);
+	return iface === undefined ? undefined : {node, iface, via, isStatic: route !== undefined};
 }
 
 /** A node whose own files give it no way to another member is at fault. For any other, a gateway is assumed. */
@@ -141,25 +148,25 @@ function withMissingGateways(
 	const made = nodes.map(node => {
 		const need = routed.get(node.name)?.find(({to}) => hopTo(node, to) === undefined);
 		if (need === undefined) return node;
-		const isOfFamily = (own: string): boolean =>
-			addressBits(own) === addressBits(need.to) && !isSingle(own);
+		const isOfFamily = (held: string): boolean =>
+			addressBits(held) === addressBits(need.to) && !isSingle(held);
 		const way =
 			holderOf(node, need.source) ??
 			node.interfaces.find(({addresses}) => addresses.some(isOfFamily));
-		const own = way?.addresses.find(isOfFamily);
-		if (way === undefined || own === undefined) return node;
+		const localAddress = way?.addresses.find(isOfFamily);
+		if (way === undefined || localAddress === undefined) return node;
 		if (need.source !== undefined && !node.isAssumed && way.unknownAddress === null) {
 			broken(
 				notes,
-				`${node.name} has no route to ${need.to}, which corosync uses: it is outside ${networkOf(own)}, and there is no gateway.`,
+				`${node.name} has no route to ${need.to}, which corosync uses: it is outside ${networkOf(localAddress)}, and there is no gateway.`,
 				way.from,
 			);
 			return node;
 		}
 		return {
 			...node,
-			interfaces: node.interfaces.map(it =>
-				it === way ? {...it, gateway: freeAddress(own, taken)} : it,
+			interfaces: node.interfaces.map(iface =>
+				iface === way ? {...iface, gateway: freeAddress(localAddress, taken)} : iface,
 			),
 		};
 	});

@@ -13,7 +13,7 @@ import {holderOf} from './stack.ts';
 export function withOuterNetwork(node: Node, index: number, notes: Notes): Node {
 	const hasTunnel = node.interfaces.some(({kind}) => kind === 'tunnel');
 	const isReached = node.interfaces.some(
-		it => it.addresses.length > 0 && nicsOf(it, node.interfaces).length > 0,
+		iface => iface.addresses.length > 0 && nicsOf(iface, node.interfaces).length > 0,
 	);
 	const [first] = node.interfaces;
 	if (!hasTunnel || isReached || first === undefined) {
@@ -38,10 +38,10 @@ export function withOuterNetwork(node: Node, index: number, notes: Notes): Node 
 }
 
 export function grounded(node: Node, links: readonly RingLink[], notes: Notes): Node {
-	const isLost = (it: Interface): boolean =>
-		it.kind !== 'tunnel' &&
-		nicsOf(it, node.interfaces).length === 0 &&
-		it.ports.every(name => node.interfaces.every(other => other.name !== name));
+	const isLost = (iface: Interface): boolean =>
+		iface.kind !== 'tunnel' &&
+		nicsOf(iface, node.interfaces).length === 0 &&
+		iface.ports.every(name => node.interfaces.every(other => other.name !== name));
 	const lost = links
 		.flatMap(({addresses}) => holderOf(node, addresses.get(node.name)) ?? [])
 		.filter(isLost);
@@ -54,8 +54,10 @@ export function grounded(node: Node, links: readonly RingLink[], notes: Notes): 
 	}
 	return {
 		...node,
-		interfaces: node.interfaces.map(it =>
-			lost.includes(it) ? {...it, kind: 'card' as const, ports: [], of: null, tag: null} : it,
+		interfaces: node.interfaces.map(iface =>
+			lost.includes(iface)
+				? {...iface, kind: 'card' as const, ports: [], of: null, tag: null}
+				: iface,
 		),
 	};
 }

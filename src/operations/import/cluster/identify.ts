@@ -23,7 +23,8 @@ export function identify(
 	const add = (name: string, {facts}: MachineFiles): void => {
 		const known = named.get(name);
 		const twice = (['configured', 'running'] as const).filter(
-			key => known?.[key].some(it => facts[key].some(other => other.name === it.name)) === true,
+			key =>
+				known?.[key].some(iface => facts[key].some(other => other.name === iface.name)) === true,
 		);
 		if (twice.length > 0)
 			minor(
@@ -71,14 +72,16 @@ function nameOf(
 	{facts, source}: MachineFiles,
 	configured: readonly ConfiguredNode[],
 ): string | null {
-	const own = ownAddresses(facts);
+	const machineAddresses = ownAddresses(facts);
 	const masked = facts.configured
 		.map(({unknownAddress}) => bare(unknownAddress ?? ''))
 		.filter(text => /\d$/.test(text));
 	const called = (text: string) =>
 		configured.find(({name}) => name.toLowerCase() === shortName(text).toLowerCase());
 	const byAddress = configured.find(({addresses}) =>
-		[...addresses.values()].some(address => own.includes(address) || masked.includes(address)),
+		[...addresses.values()].some(
+			address => machineAddresses.includes(address) || masked.includes(address),
+		),
 	);
 	const hostname = facts.hostname[0]?.value;
 	if (hostname !== undefined) return (called(hostname) ?? byAddress)?.name ?? shortName(hostname);
@@ -100,9 +103,11 @@ function guessName(
 	{configured, named, isAlone}: NamingContext,
 	notes: Notes,
 ): string {
-	const own = ownAddresses(facts);
+	const machineAddresses = ownAddresses(facts);
 	const same = [...named].find(
-		([, known]) => own.length > 0 && own.every(address => ownAddresses(known).includes(address)),
+		([, known]) =>
+			machineAddresses.length > 0 &&
+			machineAddresses.every(address => ownAddresses(known).includes(address)),
 	);
 	if (
 		same !== undefined &&

@@ -36,23 +36,24 @@ export function combineInterfaces(node: string, facts: Facts, notes: Notes): rea
 			if (written !== undefined && runs !== undefined) {
 				compare(node, {written, runs}, notes);
 			}
-			const one = merged(written, runs);
+			const combined = merged(written, runs);
 			const routes = defaultRoutes
 				.filter(({value}) => value.device === name)
 				.map(({value}) => value.via);
-			return one === undefined ? [] : [wellFormed(node, withRoutes(one, routes), notes)];
+			return combined === undefined ? [] : [wellFormed(node, withRoutes(combined, routes), notes)];
 		});
-	const whole = withOneGateway(node, withoutInnerPorts(all), notes).map(it => ({
-		...it,
+	const complete = withOneGateway(node, withoutInnerPorts(all), notes).map(iface => ({
+		...iface,
 		// The kernel gives a bond's members its MTU.
 		mtu:
-			it.mtu ??
-			all.find(({kind, ports}) => kind === 'bond' && ports.includes(it.name))?.mtu ??
+			iface.mtu ??
+			all.find(({kind, ports}) => kind === 'bond' && ports.includes(iface.name))?.mtu ??
 			null,
-		isDown: (it.kind ?? 'card') === 'card' && (it.isDown || facts.unplugged.includes(it.name)),
+		isDown:
+			(iface.kind ?? 'card') === 'card' && (iface.isDown || facts.unplugged.includes(iface.name)),
 	}));
-	reportDown(node, whole, notes);
-	return whole.map(withPlainNames);
+	reportDown(node, complete, notes);
+	return complete.map(withPlainNames);
 }
 
 /**
@@ -70,7 +71,7 @@ function namesWithinLimit(
 	const needed = all
 		.filter(({addresses}) => addresses.length > 0)
 		.slice(0, most)
-		.flatMap(it => [...partsBelow(it, all), it]);
+		.flatMap(iface => [...partsBelow(iface, all), iface]);
 	dropped(
 		notes,
 		`${node} has ${names.length} interfaces; a design takes ${most}, those with an address first.`,
@@ -81,7 +82,7 @@ function namesWithinLimit(
 
 /** Adds the NICs and VLANs that a bond, a bridge or FRR names but that have no stanza of their own. */
 function withImplied(configured: readonly Interface[], {frr}: Facts): readonly Interface[] {
-	const all = new Map(configured.map(it => [it.name, it]));
+	const all = new Map(configured.map(iface => [iface.name, iface]));
 	const imply = (name: string, from: Interface['from']): void => {
 		const [, of, tag] = /^(.+)\.(\d+)$/.exec(name) ?? [];
 		if (!all.has(name))
@@ -91,10 +92,10 @@ function withImplied(configured: readonly Interface[], {frr}: Facts): readonly I
 			});
 	};
 	for (const {value, from} of frr) {
-		for (const it of value.interfaces.filter(
+		for (const iface of value.interfaces.filter(
 			({name, protocol}) => name !== 'lo' && protocol !== null,
 		))
-			imply(it.name, from);
+			imply(iface.name, from);
 	}
 	for (const {ports, of, from} of all.values()) {
 		for (const name of of === null ? ports : [of]) imply(name, from);
@@ -102,12 +103,14 @@ function withImplied(configured: readonly Interface[], {frr}: Facts): readonly I
 	return [...all.values()];
 }
 
-function withRoutes(it: Interface, routes: readonly string[]): Interface {
-	const [gateway = null, ...others] = [it.gateway, it.otherGateway]
+function withRoutes(iface: Interface, routes: readonly string[]): Interface {
+	const [gateway = null, ...others] = [iface.gateway, iface.otherGateway]
 		.flatMap(text => text ?? [])
-		.concat(routes.filter(via => it.addresses.some(own => addressBits(own) === addressBits(via))));
+		.concat(
+			routes.filter(via => iface.addresses.some(held => addressBits(held) === addressBits(via))),
+		);
 	return {
-		...it,
+		...iface,
 		gateway,
 		otherGateway: others.find(other => addressBits(other) !== addressBits(gateway ?? '')) ?? null,
 	};
@@ -122,27 +125,27 @@ const withOneGateway = (
 	all: readonly Interface[],
 	notes: Notes,
 ): readonly Interface[] =>
-	all.map((it, index) => {
-		const {gateway} = it;
+	all.map((iface, index) => {
+		const {gateway} = iface;
 		const first = all
 			.slice(0, index)
 			.find(
 				other =>
 					other.gateway !== null && addressBits(other.gateway) === addressBits(gateway ?? ''),
 			);
-		if (gateway === null || first === undefined) return it;
+		if (gateway === null || first === undefined) return iface;
 		minor(
 			notes,
-			`${node} has a second default gateway, ${gateway} on ${it.name}. The design uses only that of ${first.name}.`,
-			it.from,
+			`${node} has a second default gateway, ${gateway} on ${iface.name}. The design uses only that of ${first.name}.`,
+			iface.from,
 		);
-		return {...it, gateway: null, extraLines: [`gateway ${gateway}`, ...it.extraLines]};
+		return {...iface, gateway: null, extraLines: [`gateway ${gateway}`, ...iface.extraLines]};
 	});
 
 function reportDown(node: string, all: readonly Interface[], notes: Notes): void {
 	for (const nic of all.filter(({isDown}) => isDown)) {
-		const above = all.filter(it => it === nic || partsBelow(it, all).includes(nic));
-		const addresses = above.flatMap(it => it.addresses);
+		const above = all.filter(iface => iface === nic || partsBelow(iface, all).includes(nic));
+		const addresses = above.flatMap(iface => iface.addresses);
 		if (addresses.length > 0) {
 			broken(
 				notes,
@@ -166,67 +169,69 @@ function withRunningNames(
 	const nameOf = (name: string): string => names.get(name) ?? name;
 	return names.size === 0
 		? configured
-		: configured.map(it => ({
-				...it,
-				name: nameOf(it.name),
-				ports: it.ports.map(nameOf),
-				of: it.of === null ? null : nameOf(it.of),
+		: configured.map(iface => ({
+				...iface,
+				name: nameOf(iface.name),
+				ports: iface.ports.map(nameOf),
+				of: iface.of === null ? null : nameOf(iface.of),
 			}));
 }
 
 /** Normalizes an interface's addresses. If none is readable, it gets one later, when the other files are known. */
-function wellFormed(node: string, it: Interface, notes: Notes): Interface {
-	const addresses = it.addresses.flatMap(text => canonical(text) ?? []);
+function wellFormed(node: string, iface: Interface, notes: Notes): Interface {
+	const addresses = iface.addresses.flatMap(text => canonical(text) ?? []);
 	const unknownAddress =
-		it.unknownAddress ?? it.addresses.find(text => canonical(text) === null) ?? null;
-	const gateways = [it.gateway, it.otherGateway].map(text => text?.replace(/\/.*/, '') ?? null);
+		iface.unknownAddress ?? iface.addresses.find(text => canonical(text) === null) ?? null;
+	const gateways = [iface.gateway, iface.otherGateway].map(
+		text => text?.replace(/\/.*/, '') ?? null,
+	);
 	for (const text of addresses.length === 0 ? [] : [unknownAddress, ...gateways]) {
 		if (text !== null && text !== 'dhcp' && canonical(text) === null) {
 			dropped(
 				notes,
-				`${node}: \`${text.slice(0, 50)}\` of ${it.name} is masked or no address, and is left out.`,
-				{from: it.from, ...ANY_FAILURE},
+				`${node}: \`${text.slice(0, 50)}\` of ${iface.name} is masked or no address, and is left out.`,
+				{from: iface.from, ...ANY_FAILURE},
 			);
 		}
 	}
 	const [gateway = null, otherGateway = null] = gateways.flatMap(
 		text => canonical(text ?? '') ?? [],
 	);
-	return {...it, addresses, unknownAddress, gateway, otherGateway};
+	return {...iface, addresses, unknownAddress, gateway, otherGateway};
 }
 
 /** Replaces the characters in interface names that the kernel allows but a design does not. */
-function withPlainNames(it: Interface): Interface {
+function withPlainNames(iface: Interface): Interface {
 	const plain = (name: string): string =>
 		name
 			.replaceAll(/[^A-Za-z0-9_.-]/g, '-')
 			.replace(/^(?![A-Za-z])/, 'x')
 			.slice(0, 15);
 	return {
-		...it,
-		name: plain(it.name),
-		ports: it.ports.map(plain),
-		of: it.of === null ? null : plain(it.of),
+		...iface,
+		name: plain(iface.name),
+		ports: iface.ports.map(plain),
+		of: iface.of === null ? null : plain(iface.of),
 	};
 }
 
 /** Merges what several files say about each interface. The first value of each setting wins. */
 function mergeByName(interfaces: readonly Interface[]): readonly Interface[] {
 	const all = new Map<string, Interface>();
-	for (const it of interfaces) {
-		const known = all.get(it.name);
+	for (const iface of interfaces) {
+		const known = all.get(iface.name);
 		all.set(
-			it.name,
+			iface.name,
 			known === undefined
-				? it
+				? iface
 				: {
-						...it,
+						...iface,
 						...(Object.fromEntries(
 							Object.entries(known).filter(([, value]) => value !== null),
 						) as Partial<Interface>),
-						addresses: [...new Set([...known.addresses, ...it.addresses])],
-						ports: [...new Set([...known.ports, ...it.ports])],
-						extraLines: [...known.extraLines, ...it.extraLines],
+						addresses: [...new Set([...known.addresses, ...iface.addresses])],
+						ports: [...new Set([...known.ports, ...iface.ports])],
+						extraLines: [...known.extraLines, ...iface.extraLines],
 					},
 		);
 	}
@@ -237,19 +242,19 @@ function mergeByName(interfaces: readonly Interface[]): readonly Interface[] {
 function withTunnels(facts: Facts): readonly Interface[] {
 	const tunnels = tunnelInterfaces(facts);
 	const bridged = bridgedTunnels(facts);
-	const stanzas = mergeByName(facts.configured).map((it): Interface => {
-		const tunnel = tunnels.find(({name}) => name === it.name);
-		const ports = [...new Set([...it.ports, ...(bridged.get(it.name) ?? [])])];
+	const stanzas = mergeByName(facts.configured).map((iface): Interface => {
+		const tunnel = tunnels.find(({name}) => name === iface.name);
+		const ports = [...new Set([...iface.ports, ...(bridged.get(iface.name) ?? [])])];
 		return tunnel === undefined
-			? {...it, ports}
+			? {...iface, ports}
 			: {
 					...tunnel,
-					from: it.from,
-					addresses: [...new Set([...it.addresses, ...tunnel.addresses])],
-					mtu: it.mtu ?? tunnel.mtu,
+					from: iface.from,
+					addresses: [...new Set([...iface.addresses, ...tunnel.addresses])],
+					mtu: iface.mtu ?? tunnel.mtu,
 				};
 	});
-	return [...stanzas, ...tunnels.filter(({name}) => stanzas.every(it => it.name !== name))];
+	return [...stanzas, ...tunnels.filter(({name}) => stanzas.every(iface => iface.name !== name))];
 }
 
 /**
@@ -259,15 +264,18 @@ function withTunnels(facts: Facts): readonly Interface[] {
 function withoutInnerPorts(all: readonly Interface[]): readonly Interface[] {
 	const inner = all.filter(({kind, of, tag}) => kind === 'vlan' && of !== null && tag === null);
 	return all
-		.filter(it => !inner.includes(it))
-		.map(it => {
-			const own = inner.filter(({of}) => of === it.name);
+		.filter(iface => !inner.includes(iface))
+		.map(iface => {
+			const innerPorts = inner.filter(({of}) => of === iface.name);
 			return {
-				...it,
-				ports: it.ports.filter(name => all.find(other => other.name === name)?.of !== it.name),
-				addresses: [...it.addresses, ...own.flatMap(({addresses}) => addresses)],
-				unknownAddress: [it, ...own].flatMap(one => one.unknownAddress ?? [])[0] ?? null,
-				gateway: it.gateway ?? own.find(({gateway}) => gateway !== null)?.gateway ?? null,
+				...iface,
+				ports: iface.ports.filter(
+					name => all.find(other => other.name === name)?.of !== iface.name,
+				),
+				addresses: [...iface.addresses, ...innerPorts.flatMap(({addresses}) => addresses)],
+				unknownAddress:
+					[iface, ...innerPorts].flatMap(part => part.unknownAddress ?? [])[0] ?? null,
+				gateway: iface.gateway ?? innerPorts.find(({gateway}) => gateway !== null)?.gateway ?? null,
 			};
 		});
 }
@@ -318,13 +326,13 @@ function tellMissing(
 	{name, from, addresses, kind, isUsed}: Interface & {isUsed: boolean},
 	notes: Notes,
 ): void {
-	const told = `${node}: \`${name}\` is configured but does not exist`;
+	const problem = `${node}: \`${name}\` is configured but does not exist`;
 	const renamed =
 		kind === 'tunnel' ? 'Does the tunnel’s daemon run?' : 'Was a NIC renamed or removed?';
 	if (addresses.length > 0) {
-		serious(notes, `${told}, so ${listed(addresses)} is missing. ${renamed}`, from);
+		serious(notes, `${problem}, so ${listed(addresses)} is missing. ${renamed}`, from);
 	} else {
-		(isUsed ? serious : minor)(notes, `${told}. ${renamed}`, from);
+		(isUsed ? serious : minor)(notes, `${problem}. ${renamed}`, from);
 	}
 }
 

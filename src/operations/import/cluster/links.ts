@@ -32,13 +32,13 @@ export function withUnknownAddresses(
 				text => canonical(text) !== null && holderOf(node, text) === undefined,
 			),
 		);
-		const interfaces = node.interfaces.map(it => {
-			const written = it.unknownAddress;
-			if (written === null || !lacksAddress(it)) return it;
+		const interfaces = node.interfaces.map(iface => {
+			const written = iface.unknownAddress;
+			if (written === null || !lacksAddress(iface)) return iface;
 			const known = [...unheld].find(address => fits(written, address));
 			unheld.delete(known ?? '');
 			// RFC 2544 reserves this range for tests, so it does not collide with a real network.
-			const placeholder = `198.19.${names.indexOf(it.name)}.${index + 11}/24`;
+			const placeholder = `198.19.${names.indexOf(iface.name)}.${index + 11}/24`;
 			const address =
 				known === undefined
 					? placeholder
@@ -47,13 +47,13 @@ export function withUnknownAddresses(
 			notes.questions.push({
 				weight: 93,
 				text:
-					`Which address does ${it.name} of ${node.name} have? ` +
+					`Which address does ${iface.name} of ${node.name} have? ` +
 					`${written === 'dhcp' ? 'It comes from DHCP' : `\`${written}\` is masked or no address`} ` +
-					`(${placeText(it.from)}); ${address} stands for it.`,
-				path: ['servers', node.name, 'interfaces', it.name],
+					`(${placeText(iface.from)}); ${address} stands for it.`,
+				path: ['servers', node.name, 'interfaces', iface.name],
 				checks,
 			});
-			return {...it, addresses: [address], gateway: known === undefined ? null : it.gateway};
+			return {...iface, addresses: [address], gateway: known === undefined ? null : iface.gateway};
 		});
 		return {...node, interfaces};
 	});
@@ -129,13 +129,13 @@ function likelyAddress(
 	onLinks: ReadonlySet<string>,
 ): string | undefined {
 	const free = (node?.interfaces ?? []).filter(
-		({addresses}) => addresses.length > 0 && !addresses.some(own => onLinks.has(bare(own))),
+		({addresses}) => addresses.length > 0 && !addresses.some(held => onLinks.has(bare(held))),
 	);
 	const fitting = free.filter(({addresses}) => fits(text, bare(addresses[0] ?? '')));
-	const it =
+	const iface =
 		free.find(({unknownAddress}) => bare(unknownAddress ?? '') === text) ??
 		fitting.find(({gateway}) => gateway !== null) ??
 		fitting[0] ??
 		free[0];
-	return it?.addresses[0];
+	return iface?.addresses[0];
 }

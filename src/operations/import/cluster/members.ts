@@ -122,7 +122,7 @@ function boundNodes(
 			({facts}) =>
 				[...facts.running, ...facts.configured]
 					.flatMap(({addresses}) => addresses)
-					.find(own => isOnLink(valueOf(ring, 'bindnetaddr') ?? '', own)) ?? [],
+					.find(held => isOnLink(valueOf(ring, 'bindnetaddr') ?? '', held)) ?? [],
 		);
 		return {
 			isListed: members.length > 0,

@@ -45,13 +45,13 @@ function cabled(ends: readonly End[], names: readonly string[]): Mesh {
 	};
 	const pairs = inOrder(names);
 	for (const [a, b] of pairs) take(a, b, (end, at) => end.to === at);
-	const told = cables.length;
+	const knownCount = cables.length;
 	const isJoined = (a: string, b: string): boolean =>
 		cables.some(pair => [a, b].every(name => pair.some(({node}) => node === name)));
 	for (const [a, b] of pairs) {
 		if (!isJoined(a, b)) take(a, b, (end, at) => end.to === null || end.to === at);
 	}
-	return {cables, assumed: cables.length - told};
+	return {cables, assumed: cables.length - knownCount};
 }
 
 /** Lists pairs of nodes, neighbours first, so that few NICs make a ring: 1-2, 2-3, 3-4, 4-1, then 1-3, 2-4. */
@@ -69,20 +69,20 @@ const inOrder = (names: readonly string[]): readonly (readonly [string, string])
  */
 function endsOf({node, ports}: Router, routers: readonly Router[]): readonly End[] {
 	return node.interfaces
-		.filter(it => ports.includes(it.name) && (it.kind ?? 'card') === 'card')
-		.flatMap((it): readonly End[] => {
-			const subnets = subnetsOf(it.addresses);
+		.filter(iface => ports.includes(iface.name) && (iface.kind ?? 'card') === 'card')
+		.flatMap((iface): readonly End[] => {
+			const subnets = subnetsOf(iface.addresses);
 			const near = routers
 				.filter(router => router.node !== node && hasAddressIn(router.node, subnets))
 				.map(router => router.node.name);
-			const to = near[0] ?? neighbourOf(node, it.name) ?? routedTo(node, it.name, routers);
-			return near.length > 1 ? [] : [{node: node.name, name: it.name, to}];
+			const to = near[0] ?? neighbourOf(node, iface.name) ?? routedTo(node, iface.name, routers);
+			return near.length > 1 ? [] : [{node: node.name, name: iface.name, to}];
 		});
 }
 
 const hasAddressIn = ({interfaces}: Node, subnets: readonly string[]): boolean =>
 	interfaces.some(({addresses}) =>
-		addresses.some(own => subnets.some(subnet => isInSubnet(bare(own), subnet))),
+		addresses.some(held => subnets.some(subnet => isInSubnet(bare(held), subnet))),
 	);
 
 function neighbourOf({facts}: Node, nic: string): string | null {

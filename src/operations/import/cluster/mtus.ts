@@ -9,11 +9,11 @@ export function compareMtus(nodes: readonly Node[], notes: Notes): void {
 	const uses = nodes
 		.filter(({isAssumed}) => !isAssumed)
 		.flatMap(({name, interfaces}) =>
-			interfaces.flatMap(it =>
-				it.addresses.flatMap(text => {
+			interfaces.flatMap(iface =>
+				iface.addresses.flatMap(text => {
 					const address = parseAddress(text);
-					const mtu = it.mtu ?? 1500;
-					return address === null ? [] : [{subnet: subnetOf(address), mtu, name, from: it.from}];
+					const mtu = iface.mtu ?? 1500;
+					return address === null ? [] : [{subnet: subnetOf(address), mtu, name, from: iface.from}];
 				}),
 			),
 		);

@@ -39,9 +39,9 @@ export function resolved({hosts}: Facts, host: string): string {
 
 /** The name that a machine's own hosts file gives to one of its addresses. */
 export function nameInHosts(facts: Facts): string | null {
-	const own = ownAddresses(facts);
+	const machineAddresses = ownAddresses(facts);
 	const line = facts.hosts.find(
-		({value}) => value.address === '127.0.1.1' || own.includes(value.address),
+		({value}) => value.address === '127.0.1.1' || machineAddresses.includes(value.address),
 	);
 	return line === undefined
 		? null

@@ -48,32 +48,33 @@ export function wiresOf(nodes: readonly Node[]): readonly Wire[] {
 	}));
 }
 
-const touches = (one: Use, other: Use): boolean =>
-	one.subnet === other.subnet || one.nics.some(nic => other.nics.some(same(nic)));
+const touches = (use: Use, other: Use): boolean =>
+	use.subnet === other.subnet || use.nics.some(nic => other.nics.some(same(nic)));
 
 const same =
-	(one: Nic) =>
+	(nic: Nic) =>
 	(other: Nic): boolean =>
-		one.node === other.node && one.name === other.name;
+		nic.node === other.node && nic.name === other.name;
 
 const unique = (nics: readonly Nic[]): readonly Nic[] =>
 	nics.filter((nic, index) => nics.findIndex(same(nic)) === index);
 
 function usesOf({name: node, interfaces, guestBridges = []}: Node): readonly Use[] {
-	return interfaces.flatMap(it => {
+	return interfaces.flatMap(iface => {
 		// Each NIC below a loopback leads to another machine.
-		const nics = it.kind === 'loopback' ? [] : nicsOf(it, interfaces).map(name => ({node, name}));
-		const subnets = subnetsOf(it.addresses);
+		const nics =
+			iface.kind === 'loopback' ? [] : nicsOf(iface, interfaces).map(name => ({node, name}));
+		const subnets = subnetsOf(iface.addresses);
 		const keys = [
 			...subnets,
-			...(guestBridges.includes(it.name) && subnets.length === 0 ? [it.name] : []),
+			...(guestBridges.includes(iface.name) && subnets.length === 0 ? [iface.name] : []),
 		];
 		return nics.length === 0 ? [] : keys.map(subnet => ({subnet, node, nics}));
 	});
 }
 
-/** None: a bridge without ports, which only the machine's own guests see, or a tunnel. */
-export const nicsOf = (it: Interface, interfaces: readonly Interface[]): readonly string[] =>
-	[...partsBelow(it, interfaces), it]
+/** Returns the names of the NICs under an interface. A tunnel has none, and neither has a bridge without ports, which only local guests see. */
+export const nicsOf = (iface: Interface, interfaces: readonly Interface[]): readonly string[] =>
+	[...partsBelow(iface, interfaces), iface]
 		.filter(({kind, ports}) => (kind ?? 'card') === 'card' && ports.length === 0)
 		.map(({name}) => name);

@@ -59,7 +59,7 @@ export function nodesOf(
 	);
 	const nodes = all.map(node => ({
 		...node,
-		interfaces: node.interfaces.map(it => withFirst(it, asked)),
+		interfaces: node.interfaces.map(iface => withFirst(iface, asked)),
 	}));
 	return {nodes, links};
 }
@@ -110,26 +110,26 @@ function monitorLink({monitors}: Facts): readonly RingLink[] {
  * that the cluster uses.
  */
 function withoutOverlaps(node: Node, asked: readonly string[], notes: Notes): Node {
-	const rank = (it: Interface): number =>
-		it.addresses.some(own => asked.includes(bare(own))) ? 0 : it.gateway === null ? 2 : 1;
+	const rank = (iface: Interface): number =>
+		iface.addresses.some(held => asked.includes(bare(held))) ? 0 : iface.gateway === null ? 2 : 1;
 	const owners = new Map(
 		node.interfaces
-			.filter(it => nicsOf(it, node.interfaces).length > 0)
+			.filter(iface => nicsOf(iface, node.interfaces).length > 0)
 			.toSorted((a, b) => rank(a) - rank(b))
 			.toReversed()
-			.flatMap(it => it.addresses.map(own => [networkOf(own), it] as const)),
+			.flatMap(iface => iface.addresses.map(held => [networkOf(held), iface] as const)),
 	);
-	const interfaces = node.interfaces.map(it => {
-		const lost = it.addresses.filter(
-			own => rank(it) > 0 && (owners.get(networkOf(own)) ?? it) !== it,
+	const interfaces = node.interfaces.map(iface => {
+		const lost = iface.addresses.filter(
+			held => rank(iface) > 0 && (owners.get(networkOf(held)) ?? iface) !== iface,
 		);
-		if (lost.length === 0) return it;
+		if (lost.length === 0) return iface;
 		dropped(
 			notes,
-			`${node.name}: ${listed(lost)} of ${it.name} is left out, as another interface is in the same subnet. Linux sends through only one of them.`,
-			{from: it.from},
+			`${node.name}: ${listed(lost)} of ${iface.name} is left out, as another interface is in the same subnet. Linux sends through only one of them.`,
+			{from: iface.from},
 		);
-		return {...it, addresses: it.addresses.filter(own => !lost.includes(own))};
+		return {...iface, addresses: iface.addresses.filter(held => !lost.includes(held))};
 	});
 	return {...node, interfaces};
 }
@@ -138,15 +138,16 @@ function withoutOverlaps(node: Node, asked: readonly string[], notes: Notes): No
  * Puts the address that the cluster uses first, with the gateway of its family. In a design, daemons use an
  * interface's first address.
  */
-function withFirst(it: Interface, asked: readonly string[]): Interface {
+function withFirst(iface: Interface, asked: readonly string[]): Interface {
 	const first =
-		asked.map(address => it.addresses.find(own => bare(own) === address)).find(Boolean) ??
-		it.addresses[0];
-	if (first === undefined) return it;
-	const isSwapped = it.otherGateway !== null && addressBits(it.otherGateway) === addressBits(first);
+		asked.map(address => iface.addresses.find(held => bare(held) === address)).find(Boolean) ??
+		iface.addresses[0];
+	if (first === undefined) return iface;
+	const isSwapped =
+		iface.otherGateway !== null && addressBits(iface.otherGateway) === addressBits(first);
 	return {
-		...it,
-		addresses: [...new Set([first, ...it.addresses])],
-		...(isSwapped && {gateway: it.otherGateway, otherGateway: it.gateway}),
+		...iface,
+		addresses: [...new Set([first, ...iface.addresses])],
+		...(isSwapped && {gateway: iface.otherGateway, otherGateway: iface.gateway}),
 	};
 }

@@ -18,7 +18,7 @@ export type Outsider = {
 	readonly from: Origin;
 };
 
-/** `addresses`: what each of the hosts is in the design. */
+/** Adds the machines outside the cluster to the nodes. The returned `addresses` gives the address that each of their hosts has in the design. */
 export function withOutsiders(
 	given: readonly Node[],
 	wanted: readonly Outsider[],
@@ -28,7 +28,7 @@ export function withOutsiders(
 	const addresses = new Map<string, string>();
 	const taken = new Set([...takenAddresses(given), ...wanted.flatMap(({hosts}) => hosts)]);
 	for (const outsider of given.length === 0 ? [] : wanted) {
-		const own = outsider.hosts.map(host => {
+		const hostAddresses = outsider.hosts.map(host => {
 			const address =
 				addresses.get(host) ??
 				canonical(host) ??
@@ -36,7 +36,7 @@ export function withOutsiders(
 			addresses.set(host, address);
 			return address;
 		});
-		const missing = own.filter(address =>
+		const missing = hostAddresses.filter(address =>
 			nodes.every(node => holderOf(node, address) === undefined),
 		);
 		// Two addresses in one subnet are two controllers.
@@ -89,11 +89,12 @@ function placeholder(host: string, {outsider, nodes, taken}: Around, notes: Note
 	if (known !== undefined) return known;
 	const interfaces = nodes.flatMap(node => node.interfaces);
 	const subnets = [...interfaces.filter(({gateway}) => gateway !== null), ...interfaces].flatMap(
-		it => it.addresses,
+		iface => iface.addresses,
 	);
-	const shared = subnets.find(own =>
+	const shared = subnets.find(subnet =>
 		nodes.every(
-			node => node.role !== 'member' || addressesOfNode(node).some(other => isOnLink(other, own)),
+			node =>
+				node.role !== 'member' || addressesOfNode(node).some(other => isOnLink(other, subnet)),
 		),
 	);
 	const address = freeAddress(shared ?? '198.18.250.1/24', taken) ?? '198.18.250.1';
@@ -115,18 +116,20 @@ function placeOf(
 	taken: ReadonlySet<string>,
 ): Partial<Interface> {
 	const near = nodes
-		.flatMap(({interfaces}) => interfaces.flatMap(it => it.addresses.map(own => ({it, own}))))
+		.flatMap(({interfaces}) =>
+			interfaces.flatMap(iface => iface.addresses.map(held => ({iface, held}))),
+		)
 		// Tailscale gives single addresses out of 100.64.0.0/10.
-		.find(({it, own}) =>
-			isOnLink(address, it.name.startsWith('tailscale') ? `${bare(own)}/10` : own),
+		.find(({iface, held}) =>
+			isOnLink(address, iface.name.startsWith('tailscale') ? `${bare(held)}/10` : held),
 		);
 	if (near === undefined) {
-		const own = `${address}/${usualPrefix(address)}`;
-		return {kind: 'card', addresses: [own], gateway: freeAddress(own, taken)};
+		const withPrefix = `${address}/${usualPrefix(address)}`;
+		return {kind: 'card', addresses: [withPrefix], gateway: freeAddress(withPrefix, taken)};
 	}
-	const {name, kind, tunnel, mtu} = near.it;
+	const {name, kind, tunnel, mtu} = near.iface;
 	return {
-		addresses: [`${address}/${prefixOf(near.own)}`],
+		addresses: [`${address}/${prefixOf(near.held)}`],
 		mtu,
 		...(kind === 'tunnel' ? {name, kind, tunnel} : {kind: 'card'}),
 	};

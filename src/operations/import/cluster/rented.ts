@@ -33,7 +33,7 @@ export function splitRented(nodes: readonly Node[]): {
 	const vlans = nodes.flatMap((node, index) =>
 		nodes.length > 1 && isRented(index)
 			? node.interfaces
-					.flatMap(it => vlanOn(node, it, homes[index]?.nics ?? []))
+					.flatMap(iface => vlanOn(node, iface, homes[index]?.nics ?? []))
 					.filter(
 						vlan => !isAlone || isVswitch(vlan) || isHostersSubnet(homes[index]?.subnet ?? ''),
 					)
@@ -43,10 +43,10 @@ export function splitRented(nodes: readonly Node[]): {
 		vlans,
 		nodes: nodes.map(node => ({
 			...node,
-			interfaces: node.interfaces.map(it =>
-				isVlanOf(vlans)({node: node.name, name: it.name})
-					? {...it, kind: 'card' as const, of: null, tag: null}
-					: it,
+			interfaces: node.interfaces.map(iface =>
+				isVlanOf(vlans)({node: node.name, name: iface.name})
+					? {...iface, kind: 'card' as const, of: null, tag: null}
+					: iface,
 			),
 		})),
 	};
@@ -70,8 +70,12 @@ function homeOf({interfaces}: Node): {subnet: string; nics: readonly string[]} |
 			};
 }
 
-function vlanOn({name: node}: Node, it: Interface, nics: readonly string[]): readonly RentedVlan[] {
-	const {name, kind, of, tag, mtu} = it;
+function vlanOn(
+	{name: node}: Node,
+	iface: Interface,
+	nics: readonly string[],
+): readonly RentedVlan[] {
+	const {name, kind, of, tag, mtu} = iface;
 	return kind === 'vlan' && of !== null && tag !== null && nics.includes(of)
 		? [{node, name, nic: of, tag, mtu: mtu ?? 1500}]
 		: [];

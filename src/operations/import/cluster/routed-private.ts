@@ -13,14 +13,14 @@ export function withProviderRoutes(nodes: readonly Node[]): readonly Node[] {
 		(node.facts?.subnetRoutes ?? [])
 			.map(({value}) => value)
 			.filter(({via}) => !owned.has(via) && interfaceOn(node, via) === undefined)
-			.filter(route => node.interfaces.some(it => isSingleIn(route, it)));
+			.filter(route => node.interfaces.some(iface => isSingleIn(route, iface)));
 	const all = nodes.flatMap(writtenOn);
 	return nodes.map(given => {
 		const node = given.isAssumed ? attachedLike(all, given) : given;
 		const routes = given.isAssumed ? all : writtenOn(given);
-		const providerRoutes = node.interfaces.flatMap(it => {
-			const route = routes.find(one => isSingleIn(one, it));
-			return route === undefined ? [] : {...route, nic: it.name, mtu: it.mtu ?? 1500};
+		const providerRoutes = node.interfaces.flatMap(iface => {
+			const route = routes.find(candidate => isSingleIn(candidate, iface));
+			return route === undefined ? [] : {...route, nic: iface.name, mtu: iface.mtu ?? 1500};
 		});
 		return providerRoutes.length === 0 ? given : {...node, providerRoutes};
 	});
@@ -30,20 +30,21 @@ const isSingleIn = ({subnet}: SubnetRoute, {kind, gateway, addresses}: Interface
 	(kind ?? 'card') === 'card' &&
 	gateway === null &&
 	prefixOf(subnet) > 0 &&
-	addresses.some(own => prefixOf(own) === addressBits(own) && isOnLink(bare(own), subnet));
+	addresses.some(held => prefixOf(held) === addressBits(held) && isOnLink(bare(held), subnet));
 
 function attachedLike(routes: readonly SubnetRoute[], node: Node): Node {
-	const isInside = (own: string): boolean => routes.some(({subnet}) => isOnLink(bare(own), subnet));
+	const isInside = (held: string): boolean =>
+		routes.some(({subnet}) => isOnLink(bare(held), subnet));
 	return {
 		...node,
-		interfaces: node.interfaces.map(it =>
-			it.addresses.length > 0 && it.addresses.every(isInside)
+		interfaces: node.interfaces.map(iface =>
+			iface.addresses.length > 0 && iface.addresses.every(isInside)
 				? {
-						...it,
+						...iface,
 						gateway: null,
-						addresses: it.addresses.map(own => `${bare(own)}/${addressBits(own)}`),
+						addresses: iface.addresses.map(held => `${bare(held)}/${addressBits(held)}`),
 					}
-				: it,
+				: iface,
 		),
 	};
 }

@@ -38,10 +38,10 @@ export function withLoopbacks(
 	asked: readonly string[],
 	notes: Notes,
 ): readonly Node[] {
-	const told = nodes.map(node => speakerOf(node, {nodes, asked}));
-	const model = told.find(speaker => speaker !== null);
+	const knownSpeakers = nodes.map(node => speakerOf(node, {nodes, asked}));
+	const model = knownSpeakers.find(speaker => speaker !== null);
 	const speakers = nodes.flatMap(
-		(node, index) => told[index] ?? guessedSpeaker(node, asked, model) ?? [],
+		(node, index) => knownSpeakers[index] ?? guessedSpeaker(node, asked, model) ?? [],
 	);
 	const joined = reachEachOther(speakers, {nodes, asked}) ? speakers : [];
 	reportMixedNicNames(joined, notes);
@@ -65,19 +65,19 @@ export function withLoopbacks(
 			: {
 					...node,
 					spoken: speaker.spoken,
-					interfaces: interfacesOf(speaker).map(it => withoutRoutes(it, joined)),
+					interfaces: interfacesOf(speaker).map(iface => withoutRoutes(iface, joined)),
 				};
 	});
 }
 
 /** Removes the route commands that `stack.routing` replaces. An export would otherwise add each route twice, which fails. */
-function withoutRoutes(it: Interface, speakers: readonly Speaker[]): Interface {
+function withoutRoutes(iface: Interface, speakers: readonly Speaker[]): Interface {
 	const isRoute = (line: string): boolean => {
 		const [, to] =
 			/^\S+ \S*ip (?:-[46] )?r\w* \w+ ([\d.:a-f]+)(?:\/32|\/128)? [^;&|]*$/.exec(line) ?? [];
 		return speakers.some(({address, spoken}) => spoken.protocol === 'static' && address === to);
 	};
-	return {...it, extraLines: it.extraLines.filter(line => !isRoute(line))};
+	return {...iface, extraLines: iface.extraLines.filter(line => !isRoute(line))};
 }
 
 /**
@@ -92,7 +92,7 @@ function reachEachOther(speakers: readonly Speaker[], {nodes, asked}: Around): b
 	const ends = speakers.flatMap(({ports}) => ports).length;
 	const isNumbered = ({node, ports, address}: Speaker): boolean =>
 		node.interfaces.some(
-			it => ports.includes(it.name) && it.addresses.some(own => bare(own) !== address),
+			iface => ports.includes(iface.name) && iface.addresses.some(held => bare(held) !== address),
 		);
 	return (
 		speakers.every(({spoken}) => spoken.protocol === first.spoken.protocol) &&
@@ -128,12 +128,12 @@ const routerProtocols = ({facts}: Node): readonly string[] =>
  * for static routes, or because of `arp_ignore`. They keep it as a line for the export.
  */
 function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
-	const isIt = (own: string): boolean => bare(own) === address;
+	const isIt = (held: string): boolean => bare(held) === address;
 	const from = node.facts?.loopbacks.find(({value}) => isIt(value))?.from;
 	const [first] = node.interfaces;
 	// The design uses the first address. The others are reached in the same way.
 	const addresses = [...new Set([address, ...loopbackAddresses(node)])].map(
-		own => `${own}/${addressBits(own)}`,
+		held => `${held}/${addressBits(held)}`,
 	);
 	const loopback: Interface = {
 		...emptyInterface(LOOPBACK, from ?? first?.from ?? {what: LOOPBACK, file: '', line: 1}),
@@ -143,10 +143,13 @@ function interfacesOf({node, address, ports}: Speaker): readonly Interface[] {
 	};
 	const others = node.interfaces
 		.filter(({name}) => !isDummy(name))
-		.map(it => ({
-			...it,
-			addresses: it.addresses.filter(own => !isIt(own)),
-			extraLines: [...it.extraLines, ...it.addresses.filter(isIt).map(own => `address ${own}`)],
+		.map(iface => ({
+			...iface,
+			addresses: iface.addresses.filter(held => !isIt(held)),
+			extraLines: [
+				...iface.extraLines,
+				...iface.addresses.filter(isIt).map(held => `address ${held}`),
+			],
 		}));
 	return [...others, loopback];
 }
@@ -172,14 +175,14 @@ function guessedSpeaker(
 	model: Speaker | undefined,
 ): Speaker | null {
 	const {interfaces} = node;
-	const address = loopbackAddresses(node).find(own =>
-		model === undefined ? asked.includes(own) : addressBits(own) === addressBits(model.address),
+	const address = loopbackAddresses(node).find(held =>
+		model === undefined ? asked.includes(held) : addressBits(held) === addressBits(model.address),
 	);
 	const spare = interfaces.filter(
-		it =>
-			(it.kind ?? 'card') === 'card' &&
-			it.addresses.length === 0 &&
-			interfaces.every(({ports, of}) => of !== it.name && !ports.includes(it.name)),
+		iface =>
+			(iface.kind ?? 'card') === 'card' &&
+			iface.addresses.length === 0 &&
+			interfaces.every(({ports, of}) => of !== iface.name && !ports.includes(iface.name)),
 	);
 	const started = spare.filter(
 		({stanza, name}) => model?.ports.includes(name) ?? stanza?.startsWith('iface') !== true,
@@ -196,13 +199,14 @@ function guessedSpeaker(
 }
 
 function speakerOf(node: Node, {nodes, asked}: Around): Speaker | null {
-	const own = loopbackAddresses(node);
+	const loopbacks = loopbackAddresses(node);
 	const known = new Set([...asked, ...nodes.flatMap(addressesOf)]);
 	const {spoken, ports: all} = spokenBy(node, {known, nodes});
 	const ports = all.filter(name => leadsToNode(node, name, nodes));
 	const borrowed =
-		spoken.protocol === 'static' && own.length === 0 ? sharedAddress(node, ports) : null;
-	const address = own.find(candidate => asked.includes(candidate)) ?? own[0] ?? borrowed;
+		spoken.protocol === 'static' && loopbacks.length === 0 ? sharedAddress(node, ports) : null;
+	const address =
+		loopbacks.find(candidate => asked.includes(candidate)) ?? loopbacks[0] ?? borrowed;
 	return address === null || ports.length === 0 ? null : {node, spoken, address, ports};
 }
 
@@ -222,22 +226,22 @@ function spokenBy(
 	const networks = configuration?.ospfNetworks ?? [];
 	const isOspf = ({name}: Pick<FrrInterface, 'name'>): boolean =>
 		interfaces.some(
-			it =>
-				it.name === name &&
-				it.addresses.some(own => networks.some(subnet => isInSubnet(bare(own), subnet))),
+			iface =>
+				iface.name === name &&
+				iface.addresses.some(held => networks.some(subnet => isInSubnet(bare(held), subnet))),
 		);
 	const speaking = interfaces.flatMap(({name}) => {
-		const said = configuration?.interfaces.find(it => it.name === name);
-		const protocol = said?.protocol ?? (isOspf({name}) ? ('ospf' as const) : null);
-		return protocol === null || said?.isPassive === true || isDummy(name)
+		const frrInterface = configuration?.interfaces.find(iface => iface.name === name);
+		const protocol = frrInterface?.protocol ?? (isOspf({name}) ? ('ospf' as const) : null);
+		return protocol === null || frrInterface?.isPassive === true || isDummy(name)
 			? []
-			: [{name, protocol, said: said ?? null}];
+			: [{name, protocol, frrInterface: frrInterface ?? null}];
 	});
 	const [first] = speaking;
 	if (first !== undefined) {
-		const {protocol, said} = first;
-		const ports = speaking.filter(it => it.protocol === protocol).map(({name}) => name);
-		return {spoken: {protocol, timers: said}, ports};
+		const {protocol, frrInterface} = first;
+		const ports = speaking.filter(iface => iface.protocol === protocol).map(({name}) => name);
+		return {spoken: {protocol, timers: frrInterface}, ports};
 	}
 	const routes = (facts?.hostRoutes ?? [])
 		.map(({value}) => value)
@@ -274,8 +278,8 @@ function routesToLoopbacks(node: Node, nodes: readonly Node[]): readonly HostRou
  */
 function leadsToNode(node: Node, port: string, nodes: readonly Node[]): boolean {
 	const neighbour = node.facts?.neighbours.find(({value}) => value.nic === port)?.value.device;
-	const it = node.interfaces.find(({name}) => name === port);
-	const subnets = (it?.addresses ?? [])
+	const iface = node.interfaces.find(({name}) => name === port);
+	const subnets = (iface?.addresses ?? [])
 		.flatMap(text => parseAddress(text) ?? [])
 		.filter(({family, prefixLength}) => prefixLength < (family === 4 ? 32 : 128))
 		.map(subnetOf);
@@ -283,7 +287,7 @@ function leadsToNode(node: Node, port: string, nodes: readonly Node[]): boolean 
 		isUnknown(other) ||
 		addressesOf(other).some(address => subnets.some(subnet => isInSubnet(address, subnet)));
 	return (
-		it?.gateway === null &&
+		iface?.gateway === null &&
 		(neighbour === undefined || nodes.some(({name}) => name === shortName(neighbour))) &&
 		(subnets.length === 0 || nodes.some(other => other !== node && isNear(other)))
 	);
@@ -296,7 +300,8 @@ function sharedAddress({interfaces}: Node, ports: readonly string[]): string | n
 		.map(({addresses}) => addresses.map(bare));
 	return others.length === 0
 		? null
-		: (first?.find(address => others.every(own => own.includes(address))) ?? null);
+		: (first?.find(address => others.every(otherAddresses => otherAddresses.includes(address))) ??
+				null);
 }
 
 /** Returns the machines that others have a route to, with the address and the interfaces that lead there. */

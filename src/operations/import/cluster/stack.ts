@@ -5,15 +5,15 @@ import type {Node} from './cluster.types.ts';
 
 /** The interface that has exactly this address. */
 export const holderOf = ({interfaces}: Node, address: string | undefined): Interface | undefined =>
-	interfaces.find(({addresses}) => addresses.some(own => bare(own) === address));
+	interfaces.find(({addresses}) => addresses.some(held => bare(held) === address));
 
 /** The interface that has this address as a neighbour, or that has an address in this subnet. */
 export const interfaceOn = ({interfaces}: Node, target: string): Interface | undefined =>
-	interfaces.find(({addresses}) => addresses.some(own => isNear(own, target)));
+	interfaces.find(({addresses}) => addresses.some(held => isNear(held, target)));
 
 /** Whether the address `own` lies in the subnet `target`, or the plain address `target` lies in the subnet of `own`. */
-export const isNear = (own: string, target: string): boolean =>
-	target.includes('/') ? isOnLink(own, target) : isOnLink(target, own);
+export const isNear = (held: string, target: string): boolean =>
+	target.includes('/') ? isOnLink(held, target) : isOnLink(target, held);
 
 export const addressesOfNode = ({interfaces}: Node): readonly string[] =>
 	interfaces.flatMap(({addresses}) => addresses.map(bare));
@@ -42,8 +42,8 @@ export function partsBelow(
 }
 
 /** The VLAN tag that the interface's frames carry on the cable, or `null` if they are untagged. */
-export function wireTag(it: Interface, interfaces: readonly Interface[]): number | null {
-	const parts = [...partsBelow(it, interfaces), it];
+export function wireTag(iface: Interface, interfaces: readonly Interface[]): number | null {
+	const parts = [...partsBelow(iface, interfaces), iface];
 	const tag = parts.find(({kind}) => kind === 'vlan')?.tag ?? null;
 	return parts.some(({vlans}) => vlans?.untagged === tag) ? null : tag;
 }

@@ -24,10 +24,10 @@ export function storesOf(facts: Facts, notes: Notes, kept: readonly string[]): S
 	const remote: ImportedStore[] = [];
 	const places = new Map<string, string>();
 	const used = new Set(facts.guests.flatMap(({storages}) => storages));
-	for (const said of facts.storages) {
-		const {name, holdsGuests} = said.value;
+	for (const storage of facts.storages) {
+		const {name, holdsGuests} = storage.value;
 		if (places.has(name) || !(holdsGuests || used.has(name))) continue;
-		const place = placeInCluster(said.value, facts);
+		const place = placeInCluster(storage.value, facts);
 		if (
 			place === null &&
 			!used.has(name) &&
@@ -37,10 +37,10 @@ export function storesOf(facts: Facts, notes: Notes, kept: readonly string[]): S
 			minor(
 				notes,
 				`No guest in these files has a disk on the storage ${name}, so the design leaves it out.`,
-				said.from,
+				storage.from,
 			);
 		} else if (place === null) {
-			const store = storeOf(said, facts, notes);
+			const store = storeOf(storage, facts, notes);
 			remote.push(store);
 			places.set(name, `${store.kind}:${store.name}`);
 		} else {

@@ -26,9 +26,9 @@ function scriptOf({script}: TunnelEnd, {tunnelScripts}: Facts) {
 		return undefined;
 	}
 	const scripts = tunnelScripts.map(({value}) => value);
-	const [alike, ...others] = scripts.filter(({path}) => baseName(path) === baseName(script));
+	const [sameName, ...others] = scripts.filter(({path}) => baseName(path) === baseName(script));
 	return (
-		scripts.find(({path}) => path.endsWith(script)) ?? (others.length === 0 ? alike : undefined)
+		scripts.find(({path}) => path.endsWith(script)) ?? (others.length === 0 ? sameName : undefined)
 	);
 }
 
@@ -36,13 +36,13 @@ function scriptOf({script}: TunnelEnd, {tunnelScripts}: Facts) {
 function withHosts(end: TunnelEnd, {tincHosts}: Facts): TunnelEnd {
 	const folder = end.script?.replace(/\/tinc-up$/, '');
 	const hosts = tincHosts.map(({value}) => value).filter(host => host.folder === folder);
-	const own = end.options.get('name');
+	const tincName = end.options.get('name');
 	return {
 		...end,
-		port: end.port ?? hosts.find(({name}) => name === own)?.port ?? null,
+		port: end.port ?? hosts.find(({name}) => name === tincName)?.port ?? null,
 		peers: [
 			...hosts
-				.filter(({name}) => name !== own)
+				.filter(({name}) => name !== tincName)
 				.map(({name, address, port}) => ({name, endpoint: address, port, addresses: []})),
 			...end.peers.filter(({name}) => hosts.every(host => host.name !== name)),
 		],

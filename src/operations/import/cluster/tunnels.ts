@@ -12,7 +12,7 @@ import {tunnelEnds} from './tunnel-ends.ts';
 
 export type End = {
 	readonly node: Node;
-	readonly it: Interface;
+	readonly iface: Interface;
 	/** `null`: only its interface is known. */
 	readonly config: TunnelEnd | null;
 };
@@ -28,21 +28,27 @@ export function joinTunnels(nodes: readonly Node[]): {
 		const configs = node.facts === null ? [] : tunnelEnds(node.facts).map(({value}) => value);
 		return node.interfaces
 			.filter(({kind}) => kind === 'tunnel')
-			.map(it => ({node, it, config: configs.find(({device}) => device === it.name) ?? null}));
+			.map(iface => ({
+				node,
+				iface,
+				config: configs.find(({device}) => device === iface.name) ?? null,
+			}));
 	});
 	const tunnels = named(groupsOf(ends).filter(group => group.length > 1));
-	const names = new Map(tunnels.flatMap(({device, ends: own}) => own.map(({it}) => [it, device])));
+	const names = new Map(
+		tunnels.flatMap(({device, ends: vpnEnds}) => vpnEnds.map(({iface}) => [iface, device])),
+	);
 	const renamed = nodes.map(node => {
 		const nameOf = (name: string): string => {
-			const it = node.interfaces.find(candidate => candidate.name === name);
-			return (it === undefined ? undefined : names.get(it)) ?? name;
+			const iface = node.interfaces.find(candidate => candidate.name === name);
+			return (iface === undefined ? undefined : names.get(iface)) ?? name;
 		};
 		return {
 			...node,
-			interfaces: node.interfaces.map(it => ({
-				...it,
-				name: names.get(it) ?? it.name,
-				ports: it.ports.map(nameOf),
+			interfaces: node.interfaces.map(iface => ({
+				...iface,
+				name: names.get(iface) ?? iface.name,
+				ports: iface.ports.map(nameOf),
 			})),
 		};
 	});
@@ -62,32 +68,32 @@ function groupsOf(ends: readonly End[]): readonly (readonly End[])[] {
 /** The kinds of tunnel in which every node names every other. In the rest, two ends name each other, or clients name their server. */
 const MESHES = ['wireguard', 'tinc', 'vxlan'];
 
-function isJoined(one: End, other: End): boolean {
-	if (one.node === other.node) {
+function isJoined(end: End, other: End): boolean {
+	if (end.node === other.node) {
 		return false;
 	}
-	const [a, b] = [one.config, other.config];
+	const [a, b] = [end.config, other.config];
 	if (a === null || b === null) {
-		return isInOneSubnet(one, other);
+		return isInOneSubnet(end, other);
 	}
-	const isAlike =
+	const hasSameSettings =
 		a.kind === b.kind && ['vni', 'key'].every(key => a.options.get(key) === b.options.get(key));
 	const points = [
 		...(a.peers.length === 0 ? [] : [isPeer(a, other)]),
-		...(b.peers.length === 0 ? [] : [isPeer(b, one)]),
+		...(b.peers.length === 0 ? [] : [isPeer(b, end)]),
 	];
 	const isNamed = MESHES.includes(a.kind) ? points.includes(true) : !points.includes(false);
-	return isAlike && ((points.length > 0 && isNamed) || isInOneSubnet(one, other));
+	return hasSameSettings && ((points.length > 0 && isNamed) || isInOneSubnet(end, other));
 }
 
-function isInOneSubnet(one: End, other: End): boolean {
+function isInOneSubnet(end: End, other: End): boolean {
 	// Tailscale and its like give each machine an address by itself.
-	const isHost = ({it}: End): boolean => it.addresses.some(text => /\/(32|128)$/.test(text));
-	if (one.it.name === other.it.name && isHost(one) && isHost(other)) {
+	const isHost = ({iface}: End): boolean => iface.addresses.some(text => /\/(32|128)$/.test(text));
+	if (end.iface.name === other.iface.name && isHost(end) && isHost(other)) {
 		return true;
 	}
-	const subnets = subnetsOf(one.it.addresses);
-	return other.it.addresses.some(text => subnets.some(subnet => isInSubnet(bare(text), subnet)));
+	const subnets = subnetsOf(end.iface.addresses);
+	return other.iface.addresses.some(text => subnets.some(subnet => isInSubnet(bare(text), subnet)));
 }
 
 /** Whether the one's configuration names the other's end: by its address outside or inside the tunnel, or by name. */
@@ -95,7 +101,7 @@ export function isPeer({peers, kind}: TunnelEnd, end: End): boolean {
 	const isNamed = ({name, port}: TunnelPeer): boolean =>
 		kind === 'tinc' && name !== null && isTincNode(end.config, {name, port});
 	const isInside = ({addresses}: TunnelPeer): boolean =>
-		end.it.addresses.some(own => addresses.includes(`${bare(own)}/${addressBits(own)}`));
+		end.iface.addresses.some(held => addresses.includes(`${bare(held)}/${addressBits(held)}`));
 	return peers.some(peer => isOutside(peer, end) || isNamed(peer) || isInside(peer));
 }
 
@@ -124,7 +130,7 @@ const isTincNode = (
 function named(groups: readonly (readonly End[])[]): readonly Tunnel[] {
 	const taken = new Map<string, string>();
 	return groups.map(ends => {
-		const names = ends.map(({it}) => it.name);
+		const names = ends.map(({iface}) => iface.name);
 		const countOf = (name: string): number => names.filter(other => other === name).length;
 		const isFree = (name: string): boolean =>
 			ends.every(({node}) => !taken.has(`${node.name} ${name}`));

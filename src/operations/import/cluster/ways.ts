@@ -11,8 +11,8 @@ export function waysOf(
 	addresses: readonly string[],
 ): Record<string, string> {
 	const subnets = nodes
-		.flatMap(({interfaces}) => interfaces.flatMap(it => it.addresses))
-		.filter(own => addresses.includes(own.split('/')[0] ?? ''))
+		.flatMap(({interfaces}) => interfaces.flatMap(iface => iface.addresses))
+		.filter(held => addresses.includes(held.split('/')[0] ?? ''))
 		.map(networkOf);
 	const isRouted = nodes.some(node =>
 		addresses.some(address => holderOf(node, address)?.kind === 'loopback'),
@@ -20,9 +20,9 @@ export function waysOf(
 	return Object.fromEntries(
 		nodes.flatMap(({name, interfaces}) => {
 			const way = interfaces.find(
-				it =>
-					it.addresses.some(own => subnets.includes(networkOf(own))) ||
-					(isRouted && it.kind === 'loopback'),
+				iface =>
+					iface.addresses.some(held => subnets.includes(networkOf(held))) ||
+					(isRouted && iface.kind === 'loopback'),
 			);
 			return way === undefined ? [] : [[name, way.name]];
 		}),
@@ -42,7 +42,7 @@ export const cephSubnets = (
 		.map(networkOf)
 		.filter(Boolean);
 
-/** One name where all machines have the same. */
+/** Turns each machine's interface into the design's `over` key, which is a single name if all machines have the same. */
 export function overOf(ways: Readonly<Record<string, string>>): string | Record<string, string> {
 	const [only = '', ...others] = new Set(Object.values(ways));
 	return others.length === 0 ? only : ways;

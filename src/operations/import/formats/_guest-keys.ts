@@ -74,6 +74,8 @@ export function tiesOfSetting(
 	key: string,
 	value: string,
 ): readonly GuestTie[] {
-	const rule = RULES[kind].find(one => one.key.test(key) && (one.value?.test(value) ?? true));
+	const rule = RULES[kind].find(
+		candidate => candidate.key.test(key) && (candidate.value?.test(value) ?? true),
+	);
 	return rule === undefined ? [] : [{effect: rule.effect, why: `\`${key}\` ${rule.why}`}];
 }

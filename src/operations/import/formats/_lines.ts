@@ -23,7 +23,7 @@ export function writtenLines(excerpt: Excerpt): readonly Line[] {
 
 export const wordsOf = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** The first word names a setting; what does not look like one is not repeated. */
+/** Records a line that was not understood by its first word. A word that does not look like a setting may be a secret, and becomes `?`. */
 export function unread({text, from}: Line): Unread {
 	const word = /^[A-Za-z][\w.:-]{0,39}(?=$|[\s=:])/.exec(text.trim())?.[0] ?? '?';
 	// A word alone on its line may be a password.
@@ -58,5 +58,5 @@ export const settingsFor = (
 	patterns: readonly (readonly [Setting['key'], RegExp])[],
 ): readonly Setting[] =>
 	patterns.flatMap(([key, pattern]) =>
-		sentencesFor(excerpt, pattern).map(said => ({...said, key})),
+		sentencesFor(excerpt, pattern).map(setting => ({...setting, key})),
 	);

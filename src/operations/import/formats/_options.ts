@@ -53,5 +53,5 @@ export function endpointOf(text: string | null): {
 
 export const baseName = (path: string): string => path.slice(path.lastIndexOf('/') + 1);
 
-/** The folder's own name, and where it lies. */
+/** Returns the path of the folder that holds a file. */
 export const folderOf = (path: string): string => path.slice(0, Math.max(0, path.lastIndexOf('/')));

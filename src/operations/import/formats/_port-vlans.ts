@@ -67,20 +67,22 @@ export function withBridgeVlans(
 	interfaces: readonly Interface[],
 	stanzas: ReadonlyMap<string, Stanza>,
 ): readonly Interface[] {
-	const bridges = new Map(interfaces.flatMap(it => it.ports.map(port => [port, it] as const)));
+	const bridges = new Map(
+		interfaces.flatMap(iface => iface.ports.map(port => [port, iface] as const)),
+	);
 	const withVlan1 = new Set(interfaces.filter(({tag}) => tag === 1).map(({of}) => of));
-	return interfaces.map(it => {
-		if (it.kind === 'bridge' && it.implementation === null)
-			return {...it, isVlanAware: defaultsOf(stanzas.get(it.name)) !== null};
-		const bridge = bridges.get(it.name);
+	return interfaces.map(iface => {
+		if (iface.kind === 'bridge' && iface.implementation === null)
+			return {...iface, isVlanAware: defaultsOf(stanzas.get(iface.name)) !== null};
+		const bridge = bridges.get(iface.name);
 		const defaults = defaultsOf(stanzas.get(bridge?.name ?? ''));
-		if (bridge === undefined || defaults === null) return it;
-		const vlans = it.vlans ?? defaults;
+		if (bridge === undefined || defaults === null) return iface;
+		const vlans = iface.vlans ?? defaults;
 		const hasAddress = bridge.addresses.length > 0 || bridge.unknownAddress !== null;
 		const isOpen = hasAddress
-			? !hasOwnPvid(stanzas.get(it.name))
-			: passesAll(it.vlans, defaults) && !withVlan1.has(bridge.name);
-		return {...it, vlans: isOpen ? null : vlans};
+			? !hasOwnPvid(stanzas.get(iface.name))
+			: passesAll(iface.vlans, defaults) && !withVlan1.has(bridge.name);
+		return {...iface, vlans: isOpen ? null : vlans};
 	});
 }
 
@@ -88,8 +90,8 @@ const hasOwnPvid = (stanza: Stanza | undefined): boolean =>
 	stanza !== undefined &&
 	takeFrom(stanza)('bridge-pvid', 'bridge-access', 'bridge-allow-untagged') !== null;
 
-const passesAll = (own: PortVlans | null, {untagged, tagged}: PortVlans): boolean =>
-	own === null && untagged === 1 && tagged === 'all';
+const passesAll = (vlansOfPort: PortVlans | null, {untagged, tagged}: PortVlans): boolean =>
+	vlansOfPort === null && untagged === 1 && tagged === 'all';
 
 export const filteredVlans = (
 	interfaces: readonly Interface[],

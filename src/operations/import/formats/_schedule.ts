@@ -35,7 +35,7 @@ const TEXT_MAX = 200;
 /** Hundreds of jobs share a few schedules. */
 const known = new Map<string, Gaps | null>();
 
-/** `null`: it is no schedule, or one that does not repeat. */
+/** Returns the gaps between a schedule's runs, or `null` if the text is no schedule or does not repeat. */
 export function gapsOf(schedule: string): Gaps | null {
 	const text = schedule
 		.toLowerCase()

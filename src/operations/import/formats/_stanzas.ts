@@ -70,16 +70,19 @@ function optionOf({text, from}: Line): StanzaOption {
 
 /** A backslash continues a line. */
 function joined(lines: readonly Line[]): readonly Line[] {
-	const whole: Line[] = [];
+	const joinedLines: Line[] = [];
 	for (const line of lines) {
-		const last = whole.at(-1);
+		const last = joinedLines.at(-1);
 		if (last?.text.endsWith('\\') === true && last.text.length < 2000) {
-			whole[whole.length - 1] = {...last, text: `${last.text.slice(0, -1)} ${line.text}`};
+			joinedLines[joinedLines.length - 1] = {
+				...last,
+				text: `${last.text.slice(0, -1)} ${line.text}`,
+			};
 		} else {
-			whole.push(line);
+			joinedLines.push(line);
 		}
 	}
-	return whole;
+	return joinedLines;
 }
 
 /** The values of these options, one a line; `null`: the stanza has none of them. */

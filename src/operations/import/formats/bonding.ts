@@ -68,14 +68,14 @@ const valueIn = (text: string, key: string): string | null =>
 	new RegExp(`^${key}:[ \\t]*(.+)$`, 'm').exec(text)?.[1] ?? null;
 
 function bondOf(text: string, name: string | undefined): BondState {
-	const [own = '', ...blocks] = text.split(/^(?=Slave Interface:)/m);
-	const hasNoAggregator = own.includes('has no active aggregator');
-	const aggregator = hasNoAggregator ? 'none' : valueIn(own, 'Aggregator ID');
-	const partner = hasNoAggregator ? NO_PARTNER : valueIn(own, 'Partner Mac Address');
+	const [bondText = '', ...blocks] = text.split(/^(?=Slave Interface:)/m);
+	const hasNoAggregator = bondText.includes('has no active aggregator');
+	const aggregator = hasNoAggregator ? 'none' : valueIn(bondText, 'Aggregator ID');
+	const partner = hasNoAggregator ? NO_PARTNER : valueIn(bondText, 'Partner Mac Address');
 	const members = blocks.map(block => memberOf(block, aggregator));
-	const mode = valueIn(own, 'Bonding Mode') ?? '';
-	const active = valueIn(own, 'Currently Active Slave');
-	const rate = valueIn(own, 'LACP rate');
+	const mode = valueIn(bondText, 'Bonding Mode') ?? '';
+	const active = valueIn(bondText, 'Currently Active Slave');
+	const rate = valueIn(bondText, 'LACP rate');
 	return {
 		bond: name ?? members.map(({nic}) => nic).join('+'),
 		mode: MODES.find(([words]) => mode.includes(words))?.[1] ?? null,
@@ -87,18 +87,18 @@ function bondOf(text: string, name: string | undefined): BondState {
 }
 
 function memberOf(text: string, activeAggregator: string | null): BondMember {
-	const [own = '', actor = '', partner = ''] = text.split(/^details \w+ lacp pdu:$/m);
+	const [portText = '', actor = '', partner = ''] = text.split(/^details \w+ lacp pdu:$/m);
 	// Older kernels do not show a port's state.
 	const state = Number(valueIn(actor, 'port state') ?? COLLECTING_AND_DISTRIBUTING);
 	const forwards = (state & COLLECTING_AND_DISTRIBUTING) === COLLECTING_AND_DISTRIBUTING;
 	return {
-		nic: valueIn(own, 'Slave Interface') ?? '',
-		isUp: valueIn(own, 'MII Status') === 'up',
-		permanentMac: valueIn(own, 'Permanent HW addr'),
+		nic: valueIn(portText, 'Slave Interface') ?? '',
+		isUp: valueIn(portText, 'MII Status') === 'up',
+		permanentMac: valueIn(portText, 'Permanent HW addr'),
 		isAggregated:
 			activeAggregator === null
 				? null
-				: valueIn(own, 'Aggregator ID') === activeAggregator && forwards,
+				: valueIn(portText, 'Aggregator ID') === activeAggregator && forwards,
 		partner: partnerOf(partner),
 	};
 }

@@ -28,17 +28,20 @@ export const cfgtool: Format = {
 	isLike: lines => lines.some(line => HEAD.test(line.trim())),
 	read: excerpt => {
 		const state: Said<LinkState>[] = [];
-		let [own, peer, link] = [NaN, NaN, NaN];
+		let [localId, peer, link] = [NaN, NaN, NaN];
 		for (const {text, from} of writtenLines(excerpt)) {
-			own = numberIn(text, HEAD) ?? own;
+			localId = numberIn(text, HEAD) ?? localId;
 			peer = numberIn(text, PEER) ?? peer;
 			link = numberIn(text, LINK) ?? link;
 			const [ofPeer, ofLink] = [LINK_OF_PEER.exec(text), PEER_OF_LINK.exec(text)];
 			const [other, linkNumber] =
 				ofPeer === null ? [Number(ofLink?.[1]), link] : [peer, Number(ofPeer[1])];
-			if (![own, other, linkNumber].some(Number.isNaN) && other !== own) {
+			if (![localId, other, linkNumber].some(Number.isNaN) && other !== localId) {
 				const isConnected = saysConnected(ofPeer ?? ofLink);
-				state.push({value: {kind: 'link', nodeids: [own, other], linkNumber, isConnected}, from});
+				state.push({
+					value: {kind: 'link', nodeids: [localId, other], linkNumber, isConnected},
+					from,
+				});
 			}
 		}
 		return {facts: {state}};

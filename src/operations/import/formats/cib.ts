@@ -36,8 +36,9 @@ export const cib: Format = {
 		]);
 		const templates = childrenOf(part('resources'), 'template');
 		const agentOf = (primitive: Element): Element =>
-			templates.find(one => attributeOf(one, 'id') === attributeOf(primitive, 'template')) ??
-			primitive;
+			templates.find(
+				template => attributeOf(template, 'id') === attributeOf(primitive, 'template'),
+			) ?? primitive;
 		const known = {defaults, agentOf, status: allBelow(root, 'node_state')};
 		const running = (part('resources')?.children ?? []).filter(
 			element => /^(primitive|group|clone|master)$/.test(element.name) && !isStopped(element),
@@ -58,8 +59,11 @@ export const cib: Format = {
 				.map(node => attributeOf(node, 'uname')),
 			fenceDevices: running.flatMap(outer =>
 				primitivesOf(outer)
-					.filter(one => attributeOf(agentOf(one), 'class') === 'stonith' && !isStopped(one))
-					.map(one => fenceDeviceOf(one, agentOf(one), outer)),
+					.filter(
+						resource =>
+							attributeOf(agentOf(resource), 'class') === 'stonith' && !isStopped(resource),
+					)
+					.map(resource => fenceDeviceOf(resource, agentOf(resource), outer)),
 			),
 			resources: running.flatMap(element => resourceOf(element, known) ?? []),
 			locations: childrenOf(part('constraints'), 'rsc_location').flatMap(
@@ -88,8 +92,8 @@ const OPTIONS_MAX = 100;
 function resolveReferences(root: Element): void {
 	for (const name of ['nvpair', 'meta_attributes', 'instance_attributes']) {
 		const all = allBelow(root, name);
-		const byId = new Map(all.map(one => [one.attributes.get('id'), one]));
-		for (const reference of all.filter(one => one.attributes.has('id-ref'))) {
+		const byId = new Map(all.map(element => [element.attributes.get('id'), element]));
+		for (const reference of all.filter(element => element.attributes.has('id-ref'))) {
 			const target = byId.get(attributeOf(reference, 'id-ref'));
 			const copies = (target?.children ?? []).slice(0, OPTIONS_MAX);
 			Object.assign(reference, {
@@ -143,9 +147,9 @@ const rankOf = (set: Element): number =>
 const optionsOf = (parent: Element | undefined, set: string): ReadonlyMap<string, string> =>
 	new Map(
 		childrenOf(parent, set)
-			.filter(one => childrenOf(one, 'rule').length === 0)
+			.filter(attributeSet => childrenOf(attributeSet, 'rule').length === 0)
 			.toSorted((a, b) => rankOf(b) - rankOf(a))
-			.flatMap(one => allBelow(one, 'nvpair'))
+			.flatMap(attributeSet => allBelow(attributeSet, 'nvpair'))
 			.toReversed()
 			.map(pair => [attributeOf(pair, 'name'), attributeOf(pair, 'value')]),
 	);
@@ -158,7 +162,7 @@ const primitivesOf = (element: Element): readonly Element[] =>
 
 function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibFenceDevice {
 	const options = new Map(
-		[agent, primitive].flatMap(one => [...optionsOf(one, 'instance_attributes')]),
+		[agent, primitive].flatMap(resource => [...optionsOf(resource, 'instance_attributes')]),
 	);
 	const first = (...keys: string[]) => keys.map(key => options.get(key)).find(Boolean);
 	const mapped = (first('pcmk_host_map') ?? '')
@@ -174,7 +178,7 @@ function fenceDeviceOf(primitive: Element, agent: Element, outer: Element): CibF
 		return [node, (durationMs(time) ?? 0) + agentDelayMs] as const;
 	});
 	return {
-		ids: [primitive, outer].map(one => attributeOf(one, 'id')),
+		ids: [primitive, outer].map(resource => attributeOf(resource, 'id')),
 		agent: attributeOf(agent, 'type').slice(0, 40),
 		hosts: hosts.length === 0 ? null : hosts,
 		address: first('ip', 'ipaddr') ?? null,
@@ -190,28 +194,32 @@ type Known = {
 
 function resourceOf(element: Element, {defaults, agentOf, status}: Known): CibResource | null {
 	const primitives = primitivesOf(element).filter(
-		one => attributeOf(agentOf(one), 'class') !== 'stonith',
+		resource => attributeOf(agentOf(resource), 'class') !== 'stonith',
 	);
 	const [first] = primitives;
 	if (first === undefined) return null;
 	const meta = new Map([...defaults, ...optionsOf(element, 'meta_attributes')]);
-	const own = primitives.map(one => new Map([...meta, ...optionsOf(one, 'meta_attributes')]));
+	const metaOptions = primitives.map(
+		resource => new Map([...meta, ...optionsOf(resource, 'meta_attributes')]),
+	);
 	const isPromotable = element.name === 'master' || isTrue(meta.get('promotable'));
 	return {
 		ids: [
 			attributeOf(element, 'id'),
-			...[...allBelow(element, 'group'), ...primitives].map(one => attributeOf(one, 'id')),
+			...[...allBelow(element, 'group'), ...primitives].map(resource =>
+				attributeOf(resource, 'id'),
+			),
 		],
 		kind: isPromotable ? 'promotable' : element.name === 'clone' ? 'clone' : 'single',
-		agents: primitives.map(one => attributeOf(agentOf(one), 'type').slice(0, 40)),
+		agents: primitives.map(resource => attributeOf(agentOf(resource), 'type').slice(0, 40)),
 		drbdResources: primitives.flatMap(
-			one => optionsOf(one, 'instance_attributes').get('drbd_resource') ?? [],
+			resource => optionsOf(resource, 'instance_attributes').get('drbd_resource') ?? [],
 		),
-		isManaged: own.every(
+		isManaged: metaOptions.every(
 			options => !isFalse(options.get('is-managed')) && !isTrue(options.get('maintenance')),
 		),
 		// A group's stickiness is the sum of its members'.
-		stickiness: sum(own.map(options => scoreOf(options.get('resource-stickiness') ?? ''))),
+		stickiness: sum(metaOptions.map(options => scoreOf(options.get('resource-stickiness') ?? ''))),
 		runsOn:
 			status
 				.find(node => runsOn(node, attributeOf(first, 'id'), isPromotable))
@@ -234,7 +242,7 @@ function runsOn(node: Element, id: string, isPromotable: boolean): boolean {
 function locationsOf(location: Element): Cib['locations'] | null {
 	const named = [
 		attributeOf(location, 'rsc'),
-		...allBelow(location, 'resource_ref').map(one => attributeOf(one, 'id')),
+		...allBelow(location, 'resource_ref').map(reference => attributeOf(reference, 'id')),
 	].filter(Boolean);
 	const rules = childrenOf(location, 'rule');
 	const places = rules.flatMap(rule => {
@@ -258,7 +266,7 @@ function locationsOf(location: Element): Cib['locations'] | null {
 const setsOf = (constraint: Element) =>
 	childrenOf(constraint, 'resource_set').map(set => ({
 		ids: childrenOf(set, 'resource_ref')
-			.map(one => attributeOf(one, 'id'))
+			.map(reference => attributeOf(reference, 'id'))
 			.slice(0, 64),
 		isSequential: !isFalse(set.attributes.get('sequential')),
 	}));
@@ -331,12 +339,12 @@ function droppedIn(configuration: Element): readonly (Said<string> & Scope)[] {
 			{...ANY_FAILURE, checks: ['fencing-race']},
 		],
 		[
-			all('rsc_location').filter(one => locationsOf(one) === null),
+			all('rsc_location').filter(location => locationsOf(location) === null),
 			'location constraints with rules or patterns, which the design leaves out',
 			ANY_FAILURE,
 		],
 		[
-			all('rsc_colocation').filter(one => one.attributes.has('node-attribute')),
+			all('rsc_colocation').filter(colocation => colocation.attributes.has('node-attribute')),
 			'colocation by node attribute; the design takes it by node',
 			ANY_FAILURE,
 		],
@@ -344,15 +352,15 @@ function droppedIn(configuration: Element): readonly (Said<string> & Scope)[] {
 		[all('bundle'), 'bundles, which the design leaves out'],
 		[
 			all('primitive').filter(
-				one =>
-					attributeOf(one, 'type') === 'remote' ||
-					optionsOf(one, 'meta_attributes').has('remote-node'),
+				resource =>
+					attributeOf(resource, 'type') === 'remote' ||
+					optionsOf(resource, 'meta_attributes').has('remote-node'),
 			),
 			'remote or guest nodes, which the design leaves out',
 			ANY_FAILURE,
 		],
 		[
-			all('op').filter(one => attributeOf(one, 'on-fail') === 'block'),
+			all('op').filter(operation => attributeOf(operation, 'on-fail') === 'block'),
 			'`on-fail=block`; the design always recovers a resource',
 		],
 		[

@@ -93,7 +93,7 @@ function volumesOf([key, value]: readonly [string, string]): readonly Volume[] {
 
 function networkOf(entries: ReadonlyMap<string, string>): Pick<Guest, 'nics' | 'addresses'> {
 	const valuesOf = (key: RegExp) =>
-		[...entries].flatMap(([own, value]) => (key.test(own) ? value : []));
+		[...entries].flatMap(([entryKey, value]) => (key.test(entryKey) ? value : []));
 	return {
 		nics: valuesOf(/^net\d+$/).flatMap(value => {
 			const bridge = /\bbridge=([\w.-]+)/.exec(value)?.[1];
@@ -154,7 +154,9 @@ function migrationOf(
 	kind: Guest['kind'],
 	[current, ...others]: readonly [Section, ...Section[]],
 ): GuestMigration {
-	const snapshots = others.filter(one => !isPending(one) && !one.name.startsWith('special:'));
+	const snapshots = others.filter(
+		section => !isPending(section) && !section.name.startsWith('special:'),
+	);
 	const pending = others.filter(isPending);
 	const sections = [current, ...pending, ...snapshots];
 	// A container restarts to move, and that applies its pending changes.

@@ -48,7 +48,7 @@ export const haStatus: Format = {
 
 const ARMED_STATES = ['disarming', 'disarmed', 'standby', 'armed'] as const;
 
-/** None where no manager has ever run. */
+/** Reads the HA manager's state. The list is empty if no manager has ever run. */
 function haStateIn(excerpt: Excerpt): readonly Said<HaState>[] {
 	const lines = writtenLines(excerpt);
 	const agents = lines.flatMap(({text, from}) => {

@@ -60,8 +60,8 @@ export const interfaces: Format = {
 				}),
 				otherStanzas: [
 					...loopback
-						.filter(it => it.extraLines.length > 0)
-						.map(it => ['iface lo inet loopback', ...it.extraLines].join('\n\t')),
+						.filter(iface => iface.extraLines.length > 0)
+						.map(iface => ['iface lo inet loopback', ...iface.extraLines].join('\n\t')),
 					...excerpt.lines.flatMap(
 						line => /^iface [\w.-]+ inet6 (?:auto|dhcp)$/.exec(line)?.[0] ?? [],
 					),

@@ -20,11 +20,11 @@ export const ipAddress: Format = {
 		const masters = new Map(
 			blocks.map(({head}) => [head[1], /\bmaster (\S+)/.exec(head[4] ?? '')?.[1]]),
 		);
-		const running = made.map(it => ({
-			...it,
+		const running = made.map(iface => ({
+			...iface,
 			ports: made
 				.map(({name}) => name)
-				.filter(name => masters.get(name) === it.name && !isGuestPort(name)),
+				.filter(name => masters.get(name) === iface.name && !isGuestPort(name)),
 		}));
 		return {
 			facts: {
@@ -82,14 +82,15 @@ const isUpIn = (port: string, bond: string): boolean =>
 
 function lacpOf({head, lines}: Block, blocks: readonly Block[]): readonly Said<LacpState>[] {
 	const [, bond = ''] = head;
-	const textOf = (own: readonly Line[]): string => own.map(({text}) => text.trim()).join(' ');
+	const textOf = (blockLines: readonly Line[]): string =>
+		blockLines.map(({text}) => text.trim()).join(' ');
 	const [, aggregator] = / ad_aggregator (\d+)/.exec(textOf(lines)) ?? [];
 	if (aggregator === undefined) return [];
 	const idle = blocks.flatMap(port => {
 		const text = textOf(port.lines);
-		const own = / ad_aggregator_id (\d+)/.exec(text)?.[1] ?? aggregator;
+		const portAggregator = / ad_aggregator_id (\d+)/.exec(text)?.[1] ?? aggregator;
 		const state = Number(/ ad_actor_oper_port_state (\d+)/.exec(text)?.[1] ?? FORWARDS);
-		return isUpIn(text, bond) && (own !== aggregator || (state & FORWARDS) !== FORWARDS)
+		return isUpIn(text, bond) && (portAggregator !== aggregator || (state & FORWARDS) !== FORWARDS)
 			? (port.head[1] ?? [])
 			: [];
 	});

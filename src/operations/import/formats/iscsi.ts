@@ -34,7 +34,7 @@ export const multipathConf: Format = {
 	read: excerpt => {
 		const all = valuesIn(excerpt).toSorted((a, b) => a.rank - b.rank);
 		const settings = TIMERS.flatMap((key): readonly Setting[] => {
-			const [first, ...others] = all.filter(one => one.key === key);
+			const [first, ...others] = all.filter(setting => setting.key === key);
 			if (first === undefined) return [];
 			const {value, from, rank} = first;
 			// No file says which of several arrays or disks is this storage.

@@ -137,7 +137,7 @@ function shapeOf(kind: Exclude<Entry['kind'], 'wifis'>, options: Tree): Partial<
 				kind: 'bridge',
 				ports,
 				priority: Number.isInteger(priority) ? priority : null,
-				// netplan turns the spanning tree on unless it is told not to.
+				// netplan turns the spanning tree on unless the file turns it off.
 				spanningTree: textOf(parameters['stp']) === 'false' ? null : 'stp',
 			};
 		case 'vlans':

@@ -33,13 +33,13 @@ export const networkd: Format = {
 			const others = match.slice(0, 1).map(({from}) => ({word: 'Match', from}));
 			return {facts: {}, unread: [...unread, ...others]};
 		}
-		const own = {...emptyInterface(name, first.from)};
+		const blank = {...emptyInterface(name, first.from)};
 		return {
 			facts: {
 				configured:
 					netdev.length > 0
-						? [{...own, ...deviceOf(netdev, optionsOf)}]
-						: [{...own, ...networkOf(optionsOf)}, ...ownersOf(own, optionsOf('Network'))],
+						? [{...blank, ...deviceOf(netdev, optionsOf)}]
+						: [{...blank, ...networkOf(optionsOf)}, ...ownersOf(blank, optionsOf('Network'))],
 			},
 			unread,
 		};

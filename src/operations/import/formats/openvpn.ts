@@ -100,14 +100,14 @@ function networkOf(path: string): string {
 
 function addressesOf(options: readonly Option[], isTap: boolean): readonly string[] {
 	const wordsAt = (key: string): readonly string[] => firstOf(options, key)?.split(/\s+/) ?? [];
-	const [own, mask = ''] = wordsAt('ifconfig');
+	const [localAddress, mask = ''] = wordsAt('ifconfig');
 	const [subnet, subnetMask = ''] = wordsAt('server');
 	const ipv6 = wordsAt('ifconfig-ipv6').slice(0, 1);
 	const prefixed = ipv6.map(text => (text.includes('/') ? text : `${text}/64`));
-	if (own !== undefined) {
+	if (localAddress !== undefined) {
 		// On a point-to-point tun device, the second argument is the peer's address and not a mask.
 		const bits = isTap || mask.startsWith('255.') ? maskBits(mask) : 30;
-		return [`${own}/${bits}`, ...prefixed];
+		return [`${localAddress}/${bits}`, ...prefixed];
 	}
 	// The server takes the subnet’s first address (openvpn(8), --server).
 	return subnet === undefined
@@ -117,6 +117,6 @@ function addressesOf(options: readonly Option[], isTap: boolean): readonly strin
 
 /** Parses `remote host [port] [proto]`. */
 function peerOf(remote: string, port: string | null): TunnelPeer {
-	const [endpoint = null, own] = remote.split(/\s+/);
-	return {name: null, endpoint, port: countOf(own ?? port), addresses: []};
+	const [endpoint = null, remotePort] = remote.split(/\s+/);
+	return {name: null, endpoint, port: countOf(remotePort ?? port), addresses: []};
 }

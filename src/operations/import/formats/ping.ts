@@ -22,10 +22,10 @@ function pingsIn({what, file, firstLine, lines}: Excerpt): Reading {
 		...runs.flatMap(run => (flawOf(run) === null ? [] : run.line)),
 	];
 	// An unread line may belong to any run that has no counts of its own.
-	const whole = runs.filter(({counts}) => counts !== null || unread.length === 0);
+	const usableRuns = runs.filter(({counts}) => counts !== null || unread.length === 0);
 	return {
 		facts: {
-			pings: whole.flatMap(run => factOf(run).map(value => ({value, from: at(run.line)}))),
+			pings: usableRuns.flatMap(run => factOf(run).map(value => ({value, from: at(run.line)}))),
 			dropped: flaws.slice(0, 1).map(line => ({
 				value: `A ping in ${file} is left out, because a part of it is missing or not understood.`,
 				from: at(line),

@@ -15,8 +15,8 @@ export const wireguard: Format = {
 		lines.some(line => /^\s*(PrivateKey|ListenPort|AllowedIPs)\s*=/i.test(line)),
 	read: excerpt => {
 		const sections = iniSections(excerpt);
-		const own = sections.find(({name}) => name === 'Interface');
-		if (own === undefined) {
+		const interfaceSection = sections.find(({name}) => name === 'Interface');
+		if (interfaceSection === undefined) {
 			return {facts: {}};
 		}
 		const peers = sections.filter(({name}) => name === 'Peer');
@@ -28,9 +28,9 @@ export const wireguard: Format = {
 			device,
 			local: null,
 			script: null,
-			addresses: listOf(valuesOf(own.options, 'address')),
-			mtu: countOf(firstOf(own.options, 'mtu')),
-			port: countOf(firstOf(own.options, 'listenport')),
+			addresses: listOf(valuesOf(interfaceSection.options, 'address')),
+			mtu: countOf(firstOf(interfaceSection.options, 'mtu')),
+			port: countOf(firstOf(interfaceSection.options, 'listenport')),
 			peers: peers.map(({options}): TunnelPeer => ({
 				name: null,
 				...endpointOf(firstOf(options, 'endpoint')),
@@ -39,13 +39,14 @@ export const wireguard: Format = {
 			options: new Map(keepalive.slice(0, 1).map(text => ['persistentkeepalive', text])),
 		};
 		// Only wg-quick knows `Address`, and only it makes routes.
-		const makesRoutes = value.addresses.length > 0 && firstOf(own.options, 'table') !== 'off';
+		const makesRoutes =
+			value.addresses.length > 0 && firstOf(interfaceSection.options, 'table') !== 'off';
 		const routes = makesRoutes ? value.peers.flatMap(routesTo) : [];
 		const others = sections.flatMap(({options}) => options.filter(({key}) => !KNOWN.test(key)));
 		return {
 			facts: {
-				tunnels: [{value, from: own.from}],
-				subnetRoutes: routes.map(route => ({value: route, from: own.from})),
+				tunnels: [{value, from: interfaceSection.from}],
+				subnetRoutes: routes.map(route => ({value: route, from: interfaceSection.from})),
 			},
 			unread: others.map(({key, from}) => ({word: key, from})),
 		};

@@ -121,9 +121,9 @@ function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
 			crowded.set(key, `${key}:${machines.size}`);
 		}
 		const source = crowded.get(key) ?? key;
-		const own = machines.get(source) ?? [];
-		own.push(piece);
-		machines.set(source, own);
+		const sourceMachines = machines.get(source) ?? [];
+		sourceMachines.push(piece);
+		machines.set(source, sourceMachines);
 	}
 	return {machines, crowded};
 }
@@ -131,12 +131,12 @@ function grouped(pieces: readonly Placed[], keyOf: (piece: Placed) => string) {
 function isSecond(piece: Piece, known: readonly Piece[]): boolean {
 	const {format, excerpt} = piece;
 	if (format.identity === undefined || includedPath(piece) !== null) return false;
-	const own = new Set(format.identity(excerpt.lines));
+	const identities = new Set(format.identity(excerpt.lines));
 	return known.some(
 		other =>
 			other.format === format &&
 			includedPath(other) === null &&
-			format.identity?.(other.excerpt.lines).some(key => own.has(key)) === true,
+			format.identity?.(other.excerpt.lines).some(key => identities.has(key)) === true,
 	);
 }
 

@@ -51,20 +51,20 @@ function addressOf(group: Holders, notes: Notes): FloatingAddressSpec | null {
 		minor(notes, `${vrrp.name}: ${others} moves with ${moving.address} and is left out.`, from);
 	}
 	compare(group, notes);
-	const ways = group.map(({node, vrrp: own}) => [node.name, wayOf(own)] as const);
-	const tracks = group.flatMap(({node, vrrp: own}) => {
-		const track = own.tracked.find(name => name !== own.device);
+	const ways = group.map(({node, vrrp: instance}) => [node.name, wayOf(instance)] as const);
+	const tracks = group.flatMap(({node, vrrp: instance}) => {
+		const track = instance.tracked.find(name => name !== instance.device);
 		return track === undefined ? [] : [[node.name, track] as const];
 	});
 	return {
 		kind: 'keepalived',
 		address: withPrefix(moving.address, first),
-		over: one(ways),
+		over: toOver(ways),
 		holders: Object.fromEntries(
 			group.map(({node, vrrp: {priority}}) => [node.name, {...(priority !== null && {priority})}]),
 		),
 		...(vrrp.isUnicast && {unicast: true}),
-		...(tracks.length === group.length && {track: one(tracks)}),
+		...(tracks.length === group.length && {track: toOver(tracks)}),
 		...(group.every(probesItsLine) && {probe: true}),
 		...(vrrp.intervalSeconds !== 1 && {interval: `${vrrp.intervalSeconds}s` as const}),
 		...(vrrp.routerId !== null && {routerId: vrrp.routerId}),
@@ -81,18 +81,18 @@ function probesItsLine({node, vrrp: {device, tracked, probed}}: Holder): boolean
 
 const wayOf = ({device, addresses}: VrrpInstance): string => device ?? addresses[0]?.device ?? '';
 
-const one = (ways: readonly (readonly [string, string])[]) => overOf(Object.fromEntries(ways));
+const toOver = (ways: readonly (readonly [string, string])[]) => overOf(Object.fromEntries(ways));
 
 /** Gives an address without a prefix length that of the holder's subnet. keepalived itself treats it as a single host. */
 function withPrefix(address: string, {node, vrrp}: Holder): string {
 	if (address.includes('/')) {
 		return address;
 	}
-	const own = node.interfaces
+	const heldAddresses = node.interfaces
 		.filter(({name}) => name === wayOf(vrrp))
-		.flatMap(it => it.addresses.flatMap(text => parseAddress(text) ?? []))
+		.flatMap(iface => iface.addresses.flatMap(text => parseAddress(text) ?? []))
 		.find(candidate => isInSubnet(address, subnetOf(candidate)));
-	return `${address}/${own?.prefixLength ?? addressBits(address)}`;
+	return `${address}/${heldAddresses?.prefixLength ?? addressBits(address)}`;
 }
 
 /** The settings that holders must share, because keepalived drops an advertisement that differs (vrrp.c, vrrp_check_packet). */
@@ -110,11 +110,11 @@ function compare(group: Holders, notes: Notes): void {
 	const [first, ...others] = group;
 	for (const {node, vrrp, from} of others) {
 		for (const [key, valueOf] of SHARED_SETTINGS) {
-			const [own, firsts] = [valueOf(vrrp), valueOf(first.vrrp)];
-			if (own !== null && firsts !== null && own !== firsts) {
+			const [holderValue, firsts] = [valueOf(vrrp), valueOf(first.vrrp)];
+			if (holderValue !== null && firsts !== null && holderValue !== firsts) {
 				serious(
 					notes,
-					`${vrrp.name}: \`${key}\` is ${own} on ${node.name} and ${firsts} on ${first.node.name}. ` +
+					`${vrrp.name}: \`${key}\` is ${holderValue} on ${node.name} and ${firsts} on ${first.node.name}. ` +
 						'keepalived drops such advertisements, and both take the address. The design assumes that you make them equal.',
 					from,
 				);

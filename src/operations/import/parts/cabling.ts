@@ -19,7 +19,7 @@ export type Cabling = {
 	/** Whether nothing is known about the switches, so that one switch stands in for them. */
 	readonly isGuessed: boolean;
 	/** Each NIC and its switch. */
-	readonly plugs: readonly {readonly nic: Nic; readonly to: string; readonly isTold: boolean}[];
+	readonly plugs: readonly {readonly nic: Nic; readonly to: string; readonly isKnown: boolean}[];
 	/** The direct cables between two machines. */
 	readonly straight: readonly (readonly [Nic, Nic])[];
 };
@@ -34,7 +34,7 @@ export function cablingsOf(
 	notes: Notes,
 ): readonly Cabling[] {
 	const heard = withAssumedNodes(farEnds(nodes), nodes);
-	const told = answer === null ? heard : withAnswer(heard, answer, notes);
+	const farEndOf = answer === null ? heard : withAnswer(heard, answer, notes);
 	const nameOf = switchNames(nodes);
 	const parted = wires.map(wire => {
 		const isHeard = wire.nics.some(nic => heard(nic) !== undefined);
@@ -42,7 +42,7 @@ export function cablingsOf(
 		const apart = [...straight.flat(), ...(isHeard ? [] : loopingNics(wire, nodes, notes))];
 		const plugs = wire.nics
 			.filter(nic => !apart.includes(nic))
-			.map(nic => ({nic, end: told(nic)}))
+			.map(nic => ({nic, end: farEndOf(nic)}))
 			.map(({nic, end}) => ({nic, to: end?.kind === 'switch' ? nameOf(end) : null}));
 		return {wire, straight, plugs};
 	});
@@ -59,7 +59,7 @@ export function cablingsOf(
 			wire,
 			straight,
 			isGuessed: real === undefined && plugs.length > 0,
-			plugs: plugs.map(({nic, to}) => ({nic, to: to ?? first, isTold: to !== null})),
+			plugs: plugs.map(({nic, to}) => ({nic, to: to ?? first, isKnown: to !== null})),
 			switches: plugs.length === 0 ? [] : [...new Set([first, ...named])],
 		};
 	});
@@ -68,8 +68,8 @@ export function cablingsOf(
 /** Assumes that a node without files is cabled like the others, if those agree. */
 function withAssumedNodes(heard: FarEndLookup, nodes: readonly Node[]): FarEndLookup {
 	return nic => {
-		const own = nodes.find(({name}) => name === nic.node);
-		if (own?.isAssumed !== true || own.role !== 'member') return heard(nic);
+		const nicNode = nodes.find(({name}) => name === nic.node);
+		if (nicNode?.isAssumed !== true || nicNode.role !== 'member') return heard(nic);
 		const [first, ...others] = nodes.flatMap(({name}) => heard({node: name, name: nic.name}) ?? []);
 		return first?.kind === 'switch' &&
 			others.every(end => end.kind === 'switch' && end.id === first.id)
@@ -100,9 +100,11 @@ function withAnswer(heard: FarEndLookup, {switches}: SwitchAnswer, notes: Notes)
 			'LLDP shows other switches than the answer about switches. The design follows LLDP.',
 		);
 	return nic => {
-		const own = heard(nic);
+		const heardEnd = heard(nic);
 		const answered = groups.find(({nics}) => nics.includes(nic))?.end;
-		return own?.kind === 'switch' && own.id !== answered?.id ? own : (answered ?? own);
+		return heardEnd?.kind === 'switch' && heardEnd.id !== answered?.id
+			? heardEnd
+			: (answered ?? heardEnd);
 	};
 }
 
@@ -185,10 +187,10 @@ function farEnds(nodes: readonly Node[]): (nic: Nic) => FarEnd | undefined {
 	const idOf = ({device, chassis}: Neighbour): string =>
 		`${device} ${chassis ?? all.find(other => other.device === device && other.chassis !== null)?.chassis ?? ''}`.toLowerCase();
 	return ({node, name}) => {
-		const own = heard.get(`${node}.${name}`) ?? [];
+		const nicNeighbours = heard.get(`${node}.${name}`) ?? [];
 		// A NIC's firmware may send LLDP too, without a name. A switch that also speaks CDP has its name for an id there.
-		const named = own.filter(({device, chassis}) => device !== chassis);
-		const [first, ...others] = named.length > 0 ? named : own;
+		const named = nicNeighbours.filter(({device, chassis}) => device !== chassis);
+		const [first, ...others] = named.length > 0 ? named : nicNeighbours;
 		if (
 			first === undefined ||
 			others.some(({device}) => shortName(device) !== shortName(first.device))

@@ -23,15 +23,15 @@ export function otherCephServicesOf(facts: Facts): readonly OtherCephService[] {
 		.filter(({value}) => value.type === 'cephfs')
 		.map(({from}): Facts['otherCephServices'][number] => ({value: {name: 'mds'}, from}));
 	const byName = groupBy([...facts.otherCephServices, ...mounted], ({value}) => value.name);
-	return [...byName].map(([name, said]) => {
-		const hosts = [...new Set(said.flatMap(({value}) => value.host ?? []))];
-		const spares = said.flatMap(({value}) => value.hasSpare ?? []);
+	return [...byName].map(([name, mentions]) => {
+		const hosts = [...new Set(mentions.flatMap(({value}) => value.host ?? []))];
+		const spares = mentions.flatMap(({value}) => value.hasSpare ?? []);
 		return {
 			title: TITLES.get(name) ?? `Ceph’s ${name} service`,
 			hosts,
 			hasSpare:
 				spares.length > 0 ? !spares.includes(false) : hosts.length > 0 ? hosts.length > 1 : null,
-			from: said[0].from,
+			from: mentions[0].from,
 		};
 	});
 }

@@ -66,14 +66,15 @@ export function cephOf(cluster: ImportedCluster, notes: Notes): {readonly ceph?:
 }
 
 function monitorsOf({facts, nodes, members}: ImportedCluster, notes: Notes): readonly Node[] {
-	const said = facts.monitors.map(({value}) => value);
-	const found = nodes.filter(node => said.some(monitor => isOn(node, monitor)));
+	const statedMonitors = facts.monitors.map(({value}) => value);
+	const found = nodes.filter(node => statedMonitors.some(monitor => isOn(node, monitor)));
 	const count = Math.max(
-		new Set(said.flatMap(({address}) => address ?? [])).size,
-		new Set(said.flatMap(({name}) => (/^[a-z][\w-]*$/i.test(name ?? '') ? name : []))).size,
+		new Set(statedMonitors.flatMap(({address}) => address ?? [])).size,
+		new Set(statedMonitors.flatMap(({name}) => (/^[a-z][\w-]*$/i.test(name ?? '') ? name : [])))
+			.size,
 	);
 	const isHidden = ({isAssumed, interfaces}: Node): boolean =>
-		count === 0 || isAssumed || interfaces.some(it => it.unknownAddress !== null);
+		count === 0 || isAssumed || interfaces.some(iface => iface.unknownAddress !== null);
 	const guessed = members
 		.filter(node => !found.includes(node) && isHidden(node))
 		.slice(0, Math.max(0, (count || 3) - found.length));
@@ -105,7 +106,7 @@ const waysInto = (nodes: readonly Node[], subnets: readonly string[]): Record<st
 			subnets
 				.flatMap(subnet => interfaceOn(node, subnet) ?? [])
 				.slice(0, 1)
-				.map(it => [node.name, it.name]),
+				.map(iface => [node.name, iface.name]),
 		),
 	);
 
@@ -136,19 +137,21 @@ function clusterNetworkOf(
 	{hosts, facts, ways}: Hosts,
 	notes: Notes,
 ): Pick<CephSpec, 'cluster_network'> {
-	const said = facts.settings.find(({key}) => key === 'cluster_network');
-	if (said === undefined) return {};
-	const own = waysInto(hosts, cephSubnets(facts, 'cluster_network'));
-	const lost = hosts.map(({name}) => name).filter(name => own[name] === undefined);
+	const setting = facts.settings.find(({key}) => key === 'cluster_network');
+	if (setting === undefined) return {};
+	const clusterWays = waysInto(hosts, cephSubnets(facts, 'cluster_network'));
+	const lost = hosts.map(({name}) => name).filter(name => clusterWays[name] === undefined);
 	if (lost.length > 0) {
 		dropped(
 			notes,
-			`Ceph’s \`cluster_network\` is left out: ${said.value} holds no address of ${listed(lost)}.`,
-			{from: said.from, ...ANY_FAILURE},
+			`Ceph’s \`cluster_network\` is left out: ${setting.value} holds no address of ${listed(lost)}.`,
+			{from: setting.from, ...ANY_FAILURE},
 		);
 		return {};
 	}
-	return hosts.every(({name}) => own[name] === ways[name]) ? {} : {cluster_network: overOf(own)};
+	return hosts.every(({name}) => clusterWays[name] === ways[name])
+		? {}
+		: {cluster_network: overOf(clusterWays)};
 }
 
 function osdsOf({nodes, members, facts}: ImportedCluster, notes: Notes): Record<string, number> {

@@ -20,7 +20,7 @@ export const bridgesIn = ({nics}: Wire, nodes: readonly Node[]) =>
 					.map(port =>
 						nics.filter(nic => nic.node === node && nicsOf(port, interfaces).includes(nic.name)),
 					)
-					.filter(own => own.length > 0),
+					.filter(group => group.length > 0),
 			}))
 			.filter(({ports}) => ports.length > 1),
 	);

@@ -35,7 +35,7 @@ function resourceOf(
 	const drop = (text: string): void =>
 		dropped(notes, `DRBD resource ${name} ${text}`, {from, ...ANY_FAILURE});
 	const ends = [...addressesOf(value)].map(([host, address]) => {
-		const node = cluster.nodes.find(one => holderOf(one, address) !== undefined);
+		const node = cluster.nodes.find(candidate => holderOf(candidate, address) !== undefined);
 		return {host, address, node: node?.name ?? '', way: node && holderOf(node, address)?.name};
 	});
 	const unknown = ends.filter(({way}) => way === undefined).map(({address}) => address);
@@ -46,7 +46,9 @@ function resourceOf(
 		return [];
 	}
 	const options = optionsOf(value, cluster, drop);
-	for (const host of value.diskless.filter(one => isReachedAskew(value, one, cluster))) {
+	for (const host of value.diskless.filter(client =>
+		isReachedByOtherAddress(value, client, cluster),
+	)) {
 		drop(
 			`connects to ${host} from an address on another network than the route to it, which a design cannot express. ` +
 				'Check with `drbdadm status` that it is connected.',
@@ -83,21 +85,25 @@ function addressesOf(resource: DrbdSection): ReadonlyMap<string, string> {
 	return new Map(addresses.filter(([, address]) => address !== ''));
 }
 
-/** A design lets a copy use the interface that leads to a diskless host. With another address, the answers may never arrive. */
-function isReachedAskew(resource: DrbdSection, host: string, {nodes}: ImportedCluster): boolean {
+/** In a design, a copy reaches a diskless host from the interface that leads there. If DRBD is set to another address, the answers may never arrive. */
+function isReachedByOtherAddress(
+	resource: DrbdSection,
+	host: string,
+	{nodes}: ImportedCluster,
+): boolean {
 	return copiesOf(resource).some(copy => {
-		const [own, peer] = [
+		const [localAddress, peer] = [
 			addressTowards(resource, copy, host),
 			addressTowards(resource, host, copy),
 		];
-		const node = nodes.find(one => holderOf(one, own) !== undefined);
+		const node = nodes.find(candidate => holderOf(candidate, localAddress) !== undefined);
 		const way =
 			node && (interfaceOn(node, peer) ?? node.interfaces.find(({gateway}) => gateway !== null));
-		return node !== undefined && way !== undefined && way !== holderOf(node, own);
+		return node !== undefined && way !== undefined && way !== holderOf(node, localAddress);
 	});
 }
 
-/** The resource's options over the common ones. `drop` is told what a design cannot express. */
+/** The resource's options over the common ones. `drop` is called for each that a design cannot express. */
 function optionsOf(
 	resource: DrbdSection,
 	{facts, configuration}: ImportedCluster,
@@ -130,7 +136,7 @@ const CHOICES = {
 
 function settingsOf(options: ReadonlyMap<string, string>): Partial<DrbdSpec> {
 	const chosen = Object.entries(CHOICES).flatMap(([key, values]) =>
-		values.filter(one => one === options.get(key)).map(one => [key, one] as const),
+		values.filter(allowed => allowed === options.get(key)).map(allowed => [key, allowed] as const),
 	);
 	const timers = ['ping-int', 'ping-timeout', 'connect-int']
 		.map(key => [key, Number(options.get(key))] as const)

@@ -64,7 +64,7 @@ function agentOf(cib: Said<Cib>, around: Around, notes: Notes): Fencing {
 		members.filter(node => node !== victim && mayUse(node, device, cib.value));
 	const deviceFor = (victim: Node) =>
 		devicesFor(victim, devices).find(
-			one => members.length === 1 || helpersOf(one, victim).length > 0,
+			device => members.length === 1 || helpersOf(device, victim).length > 0,
 		);
 	const assumed = cib.value.properties.get('stonith-watchdog-timeout') ?? '0';
 	if (devices.length === 0 && durationMs(assumed) !== 0) {
@@ -75,7 +75,9 @@ function agentOf(cib: Said<Cib>, around: Around, notes: Notes): Fencing {
 	const unfenced = members.filter(member => deviceFor(member) === undefined);
 	reportUnfenced(unfenced, {devices, cib}, notes);
 	const limited = members.filter(victim => {
-		const helpers = new Set(devicesFor(victim, devices).flatMap(one => helpersOf(one, victim)));
+		const helpers = new Set(
+			devicesFor(victim, devices).flatMap(device => helpersOf(device, victim)),
+		);
 		return helpers.size > 0 && helpers.size < members.length - 1;
 	});
 	if (limited.length > 0) {
@@ -212,7 +214,7 @@ function placeOf(
 			.filter(([, to]) => to?.includes('.') === false),
 		...Object.values(wiring.uplinks ?? {}).map(({from, to}) => [from, to]),
 	];
-	const nics = ways.flatMap(it => (it === undefined ? [] : nicsOf(it, node.interfaces)));
+	const nics = ways.flatMap(iface => (iface === undefined ? [] : nicsOf(iface, node.interfaces)));
 	return (
 		nics.flatMap(nic => lines.find(([from]) => from === `${node.name}.${nic}`)?.[1] ?? [])[0] ?? ''
 	);

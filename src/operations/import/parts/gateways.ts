@@ -7,7 +7,7 @@ import {addressesOfNode} from '../cluster/stack.ts';
 
 type Gateway = Pick<ServerSpec, 'forwards' | 'routes'>;
 
-/** What each of these machines says of routes in the design. */
+/** Returns a function that gives a machine's routing keys for the design. */
 export function gatewaysAmong(nodes: readonly Node[], notes: Notes): (node: Node) => Gateway {
 	const known = new Set(nodes.flatMap(addressesOfNode));
 	// Routes between the loopback addresses of a mesh belong to `stack.routing`.

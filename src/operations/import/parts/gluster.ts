@@ -86,10 +86,10 @@ function volumesOf(
 		index % copies === 0 ? [owners.slice(index, index + copies)] : [],
 	);
 	return groups.map((group, index) => {
-		const own = index === 0 ? name : `${name}-${index + 1}`;
-		comment(notes, ['stack', 'gluster', 'volumes', own], placeText(from));
+		const storeName = index === 0 ? name : `${name}-${index + 1}`;
+		comment(notes, ['stack', 'gluster', 'volumes', storeName], placeText(from));
 		return [
-			own,
+			storeName,
 			{
 				bricks: group,
 				clients: clientsOf(name, cluster),

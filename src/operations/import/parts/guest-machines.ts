@@ -21,7 +21,7 @@ export function machineOf(
 	const machine = nodes.find(
 		node =>
 			node.role !== 'member' &&
-			(addressesOfNode(node).some(own => addresses.includes(own)) ||
+			(addressesOfNode(node).some(held => addresses.includes(held)) ||
 				(node.role === 'arbiter' && isItsName(valueOf(net, 'host') ?? '-'))),
 	);
 	const what = `guest ${guest.id} (${guest.name}) on ${server}`;

@@ -104,8 +104,8 @@ export function isLeftBehind(
  * from SDN or a missing file, and is no obstacle.
  */
 function nicObstacle({bridge, tag}: GuestNic, home: Node | undefined, node: Node): Why | null {
-	const own = home && bridgeUplinks(bridge, home);
-	if (own === undefined || node.isAssumed) return null;
+	const homeUplinks = home && bridgeUplinks(bridge, home);
+	if (homeUplinks === undefined || node.isAssumed) return null;
 	const there = bridgeUplinks(bridge, node);
 	if (there === undefined) return {effect: 'blocks', why: `there is no bridge ${bridge}`};
 	const passes = ({vlans}: Interface): boolean =>
@@ -114,9 +114,9 @@ function nicObstacle({bridge, tag}: GuestNic, home: Node | undefined, node: Node
 		vlans.tagged === 'all' ||
 		vlans.tagged.includes(tag) ||
 		vlans.untagged === tag;
-	if (!own.some(passes) || there.some(passes)) return null;
-	const lack = there.length === 0 ? 'has no working port' : `does not pass VLAN ${tag ?? ''}`;
-	return {effect: 'isolates', why: `the bridge ${bridge} ${lack} there`};
+	if (!homeUplinks.some(passes) || there.some(passes)) return null;
+	const problem = there.length === 0 ? 'has no working port' : `does not pass VLAN ${tag ?? ''}`;
+	return {effect: 'isolates', why: `the bridge ${bridge} ${problem} there`};
 }
 
 /** The ports of a bridge that are up, or `undefined` if the node has no such bridge. */

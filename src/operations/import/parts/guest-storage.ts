@@ -39,18 +39,18 @@ export function storageOf(
 	if (replicated !== null) return ofAllDisks(replicated, guest, {facts: cluster.facts, places});
 	const shared = [...places.values()].find(place => place !== 'local') ?? 'local';
 	if (guest === undefined) return {spec: specOf(shared), doubts: []};
-	const own = new Set(
+	const guestPlaces = new Set(
 		guest.storages.map(
 			name => places.get(name) ?? (storageScope(name, cluster.facts) === 'local' ? 'local' : null),
 		),
 	);
 	// A guest with one local disk cannot move.
-	if (own.has('local'))
+	if (guestPlaces.has('local'))
 		return {spec: {}, doubts: mayBeReplicated(guest, cluster.facts) ? ['no-replication-file'] : []};
-	const [place] = own;
-	const doubts: Doubt[] = own.has(null)
+	const [place] = guestPlaces;
+	const doubts: Doubt[] = guestPlaces.has(null)
 		? ['unknown-storage']
-		: own.size > 1
+		: guestPlaces.size > 1
 			? ['several-stores']
 			: [];
 	return {spec: specOf(place ?? shared), doubts};

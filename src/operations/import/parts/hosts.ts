@@ -14,19 +14,19 @@ function entryOf(
 	nodes: readonly Node[],
 	notes: Notes,
 ): readonly (readonly [string, HostSpec])[] {
-	const said = nodes.flatMap(({name: at, facts}) => {
+	const entries = nodes.flatMap(({name: at, facts}) => {
 		const line = facts?.hosts.find(({value}) => value.names.includes(name));
 		return line === undefined ? [] : [{at, address: line.value.address, from: line.from}];
 	});
 	// A loopback address is one that only the machine itself can mean: the others find its name elsewhere.
-	const own = interfaces.find(it => it.addresses.length > 0)?.addresses[0];
+	const firstAddress = interfaces.find(iface => iface.addresses.length > 0)?.addresses[0];
 	const address =
-		mostCommon(said.map(one => one.address).filter(text => !isLoopback(text))) ??
-		(said.length === 0 ? undefined : own?.split('/')[0]);
+		mostCommon(entries.map(entry => entry.address).filter(text => !isLoopback(text))) ??
+		(entries.length === 0 ? undefined : firstAddress?.split('/')[0]);
 	if (address === undefined) {
 		return [];
 	}
-	const others = said.filter(one => one.address !== address);
+	const others = entries.filter(entry => entry.address !== address);
 	for (const other of others) {
 		serious(
 			notes,
@@ -36,7 +36,7 @@ function entryOf(
 			other.from,
 		);
 	}
-	const except = Object.fromEntries(others.map(one => [one.at, one.address]));
+	const except = Object.fromEntries(others.map(entry => [entry.at, entry.address]));
 	return [[name, {address, ...(others.length > 0 && {except})}]];
 }
 

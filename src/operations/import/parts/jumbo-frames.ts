@@ -58,15 +58,19 @@ const largestMtu = (interfaces: readonly Interface[]): number =>
 /** The NICs of a network, and all that is built on them. */
 const interfacesOn = ({nics}: Wire, nodes: readonly Node[]): readonly Interface[] =>
 	nodes.flatMap(({name, interfaces}) => {
-		const own = nics.filter(({node}) => node === name).map(nic => nic.name);
-		return interfaces.filter(it => nicsOf(it, interfaces).some(nic => own.includes(nic)));
+		const nicNames = nics.filter(({node}) => node === name).map(nic => nic.name);
+		return interfaces.filter(iface =>
+			nicsOf(iface, interfaces).some(nic => nicNames.includes(nic)),
+		);
 	});
 
 /** A ping takes one path, so it shows nothing of a second switch. */
 function largePing({wire, switches, packetBytes}: Use, nodes: readonly Node[]): Origin | undefined {
 	const toOthers = nodes.flatMap(({facts, interfaces}) => {
-		const own = interfaces.flatMap(({addresses}) => addresses.map(bare));
-		return (facts?.pings ?? []).filter(({value: {to}}) => !own.includes(to) && isInWire(wire)(to));
+		const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(bare));
+		return (facts?.pings ?? []).filter(
+			({value: {to}}) => !nodeAddresses.includes(to) && isInWire(wire)(to),
+		);
 	});
 	return switches.length > 1
 		? undefined

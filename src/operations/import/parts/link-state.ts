@@ -24,7 +24,10 @@ export function reportLinkState({name: node, facts, interfaces}: Node, notes: No
 	const speeds = facts?.speeds ?? [];
 	const isUsed = (nic: string): boolean =>
 		interfaces.some(
-			it => it.ports.includes(nic) || it.of === nic || (it.name === nic && it.addresses.length > 0),
+			iface =>
+				iface.ports.includes(nic) ||
+				iface.of === nic ||
+				(iface.name === nic && iface.addresses.length > 0),
 		);
 	for (const {value, from} of speeds.filter(
 		({value: {isHalfDuplex, nic}}) => isHalfDuplex && isUsed(nic),
@@ -37,13 +40,13 @@ export function reportLinkState({name: node, facts, interfaces}: Node, notes: No
 	}
 	// The speed is part of a port's LACP key (Linux, bond_3ad.c).
 	for (const {name, ports} of interfaces.filter(({mode}) => mode === '802.3ad')) {
-		const own = speeds.filter(({value}) => ports.includes(value.nic));
-		if (new Set(own.map(({value}) => value.megabits)).size > 1) {
-			const each = own.map(({value}) => `${value.nic} at ${value.megabits} Mbit/s`);
+		const portSpeeds = speeds.filter(({value}) => ports.includes(value.nic));
+		if (new Set(portSpeeds.map(({value}) => value.megabits)).size > 1) {
+			const speedTexts = portSpeeds.map(({value}) => `${value.nic} at ${value.megabits} Mbit/s`);
 			serious(
 				notes,
-				`${node}: \`${name}\` has ${listed(each)}. LACP aggregates only ports of one speed.`,
-				own[0]?.from,
+				`${node}: \`${name}\` has ${listed(speedTexts)}. LACP aggregates only ports of one speed.`,
+				portSpeeds[0]?.from,
 			);
 		}
 	}

@@ -111,10 +111,10 @@ export function nodeRuleOf(
 ): Said<HaRule> | undefined {
 	const group = facts.haResources.find(({value}) => value.id === id)?.value.group;
 	const rule = facts.haRules.find(
-		one =>
-			isNodeRule(one) &&
-			!overlappingRules(facts).has(one) &&
-			(one.value.name === group || one.value.resources.includes(id)),
+		candidate =>
+			isNodeRule(candidate) &&
+			!overlappingRules(facts).has(candidate) &&
+			(candidate.value.name === group || candidate.value.resources.includes(id)),
 	);
 	if (rule?.value.avoidsNodes !== true) {
 		return rule;

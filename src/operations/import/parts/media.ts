@@ -41,11 +41,11 @@ export function withMedia(wiring: Wiring, nodes: readonly Node[], notes: Notes):
 		...Object.values(uplinks).map(({from}) => from),
 	];
 	const used = nics.filter(({end}) => plugged.includes(end));
-	for (const [medium, own] of groupBy(used, nic => nic.medium)) {
-		const names = listed(own.map(({end}) => end));
-		const fact = `${names} ${oneOrMany(own, 'runs', 'run')} over ${WORDS[medium]}`;
+	for (const [medium, mediumNics] of groupBy(used, nic => nic.medium)) {
+		const names = listed(mediumNics.map(({end}) => end));
+		const fact = `${names} ${oneOrMany(mediumNics, 'runs', 'run')} over ${WORDS[medium]}`;
 		const text = `${fact}, which can be slower than plain Ethernet. The design has \`medium: ${medium}\` there.`;
-		minor(notes, text, own[0].from);
+		minor(notes, text, mediumNics[0].from);
 	}
 	const mediumAt = (ends: readonly string[]) => {
 		const nic = used.find(({end}) => ends.includes(end));

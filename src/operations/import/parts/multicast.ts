@@ -10,7 +10,7 @@ type Listener = {readonly node: string; readonly heard: Multicast; readonly from
 /** corosync retransmits from the first lost packet on; a test of some hundred packets shows no less. */
 const LOSS_RATIO_MAX = 0.01;
 
-/** `false`: it was tried, and nothing arrived; `null`: not tried. */
+/** Whether a network carries multicast. It is `false` if that was tested and nothing arrived, and `null` if it was not tested. */
 export function carriesMulticast(nodes: readonly Node[], wire: Wire, notes: Notes): boolean | null {
 	const isInside = isInWire(wire);
 	const listeners = nodes.flatMap(({name, facts}) =>
@@ -27,7 +27,7 @@ export function carriesMulticast(nodes: readonly Node[], wire: Wire, notes: Note
 			.filter(from => from !== to)
 			.map(from => {
 				const packets = to.heard.heard.find(
-					one => isInside(one.from) && from.heard.at.includes(one.from),
+					reception => isInside(reception.from) && from.heard.at.includes(reception.from),
 				);
 				const lossRatio = packets === undefined ? 1 : 1 - packets.received / packets.sent;
 				return {way: `${from.node} to ${to.node}`, lossRatio};

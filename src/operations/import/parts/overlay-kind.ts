@@ -51,12 +51,12 @@ function unknownKind(vpn: Vpn, notes: Notes): OverlaySpec {
 	const {name, ends} = vpn;
 	const members = membersOf(vpn);
 	const named = ['tailscale', 'zerotier'] as const;
-	const device = ends[0]?.it.name ?? '';
+	const device = ends[0]?.iface.name ?? '';
 	const byName = named.find(kind => device.startsWith(kind === 'zerotier' ? 'zt' : kind));
 	if (byName !== undefined) {
 		return {kind: byName, members};
 	}
-	const made = ends[0]?.it.tunnel;
+	const made = ends[0]?.iface.tunnel;
 	if (made === 'wireguard') {
 		return {kind: 'wireguard', members};
 	}
@@ -74,7 +74,7 @@ function unknownKind(vpn: Vpn, notes: Notes): OverlaySpec {
 
 function wireguard(vpn: Vpn, notes: Notes): OverlaySpec {
 	const {name, ends} = vpn;
-	for (const {node, config, it} of ends) {
+	for (const {node, config, iface} of ends) {
 		const missing = ends.filter(
 			other => other.node !== node && config !== null && !isPeer(config, other),
 		);
@@ -82,7 +82,7 @@ function wireguard(vpn: Vpn, notes: Notes): OverlaySpec {
 			serious(
 				notes,
 				`${node.name}: ${name} has no peer ${listed(missing.map(other => other.node.name))}. The design has a full mesh.`,
-				it.from,
+				iface.from,
 			);
 		}
 	}
@@ -103,7 +103,7 @@ function openvpn(vpn: Vpn, notes: Notes): OverlaySpec {
 		minor(
 			notes,
 			`${name} carries IP packets only (\`dev tun\`); the design’s OpenVPN carries Ethernet frames, and so multicast.`,
-			ends[0]?.it.from,
+			ends[0]?.iface.from,
 		);
 	}
 	const cipher = cipherOf(vpn);
@@ -141,7 +141,7 @@ function keepaliveOf(vpn: Vpn) {
 
 /** Reads `connect-retry FIRST [MAX]` of the ends that connect. The slowest counts, and one without a limit has OpenVPN's default. */
 function retryPauseOf({name, ends}: Vpn, notes: Notes) {
-	const limits = ends.flatMap(({node, config, it}) => {
+	const limits = ends.flatMap(({node, config, iface}) => {
 		if (config === null || config.options.get('mode') === 'server') {
 			return [];
 		}
@@ -152,7 +152,7 @@ function retryPauseOf({name, ends}: Vpn, notes: Notes) {
 			minor(
 				notes,
 				`${node.name}: ${name} pauses for at least ${first} s between attempts to connect (\`connect-retry\`); a design only has the longest pause.`,
-				it.from,
+				iface.from,
 			);
 		}
 		// OpenVPN raises a limit that is below the first pause.
@@ -186,7 +186,7 @@ function tinc(vpn: Vpn, notes: Notes): OverlaySpec {
 		minor(
 			notes,
 			`${name} routes IP packets (\`Mode = router\`); the design’s tinc is a switch, which carries multicast too.`,
-			ends[0]?.it.from,
+			ends[0]?.iface.from,
 		);
 	}
 	const nodeOf = (tincName: string): string | undefined =>

@@ -26,7 +26,7 @@ function inOrder(
 		(typeof underlay === 'string' ? [underlay] : Object.values(underlay ?? {})).some(name =>
 			devices.includes(name),
 		);
-	return [...overlays.filter(one => !isOverTunnel(one)), ...overlays.filter(isOverTunnel)];
+	return [...overlays.filter(overlay => !isOverTunnel(overlay)), ...overlays.filter(isOverTunnel)];
 }
 
 function overlayOf(
@@ -36,12 +36,12 @@ function overlayOf(
 ): readonly [string, OverlaySpec] {
 	const name = nameOf(ends, device);
 	const [first] = ends;
-	if (first !== undefined) comment(notes, ['overlays', name], placeText(first.it.from));
+	if (first !== undefined) comment(notes, ['overlays', name], placeText(first.iface.from));
 	const inner = ends.flatMap(end => {
 		const address = innerAddress(end, ends);
 		return address === null ? [] : [[end.node.name, address] as const];
 	});
-	const mtu = ends.find(({it}) => it.mtu !== null)?.it.mtu ?? null;
+	const mtu = ends.find(({iface}) => iface.mtu !== null)?.iface.mtu ?? null;
 	const ways = Object.fromEntries(
 		ends.flatMap(end => {
 			const way = underlayOf(end, {ends, nodes});
@@ -67,25 +67,28 @@ function nameOf(ends: readonly End[], device: string): string {
 	return /^[A-Za-z0-9][\w-]{0,62}$/.test(network) ? network : device;
 }
 
-/** `wg setconf` knows the others’ addresses only, so that they have to tell. */
-function innerAddress({node, it, config}: End, ends: readonly End[]): string | null {
+/** Returns an end's address inside the tunnel. A file for `wg setconf` has only the peers' addresses, so it may come from a peer's file. */
+function innerAddress({node, iface, config}: End, ends: readonly End[]): string | null {
 	const outside = addressesOfNode(node);
-	const told = ends
+	const addressFromPeers = ends
 		.flatMap(other => (other.node === node ? [] : (other.config?.peers ?? [])))
 		.find(
 			({endpoint, port}) =>
 				endpoint !== null && outside.includes(endpoint) && port === config?.port,
 		)
 		?.addresses.find(address => /\/(32|128)$/.test(address));
-	return it.addresses[0] ?? told ?? null;
+	return iface.addresses[0] ?? addressFromPeers ?? null;
 }
 
 /** Where all have addresses of single hosts, the network around them. */
 function subnetAround(addresses: readonly string[]): string {
 	const [first = ''] = addresses;
-	const own = addresses.filter(text => !/\/(32|128)$/.test(text));
+	const subnetAddresses = addresses.filter(text => !/\/(32|128)$/.test(text));
 	const lengths = isIpv6(first) ? [64, 48, 32] : [24, 16, 8];
-	const subnets = subnetsOf([...own, ...lengths.map(length => `${bare(first)}/${length}`)]);
+	const subnets = subnetsOf([
+		...subnetAddresses,
+		...lengths.map(length => `${bare(first)}/${length}`),
+	]);
 	return (
 		subnets.find(subnet => addresses.every(address => isInSubnet(bare(address), subnet))) ??
 		subnets[0] ??
@@ -99,12 +102,12 @@ function underlayOf(
 	{ends, nodes}: {readonly ends: readonly End[]; readonly nodes: readonly Node[]},
 ): string | undefined {
 	const node = nodes.find(({name}) => name === end.node.name) ?? end.node;
-	const told = ends.flatMap(({config}) =>
+	const endpointsFromPeers = ends.flatMap(({config}) =>
 		config !== null && isPeer(config, end)
 			? config.peers.flatMap(({endpoint}) => endpoint ?? [])
 			: [],
 	);
-	return [end.config?.local ?? '', ...told]
+	return [end.config?.local ?? '', ...endpointsFromPeers]
 		.map(address => holderOf(node, address)?.name)
 		.find(name => name !== undefined);
 }

@@ -18,13 +18,13 @@ export function rentedNetworks(
 ): Pick<Wiring, 'providers' | 'uplinks' | 'sharedRisks'> {
 	const made = wires.flatMap(wire => {
 		const {nics, nodes} = wire;
-		const own = vlans.filter(vlan => nics.some(isVlanOf([vlan])));
-		const [first] = own;
+		const wireVlans = vlans.filter(vlan => nics.some(isVlanOf([vlan])));
+		const [first] = wireVlans;
 		return first === undefined || nodes.length < 2
 			? []
 			: [
 					{
-						own,
+						wireVlans,
 						first,
 						name: `vlan${first.tag}`,
 						hasPing: isPinged(all, isInWire(wire)),
@@ -52,11 +52,13 @@ export function rentedNetworks(
 			]),
 		),
 		uplinks: Object.fromEntries(
-			made.flatMap(({own, name}) => own.map(vlan => [cableName(vlan), uplinkOf(vlan, name)])),
+			made.flatMap(({wireVlans, name}) =>
+				wireVlans.map(vlan => [cableName(vlan), uplinkOf(vlan, name)]),
+			),
 		),
 		sharedRisks: Object.fromEntries(
-			made.flatMap(({own}) =>
-				own.map(({node, nic, name}) => [
+			made.flatMap(({wireVlans}) =>
+				wireVlans.map(({node, nic, name}) => [
 					`${cableName({node, name: nic})}-port`,
 					{
 						title: `${node}: one NIC for both networks`,
@@ -77,14 +79,16 @@ export function routedPrivateNetworks(
 	);
 	const providers: Record<string, ProviderSpec> = {};
 	const uplinks: Record<string, UplinkSpec> = {};
-	for (const [index, [subnet, own]] of [...groupBy(ends, end => end.subnet)].entries()) {
+	for (const [index, [subnet, subnetEnds]] of [...groupBy(ends, end => end.subnet)].entries()) {
 		const to = index === 0 ? 'private' : `private${index + 1}`;
-		const isHetzner = own.some(({mtu}) => mtu === PROVIDER_PRESETS['hetzner-cloud'].mtuBytes);
+		const isHetzner = subnetEnds.some(
+			({mtu}) => mtu === PROVIDER_PRESETS['hetzner-cloud'].mtuBytes,
+		);
 		providers[to] = {
 			preset: isHetzner ? 'hetzner-cloud' : 'routed',
 			title: `The hoster’s ${subnet}`,
 		};
-		for (const {node, nic} of own) {
+		for (const {node, nic} of subnetEnds) {
 			uplinks[cableName({node, name: nic})] = {from: `${node}.${nic}`, to};
 		}
 		notes.questions.push({

@@ -20,12 +20,12 @@ export function resourcesOf(
 	{drbd = {}}: StackSpec,
 	notes: Notes,
 ): Record<string, ServiceSpec> {
-	const said = newestCib(facts);
-	if (said === undefined) return {};
-	const cib = said.value;
+	const sourcedCib = newestCib(facts);
+	if (sourcedCib === undefined) return {};
+	const cib = sourcedCib.value;
 	const nodes = members.map(({name}) => name);
-	const isFrozen = reportState(said, nodes, notes);
-	const moving = movingResources(said, notes);
+	const isFrozen = reportState(sourcedCib, nodes, notes);
+	const moving = movingResources(sourcedCib, notes);
 	const services = new Map<CibResource, ServiceSpec>();
 	const unknown: string[] = [];
 	for (const resource of moving) {
@@ -45,7 +45,7 @@ export function resourcesOf(
 			serious(
 				notes,
 				`Pacemaker’s constraints let ${nameOf(resource)} run on no node. The design leaves it out.`,
-				said.from,
+				sourcedCib.from,
 			);
 			continue;
 		}
@@ -69,7 +69,7 @@ export function resourcesOf(
 			...(store === undefined ? {replication: {to}} : {storage: `drbd:${store}`}),
 		});
 	}
-	reportOrders(said, {services, nodes}, notes);
+	reportOrders(sourcedCib, {services, nodes}, notes);
 	askAboutData([...services.values()], unknown, notes);
 	return Object.fromEntries(
 		[...services].map(([resource, service]) => [nameOf(resource), service]),
@@ -85,7 +85,7 @@ function movingResources({value: cib, from}: Said<Cib>, notes: Notes): readonly 
 	const needed = new Set(singles.slice(0, most).flatMap(single => withNeeded(single, cib)));
 	const all = [
 		...singles,
-		...cib.resources.filter(one => one.kind === 'promotable' && !needed.has(one)),
+		...cib.resources.filter(candidate => candidate.kind === 'promotable' && !needed.has(candidate)),
 	];
 	const clones = cib.resources.filter(({kind}) => kind === 'clone').map(nameOf);
 	if (clones.length > 0)
@@ -131,7 +131,7 @@ function withNeeded(resource: CibResource, cib: Cib): readonly CibResource[] {
 	const needed = new Set([resource]);
 	for (const {ids} of needed) {
 		for (const {other} of cib.colocations.filter(
-			one => one.score >= MANDATORY && ids.includes(one.resource),
+			colocation => colocation.score >= MANDATORY && ids.includes(colocation.resource),
 		))
 			for (const found of byId(other, cib)) needed.add(found);
 	}
@@ -161,16 +161,17 @@ function placeOf(
 	const isOptIn = isFalse(cib.properties.get('symmetric-cluster'));
 	const scoresOf = ({ids}: CibResource, node: string): readonly number[] =>
 		cib.locations
-			.filter(one => ids.includes(one.resource) && shortName(one.node) === node)
+			.filter(location => ids.includes(location.resource) && shortName(location.node) === node)
 			.map(({score}) => score);
-	const sumAt = (node: string): number => sum(together.flatMap(one => scoresOf(one, node)));
+	const sumAt = (node: string): number =>
+		sum(together.flatMap(candidate => scoresOf(candidate, node)));
 	const isAllowed = (node: string): boolean =>
 		!cib.standbyNodes.map(shortName).includes(node) &&
 		sumAt(node) >= 0 &&
 		together.every(
-			one =>
-				scoresOf(one, node).every(score => score > -MANDATORY) &&
-				(!isOptIn || scoresOf(one, node).length > 0),
+			candidate =>
+				scoresOf(candidate, node).every(score => score > -MANDATORY) &&
+				(!isOptIn || scoresOf(candidate, node).length > 0),
 		);
 	const allowed = nodes.filter(isAllowed).toSorted((a, b) => sumAt(b) - sumAt(a));
 	const [best] = allowed;
@@ -206,7 +207,9 @@ function reportOrders(
 	}: {readonly services: ReadonlyMap<CibResource, ServiceSpec>; readonly nodes: readonly string[]},
 	notes: Notes,
 ): void {
-	const owners = new Map(cib.resources.flatMap(one => one.ids.map(id => [id, one] as const)));
+	const owners = new Map(
+		cib.resources.flatMap(candidate => candidate.ids.map(id => [id, candidate] as const)),
+	);
 	const isConfined = (resource: CibResource): boolean => {
 		const {highlyAvailable = false, group = nodes} = services.get(resource) ?? {};
 		return (

@@ -20,8 +20,8 @@ export function routedWays(
 	const inside = heldAddresses(nodes);
 	const isOut = ({node, name}: Nic): boolean =>
 		(nodes.find(candidate => candidate.name === node)?.interfaces ?? []).some(
-			(it, _, all) =>
-				it.gateway !== null && !inside.has(it.gateway) && nicsOf(it, all).includes(name),
+			(iface, _, all) =>
+				iface.gateway !== null && !inside.has(iface.gateway) && nicsOf(iface, all).includes(name),
 		);
 	const ways = wires.filter(({nics}) => nics.some(isOut));
 	if (ways.length < 2) {
@@ -29,10 +29,11 @@ export function routedWays(
 	}
 	const uplinks = ways.map((wire): [string, UplinkSpec] => {
 		const nic = wire.nics.find(isOut) ?? {node: '', name: ''};
-		const own = switches.get(wire);
-		const name = `${own ?? nic.node}-uplink`;
-		const rate = own === undefined ? lineSpeed(nodes, nic, {notes, path: ['uplinks', name]}) : {};
-		return [name, {from: own ?? `${nic.node}.${nic.name}`, to: ROUTER, ...rate}];
+		const wireSwitch = switches.get(wire);
+		const name = `${wireSwitch ?? nic.node}-uplink`;
+		const rate =
+			wireSwitch === undefined ? lineSpeed(nodes, nic, {notes, path: ['uplinks', name]}) : {};
+		return [name, {from: wireSwitch ?? `${nic.node}.${nic.name}`, to: ROUTER, ...rate}];
 	});
 	if (!isPinged(nodes, address => ways.some(way => isInWire(way)(address)))) {
 		notes.questions.push({

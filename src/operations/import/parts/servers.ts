@@ -28,15 +28,16 @@ export function serversOf(
 	const gatewayOf = gatewaysAmong(nodes, notes);
 	const servers = Object.fromEntries(
 		nodes.map(node => {
-			const own = resources.find(({value}) => shortName(value.node) === node.name);
+			const nodeResources = resources.find(({value}) => shortName(value.node) === node.name);
 			const path = ['servers', node.name];
-			if (own !== undefined) comment(notes, [...path, 'resources'], placeText(own.from));
+			if (nodeResources !== undefined)
+				comment(notes, [...path, 'resources'], placeText(nodeResources.from));
 			if (node.from !== null) comment(notes, [...path, 'nodeid'], placeText(node.from));
 			const server: ServerSpec = {
 				...(node.role !== 'member' && {role: node.role}),
 				...(node.nodeid !== null && {nodeid: node.nodeid}),
 				...(node.votes !== null && node.votes !== 1 && {votes: node.votes}),
-				...(own !== undefined && {resources: resourcesOf(own.value)}),
+				...(nodeResources !== undefined && {resources: resourcesOf(nodeResources.value)}),
 				...(hasStrictArp(node) === true && {strictArp: true}),
 				...interfacesOf(node, {nodes, tunnels}, notes),
 				...gatewayOf(node),
@@ -66,22 +67,22 @@ function interfacesOf(
 	notes: Notes,
 ): Pick<ServerSpec, 'interfaces' | 'extraStanzas'> {
 	const {name, interfaces, guestBridges = []} = node;
-	const leadsOut = (it: Interface): boolean =>
-		nicsOf(it, interfaces).length > 0 ||
-		partsBelow(it, interfaces).some(part => tunnels.has(part.name));
+	const leadsOut = (iface: Interface): boolean =>
+		nicsOf(iface, interfaces).length > 0 ||
+		partsBelow(iface, interfaces).some(part => tunnels.has(part.name));
 	// Bridges of guests that a tunnel joins need no address of their own.
 	const used = interfaces.filter(
-		it =>
-			((it.addresses.length > 0 || guestBridges.includes(it.name)) && leadsOut(it)) ||
-			it.ports.some(port => tunnels.has(port)),
+		iface =>
+			((iface.addresses.length > 0 || guestBridges.includes(iface.name)) && leadsOut(iface)) ||
+			iface.ports.some(port => tunnels.has(port)),
 	);
 	const kept = new Set(
 		used
-			.flatMap(it => [...partsBelow(it, interfaces), it])
-			.filter(it => it.kind !== 'tunnel' && it.kind !== 'loopback'),
+			.flatMap(iface => [...partsBelow(iface, interfaces), iface])
+			.filter(iface => iface.kind !== 'tunnel' && iface.kind !== 'loopback'),
 	);
 	const others = interfaces.filter(
-		it => !kept.has(it) && !tunnels.has(it.name) && it.kind !== 'loopback',
+		iface => !kept.has(iface) && !tunnels.has(iface.name) && iface.kind !== 'loopback',
 	);
 	if (others.length > 0) {
 		minor(
@@ -89,19 +90,21 @@ function interfacesOf(
 			`${name}: ${listed(others.map(other => other.name))} ${oneOrMany(others, 'is', 'are')} not modelled: no address that other servers reach.`,
 		);
 	}
-	for (const it of others.filter(({kind}) => kind === 'tunnel')) {
+	for (const iface of others.filter(({kind}) => kind === 'tunnel')) {
 		minor(
 			notes,
-			`${name}: the other end of the tunnel ${it.name} is not among the files.`,
-			it.from,
+			`${name}: the other end of the tunnel ${iface.name} is not among the files.`,
+			iface.from,
 		);
 	}
-	for (const it of [...kept].filter(({kind, mode}) => kind === 'bond' && modeOf(mode) !== mode)) {
-		dropped(notes, `The mode of ${it.name} is unknown; \`active-backup\` stands for it.`, {
-			from: it.from,
+	for (const iface of [...kept].filter(
+		({kind, mode}) => kind === 'bond' && modeOf(mode) !== mode,
+	)) {
+		dropped(notes, `The mode of ${iface.name} is unknown; \`active-backup\` stands for it.`, {
+			from: iface.from,
 		});
 	}
-	const known = interfaces.filter(it => it.kind !== 'tunnel' || tunnels.has(it.name));
+	const known = interfaces.filter(iface => iface.kind !== 'tunnel' || tunnels.has(iface.name));
 	const extraStanzas = [
 		...others.flatMap(({stanza}) => stanza ?? []),
 		...loopbackStanzas(node, notes),
@@ -109,10 +112,10 @@ function interfacesOf(
 	];
 	const specs = Object.fromEntries(
 		interfaces
-			.filter(it => kept.has(it))
-			.map(it => {
-				comment(notes, ['servers', name, 'interfaces', it.name], placeText(it.from));
-				return [it.name, {...interfaceSpec(it, known), ...switchRateOf(it, node, nodes)}];
+			.filter(iface => kept.has(iface))
+			.map(iface => {
+				comment(notes, ['servers', name, 'interfaces', iface.name], placeText(iface.from));
+				return [iface.name, {...interfaceSpec(iface, known), ...switchRateOf(iface, node, nodes)}];
 			}),
 	);
 	return {interfaces: specs, ...(extraStanzas.length > 0 && {extraStanzas})};
@@ -131,40 +134,40 @@ function loopbackStanzas({name, interfaces, facts}: Node, notes: Notes): readonl
 	);
 }
 
-function interfaceSpec(it: Interface, all: readonly Interface[]): InterfaceSpec {
-	const {mtu, gateway, otherGateway} = it;
+function interfaceSpec(iface: Interface, all: readonly Interface[]): InterfaceSpec {
+	const {mtu, gateway, otherGateway} = iface;
 	const extraLines = [
 		...(otherGateway === null ? [] : [`gateway ${otherGateway}`]),
-		...it.extraLines,
+		...iface.extraLines,
 	];
-	const [address, ...moreAddresses] = it.addresses;
+	const [address, ...moreAddresses] = iface.addresses;
 	return {
-		...shapeOf(it, all),
+		...shapeOf(iface, all),
 		...(address !== undefined && {address, ...(gateway !== null && {gateway})}),
 		...(moreAddresses.length > 0 && {moreAddresses}),
-		...(mtu !== null && (mtu !== 1500 || inheritedMtu(it, all) !== 1500) && {mtu}),
+		...(mtu !== null && (mtu !== 1500 || inheritedMtu(iface, all) !== 1500) && {mtu}),
 		...(extraLines.length > 0 && {extraLines}),
 	};
 }
 
 /** Returns the MTU that a design gives an interface by default, which is that of the interfaces below it. */
-function inheritedMtu(it: Interface, all: readonly Interface[]): number {
-	const mtus = partsBelow(it, all)
-		.filter(({name}) => it.of === name || it.ports.includes(name))
+function inheritedMtu(iface: Interface, all: readonly Interface[]): number {
+	const mtus = partsBelow(iface, all)
+		.filter(({name}) => iface.of === name || iface.ports.includes(name))
 		.map(({mtu}) => mtu ?? 1500);
 	return mtus.length === 0 ? 1500 : Math.min(...mtus);
 }
 
-function shapeOf(it: Interface, all: readonly Interface[]): InterfaceSpec {
-	const {kind, of, tag, lacpRate} = it;
-	const ports = it.ports.filter(name => all.some(other => other.name === name));
+function shapeOf(iface: Interface, all: readonly Interface[]): InterfaceSpec {
+	const {kind, of, tag, lacpRate} = iface;
+	const ports = iface.ports.filter(name => all.some(other => other.name === name));
 	switch (kind) {
 		case 'vlan':
 			return {kind, ...(of !== null && {of}), ...(tag !== null && {tag})};
 		case 'bond':
-			return {kind, ports, mode: modeOf(it.mode), ...(lacpRate !== null && {lacpRate})};
+			return {kind, ports, mode: modeOf(iface.mode), ...(lacpRate !== null && {lacpRate})};
 		case 'bridge':
-			return bridgeOf(it, ports, all);
+			return bridgeOf(iface, ports, all);
 		case 'card':
 		case 'guest':
 		case 'loopback':
@@ -175,13 +178,13 @@ function shapeOf(it: Interface, all: readonly Interface[]): InterfaceSpec {
 }
 
 function bridgeOf(
-	it: Interface,
+	iface: Interface,
 	ports: readonly string[],
 	all: readonly Interface[],
 ): InterfaceSpec {
-	const {implementation, spanningTree, priority, igmpSnooping, igmpQuerier} = it;
-	const vlans = all.flatMap(({name, vlans: own}) =>
-		own === null || !ports.includes(name) ? [] : [[name, vlansOf(own)] as const],
+	const {implementation, spanningTree, priority, igmpSnooping, igmpQuerier} = iface;
+	const vlans = all.flatMap(({name, vlans: portVlans}) =>
+		portVlans === null || !ports.includes(name) ? [] : [[name, vlansOf(portVlans)] as const],
 	);
 	return {
 		kind: 'bridge',

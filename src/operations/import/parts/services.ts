@@ -111,14 +111,14 @@ export function servicesOf(
 		open.push(...questions.map(question => ({question, id, service})));
 	}
 	for (const [question, [text, mayFail]] of Object.entries(QUESTIONS)) {
-		const own = open.filter(entry => entry.question === question);
-		const isPinned = own.some(
+		const asking = open.filter(entry => entry.question === question);
+		const isPinned = asking.some(
 			({service}) => service.storage === undefined && service.replication === undefined,
 		);
-		if (own.length > 0) {
+		if (asking.length > 0) {
 			notes.questions.push({
 				weight: 89,
-				text: text(listed(own.map(({id}) => id))),
+				text: text(listed(asking.map(({id}) => id))),
 				path: ['services'],
 				...(mayFail && isPinned && PINNED),
 			});
@@ -146,9 +146,9 @@ function withSurroundings(
 	notes: Notes,
 ): ServiceSpec {
 	if (guest === undefined) return given;
-	const own = given.highlyAvailable === true ? obstaclesOf(guest, given, cluster) : [];
-	obstacles.push(...own);
-	const service = withoutBlockedNodes(given, own, cluster);
+	const guestObstacles = given.highlyAvailable === true ? obstaclesOf(guest, given, cluster) : [];
+	obstacles.push(...guestObstacles);
+	const service = withoutBlockedNodes(given, guestObstacles, cluster);
 	const machine = machineOf({guest, server: service.server}, cluster, notes);
 	const allowed = allowedNodes(service, cluster);
 	const hosts = cluster.members.filter(
@@ -254,7 +254,8 @@ function nodeOf(
 ): string | undefined {
 	return [
 		guest?.node,
-		members.find(member => member.facts?.guests.some(own => own === guest) === true)?.name,
+		members.find(member => member.facts?.guests.some(candidate => candidate === guest) === true)
+			?.name,
 		facts.haServices.find(({value}) => value.id === id)?.value.node,
 		facts.replication.find(({value}) => value.guest === id.slice(3))?.value.source,
 	]

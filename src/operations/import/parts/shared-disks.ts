@@ -86,12 +86,12 @@ function multipathOf(
 	name: string,
 	notes: Notes,
 ): NonNullable<IscsiSpec['multipath']> {
-	const said = (wanted: string) => settings.find(({key}) => key === wanted);
-	const {value: written, isUncertain = true} = said('no_path_retry') ?? {};
+	const findSetting = (wanted: string) => settings.find(({key}) => key === wanted);
+	const {value: written, isUncertain = true} = findSetting('no_path_retry') ?? {};
 	const retry = written === 'queue' ? written : countOf(written);
 	const [polling, fail] = [
-		countOf(said('polling_interval')?.value),
-		countOf(said('fast_io_fail_tmo')?.value),
+		countOf(findSetting('polling_interval')?.value),
+		countOf(findSetting('fast_io_fail_tmo')?.value),
 	];
 	if (isUncertain) {
 		notes.questions.push({

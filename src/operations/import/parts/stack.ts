@@ -92,7 +92,7 @@ function isProxmox5(totem: ConfigSection | undefined, facts: Facts): boolean {
 	const [major] = versionOf(facts, 'corosync') ?? [];
 	if (major !== undefined) return major < 3;
 	return (
-		within(totem, 'interface').some(it => it.entries.has('ringnumber')) &&
+		within(totem, 'interface').some(candidate => candidate.entries.has('ringnumber')) &&
 		valueOf(totem, 'link_mode') === null &&
 		valueOf(totem, 'transport') !== 'knet'
 	);
@@ -196,7 +196,7 @@ function totemSpec(
 	};
 }
 
-/** Written only where it is not what the preset has: Proxmox VE encrypts, plain corosync does not. */
+/** Returns the `secauth` key, only if it differs from the preset's default: Proxmox VE encrypts, plain corosync does not. */
 function secauthOf(
 	totem: ConfigSection | undefined,
 	preset: StackSpec['preset'],
@@ -236,7 +236,9 @@ function linkSpecs(
 		const names = new Set(holders.map(([, name]) => name));
 		const [only] = names;
 		const section = within(totem, 'interface').find(
-			it => Number(valueOf(it, 'linknumber') ?? valueOf(it, 'ringnumber') ?? 0) === number,
+			candidate =>
+				Number(valueOf(candidate, 'linknumber') ?? valueOf(candidate, 'ringnumber') ?? 0) ===
+				number,
 		);
 		return only === undefined || missing.length > 0
 			? []
@@ -386,6 +388,8 @@ function deviceSpec(
 
 /** Returns the address that the nodes use, if the machine has several. */
 function addressAmong({interfaces}: Node, host: string | null): {readonly address?: string} {
-	const own = interfaces.flatMap(({addresses}) => addresses.map(bare));
-	return host !== null && own.length > 1 && own.includes(host) ? {address: host} : {};
+	const nodeAddresses = interfaces.flatMap(({addresses}) => addresses.map(bare));
+	return host !== null && nodeAddresses.length > 1 && nodeAddresses.includes(host)
+		? {address: host}
+		: {};
 }

@@ -37,10 +37,10 @@ export function reportSilentMeshNics(
 		if (server === undefined || node.isAssumed || !isStrict || isIpv6(address)) continue;
 		const {borrowing} = routedKernel(network, server, true);
 		const silent = node.interfaces.filter(
-			it =>
-				borrowing.includes(it.name) &&
-				!usesNextHop(it, node) &&
-				!it.extraLines.some(line => line.startsWith(`address ${address}/`)),
+			iface =>
+				borrowing.includes(iface.name) &&
+				!usesNextHop(iface, node) &&
+				!iface.extraLines.some(line => line.startsWith(`address ${address}/`)),
 		);
 		if (silent.length > 0)
 			serious(

@@ -72,8 +72,10 @@ export function readSwitchAnswer(answer: string, known: Known): SwitchAnswer {
 /** What a NIC may be called, the most exact first. A bond or bridge stands for its NICs. */
 function namesOf({node, name}: Nic, nodes: readonly Node[]): readonly (readonly string[])[] {
 	const interfaces = nodes.find(other => other.name === node)?.interfaces ?? [];
-	const above = interfaces.filter(it => nicsOf(it, interfaces).includes(name)).map(it => it.name);
-	return [[`${node}.${name}`], above.map(own => `${node}.${own}`), [node], [name], above];
+	const above = interfaces
+		.filter(iface => nicsOf(iface, interfaces).includes(name))
+		.map(iface => iface.name);
+	return [[`${node}.${name}`], above.map(upper => `${node}.${upper}`), [node], [name], above];
 }
 
 function requireKnown(word: string, {nics, nodes}: Known): void {
@@ -86,16 +88,16 @@ function requireKnown(word: string, {nics, nodes}: Known): void {
 	);
 }
 
-/** `null`: neither a bond nor a corosync link tells. */
+/** Guesses which of two switches a NIC goes to (0 or 1), by its place in its bond or by its corosync link. Returns `null` if it has neither. */
 function sideOf({node, name}: Nic, {nodes, links}: Known): number | null {
-	const own = nodes.find(other => other.name === node);
-	if (own === undefined) return null;
-	const bond = own.interfaces.find(({kind, ports}) => kind === 'bond' && ports.includes(name));
+	const nicNode = nodes.find(other => other.name === node);
+	if (nicNode === undefined) return null;
+	const bond = nicNode.interfaces.find(({kind, ports}) => kind === 'bond' && ports.includes(name));
 	const index =
 		bond?.ports.indexOf(name) ??
 		links.findIndex(({addresses}) => {
-			const holder = holderOf(own, addresses.get(node));
-			return holder !== undefined && nicsOf(holder, own.interfaces).includes(name);
+			const holder = holderOf(nicNode, addresses.get(node));
+			return holder !== undefined && nicsOf(holder, nicNode.interfaces).includes(name);
 		});
 	return index === -1 ? null : index % 2;
 }

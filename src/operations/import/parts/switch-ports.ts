@@ -13,14 +13,14 @@ export function switchPorts(
 ): (nic: Nic) => Pick<CableSpec, 'vlans'> {
 	const uses = nodes
 		.flatMap(({name: node, interfaces, isAssumed}) =>
-			interfaces.flatMap(it =>
-				it.addresses.map(address => ({
+			interfaces.flatMap(iface =>
+				iface.addresses.map(address => ({
 					node,
 					isAssumed,
-					from: it.from,
+					from: iface.from,
 					subnet: networkOf(address),
-					tag: wireTag(it, interfaces),
-					nics: nicsOf(it, interfaces),
+					tag: wireTag(iface, interfaces),
+					nics: nicsOf(iface, interfaces),
 				})),
 			),
 		)

@@ -23,15 +23,19 @@ export function switchesOf(
 	const byName = groupBy(uses, ({name}) => name);
 	const pairs = mlagPairs(cablings, nodes);
 	const isStack = answer?.isStack === true && byName.size > 1;
-	const switches = [...byName].map(([name, own]): [string, SwitchSpec] => {
-		const subnets = own.flatMap(({cabling}) => cabling.wire.subnets);
+	const switches = [...byName].map(([name, switchPlugs]): [string, SwitchSpec] => {
+		const subnets = switchPlugs.flatMap(({cabling}) => cabling.wire.subnets);
 		const pair = pairs.find(({names}) => names.includes(name));
 		return [
 			name,
 			{
 				title: `Carries ${subnets.length === 0 ? 'the guests’ network' : listed(subnets)}`,
-				...switchMtu({name, cablings: own.map(({cabling}) => cabling)}, {nodes, facts}, notes),
-				...(own.some(({multicast}) => multicast === false) && {multicast: false}),
+				...switchMtu(
+					{name, cablings: switchPlugs.map(({cabling}) => cabling)},
+					{nodes, facts},
+					notes,
+				),
+				...(switchPlugs.some(({multicast}) => multicast === false) && {multicast: false}),
 				...(isStack ? {stack: 'stack1'} : pair !== undefined && {mlag: pair.names.join('-')}),
 			},
 		];
@@ -67,23 +71,23 @@ function mlagPairs(cablings: readonly Cabling[], nodes: readonly Node[]): readon
 		interfaces
 			.filter(({mode}) => mode === '802.3ad' || mode === 'balance-tcp')
 			.map(({name, ports}) => {
-				const own = plugs.filter(({nic}) => nic.node === node && ports.includes(nic.name));
+				const bondPlugs = plugs.filter(({nic}) => nic.node === node && ports.includes(nic.name));
 				const state = facts?.lacp.find(({value}) => value.bond === name)?.value;
 				const works = state && state.hasPartner && state.idle.length === 0;
-				const isUp = interfaces.every(it => !ports.includes(it.name) || !it.isDown);
+				const isUp = interfaces.every(iface => !ports.includes(iface.name) || !iface.isDown);
 				return {
-					names: [...new Set(own.map(({to}) => to))].toSorted(),
+					names: [...new Set(bondPlugs.map(({to}) => to))].toSorted(),
 					works: isUp ? works : undefined,
 				};
 			})
 			.filter(({names}) => names.length === 2),
 	);
 	const pairs: Pair[] = [];
-	for (const own of groupBy(bonds, ({names}) => names.join(' ')).values()) {
-		const [{names}] = own;
-		const isProven = own.some(({works}) => works === true);
+	for (const sameSwitchBonds of groupBy(bonds, ({names}) => names.join(' ')).values()) {
+		const [{names}] = sameSwitchBonds;
+		const isProven = sameSwitchBonds.some(({works}) => works === true);
 		const isFree = pairs.every(pair => !pair.names.some(name => names.includes(name)));
-		if (isFree && (isProven || own.every(({works}) => works === undefined)))
+		if (isFree && (isProven || sameSwitchBonds.every(({works}) => works === undefined)))
 			pairs.push({names, isProven});
 	}
 	return pairs;

@@ -37,34 +37,34 @@ function networkOf(
 	kind: 'migration' | 'replication',
 	notes: Notes,
 ): Pick<NonNullable<TrafficSpec['migration']>, 'over'> {
-	const said = settingOf(facts, `${kind}_network`);
-	if (said === undefined) {
+	const setting = settingOf(facts, `${kind}_network`);
+	if (setting === undefined) {
 		return {};
 	}
-	const ports = members.map(node => [node.name, interfaceOn(node, said.value)?.name] as const);
+	const ports = members.map(node => [node.name, interfaceOn(node, setting.value)?.name] as const);
 	const lacking = ports.flatMap(([name, port]) => (port === undefined ? name : []));
 	if (lacking.length > 0) {
 		// Of a node without files, nobody knows the addresses.
 		const known = lacking.filter(name =>
 			members.some(node => node.name === name && !node.isAssumed),
 		);
-		const text = `The ${kind} network is ${said.value}, but the files show no address in it on ${listed(known)}. Without one, ${kind} fails there.`;
-		if (known.length > 0) serious(notes, text, said.from);
+		const text = `The ${kind} network is ${setting.value}, but the files show no address in it on ${listed(known)}. Without one, ${kind} fails there.`;
+		if (known.length > 0) serious(notes, text, setting.from);
 		return {};
 	}
-	comment(notes, ['traffic', kind, 'over'], placeText(said.from));
+	comment(notes, ['traffic', kind, 'over'], placeText(setting.from));
 	const named = ports.map(([name, port = '']) => [name, port] as const);
 	const [only, ...others] = new Set(named.map(([, port]) => port));
 	return {over: only !== undefined && others.length === 0 ? only : Object.fromEntries(named)};
 }
 
 function workersOf(facts: Facts, notes: Notes): {readonly workers?: number} {
-	const said = settingOf(facts, 'max_workers');
-	if (said === undefined || Number(said.value) < 1) {
+	const setting = settingOf(facts, 'max_workers');
+	if (setting === undefined || Number(setting.value) < 1) {
 		return {};
 	}
-	comment(notes, ['traffic', 'migration', 'workers'], `max_workers, ${placeText(said.from)}`);
-	return {workers: Math.min(Number(said.value), 1000)};
+	comment(notes, ['traffic', 'migration', 'workers'], `max_workers, ${placeText(setting.from)}`);
+	return {workers: Math.min(Number(setting.value), 1000)};
 }
 
 /** Returns a setting from each node's vzdump.conf, with `undefined` for a node that does not set it. */
@@ -72,9 +72,13 @@ function nodeDefaults(
 	{facts, members}: ImportedCluster,
 	key: Setting['key'],
 ): readonly (string | undefined)[] {
-	const own = members.flatMap(node => (node.facts ? [settingOf(node.facts, key)?.value] : []));
+	const memberValues = members.flatMap(node =>
+		node.facts ? [settingOf(node.facts, key)?.value] : [],
+	);
 	// A single file that belongs to no node stands for all.
-	return own.some(value => value !== undefined) ? own : [settingOf(facts, key)?.value];
+	return memberValues.some(value => value !== undefined)
+		? memberValues
+		: [settingOf(facts, key)?.value];
 }
 
 /** Returns the highest limit of any job, because a design has one limit for all. */

@@ -67,7 +67,7 @@ export function wiringOf(
 	const portOf = switchPorts(nodes, notes);
 	const down = new Set(
 		nodes.flatMap(node =>
-			node.interfaces.filter(it => it.isDown).map(it => `${node.name}.${it.name}`),
+			node.interfaces.filter(iface => iface.isDown).map(iface => `${node.name}.${iface.name}`),
 		),
 	);
 	askAboutMesh(mesh, notes);
@@ -88,7 +88,7 @@ export function wiringOf(
 		wiring: withMedia(wiring, nodes, notes),
 		told: cablings
 			.flatMap(({plugs, straight}) => [
-				...plugs.flatMap(({nic, isTold}) => (isTold ? nic : [])),
+				...plugs.flatMap(({nic, isKnown}) => (isKnown ? nic : [])),
 				...straight.flat(),
 			])
 			.map(endOf),

@@ -59,7 +59,7 @@ export const senderIn = (text: string): string | undefined =>
 	addressesIn(text)[0] ?? DOTTED_NAME.exec(text)?.[0];
 
 /** Returns the whole numbers that are no part of an address or a name. */
-const wholeNumbersIn = (text: string): readonly number[] =>
+const integersIn = (text: string): readonly number[] =>
 	(text.replaceAll(ADDRESS, ' ').match(/(?<![\w.+-])\d{1,9}(?!\.?\d)/g) ?? []).map(Number);
 
 const FIELD = pattern(String.raw`([\w-]{1,40}|[^\s\w=<:]{1,40}) {0,2}([=<]) ?(${NUMBER})`, 'g');
@@ -67,11 +67,11 @@ const FIELD = pattern(String.raw`([\w-]{1,40}|[^\s\w=<:]{1,40}) {0,2}([=<]) ?(${
 export function fieldsIn(text: string): readonly Field[] {
 	if (!/[=<]/.test(text)) return [];
 	const found = [...text.matchAll(FIELD)];
-	return found.map(({0: whole, 1: key = '', 2: relation, 3: value, index}, at) => ({
+	return found.map(({0: matched, 1: key = '', 2: relation, 3: value, index}, at) => ({
 		key,
 		value: numberOf(value),
 		isBelow: relation === '<',
-		after: text.slice(index + whole.length, found[at + 1]?.index),
+		after: text.slice(index + matched.length, found[at + 1]?.index),
 	}));
 }
 
@@ -102,17 +102,17 @@ export function unixHead(text: string): Head | null {
 	// In another script, an error message can begin like a head. It goes on with a sequence number.
 	if (address === undefined || (!text.includes('PING') && text.includes('='))) return null;
 	// iputils states the whole packet's size for IPv4. Otherwise only the payload is stated.
-	const [, whole] = /\d ?\((\d{1,5})\)/.exec(rest) ?? [];
+	const [, packetSize] = /\d ?\((\d{1,5})\)/.exec(rest) ?? [];
 	return {
 		program: /^: \d+ data bytes/.test(rest) ? 'bsd' : 'iputils',
 		to: [address, name],
 		source: addressesIn(rest)[0],
-		packetBytes: whole === undefined ? packetBytesOf(rest, address) : Number(whole),
+		packetBytes: packetSize === undefined ? packetBytesOf(rest, address) : Number(packetSize),
 	};
 }
 
 function packetBytesOf(text: string, address: string): number | null {
-	const [payload] = wholeNumbersIn(text);
+	const [payload] = integersIn(text);
 	return payload === undefined ? null : payload + PING_HEADERS_BYTES[familyOf(address)];
 }
 
@@ -122,10 +122,11 @@ const NAME_AND_ADDRESS = pattern(String.raw`(?<![\w.-])(?<name>${HOST}) \[(?<add
 export function windowsHead(text: string, answered: string | undefined): Head | null {
 	const addresses = addressesIn(text);
 	const named = NAME_AND_ADDRESS.exec(text)?.groups;
-	const address = named?.['address'] ?? addresses.find(one => one === answered) ?? addresses[0];
+	const address =
+		named?.['address'] ?? addresses.find(candidate => candidate === answered) ?? addresses[0];
 	if (address === undefined || !/[:：]$/.test(text) || text.includes('=')) return null;
 	const packetBytes = packetBytesOf(text.replace(NAME_AND_ADDRESS, ' '), address);
-	const source = addresses.find(one => one !== address);
+	const source = addresses.find(candidate => candidate !== address);
 	return packetBytes === null
 		? null
 		: {program: 'windows', to: [address, named?.['name'] ?? address], source, packetBytes};
@@ -157,7 +158,7 @@ function unixReply(
 	[sequence, ...rest]: readonly Field[],
 ): Reply | null {
 	const time = rest.at(-1);
-	const hasSize = wholeNumbersIn(lead.slice(0, lead.indexOf(address))).length > 0;
+	const hasSize = integersIn(lead.slice(0, lead.indexOf(address))).length > 0;
 	if (
 		sequence === undefined ||
 		time === undefined ||
@@ -195,7 +196,7 @@ export function unixCounts(text: string): {program: Program; counts: Counts} | n
 	const loss = PERCENTAGE.exec(text);
 	const lead = text.slice(0, loss?.index ?? 0);
 	// Duplicates and errors stand between the replies and the loss, each behind a `+`.
-	const counts = countsOf(wholeNumbersIn(lead).slice(-2));
+	const counts = countsOf(integersIn(lead).slice(-2));
 	if (loss === null || counts === null || /=|\d\/\d/.test(lead)) return null;
 	const lossPercent = 100 * (1 - counts.received / counts.sent);
 	const agrees = Math.abs(lossPercent - numberOf(loss[1] ?? loss[2])) < 1;
@@ -212,10 +213,11 @@ const countsAfterSigns = (text: string): readonly number[] =>
 
 /** Some languages break the line before the lost requests, so it takes the next line too. */
 export function windowsCounts(text: string, next: string): Counts | null {
-	const own = countsAfterSigns(text);
-	if (own.length < 2 || (own.length === 3 && windowsTimes(text) !== null)) return null;
-	const [, , lost] = [...own, ...countsAfterSigns(next)];
-	const counts = countsOf(own);
+	const signedCounts = countsAfterSigns(text);
+	if (signedCounts.length < 2 || (signedCounts.length === 3 && windowsTimes(text) !== null))
+		return null;
+	const [, , lost] = [...signedCounts, ...countsAfterSigns(next)];
+	const counts = countsOf(signedCounts);
 	return counts !== null && counts.sent - counts.received === lost ? counts : null;
 }
 

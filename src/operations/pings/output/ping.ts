@@ -41,11 +41,15 @@ export function pingRuns(lines: readonly OutputLine[]): ReadPings {
 	for (const [index, line] of lines.entries()) {
 		const at = {...line, index, fields: fieldsIn(line.text)};
 		// A chat can join several lines into one.
-		const read = [readHead, readReply, readCounts, readTimes].filter(one => one(at, reader));
+		const read = [readHead, readReply, readCounts, readTimes].filter(readLine =>
+			readLine(at, reader),
+		);
 		if (read.length === 0) readOther(at, reader);
 	}
 	const {readings, unread, stray} = reader;
-	const uncounted = readings.flatMap(one => (one.run.counts === null ? (one.unread ?? []) : []));
+	const uncounted = readings.flatMap(reading =>
+		reading.run.counts === null ? (reading.unread ?? []) : [],
+	);
 	return {runs: readings.map(closed), unread: [...unread, ...uncounted, ...(stray ? [stray] : [])]};
 }
 

@@ -21,10 +21,10 @@ export type DesignDifference = KeyDifference & {
 
 /** Lists the differences, except in corosync's section and the nodeids, which are compared in compiled form. */
 export function differencesOf(scope: Scope): readonly DesignDifference[] {
-	const isWhole = (found: KeyDifference): boolean =>
+	const isIndivisible = (found: KeyDifference): boolean =>
 		[found.before, found.after].some(Array.isArray) ||
 		(found.path.length > 1 && kindOf(scope, found) !== null);
-	return designDifferences({before: scope.old.spec, after: scope.next.spec}, isWhole)
+	return designDifferences({before: scope.old.spec, after: scope.next.spec}, isIndivisible)
 		.filter(found => !isLeftOut(found.path) && !isUnusedNicsOnly(scope, found))
 		.map(found => ({...found, kind: kindOf(scope, found) ?? 'other'}));
 }

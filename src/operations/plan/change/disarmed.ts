@@ -8,13 +8,14 @@ import type {Network} from '../../../model/network/network.types.ts';
 
 export type ChangePhase = {
 	readonly steps: readonly PlanStep[];
+	/** Whether the phase may interrupt quorum, so that an armed HA manager could fence a node. */
 	readonly isDelicate: boolean;
 	/** The nodes that run throughout the phase. */
 	readonly nodes: readonly DeviceId[];
 };
 
 /**
- * Disarms HA around delicate phases, once for each run of them. HA stays armed in other phases, because only then does
+ * Disarms HA around delicate phases, once for each sequence of consecutive ones. HA stays armed in other phases, because only then does
  * it move guests.
  */
 export function withHaDisarmedWhereDelicate(
@@ -35,7 +36,7 @@ export function withHaDisarmedWhereDelicate(
 			runs.push(phase);
 		}
 	}
-	// The proof leaves out guests that go to a new node, and may have none under HA.
+	// The simulated design leaves out guests that go to a new node, so it may have no HA guest and nothing to disarm.
 	const asSimulated = (step: PlanStep): PlanStep =>
 		hasWatchdogs(stage) ? step : {...step, scenario: []};
 	return runs.flatMap(({steps, isDelicate, nodes}, index) => {

@@ -98,8 +98,8 @@ function setLink(before: Ring | undefined, ring: Ring): readonly string[] {
 }
 
 function setNodes(before: Cluster, after: Cluster): readonly string[] {
-	const onlyIn = (one: Cluster, other: Cluster) =>
-		one.members.filter(({device}) => other.members.every(member => member.device !== device));
+	const onlyIn = (side: Cluster, other: Cluster) =>
+		side.members.filter(({device}) => other.members.every(member => member.device !== device));
 	return [
 		...[...onlyIn(before, after), ...onlyIn(after, before)].map(({device}) =>
 			perl(String.raw`s/\s*node \{[^}]*name: ${device}\s[^}]*\}//`),

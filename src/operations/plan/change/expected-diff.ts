@@ -17,8 +17,8 @@ export function expectedDiff(
 ): NonNullable<Commands['expected']> {
 	const hadDevice = before.settings.qdevice !== null;
 	const [was, is] = [settingsOf(before, hadDevice), settingsOf(after, hadDevice)];
-	const onlyIn = (own: readonly Setting[], others: readonly Setting[]): readonly string[] =>
-		own.filter(setting => !others.some(other => isSame(setting, other))).map(({line}) => line);
+	const onlyIn = (settings: readonly Setting[], others: readonly Setting[]): readonly string[] =>
+		settings.filter(setting => !others.some(other => isSame(setting, other))).map(({line}) => line);
 	const removed = [...onlyIn(was, is), 'config_version: N'];
 	const added = [...onlyIn(is, was), 'config_version: N+1'];
 	return {

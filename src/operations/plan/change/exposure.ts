@@ -1,4 +1,4 @@
-/** Which single failures would cost quorum in a state between two designs. */
+/** Forecasts which single failures would cost quorum at one step of a change. `stage` is the old design with all new hardware in place. */
 import {joined} from '../../../core/text.ts';
 import {groupBy} from '../../../core/group-by.ts';
 import type {DeviceId} from '../../../core/ids.ts';
@@ -25,7 +25,7 @@ type State = {
 
 export function exposureOf(stage: Network, {file, absent, down}: State): Exposure {
 	const cluster = clusterIn(file);
-	// The forecast takes a link's place for its number. Guests and storage have no say in quorum.
+	// The forecast expects a link's number to be its index, so the links are renumbered. Guests do not affect quorum, and are left out.
 	const rings = cluster.rings.map((ring, linkNumber) => ({...ring, linkNumber}));
 	const network = {
 		...stage,
@@ -33,7 +33,9 @@ export function exposureOf(stage: Network, {file, absent, down}: State): Exposur
 		workload: {...stage.workload, services: []},
 	};
 	const gone = [...down, ...absent.map(node => serverPart(stage, node))];
-	const failures = tableFailuresOf(stage).filter(({id}) => !gone.some(one => one.id === id));
+	const failures = tableFailuresOf(stage).filter(
+		({id}) => !gone.some(goneFailure => goneFailure.id === id),
+	);
 	const [now, ...after] = forecastAll(network, [
 		together(stage, gone),
 		...failures.map(failure => together(stage, [...gone, failure])),
@@ -41,16 +43,16 @@ export function exposureOf(stage: Network, {file, absent, down}: State): Exposur
 	return {hasQuorum: now === true, fatal: failures.filter((_, index) => after[index] !== true)};
 }
 
-/** `server pve1 or pve2 or the switch sw1`: those that are fatal now, and were not before. `null`: there are none. */
+/** Names the failures that are fatal now and were not before, such as `server pve1 or pve2 or the switch sw1`. Returns `null` if there are none. */
 export function newlyFatal(stage: Network, now: Exposure, before: Exposure): string | null {
 	const fresh = now.fatal.filter(failure => !before.fatal.includes(failure));
 	// A node's cables and daemons add nothing to the node itself.
 	const nodes = new Set(fresh.filter(({kind}) => kind === 'server').flatMap(({dead}) => [...dead]));
-	const own = fresh.filter(
+	const worthNaming = fresh.filter(
 		({kind}) => nodes.size === 0 || !['cable', 'uplink', 'nic', 'daemon'].includes(kind),
 	);
-	const kinds = [...groupBy(own, failureKind).values()].map(alike =>
-		failuresText(alike, tableFailuresOf(stage)),
+	const kinds = [...groupBy(worthNaming, failureKind).values()].map(sameKind =>
+		failuresText(sameKind, tableFailuresOf(stage)),
 	);
 	return kinds.length === 0 ? null : joined(kinds, 'or');
 }

@@ -17,8 +17,10 @@ function hardwareWords(differences: readonly DesignDifference[]): string {
 	const kinds = groupBy(differences, ({path}) =>
 		path.length > 2 ? 'interfaces' : (path[0] ?? ''),
 	);
-	const phrases = [...kinds].map(([section, own]) => {
-		const names = own.map(({path: [, name, , port]}) => [name, port].filter(Boolean).join('.'));
+	const phrases = [...kinds].map(([section, sectionDifferences]) => {
+		const names = sectionDifferences.map(({path: [, name, , port]}) =>
+			[name, port].filter(Boolean).join('.'),
+		);
 		return `the ${names.length === 1 ? section.replace(/(?<=ch)es$|s$/, '') : section} ${joined(nameRanges(names))}`;
 	});
 	return phrases.join(', and ');
@@ -29,7 +31,10 @@ const hardwareOnlyIn = (
 	differences: readonly DesignDifference[],
 ): readonly DesignDifference[] =>
 	differences.filter(
-		one => one.kind === 'hardware' && one.path[0] !== 'hosts' && one[side] !== undefined,
+		difference =>
+			difference.kind === 'hardware' &&
+			difference.path[0] !== 'hosts' &&
+			difference[side] !== undefined,
 	);
 
 export function prepareSteps(

@@ -54,8 +54,8 @@ function portChanges({old, next}: Scope): readonly PortChange[] {
 	const {ports} = lookupOf(old.network);
 	return next.network.devices
 		.filter(({kind}) => kind === 'server')
-		.flatMap(({id: device, ports: own}) =>
-			own.map(port => ({
+		.flatMap(({id: device, ports: serverPorts}) =>
+			serverPorts.map(port => ({
 				device,
 				port,
 				fromBytes: ports.get(portKey({device, port: port.name}))?.mtuBytes ?? port.mtuBytes,
@@ -88,24 +88,24 @@ const idOf = (sizes: Sizes, what: string): string =>
 	`mtu-${sizes.fromBytes}-${sizes.toBytes}-${what}`;
 
 function portFaults(changes: readonly PortChange[]): readonly Fault[] {
-	return [...groupBy(changes, change => idOf(change, change.port.name))].map(([id, own]) => ({
+	return [...groupBy(changes, change => idOf(change, change.port.name))].map(([id, sameFault]) => ({
 		fault: 'interface-mtu',
-		target: asRanges(own.map(({device}) => device)).map(name => `node:${name}`),
-		interface: own[0].port.name,
-		mtu: smaller(own[0]),
+		target: asRanges(sameFault.map(({device}) => device)).map(name => `node:${name}`),
+		interface: sameFault[0].port.name,
+		mtu: smaller(sameFault[0]),
 		id,
 	}));
 }
 
 function cableFaults(changes: readonly CableChange[]): readonly Fault[] {
 	const changed = changes.filter(({fromBytes, toBytes}) => fromBytes !== toBytes);
-	return [...groupBy(changed, change => idOf(change, 'cables'))].flatMap(([id, own]) =>
-		Array.from({length: Math.ceil(own.length / SCENARIO_LIMITS.targets)}, (_, part) => ({
+	return [...groupBy(changed, change => idOf(change, 'cables'))].flatMap(([id, cableGroup]) =>
+		Array.from({length: Math.ceil(cableGroup.length / SCENARIO_LIMITS.targets)}, (_, part) => ({
 			fault: 'impairment',
-			target: own
+			target: cableGroup
 				.slice(part * SCENARIO_LIMITS.targets, (part + 1) * SCENARIO_LIMITS.targets)
 				.map(({cable}) => `cable:${cable}`),
-			mtu: smaller(own[0]),
+			mtu: smaller(cableGroup[0]),
 			id: part === 0 ? id : `${id}-${part}`,
 		})),
 	);
@@ -153,9 +153,13 @@ function serverStep({old, next}: Scope, changes: readonly PortChange[]): readonl
 		return [];
 	}
 	const isLowered = first.toBytes < first.fromBytes;
-	const shown = blocks(changes, (own, device) => [
-		...own.map(({port}) => shellLine(['ip', 'link', 'show', 'dev', port.name])),
-		...permanentLines(next.network, {device, ports: own.map(({port}) => port.name)}, 'mtu'),
+	const shown = blocks(changes, (deviceChanges, device) => [
+		...deviceChanges.map(({port}) => shellLine(['ip', 'link', 'show', 'dev', port.name])),
+		...permanentLines(
+			next.network,
+			{device, ports: deviceChanges.map(({port}) => port.name)},
+			'mtu',
+		),
 	]);
 	const hasStorage = sharedStores(old.network).length > 0;
 	return [
@@ -202,7 +206,7 @@ function serverStep({old, next}: Scope, changes: readonly PortChange[]): readonl
 /** Groups the commands into blocks. Servers with the same lines share one. */
 function blocks(
 	changes: readonly PortChange[],
-	linesOf: (own: readonly PortChange[], device: DeviceId) => readonly string[],
+	linesOf: (deviceChanges: readonly PortChange[], device: DeviceId) => readonly string[],
 ): readonly Commands[] {
 	const byServer = groupBy(changes, ({device}) => device);
 	return runEach([...byServer.keys()], device => linesOf(byServer.get(device) ?? [], device));
@@ -212,8 +216,8 @@ function blocks(
 function setMtu(network: Network, changes: readonly PortChange[]): readonly Commands[] {
 	const rank = ({device, port, fromBytes, toBytes}: PortChange): number =>
 		Math.sign(toBytes - fromBytes) * withPortsBeneath(network, {device, port: port.name}).length;
-	return blocks(changes, own =>
-		own
+	return blocks(changes, deviceChanges =>
+		deviceChanges
 			.toSorted((a, b) => rank(a) - rank(b))
 			.map(({port, toBytes}) =>
 				shellLine(['ip', 'link', 'set', 'dev', port.name, 'mtu', String(toBytes)]),
@@ -226,12 +230,13 @@ function fullSizePings(changes: readonly PortChange[]): readonly Commands[] {
 	const ends = changes.flatMap(change =>
 		change.port.addresses.map(address => ({...change, address})),
 	);
-	return [...groupBy(ends, ({address}) => subnetOf(address)).values()].flatMap(own => {
+	return [...groupBy(ends, ({address}) => subnetOf(address)).values()].flatMap(subnetEnds => {
 		const bytes =
-			Math.min(...own.map(({toBytes}) => toBytes)) - PING_HEADERS_BYTES[own[0].address.family];
-		const addresses = shellLine(own.map(({address}) => address.address));
+			Math.min(...subnetEnds.map(({toBytes}) => toBytes)) -
+			PING_HEADERS_BYTES[subnetEnds[0].address.family];
+		const addresses = shellLine(subnetEnds.map(({address}) => address.address));
 		return run(
-			own.map(({device}) => device),
+			subnetEnds.map(({device}) => device),
 			`for address in ${addresses}; do ping -q -c 3 -M do -s ${bytes} "$address" || echo "FAILED: $address"; done`,
 		);
 	});

@@ -14,7 +14,7 @@ export function notPlanned(
 	differences: readonly DesignDifference[],
 ): readonly string[] {
 	const others = differences.filter(({kind}) => kind === 'other');
-	const alike = groupBy(others, ({path: [section, , ...rest], ...values}) =>
+	const bySameChange = groupBy(others, ({path: [section, , ...rest], ...values}) =>
 		JSON.stringify([section, rest, verbOf(values)]),
 	);
 	const needed = stillNeeded(scope, differences);
@@ -29,7 +29,7 @@ export function notPlanned(
 		...addressChanges(scope, differences).flatMap(({node, before, keptFor}) =>
 			keptFor === null ? [] : `${node} keeps ${before ?? ''}: ${keptFor}.`,
 		),
-		...[...alike.values()].map(differenceLine),
+		...[...bySameChange.values()].map(differenceLine),
 	];
 }
 
@@ -94,7 +94,7 @@ function nodeidLines(scope: Scope): readonly string[] {
 		const written = valueOf(valueOf(scope.next.spec.servers, node), 'nodeid');
 		return typeof written === 'number' &&
 			written !== nodeid &&
-			!scope.removed.some(one => one === node)
+			!scope.removed.some(removedNode => removedNode === node)
 			? `${node} has the nodeid ${nodeid} after the plan, not ${written}: a node keeps its nodeid, and a new one gets one that the old cluster does not use.`
 			: [];
 	});

@@ -19,35 +19,35 @@ type Purpose =
 	| {readonly kind: 'add-link' | 'remove-link'; readonly ring: Ring; readonly isTemporary: boolean}
 	| {readonly kind: 'timers' | 'knet-mtu' | 'overrides' | 'add-qdevice' | 'remove-qdevice'};
 
-/** The files of both designs, with the nodes of both. */
+/** Returns corosync.conf before and after the change. A link that stays lists the addresses of the removed and the added nodes in both. */
 export function endsOf(
 	{old, next, kept}: Scope,
 	stage: Cluster,
 ): readonly [first: ConfigFile, last: ConfigFile] {
-	const fileOf = (own: Cluster, other: Cluster): ConfigFile => ({
+	const fileOf = (cluster: Cluster, other: Cluster): ConfigFile => ({
 		version: 1,
-		nodes: nodesOf(stage).filter(node => nodesOf(own).includes(node)),
+		nodes: nodesOf(stage).filter(node => nodesOf(cluster).includes(node)),
 		settings: {
 			...stage,
-			rings: own.rings.map(ring => {
-				const twin = other.rings.find(one => isSameLink(one, ring, kept));
-				const others = twin?.addresses.filter(({device}) => !kept.includes(device)) ?? [];
+			rings: cluster.rings.map(ring => {
+				const counterpart = other.rings.find(candidate => isSameLink(candidate, ring, kept));
+				const others = counterpart?.addresses.filter(({device}) => !kept.includes(device)) ?? [];
 				return {...ring, addresses: [...ring.addresses, ...others]};
 			}),
 			quorum: {
 				...stage.quorum,
-				twoNode: own.quorum.twoNode,
-				expectedVotes: own.quorum.expectedVotes,
+				twoNode: cluster.quorum.twoNode,
+				expectedVotes: cluster.quorum.expectedVotes,
 			},
-			knetMtuBytes: own.knetMtuBytes,
-			qdevice: stage.qdevice && own.qdevice,
+			knetMtuBytes: cluster.knetMtuBytes,
+			qdevice: stage.qdevice && cluster.qdevice,
 		},
-		totem: writtenTotemOf(own.totem),
+		totem: writtenTotemOf(cluster.totem),
 	});
 	return [fileOf(old.cluster, next.cluster), fileOf(next.cluster, old.cluster)];
 }
 
-type Journey = {
+type EditSequence = {
 	readonly scope: Scope;
 	readonly last: ConfigFile;
 	file: ConfigFile;
@@ -59,51 +59,51 @@ export function editsBetween(
 	[first, last]: readonly [ConfigFile, ConfigFile],
 	dead: readonly DeviceId[],
 ): readonly Edit[] {
-	const journey: Journey = {scope, last, file: first, edits: []};
+	const sequence: EditSequence = {scope, last, file: first, edits: []};
 	const {added, removed} = scope;
 	const alive = removed.filter(node => !dead.includes(node));
 	removeNodes(
-		journey,
+		sequence,
 		removed.filter(node => dead.includes(node)),
 	);
 	const isSlower = reformationMs(last) >= reformationMs(first);
 	if (isSlower) {
-		setTimers(journey);
+		setTimers(sequence);
 	}
 	const knetMtuBytes = Math.min(last.settings.knetMtuBytes ?? Infinity, loweredLinkMtuBytes(scope));
 	if (knetMtuBytes < (first.settings.knetMtuBytes ?? Infinity)) {
-		edit(journey, {kind: 'knet-mtu'}, {knetMtuBytes});
+		edit(sequence, {kind: 'knet-mtu'}, {knetMtuBytes});
 	}
 	const areNodesChanged = added.length + removed.length > 0;
 	if (areNodesChanged || !isSame(first.settings.qdevice, last.settings.qdevice)) {
-		edit(journey, {kind: 'remove-qdevice'}, {qdevice: null});
-		if (!isPcs(journey)) {
-			setOverrides(journey, {twoNode: false, expectedVotes: null});
+		edit(sequence, {kind: 'remove-qdevice'}, {qdevice: null});
+		if (!isPcs(sequence)) {
+			setOverrides(sequence, {twoNode: false, expectedVotes: null});
 		}
 	}
-	// A node that goes has no address on a new link, and a new node has none on an old link.
+	// A removed node has no address on a new link, so it leaves before the links change. A new node has none on an old link, so it joins afterwards.
 	const goFirst = hasNewLinks(scope) ? alive : [];
-	removeNodes(journey, goFirst);
-	changeLinks(journey);
+	removeNodes(sequence, goFirst);
+	changeLinks(sequence);
 	for (const node of added) {
-		editNodes(journey, {kind: 'add-node', node}, [...journey.file.nodes, node]);
+		editNodes(sequence, {kind: 'add-node', node}, [...sequence.file.nodes, node]);
 	}
 	removeNodes(
-		journey,
+		sequence,
 		alive.filter(node => !goFirst.includes(node)),
 	);
 	edit(
-		journey,
+		sequence,
 		{kind: 'add-qdevice'},
-		{qdevice: journey.file.settings.qdevice ?? last.settings.qdevice},
+		{qdevice: sequence.file.settings.qdevice ?? last.settings.qdevice},
 	);
-	setOverrides(journey, last.settings.quorum);
-	setTimers(journey);
-	edit(journey, {kind: 'knet-mtu'}, {knetMtuBytes: last.settings.knetMtuBytes});
-	return journey.edits;
+	setOverrides(sequence, last.settings.quorum);
+	setTimers(sequence);
+	edit(sequence, {kind: 'knet-mtu'}, {knetMtuBytes: last.settings.knetMtuBytes});
+	return sequence.edits;
 }
 
-/** knet finds a smaller MTU only at its next discovery, and the ring stalls until then, unless `knet_mtu` has told it before. */
+/** knet finds a smaller MTU only at its next discovery, and the ring stalls until then, unless `knet_mtu` was lowered first. */
 function loweredLinkMtuBytes({old, next}: Scope): number {
 	const {ports} = lookupOf(next.network);
 	const sizes = old.cluster.rings
@@ -118,21 +118,27 @@ function loweredLinkMtuBytes({old, next}: Scope): number {
 }
 
 export const hasNewLinks = ({old, next, kept}: Scope): boolean =>
-	next.cluster.rings.some(ring => !old.cluster.rings.some(one => isSameLink(one, ring, kept)));
+	next.cluster.rings.some(
+		ring => !old.cluster.rings.some(candidate => isSameLink(candidate, ring, kept)),
+	);
 
 function reformationMs({totem}: ConfigFile): number {
 	const {effectiveTokenMs, consensusMs} = totemSettings(totem, 3);
 	return effectiveTokenMs + consensusMs;
 }
 
-const isPcs = ({scope}: Journey): boolean => scope.old.cluster.preset === 'rhel-ha';
+const isPcs = ({scope}: EditSequence): boolean => scope.old.cluster.preset === 'rhel-ha';
 
 /** What an edit replaces: the file's node list, its timers, or some of its other settings. */
 type Changes = Partial<Pick<ConfigFile, 'nodes' | 'totem'> & Omit<Cluster, 'totem'>>;
 
-/** Nothing is added if nothing changes. */
-function edit(journey: Journey, purpose: Purpose, {nodes, totem, ...settings}: Changes): void {
-	const before = journey.file;
+/** Appends an edit that makes these changes to the current file. It appends nothing if the file would stay the same. */
+function edit(
+	sequence: EditSequence,
+	purpose: Purpose,
+	{nodes, totem, ...settings}: Changes,
+): void {
+	const before = sequence.file;
 	const changed = {
 		...before,
 		nodes: nodes ?? before.nodes,
@@ -144,73 +150,73 @@ function edit(journey: Journey, purpose: Purpose, {nodes, totem, ...settings}: C
 	}
 	const {quorum, qdevice} = changed.settings;
 	// pcs writes two_node by itself whenever it changes the nodes or the QDevice.
-	const setsTwoNode = isPcs(journey) && /-(node|qdevice)$/.test(purpose.kind);
+	const setsTwoNode = isPcs(sequence) && /-(node|qdevice)$/.test(purpose.kind);
 	const twoNode = setsTwoNode
 		? changed.nodes.length === 2 && qdevice === null && !quorum.autoTieBreaker
 		: quorum.twoNode;
-	journey.file = {
+	sequence.file = {
 		...changed,
 		version: before.version + 1,
 		settings: {...changed.settings, quorum: {...quorum, twoNode}},
 	};
-	journey.edits.push({...purpose, before, after: journey.file});
+	sequence.edits.push({...purpose, before, after: sequence.file});
 }
 
-function editNodes(journey: Journey, purpose: Purpose, nodes: readonly DeviceId[]): void {
-	edit(journey, purpose, {
-		nodes: nodesOf(journey.file.settings).filter(node => nodes.includes(node)),
+function editNodes(sequence: EditSequence, purpose: Purpose, nodes: readonly DeviceId[]): void {
+	edit(sequence, purpose, {
+		nodes: nodesOf(sequence.file.settings).filter(node => nodes.includes(node)),
 	});
 }
 
-function removeNodes(journey: Journey, nodes: readonly DeviceId[]): void {
+function removeNodes(sequence: EditSequence, nodes: readonly DeviceId[]): void {
 	for (const node of nodes) {
 		editNodes(
-			journey,
+			sequence,
 			{kind: 'remove-node', node},
-			journey.file.nodes.filter(one => one !== node),
+			sequence.file.nodes.filter(other => other !== node),
 		);
 	}
 }
 
 function setOverrides(
-	journey: Journey,
+	sequence: EditSequence,
 	{twoNode, expectedVotes}: Pick<Cluster['quorum'], 'twoNode' | 'expectedVotes'>,
 ): void {
 	edit(
-		journey,
+		sequence,
 		{kind: 'overrides'},
-		{quorum: {...journey.file.settings.quorum, twoNode, expectedVotes}},
+		{quorum: {...sequence.file.settings.quorum, twoNode, expectedVotes}},
 	);
 }
 
 /** Sets corosync's timers, with the priorities and heartbeats of the links that stay. */
-function setTimers(journey: Journey): void {
-	const {file, last, scope} = journey;
+function setTimers(sequence: EditSequence): void {
+	const {file, last, scope} = sequence;
 	const rings = file.settings.rings.map(ring => {
 		const wanted = ringNumbered(last, ring.linkNumber);
 		return wanted !== undefined && isSameLink(ring, wanted, scope.kept)
 			? {...ring, knetLinkPriority: wanted.knetLinkPriority, heartbeat: wanted.heartbeat}
 			: ring;
 	});
-	edit(journey, {kind: 'timers'}, {rings, totem: last.totem});
+	edit(sequence, {kind: 'timers'}, {rings, totem: last.totem});
 }
 
 export const ringNumbered = ({settings}: ConfigFile, number: number): Ring | undefined =>
 	settings.rings.find(({linkNumber}) => linkNumber === number);
 
 /** corosync refuses a new address on a link that it has. So such a link is removed and added again, while another one carries the ring. */
-function changeLinks(journey: Journey): void {
-	const {last, scope} = journey;
-	const rings = (): readonly Ring[] => journey.file.settings.rings;
+function changeLinks(sequence: EditSequence): void {
+	const {last, scope} = sequence;
+	const rings = (): readonly Ring[] => sequence.file.settings.rings;
 	const add = (ring: Ring, isTemporary = false): void => {
 		const all = [...rings(), ring].sort((a, b) => a.linkNumber - b.linkNumber);
-		edit(journey, {kind: 'add-link', ring, isTemporary}, {rings: all});
+		edit(sequence, {kind: 'add-link', ring, isTemporary}, {rings: all});
 	};
 	const remove = (ring: Ring, isTemporary = false): void => {
 		const others = rings().filter(({linkNumber}) => linkNumber !== ring.linkNumber);
-		edit(journey, {kind: 'remove-link', ring, isTemporary}, {rings: others});
+		edit(sequence, {kind: 'remove-link', ring, isTemporary}, {rings: others});
 	};
-	const before = journey.file;
+	const before = sequence.file;
 	for (const ring of last.settings.rings.filter(
 		({linkNumber}) => !ringNumbered(before, linkNumber),
 	)) {

@@ -43,7 +43,7 @@ export type ChangeRequest = {
 	readonly next: Side;
 	/** Parts of the old design that are down already. */
 	readonly down: readonly Failure[];
-	/** The cluster was read, and its release has no `disarm-ha`. */
+	/** Whether the running cluster was read, and its release has no `disarm-ha` command. */
 	readonly lacksDisarmCommand: boolean;
 	readonly checksBeforeEmptying: (node: DeviceId) => readonly PlanStep[];
 	/** Compiles the new design with a patch. Throws a RingproofError with the mistakes of the result. */
@@ -99,7 +99,7 @@ export function planChange(request: ChangeRequest): Plan {
 	const down = request.down.map(({id}) => findPart(stage, id));
 	const change = {...request, scope, differences, stage, first, last, down, dead};
 	const edits = editsBetween(scope, [first, last], dead);
-	const flaw = [first, ...edits.map(({after}) => after)].map(flawOf).find(one => one !== null);
+	const flaw = [first, ...edits.map(({after}) => after)].map(flawOf).find(found => found !== null);
 	if (flaw !== undefined) {
 		return {
 			...blank,

@@ -52,13 +52,13 @@ function creationSteps(
 	{where, text}: {readonly where: string; readonly text: string},
 ): readonly PlanStep[] {
 	const byNode = groupBy(jobs, ({guest}) => guest.server);
-	const each = (line: (job: Job) => string) =>
-		[...byNode].flatMap(([node, own]) => run([node], own.map(line)));
+	const runForJobs = (line: (job: Job) => string) =>
+		[...byNode].flatMap(([node, nodeJobs]) => run([node], nodeJobs.map(line)));
 	const step: PlanStep = {
 		...BY_HAND,
 		title: `Replicate ${guestsText(network, [...new Set(jobs.map(({guest}) => guest.name))])} ${where}`,
 		text: `${text} That node needs a ZFS pool of the same name, and storage.cfg has to allow it there.`,
-		commands: each(job => {
+		commands: runForJobs(job => {
 			const schedule = scheduleOf(job.guest.replication?.everyMs ?? 0);
 			return `pvesr create-local-job ${jobId(job)} ${shellLine([job.target, '--schedule', schedule])}`;
 		}),
@@ -66,7 +66,10 @@ function creationSteps(
 			text: 'Every replication job is `OK`, and the new ones have a `LastSync`. The first run copies the whole disk.',
 			commands: run([...byNode.keys()], 'pvesr status'),
 		},
-		wayBack: {text: 'Delete the new jobs.', commands: each(job => `pvesr delete ${jobId(job)}`)},
+		wayBack: {
+			text: 'Delete the new jobs.',
+			commands: runForJobs(job => `pvesr delete ${jobId(job)}`),
+		},
 	};
 	return jobs.length > 0 && proxmoxVersion(network) > 0 ? [step] : [];
 }
@@ -82,7 +85,7 @@ type Deletion = {
 	readonly isDead: boolean;
 };
 
-/** A migration turns the job to its target round, so the jobs of the guests that have left lead to this node too. */
+/** Deletes the jobs that replicate to a removed node. A migration reverses a job's direction, so that includes the guests that have left it. */
 export function jobDeletionSteps(
 	network: Network,
 	node: DeviceId,
@@ -92,7 +95,7 @@ export function jobDeletionSteps(
 		({server, replication}) =>
 			replication !== null && [server, ...replication.devices].includes(node),
 	);
-	const one = on.slice(0, 1);
+	const firstNode = on.slice(0, 1);
 	const name = shellLine([node]);
 	const step: PlanStep = {
 		...BY_HAND,
@@ -100,11 +103,11 @@ export function jobDeletionSteps(
 		text:
 			`${isDead ? 'The node cannot clean up, so this needs `--force`.' : 'The removal runs in the background, and needs the node.'} ` +
 			'A guest whose only job goes has no replica, unless the new design gives it another.',
-		commands: run(one, [
+		commands: run(firstNode, [
 			`ids=$(pvesr list | awk -v target=local/${name} '$2 == target {print $1}')`,
 			`for id in $ids; do pvesr delete "$id"${isDead ? ' --force' : ''}; done`,
 		]),
-		check: {text: `No job has the target ${node}.`, commands: run(one, 'pvesr list')},
+		check: {text: `No job has the target ${node}.`, commands: run(firstNode, 'pvesr list')},
 		ifFails: 'Wait a few minutes for the next run of the replication, and look again.',
 		wayBack: null,
 	};

@@ -84,7 +84,7 @@ function cephOrder({old, next}: Scope): string {
 		);
 	const hosts = [...new Set(daemons(next))];
 	const count = (side: Side, host: DeviceId): number =>
-		daemons(side).filter(one => one === host).length;
+		daemons(side).filter(daemonHost => daemonHost === host).length;
 	const fresh = hosts.filter(host => count(next, host) > count(old, host));
 	const first =
 		fresh.length === 0
@@ -108,7 +108,7 @@ export function whyNotEmptied({old, next, removed}: Scope): string | null {
 }
 
 function shortages(network: Network, {name, server, storage}: Guest): readonly string[] {
-	const disk = diskUsage(network).find(one => one.server === server && storage === 'local');
+	const disk = diskUsage(network).find(usage => usage.server === server && storage === 'local');
 	const free = {
 		memory: freeMemoryBytes(network, server),
 		disk: disk === undefined ? 0 : (disk.totalBytes ?? Infinity) - disk.localBytes - disk.copyBytes,
@@ -191,7 +191,7 @@ function emptySteps(
 	const byHand = moves.filter(
 		([guest]) => !(hasRule(guest) && guest.failback && isProxmoxNode(network, from)),
 	);
-	// The way back starts on the targets, and only the stage has the new nodes among its members.
+	// The rollback starts on the target nodes. Only `stage`, the old design with all new hardware, has the new nodes among its members.
 	const withNewNodes = {...network, cluster: stage.cluster};
 	const migration =
 		byHand.length === 0

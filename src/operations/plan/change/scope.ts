@@ -20,7 +20,7 @@ export type Scope = {
 	readonly kept: readonly DeviceId[];
 	readonly added: readonly DeviceId[];
 	readonly removed: readonly DeviceId[];
-	/** What the new nodes, links and QDevice need, and what only the old ones did. Either design may have it already. */
+	/** `coming` is what the new nodes, links and QDevice need, and `going` what only the old ones needed. Both designs may contain either. */
 	readonly coming: Hardware;
 	readonly going: Hardware;
 };
@@ -53,8 +53,8 @@ export function scopeOf(old: Side, next: Side): Scope {
 }
 
 /** Whether the nodes that stay have the same addresses on both links. */
-export const isSameLink = (one: Ring, other: Ring, kept: readonly DeviceId[]): boolean =>
-	kept.every(node => addressOn(one, node) === addressOn(other, node));
+export const isSameLink = (ring: Ring, other: Ring, kept: readonly DeviceId[]): boolean =>
+	kept.every(node => addressOn(ring, node) === addressOn(other, node));
 
 export const addressOn = ({addresses}: Ring, node: DeviceId): string | undefined =>
 	addresses.find(({device}) => device === node)?.address;
@@ -76,19 +76,21 @@ function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
 	const arbiterEnds = (arbiter === undefined ? [] : deviceOf(network, arbiter).ports)
 		.filter(({addresses}) =>
 			addresses.some(
-				one =>
-					subnets.includes(subnetOf(one)) ||
-					(one.address === cluster.qdevice?.address && one.address !== other.qdevice?.address),
+				held =>
+					subnets.includes(subnetOf(held)) ||
+					(held.address === cluster.qdevice?.address && held.address !== other.qdevice?.address),
 			),
 		)
 		.flatMap(({name}) => (arbiter === undefined ? [] : {device: arbiter, port: name}));
 	const ends: readonly PortRef[] = [...linkEnds, ...arbiterEnds];
 	const ports = new Set(ends.flatMap(end => withPortsBeneath(network, end)).map(portKey));
 	const isOwn = (end: PortRef): boolean => machines.has(end.device) || ports.has(portKey(end));
-	const own = network.cables.filter(({a, b}) => isOwn(a) || isOwn(b));
+	const attachedCables = network.cables.filter(({a, b}) => isOwn(a) || isOwn(b));
 	const servers = new Set(network.devices.filter(({kind}) => kind === 'server').map(({id}) => id));
 	const forwarders = new Set([
-		...own.flatMap(({a, b}) => [a.device, b.device]).filter(device => !servers.has(device)),
+		...attachedCables
+			.flatMap(({a, b}) => [a.device, b.device])
+			.filter(device => !servers.has(device)),
 		...network.segments
 			.filter(segment => segment.ports.some(isOwn))
 			.flatMap(({switches}) => switches),
@@ -99,13 +101,13 @@ function hardwareOnlyOf({network, cluster}: Side, other: Cluster): Hardware {
 	return {
 		machines,
 		ports,
-		cables: new Set([...own, ...trunks].map(({id}) => id)),
+		cables: new Set([...attachedCables, ...trunks].map(({id}) => id)),
 		forwarders,
 		overlays: new Set(ends.flatMap(end => portOf(network, end).overlay ?? [])),
 	};
 }
 
-/** The interface first, and its NICs last. */
+/** Lists an interface and all that it is built on, the NICs last. */
 export function withPortsBeneath(network: Network, {device, port}: PortRef): readonly PortRef[] {
 	const {over} = portOf(network, {device, port});
 	const beneath = over === null ? [] : over.kind === 'vlan' ? [over.port] : over.ports;

@@ -1,5 +1,5 @@
 /**
- * The design that a change is proven on: the old one, with all hardware that the plan adds already in place. Its corosync
+ * Builds the staging design, on which a change is simulated: the old one, with all hardware that the plan adds already in place. Its corosync
  * section only has to name every node and the QDevice, since the scenario says what corosync.conf holds at each step.
  */
 import {isSame, keysOf, mergePatch, valueOf} from '../../../core/merge-patch.ts';
@@ -43,7 +43,7 @@ function withValue(
 ): Mapping {
 	const inner = rest.length === 0 ? value : withValue(valueOf(holder, key), rest, value);
 	const entries = keysOf(holder, {[key]: inner}).map(
-		own => [own, own === key ? inner : valueOf(holder, own)] as const,
+		entryKey => [entryKey, entryKey === key ? inner : valueOf(holder, entryKey)] as const,
 	);
 	return Object.fromEntries(entries.filter(([, kept]) => kept !== undefined));
 }
@@ -67,14 +67,14 @@ function settingsFor(scope: Scope, difference: DesignDifference): readonly Setti
 	}
 }
 
-/** The design does not load without the site or the fence device of a new node. */
+/** Whether a difference is a new site or a new node's fence device. The staging design would not load without them. */
 function isNeededToLoad({added}: Scope, {path, before, after}: DesignDifference): boolean {
 	return path[0] === 'sites'
 		? before === undefined
 		: path[1] === 'fencing' && (mentions(path, added) || mentions(after, added));
 }
 
-/** A server that is ever a member is one, and so with an arbiter. */
+/** A server whose role changes is a member in the staging design if it is one in either design, and otherwise an arbiter. */
 function roleOnStage(before: unknown, after: unknown): unknown {
 	const roles = [before ?? 'member', after ?? 'member'];
 	return roles.includes('member') ? 'member' : 'arbiter';
@@ -113,7 +113,7 @@ function mtuBytesAt({spec, network}: Side, path: readonly string[]): number {
 	return typeof written === 'number' ? written : section === 'cables' ? Infinity : 1500;
 }
 
-/** Guests and storage have left the nodes that are removed. A guest that goes to a new node is left out of the proof. */
+/** Returns the settings that move guests and storage off the removed nodes. A guest that goes to a new node is left out of the simulation. */
 function emptiedNodes({old, next, added, removed}: Scope): readonly Setting[] {
 	const guests = Object.entries(old.spec.services ?? {}).filter(([, guest]) =>
 		mentions(guest, removed),

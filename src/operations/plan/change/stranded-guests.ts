@@ -79,10 +79,10 @@ export function recoverySteps(
 		...BY_HAND,
 		title: `Recover ${namesOf(byStep)} from ${homes}`,
 		text: `First cut the power of ${homes}: a guest that runs twice destroys its disk. Nothing else restarts a guest outside HA.`,
-		commands: targets.flatMap(([to, own]) =>
+		commands: targets.flatMap(([to, movedGuests]) =>
 			run(
 				[to],
-				own.flatMap(({guest}) => recoveryLines(guest, to)),
+				movedGuests.flatMap(({guest}) => recoveryLines(guest, to)),
 			),
 		),
 		check: listing(
@@ -103,7 +103,7 @@ export function recoverySteps(
 					},
 	};
 	const places = [...groupBy(byManager, ({to}) => to)].map(
-		([to, own]) => `${namesOf(own)} to ${to}`,
+		([to, movedGuests]) => `${namesOf(movedGuests)} to ${to}`,
 	);
 	const verify: PlanStep = {
 		...BY_HAND,

@@ -1,4 +1,4 @@
-/** The migration and replication networks in datacenter.cfg follow the addresses that a change gives the nodes. */
+/** Updates the migration and replication networks in datacenter.cfg when a change gives the nodes new addresses. */
 import {joined} from '../../../core/text.ts';
 import {isSame, valueOf} from '../../../core/merge-patch.ts';
 import {isInSubnet} from '../../../model/network/subnet.ts';
@@ -30,7 +30,9 @@ export const transferLeftOn = (scope: Scope, address: string): Transfer | undefi
 export function transferNetworkSteps(scope: Scope): readonly PlanStep[] {
 	const {old, next, kept} = scope;
 	// Before version 9, replication has no option of its own.
-	const options = TRANSFERS.filter(one => one === 'migration' || proxmoxVersion(old.network) >= 9);
+	const options = TRANSFERS.filter(
+		transfer => transfer === 'migration' || proxmoxVersion(old.network) >= 9,
+	);
 	const moves = options.flatMap(transfer => {
 		const ends = next.network.traffic[transfer].ends ?? [];
 		const before = subnetFor(old.network, old.network.traffic[transfer].ends ?? []);

@@ -8,7 +8,7 @@ import type {ScenarioStep} from '../../procedures/step.types.ts';
 import {asRanges} from '../../procedures/shell.ts';
 import {ringNumbered} from './order.ts';
 
-/** `null`: the file does not have the key. */
+/** Keys of corosync.conf with their values. A value of `null` means that the file does not have the key. */
 export type Keys = Readonly<Record<string, number | boolean | string | null>>;
 
 export const totemKeys = ({totem, settings}: ConfigFile): Keys => ({
@@ -100,7 +100,7 @@ function writtenLink(
 	};
 }
 
-/** An interface stands for its first address. */
+/** Returns a link's `over` key. It names the interface if the link uses that interface's first address, and otherwise the address. */
 function overOf(stage: Network, {addresses}: Ring): string | Keys {
 	const names = addresses.map(end =>
 		portOf(stage, end).addresses[0]?.address === end.address ? end.port : end.address,

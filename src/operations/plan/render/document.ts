@@ -23,14 +23,14 @@ export function planDocument(plan: Plan): Document {
 	const {title, answer, reason, steps, assumptions} = plan;
 	const tone = plan.onlyIf === undefined ? TONES[answer] : 'unknown';
 	const sections = [...plan.sections, {id: 'assumed', title: 'Assumed', lines: assumptions}];
-	const later = sections.filter(one => isBackground(plan, one));
+	const later = sections.filter(candidate => isBackground(plan, candidate));
 	return {
 		title,
 		kicker: 'Plan',
 		meta: `${evidenceLine(plan)} ${EXPERIMENTAL}`,
 		blocks: [
 			{kind: 'answer', tone, word: answerWords(plan), text: `${reason}.`},
-			...sections.filter(one => !later.includes(one)).map(sectionOf),
+			...sections.filter(candidate => !later.includes(candidate)).map(sectionOf),
 			{
 				...section(
 					STEPS_TITLES[answer],
@@ -49,7 +49,7 @@ export function planDocument(plan: Plan): Document {
 const isBackground = ({answer, sections}: Plan, {id}: Section): boolean =>
 	id === 'assumed' ||
 	(id === 'simulation' && answer === 'yes') ||
-	(id === 'one-more-failure' && sections.some(one => one.id === 'order'));
+	(id === 'one-more-failure' && sections.some(candidate => candidate.id === 'order'));
 
 function evidenceLine({evidence, design, plannedAt, readAt}: Plan): string {
 	const when =

@@ -6,7 +6,7 @@ type Condition = {
 	readonly onlyIf: string;
 	/** The text that is appended to the plan's reason. */
 	readonly reason?: string;
-	/** An explanation in whole sentences, which says how to check the condition. */
+	/** An explanation in complete sentences, which says how to check the condition. */
 	readonly why?: string;
 };
 
@@ -33,7 +33,7 @@ export function withCondition(plan: Plan, {onlyIf, reason, why}: Condition): Pla
 	};
 }
 
-/** A later finding may have taken the yes away, and only a yes has a condition. */
+/** Removes the condition if a later finding has changed the answer, because only a "yes" has one. */
 export function withoutStaleCondition(plan: Plan): Plan {
 	const {onlyIf: _, ...rest} = plan;
 	return plan.answer === 'yes' ? plan : rest;

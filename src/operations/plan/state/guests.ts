@@ -25,7 +25,7 @@ export function readGuests(
 	const managed = new Map(facts.haServices.map(({value}) => [value.id.slice(3), value]));
 	const stopped = new Set(facts.stoppedGuests);
 	const reporters = new Map(
-		[...reports].flatMap(([node, own]) => own.guests.map(guest => [guest, node] as const)),
+		[...reports].flatMap(([node, report]) => report.guests.map(guest => [guest, node] as const)),
 	);
 	const nodeOf = (guest: Guest): DeviceId | undefined => {
 		const host = managed.get(guest.id)?.node ?? guest.node;
@@ -33,13 +33,18 @@ export function readGuests(
 	};
 	const found = [...new Map(facts.guests.map(guest => [guest.id, guest])).values()].map(guest => {
 		const {id, kind} = guest;
-		const own = plainName(guest.name).replaceAll('_', '-');
+		const normalizedName = plainName(guest.name).replaceAll('_', '-');
 		// These are the names that `import` gives.
-		const names = [`${own}-${id}`, own, `guest-${id}`, `${kind === 'vm' ? 'vm' : 'ct'}-${id}`];
+		const names = [
+			`${normalizedName}-${id}`,
+			normalizedName,
+			`guest-${id}`,
+			`${kind === 'vm' ? 'vm' : 'ct'}-${id}`,
+		];
 		const byId = design.workload.services.find(({vmid}) => vmid === Number(id))?.name;
 		return {
 			guest,
-			label: own === '' ? id : own,
+			label: normalizedName === '' ? id : normalizedName,
 			name: byId ?? names.map(name => designed.get(name)).find(Boolean),
 			node: nodeOf(guest),
 			isOff:

@@ -47,7 +47,7 @@ export type Live = {
 	readonly migratability: ReadonlyMap<string, Migratability>;
 	/** The free space, by node and then by storage. */
 	readonly freeDiskBytes: ReadonlyMap<DeviceId, ReadonlyMap<string, number>>;
-	/** A node's release is older than `ha-manager crm-command disarm-ha`. */
+	/** Whether a node's release is older than `ha-manager crm-command disarm-ha`. */
 	readonly lacksDisarmCommand: boolean;
 	/** Guests of the design that a task has locked, each with its lock: `backup`. */
 	readonly locks: ReadonlyMap<string, string>;
@@ -58,7 +58,7 @@ export type Live = {
 	readonly down: readonly {readonly part: Failure; readonly sign: string}[];
 };
 
-/** Trouble in the reports that no rule weighs. */
+/** A problem in the reports that no rule of a plan evaluates. */
 export type Warning = {
 	/** The clause that follows "Yes, but only if ". */
 	readonly onlyIf: string;

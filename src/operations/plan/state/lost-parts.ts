@@ -72,8 +72,8 @@ function deadLines(
 	const stateOf = ({a, b}: Cable) => [a, b].flatMap(end => live.nics.get(portKey(end)) ?? []);
 	const signs = new Map(
 		cables.flatMap((cable): readonly (readonly [Cable, string])[] => {
-			const end = [cable.a, cable.b].find(one => live.nics.get(portKey(one)) === false);
-			const silent = [cable.a, cable.b].find(one => isSilent(design, live, one));
+			const end = [cable.a, cable.b].find(cableEnd => live.nics.get(portKey(cableEnd)) === false);
+			const silent = [cable.a, cable.b].find(cableEnd => isSilent(design, live, cableEnd));
 			if (end !== undefined) {
 				return [[cable, `${portKey(end)} has no link, or its bond does not use it`] as const];
 			}
@@ -112,10 +112,10 @@ function isSilent({cluster}: Network, {links, votes}: ReportedState, nic: PortRe
 		addresses.some(end => portKey(end) === portKey(nic)),
 	);
 	const all = links.filter(({linkNumber}) => linkNumber === ring?.linkNumber);
-	const own = all.filter(({ends}) => ends.includes(nic.device));
+	const nodeLinks = all.filter(({ends}) => ends.includes(nic.device));
 	return (
-		own.length === (votes?.members.size ?? 0) - 1 &&
-		own.every(({isConnected}) => !isConnected) &&
+		nodeLinks.length === (votes?.members.size ?? 0) - 1 &&
+		nodeLinks.every(({isConnected}) => !isConnected) &&
 		all.some(({isConnected}) => isConnected)
 	);
 }

@@ -62,8 +62,8 @@ export function readCorosync(design: Network, facts: Facts): Corosync {
 			: {
 					...view,
 					members: new Map(
-						members.flatMap(({node, votes: own}) =>
-							node === undefined ? [] : [[node, own] as const],
+						members.flatMap(({node, votes: memberVotes}) =>
+							node === undefined ? [] : [[node, memberVotes] as const],
 						),
 					),
 					withoutDeviceVote: members.flatMap(({node, hasDeviceVote}) =>
@@ -83,9 +83,9 @@ function readLinks(
 		node !== undefined && votes?.members.has(node) !== false;
 	const links = new Map<string, LiveLink>();
 	for (const {nodeids, linkNumber, isConnected} of statesOf(facts, 'link')) {
-		const [one, other] = nodeids.map(nodeOf);
-		if (isMember(one) && isMember(other)) {
-			const ends: LiveLink['ends'] = one <= other ? [one, other] : [other, one];
+		const [first, second] = nodeids.map(nodeOf);
+		if (isMember(first) && isMember(second)) {
+			const ends: LiveLink['ends'] = first <= second ? [first, second] : [second, first];
 			const key = `${ends.join(' ')} ${linkNumber}`;
 			if (links.get(key)?.isConnected !== false) {
 				links.set(key, {ends, linkNumber, isConnected});
@@ -95,7 +95,7 @@ function readLinks(
 	return [...links.values()];
 }
 
-/** Nodes may disagree. Of the views with quorum the smallest counts, and without any the largest. */
+/** Picks one report of the votes, since nodes may disagree: the quorate one with the fewest votes, or else the one with the most. */
 function decisiveView(views: readonly VotesState[]): VotesState | undefined {
 	const sorted = views.toSorted((a, b) => a.total - b.total);
 	return sorted.find(({isQuorate}) => isQuorate) ?? sorted.at(-1);

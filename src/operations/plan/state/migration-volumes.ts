@@ -16,7 +16,7 @@ export type VolumeContext = {
 
 const COPYABLE_TYPE = /^(dir|btrfs|zfspool|lvmthin|lvm)$/;
 const LINKED_CLONE = /(^|\/)base(vol)?-\d+-[^/]*\//;
-/** `101/vm-101-disk-0.qcow2` in a folder, and `vm-101-disk-0` on other storage. */
+/** Captures the VMID of a volume's owner, as in `101/vm-101-disk-0.qcow2` in a folder, and `vm-101-disk-0` on other storage. */
 const OWNER = /(?:^|\/)(\d+)\/[^/]+$|^(?:vm|subvol|base|basevol)-(\d+)-/;
 
 const blocks = (why: string): GuestTie => ({effect: 'blocks', why});

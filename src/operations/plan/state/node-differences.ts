@@ -41,22 +41,29 @@ const PACKAGES: Readonly<Record<Guest['kind'], readonly string[]>> = {
 
 export function versionTie({kind}: Guest, reports: Reports): GuestTie | null {
 	const differences = PACKAGES[kind].flatMap(name => {
-		const [own, other] = reports.map(
+		const [sourceVersion, targetVersion] = reports.map(
 			report => report?.versions.find(({value}) => value.name === name)?.value.version,
 		);
-		return own === undefined || other === undefined || own === other
+		return sourceVersion === undefined ||
+			targetVersion === undefined ||
+			sourceVersion === targetVersion
 			? []
-			: {name, own, other, isOlder: naturalOrder(other, own) < 0};
+			: {
+					name,
+					sourceVersion,
+					targetVersion,
+					isOlder: naturalOrder(targetVersion, sourceVersion) < 0,
+				};
 	});
 	const found = differences.find(({isOlder}) => isOlder) ?? differences[0];
 	if (found === undefined) {
 		return null;
 	}
-	const {name, own, other, isOlder} = found;
+	const {name, sourceVersion, targetVersion, isOlder} = found;
 	return {
 		effect: 'unsure',
 		why: isOlder
-			? `a target has an older version of ${name}, ${other} instead of ${own}`
-			: `a target has a newer version of ${name}, ${other} instead of ${own}, so the way back leads to an older one`,
+			? `a target has an older version of ${name}, ${targetVersion} instead of ${sourceVersion}`
+			: `a target has a newer version of ${name}, ${targetVersion} instead of ${sourceVersion}, so the way back leads to an older one`,
 	};
 }

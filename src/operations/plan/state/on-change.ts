@@ -36,7 +36,7 @@ function answeredByState(plan: Plan, start: Start, migrations: readonly Migratio
 	const doubt =
 		broken === undefined ? null : `corosync’s link ${broken.linkNumber} is down between some nodes`;
 	const reason = plan.answer === 'yes' ? (general.reason ?? doubt) : null;
-	const refusal = migrations.map(one => whyRefused(one, live)).find(Boolean) ?? null;
+	const refusal = migrations.map(migration => whyRefused(migration, live)).find(Boolean) ?? null;
 	return {
 		...plan,
 		...(reason !== null && {answer: general.answer === 'no' ? 'no' : 'cannot-tell', reason}),

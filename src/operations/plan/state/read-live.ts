@@ -35,8 +35,11 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 	}
 	const facts = joinFacts(machines.map(machine => machine.facts));
 	const reports = new Map(
-		[...groupBy(machines, machine => serverOf(design, machine))].flatMap(([server, own]) =>
-			server === undefined ? [] : [[server, joinFacts(own.map(machine => machine.facts))] as const],
+		[...groupBy(machines, machine => serverOf(design, machine))].flatMap(
+			([server, serverMachines]) =>
+				server === undefined
+					? []
+					: [[server, joinFacts(serverMachines.map(machine => machine.facts))] as const],
 		),
 	);
 	const corosync = readCorosync(design, facts);
@@ -65,15 +68,15 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 				: [`Not read, as of an unknown kind: ${listed(unknownFiles)}.`]),
 		],
 		strangers: [...new Set([...corosync.strangers, ...ceph.strangers])],
-		nics: new Map([...reports].flatMap(([server, own]) => nicsOf(design, server, own))),
+		nics: new Map([...reports].flatMap(([server, report]) => nicsOf(design, server, report))),
 		withoutStorage: new Map(
-			[...reports].map(([server, own]) => [server, inactiveGuestStorages(own, facts)]),
+			[...reports].map(([server, report]) => [server, inactiveGuestStorages(report, facts)]),
 		),
 		ha: readHa(design, facts),
 		warnings: readWarnings(design, facts),
 		otherCephServices: otherCephServicesOf(facts).map(({title, hosts, hasSpare}) => {
 			const servers = hosts.map(host => serverAt(design, host));
-			return {title, hasSpare, hosts: servers.every(one => one !== undefined) ? servers : []};
+			return {title, hasSpare, hosts: servers.every(server => server !== undefined) ? servers : []};
 		}),
 	};
 	return {...known, down: lostParts(design, known)};
@@ -83,8 +86,9 @@ export function readLive(design: Network, files: readonly InputFile[]): Live {
 function lacksDisarmCommand({versions}: Facts): boolean {
 	const installed = (name: string): readonly string[] =>
 		versions.filter(({value}) => value.name === name).map(({value}) => value.version);
-	const own = installed('pve-ha-manager');
-	const [found, first] = own.length > 0 ? [own, '5.1.3'] : [installed('pve-manager'), '9.2'];
+	const haManagerVersions = installed('pve-ha-manager');
+	const [found, first] =
+		haManagerVersions.length > 0 ? [haManagerVersions, '5.1.3'] : [installed('pve-manager'), '9.2'];
 	return found.some(version => naturalOrder(version, first) < 0);
 }
 
@@ -122,21 +126,23 @@ function nicsOf(
 	const members = facts.bonds.flatMap(({value}) => value.members);
 	const idle = facts.lacp.flatMap(({value}) => value.idle);
 	return ports.flatMap(({name}): readonly (readonly [string, boolean])[] => {
-		const running = facts.running.find(it => it.name === name || it.otherNames.includes(name));
-		const own = running?.name ?? name;
-		const member = members.find(({nic}) => nic === own);
+		const running = facts.running.find(
+			iface => iface.name === name || iface.otherNames.includes(name),
+		);
+		const runningName = running?.name ?? name;
+		const member = members.find(({nic}) => nic === runningName);
 		const key = portKey({device, port: name});
 		if (
 			running?.isDown === true ||
 			member?.isUp === false ||
-			[...idle, ...facts.unplugged].includes(own)
+			[...idle, ...facts.unplugged].includes(runningName)
 		) {
 			return [[key, false] as const];
 		}
 		const isInLacp = ports.some(
 			({over}) => over?.kind === 'bond' && over.mode === '802.3ad' && over.ports.includes(name),
 		);
-		return (running ?? member) === undefined || (isInLacp && !hasLacpPartner(facts, own))
+		return (running ?? member) === undefined || (isInLacp && !hasLacpPartner(facts, runningName))
 			? []
 			: [[key, true] as const];
 	});
@@ -145,12 +151,12 @@ function nicsOf(
 function hasLacpPartner(facts: Facts, nicOfBond: string): boolean {
 	const bond =
 		facts.bonds.find(({value}) => value.members.some(({nic}) => nic === nicOfBond))?.value.bond ??
-		facts.running.find(it => it.ports.includes(nicOfBond))?.name;
+		facts.running.find(iface => iface.ports.includes(nicOfBond))?.name;
 	return facts.lacp.some(({value}) => value.bond === bond && value.hasPartner);
 }
 
-const inactiveGuestStorages = (own: Facts, {storages}: Facts): readonly string[] =>
-	own.inactiveStorages
+const inactiveGuestStorages = (report: Facts, {storages}: Facts): readonly string[] =>
+	report.inactiveStorages
 		.map(({value}) => value)
 		.filter(name => storages.some(({value}) => value.name === name && value.holdsGuests));
 
@@ -168,9 +174,9 @@ function readCeph(
 	// If reports disagree about an OSD, it counts as down.
 	const sorted = statesOf(facts, 'osd').toSorted((a, b) => Number(b.isUp) - Number(a.isUp));
 	const osds = [...new Map(sorted.map(osd => [osd.id, osd])).values()];
-	const byHost = [...groupBy(osds, ({host}) => host)].map(([host, own]) => ({
+	const byHost = [...groupBy(osds, ({host}) => host)].map(([host, hostOsds]) => ({
 		host,
-		own,
+		hostOsds,
 		server: serverAt(design, host),
 	}));
 	const [pool = null] = facts.pools
@@ -194,8 +200,8 @@ function readCeph(
 			osds.length === 0
 				? null
 				: new Map(
-						byHost.flatMap(({server, own}) =>
-							server === undefined ? [] : [[server, own] as const],
+						byHost.flatMap(({server, hostOsds}) =>
+							server === undefined ? [] : [[server, hostOsds] as const],
 						),
 					),
 		pool,
@@ -212,10 +218,12 @@ function readHa(design: Network, facts: Facts): Live['ha'] {
 		new Set(names.flatMap(name => serverAt(design, name) ?? []));
 	const services = facts.haServices.map(({value}) => value);
 	const states = views.map(({armedState}) => armedState);
-	const state = (['disarming', 'disarmed'] as const).find(one => states.includes(one)) ?? 'armed';
+	const state =
+		(['disarming', 'disarmed'] as const).find(candidate => states.includes(candidate)) ?? 'armed';
 	// Disarming freezes every guest.
-	const isBusy = (own: string): boolean =>
-		/^(fence|recovery|migrate|relocate)$/.test(own) || (own === 'freeze' && state === 'armed');
+	const isBusy = (serviceState: string): boolean =>
+		/^(fence|recovery|migrate|relocate)$/.test(serviceState) ||
+		(serviceState === 'freeze' && state === 'armed');
 	const standby = facts.cibs.flatMap(({value}) => value.standbyNodes);
 	return views.length + facts.cibs.length === 0
 		? null
@@ -224,10 +232,14 @@ function readHa(design: Network, facts: Facts): Live['ha'] {
 				maintenance: nodes([...views.flatMap(({maintenance}) => maintenance), ...standby]),
 				isMasterSilent: views.some(({isMasterSilent}) => isMasterSilent),
 				silent: nodes(views.flatMap(({silent}) => silent)),
-				occupied: nodes(services.filter(one => one.state === 'started').map(({node}) => node)),
+				occupied: nodes(
+					services.filter(service => service.state === 'started').map(({node}) => node),
+				),
 				busy: [
 					...new Set(
-						services.filter(one => isBusy(one.state)).map(one => `${one.id} (${one.state})`),
+						services
+							.filter(service => isBusy(service.state))
+							.map(service => `${service.id} (${service.state})`),
 					),
 				],
 			};

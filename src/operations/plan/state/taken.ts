@@ -1,4 +1,4 @@
-/** When the reports were taken, and whether they still speak of now. */
+/** Finds when the reports were taken, and whether they are recent enough for a plan. */
 import type {InputFile} from '../../import/input/collect.ts';
 import type {Plan} from '../plan.types.ts';
 import {withCondition} from './condition.ts';
@@ -9,13 +9,13 @@ const HOUR_MS = 3_600_000;
 /** How far a node's clock may be ahead of this machine's. */
 const SKEW_MS = 600_000;
 
-/** `date -R`, which `pvereport` and `--ssh` run. */
+/** Matches the output of `date -R`, which `pvereport` and `--ssh` run. */
 const WITH_ZONE = /\b[A-Z][a-z]{2}, (\d\d [A-Z][a-z]{2} \d{4} \d\d:\d\d:\d\d) ([+-]\d{4})\s*$/m;
 
-/** The head of `pvecm status` and `corosync-quorumtool`. */
+/** Matches the date at the top of `pvecm status` and `corosync-quorumtool`. */
 const WITHOUT_ZONE = /\bDate: +[A-Z][a-z]{2} ([A-Z][a-z]{2} +\d+ \d\d:\d\d:\d\d \d{4})/;
 
-/** The zone in which a time of day comes last. */
+/** The westernmost time zone. It is assumed for a time without a zone, so that a report is never taken for older than it is. */
 const LAST_ZONE = '-1200';
 
 /** @param sources the names of the files that show a state, and not only a configuration */
@@ -39,7 +39,7 @@ export function takenAt(
 	};
 }
 
-/** A state that is over an hour old gives no yes, and one of unknown age gives it on a condition. */
+/** Turns a "yes" into "cannot tell" if the reports are over an hour old, and makes it conditional if their age is unknown. */
 export function withAgeOfState(plan: Plan, {taken, isDated}: Live, nowMs: number): Plan {
 	const dated = {...plan, ...(taken !== null && {readAt: taken.text})};
 	if (plan.answer !== 'yes') {

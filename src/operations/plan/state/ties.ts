@@ -1,4 +1,4 @@
-/** Finds what ties the guests of a running cluster to their nodes. */
+/** Finds the ties of a running cluster's guests: whatever can keep a guest on its node, such as a lock, its HA state or a local disk. */
 import {clusterOf} from '../../import/cluster/cluster.ts';
 import type {Guest} from '../../import/facts.types.ts';
 import type {MachineFiles} from '../../import/input/collect.ts';

@@ -1,4 +1,4 @@
-/** What neither a design nor the reports can show, and what would make a yes wrong. */
+/** Adds to a plan what neither the design nor the reports can show, and what could make the answer "yes" wrong. */
 import type {DeviceId} from '../../../core/ids.ts';
 import {joined, oneOrMany} from '../../../core/text.ts';
 import {guestsText, named, nodesText} from '../../../engines/outcome/words.ts';
@@ -36,7 +36,8 @@ export function withPossibleGuestServers(
 	const guestsFor = (server: DeviceId): readonly string[] => [
 		...running
 			.filter(
-				({storage}) => !stores.some(one => one.name === storage && one.dataHosts.includes(server)),
+				({storage}) =>
+					!stores.some(store => store.name === storage && store.dataHosts.includes(server)),
 			)
 			.map(({name}) => name),
 		...halted.flatMap(node => live?.otherGuests.get(node) ?? []),
@@ -81,7 +82,7 @@ export function withWarnings(
 		.reduce((sofar, warning) => withCondition(sofar, warning), plan);
 }
 
-/** A confirmed omission no longer keeps a yes away, but the answer still does not cover it. */
+/** Lists what the import left out of the design, and the owner confirmed. That no longer prevents a "yes", but the answer does not cover it. */
 export function withOmissions(plan: Plan, {design}: Start): Plan {
 	const lines = design.unconfirmed
 		.filter(({kind, confirmed}) => kind === 'dropped' && confirmed)

@@ -1,4 +1,4 @@
-/** Finds the trouble in the reports that no rule of a plan weighs. Each becomes a condition of a yes. */
+/** Finds the problems in the reports that no rule of a plan evaluates. Each becomes a condition of the answer "yes". */
 import {joined} from '../../../core/text.ts';
 import type {Network} from '../../../model/network/network.types.ts';
 import type {Facts} from '../../import/facts.types.ts';
@@ -56,7 +56,7 @@ const poolWarnings = ({unconfirmed}: Network, facts: Facts): readonly Warning[] 
 function agentWarnings(design: Network, facts: Facts): readonly Warning[] {
 	const agents = new Map(
 		statesOf(facts, 'ha').flatMap(({troubled}) =>
-			troubled.map(one => [one.node, one.status] as const),
+			troubled.map(entry => [entry.node, entry.status] as const),
 		),
 	);
 	return [...agents].map(([name, status]) => ({
@@ -66,7 +66,7 @@ function agentWarnings(design: Network, facts: Facts): readonly Warning[] {
 	}));
 }
 
-/** A guest that is being moved or is frozen has a rule of its own. */
+/** Matches the HA states that need no warning. A guest that is being moved or is frozen is handled by a rule of its own. */
 const CALM_GUEST = /^(started|stopped|disabled|ignored|freeze)$/;
 
 function haWarnings(facts: Facts): readonly Warning[] {

@@ -54,7 +54,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 	]) as readonly [Forecast, Forecast];
 	const {standing} = after;
 	const removal = removalBy([failure.damage]);
-	const toldElsewhere = new Set([
+	const reportedElsewhere = new Set([
 		...evacuation.pinned.map(({name}) => name),
 		...evacuation.stuck.map(({guest}) => guest.name),
 		...network.workload.services
@@ -62,7 +62,7 @@ export function assess(start: Start, parts: readonly Failure[]): Assessment {
 			.map(({name}) => name),
 	]);
 	const losses = addedLosses(after.losses, before.losses).filter(
-		loss => !isAboutGuest(loss) || !toldElsewhere.has(loss.subject),
+		loss => !isAboutGuest(loss) || !reportedElsewhere.has(loss.subject),
 	);
 	return {
 		...evacuation,

@@ -28,8 +28,8 @@ function openNodes({start, halted}: Assessment): readonly DeviceId[] {
  * Manager.pm, `queue_resource_motion`).
  */
 function isAllowedByRules(network: Network, {name}: Guest, node: DeviceId): boolean {
-	const own = haGuests(network).find(guest => guest.name === name);
-	return own?.tiers.flat().includes(node) !== false && !isKeptApartFrom(network, name, node);
+	const haGuest = haGuests(network).find(guest => guest.name === name);
+	return haGuest?.tiers.flat().includes(node) !== false && !isKeptApartFrom(network, name, node);
 }
 
 /** Where an admin would put the HA guests that the manager cannot place. One that returns to its node by itself is left out. */

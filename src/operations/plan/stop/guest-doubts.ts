@@ -61,7 +61,7 @@ function doubtsAboutSpace({moves}: Assessment, live: Live): readonly string[] {
 const isInService = ({start, standing}: Assessment, node: DeviceId): boolean =>
 	standing.powered.has(node) && !start.maintenance.has(node);
 
-/** The HA manager may pick any node in service that the guest's rules allow. */
+/** Lists each move with its possible targets. The HA manager may pick any node in service that the guest's rules allow. */
 export function migrationsOf(assessment: Assessment): readonly Migration[] {
 	return [...assessment.moves].map(([guest, target]) => {
 		const others = guest.highlyAvailable ? guest.group : [];
@@ -72,7 +72,7 @@ export function migrationsOf(assessment: Assessment): readonly Migration[] {
 	});
 }
 
-/** The HA manager knows none of them, so it may pick any node that the guest's real rules allow. */
+/** Describes the obstacles on all possible targets. The HA manager does not know them, so it may pick any node that the guest's real rules allow. */
 function possibleObstacles(assessment: Assessment, live: Live): readonly string[] {
 	return migrationsOf(assessment).flatMap(({guest: {name, highlyAvailable}, targets}) => {
 		const refusals = targets.flatMap(node => {

@@ -23,22 +23,22 @@ import {areEndsJoined} from '../../../model/network/queries/joined-ends.ts';
 import {haManagerOf} from '../../../model/network/queries/moved-guests.ts';
 import {migrationPairs} from '../../../model/workload/traffic/networks.ts';
 
-/** Both follow a colon, and have no full stop. */
+/** Why a stop is not allowed. `reason` and `first` are clauses that follow a colon, and have no full stop. */
 export type Objection = {
 	readonly reason: string;
-	/** What makes the answer yes; `null`: nothing does, short of another design. */
+	/** What to do first so that the answer becomes "yes", or `null` if only another design would help. */
 	readonly first: string | null;
 	/** Further sentences. */
 	readonly advice?: readonly string[];
 };
 
-/** `null`: the stop keeps quorum and storage, and has room for the guests. */
+/** Returns the objection to a stop, or `null` if it keeps quorum and storage, and has room for the guests. */
 export function objectionTo(assessment: Assessment): Objection | null {
 	const reason = whyNot(assessment);
 	return reason === null ? null : {reason, ...remedyFor(assessment)};
 }
 
-const harmOf = ({losses}: Assessment): readonly Loss[] =>
+const certainLossesOf = ({losses}: Assessment): readonly Loss[] =>
 	losses.filter(loss => isHarm(loss) && loss.assumed !== true);
 
 export const lostAlready = ({losses}: Start): readonly Loss[] =>
@@ -76,12 +76,12 @@ function whyNoMigration({start: {design, down}, moves}: Assessment): string | nu
 
 function whyHarmful(assessment: Assessment): string | null {
 	const {start, network, stuck} = assessment;
-	const harm = worstFirst(network, harmOf(assessment));
+	const harm = worstFirst(network, certainLossesOf(assessment));
 	const cutOff = outvotedWithGuests(assessment);
 	const outvoted = `${nodesText(network, cutOff)} would lose quorum with guests running`;
 	if (harm !== null) {
-		const isTold = cutOff.length === 0 || harmOf(assessment).some(isQuorumLoss);
-		return isTold ? harm : `${outvoted}; ${harm}`;
+		const isAlreadyReported = cutOff.length === 0 || certainLossesOf(assessment).some(isQuorumLoss);
+		return isAlreadyReported ? harm : `${outvoted}; ${harm}`;
 	}
 	const [first, ...others] = stuck;
 	if (first !== undefined) {
@@ -124,7 +124,7 @@ function remedyFor(assessment: Assessment): Omit<Objection, 'reason'> {
 	}
 	const nodes = nodesInTheWay(assessment).map(node => serverPart(design, node));
 	// With every user of a store shut down, its loss would go unnoticed.
-	const isLocal = !harmOf(assessment).some(isStorageLoss);
+	const isLocal = !certainLossesOf(assessment).some(isStorageLoss);
 	if (isLocal && nodes.length > 0 && isAllowed(start, [...nodes, ...parts])) {
 		const flags = shellLine(nodes.flatMap(node => ['--stop', nameInId(node)]));
 		return {
@@ -170,7 +170,7 @@ function remedyForStuckGuests(assessment: Assessment): Omit<Objection, 'reason'>
 
 /** The nodes whose guests the stop would harm. */
 function nodesInTheWay(assessment: Assessment): readonly DeviceId[] {
-	const harmed = new Set(harmOf(assessment).map(({subject}) => subject));
+	const harmed = new Set(certainLossesOf(assessment).map(({subject}) => subject));
 	const homes = assessment.network.workload.services
 		.filter(({name}) => harmed.has(name))
 		.map(({server}) => server);
@@ -179,14 +179,14 @@ function nodesInTheWay(assessment: Assessment): readonly DeviceId[] {
 
 function generalAdvice(assessment: Assessment): readonly string[] {
 	const {start, stuck} = assessment;
-	const harm = [...lostAlready(start), ...harmOf(assessment)];
+	const harm = [...lostAlready(start), ...certainLossesOf(assessment)];
 	const cause = causeOf(harm, harm);
 	if (cause === undefined) {
 		return stuck.length === 0
 			? []
 			: ['Shut down guests that you can spare, or make a place for them on another node.'];
 	}
-	const losesStorage = harmOf(assessment).some(isStorageLoss);
+	const losesStorage = certainLossesOf(assessment).some(isStorageLoss);
 	return [
 		...(losesStorage
 			? ['Shut the guests down before their storage goes: `--shutdown` has the steps.']

@@ -68,8 +68,8 @@ export function keepsLink(
 	});
 }
 
-export const isBetween = ({ends}: LiveLink, [one, other]: LiveLink['ends']): boolean =>
-	ends.includes(one) && ends.includes(other);
+export const isBetween = ({ends}: LiveLink, [first, second]: LiveLink['ends']): boolean =>
+	ends.includes(first) && ends.includes(second);
 
 function lastLink(assessment: Assessment, {links}: Live): Objection | null {
 	const broken = links.filter(({isConnected}) => !isConnected);

@@ -22,7 +22,9 @@ export type Further = {readonly failure: Failure; readonly losses: readonly Loss
 export function furtherFailures(assessment: Assessment): readonly Further[] {
 	const {start, parts, network, allLosses} = assessment;
 	const gone = [...start.down, ...parts];
-	const failures = tableFailuresOf(start.design).filter(({id}) => !gone.some(one => one.id === id));
+	const failures = tableFailuresOf(start.design).filter(
+		({id}) => !gone.some(goneFailure => goneFailure.id === id),
+	);
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed || needsDisarming(assessment)),
 		failures.map(failure => together(start.design, [...gone, failure])),
@@ -35,7 +37,7 @@ export function furtherFailures(assessment: Assessment): readonly Further[] {
 
 const LINES_MAX = 5;
 
-/** Failures of one kind and cause share a line, the gravest first. */
+/** Failures of one kind and cause share a line, the worst first. */
 export function oneMoreLines({network}: Assessment, all: readonly Further[]): readonly string[] {
 	const harmful = all
 		.filter(({losses}) => losses.length > 0)
@@ -54,8 +56,10 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 			all.map(({failure}) => failure),
 		);
 		const text = worstFirst(network, worst.losses) ?? '';
-		const isAlike = others.every(({losses}) => worstFirst(network, losses) === text);
-		const example = isAlike ? '' : ` (the worst is ${nameInId(worst.failure).replace(/\/.*/, '')})`;
+		const haveSameLosses = others.every(({losses}) => worstFirst(network, losses) === text);
+		const example = haveSameLosses
+			? ''
+			: ` (the worst is ${nameInId(worst.failure).replace(/\/.*/, '')})`;
 		return `If ${who} fails${example}: ${text}.`;
 	});
 	const leftOut = groups.slice(LINES_MAX).flat().length;
@@ -73,7 +77,7 @@ export function oneMoreLines({network}: Assessment, all: readonly Further[]): re
 	];
 }
 
-/** Damaged data first, then lost quorum or storage, then by how grave and how many the losses are. */
+/** Ranks losses: damaged data first, then lost quorum or storage, then by their severity and number. */
 function weightOf(losses: readonly Loss[]): number {
 	const factor = losses.some(damagesData) ? 1e12 : losses.some(stopsMoreThanGuests) ? 1e6 : 1;
 	return factor * losses.reduce((sum, loss) => sum + severityOf(loss) ** 2, 0);

@@ -74,11 +74,12 @@ export function mlagHoldMs({devices}: Network, booting: ReadonlySet<DeviceId>): 
 	const unions = devices.flatMap(device =>
 		device.kind === 'switch' && booting.has(device.id) ? (device.union ?? []) : [],
 	);
-	const isWhole = (name: string): boolean => unions.filter(union => union.name === name).length > 1;
+	const isBothPeersOff = (name: string): boolean =>
+		unions.filter(union => union.name === name).length > 1;
 	return Math.max(
 		0,
 		...unions.map(({name, initDelayMs, reloadTimerMs}) =>
-			Math.max(initDelayMs, isWhole(name) ? reloadTimerMs : 0),
+			Math.max(initDelayMs, isBothPeersOff(name) ? reloadTimerMs : 0),
 		),
 	);
 }

@@ -1,6 +1,6 @@
 /**
- * What could not be read, where it matters. A part matters if the cluster would run without it now, and not during the stop: its
- * failure could be hidden, and the stop would bring it out.
+ * Finds the states that could not be read and that a stop depends on. A part matters if the cluster can run without it now, but not during the stop.
+ * For example, a second corosync link may be dead without any effect until the switch of the first link is stopped.
  */
 import {formatCommand} from '../../../core/design-commands.ts';
 import {groupBy} from '../../../core/group-by.ts';
@@ -25,7 +25,7 @@ import {isBetween, keepsLink} from './objections.ts';
 import {cutOffHosts} from './stop-steps.ts';
 import {doubtsAboutGuests} from './guest-doubts.ts';
 
-/** Each follows "Cannot tell: ", and says how to find out. */
+/** Returns clauses that follow "Cannot tell: ". Each names an unread state, and says how to find it out. */
 export function unreadThatMatters(assessment: Assessment): readonly string[] {
 	const {live} = assessment.start;
 	return live === null
@@ -63,11 +63,11 @@ function unreadStates(assessment: Assessment, live: Live): readonly string[] {
 		others.length > 0 &&
 			`${nodesText(design, halted)} also runs ${named(others)}, which the design lacks; import the cluster again`,
 		doubtfulLink(assessment, live),
-		...assessment.parts.map(part => live.down.find(one => one.part.id === part.id)?.sign),
+		...assessment.parts.map(part => live.down.find(lost => lost.part.id === part.id)?.sign),
 	].filter(text => typeof text === 'string');
 }
 
-/** Who uses a service of Ceph that is not modelled is unknown, so the loss of its last daemon is no certain harm. */
+/** Reports Ceph services that are not modelled and would lose their last daemon. Their users are unknown, so that is a doubt and not a "no". */
 function lastCephDaemons(assessment: Assessment, live: Live): readonly string[] {
 	const {halted, standing} = assessment;
 	const leaving = [...halted, ...cutOffHosts(assessment)];
@@ -90,12 +90,12 @@ const unreadHa = (design: Network): string =>
 		? 'it was not read whether HA is armed (`ha-manager status`), and a disarmed manager moves no guest'
 		: 'it was not read which nodes are in standby; add the output of `cibadmin -Q` with `--report`';
 
-/** A link that is down between two nodes may be down between one of them and a third that gave no report. */
+/** Reports two nodes whose links were not read. A link that is down between pve1 and pve2 may also be down between pve1 and pve3. */
 function doubtfulLink(assessment: Assessment, {links}: Live): string | null {
 	const members = [...(assessment.standing.quorate ?? [])];
 	const broken = links.filter(({isConnected}) => !isConnected);
-	const pairs = members.flatMap((one, index) =>
-		members.slice(index + 1).map(other => [one, other] as const),
+	const pairs = members.flatMap((member, index) =>
+		members.slice(index + 1).map(other => [member, other] as const),
 	);
 	const isSure = (ends: readonly [DeviceId, DeviceId]) => (number: number) =>
 		links.some(link => link.linkNumber === number && link.isConnected && isBetween(link, ends)) ||
@@ -116,13 +116,14 @@ function unreadParts(assessment: Assessment, live: Live): readonly string[] {
 	const {start, parts, network, allLosses} = assessment;
 	const {design, down} = start;
 	const candidates = tableFailuresOf(design).filter(
-		({id, kind}) => !COMPOSITE.includes(kind) && ![...down, ...parts].some(one => one.id === id),
+		({id, kind}) =>
+			!COMPOSITE.includes(kind) && ![...down, ...parts].some(excluded => excluded.id === id),
 	);
 	const forecasts = forecastAll(
 		underHa(network, start.isHaDisarmed),
-		candidates.flatMap(one => [
-			together(design, [...down, one]),
-			together(design, [...down, one, ...parts]),
+		candidates.flatMap(candidate => [
+			together(design, [...down, candidate]),
+			together(design, [...down, candidate, ...parts]),
 		]),
 	);
 	const gaps = candidates.flatMap((failure, index) => {
@@ -180,7 +181,7 @@ type Doubt = {
 	readonly isNeededNow: boolean;
 };
 
-/** Sentences about a state that was not read, and the part itself where nothing shows that it works. */
+/** Returns a clause for each state that was not read, and the part itself if nothing shows that it works. */
 function gapsOf(doubt: Doubt): readonly (string | Failure)[] {
 	const {design, live, failure, hidden, losesVoter} = doubt;
 	const stores = [
@@ -217,11 +218,13 @@ const hasHiddenState = (design: Network, store: string): boolean =>
 	design.workload.sharedDisks.some(disk => disk.store === store && disk.multipath !== null);
 
 const cablesOf = ({cables}: Network, {damage, dead}: Failure): readonly Cable[] => {
-	const own = new Set(damage.cables);
-	return cables.filter(({id, a, b}) => own.has(id) || dead.has(a.device) || dead.has(b.device));
+	const damagedCables = new Set(damage.cables);
+	return cables.filter(
+		({id, a, b}) => damagedCables.has(id) || dead.has(a.device) || dead.has(b.device),
+	);
 };
 
-/** A link stays connected over one member of a bond, so it shows nothing about the other. */
+/** Whether the part's cables belong to a bond. A corosync link stays connected over one member, so it shows nothing about the other. */
 function isBonded(design: Network, failure: Failure): boolean {
 	return cablesOf(design, failure).some(({a, b}) =>
 		[a, b].some(({device, port}) =>

@@ -39,13 +39,13 @@ export function keptText(assessments: readonly [Assessment, ...Assessment[]]): s
 		...(sharedStores(design).length === 0 ? [] : ['storage']),
 	];
 	const moved = assessments.flatMap(restarted);
-	const outvoted = [...new Set(assessments.flatMap(one => one.outvoted))];
+	const outvoted = [...new Set(assessments.flatMap(assessment => assessment.outvoted))];
 	const stops = [
 		...(outvoted.length === 0 ? [] : [outvotedText(design, outvoted)]),
 		...shutdownTexts(assessments),
 		...(moved.length === 0 ? [] : [restartText(design, moved)]),
 	];
-	const isLoaded = assessments.some(one => migrationDelay(one) !== null);
+	const isLoaded = assessments.some(assessment => migrationDelay(assessment) !== null);
 	const load = isLoaded
 		? '. Limit the migration’s bandwidth, since it delays corosync on every link'
 		: '';
@@ -109,7 +109,7 @@ export function costLines(assessment: Assessment, unforeseen: string | null): re
 		unforeseen,
 		worstFirst(network, losses),
 		disarmedText(assessment),
-		...stuck.slice(0, 3).map(one => whyStuck(start.network, one)),
+		...stuck.slice(0, 3).map(stuckGuest => whyStuck(start.network, stuckGuest)),
 		...shutdownTexts([assessment]),
 		...tieTexts(start, assessment.pinned),
 		moved.length > 0 && restartText(start.network, moved),

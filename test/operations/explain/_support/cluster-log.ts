@@ -93,8 +93,8 @@ export const boots = (second: number, node: string): Line[] => [
 
 export const shutsDown = (second: number, node: string): Line[] => [
 	[second - 20, node, 'systemd-logind[600]: System is rebooting.'],
-	...NODES.map(one =>
-		corosync(second, one, `[CFG   ] Node ${idOf(node)} was shut down by sysadmin`),
+	...NODES.map(writer =>
+		corosync(second, writer, `[CFG   ] Node ${idOf(node)} was shut down by sysadmin`),
 	),
 	corosync(second, node, '[SERV  ] Unloading all Corosync service engines.'),
 	...but(node).flatMap(peer => [

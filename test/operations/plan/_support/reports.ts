@@ -105,22 +105,22 @@ Membership information
 ${up.map(node => `0x0000000${node}          1 10.1.0.${node}`).join('\n')}`;
 }
 
-function links({deadLinks = []}: State, own: number, up: readonly number[]): string {
+function links({deadLinks = []}: State, localId: number, up: readonly number[]): string {
 	const peers = up
-		.filter(peer => peer !== own)
+		.filter(peer => peer !== localId)
 		.map(peer => {
 			const lines = [0, 1].map(link => {
 				const isDown = [
-					`${own}.${link}`,
+					`${localId}.${link}`,
 					`${peer}.${link}`,
-					`${own}-${peer}.${link}`,
-					`${peer}-${own}.${link}`,
+					`${localId}-${peer}.${link}`,
+					`${peer}-${localId}.${link}`,
 				].some(name => deadLinks.includes(name));
-				return `   LINK: ${link} udp (10.${link + 1}.0.${own}->10.${link + 1}.0.${peer}) enabled ${isDown ? '' : 'connected '}mtu: 1397`;
+				return `   LINK: ${link} udp (10.${link + 1}.0.${localId}->10.${link + 1}.0.${peer}) enabled ${isDown ? '' : 'connected '}mtu: 1397`;
 			});
 			return `nodeid: ${peer} reachable\n${lines.join('\n')}\n`;
 		});
-	return `Local node ID ${own}, transport knet\n${peers.join('\n')}`;
+	return `Local node ID ${localId}, transport knet\n${peers.join('\n')}`;
 }
 
 function haStatus(state: State): string {
@@ -186,12 +186,12 @@ export function withGuest(
 		const [vendor, model = ''] = ['GenuineIntel Xeon', ...processors][index]?.split(' ') ?? [];
 		const lscpu =
 			vendor === undefined ? '' : `\n# lscpu\nVendor ID: ${vendor}\nModel name: ${model}\n`;
-		const own = lines.includes('rootfs')
+		const guestText = lines.includes('rootfs')
 			? text.replace('name: vm1', 'hostname: vm1').replace('vm:101', 'ct:101')
 			: text;
 		return {
 			name,
-			text: `${own.replace(/name: vm1\nmemory: 4096/, match => `${match}\n${lines}`)}${lscpu}
+			text: `${guestText.replace(/name: vm1\nmemory: 4096/, match => `${match}\n${lines}`)}${lscpu}
 # cat /etc/pve/storage.cfg\n${STORAGES}\n\n# pvesm status\n${SPACE}\n`,
 		};
 	});
