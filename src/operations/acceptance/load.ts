@@ -74,7 +74,7 @@ const receiver = ({address}: Pair): Command => [
 	address,
 ];
 
-/** The ping under load. It is marked for low delay, as corosync's packets are (kronosnet, transport_common.c), so that the server queues both in the same way. */
+/** Marked for low delay, as corosync's packets are (kronosnet, transport_common.c), so that the server gives both the same queue. */
 export const loadedPing = (pair: Pair): Command => [
 	'sh',
 	'-c',

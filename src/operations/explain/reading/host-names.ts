@@ -17,7 +17,8 @@ const GENERIC =
 	/^(?:corosync|pacemaker|syslog|messages|daemon|kern(?:el)?|dmesg|journal(?:ctl)?|cluster|openvpn|stdin|logs?|txt|json|var|tmp|gz|xz|zst|bz2|\d{1,8}|)$/i;
 
 /**
- * Finds the node for lines that name no host: the one that the path names (`pve1/corosync.log`, `dmesg-pve1.txt`), else the file's only host, else the file’s name.
+ * Finds the node for lines that name no host: the one that the path names (`pve1/corosync.log`, `dmesg-pve1.txt`),
+ * else the file's only host, else the file’s name.
  */
 export function hostOfFile(
 	file: string,

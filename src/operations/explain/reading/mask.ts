@@ -33,7 +33,7 @@ export function masked({merged, nodelist}: NamedLog): NamedLog {
 	);
 }
 
-/** What is masked, each with a function that makes its replacement. Those come from the ranges that are reserved for examples (RFC 5737, 3849, 7042, 2606). */
+/** What is masked, each with its replacement from the ranges that are reserved for examples (RFC 5737, 3849, 7042, 2606). */
 const PATTERNS: readonly (readonly [RegExp, (number: number) => string])[] = [
 	[/\b[\w.+-]+@[\w-]+(?:\.[\w-]+)+\b/g, number => `person${number}@example.org`],
 	[/\b(?:[0-9a-f]{2}:){5}[0-9a-f]{2}\b/gi, number => `00:00:5e:00:53:${hex(number)}`],

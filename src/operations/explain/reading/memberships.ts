@@ -1,5 +1,6 @@
 /**
- * Finds the nodes of each membership. corosync logs them in several lines, in another order from version to version, and an excerpt may have only some of them:
+ * Finds the nodes of each membership. corosync logs them in several lines, in another order from version to version,
+ * and an excerpt may have only some of them:
  *
  *   version 3    Sync members[1]: 1 · A new membership (1.5) was formed. Members left: 2 · Members[1]: 1
  *   version 2.4  A new membership (10.0.0.1:8) was formed. Members left: 2 · Members[1]: 1

@@ -7,13 +7,13 @@ import {formatDurationMs} from '../../../core/units.ts';
 import type {PathProtocol} from '../../../engines/logs/words/storage.ts';
 import {named} from '../../../engines/outcome/words.ts';
 import type {FirstCause, Story} from '../explanation.types.ts';
-import type {ClusterLog} from '../reading/cluster-log.ts';
+import {type ClusterLog, linesBy} from '../reading/cluster-log.ts';
+import type {Observation} from '../reading/observation.types.ts';
 import type {StorageIncident} from '../timeline/storage-incidents.ts';
 import {type Interruption, isOfPath, isProbed} from '../timeline/storage-interruptions.ts';
 import {isLocal, storageCauseOf} from '../weighing/storage-cause.ts';
 import type {Suspicion} from '../weighing/suspicion.types.ts';
 import {describe, entriesOf, opening, stepOf} from './describe.ts';
-import {drbdRemedy, peerLossOf} from './drbd-peers.ts';
 import {remedyFor} from './remedies.ts';
 import {lostStorageClause} from './storage-names.ts';
 
@@ -39,13 +39,13 @@ export function storageStory(
 		first,
 		runnersUp: [],
 		chain: steps.map(line => stepOf(log, line)),
-		nextTime: ownRemedy(first, incident, log) ?? remedyFor(first, {...log, stack}),
+		nextTime: storageRemedy(first, incident, log) ?? remedyFor(first, {...log, stack}),
 		besides: [],
 		timeline: entriesOf(log, lines),
 	};
 }
 
-function ownRemedy(
+function storageRemedy(
 	{cause}: FirstCause,
 	incident: StorageIncident,
 	log: ClusterLog,
@@ -205,3 +205,41 @@ function lengthText(interruptions: readonly Interruption[], {isTimed}: ClusterLo
 		? ` ${times} times within ${length}${end}`
 		: ` for ${isBack ? '' : 'at least '}${length}${end}`;
 }
+
+/** Peers that fall silent together time out within DRBD's `ping-int` of 10 s of each other, or a few of them under load. */
+const PEERS_TOGETHER_MS = 60_000;
+
+function peerLines({first, fromMs}: Interruption, log: ClusterLog, sinceMs: number) {
+	const lines =
+		first.detail === 'drbd' ? linesBy(log, first.node)('replica-lost', sinceMs, fromMs) : [];
+	return lines.filter(({what}) => what === first.what);
+}
+
+const peersIn = (lines: readonly Observation[]): readonly string[] =>
+	[...new Set(lines.flatMap(({names = []}) => names))].sort();
+
+/** Returns the first line about the named peers that were lost right before, or `null` if there is none. */
+function peerLossOf(
+	loss: Interruption,
+	log: ClusterLog,
+): {readonly first: Observation; readonly clause: string} | null {
+	const lines = peerLines(loss, log, loss.fromMs - PEERS_TOGETHER_MS);
+	const [[first], peers] = [lines, peersIn(lines)];
+	return first === undefined || peers.length === 0
+		? null
+		: {first, clause: `DRBD on ${first.node} lost its connection to ${named(peers)}`};
+}
+
+function drbdRemedy(loss: Interruption, log: ClusterLog): string {
+	const together = peersIn(peerLines(loss, log, loss.fromMs - PEERS_TOGETHER_MS));
+	if (together.length > 1) {
+		return `${loss.first.node} lost ${named(together)} together, so look at what they share: its own load and NICs, and the replication network.`;
+	}
+	const hasSeveralPeers = peersIn(peerLines(loss, log, -Infinity)).length > 1;
+	return hasSeveralPeers ? CHECK_PEERS : `${CHECK_PEERS} ${THIRD_NODE}`;
+}
+
+const CHECK_PEERS = '`drbdadm status` shows which peers are missing.';
+
+const THIRD_NODE =
+	'If the resource has only two replicas, a diskless third node keeps quorum when one fails.';

@@ -1,9 +1,10 @@
 /** The obstacles to each guest's migration that the reports of a running cluster show. Finding none promises nothing. */
 import type {DeviceId} from '../../../core/ids.ts';
+import {naturalOrder} from '../../../core/name-ranges.ts';
 import {listed} from '../../../core/text.ts';
+import type {Network} from '../../../model/network/network.types.ts';
 import {memberIds} from '../../../model/network/queries/lookup.ts';
 import {guestNamed} from '../../../model/network/queries/moved-guests.ts';
-import type {Network} from '../../../model/network/network.types.ts';
 import type {Facts, Guest, GuestTie, HeldVolume} from '../../import/facts.types.ts';
 import {isLeftBehind} from '../../import/parts/guest-needs.ts';
 import {storageScope} from '../../import/storage-scope.ts';
@@ -15,7 +16,6 @@ import {
 	type VolumeContext,
 	volumeLabel,
 } from './migration-volumes.ts';
-import {processorTie, versionTie} from './node-differences.ts';
 
 export type ClusterFacts = {
 	readonly design: Network;
@@ -150,4 +150,70 @@ function coresTie(target: DeviceId, {guest, design, facts}: Context): GuestTie |
 				why: `it has ${guest.cpuCores ?? 0} CPUs, and that node has ${node.cpuCores}`,
 			}
 		: null;
+}
+
+/**
+ * The reports of a guest's node and of its target. Either may be missing. They show what Proxmox VE's own check does not: a live migration
+ * needs processors of one vendor, and packages on the target that are at least as new (pve-docs, qm.adoc, "Online Migration" and "CPU Type").
+ */
+type Reports = readonly [source: Facts | undefined, target: Facts | undefined];
+
+/** Models that every server of the last 15 years can run, if no flag is added. Without a model, a VM has `kvm64`. */
+const PORTABLE = /^(cputype=)?(kvm64|kvm32|qemu64|qemu32|x86-64-v2(-AES)?)(,hidden=\w+)?$/;
+
+/** These CPU types pass on every feature of the node's own processor. */
+const PASSED_THROUGH = /(^|,|cputype=)(host|max)(,|$)/;
+
+function processorTie({kind, migration}: Guest, reports: Reports): GuestTie | null {
+	const [source, target] = reports.map(report => report?.processors[0]);
+	const cpu = migration.cpu ?? 'kvm64';
+	if (kind !== 'vm' || source === undefined || target === undefined) {
+		return null;
+	}
+	if (source.vendor !== target.vendor) {
+		const between = `between processors of ${[source.vendor, target.vendor].sort().join(' and ')}`;
+		return PASSED_THROUGH.test(cpu)
+			? {effect: 'blocks', why: `\`cpu: ${cpu}\` can crash a running VM that moves ${between}`}
+			: {
+					effect: 'unsure',
+					why: `a live migration ${between} is not guaranteed to work, whatever the CPU type`,
+				};
+	}
+	const why = `\`cpu: ${cpu}\` needs the same features of the processors ${source.model} and ${target.model}`;
+	return source.model === target.model || PORTABLE.test(cpu) ? null : {effect: 'unsure', why};
+}
+
+/** The packages that run a guest, the most telling first. */
+const PACKAGES: Readonly<Record<Guest['kind'], readonly string[]>> = {
+	vm: ['pve-qemu-kvm', 'qemu-server', 'pve-manager'],
+	container: ['pve-container', 'pve-manager'],
+};
+
+function versionTie({kind}: Guest, reports: Reports): GuestTie | null {
+	const differences = PACKAGES[kind].flatMap(name => {
+		const [sourceVersion, targetVersion] = reports.map(
+			report => report?.versions.find(({value}) => value.name === name)?.value.version,
+		);
+		return sourceVersion === undefined ||
+			targetVersion === undefined ||
+			sourceVersion === targetVersion
+			? []
+			: {
+					name,
+					sourceVersion,
+					targetVersion,
+					isOlder: naturalOrder(targetVersion, sourceVersion) < 0,
+				};
+	});
+	const found = differences.find(({isOlder}) => isOlder) ?? differences[0];
+	if (found === undefined) {
+		return null;
+	}
+	const {name, sourceVersion, targetVersion, isOlder} = found;
+	return {
+		effect: 'unsure',
+		why: isOlder
+			? `a target has an older version of ${name}, ${targetVersion} instead of ${sourceVersion}`
+			: `a target has a newer version of ${name}, ${targetVersion} instead of ${sourceVersion}, so the way back leads to an older one`,
+	};
 }
